@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { harmlessActions } from '@/lib/change-control/impact';
-import { hasRole, type RoleName, roles } from '@/lib/roles';
+import { hasRole, type RoleName, roles } from '@/lib/core/roles';
 import { addToken, apiSurface, callApi, checksItself } from '@/lib/testing/access/api';
 import { exemptSteps } from '@/lib/testing/access/exempt-steps';
 import { probing } from '@/lib/testing/access/probe';
@@ -24,11 +24,11 @@ vi.mock('next/headers', () => ({
   headers: async () => request.headers,
   cookies: async () => ({ get: () => undefined }),
 }));
-vi.mock('@/lib/auth/action', async (real) => {
+vi.mock('@/lib/identity/auth/action', async (real) => {
   const { withProbe } = await import('@/lib/testing/access/probe');
   return { defineAction: withProbe((await real<{ defineAction: never }>()).defineAction) };
 });
-vi.mock('@/lib/auth/route', async (real) => {
+vi.mock('@/lib/identity/auth/route', async (real) => {
   const { withProbe } = await import('@/lib/testing/access/probe');
   return { defineRoute: withProbe((await real<{ defineRoute: never }>()).defineRoute) };
 });

@@ -2,8 +2,8 @@ import type { Metadata } from 'next';
 import { headers } from 'next/headers';
 import type { ReactNode } from 'react';
 import { ToastProvider } from '@/components/ui/toast';
-import { LocaleProvider } from '@/lib/i18n/client';
-import { getLocale, getTheme, getZone } from '@/lib/i18n/locale';
+import { LocaleProvider } from '@/lib/core/i18n/client';
+import { getLocale, getTheme, getZone } from '@/lib/core/i18n/locale';
 import './globals.css';
 
 export const metadata: Metadata = { title: { default: 'DolphinDB Deck', template: '%s · DolphinDB Deck' } };

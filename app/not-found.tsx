@@ -1,6 +1,6 @@
 import { buttonClass } from '@/components/ui/button';
 import { EmptyState } from '@/components/ui/panel';
-import { getT } from '@/lib/i18n/locale';
+import { getT } from '@/lib/core/i18n/locale';
 
 // Uses a plain link because this page belongs to the root: `Link` would add its code twice to every page's first
 // load.

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import type { SshTarget } from '@/lib/ssh/types';
+import type { SshTarget } from '@/lib/protocols/ssh/types';
 import { makePlaybook, runPlaybook, STYLES } from './ansible';
 import { onEach, targets } from './hosts';
 import { line, median, seconds, verdict } from './measure';

@@ -1,7 +1,7 @@
 // Writes to Deck's database until it is killed, and prints the acknowledged writes to stdout.
 // argv: the number of transactions after which it counts its open files again.
 import { readdirSync } from 'node:fs';
-import { db } from '@/lib/db/client';
+import { db } from '@/lib/platform/db/client';
 
 const many = Number(process.argv[2]);
 const hands = 4;

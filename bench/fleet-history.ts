@@ -1,6 +1,6 @@
-import { db } from '@/lib/db/client';
-import { insertSamples } from '@/lib/db/insert-samples';
-import { metricNames } from '@/lib/dolphindb/perf-columns';
+import { metricNames } from '@/lib/core/perf-columns';
+import { db } from '@/lib/platform/db/client';
+import { insertSamples } from '@/lib/platform/db/insert-samples';
 
 const AUDIT_ROWS = 1_000_000;
 const numbers = (count: number): string =>

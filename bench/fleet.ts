@@ -1,8 +1,8 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
-import { db } from '@/lib/db/client';
-import { sealStored } from '@/lib/db/seal-stored';
+import { db } from '@/lib/platform/db/client';
+import { sealStored } from '@/lib/platform/db/seal-stored';
 import { storeCluster } from '@/lib/testing/rows';
 import { databaseEnv } from '@/lib/testing/test-database';
 import { arrange } from '../e2e/support/arrange';

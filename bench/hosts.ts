@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
-import { connectHost } from '@/lib/ssh/connect';
-import { probeHostKey } from '@/lib/ssh/host-key';
-import type { HostConnection, SshTarget } from '@/lib/ssh/types';
+import { connectHost } from '@/lib/protocols/ssh/connect';
+import { probeHostKey } from '@/lib/protocols/ssh/host-key';
+import type { HostConnection, SshTarget } from '@/lib/protocols/ssh/types';
 
 /** Returns a variable of the sandbox that this process runs in. Throws if it is not set. */
 export function sandbox(name: string): string {

@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import { chromium } from '@playwright/test';
-import { typedPassword } from '@/lib/clusters/console-account';
-import { db } from '@/lib/db/client';
-import { openSession } from '@/lib/dolphindb/session';
+import { typedPassword } from '@/lib/cluster/records/console-account';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { nodesOf } from '@/lib/core/topology/nodes';
+import { db } from '@/lib/platform/db/client';
+import { openSession } from '@/lib/protocols/dolphindb/session';
 import { storeCluster } from '@/lib/testing/rows';
-import { defaultHaSpec } from '@/lib/topology/defaults';
-import { nodesOf } from '@/lib/topology/nodes';
 import { int, intVector, longVector, stringVector, table } from '../e2e/sandbox/standin/script/values';
 import { okAnswer } from '../e2e/sandbox/standin/wire';
 import { arrange } from '../e2e/support/arrange';

@@ -1,6 +1,6 @@
 import { createHmac, randomBytes } from 'node:crypto';
-import { db } from '@/lib/db/client';
-import { derivedKey } from '@/lib/secrets/seal';
+import { db } from '@/lib/platform/db/client';
+import { derivedKey } from '@/lib/platform/secrets/seal';
 import { newDataDir } from '@/lib/testing/empty-database';
 import { administrator } from '../e2e/support/arrange';
 import { type Deck, startDeck } from '../e2e/support/server';

@@ -1,12 +1,12 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { db } from '@/lib/db/client';
+import { ClusterSpec } from '@/lib/core/topology/spec';
 import { deploy } from '@/lib/operations/deploy/operation';
 import { begin } from '@/lib/operations/operation';
-import { registerOperations } from '@/lib/operations/register';
 import { wireSources } from '@/lib/operations/sources';
+import { db } from '@/lib/platform/db/client';
+import { registerOperations } from '@/lib/registry/register';
 import { startEngine } from '@/lib/runs/boot';
 import { stopEngine } from '@/lib/runs/shutdown';
-import { ClusterSpec } from '@/lib/topology/spec';
 
 const DEPLOY_MS = 300_000;
 

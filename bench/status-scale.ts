@@ -2,7 +2,7 @@ import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
-import { db } from '@/lib/db/client';
+import { db } from '@/lib/platform/db/client';
 import { storeCluster } from '@/lib/testing/rows';
 import { administrator, arrange } from '../e2e/support/arrange';
 import { benchScroll } from './scroll';

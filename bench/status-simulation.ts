@@ -1,6 +1,6 @@
 import { createServer } from 'node:http';
 import { WebSocketServer } from 'ws';
-import type { ClusterSpec, NodeSpec } from '@/lib/topology/spec';
+import type { ClusterSpec, NodeSpec } from '@/lib/core/topology/spec';
 import { type Column, string, T, table, type Value, vectorOf } from '../e2e/sandbox/standin/script/values';
 import { errorAnswer, okAnswer, parseRequest } from '../e2e/sandbox/standin/wire';
 

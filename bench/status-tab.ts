@@ -1,7 +1,7 @@
 import { type ClientRequest, type IncomingMessage, request } from 'node:http';
 import { createGunzip } from 'node:zlib';
-import type { ClusterStatus, NodeHealth } from '@/lib/status/types';
-import { applyDelta, type LiveEvents, readSnapshot } from '@/lib/status/wire';
+import type { ClusterStatus, NodeHealth } from '@/lib/monitoring/status/types';
+import { applyDelta, type LiveEvents, readSnapshot } from '@/lib/monitoring/status/wire';
 
 /** Reads the live stream as a browser tab does, and counts the bytes received. */
 export class Tab {

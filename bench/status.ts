@@ -1,6 +1,6 @@
-import { db } from '@/lib/db/client';
-import { startNodes } from '@/lib/dolphindb/nodes';
-import { withLeader } from '@/lib/dolphindb/with-leader';
+import { db } from '@/lib/platform/db/client';
+import { startNodes } from '@/lib/protocols/dolphindb/nodes';
+import { withLeader } from '@/lib/protocols/dolphindb/with-leader';
 import { arrange, readyDraft } from '../e2e/support/arrange';
 import { fault, onHost, processesOf } from '../e2e/support/hosts';
 import { benchData, benchDeck } from './status-deck';

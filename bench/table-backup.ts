@@ -1,9 +1,9 @@
-import { db } from '@/lib/db/client';
 import { begin } from '@/lib/operations/operation';
-import { tableBackup } from '@/lib/operations/table-backup/operation';
+import { db } from '@/lib/platform/db/client';
 import { startEngine } from '@/lib/runs/boot';
 import { getRunView } from '@/lib/runs/queries';
 import { stopEngine } from '@/lib/runs/shutdown';
+import { tableBackup } from '@/lib/table-backups/backup/operation';
 import { newPolicy } from '@/lib/testing/table-backups';
 import { arrange, readyDraft } from '../e2e/support/arrange';
 import { Client } from '../e2e/support/client';

@@ -4,13 +4,13 @@ import { once } from 'node:events';
 import { mkdtemp, open, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { resolveLayout } from '@/lib/clusters/resolve-cluster';
-import { setSources } from '@/lib/clusters/sources';
+import { resolveLayout } from '@/lib/cluster/records/resolve-cluster';
+import { setSources } from '@/lib/cluster/records/sources';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { installStages } from '@/lib/operations/deploy/plan';
-import { connectHost } from '@/lib/ssh/connect';
-import type { HostConnection, SshTarget } from '@/lib/ssh/types';
+import { connectHost } from '@/lib/protocols/ssh/connect';
+import type { HostConnection, SshTarget } from '@/lib/protocols/ssh/types';
 import { mustRun } from '@/lib/testing/run-plan';
-import { defaultHaSpec } from '@/lib/topology/defaults';
 import { onEach, sandbox, targets } from './hosts';
 import { line, median, seconds, verdict } from './measure';
 

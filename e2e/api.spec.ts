@@ -40,7 +40,7 @@ async function clientFrom(url: string, token: string) {
 }
 
 async function commandFor(url: string, token: string) {
-  const main = await bundled('lib/cli/main.ts');
+  const main = await bundled('lib/entry/cli/main.ts');
   return (line: string, ...more: string[]) => {
     const env = { ...process.env, DECK_URL: url, DECK_TOKEN: token };
     const args = ['--conditions=react-server', main, ...line.split(' '), ...more];

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Browser, Page } from '@playwright/test';
 import pMap from 'p-map';
-import type { RevisionSummary } from '@/lib/revisions/types';
+import type { RevisionSummary } from '@/lib/cluster/revisions/types';
 import { leaderSite } from './faults/cluster.ts';
 import { found, needlesOf } from './faults/needles.ts';
 import { planted, runningCluster, viewer } from './support/arrange.ts';

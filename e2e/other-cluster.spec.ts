@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import path from 'node:path';
 import { createClient, type InValue } from '@libsql/client';
 import pMap from 'p-map';
-import { keyOf } from '@/lib/finding';
+import { keyOf } from '@/lib/core/finding';
 import { leaderSite } from './faults/cluster.ts';
 import { runningCluster } from './support/arrange.ts';
 import { groupLines } from './support/config.ts';
@@ -31,11 +31,16 @@ function inDeck(dataDir: string, name: string, from: string, expression: string)
 
 /** Encrypts the account's password for the cluster. */
 const sealedPassword = (dataDir: string) =>
-  inDeck(dataDir, 'seal', '@/lib/secrets/seal', `seal('123456', 'cluster:${solo.id}:consolePassword')`);
+  inDeck(
+    dataDir,
+    'seal',
+    '@/lib/platform/secrets/seal',
+    `seal('123456', 'cluster:${solo.id}:consolePassword')`,
+  );
 
 /** Returns every kind of operation that pages can request. */
 const kindsOf = (dataDir: string) =>
-  inDeck(dataDir, 'operations', '@/lib/operations/kinds', 'Object.keys(operations).join()').split(',');
+  inDeck(dataDir, 'operations', '@/lib/registry/kinds', 'Object.keys(operations).join()').split(',');
 
 /** Adds a second cluster with the same hosts, ports and aliases to the inventory, as a Deck without port checks would have allowed. */
 async function addTwin(dataDir: string, clusterId: string): Promise<void> {

@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import path from 'node:path';
 import { expect, test } from '@playwright/test';
-import { loadIntoPostgresql } from '../lib/db/postgresql/load.ts';
+import { loadIntoPostgresql } from '../lib/platform/db/postgresql/load.ts';
 import { newDataDir } from '../lib/testing/empty-database.ts';
 import { POSTGRESQL_PASSWORD, startPostgresql } from '../lib/testing/postgresql.ts';
 import { startInstance } from './standby/decks.ts';

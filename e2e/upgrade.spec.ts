@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import type { Page } from '@playwright/test';
-import { BackupManifest } from '../lib/operations/backup/manifest.ts';
+import { BackupManifest } from '../lib/operations/metadata-backup/manifest.ts';
 import { runningCluster, viewer } from './support/arrange.ts';
 import { findings, findingsInBothThemes } from './support/findings.ts';
 import { hosts, onEveryHost, onHost, processesOf, sandbox } from './support/hosts.ts';

@@ -1,7 +1,7 @@
 // Test files that mock no module share a process, so Deck loads only once (ADR 023). This resets each file's state
 // when it finishes.
 import { afterAll, vi } from 'vitest';
-import { closeAll } from '@/lib/shutdown';
+import { closeAll } from '@/lib/core/async/shutdown';
 
 const env = { ...process.env };
 

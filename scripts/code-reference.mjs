@@ -9,7 +9,7 @@ import { root } from './prepare.mjs';
 const NOTES = 'scripts/code-notes.json';
 /** What to do about a code's messages that have no remedy in the source. */
 const REMEDIES = 'scripts/code-remedies.json';
-const SERVER_CODES = 'lib/diagnosis/error-codes.json';
+const SERVER_CODES = 'lib/core/diagnosis/error-codes.json';
 
 const PAGES = {
   en: {

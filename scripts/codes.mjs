@@ -73,7 +73,7 @@ function variantsAt(ref, code, trail = []) {
 /** In a message, "… …" reads as one value. A remedy keeps both, as they may be arguments of a command. */
 function readable({ en, zh }, file) {
   // In a log signature, $1 stands for text from the log.
-  const filled = (text) => (file.startsWith('lib/diagnosis/') ? text.replaceAll('$1', '…') : text);
+  const filled = (text) => (file.startsWith('lib/core/diagnosis/') ? text.replaceAll('$1', '…') : text);
   const [english, chinese] = [en, zh].map((text) => filled(text).replace(/…( …)+/g, '…'));
   return { en: english, zh: chinese };
 }

@@ -6,7 +6,7 @@ type Text = { en: string; zh: string };
 type Entry = { code: string; message: Text; remedy?: Text };
 
 const codesOf = (source: string, others = {}): Entry[] =>
-  codesIn(new Map(Object.entries({ 'lib/diagnosis/x.ts': source, ...others })));
+  codesIn(new Map(Object.entries({ 'lib/core/diagnosis/x.ts': source, ...others })));
 const linesOf = (source: string, others = {}) =>
   codesOf(source, others).map(({ code, message, remedy }) =>
     [code, message?.en, message?.zh, remedy?.en].filter(Boolean).join(' | '),
@@ -33,9 +33,9 @@ test('an error code gets the message from the table entry that it references, no
 });
 
 test('a message is found through an imported helper and a spread', () => {
-  const source = `import { text } from '@/lib/text';
+  const source = `import { text } from '@/lib/core/text';
     new AppError('A-B', { ...text('No route.', '不通。'), ...detail, remedy: text('Retry.', '重试。') });`;
-  const others = { 'lib/text.ts': 'export const text = (en, zh) => ({ en, zh });' };
+  const others = { 'lib/core/text.ts': 'export const text = (en, zh) => ({ en, zh });' };
   expect(linesOf(source, others)).toEqual(['A-B | No route. | 不通。 | Retry.']);
 });
 

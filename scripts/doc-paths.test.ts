@@ -7,9 +7,9 @@ import { missingPaths, namedPaths } from './doc-paths.mjs';
 const names = (text: string) => namedPaths('docs/page.md', text).map(({ name }) => name);
 
 test('finds links and inline code that starts with a repository folder', () => {
-  expect(names('see [it](../README.md#use), `lib/ssh/pool.ts` and `e2e/sandbox`')).toEqual([
+  expect(names('see [it](../README.md#use), `lib/protocols/ssh/pool.ts` and `e2e/sandbox`')).toEqual([
     '../README.md#use',
-    'lib/ssh/pool.ts',
+    'lib/protocols/ssh/pool.ts',
     'e2e/sandbox',
   ]);
 });
@@ -24,7 +24,7 @@ test('reports only the paths that do not exist', () => {
   const file = path.join(mkdtempSync(path.join(tmpdir(), 'deck-doc-')), 'page.md');
   writeFileSync(
     file,
-    '`lib/auth/action.ts` `lib/auth/action.ts:3` `lib/**/*.ts` `lib/gone.ts` [x](gone.md) [y](page.md#there)',
+    '`lib/identity/auth/action.ts` `lib/identity/auth/action.ts:3` `lib/**/*.ts` `lib/gone.ts` [x](gone.md) [y](page.md#there)',
   );
   expect(missingPaths([file])).toEqual([
     `${file}: gone.md does not exist`,

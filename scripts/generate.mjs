@@ -27,4 +27,4 @@ writeFileSync(
 );
 await Promise.all(['prisma/schema.prisma', `${SCRATCH}/schema.prisma`].map(generate));
 // Only this file depends on the provider. The types are shared.
-copyFileSync(`${SCRATCH}/client/internal/class.ts`, 'lib/db/generated/internal/class-postgresql.ts');
+copyFileSync(`${SCRATCH}/client/internal/class.ts`, 'lib/platform/db/generated/internal/class-postgresql.ts');

@@ -2,29 +2,32 @@
 import path from 'node:path';
 import { isSource, textOf } from './own-files.mjs';
 
-/** Folders from the top down: each imports only from those after it, and from the single files of `lib`. */
+const within = (area, ...folders) => folders.map((folder) => `${area}/${folder}`);
+
+/** Folders from the top down: each imports only from those after it. A file belongs to the deepest one that holds it. */
 const ORDER = {
   lib: [
-    ['testing', 'cli', 'manual', 'standby', 'api', 'recovery'],
-    ['alerts', 'overview'],
-    ['protection', 'change-control', 'syslog'],
-    ['outages', 'work', 'data', 'query', 'accounts'],
-    ['status', 'logs'],
-    ['operations'],
-    ['offsite', 'restore-points', 'replicas'],
-    ['rollout'],
-    ['revisions', 'compatibility'],
-    ['installations'],
-    ['clusters'],
-    ['runs'],
-    ['packages', 'licences', 'hosts'],
-    ['sign-in', 'tokens', 'auth', 'settings', 'audit', 'announcements'],
-    ['db', 'secrets'],
-    ['format'],
-    ['dolphindb', 'ssh'],
-    ['jobs'],
-    ['diagnosis'],
-    ['lint', 'topology', 'config', 'commands', 'i18n'],
+    'testing',
+    within('entry', 'cli', 'manual', 'api'),
+    within('continuity', 'standby', 'restore'),
+    'alerts',
+    // Schedules start runs and save settings through change control, as a user does.
+    'table-backups/policies',
+    'change-control',
+    'registry',
+    'table-backups',
+    within('table-backups', 'offsite-storage', 'restore-points'),
+    within('workspace', 'jobs', 'data', 'query', 'accounts'),
+    within('monitoring', 'overview', 'outages', 'status', 'logs'),
+    'operations',
+    within('cluster', 'rollout', 'revisions', 'compatibility', 'installations', 'records'),
+    'runs',
+    within('inventory', 'packages', 'licences', 'hosts'),
+    within('identity', 'sign-in', 'tokens', 'auth'),
+    within('platform', 'syslog', 'settings', 'audit', 'announcements', 'db', 'secrets'),
+    within('protocols', 'dolphindb', 'ssh'),
+    within('core', 'format', 'scheduler', 'diagnosis', 'lint', 'topology', 'config', 'commands', 'i18n'),
+    'core',
   ].flat(),
   components: [
     [
@@ -75,13 +78,16 @@ export function importsOf(files, read) {
   );
 }
 
+/** Returns the position in `ORDER` of the deepest folder that holds the file, or -1. */
+function levelOf(file) {
+  const [top, ...rest] = file.split('/');
+  const levels = [2, 1].map((depth) => ORDER[top].indexOf(rest.slice(0, depth).join('/')));
+  return levels.find((level) => level >= 0) ?? -1;
+}
+
 function upwards(from, to) {
-  const [top, folder, inside] = from.split('/');
-  const [otherTop, other, otherInside] = to.split('/');
-  const order = ORDER[top];
-  if (top !== otherTop || !order || folder === other || !otherInside) return false;
-  if (!inside) return true;
-  return order.indexOf(other) < order.indexOf(folder);
+  const [top] = from.split('/');
+  return top in ORDER && to.startsWith(`${top}/`) && levelOf(to) < levelOf(from);
 }
 
 /** Returns one import cycle that leads back to `file`, if there is one. */
@@ -106,11 +112,10 @@ export function orderFaults(imports) {
   const up = pairs
     .filter(([from, to]) => upwards(from, to))
     .map(([from, to]) => `${from}: ${to} is above it (scripts/import-order.mjs)`);
-  const folders = new Set(Object.keys(imports).map((file) => file.split('/').slice(0, 2).join('/')));
-  const unplaced = [...folders]
-    .map((name) => name.split('/'))
-    .filter(([top, folder]) => ORDER[top] && !folder.includes('.') && !ORDER[top].includes(folder))
-    .map(([top, folder]) => `${top}/${folder} has no place in scripts/import-order.mjs`);
+  const homeless = Object.keys(imports).filter((file) => file.split('/')[0] in ORDER && levelOf(file) < 0);
+  const unplaced = [...new Set(homeless.map((file) => path.dirname(file)))].map(
+    (folder) => `${folder} has no place in scripts/import-order.mjs`,
+  );
   const seen = new Set();
   const circles = Object.keys(imports).flatMap((file) => {
     const way = seen.has(file) ? undefined : circle(file, imports);

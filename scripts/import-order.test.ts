@@ -5,21 +5,24 @@ const faults = (texts: Record<string, string>) =>
   orderFaults(importsOf(Object.keys(texts), (file: string) => texts[file] ?? ''));
 
 describe('imports', () => {
-  test('may point to a lower layer, the same folder or a top-level file', () => {
+  test('may point to a lower layer, the same folder or the core', () => {
     expect(
       faults({
-        'lib/alerts/a.ts': "import { b } from '@/lib/status/b';\nimport { d } from './d';",
-        'lib/alerts/d.ts': "import type { Text } from '@/lib/text';",
-        'lib/status/b.ts': '',
-        'lib/text.ts': '',
+        'lib/alerts/a.ts': "import { b } from '@/lib/monitoring/status/b';\nimport { d } from './d';",
+        'lib/alerts/d.ts': "import type { Text } from '@/lib/core/text';",
+        'lib/monitoring/status/b.ts': '',
+        'lib/core/text.ts': '',
       }),
     ).toEqual([]);
   });
 
   test.each([
-    ['up', { 'lib/status/b.ts': "import { a } from '@/lib/alerts/a';", 'lib/alerts/a.ts': '' }],
-    ['out of a single file', { 'lib/text.ts': "import { a } from './db/a';", 'lib/db/a.ts': '' }],
-    ['up at run time', { 'lib/db/b.ts': "await import('@/lib/runs/a')", 'lib/runs/a.ts': '' }],
+    ['up', { 'lib/monitoring/status/b.ts': "import { a } from '@/lib/alerts/a';", 'lib/alerts/a.ts': '' }],
+    [
+      'out of the core',
+      { 'lib/core/text.ts': "import { a } from '../platform/db/a';", 'lib/platform/db/a.ts': '' },
+    ],
+    ['up at run time', { 'lib/platform/db/b.ts': "await import('@/lib/runs/a')", 'lib/runs/a.ts': '' }],
   ])('may not go %s', (_, texts) => {
     expect(faults(texts as unknown as Record<string, string>)).toEqual([
       expect.stringContaining('is above it'),
@@ -29,11 +32,13 @@ describe('imports', () => {
   test('may not form a cycle, and a cycle is reported only once', () => {
     expect(
       faults({
-        'lib/db/a.ts': "import './b';",
-        'lib/db/b.ts': "import './c';",
-        'lib/db/c.ts': "import './a';",
+        'lib/platform/db/a.ts': "import './b';",
+        'lib/platform/db/b.ts': "import './c';",
+        'lib/platform/db/c.ts': "import './a';",
       }),
-    ).toEqual(['in a circle: lib/db/a.ts → lib/db/b.ts → lib/db/c.ts → lib/db/a.ts']);
+    ).toEqual([
+      'in a circle: lib/platform/db/a.ts → lib/platform/db/b.ts → lib/platform/db/c.ts → lib/platform/db/a.ts',
+    ]);
   });
 
   test('fail the check if a folder is missing from the layer order', () => {

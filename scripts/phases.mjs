@@ -44,7 +44,7 @@ const SUITES = [
   },
   {
     suite: 'postgresql',
-    has: /^lib\/(runs\/(active|engine|log|pause-request)|auth\/sign-in|alerts\/alerts|audit\/export|status\/history)\.int\.test\.ts$/,
+    has: /^lib\/(runs\/(active|engine|log|pause-request)|identity\/auth\/sign-in|alerts\/alerts|platform\/audit\/export|monitoring\/status\/history)\.int\.test\.ts$/,
     needs: ['client', 'debian'],
     part: 'integration',
     command: (files) => ['env', 'DECK_TEST_DATABASE=postgresql', ...sandbox, ...vitest('integration', files)],
@@ -90,7 +90,7 @@ const SLOW = [
   'e2e/production.int.test.ts',
   'e2e/upgrade-faults/cells.int.test.ts',
   'lib/operations/nodes/unfinished-change.int.test.ts',
-  'lib/rollout/mixed-launchers.int.test.ts',
+  'lib/cluster/rollout/mixed-launchers.int.test.ts',
 ];
 
 /** Durations of the files that take 20 seconds or more while other workers run. Every check's reports contain these timings. */

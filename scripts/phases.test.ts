@@ -7,10 +7,10 @@ import { phases, skippedIn } from './phases.mjs';
 import { runsOnShipped } from './shipped-node.mjs';
 
 const work = dirForFile('deck-phases-');
-const S3 = 'lib/offsite/offsite.int.test.ts';
+const S3 = 'lib/table-backups/offsite-storage/offsite.int.test.ts';
 const SOCKETS = 'scripts/tls.test.ts';
 const PURE = 'scripts/results.test.ts';
-const FILES = [S3, 'lib/audit/export.int.test.ts', SOCKETS, PURE];
+const FILES = [S3, 'lib/platform/audit/export.int.test.ts', SOCKETS, PURE];
 const missing = () => undefined;
 
 test.each([undefined, 'verify', 'unit', 'integration', 'e2e'])(

@@ -74,7 +74,7 @@ export function installPackages() {
 
 export function generateClient() {
   const schema = readFileSync(path.join(root, 'prisma/schema.prisma'), 'utf8');
-  if (!existsSync(path.join(root, 'lib/db/generated/internal/class-postgresql.ts')))
+  if (!existsSync(path.join(root, 'lib/platform/db/generated/internal/class-postgresql.ts')))
     writeFileSync(path.join(root, 'node_modules/.deck-generated'), '');
   stamped('node_modules/.deck-generated', digest([schema]), () =>
     run(process.execPath, ['scripts/generate.mjs', '--quiet']),

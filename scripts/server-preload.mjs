@@ -13,7 +13,7 @@ const options = {
   deckUrl: process.env.DECK_URL ?? 'http://localhost:3000',
   behindProxy: process.env.DECK_TRUST_PROXY === '1',
 };
-/** A Deck that is not the active one responds without Next (lib/standby/notice.ts). */
+/** A Deck that is not the active one responds without Next (lib/continuity/standby/notice.ts). */
 const unlessNotice = (listener) => (request, response) =>
   (globalThis.deckNotice ?? listener)(request, response);
 const create = http.createServer;

@@ -51,7 +51,7 @@ const log = (/** @type {30 | 40 | 50} */ level, /** @type {string} */ msg) =>
 function reportExpiry(expires) {
   const left = expires.getTime() - Date.now();
   const isDue = left < WARN_DAYS * DAY_MS;
-  // For the console and /metrics (lib/status/own-state.ts).
+  // For the console and /metrics (lib/monitoring/status/own-state.ts).
   globalThis.deckCertificate = { expires, isDue };
   if (isDue)
     log(

@@ -49,7 +49,7 @@ const CHECKS = {
   'paths in the documents': async () => missingPaths(ownFiles()).join('\n'),
   'anchors in the documents': async () => anchorFaults(ownFiles(), textOf).join('\n'),
   'manual in both languages': async () =>
-    languageFaults(ownFiles(), JSON.parse(textOf('lib/manual/pages.json'))).join('\n'),
+    languageFaults(ownFiles(), JSON.parse(textOf('lib/entry/manual/pages.json'))).join('\n'),
   'reference of codes': async () => codeReferenceFaults(ownFiles()).join('\n'),
   'citations in comments': async () => citationFaults(ownFiles(), textOf).join('\n'),
   'no machine paths': async () => machinePaths(ownFiles()).join('\n'),

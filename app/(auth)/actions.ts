@@ -1,11 +1,11 @@
 'use server';
 
 import { redirect } from 'next/navigation';
-import { createFirstAdministrator } from '@/lib/auth/create-user';
-import { requireSafeName } from '@/lib/auth/setup-name';
-import { needsSetupToken, requireSetupToken } from '@/lib/auth/setup-token';
-import { type PublicError, publicError } from '@/lib/http';
-import { SignInInput, signIn } from '@/lib/sign-in/sign-in';
+import { type PublicError, publicError } from '@/lib/core/http/http';
+import { createFirstAdministrator } from '@/lib/identity/auth/create-user';
+import { requireSafeName } from '@/lib/identity/auth/setup-name';
+import { needsSetupToken, requireSetupToken } from '@/lib/identity/auth/setup-token';
+import { SignInInput, signIn } from '@/lib/identity/sign-in/sign-in';
 
 export interface AuthFormState {
   error?: PublicError;

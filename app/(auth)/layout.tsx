@@ -2,8 +2,8 @@ import { headers } from 'next/headers';
 import type { ReactNode } from 'react';
 import { AddressNotice } from '@/components/shell/address-notice';
 import { Preferences } from '@/components/shell/preferences';
-import { env } from '@/lib/env';
-import { deckVersion } from '@/lib/version';
+import { env } from '@/lib/core/env';
+import { deckVersion } from '@/lib/core/version';
 import { hostOf } from '@/scripts/own-origin.mjs';
 
 export default async function AuthLayout({ children }: { children: ReactNode }) {

@@ -1,7 +1,7 @@
 'use server';
 
 import { redirect } from 'next/navigation';
-import { signOut } from '@/lib/auth/sign-out';
+import { signOut } from '@/lib/identity/auth/sign-out';
 
 export async function signOutAction(): Promise<void> {
   await signOut();

@@ -8,16 +8,16 @@ import { Nav } from '@/components/shell/nav';
 import { Preferences } from '@/components/shell/preferences';
 import { RestoreNotice } from '@/components/shell/restore-notice';
 import { UserMenu } from '@/components/shell/user-menu';
-import { needsFirstUser } from '@/lib/auth/create-user';
-import { currentUser } from '@/lib/auth/session';
-import { visibleProblems } from '@/lib/clusters/connection-problems';
-import { getT } from '@/lib/i18n/locale';
-import { heldItems } from '@/lib/recovery/held-items';
-import { roleNames } from '@/lib/roles';
-import { restoreHold } from '@/lib/settings/restore-hold';
-import { ownState } from '@/lib/status/own-state';
-import { liveNow } from '@/lib/status/status';
-import { deckVersion } from '@/lib/version';
+import { visibleProblems } from '@/lib/cluster/records/connection-problems';
+import { heldItems } from '@/lib/continuity/restore/held-items';
+import { getT } from '@/lib/core/i18n/locale';
+import { roleNames } from '@/lib/core/roles';
+import { deckVersion } from '@/lib/core/version';
+import { needsFirstUser } from '@/lib/identity/auth/create-user';
+import { currentUser } from '@/lib/identity/auth/session';
+import { ownState } from '@/lib/monitoring/status/own-state';
+import { liveNow } from '@/lib/monitoring/status/status';
+import { restoreHold } from '@/lib/platform/settings/restore-hold';
 import { signOutAction } from './actions';
 
 export default async function ConsoleLayout({ children }: { children: ReactNode }) {

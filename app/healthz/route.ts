@@ -1,5 +1,5 @@
-import { healthz } from '@/lib/status/healthz';
-import { deckVersion } from '@/lib/version';
+import { deckVersion } from '@/lib/core/version';
+import { healthz } from '@/lib/monitoring/status/healthz';
 
 /** For load balancers and supervisors: 200 when Deck works, 503 when a part of it does not. */
 export async function GET(): Promise<Response> {

@@ -1,13 +1,13 @@
 import { channelMetricsText } from '@/lib/alerts/channel-metrics';
-import { toResponse } from '@/lib/http';
-import { jobMetricsText } from '@/lib/jobs/metrics';
-import { protectionMetricsText } from '@/lib/protection/metrics';
-import { offsiteMetricsText } from '@/lib/protection/offsite';
-import { replicaMetricsText } from '@/lib/replicas/metrics';
-import { isMetricsToken, presentedToken } from '@/lib/settings/metrics-token';
-import { ownMetricsText } from '@/lib/status/own-metrics';
-import { metricsText, metricsType } from '@/lib/status/prometheus';
-import { forwardingMetricsText } from '@/lib/syslog/metrics';
+import { toResponse } from '@/lib/core/http/http';
+import { jobMetricsText } from '@/lib/core/scheduler/metrics';
+import { ownMetricsText } from '@/lib/monitoring/status/own-metrics';
+import { metricsText, metricsType } from '@/lib/monitoring/status/prometheus';
+import { replicaMetricsText } from '@/lib/operations/replicas/health/metrics';
+import { isMetricsToken, presentedToken } from '@/lib/platform/settings/metrics-token';
+import { forwardingMetricsText } from '@/lib/platform/syslog/metrics';
+import { protectionMetricsText } from '@/lib/table-backups/policies/metrics';
+import { offsiteMetricsText } from '@/lib/table-backups/policies/offsite';
 
 /** Prometheus metrics of Deck and all nodes. Responds 401 if the token is wrong or none has been created. */
 export async function GET(request: Request): Promise<Response> {

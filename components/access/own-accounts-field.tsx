@@ -1,7 +1,7 @@
 'use client';
 
 import { SelectField } from '@/components/ui/field';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 
 interface Props {
   on: boolean;

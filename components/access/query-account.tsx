@@ -8,8 +8,8 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import { Panel } from '@/components/ui/panel';
-import { useT } from '@/lib/i18n/client';
-import type { OwnAccountsInput, OwnLoginInput } from '@/lib/query/own-account';
+import { useT } from '@/lib/core/i18n/client';
+import type { OwnAccountsInput, OwnLoginInput } from '@/lib/workspace/query/own-account';
 import { OwnAccountsField } from './own-accounts-field';
 
 /** Asks for the user's own DolphinDB account. */

@@ -4,10 +4,10 @@ import { useId, useState } from 'react';
 import { TextField } from '@/components/ui/field';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
-import { rights } from '@/lib/accounts/rights';
-import { deeds, tableAccess } from '@/lib/accounts/table-access';
-import type { ClusterAccounts } from '@/lib/accounts/types';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import { rights } from '@/lib/workspace/accounts/rights';
+import { deeds, tableAccess } from '@/lib/workspace/accounts/table-access';
+import type { ClusterAccounts } from '@/lib/workspace/accounts/types';
 import { useObjects, Verdict } from './rights-of';
 
 /** Each account's permissions on one table, and the group that grants them. */

@@ -6,8 +6,8 @@ import type { Action } from '@/components/form/use-action';
 import { CheckboxField, TextField } from '@/components/ui/field';
 import { NewPasswordField } from '@/components/ui/new-password-field';
 import { toggled } from '@/components/ui/toggled';
-import type { NewAccount, NewPassword } from '@/lib/accounts/types';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { NewAccount, NewPassword } from '@/lib/workspace/accounts/types';
 
 const passwordHelp = {
   en: '8 to 20 characters, no spaces. Some clusters also require a capital letter and a symbol.',

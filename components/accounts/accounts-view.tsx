@@ -10,6 +10,7 @@ import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
+import { useT } from '@/lib/core/i18n/client';
 import type {
   AccountRef,
   ClusterAccount,
@@ -17,8 +18,7 @@ import type {
   NewAccount,
   NewPassword,
   RightChange,
-} from '@/lib/accounts/types';
-import { useT } from '@/lib/i18n/client';
+} from '@/lib/workspace/accounts/types';
 import { AccessPanel } from './access-panel';
 import { AddAccount, ResetPassword } from './account-forms';
 import { EndAccount, type Ending } from './end-account';

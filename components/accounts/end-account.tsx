@@ -2,8 +2,8 @@
 
 import { RemoveDialog } from '@/components/form/remove-dialog';
 import type { Action } from '@/components/form/use-action';
-import type { AccountRef } from '@/lib/accounts/types';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { AccountRef } from '@/lib/workspace/accounts/types';
 
 const words = {
   remove: {

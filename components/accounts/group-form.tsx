@@ -5,8 +5,8 @@ import { ActionForm } from '@/components/form/action-form';
 import type { Action } from '@/components/form/use-action';
 import { CheckboxField, TextField } from '@/components/ui/field';
 import { toggled } from '@/components/ui/toggled';
-import type { ClusterAccounts, GroupInput } from '@/lib/accounts/types';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { ClusterAccounts, GroupInput } from '@/lib/workspace/accounts/types';
 
 interface Props {
   clusterId: string;

@@ -8,8 +8,8 @@ import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
-import type { AccountRef, ClusterAccounts, GroupInput } from '@/lib/accounts/types';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { AccountRef, ClusterAccounts, GroupInput } from '@/lib/workspace/accounts/types';
 import { GroupForm } from './group-form';
 import { Rights } from './rights-of';
 

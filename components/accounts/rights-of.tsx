@@ -8,11 +8,11 @@ import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { SelectField, TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
-import { rights as known, knownRight, type RightName } from '@/lib/accounts/rights';
-import type { AccountRight, RightChange } from '@/lib/accounts/types';
-import type { DataList } from '@/lib/data/types';
-import { useT } from '@/lib/i18n/client';
-import { counted, type Text } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import { counted, type Text } from '@/lib/core/text';
+import { rights as known, knownRight, type RightName } from '@/lib/workspace/accounts/rights';
+import type { AccountRight, RightChange } from '@/lib/workspace/accounts/types';
+import type { DataList } from '@/lib/workspace/data/types';
 
 export function Verdict({ allowed }: { allowed: boolean }) {
   const t = useT();

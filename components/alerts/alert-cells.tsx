@@ -5,9 +5,9 @@ import { Link } from '@/components/ui/link';
 import { kinds } from '@/lib/alerts/kinds';
 import type { AlertRow } from '@/lib/alerts/view';
 import { severityNames } from '@/lib/alerts/words';
-import { useT } from '@/lib/i18n/client';
-import { lineHead } from '@/lib/logs/format';
-import type { Text } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
+import { lineHead } from '@/lib/monitoring/logs/format';
 import { severityTones } from './words';
 
 export function SeverityBadge({ severity }: Pick<AlertRow, 'severity'>) {

@@ -3,7 +3,7 @@
 import type { ChannelRow } from '@/lib/alerts/channel-schemas';
 import { mailAdvice } from '@/lib/alerts/mail-advice';
 import { webhookAdvice } from '@/lib/alerts/webhook-advice';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 
 /** Names the setting to change, if a channel's answer is a known symptom. */
 export function ChannelAdvice({ kind, answer }: { kind: ChannelRow['kind']; answer: string }) {

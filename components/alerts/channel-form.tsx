@@ -8,7 +8,7 @@ import { CheckboxField, SelectField, TextField } from '@/components/ui/field';
 import { WordOptions } from '@/components/ui/word-options';
 import type { ChannelInput, ChannelRow } from '@/lib/alerts/channel-schemas';
 import { severities } from '@/lib/alerts/types';
-import { useLocale, useT } from '@/lib/i18n/client';
+import { useLocale, useT } from '@/lib/core/i18n/client';
 import { type ChannelDraft, draftOf, inputOf } from './channel-draft';
 import { EmailFields } from './email-fields';
 import { WebhookFields } from './webhook-fields';

@@ -6,7 +6,7 @@ import { Table, Td } from '@/components/ui/table';
 import { useWhen } from '@/components/ui/time';
 import type { ChannelRow } from '@/lib/alerts/channel-schemas';
 import type { Severity } from '@/lib/alerts/types';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import { EnabledBadge } from './alert-cells';
 import { ChannelAdvice } from './channel-advice';
 import { languageNames, leastNames, presetNames } from './words';

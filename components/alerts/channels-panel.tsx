@@ -11,7 +11,7 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import type { ChannelInput, ChannelRow, Outcome } from '@/lib/alerts/channel-schemas';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import { ChannelAdvice } from './channel-advice';
 import { ChannelForm } from './channel-form';
 import { ChannelTable } from './channel-table';

@@ -3,8 +3,8 @@
 import { fieldsOf } from '@/components/form/fields-of';
 import { SelectField, TextAreaField, TextField } from '@/components/ui/field';
 import { WordOptions } from '@/components/ui/word-options';
-import { useT } from '@/lib/i18n/client';
-import { hostFieldProblem } from '@/lib/symptoms';
+import { useT } from '@/lib/core/i18n/client';
+import { hostFieldProblem } from '@/lib/core/symptoms';
 import type { ChannelDraft, PartProps } from './channel-draft';
 import { SecretField } from './secret-field';
 import { tlsNames } from './words';

@@ -6,7 +6,7 @@ import { kinds } from '@/lib/alerts/kinds';
 import { alertKinds, severities } from '@/lib/alerts/types';
 import type { HistoryFilter } from '@/lib/alerts/view';
 import { severityNames } from '@/lib/alerts/words';
-import { getT } from '@/lib/i18n/locale';
+import { getT } from '@/lib/core/i18n/locale';
 
 interface Props {
   filter: HistoryFilter;

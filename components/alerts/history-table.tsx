@@ -6,9 +6,9 @@ import { EmptyState } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import type { AlertRow } from '@/lib/alerts/view';
-import { actorName } from '@/lib/format/actor-name';
-import { span } from '@/lib/format/when';
-import { useT } from '@/lib/i18n/client';
+import { actorName } from '@/lib/core/format/actor-name';
+import { span } from '@/lib/core/format/when';
+import { useT } from '@/lib/core/i18n/client';
 import { AlertWords, ClusterLink, SeverityBadge, SubjectLink } from './alert-cells';
 
 function lasted({ raisedAt, clearedAt }: AlertRow) {

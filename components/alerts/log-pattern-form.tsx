@@ -10,7 +10,7 @@ import { WordOptions } from '@/components/ui/word-options';
 import type { LogPattern, PatternInput } from '@/lib/alerts/log-patterns';
 import { severities } from '@/lib/alerts/types';
 import { severityNames } from '@/lib/alerts/words';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 
 export interface ClusterNodes {
   id: string;

@@ -14,8 +14,8 @@ import { EmptyState, Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import { useWhen } from '@/components/ui/time';
 import type { AlertRow, OpenAlerts } from '@/lib/alerts/view';
-import { span } from '@/lib/format/when';
-import { useT } from '@/lib/i18n/client';
+import { span } from '@/lib/core/format/when';
+import { useT } from '@/lib/core/i18n/client';
 import { AlertWords, ClusterLink, SeverityBadge, SilenceLink, SubjectLink } from './alert-cells';
 
 type Acknowledge = Action<{ id: string }, void>;

@@ -8,7 +8,7 @@ import { WordOptions } from '@/components/ui/word-options';
 import { kinds } from '@/lib/alerts/kinds';
 import { type Rule, type Severity, severities } from '@/lib/alerts/types';
 import { severityNames } from '@/lib/alerts/words';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 
 export type SaveRule = Action<Rule, void>;
 

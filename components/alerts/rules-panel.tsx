@@ -10,7 +10,7 @@ import { Table, Td } from '@/components/ui/table';
 import { kinds } from '@/lib/alerts/kinds';
 import type { RuleRow } from '@/lib/alerts/rules';
 import type { AlertKind } from '@/lib/alerts/types';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import { EnabledBadge, SeverityBadge } from './alert-cells';
 import { RuleForm, type SaveRule } from './rule-form';
 

@@ -1,7 +1,7 @@
 'use client';
 
 import { NewPasswordField } from '@/components/ui/new-password-field';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 
 interface Props {
   label: string;

@@ -8,7 +8,7 @@ import { NamedOptions, SelectField, TextField } from '@/components/ui/field';
 import { kinds } from '@/lib/alerts/kinds';
 import type { SilenceInput } from '@/lib/alerts/silences';
 import { type AlertKind, alertKinds } from '@/lib/alerts/types';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 
 export interface SilenceChoices {
   /** The clusters whose alerts the user may silence. */

@@ -12,8 +12,8 @@ import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import { kinds } from '@/lib/alerts/kinds';
 import type { SilenceRow } from '@/lib/alerts/silences';
-import { actorName } from '@/lib/format/actor-name';
-import { useT } from '@/lib/i18n/client';
+import { actorName } from '@/lib/core/format/actor-name';
+import { useT } from '@/lib/core/i18n/client';
 import { type SilenceChoices, SilenceForm } from './silence-form';
 
 interface Props extends SilenceChoices {

@@ -3,8 +3,8 @@
 import { fieldsOf } from '@/components/form/fields-of';
 import { SelectField, TextField } from '@/components/ui/field';
 import { WordOptions } from '@/components/ui/word-options';
-import { useT } from '@/lib/i18n/client';
-import type { Text } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 import type { ChannelDraft, PartProps } from './channel-draft';
 import { SecretField } from './secret-field';
 import { presetNames } from './words';

@@ -1,7 +1,7 @@
 import type { Tone } from '@/components/ui/badge';
 import type { Preset, tlsModes } from '@/lib/alerts/channel-schemas';
 import type { Severity } from '@/lib/alerts/types';
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
 
 export const severityTones: Record<Severity, Tone> = {
   critical: 'failed',

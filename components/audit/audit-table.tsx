@@ -4,11 +4,11 @@ import { Link } from '@/components/ui/link';
 import { EmptyState } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
-import { outcomeWords } from '@/lib/audit/outcomes';
-import type { AuditFilter, AuditRow } from '@/lib/audit/queries';
-import { auditPairs, auditSentence } from '@/lib/audit/sentences';
-import { actorName } from '@/lib/format/actor-name';
-import { getLocale, getT } from '@/lib/i18n/locale';
+import { actorName } from '@/lib/core/format/actor-name';
+import { getLocale, getT } from '@/lib/core/i18n/locale';
+import { outcomeWords } from '@/lib/platform/audit/outcomes';
+import type { AuditFilter, AuditRow } from '@/lib/platform/audit/queries';
+import { auditPairs, auditSentence } from '@/lib/platform/audit/sentences';
 import { addressOf, outcomeTones } from './words';
 
 async function Row({ row }: { row: AuditRow }) {

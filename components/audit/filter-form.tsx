@@ -3,10 +3,10 @@ import { Button, buttonClass } from '@/components/ui/button';
 import { SelectField, TextField } from '@/components/ui/field';
 import { Link } from '@/components/ui/link';
 import { WordOptions } from '@/components/ui/word-options';
-import { outcomeWords } from '@/lib/audit/outcomes';
-import type { AuditFilter } from '@/lib/audit/queries';
-import { auditSentence } from '@/lib/audit/sentences';
-import { getLocale, getT } from '@/lib/i18n/locale';
+import { getLocale, getT } from '@/lib/core/i18n/locale';
+import { outcomeWords } from '@/lib/platform/audit/outcomes';
+import type { AuditFilter } from '@/lib/platform/audit/queries';
+import { auditSentence } from '@/lib/platform/audit/sentences';
 import { ExportLink, RangeFields } from './range-fields';
 import { addressOf } from './words';
 

@@ -4,9 +4,8 @@ import { Download } from 'lucide-react';
 import { useState } from 'react';
 import { buttonClass } from '@/components/ui/button';
 import { SelectField, TextField } from '@/components/ui/field';
-
-import type { AuditFilter } from '@/lib/audit/queries';
-import { useT, useZone } from '@/lib/i18n/client';
+import { useT, useZone } from '@/lib/core/i18n/client';
+import type { AuditFilter } from '@/lib/platform/audit/queries';
 import { addressOf } from './words';
 
 const own = 'own';

@@ -1,5 +1,5 @@
 import type { Tone } from '@/components/ui/badge';
-import type { AuditFilter } from '@/lib/audit/queries';
+import type { AuditFilter } from '@/lib/platform/audit/queries';
 
 export const outcomeTones: Record<string, Tone> = {
   ok: 'running',

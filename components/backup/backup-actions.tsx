@@ -5,7 +5,7 @@ import { OperationDialog } from '@/components/operation/operation-dialog';
 import { useBegin } from '@/components/operation/operations-provider';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import { RestoreDialog } from './restore-dialog';
 
 /** The actions for one backup. */

@@ -1,8 +1,8 @@
 'use client';
 
 import { NamedOptions, SelectField, TextField } from '@/components/ui/field';
-import { useT } from '@/lib/i18n/client';
-import type { BackupSettings } from '@/lib/operations/backup/schemas';
+import { useT } from '@/lib/core/i18n/client';
+import type { BackupSettings } from '@/lib/operations/metadata-backup/schemas';
 
 interface Props {
   hosts: { id: string; name: string }[];

@@ -2,9 +2,9 @@
 
 import { useState } from 'react';
 import { OperationDialog } from '@/components/operation/operation-dialog';
-import { useT } from '@/lib/i18n/client';
-import type { InputOf } from '@/lib/operations/kinds';
-import type { Text } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
+import type { InputOf } from '@/lib/registry/kinds';
 
 type Part = InputOf<'restore'>['what'][number];
 

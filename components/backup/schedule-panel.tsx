@@ -6,8 +6,8 @@ import type { Action } from '@/components/form/use-action';
 import { SettingsForm } from '@/components/settings/settings-form';
 import { CheckboxField, TextField } from '@/components/ui/field';
 import { useWhen } from '@/components/ui/time';
-import { useT, useZone } from '@/lib/i18n/client';
-import type { BackupSettings } from '@/lib/operations/backup/schemas';
+import { useT, useZone } from '@/lib/core/i18n/client';
+import type { BackupSettings } from '@/lib/operations/metadata-backup/schemas';
 import { CopyFields } from './copy-fields';
 
 interface Props {

@@ -4,9 +4,9 @@ import { useState } from 'react';
 import { OperationDialog } from '@/components/operation/operation-dialog';
 import { Button } from '@/components/ui/button';
 import { CheckboxField, TextField } from '@/components/ui/field';
-import { useT } from '@/lib/i18n/client';
-import type { InputOf } from '@/lib/operations/kinds';
-import type { Text } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
+import type { InputOf } from '@/lib/registry/kinds';
 
 type Mode = InputOf<'backup'>['mode'];
 

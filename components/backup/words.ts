@@ -1,7 +1,7 @@
 import type { Tone } from '@/components/ui/badge';
-import type { BackupView } from '@/lib/operations/backup/types';
-import type { Verdict } from '@/lib/operations/backup/verdict';
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
+import type { BackupView } from '@/lib/operations/metadata-backup/types';
+import type { Verdict } from '@/lib/operations/metadata-backup/verdict';
 
 export const originWords: Record<BackupView['kind'], Text> = {
   manual: { en: 'manual', zh: '手动' },

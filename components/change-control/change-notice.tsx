@@ -4,8 +4,8 @@ import { Time } from '@/components/ui/time';
 import { countOpenRequests } from '@/lib/change-control/queries';
 import { freezeOf, rulesOf } from '@/lib/change-control/rules';
 import { rulesPath } from '@/lib/change-control/words';
-import { getT } from '@/lib/i18n/locale';
-import { counted } from '@/lib/text';
+import { getT } from '@/lib/core/i18n/locale';
+import { counted } from '@/lib/core/text';
 
 /** Shows on every tab of a cluster that it is frozen, or that runs are waiting. */
 export async function ChangeNotice({ clusterId }: { clusterId: string }) {

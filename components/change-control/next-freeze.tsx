@@ -4,8 +4,8 @@ import { useEffect, useState } from 'react';
 import { Time } from '@/components/ui/time';
 import { freezesFrom } from '@/lib/change-control/calendar';
 import type { ChangeRules } from '@/lib/change-control/policy-schema';
-import { isZone } from '@/lib/format/zones';
-import { useT } from '@/lib/i18n/client';
+import { isZone } from '@/lib/core/format/zones';
+import { useT } from '@/lib/core/i18n/client';
 
 /** The current or next freeze in the user's own time zone, where a wrong zone in the rules stands out. */
 export function NextFreeze({ rules }: { rules: ChangeRules }) {

@@ -1,7 +1,7 @@
 import { Panel } from '@/components/ui/panel';
 import { listRequests } from '@/lib/change-control/queries';
 import { openStates } from '@/lib/change-control/store';
-import { getT } from '@/lib/i18n/locale';
+import { getT } from '@/lib/core/i18n/locale';
 import { RequestsTable } from './requests-table';
 
 /** The runs that wait for approval or their start time, on these clusters or on all. Renders nothing if there are none. */

@@ -16,7 +16,7 @@ import type {
   RequestSummary,
   StartOptions,
 } from '@/lib/change-control/schemas';
-import { useT, useZone } from '@/lib/i18n/client';
+import { useT, useZone } from '@/lib/core/i18n/client';
 
 const REFRESH_MS = 5000;
 

@@ -3,11 +3,11 @@ import { Badge } from '@/components/ui/badge';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { Time } from '@/components/ui/time';
-import { detailWords, valueWords } from '@/lib/audit/details';
 import type { RequestView } from '@/lib/change-control/schemas';
-import { actorName } from '@/lib/format/actor-name';
-import { getLocale, getT } from '@/lib/i18n/locale';
-import type { Text } from '@/lib/text';
+import { actorName } from '@/lib/core/format/actor-name';
+import { getLocale, getT } from '@/lib/core/i18n/locale';
+import type { Text } from '@/lib/core/text';
+import { detailWords, valueWords } from '@/lib/platform/audit/details';
 import { stateWords } from './words';
 
 const byAt = (name: string | null, at: string | null) =>

@@ -4,8 +4,8 @@ import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import type { RequestSummary } from '@/lib/change-control/schemas';
 import { requestPath } from '@/lib/change-control/words';
-import { actorName } from '@/lib/format/actor-name';
-import { getT } from '@/lib/i18n/locale';
+import { actorName } from '@/lib/core/format/actor-name';
+import { getT } from '@/lib/core/i18n/locale';
 import { stateWords } from './words';
 
 const heads = [

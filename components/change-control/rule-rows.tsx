@@ -4,7 +4,7 @@ import { Button } from '@/components/ui/button';
 import { CheckboxField, SelectField, TextField } from '@/components/ui/field';
 import type { FreezeException, FreezeWindow } from '@/lib/change-control/policy-schema';
 import { exceptionKinds, weekdays } from '@/lib/change-control/words';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 
 interface Props<T> {
   label: string;

@@ -10,10 +10,10 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { CheckboxField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import type { ChangeRules, SaveRulesInput } from '@/lib/change-control/policy-schema';
-import { typedForm } from '@/lib/format/offset-zone';
-import { zoneProblem } from '@/lib/format/typed-zone';
-import { useT, useZone } from '@/lib/i18n/client';
-import type { Text } from '@/lib/text';
+import { typedForm } from '@/lib/core/format/offset-zone';
+import { zoneProblem } from '@/lib/core/format/typed-zone';
+import { useT, useZone } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 import { NextFreeze } from './next-freeze';
 import { ExceptionRow, WindowRow } from './rule-rows';
 

@@ -1,6 +1,6 @@
 import type { ChangeRules } from '@/lib/change-control/policy-schema';
 import { exceptionText, windowText } from '@/lib/change-control/words';
-import { getT } from '@/lib/i18n/locale';
+import { getT } from '@/lib/core/i18n/locale';
 import { NextFreeze } from './next-freeze';
 
 /** The change control settings for users who cannot edit them. */

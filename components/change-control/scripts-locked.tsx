@@ -1,7 +1,7 @@
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { rulesPath } from '@/lib/change-control/words';
-import { getT } from '@/lib/i18n/locale';
+import { getT } from '@/lib/core/i18n/locale';
 
 /** Tells a user, before they type a script, that it would be blocked. */
 export async function ScriptsLocked({ clusterId }: { clusterId: string }) {

@@ -11,7 +11,7 @@ import { Form } from '@/components/ui/form';
 import { Panel } from '@/components/ui/panel';
 import { useWhen } from '@/components/ui/time';
 import type { UnlockInput } from '@/lib/change-control/policy-schema';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 
 interface Props {
   clusterId: string;

@@ -1,7 +1,7 @@
 import type { Tone } from '@/components/ui/badge';
 import type { RequestState } from '@/lib/change-control/schemas';
 import { stateNames } from '@/lib/change-control/state-names';
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
 
 export const stateWords: Record<RequestState, { tone: Tone; text: Text }> = {
   pending: { tone: 'attention', text: stateNames.pending },

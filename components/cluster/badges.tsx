@@ -1,10 +1,10 @@
 'use client';
 
 import { Badge, type Tone } from '@/components/ui/badge';
-import { useT, useZone } from '@/lib/i18n/client';
-import { licenceDaysLeft, SOON_DAYS } from '@/lib/licence-days';
-import { type QuorumState, quorumState } from '@/lib/overview/picture';
-import { counted, type Text } from '@/lib/text';
+import { useT, useZone } from '@/lib/core/i18n/client';
+import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/licence-days';
+import { counted, type Text } from '@/lib/core/text';
+import { type QuorumState, quorumState } from '@/lib/monitoring/overview/picture';
 
 const quorumWords: Record<QuorumState, { tone: Tone; text: Text }> = {
   complete: { tone: 'plain', text: { en: 'complete', zh: '完整' } },

@@ -8,11 +8,11 @@ import { ConsoleLink } from '@/components/node/node-links';
 import { Badge } from '@/components/ui/badge';
 import { Link } from '@/components/ui/link';
 import { useWhen } from '@/components/ui/time';
-import { useT } from '@/lib/i18n/client';
-import { isPlanned, isStopped, leadership, nodesState, quorumState } from '@/lib/overview/picture';
-import type { ClusterAttention } from '@/lib/status/cluster-notices';
-import type { ClusterStatus } from '@/lib/status/types';
-import { counted } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import { counted } from '@/lib/core/text';
+import { isPlanned, isStopped, leadership, nodesState, quorumState } from '@/lib/monitoring/overview/picture';
+import type { ClusterAttention } from '@/lib/monitoring/status/cluster-notices';
+import type { ClusterStatus } from '@/lib/monitoring/status/types';
 import { LicenceBadge, QuorumBadge } from './badges';
 
 interface Props {

@@ -1,8 +1,8 @@
 'use client';
 
 import { LinkTabs } from '@/components/ui/link-tabs';
-import { useT } from '@/lib/i18n/client';
-import type { Text } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 
 /** The pages of a cluster. */
 export function ClusterTabs({ clusterId, mayOperate }: { clusterId: string; mayOperate: boolean }) {

@@ -6,9 +6,9 @@ import { consolePath, useViewerHost } from '@/components/node/node-links';
 import { Button, buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
-import { useT } from '@/lib/i18n/client';
-import type { NodeStatus } from '@/lib/status/types';
-import { vendorConsoleUrl } from '@/lib/status/vendor-link';
+import { useT } from '@/lib/core/i18n/client';
+import type { NodeStatus } from '@/lib/monitoring/status/types';
+import { vendorConsoleUrl } from '@/lib/monitoring/status/vendor-link';
 
 type Target = Pick<NodeStatus, 'alias' | 'host' | 'port' | 'publicNames'>;
 

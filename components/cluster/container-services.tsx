@@ -3,7 +3,7 @@
 import type { ComponentProps } from 'react';
 import { ComeBack } from '@/components/operate/auto-restart';
 import { Panel } from '@/components/ui/panel';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 
 /** The Services page of a cluster in containers, which has no systemd units. */
 export function ContainerServices(props: ComponentProps<typeof ComeBack>) {

@@ -1,8 +1,8 @@
 import { nodeRoleWords } from '@/components/node/words';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
-import type { ClusterView } from '@/lib/clusters/schemas';
-import { getT } from '@/lib/i18n/locale';
+import type { ClusterView } from '@/lib/cluster/records/schemas';
+import { getT } from '@/lib/core/i18n/locale';
 
 /** A draft's planned nodes, for users who cannot open the wizard. */
 export async function DraftSummary({ cluster }: { cluster: ClusterView }) {

@@ -2,8 +2,8 @@ import { Badge } from '@/components/ui/badge';
 import { Link } from '@/components/ui/link';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
-import type { ClusterSummary } from '@/lib/clusters/schemas';
-import { getT } from '@/lib/i18n/locale';
+import type { ClusterSummary } from '@/lib/cluster/records/schemas';
+import { getT } from '@/lib/core/i18n/locale';
 
 /** Clusters that are not fully deployed. They open in the wizard for users who may deploy. */
 export async function DraftTable({ drafts, mayOperate }: { drafts: ClusterSummary[]; mayOperate: boolean }) {

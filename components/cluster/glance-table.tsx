@@ -8,12 +8,12 @@ import { Badge, type Tone } from '@/components/ui/badge';
 import { controlClass } from '@/components/ui/field';
 import { Link } from '@/components/ui/link';
 import { Table, Td } from '@/components/ui/table';
-import type { ClusterSummary } from '@/lib/clusters/schemas';
-import { useT } from '@/lib/i18n/client';
-import { arrangeFleet, type ClusterCondition, conditionOf } from '@/lib/overview/fleet';
-import type { Verdict } from '@/lib/protection/verdict';
-import type { ClusterGlance, DdbRole } from '@/lib/status/types';
-import { counted, type Text } from '@/lib/text';
+import type { ClusterSummary } from '@/lib/cluster/records/schemas';
+import { useT } from '@/lib/core/i18n/client';
+import { counted, type Text } from '@/lib/core/text';
+import { arrangeFleet, type ClusterCondition, conditionOf } from '@/lib/monitoring/overview/fleet';
+import type { ClusterGlance, DdbRole } from '@/lib/monitoring/status/types';
+import type { Verdict } from '@/lib/table-backups/policies/verdict';
 import { LicenceBadge, QuorumBadge } from './badges';
 
 const roles: DdbRole[] = ['controller', 'agent', 'datanode', 'computenode', 'single'];

@@ -5,9 +5,15 @@ import { useLiveCluster, useLiveGlance } from '@/components/live/use-live';
 import { CloseButton } from '@/components/ui/close-button';
 import { Notice } from '@/components/ui/notice';
 import { useWhen } from '@/components/ui/time';
-import { useT } from '@/lib/i18n/client';
-import { isPlanned, isStopped, type LeaderChange, leaderChange, leadership } from '@/lib/overview/picture';
-import type { ClusterStatus } from '@/lib/status/types';
+import { useT } from '@/lib/core/i18n/client';
+import {
+  isPlanned,
+  isStopped,
+  type LeaderChange,
+  leaderChange,
+  leadership,
+} from '@/lib/monitoring/overview/picture';
+import type { ClusterStatus } from '@/lib/monitoring/status/types';
 
 function useLeaderChange(status: ClusterStatus | undefined): [LeaderChange | undefined, () => void] {
   const before = useRef<string>(undefined);

@@ -1,7 +1,7 @@
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
-import { getT } from '@/lib/i18n/locale';
-import { scheduleWarnings } from '@/lib/protection/schedule-warnings';
+import { getT } from '@/lib/core/i18n/locale';
+import { scheduleWarnings } from '@/lib/table-backups/policies/schedule-warnings';
 
 /** Shows on every tab of a cluster that a stored schedule is ambiguous. */
 export async function ScheduleNotice({ clusterId }: { clusterId: string }) {

@@ -7,9 +7,9 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
 import { Panel } from '@/components/ui/panel';
 import { Time } from '@/components/ui/time';
-import type { CompatibilityReport } from '@/lib/compatibility/report';
-import type { Finding } from '@/lib/finding';
-import { useT } from '@/lib/i18n/client';
+import type { CompatibilityReport } from '@/lib/cluster/compatibility/report';
+import type { Finding } from '@/lib/core/finding';
+import { useT } from '@/lib/core/i18n/client';
 
 interface Props {
   clusterId: string;

@@ -1,9 +1,14 @@
 import { Badge, type Tone } from '@/components/ui/badge';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
-import { type FeatureState, featureNames, featureState, features } from '@/lib/compatibility/features';
-import type { CompatibilityReport } from '@/lib/compatibility/report';
-import type { Text } from '@/lib/text';
+import {
+  type FeatureState,
+  featureNames,
+  featureState,
+  features,
+} from '@/lib/cluster/compatibility/features';
+import type { CompatibilityReport } from '@/lib/cluster/compatibility/report';
+import type { Text } from '@/lib/core/text';
 
 /** In the order in which rows are listed. */
 const states: Record<FeatureState['state'], { tone: Tone; text: Text }> = {

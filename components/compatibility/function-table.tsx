@@ -5,8 +5,8 @@ import {
   describeDifference,
   type FunctionResult,
   fallbackOf,
-} from '@/lib/compatibility/report';
-import type { Text } from '@/lib/text';
+} from '@/lib/cluster/compatibility/report';
+import type { Text } from '@/lib/core/text';
 
 type Translate = (text: Text) => string;
 

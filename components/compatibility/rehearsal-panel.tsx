@@ -8,9 +8,9 @@ import { Notice } from '@/components/ui/notice';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
-import { CHECKS, type CheckResult, checks, type Rehearsal } from '@/lib/compatibility/rehearsal';
-import { useT } from '@/lib/i18n/client';
-import type { Text } from '@/lib/text';
+import { CHECKS, type CheckResult, checks, type Rehearsal } from '@/lib/cluster/compatibility/rehearsal';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 
 const RehearseDialog = lazily(() => import('./rehearse-dialog'));
 

@@ -2,13 +2,13 @@
 
 import { useState } from 'react';
 import { Form } from '@/components/ui/form';
-import { parameter } from '@/lib/config/catalogue';
-import { addEntry, entriesIn } from '@/lib/config/edit';
-import { hasWildcard, matchesAlias } from '@/lib/config/expand';
-import { checkValue } from '@/lib/config/value-check';
-import { useT } from '@/lib/i18n/client';
-import { isQualifier, isSettingName, isValue } from '@/lib/topology/names';
-import { fieldText, keyOf } from '@/lib/topology/node-rows';
+import { parameter } from '@/lib/core/config/catalogue';
+import { addEntry, entriesIn } from '@/lib/core/config/edit';
+import { hasWildcard, matchesAlias } from '@/lib/core/config/expand';
+import { checkValue } from '@/lib/core/config/value-check';
+import { useT } from '@/lib/core/i18n/client';
+import { isQualifier, isSettingName, isValue } from '@/lib/core/topology/names';
+import { fieldText, keyOf } from '@/lib/core/topology/node-rows';
 import { AddButton, Meant } from './add-parameter';
 import { CellInput } from './parameter-input';
 import { defaultText } from './parameter-row';

@@ -4,11 +4,11 @@ import { Plus } from 'lucide-react';
 import { useId, useState } from 'react';
 import { Button } from '@/components/ui/button';
 import { Form } from '@/components/ui/form';
-import { type CfgName, isKnownName, parameter, parametersFor } from '@/lib/config/catalogue';
-import { nearestName } from '@/lib/config/nearest';
-import { checkValue } from '@/lib/config/value-check';
-import { useT } from '@/lib/i18n/client';
-import { isSettingName, isValue } from '@/lib/topology/names';
+import { type CfgName, isKnownName, parameter, parametersFor } from '@/lib/core/config/catalogue';
+import { nearestName } from '@/lib/core/config/nearest';
+import { checkValue } from '@/lib/core/config/value-check';
+import { useT } from '@/lib/core/i18n/client';
+import { isSettingName, isValue } from '@/lib/core/topology/names';
 import { CellInput } from './parameter-input';
 import { defaultText } from './parameter-row';
 

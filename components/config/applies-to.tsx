@@ -2,8 +2,8 @@
 
 import { useId } from 'react';
 import { Badge } from '@/components/ui/badge';
-import { useT } from '@/lib/i18n/client';
-import type { NodeRow } from '@/lib/topology/node-rows';
+import { useT } from '@/lib/core/i18n/client';
+import type { NodeRow } from '@/lib/core/topology/node-rows';
 
 /** The nodes that a line applies to, listed on hover and focus. Notes where another line overrides it. */
 export function AppliesTo({ row, total }: { row: NodeRow; total: number }) {

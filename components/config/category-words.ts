@@ -1,4 +1,4 @@
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
 
 const words: Record<string, Text> = {
   startup: { en: 'Start-up', zh: '启动' },

@@ -4,9 +4,9 @@ import { useEffect, useState } from 'react';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { ConfirmDialog } from '@/components/ui/confirm-dialog';
-import { countChanges } from '@/lib/config/edit-session';
-import { useT } from '@/lib/i18n/client';
-import { counted } from '@/lib/text';
+import { countChanges } from '@/lib/core/config/edit-session';
+import { useT } from '@/lib/core/i18n/client';
+import { counted } from '@/lib/core/text';
 import { useConfig } from './config-provider';
 import { useReview } from './use-review';
 

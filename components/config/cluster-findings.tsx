@@ -3,10 +3,10 @@
 import { FindingList } from '@/components/ui/finding-list';
 import { Link } from '@/components/ui/link';
 import { EmptyState, Panel } from '@/components/ui/panel';
-import type { Finding } from '@/lib/finding';
-import { groupBy } from '@/lib/group-by';
-import { useT } from '@/lib/i18n/client';
-import type { Text } from '@/lib/text';
+import type { Finding } from '@/lib/core/finding';
+import { groupBy } from '@/lib/core/group-by';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 
 /** Returns the page on which the findings of a file, or those of no file, are fixed. */
 function pageFor(clusterId: string, file: string): { href: string; text: Text } {

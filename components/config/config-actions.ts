@@ -1,7 +1,7 @@
 import type { Action } from '@/components/form/use-action';
-import type { ConfigChange } from '@/lib/config/document';
-import type { Revert } from '@/lib/revisions/history';
-import type { AdoptReview, DriftReport } from '@/lib/revisions/types';
+import type { Revert } from '@/lib/cluster/revisions/history';
+import type { AdoptReview, DriftReport } from '@/lib/cluster/revisions/types';
+import type { ConfigChange } from '@/lib/core/config/document';
 
 type Keys = { clusterId: string; keys?: string[] };
 

@@ -4,7 +4,8 @@ import { createContext, type ReactNode, useCallback, useContext, useEffect, useM
 import { useTabState } from '@/components/form/use-tab-state';
 import type { ShownError } from '@/components/ui/error-notice';
 import { useToast } from '@/components/ui/toast';
-import type { ConfigChange, CurrentDocument } from '@/lib/config/document';
+import type { ConfigView } from '@/lib/cluster/revisions/types';
+import type { ConfigChange, CurrentDocument } from '@/lib/core/config/document';
 import {
   type Draft,
   emptySession,
@@ -13,10 +14,9 @@ import {
   settled,
   without,
   withText,
-} from '@/lib/config/edit-session';
-import { useLocale } from '@/lib/i18n/client';
-import type { ConfigView } from '@/lib/revisions/types';
-import { pick } from '@/lib/text';
+} from '@/lib/core/config/edit-session';
+import { useLocale } from '@/lib/core/i18n/client';
+import { pick } from '@/lib/core/text';
 import type { ConfigActions } from './config-actions';
 import { shownError, useRead } from './requests';
 

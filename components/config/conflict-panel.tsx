@@ -6,11 +6,11 @@ import { DiffView } from '@/components/ui/diff-view';
 import { Notice } from '@/components/ui/notice';
 import { Table, Td } from '@/components/ui/table';
 import { useWhen } from '@/components/ui/time';
-import { kindOf, rebased } from '@/lib/config/edit-session';
-import { mergeTexts } from '@/lib/config/merge';
-import { actorName } from '@/lib/format/actor-name';
-import { useT } from '@/lib/i18n/client';
-import type { Conflict } from '@/lib/revisions/types';
+import type { Conflict } from '@/lib/cluster/revisions/types';
+import { kindOf, rebased } from '@/lib/core/config/edit-session';
+import { mergeTexts } from '@/lib/core/config/merge';
+import { actorName } from '@/lib/core/format/actor-name';
+import { useT } from '@/lib/core/i18n/client';
 import { diffLines } from '@/lib/runs/diff';
 import { useConfig } from './config-provider';
 

@@ -1,8 +1,8 @@
 'use client';
 
 import { useState } from 'react';
-import type { CurrentDocument } from '@/lib/config/document';
-import { useT } from '@/lib/i18n/client';
+import type { CurrentDocument } from '@/lib/core/config/document';
+import { useT } from '@/lib/core/i18n/client';
 import { ChoiceBar } from './choice-bar';
 import { useConfig } from './config-provider';
 import { DocumentSources } from './document-sources';

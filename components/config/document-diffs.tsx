@@ -1,8 +1,8 @@
 'use client';
 
 import { DiffView } from '@/components/ui/diff-view';
-import { useT } from '@/lib/i18n/client';
-import type { DocumentDiff } from '@/lib/revisions/types';
+import type { DocumentDiff } from '@/lib/cluster/revisions/types';
+import { useT } from '@/lib/core/i18n/client';
 
 /** A change's diff for each config file, and where each file is written. */
 export function DocumentDiffs({ diffs }: { diffs: DocumentDiff[] }) {

@@ -5,9 +5,9 @@ import { Badge, type Tone } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
-import type { CurrentDocument } from '@/lib/config/document';
-import { useT } from '@/lib/i18n/client';
-import type { Text } from '@/lib/text';
+import type { CurrentDocument } from '@/lib/core/config/document';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 import { useConfig } from './config-provider';
 
 const sources: Record<CurrentDocument['source'], { tone: Tone; text: Text }> = {

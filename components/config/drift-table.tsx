@@ -4,9 +4,9 @@ import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { Table, Td } from '@/components/ui/table';
 import { useWhen } from '@/components/ui/time';
-import { isSecret } from '@/lib/config/secret-values';
-import { useT } from '@/lib/i18n/client';
-import type { DriftItem } from '@/lib/revisions/types';
+import type { DriftItem } from '@/lib/cluster/revisions/types';
+import { isSecret } from '@/lib/core/config/secret-values';
+import { useT } from '@/lib/core/i18n/client';
 
 interface Props {
   items: DriftItem[];

@@ -4,9 +4,9 @@ import { useState } from 'react';
 import { Options } from '@/components/ui/field';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
-import { isSecret } from '@/lib/config/secret-values';
-import { useT } from '@/lib/i18n/client';
-import { effectiveRows } from '@/lib/topology/node-rows';
+import { isSecret } from '@/lib/core/config/secret-values';
+import { useT } from '@/lib/core/i18n/client';
+import { effectiveRows } from '@/lib/core/topology/node-rows';
 import { cellClass } from './parameter-input';
 
 interface Props {

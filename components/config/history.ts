@@ -8,8 +8,8 @@ import type {
   RevisionStatus,
   RevisionSummary,
   RevisionView,
-} from '@/lib/revisions/types';
-import type { Text } from '@/lib/text';
+} from '@/lib/cluster/revisions/types';
+import type { Text } from '@/lib/core/text';
 import { useRead } from './requests';
 
 interface History {

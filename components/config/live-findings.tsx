@@ -2,9 +2,9 @@
 
 import { Badge } from '@/components/ui/badge';
 import { FindingList } from '@/components/ui/finding-list';
-import type { Finding } from '@/lib/finding';
-import { useT } from '@/lib/i18n/client';
-import { counted } from '@/lib/text';
+import type { Finding } from '@/lib/core/finding';
+import { useT } from '@/lib/core/i18n/client';
+import { counted } from '@/lib/core/text';
 import { useConfig } from './config-provider';
 import { useReview } from './use-review';
 

@@ -4,8 +4,8 @@ import type { ReactNode } from 'react';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Spinner } from '@/components/ui/spinner';
-import type { CurrentDocument } from '@/lib/config/document';
-import { useT } from '@/lib/i18n/client';
+import type { CurrentDocument } from '@/lib/core/config/document';
+import { useT } from '@/lib/core/i18n/client';
 import { useConfig } from './config-provider';
 
 /** Renders its children once the config files are loaded. Until then, shows a loading indicator or the error. */

@@ -2,9 +2,9 @@
 
 import { useDeferredValue, useState } from 'react';
 import { Notice } from '@/components/ui/notice';
-import type { CurrentDocument } from '@/lib/config/document';
-import { useT } from '@/lib/i18n/client';
-import { workersOf } from '@/lib/topology/node-rows';
+import type { CurrentDocument } from '@/lib/core/config/document';
+import { useT } from '@/lib/core/i18n/client';
+import { workersOf } from '@/lib/core/topology/node-rows';
 import { ChoiceBar } from './choice-bar';
 import { useConfig } from './config-provider';
 import { DocumentSources } from './document-sources';

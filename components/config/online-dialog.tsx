@@ -11,9 +11,9 @@ import { Form } from '@/components/ui/form';
 import { IconButton } from '@/components/ui/icon-button';
 import { Notice } from '@/components/ui/notice';
 import { toggled } from '@/components/ui/toggled';
-import type { Parameter } from '@/lib/config/catalogue';
-import { checkValue } from '@/lib/config/value-check';
-import { useT } from '@/lib/i18n/client';
+import type { Parameter } from '@/lib/core/config/catalogue';
+import { checkValue } from '@/lib/core/config/value-check';
+import { useT } from '@/lib/core/i18n/client';
 import { useConfig } from './config-provider';
 
 interface Props {

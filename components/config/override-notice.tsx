@@ -1,8 +1,8 @@
 'use client';
 
 import { Notice } from '@/components/ui/notice';
-import { useT } from '@/lib/i18n/client';
-import type { Override } from '@/lib/revisions/types';
+import type { Override } from '@/lib/cluster/revisions/types';
+import { useT } from '@/lib/core/i18n/client';
 
 /** Lists command-line options, each with its node. */
 export function OverrideList({ overrides }: { overrides: Override[] }) {

@@ -4,8 +4,8 @@ import { useMemo, useState } from 'react';
 import { Badge } from '@/components/ui/badge';
 import { cx } from '@/components/ui/cx';
 import { Panel } from '@/components/ui/panel';
-import type { CurrentDocument } from '@/lib/config/document';
-import { withEntry } from '@/lib/config/edit-session';
+import type { CurrentDocument } from '@/lib/core/config/document';
+import { withEntry } from '@/lib/core/config/edit-session';
 import {
   byCategory,
   type FormDocument,
@@ -13,8 +13,8 @@ import {
   formRows,
   isAskedFor,
   isFixed,
-} from '@/lib/config/form-rows';
-import { useT } from '@/lib/i18n/client';
+} from '@/lib/core/config/form-rows';
+import { useT } from '@/lib/core/i18n/client';
 import { AddParameter } from './add-parameter';
 import { categoryWord } from './category-words';
 import { isEditable, useConfig } from './config-provider';

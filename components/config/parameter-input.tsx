@@ -3,9 +3,9 @@
 import { Eye, EyeOff } from 'lucide-react';
 import { type InputHTMLAttributes, useId, useState } from 'react';
 import { cx } from '@/components/ui/cx';
-import type { Parameter } from '@/lib/config/catalogue';
-import { useT } from '@/lib/i18n/client';
-import type { Text } from '@/lib/text';
+import type { Parameter } from '@/lib/core/config/catalogue';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 
 /** Classes for an input in a dense row. */
 export const cellClass =

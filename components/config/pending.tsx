@@ -2,8 +2,8 @@
 
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Spinner } from '@/components/ui/spinner';
-import { useT } from '@/lib/i18n/client';
-import type { Text } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 import { shownError } from './requests';
 
 const loading: Text = { en: 'Loading…', zh: '正在读取…' };

@@ -4,10 +4,10 @@ import { useDeferredValue } from 'react';
 import { Button } from '@/components/ui/button';
 import { DiffView } from '@/components/ui/diff-view';
 import { Panel } from '@/components/ui/panel';
-import type { CurrentDocument } from '@/lib/config/document';
-import { entriesIn } from '@/lib/config/edit';
-import { withLineEndings } from '@/lib/config/lines';
-import { useT } from '@/lib/i18n/client';
+import type { CurrentDocument } from '@/lib/core/config/document';
+import { entriesIn } from '@/lib/core/config/edit';
+import { withLineEndings } from '@/lib/core/config/lines';
+import { useT } from '@/lib/core/i18n/client';
 import { diffLines } from '@/lib/runs/diff';
 import { isEditable, useConfig } from './config-provider';
 

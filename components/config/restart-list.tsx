@@ -1,4 +1,4 @@
-import type { RestartNeed } from '@/lib/revisions/types';
+import type { RestartNeed } from '@/lib/cluster/revisions/types';
 
 /** Nodes that need a restart, each with the parameters that require it. */
 export function RestartList({ nodes }: { nodes: RestartNeed[] }) {

@@ -6,9 +6,9 @@ import { useBegin } from '@/components/operation/operations-provider';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
-import { useT } from '@/lib/i18n/client';
-import type { RestartMarkView } from '@/lib/revisions/types';
-import { counted } from '@/lib/text';
+import type { RestartMarkView } from '@/lib/cluster/revisions/types';
+import { useT } from '@/lib/core/i18n/client';
+import { counted } from '@/lib/core/text';
 import { useConfig } from './config-provider';
 
 /** Returns the values that can be set on running nodes, each listed once with the nodes that lack it. */

@@ -2,8 +2,8 @@
 
 import { Panel } from '@/components/ui/panel';
 import { Radios } from '@/components/ui/radios';
-import { useT } from '@/lib/i18n/client';
-import type { ConfigReview } from '@/lib/revisions/types';
+import type { ConfigReview } from '@/lib/cluster/revisions/types';
+import { useT } from '@/lib/core/i18n/client';
 import { useConfig } from './config-provider';
 import { OverrideList } from './override-notice';
 import { RestartList } from './restart-list';

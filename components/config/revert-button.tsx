@@ -2,8 +2,8 @@
 
 import { useRouter } from 'next/navigation';
 import { useToast } from '@/components/ui/toast';
-import { useT } from '@/lib/i18n/client';
-import type { Revert } from '@/lib/revisions/history';
+import type { Revert } from '@/lib/cluster/revisions/history';
+import { useT } from '@/lib/core/i18n/client';
 import { useConfig } from './config-provider';
 import { ReviewButton } from './review-button';
 

@@ -6,9 +6,9 @@ import { Button } from '@/components/ui/button';
 import { ConfirmDialog } from '@/components/ui/confirm-dialog';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
-import { countChanges } from '@/lib/config/edit-session';
-import { useT } from '@/lib/i18n/client';
-import { counted } from '@/lib/text';
+import { countChanges } from '@/lib/core/config/edit-session';
+import { useT } from '@/lib/core/i18n/client';
+import { counted } from '@/lib/core/text';
 import { useConfig } from './config-provider';
 
 interface Props<I, T> {

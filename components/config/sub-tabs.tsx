@@ -3,8 +3,8 @@
 import { usePathname } from 'next/navigation';
 import { cx } from '@/components/ui/cx';
 import { Link } from '@/components/ui/link';
-import { useT } from '@/lib/i18n/client';
-import type { Text } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 import { useConfig } from './config-provider';
 import { useDrift, useRevisions } from './history';
 

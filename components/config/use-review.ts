@@ -1,10 +1,10 @@
 'use client';
 
 import { useQuery } from '@tanstack/react-query';
-import { changeOf } from '@/lib/config/edit-session';
-import { forbids } from '@/lib/finding';
+import type { ConfigReview } from '@/lib/cluster/revisions/types';
+import { changeOf } from '@/lib/core/config/edit-session';
+import { forbids } from '@/lib/core/finding';
 import type { Review } from '@/lib/operations/operation';
-import type { ConfigReview } from '@/lib/revisions/types';
 import { useConfig } from './config-provider';
 import { asJson, readShown, shownError } from './requests';
 

@@ -9,9 +9,9 @@ import { DialogFooter } from '@/components/ui/dialog-footer';
 import { Form } from '@/components/ui/form';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
-import { fingerprintOf, type Transport } from '@/lib/clusters/certificate-trust';
-import type { AcceptCertificateInput, CertificateRow } from '@/lib/clusters/certificates';
-import { useT } from '@/lib/i18n/client';
+import { fingerprintOf, type Transport } from '@/lib/cluster/records/certificate-trust';
+import type { AcceptCertificateInput, CertificateRow } from '@/lib/cluster/records/certificates';
+import { useT } from '@/lib/core/i18n/client';
 
 interface Props {
   rows: CertificateRow[];

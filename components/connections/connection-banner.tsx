@@ -6,8 +6,8 @@ import { useAlertCounts } from '@/components/live/use-live';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
-import type { ConnectionProblem } from '@/lib/clusters/connection-problems';
-import { useT } from '@/lib/i18n/client';
+import type { ConnectionProblem } from '@/lib/cluster/records/connection-problems';
+import { useT } from '@/lib/core/i18n/client';
 
 const page = '/connections';
 

@@ -11,11 +11,11 @@ import { Form } from '@/components/ui/form';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { Time } from '@/components/ui/time';
-import type { RejectedLogin } from '@/lib/clusters/rejected-logins';
-import { useT } from '@/lib/i18n/client';
-import type { NewPasswordInput, RetryLoginInput } from '@/lib/installations/sessions/fix-login';
-import { hasRole, type RoleName } from '@/lib/roles';
-import type { Text } from '@/lib/text';
+import type { NewPasswordInput, RetryLoginInput } from '@/lib/cluster/installations/sessions/fix-login';
+import type { RejectedLogin } from '@/lib/cluster/records/rejected-logins';
+import { useT } from '@/lib/core/i18n/client';
+import { hasRole, type RoleName } from '@/lib/core/roles';
+import type { Text } from '@/lib/core/text';
 
 interface Props {
   login: RejectedLogin;

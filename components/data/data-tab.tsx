@@ -9,8 +9,8 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { controlClass, Options } from '@/components/ui/field';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { Spinner } from '@/components/ui/spinner';
-import type { DataList } from '@/lib/data/types';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { DataList } from '@/lib/workspace/data/types';
 import { Missed } from './parts';
 import { TableList } from './table-list';
 

@@ -6,9 +6,9 @@ import { ResultTable } from '@/components/query/result-table';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Panel } from '@/components/ui/panel';
-import type { TableRef } from '@/lib/data/types';
-import { useT } from '@/lib/i18n/client';
-import type { DdbValue } from '@/lib/query/as-table';
+import { useT } from '@/lib/core/i18n/client';
+import type { TableRef } from '@/lib/workspace/data/types';
+import type { DdbValue } from '@/lib/workspace/query/as-table';
 
 /** Rows are shown only on request, and only to users who may run queries. */
 export function FirstRows(props: { clusterId: string; table: TableRef; mayRead: boolean }) {

@@ -8,10 +8,10 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { Panel } from '@/components/ui/panel';
 import { Spinner } from '@/components/ui/spinner';
 import { Table, Td } from '@/components/ui/table';
-import { tableQuery } from '@/lib/data/address';
-import type { Partition, PartitionPage, ReplicaState, TableRef } from '@/lib/data/types';
-import { useT } from '@/lib/i18n/client';
-import type { Text } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
+import { tableQuery } from '@/lib/workspace/data/address';
+import type { Partition, PartitionPage, ReplicaState, TableRef } from '@/lib/workspace/data/types';
 import { Pager } from './parts';
 
 const size = 50;

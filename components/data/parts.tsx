@@ -4,10 +4,10 @@ import type { ReactNode } from 'react';
 import { Notice } from '@/components/ui/notice';
 import { PageButtons, type Paging } from '@/components/ui/page-buttons';
 import { Td } from '@/components/ui/table';
-import type { DataList } from '@/lib/data/types';
-import type { Shown } from '@/lib/format/figures';
-import { useT } from '@/lib/i18n/client';
-import type { Text } from '@/lib/text';
+import type { Shown } from '@/lib/core/format/figures';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
+import type { DataList } from '@/lib/workspace/data/types';
 
 /** A number in a table, with its exact value in the hover text. */
 export function Figure({ shown, meanwhile = '—' }: { shown: Shown; meanwhile?: ReactNode }) {

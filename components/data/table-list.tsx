@@ -6,10 +6,10 @@ import { asJson, readShown } from '@/components/config/requests';
 import { Link } from '@/components/ui/link';
 import { Spinner } from '@/components/ui/spinner';
 import { Table, Td, Th } from '@/components/ui/table';
-import { tablePath } from '@/lib/data/address';
-import type { TableFigures, TableLine } from '@/lib/data/types';
-import { bytes, count } from '@/lib/format/figures';
-import { useT } from '@/lib/i18n/client';
+import { bytes, count } from '@/lib/core/format/figures';
+import { useT } from '@/lib/core/i18n/client';
+import { tablePath } from '@/lib/workspace/data/address';
+import type { TableFigures, TableLine } from '@/lib/workspace/data/types';
 import { Figure, Pager } from './parts';
 
 const size = 25;

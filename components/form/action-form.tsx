@@ -4,8 +4,8 @@ import type { ReactNode } from 'react';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Form } from '@/components/ui/form';
-import { useT } from '@/lib/i18n/client';
-import type { Text } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 import { type Action, useAction } from './use-action';
 
 interface Props<T> {

@@ -3,8 +3,8 @@
 import type { ReactNode } from 'react';
 import { ConfirmDialog } from '@/components/ui/confirm-dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
-import { useT } from '@/lib/i18n/client';
-import type { Text } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 import { type Action, useAction } from './use-action';
 
 interface Props {

@@ -3,9 +3,9 @@
 import { useState, useTransition } from 'react';
 import { offline, type ShownError } from '@/components/ui/error-notice';
 import { useToast } from '@/components/ui/toast';
-import type { ActionResult } from '@/lib/auth/action';
-import { useT } from '@/lib/i18n/client';
-import type { Text } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
+import type { ActionResult } from '@/lib/identity/auth/action';
 
 /** A server action as it is passed to a component. */
 export type Action<I, T> = (input: I) => Promise<ActionResult<T>>;

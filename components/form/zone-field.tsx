@@ -2,8 +2,8 @@
 
 import { useEffect, useId, useState } from 'react';
 import { Options, TextField } from '@/components/ui/field';
-import { zoneProblem } from '@/lib/format/typed-zone';
-import { useT } from '@/lib/i18n/client';
+import { zoneProblem } from '@/lib/core/format/typed-zone';
+import { useT } from '@/lib/core/i18n/client';
 
 interface Props {
   className?: string;

@@ -1,9 +1,9 @@
 import type { Action } from '@/components/form/use-action';
-import type { BetweenReport } from '@/lib/hosts/check-connectivity';
-import type { CredentialInput } from '@/lib/hosts/credential-schemas';
-import type { OfferedKey } from '@/lib/hosts/host-key';
-import type { AddHostsInput } from '@/lib/hosts/schemas';
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
+import type { BetweenReport } from '@/lib/inventory/hosts/check-connectivity';
+import type { CredentialInput } from '@/lib/inventory/hosts/credential-schemas';
+import type { OfferedKey } from '@/lib/inventory/hosts/host-key';
+import type { AddHostsInput } from '@/lib/inventory/hosts/schemas';
 
 /** The server actions of the Hosts page, which passes them in. */
 export interface HostActions {

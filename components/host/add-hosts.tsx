@@ -3,8 +3,8 @@
 import { useState } from 'react';
 import { ActionForm } from '@/components/form/action-form';
 import { TextAreaField, TextField } from '@/components/ui/field';
-import type { CredentialChoice } from '@/lib/hosts/credential-schemas';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { CredentialChoice } from '@/lib/inventory/hosts/credential-schemas';
 import type { HostActions } from './actions';
 import { CredentialField, useCredential } from './credential-field';
 import { previewHosts } from './preview-hosts';

@@ -10,9 +10,9 @@ import { FindingList } from '@/components/ui/finding-list';
 import { Form } from '@/components/ui/form';
 import { Notice } from '@/components/ui/notice';
 import { Panel } from '@/components/ui/panel';
-import type { BetweenReport } from '@/lib/hosts/check-connectivity';
-import type { HostRow } from '@/lib/hosts/schemas';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { BetweenReport } from '@/lib/inventory/hosts/check-connectivity';
+import type { HostRow } from '@/lib/inventory/hosts/schemas';
 
 interface Props {
   hosts: HostRow[];

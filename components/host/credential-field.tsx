@@ -5,9 +5,9 @@ import type { Action } from '@/components/form/use-action';
 import { CredentialFields, emptyCredential, filled } from '@/components/settings/credential-fields';
 import { Button } from '@/components/ui/button';
 import { NamedOptions, SelectField } from '@/components/ui/field';
-import { outside } from '@/lib/hosts/address-range';
-import type { CredentialChoice, CredentialInput } from '@/lib/hosts/credential-schemas';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import { outside } from '@/lib/inventory/hosts/address-range';
+import type { CredentialChoice, CredentialInput } from '@/lib/inventory/hosts/credential-schemas';
 import { previewHosts } from './preview-hosts';
 
 /** Holds the stored credential that a form selects for hosts, or the new one entered in it. */

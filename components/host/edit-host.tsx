@@ -9,9 +9,9 @@ import { Dialog } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
-import type { CredentialChoice, CredentialInput } from '@/lib/hosts/credential-schemas';
-import type { HostRow, UpdateHostInput } from '@/lib/hosts/schemas';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { CredentialChoice, CredentialInput } from '@/lib/inventory/hosts/credential-schemas';
+import type { HostRow, UpdateHostInput } from '@/lib/inventory/hosts/schemas';
 import { CredentialField, useCredential } from './credential-field';
 import { RouteFields } from './route-fields';
 

@@ -2,9 +2,9 @@ import type { ReactNode } from 'react';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
-import { formatBytes } from '@/lib/format/units';
-import type { HostFacts } from '@/lib/hosts/probe/facts-schema';
-import { getT } from '@/lib/i18n/locale';
+import { formatBytes } from '@/lib/core/format/units';
+import { getT } from '@/lib/core/i18n/locale';
+import type { HostFacts } from '@/lib/inventory/hosts/probe/facts-schema';
 
 function Fact({ name, children }: { name: string; children: ReactNode }) {
   return (

@@ -7,8 +7,8 @@ import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { FindingList } from '@/components/ui/finding-list';
 import { Panel } from '@/components/ui/panel';
-import type { HostRow } from '@/lib/hosts/schemas';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { HostRow } from '@/lib/inventory/hosts/schemas';
 
 interface Props {
   host: HostRow;

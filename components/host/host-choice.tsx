@@ -1,7 +1,7 @@
 'use client';
 
-import type { HostRow } from '@/lib/hosts/schemas';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { HostRow } from '@/lib/inventory/hosts/schemas';
 import { HostState } from './host-state';
 
 interface Props {

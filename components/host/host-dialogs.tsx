@@ -1,9 +1,9 @@
 'use client';
 
 import { Dialog } from '@/components/ui/dialog';
-import type { CredentialChoice } from '@/lib/hosts/credential-schemas';
-import type { HostRow } from '@/lib/hosts/schemas';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { CredentialChoice } from '@/lib/inventory/hosts/credential-schemas';
+import type { HostRow } from '@/lib/inventory/hosts/schemas';
 import type { HostActions } from './actions';
 import { AddHosts } from './add-hosts';
 import { HostKeys } from './host-keys';

@@ -7,8 +7,8 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
 import { Spinner } from '@/components/ui/spinner';
 import { Table, Td } from '@/components/ui/table';
-import type { HostRow } from '@/lib/hosts/schemas';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { HostRow } from '@/lib/inventory/hosts/schemas';
 import type { HostActions } from './actions';
 
 interface Props {

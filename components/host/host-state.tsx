@@ -1,9 +1,9 @@
 'use client';
 
 import { Badge } from '@/components/ui/badge';
-import type { HostRow } from '@/lib/hosts/schemas';
-import { useT } from '@/lib/i18n/client';
-import { counted } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import { counted } from '@/lib/core/text';
+import type { HostRow } from '@/lib/inventory/hosts/schemas';
 
 /** A host's state in a word: key not accepted, contact failed, findings, or ready. */
 export function HostState({ host }: { host: HostRow }) {

@@ -4,9 +4,9 @@ import { Button } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
-import { formatBytes } from '@/lib/format/units';
-import type { HostRow } from '@/lib/hosts/schemas';
-import { useT } from '@/lib/i18n/client';
+import { formatBytes } from '@/lib/core/format/units';
+import { useT } from '@/lib/core/i18n/client';
+import type { HostRow } from '@/lib/inventory/hosts/schemas';
 import { HostState } from './host-state';
 
 export interface HostsTableProps {

@@ -3,8 +3,8 @@
 import { useState } from 'react';
 import { Pager } from '@/components/data/parts';
 import { controlClass } from '@/components/ui/field';
-import { filterHosts } from '@/lib/hosts/filter';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import { filterHosts } from '@/lib/inventory/hosts/filter';
 import { HostsTable, type HostsTableProps } from './hosts-table';
 
 const PAGE = 50;

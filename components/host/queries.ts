@@ -1,4 +1,4 @@
-import type { HostRow } from '@/lib/hosts/schemas';
+import type { HostRow } from '@/lib/inventory/hosts/schemas';
 
 /** Fetches JSON from Deck. Throws the server's error, or a generic message if it does not respond. */
 export async function readJson<T>(address: string): Promise<T> {

@@ -1,8 +1,8 @@
 'use client';
 
 import { NamedOptions, SelectField } from '@/components/ui/field';
-import type { Way } from '@/lib/hosts/schemas';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { Way } from '@/lib/inventory/hosts/schemas';
 
 /** The route to a host that Deck reaches directly. */
 export const directWay: Way = { viaId: null, nodePorts: 'direct' };

@@ -2,8 +2,8 @@
 
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { SelectField } from '@/components/ui/field';
-import { useT } from '@/lib/i18n/client';
-import type { LicenceRow } from '@/lib/licences/licences';
+import { useT } from '@/lib/core/i18n/client';
+import type { LicenceRow } from '@/lib/inventory/licences/licences';
 import { type AddLicence, useLicenceUpload } from './use-licence-upload';
 
 interface Props {

@@ -3,9 +3,9 @@
 import type { ReactNode } from 'react';
 import { Badge } from '@/components/ui/badge';
 import { Table, Td } from '@/components/ui/table';
-import { useT } from '@/lib/i18n/client';
-import { type LicenceTerms, limitOf } from '@/lib/licences/terms';
-import type { Text } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
+import { type LicenceTerms, limitOf } from '@/lib/inventory/licences/terms';
 import { Expiry, Kind, Limit, UpTo } from './term-cells';
 import { termWords } from './words';
 

@@ -3,7 +3,7 @@
 import { Button } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import type { ClusterLicences } from '@/lib/operations/licence/view';
 
 interface Props {

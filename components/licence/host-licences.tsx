@@ -4,7 +4,7 @@ import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import type { HostLicence, LicenceFile } from '@/lib/operations/licence/view';
 import { Expiry } from './term-cells';
 import { termWords } from './words';

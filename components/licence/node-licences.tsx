@@ -3,7 +3,7 @@
 import { Badge } from '@/components/ui/badge';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import type { NodeLicence } from '@/lib/operations/licence/view';
 import { Expiry, Kind, Limit, UpTo } from './term-cells';
 import { termWords } from './words';

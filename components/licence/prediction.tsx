@@ -2,8 +2,8 @@
 
 import { Badge } from '@/components/ui/badge';
 import { Table, Td } from '@/components/ui/table';
-import { groupBy } from '@/lib/group-by';
-import { useT } from '@/lib/i18n/client';
+import { groupBy } from '@/lib/core/group-by';
+import { useT } from '@/lib/core/i18n/client';
 import type { NodePrediction } from '@/lib/operations/licence/predict';
 import { wayWords } from './words';
 

@@ -3,9 +3,9 @@
 import { useState } from 'react';
 import { OperationDialog } from '@/components/operation/operation-dialog';
 import { Radios } from '@/components/ui/radios';
-import { useT } from '@/lib/i18n/client';
-import type { LicenceRow } from '@/lib/licences/licences';
-import type { InputOf } from '@/lib/operations/kinds';
+import { useT } from '@/lib/core/i18n/client';
+import type { LicenceRow } from '@/lib/inventory/licences/licences';
+import type { InputOf } from '@/lib/registry/kinds';
 import { ChooseLicence } from './choose-licence';
 import { CompareTerms } from './compare-terms';
 import { Prediction } from './prediction';

@@ -1,10 +1,10 @@
 'use client';
 
 import { Badge } from '@/components/ui/badge';
-import { useT, useZone } from '@/lib/i18n/client';
-import { licenceDaysLeft, SOON_DAYS } from '@/lib/licence-days';
-import type { LicenceTerms } from '@/lib/licences/terms';
-import { counted } from '@/lib/text';
+import { useT, useZone } from '@/lib/core/i18n/client';
+import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/licence-days';
+import { counted } from '@/lib/core/text';
+import type { LicenceTerms } from '@/lib/inventory/licences/terms';
 import { kindWords, noLimit } from './words';
 
 /** The expiry date and the days remaining. `at` is in epoch ms. */

@@ -4,7 +4,7 @@ import { FileKey2 } from 'lucide-react';
 import { useRef } from 'react';
 import { type Action, useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 
 /** Larger than any licence. A larger file is truncated, and the server reports it as invalid. */
 const MOST_BYTES = 120_000;

@@ -1,6 +1,6 @@
 import type { Tone } from '@/components/ui/badge';
+import type { Text } from '@/lib/core/text';
 import type { LicenceWay } from '@/lib/operations/licence/predict';
-import type { Text } from '@/lib/text';
 
 /** Licence types as DolphinDB's console names them; other types are shown verbatim. */
 export const kindWords: Record<string, Text> = {

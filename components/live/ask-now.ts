@@ -1,6 +1,6 @@
-import { leaveForSignIn } from '@/lib/sse-reader';
-import type { LiveNow } from '@/lib/status/wire';
-import { noteAvailability } from '@/lib/unavailable';
+import { leaveForSignIn } from '@/lib/core/http/sse-reader';
+import { noteAvailability } from '@/lib/core/unavailable';
+import type { LiveNow } from '@/lib/monitoring/status/wire';
 import type { LiveStore } from './store';
 
 const everyMs = 10_000;

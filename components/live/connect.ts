@@ -1,5 +1,5 @@
-import { keepStream } from '@/lib/sse-reader';
-import { applyDelta, type LiveEvents, readSnapshot } from '@/lib/status/wire';
+import { keepStream } from '@/lib/core/http/sse-reader';
+import { applyDelta, type LiveEvents, readSnapshot } from '@/lib/monitoring/status/wire';
 import type { LiveStore } from './store';
 
 /** The stream sends a heartbeat every second or two. A connection that is silent for longer has been dropped. */

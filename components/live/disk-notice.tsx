@@ -1,7 +1,7 @@
 'use client';
 
 import { ErrorNotice, useUnavailable } from '@/components/ui/error-notice';
-import { diskFull } from '@/lib/errors';
+import { diskFull } from '@/lib/core/errors';
 import { useDiskFull } from './use-live';
 
 /** Warns on every page while Deck's own disk is full or its database is down. */

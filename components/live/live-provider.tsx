@@ -2,7 +2,7 @@
 
 import { usePathname } from 'next/navigation';
 import { createContext, type ReactNode, useContext, useEffect, useState, useSyncExternalStore } from 'react';
-import type { ClusterStatus } from '@/lib/status/types';
+import type { ClusterStatus } from '@/lib/monitoring/status/types';
 import { askNow } from './ask-now';
 import { connect } from './connect';
 import { type LiveState, LiveStore } from './store';

@@ -2,9 +2,9 @@
 
 import { useEffect, useState } from 'react';
 import { Badge } from '@/components/ui/badge';
-import { ago } from '@/lib/format/when';
-import { useT } from '@/lib/i18n/client';
-import { isStale } from '@/lib/overview/picture';
+import { ago } from '@/lib/core/format/when';
+import { useT } from '@/lib/core/i18n/client';
+import { isStale } from '@/lib/monitoring/overview/picture';
 import { useLiveStore } from './live-provider';
 import { useLiveCluster, useLiveLink } from './use-live';
 

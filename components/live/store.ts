@@ -1,4 +1,4 @@
-import type { ClusterGlance, ClusterStatus } from '@/lib/status/types';
+import type { ClusterGlance, ClusterStatus } from '@/lib/monitoring/status/types';
 
 /** `connecting` until the first event of a stream, `lost` while Deck cannot be reached. */
 export type LiveLink = 'connecting' | 'live' | 'lost';

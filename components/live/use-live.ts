@@ -1,7 +1,7 @@
 'use client';
 
 import { useEffect, useSyncExternalStore } from 'react';
-import type { ClusterGlance, ClusterStatus } from '@/lib/status/types';
+import type { ClusterGlance, ClusterStatus } from '@/lib/monitoring/status/types';
 import { useFirstPicture, useLiveStore } from './live-provider';
 import type { AlertCounts, LiveLink, LiveState } from './store';
 

@@ -1,7 +1,7 @@
 'use client';
 
 import { useEffect, useState } from 'react';
-import type { Finding } from '@/lib/finding';
+import type { Finding } from '@/lib/core/finding';
 
 /** Returns why Start would be rejected: null if it would not, undefined while that is unknown. Refetches each time `wanted` becomes true. */
 export function useStartBlocker(clusterId: string, wanted: boolean): Finding | null | undefined {

@@ -2,7 +2,7 @@
 
 import { Download } from 'lucide-react';
 import { buttonClass } from '@/components/ui/button';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import { type LogQuery, writeQuery } from './log-query';
 
 const addressOf = (clusterId: string, { kind, via }: LogQuery, node: string) => {

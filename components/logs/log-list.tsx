@@ -13,8 +13,8 @@ import {
 import { Button } from '@/components/ui/button';
 import { copyText } from '@/components/ui/clipboard';
 import { Spinner } from '@/components/ui/spinner';
-import { useT } from '@/lib/i18n/client';
-import type { KnownStop } from '@/lib/outages/types';
+import { useT } from '@/lib/core/i18n/client';
+import type { KnownStop } from '@/lib/monitoring/outages/types';
 import { LogRow } from './log-row';
 import type { ShownEntry } from './log-state';
 import { useExplain } from './use-explain';

@@ -1,6 +1,6 @@
-import { writeCursors } from '@/lib/logs/cursors';
-import { readMoment } from '@/lib/logs/format';
-import { selectedNodes } from '@/lib/logs/selection';
+import { writeCursors } from '@/lib/monitoring/logs/cursors';
+import { readMoment } from '@/lib/monitoring/logs/format';
+import { selectedNodes } from '@/lib/monitoring/logs/selection';
 import {
   type LogCursor,
   type LogKind,
@@ -10,7 +10,7 @@ import {
   logKinds,
   logLevels,
   logWays,
-} from '@/lib/logs/types';
+} from '@/lib/monitoring/logs/types';
 
 /** The page's view state, all of which is kept in the URL. */
 export interface LogQuery {

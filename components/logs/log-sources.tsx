@@ -3,8 +3,8 @@
 import { Server, Terminal } from 'lucide-react';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
-import { useT } from '@/lib/i18n/client';
-import type { LogSource } from '@/lib/logs/types';
+import { useT } from '@/lib/core/i18n/client';
+import type { LogSource } from '@/lib/monitoring/logs/types';
 import type { NodeLog } from './log-state';
 
 /** Smaller offsets are within the measurement error. */

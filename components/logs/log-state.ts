@@ -1,5 +1,5 @@
-import { type NodeEntry, withTimes } from '@/lib/logs/merge';
-import type { FollowEvents, LogCursor, LogEntry, LogPart } from '@/lib/logs/types';
+import { type NodeEntry, withTimes } from '@/lib/monitoring/logs/merge';
+import type { FollowEvents, LogCursor, LogEntry, LogPart } from '@/lib/monitoring/logs/types';
 
 /** An entry with its own unique key in the list, because offsets repeat after a rotation. */
 export interface ShownEntry extends NodeEntry {

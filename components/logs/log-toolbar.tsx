@@ -8,7 +8,7 @@ import { controlClass } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import { toggled } from '@/components/ui/toggled';
 import { WordOptions } from '@/components/ui/word-options';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import {
   type LogKind,
   type LogLevel,
@@ -17,7 +17,7 @@ import {
   logKinds,
   logLevels,
   logWays,
-} from '@/lib/logs/types';
+} from '@/lib/monitoring/logs/types';
 import { DownloadMenu } from './download-menu';
 import type { LogQuery } from './log-query';
 import { NodePicker } from './node-picker';

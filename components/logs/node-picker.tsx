@@ -6,9 +6,9 @@ import { Button, buttonClass } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { controlClass } from '@/components/ui/field';
 import { toggled } from '@/components/ui/toggled';
-import { useT } from '@/lib/i18n/client';
-import type { LogNode } from '@/lib/logs/types';
-import { counted } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import { counted } from '@/lib/core/text';
+import type { LogNode } from '@/lib/monitoring/logs/types';
 import { mostNodes } from './log-query';
 import { roleWords } from './words';
 

@@ -1,8 +1,8 @@
 'use client';
 
 import { useEffect, useState } from 'react';
-import type { KnownStop } from '@/lib/outages/types';
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
+import type { KnownStop } from '@/lib/monitoring/outages/types';
 import type { ShownEntry } from './log-state';
 
 export interface Explanation {
@@ -36,7 +36,7 @@ export function useExplain(stops: KnownStop[]): Explain {
   const [explain, setExplain] = useState<{ of: Explain }>({ of: nothing });
   useEffect(() => {
     let here = true;
-    void import('@/lib/diagnosis/diagnose').then(({ diagnoseEntry }) => {
+    void import('@/lib/core/diagnosis/diagnose').then(({ diagnoseEntry }) => {
       const of: Explain = (entry) => {
         const found = entry.level === 'DEBUG' ? undefined : diagnoseEntry(entry.text);
         return (found?.impact === 'stop' && byRun(entry, stops)) || found;

@@ -2,8 +2,8 @@
 
 import { useEffect, useRef, useState } from 'react';
 import { useOwnStream } from '@/components/live/use-live';
-import type { FollowEvents, LogCursor } from '@/lib/logs/types';
-import { keepStream } from '@/lib/sse-reader';
+import { keepStream } from '@/lib/core/http/sse-reader';
+import type { FollowEvents, LogCursor } from '@/lib/monitoring/logs/types';
 import { type LogQuery, pageParams } from './log-query';
 import { type NodeLog, withGap, withLines } from './log-state';
 import type { Logs } from './use-logs';

@@ -2,8 +2,8 @@
 
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { ShownError } from '@/components/ui/error-notice';
-import { mergeLoaded } from '@/lib/logs/merge';
-import type { LogCursor, LogPage, LogPart } from '@/lib/logs/types';
+import { mergeLoaded } from '@/lib/monitoring/logs/merge';
+import type { LogCursor, LogPage, LogPart } from '@/lib/monitoring/logs/types';
 import { type LogQuery, pageParams, writeQuery } from './log-query';
 import { firstLog, type NodeLog, withNewer, withOlder } from './log-state';
 

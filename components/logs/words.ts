@@ -1,5 +1,5 @@
-import type { LogKind, LogLevel, LogNode, LogWay } from '@/lib/logs/types';
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
+import type { LogKind, LogLevel, LogNode, LogWay } from '@/lib/monitoring/logs/types';
 
 /** Level names are not translated, because they appear in the log. */
 export const levelStyles: Record<LogLevel, string> = {

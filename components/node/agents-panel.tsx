@@ -2,8 +2,8 @@
 
 import { memo } from 'react';
 import { Badge } from '@/components/ui/badge';
-import { useT } from '@/lib/i18n/client';
-import type { NodeStatus } from '@/lib/status/types';
+import { useT } from '@/lib/core/i18n/client';
+import type { NodeStatus } from '@/lib/monitoring/status/types';
 import { NodeState } from './node-state';
 
 const openUpTo = 12;

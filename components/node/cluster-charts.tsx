@@ -1,9 +1,9 @@
 'use client';
 
 import { cx } from '@/components/ui/cx';
-import { bytes, count, percent, share } from '@/lib/format/figures';
-import { useT } from '@/lib/i18n/client';
-import type { NodeStatus } from '@/lib/status/types';
+import { bytes, count, percent, share } from '@/lib/core/format/figures';
+import { useT } from '@/lib/core/i18n/client';
+import type { NodeStatus } from '@/lib/monitoring/status/types';
 import { ExtremeNodes } from './extreme-nodes';
 import { type ChartKind, HistoryCharts, line } from './history-charts';
 import { useView } from './use-view';

@@ -1,9 +1,9 @@
 'use client';
 
 import { toggled } from '@/components/ui/toggled';
-import { useT } from '@/lib/i18n/client';
-import { columnNotes } from '@/lib/overview/column-notes';
-import type { ColumnId, NodeColumn } from '@/lib/overview/columns';
+import { useT } from '@/lib/core/i18n/client';
+import { columnNotes } from '@/lib/monitoring/overview/column-notes';
+import type { ColumnId, NodeColumn } from '@/lib/monitoring/overview/columns';
 
 export interface ColumnChoiceProps {
   offered: NodeColumn[];

@@ -4,7 +4,7 @@ import { Columns3 } from 'lucide-react';
 import { lazily } from '@/components/ui/lazily';
 import { Menu } from '@/components/ui/menu';
 import { Spinner } from '@/components/ui/spinner';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import type { ColumnChoiceProps } from './column-choice';
 
 const ColumnChoice = lazily(() => import('./column-choice'), <Spinner />);

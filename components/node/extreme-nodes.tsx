@@ -1,10 +1,10 @@
 'use client';
 
-import { exact } from '@/lib/format/exact';
-import { nanoseconds, percent, type Shown, share } from '@/lib/format/figures';
-import { useT } from '@/lib/i18n/client';
-import type { Figure, NodeMetric, NodeStatus } from '@/lib/status/types';
-import type { Text } from '@/lib/text';
+import { exact } from '@/lib/core/format/exact';
+import { nanoseconds, percent, type Shown, share } from '@/lib/core/format/figures';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
+import type { Figure, NodeMetric, NodeStatus } from '@/lib/monitoring/status/types';
 
 interface Extreme {
   metric: NodeMetric;

@@ -5,11 +5,11 @@ import { QueriesProvider } from '@/components/form/queries-provider';
 import { readJson } from '@/components/host/queries';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Spinner } from '@/components/ui/spinner';
-import { byteRate, bytes, type Shown } from '@/lib/format/figures';
-import { useT } from '@/lib/i18n/client';
-import type { Series } from '@/lib/status/series';
-import type { Figure, NodeMetric } from '@/lib/status/types';
-import type { Text } from '@/lib/text';
+import { byteRate, bytes, type Shown } from '@/lib/core/format/figures';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
+import type { Series } from '@/lib/monitoring/status/series';
+import type { Figure, NodeMetric } from '@/lib/monitoring/status/types';
 import { LineChart } from './line-chart';
 
 interface Line {

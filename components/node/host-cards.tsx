@@ -1,10 +1,10 @@
 'use client';
 
 import { Badge } from '@/components/ui/badge';
-import { useT } from '@/lib/i18n/client';
-import { byHost, type HostGroup } from '@/lib/overview/picture';
-import { cpuUsage, diskUsage, memoryUsage } from '@/lib/overview/usage';
-import type { NodeStatus } from '@/lib/status/types';
+import { useT } from '@/lib/core/i18n/client';
+import { byHost, type HostGroup } from '@/lib/monitoring/overview/picture';
+import { cpuUsage, diskUsage, memoryUsage } from '@/lib/monitoring/overview/usage';
+import type { NodeStatus } from '@/lib/monitoring/status/types';
 import { NodeState } from './node-state';
 import { UsageBar } from './usage-bar';
 import { nodeRoleWords } from './words';

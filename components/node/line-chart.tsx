@@ -3,7 +3,7 @@
 import { useMemo } from 'react';
 import type uPlot from 'uplot';
 import { Plot, timeTicks } from '@/components/ui/plot';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 
 interface Props {
   title: string;

@@ -2,10 +2,10 @@
 
 import { usePathname } from 'next/navigation';
 import { Link } from '@/components/ui/link';
-import { useT } from '@/lib/i18n/client';
-import { shownNodes } from '@/lib/overview/rows';
-import type { DdbRole, NodeStatus } from '@/lib/status/types';
-import type { ClusterSpec } from '@/lib/topology/spec';
+import { useT } from '@/lib/core/i18n/client';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
+import { shownNodes } from '@/lib/monitoring/overview/rows';
+import type { DdbRole, NodeStatus } from '@/lib/monitoring/status/types';
 import { NodeState } from './node-state';
 import { TopologyPicture } from './topology-picture';
 

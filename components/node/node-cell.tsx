@@ -3,9 +3,9 @@
 import { Crown } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Link } from '@/components/ui/link';
-import { type FigureColumn, figureOf, type NodeColumn } from '@/lib/overview/columns';
-import type { NodeStatus } from '@/lib/status/types';
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
+import { type FigureColumn, figureOf, type NodeColumn } from '@/lib/monitoring/overview/columns';
+import type { NodeStatus } from '@/lib/monitoring/status/types';
 import { NodeState } from './node-state';
 import { nodeRoleWords } from './words';
 

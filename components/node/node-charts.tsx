@@ -1,8 +1,8 @@
 'use client';
 
-import { byteRate, bytes, count, percent } from '@/lib/format/figures';
-import { useT } from '@/lib/i18n/client';
-import type { DdbRole } from '@/lib/status/types';
+import { byteRate, bytes, count, percent } from '@/lib/core/format/figures';
+import { useT } from '@/lib/core/i18n/client';
+import type { DdbRole } from '@/lib/monitoring/status/types';
 import { type ChartKind, HistoryCharts, line } from './history-charts';
 
 const kinds: ChartKind[] = [

@@ -3,9 +3,9 @@
 import { ExternalLink } from 'lucide-react';
 import { useSyncExternalStore } from 'react';
 import { Link } from '@/components/ui/link';
-import { useT } from '@/lib/i18n/client';
-import type { NodeStatus } from '@/lib/status/types';
-import { vendorConsoleUrl } from '@/lib/status/vendor-link';
+import { useT } from '@/lib/core/i18n/client';
+import type { NodeStatus } from '@/lib/monitoring/status/types';
+import { vendorConsoleUrl } from '@/lib/monitoring/status/vendor-link';
 
 const never = () => () => undefined;
 

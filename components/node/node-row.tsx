@@ -2,9 +2,9 @@
 
 import { type KeyboardEvent, memo } from 'react';
 import { cx } from '@/components/ui/cx';
-import { useT } from '@/lib/i18n/client';
-import type { NodeColumn } from '@/lib/overview/columns';
-import type { NodeStatus } from '@/lib/status/types';
+import { useT } from '@/lib/core/i18n/client';
+import type { NodeColumn } from '@/lib/monitoring/overview/columns';
+import type { NodeStatus } from '@/lib/monitoring/status/types';
 import { nodeCell } from './node-cell';
 import { rowHeight } from './use-row-window';
 

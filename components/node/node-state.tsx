@@ -5,9 +5,9 @@ import { useParams } from 'next/navigation';
 import { useLiveGlance } from '@/components/live/use-live';
 import { Badge } from '@/components/ui/badge';
 import { useWhen } from '@/components/ui/time';
-import { useT } from '@/lib/i18n/client';
-import { isHeld } from '@/lib/overview/picture';
-import type { NodeStatus } from '@/lib/status/types';
+import { useT } from '@/lib/core/i18n/client';
+import { isHeld } from '@/lib/monitoring/overview/picture';
+import type { NodeStatus } from '@/lib/monitoring/status/types';
 import { healthWords } from './words';
 
 /** A node's state, with what Deck observed and since when on hover, and an indicator if it needs a restart. */

@@ -3,11 +3,11 @@
 import { ArrowDown, ArrowUp } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useShownNodes } from '@/components/live/use-live';
-import { useT } from '@/lib/i18n/client';
-import type { ColumnId, NodeColumn } from '@/lib/overview/columns';
-import type { Sort } from '@/lib/overview/rows';
-import type { NodeStatus } from '@/lib/status/types';
-import type { Text } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
+import type { ColumnId, NodeColumn } from '@/lib/monitoring/overview/columns';
+import type { Sort } from '@/lib/monitoring/overview/rows';
+import type { NodeStatus } from '@/lib/monitoring/status/types';
 import { NodeRow } from './node-row';
 import { useRowKeys } from './use-row-keys';
 import { rowHeight, useRowWindow } from './use-row-window';
@@ -28,13 +28,13 @@ interface Props {
 
 const checkboxWidth = 36;
 
-type Notes = typeof import('@/lib/overview/column-notes')['columnNotes'];
+type Notes = typeof import('@/lib/monitoring/overview/column-notes')['columnNotes'];
 
 /** Returns the column descriptions, which are loaded after the page renders. */
 function useNotes(): Notes | undefined {
   const [notes, setNotes] = useState<Notes>();
   useEffect(() => {
-    import('@/lib/overview/column-notes')
+    import('@/lib/monitoring/overview/column-notes')
       .then((module) => setNotes(module.columnNotes))
       .catch(() => undefined);
   }, []);

@@ -3,10 +3,10 @@
 import { ArrowDown, ArrowUp, Network, Rows3, Server, X } from 'lucide-react';
 import { cx } from '@/components/ui/cx';
 import { controlClass } from '@/components/ui/field';
-import { useT } from '@/lib/i18n/client';
-import { nodeColumns } from '@/lib/overview/columns';
-import type { StateFilter } from '@/lib/overview/rows';
-import type { DdbRole, NodeHealth, NodeStatus } from '@/lib/status/types';
+import { useT } from '@/lib/core/i18n/client';
+import { nodeColumns } from '@/lib/monitoring/overview/columns';
+import type { StateFilter } from '@/lib/monitoring/overview/rows';
+import type { DdbRole, NodeHealth, NodeStatus } from '@/lib/monitoring/status/types';
 import type { OverviewView } from './use-view';
 import { healthWords, nodeRoleWords } from './words';
 

@@ -10,12 +10,12 @@ import { Link } from '@/components/ui/link';
 import { Spinner } from '@/components/ui/spinner';
 import { useWhen } from '@/components/ui/time';
 import type { AlertRow } from '@/lib/alerts/view';
-import type { Finding } from '@/lib/finding';
-import { useT } from '@/lib/i18n/client';
-import { isPlanned } from '@/lib/overview/picture';
-import { type Problem, problemsOf } from '@/lib/overview/problems';
-import type { NodeStatus } from '@/lib/status/types';
-import type { Text } from '@/lib/text';
+import type { Finding } from '@/lib/core/finding';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
+import { isPlanned } from '@/lib/monitoring/overview/picture';
+import { type Problem, problemsOf } from '@/lib/monitoring/overview/problems';
+import type { NodeStatus } from '@/lib/monitoring/status/types';
 import type { Problems } from './use-problems';
 
 interface Props {

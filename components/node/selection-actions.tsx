@@ -2,8 +2,8 @@
 
 import { NodeActions } from '@/components/operate/node-actions';
 import { Button } from '@/components/ui/button';
-import { useT } from '@/lib/i18n/client';
-import type { NodeStatus } from '@/lib/status/types';
+import { useT } from '@/lib/core/i18n/client';
+import type { NodeStatus } from '@/lib/monitoring/status/types';
 
 interface Props {
   clusterId: string;

@@ -2,8 +2,8 @@
 
 import { Cpu, Database, Network, Wrench } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useT } from '@/lib/i18n/client';
-import type { ClusterSpec, NodeSpec, Role } from '@/lib/topology/spec';
+import { useT } from '@/lib/core/i18n/client';
+import type { ClusterSpec, NodeSpec, Role } from '@/lib/core/topology/spec';
 import { roleOrder, roleWords } from './role-words';
 
 const icons: Record<Role, typeof Cpu> = {

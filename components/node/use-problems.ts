@@ -3,9 +3,9 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { useLiveGlance, useRunNudge } from '@/components/live/use-live';
 import type { AlertRow } from '@/lib/alerts/view';
-import type { Outage } from '@/lib/outages/types';
-import { isAway } from '@/lib/overview/rows';
-import type { NodeStatus } from '@/lib/status/types';
+import type { Outage } from '@/lib/monitoring/outages/types';
+import { isAway } from '@/lib/monitoring/overview/rows';
+import type { NodeStatus } from '@/lib/monitoring/status/types';
 
 export interface Problems {
   outages: Outage[];

@@ -1,7 +1,7 @@
 'use client';
 
 import { type KeyboardEvent, type RefObject, useCallback, useRef, useState } from 'react';
-import type { NodeStatus } from '@/lib/status/types';
+import type { NodeStatus } from '@/lib/monitoring/status/types';
 import { rowHeight } from './use-row-window';
 import type { useSelection } from './use-selection';
 

@@ -1,7 +1,7 @@
 'use client';
 
 import { useCallback, useMemo, useRef, useState } from 'react';
-import type { NodeStatus } from '@/lib/status/types';
+import type { NodeStatus } from '@/lib/monitoring/status/types';
 
 /** Tracks the selected nodes. Nodes removed from the cluster are deselected. `shown` lists the rows in display order. */
 export function useSelection(nodes: NodeStatus[], shown: NodeStatus[]) {

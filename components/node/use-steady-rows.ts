@@ -1,8 +1,8 @@
 'use client';
 
 import { useMemo, useRef } from 'react';
-import { filterNodes, keepOrder, type RowFilter, type Sort, sortNodes } from '@/lib/overview/rows';
-import type { NodeStatus } from '@/lib/status/types';
+import { filterNodes, keepOrder, type RowFilter, type Sort, sortNodes } from '@/lib/monitoring/overview/rows';
+import type { NodeStatus } from '@/lib/monitoring/status/types';
 
 /** Returns the rows and props for their container. Rows keep their order under the pointer or focus, unless the filter or sort changes. */
 export function useSteadyRows(nodes: NodeStatus[], { text, roles, state }: RowFilter, sort?: Sort) {

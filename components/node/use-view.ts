@@ -1,9 +1,9 @@
 'use client';
 
 import { useCallback, useSyncExternalStore } from 'react';
-import { type ColumnId, hiddenAtFirst } from '@/lib/overview/columns';
-import type { Sort, StateFilter } from '@/lib/overview/rows';
-import type { DdbRole } from '@/lib/status/types';
+import { type ColumnId, hiddenAtFirst } from '@/lib/monitoring/overview/columns';
+import type { Sort, StateFilter } from '@/lib/monitoring/overview/rows';
+import type { DdbRole } from '@/lib/monitoring/status/types';
 
 export interface OverviewView {
   show: 'table' | 'hosts' | 'topology';

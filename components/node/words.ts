@@ -1,6 +1,6 @@
 import type { Tone } from '@/components/ui/badge';
-import type { DdbRole, NodeHealth } from '@/lib/status/types';
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
+import type { DdbRole, NodeHealth } from '@/lib/monitoring/status/types';
 
 export const healthWords: Record<NodeHealth, { text: Text; tone: Tone }> = {
   running: { text: { en: 'running', zh: '运行中' }, tone: 'running' },

@@ -1,7 +1,7 @@
 'use client';
 
 import { CheckboxField, SelectField } from '@/components/ui/field';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 
 interface Props {
   clusters: { id: string; name: string }[];

@@ -8,9 +8,9 @@ import { lazily } from '@/components/ui/lazily';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
-import { formatBytes } from '@/lib/format/units';
-import { useT } from '@/lib/i18n/client';
-import type { CopyRow, OffsiteView } from '@/lib/offsite/view';
+import { formatBytes } from '@/lib/core/format/units';
+import { useT } from '@/lib/core/i18n/client';
+import type { CopyRow, OffsiteView } from '@/lib/table-backups/offsite-storage/view';
 import { CopyCondition } from './copy-condition';
 
 const CopyDialog = lazily(async () => ({ default: (await import('./copy-dialog')).CopyDialog }));

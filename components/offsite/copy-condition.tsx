@@ -2,10 +2,10 @@
 
 import { Badge, type Tone } from '@/components/ui/badge';
 import { useWhen } from '@/components/ui/time';
-import { useT } from '@/lib/i18n/client';
-import type { CopyRow } from '@/lib/offsite/view';
-import { type Damage, VERIFIED_DAYS } from '@/lib/restore-points/evidence';
-import type { Text } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
+import type { CopyRow } from '@/lib/table-backups/offsite-storage/view';
+import { type Damage, VERIFIED_DAYS } from '@/lib/table-backups/restore-points/evidence';
 
 function badgeOf({ condition, checkedAt }: CopyRow): [Tone, Text] {
   if (condition === 'damaged') return ['failed', { en: 'damaged', zh: '已损坏' }];

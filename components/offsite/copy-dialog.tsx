@@ -5,8 +5,8 @@ import { fieldsOf } from '@/components/form/fields-of';
 import { OperationDialog } from '@/components/operation/operation-dialog';
 import { NamedOptions, SelectField } from '@/components/ui/field';
 import { useWhen } from '@/components/ui/time';
-import { useT } from '@/lib/i18n/client';
-import type { OffsiteView } from '@/lib/offsite/view';
+import { useT } from '@/lib/core/i18n/client';
+import type { OffsiteView } from '@/lib/table-backups/offsite-storage/view';
 
 interface Props {
   clusterId: string;

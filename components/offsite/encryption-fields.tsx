@@ -4,8 +4,8 @@ import { CopyButton } from '@/components/ui/copy-button';
 import { CheckboxField, SelectField } from '@/components/ui/field';
 import { NewPasswordField } from '@/components/ui/new-password-field';
 import { Notice } from '@/components/ui/notice';
-import { useT } from '@/lib/i18n/client';
-import { newAgeKey } from '@/lib/offsite/age-key';
+import { useT } from '@/lib/core/i18n/client';
+import { newAgeKey } from '@/lib/table-backups/offsite-storage/age-key';
 
 export interface Encryption {
   mode: 'off' | 'saved' | 'new' | 'import';

@@ -4,9 +4,9 @@ import { useState } from 'react';
 import { OperationDialog } from '@/components/operation/operation-dialog';
 import { CheckboxField, Options, SelectField, TextField } from '@/components/ui/field';
 import { toggled } from '@/components/ui/toggled';
-import { formatBytes } from '@/lib/format/units';
-import { useT } from '@/lib/i18n/client';
-import type { CopyRow, OffsiteView } from '@/lib/offsite/view';
+import { formatBytes } from '@/lib/core/format/units';
+import { useT } from '@/lib/core/i18n/client';
+import type { CopyRow, OffsiteView } from '@/lib/table-backups/offsite-storage/view';
 
 interface Props extends Pick<OffsiteView, 'dataNodes' | 'directory'> {
   clusterId: string;

@@ -3,7 +3,7 @@
 import { fieldsOf } from '@/components/form/fields-of';
 import { CheckboxField, NamedOptions, SelectField, TextField } from '@/components/ui/field';
 import { NewPasswordField } from '@/components/ui/new-password-field';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 
 export const blankLocation = {
   ...{ kind: 's3' as 's3' | 'host', endpoint: '', region: '', bucket: '', prefix: '', pathStyle: true },

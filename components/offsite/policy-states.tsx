@@ -5,9 +5,9 @@ import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
-import { useT } from '@/lib/i18n/client';
-import type { OffsiteState } from '@/lib/protection/offsite';
-import type { Text } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
+import type { OffsiteState } from '@/lib/table-backups/policies/offsite';
 
 const heads = [
   { en: 'Policy', zh: '策略' },

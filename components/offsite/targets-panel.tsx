@@ -10,9 +10,9 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
-import { useT } from '@/lib/i18n/client';
-import type { ScanResult } from '@/lib/offsite/copies';
-import type { TargetRow } from '@/lib/offsite/schemas';
+import { useT } from '@/lib/core/i18n/client';
+import type { ScanResult } from '@/lib/table-backups/offsite-storage/copies';
+import type { TargetRow } from '@/lib/table-backups/offsite-storage/schemas';
 import { type TargetActions, TargetForm } from './target-form';
 
 interface Props extends TargetActions {

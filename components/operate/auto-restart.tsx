@@ -3,7 +3,7 @@
 import { type StartAction, useStart } from '@/components/operation/use-start';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import { restartText } from '@/lib/operations/services/restart-text';
 
 interface Props {

@@ -10,7 +10,7 @@ import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { lazily } from '@/components/ui/lazily';
 import { Menu } from '@/components/ui/menu';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import { type DeleteCluster, DeleteClusterDialog, removeWords } from './delete-cluster';
 
 const OperateDialog = lazily(async () => ({ default: (await import('./operate-dialog')).OperateDialog }));

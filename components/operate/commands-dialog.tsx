@@ -8,8 +8,8 @@ import { DialogFooter } from '@/components/ui/dialog-footer';
 import { CheckboxField, TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import { toggled } from '@/components/ui/toggled';
-import type { LaunchCommands } from '@/lib/clusters/launch-decision';
-import { useT } from '@/lib/i18n/client';
+import type { LaunchCommands } from '@/lib/cluster/records/launch-decision';
+import { useT } from '@/lib/core/i18n/client';
 import type { NodeLaunchView } from '@/lib/operations/launch-commands/view';
 
 const NONE: LaunchCommands = { start: '', stop: '', root: false };

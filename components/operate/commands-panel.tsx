@@ -10,9 +10,9 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { Spinner } from '@/components/ui/spinner';
 import { Table, Td } from '@/components/ui/table';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 import type { NodeLaunchView } from '@/lib/operations/launch-commands/view';
-import type { Text } from '@/lib/text';
 
 const CommandsDialog = dynamic(() => import('./commands-dialog').then((module) => module.CommandsDialog), {
   ssr: false,

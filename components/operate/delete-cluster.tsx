@@ -6,7 +6,7 @@ import { type Action, useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { lazily } from '@/components/ui/lazily';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 
 const ConfirmDialog = lazily(async () => ({
   default: (await import('@/components/ui/confirm-dialog')).ConfirmDialog,

@@ -4,9 +4,9 @@ import { shownError, useRead } from '@/components/config/requests';
 import { QueriesProvider } from '@/components/form/queries-provider';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
-import { useT } from '@/lib/i18n/client';
-import type { BackupsAtStake } from '@/lib/restore-points/locations';
-import { counted } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import { counted } from '@/lib/core/text';
+import type { BackupsAtStake } from '@/lib/operations/backups-at-stake';
 
 function Losses({ clusterId }: { clusterId: string }) {
   const t = useT();

@@ -5,10 +5,10 @@ import { useRead } from '@/components/config/requests';
 import { QueriesProvider } from '@/components/form/queries-provider';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
-import { tablePath } from '@/lib/data/address';
-import type { OnlyThere } from '@/lib/data/types';
-import { useT } from '@/lib/i18n/client';
-import { counted } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import { counted } from '@/lib/core/text';
+import { tablePath } from '@/lib/workspace/data/address';
+import type { OnlyThere } from '@/lib/workspace/data/types';
 
 const most = 50;
 

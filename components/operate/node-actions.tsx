@@ -4,10 +4,10 @@ import { Layers, Play, RotateCw, Square } from 'lucide-react';
 import { useState } from 'react';
 import { Button } from '@/components/ui/button';
 import { lazily } from '@/components/ui/lazily';
-import { useT } from '@/lib/i18n/client';
-import type { Operation } from '@/lib/rollout/operate-facts';
-import type { NodeStatus } from '@/lib/status/types';
-import type { Text } from '@/lib/text';
+import type { Operation } from '@/lib/cluster/rollout/operate-facts';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
+import type { NodeStatus } from '@/lib/monitoring/status/types';
 import { operationWords } from './words';
 
 const OperateDialog = lazily(async () => ({ default: (await import('./operate-dialog')).OperateDialog }));

@@ -2,8 +2,8 @@
 
 import { useState } from 'react';
 import { OperationDialog } from '@/components/operation/operation-dialog';
-import { useT } from '@/lib/i18n/client';
-import type { Operation } from '@/lib/rollout/operate-facts';
+import type { Operation } from '@/lib/cluster/rollout/operate-facts';
+import { useT } from '@/lib/core/i18n/client';
 import { LostTables } from './lost-tables';
 import { operationLeads, operationWords } from './words';
 

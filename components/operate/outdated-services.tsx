@@ -2,9 +2,9 @@
 
 import { Button } from '@/components/ui/button';
 import { Notice } from '@/components/ui/notice';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 import type { ServicesHost } from '@/lib/operations/services/view';
-import type { Text } from '@/lib/text';
 import { unitWords } from './words';
 
 /** True if a host has units that are not the ones Deck would install now. */

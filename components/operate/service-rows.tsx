@@ -3,10 +3,10 @@
 import { Badge, type Tone } from '@/components/ui/badge';
 import { CodeLink } from '@/components/ui/code-link';
 import { Td } from '@/components/ui/table';
-import { useT } from '@/lib/i18n/client';
-import type { ServiceState } from '@/lib/installations/process/systemd-host';
+import type { ServiceState } from '@/lib/cluster/installations/process/systemd-host';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 import type { ServicesHost } from '@/lib/operations/services/view';
-import type { Text } from '@/lib/text';
 
 function stateOf({ file, active }: ServiceState): { tone: Tone; text: Text } {
   if (file === 'not-installed') return { tone: 'plain', text: { en: 'not installed', zh: '未安装' } };

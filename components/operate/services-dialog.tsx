@@ -3,9 +3,9 @@
 import { useState } from 'react';
 import { OperationDialog } from '@/components/operation/operation-dialog';
 import { toggled } from '@/components/ui/toggled';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 import type { ServicesHost } from '@/lib/operations/services/view';
-import type { Text } from '@/lib/text';
 import { type UnitChoice, unitWords } from './words';
 
 const leads: Record<UnitChoice, Text> = {

@@ -9,7 +9,7 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { Spinner } from '@/components/ui/spinner';
 import { Table } from '@/components/ui/table';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import type { UnitOperation } from '@/lib/operations/services/operation';
 import type { ServicesHost } from '@/lib/operations/services/view';
 import { ComeBack } from './auto-restart';

@@ -1,6 +1,6 @@
+import type { Operation } from '@/lib/cluster/rollout/operate-facts';
+import type { Text } from '@/lib/core/text';
 import type { UnitOperation } from '@/lib/operations/services/operation';
-import type { Operation } from '@/lib/rollout/operate-facts';
-import type { Text } from '@/lib/text';
 
 /** Labels of the buttons that start an operation. */
 export const operationWords: Record<Operation, Text> = {

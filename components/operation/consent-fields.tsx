@@ -2,10 +2,10 @@
 
 import { CheckboxField } from '@/components/ui/field';
 import { TypedWordField } from '@/components/ui/typed-word-field';
-import { forbids, keyOf } from '@/lib/finding';
-import { useT } from '@/lib/i18n/client';
+import { forbids, keyOf } from '@/lib/core/finding';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 import type { Review } from '@/lib/operations/operation';
-import type { Text } from '@/lib/text';
 
 /** What the user has ticked and typed so far. */
 export interface Consent {

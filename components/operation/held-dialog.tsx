@@ -8,7 +8,7 @@ import { DialogFooter } from '@/components/ui/dialog-footer';
 import { Form } from '@/components/ui/form';
 import type { StartOptions } from '@/lib/change-control/schemas';
 import type { ControlledReview, PageOutcome } from '@/lib/change-control/start';
-import { useT, useZone } from '@/lib/i18n/client';
+import { useT, useZone } from '@/lib/core/i18n/client';
 import { PlanOutline } from './plan-outline';
 import { StartFields } from './start-fields';
 import { checkTerms, noTerms, waitingVerb } from './start-terms';

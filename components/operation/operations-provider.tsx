@@ -4,8 +4,8 @@ import { createContext, type ReactNode, useContext, useMemo, useState } from 're
 import type { Action } from '@/components/form/use-action';
 import type { StartOptions } from '@/lib/change-control/schemas';
 import type { ControlledReview } from '@/lib/change-control/start';
-import type { InputOf, Kind } from '@/lib/operations/kinds';
 import type { Consent } from '@/lib/operations/operation';
+import type { InputOf, Kind } from '@/lib/registry/kinds';
 import type { PlanPreview } from '@/lib/runs/outline-view';
 import { type StartAction, useStart } from './use-start';
 

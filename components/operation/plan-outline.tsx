@@ -1,6 +1,6 @@
 'use client';
 
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import type { StageOutline } from '@/lib/runs/outline-view';
 
 function Host({ host, title }: { host: string | null | undefined; title: string }) {

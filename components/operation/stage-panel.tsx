@@ -5,9 +5,9 @@ import { Badge, type Tone } from '@/components/ui/badge';
 import { DiffView } from '@/components/ui/diff-view';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Panel } from '@/components/ui/panel';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 import type { FileDiff, StepDryRun } from '@/lib/runs/view';
-import type { Text } from '@/lib/text';
 
 const states: Record<StepDryRun['state'], { tone: Tone; text: Text }> = {
   done: { tone: 'running', text: { en: 'already done', zh: '已满足' } },

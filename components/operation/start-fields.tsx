@@ -6,8 +6,8 @@ import { Notice } from '@/components/ui/notice';
 import { useWhen } from '@/components/ui/time';
 import type { Freeze } from '@/lib/change-control/calendar';
 import type { Control } from '@/lib/change-control/schemas';
-import { span } from '@/lib/format/when';
-import { useT, useZone } from '@/lib/i18n/client';
+import { span } from '@/lib/core/format/when';
+import { useT, useZone } from '@/lib/core/i18n/client';
 import { fieldValue, type Terms, type Verdict } from './start-terms';
 
 interface Props {

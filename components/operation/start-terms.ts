@@ -1,7 +1,7 @@
 import { type Freeze, freezeAt } from '@/lib/change-control/calendar';
 import type { Control, StartOptions } from '@/lib/change-control/schemas';
-import { instantsOf, wallTime } from '@/lib/format/wall-time';
-import type { Text } from '@/lib/text';
+import { instantsOf, wallTime } from '@/lib/core/format/wall-time';
+import type { Text } from '@/lib/core/text';
 
 /** What the user has entered about when and why a run starts. */
 export interface Terms {

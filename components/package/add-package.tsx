@@ -6,7 +6,7 @@ import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { SelectField, TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import { UploadForm } from './upload-form';
 
 export type Register = Action<{ version: string; arch: 'x86_64' | 'aarch64' }, string>;

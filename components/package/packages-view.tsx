@@ -10,9 +10,9 @@ import { CopyButton } from '@/components/ui/copy-button';
 import { EmptyState, PageHeader, Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
-import { formatBytes } from '@/lib/format/units';
-import { useT } from '@/lib/i18n/client';
-import type { PackageRow } from '@/lib/packages/schemas';
+import { formatBytes } from '@/lib/core/format/units';
+import { useT } from '@/lib/core/i18n/client';
+import type { PackageRow } from '@/lib/inventory/packages/schemas';
 import { AddImage, type ForImages } from './add-image';
 import { AddPackage, type Register } from './add-package';
 

@@ -5,8 +5,8 @@ import { useRef } from 'react';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Progress } from '@/components/ui/progress';
-import { formatBytes } from '@/lib/format/units';
-import { useT } from '@/lib/i18n/client';
+import { formatBytes } from '@/lib/core/format/units';
+import { useT } from '@/lib/core/i18n/client';
 import { useUpload } from './use-upload';
 
 const files = {

@@ -14,7 +14,7 @@ import { bracketMatching, indentOnInput } from '@codemirror/language';
 import { EditorState, Prec } from '@codemirror/state';
 import { EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
 import { useEffect, useRef } from 'react';
-import type { NamedTable } from '@/lib/query/named-tables';
+import type { NamedTable } from '@/lib/workspace/query/named-tables';
 import { colours, completing, completingColumns, dolphindb, type Word } from './language';
 
 export interface EditorProps {

@@ -3,7 +3,7 @@
 import { Database, Table2 } from 'lucide-react';
 import { useRead } from '@/components/config/requests';
 import { Panel } from '@/components/ui/panel';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import { shellAddress } from './requests';
 
 interface Entry {

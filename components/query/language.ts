@@ -1,7 +1,7 @@
 import type { Completion, CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import { HighlightStyle, StreamLanguage, syntaxHighlighting } from '@codemirror/language';
 import { tags } from '@lezer/highlight';
-import { type NamedTable, namedTables } from '@/lib/query/named-tables';
+import { type NamedTable, namedTables } from '@/lib/workspace/query/named-tables';
 
 const keywords =
   'and as asc asof between break by case catch context continue cross csort cgroup def defg delete desc distinct do drop else end exec exists false for from full go group having if import in inner insert interval into is join left like limit map module mutable not NULL on or order pivot return right select set share timer top true try throw union update use values when where while with'.split(

@@ -4,8 +4,8 @@ import { useRead } from '@/components/config/requests';
 import { Badge } from '@/components/ui/badge';
 import { Panel } from '@/components/ui/panel';
 import { useWhen } from '@/components/ui/time';
-import { useT } from '@/lib/i18n/client';
-import type { PastQuery } from '@/lib/query/history';
+import { useT } from '@/lib/core/i18n/client';
+import type { PastQuery } from '@/lib/workspace/query/history';
 import { shellAddress } from './requests';
 
 /** The user's earlier queries on this cluster. A click opens one in a new tab. */

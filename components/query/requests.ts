@@ -1,6 +1,6 @@
 import { asJson, readShown, shownError } from '@/components/config/requests';
 import type { ShownError } from '@/components/ui/error-notice';
-import type { DdbValue } from '@/lib/query/as-table';
+import type { DdbValue } from '@/lib/workspace/query/as-table';
 
 /** The outcome of a script. */
 export interface Ran {

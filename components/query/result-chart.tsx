@@ -8,8 +8,8 @@ import { CheckboxField, controlClass, Options } from '@/components/ui/field';
 import { Plot, timeTicks } from '@/components/ui/plot';
 import { Spinner } from '@/components/ui/spinner';
 import { toggled } from '@/components/ui/toggled';
-import { useLocale, useT } from '@/lib/i18n/client';
-import { type Chart, type ChartOptions, chartOf, isNumeric, type Points } from '@/lib/query/chart';
+import { useLocale, useT } from '@/lib/core/i18n/client';
+import { type Chart, type ChartOptions, chartOf, isNumeric, type Points } from '@/lib/workspace/query/chart';
 import { shellAddress } from './requests';
 
 const colours = ['accent', 'attention', 'running', 'failed'];

@@ -2,9 +2,9 @@
 
 import { useEffect, useRef } from 'react';
 import { Table, Td, Th } from '@/components/ui/table';
-import { useT } from '@/lib/i18n/client';
-import { cellText, type DdbTable, displayText } from '@/lib/query/as-table';
-import { isNumeric } from '@/lib/query/chart';
+import { useT } from '@/lib/core/i18n/client';
+import { cellText, type DdbTable, displayText } from '@/lib/workspace/query/as-table';
+import { isNumeric } from '@/lib/workspace/query/chart';
 
 /**
  * Puts the exact values into the selected cells while the browser copies them, so that it still lays out

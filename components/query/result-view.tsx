@@ -8,10 +8,10 @@ import { Button, buttonClass } from '@/components/ui/button';
 import { ErrorNotice, type ShownError } from '@/components/ui/error-notice';
 import { lazily } from '@/components/ui/lazily';
 import { PageButtons } from '@/components/ui/page-buttons';
-import { formatDuration } from '@/lib/format/units';
-import { useT } from '@/lib/i18n/client';
-import { asTable, type DdbValue } from '@/lib/query/as-table';
-import { type ChartOptions, isNumeric } from '@/lib/query/chart';
+import { formatDuration } from '@/lib/core/format/units';
+import { useT } from '@/lib/core/i18n/client';
+import { asTable, type DdbValue } from '@/lib/workspace/query/as-table';
+import { type ChartOptions, isNumeric } from '@/lib/workspace/query/chart';
 import { type Ran, resultPage, shellAddress } from './requests';
 import { ResultTable } from './result-table';
 

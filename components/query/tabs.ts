@@ -1,5 +1,5 @@
 import { useTabState } from '@/components/form/use-tab-state';
-import type { ChartOptions } from '@/lib/query/chart';
+import type { ChartOptions } from '@/lib/workspace/query/chart';
 
 export interface QueryTab {
   id: string;

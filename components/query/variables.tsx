@@ -2,9 +2,9 @@
 
 import { useRead } from '@/components/config/requests';
 import { Table, Td } from '@/components/ui/table';
-import { bytes } from '@/lib/format/figures';
-import { useT } from '@/lib/i18n/client';
-import type { Variable } from '@/lib/query/shell';
+import { bytes } from '@/lib/core/format/figures';
+import { useT } from '@/lib/core/i18n/client';
+import type { Variable } from '@/lib/workspace/query/shell';
 import { shellAddress } from './requests';
 
 /** The variables of a session. */

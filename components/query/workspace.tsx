@@ -7,7 +7,7 @@ import { useLiveCluster } from '@/components/live/use-live';
 import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { EmptyState } from '@/components/ui/panel';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import { DatabaseTree, useDatabases } from './database-tree';
 import type { Word } from './language';
 import { PastQueries } from './past-queries';

@@ -1,7 +1,7 @@
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
-import { getT } from '@/lib/i18n/locale';
+import { getT } from '@/lib/core/i18n/locale';
 import { addsDataNodes } from '@/lib/operations/replicas/adds-data-nodes';
 
 const empty = {

@@ -6,11 +6,11 @@ import { Panel } from '@/components/ui/panel';
 import { Progress } from '@/components/ui/progress';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
-import { grouped } from '@/lib/format/exact';
-import { formatBytes } from '@/lib/format/units';
-import { useT } from '@/lib/i18n/client';
-import { BALANCED, imbalance } from '@/lib/replicas/summary';
-import type { NodeShare } from '@/lib/replicas/types';
+import { grouped } from '@/lib/core/format/exact';
+import { formatBytes } from '@/lib/core/format/units';
+import { useT } from '@/lib/core/i18n/client';
+import { BALANCED, imbalance } from '@/lib/operations/replicas/health/summary';
+import type { NodeShare } from '@/lib/operations/replicas/health/types';
 
 /** A size with a bar that compares it with the largest one. */
 export function SizeBar({ label, bytes, most }: { label: string; bytes: number | undefined; most: number }) {

@@ -3,11 +3,11 @@
 import { Button } from '@/components/ui/button';
 import { Notice } from '@/components/ui/notice';
 import { Panel } from '@/components/ui/panel';
-import { grouped } from '@/lib/format/exact';
-import { useT } from '@/lib/i18n/client';
-import { isRecovering, repairsOf } from '@/lib/replicas/diagnose';
-import { isDestructive, problemTexts, repairTexts } from '@/lib/replicas/texts';
-import { type ProblemKind, repairKinds, type Sighting } from '@/lib/replicas/types';
+import { grouped } from '@/lib/core/format/exact';
+import { useT } from '@/lib/core/i18n/client';
+import { isRecovering, repairsOf } from '@/lib/operations/replicas/health/diagnose';
+import { isDestructive, problemTexts, repairTexts } from '@/lib/operations/replicas/health/texts';
+import { type ProblemKind, repairKinds, type Sighting } from '@/lib/operations/replicas/health/types';
 import { ProblemTable } from './problem-table';
 import type { RepairChoice } from './repair-dialog';
 

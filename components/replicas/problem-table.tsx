@@ -4,10 +4,10 @@ import { useState } from 'react';
 import { Pager } from '@/components/data/parts';
 import { Badge, type Tone } from '@/components/ui/badge';
 import { Table, Td } from '@/components/ui/table';
-import { useT } from '@/lib/i18n/client';
-import { replicaStateTexts } from '@/lib/replicas/texts';
-import type { Problem, Replica } from '@/lib/replicas/types';
-import { counted } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import { counted } from '@/lib/core/text';
+import { replicaStateTexts } from '@/lib/operations/replicas/health/texts';
+import type { Problem, Replica } from '@/lib/operations/replicas/health/types';
 
 const PAGE = 10;
 

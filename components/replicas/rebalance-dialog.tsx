@@ -4,11 +4,11 @@ import { useState } from 'react';
 import { OperationDialog } from '@/components/operation/operation-dialog';
 import { Options, SelectField } from '@/components/ui/field';
 import { Table, Td } from '@/components/ui/table';
-import { grouped } from '@/lib/format/exact';
-import { formatBytes } from '@/lib/format/units';
-import { useT } from '@/lib/i18n/client';
+import { grouped } from '@/lib/core/format/exact';
+import { formatBytes } from '@/lib/core/format/units';
+import { useT } from '@/lib/core/i18n/client';
+import { counted } from '@/lib/core/text';
 import type { RebalanceShown } from '@/lib/operations/replicas/rebalance';
-import { counted } from '@/lib/text';
 import { SizeBar } from './balance-panel';
 
 const verb = { en: 'Rebalance', zh: '再平衡' };

@@ -3,9 +3,9 @@
 import { useState } from 'react';
 import { OperationDialog } from '@/components/operation/operation-dialog';
 import { Options, SelectField } from '@/components/ui/field';
-import { useT } from '@/lib/i18n/client';
-import { isDestructive, repairTexts } from '@/lib/replicas/texts';
-import type { Problem, RepairKind } from '@/lib/replicas/types';
+import { useT } from '@/lib/core/i18n/client';
+import { isDestructive, repairTexts } from '@/lib/operations/replicas/health/texts';
+import type { Problem, RepairKind } from '@/lib/operations/replicas/health/types';
 import { ProblemTable } from './problem-table';
 
 /** A repair and the chunks that it applies to, all with the same kind of problem. */

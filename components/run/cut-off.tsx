@@ -4,9 +4,9 @@ import { useStartBlocker } from '@/components/live/use-start-blocker';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 import type { RunView } from '@/lib/runs/view';
-import type { Text } from '@/lib/text';
 
 /** The page that offers to continue or undo, by run kind. */
 const pages: Record<string, { path: string; text: Text }> = {

@@ -4,9 +4,9 @@ import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 import type { RunView } from '@/lib/runs/view';
-import type { Text } from '@/lib/text';
 import { pauseWords } from './pause-words';
 import type { RunDeeds } from './types';
 

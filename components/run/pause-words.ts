@@ -1,4 +1,4 @@
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
 
 const byHost = {
   pause: { en: 'Pause before the next host', zh: '在下一台主机前暂停' },

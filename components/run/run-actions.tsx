@@ -6,7 +6,7 @@ import { useStart } from '@/components/operation/use-start';
 import { Button, buttonClass } from '@/components/ui/button';
 import { ConfirmDialog } from '@/components/ui/confirm-dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import type { RunView } from '@/lib/runs/view';
 import { pauseWords } from './pause-words';
 import type { RunDeeds } from './types';

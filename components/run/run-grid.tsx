@@ -5,8 +5,8 @@ import { cx } from '@/components/ui/cx';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Progress } from '@/components/ui/progress';
 import { Table, Td, Th } from '@/components/ui/table';
-import { formatBytes, formatDuration } from '@/lib/format/units';
-import { useT } from '@/lib/i18n/client';
+import { formatBytes, formatDuration } from '@/lib/core/format/units';
+import { useT } from '@/lib/core/i18n/client';
 import type { RunView, StageView, StepProgress, StepView } from '@/lib/runs/view';
 import { leftOutWords, stepWords } from './words';
 

@@ -3,7 +3,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
-import { useT, useZone } from '@/lib/i18n/client';
+import { useT, useZone } from '@/lib/core/i18n/client';
 import type { LogLine, RunView } from '@/lib/runs/view';
 
 interface Props {

@@ -2,9 +2,9 @@ import { Badge } from '@/components/ui/badge';
 import { Link } from '@/components/ui/link';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
-import { actorName } from '@/lib/format/actor-name';
-import { formatDuration } from '@/lib/format/units';
-import { getT } from '@/lib/i18n/locale';
+import { actorName } from '@/lib/core/format/actor-name';
+import { formatDuration } from '@/lib/core/format/units';
+import { getT } from '@/lib/core/i18n/locale';
 import type { RunSummary } from '@/lib/runs/view';
 import { runWords } from './words';
 

@@ -2,8 +2,8 @@
 
 import { useEffect, useRef, useState } from 'react';
 import { useOwnStream } from '@/components/live/use-live';
+import { keepStream } from '@/lib/core/http/sse-reader';
 import type { LogLine, RunView } from '@/lib/runs/view';
-import { keepStream } from '@/lib/sse-reader';
 
 export type LinkState = 'connecting' | 'live' | 'lost';
 

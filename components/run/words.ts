@@ -1,6 +1,6 @@
 import type { Tone } from '@/components/ui/badge';
+import type { Text } from '@/lib/core/text';
 import type { RunStatus, StepStatus } from '@/lib/runs/view';
-import type { Text } from '@/lib/text';
 
 export const runWords: Record<RunStatus, { text: Text; tone: Tone }> = {
   queued: { text: { en: 'queued', zh: '排队中' }, tone: 'plain' },

@@ -6,10 +6,10 @@ import { ActionForm } from '@/components/form/action-form';
 import type { Action } from '@/components/form/use-action';
 import { Link } from '@/components/ui/link';
 import { WordOptions } from '@/components/ui/word-options';
-import type { UpdateUserInput } from '@/lib/auth/schemas';
-import type { GrantableCluster, UserRow } from '@/lib/auth/update-user';
-import { useT } from '@/lib/i18n/client';
-import { hasRole, type RoleName, roleNames, roles } from '@/lib/roles';
+import { useT } from '@/lib/core/i18n/client';
+import { hasRole, type RoleName, roleNames, roles } from '@/lib/core/roles';
+import type { UpdateUserInput } from '@/lib/identity/auth/schemas';
+import type { GrantableCluster, UserRow } from '@/lib/identity/auth/update-user';
 
 type Grants = UserRow['clusters'];
 

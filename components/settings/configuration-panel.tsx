@@ -3,8 +3,8 @@
 import { useState } from 'react';
 import type { Action } from '@/components/form/use-action';
 import { TextField } from '@/components/ui/field';
-import { useT } from '@/lib/i18n/client';
-import type { ConfigurationSettings } from '@/lib/settings/configuration';
+import { useT } from '@/lib/core/i18n/client';
+import type { ConfigurationSettings } from '@/lib/platform/settings/configuration';
 import { SettingsForm } from './settings-form';
 
 interface Props {

@@ -4,8 +4,8 @@ import { useState } from 'react';
 import { ActionForm } from '@/components/form/action-form';
 import type { Action } from '@/components/form/use-action';
 import { TextAreaField } from '@/components/ui/field';
-import type { CredentialRow, SaveAddressesInput } from '@/lib/hosts/credential-schemas';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { CredentialRow, SaveAddressesInput } from '@/lib/inventory/hosts/credential-schemas';
 
 interface Props {
   row: Pick<CredentialRow, 'id' | 'addresses'>;

@@ -2,8 +2,8 @@ import { fieldsOf } from '@/components/form/fields-of';
 import { SelectField, TextAreaField, TextField } from '@/components/ui/field';
 import { NewPasswordField } from '@/components/ui/new-password-field';
 import { WordOptions } from '@/components/ui/word-options';
-import { type CredentialInput, mayBecome } from '@/lib/hosts/credential-schemas';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import { type CredentialInput, mayBecome } from '@/lib/inventory/hosts/credential-schemas';
 import { kindNames, sudoNames } from './credential-words';
 
 /** A credential as it is being typed. */

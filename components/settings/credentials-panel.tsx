@@ -8,8 +8,12 @@ import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
-import type { CredentialInput, CredentialRow, SaveAddressesInput } from '@/lib/hosts/credential-schemas';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type {
+  CredentialInput,
+  CredentialRow,
+  SaveAddressesInput,
+} from '@/lib/inventory/hosts/credential-schemas';
 import { CredentialAddresses } from './credential-addresses';
 import { CredentialForm } from './credential-form';
 import { kindNames, sudoNames } from './credential-words';

@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import type { Action } from '@/components/form/use-action';
 import { TextField } from '@/components/ui/field';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import { SettingsForm } from './settings-form';
 
 interface Downloads {

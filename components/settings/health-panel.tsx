@@ -1,7 +1,7 @@
 import { Badge } from '@/components/ui/badge';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
-import { getT } from '@/lib/i18n/locale';
+import { getT } from '@/lib/core/i18n/locale';
 
 /** Links to the page of Deck's background jobs. `failing` counts those that keep failing. */
 export async function HealthPanel({ failing }: { failing: number }) {

@@ -11,11 +11,11 @@ import { Link } from '@/components/ui/link';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
-import { useT } from '@/lib/i18n/client';
-import type { ConfirmInput } from '@/lib/recovery/confirm';
-import type { HeldItem } from '@/lib/recovery/held-items';
-import type { HeldKind } from '@/lib/settings/restore-hold';
-import type { Text } from '@/lib/text';
+import type { ConfirmInput } from '@/lib/continuity/restore/confirm';
+import type { HeldItem } from '@/lib/continuity/restore/held-items';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
+import type { HeldKind } from '@/lib/platform/settings/restore-hold';
 
 const heads: Text[] = [
   { en: 'What waits', zh: '挂起的内容' },

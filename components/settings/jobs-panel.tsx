@@ -7,9 +7,9 @@ import { CodeLink } from '@/components/ui/code-link';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
-import { useT } from '@/lib/i18n/client';
-import type { JobState } from '@/lib/jobs/scheduler';
-import type { Text } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import type { JobState } from '@/lib/core/scheduler/scheduler';
+import type { Text } from '@/lib/core/text';
 
 const REFRESH_MS = 10_000;
 

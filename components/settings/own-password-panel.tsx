@@ -9,8 +9,8 @@ import { TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import { NewPasswordField } from '@/components/ui/new-password-field';
 import { Panel } from '@/components/ui/panel';
-import { passwordHelp } from '@/lib/auth/password-rules';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import { passwordHelp } from '@/lib/identity/auth/password-rules';
 
 type Change = Action<{ current: string; next: string }, void>;
 

@@ -3,11 +3,11 @@ import { Notice } from '@/components/ui/notice';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
-import type { UserRow } from '@/lib/auth/update-user';
-import { getT } from '@/lib/i18n/locale';
-import { comparisonWords, roleWords } from '@/lib/recovery/words';
-import type { RestoreHold } from '@/lib/settings/restore-hold';
-import type { Text } from '@/lib/text';
+import { comparisonWords, roleWords } from '@/lib/continuity/restore/words';
+import { getT } from '@/lib/core/i18n/locale';
+import type { Text } from '@/lib/core/text';
+import type { UserRow } from '@/lib/identity/auth/update-user';
+import type { RestoreHold } from '@/lib/platform/settings/restore-hold';
 
 const heads: Text[] = [
   { en: 'User', zh: '用户' },

@@ -3,9 +3,9 @@
 import { useState } from 'react';
 import type { Action } from '@/components/form/use-action';
 import { TextField } from '@/components/ui/field';
-import { useT } from '@/lib/i18n/client';
-import type { StatusSettings } from '@/lib/settings/status';
-import type { Text } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
+import type { StatusSettings } from '@/lib/platform/settings/status';
 import { SettingsForm } from './settings-form';
 
 const fields: { name: keyof StatusSettings; label: Text; help: Text; min: number; max: number }[] = [

@@ -8,9 +8,9 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { CheckboxField, SelectField, TextAreaField, TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import { Panel } from '@/components/ui/panel';
-import { useT } from '@/lib/i18n/client';
-import { hostFieldProblem } from '@/lib/symptoms';
-import type { ForwardingView, ReceiverInput } from '@/lib/syslog/schemas';
+import { useT } from '@/lib/core/i18n/client';
+import { hostFieldProblem } from '@/lib/core/symptoms';
+import type { ForwardingView, ReceiverInput } from '@/lib/platform/syslog/schemas';
 
 interface Props {
   saved: ForwardingView | null;

@@ -4,9 +4,9 @@ import { useRouter } from 'next/navigation';
 import { useEffect } from 'react';
 import { Notice } from '@/components/ui/notice';
 import { Time } from '@/components/ui/time';
-import { useT } from '@/lib/i18n/client';
-import { syslogAdvice } from '@/lib/syslog/advice';
-import type { ForwardingView } from '@/lib/syslog/schemas';
+import { useT } from '@/lib/core/i18n/client';
+import { syslogAdvice } from '@/lib/platform/syslog/advice';
+import type { ForwardingView } from '@/lib/platform/syslog/schemas';
 
 const states = {
   info: { en: 'Forwarding is off.', zh: '转发已关闭。' },

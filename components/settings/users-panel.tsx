@@ -14,11 +14,11 @@ import { NewPasswordField } from '@/components/ui/new-password-field';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import { WordOptions } from '@/components/ui/word-options';
-import { passwordHelp } from '@/lib/auth/password-rules';
-import type { CreateUserInput, UpdateUserInput } from '@/lib/auth/schemas';
-import type { GrantableCluster, UserRow } from '@/lib/auth/update-user';
-import { useT } from '@/lib/i18n/client';
-import { roleNames } from '@/lib/roles';
+import { useT } from '@/lib/core/i18n/client';
+import { roleNames } from '@/lib/core/roles';
+import { passwordHelp } from '@/lib/identity/auth/password-rules';
+import type { CreateUserInput, UpdateUserInput } from '@/lib/identity/auth/schemas';
+import type { GrantableCluster, UserRow } from '@/lib/identity/auth/update-user';
 import { ClusterRoleFields, ClusterRoleList, ClusterRolesForm, SharedAccountWarning } from './cluster-roles';
 
 type Create = Action<CreateUserInput, void>;

@@ -4,12 +4,12 @@ import { useState } from 'react';
 import { CheckboxField, Options, SelectField, TextField } from '@/components/ui/field';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { NewNode } from '@/lib/core/topology/change-nodes';
+import { nextHostName, suggestHostNodes } from '@/lib/core/topology/change-nodes-defaults';
+import { changeFindings, forbidsPart } from '@/lib/core/topology/change-nodes-findings';
+import type { HostSpec } from '@/lib/core/topology/spec';
 import type { SetupView } from '@/lib/operations/nodes/schemas';
-import type { NewNode } from '@/lib/topology/change-nodes';
-import { nextHostName, suggestHostNodes } from '@/lib/topology/change-nodes-defaults';
-import { changeFindings, forbidsPart } from '@/lib/topology/change-nodes-findings';
-import type { HostSpec } from '@/lib/topology/spec';
 import { NodeChangeDialog, type NodeChangeProps } from './node-change-dialog';
 import { NodeRows } from './node-rows';
 

@@ -1,9 +1,9 @@
 'use client';
 
 import { Panel } from '@/components/ui/panel';
-import { useT } from '@/lib/i18n/client';
-import type { NodeChange } from '@/lib/topology/change-nodes';
-import type { NodesBack } from '@/lib/topology/change-nodes-back';
+import { useT } from '@/lib/core/i18n/client';
+import type { NodeChange } from '@/lib/core/topology/change-nodes';
+import type { NodesBack } from '@/lib/core/topology/change-nodes-back';
 
 interface Props {
   revision: number;

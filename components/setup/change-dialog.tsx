@@ -7,14 +7,14 @@ import { OperationDialog } from '@/components/operation/operation-dialog';
 import { Badge, type Tone } from '@/components/ui/badge';
 import { CheckboxField, TextField } from '@/components/ui/field';
 import { Panel } from '@/components/ui/panel';
-import { useT } from '@/lib/i18n/client';
-import type { InputOf, ShownOf } from '@/lib/operations/kinds';
+import { revertNote } from '@/lib/cluster/revisions/notes';
+import { useT } from '@/lib/core/i18n/client';
+import type { RoleName } from '@/lib/core/roles';
+import type { Text } from '@/lib/core/text';
+import { type ChangeWay, changeWay, type NodeChange } from '@/lib/core/topology/change-nodes';
+import { isWorker, nodesOf } from '@/lib/core/topology/nodes';
 import type { SetupView } from '@/lib/operations/nodes/schemas';
-import { revertNote } from '@/lib/revisions/notes';
-import type { RoleName } from '@/lib/roles';
-import type { Text } from '@/lib/text';
-import { type ChangeWay, changeWay, type NodeChange } from '@/lib/topology/change-nodes';
-import { isWorker, nodesOf } from '@/lib/topology/nodes';
+import type { InputOf, ShownOf } from '@/lib/registry/kinds';
 import { BroughtBack } from './brought-back';
 
 /** What to revert to: an earlier revision, or the nodes before an interrupted change. */

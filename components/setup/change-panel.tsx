@@ -3,9 +3,9 @@
 import { Button } from '@/components/ui/button';
 import { FindingList } from '@/components/ui/finding-list';
 import { Panel } from '@/components/ui/panel';
-import type { Finding } from '@/lib/finding';
-import { useT } from '@/lib/i18n/client';
-import type { NodeChange } from '@/lib/topology/change-nodes';
+import type { Finding } from '@/lib/core/finding';
+import { useT } from '@/lib/core/i18n/client';
+import type { NodeChange } from '@/lib/core/topology/change-nodes';
 
 interface Props {
   nodeChange: NodeChange;

@@ -2,10 +2,10 @@
 
 import { TopologyPicture } from '@/components/node/topology-picture';
 import { Badge, type Tone } from '@/components/ui/badge';
-import { useT } from '@/lib/i18n/client';
-import type { Text } from '@/lib/text';
-import { changedSpec, type NodeChange } from '@/lib/topology/change-nodes';
-import type { ClusterSpec, NodeSpec } from '@/lib/topology/spec';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
+import { changedSpec, type NodeChange } from '@/lib/core/topology/change-nodes';
+import type { ClusterSpec, NodeSpec } from '@/lib/core/topology/spec';
 
 const hows = {
   new: { tone: 'plain', text: { en: 'new', zh: '待添加' } },

@@ -1,11 +1,17 @@
+import type { Text } from '@/lib/core/text';
+import type { NodeChange } from '@/lib/core/topology/change-nodes';
+import { withMoves } from '@/lib/core/topology/change-nodes-moves';
+import { withHighAvailability } from '@/lib/core/topology/high-availability';
+import {
+  crowdedControllers,
+  moreControllers,
+  rebuilt,
+  retired,
+  spreadOut,
+} from '@/lib/core/topology/migrations';
+import { nodesOf } from '@/lib/core/topology/nodes';
+import type { HostSpec } from '@/lib/core/topology/spec';
 import type { SetupView } from '@/lib/operations/nodes/schemas';
-import type { Text } from '@/lib/text';
-import type { NodeChange } from '@/lib/topology/change-nodes';
-import { withMoves } from '@/lib/topology/change-nodes-moves';
-import { withHighAvailability } from '@/lib/topology/high-availability';
-import { crowdedControllers, moreControllers, rebuilt, retired, spreadOut } from '@/lib/topology/migrations';
-import { nodesOf } from '@/lib/topology/nodes';
-import type { HostSpec } from '@/lib/topology/spec';
 
 /** A button that fills the editor once hosts are chosen. */
 export interface Migration {

@@ -1,7 +1,7 @@
+import type { NodeChange } from '@/lib/core/topology/change-nodes';
+import { nextHostName } from '@/lib/core/topology/change-nodes-defaults';
+import type { HostSpec } from '@/lib/core/topology/spec';
 import type { SetupView } from '@/lib/operations/nodes/schemas';
-import type { NodeChange } from '@/lib/topology/change-nodes';
-import { nextHostName } from '@/lib/topology/change-nodes-defaults';
-import type { HostSpec } from '@/lib/topology/spec';
 
 type NodeLocation = HostSpec & Pick<SetupView['candidates'][number], 'problem'>;
 

@@ -6,11 +6,11 @@ import { Dialog } from '@/components/ui/dialog';
 import { DialogFooter } from '@/components/ui/dialog-footer';
 import { FindingList } from '@/components/ui/finding-list';
 import { Form } from '@/components/ui/form';
-import type { Finding } from '@/lib/finding';
-import { useT } from '@/lib/i18n/client';
+import type { Finding } from '@/lib/core/finding';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
+import type { NodeChange } from '@/lib/core/topology/change-nodes';
 import type { SetupView } from '@/lib/operations/nodes/schemas';
-import type { Text } from '@/lib/text';
-import type { NodeChange } from '@/lib/topology/change-nodes';
 
 /** Props of the dialogs that add to the pending change. */
 export interface NodeChangeProps {

@@ -2,8 +2,8 @@
 
 import { roleWords } from '@/components/node/role-words';
 import { Table, Td } from '@/components/ui/table';
-import { useT } from '@/lib/i18n/client';
-import type { NewNode } from '@/lib/topology/change-nodes';
+import { useT } from '@/lib/core/i18n/client';
+import type { NewNode } from '@/lib/core/topology/change-nodes';
 
 const cell = 'h-7 rounded border border-line-strong bg-panel px-1.5 font-mono text-[13px]';
 

@@ -4,10 +4,10 @@ import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { DialogFooter } from '@/components/ui/dialog-footer';
 import { FindingList } from '@/components/ui/finding-list';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import { changeWay, ledBy } from '@/lib/core/topology/change-nodes';
+import { changeFindings, forbidsPart } from '@/lib/core/topology/change-nodes-findings';
 import { consequencesOf } from '@/lib/operations/nodes/consequences';
-import { changeWay, ledBy } from '@/lib/topology/change-nodes';
-import { changeFindings, forbidsPart } from '@/lib/topology/change-nodes-findings';
 import type { NodeChangeProps } from './node-change-dialog';
 
 type Props = NodeChangeProps & { selected: string[] };

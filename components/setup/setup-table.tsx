@@ -9,10 +9,10 @@ import { cx } from '@/components/ui/cx';
 import { IconButton } from '@/components/ui/icon-button';
 import { Table, Td, Th } from '@/components/ui/table';
 import { toggled } from '@/components/ui/toggled';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { NodeChange } from '@/lib/core/topology/change-nodes';
+import type { NodeSpec } from '@/lib/core/topology/spec';
 import type { SetupView } from '@/lib/operations/nodes/schemas';
-import type { NodeChange } from '@/lib/topology/change-nodes';
-import type { NodeSpec } from '@/lib/topology/spec';
 import { type How, HowBadge, howOf } from './change-picture';
 
 interface Props {

@@ -3,9 +3,9 @@
 import { Button, buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import { namesOf } from '@/lib/core/topology/nodes';
 import type { UnfinishedChange } from '@/lib/operations/nodes/schemas';
-import { namesOf } from '@/lib/topology/nodes';
 
 interface Props {
   clusterId: string;

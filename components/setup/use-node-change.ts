@@ -1,9 +1,9 @@
 'use client';
 
 import { useCallback, useEffect, useState } from 'react';
-import { siteOf } from '@/lib/config/site';
-import type { NewNode, NodeChange } from '@/lib/topology/change-nodes';
-import type { ClusterSpec } from '@/lib/topology/spec';
+import { siteOf } from '@/lib/core/config/site';
+import type { NewNode, NodeChange } from '@/lib/core/topology/change-nodes';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
 
 const nothing: NodeChange = { hosts: [], add: [], remove: [] };
 

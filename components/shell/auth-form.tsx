@@ -4,8 +4,8 @@ import { useActionState, useState } from 'react';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice, type ShownError } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
-import { useT } from '@/lib/i18n/client';
-import type { Text } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 
 interface State {
   error?: ShownError;

@@ -1,8 +1,8 @@
 import { Notice } from '@/components/ui/notice';
-import { getT } from '@/lib/i18n/locale';
-import type { RoleName } from '@/lib/roles';
-import type { OwnState } from '@/lib/status/own-state';
-import type { Text } from '@/lib/text';
+import { getT } from '@/lib/core/i18n/locale';
+import type { RoleName } from '@/lib/core/roles';
+import type { Text } from '@/lib/core/text';
+import type { OwnState } from '@/lib/monitoring/status/own-state';
 
 const demo: Text = {
   en: 'Demo: DolphinDB is simulated, and everything is deleted when the demo stops.',

@@ -5,7 +5,7 @@ import { usePathname } from 'next/navigation';
 import { useAlertCounts } from '@/components/live/use-live';
 import { cx } from '@/components/ui/cx';
 import { Link } from '@/components/ui/link';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 
 const entries = [
   { href: '/clusters', icon: Database, text: { en: 'Clusters', zh: '集群' } },

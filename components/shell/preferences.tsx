@@ -2,7 +2,7 @@
 
 import { Languages, Moon, Sun } from 'lucide-react';
 import { useRouter } from 'next/navigation';
-import { remember, useLocale, useT, useZone } from '@/lib/i18n/client';
+import { remember, useLocale, useT, useZone } from '@/lib/core/i18n/client';
 
 const refresh =
   'inline-flex items-center gap-1.5 rounded px-2 py-1 text-muted hover:bg-raised hover:text-ink';

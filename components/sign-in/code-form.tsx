@@ -6,8 +6,8 @@ import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
-import { useT } from '@/lib/i18n/client';
-import type { Text } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 
 interface Props<T> {
   send: Action<{ code: string }, T>;

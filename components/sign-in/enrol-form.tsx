@@ -7,9 +7,9 @@ import { CopyButton } from '@/components/ui/copy-button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
-import { useT } from '@/lib/i18n/client';
-import type { EnrolInput } from '@/lib/sign-in/schemas';
-import type { Offer } from '@/lib/sign-in/two-factor/enrol';
+import { useT } from '@/lib/core/i18n/client';
+import type { EnrolInput } from '@/lib/identity/sign-in/schemas';
+import type { Offer } from '@/lib/identity/sign-in/two-factor/enrol';
 
 interface Props {
   offer: Offer;

@@ -3,8 +3,8 @@
 import { Button } from '@/components/ui/button';
 import { TextField } from '@/components/ui/field';
 import { Panel } from '@/components/ui/panel';
-import { useT } from '@/lib/i18n/client';
-import type { LdapConfig } from '@/lib/sign-in/schemas';
+import { useT } from '@/lib/core/i18n/client';
+import type { LdapConfig } from '@/lib/identity/sign-in/schemas';
 import { ProviderForm, type ProviderProps } from './provider-form';
 
 const presets = {

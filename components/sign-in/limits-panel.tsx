@@ -2,8 +2,8 @@
 
 import { TextField } from '@/components/ui/field';
 import { Panel } from '@/components/ui/panel';
-import { useT } from '@/lib/i18n/client';
-import type { Limits } from '@/lib/sign-in/limits';
+import { useT } from '@/lib/core/i18n/client';
+import type { Limits } from '@/lib/identity/sign-in/limits';
 
 /** The two waiting times of a provider. The fields keep their own text, so that they can be empty while typing. */
 export function LimitsPanel({

@@ -6,9 +6,9 @@ import { CheckboxField, SelectField, TextField } from '@/components/ui/field';
 import { IconButton } from '@/components/ui/icon-button';
 import { Panel } from '@/components/ui/panel';
 import { WordOptions } from '@/components/ui/word-options';
-import { useT } from '@/lib/i18n/client';
-import { type RoleName, roleNames, roles } from '@/lib/roles';
-import type { Mapping } from '@/lib/sign-in/schemas';
+import { useT } from '@/lib/core/i18n/client';
+import { type RoleName, roleNames, roles } from '@/lib/core/roles';
+import type { Mapping } from '@/lib/identity/sign-in/schemas';
 
 interface Props {
   value: Mapping[];

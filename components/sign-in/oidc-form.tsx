@@ -3,8 +3,8 @@
 import { CopyButton } from '@/components/ui/copy-button';
 import { CheckboxField, TextField } from '@/components/ui/field';
 import { Panel } from '@/components/ui/panel';
-import { useT } from '@/lib/i18n/client';
-import type { OidcConfig } from '@/lib/sign-in/schemas';
+import { useT } from '@/lib/core/i18n/client';
+import type { OidcConfig } from '@/lib/identity/sign-in/schemas';
 import { ProviderForm, type ProviderProps } from './provider-form';
 
 const defaults: OidcConfig = {

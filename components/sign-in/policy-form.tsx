@@ -6,9 +6,9 @@ import { SettingsForm } from '@/components/settings/settings-form';
 import { SelectField } from '@/components/ui/field';
 import { Link } from '@/components/ui/link';
 import { WordOptions } from '@/components/ui/word-options';
-import { useT } from '@/lib/i18n/client';
-import type { TwoFactorPolicy } from '@/lib/sign-in/schemas';
-import { policyNames } from '@/lib/sign-in/words';
+import { useT } from '@/lib/core/i18n/client';
+import type { TwoFactorPolicy } from '@/lib/identity/sign-in/schemas';
+import { policyNames } from '@/lib/identity/sign-in/words';
 
 interface Props {
   value: TwoFactorPolicy;

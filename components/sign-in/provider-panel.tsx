@@ -7,11 +7,11 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { Time } from '@/components/ui/time';
-import { useT } from '@/lib/i18n/client';
-import { type Limits, limitsOf } from '@/lib/sign-in/limits';
-import type { ProviderView } from '@/lib/sign-in/providers';
-import type { ProviderId } from '@/lib/sign-in/schemas';
-import { methodNames } from '@/lib/sign-in/words';
+import { useT } from '@/lib/core/i18n/client';
+import { type Limits, limitsOf } from '@/lib/identity/sign-in/limits';
+import type { ProviderView } from '@/lib/identity/sign-in/providers';
+import type { ProviderId } from '@/lib/identity/sign-in/schemas';
+import { methodNames } from '@/lib/identity/sign-in/words';
 
 interface Props {
   id: ProviderId;

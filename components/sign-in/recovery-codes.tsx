@@ -3,7 +3,7 @@
 import { Button, buttonClass } from '@/components/ui/button';
 import { CopyButton } from '@/components/ui/copy-button';
 import { Notice } from '@/components/ui/notice';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 
 export function RecoveryCodes({ codes, done }: { codes: string[]; done: () => void }) {
   const t = useT();

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
-import { can } from '@/lib/access';
-import type { SessionUser } from '@/lib/auth/session';
-import { getT } from '@/lib/i18n/locale';
-import { ownSignIn } from '@/lib/sign-in/queries';
+import { can } from '@/lib/core/access';
+import { getT } from '@/lib/core/i18n/locale';
+import type { SessionUser } from '@/lib/identity/auth/session';
+import { ownSignIn } from '@/lib/identity/sign-in/queries';
 
 /** The sign-in links of the Settings page. `children` is the password form, which only local users get. */
 export async function SignInSection({ user, children }: { user: SessionUser; children: ReactNode }) {

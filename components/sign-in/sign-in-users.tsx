@@ -8,9 +8,9 @@ import { Button } from '@/components/ui/button';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
-import { useT } from '@/lib/i18n/client';
-import type { SignInUser } from '@/lib/sign-in/queries';
-import { methodNames } from '@/lib/sign-in/words';
+import { useT } from '@/lib/core/i18n/client';
+import type { SignInUser } from '@/lib/identity/sign-in/queries';
+import { methodNames } from '@/lib/identity/sign-in/words';
 
 interface Props {
   rows: SignInUser[];

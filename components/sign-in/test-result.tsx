@@ -4,8 +4,8 @@ import { CheckCircle2, Plus } from 'lucide-react';
 import { FindingList } from '@/components/ui/finding-list';
 import { IconButton } from '@/components/ui/icon-button';
 import { Panel } from '@/components/ui/panel';
-import { useT } from '@/lib/i18n/client';
-import type { TestReport } from '@/lib/sign-in/report';
+import { useT } from '@/lib/core/i18n/client';
+import type { TestReport } from '@/lib/identity/sign-in/report';
 
 export function TestResult({ report, addGroup }: { report: TestReport; addGroup: (group: string) => void }) {
   const t = useT();

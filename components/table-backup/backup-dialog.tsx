@@ -2,9 +2,9 @@
 
 import { OperationDialog } from '@/components/operation/operation-dialog';
 import { Table, Td } from '@/components/ui/table';
-import { formatBytes, formatDuration } from '@/lib/format/units';
-import { useT } from '@/lib/i18n/client';
-import type { BackupReview } from '@/lib/operations/table-backup/operation';
+import { formatBytes, formatDuration } from '@/lib/core/format/units';
+import { useT } from '@/lib/core/i18n/client';
+import type { BackupReview } from '@/lib/table-backups/backup/operation';
 
 function Estimate({ databases, destination, neededBytes, freeBytes }: BackupReview) {
   const t = useT();

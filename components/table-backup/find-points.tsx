@@ -8,8 +8,8 @@ import { DialogFooter } from '@/components/ui/dialog-footer';
 import { NamedOptions, SelectField, TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import { Notice } from '@/components/ui/notice';
-import { useT } from '@/lib/i18n/client';
-import type { FoundPoints } from '@/lib/protection/find-points';
+import { useT } from '@/lib/core/i18n/client';
+import type { FoundPoints } from '@/lib/table-backups/policies/find-points';
 
 interface Props {
   clusterId: string;

@@ -7,8 +7,8 @@ import { DrillButton, RestoreButton } from '@/components/table-restore/point-but
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { lazily } from '@/components/ui/lazily';
-import { useT } from '@/lib/i18n/client';
-import type { PointRow } from '@/lib/protection/point-rows';
+import { useT } from '@/lib/core/i18n/client';
+import type { PointRow } from '@/lib/table-backups/policies/point-rows';
 
 const DeleteDialog = lazily(() => import('./delete-point-dialog'));
 const VerifyDialog = lazily(() => import('./verify-point-dialog'));

@@ -3,11 +3,11 @@
 import { Badge } from '@/components/ui/badge';
 import { Table, Td } from '@/components/ui/table';
 import { useWhen } from '@/components/ui/time';
-import { formatBytes } from '@/lib/format/units';
-import { useT } from '@/lib/i18n/client';
-import type { PointRow } from '@/lib/protection/point-rows';
-import type { KeepReason } from '@/lib/restore-points/retention';
-import { counted, type Text } from '@/lib/text';
+import { formatBytes } from '@/lib/core/format/units';
+import { useT } from '@/lib/core/i18n/client';
+import { counted, type Text } from '@/lib/core/text';
+import type { PointRow } from '@/lib/table-backups/policies/point-rows';
+import type { KeepReason } from '@/lib/table-backups/restore-points/retention';
 import { type PinPoint, PointActions } from './point-actions';
 
 const reasons: Record<KeepReason, Text> = {

@@ -11,10 +11,10 @@ import { Link } from '@/components/ui/link';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import { useWhen } from '@/components/ui/time';
-import { useT } from '@/lib/i18n/client';
-import type { Attempt } from '@/lib/protection/state';
-import type { PolicyChoices, PolicyRow } from '@/lib/protection/view';
-import type { Text } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
+import type { Attempt } from '@/lib/table-backups/policies/state';
+import type { PolicyChoices, PolicyRow } from '@/lib/table-backups/policies/view';
 import type { SavePolicy } from './policy-dialog';
 import { describeSchedule } from './schedule';
 

@@ -9,10 +9,10 @@ import { Dialog } from '@/components/ui/dialog';
 import { DialogFooter } from '@/components/ui/dialog-footer';
 import { CheckboxField, NamedOptions, SelectField, TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
-import { typedForm } from '@/lib/format/offset-zone';
-import { useT, useZone } from '@/lib/i18n/client';
-import type { PolicyInput } from '@/lib/protection/policy-input';
-import type { PolicyChoices, PolicyRow } from '@/lib/protection/view';
+import { typedForm } from '@/lib/core/format/offset-zone';
+import { useT, useZone } from '@/lib/core/i18n/client';
+import type { PolicyInput } from '@/lib/table-backups/policies/policy-input';
+import type { PolicyChoices, PolicyRow } from '@/lib/table-backups/policies/view';
 import { ScheduleField } from './schedule-field';
 import { SelectionField } from './selection-field';
 

@@ -4,10 +4,10 @@ import { Badge, type Tone } from '@/components/ui/badge';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
-import { useT } from '@/lib/i18n/client';
-import type { OffsiteCondition } from '@/lib/protection/tables';
-import type { DatabaseRow, ProtectionView } from '@/lib/protection/view';
-import type { Text } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
+import type { OffsiteCondition } from '@/lib/table-backups/policies/tables';
+import type { DatabaseRow, ProtectionView } from '@/lib/table-backups/policies/view';
 import { VerdictBadge } from './verdict-badge';
 
 const offsiteStates: Record<OffsiteCondition, [Tone, Text]> = {

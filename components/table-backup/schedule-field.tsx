@@ -3,10 +3,10 @@
 import { useState } from 'react';
 import { SelectField, TextField } from '@/components/ui/field';
 import { Time } from '@/components/ui/time';
-import { zoneProblem } from '@/lib/format/typed-zone';
-import { useT } from '@/lib/i18n/client';
-import { nextOccurrence } from '@/lib/restore-points/schedule';
-import type { Text } from '@/lib/text';
+import { zoneProblem } from '@/lib/core/format/typed-zone';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
+import { nextOccurrence } from '@/lib/table-backups/restore-points/schedule';
 import { cronOf, onDemand, type Preset, presetOf, presets } from './schedule';
 
 interface Props {

@@ -1,4 +1,4 @@
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
 
 /** The last three cron fields of the schedules that need no knowledge of cron. */
 export const presets = {

@@ -2,9 +2,9 @@
 
 import { CheckboxField } from '@/components/ui/field';
 import { Radios } from '@/components/ui/radios';
-import { useT } from '@/lib/i18n/client';
-import type { PolicyChoices } from '@/lib/protection/view';
-import type { Selection } from '@/lib/restore-points/selection';
+import { useT } from '@/lib/core/i18n/client';
+import type { PolicyChoices } from '@/lib/table-backups/policies/view';
+import type { Selection } from '@/lib/table-backups/restore-points/selection';
 
 interface Props {
   databases: PolicyChoices['databases'];

@@ -1,9 +1,9 @@
 'use client';
 
 import { Badge, type Tone } from '@/components/ui/badge';
-import { useT } from '@/lib/i18n/client';
-import type { Verdict } from '@/lib/protection/verdict';
-import type { Text } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
+import type { Verdict } from '@/lib/table-backups/policies/verdict';
 
 const verdicts: Record<Verdict, [Tone, Text]> = {
   damaged: ['failed', { en: 'newest backup damaged', zh: '最新备份已损坏' }],

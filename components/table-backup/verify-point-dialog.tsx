@@ -1,7 +1,7 @@
 'use client';
 
 import { OperationDialog } from '@/components/operation/operation-dialog';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 
 interface Props {
   clusterId: string;

@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import { OperationDialog } from '@/components/operation/operation-dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import { ALL_DATABASES, chosenDatabase, DatabaseField, ReaderFields, TakenAt } from './source-fields';
 import { given, type PointDialogProps, useChoices, useSettled } from './use-choices';
 

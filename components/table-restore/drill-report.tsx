@@ -2,11 +2,11 @@ import type { ReactNode } from 'react';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
-import { actorName } from '@/lib/format/actor-name';
-import { grouped } from '@/lib/format/exact';
-import { formatBytes, formatDuration } from '@/lib/format/units';
-import type { Drill, DrillResult } from '@/lib/operations/table-restore/drill-report';
-import type { Text } from '@/lib/text';
+import { actorName } from '@/lib/core/format/actor-name';
+import { grouped } from '@/lib/core/format/exact';
+import { formatBytes, formatDuration } from '@/lib/core/format/units';
+import type { Text } from '@/lib/core/text';
+import type { Drill, DrillResult } from '@/lib/table-backups/restore/drill-report';
 import { DrillStatus, type Translate } from './drill-status';
 
 function Facts({ rows, t }: { rows: [Text, ReactNode][]; t: Translate }) {

@@ -1,6 +1,6 @@
 import { Badge, type Tone } from '@/components/ui/badge';
-import type { Drill } from '@/lib/operations/table-restore/drill-report';
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
+import type { Drill } from '@/lib/table-backups/restore/drill-report';
 
 export type Translate = (text: Text) => string;
 

@@ -1,9 +1,9 @@
 import { Link } from '@/components/ui/link';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
-import { actorName } from '@/lib/format/actor-name';
-import { formatDuration } from '@/lib/format/units';
-import type { Drill } from '@/lib/operations/table-restore/drill-report';
+import { actorName } from '@/lib/core/format/actor-name';
+import { formatDuration } from '@/lib/core/format/units';
+import type { Drill } from '@/lib/table-backups/restore/drill-report';
 import { DrillStatus, type Translate } from './drill-status';
 
 const NAMED = 3;

@@ -1,8 +1,8 @@
 'use client';
 
 import { OperationDialog } from '@/components/operation/operation-dialog';
-import type { KeptTable } from '@/lib/data/types';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { KeptTable } from '@/lib/workspace/data/types';
 
 interface Props {
   clusterId: string;

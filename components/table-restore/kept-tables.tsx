@@ -7,10 +7,10 @@ import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
-import { tablePath } from '@/lib/data/address';
-import type { KeptTable } from '@/lib/data/types';
-import { formatBytes } from '@/lib/format/units';
-import { useT } from '@/lib/i18n/client';
+import { formatBytes } from '@/lib/core/format/units';
+import { useT } from '@/lib/core/i18n/client';
+import { tablePath } from '@/lib/workspace/data/address';
+import type { KeptTable } from '@/lib/workspace/data/types';
 import { useKeptTables } from './use-kept-tables';
 
 const DropKeptDialog = lazily(() => import('./drop-kept-dialog'));

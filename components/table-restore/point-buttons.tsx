@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import { Button } from '@/components/ui/button';
 import { lazily } from '@/components/ui/lazily';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 
 const RestoreDialog = lazily(() => import('./restore-dialog'));
 const DrillDialog = lazily(() => import('./drill-dialog'));

@@ -2,10 +2,10 @@
 
 import { Badge } from '@/components/ui/badge';
 import { Table, Td } from '@/components/ui/table';
-import { grouped } from '@/lib/format/exact';
-import { formatBytes } from '@/lib/format/units';
-import { useT } from '@/lib/i18n/client';
-import type { RestorePreview as Preview, RestoreLine } from '@/lib/operations/table-restore/operation';
+import { grouped } from '@/lib/core/format/exact';
+import { formatBytes } from '@/lib/core/format/units';
+import { useT } from '@/lib/core/i18n/client';
+import type { RestorePreview as Preview, RestoreLine } from '@/lib/table-backups/restore/operation';
 
 function Effect({ line: { replaces, liveRows, keptAs } }: { line: RestoreLine }) {
   const t = useT();

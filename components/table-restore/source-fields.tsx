@@ -2,8 +2,8 @@
 
 import { Options, SelectField, TextField } from '@/components/ui/field';
 import { Time } from '@/components/ui/time';
-import { useT } from '@/lib/i18n/client';
-import type { RestoreChoices } from '@/lib/operations/table-restore/choices';
+import { useT } from '@/lib/core/i18n/client';
+import type { RestoreChoices } from '@/lib/table-backups/restore/choices';
 
 export function TakenAt({ choices }: { choices: RestoreChoices }) {
   const t = useT();

@@ -3,7 +3,7 @@
 import { useEffect, useState } from 'react';
 import { readShown, shownError } from '@/components/config/requests';
 import type { ShownError } from '@/components/ui/error-notice';
-import type { RestoreChoices } from '@/lib/operations/table-restore/choices';
+import type { RestoreChoices } from '@/lib/table-backups/restore/choices';
 
 const PAUSE_MS = 500;
 

@@ -3,7 +3,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { readShown, shownError } from '@/components/config/requests';
 import { useRunNudge } from '@/components/live/use-live';
-import type { KeptTables } from '@/lib/data/types';
+import type { KeptTables } from '@/lib/workspace/data/types';
 
 /** Reads the list, and again when a run of the cluster changes. Each read queries every data node, so only one runs at a time. */
 export function useKeptTables(clusterId: string): KeptTables | undefined {

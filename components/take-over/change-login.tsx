@@ -4,10 +4,10 @@ import { ActionForm } from '@/components/form/action-form';
 import type { Action } from '@/components/form/use-action';
 import { CredentialField, useCredential } from '@/components/host/credential-field';
 import { Dialog } from '@/components/ui/dialog';
-import { locationOf } from '@/lib/hosts/address-range';
-import type { CredentialChoice, CredentialInput } from '@/lib/hosts/credential-schemas';
-import type { HostRow } from '@/lib/hosts/schemas';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import { locationOf } from '@/lib/inventory/hosts/address-range';
+import type { CredentialChoice, CredentialInput } from '@/lib/inventory/hosts/credential-schemas';
+import type { HostRow } from '@/lib/inventory/hosts/schemas';
 import type { TakeOverActions } from './actions';
 
 /** What the dialog needs from the page. */

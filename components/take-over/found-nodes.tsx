@@ -3,9 +3,9 @@
 import { nodeRoleWords } from '@/components/node/words';
 import { Badge } from '@/components/ui/badge';
 import { Table, Td } from '@/components/ui/table';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 import type { FoundNode, StartedBy } from '@/lib/operations/take-over/view';
-import type { Text } from '@/lib/text';
 
 const heads = [
   { en: 'Node', zh: '节点' },

@@ -4,9 +4,9 @@ import { createContext, use, useState } from 'react';
 import { Button } from '@/components/ui/button';
 import { FindingList } from '@/components/ui/finding-list';
 import { lazily } from '@/components/ui/lazily';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 import type { Repair, TakeOverFinding } from '@/lib/operations/take-over/repairs';
-import type { Text } from '@/lib/text';
 import type { LoginChoices } from './change-login';
 
 const ChangeLogin = lazily(async () => ({ default: (await import('./change-login')).ChangeLogin }));

@@ -9,7 +9,7 @@ import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Form } from '@/components/ui/form';
 import { EmptyState, Panel } from '@/components/ui/panel';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import type { DiscoveryView } from '@/lib/operations/take-over/view';
 import type { TakeOverActions } from './actions';
 import { FoundCluster } from './found-cluster';

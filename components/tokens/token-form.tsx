@@ -5,9 +5,9 @@ import { ActionForm } from '@/components/form/action-form';
 import type { Action } from '@/components/form/use-action';
 import { CheckboxField, SelectField, TextField } from '@/components/ui/field';
 import { WordOptions } from '@/components/ui/word-options';
-import { useT } from '@/lib/i18n/client';
-import { hasRole, type RoleName, roleNames, roles } from '@/lib/roles';
-import type { CreateTokenInput } from '@/lib/tokens/schemas';
+import { useT } from '@/lib/core/i18n/client';
+import { hasRole, type RoleName, roleNames, roles } from '@/lib/core/roles';
+import type { CreateTokenInput } from '@/lib/identity/tokens/schemas';
 
 export interface TokenChoices {
   clusters: { id: string; name: string }[];

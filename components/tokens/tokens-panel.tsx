@@ -12,10 +12,10 @@ import { Link } from '@/components/ui/link';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import { useWhen } from '@/components/ui/time';
-import { useT } from '@/lib/i18n/client';
-import { roleNames } from '@/lib/roles';
-import type { Text } from '@/lib/text';
-import type { TokenRow, TokenState } from '@/lib/tokens/schemas';
+import { useT } from '@/lib/core/i18n/client';
+import { roleNames } from '@/lib/core/roles';
+import type { Text } from '@/lib/core/text';
+import type { TokenRow, TokenState } from '@/lib/identity/tokens/schemas';
 import { type TokenChoices, TokenForm } from './token-form';
 
 const states: Record<TokenState, [Tone, Text]> = {

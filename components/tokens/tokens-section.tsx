@@ -1,6 +1,6 @@
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
-import { getT } from '@/lib/i18n/locale';
+import { getT } from '@/lib/core/i18n/locale';
 
 /** The link to the tokens page on the Settings page. */
 export async function TokensSection() {

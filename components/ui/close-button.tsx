@@ -1,8 +1,8 @@
 'use client';
 
 import { X } from 'lucide-react';
-import { useT } from '@/lib/i18n/client';
-import type { Text } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 
 interface Props {
   onClose: () => void;

@@ -1,7 +1,7 @@
 'use client';
 
 import { type ReactNode, useState } from 'react';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import { Button } from './button';
 import { Dialog } from './dialog';
 import { DialogFooter } from './dialog-footer';

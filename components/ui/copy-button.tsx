@@ -2,7 +2,7 @@
 
 import { Check, Copy } from 'lucide-react';
 import { useState } from 'react';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import { copyText } from './clipboard';
 
 export function CopyButton({ text, label }: { text: string; label?: string }) {

@@ -1,6 +1,6 @@
 'use client';
 
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import type { DiffLine } from '@/lib/runs/view';
 import { cx } from './cx';
 

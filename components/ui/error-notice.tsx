@@ -1,9 +1,9 @@
 'use client';
 
 import { useSyncExternalStore } from 'react';
-import { useT } from '@/lib/i18n/client';
-import type { Text } from '@/lib/text';
-import { onUnavailable, unavailableReason } from '@/lib/unavailable';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
+import { onUnavailable, unavailableReason } from '@/lib/core/unavailable';
 import { CodeLink } from './code-link';
 import { Notice } from './notice';
 

@@ -2,9 +2,9 @@
 
 import type { ReactNode } from 'react';
 import { Badge, type Tone } from '@/components/ui/badge';
-import type { Finding, Severity } from '@/lib/finding';
-import { useT } from '@/lib/i18n/client';
-import type { Text } from '@/lib/text';
+import type { Finding, Severity } from '@/lib/core/finding';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 import { Button } from './button';
 import { CodeLink } from './code-link';
 

@@ -1,11 +1,11 @@
 'use client';
 
 import { useSyncExternalStore } from 'react';
-import { dateFormat } from '@/lib/format/date-format';
-import { formatTime } from '@/lib/format/units';
-import { ago, moment } from '@/lib/format/when';
-import { useLocale, useT, useZone } from '@/lib/i18n/client';
-import type { Locale } from '@/lib/text';
+import { dateFormat } from '@/lib/core/format/date-format';
+import { formatTime } from '@/lib/core/format/units';
+import { ago, moment } from '@/lib/core/format/when';
+import { useLocale, useT, useZone } from '@/lib/core/i18n/client';
+import type { Locale } from '@/lib/core/text';
 
 const renewMs = 15_000;
 

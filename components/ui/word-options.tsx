@@ -1,7 +1,7 @@
 'use client';
 
-import { useT } from '@/lib/i18n/client';
-import type { Text } from '@/lib/text';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 
 interface Props<Value extends string> {
   words: Record<Value, Text>;

@@ -2,8 +2,8 @@
 
 import { FindingList } from '@/components/ui/finding-list';
 import { useWhen } from '@/components/ui/time';
-import { actorName } from '@/lib/format/actor-name';
-import { useT } from '@/lib/i18n/client';
+import { actorName } from '@/lib/core/format/actor-name';
+import { useT } from '@/lib/core/i18n/client';
 import type { UpgradeView } from '@/lib/operations/upgrade/view';
 import { methodNames } from './words';
 

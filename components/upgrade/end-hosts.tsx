@@ -2,9 +2,9 @@
 
 import { Badge, type Tone } from '@/components/ui/badge';
 import { Table, Td } from '@/components/ui/table';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 import type { EndHost } from '@/lib/operations/upgrade/view';
-import type { Text } from '@/lib/text';
 
 const checks: Record<EndHost['programs'], { tone: Tone; text: Text }> = {
   old: { tone: 'stopped', text: { en: 'old version', zh: '旧版本' } },

@@ -5,8 +5,8 @@ import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
-import { actorName } from '@/lib/format/actor-name';
-import { useT } from '@/lib/i18n/client';
+import { actorName } from '@/lib/core/format/actor-name';
+import { useT } from '@/lib/core/i18n/client';
 import type { UpgradeView } from '@/lib/operations/upgrade/view';
 import { methodNames, stateWords } from './words';
 

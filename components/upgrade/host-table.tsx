@@ -3,7 +3,7 @@
 import { useLiveCluster } from '@/components/live/use-live';
 import { Badge, type Tone } from '@/components/ui/badge';
 import { Table, Td } from '@/components/ui/table';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import type { HostState } from '@/lib/operations/upgrade/host-states';
 
 const tones: Record<HostState['programs'], Tone> = { old: 'stopped', mixed: 'attention', new: 'running' };

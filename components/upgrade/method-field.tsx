@@ -1,8 +1,8 @@
 'use client';
 
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 import type { UpgradeMethod } from '@/lib/operations/upgrade/schemas';
-import type { Text } from '@/lib/text';
 import { methodNames } from './words';
 
 interface Way {

@@ -1,7 +1,7 @@
 'use client';
 
 import { Notice } from '@/components/ui/notice';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import type { UpgradeView } from '@/lib/operations/upgrade/view';
 
 /** Warns that a rolling upgrade has stopped with two versions in the cluster, and explains the options. */

@@ -8,7 +8,7 @@ import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import type { UpgradePage, UpgradeView } from '@/lib/operations/upgrade/view';
 import { Begun, Checked } from './begun';
 import { EndHosts } from './end-hosts';

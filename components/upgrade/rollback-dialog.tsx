@@ -2,7 +2,7 @@
 
 import { useState } from 'react';
 import { OperationDialog } from '@/components/operation/operation-dialog';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import type { UpgradeView } from '@/lib/operations/upgrade/view';
 
 const metadataKept = {

@@ -8,7 +8,7 @@ import { SelectField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import { Link } from '@/components/ui/link';
 import { EmptyState, Panel } from '@/components/ui/panel';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import type { UpgradeMethod } from '@/lib/operations/upgrade/schemas';
 import type { UpgradePage } from '@/lib/operations/upgrade/view';
 import { MethodField } from './method-field';

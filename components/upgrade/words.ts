@@ -1,7 +1,7 @@
 import type { Tone } from '@/components/ui/badge';
+import type { Text } from '@/lib/core/text';
 import type { UpgradeMethod } from '@/lib/operations/upgrade/schemas';
 import type { UpgradeState } from '@/lib/operations/upgrade/state';
-import type { Text } from '@/lib/text';
 
 export const methodNames: Record<UpgradeMethod, Text> = {
   own: { en: 'Deck replaces the binaries', zh: '由 Deck 替换程序' },

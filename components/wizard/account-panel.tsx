@@ -9,9 +9,9 @@ import { TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import { Notice } from '@/components/ui/notice';
 import { Panel } from '@/components/ui/panel';
-import type { ClusterView } from '@/lib/clusters/schemas';
-import { useT } from '@/lib/i18n/client';
-import type { ConfirmAccountInput } from '@/lib/installations/sessions/confirm-account';
+import type { ConfirmAccountInput } from '@/lib/cluster/installations/sessions/confirm-account';
+import type { ClusterView } from '@/lib/cluster/records/schemas';
+import { useT } from '@/lib/core/i18n/client';
 import type { Save } from './save';
 
 interface Props {

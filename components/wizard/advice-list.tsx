@@ -2,9 +2,9 @@
 
 import { Button } from '@/components/ui/button';
 import { Panel } from '@/components/ui/panel';
-import { useT } from '@/lib/i18n/client';
-import { following, type Suggestion, valueNow } from '@/lib/lint/advice';
-import type { ClusterSpec } from '@/lib/topology/spec';
+import { useT } from '@/lib/core/i18n/client';
+import { following, type Suggestion, valueNow } from '@/lib/core/lint/advice';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
 
 interface Props {
   advice: Suggestion[];

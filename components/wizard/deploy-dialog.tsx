@@ -3,10 +3,10 @@
 import { useState } from 'react';
 import { OperationDialog } from '@/components/operation/operation-dialog';
 import { buttonClass } from '@/components/ui/button';
-import { madePassword, type PasswordRules, passwordRules } from '@/lib/clusters/password';
-import { useT } from '@/lib/i18n/client';
-import type { InputOf } from '@/lib/operations/kinds';
-import type { Text } from '@/lib/text';
+import { madePassword, type PasswordRules, passwordRules } from '@/lib/cluster/records/password';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
+import type { InputOf } from '@/lib/registry/kinds';
 import { PasswordField } from './password-field';
 
 type Props = Pick<InputOf<'deploy'>, 'clusterId' | 'until'> & {

@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { CopyButton } from '@/components/ui/copy-button';
 import { cx } from '@/components/ui/cx';
 import { Panel } from '@/components/ui/panel';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import type { Expansion, RenderedFile } from '@/lib/operations/deploy/check-draft';
 
 const idOf = (file: RenderedFile) => `${file.address}/${file.installation}/${file.name}`;

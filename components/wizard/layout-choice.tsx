@@ -1,11 +1,11 @@
 'use client';
 
 import { dequal } from 'dequal/lite';
-import { useT } from '@/lib/i18n/client';
-import { following, type Suggestion } from '@/lib/lint/advice';
-import type { Claims } from '@/lib/topology/claims';
-import { layoutsFor } from '@/lib/topology/layouts';
-import type { ClusterSpec } from '@/lib/topology/spec';
+import { useT } from '@/lib/core/i18n/client';
+import { following, type Suggestion } from '@/lib/core/lint/advice';
+import type { Claims } from '@/lib/core/topology/claims';
+import { layoutsFor } from '@/lib/core/topology/layouts';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
 
 interface Props {
   spec: ClusterSpec;

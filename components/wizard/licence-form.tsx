@@ -9,10 +9,10 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { FindingList } from '@/components/ui/finding-list';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { Table, Td, Th } from '@/components/ui/table';
-import type { ClusterView } from '@/lib/clusters/schemas';
-import type { Finding } from '@/lib/finding';
-import { useT } from '@/lib/i18n/client';
-import type { LicenceRow } from '@/lib/licences/licences';
+import type { ClusterView } from '@/lib/cluster/records/schemas';
+import type { Finding } from '@/lib/core/finding';
+import { useT } from '@/lib/core/i18n/client';
+import type { LicenceRow } from '@/lib/inventory/licences/licences';
 import type { Save } from './save';
 
 interface Props {

@@ -8,9 +8,9 @@ import { Dialog } from '@/components/ui/dialog';
 import { DialogFooter } from '@/components/ui/dialog-footer';
 import { Form } from '@/components/ui/form';
 import { Notice } from '@/components/ui/notice';
-import { madePassword, type PasswordRules } from '@/lib/clusters/password';
-import { useT } from '@/lib/i18n/client';
-import type { RenewAccountInput } from '@/lib/installations/sessions/renew-account';
+import type { RenewAccountInput } from '@/lib/cluster/installations/sessions/renew-account';
+import { madePassword, type PasswordRules } from '@/lib/cluster/records/password';
+import { useT } from '@/lib/core/i18n/client';
 import { PasswordField } from './password-field';
 
 interface Props {

@@ -2,7 +2,7 @@
 
 import { Button } from '@/components/ui/button';
 import { Notice } from '@/components/ui/notice';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 
 /** Asks whether to keep edits that were made on an older draft. */
 export function OvertakenNotice({ keep, discard }: { keep: () => void; discard: () => void }) {

@@ -7,9 +7,9 @@ import { AddPackage, type Register } from '@/components/package/add-package';
 import { Button } from '@/components/ui/button';
 import { SelectField } from '@/components/ui/field';
 import { Panel } from '@/components/ui/panel';
-import { formatBytes } from '@/lib/format/units';
-import { useT } from '@/lib/i18n/client';
-import type { PackageRow } from '@/lib/packages/schemas';
+import { formatBytes } from '@/lib/core/format/units';
+import { useT } from '@/lib/core/i18n/client';
+import type { PackageRow } from '@/lib/inventory/packages/schemas';
 import { alreadyDeployed } from './why-not-save';
 
 export interface ForPackages extends ForImages {

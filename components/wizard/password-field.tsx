@@ -2,8 +2,8 @@
 
 import { CopyButton } from '@/components/ui/copy-button';
 import { TextField } from '@/components/ui/field';
-import { PASSWORD } from '@/lib/clusters/password';
-import { useT } from '@/lib/i18n/client';
+import { PASSWORD } from '@/lib/cluster/records/password';
+import { useT } from '@/lib/core/i18n/client';
 
 /** The one place where the password of Deck's account on a cluster can be read. */
 export function PasswordField(props: { user: string; value: string; onChange: (value: string) => void }) {

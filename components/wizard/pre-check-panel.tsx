@@ -9,8 +9,8 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { FindingList } from '@/components/ui/finding-list';
 import { Panel } from '@/components/ui/panel';
 import { useWhen } from '@/components/ui/time';
-import type { BetweenReport } from '@/lib/hosts/check-connectivity';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
+import type { BetweenReport } from '@/lib/inventory/hosts/check-connectivity';
 
 type Report = BetweenReport & { at: string };
 

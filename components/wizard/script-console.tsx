@@ -10,7 +10,7 @@ import { DoneBadge, ResultView } from '@/components/query/result-view';
 import { Button } from '@/components/ui/button';
 import { Options, SelectField } from '@/components/ui/field';
 import { Panel } from '@/components/ui/panel';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import type { TutorialScript } from '@/lib/operations/deploy/tutorial-scripts';
 import { withScript } from '@/lib/operations/deploy/wizard-edits';
 import { pageRows, useScript } from './use-script';

@@ -9,9 +9,9 @@ import { cx } from '@/components/ui/cx';
 import { Form } from '@/components/ui/form';
 import { IconButton } from '@/components/ui/icon-button';
 import { Panel } from '@/components/ui/panel';
-import type { ParameterChoice, ParameterChoices } from '@/lib/clusters/parameter-choices';
-import { useT } from '@/lib/i18n/client';
-import type { ClusterSpec, NodeSetting } from '@/lib/topology/spec';
+import type { ParameterChoice, ParameterChoices } from '@/lib/cluster/records/parameter-choices';
+import { useT } from '@/lib/core/i18n/client';
+import type { ClusterSpec, NodeSetting } from '@/lib/core/topology/spec';
 
 interface Props {
   spec: ClusterSpec;

@@ -1,5 +1,5 @@
-import { nodesOf } from '@/lib/topology/nodes';
-import type { ClusterSpec } from '@/lib/topology/spec';
+import { nodesOf } from '@/lib/core/topology/nodes';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
 
 /** Returns connection examples with the data nodes' real addresses. The user fills in the password. */
 export function connectionSnippets(spec: ClusterSpec): { name: string; code: string }[] {

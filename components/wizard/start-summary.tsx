@@ -3,10 +3,10 @@ import { Badge } from '@/components/ui/badge';
 import { FindingList } from '@/components/ui/finding-list';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
-import type { ClusterView } from '@/lib/clusters/schemas';
-import type { Finding } from '@/lib/finding';
-import { getT } from '@/lib/i18n/locale';
-import type { NodeStates } from '@/lib/installations/sessions/node-states';
+import type { NodeStates } from '@/lib/cluster/installations/sessions/node-states';
+import type { ClusterView } from '@/lib/cluster/records/schemas';
+import type { Finding } from '@/lib/core/finding';
+import { getT } from '@/lib/core/i18n/locale';
 
 interface Props {
   cluster: ClusterView;

@@ -1,7 +1,7 @@
 import { Check } from 'lucide-react';
 import { cx } from '@/components/ui/cx';
 import { Link } from '@/components/ui/link';
-import { getT } from '@/lib/i18n/locale';
+import { getT } from '@/lib/core/i18n/locale';
 import { type WizardSlug, wizardSteps } from '@/lib/operations/deploy/wizard-steps';
 import { UnsavedMark } from './unsaved';
 

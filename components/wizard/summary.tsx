@@ -3,11 +3,11 @@ import { CopyButton } from '@/components/ui/copy-button';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { Panel } from '@/components/ui/panel';
-import type { ClusterView } from '@/lib/clusters/schemas';
-import { hostsThroughSsh } from '@/lib/hosts/node-ports';
-import { getT } from '@/lib/i18n/locale';
-import { counted } from '@/lib/text';
-import { nodesOf } from '@/lib/topology/nodes';
+import type { ClusterView } from '@/lib/cluster/records/schemas';
+import { getT } from '@/lib/core/i18n/locale';
+import { counted } from '@/lib/core/text';
+import { nodesOf } from '@/lib/core/topology/nodes';
+import { hostsThroughSsh } from '@/lib/inventory/hosts/node-ports';
 import { connectionSnippets } from './snippets';
 
 /** The end of the wizard: the cluster's addresses and connection examples. */

@@ -7,11 +7,11 @@ import { CheckboxField } from '@/components/ui/field';
 import { IconButton } from '@/components/ui/icon-button';
 import { Table, Td, Th } from '@/components/ui/table';
 import { WordOptions } from '@/components/ui/word-options';
-import { useT } from '@/lib/i18n/client';
-import type { Suggestion } from '@/lib/lint/advice';
-import { suggestNodes } from '@/lib/topology/change-nodes-defaults';
-import type { Claims } from '@/lib/topology/claims';
-import type { ClusterSpec, NodeSpec, Role } from '@/lib/topology/spec';
+import { useT } from '@/lib/core/i18n/client';
+import type { Suggestion } from '@/lib/core/lint/advice';
+import { suggestNodes } from '@/lib/core/topology/change-nodes-defaults';
+import type { Claims } from '@/lib/core/topology/claims';
+import type { ClusterSpec, NodeSpec, Role } from '@/lib/core/topology/spec';
 import { LayoutChoice } from './layout-choice';
 
 interface Props {

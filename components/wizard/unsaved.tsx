@@ -2,7 +2,7 @@
 
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
-import { useT } from '@/lib/i18n/client';
+import { useT } from '@/lib/core/i18n/client';
 import { type WizardSlug, wizardSteps } from '@/lib/operations/deploy/wizard-steps';
 import { useWizardEdits } from './wizard-edits';
 

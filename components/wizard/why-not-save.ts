@@ -1,4 +1,4 @@
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
 
 export const alreadyDeployed: Text = { en: 'The cluster is already deployed.', zh: '集群已部署。' };
 

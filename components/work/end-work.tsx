@@ -3,8 +3,8 @@
 import { type Action, useAction } from '@/components/form/use-action';
 import { ConfirmDialog } from '@/components/ui/confirm-dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
-import { useT } from '@/lib/i18n/client';
-import type { EndWorkInput } from '@/lib/work/types';
+import { useT } from '@/lib/core/i18n/client';
+import type { EndWorkInput } from '@/lib/workspace/jobs/types';
 import { endWords } from './words';
 
 /** The query, job or session to stop, with its description. */

@@ -4,10 +4,16 @@ import type { ReactNode } from 'react';
 import { Badge } from '@/components/ui/badge';
 import { Td } from '@/components/ui/table';
 import { Time, useWhen } from '@/components/ui/time';
-import { bytes } from '@/lib/format/figures';
-import { ago, span } from '@/lib/format/when';
-import { useT } from '@/lib/i18n/client';
-import type { BatchJob, RunningQuery, ScheduledJob, ServerSession, SlowQuery } from '@/lib/work/types';
+import { bytes } from '@/lib/core/format/figures';
+import { ago, span } from '@/lib/core/format/when';
+import { useT } from '@/lib/core/i18n/client';
+import type {
+  BatchJob,
+  RunningQuery,
+  ScheduledJob,
+  ServerSession,
+  SlowQuery,
+} from '@/lib/workspace/jobs/types';
 import { LongText, WorkTable } from './cells';
 import type { Ending } from './end-work';
 import { jobStates, scheduleWords } from './words';

@@ -1,6 +1,6 @@
 import type { Tone } from '@/components/ui/badge';
-import type { Text } from '@/lib/text';
-import type { BatchJob, EndWorkInput, ScheduledJob } from '@/lib/work/types';
+import type { Text } from '@/lib/core/text';
+import type { BatchJob, EndWorkInput, ScheduledJob } from '@/lib/workspace/jobs/types';
 
 export const jobStates: Record<BatchJob['state'], { text: Text; tone: Tone }> = {
   queued: { text: { en: 'queued', zh: '排队中' }, tone: 'plain' },

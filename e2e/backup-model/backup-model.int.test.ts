@@ -1,12 +1,12 @@
 import { beforeAll, expect, test } from 'vitest';
-import { saveTarget } from '@/lib/offsite/targets';
-import { verifyPoint } from '@/lib/operations/scrub/verify-point';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { saveTarget } from '@/lib/table-backups/offsite-storage/targets';
+import { verifyPoint } from '@/lib/table-backups/scrub/verify-point';
 import { anna } from '@/lib/testing/runs/plans';
 import { addresses } from '@/lib/testing/sandbox';
 import { onHost } from '@/lib/testing/ssh/sandbox';
 import { newPolicy } from '@/lib/testing/table-backups';
 import { deployCluster, withWorld } from '@/lib/testing/world';
-import { defaultHaSpec } from '@/lib/topology/defaults';
 import { picker } from '../hand-built/random';
 import { Model, PARTITIONS, sorted, split, TABLES } from './model';
 import { ask, corrupt, DIRECTORY, rowsOf, VAULT, write } from './scene';

@@ -1,5 +1,5 @@
 // The cluster, its disks and Deck's clock, as the steps of the test change and read them.
-import { db } from '@/lib/db/client';
+import { db } from '@/lib/platform/db/client';
 import { askNode, withNode } from '@/lib/testing/data';
 import { addresses } from '@/lib/testing/sandbox';
 import { onHost } from '@/lib/testing/ssh/sandbox';

@@ -1,17 +1,17 @@
 // What a user, a failing disk and the calendar do. Each step acts on Deck or the cluster, and then on the model.
 import { expect } from 'vitest';
-import { db } from '@/lib/db/client';
-import { isAppError } from '@/lib/errors';
-import { offsiteCopy } from '@/lib/operations/offsite/copy';
-import { offsiteFetch } from '@/lib/operations/offsite/fetch';
+import { isAppError } from '@/lib/core/errors';
 import type { Operation } from '@/lib/operations/operation';
-import { deletePoint } from '@/lib/operations/table-backup/delete';
-import { tableBackup } from '@/lib/operations/table-backup/operation';
-import { restoreDrill } from '@/lib/operations/table-restore/drill';
-import { tableRestore } from '@/lib/operations/table-restore/operation';
-import { scrubDueCopies } from '@/lib/protection/offsite-scrub';
-import { pointRows } from '@/lib/protection/point-rows';
-import { scrubRestorePoints } from '@/lib/protection/scrub';
+import { db } from '@/lib/platform/db/client';
+import { deletePoint } from '@/lib/table-backups/backup/delete';
+import { tableBackup } from '@/lib/table-backups/backup/operation';
+import { offsiteCopy } from '@/lib/table-backups/offsite/copy';
+import { offsiteFetch } from '@/lib/table-backups/offsite/fetch';
+import { scrubDueCopies } from '@/lib/table-backups/policies/offsite-scrub';
+import { pointRows } from '@/lib/table-backups/policies/point-rows';
+import { scrubRestorePoints } from '@/lib/table-backups/policies/scrub';
+import { restoreDrill } from '@/lib/table-backups/restore/drill';
+import { tableRestore } from '@/lib/table-backups/restore/operation';
 import { anna, ended } from '@/lib/testing/runs/plans';
 import { onHost } from '@/lib/testing/ssh/sandbox';
 import { beginAccepting, logOf } from '@/lib/testing/world';

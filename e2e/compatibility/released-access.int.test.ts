@@ -1,23 +1,23 @@
 import { cpSync } from 'node:fs';
 import { verifyPassword } from 'better-auth/crypto';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { listUsers } from '@/lib/auth/update-user';
 import { approveRequest } from '@/lib/change-control/decide';
 import { rulesOf } from '@/lib/change-control/rules';
 import { processRequests } from '@/lib/change-control/scheduler';
-import { refuseOtherKey } from '@/lib/db/check-key';
-import { db } from '@/lib/db/client';
-import { copyToPostgresql } from '@/lib/db/copy-to-postgresql';
-import { LeaseStore } from '@/lib/db/postgresql/lease-store';
-import { sealStored } from '@/lib/db/seal-stored';
-import { setLease } from '@/lib/lease';
-import { backupSettings } from '@/lib/operations/backup/settings';
-import { policiesOf } from '@/lib/restore-points/store';
+import { setLease } from '@/lib/core/lease';
+import { listUsers } from '@/lib/identity/auth/update-user';
+import { knownUsers } from '@/lib/identity/sign-in/identities';
+import { activeProvider } from '@/lib/identity/sign-in/providers';
+import { spendCode } from '@/lib/identity/sign-in/two-factor/verify';
+import { backupSettings } from '@/lib/operations/metadata-backup/settings';
+import { refuseOtherKey } from '@/lib/platform/db/check-key';
+import { db } from '@/lib/platform/db/client';
+import { copyToPostgresql } from '@/lib/platform/db/copy-to-postgresql';
+import { LeaseStore } from '@/lib/platform/db/postgresql/lease-store';
+import { sealStored } from '@/lib/platform/db/seal-stored';
+import { isMetricsToken } from '@/lib/platform/settings/metrics-token';
 import { reconcileRuns } from '@/lib/runs/reconcile';
-import { isMetricsToken } from '@/lib/settings/metrics-token';
-import { knownUsers } from '@/lib/sign-in/identities';
-import { activeProvider } from '@/lib/sign-in/providers';
-import { spendCode } from '@/lib/sign-in/two-factor/verify';
+import { policiesOf } from '@/lib/table-backups/restore-points/store';
 import { startPostgresql } from '@/lib/testing/postgresql';
 import {
   atFixtureTime,

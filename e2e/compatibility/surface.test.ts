@@ -5,17 +5,17 @@ import { expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
 import { composeNotice, type NoticeItem } from '@/lib/alerts/compose';
 import { webhookRequest } from '@/lib/alerts/presets';
-import { apiRoutes } from '@/lib/api/routes';
-import { clientFlags } from '@/lib/cli/client-commands';
-import { serverCommands } from '@/lib/cli/server-commands';
-import { FLAGS } from '@/lib/cli/usage';
-import { metricNames } from '@/lib/dolphindb/perf-columns';
-import { statusHub } from '@/lib/status/hub';
-import { metricsText } from '@/lib/status/prometheus';
+import { metricNames } from '@/lib/core/perf-columns';
+import { readSpec } from '@/lib/core/topology/read-spec';
+import { ClusterSpec } from '@/lib/core/topology/spec';
+import { apiRoutes } from '@/lib/entry/api/routes';
+import { clientFlags } from '@/lib/entry/cli/client-commands';
+import { serverCommands } from '@/lib/entry/cli/server-commands';
+import { FLAGS } from '@/lib/entry/cli/usage';
+import { statusHub } from '@/lib/monitoring/status/hub';
+import { metricsText } from '@/lib/monitoring/status/prometheus';
 import { builtCommand } from '@/lib/testing/built-command';
 import { dirForFile } from '@/lib/testing/temp-dir';
-import { readSpec } from '@/lib/topology/read-spec';
-import { ClusterSpec } from '@/lib/topology/spec';
 import config from '@/next.config.mjs';
 import manifest from '@/package.json';
 
@@ -116,7 +116,7 @@ async function metrics(): Promise<string[]> {
   statusHub().pollers.set('c', { name: 'c', status } as never);
   onTestFinished(() => void statusHub().pollers.delete('c'));
   const text = await metricsText();
-  const own = read('lib/status/own-metrics.ts').matchAll(/'(deck_\w+)'/g);
+  const own = read('lib/monitoring/status/own-metrics.ts').matchAll(/'(deck_\w+)'/g);
   const labelled = [...text.matchAll(/^(dolphindb_\w+)\{(.*)\}/gm)].flatMap(([, name, labels = '']) =>
     [...labels.matchAll(/(\w+)="/g)].map(([, label]) => `metric ${name} {${label}}`),
   );

@@ -1,5 +1,5 @@
-import { allActions } from '@/lib/operations';
-import { registerOperations } from '@/lib/operations/register';
+import { allActions } from '@/lib/registry/actions';
+import { registerOperations } from '@/lib/registry/register';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { cancelRun } from '@/lib/runs/cancel';
 import { getRunView } from '@/lib/runs/queries';

@@ -1,15 +1,15 @@
 import { expect } from 'vitest';
-import { db } from '@/lib/db/client';
-import { findLeader } from '@/lib/dolphindb/leader';
-import { isAppError } from '@/lib/errors';
-import { operate } from '@/lib/operations/operate/operation';
+import { isAppError } from '@/lib/core/errors';
+import { nodesOf } from '@/lib/core/topology/nodes';
+import { ClusterSpec } from '@/lib/core/topology/spec';
+import { operate } from '@/lib/operations/start-stop/operation';
+import { db } from '@/lib/platform/db/client';
+import { findLeader } from '@/lib/protocols/dolphindb/leader';
 import { getRunView } from '@/lib/runs/queries';
 import { resumeRun } from '@/lib/runs/resume';
 import type { RunView } from '@/lib/runs/view';
 import { ended } from '@/lib/testing/runs/plans';
 import { beginAccepting } from '@/lib/testing/world';
-import { nodesOf } from '@/lib/topology/nodes';
-import { ClusterSpec } from '@/lib/topology/spec';
 import { Cut } from './cut.ts';
 import { type Outcome, write } from './table.ts';
 

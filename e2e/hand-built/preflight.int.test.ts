@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { forbids, keyOf } from '@/lib/finding';
-import { backup } from '@/lib/operations/backup/operation';
-import { operate } from '@/lib/operations/operate/operation';
+import { stopNodesAction } from '@/lib/cluster/rollout/stop-nodes';
+import { forbids, keyOf } from '@/lib/core/finding';
+import { stoppedByRuns } from '@/lib/monitoring/outages/by-run';
+import { backup } from '@/lib/operations/metadata-backup/operation';
 import { planOf, review } from '@/lib/operations/operation';
+import { operate } from '@/lib/operations/start-stop/operation';
 import { discoverClusters } from '@/lib/operations/take-over/discover';
 import { reviewTakeOver, takeOver } from '@/lib/operations/take-over/take-over';
 import { upgrade } from '@/lib/operations/upgrade/operation';
-import { stoppedByRuns } from '@/lib/outages/by-run';
-import { stopNodesAction } from '@/lib/rollout/stop-nodes';
 import { createRun } from '@/lib/runs/create';
 import { registerAction } from '@/lib/runs/registry';
 import { resumeRun } from '@/lib/runs/resume';

@@ -1,10 +1,10 @@
 import { expect } from 'vitest';
-import { db } from '@/lib/db/client';
-import type { Finding } from '@/lib/finding';
-import { updateHost } from '@/lib/hosts/add-hosts';
-import { checkHosts } from '@/lib/hosts/check-hosts';
+import type { Finding } from '@/lib/core/finding';
+import { updateHost } from '@/lib/inventory/hosts/add-hosts';
+import { checkHosts } from '@/lib/inventory/hosts/check-hosts';
 import { launchCommands } from '@/lib/operations/launch-commands/operation';
 import { launchView } from '@/lib/operations/launch-commands/view';
+import { db } from '@/lib/platform/db/client';
 import { ended } from '@/lib/testing/runs/plans';
 import { admin, beginAccepting } from '@/lib/testing/world';
 import { hosts, onHost } from '../support/hosts';

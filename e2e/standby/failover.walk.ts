@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from '@playwright/test';
-import { loadIntoPostgresql } from '../../lib/db/postgresql/load.ts';
-import { storePackages } from '../../lib/db/shared-files.ts';
+import { loadIntoPostgresql } from '../../lib/platform/db/postgresql/load.ts';
+import { storePackages } from '../../lib/platform/db/shared-files.ts';
 import { newDataDir } from '../../lib/testing/empty-database.ts';
 import { startPostgresql } from '../../lib/testing/postgresql.ts';
 import { administrator, arrange } from '../support/arrange.ts';

@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import { listProcesses, parseProcesses } from '../../lib/commands/processes.ts';
+import { listProcesses, parseProcesses } from '../../lib/core/commands/processes.ts';
 import { entering } from '../sandbox/hosts/enter.ts';
 
 const run = promisify(execFile);

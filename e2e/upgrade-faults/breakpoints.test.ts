@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { z } from 'zod';
+import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { Action, ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
 import { Breakpoints, type Stop } from './breakpoints.ts';
 
 const conn = { alive: true, exec: async () => ({}) } as unknown as HostConnection;

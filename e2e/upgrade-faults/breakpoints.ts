@@ -1,5 +1,5 @@
+import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { Action, ActionContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
 import type { Moment } from './cells.ts';
 
 export interface Stop {

@@ -1,4 +1,4 @@
-import type { Role } from '@/lib/topology/spec';
+import type { Role } from '@/lib/core/topology/spec';
 import { type Cell, isLasting, type Outcome } from './cells.ts';
 import type { Deck, Picture, RunPicture } from './deck.ts';
 import { type Injected, inject, locationOf, startNodesOf } from './injections.ts';

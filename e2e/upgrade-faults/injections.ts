@@ -1,7 +1,7 @@
-import { findLeader } from '@/lib/dolphindb/leader';
-import { startNodes } from '@/lib/dolphindb/nodes';
-import { withLeader } from '@/lib/dolphindb/with-leader';
-import type { Role } from '@/lib/topology/spec';
+import type { Role } from '@/lib/core/topology/spec';
+import { findLeader } from '@/lib/protocols/dolphindb/leader';
+import { startNodes } from '@/lib/protocols/dolphindb/nodes';
+import { withLeader } from '@/lib/protocols/dolphindb/with-leader';
 import { fault, hosts, onHost, processesOf } from '../support/hosts.ts';
 import { until } from '../support/poll.ts';
 import type { Fault } from './cells.ts';

@@ -1,6 +1,6 @@
 // Loses a host permanently while a rolling upgrade replaces its binaries, then recovers through the pages. See RESULTS.md.
 import assert from 'node:assert/strict';
-import type { NodeSpec } from '@/lib/topology/spec';
+import type { NodeSpec } from '@/lib/core/topology/spec';
 import { fault } from '../support/hosts.ts';
 import { endOf } from './chain.ts';
 import type { Picture } from './deck.ts';

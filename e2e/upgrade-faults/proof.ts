@@ -1,6 +1,6 @@
-import { version } from '@/lib/dolphindb/nodes';
-import { openSession } from '@/lib/dolphindb/session';
-import { parseManifest } from '@/lib/operations/backup/manifest';
+import { parseManifest } from '@/lib/operations/metadata-backup/manifest';
+import { version } from '@/lib/protocols/dolphindb/nodes';
+import { openSession } from '@/lib/protocols/dolphindb/session';
 import { hosts as all, onHost, processesOf } from '../support/hosts.ts';
 import { until } from '../support/poll.ts';
 import type { Deck } from './deck.ts';

@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import { openSession } from '@/lib/dolphindb/session';
-import { scalar } from '@/lib/dolphindb/values';
+import { openSession } from '@/lib/protocols/dolphindb/session';
+import { scalar } from '@/lib/protocols/dolphindb/values';
 import { newDataDir } from '@/lib/testing/empty-database';
 import { arrange, readyDraft } from '../support/arrange.ts';
 import { hosts, onHost, sandbox } from '../support/hosts.ts';

@@ -1,4 +1,4 @@
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
 
 function newSentences(known: string, more: string): string {
   return more

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { db } from '@/lib/db/client';
+import { db } from '@/lib/platform/db/client';
 import { type HttpSink, httpSink } from '@/lib/testing/alerts/http-sink';
 import { smtpFake } from '@/lib/testing/alerts/smtp-fake';
 import { newCluster } from '@/lib/testing/runs/database';

@@ -1,9 +1,9 @@
 import { beforeEach, expect, test } from 'vitest';
-import { db } from '@/lib/db/client';
-import { takeDueBackups } from '@/lib/operations/backup/job';
-import { BackupSettings } from '@/lib/operations/backup/schemas';
-import { saveBackupSettings } from '@/lib/protection/save-schedule';
+import { takeDueBackups } from '@/lib/operations/metadata-backup/job';
+import { BackupSettings } from '@/lib/operations/metadata-backup/schemas';
+import { db } from '@/lib/platform/db/client';
 import { json } from '@/lib/runs/store';
+import { saveBackupSettings } from '@/lib/table-backups/policies/save-schedule';
 import { statusWith } from '@/lib/testing/alerts/scene';
 import { newCluster } from '@/lib/testing/runs/database';
 import { withDatabase } from '@/lib/testing/runs/with-database';

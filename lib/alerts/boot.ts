@@ -1,12 +1,12 @@
 import 'server-only';
 import { setImmediate, setTimeout } from 'node:timers/promises';
-import { db } from '@/lib/db/client';
-import { startJob } from '@/lib/jobs/scheduler';
-import { logger } from '@/lib/logger';
+import { onShutdown } from '@/lib/core/async/shutdown';
+import { logger } from '@/lib/core/logger';
+import { startJob } from '@/lib/core/scheduler/scheduler';
+import { showAlerts } from '@/lib/monitoring/status/manager';
+import type { ClusterStatus } from '@/lib/monitoring/status/types';
+import { db } from '@/lib/platform/db/client';
 import { onRunEvent } from '@/lib/runs/events';
-import { onShutdown } from '@/lib/shutdown';
-import { showAlerts } from '@/lib/status/manager';
-import type { ClusterStatus } from '@/lib/status/types';
 import { requireWorkingChannels } from './channel-health';
 import { sampleClocks } from './clocks';
 import { DeckEvaluator } from './deck-evaluator';

@@ -1,8 +1,8 @@
 import { afterAll, afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { announce } from '@/lib/announcements/announce';
-import { db } from '@/lib/db/client';
-import { jobStates } from '@/lib/jobs/scheduler';
-import { closeAll } from '@/lib/shutdown';
+import { closeAll } from '@/lib/core/async/shutdown';
+import { jobStates } from '@/lib/core/scheduler/scheduler';
+import { announce } from '@/lib/platform/announcements/announce';
+import { db } from '@/lib/platform/db/client';
 import { type HttpSink, httpSink } from '@/lib/testing/alerts/http-sink';
 import { restart, withDatabase } from '@/lib/testing/runs/with-database';
 import { startAlerts } from './boot';

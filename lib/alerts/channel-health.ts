@@ -1,8 +1,8 @@
 // Whether a channel works is read from its stored messages and its last test, so it survives a restart.
 import 'server-only';
-import { db } from '@/lib/db/client';
-import { AppError } from '@/lib/errors';
-import { storedSetting } from '@/lib/settings/store';
+import { AppError } from '@/lib/core/errors';
+import { db } from '@/lib/platform/db/client';
+import { storedSetting } from '@/lib/platform/settings/store';
 import type { ChannelHealth, Outcome } from './channel-schemas';
 import { pending } from './queue';
 

@@ -1,5 +1,5 @@
 import 'server-only';
-import { unseal } from '@/lib/secrets/seal';
+import { unseal } from '@/lib/platform/secrets/seal';
 
 /** A channel's secrets: a webhook's address and signing key, or a mailbox's password. */
 export interface ChannelSecrets {

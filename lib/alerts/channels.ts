@@ -1,10 +1,10 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
-import { type Actor, about, writeAudit } from '@/lib/audit/write';
-import { db } from '@/lib/db/client';
-import type { AlertChannel } from '@/lib/db/generated/client';
-import { AppError } from '@/lib/errors';
-import { seal } from '@/lib/secrets/seal';
+import { AppError } from '@/lib/core/errors';
+import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
+import type { AlertChannel } from '@/lib/platform/db/generated/client';
+import { seal } from '@/lib/platform/secrets/seal';
 import { channelHealth, testsKey } from './channel-health';
 import { ChannelInput, type ChannelRow, EmailConfig, WebhookConfig } from './channel-schemas';
 import { type ChannelSecrets, openSecrets, sealContext } from './channel-secrets';

@@ -1,8 +1,8 @@
 import { beforeAll, expect, test } from 'vitest';
-import { db } from '@/lib/db/client';
-import { addHosts } from '@/lib/hosts/add-hosts';
-import { createCredential } from '@/lib/hosts/credentials';
-import { acceptHostKey, offeredKey } from '@/lib/hosts/host-key';
+import { addHosts } from '@/lib/inventory/hosts/add-hosts';
+import { createCredential } from '@/lib/inventory/hosts/credentials';
+import { acceptHostKey, offeredKey } from '@/lib/inventory/hosts/host-key';
+import { db } from '@/lib/platform/db/client';
 import { newCluster } from '@/lib/testing/runs/database';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { onHost, sandboxEnv } from '@/lib/testing/ssh/sandbox';

@@ -1,11 +1,11 @@
 import 'server-only';
 import pMap from 'p-map';
-import { db } from '@/lib/db/client';
-import { withHost } from '@/lib/hosts/check-hosts';
-import { forNodes } from '@/lib/hosts/node-address';
-import { readClock } from '@/lib/hosts/probe/clock';
-import { noteFault } from '@/lib/jobs/faults';
-import { singleton } from '@/lib/singleton';
+import { noteFault } from '@/lib/core/scheduler/faults';
+import { singleton } from '@/lib/core/singleton';
+import { withHost } from '@/lib/inventory/hosts/check-hosts';
+import { forNodes } from '@/lib/inventory/hosts/node-address';
+import { readClock } from '@/lib/inventory/hosts/probe/clock';
+import { db } from '@/lib/platform/db/client';
 import type { Clock } from './types';
 
 const atOnce = 4;

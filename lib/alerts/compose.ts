@@ -1,6 +1,6 @@
-import type { AnnouncedEvent } from '@/lib/announcements/announce';
-import { formatTime } from '@/lib/format/units';
-import { counted, type Locale, pick, type Text } from '@/lib/text';
+import { formatTime } from '@/lib/core/format/units';
+import { counted, type Locale, pick, type Text } from '@/lib/core/text';
+import type { AnnouncedEvent } from '@/lib/platform/announcements/announce';
 import { kinds } from './kinds';
 import type { AlertKind, Severity } from './types';
 import { severityNames } from './words';

@@ -1,7 +1,7 @@
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
-import { AppError } from '@/lib/errors';
-import { jobStates, startJob } from '@/lib/jobs/scheduler';
-import { closeAll } from '@/lib/shutdown';
+import { closeAll } from '@/lib/core/async/shutdown';
+import { AppError } from '@/lib/core/errors';
+import { jobStates, startJob } from '@/lib/core/scheduler/scheduler';
 import { httpSink } from '@/lib/testing/alerts/http-sink';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { startAlerts } from './boot';

@@ -1,6 +1,6 @@
 import 'server-only';
-import { db } from '@/lib/db/client';
-import { type JobState, jobStates } from '@/lib/jobs/scheduler';
+import { type JobState, jobStates } from '@/lib/core/scheduler/scheduler';
+import { db } from '@/lib/platform/db/client';
 import { CHANNEL_FAILING, enabledChannelHealth } from './channel-health';
 import type { ChannelHealth } from './channel-schemas';
 import { evaluate, type Memory, memoryOf, openOf } from './evaluate';

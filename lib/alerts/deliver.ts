@@ -1,6 +1,6 @@
 import 'server-only';
-import { db } from '@/lib/db/client';
-import { singleton } from '@/lib/singleton';
+import { singleton } from '@/lib/core/singleton';
+import { db } from '@/lib/platform/db/client';
 import { retryAfterMs } from './backoff';
 import { type Outcome, WebhookConfig } from './channel-schemas';
 import { pending, type Queued, readQueue, updateQueued, updateRetries } from './queue';

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { db } from '@/lib/db/client';
-import { registerOperations } from '@/lib/operations/register';
+import type { NodeHealth } from '@/lib/monitoring/status/types';
+import { db } from '@/lib/platform/db/client';
+import { registerOperations } from '@/lib/registry/register';
 import { json } from '@/lib/runs/store';
-import type { NodeHealth } from '@/lib/status/types';
 import { statusWith } from '@/lib/testing/alerts/scene';
 import { outcome } from '@/lib/testing/outcome';
 import { newCluster } from '@/lib/testing/runs/database';

@@ -1,10 +1,10 @@
 import 'server-only';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { groupBy } from '@/lib/group-by';
-import { noteFault } from '@/lib/jobs/faults';
-import { logger } from '@/lib/logger';
-import { outagesOf } from '@/lib/outages/outages';
-import type { ClusterStatus } from '@/lib/status/types';
+import { groupBy } from '@/lib/core/group-by';
+import { logger } from '@/lib/core/logger';
+import { noteFault } from '@/lib/core/scheduler/faults';
+import { outagesOf } from '@/lib/monitoring/outages/outages';
+import type { ClusterStatus } from '@/lib/monitoring/status/types';
 import { addReason } from './add-reason';
 import { evaluate, type Memory, memoryOf, openOf, subjectsOf } from './evaluate';
 import { readFacts } from './facts';

@@ -1,6 +1,6 @@
 import 'server-only';
 import { EventEmitter } from 'node:events';
-import { singleton } from '@/lib/singleton';
+import { singleton } from '@/lib/core/singleton';
 
 const emitter = () => singleton('alert-events', () => new EventEmitter().setMaxListeners(0));
 

@@ -2,9 +2,9 @@ import { expect, test, vi } from 'vitest';
 import { sampleFailedJobs } from './failed-jobs';
 
 const { warn, onLeader, workOf } = vi.hoisted(() => ({ warn: vi.fn(), onLeader: vi.fn(), workOf: vi.fn() }));
-vi.mock('@/lib/logger', () => ({ logger: () => ({ warn }) }));
-vi.mock('@/lib/accounts/on-leader', () => ({ onLeader }));
-vi.mock('@/lib/work/work', () => ({ workOf }));
+vi.mock('@/lib/core/logger', () => ({ logger: () => ({ warn }) }));
+vi.mock('@/lib/workspace/accounts/on-leader', () => ({ onLeader }));
+vi.mock('@/lib/workspace/jobs/work', () => ({ workOf }));
 vi.mock('./rules', () => ({ currentRules: async () => [{ kind: 'job-failed', enabled: true }] }));
 
 test('failing to read jobs logs one warning per outage', async () => {

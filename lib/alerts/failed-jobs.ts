@@ -1,10 +1,10 @@
 import 'server-only';
-import { onLeader } from '@/lib/accounts/on-leader';
-import { isDeckJob } from '@/lib/dolphindb/server-jobs';
-import { noteFault } from '@/lib/jobs/faults';
-import { logger } from '@/lib/logger';
-import { singleton } from '@/lib/singleton';
-import { workOf } from '@/lib/work/work';
+import { logger } from '@/lib/core/logger';
+import { noteFault } from '@/lib/core/scheduler/faults';
+import { singleton } from '@/lib/core/singleton';
+import { isDeckJob } from '@/lib/protocols/dolphindb/server-jobs';
+import { onLeader } from '@/lib/workspace/accounts/on-leader';
+import { workOf } from '@/lib/workspace/jobs/work';
 import { currentRules } from './rules';
 import type { FailedJob } from './types';
 

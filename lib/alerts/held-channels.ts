@@ -1,6 +1,6 @@
 import 'server-only';
-import { db } from '@/lib/db/client';
-import { singleton } from '@/lib/singleton';
+import { singleton } from '@/lib/core/singleton';
+import { db } from '@/lib/platform/db/client';
 import type { Channel } from './send';
 
 const held = () => singleton<{ channels?: Channel[] }>('held-channels', () => ({}));

@@ -1,4 +1,4 @@
-import { GRACE_HOURS } from '@/lib/protection/assess';
+import { GRACE_HOURS } from '@/lib/table-backups/policies/assess';
 
 const hours = { unit: { en: 'h', zh: '小时' }, min: 1, max: 720, step: 1 };
 const warning = { enabled: true, severity: 'warning', threshold: null, forS: 0, clearS: 0 } as const;

@@ -1,5 +1,5 @@
-import { replicaAlertKind } from '@/lib/replicas/alert';
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
+import { replicaAlertKind } from '@/lib/operations/replicas/health/alert';
 import { connectionKinds } from './kinds-connections';
 import { deckKinds } from './kinds-deck';
 import { offsiteKinds } from './kinds-offsite';

@@ -1,9 +1,9 @@
 import 'server-only';
 import { z } from 'zod';
-import { type Actor, about, writeAudit } from '@/lib/audit/write';
-import { db } from '@/lib/db/client';
-import { AppError } from '@/lib/errors';
-import type { Text } from '@/lib/text';
+import { AppError } from '@/lib/core/errors';
+import type { Text } from '@/lib/core/text';
+import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
 import { firstMatch } from './log-match';
 import { type Severity, severities } from './types';
 

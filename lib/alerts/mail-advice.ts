@@ -1,5 +1,5 @@
-import { adviceFor, NOT_TLS, networkSymptoms, type Symptom } from '@/lib/symptoms';
-import type { Text } from '@/lib/text';
+import { adviceFor, NOT_TLS, networkSymptoms, type Symptom } from '@/lib/core/symptoms';
+import type { Text } from '@/lib/core/text';
 
 const symptoms: Symptom[] = [
   [

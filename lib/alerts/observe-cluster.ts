@@ -1,5 +1,5 @@
-import { licenceDaysLeft } from '@/lib/licence-days';
-import { counted } from '@/lib/text';
+import { licenceDaysLeft } from '@/lib/core/licence-days';
+import { counted } from '@/lib/core/text';
 import { minuteOf } from './format-minute';
 import type { Observed, Rule, Scene } from './types';
 

@@ -1,7 +1,7 @@
-import { groupBy } from '@/lib/group-by';
-import type { NodeStatus } from '@/lib/status/types';
-import type { Text } from '@/lib/text';
-import { namesOf } from '@/lib/topology/nodes';
+import { groupBy } from '@/lib/core/group-by';
+import type { Text } from '@/lib/core/text';
+import { namesOf } from '@/lib/core/topology/nodes';
+import type { NodeStatus } from '@/lib/monitoring/status/types';
 import { minuteOf } from './format-minute';
 import type { Observed, Rule, Scene } from './types';
 

@@ -1,6 +1,6 @@
-import { type DatabaseProtection, isOverdue } from '@/lib/protection/assess';
-import type { Attempt } from '@/lib/protection/state';
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
+import { type DatabaseProtection, isOverdue } from '@/lib/table-backups/policies/assess';
+import type { Attempt } from '@/lib/table-backups/policies/state';
 import type { Observed, Rule, Scene } from './types';
 
 const NAMED = 5;

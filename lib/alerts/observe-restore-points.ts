@@ -1,6 +1,6 @@
-import { groupBy } from '@/lib/group-by';
-import { isUsable } from '@/lib/restore-points/retention';
-import { rowLosses } from '@/lib/restore-points/row-loss';
+import { groupBy } from '@/lib/core/group-by';
+import { isUsable } from '@/lib/table-backups/restore-points/retention';
+import { rowLosses } from '@/lib/table-backups/restore-points/row-loss';
 import { aboutAll } from './observe-protection';
 import type { Observed, Scene } from './types';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { ClusterStatus, NodeStatus } from '@/lib/status/types';
+import type { ClusterStatus, NodeStatus } from '@/lib/monitoring/status/types';
 import { node, now, reports, scene, status } from '@/lib/testing/alerts/observations';
 import { evaluate } from './evaluate';
 import { standardRule } from './kinds';

@@ -1,4 +1,4 @@
-import { observeReplicas } from '@/lib/replicas/alert';
+import { observeReplicas } from '@/lib/operations/replicas/health/alert';
 import { connectionKinds } from './kinds-connections';
 import { protectionKinds } from './kinds-protection';
 import { observeBackups } from './observe-backups';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { db } from '@/lib/db/client';
-import { offsiteStates, startDueCopies } from '@/lib/protection/offsite';
+import { db } from '@/lib/platform/db/client';
+import { offsiteStates, startDueCopies } from '@/lib/table-backups/policies/offsite';
 import { newPoint } from '@/lib/testing/restore-point-files';
 import { newCluster } from '@/lib/testing/runs/database';
 import { withDatabase } from '@/lib/testing/runs/with-database';

@@ -1,11 +1,11 @@
 import 'server-only';
 import { z } from 'zod';
-import { db } from '@/lib/db/client';
-import { plannedNodes } from '@/lib/rollout/plan-effects';
+import { plannedNodes } from '@/lib/cluster/rollout/plan-effects';
+import { singleton } from '@/lib/core/singleton';
+import type { ClusterStatus } from '@/lib/monitoring/status/types';
+import { db } from '@/lib/platform/db/client';
 import type { Plan } from '@/lib/runs/plan';
 import { activeStatuses } from '@/lib/runs/transitions';
-import { singleton } from '@/lib/singleton';
-import type { ClusterStatus } from '@/lib/status/types';
 
 /** When (ms) each node was stopped on purpose: by cluster, then by alias. */
 const Stopped = z.record(z.string(), z.record(z.string(), z.number()));

@@ -1,8 +1,8 @@
 import { beforeEach, expect, test } from 'vitest';
-import { updateRehearsal } from '@/lib/compatibility/check';
-import { db } from '@/lib/db/client';
-import { protectionMetricsText } from '@/lib/protection/metrics';
-import { protectionOf } from '@/lib/protection/state';
+import { updateRehearsal } from '@/lib/cluster/compatibility/check';
+import { db } from '@/lib/platform/db/client';
+import { protectionMetricsText } from '@/lib/table-backups/policies/metrics';
+import { protectionOf } from '@/lib/table-backups/policies/state';
 import { statusWith } from '@/lib/testing/alerts/scene';
 import { newCluster } from '@/lib/testing/runs/database';
 import { withDatabase } from '@/lib/testing/runs/with-database';

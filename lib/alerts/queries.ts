@@ -1,9 +1,9 @@
 import 'server-only';
-import { type Access, fullAccess, visibleClusters, wantedClusters } from '@/lib/access';
-import { db } from '@/lib/db/client';
-import type { Prisma } from '@/lib/db/generated/client';
-import { forNodes } from '@/lib/hosts/node-address';
-import type { Text } from '@/lib/text';
+import { type Access, fullAccess, visibleClusters, wantedClusters } from '@/lib/core/access';
+import type { Text } from '@/lib/core/text';
+import { forNodes } from '@/lib/inventory/hosts/node-address';
+import { db } from '@/lib/platform/db/client';
+import type { Prisma } from '@/lib/platform/db/generated/client';
 import { type AlertKind, type Severity, severities } from './types';
 import type { AlertRow, HistoryFilter, OpenAlerts } from './view';
 

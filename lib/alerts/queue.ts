@@ -1,8 +1,8 @@
 // A channel's alerts and announcements are stored in two tables, but form one queue.
 import 'server-only';
-import type { AnnouncedEvent } from '@/lib/announcements/announce';
-import { db } from '@/lib/db/client';
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
+import type { AnnouncedEvent } from '@/lib/platform/announcements/announce';
+import { db } from '@/lib/platform/db/client';
 import type { NoticeItem } from './compose';
 import { nudgeDeliveries } from './events';
 import type { AlertKind, Severity } from './types';

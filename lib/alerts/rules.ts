@@ -1,9 +1,9 @@
 import 'server-only';
 import { z } from 'zod';
-import { type Actor, about, writeAudit } from '@/lib/audit/write';
-import { db } from '@/lib/db/client';
-import { AppError } from '@/lib/errors';
-import { singleton } from '@/lib/singleton';
+import { AppError } from '@/lib/core/errors';
+import { singleton } from '@/lib/core/singleton';
+import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
 import { kinds, standardRule } from './kinds';
 import { type AlertKind, alertKinds, type Rule, severities } from './types';
 

@@ -1,8 +1,8 @@
 import 'server-only';
-import type { AnnouncedEvent } from '@/lib/announcements/announce';
-import { groupBy } from '@/lib/group-by';
-import { singleton } from '@/lib/singleton';
-import type { Locale } from '@/lib/text';
+import { groupBy } from '@/lib/core/group-by';
+import { singleton } from '@/lib/core/singleton';
+import type { Locale } from '@/lib/core/text';
+import type { AnnouncedEvent } from '@/lib/platform/announcements/announce';
 import { EmailConfig, type Outcome } from './channel-schemas';
 import { composeAnnouncement, composeNotice, type Notice, type NoticeItem } from './compose';
 import { alertsLink, type Channel, send } from './send';

@@ -1,7 +1,7 @@
 import 'server-only';
 import { type Dispatcher, fetch, type Response } from 'undici';
-import { proxyDispatcher, proxyNote } from '@/lib/proxy';
-import { failureText } from '@/lib/symptoms';
+import { proxyDispatcher, proxyNote } from '@/lib/core/http/proxy';
+import { failureText } from '@/lib/core/symptoms';
 import type { Outcome, Preset } from './channel-schemas';
 import type { Notice } from './compose';
 import { hide } from './hide';

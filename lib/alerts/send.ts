@@ -1,8 +1,8 @@
 import 'server-only';
-import type { AlertChannel } from '@/lib/db/generated/client';
-import { env } from '@/lib/env';
-import { toAppError } from '@/lib/errors';
-import type { Locale } from '@/lib/text';
+import { env } from '@/lib/core/env';
+import { toAppError } from '@/lib/core/errors';
+import type { Locale } from '@/lib/core/text';
+import type { AlertChannel } from '@/lib/platform/db/generated/client';
 import { EmailConfig, type Outcome, WebhookConfig } from './channel-schemas';
 import { openSecrets } from './channel-secrets';
 import type { Notice } from './compose';

@@ -1,10 +1,10 @@
 import 'server-only';
 import { z } from 'zod';
-import { type Access, visibleClusters } from '@/lib/access';
-import { type Actor, about, writeAudit } from '@/lib/audit/write';
-import { db, type Tx } from '@/lib/db/client';
-import type { AlertSilence } from '@/lib/db/generated/client';
-import { AppError } from '@/lib/errors';
+import { type Access, visibleClusters } from '@/lib/core/access';
+import { AppError } from '@/lib/core/errors';
+import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
+import { db, type Tx } from '@/lib/platform/db/client';
+import type { AlertSilence } from '@/lib/platform/db/generated/client';
 import { emitAlertsChange } from './events';
 import { type AlertKind, alertKinds } from './types';
 

@@ -1,7 +1,7 @@
 import 'server-only';
-import { channelsFor } from '@/lib/announcements/announce';
-import { db, type Tx } from '@/lib/db/client';
-import type { Alert } from '@/lib/db/generated/client';
+import { channelsFor } from '@/lib/platform/announcements/announce';
+import { db, type Tx } from '@/lib/platform/db/client';
+import type { Alert } from '@/lib/platform/db/generated/client';
 import { emitAlertsChange, nudgeDeliveries } from './events';
 import { activeSilences, covers } from './silences';
 import type { AlertEvent, AlertKind } from './types';

@@ -1,6 +1,6 @@
 import 'server-only';
-import { type Actor, about, writeAudit } from '@/lib/audit/write';
-import { db } from '@/lib/db/client';
+import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
 import { noteTest } from './channel-health';
 import type { Outcome } from './channel-schemas';
 import { channelById } from './channels';

@@ -1,11 +1,11 @@
-import type { ConnectionProblem } from '@/lib/clusters/connection-problems';
-import type { ScheduleState } from '@/lib/operations/backup/types';
-import type { OffsiteState } from '@/lib/protection/offsite';
-import type { Protection } from '@/lib/protection/state';
-import type { ReplicaReport } from '@/lib/replicas/types';
+import type { ConnectionProblem } from '@/lib/cluster/records/connection-problems';
+import type { Text } from '@/lib/core/text';
+import type { ClusterStatus } from '@/lib/monitoring/status/types';
+import type { ScheduleState } from '@/lib/operations/metadata-backup/types';
+import type { ReplicaReport } from '@/lib/operations/replicas/health/types';
 import type { RunStatus } from '@/lib/runs/view';
-import type { ClusterStatus } from '@/lib/status/types';
-import type { Text } from '@/lib/text';
+import type { OffsiteState } from '@/lib/table-backups/policies/offsite';
+import type { Protection } from '@/lib/table-backups/policies/state';
 
 /** From most to least severe. */
 export const severities = ['critical', 'warning', 'info'] as const;

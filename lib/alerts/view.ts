@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
 import { type AlertKind, alertKinds, type Severity, severities } from './types';
 
 /** An alert as pages show it; times are ISO 8601 in UTC. */

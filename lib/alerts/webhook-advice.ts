@@ -1,5 +1,5 @@
-import { adviceFor, proxySymptoms, type Symptom, urlSymptoms } from '@/lib/symptoms';
-import type { Text } from '@/lib/text';
+import { adviceFor, proxySymptoms, type Symptom, urlSymptoms } from '@/lib/core/symptoms';
+import type { Text } from '@/lib/core/text';
 
 /** DingTalk uses one code for all its security settings, so its messages tell them apart, in either language. */
 const chatServices: Symptom[] = [

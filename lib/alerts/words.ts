@@ -1,4 +1,4 @@
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
 import type { Severity } from './types';
 
 export const severityNames: Record<Severity, Text> = {

@@ -1,6 +1,6 @@
 import 'server-only';
-import { registerChangeLock } from '@/lib/change-lock';
-import { startJob } from '@/lib/jobs/scheduler';
+import { registerChangeLock } from '@/lib/core/change-lock';
+import { startJob } from '@/lib/core/scheduler/scheduler';
 import { registerGuard } from '@/lib/runs/guards';
 import { directChangeLock } from './direct-changes';
 import { changeGuard } from './guard';

@@ -1,4 +1,4 @@
-import { instantsOf, wallTime } from '@/lib/format/wall-time';
+import { instantsOf, wallTime } from '@/lib/core/format/wall-time';
 import type { ChangeRules } from './policy-schema';
 
 const DAY = 86_400_000;

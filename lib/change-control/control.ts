@@ -1,10 +1,10 @@
 import 'server-only';
-import type { Actor } from '@/lib/audit/write';
-import { db } from '@/lib/db/client';
-import type { Finding } from '@/lib/finding';
-import { span } from '@/lib/format/when';
-import { zoned } from '@/lib/format/zones';
-import { finding } from '@/lib/make-finding';
+import type { Finding } from '@/lib/core/finding';
+import { span } from '@/lib/core/format/when';
+import { zoned } from '@/lib/core/format/zones';
+import { finding } from '@/lib/core/make-finding';
+import type { Actor } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
 import type { Plan } from '@/lib/runs/plan';
 import { MINUTE } from '@/lib/runs/steps';
 import { freezeAt, freezesFrom } from './calendar';

@@ -1,6 +1,6 @@
 import 'server-only';
-import type { Actor } from '@/lib/audit/write';
-import { db } from '@/lib/db/client';
+import type { Actor } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
 import { recordEvent } from './events';
 import { rulesOf } from './rules';
 

@@ -1,6 +1,6 @@
-import { AppError } from '@/lib/errors';
-import { zoned } from '@/lib/format/zones';
-import type { Text } from '@/lib/text';
+import { AppError } from '@/lib/core/errors';
+import { zoned } from '@/lib/core/format/zones';
+import type { Text } from '@/lib/core/text';
 import type { Freeze } from './calendar';
 
 /** Describes how long a freeze lasts. */

@@ -1,9 +1,9 @@
 import 'server-only';
-import { announce } from '@/lib/announcements/announce';
-import { auditPairs, auditSentence } from '@/lib/audit/sentences';
-import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/audit/write';
-import type { Tx } from '@/lib/db/client';
-import type { Locale } from '@/lib/text';
+import type { Locale } from '@/lib/core/text';
+import { announce } from '@/lib/platform/announcements/announce';
+import { auditPairs, auditSentence } from '@/lib/platform/audit/sentences';
+import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
+import type { Tx } from '@/lib/platform/db/client';
 import { requestPath, rulesPath } from './words';
 
 type Event = Pick<AuditRecord, 'action' | 'outcome' | 'details'> & { clusterId: string; requestId?: string };

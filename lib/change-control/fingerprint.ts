@@ -1,4 +1,4 @@
-import { sha256 } from '@/lib/sha256';
+import { sha256 } from '@/lib/core/sha256';
 import type { Subject } from './subject';
 
 /** Sizes, and the timeouts derived from them, grow with the data. They do not change what a step does. */

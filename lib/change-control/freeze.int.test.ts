@@ -1,13 +1,13 @@
 import { expect, test, vi } from 'vitest';
-import { deleteAccount } from '@/lib/accounts/accounts';
-import { changeLock } from '@/lib/change-lock';
-import { db } from '@/lib/db/client';
+import { changeLock } from '@/lib/core/change-lock';
 import { deleteCluster } from '@/lib/operations/delete-cluster';
+import { db } from '@/lib/platform/db/client';
 import { createRun } from '@/lib/runs/create';
 import { resumeRun } from '@/lib/runs/resume';
 import { monday, tradingHours, withStubbedRestart } from '@/lib/testing/change-control';
 import { outcome } from '@/lib/testing/outcome';
 import { ended, planOf } from '@/lib/testing/runs/plans';
+import { deleteAccount } from '@/lib/workspace/accounts/accounts';
 import { unlockDirectChanges } from './direct-changes';
 import { processRequests } from './scheduler';
 import { resumeOperation, reviewOperation, startFromPage } from './start';

@@ -1,6 +1,6 @@
 import 'server-only';
-import type { Actor } from '@/lib/audit/write';
-import type { Tx } from '@/lib/db/client';
+import type { Actor } from '@/lib/platform/audit/write';
+import type { Tx } from '@/lib/platform/db/client';
 import type { Admission, RunGuard } from '@/lib/runs/guards';
 import type { Freeze } from './calendar';
 import { approvalNeeded, frozen } from './errors';

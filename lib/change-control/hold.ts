@@ -1,9 +1,9 @@
 import 'server-only';
-import { db } from '@/lib/db/client';
-import type { ChangeRequest } from '@/lib/db/generated/client';
-import { isHeld } from '@/lib/settings/restore-hold';
-import type { Text } from '@/lib/text';
-import { isTokenWaiting } from '@/lib/tokens/authenticate';
+import type { Text } from '@/lib/core/text';
+import { isTokenWaiting } from '@/lib/identity/tokens/authenticate';
+import { db } from '@/lib/platform/db/client';
+import type { ChangeRequest } from '@/lib/platform/db/generated/client';
+import { isHeld } from '@/lib/platform/settings/restore-hold';
 import type { RequestRef } from './schemas';
 import { openStates, partiesOf } from './store';
 

@@ -1,11 +1,11 @@
 import 'server-only';
-import type { Actor } from '@/lib/audit/write';
-import { db } from '@/lib/db/client';
-import type { AuditEntry } from '@/lib/db/generated/client';
-import { AppError } from '@/lib/errors';
-import { providerActor } from '@/lib/sign-in/identities';
-import { limitsOf } from '@/lib/sign-in/limits';
-import type { ProviderId } from '@/lib/sign-in/schemas';
+import { AppError } from '@/lib/core/errors';
+import { providerActor } from '@/lib/identity/sign-in/identities';
+import { limitsOf } from '@/lib/identity/sign-in/limits';
+import type { ProviderId } from '@/lib/identity/sign-in/schemas';
+import type { Actor } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
+import type { AuditEntry } from '@/lib/platform/db/generated/client';
 
 const WINDOW_MS = 24 * 3_600_000;
 

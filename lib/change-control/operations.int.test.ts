@@ -1,8 +1,8 @@
 import { beforeAll, expect, test } from 'vitest';
-import type { Actor } from '@/lib/audit/write';
-import { db } from '@/lib/db/client';
-import { keyOf } from '@/lib/finding';
-import type { Kind } from '@/lib/operations/kinds';
+import { keyOf } from '@/lib/core/finding';
+import type { Actor } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
+import type { Kind } from '@/lib/registry/kinds';
 import { addUser, enforceChangeControl } from '@/lib/testing/change-control';
 import { changeOf, groupLines, id, view, withDeployed } from '@/lib/testing/configured';
 import { outcome } from '@/lib/testing/outcome';

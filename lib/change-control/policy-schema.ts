@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { tidyZone } from '@/lib/format/offset-zone';
-import { zoneProblem } from '@/lib/format/typed-zone';
-import { isZone } from '@/lib/format/zones';
+import { tidyZone } from '@/lib/core/format/offset-zone';
+import { zoneProblem } from '@/lib/core/format/typed-zone';
+import { isZone } from '@/lib/core/format/zones';
 
 const TimeOfDay = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/, 'Enter a time such as 09:30.');
 

@@ -1,8 +1,8 @@
 import 'server-only';
-import { hideSecrets } from '@/lib/config/secret-values';
-import { db } from '@/lib/db/client';
-import type { ChangeRequest } from '@/lib/db/generated/client';
-import { hasRole, type RoleName } from '@/lib/roles';
+import { hideSecrets } from '@/lib/core/config/secret-values';
+import { hasRole, type RoleName } from '@/lib/core/roles';
+import { db } from '@/lib/platform/db/client';
+import type { ChangeRequest } from '@/lib/platform/db/generated/client';
 import { freezesFrom } from './calendar';
 import { rulesOf } from './rules';
 import type { Control, RequestRef, RequestState, RequestSummary, RequestView, StoredReview } from './schemas';

@@ -1,9 +1,9 @@
 import 'server-only';
-import { can, roleOn } from '@/lib/access';
-import type { Actor } from '@/lib/audit/write';
-import { accessOf } from '@/lib/auth/grants';
-import type { RoleName } from '@/lib/roles';
-import { tokenActor } from '@/lib/tokens/authenticate';
+import { can, roleOn } from '@/lib/core/access';
+import type { RoleName } from '@/lib/core/roles';
+import { accessOf } from '@/lib/identity/auth/grants';
+import { tokenActor } from '@/lib/identity/tokens/authenticate';
+import type { Actor } from '@/lib/platform/audit/write';
 
 /** Returns who an actor is, without permissions: those are looked up again when they matter. */
 export const identityOf = ({ userId, userName, token, address }: Actor): Actor => ({

@@ -1,5 +1,5 @@
 import 'server-only';
-import { db, type Tx } from '@/lib/db/client';
+import { db, type Tx } from '@/lib/platform/db/client';
 import { freezeAt, freezesFrom } from './calendar';
 import { ChangeRules } from './policy-schema';
 

@@ -1,5 +1,5 @@
 import 'server-only';
-import type { Actor } from '@/lib/audit/write';
+import type { Actor } from '@/lib/platform/audit/write';
 import type { SaveRulesInput } from './policy-schema';
 import { changeSetting } from './setting-requests';
 

@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import type { Finding } from '@/lib/finding';
-import type { DocumentDiff } from '@/lib/revisions/types';
+import type { DocumentDiff } from '@/lib/cluster/revisions/types';
+import type { Finding } from '@/lib/core/finding';
+import type { Text } from '@/lib/core/text';
 import type { StageOutline } from '@/lib/runs/outline-view';
-import type { Text } from '@/lib/text';
 import type { Freeze } from './calendar';
 
 const Sentence = z.object({ en: z.string(), zh: z.string() });

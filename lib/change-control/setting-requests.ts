@@ -1,11 +1,11 @@
 import 'server-only';
-import type { Actor } from '@/lib/audit/write';
-import { db, type Tx } from '@/lib/db/client';
-import type { ChangeRequest } from '@/lib/db/generated/client';
-import { AppError, isAppError } from '@/lib/errors';
-import { publicError } from '@/lib/http';
+import { AppError, isAppError } from '@/lib/core/errors';
+import { publicError } from '@/lib/core/http/http';
+import { sha256 } from '@/lib/core/sha256';
+import type { Actor } from '@/lib/platform/audit/write';
+import { db, type Tx } from '@/lib/platform/db/client';
+import type { ChangeRequest } from '@/lib/platform/db/generated/client';
 import { json } from '@/lib/runs/store';
-import { sha256 } from '@/lib/sha256';
 import { notOpen, planChanged, rightsLost } from './errors';
 import { recordEvent } from './events';
 import { identityOf, withRole } from './rights';

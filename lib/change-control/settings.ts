@@ -1,9 +1,11 @@
 import 'server-only';
-import type { Actor } from '@/lib/audit/write';
-import type { Tx } from '@/lib/db/client';
-import { listTargetNames } from '@/lib/offsite/targets';
-import type { BackupSettings } from '@/lib/operations/backup/schemas';
-import { backupSettings, storeBackupSettings } from '@/lib/operations/backup/settings';
+import type { RoleName } from '@/lib/core/roles';
+import type { Text } from '@/lib/core/text';
+import type { BackupSettings } from '@/lib/operations/metadata-backup/schemas';
+import { backupSettings, storeBackupSettings } from '@/lib/operations/metadata-backup/settings';
+import type { Actor } from '@/lib/platform/audit/write';
+import type { Tx } from '@/lib/platform/db/client';
+import { listTargetNames } from '@/lib/table-backups/offsite-storage/targets';
 import {
   fieldsOf,
   invalidPolicy,
@@ -11,10 +13,8 @@ import {
   removePolicy,
   storePin,
   storePolicy,
-} from '@/lib/restore-points/policy-store';
-import type { Policy } from '@/lib/restore-points/store';
-import type { RoleName } from '@/lib/roles';
-import type { Text } from '@/lib/text';
+} from '@/lib/table-backups/restore-points/policy-store';
+import type { Policy } from '@/lib/table-backups/restore-points/store';
 import { ChangeRules, type SaveRulesInput, type UnlockInput } from './policy-schema';
 import { rulesOf } from './rules';
 import { storeRules, storeUnlock } from './store-rules';

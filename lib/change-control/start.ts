@@ -1,12 +1,12 @@
 import 'server-only';
-import type { Actor } from '@/lib/audit/write';
-import { db, type Tx } from '@/lib/db/client';
-import { isAppError } from '@/lib/errors';
-import type { Kind } from '@/lib/operations/kinds';
+import { isAppError } from '@/lib/core/errors';
+import type { RunKind } from '@/lib/core/run-kind';
+import type { Text } from '@/lib/core/text';
 import type { Consent, Review } from '@/lib/operations/operation';
-import type { RunKind } from '@/lib/run-kind';
+import type { Actor } from '@/lib/platform/audit/write';
+import { db, type Tx } from '@/lib/platform/db/client';
+import type { Kind } from '@/lib/registry/kinds';
 import { auditRefused } from '@/lib/runs/create';
-import type { Text } from '@/lib/text';
 import { freezeAt } from './calendar';
 import { controlFindings, controlOf, estimateMs, needsApproval } from './control';
 import { frozen } from './errors';

@@ -1,4 +1,4 @@
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
 import type { RequestState } from './schemas';
 
 export const stateNames: Record<RequestState, Text> = {

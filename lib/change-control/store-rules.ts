@@ -1,7 +1,7 @@
 import 'server-only';
-import type { Actor } from '@/lib/audit/write';
-import type { Tx } from '@/lib/db/client';
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
+import type { Actor } from '@/lib/platform/audit/write';
+import type { Tx } from '@/lib/platform/db/client';
 import { recordEvent } from './events';
 import type { ChangeRules, UnlockInput } from './policy-schema';
 import { rulesOf } from './rules';

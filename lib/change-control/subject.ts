@@ -1,11 +1,8 @@
 import 'server-only';
-import { fullAccess } from '@/lib/access';
-import type { Actor } from '@/lib/audit/write';
-import { allowRunRetry } from '@/lib/clusters/rejected-logins';
-import { hideSecrets } from '@/lib/config/secret-values';
-import { db, type Tx } from '@/lib/db/client';
-import { forbids } from '@/lib/finding';
-import { type Kind, operations } from '@/lib/operations/kinds';
+import { allowRunRetry } from '@/lib/cluster/records/rejected-logins';
+import { fullAccess } from '@/lib/core/access';
+import { hideSecrets } from '@/lib/core/config/secret-values';
+import { forbids } from '@/lib/core/finding';
 import {
   type Consent,
   decide,
@@ -18,6 +15,9 @@ import {
   startExamined,
 } from '@/lib/operations/operation';
 import { requireReach } from '@/lib/operations/reach';
+import type { Actor } from '@/lib/platform/audit/write';
+import { db, type Tx } from '@/lib/platform/db/client';
+import { type Kind, operations } from '@/lib/registry/kinds';
 import type { Clearance } from '@/lib/runs/guards';
 import { outlineOf } from '@/lib/runs/outline';
 import type { Plan } from '@/lib/runs/plan';

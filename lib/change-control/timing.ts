@@ -1,5 +1,5 @@
 import 'server-only';
-import type { Actor } from '@/lib/audit/write';
+import type { Actor } from '@/lib/platform/audit/write';
 import type { Freeze } from './calendar';
 import { badStartTime, overrideForbidden } from './errors';
 import { impactOf } from './impact';

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { BackupSettings } from '@/lib/operations/backup/schemas';
-import type { PolicyFields } from '@/lib/restore-points/policy-store';
-import type { Selection } from '@/lib/restore-points/selection';
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
+import type { BackupSettings } from '@/lib/operations/metadata-backup/schemas';
+import type { PolicyFields } from '@/lib/table-backups/restore-points/policy-store';
+import type { Selection } from '@/lib/table-backups/restore-points/selection';
 import { freezesFrom } from './calendar';
 import type { ChangeRules, FreezeException, FreezeWindow } from './policy-schema';
 import { exceptionText, windowText } from './words';

@@ -1,4 +1,4 @@
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
 import type { FreezeException, FreezeWindow } from './policy-schema';
 
 /** Monday first. */

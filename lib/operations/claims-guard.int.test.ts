@@ -1,19 +1,19 @@
 import { beforeAll, expect, test } from 'vitest';
-import { lintDraft } from '@/lib/clusters/lint-draft';
-import { getCluster } from '@/lib/clusters/queries';
-import { readClaimsOnOwnHosts } from '@/lib/clusters/read-claims';
-import { db } from '@/lib/db/client';
+import { lintDraft } from '@/lib/cluster/records/lint-draft';
+import { getCluster } from '@/lib/cluster/records/queries';
+import { readClaimsOnOwnHosts } from '@/lib/cluster/records/read-claims';
+import type { RunKind } from '@/lib/core/run-kind';
+import { suggestNode } from '@/lib/core/topology/change-nodes-defaults';
 import { createDraft } from '@/lib/operations/deploy/create-draft';
 import { updateDraft } from '@/lib/operations/deploy/update-draft';
-import { registerOperations } from '@/lib/operations/register';
-import type { RunKind } from '@/lib/run-kind';
+import { db } from '@/lib/platform/db/client';
+import { registerOperations } from '@/lib/registry/register';
 import { createRun } from '@/lib/runs/create';
 import type { Plan } from '@/lib/runs/plan';
 import { resumeRun } from '@/lib/runs/resume';
 import { planDeploy } from '@/lib/testing/case';
 import { decideNodes } from '@/lib/testing/nodes';
 import { withDatabase } from '@/lib/testing/runs/with-database';
-import { suggestNode } from '@/lib/topology/change-nodes-defaults';
 
 const actor = { userName: 'anna' };
 const address = '10.0.0.80';

@@ -1,11 +1,11 @@
 import 'server-only';
 import { z } from 'zod';
-import { joiningNodes, readClaims } from '@/lib/clusters/read-claims';
-import type { Tx } from '@/lib/db/client';
-import { AppError } from '@/lib/errors';
+import { joiningNodes, readClaims } from '@/lib/cluster/records/read-claims';
+import { AppError } from '@/lib/core/errors';
+import { directoryFindings, ofClusters, portFinding, portOwners } from '@/lib/core/topology/claims';
+import type { Tx } from '@/lib/platform/db/client';
 import type { RunGuard } from '@/lib/runs/guards';
 import type { Plan } from '@/lib/runs/plan';
-import { directoryFindings, ofClusters, portFinding, portOwners } from '@/lib/topology/claims';
 
 const MOST_NAMED = 8;
 

@@ -1,9 +1,9 @@
 import 'server-only';
-import { type Actor, about, writeAudit } from '@/lib/audit/write';
-import { changeLock } from '@/lib/change-lock';
-import { requireName } from '@/lib/clusters/typed-name';
-import { db } from '@/lib/db/client';
-import { AppError } from '@/lib/errors';
+import { requireName } from '@/lib/cluster/records/typed-name';
+import { changeLock } from '@/lib/core/change-lock';
+import { AppError } from '@/lib/core/errors';
+import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
 import { activeStatuses } from '@/lib/runs/transitions';
 import { requireNoneOpen } from './upgrade/queries';
 

@@ -1,9 +1,9 @@
 import { beforeAll, expect, test } from 'vitest';
-import { db } from '@/lib/db/client';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { db } from '@/lib/platform/db/client';
 import { json } from '@/lib/runs/store';
 import { storeCluster } from '@/lib/testing/rows';
 import { withDatabase } from '@/lib/testing/runs/with-database';
-import { defaultHaSpec } from '@/lib/topology/defaults';
 import * as shown from './mask-secrets';
 
 const secret = 'Quartz-4f81-Pyrite';

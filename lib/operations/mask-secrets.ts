@@ -1,16 +1,16 @@
 import 'server-only';
-import { type Access, can, fullAccess } from '@/lib/access';
-import { getCluster } from '@/lib/clusters/queries';
-import type { ClusterView } from '@/lib/clusters/schemas';
-import { hideSecrets } from '@/lib/config/secret-values';
-import { usableHosts } from '@/lib/hosts/visible';
-import { checkDrift, driftReport } from '@/lib/revisions/drift';
-import { getRevision } from '@/lib/revisions/history';
-import type { ConfigView, DriftReport, RevisionView } from '@/lib/revisions/types';
-import { configView } from '@/lib/revisions/view';
-import { hasRole, type RoleName } from '@/lib/roles';
-import { sha256 } from '@/lib/sha256';
-import { claimsOn, serverOf } from '@/lib/topology/claims';
+import { getCluster } from '@/lib/cluster/records/queries';
+import type { ClusterView } from '@/lib/cluster/records/schemas';
+import { checkDrift, driftReport } from '@/lib/cluster/revisions/drift';
+import { getRevision } from '@/lib/cluster/revisions/history';
+import type { ConfigView, DriftReport, RevisionView } from '@/lib/cluster/revisions/types';
+import { configView } from '@/lib/cluster/revisions/view';
+import { type Access, can, fullAccess } from '@/lib/core/access';
+import { hideSecrets } from '@/lib/core/config/secret-values';
+import { hasRole, type RoleName } from '@/lib/core/roles';
+import { sha256 } from '@/lib/core/sha256';
+import { claimsOn, serverOf } from '@/lib/core/topology/claims';
+import { usableHosts } from '@/lib/inventory/hosts/visible';
 import type { SetupView } from './nodes/schemas';
 import { setupView } from './nodes/view';
 

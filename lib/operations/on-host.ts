@@ -1,9 +1,9 @@
-import { ownMarker } from '@/lib/installations/claim';
-import { readConfigText } from '@/lib/installations/config-text';
-import { inspectDirectory } from '@/lib/installations/marker';
-import { CHECK_MS } from '@/lib/installations/remote';
+import { ownMarker } from '@/lib/cluster/installations/claim';
+import { readConfigText } from '@/lib/cluster/installations/config-text';
+import { inspectDirectory } from '@/lib/cluster/installations/marker';
+import { CHECK_MS } from '@/lib/cluster/installations/remote';
+import type { Text } from '@/lib/core/text';
 import type { ActionContext, HostContext } from '@/lib/runs/action';
-import type { Text } from '@/lib/text';
 
 /** Runs a short command and returns its output. Throws if it fails. */
 export async function run(ctx: HostContext, command: string, label?: string) {

@@ -1,17 +1,18 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
 import type { z } from 'zod';
-import type { Actor } from '@/lib/audit/write';
-import { type ResolvedCluster, resolveCluster } from '@/lib/clusters/resolve-cluster';
-import { reviewAgain } from '@/lib/clusters/typed-name';
-import { compatibilityFindings } from '@/lib/compatibility/check';
-import type { Tx } from '@/lib/db/client';
-import { steadyNow } from '@/lib/db/steady-clock';
-import { AppError, findingOf, isAppError, refusalOf } from '@/lib/errors';
-import { type Finding, forbids, keyOf } from '@/lib/finding';
-import { finding } from '@/lib/make-finding';
-import { withOwnCommands } from '@/lib/rollout/own-commands';
-import type { RunKind } from '@/lib/run-kind';
+import { compatibilityFindings } from '@/lib/cluster/compatibility/check';
+import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { reviewAgain } from '@/lib/cluster/records/typed-name';
+import { withOwnCommands } from '@/lib/cluster/rollout/own-commands';
+import { AppError, findingOf, isAppError, refusalOf } from '@/lib/core/errors';
+import { type Finding, forbids, keyOf } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import type { RunKind } from '@/lib/core/run-kind';
+import type { Text } from '@/lib/core/text';
+import type { Actor } from '@/lib/platform/audit/write';
+import type { Tx } from '@/lib/platform/db/client';
+import { steadyNow } from '@/lib/platform/db/steady-clock';
 import { auditRefused, type CreateRunInput, createRun } from '@/lib/runs/create';
 import { guardCreate } from '@/lib/runs/guards';
 import { outlineOf, previewOf } from '@/lib/runs/outline';
@@ -20,7 +21,6 @@ import type { Plan, PlanStage } from '@/lib/runs/plan';
 import { planHosts } from '@/lib/runs/plan-schema';
 import type { RunPolicy } from '@/lib/runs/policy';
 import { preflightPlan } from '@/lib/runs/preflight';
-import type { Text } from '@/lib/text';
 
 /** Fields common to every input. */
 type Asked = { clusterId: string };

@@ -1,10 +1,10 @@
 import 'server-only';
 import { posix } from 'node:path';
-import { type Access, can, notVisible, requireOn } from '@/lib/access';
-import { db } from '@/lib/db/client';
-import { AppError } from '@/lib/errors';
-import { neighboursOf, usableHosts } from '@/lib/hosts/visible';
-import { ClusterSpec } from '@/lib/topology/spec';
+import { type Access, can, notVisible, requireOn } from '@/lib/core/access';
+import { AppError } from '@/lib/core/errors';
+import { ClusterSpec } from '@/lib/core/topology/spec';
+import { neighboursOf, usableHosts } from '@/lib/inventory/hosts/visible';
+import { db } from '@/lib/platform/db/client';
 
 /** Returns every string in a JSON value with the name of its field. */
 function stringsIn(value: unknown, field = ''): [field: string, text: string][] {

@@ -1,11 +1,11 @@
-import { closeAfter } from '@/lib/closing';
-import { consoleAccount } from '@/lib/clusters/console-account';
-import { controllersOf } from '@/lib/clusters/layout';
-import type { NodeArgs } from '@/lib/clusters/node';
-import type { ResolvedCluster } from '@/lib/clusters/resolve-cluster';
-import type { DdbSession } from '@/lib/dolphindb/session';
-import { onProvenLeader } from '@/lib/installations/sessions/leader';
-import { openNode } from '@/lib/installations/sessions/open-node';
+import { onProvenLeader } from '@/lib/cluster/installations/sessions/leader';
+import { openNode } from '@/lib/cluster/installations/sessions/open-node';
+import { consoleAccount } from '@/lib/cluster/records/console-account';
+import { controllersOf } from '@/lib/cluster/records/layout';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import { closeAfter } from '@/lib/core/async/closing';
+import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 
 type Work<T> = (session: DdbSession) => Promise<T>;
 

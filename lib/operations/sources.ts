@@ -1,12 +1,12 @@
 import 'server-only';
 import { stat } from 'node:fs/promises';
-import { consoleAccount } from '@/lib/clusters/console-account';
-import { setSources } from '@/lib/clusters/sources';
-import { db } from '@/lib/db/client';
-import { AppError } from '@/lib/errors';
-import { uploadedFile } from '@/lib/packages/receive';
-import { setBackupStore } from './backup/backup-store';
-import { backupRecords } from './backup/store';
+import { consoleAccount } from '@/lib/cluster/records/console-account';
+import { setSources } from '@/lib/cluster/records/sources';
+import { AppError } from '@/lib/core/errors';
+import { uploadedFile } from '@/lib/inventory/packages/receive';
+import { db } from '@/lib/platform/db/client';
+import { setBackupStore } from './metadata-backup/backup-store';
+import { backupRecords } from './metadata-backup/store';
 import { setupRecords } from './nodes/record';
 import { setSetupStore } from './nodes/setup-store';
 

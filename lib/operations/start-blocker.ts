@@ -1,6 +1,6 @@
 import 'server-only';
-import { findingOf, isAppError } from '@/lib/errors';
-import type { Finding } from '@/lib/finding';
+import { findingOf, isAppError } from '@/lib/core/errors';
+import type { Finding } from '@/lib/core/finding';
 import { guardCreate } from '@/lib/runs/guards';
 
 /** Returns why a cluster's nodes may not be started now, such as an interrupted move or upgrade; null if they may. */

@@ -1,7 +1,7 @@
 import type { z } from 'zod';
-import type { Finding } from '@/lib/finding';
-import type { HostConnection } from '@/lib/ssh/types';
-import type { Text } from '@/lib/text';
+import type { Finding } from '@/lib/core/finding';
+import type { Text } from '@/lib/core/text';
+import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { Plan, PlanStep } from './plan';
 import type { StepProgress } from './view';
 
@@ -28,7 +28,7 @@ export interface ActionContext {
     unit: StepProgress['unit'],
     partitions?: StepProgress['partitions'],
   ): void;
-  /** The run's one connection to this host; throws the SSH errors of lib/ssh. */
+  /** The run's one connection to this host; throws the SSH errors of lib/protocols/ssh. */
   connect(hostId: string): Promise<HostConnection>;
 }
 

@@ -1,7 +1,7 @@
 import 'server-only';
-import type { Actor } from '@/lib/audit/write';
-import { db, type Tx } from '@/lib/db/client';
-import { AppError } from '@/lib/errors';
+import { AppError } from '@/lib/core/errors';
+import type { Actor } from '@/lib/platform/audit/write';
+import { db, type Tx } from '@/lib/platform/db/client';
 import { runNotFound } from './conflict';
 import { abortRun } from './engine';
 import { emitRunEvent } from './events';

@@ -1,7 +1,7 @@
 import 'server-only';
-import { secretsIn } from '@/lib/config/secret-values';
-import { db } from '@/lib/db/client';
-import { unseal } from '@/lib/secrets/seal';
+import { secretsIn } from '@/lib/core/config/secret-values';
+import { db } from '@/lib/platform/db/client';
+import { unseal } from '@/lib/platform/secrets/seal';
 
 /** Returns a cluster's own secrets (its console password and those in its configuration), so that a run's log can mask them. */
 export async function clusterSecrets(clusterId: string): Promise<string[]> {

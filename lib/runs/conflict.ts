@@ -1,7 +1,7 @@
 import 'server-only';
-import { db } from '@/lib/db/client';
-import { Prisma } from '@/lib/db/generated/client';
-import { AppError } from '@/lib/errors';
+import { AppError } from '@/lib/core/errors';
+import { db } from '@/lib/platform/db/client';
+import { Prisma } from '@/lib/platform/db/generated/client';
 import type { Plan } from './plan';
 import { laneOf } from './policy';
 import { blockingRuns } from './transitions';

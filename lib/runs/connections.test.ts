@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
-import type { HostConnection, SshTarget } from '@/lib/ssh/types';
+import type { HostConnection, SshTarget } from '@/lib/protocols/ssh/types';
 import { gate } from '@/lib/testing/runs/plans';
 import { RunConnections } from './connections';
 

@@ -1,9 +1,9 @@
 import 'server-only';
-import { hideSecrets, secretsIn } from '@/lib/config/secret-values';
-import { AppError } from '@/lib/errors';
-import { makeRedactor } from '@/lib/ssh/redact';
-import type { HostConnection, SshTarget } from '@/lib/ssh/types';
-import { untilAborted } from '@/lib/until-aborted';
+import { untilAborted } from '@/lib/core/async/until-aborted';
+import { hideSecrets, secretsIn } from '@/lib/core/config/secret-values';
+import { AppError } from '@/lib/core/errors';
+import { makeRedactor } from '@/lib/protocols/ssh/redact';
+import type { HostConnection, SshTarget } from '@/lib/protocols/ssh/types';
 import type { RunDeps } from './deps';
 import type { Redact } from './error-view';
 import type { Plan } from './plan';

@@ -1,8 +1,8 @@
 import 'server-only';
-import { type Actor, about, writeAudit } from '@/lib/audit/write';
-import { db, type Tx } from '@/lib/db/client';
-import { type AppError, isAppError } from '@/lib/errors';
-import type { RunKind } from '@/lib/run-kind';
+import { type AppError, isAppError } from '@/lib/core/errors';
+import type { RunKind } from '@/lib/core/run-kind';
+import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
+import { db, type Tx } from '@/lib/platform/db/client';
 import { activeError, isUniqueViolation, runNotFound } from './conflict';
 import { nudgeEngine } from './engine';
 import { emitRunEvent } from './events';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
-import { db } from '@/lib/db/client';
-import { AppError } from '@/lib/errors';
+import { AppError } from '@/lib/core/errors';
+import { db } from '@/lib/platform/db/client';
 import { outcome } from '@/lib/testing/outcome';
 import { startRun, withEngine } from '@/lib/testing/runs/engine';
 import {

@@ -1,5 +1,5 @@
 import 'server-only';
-import type { ConnectOptions, HostConnection, SshTarget } from '@/lib/ssh/types';
+import type { ConnectOptions, HostConnection, SshTarget } from '@/lib/protocols/ssh/types';
 
 /** The engine's dependencies on the rest of Deck. Tests supply their own. */
 export interface RunDeps {
@@ -17,8 +17,9 @@ export interface RunDeps {
 /** Returns the production dependencies. Modules load on first use, so that nothing opens at import. */
 export function productDeps(): RunDeps {
   return {
-    targetFor: async (hostId) => (await import('@/lib/hosts/target')).targetFor(hostId),
-    connectHost: async (target, options) => (await import('@/lib/ssh/connect')).connectHost(target, options),
+    targetFor: async (hostId) => (await import('@/lib/inventory/hosts/target')).targetFor(hostId),
+    connectHost: async (target, options) =>
+      (await import('@/lib/protocols/ssh/connect')).connectHost(target, options),
     clusterSecrets: async (clusterId) => (await import('./cluster-secrets')).clusterSecrets(clusterId),
     logCapLines: 5000,
     stopGraceMs: 15_000,

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { db } from '@/lib/db/client';
-import { publicError } from '@/lib/http';
+import { publicError } from '@/lib/core/http/http';
+import { db } from '@/lib/platform/db/client';
 import { startRun } from '@/lib/testing/runs/engine';
 import { ended, FakeWorld, fakeDeps, gate, planOf, states } from '@/lib/testing/runs/plans';
 import { withDatabase } from '@/lib/testing/runs/with-database';

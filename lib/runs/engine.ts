@@ -1,10 +1,10 @@
 import 'server-only';
 import { setMaxListeners } from 'node:events';
-import { db } from '@/lib/db/client';
-import { noteFault } from '@/lib/jobs/faults';
-import { type Job, startJob } from '@/lib/jobs/scheduler';
-import { logger } from '@/lib/logger';
-import { singleton } from '@/lib/singleton';
+import { logger } from '@/lib/core/logger';
+import { noteFault } from '@/lib/core/scheduler/faults';
+import { type Job, startJob } from '@/lib/core/scheduler/scheduler';
+import { singleton } from '@/lib/core/singleton';
+import { db } from '@/lib/platform/db/client';
 import { productDeps, type RunDeps } from './deps';
 import { executeRun } from './execute';
 import { StopError } from './stop';

@@ -1,7 +1,7 @@
-import { adviceFor } from '@/lib/diagnosis/diagnose';
+import { adviceFor } from '@/lib/core/diagnosis/diagnose';
 import 'server-only';
-import { isAppError } from '@/lib/errors';
-import { publicError } from '@/lib/http';
+import { isAppError } from '@/lib/core/errors';
+import { publicError } from '@/lib/core/http/http';
 import type { RunError } from './view';
 
 export type Redact = (text: string) => string;

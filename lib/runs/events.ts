@@ -1,6 +1,6 @@
 import 'server-only';
 import { EventEmitter } from 'node:events';
-import { singleton } from '@/lib/singleton';
+import { singleton } from '@/lib/core/singleton';
 
 /** A notification that a run changed. The database holds the actual state. */
 export interface RunEvent {

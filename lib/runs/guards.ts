@@ -1,9 +1,9 @@
 import 'server-only';
-import type { Actor } from '@/lib/audit/write';
-import { db, type Tx } from '@/lib/db/client';
-import { isAppError } from '@/lib/errors';
-import type { RunKind } from '@/lib/run-kind';
-import { singleton } from '@/lib/singleton';
+import { isAppError } from '@/lib/core/errors';
+import type { RunKind } from '@/lib/core/run-kind';
+import { singleton } from '@/lib/core/singleton';
+import type { Actor } from '@/lib/platform/audit/write';
+import { db, type Tx } from '@/lib/platform/db/client';
 import type { Plan } from './plan';
 
 /** Permissions that change control has verified for one start. */

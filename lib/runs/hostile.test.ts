@@ -1,11 +1,11 @@
 import { beforeAll, expect, test } from 'vitest';
-import * as directories from '@/lib/commands/directories';
-import * as files from '@/lib/commands/files';
-import { unitFile } from '@/lib/installations/process/systemd-unit';
-import { allActions } from '@/lib/operations';
-import * as backup from '@/lib/operations/backup/commands';
-import { restoreScript } from '@/lib/operations/backup/restore-script';
-import { registerOperations } from '@/lib/operations/register';
+import { unitFile } from '@/lib/cluster/installations/process/systemd-unit';
+import * as directories from '@/lib/core/commands/directories';
+import * as files from '@/lib/core/commands/files';
+import * as backup from '@/lib/operations/metadata-backup/commands';
+import { restoreScript } from '@/lib/operations/metadata-backup/restore-script';
+import { allActions } from '@/lib/registry/actions';
+import { registerOperations } from '@/lib/registry/register';
 import { planOf } from '@/lib/testing/runs/plans';
 import { sampleArgs } from '@/lib/testing/sample-args';
 import { planScript } from './script';

@@ -1,5 +1,5 @@
-import { AppError } from '@/lib/errors';
-import type { Text } from '@/lib/text';
+import { AppError } from '@/lib/core/errors';
+import type { Text } from '@/lib/core/text';
 
 /** Throw it to end a step as skipped, with the reason, and let the run continue. A later step must then fail the run. */
 export const stepLeftOut = (what: Text, seen?: string): AppError =>

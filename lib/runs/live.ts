@@ -1,5 +1,5 @@
 import 'server-only';
-import { singleton } from '@/lib/singleton';
+import { singleton } from '@/lib/core/singleton';
 import { emitRunEvent } from './events';
 import type { StepProgress } from './view';
 

@@ -1,5 +1,5 @@
 import 'server-only';
-import { db } from '@/lib/db/client';
+import { db } from '@/lib/platform/db/client';
 
 /** Keeps a run's log bounded: each step's newest lines are kept, and a note replaces the older ones. */
 export class LogCap {

@@ -1,5 +1,5 @@
 import 'server-only';
-import type { Locale } from '@/lib/text';
+import type { Locale } from '@/lib/core/text';
 import { type LogQuery, readLog } from './log-reader';
 import type { LogLine } from './view';
 

@@ -1,4 +1,4 @@
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
 import type { Redact } from './error-view';
 
 const LINE_CHARS = 8 * 1024;

@@ -1,4 +1,4 @@
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
 
 /** Returns the log line for an error. */
 export const errorLine = ({ code, text: { en, zh } }: { code: string; text: Text }): Text => ({

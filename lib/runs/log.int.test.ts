@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import { db } from '@/lib/db/client';
+import { db } from '@/lib/platform/db/client';
 import { newCluster } from '@/lib/testing/runs/database';
 import { startRun } from '@/lib/testing/runs/engine';
 import { ended, FakeWorld, fakeDeps, planOf } from '@/lib/testing/runs/plans';

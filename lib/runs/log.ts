@@ -1,7 +1,7 @@
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
 import 'server-only';
-import { db } from '@/lib/db/client';
-import { logger } from '@/lib/logger';
+import { logger } from '@/lib/core/logger';
+import { db } from '@/lib/platform/db/client';
 import type { Redact } from './error-view';
 import { emitRunEvent } from './events';
 import { touchStep } from './live';

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync, statfsSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { expect, test } from 'vitest';
-import { allActions } from '@/lib/operations';
-import { operations } from '@/lib/operations/kinds';
+import { allActions } from '@/lib/registry/actions';
+import { operations } from '@/lib/registry/kinds';
 import { localContext } from '@/lib/testing/local-host';
 import type { Needs } from './action';
 import { unmetNeeds } from './needs';

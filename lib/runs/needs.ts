@@ -1,9 +1,9 @@
-import { quote } from '@/lib/commands/quote';
-import { isAppError } from '@/lib/errors';
-import type { Finding } from '@/lib/finding';
-import { formatBytes } from '@/lib/format/units';
-import { finding } from '@/lib/make-finding';
-import type { HostConnection } from '@/lib/ssh/types';
+import { quote } from '@/lib/core/commands/quote';
+import { isAppError } from '@/lib/core/errors';
+import type { Finding } from '@/lib/core/finding';
+import { formatBytes } from '@/lib/core/format/units';
+import { finding } from '@/lib/core/make-finding';
+import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { Needs } from './action';
 
 const CHECK_MS = 20_000;

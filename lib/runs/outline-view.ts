@@ -1,4 +1,4 @@
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
 import type { PlanDryRun } from './view';
 
 /** One stage of a plan as a dialog lists it. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { db } from '@/lib/db/client';
+import { db } from '@/lib/platform/db/client';
 import { outcome } from '@/lib/testing/outcome';
 import { withEngine } from '@/lib/testing/runs/engine';
 import {

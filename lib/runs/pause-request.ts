@@ -1,7 +1,7 @@
 import 'server-only';
-import type { Actor } from '@/lib/audit/write';
-import { db } from '@/lib/db/client';
-import { AppError } from '@/lib/errors';
+import { AppError } from '@/lib/core/errors';
+import type { Actor } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
 import { emitRunEvent } from './events';
 import { getRunView } from './queries';
 import { auditRun, moveRun } from './store';

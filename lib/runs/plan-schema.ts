@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { AppError } from '@/lib/errors';
+import { AppError } from '@/lib/core/errors';
 import { Plan, type PlanStep } from './plan';
 
 /** Parses a plan from the database or a planner. Throws RUN-PLAN if it is malformed or has a duplicate step key. */

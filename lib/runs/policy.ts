@@ -1,5 +1,5 @@
-import type { Hold, RunKind } from '@/lib/run-kind';
-import { singleton } from '@/lib/singleton';
+import type { Hold, RunKind } from '@/lib/core/run-kind';
+import { singleton } from '@/lib/core/singleton';
 
 /** What a run does to its cluster: nothing, only start and stop nodes, or change it. */
 export type RunEffect = 'none' | 'start-stop' | 'change';

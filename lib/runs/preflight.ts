@@ -1,10 +1,10 @@
 import 'server-only';
 import { setMaxListeners } from 'node:events';
 import pMap from 'p-map';
-import { type AppError, findingOf, isAppError } from '@/lib/errors';
-import type { Finding } from '@/lib/finding';
-import { groupBy } from '@/lib/group-by';
-import type { HostConnection } from '@/lib/ssh/types';
+import { type AppError, findingOf, isAppError } from '@/lib/core/errors';
+import type { Finding } from '@/lib/core/finding';
+import { groupBy } from '@/lib/core/group-by';
+import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { ActionContext, Needs } from './action';
 import { runRedactor } from './connections';
 import { productDeps, type RunDeps } from './deps';

@@ -1,4 +1,4 @@
-import { decodeConfig } from '@/lib/decode';
+import { decodeConfig } from '@/lib/core/encoding/decode';
 import { diffLines } from './diff';
 import type { Redact } from './error-view';
 import type { FileDiff } from './view';

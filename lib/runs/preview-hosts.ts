@@ -1,5 +1,5 @@
 import 'server-only';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { RunConnections, runRedactor } from './connections';
 import type { RunDeps } from './deps';
 import type { Redact } from './error-view';

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { z } from 'zod';
-import { AppError } from '@/lib/errors';
-import type { HostConnection } from '@/lib/ssh/types';
+import { AppError } from '@/lib/core/errors';
+import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { planOf } from '@/lib/testing/runs/plans';
 import { previewPlan } from './preview';
 import { registerAction } from './registry';

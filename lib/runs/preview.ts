@@ -1,8 +1,8 @@
 import 'server-only';
 import { setMaxListeners } from 'node:events';
-import { isAppError } from '@/lib/errors';
-import { turns } from '@/lib/keyed-mutex';
-import type { HostConnection } from '@/lib/ssh/types';
+import { turns } from '@/lib/core/async/keyed-mutex';
+import { isAppError } from '@/lib/core/errors';
+import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { ActionContext, StepPreview } from './action';
 import { runRedactor } from './connections';
 import { productDeps, type RunDeps } from './deps';

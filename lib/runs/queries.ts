@@ -1,7 +1,7 @@
 import 'server-only';
-import { db } from '@/lib/db/client';
-import type { Prisma, Run, RunStep } from '@/lib/db/generated/client';
-import type { RunKind } from '@/lib/run-kind';
+import type { RunKind } from '@/lib/core/run-kind';
+import { db } from '@/lib/platform/db/client';
+import type { Prisma, Run, RunStep } from '@/lib/platform/db/generated/client';
 import { runNotFound } from './conflict';
 import { guardsAllowResume } from './guards';
 import { liveStep } from './live';

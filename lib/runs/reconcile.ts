@@ -1,5 +1,5 @@
 import 'server-only';
-import { db } from '@/lib/db/client';
+import { db } from '@/lib/platform/db/client';
 import { isExecuting } from './engine';
 import { auditRun, json, moveRun, moveSteps } from './store';
 import { activeStatuses } from './transitions';

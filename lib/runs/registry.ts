@@ -1,9 +1,9 @@
 import { z } from 'zod';
-import { AppError } from '@/lib/errors';
-import type { Finding } from '@/lib/finding';
-import { unreadable } from '@/lib/secrets/seal';
-import { holdsSealed } from '@/lib/secrets/sealed-values';
-import { singleton } from '@/lib/singleton';
+import { AppError } from '@/lib/core/errors';
+import type { Finding } from '@/lib/core/finding';
+import { singleton } from '@/lib/core/singleton';
+import { unreadable } from '@/lib/platform/secrets/seal';
+import { holdsSealed } from '@/lib/platform/secrets/sealed-values';
 import type { Action, ActionContext, Effects, Needs, PreflightContext, StepPreview } from './action';
 import type { PlanStep } from './plan';
 

@@ -1,9 +1,9 @@
 import 'server-only';
-import type { Actor } from '@/lib/audit/write';
-import { db, type Tx } from '@/lib/db/client';
-import { Prisma } from '@/lib/db/generated/client';
-import { steadyNow } from '@/lib/db/steady-clock';
-import { AppError } from '@/lib/errors';
+import { AppError } from '@/lib/core/errors';
+import type { Actor } from '@/lib/platform/audit/write';
+import { db, type Tx } from '@/lib/platform/db/client';
+import { Prisma } from '@/lib/platform/db/generated/client';
+import { steadyNow } from '@/lib/platform/db/steady-clock';
 import { activeError, isUniqueViolation, runNotFound } from './conflict';
 import { nudgeEngine } from './engine';
 import { emitRunEvent } from './events';

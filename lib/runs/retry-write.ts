@@ -1,5 +1,5 @@
 import 'server-only';
-import { isDatabaseUnreachable, isDiskFull } from '@/lib/errors';
+import { isDatabaseUnreachable, isDiskFull } from '@/lib/core/errors';
 
 const TRIES = 5;
 const LONGEST_WAIT_MS = 2000;

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { oneLine, quote } from '@/lib/commands/quote';
+import { oneLine, quote } from '@/lib/core/commands/quote';
 import type { StepPreview } from './action';
 import type { Plan, PlanStep } from './plan';
 import { bindStep } from './registry';

@@ -1,4 +1,4 @@
-import type { ExecOptions, ExecResult, HostConnection } from '@/lib/ssh/types';
+import type { ExecOptions, ExecResult, HostConnection } from '@/lib/protocols/ssh/types';
 
 /** Returns a connection that runs each command once and reuses its result. Only for checks that change nothing and want one snapshot of the host. */
 export function withSharedAnswers(conn: HostConnection): HostConnection {

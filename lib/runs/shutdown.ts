@@ -1,5 +1,5 @@
 import 'server-only';
-import { closeAll } from '@/lib/shutdown';
+import { closeAll } from '@/lib/core/async/shutdown';
 import { closeEngine } from './engine';
 
 /**

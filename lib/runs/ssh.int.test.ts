@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { z } from 'zod';
-import type { SshTarget } from '@/lib/ssh/types';
+import type { SshTarget } from '@/lib/protocols/ssh/types';
 import { startRun } from '@/lib/testing/runs/engine';
 import { anna, ended, planOf, states } from '@/lib/testing/runs/plans';
 import { withDatabase } from '@/lib/testing/runs/with-database';

@@ -1,8 +1,8 @@
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
 import { errorLine } from './log-words';
 import type { RunWatch } from './watch';
 import 'server-only';
-import { isAppError } from '@/lib/errors';
+import { isAppError } from '@/lib/core/errors';
 import type { ActionContext } from './action';
 import type { RunConnections } from './connections';
 import { type Redact, runError } from './error-view';

@@ -1,4 +1,4 @@
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
 import type { PlanStage, PlanStep } from './plan';
 
 /** A minute in ms. */

@@ -1,5 +1,5 @@
 import { setMaxListeners } from 'node:events';
-import { AppError, isAppError } from '@/lib/errors';
+import { AppError, isAppError } from '@/lib/core/errors';
 
 /** Why running work is told to stop. */
 export type StopCause = 'cancel' | 'shutdown' | 'deadline';

@@ -1,7 +1,7 @@
 import 'server-only';
-import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/audit/write';
-import { db, type Tx } from '@/lib/db/client';
-import { Prisma } from '@/lib/db/generated/client';
+import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
+import { db, type Tx } from '@/lib/platform/db/client';
+import { Prisma } from '@/lib/platform/db/generated/client';
 import { emitRunEvent } from './events';
 import { runFrom, stepFrom } from './transitions';
 import type { RunError, RunStatus, StepStatus } from './view';

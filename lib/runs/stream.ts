@@ -1,7 +1,7 @@
 import 'server-only';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { logger } from '@/lib/logger';
-import { type EventWriter, eventStream } from '@/lib/sse';
+import { type EventWriter, eventStream } from '@/lib/core/http/sse';
+import { logger } from '@/lib/core/logger';
 import { eachChange } from './events';
 import { followLog } from './log-reader';
 import { getRunView } from './queries';

@@ -1,5 +1,5 @@
-import type { RunKind } from '@/lib/run-kind';
-import type { Text } from '@/lib/text';
+import type { RunKind } from '@/lib/core/run-kind';
+import type { Text } from '@/lib/core/text';
 
 export type RunStatus =
   | 'queued'

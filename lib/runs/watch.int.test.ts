@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { z } from 'zod';
-import { db } from '@/lib/db/client';
-import type { Finding } from '@/lib/finding';
-import { finding } from '@/lib/make-finding';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { db } from '@/lib/platform/db/client';
 import { startRun, withEngine } from '@/lib/testing/runs/engine';
 import { anna, ended, type FakeWorld, planOf, states } from '@/lib/testing/runs/plans';
 import { registerAction } from './registry';

@@ -1,7 +1,7 @@
 import 'server-only';
-import { AppError, refusalOf } from '@/lib/errors';
-import { forbids } from '@/lib/finding';
-import { singleton } from '@/lib/singleton';
+import { AppError, refusalOf } from '@/lib/core/errors';
+import { forbids } from '@/lib/core/finding';
+import { singleton } from '@/lib/core/singleton';
 import type { ActionContext, PreflightContext } from './action';
 import type { Plan, PlanStep } from './plan';
 import { planSteps } from './plan-schema';

@@ -1,12 +1,12 @@
-import type { Actor } from '@/lib/audit/write';
-import type { ClusterContext } from '@/lib/clusters/layout';
-import { contextOf, type ResolvedCluster, resolveLayout } from '@/lib/clusters/resolve-cluster';
-import { steadyNow } from '@/lib/db/steady-clock';
-import { keyOf } from '@/lib/finding';
+import type { ClusterContext } from '@/lib/cluster/records/layout';
+import { contextOf, type ResolvedCluster, resolveLayout } from '@/lib/cluster/records/resolve-cluster';
+import { keyOf } from '@/lib/core/finding';
 import type { DeployInput } from '@/lib/operations/deploy/deploy-input';
 import { deploy } from '@/lib/operations/deploy/operation';
-import { operate } from '@/lib/operations/operate/operation';
 import { begin, type Case, decide, type Operation, review } from '@/lib/operations/operation';
+import { operate } from '@/lib/operations/start-stop/operation';
+import type { Actor } from '@/lib/platform/audit/write';
+import { steadyNow } from '@/lib/platform/db/steady-clock';
 import type { Plan } from '@/lib/runs/plan';
 
 interface Known {

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type DdbSession, openSession } from '@/lib/dolphindb/session';
-import { scalar } from '@/lib/dolphindb/values';
+import { type DdbSession, openSession } from '@/lib/protocols/dolphindb/session';
+import { scalar } from '@/lib/protocols/dolphindb/values';
 import { until } from '@/lib/testing/ssh/sandbox';
 import { addresses, consoleAccount } from './sandbox';
 

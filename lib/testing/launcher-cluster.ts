@@ -1,12 +1,12 @@
 import { expect } from 'vitest';
 import { setUpByHand } from '@/e2e/support/typing';
-import { db } from '@/lib/db/client';
-import { type Finding, forbids, keyOf } from '@/lib/finding';
-import { operate } from '@/lib/operations/operate/operation';
+import type { Operation } from '@/lib/cluster/rollout/operate-facts';
+import { type Finding, forbids, keyOf } from '@/lib/core/finding';
 import { review } from '@/lib/operations/operation';
+import { operate } from '@/lib/operations/start-stop/operation';
 import { discoverClusters } from '@/lib/operations/take-over/discover';
 import { reviewTakeOver, takeOver } from '@/lib/operations/take-over/take-over';
-import type { Operation } from '@/lib/rollout/operate-facts';
+import { db } from '@/lib/platform/db/client';
 import { clear, launchedBy } from '@/lib/testing/launchers';
 import { ended } from '@/lib/testing/runs/plans';
 import { addresses } from '@/lib/testing/sandbox';

@@ -2,9 +2,9 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
+import { BoundedOutput, LineSplitter } from '@/lib/protocols/ssh/output';
+import type { ExecOptions, HostConnection } from '@/lib/protocols/ssh/types';
 import type { HostContext } from '@/lib/runs/action';
-import { BoundedOutput, LineSplitter } from '@/lib/ssh/output';
-import type { ExecOptions, HostConnection } from '@/lib/ssh/types';
 
 /** Returns the bounded output that a connection would keep, and passes each line to `onLine`. */
 function kept(output: Buffer, onLine: (line: string) => void): string {

@@ -1,4 +1,4 @@
-import type { LogChunk, LogReader } from '@/lib/logs/reader';
+import type { LogChunk, LogReader } from '@/lib/monitoring/logs/reader';
 
 /** An in-memory log that can be read like the server's functions do (without file names) or like the host does. */
 export class MemoryLog implements LogReader {

@@ -1,3 +1,5 @@
+import { documentsOfSpec } from '@/lib/cluster/revisions/documents';
+import { movedNodes, type NodeChange } from '@/lib/core/topology/change-nodes';
 import type { DeployInput } from '@/lib/operations/deploy/deploy-input';
 import type { SetupFacts } from '@/lib/operations/nodes/gather-facts';
 import { movesOf } from '@/lib/operations/nodes/moves';
@@ -5,8 +7,6 @@ import { nodes } from '@/lib/operations/nodes/operation';
 import type { SetupInput } from '@/lib/operations/nodes/schemas';
 import { changedCluster } from '@/lib/operations/nodes/target-cluster';
 import { decide } from '@/lib/operations/operation';
-import { documentsOfSpec } from '@/lib/revisions/documents';
-import { movedNodes, type NodeChange } from '@/lib/topology/change-nodes';
 import { caseOf } from './case';
 
 type Known = Pick<DeployInput, 'cluster' | 'hosts'> & Partial<DeployInput>;

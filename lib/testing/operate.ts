@@ -1,9 +1,9 @@
-import { controllersOf } from '@/lib/clusters/layout';
-import { forbids } from '@/lib/finding';
-import { operate } from '@/lib/operations/operate/operation';
+import { controllersOf } from '@/lib/cluster/records/layout';
+import { operateFacts } from '@/lib/cluster/rollout/gather-facts';
+import type { Operation } from '@/lib/cluster/rollout/operate-facts';
+import { forbids } from '@/lib/core/finding';
 import { decide } from '@/lib/operations/operation';
-import { operateFacts } from '@/lib/rollout/gather-facts';
-import type { Operation } from '@/lib/rollout/operate-facts';
+import { operate } from '@/lib/operations/start-stop/operation';
 import type { Plan } from '@/lib/runs/plan';
 import { caseOf } from './case';
 import { consoleAccount, deployInput } from './sandbox';

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { sha256 } from '@/lib/core/sha256';
 import type { DeployInput } from '@/lib/operations/deploy/plan';
-import { sha256 } from '@/lib/sha256';
 import { sandboxEnv } from '@/lib/testing/ssh/sandbox';
 
 export { sha256 };

@@ -1,5 +1,5 @@
-import { storedRehearsal } from '@/lib/compatibility/check';
-import { failuresOf } from '@/lib/compatibility/rehearsal';
+import { storedRehearsal } from '@/lib/cluster/compatibility/check';
+import { failuresOf } from '@/lib/cluster/compatibility/rehearsal';
 import { addresses } from '@/lib/testing/sandbox';
 import { onHost } from '@/lib/testing/ssh/sandbox';
 

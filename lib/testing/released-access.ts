@@ -4,14 +4,14 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, vi } from 'vitest';
 import { unpackRelease } from '@/e2e/compatibility/fixtures';
-import type { Actor } from '@/lib/audit/write';
-import { accessOf } from '@/lib/auth/grants';
-import { db } from '@/lib/db/client';
-import type { AppError } from '@/lib/errors';
-import { registerOperations } from '@/lib/operations/register';
-import type { RoleName } from '@/lib/roles';
+import type { AppError } from '@/lib/core/errors';
+import type { RoleName } from '@/lib/core/roles';
+import { accessOf } from '@/lib/identity/auth/grants';
+import { authenticate } from '@/lib/identity/tokens/authenticate';
+import type { Actor } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
+import { registerOperations } from '@/lib/registry/register';
 import * as preflight from '@/lib/runs/preflight';
-import { authenticate } from '@/lib/tokens/authenticate';
 import { enforceChangeControl } from './change-control';
 
 /** Just after the fixture was written, on a Sunday. */

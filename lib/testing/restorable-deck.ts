@@ -1,12 +1,12 @@
 import { cpSync, mkdirSync } from 'node:fs';
 import { beforeAll, beforeEach, vi } from 'vitest';
-import type { Actor } from '@/lib/audit/write';
 import { processRequests } from '@/lib/change-control/scheduler';
-import { confirmHeld } from '@/lib/recovery/confirm';
-import { type HeldItem, heldItems } from '@/lib/recovery/held-items';
-import { restoreBackup } from '@/lib/recovery/restore-backup';
-import { heldNotes } from '@/lib/recovery/words';
-import { type HeldKind, restoreHold } from '@/lib/settings/restore-hold';
+import { confirmHeld } from '@/lib/continuity/restore/confirm';
+import { type HeldItem, heldItems } from '@/lib/continuity/restore/held-items';
+import { restoreBackup } from '@/lib/continuity/restore/restore-backup';
+import { heldNotes } from '@/lib/continuity/restore/words';
+import type { Actor } from '@/lib/platform/audit/write';
+import { type HeldKind, restoreHold } from '@/lib/platform/settings/restore-hold';
 import { writeBackup } from '@/prisma/engine/backup.mjs';
 import {
   atFixtureTime,

@@ -1,5 +1,5 @@
-import { db } from '@/lib/db/client';
-import { HOLD_SETTING } from '@/lib/settings/restore-hold';
+import { db } from '@/lib/platform/db/client';
+import { HOLD_SETTING } from '@/lib/platform/settings/restore-hold';
 
 /** Holds exactly these keys, as a restore of Deck would. Without keys, it releases everything. */
 export async function holdOnly(...held: string[]): Promise<void> {

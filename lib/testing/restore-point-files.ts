@@ -1,9 +1,9 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { db } from '@/lib/db/client';
-import { databaseFolder, pointId } from '@/lib/restore-points/layout';
-import type { Manifest } from '@/lib/restore-points/manifest';
-import { sha256 } from '@/lib/sha256';
+import { sha256 } from '@/lib/core/sha256';
+import { db } from '@/lib/platform/db/client';
+import { databaseFolder, pointId } from '@/lib/table-backups/restore-points/layout';
+import type { Manifest } from '@/lib/table-backups/restore-points/manifest';
 
 /** Writes a restore point of January 2020 with these files to a local directory. */
 export function writePoint(

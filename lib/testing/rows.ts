@@ -1,5 +1,5 @@
-import { storeLayout } from '@/lib/clusters/resolve-cluster';
-import { db } from '@/lib/db/client';
+import { storeLayout } from '@/lib/cluster/records/resolve-cluster';
+import { db } from '@/lib/platform/db/client';
 import { json } from '@/lib/runs/store';
 
 /** Stores the cluster "demo" with its hosts, their credential and its layout. Returns their ids. */

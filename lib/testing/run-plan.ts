@@ -1,9 +1,13 @@
-import { toAppError } from '@/lib/errors';
-import { type LaunchRecord, type LaunchStore, setLaunchStore } from '@/lib/installations/launch/store';
-import { allActions } from '@/lib/operations';
+import {
+  type LaunchRecord,
+  type LaunchStore,
+  setLaunchStore,
+} from '@/lib/cluster/installations/launch/store';
+import { toAppError } from '@/lib/core/errors';
+import type { HostConnection } from '@/lib/protocols/ssh/types';
+import { allActions } from '@/lib/registry/actions';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { Plan, PlanStep } from '@/lib/runs/plan';
-import type { HostConnection } from '@/lib/ssh/types';
 
 export interface Outcome {
   /** `skipped`, `applied` or an error code, by step key, in completion order. */

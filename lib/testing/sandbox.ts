@@ -2,13 +2,13 @@ import { readFileSync } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll } from 'vitest';
-import { setSources } from '@/lib/clusters/sources';
-import { type BackupStore, setBackupStore } from '@/lib/operations/backup/backup-store';
+import { setSources } from '@/lib/cluster/records/sources';
+import { sha256 } from '@/lib/core/sha256';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import type { DeployInput } from '@/lib/operations/deploy/plan';
-import { sha256 } from '@/lib/sha256';
-import type { HostConnection } from '@/lib/ssh/types';
+import { type BackupStore, setBackupStore } from '@/lib/operations/metadata-backup/backup-store';
+import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { connectAs, onHost } from '@/lib/testing/ssh/sandbox';
-import { defaultHaSpec } from '@/lib/topology/defaults';
 import { packageOf, sandboxVersion, zipOf } from './packages';
 
 const env = (name: string) => process.env[name] ?? '';

@@ -1,5 +1,5 @@
 // Hosts as a take-over scan sees them, for tests without SSH.
-import type { ServerProcess } from '@/lib/commands/processes';
+import type { ServerProcess } from '@/lib/core/commands/processes';
 import type { SeenHost } from '@/lib/operations/take-over/clusters';
 import { installationsIn } from '@/lib/operations/take-over/installations';
 

@@ -1,4 +1,4 @@
-import type { NodeArgs } from '@/lib/clusters/node';
+import type { NodeArgs } from '@/lib/cluster/records/node';
 
 /** Returns a node on a host that does not exist. */
 export const nodeArgs = (alias: string, role: NodeArgs['role'] = 'datanode'): NodeArgs => ({

@@ -1,10 +1,10 @@
-import { resolveCluster } from '@/lib/clusters/resolve-cluster';
-import { updateRehearsal } from '@/lib/compatibility/check';
-import { db } from '@/lib/db/client';
-import { version } from '@/lib/dolphindb/nodes';
+import { updateRehearsal } from '@/lib/cluster/compatibility/check';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { onLeaderOf } from '@/lib/operations/sessions';
-import { savePolicy } from '@/lib/protection/policies';
-import type { PolicyInput } from '@/lib/protection/policy-input';
+import { db } from '@/lib/platform/db/client';
+import { version } from '@/lib/protocols/dolphindb/nodes';
+import { savePolicy } from '@/lib/table-backups/policies/policies';
+import type { PolicyInput } from '@/lib/table-backups/policies/policy-input';
 
 export const policyInput = (change: Partial<PolicyInput> = {}): PolicyInput => ({
   name: 'nightly',

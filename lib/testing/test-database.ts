@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { loadIntoPostgresql } from '../db/postgresql/load.ts';
+import { loadIntoPostgresql } from '../platform/db/postgresql/load.ts';
 import { type Postgresql, startPostgresql } from './postgresql.ts';
 
 /** One server for all tests of a process. */

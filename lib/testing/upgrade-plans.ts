@@ -1,4 +1,4 @@
-import { resolveLayout } from '@/lib/clusters/resolve-cluster';
+import { resolveLayout } from '@/lib/cluster/records/resolve-cluster';
 import { stagesOf } from '@/lib/operations/upgrade/operation';
 import type { UpgradeInput } from '@/lib/operations/upgrade/plan';
 import { type RollbackInput, rollbackStages } from '@/lib/operations/upgrade/plan-rollback';

@@ -1,8 +1,8 @@
-import { db } from '@/lib/db/client';
-import { registerOperations } from '@/lib/operations/register';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { db } from '@/lib/platform/db/client';
+import { registerOperations } from '@/lib/registry/register';
 import { json } from '@/lib/runs/store';
 import { freshDatabase } from '@/lib/testing/runs/database';
-import { defaultHaSpec } from '@/lib/topology/defaults';
 import { storeCluster } from './rows';
 import { planUpgrade, settings } from './upgrade-plans';
 

@@ -1,13 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll } from 'vitest';
-import { typedPassword } from '@/lib/clusters/console-account';
-import { storeLayout } from '@/lib/clusters/resolve-cluster';
-import { db } from '@/lib/db/client';
-import { saveAddresses } from '@/lib/hosts/allowed-addresses';
-import { createCredential } from '@/lib/hosts/credentials';
+import { typedPassword } from '@/lib/cluster/records/console-account';
+import { storeLayout } from '@/lib/cluster/records/resolve-cluster';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
+import { saveAddresses } from '@/lib/inventory/hosts/allowed-addresses';
+import { createCredential } from '@/lib/inventory/hosts/credentials';
 import { setupRecords } from '@/lib/operations/nodes/record';
 import { setSetupStore } from '@/lib/operations/nodes/setup-store';
-import { registerOperations } from '@/lib/operations/register';
+import { db } from '@/lib/platform/db/client';
+import { probeHostKey } from '@/lib/protocols/ssh/host-key';
+import { registerOperations } from '@/lib/registry/register';
 import type { Action } from '@/lib/runs/action';
 import { startEngine } from '@/lib/runs/boot';
 import { cancelRun } from '@/lib/runs/cancel';
@@ -15,10 +17,8 @@ import { createRun } from '@/lib/runs/create';
 import { registerAction } from '@/lib/runs/registry';
 import { stopEngine } from '@/lib/runs/shutdown';
 import { json } from '@/lib/runs/store';
-import { probeHostKey } from '@/lib/ssh/host-key';
 import { freshDatabase } from '@/lib/testing/runs/database';
 import { anna, ended, untilStopped } from '@/lib/testing/runs/plans';
-import type { ClusterSpec } from '@/lib/topology/spec';
 import { planDeploy } from './case';
 import {
   addresses,

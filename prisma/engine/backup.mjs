@@ -82,7 +82,7 @@ async function writeZip(files, target) {
 }
 
 /**
- * After a restore, the existing backups may be all that is left of what came later. See lib/settings/restore-hold.ts.
+ * After a restore, the existing backups may be all that is left of what came later. See lib/platform/settings/restore-hold.ts.
  * @param {string} file
  */
 async function isPruningHeld(file) {

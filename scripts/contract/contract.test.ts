@@ -1,12 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { featureNames, features } from '@/lib/compatibility/features';
-import { parameter } from '@/lib/config/catalogue';
-import { capabilities, capabilityOf } from '@/lib/dolphindb/capabilities';
-import { onlineSettings } from '@/lib/dolphindb/online-settings';
-import { metricNames } from '@/lib/dolphindb/perf-columns';
-import { arityOf } from '@/lib/dolphindb/signature';
-import parameters from '../../lib/config/parameters.json';
+import { featureNames, features } from '@/lib/cluster/compatibility/features';
+import { parameter } from '@/lib/core/config/catalogue';
+import { metricNames } from '@/lib/core/perf-columns';
+import { capabilities, capabilityOf } from '@/lib/protocols/dolphindb/capabilities';
+import { onlineSettings } from '@/lib/protocols/dolphindb/online-settings';
+import { arityOf } from '@/lib/protocols/dolphindb/signature';
+import parameters from '../../lib/core/config/parameters.json';
 import {
   computedCalls,
   correctedSignatures,
@@ -23,7 +23,9 @@ const reference: Record<
 const sources = ['lib', 'app']
   .flatMap((dir) => readdirSync(dir, { recursive: true }).map((name) => `${dir}/${name}`))
   .filter(
-    (file) => file.endsWith('.ts') && !/\.test\.ts$|\/(testing|fixtures|generated)\/|^lib\/ssh\//.test(file),
+    (file) =>
+      file.endsWith('.ts') &&
+      !/\.test\.ts$|\/(testing|fixtures|generated)\/|^lib\/protocols\/ssh\//.test(file),
   )
   .map((file) => ({ file, source: readFileSync(file, 'utf8') }))
   .filter(({ source }) =>
@@ -58,12 +60,12 @@ function againstReference(name: string, counts: number[]): string[] {
 
 function callProblems({ name = '', counts = [] }: Call, inScript: boolean): string[] {
   if (inScript && languageFunctions.includes(name)) return againstReference(name, counts);
-  if (!capabilityOf(name)) return [`${name} has no entry in lib/dolphindb/capabilities.ts`];
+  if (!capabilityOf(name)) return [`${name} has no entry in lib/protocols/dolphindb/capabilities.ts`];
   return counts
     .filter((count) => !countsOf(name).includes(count))
     .map(
       (count) =>
-        `${name} is called with ${count} arguments, which lib/dolphindb/capabilities.ts does not list`,
+        `${name} is called with ${count} arguments, which lib/protocols/dolphindb/capabilities.ts does not list`,
     );
 }
 
@@ -81,7 +83,7 @@ function check(file: string, source: string) {
     ...scriptCalls.flatMap((call) => callProblems(call, true)),
     ...columns
       .filter((name) => !knownColumns.has(name))
-      .map((name) => `column ${name} is not in lib/dolphindb/capabilities.ts`),
+      .map((name) => `column ${name} is not in lib/protocols/dolphindb/capabilities.ts`),
   ];
   return {
     names: [...direct, ...scriptCalls].map(({ name }) => name),

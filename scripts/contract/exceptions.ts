@@ -1,4 +1,4 @@
-import { onlineSettings } from '@/lib/dolphindb/online-settings';
+import { onlineSettings } from '@/lib/protocols/dolphindb/online-settings';
 import type { Call } from './scan';
 
 const webConsole = 'DolphinDB’s web console calls it (github.com/dolphindb/web).';
@@ -44,11 +44,14 @@ const each = (names: string, ...counts: number[]): Call[] =>
 /** For each call site whose function name or arguments are computed, by file: what it can call. */
 export const computedCalls: Record<string, Call[][]> = {
   // These pass on what their callers name.
-  'lib/dolphindb/session.ts': [[]],
-  'lib/dolphindb/turns.ts': [[]],
-  'lib/dolphindb/accounts.ts': [each('grant deny revoke', 2, 3), each('addGroupMember deleteGroupMember', 2)],
-  'lib/dolphindb/catalogue.ts': [each('getClusterDFSTables getClusterDFSDatabases', 0)],
-  'lib/dolphindb/dynamic-config.ts': [
+  'lib/protocols/dolphindb/session.ts': [[]],
+  'lib/protocols/dolphindb/turns.ts': [[]],
+  'lib/protocols/dolphindb/accounts.ts': [
+    each('grant deny revoke', 2, 3),
+    each('addGroupMember deleteGroupMember', 2),
+  ],
+  'lib/protocols/dolphindb/catalogue.ts': [each('getClusterDFSTables getClusterDFSDatabases', 0)],
+  'lib/protocols/dolphindb/dynamic-config.ts': [
     Object.values(onlineSettings).map(({ setter, leading = [] }) => ({
       name: setter,
       counts: [leading.length + 1],
@@ -57,6 +60,6 @@ export const computedCalls: Record<string, Call[][]> = {
       getter ? each(getter, leading.length) : [],
     ),
   ],
-  'lib/installations/sessions/open-node.ts': [[...each('getHomeDir', 0), ...each('getConfig', 1)]],
+  'lib/cluster/installations/sessions/open-node.ts': [[...each('getHomeDir', 0), ...each('getConfig', 1)]],
   'lib/operations/nodes/place-replicas.ts': [each('moveReplicas copyReplicas', 3)],
 };

@@ -159,7 +159,7 @@ export function scan(source: string): Usage {
     .filter((text) => QUERY.test(text))
     .flatMap((text) => namesIn(text, /\b([A-Za-z]\w*)\b(?!!?\()/g));
   const read =
-    runsScripts || /@\/lib\/dolphindb\/(values|work)'/.test(source)
+    runsScripts || /@\/lib\/protocols\/dolphindb\/(values|work)'/.test(source)
       ? rowFields(program, source, constants)
       : [];
   return {

@@ -26,7 +26,12 @@ const shared = {
 /** @param {string} dist */
 export async function bundleCommandLine(dist) {
   await Promise.all([
-    build({ ...shared, entryPoints: ['lib/cli/main.ts'], outdir: path.join(dist, 'cli'), splitting: true }),
+    build({
+      ...shared,
+      entryPoints: ['lib/entry/cli/main.ts'],
+      outdir: path.join(dist, 'cli'),
+      splitting: true,
+    }),
     build({
       ...shared,
       entryPoints: [

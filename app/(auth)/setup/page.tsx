@@ -2,11 +2,11 @@ import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
 import { AuthForm } from '@/components/shell/auth-form';
 import { ErrorNotice } from '@/components/ui/error-notice';
-import { needsFirstUser } from '@/lib/auth/create-user';
-import { passwordHelp } from '@/lib/auth/password-rules';
-import { requireSafeName } from '@/lib/auth/setup-name';
-import { needsSetupToken } from '@/lib/auth/setup-token';
-import { publicError } from '@/lib/http';
+import { publicError } from '@/lib/core/http/http';
+import { needsFirstUser } from '@/lib/identity/auth/create-user';
+import { passwordHelp } from '@/lib/identity/auth/password-rules';
+import { requireSafeName } from '@/lib/identity/auth/setup-name';
+import { needsSetupToken } from '@/lib/identity/auth/setup-token';
 import { setupAction } from '../actions';
 
 export const metadata: Metadata = { title: 'First administrator · 首个管理员' };

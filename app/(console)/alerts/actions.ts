@@ -8,8 +8,8 @@ import { createChannel, deleteChannel, updateChannel } from '@/lib/alerts/channe
 import { deletePattern, PatternInput, savePattern } from '@/lib/alerts/log-patterns';
 import { RuleInput, resetRule, saveRule } from '@/lib/alerts/rules';
 import { testChannel } from '@/lib/alerts/test-channel';
-import { defineAction } from '@/lib/auth/action';
-import { clusterOfAlert } from '@/lib/auth/scope';
+import { defineAction } from '@/lib/identity/auth/action';
+import { clusterOfAlert } from '@/lib/identity/auth/scope';
 import { asChange } from '../change';
 
 const rules = '/alerts/rules';

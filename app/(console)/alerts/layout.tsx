@@ -2,8 +2,8 @@ import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
 import { LinkTabs } from '@/components/ui/link-tabs';
 import { PageHeader } from '@/components/ui/panel';
-import { pageUser } from '@/lib/auth/session';
-import { getT } from '@/lib/i18n/locale';
+import { getT } from '@/lib/core/i18n/locale';
+import { pageUser } from '@/lib/identity/auth/session';
 
 export const metadata: Metadata = { title: 'Alerts · 告警' };
 

@@ -1,9 +1,9 @@
 import { OpenAlertsView } from '@/components/alerts/open-alerts';
 import { QueriesProvider } from '@/components/form/queries-provider';
-import { highestRole, visibleClusters } from '@/lib/access';
 import { openAlerts } from '@/lib/alerts/queries';
-import { pageUser } from '@/lib/auth/session';
-import { hasRole } from '@/lib/roles';
+import { highestRole, visibleClusters } from '@/lib/core/access';
+import { hasRole } from '@/lib/core/roles';
+import { pageUser } from '@/lib/identity/auth/session';
 import { acknowledgeAlertAction } from './actions';
 
 export default async function AlertsPage() {

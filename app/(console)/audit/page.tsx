@@ -2,9 +2,9 @@ import type { Metadata } from 'next';
 import { AuditTable } from '@/components/audit/audit-table';
 import { AuditFilterForm } from '@/components/audit/filter-form';
 import { PageHeader, Panel } from '@/components/ui/panel';
-import { AuditFilter, auditActions, auditPage } from '@/lib/audit/queries';
-import { pageUser } from '@/lib/auth/session';
-import { getT } from '@/lib/i18n/locale';
+import { getT } from '@/lib/core/i18n/locale';
+import { pageUser } from '@/lib/identity/auth/session';
+import { AuditFilter, auditActions, auditPage } from '@/lib/platform/audit/queries';
 
 export const metadata: Metadata = { title: 'Audit · 审计' };
 

@@ -2,16 +2,16 @@
 
 import { revalidatePath } from 'next/cache';
 import { z } from 'zod';
-import { defineAction } from '@/lib/auth/action';
-import { CreateDraftInput, UpdateDraftInput } from '@/lib/clusters/schemas';
-import { ConfirmAccountInput, confirmAccount } from '@/lib/installations/sessions/confirm-account';
-import { RenewAccountInput, renewAccount } from '@/lib/installations/sessions/renew-account';
-import { addLicence } from '@/lib/licences/licences';
+import { ConfirmAccountInput, confirmAccount } from '@/lib/cluster/installations/sessions/confirm-account';
+import { RenewAccountInput, renewAccount } from '@/lib/cluster/installations/sessions/renew-account';
+import { CreateDraftInput, UpdateDraftInput } from '@/lib/cluster/records/schemas';
+import { defineAction } from '@/lib/identity/auth/action';
+import { addLicence } from '@/lib/inventory/licences/licences';
 import { deleteCluster } from '@/lib/operations/delete-cluster';
 import { createDraft } from '@/lib/operations/deploy/create-draft';
 import { auditPreCheck, fixForCluster, preCheckCluster } from '@/lib/operations/deploy/pre-check';
 import { updateDraft } from '@/lib/operations/deploy/update-draft';
-import { requireMayRenew } from '@/lib/query/own-account';
+import { requireMayRenew } from '@/lib/workspace/query/own-account';
 import { asChange } from '../change';
 
 const Id = z.object({ id: z.string() });

@@ -1,12 +1,12 @@
 'use server';
 
 import { z } from 'zod';
-import { defineAction } from '@/lib/auth/action';
 import { Consent, PageOptions } from '@/lib/change-control/schemas';
 import { reviewOperation, startFromPage } from '@/lib/change-control/start';
-import { type Kind, operations } from '@/lib/operations/kinds';
+import { defineAction } from '@/lib/identity/auth/action';
 import { dryRun, type Operation } from '@/lib/operations/operation';
 import { requireReach } from '@/lib/operations/reach';
+import { type Kind, operations } from '@/lib/registry/kinds';
 
 const all: Record<Kind, Operation<{ clusterId: string }, unknown, unknown>> = operations;
 const Asked = z.object({

@@ -5,11 +5,11 @@ import { GlanceTable } from '@/components/cluster/glance-table';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { EmptyState, PageHeader, Panel } from '@/components/ui/panel';
-import { pageUser } from '@/lib/auth/session';
-import { listClusters } from '@/lib/clusters/queries';
-import { getT } from '@/lib/i18n/locale';
-import { verdictsOf } from '@/lib/protection/view';
-import { hasRole } from '@/lib/roles';
+import { listClusters } from '@/lib/cluster/records/queries';
+import { getT } from '@/lib/core/i18n/locale';
+import { hasRole } from '@/lib/core/roles';
+import { pageUser } from '@/lib/identity/auth/session';
+import { verdictsOf } from '@/lib/table-backups/policies/view';
 
 export const metadata: Metadata = { title: 'Clusters · 集群' };
 

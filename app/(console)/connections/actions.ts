@@ -1,14 +1,14 @@
 'use server';
 
-import { defineAction } from '@/lib/auth/action';
-import { AcceptCertificateInput, acceptCertificate } from '@/lib/clusters/certificates';
 import {
   enterClusterPassword,
   enterHostPassword,
   NewPasswordInput,
   RetryLoginInput,
   retryLogin,
-} from '@/lib/installations/sessions/fix-login';
+} from '@/lib/cluster/installations/sessions/fix-login';
+import { AcceptCertificateInput, acceptCertificate } from '@/lib/cluster/records/certificates';
+import { defineAction } from '@/lib/identity/auth/action';
 import { asChange } from '../change';
 
 const page = '/connections';

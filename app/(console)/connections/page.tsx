@@ -2,11 +2,11 @@ import type { Metadata } from 'next';
 import { CertificatesPanel } from '@/components/connections/certificates-panel';
 import { RejectedLoginNotice } from '@/components/connections/rejected-login-notice';
 import { PageHeader, Panel } from '@/components/ui/panel';
-import { can, roleOn } from '@/lib/access';
-import { pageUser } from '@/lib/auth/session';
-import { visibleConnections } from '@/lib/clusters/connection-problems';
-import { rejectedText } from '@/lib/clusters/rejected-logins';
-import { getT } from '@/lib/i18n/locale';
+import { visibleConnections } from '@/lib/cluster/records/connection-problems';
+import { rejectedText } from '@/lib/cluster/records/rejected-logins';
+import { can, roleOn } from '@/lib/core/access';
+import { getT } from '@/lib/core/i18n/locale';
+import { pageUser } from '@/lib/identity/auth/session';
 import {
   acceptCertificateAction,
   enterClusterPasswordAction,

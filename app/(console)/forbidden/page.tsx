@@ -1,7 +1,7 @@
 import { Notice } from '@/components/ui/notice';
-import { pageUser } from '@/lib/auth/session';
-import { getT } from '@/lib/i18n/locale';
-import { type RoleName, roleNames, roles } from '@/lib/roles';
+import { getT } from '@/lib/core/i18n/locale';
+import { type RoleName, roleNames, roles } from '@/lib/core/roles';
+import { pageUser } from '@/lib/identity/auth/session';
 
 export default async function ForbiddenPage({
   searchParams,

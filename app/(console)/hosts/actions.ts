@@ -2,17 +2,17 @@
 
 import { revalidatePath } from 'next/cache';
 import { z } from 'zod';
-import { defineAction } from '@/lib/auth/action';
-import { allowHostRetry } from '@/lib/clusters/rejected-logins';
-import { toAppError, wholeText } from '@/lib/errors';
-import { addHosts, deleteHost, updateHost } from '@/lib/hosts/add-hosts';
-import { checkBetweenHosts } from '@/lib/hosts/check-connectivity';
-import { checkHosts, fixHost } from '@/lib/hosts/check-hosts';
-import { CredentialInput } from '@/lib/hosts/credential-schemas';
-import { createCredential } from '@/lib/hosts/credentials';
-import { acceptHostKey, offeredKey } from '@/lib/hosts/host-key';
-import { expandPorts } from '@/lib/hosts/port-list';
-import { AddHostsInput, UpdateHostInput } from '@/lib/hosts/schemas';
+import { allowHostRetry } from '@/lib/cluster/records/rejected-logins';
+import { toAppError, wholeText } from '@/lib/core/errors';
+import { defineAction } from '@/lib/identity/auth/action';
+import { addHosts, deleteHost, updateHost } from '@/lib/inventory/hosts/add-hosts';
+import { checkBetweenHosts } from '@/lib/inventory/hosts/check-connectivity';
+import { checkHosts, fixHost } from '@/lib/inventory/hosts/check-hosts';
+import { CredentialInput } from '@/lib/inventory/hosts/credential-schemas';
+import { createCredential } from '@/lib/inventory/hosts/credentials';
+import { acceptHostKey, offeredKey } from '@/lib/inventory/hosts/host-key';
+import { expandPorts } from '@/lib/inventory/hosts/port-list';
+import { AddHostsInput, UpdateHostInput } from '@/lib/inventory/hosts/schemas';
 import { asChange } from '../change';
 
 const Id = z.object({ id: z.string() });

@@ -1,9 +1,9 @@
 import type { HostActions } from '@/components/host/actions';
 import type { ForHosts } from '@/components/host/use-host-choice';
-import type { SessionUser } from '@/lib/auth/session';
-import { credentialChoices } from '@/lib/hosts/allowed-addresses';
-import { listHosts } from '@/lib/hosts/queries';
-import { hasRole } from '@/lib/roles';
+import { hasRole } from '@/lib/core/roles';
+import type { SessionUser } from '@/lib/identity/auth/session';
+import { credentialChoices } from '@/lib/inventory/hosts/allowed-addresses';
+import { listHosts } from '@/lib/inventory/hosts/queries';
 import {
   acceptHostKeyAction,
   addHostsAction,

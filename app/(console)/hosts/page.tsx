@@ -1,10 +1,10 @@
 import type { Metadata } from 'next';
 import { QueriesProvider } from '@/components/form/queries-provider';
 import { HostsView } from '@/components/host/hosts-view';
-import { pageUser } from '@/lib/auth/session';
-import { credentialChoices } from '@/lib/hosts/allowed-addresses';
-import { hasRole } from '@/lib/roles';
-import { hostsNow } from '@/lib/status/hosts';
+import { hasRole } from '@/lib/core/roles';
+import { pageUser } from '@/lib/identity/auth/session';
+import { credentialChoices } from '@/lib/inventory/hosts/allowed-addresses';
+import { hostsNow } from '@/lib/monitoring/status/hosts';
 import { hostActions } from './host-actions';
 
 export const metadata: Metadata = { title: 'Hosts · 主机' };

@@ -1,8 +1,8 @@
 import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
 import type { ReactNode } from 'react';
-import { pageUser } from '@/lib/auth/session';
-import { manualPageFor } from '@/lib/manual/page-for';
+import { manualPageFor } from '@/lib/entry/manual/page-for';
+import { pageUser } from '@/lib/identity/auth/session';
 import type { SearchProps } from '../page-props';
 import { ManualPage } from './manual-page';
 

@@ -2,9 +2,9 @@
 
 import { revalidatePath } from 'next/cache';
 import { z } from 'zod';
-import { defineAction } from '@/lib/auth/action';
-import { deletePackage, registerDownload, registerImage } from '@/lib/packages/packages';
-import { RegisterDownloadInput, RegisterImageInput } from '@/lib/packages/schemas';
+import { defineAction } from '@/lib/identity/auth/action';
+import { deletePackage, registerDownload, registerImage } from '@/lib/inventory/packages/packages';
+import { RegisterDownloadInput, RegisterImageInput } from '@/lib/inventory/packages/schemas';
 import { asChange } from '../change';
 
 const Id = z.object({ id: z.string() });

@@ -1,9 +1,9 @@
 import type { Metadata } from 'next';
 import { PackagesView } from '@/components/package/packages-view';
-import { pageUser } from '@/lib/auth/session';
-import { listPackages } from '@/lib/packages/packages';
-import { hasRole } from '@/lib/roles';
-import { downloadBase, imageRepository } from '@/lib/settings/settings';
+import { hasRole } from '@/lib/core/roles';
+import { pageUser } from '@/lib/identity/auth/session';
+import { listPackages } from '@/lib/inventory/packages/packages';
+import { downloadBase, imageRepository } from '@/lib/platform/settings/settings';
 import { deletePackageAction, registerDownloadAction, registerImageAction } from './actions';
 
 export const metadata: Metadata = { title: 'Packages · 安装包' };

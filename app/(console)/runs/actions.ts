@@ -1,9 +1,9 @@
 'use server';
 
 import { z } from 'zod';
-import { defineAction } from '@/lib/auth/action';
 import { PageOptions } from '@/lib/change-control/schemas';
 import { startFromPage } from '@/lib/change-control/start';
+import { defineAction } from '@/lib/identity/auth/action';
 import { cancelRun } from '@/lib/runs/cancel';
 import { requestPause } from '@/lib/runs/pause-request';
 

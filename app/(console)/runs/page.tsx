@@ -2,9 +2,9 @@ import type { Metadata } from 'next';
 import { OpenRequests } from '@/components/change-control/open-requests';
 import { RunsTable } from '@/components/run/runs-table';
 import { EmptyState, PageHeader, Panel } from '@/components/ui/panel';
-import { visibleClusters } from '@/lib/access';
-import { pageUser } from '@/lib/auth/session';
-import { getT } from '@/lib/i18n/locale';
+import { visibleClusters } from '@/lib/core/access';
+import { getT } from '@/lib/core/i18n/locale';
+import { pageUser } from '@/lib/identity/auth/session';
 import { listRuns } from '@/lib/runs/queries';
 
 export const metadata: Metadata = { title: 'Runs · 任务' };

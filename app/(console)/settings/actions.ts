@@ -2,21 +2,21 @@
 
 import { revalidatePath } from 'next/cache';
 import { z } from 'zod';
-import { defineAction } from '@/lib/auth/action';
-import { ChangeOwnPasswordInput, changeOwnPassword } from '@/lib/auth/change-own-password';
-import { createUser } from '@/lib/auth/create-user';
-import { CreateUserInput, UpdateUserInput } from '@/lib/auth/schemas';
-import { deleteUser, updateUser } from '@/lib/auth/update-user';
-import { saveAddresses } from '@/lib/hosts/allowed-addresses';
-import { CredentialInput, SaveAddressesInput } from '@/lib/hosts/credential-schemas';
-import { createCredential, deleteCredential, updateCredential } from '@/lib/hosts/credentials';
-import { endScriptsOf } from '@/lib/query/shell';
+import { defineAction } from '@/lib/identity/auth/action';
+import { ChangeOwnPasswordInput, changeOwnPassword } from '@/lib/identity/auth/change-own-password';
+import { createUser } from '@/lib/identity/auth/create-user';
+import { CreateUserInput, UpdateUserInput } from '@/lib/identity/auth/schemas';
+import { deleteUser, updateUser } from '@/lib/identity/auth/update-user';
+import { saveAddresses } from '@/lib/inventory/hosts/allowed-addresses';
+import { CredentialInput, SaveAddressesInput } from '@/lib/inventory/hosts/credential-schemas';
+import { createCredential, deleteCredential, updateCredential } from '@/lib/inventory/hosts/credentials';
 import {
   DownloadBase,
   ImageRepository,
   saveDownloadBase,
   saveImageRepository,
-} from '@/lib/settings/settings';
+} from '@/lib/platform/settings/settings';
+import { endScriptsOf } from '@/lib/workspace/query/shell';
 import { asChange } from '../change';
 
 const page = '/settings';

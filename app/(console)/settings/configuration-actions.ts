@@ -1,7 +1,7 @@
 'use server';
 
-import { defineAction } from '@/lib/auth/action';
-import { ConfigurationSettings, saveConfigurationSettings } from '@/lib/settings/configuration';
+import { defineAction } from '@/lib/identity/auth/action';
+import { ConfigurationSettings, saveConfigurationSettings } from '@/lib/platform/settings/configuration';
 import { asChange } from '../change';
 
 export const saveConfigurationSettingsAction = defineAction(

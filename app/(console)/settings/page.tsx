@@ -11,16 +11,16 @@ import { UsersPanel } from '@/components/settings/users-panel';
 import { SignInSection } from '@/components/sign-in/sign-in-section';
 import { TokensSection } from '@/components/tokens/tokens-section';
 import { PageHeader } from '@/components/ui/panel';
-import { pageUser } from '@/lib/auth/session';
-import { grantableClusters, listUsers } from '@/lib/auth/update-user';
-import { listCredentials } from '@/lib/hosts/credentials';
-import { getT } from '@/lib/i18n/locale';
-import { jobStates } from '@/lib/jobs/scheduler';
-import { hasRole } from '@/lib/roles';
-import { configurationSettings } from '@/lib/settings/configuration';
-import { hasMetricsToken } from '@/lib/settings/metrics-token';
-import { downloadBase, imageRepository } from '@/lib/settings/settings';
-import { loadStatusSettings } from '@/lib/settings/status';
+import { getT } from '@/lib/core/i18n/locale';
+import { hasRole } from '@/lib/core/roles';
+import { jobStates } from '@/lib/core/scheduler/scheduler';
+import { pageUser } from '@/lib/identity/auth/session';
+import { grantableClusters, listUsers } from '@/lib/identity/auth/update-user';
+import { listCredentials } from '@/lib/inventory/hosts/credentials';
+import { configurationSettings } from '@/lib/platform/settings/configuration';
+import { hasMetricsToken } from '@/lib/platform/settings/metrics-token';
+import { downloadBase, imageRepository } from '@/lib/platform/settings/settings';
+import { loadStatusSettings } from '@/lib/platform/settings/status';
 import {
   changeOwnPasswordAction,
   createCredentialAction,

@@ -2,9 +2,9 @@
 
 import { revalidatePath } from 'next/cache';
 import { z } from 'zod';
-import { defineAction } from '@/lib/auth/action';
-import { createMetricsToken, removeMetricsToken } from '@/lib/settings/metrics-token';
-import { StatusSettings, saveStatusSettings } from '@/lib/settings/status';
+import { defineAction } from '@/lib/identity/auth/action';
+import { createMetricsToken, removeMetricsToken } from '@/lib/platform/settings/metrics-token';
+import { StatusSettings, saveStatusSettings } from '@/lib/platform/settings/status';
 import { asChange } from '../change';
 
 export const saveStatusSettingsAction = defineAction(

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { visibleClusters } from '@/lib/access';
 import { openAlerts } from '@/lib/alerts/queries';
-import { defineRoute } from '@/lib/auth/route';
+import { visibleClusters } from '@/lib/core/access';
+import { defineRoute } from '@/lib/identity/auth/route';
 
 /** Open alerts of all clusters, most severe first. */
 export const GET = defineRoute(

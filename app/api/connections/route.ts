@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { defineRoute } from '@/lib/auth/route';
-import { visibleProblems } from '@/lib/clusters/connection-problems';
+import { visibleProblems } from '@/lib/cluster/records/connection-problems';
+import { defineRoute } from '@/lib/identity/auth/route';
 
 export const GET = defineRoute('viewer', z.object({}), (_input, { user }) => visibleProblems(user.access), {
   on: 'any',

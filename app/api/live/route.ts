@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { defineRoute } from '@/lib/auth/route';
-import { eventStreamHeaders } from '@/lib/sse';
-import { liveEventStream } from '@/lib/status/live-stream';
+import { eventStreamHeaders } from '@/lib/core/http/sse';
+import { defineRoute } from '@/lib/identity/auth/route';
+import { liveEventStream } from '@/lib/monitoring/status/live-stream';
 
 const Query = z.object({ cluster: z.string().max(64).optional() });
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { defineRoute } from '@/lib/auth/route';
-import { parameterChoices } from '@/lib/clusters/parameter-choices';
+import { parameterChoices } from '@/lib/cluster/records/parameter-choices';
+import { defineRoute } from '@/lib/identity/auth/route';
 
 export const GET = defineRoute('viewer', z.object({}), parameterChoices, { on: 'any' });

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { wantedClusters } from '@/lib/access';
-import { defineRoute } from '@/lib/auth/route';
+import { wantedClusters } from '@/lib/core/access';
+import { defineRoute } from '@/lib/identity/auth/route';
 import { listRuns } from '@/lib/runs/queries';
 
 const status = z.enum([

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { AppError } from '@/lib/errors';
+import { AppError } from '@/lib/core/errors';
 import { startEngine } from '@/lib/runs/boot';
 import { stopEngine } from '@/lib/runs/shutdown';
 import { startRun } from '@/lib/testing/runs/engine';
@@ -12,8 +12,8 @@ import { GET as script } from './[runId]/script/route';
 import { GET as list } from './route';
 
 const session = vi.hoisted(() => ({ requireUser: vi.fn(), actorOf: vi.fn() }));
-vi.mock('@/lib/auth/session', () => session);
-vi.mock('@/lib/i18n/locale', () => ({ getLocale: async () => 'en' }));
+vi.mock('@/lib/identity/auth/session', () => session);
+vi.mock('@/lib/core/i18n/locale', () => ({ getLocale: async () => 'en' }));
 
 let runId: string;
 

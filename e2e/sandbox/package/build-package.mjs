@@ -70,9 +70,12 @@ function standinExecutable({ version, variant, broken }) {
     .update(readFileSync(path.join(here, '../../../package-lock.json')))
     .digest('hex');
   // These modules tell the simulator which functions its version has.
-  const shared = ['dolphindb/capabilities', 'dolphindb/releases', 'dolphindb/signature', 'lint/version'].map(
-    (name) => readFileSync(path.join(here, `../../../lib/${name}.ts`), 'utf8'),
-  );
+  const shared = [
+    'protocols/dolphindb/capabilities',
+    'protocols/dolphindb/releases',
+    'protocols/dolphindb/signature',
+    'core/lint/version',
+  ].map((name) => readFileSync(path.join(here, `../../../lib/${name}.ts`), 'utf8'));
   const hash = hashOf(
     [standinFolder],
     [version, variant ?? '', lock, shared, process.env.SANDBOX_NODE, ...(broken ? ['broken'] : [])],

@@ -1,11 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { loadedLicence } from '@/lib/dolphindb/licence';
-import { openSession } from '@/lib/dolphindb/session';
-import { parseLicence } from '@/lib/licences/parse';
-import { candidateTerms, type LicenceTerms, sameLicence } from '@/lib/licences/terms';
+import { parseLicence } from '@/lib/inventory/licences/parse';
+import { candidateTerms, type LicenceTerms, sameLicence } from '@/lib/inventory/licences/terms';
 import { type LicenceWay, type PredictedNode, predictLicence } from '@/lib/operations/licence/predict';
+import { loadedLicence } from '@/lib/protocols/dolphindb/licence';
+import { openSession } from '@/lib/protocols/dolphindb/session';
 import { once } from './testing/client.ts';
 import { ENTERPRISE, type Installation, licenceText, Sandbox, until } from './testing/cluster.ts';
 import { SMALL_HOST, smallFiles } from './testing/small-cluster.ts';

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { capabilityOf } from '../../../lib/dolphindb/capabilities.ts';
-import { hasArrived } from '../../../lib/dolphindb/releases.ts';
-import { type Arity, arityOf } from '../../../lib/dolphindb/signature.ts';
+import { capabilityOf } from '../../../lib/protocols/dolphindb/capabilities.ts';
+import { hasArrived } from '../../../lib/protocols/dolphindb/releases.ts';
+import { type Arity, arityOf } from '../../../lib/protocols/dolphindb/signature.ts';
 import { RELEASE } from './node.ts';
 import { stringVector, type Value } from './script/values.ts';
 import { texts } from './script/vectors.ts';

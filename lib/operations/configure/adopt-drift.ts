@@ -1,18 +1,18 @@
 import 'server-only';
-import { type Actor, about, writeAudit } from '@/lib/audit/write';
-import { lintContext } from '@/lib/clusters/lint-draft';
-import { resolveCluster } from '@/lib/clusters/resolve-cluster';
-import { db } from '@/lib/db/client';
-import { AppError } from '@/lib/errors';
-import { checkDrift } from '@/lib/revisions/drift';
-import { diffOf } from '@/lib/revisions/file-locations';
-import { findingsOf } from '@/lib/revisions/findings';
-import { withOverrides } from '@/lib/revisions/overrides';
-import { keepSpecInStep, markForRestart } from '@/lib/revisions/record';
-import { effectOf } from '@/lib/revisions/restart-needs';
-import { lastApplied, nextNumber, storeRevision } from '@/lib/revisions/store';
-import type { AdoptReview } from '@/lib/revisions/types';
-import { configView, forgetView } from '@/lib/revisions/view';
+import { lintContext } from '@/lib/cluster/records/lint-draft';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { checkDrift } from '@/lib/cluster/revisions/drift';
+import { diffOf } from '@/lib/cluster/revisions/file-locations';
+import { findingsOf } from '@/lib/cluster/revisions/findings';
+import { withOverrides } from '@/lib/cluster/revisions/overrides';
+import { keepSpecInStep, markForRestart } from '@/lib/cluster/revisions/record';
+import { effectOf } from '@/lib/cluster/revisions/restart-needs';
+import { lastApplied, nextNumber, storeRevision } from '@/lib/cluster/revisions/store';
+import type { AdoptReview } from '@/lib/cluster/revisions/types';
+import { configView, forgetView } from '@/lib/cluster/revisions/view';
+import { AppError } from '@/lib/core/errors';
+import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
 import { adoptRefusal, noDrift } from './drift-refusals';
 
 interface Asked {

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { NodeArgs } from '@/lib/clusters/node';
-import { ControllersArgs } from '@/lib/installations/args';
+import { ControllersArgs } from '@/lib/cluster/installations/args';
+import { NodeArgs } from '@/lib/cluster/records/node';
 
 /** Arguments of the configuration actions, as plain JSON. Texts are file contents and as sensitive as the files. */
 

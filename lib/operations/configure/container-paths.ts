@@ -1,8 +1,8 @@
-import type { ResolvedInstallation } from '@/lib/clusters/layout';
-import type { ConfigDocument } from '@/lib/config/document';
-import type { Finding } from '@/lib/finding';
-import { finding } from '@/lib/make-finding';
-import { addressesOutside } from '@/lib/topology/compose';
+import type { ResolvedInstallation } from '@/lib/cluster/records/layout';
+import type { ConfigDocument } from '@/lib/core/config/document';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { addressesOutside } from '@/lib/core/topology/compose';
 
 type Documents = readonly Pick<ConfigDocument, 'key' | 'text'>[];
 

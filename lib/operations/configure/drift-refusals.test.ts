@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { ConfigDocument } from '@/lib/config/document';
-import { addEntry, removeEntry, setEntry } from '@/lib/config/edit';
-import { documentsOfSpec } from '@/lib/revisions/documents';
+import { documentsOfSpec } from '@/lib/cluster/revisions/documents';
+import type { ConfigDocument } from '@/lib/core/config/document';
+import { addEntry, removeEntry, setEntry } from '@/lib/core/config/edit';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { hosts } from '@/lib/testing/hosts';
-import { defaultHaSpec } from '@/lib/topology/defaults';
 import { adoptRefusal, noDrift, restoreRefusal } from './drift-refusals';
 
 const spec = defaultHaSpec(hosts(3));

@@ -1,9 +1,9 @@
-import type { ConfigDocument, CurrentDocument } from '@/lib/config/document';
-import { parseNodes } from '@/lib/config/nodes-file';
-import { AppError } from '@/lib/errors';
-import { nextSpec } from '@/lib/revisions/next-spec';
-import { otherNodes } from '@/lib/topology/change-nodes-back';
-import type { ClusterSpec } from '@/lib/topology/spec';
+import { nextSpec } from '@/lib/cluster/revisions/next-spec';
+import type { ConfigDocument, CurrentDocument } from '@/lib/core/config/document';
+import { parseNodes } from '@/lib/core/config/nodes-file';
+import { AppError } from '@/lib/core/errors';
+import { otherNodes } from '@/lib/core/topology/change-nodes-back';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
 
 type Documents = readonly ConfigDocument[];
 

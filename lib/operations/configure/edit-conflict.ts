@@ -1,7 +1,7 @@
-import { entryChanges } from '@/lib/config/merge';
-import { shownValue } from '@/lib/config/secret-values';
-import { AppError } from '@/lib/errors';
-import { documentOf } from '@/lib/revisions/documents';
+import { documentOf } from '@/lib/cluster/revisions/documents';
+import { entryChanges } from '@/lib/core/config/merge';
+import { shownValue } from '@/lib/core/config/secret-values';
+import { AppError } from '@/lib/core/errors';
 
 const MOST_NAMED = 10;
 
@@ -19,7 +19,7 @@ export async function editConflict(
   now: string,
   wanted: string,
 ): Promise<AppError> {
-  const { whoWrote } = await import('@/lib/revisions/known-texts');
+  const { whoWrote } = await import('@/lib/cluster/revisions/known-texts');
   const by = await whoWrote(clusterId, key, now);
   const differences = entryChanges(documentOf(key, '').kind, now, wanted);
   const seen = differences

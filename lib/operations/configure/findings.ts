@@ -1,11 +1,11 @@
-import { hasUndecodable } from '@/lib/config/characters';
-import { splitLines } from '@/lib/config/lines';
-import { maskedKeys } from '@/lib/config/secret-values';
-import { show } from '@/lib/config/show';
-import type { Finding } from '@/lib/finding';
-import { finding } from '@/lib/make-finding';
-import { documentOf } from '@/lib/revisions/documents';
-import type { Override } from '@/lib/revisions/types';
+import { documentOf } from '@/lib/cluster/revisions/documents';
+import type { Override } from '@/lib/cluster/revisions/types';
+import { hasUndecodable } from '@/lib/core/config/characters';
+import { splitLines } from '@/lib/core/config/lines';
+import { maskedKeys } from '@/lib/core/config/secret-values';
+import { show } from '@/lib/core/config/show';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
 import type { DocumentChange } from './plan';
 
 /** Warns of each changed value that a command-line option overrides. */

@@ -1,17 +1,17 @@
-import { entryChanges } from '@/lib/config/merge';
+import { type GroupKey, groupLines, groupText } from '@/lib/cluster/revisions/documents';
+import { entryChanges } from '@/lib/core/config/merge';
+import { AppError } from '@/lib/core/errors';
+import type { Text } from '@/lib/core/text';
 import {
   getClusterNodesCfg,
   loadClusterNodesConfigs,
   reloadClusterConfig,
   saveClusterNodes,
   saveClusterNodesConfigs,
-} from '@/lib/dolphindb/cluster-config';
-import { isDdbError, type Site } from '@/lib/dolphindb/errors';
-import type { DdbSession } from '@/lib/dolphindb/session';
-import { AppError } from '@/lib/errors';
-import { type GroupKey, groupLines, groupText } from '@/lib/revisions/documents';
+} from '@/lib/protocols/dolphindb/cluster-config';
+import { isDdbError, type Site } from '@/lib/protocols/dolphindb/errors';
+import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import type { ActionContext } from '@/lib/runs/action';
-import type { Text } from '@/lib/text';
 import type { GroupDocumentArgs } from './args';
 
 const CALL_MS = 10_000;

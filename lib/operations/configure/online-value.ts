@@ -1,13 +1,18 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { type Parameter, parameter } from '@/lib/config/catalogue';
-import { sameValue, YES } from '@/lib/config/same-value';
-import { type DynamicValue, runningValue, type Setter, setterFor } from '@/lib/dolphindb/dynamic-config';
-import { isDdbError } from '@/lib/dolphindb/errors';
-import { onlineSetting } from '@/lib/dolphindb/online-settings';
-import type { DdbRole, NodeMetric } from '@/lib/dolphindb/perf';
-import type { CallOptions, DdbSession } from '@/lib/dolphindb/session';
-import { AppError } from '@/lib/errors';
-import type { Text } from '@/lib/text';
+import { type Parameter, parameter } from '@/lib/core/config/catalogue';
+import { sameValue, YES } from '@/lib/core/config/same-value';
+import { AppError } from '@/lib/core/errors';
+import type { Text } from '@/lib/core/text';
+import {
+  type DynamicValue,
+  runningValue,
+  type Setter,
+  setterFor,
+} from '@/lib/protocols/dolphindb/dynamic-config';
+import { isDdbError } from '@/lib/protocols/dolphindb/errors';
+import { onlineSetting } from '@/lib/protocols/dolphindb/online-settings';
+import type { DdbRole, NodeMetric } from '@/lib/protocols/dolphindb/perf';
+import type { CallOptions, DdbSession } from '@/lib/protocols/dolphindb/session';
 
 const NUMBERS = ['int', 'long', 'double'];
 /** `getClusterPerf` shows a change after the node's next report. */

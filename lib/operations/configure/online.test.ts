@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ResolvedCluster } from '@/lib/clusters/resolve-cluster';
+import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { setOnline } from './online';
 
 const cluster = { installations: [] } as unknown as ResolvedCluster;

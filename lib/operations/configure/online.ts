@@ -1,14 +1,14 @@
 import { z } from 'zod';
-import { nodesIn } from '@/lib/clusters/layout';
-import { isKnownName, parameter } from '@/lib/config/catalogue';
-import { coerce } from '@/lib/config/coerce';
-import { meantName } from '@/lib/config/nearest';
-import { shownValue } from '@/lib/config/secret-values';
-import { show } from '@/lib/config/show';
-import { checkValue } from '@/lib/config/value-check';
-import { finding } from '@/lib/make-finding';
+import { nodesIn } from '@/lib/cluster/records/layout';
+import { isKnownName, parameter } from '@/lib/core/config/catalogue';
+import { coerce } from '@/lib/core/config/coerce';
+import { meantName } from '@/lib/core/config/nearest';
+import { shownValue } from '@/lib/core/config/secret-values';
+import { show } from '@/lib/core/config/show';
+import { checkValue } from '@/lib/core/config/value-check';
+import { finding } from '@/lib/core/make-finding';
+import { counted, type Text } from '@/lib/core/text';
 import { stage } from '@/lib/runs/steps';
-import { counted, type Text } from '@/lib/text';
 import type { Case, Operation } from '../operation';
 import { onlineStep } from './plan';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { documentsOfSpec } from '@/lib/revisions/documents';
-import { effectOf, withoutOnline } from '@/lib/revisions/restart-needs';
+import { documentsOfSpec } from '@/lib/cluster/revisions/documents';
+import { effectOf, withoutOnline } from '@/lib/cluster/revisions/restart-needs';
 import type { PlanStage } from '@/lib/runs/plan';
 import { caseOf } from '@/lib/testing/case';
 import { knownCluster } from '@/lib/testing/operations/known';

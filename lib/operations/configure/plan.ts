@@ -1,14 +1,14 @@
-import { type ClusterContext, nodesIn } from '@/lib/clusters/layout';
-import type { NodeArgs } from '@/lib/clusters/node';
-import { shownValue } from '@/lib/config/secret-values';
-import type { RecordRevisionArgs } from '@/lib/revisions/args';
-import { isGroupKey } from '@/lib/revisions/documents';
-import { type FileLocation, ownedFiles } from '@/lib/revisions/file-locations';
-import type { OnlineOffer } from '@/lib/revisions/types';
-import { knownOf, nodeStep } from '@/lib/rollout/steps';
+import { type ClusterContext, nodesIn } from '@/lib/cluster/records/layout';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import type { RecordRevisionArgs } from '@/lib/cluster/revisions/args';
+import { isGroupKey } from '@/lib/cluster/revisions/documents';
+import { type FileLocation, ownedFiles } from '@/lib/cluster/revisions/file-locations';
+import type { OnlineOffer } from '@/lib/cluster/revisions/types';
+import { knownOf, nodeStep } from '@/lib/cluster/rollout/steps';
+import { shownValue } from '@/lib/core/config/secret-values';
+import { sha256 } from '@/lib/core/sha256';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
 import { clusterStage, MINUTE, stageOf, stepOn } from '@/lib/runs/steps';
-import { sha256 } from '@/lib/sha256';
 import type * as Args from './args';
 
 /** A config file's content before and after the change. */

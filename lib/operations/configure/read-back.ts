@@ -1,9 +1,9 @@
-import { shell } from '@/lib/commands/quote';
-import { entryChanges } from '@/lib/config/merge';
-import { AppError } from '@/lib/errors';
-import { askControllers, onLeader } from '@/lib/installations/sessions/controllers';
+import { askControllers, onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { shell } from '@/lib/core/commands/quote';
+import { entryChanges } from '@/lib/core/config/merge';
+import { AppError } from '@/lib/core/errors';
+import { sha256 } from '@/lib/core/sha256';
 import type { Action, ActionContext } from '@/lib/runs/action';
-import { sha256 } from '@/lib/sha256';
 import { type FileArgs, type GroupDocumentArgs, TouchedArgs } from './args';
 import { loadText, nameOf, savedBy } from './group-documents';
 import { fileText } from './verify-base';

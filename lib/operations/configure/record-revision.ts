@@ -1,5 +1,5 @@
-import { shell } from '@/lib/commands/quote';
-import { RecordRevisionArgs } from '@/lib/revisions/args';
+import { RecordRevisionArgs } from '@/lib/cluster/revisions/args';
+import { shell } from '@/lib/core/commands/quote';
 import type { Action } from '@/lib/runs/action';
 
 /** Makes a revision the cluster's current one, and marks the nodes that need a restart. */
@@ -15,7 +15,7 @@ export const recordRevision: Action<RecordRevisionArgs> = {
   }),
   async apply(ctx, { revisionId, number, restart }) {
     // Imported here, because actions do not open the database themselves.
-    const { recordApplied } = await import('@/lib/revisions/record');
+    const { recordApplied } = await import('@/lib/cluster/revisions/record');
     const notes = await recordApplied(revisionId, restart);
     for (const note of notes) ctx.log(note, 'err');
     ctx.log({ en: `revision ${number} is stored`, zh: `修订 ${number} 已保存` });

@@ -1,9 +1,9 @@
-import { sources } from '@/lib/clusters/sources';
-import { shell } from '@/lib/commands/quote';
-import { loadClusterNodesConfigs } from '@/lib/dolphindb/cluster-config';
-import { isDdbError } from '@/lib/dolphindb/errors';
-import { ControllersArgs } from '@/lib/installations/args';
-import { onNode } from '@/lib/installations/sessions/login-session';
+import { ControllersArgs } from '@/lib/cluster/installations/args';
+import { onNode } from '@/lib/cluster/installations/sessions/login-session';
+import { sources } from '@/lib/cluster/records/sources';
+import { shell } from '@/lib/core/commands/quote';
+import { loadClusterNodesConfigs } from '@/lib/protocols/dolphindb/cluster-config';
+import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import type { Action } from '@/lib/runs/action';
 
 const ASK_MS = 10_000;

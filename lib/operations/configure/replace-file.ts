@@ -1,10 +1,10 @@
 import { dirname } from 'node:path/posix';
-import { quote } from '@/lib/commands/quote';
-import { writeConfigText } from '@/lib/installations/config-text';
-import { CHECK_MS, hostAction } from '@/lib/installations/remote';
+import { writeConfigText } from '@/lib/cluster/installations/config-text';
+import { CHECK_MS, hostAction } from '@/lib/cluster/installations/remote';
+import { quote } from '@/lib/core/commands/quote';
+import { sha256 } from '@/lib/core/sha256';
 import { readText } from '@/lib/operations/on-host';
 import type { HostContext } from '@/lib/runs/action';
-import { sha256 } from '@/lib/sha256';
 import { ReplaceFileArgs } from './args';
 import { editConflict } from './edit-conflict';
 

@@ -1,11 +1,11 @@
 import 'server-only';
-import { resolveCluster } from '@/lib/clusters/resolve-cluster';
-import type { ConfigChange } from '@/lib/config/document';
-import { checkDrift } from '@/lib/revisions/drift';
-import { restoreNote } from '@/lib/revisions/notes';
-import { lastApplied } from '@/lib/revisions/store';
-import { configView } from '@/lib/revisions/view';
-import { type Locale, pick } from '@/lib/text';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { checkDrift } from '@/lib/cluster/revisions/drift';
+import { restoreNote } from '@/lib/cluster/revisions/notes';
+import { lastApplied } from '@/lib/cluster/revisions/store';
+import { configView } from '@/lib/cluster/revisions/view';
+import type { ConfigChange } from '@/lib/core/config/document';
+import { type Locale, pick } from '@/lib/core/text';
 import { noDrift, restoreRefusal } from './drift-refusals';
 
 /** Returns the change that restores the named files (default: all with drift). It has no edits if only the hosts' copies of Raft-owned files are outdated. The note is in the user's language. Throws CONFIG-NO-DRIFT, CONFIG-DRIFT-UNREAD, or CONFIG-DRIFT-NODES if the nodes differ. */

@@ -1,13 +1,13 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import { DdbError } from '@/lib/dolphindb/errors';
-import { onLeader } from '@/lib/installations/sessions/controllers';
+import { onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import type { Text } from '@/lib/core/text';
+import { DdbError } from '@/lib/protocols/dolphindb/errors';
 import type { ActionContext } from '@/lib/runs/action';
 import { nodeOf } from '@/lib/testing/operations/known';
-import type { Text } from '@/lib/text';
 import { saveGroupConfig } from './save-group-config';
 
-vi.mock('@/lib/installations/sessions/controllers', () => ({ onLeader: vi.fn() }));
-vi.mock('@/lib/revisions/known-texts', () => ({ whoWrote: async () => undefined }));
+vi.mock('@/lib/cluster/installations/sessions/controllers', () => ({ onLeader: vi.fn() }));
+vi.mock('@/lib/cluster/revisions/known-texts', () => ({ whoWrote: async () => undefined }));
 
 const BEFORE = ['maxMemSize=8', 'workerNum=4'];
 const WANTED = ['maxMemSize=8', 'workerNum=6'];

@@ -1,8 +1,8 @@
-import { shell } from '@/lib/commands/quote';
-import { isDdbError } from '@/lib/dolphindb/errors';
-import { AppError } from '@/lib/errors';
-import { onLeader } from '@/lib/installations/sessions/controllers';
-import { groupLines } from '@/lib/revisions/documents';
+import { onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { groupLines } from '@/lib/cluster/revisions/documents';
+import { shell } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
+import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { type GroupDocumentArgs, SaveGroupArgs } from './args';
 import { editConflict } from './edit-conflict';

@@ -1,14 +1,16 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import { setSources } from '@/lib/clusters/sources';
-import { DdbError } from '@/lib/dolphindb/errors';
-import { askLeader } from '@/lib/installations/sessions/leader';
-import { onNode } from '@/lib/installations/sessions/login-session';
+import { askLeader } from '@/lib/cluster/installations/sessions/leader';
+import { onNode } from '@/lib/cluster/installations/sessions/login-session';
+import { setSources } from '@/lib/cluster/records/sources';
+import { DdbError } from '@/lib/protocols/dolphindb/errors';
 import type { PreflightContext } from '@/lib/runs/action';
 import { setOnlineAction } from './set-online';
 
-vi.mock('@/lib/installations/sessions/login-session', () => ({ onNode: vi.fn() }));
-vi.mock('@/lib/installations/sessions/leader', () => ({ askLeader: vi.fn() }));
-vi.mock('@/lib/clusters/resolve-cluster', () => ({ resolveCluster: async () => ({ installations: [] }) }));
+vi.mock('@/lib/cluster/installations/sessions/login-session', () => ({ onNode: vi.fn() }));
+vi.mock('@/lib/cluster/installations/sessions/leader', () => ({ askLeader: vi.fn() }));
+vi.mock('@/lib/cluster/records/resolve-cluster', () => ({
+  resolveCluster: async () => ({ installations: [] }),
+}));
 
 let changes: unknown[][];
 let names: string[] | undefined;

@@ -1,14 +1,14 @@
-import { controllersOf } from '@/lib/clusters/layout';
-import { sources } from '@/lib/clusters/sources';
-import { shell } from '@/lib/commands/quote';
-import { isDdbError } from '@/lib/dolphindb/errors';
-import { onlineSetting } from '@/lib/dolphindb/online-settings';
-import type { NodeMetric } from '@/lib/dolphindb/perf';
-import { isAppError } from '@/lib/errors';
-import type { Finding } from '@/lib/finding';
-import { askLeader } from '@/lib/installations/sessions/leader';
-import { onNode } from '@/lib/installations/sessions/login-session';
-import { finding } from '@/lib/make-finding';
+import { askLeader } from '@/lib/cluster/installations/sessions/leader';
+import { onNode } from '@/lib/cluster/installations/sessions/login-session';
+import { controllersOf } from '@/lib/cluster/records/layout';
+import { sources } from '@/lib/cluster/records/sources';
+import { shell } from '@/lib/core/commands/quote';
+import { isAppError } from '@/lib/core/errors';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { isDdbError } from '@/lib/protocols/dolphindb/errors';
+import { onlineSetting } from '@/lib/protocols/dolphindb/online-settings';
+import type { NodeMetric } from '@/lib/protocols/dolphindb/perf';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { SetOnlineArgs } from './args';
 import { changeValue, type OnlineNode, prepareChange, type Setting } from './online-value';
@@ -22,7 +22,7 @@ async function listedValue(
   column: NodeMetric,
 ): Promise<string | undefined> {
   // Imported here, because actions do not open the database themselves.
-  const cluster = await (await import('@/lib/clusters/resolve-cluster')).resolveCluster(clusterId);
+  const cluster = await (await import('@/lib/cluster/records/resolve-cluster')).resolveCluster(clusterId);
   const { leader, nodes } = await askLeader(controllersOf(cluster), LEADER_MS);
   const figure = nodes.find((row) => row.alias === alias && row.online)?.[column];
   return leader && figure ? String(figure) : undefined;

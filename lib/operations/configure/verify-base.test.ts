@@ -1,12 +1,12 @@
 import { expect, test, vi } from 'vitest';
+import { sha256 } from '@/lib/core/sha256';
 import type { ActionContext } from '@/lib/runs/action';
-import { sha256 } from '@/lib/sha256';
 import { nodeOf } from '@/lib/testing/operations/known';
 import { verifyBase } from './verify-base';
 
 const [base, wanted] = ['workerNum=4\n', 'workerNum=6\n'];
 
-vi.mock('@/lib/revisions/known-texts', () => ({
+vi.mock('@/lib/cluster/revisions/known-texts', () => ({
   whoWrote: async () => undefined,
   textByHash: async (_id: string, _key: string, hash: string) =>
     hash === sha256(wanted) ? wanted : undefined,

@@ -1,10 +1,10 @@
-import { shell } from '@/lib/commands/quote';
-import { AppError } from '@/lib/errors';
-import { hostOf } from '@/lib/installations/remote';
-import { onLeader } from '@/lib/installations/sessions/controllers';
+import { hostOf } from '@/lib/cluster/installations/remote';
+import { onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { shell } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
+import { sha256 } from '@/lib/core/sha256';
 import { readText } from '@/lib/operations/on-host';
 import type { Action, ActionContext } from '@/lib/runs/action';
-import { sha256 } from '@/lib/sha256';
 import { type FileArgs, TouchedArgs } from './args';
 import { editConflict } from './edit-conflict';
 import { loadText, nameOf, standingOf } from './group-documents';
@@ -41,7 +41,7 @@ async function verifyFile(ctx: ActionContext, clusterId: string, file: FileArgs)
   const now = await fileText(ctx, file);
   const hash = sha256(now);
   if (hash !== file.baseHash && hash !== file.textHash) {
-    const { textByHash } = await import('@/lib/revisions/known-texts');
+    const { textByHash } = await import('@/lib/cluster/revisions/known-texts');
     // The new content is in this run's pending revision.
     const wanted = await textByHash(clusterId, file.key, file.textHash);
     throw await editConflict(clusterId, file.key, `${file.host}:${file.path}`, now, wanted ?? now);

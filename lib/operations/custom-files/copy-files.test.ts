@@ -10,9 +10,9 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
-import type { ResolvedInstallation } from '@/lib/clusters/layout';
-import type { NodeArgs } from '@/lib/clusters/node';
-import { sha256 } from '@/lib/sha256';
+import type { ResolvedInstallation } from '@/lib/cluster/records/layout';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { sha256 } from '@/lib/core/sha256';
 import { localContext, localHost } from '@/lib/testing/local-host';
 import { dirForTest } from '@/lib/testing/temp-dir';
 import { copyFiles } from './copy-files';

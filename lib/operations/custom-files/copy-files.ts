@@ -1,15 +1,15 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
-import { quote, shell } from '@/lib/commands/quote';
-import { AppError } from '@/lib/errors';
-import { ownPathsOf } from '@/lib/installations/paths';
-import { hostOf } from '@/lib/installations/remote';
-import { isWithin } from '@/lib/installations/sessions/identity';
+import { ownPathsOf } from '@/lib/cluster/installations/paths';
+import { hostOf } from '@/lib/cluster/installations/remote';
+import { isWithin } from '@/lib/cluster/installations/sessions/identity';
+import { quote, shell } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
+import { counted } from '@/lib/core/text';
 import { runLong, succeeds } from '@/lib/operations/on-host';
+import { pipeHostToHost, WORTH_BYTES } from '@/lib/protocols/ssh/host-to-host-copy';
+import { pipe } from '@/lib/protocols/ssh/pipe';
 import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
-import { pipeHostToHost, WORTH_BYTES } from '@/lib/ssh/host-to-host-copy';
-import { pipe } from '@/lib/ssh/pipe';
-import { counted } from '@/lib/text';
 import { type Entry, FileSet, hashFiles, listSet, pathList, pathText, type Remote } from './listing';
 
 export const CopyFilesArgs = z.object({

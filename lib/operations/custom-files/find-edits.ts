@@ -1,9 +1,9 @@
 import 'server-only';
 import { posix } from 'node:path';
-import type { InstalledAt } from '@/lib/clusters/node';
-import { quote, shell } from '@/lib/commands/quote';
-import { ownPathsOf, pathsOf } from '@/lib/installations/paths';
-import { execWhole, linesOf } from '@/lib/installations/remote';
+import { ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
+import { execWhole, linesOf } from '@/lib/cluster/installations/remote';
+import type { InstalledAt } from '@/lib/cluster/records/node';
+import { quote, shell } from '@/lib/core/commands/quote';
 import type { Remote } from './listing';
 import { INIT_SCRIPT } from './merge-edit';
 import { HASHED_BYTES, shippedContent, shippedFiles } from './shipped';

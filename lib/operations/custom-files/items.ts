@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { isWithin } from '@/lib/installations/sessions/identity';
+import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import { type Entry, type FileSet, pathText } from './listing';
 
 /** An item larger than this is data rather than a plugin or a script. */

@@ -13,11 +13,11 @@ import { pipeline } from 'node:stream/promises';
 import { beforeEach, expect, test } from 'vitest';
 // @ts-expect-error yazl has no types
 import yazl from 'yazl';
-import { setSources } from '@/lib/clusters/sources';
+import { setSources } from '@/lib/cluster/records/sources';
+import { sha256 } from '@/lib/core/sha256';
 import { replacePrograms } from '@/lib/operations/upgrade/actions/replace-programs';
 import { restoreBinaries } from '@/lib/operations/upgrade/actions/restore-binaries';
 import { unpackNew } from '@/lib/operations/upgrade/actions/unpack-new';
-import { sha256 } from '@/lib/sha256';
 import { localContext } from '@/lib/testing/local-host';
 import { dirForTest } from '@/lib/testing/temp-dir';
 import { applyEdits, saveEdits } from './keep-edits';

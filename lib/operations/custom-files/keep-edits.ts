@@ -1,11 +1,11 @@
 import { z } from 'zod';
-import { InstalledAt } from '@/lib/clusters/node';
-import { quote, shell } from '@/lib/commands/quote';
-import { AppError } from '@/lib/errors';
-import { inspectDirectory, Marker } from '@/lib/installations/marker';
-import { newPathsOf } from '@/lib/installations/new-programs';
-import { ownPathsOf, pathsOf } from '@/lib/installations/paths';
-import { briefly, hostAction, linesOf } from '@/lib/installations/remote';
+import { inspectDirectory, Marker } from '@/lib/cluster/installations/marker';
+import { newPathsOf } from '@/lib/cluster/installations/new-programs';
+import { ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
+import { briefly, hostAction, linesOf } from '@/lib/cluster/installations/remote';
+import { InstalledAt } from '@/lib/cluster/records/node';
+import { quote, shell } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
 import { run, runLong, tryLong } from '@/lib/operations/on-host';
 import type { HostContext } from '@/lib/runs/action';
 import { type Edits, findEdits } from './find-edits';

@@ -1,7 +1,7 @@
-import type { InstalledAt } from '@/lib/clusters/node';
-import { shell } from '@/lib/commands/quote';
-import { newPathsOf } from '@/lib/installations/new-programs';
-import { pathsOf } from '@/lib/installations/paths';
+import { newPathsOf } from '@/lib/cluster/installations/new-programs';
+import { pathsOf } from '@/lib/cluster/installations/paths';
+import type { InstalledAt } from '@/lib/cluster/records/node';
+import { shell } from '@/lib/core/commands/quote';
 
 /** An upgrade writes into every linked directory that the package has, but a backup follows only some. These commands cover that gap. */
 

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { quote } from '@/lib/commands/quote';
-import { execWhole } from '@/lib/installations/remote';
-import type { ExecOptions, HostConnection } from '@/lib/ssh/types';
+import { execWhole } from '@/lib/cluster/installations/remote';
+import { quote } from '@/lib/core/commands/quote';
+import type { ExecOptions, HostConnection } from '@/lib/protocols/ssh/types';
 
 const Path = z.string().startsWith('/');
 

@@ -1,12 +1,12 @@
 import { posix } from 'node:path';
-import type { ResolvedInstallation } from '@/lib/clusters/layout';
-import type { NodeArgs } from '@/lib/clusters/node';
-import { parameter } from '@/lib/config/catalogue';
-import { entriesOf, parseCfg } from '@/lib/config/cfg';
-import { writtenBy } from '@/lib/config/data-directories';
-import { expandForNode } from '@/lib/config/expand';
-import { isSecret } from '@/lib/config/secret-values';
-import { pathsOf } from '@/lib/installations/paths';
+import { pathsOf } from '@/lib/cluster/installations/paths';
+import type { ResolvedInstallation } from '@/lib/cluster/records/layout';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { parameter } from '@/lib/core/config/catalogue';
+import { entriesOf, parseCfg } from '@/lib/core/config/cfg';
+import { writtenBy } from '@/lib/core/config/data-directories';
+import { expandForNode } from '@/lib/core/config/expand';
+import { isSecret } from '@/lib/core/config/secret-values';
 
 export interface Setting {
   name: string;

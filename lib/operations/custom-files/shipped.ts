@@ -1,8 +1,8 @@
 import 'server-only';
-import { sources } from '@/lib/clusters/sources';
-import { withZip } from '@/lib/packages/zip-entries';
-import { sha256 } from '@/lib/sha256';
-import { singleton } from '@/lib/singleton';
+import { sources } from '@/lib/cluster/records/sources';
+import { sha256 } from '@/lib/core/sha256';
+import { singleton } from '@/lib/core/singleton';
+import { withZip } from '@/lib/inventory/packages/zip-entries';
 
 /** Larger files are compared by size in a review; a run compares every hash. */
 export const HASHED_BYTES = 1024 * 1024;

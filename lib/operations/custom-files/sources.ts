@@ -1,11 +1,11 @@
 import { posix } from 'node:path';
-import { nodesIn, type ResolvedInstallation } from '@/lib/clusters/layout';
-import type { NodeArgs } from '@/lib/clusters/node';
-import { YES } from '@/lib/config/same-value';
-import { fileOf, pathsOf } from '@/lib/installations/paths';
-import { isWithin } from '@/lib/installations/sessions/identity';
-import { type BackupPaths, clusterCfgOf, keptBy } from '@/lib/operations/backup/items';
-import { isWorker } from '@/lib/topology/nodes';
+import { fileOf, pathsOf } from '@/lib/cluster/installations/paths';
+import { isWithin } from '@/lib/cluster/installations/sessions/identity';
+import { nodesIn, type ResolvedInstallation } from '@/lib/cluster/records/layout';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { YES } from '@/lib/core/config/same-value';
+import { isWorker } from '@/lib/core/topology/nodes';
+import { type BackupPaths, clusterCfgOf, keptBy } from '@/lib/operations/metadata-backup/items';
 import { type NamedPath, namedPaths, searchPath, settingsOf } from './named';
 
 /** A cluster's installations and its configuration files. */

@@ -1,10 +1,10 @@
 import 'server-only';
 import { posix } from 'node:path';
-import type { ResolvedInstallation } from '@/lib/clusters/layout';
-import { quote } from '@/lib/commands/quote';
-import { pathsOf } from '@/lib/installations/paths';
-import { isNoRoot } from '@/lib/installations/remote';
-import { isWithin } from '@/lib/installations/sessions/identity';
+import { pathsOf } from '@/lib/cluster/installations/paths';
+import { isNoRoot } from '@/lib/cluster/installations/remote';
+import { isWithin } from '@/lib/cluster/installations/sessions/identity';
+import type { ResolvedInstallation } from '@/lib/cluster/records/layout';
+import { quote } from '@/lib/core/commands/quote';
 import { type CopyFilesArgs, destinationOf, isProtected, replaces, writableTest } from './copy-files';
 import { ITEM_BYTES, type Item, isForeign, itemsOf } from './items';
 import { type Entry, type FileSet, hashFiles, listSet, pathText, type Remote } from './listing';

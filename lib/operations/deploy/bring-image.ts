@@ -1,14 +1,14 @@
-import { sources } from '@/lib/clusters/sources';
-import { quote, shell } from '@/lib/commands/quote';
-import { AppError } from '@/lib/errors';
-import { ImageArgs } from '@/lib/installations/args';
-import { claim } from '@/lib/installations/claim';
-import { imageIdOf } from '@/lib/installations/image';
-import { ownPathsOf } from '@/lib/installations/paths';
-import { CHECK_MS, hostAction } from '@/lib/installations/remote';
+import { ImageArgs } from '@/lib/cluster/installations/args';
+import { claim } from '@/lib/cluster/installations/claim';
+import { imageIdOf } from '@/lib/cluster/installations/image';
+import { ownPathsOf } from '@/lib/cluster/installations/paths';
+import { CHECK_MS, hostAction } from '@/lib/cluster/installations/remote';
+import { sources } from '@/lib/cluster/records/sources';
+import { quote, shell } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
+import type { Text } from '@/lib/core/text';
 import { ownMarkerIn, readText } from '@/lib/operations/on-host';
 import type { HostContext } from '@/lib/runs/action';
-import type { Text } from '@/lib/text';
 
 async function areClaimed(ctx: HostContext, args: ImageArgs): Promise<boolean> {
   const markers = [];

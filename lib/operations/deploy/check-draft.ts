@@ -1,16 +1,16 @@
 import 'server-only';
-import { lintContext, lintSpec } from '@/lib/clusters/lint-draft';
-import { expandForNode } from '@/lib/config/expand';
-import type { Finding } from '@/lib/finding';
-import { advice, adviceAfter, type Suggestion } from '@/lib/lint/advice';
-import type { Text } from '@/lib/text';
-import { specProblems } from '@/lib/topology/check';
-import { type Claims, claimsOn } from '@/lib/topology/claims';
-import { projectsOn } from '@/lib/topology/compose';
-import { layoutsFor } from '@/lib/topology/layouts';
-import { isWorker } from '@/lib/topology/nodes';
-import { installationsOf } from '@/lib/topology/render';
-import type { ClusterSpec } from '@/lib/topology/spec';
+import { lintContext, lintSpec } from '@/lib/cluster/records/lint-draft';
+import { expandForNode } from '@/lib/core/config/expand';
+import type { Finding } from '@/lib/core/finding';
+import { advice, adviceAfter, type Suggestion } from '@/lib/core/lint/advice';
+import type { Text } from '@/lib/core/text';
+import { specProblems } from '@/lib/core/topology/check';
+import { type Claims, claimsOn } from '@/lib/core/topology/claims';
+import { projectsOn } from '@/lib/core/topology/compose';
+import { layoutsFor } from '@/lib/core/topology/layouts';
+import { isWorker } from '@/lib/core/topology/nodes';
+import { installationsOf } from '@/lib/core/topology/render';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
 
 export interface RenderedFile {
   host: string;

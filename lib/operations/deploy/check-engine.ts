@@ -1,11 +1,11 @@
 import { z } from 'zod';
-import { forbids } from '@/lib/finding';
-import { engineCommand, engineFindings, parseEngine } from '@/lib/hosts/probe/engine';
-import { hostOf } from '@/lib/installations/remote';
+import { hostOf } from '@/lib/cluster/installations/remote';
+import { forbids } from '@/lib/core/finding';
+import type { Text } from '@/lib/core/text';
+import { engineCommand, engineFindings, parseEngine } from '@/lib/inventory/hosts/probe/engine';
 import { readOnlyStep, run } from '@/lib/operations/on-host';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { inOneLine } from '@/lib/runs/log-words';
-import type { Text } from '@/lib/text';
 import { refusal } from '../operation';
 
 async function inspect(ctx: ActionContext): Promise<Text> {

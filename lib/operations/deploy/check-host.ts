@@ -1,7 +1,5 @@
-import type { InstalledAt } from '@/lib/clusters/node';
-import { shell } from '@/lib/commands/quote';
-import { CheckHostArgs } from '@/lib/installations/args';
-import { occupied } from '@/lib/installations/claim';
+import { CheckHostArgs } from '@/lib/cluster/installations/args';
+import { occupied } from '@/lib/cluster/installations/claim';
 import {
   clockWrong,
   portTaken,
@@ -9,16 +7,18 @@ import {
   spaceMissing,
   toolsMissing,
   wrongArchitecture,
-} from '@/lib/installations/host-facts';
-import { isUnpacked, type Marker } from '@/lib/installations/marker';
-import { ownPathsOf } from '@/lib/installations/paths';
-import { portOwners, processesOf, usersOfBinary } from '@/lib/installations/process/processes';
-import { hostOf } from '@/lib/installations/remote';
-import { otherPackage, replaceable } from '@/lib/installations/replace';
+} from '@/lib/cluster/installations/host-facts';
+import { isUnpacked, type Marker } from '@/lib/cluster/installations/marker';
+import { ownPathsOf } from '@/lib/cluster/installations/paths';
+import { portOwners, processesOf, usersOfBinary } from '@/lib/cluster/installations/process/processes';
+import { hostOf } from '@/lib/cluster/installations/remote';
+import { otherPackage, replaceable } from '@/lib/cluster/installations/replace';
+import type { InstalledAt } from '@/lib/cluster/records/node';
+import { shell } from '@/lib/core/commands/quote';
+import type { Text } from '@/lib/core/text';
 import { ownMarkerIn } from '@/lib/operations/on-host';
 import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
 import { inOneLine } from '@/lib/runs/log-words';
-import type { Text } from '@/lib/text';
 
 const CLOCK_NOTE_MS = 1000;
 const CLOCK_LIMIT_MS = 60_000;

@@ -1,9 +1,9 @@
-import { shell } from '@/lib/commands/quote';
-import { AppError } from '@/lib/errors';
-import { ComparePackagesArgs } from '@/lib/installations/args';
-import { hashOf } from '@/lib/installations/hash';
-import { packagePresent } from '@/lib/installations/package-on-host';
-import { hostOf } from '@/lib/installations/remote';
+import { ComparePackagesArgs } from '@/lib/cluster/installations/args';
+import { hashOf } from '@/lib/cluster/installations/hash';
+import { packagePresent } from '@/lib/cluster/installations/package-on-host';
+import { hostOf } from '@/lib/cluster/installations/remote';
+import { shell } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
 import type { Action } from '@/lib/runs/action';
 import { downloadPackage } from './download-package';
 

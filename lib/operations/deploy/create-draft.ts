@@ -1,18 +1,18 @@
 import 'server-only';
-import { type Actor, about, writeAudit } from '@/lib/audit/write';
-import { typedPassword } from '@/lib/clusters/console-account';
-import { FIRST_ACCOUNT } from '@/lib/clusters/password';
-import { readClaims } from '@/lib/clusters/read-claims';
-import { storeLayout } from '@/lib/clusters/resolve-cluster';
-import { CreateDraftInput } from '@/lib/clusters/schemas';
-import { db } from '@/lib/db/client';
-import { AppError } from '@/lib/errors';
-import { EVERYWHERE } from '@/lib/hosts/address-range';
-import { lintFacts } from '@/lib/hosts/lint-facts';
-import { forNodes } from '@/lib/hosts/node-address';
-import { advice, following } from '@/lib/lint/advice';
-import { freeDirectory, onFreePorts } from '@/lib/topology/claims';
-import { defaultHaSpec } from '@/lib/topology/defaults';
+import { typedPassword } from '@/lib/cluster/records/console-account';
+import { FIRST_ACCOUNT } from '@/lib/cluster/records/password';
+import { readClaims } from '@/lib/cluster/records/read-claims';
+import { storeLayout } from '@/lib/cluster/records/resolve-cluster';
+import { CreateDraftInput } from '@/lib/cluster/records/schemas';
+import { AppError } from '@/lib/core/errors';
+import { advice, following } from '@/lib/core/lint/advice';
+import { freeDirectory, onFreePorts } from '@/lib/core/topology/claims';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { EVERYWHERE } from '@/lib/inventory/hosts/address-range';
+import { lintFacts } from '@/lib/inventory/hosts/lint-facts';
+import { forNodes } from '@/lib/inventory/hosts/node-address';
+import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
 
 /** Returns the error for a name that another cluster already uses. */
 export function nameTaken(name: string): AppError {

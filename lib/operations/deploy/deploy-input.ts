@@ -1,7 +1,7 @@
-import type { ResolvedInstallation } from '@/lib/clusters/layout';
-import type { ConfigDocument } from '@/lib/config/document';
-import type { PlannedPackage } from '@/lib/packages/to-plan-package';
-import type { ClusterSpec } from '@/lib/topology/spec';
+import type { ResolvedInstallation } from '@/lib/cluster/records/layout';
+import type { ConfigDocument } from '@/lib/core/config/document';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
+import type { PlannedPackage } from '@/lib/inventory/packages/to-plan-package';
 
 /** Everything that determines a deployment. It has no secrets, and the same input always gives the same plan. */
 export interface DeployInput {

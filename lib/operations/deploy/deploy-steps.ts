@@ -1,3 +1,5 @@
+import * as Args from '@/lib/cluster/installations/args';
+import { ownPathsOf } from '@/lib/cluster/installations/paths';
 import {
   agentsOf,
   type ClusterContext,
@@ -5,14 +7,12 @@ import {
   ledOf,
   nodesIn,
   type ResolvedInstallation,
-} from '@/lib/clusters/layout';
-import { installedAt } from '@/lib/clusters/node';
-import type { ConfigDocument } from '@/lib/config/document';
-import * as Args from '@/lib/installations/args';
-import { ownPathsOf } from '@/lib/installations/paths';
+} from '@/lib/cluster/records/layout';
+import { installedAt } from '@/lib/cluster/records/node';
+import type { ConfigDocument } from '@/lib/core/config/document';
+import { composeProject } from '@/lib/core/topology/compose';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
 import { clusterStep, MINUTE, stage, stepOn } from '@/lib/runs/steps';
-import { composeProject } from '@/lib/topology/compose';
 import type { DeployInput } from './deploy-input';
 
 /** The speed assumed for transfer deadlines. It is slower than any network that a cluster should use. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { clusterPerf } from '@/lib/dolphindb/perf';
-import { openSession } from '@/lib/dolphindb/session';
+import { clusterPerf } from '@/lib/protocols/dolphindb/perf';
+import { openSession } from '@/lib/protocols/dolphindb/session';
 import { planDeploy } from '@/lib/testing/case';
 import { runPlan } from '@/lib/testing/run-plan';
 import { addresses, deployInput, sandboxHosts } from '@/lib/testing/sandbox';

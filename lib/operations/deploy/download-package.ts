@@ -1,10 +1,10 @@
-import { quote, shell } from '@/lib/commands/quote';
-import { AppError } from '@/lib/errors';
-import { DownloadArgs } from '@/lib/installations/args';
-import { claim } from '@/lib/installations/claim';
-import { hashOf } from '@/lib/installations/hash';
-import { packagePresent } from '@/lib/installations/package-on-host';
-import { hostAction } from '@/lib/installations/remote';
+import { DownloadArgs } from '@/lib/cluster/installations/args';
+import { claim } from '@/lib/cluster/installations/claim';
+import { hashOf } from '@/lib/cluster/installations/hash';
+import { packagePresent } from '@/lib/cluster/installations/package-on-host';
+import { hostAction } from '@/lib/cluster/installations/remote';
+import { quote, shell } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
 import { run } from '@/lib/operations/on-host';
 import type { HostContext } from '@/lib/runs/action';
 

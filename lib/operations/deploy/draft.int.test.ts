@@ -1,9 +1,9 @@
 import { beforeAll, expect, test } from 'vitest';
-import { getCluster } from '@/lib/clusters/queries';
-import { resolveCluster } from '@/lib/clusters/resolve-cluster';
-import { db } from '@/lib/db/client';
-import { forbids } from '@/lib/finding';
-import { registerDownload, registerImage } from '@/lib/packages/packages';
+import { getCluster } from '@/lib/cluster/records/queries';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { forbids } from '@/lib/core/finding';
+import { registerDownload, registerImage } from '@/lib/inventory/packages/packages';
+import { db } from '@/lib/platform/db/client';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { createDraft } from './create-draft';
 import { deploy } from './operation';

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { db } from '@/lib/db/client';
-import { inspectHost } from '@/lib/hosts/check-hosts';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { inspectHost } from '@/lib/inventory/hosts/check-hosts';
+import { db } from '@/lib/platform/db/client';
 import { afterTest } from '@/lib/testing/faults';
 import { addresses } from '@/lib/testing/sandbox';
 import { onHost, sandboxTarget, until } from '@/lib/testing/ssh/sandbox';
 import { deployCluster, withWorld } from '@/lib/testing/world';
-import { defaultHaSpec } from '@/lib/topology/defaults';
 
 const [address = ''] = addresses;
 const CHANGED = 'etc/ssh/sshd_config etc/pam.d/sshd etc/environment etc/systemd/logind.conf';

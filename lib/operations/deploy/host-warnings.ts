@@ -1,7 +1,7 @@
-import type { Finding } from '@/lib/finding';
-import { groupBy } from '@/lib/group-by';
-import { HostFacts } from '@/lib/hosts/probe/facts-schema';
-import { preChecks } from '@/lib/hosts/probe/pre-checks';
+import type { Finding } from '@/lib/core/finding';
+import { groupBy } from '@/lib/core/group-by';
+import { HostFacts } from '@/lib/inventory/hosts/probe/facts-schema';
+import { preChecks } from '@/lib/inventory/hosts/probe/pre-checks';
 
 const HOSTS_NAMED = 5;
 

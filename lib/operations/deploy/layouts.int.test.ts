@@ -2,12 +2,12 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
-import { explainLogs } from '@/lib/cli/explain-logs';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { explainLogs } from '@/lib/entry/cli/explain-logs';
 import { planDeploy, planStart, planStop } from '@/lib/testing/case';
 import { runPlan } from '@/lib/testing/run-plan';
 import { addresses, deployInput, emptyHosts, sandboxHosts } from '@/lib/testing/sandbox';
 import { onHost } from '@/lib/testing/ssh/sandbox';
-import { defaultHaSpec } from '@/lib/topology/defaults';
 
 const connect = sandboxHosts(1);
 const [address = ''] = addresses;

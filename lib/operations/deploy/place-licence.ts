@@ -1,11 +1,11 @@
 import { dirname } from 'node:path/posix';
-import { licenceBytes } from '@/lib/clusters/licence-bytes';
-import { shell } from '@/lib/commands/quote';
-import { LicenceArgs } from '@/lib/installations/args';
-import { hashOf } from '@/lib/installations/hash';
-import { clearForWriting } from '@/lib/installations/leftovers';
-import { pathsOf } from '@/lib/installations/paths';
-import { CHECK_MS, hostAction } from '@/lib/installations/remote';
+import { LicenceArgs } from '@/lib/cluster/installations/args';
+import { hashOf } from '@/lib/cluster/installations/hash';
+import { clearForWriting } from '@/lib/cluster/installations/leftovers';
+import { pathsOf } from '@/lib/cluster/installations/paths';
+import { CHECK_MS, hostAction } from '@/lib/cluster/installations/remote';
+import { licenceBytes } from '@/lib/cluster/records/licence-bytes';
+import { shell } from '@/lib/core/commands/quote';
 
 /** Replaces the package's community licence with the cluster's licence. */
 export const placeLicence = hostAction<LicenceArgs>({

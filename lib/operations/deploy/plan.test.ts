@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import type { ConfigArgs, LedNodesArgs } from '@/lib/installations/args';
-import { allActions } from '@/lib/operations';
+import type { ConfigArgs, LedNodesArgs } from '@/lib/cluster/installations/args';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { allActions } from '@/lib/registry/actions';
 import { caseOf, planDeploy } from '@/lib/testing/case';
 import { hosts } from '@/lib/testing/hosts';
 import { inContainers, knownCluster, pulledImage, zipOf } from '@/lib/testing/operations/known';
-import { defaultHaSpec } from '@/lib/topology/defaults';
 import { decide } from '../operation';
 import { deploy } from './operation';
 import type { DeployInput } from './plan';

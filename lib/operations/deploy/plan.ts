@@ -1,10 +1,10 @@
-import type { ResolvedInstallation } from '@/lib/clusters/layout';
-import { AppError } from '@/lib/errors';
-import type { PackageArgs } from '@/lib/installations/args';
-import { startStages } from '@/lib/rollout/start-stages';
+import type { PackageArgs } from '@/lib/cluster/installations/args';
+import type { ResolvedInstallation } from '@/lib/cluster/records/layout';
+import { startStages } from '@/lib/cluster/rollout/start-stages';
+import { AppError } from '@/lib/core/errors';
+import { WORTH_BYTES } from '@/lib/protocols/ssh/host-to-host-copy';
 import type { PlanStage } from '@/lib/runs/plan';
 import { clusterStage, MINUTE, stage, stageOf } from '@/lib/runs/steps';
-import { WORTH_BYTES } from '@/lib/ssh/host-to-host-copy';
 import type { DeployInput } from './deploy-input';
 import {
   checkHostStep,

@@ -1,14 +1,14 @@
 import 'server-only';
-import { type Actor, about, writeAudit } from '@/lib/audit/write';
-import { db } from '@/lib/db/client';
-import { findingOf } from '@/lib/errors';
-import type { Finding } from '@/lib/finding';
-import { checkBetweenHosts } from '@/lib/hosts/check-connectivity';
-import { fixHost, inspectHost } from '@/lib/hosts/check-hosts';
-import { forNodes } from '@/lib/hosts/node-address';
-import type { PlannedUse } from '@/lib/hosts/probe/pre-checks';
-import { nodesOn } from '@/lib/topology/nodes';
-import { ClusterSpec } from '@/lib/topology/spec';
+import { findingOf } from '@/lib/core/errors';
+import type { Finding } from '@/lib/core/finding';
+import { nodesOn } from '@/lib/core/topology/nodes';
+import { ClusterSpec } from '@/lib/core/topology/spec';
+import { checkBetweenHosts } from '@/lib/inventory/hosts/check-connectivity';
+import { fixHost, inspectHost } from '@/lib/inventory/hosts/check-hosts';
+import { forNodes } from '@/lib/inventory/hosts/node-address';
+import type { PlannedUse } from '@/lib/inventory/hosts/probe/pre-checks';
+import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
 
 export interface PreCheckReport {
   findings: Finding[];

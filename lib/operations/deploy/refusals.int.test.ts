@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { planDeploy } from '@/lib/testing/case';
 import { takePort } from '@/lib/testing/faults';
 import { type Outcome, runPlan } from '@/lib/testing/run-plan';

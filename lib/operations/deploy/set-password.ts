@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { Action } from '@/lib/runs/action';
 
 /** Imported when a step runs, because actions do not open the database themselves. */
-const account = () => import('@/lib/installations/sessions/renew-account');
+const account = () => import('@/lib/cluster/installations/sessions/renew-account');
 
 /** Replaces a new cluster's default password with the one that was encrypted when the run started. Plans never contain it. */
 export const setPassword: Action<object> = {

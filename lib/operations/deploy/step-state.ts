@@ -1,7 +1,7 @@
 import 'server-only';
-import { resolveCluster } from '@/lib/clusters/resolve-cluster';
-import { ClusterProgress } from '@/lib/clusters/schemas';
-import { db } from '@/lib/db/client';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { ClusterProgress } from '@/lib/cluster/records/schemas';
+import { db } from '@/lib/platform/db/client';
 import type { Plan, PlanStage, PlanStep } from '@/lib/runs/plan';
 import { deploy } from './operation';
 import { type WizardSlug, wizardSteps } from './wizard-steps';

@@ -1,13 +1,13 @@
 import { expect, test, vi } from 'vitest';
-import { typedPassword } from '@/lib/clusters/console-account';
-import { db } from '@/lib/db/client';
-import { AppError } from '@/lib/errors';
-import { testClusterAccount } from '@/lib/installations/sessions/fix-login';
+import { testClusterAccount } from '@/lib/cluster/installations/sessions/fix-login';
+import { typedPassword } from '@/lib/cluster/records/console-account';
+import { AppError } from '@/lib/core/errors';
+import { db } from '@/lib/platform/db/client';
 import { outcome } from '@/lib/testing/outcome';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { testNewAccount } from './test-account';
 
-vi.mock('@/lib/installations/sessions/fix-login', () => ({ testClusterAccount: vi.fn() }));
+vi.mock('@/lib/cluster/installations/sessions/fix-login', () => ({ testClusterAccount: vi.fn() }));
 withDatabase();
 
 test.each([

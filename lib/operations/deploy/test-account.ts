@@ -1,12 +1,12 @@
 import 'server-only';
-import type { Actor } from '@/lib/audit/write';
-import { consoleAccount, hasPublishedPassword } from '@/lib/clusters/console-account';
-import { rejectedLogins } from '@/lib/clusters/rejected-logins';
-import type { UpdateDraftInput } from '@/lib/clusters/schemas';
-import { db } from '@/lib/db/client';
-import { AppError, toAppError } from '@/lib/errors';
-import { testClusterAccount } from '@/lib/installations/sessions/fix-login';
-import type { Text } from '@/lib/text';
+import { testClusterAccount } from '@/lib/cluster/installations/sessions/fix-login';
+import { consoleAccount, hasPublishedPassword } from '@/lib/cluster/records/console-account';
+import { rejectedLogins } from '@/lib/cluster/records/rejected-logins';
+import type { UpdateDraftInput } from '@/lib/cluster/records/schemas';
+import { AppError, toAppError } from '@/lib/core/errors';
+import type { Text } from '@/lib/core/text';
+import type { Actor } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
 
 const REJECTED = ['DDB-AUTH', 'DDB-NO-PRIVILEGE'];
 

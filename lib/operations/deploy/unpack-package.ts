@@ -1,12 +1,12 @@
-import { quote, shell } from '@/lib/commands/quote';
-import { AppError } from '@/lib/errors';
-import { UnpackArgs } from '@/lib/installations/args';
-import { claim } from '@/lib/installations/claim';
-import { hashesOf, hashOf } from '@/lib/installations/hash';
-import { isUnpacked, type Marker, writeMarker } from '@/lib/installations/marker';
-import { ownPathsOf, pathsOf } from '@/lib/installations/paths';
-import { hostAction } from '@/lib/installations/remote';
-import { otherPackage, replaceable } from '@/lib/installations/replace';
+import { UnpackArgs } from '@/lib/cluster/installations/args';
+import { claim } from '@/lib/cluster/installations/claim';
+import { hashesOf, hashOf } from '@/lib/cluster/installations/hash';
+import { isUnpacked, type Marker, writeMarker } from '@/lib/cluster/installations/marker';
+import { ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
+import { hostAction } from '@/lib/cluster/installations/remote';
+import { otherPackage, replaceable } from '@/lib/cluster/installations/replace';
+import { quote, shell } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
 import { ownMarkerIn, run, succeeds, tryLong } from '@/lib/operations/on-host';
 import type { HostContext } from '@/lib/runs/action';
 

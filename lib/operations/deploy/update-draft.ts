@@ -1,21 +1,21 @@
 import 'server-only';
 import { dequal } from 'dequal/lite';
-import { type Actor, about, writeAudit } from '@/lib/audit/write';
-import { addressesAfter, typedPassword } from '@/lib/clusters/console-account';
-import { readClaims } from '@/lib/clusters/read-claims';
-import { storeLayout } from '@/lib/clusters/resolve-cluster';
-import { UpdateDraftInput } from '@/lib/clusters/schemas';
-import { db, type Tx } from '@/lib/db/client';
-import type { Cluster } from '@/lib/db/generated/client';
-import { AppError } from '@/lib/errors';
-import { withAddresses } from '@/lib/hosts/address-range';
-import { lintFacts } from '@/lib/hosts/lint-facts';
-import { forNodes } from '@/lib/hosts/node-address';
-import type { Licence } from '@/lib/licences/parse';
-import { advice, following, type Suggestion, valueNow } from '@/lib/lint/advice';
+import { addressesAfter, typedPassword } from '@/lib/cluster/records/console-account';
+import { readClaims } from '@/lib/cluster/records/read-claims';
+import { storeLayout } from '@/lib/cluster/records/resolve-cluster';
+import { UpdateDraftInput } from '@/lib/cluster/records/schemas';
+import { AppError } from '@/lib/core/errors';
+import { advice, following, type Suggestion, valueNow } from '@/lib/core/lint/advice';
+import { refreshSpecHosts } from '@/lib/core/topology/change-hosts';
+import { ClusterSpec } from '@/lib/core/topology/spec';
+import { withAddresses } from '@/lib/inventory/hosts/address-range';
+import { lintFacts } from '@/lib/inventory/hosts/lint-facts';
+import { forNodes } from '@/lib/inventory/hosts/node-address';
+import type { Licence } from '@/lib/inventory/licences/parse';
+import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
+import { db, type Tx } from '@/lib/platform/db/client';
+import type { Cluster } from '@/lib/platform/db/generated/client';
 import { activeStatuses } from '@/lib/runs/transitions';
-import { refreshSpecHosts } from '@/lib/topology/change-hosts';
-import { ClusterSpec } from '@/lib/topology/spec';
 import { testNewAccount } from './test-account';
 
 const stale = () =>

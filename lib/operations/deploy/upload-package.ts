@@ -1,15 +1,15 @@
-import { sources } from '@/lib/clusters/sources';
-import { receiveUpload } from '@/lib/commands/files';
-import { shell } from '@/lib/commands/quote';
-import { AppError } from '@/lib/errors';
-import { PackageOnHostArgs } from '@/lib/installations/args';
-import { claim } from '@/lib/installations/claim';
-import { hashOf } from '@/lib/installations/hash';
-import { packagePresent } from '@/lib/installations/package-on-host';
-import { hostAction, hostOf } from '@/lib/installations/remote';
+import { PackageOnHostArgs } from '@/lib/cluster/installations/args';
+import { claim } from '@/lib/cluster/installations/claim';
+import { hashOf } from '@/lib/cluster/installations/hash';
+import { packagePresent } from '@/lib/cluster/installations/package-on-host';
+import { hostAction, hostOf } from '@/lib/cluster/installations/remote';
+import { sources } from '@/lib/cluster/records/sources';
+import { receiveUpload } from '@/lib/core/commands/files';
+import { shell } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
+import { temporaryName } from '@/lib/protocols/ssh/files';
+import { pipeHostToHost } from '@/lib/protocols/ssh/host-to-host-copy';
 import type { HostContext } from '@/lib/runs/action';
-import { temporaryName } from '@/lib/ssh/files';
-import { pipeHostToHost } from '@/lib/ssh/host-to-host-copy';
 
 function changedPackage(fileName: string, expected: string, seen: string): AppError {
   return new AppError('DEPLOY-PACKAGE-CHANGED', {

@@ -1,15 +1,15 @@
-import { shell } from '@/lib/commands/quote';
-import type { LeaderView } from '@/lib/dolphindb/leader';
-import { loadedLicence } from '@/lib/dolphindb/licence';
-import { AppError } from '@/lib/errors';
-import { VerifyArgs } from '@/lib/installations/args';
-import { hashOf } from '@/lib/installations/hash';
-import { pathsOf } from '@/lib/installations/paths';
-import { hostOf } from '@/lib/installations/remote';
-import { askControllers, ControllerGuard, onLeader } from '@/lib/installations/sessions/controllers';
-import { requireVersion } from '@/lib/installations/sessions/version';
-import { patienceOf, poll } from '@/lib/installations/wait';
-import { offline } from '@/lib/rollout/await-agents';
+import { VerifyArgs } from '@/lib/cluster/installations/args';
+import { hashOf } from '@/lib/cluster/installations/hash';
+import { pathsOf } from '@/lib/cluster/installations/paths';
+import { hostOf } from '@/lib/cluster/installations/remote';
+import { askControllers, ControllerGuard, onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { requireVersion } from '@/lib/cluster/installations/sessions/version';
+import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import { offline } from '@/lib/cluster/rollout/await-agents';
+import { shell } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
+import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
+import { loadedLicence } from '@/lib/protocols/dolphindb/licence';
 import type { Action, ActionContext } from '@/lib/runs/action';
 
 /**

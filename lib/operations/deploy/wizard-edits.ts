@@ -1,5 +1,5 @@
 import { dequal } from 'dequal/lite';
-import type { ClusterSpec } from '@/lib/topology/spec';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
 
 /** The choices of the wizard's first step. */
 export interface DownloadChoice {

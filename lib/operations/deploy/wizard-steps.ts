@@ -1,4 +1,4 @@
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
 
 export type WizardSlug = 'download' | 'licence' | 'configuration' | 'start' | 'database' | 'query';
 

@@ -1,9 +1,9 @@
-import { quote, shell } from '@/lib/commands/quote';
-import { AppError } from '@/lib/errors';
-import { ConfigArgs } from '@/lib/installations/args';
-import { differing, plannedFiles, writeFiles } from '@/lib/installations/config-files';
-import { fileOf, pathsOf } from '@/lib/installations/paths';
-import { hostAction } from '@/lib/installations/remote';
+import { ConfigArgs } from '@/lib/cluster/installations/args';
+import { differing, plannedFiles, writeFiles } from '@/lib/cluster/installations/config-files';
+import { fileOf, pathsOf } from '@/lib/cluster/installations/paths';
+import { hostAction } from '@/lib/cluster/installations/remote';
+import { quote, shell } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
 import { readText, succeeds } from '@/lib/operations/on-host';
 import type { HostContext } from '@/lib/runs/action';
 

@@ -1,9 +1,9 @@
-import type { LaunchCommands } from '@/lib/clusters/launch-decision';
-import type { NodeArgs } from '@/lib/clusters/node';
-import { hideSecrets } from '@/lib/config/secret-values';
-import type { Finding } from '@/lib/finding';
-import { about } from '@/lib/installations/launch/about';
-import { finding } from '@/lib/make-finding';
+import { about } from '@/lib/cluster/installations/launch/about';
+import type { LaunchCommands } from '@/lib/cluster/records/launch-decision';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { hideSecrets } from '@/lib/core/config/secret-values';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
 
 const KILLS = /\b(p?kill|killall)\s+(.*\s)?-(9|(SIG)?KILL|s\s*(9|(SIG)?KILL))\b/i;
 /** DolphinDB's stopAllNode.sh and these signal every DolphinDB process of the user. */

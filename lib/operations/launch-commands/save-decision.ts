@@ -1,10 +1,10 @@
 import 'server-only';
 import { z } from 'zod';
-import { LaunchDecision } from '@/lib/clusters/launch-decision';
-import { NodeArgs } from '@/lib/clusters/node';
-import { shell } from '@/lib/commands/quote';
-import { db } from '@/lib/db/client';
-import { shownCommand } from '@/lib/installations/launch/own-commands';
+import { shownCommand } from '@/lib/cluster/installations/launch/own-commands';
+import { LaunchDecision } from '@/lib/cluster/records/launch-decision';
+import { NodeArgs } from '@/lib/cluster/records/node';
+import { shell } from '@/lib/core/commands/quote';
+import { db } from '@/lib/platform/db/client';
 import type { Action } from '@/lib/runs/action';
 
 const SaveDecisionArgs = z.object({ node: NodeArgs, decision: LaunchDecision });

@@ -1,19 +1,19 @@
 import 'server-only';
-import { decisionFor, type LaunchCommands, type LaunchDecision } from '@/lib/clusters/launch-decision';
-import type { NodeArgs } from '@/lib/clusters/node';
-import { decisionsOf, type ResolvedCluster, resolveCluster } from '@/lib/clusters/resolve-cluster';
-import { groupBy } from '@/lib/group-by';
-import { type PublicError, publicError } from '@/lib/http';
-import { launcherOf } from '@/lib/installations/launch/inspect';
-import { inspectionContext } from '@/lib/installations/launch/inspection-context';
-import type { Launcher } from '@/lib/installations/launch/launcher';
-import { proposeCommands } from '@/lib/installations/launch/own-commands';
-import { inspectNode } from '@/lib/installations/launch/records';
-import { launcherName, unknownLaunchers } from '@/lib/installations/launch/unknown-launchers';
-import { jobsOf, keyOfJob, nameOfJob, watchdogsAmong } from '@/lib/installations/launch/watchdogs';
-import { onHost } from '@/lib/revisions/read-files';
+import { launcherOf } from '@/lib/cluster/installations/launch/inspect';
+import { inspectionContext } from '@/lib/cluster/installations/launch/inspection-context';
+import type { Launcher } from '@/lib/cluster/installations/launch/launcher';
+import { proposeCommands } from '@/lib/cluster/installations/launch/own-commands';
+import { inspectNode } from '@/lib/cluster/installations/launch/records';
+import { launcherName, unknownLaunchers } from '@/lib/cluster/installations/launch/unknown-launchers';
+import { jobsOf, keyOfJob, nameOfJob, watchdogsAmong } from '@/lib/cluster/installations/launch/watchdogs';
+import { decisionFor, type LaunchCommands, type LaunchDecision } from '@/lib/cluster/records/launch-decision';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { decisionsOf, type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { onHost } from '@/lib/cluster/revisions/read-files';
+import { groupBy } from '@/lib/core/group-by';
+import { type PublicError, publicError } from '@/lib/core/http/http';
+import type { Text } from '@/lib/core/text';
 import type { HostContext } from '@/lib/runs/action';
-import type { Text } from '@/lib/text';
 import { serviceNodes } from '../services/services';
 
 /** Something that blocks a stop of the node until an administrator decides. */

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { NodeArgs } from '@/lib/clusters/node';
-import { HostInstallation, LicenceArgs } from '@/lib/installations/args';
+import { HostInstallation, LicenceArgs } from '@/lib/cluster/installations/args';
+import { NodeArgs } from '@/lib/cluster/records/node';
 
 /** The arguments of the actions that replace a licence: plain JSON, no secrets; the file itself is looked up when a step runs. */
 

@@ -1,4 +1,4 @@
-import { commonTerms, sameLicence, sameTerms } from '@/lib/licences/terms';
+import { commonTerms, sameLicence, sameTerms } from '@/lib/inventory/licences/terms';
 import type { HostLicence, NodeLicence } from './view';
 
 function mostCommon(hashes: string[]): string | undefined {

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import { db } from '@/lib/db/client';
+import { db } from '@/lib/platform/db/client';
 import { json } from '@/lib/runs/store';
 import { newCluster } from '@/lib/testing/runs/database';
 import { planOf } from '@/lib/testing/runs/plans';

@@ -1,13 +1,13 @@
-import { licenceBytes } from '@/lib/clusters/licence-bytes';
-import { quote, shell } from '@/lib/commands/quote';
-import { type LoadedLicence, licenceInFile } from '@/lib/dolphindb/licence';
-import { AppError, isAppError } from '@/lib/errors';
-import { ownPathsOf } from '@/lib/installations/paths';
-import { CHECK_MS, hostAction } from '@/lib/installations/remote';
-import { openNode } from '@/lib/installations/sessions/open-node';
-import { sameTerms } from '@/lib/licences/terms';
+import { ownPathsOf } from '@/lib/cluster/installations/paths';
+import { CHECK_MS, hostAction } from '@/lib/cluster/installations/remote';
+import { openNode } from '@/lib/cluster/installations/sessions/open-node';
+import { licenceBytes } from '@/lib/cluster/records/licence-bytes';
+import { quote, shell } from '@/lib/core/commands/quote';
+import { AppError, isAppError } from '@/lib/core/errors';
+import type { Text } from '@/lib/core/text';
+import { sameTerms } from '@/lib/inventory/licences/terms';
+import { type LoadedLicence, licenceInFile } from '@/lib/protocols/dolphindb/licence';
 import type { ActionContext } from '@/lib/runs/action';
-import type { Text } from '@/lib/text';
 import { InspectLicenceArgs } from './args';
 
 const ASK_MS = 10_000;

@@ -1,11 +1,11 @@
 import { beforeAll, expect, test } from 'vitest';
-import type { NodeArgs } from '@/lib/clusters/node';
-import { setSources } from '@/lib/clusters/sources';
-import { loadedLicence } from '@/lib/dolphindb/licence';
-import { openSession } from '@/lib/dolphindb/session';
-import { parseLicence } from '@/lib/licences/parse';
-import { candidateTerms, type LicenceTerms, sameTerms } from '@/lib/licences/terms';
-import { allNodes } from '@/lib/rollout/steps';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { setSources } from '@/lib/cluster/records/sources';
+import { allNodes } from '@/lib/cluster/rollout/steps';
+import { parseLicence } from '@/lib/inventory/licences/parse';
+import { candidateTerms, type LicenceTerms, sameTerms } from '@/lib/inventory/licences/terms';
+import { loadedLicence } from '@/lib/protocols/dolphindb/licence';
+import { openSession } from '@/lib/protocols/dolphindb/session';
 import type { Plan } from '@/lib/runs/plan';
 import { clusterContext, planDeploy, planStart } from '@/lib/testing/case';
 import { allowedOperation } from '@/lib/testing/operate';

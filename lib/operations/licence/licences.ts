@@ -1,11 +1,11 @@
-import type { NodeArgs } from '@/lib/clusters/node';
-import { type LoadedLicence, loadedLicence } from '@/lib/dolphindb/licence';
-import type { DdbSession } from '@/lib/dolphindb/session';
-import { isAppError } from '@/lib/errors';
-import { type LicenceTerms, sameTerms } from '@/lib/licences/terms';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { isAppError } from '@/lib/core/errors';
+import type { Text } from '@/lib/core/text';
+import { type LicenceTerms, sameTerms } from '@/lib/inventory/licences/terms';
 import { asGuest } from '@/lib/operations/sessions';
+import { type LoadedLicence, loadedLicence } from '@/lib/protocols/dolphindb/licence';
+import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import type { ActionContext } from '@/lib/runs/action';
-import type { Text } from '@/lib/text';
 
 const ASK_MS = 5000;
 /** How many nodes are queried concurrently. */

@@ -1,6 +1,6 @@
-import { show } from '@/lib/config/show';
-import { type LicenceTerms, limitOf } from '@/lib/licences/terms';
-import type { Text } from '@/lib/text';
+import { show } from '@/lib/core/config/show';
+import type { Text } from '@/lib/core/text';
+import { type LicenceTerms, limitOf } from '@/lib/inventory/licences/terms';
 
 /** The licence types that a running node can load. */
 const online = new Set(['commercial', 'free', 'community']);

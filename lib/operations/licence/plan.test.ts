@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { allNodes } from '@/lib/rollout/steps';
+import { allNodes } from '@/lib/cluster/rollout/steps';
 import type { PlanStage } from '@/lib/runs/plan';
 import { clusterContext } from '@/lib/testing/case';
 import { knownCluster, terms } from '@/lib/testing/operations/known';

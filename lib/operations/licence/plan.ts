@@ -1,12 +1,12 @@
-import { type ClusterContext, nodesIn, type ResolvedInstallation } from '@/lib/clusters/layout';
-import { installedAt, type NodeArgs } from '@/lib/clusters/node';
-import { hostInstallation } from '@/lib/installations/args';
-import { pathsOf } from '@/lib/installations/paths';
-import type { LicenceTerms } from '@/lib/licences/terms';
-import { allNodes, nodeStep } from '@/lib/rollout/steps';
+import { hostInstallation } from '@/lib/cluster/installations/args';
+import { pathsOf } from '@/lib/cluster/installations/paths';
+import { type ClusterContext, nodesIn, type ResolvedInstallation } from '@/lib/cluster/records/layout';
+import { installedAt, type NodeArgs } from '@/lib/cluster/records/node';
+import { allNodes, nodeStep } from '@/lib/cluster/rollout/steps';
+import { counted } from '@/lib/core/text';
+import type { LicenceTerms } from '@/lib/inventory/licences/terms';
 import type { PlanStage } from '@/lib/runs/plan';
 import { clusterStage, MINUTE, stage, stageOf, stepOn } from '@/lib/runs/steps';
-import { counted } from '@/lib/text';
 import type * as Args from './args';
 import type { LicenceWay } from './predict';
 

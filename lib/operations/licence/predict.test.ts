@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { commonTerms, type LicenceTerms, sameLicence, sameTerms } from '@/lib/licences/terms';
+import { commonTerms, type LicenceTerms, sameLicence, sameTerms } from '@/lib/inventory/licences/terms';
 import { type LicencePrediction, type LicenceWay, type PredictedNode, predictLicence } from './predict';
 
 const now = new Date(2026, 0, 15, 12);

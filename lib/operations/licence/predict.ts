@@ -1,10 +1,10 @@
-import { show } from '@/lib/config/show';
-import type { Finding } from '@/lib/finding';
-import { licenceDaysLeft, SOON_DAYS } from '@/lib/licence-days';
-import { type LicenceTerms, limitOf, sameLicence } from '@/lib/licences/terms';
-import { above } from '@/lib/lint/version';
-import { finding } from '@/lib/make-finding';
-import { counted, type Text } from '@/lib/text';
+import { show } from '@/lib/core/config/show';
+import type { Finding } from '@/lib/core/finding';
+import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/licence-days';
+import { above } from '@/lib/core/lint/version';
+import { finding } from '@/lib/core/make-finding';
+import { counted, type Text } from '@/lib/core/text';
+import { type LicenceTerms, limitOf, sameLicence } from '@/lib/inventory/licences/terms';
 import { onlineObstacles } from './online-rules';
 
 /** A node's current state. `loaded` is absent if it does not respond. */

@@ -1,6 +1,6 @@
 import 'server-only';
-import { clusterFactsChanged } from '@/lib/clusters/changes';
-import { db } from '@/lib/db/client';
+import { clusterFactsChanged } from '@/lib/cluster/records/changes';
+import { db } from '@/lib/platform/db/client';
 import { auditWork } from '@/lib/runs/store';
 import type { RecordLicenceArgs } from './args';
 

@@ -1,6 +1,6 @@
-import type { ResolvedInstallation } from '@/lib/clusters/layout';
-import type { Finding } from '@/lib/finding';
-import { finding } from '@/lib/make-finding';
+import type { ResolvedInstallation } from '@/lib/cluster/records/layout';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
 import type { LicencePrediction } from './predict';
 import type { HostLicence, NodeLicence } from './view';
 

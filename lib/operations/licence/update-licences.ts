@@ -1,8 +1,8 @@
-import { sources } from '@/lib/clusters/sources';
-import { shell } from '@/lib/commands/quote';
-import { loadedLicence, updateLicence } from '@/lib/dolphindb/licence';
-import { AppError } from '@/lib/errors';
-import { sameLicence } from '@/lib/licences/terms';
+import { sources } from '@/lib/cluster/records/sources';
+import { shell } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
+import { sameLicence } from '@/lib/inventory/licences/terms';
+import { loadedLicence, updateLicence } from '@/lib/protocols/dolphindb/licence';
 import type { Action } from '@/lib/runs/action';
 import { UpdateLicenceArgs } from './args';
 import { askLicences, hasLicence, licenceLines, onEachNode } from './licences';

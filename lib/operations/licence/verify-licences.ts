@@ -1,11 +1,11 @@
-import { shell } from '@/lib/commands/quote';
-import { AppError } from '@/lib/errors';
-import { hashOf } from '@/lib/installations/hash';
-import { pathsOf } from '@/lib/installations/paths';
-import { hostOf } from '@/lib/installations/remote';
-import { patienceOf, poll } from '@/lib/installations/wait';
+import { hashOf } from '@/lib/cluster/installations/hash';
+import { pathsOf } from '@/lib/cluster/installations/paths';
+import { hostOf } from '@/lib/cluster/installations/remote';
+import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import { shell } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
+import { counted } from '@/lib/core/text';
 import type { Action, ActionContext } from '@/lib/runs/action';
-import { counted } from '@/lib/text';
 import { VerifyLicenceArgs } from './args';
 import { askLicences, hasLicence, type LicenceAnswer, licenceLines } from './licences';
 

@@ -1,6 +1,6 @@
-import type { LoadedLicence } from '@/lib/dolphindb/licence';
-import type { PublicError } from '@/lib/http';
-import type { LicenceTerms } from '@/lib/licences/terms';
+import type { PublicError } from '@/lib/core/http/http';
+import type { LicenceTerms } from '@/lib/inventory/licences/terms';
+import type { LoadedLicence } from '@/lib/protocols/dolphindb/licence';
 import type { PredictedNode } from './predict';
 
 /** A node with the licence that it uses. `loaded` is absent if it did not respond. */

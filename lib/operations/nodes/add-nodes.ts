@@ -1,7 +1,7 @@
-import { shell } from '@/lib/commands/quote';
-import { addNode } from '@/lib/dolphindb/membership';
-import type { DdbSession } from '@/lib/dolphindb/session';
-import { AppError } from '@/lib/errors';
+import { shell } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
+import { addNode } from '@/lib/protocols/dolphindb/membership';
+import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { calledOn } from '@/lib/runs/log-words';
 import { AddNodesArgs } from './args';

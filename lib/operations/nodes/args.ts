@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { InstalledAt, NodeArgs } from '@/lib/clusters/node';
-import { ControllersArgs, HostInstallation } from '@/lib/installations/args';
-import { Placement } from '@/lib/topology/replicas';
-import { HostSpec, NodeSetting, NodeSpec } from '@/lib/topology/spec';
+import { ControllersArgs, HostInstallation } from '@/lib/cluster/installations/args';
+import { InstalledAt, NodeArgs } from '@/lib/cluster/records/node';
+import { Placement } from '@/lib/core/topology/replicas';
+import { HostSpec, NodeSetting, NodeSpec } from '@/lib/core/topology/spec';
 
 /** The arguments of the actions that change which nodes a cluster has: plain JSON, no secrets. */
 

@@ -1,12 +1,12 @@
 import { expect, test, vi } from 'vitest';
-import { resolveLayout } from '@/lib/clusters/resolve-cluster';
-import { askControllers } from '@/lib/installations/sessions/controllers';
+import { askControllers } from '@/lib/cluster/installations/sessions/controllers';
+import { resolveLayout } from '@/lib/cluster/records/resolve-cluster';
 import { localContext } from '@/lib/testing/local-host';
 import { knownCluster, nodeOf } from '@/lib/testing/operations/known';
 import { awaitEveryController } from './await-controllers';
 import { controllerFindings } from './findings';
 
-vi.mock('@/lib/installations/sessions/controllers', () => ({ askControllers: vi.fn() }));
+vi.mock('@/lib/cluster/installations/sessions/controllers', () => ({ askControllers: vi.fn() }));
 
 const controllers = [1, 2, 3].map((n) => nodeOf(`controller${n}`, 'controller'));
 /** The controllers that are down at each successive poll. */

@@ -1,9 +1,9 @@
-import type { NodeArgs } from '@/lib/clusters/node';
-import { clusterPerf } from '@/lib/dolphindb/perf';
-import { AppError, toAppError } from '@/lib/errors';
-import { askControllers } from '@/lib/installations/sessions/controllers';
-import { patienceOf, poll } from '@/lib/installations/wait';
+import { askControllers } from '@/lib/cluster/installations/sessions/controllers';
+import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { AppError, toAppError } from '@/lib/core/errors';
 import { asGuest } from '@/lib/operations/sessions';
+import { clusterPerf } from '@/lib/protocols/dolphindb/perf';
 import type { ActionContext } from '@/lib/runs/action';
 import type { ChangingArgs } from './args';
 

@@ -1,10 +1,10 @@
 import 'server-only';
-import type { ResolvedCluster } from '@/lib/clusters/resolve-cluster';
-import type { Finding } from '@/lib/finding';
-import { finding } from '@/lib/make-finding';
-import { backupsAtStake } from '@/lib/restore-points/locations';
-import { counted } from '@/lib/text';
-import { movedNodes, type NodeChange, removedNodes } from '@/lib/topology/change-nodes';
+import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { counted } from '@/lib/core/text';
+import { movedNodes, type NodeChange, removedNodes } from '@/lib/core/topology/change-nodes';
+import { backupsAtStake } from '@/lib/operations/backups-at-stake';
 
 /** Names the backup policies and restore points of the data nodes that a change removes or moves. */
 export async function tableBackupFindings(

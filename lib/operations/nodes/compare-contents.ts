@@ -1,11 +1,11 @@
-import { quote, shell } from '@/lib/commands/quote';
-import { backupSettings } from '@/lib/dolphindb/new-controllers';
-import { AppError, toAppError } from '@/lib/errors';
-import { CHECK_MS } from '@/lib/installations/remote';
-import { askControllers, onLeader } from '@/lib/installations/sessions/controllers';
-import { patienceOf, poll } from '@/lib/installations/wait';
+import { CHECK_MS } from '@/lib/cluster/installations/remote';
+import { askControllers, onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import { quote, shell } from '@/lib/core/commands/quote';
+import { AppError, toAppError } from '@/lib/core/errors';
+import { counted } from '@/lib/core/text';
+import { backupSettings } from '@/lib/protocols/dolphindb/new-controllers';
 import type { Action, ActionContext } from '@/lib/runs/action';
-import { counted } from '@/lib/text';
 import { CompareContentsArgs, NoteContentsArgs } from './args';
 import { type Contents, contentsNow, missingOf } from './contents';
 import { accountsIn, copiesOf } from './saved-config';

@@ -1,13 +1,13 @@
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
 import {
   changedSpec,
   changeWay,
   leavingNodes,
   movedNodes,
   type NodeChange,
-} from '@/lib/topology/change-nodes';
-import { namesOf, nodesOf } from '@/lib/topology/nodes';
-import type { ClusterSpec } from '@/lib/topology/spec';
+} from '@/lib/core/topology/change-nodes';
+import { namesOf, nodesOf } from '@/lib/core/topology/nodes';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
 
 function stopped(spec: ClusterSpec, nodeChange: NodeChange): Text[] {
   const after = nodesOf(changedSpec(spec, nodeChange), 'controller').length;

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { allActions } from '@/lib/operations';
+import type { NodeChange } from '@/lib/core/topology/change-nodes';
+import { suggestHostNodes, suggestNode } from '@/lib/core/topology/change-nodes-defaults';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { withHighAvailability } from '@/lib/core/topology/high-availability';
+import { allActions } from '@/lib/registry/actions';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { hosts } from '@/lib/testing/hosts';
 import { decideNodes } from '@/lib/testing/nodes';
 import { inContainers, knownCluster } from '@/lib/testing/operations/known';
-import type { NodeChange } from '@/lib/topology/change-nodes';
-import { suggestHostNodes, suggestNode } from '@/lib/topology/change-nodes-defaults';
-import { defaultHaSpec } from '@/lib/topology/defaults';
-import { withHighAvailability } from '@/lib/topology/high-availability';
 
 const [, second, third] = hosts(3);
 const spec = defaultHaSpec(hosts(3), { ha: false });

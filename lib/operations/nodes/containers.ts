@@ -1,9 +1,9 @@
-import type { ResolvedInstallation } from '@/lib/clusters/layout';
-import type { ResolvedCluster } from '@/lib/clusters/resolve-cluster';
-import { type Finding, forbids } from '@/lib/finding';
-import { finding } from '@/lib/make-finding';
+import type { ResolvedInstallation } from '@/lib/cluster/records/layout';
+import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import { type Finding, forbids } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { changedDocuments } from '@/lib/core/topology/change-nodes-files';
 import { unmountedPaths } from '@/lib/operations/configure/container-paths';
-import { changedDocuments } from '@/lib/topology/change-nodes-files';
 import type { SetupFacts } from './gather-facts';
 import { changedCluster } from './target-cluster';
 

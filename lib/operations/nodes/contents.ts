@@ -1,11 +1,11 @@
-import type { NodeArgs } from '@/lib/clusters/node';
-import { userList } from '@/lib/dolphindb/new-controllers';
-import type { DdbSession } from '@/lib/dolphindb/session';
-import { scalar } from '@/lib/dolphindb/values';
-import { toAppError } from '@/lib/errors';
-import { onLeader } from '@/lib/installations/sessions/controllers';
-import { fullName, onNode, tablesNow } from '@/lib/installations/sessions/old-tables';
-import { type DataState, readDataState } from '@/lib/operations/backup/data-state';
+import { onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { fullName, onNode, tablesNow } from '@/lib/cluster/installations/sessions/old-tables';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { toAppError } from '@/lib/core/errors';
+import { type DataState, readDataState } from '@/lib/operations/metadata-backup/data-state';
+import { userList } from '@/lib/protocols/dolphindb/new-controllers';
+import type { DdbSession } from '@/lib/protocols/dolphindb/session';
+import { scalar } from '@/lib/protocols/dolphindb/values';
 import type { ActionContext } from '@/lib/runs/action';
 import type { NoteContentsArgs } from './args';
 

@@ -1,17 +1,17 @@
 import 'server-only';
-import type { ResolvedCluster } from '@/lib/clusters/resolve-cluster';
-import type { ConfigDocument } from '@/lib/config/document';
-import { findingOf } from '@/lib/errors';
-import type { Finding } from '@/lib/finding';
-import { withHost } from '@/lib/hosts/check-hosts';
+import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import type { ConfigDocument } from '@/lib/core/config/document';
+import { findingOf } from '@/lib/core/errors';
+import type { Finding } from '@/lib/core/finding';
+import type { NodeChange } from '@/lib/core/topology/change-nodes';
+import { changedDocuments } from '@/lib/core/topology/change-nodes-files';
+import { withHost } from '@/lib/inventory/hosts/check-hosts';
+import type { PlannedPackage } from '@/lib/inventory/packages/to-plan-package';
 import { surveyFindings } from '@/lib/operations/custom-files/findings';
 import { shippedFiles } from '@/lib/operations/custom-files/shipped';
 import { arrivalsIn, isSameInstallation } from '@/lib/operations/custom-files/sources';
 import { type Survey, survey } from '@/lib/operations/custom-files/survey';
-import type { PlannedPackage } from '@/lib/packages/to-plan-package';
-import type { HostConnection } from '@/lib/ssh/types';
-import type { NodeChange } from '@/lib/topology/change-nodes';
-import { changedDocuments } from '@/lib/topology/change-nodes-files';
+import type { HostConnection } from '@/lib/protocols/ssh/types';
 
 const SURVEY_MS = 120_000;
 

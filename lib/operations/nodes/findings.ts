@@ -1,18 +1,18 @@
 import 'server-only';
-import { controllersOf } from '@/lib/clusters/layout';
-import type { LintContext } from '@/lib/clusters/lint-draft';
-import type { ResolvedCluster } from '@/lib/clusters/resolve-cluster';
-import type { CurrentDocument } from '@/lib/config/document';
-import type { LeaderView } from '@/lib/dolphindb/leader';
-import type { Finding } from '@/lib/finding';
-import { finding } from '@/lib/make-finding';
-import { groupLines } from '@/lib/revisions/documents';
-import { findingsOf } from '@/lib/revisions/findings';
-import { changedSpec, type NodeChange } from '@/lib/topology/change-nodes';
-import { driftOfRows } from '@/lib/topology/change-nodes-drift';
-import { changedDocuments } from '@/lib/topology/change-nodes-files';
-import { CHANGE_RULES } from '@/lib/topology/change-nodes-findings';
-import type { ClusterSpec } from '@/lib/topology/spec';
+import { controllersOf } from '@/lib/cluster/records/layout';
+import type { LintContext } from '@/lib/cluster/records/lint-draft';
+import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import { groupLines } from '@/lib/cluster/revisions/documents';
+import { findingsOf } from '@/lib/cluster/revisions/findings';
+import type { CurrentDocument } from '@/lib/core/config/document';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { changedSpec, type NodeChange } from '@/lib/core/topology/change-nodes';
+import { driftOfRows } from '@/lib/core/topology/change-nodes-drift';
+import { changedDocuments } from '@/lib/core/topology/change-nodes-files';
+import { CHANGE_RULES } from '@/lib/core/topology/change-nodes-findings';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
+import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
 
 /** Timeout for finding the leader. */
 export const ASK_MS = 3000;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { db } from '@/lib/db/client';
-import { registerOperations } from '@/lib/operations/register';
+import { db } from '@/lib/platform/db/client';
+import { registerOperations } from '@/lib/registry/register';
 import { json } from '@/lib/runs/store';
 import { newCluster } from '@/lib/testing/runs/database';
 import { withDatabase } from '@/lib/testing/runs/with-database';

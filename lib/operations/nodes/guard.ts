@@ -1,7 +1,7 @@
 import 'server-only';
-import { db } from '@/lib/db/client';
-import { AppError } from '@/lib/errors';
-import type { RunKind } from '@/lib/run-kind';
+import { AppError } from '@/lib/core/errors';
+import type { RunKind } from '@/lib/core/run-kind';
+import { db } from '@/lib/platform/db/client';
 import type { RunGuard } from '@/lib/runs/guards';
 import type { Plan } from '@/lib/runs/plan';
 import { policyOf } from '@/lib/runs/policy';

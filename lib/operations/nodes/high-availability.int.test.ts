@@ -1,8 +1,11 @@
 import { beforeAll, expect, test } from 'vitest';
-import { db } from '@/lib/db/client';
-import { findLeader } from '@/lib/dolphindb/leader';
-import { scalar } from '@/lib/dolphindb/values';
-import { operate } from '@/lib/operations/operate/operation';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { withHighAvailability } from '@/lib/core/topology/high-availability';
+import { ClusterSpec } from '@/lib/core/topology/spec';
+import { operate } from '@/lib/operations/start-stop/operation';
+import { db } from '@/lib/platform/db/client';
+import { findLeader } from '@/lib/protocols/dolphindb/leader';
+import { scalar } from '@/lib/protocols/dolphindb/values';
 import { registerAction } from '@/lib/runs/registry';
 import { resumeRun } from '@/lib/runs/resume';
 import { askNode, withNode } from '@/lib/testing/data';
@@ -18,9 +21,6 @@ import {
   giveProgram,
   withNodesWorld,
 } from '@/lib/testing/world';
-import { defaultHaSpec } from '@/lib/topology/defaults';
-import { withHighAvailability } from '@/lib/topology/high-availability';
-import { ClusterSpec } from '@/lib/topology/spec';
 import { nodes } from './operation';
 import { rebuildMetadata } from './rebuild-metadata';
 import { setupView } from './view';

@@ -1,23 +1,23 @@
 import 'server-only';
-import type { ResolvedCluster } from '@/lib/clusters/resolve-cluster';
-import { db } from '@/lib/db/client';
-import type { Finding } from '@/lib/finding';
-import { withHost } from '@/lib/hosts/check-hosts';
-import { finding } from '@/lib/make-finding';
+import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import type { Text } from '@/lib/core/text';
+import type { NodeChange } from '@/lib/core/topology/change-nodes';
+import { nodesOf } from '@/lib/core/topology/nodes';
+import { withHost } from '@/lib/inventory/hosts/check-hosts';
+import { compareVersions, versionLine } from '@/lib/inventory/packages/name';
 import {
   type DataState,
   type NewData,
   newDataSince,
   readDataState,
-} from '@/lib/operations/backup/data-state';
-import { backupSettings } from '@/lib/operations/backup/settings';
+} from '@/lib/operations/metadata-backup/data-state';
+import { backupSettings } from '@/lib/operations/metadata-backup/settings';
 import { onLeaderOf } from '@/lib/operations/sessions';
-import { compareVersions, versionLine } from '@/lib/packages/name';
+import { db } from '@/lib/platform/db/client';
 import type { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
-import type { Text } from '@/lib/text';
-import type { NodeChange } from '@/lib/topology/change-nodes';
-import { nodesOf } from '@/lib/topology/nodes';
 import { NoteContentsArgs } from './args';
 import { proofOf } from './compare-contents';
 import { copiesOf } from './saved-config';

@@ -1,16 +1,16 @@
 import 'server-only';
-import type { ResolvedCluster } from '@/lib/clusters/resolve-cluster';
-import { db } from '@/lib/db/client';
-import type { Host } from '@/lib/db/generated/client';
-import type { Finding } from '@/lib/finding';
-import { checkJoining } from '@/lib/hosts/check-connectivity';
-import { forNodes } from '@/lib/hosts/node-address';
-import { finding } from '@/lib/make-finding';
+import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import type { Text } from '@/lib/core/text';
+import { changedSpec, type NodeChange } from '@/lib/core/topology/change-nodes';
+import { nodesOn } from '@/lib/core/topology/nodes';
+import { checkJoining } from '@/lib/inventory/hosts/check-connectivity';
+import { forNodes } from '@/lib/inventory/hosts/node-address';
+import type { PlannedPackage } from '@/lib/inventory/packages/to-plan-package';
 import { findingsFor } from '@/lib/operations/deploy/pre-check';
-import type { PlannedPackage } from '@/lib/packages/to-plan-package';
-import type { Text } from '@/lib/text';
-import { changedSpec, type NodeChange } from '@/lib/topology/change-nodes';
-import { nodesOn } from '@/lib/topology/nodes';
+import { db } from '@/lib/platform/db/client';
+import type { Host } from '@/lib/platform/db/generated/client';
 import type { JoiningHost } from './schemas';
 
 function problemOf(host: Host): Text | undefined {

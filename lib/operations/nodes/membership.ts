@@ -1,11 +1,11 @@
-import { getClusterNodesCfg } from '@/lib/dolphindb/cluster-config';
-import { isDdbError, type Site } from '@/lib/dolphindb/errors';
-import { saveNodeRows, saveSettingLines } from '@/lib/dolphindb/membership';
-import { type ClusterNode, clusterPerf } from '@/lib/dolphindb/perf';
-import type { DdbSession } from '@/lib/dolphindb/session';
-import { AppError, toAppError } from '@/lib/errors';
-import type { ControllersArgs } from '@/lib/installations/args';
-import { onLeader } from '@/lib/installations/sessions/controllers';
+import type { ControllersArgs } from '@/lib/cluster/installations/args';
+import { onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { AppError, toAppError } from '@/lib/core/errors';
+import { getClusterNodesCfg } from '@/lib/protocols/dolphindb/cluster-config';
+import { isDdbError, type Site } from '@/lib/protocols/dolphindb/errors';
+import { saveNodeRows, saveSettingLines } from '@/lib/protocols/dolphindb/membership';
+import { type ClusterNode, clusterPerf } from '@/lib/protocols/dolphindb/perf';
+import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import type { ActionContext } from '@/lib/runs/action';
 import type { SaveRowsArgs } from './args';
 

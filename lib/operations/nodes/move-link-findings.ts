@@ -1,8 +1,8 @@
 import { posix } from 'node:path';
-import { shell } from '@/lib/commands/quote';
-import type { Finding } from '@/lib/finding';
-import { isWithin } from '@/lib/installations/sessions/identity';
-import { finding } from '@/lib/make-finding';
+import { isWithin } from '@/lib/cluster/installations/sessions/identity';
+import { shell } from '@/lib/core/commands/quote';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
 
 /** A link of a moving node. `from` is the old host and `host` the new one. */
 interface About {

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { realpathSync } from 'node:fs';
 import { beforeEach, expect, test } from 'vitest';
-import type { HostConnection } from '@/lib/ssh/types';
+import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { localHost } from '@/lib/testing/local-host';
 import { dirForTest } from '@/lib/testing/temp-dir';
 import { clashes } from './move-link-findings';

@@ -1,8 +1,8 @@
 import { posix } from 'node:path';
-import { canBeOwn } from '@/lib/clusters/layout';
-import { quote } from '@/lib/commands/quote';
-import type { Finding } from '@/lib/finding';
-import { isWithin } from '@/lib/installations/sessions/identity';
+import { isWithin } from '@/lib/cluster/installations/sessions/identity';
+import { canBeOwn } from '@/lib/cluster/records/layout';
+import { quote } from '@/lib/core/commands/quote';
+import type { Finding } from '@/lib/core/finding';
 import {
   type Link,
   listLinks,
@@ -10,7 +10,7 @@ import {
   type Remote,
   realPaths,
   rowsOf,
-} from '@/lib/operations/backup/list-links';
+} from '@/lib/operations/metadata-backup/list-links';
 import * as blocked from './move-link-findings';
 import { NOT_OWN } from './transfer-directories';
 

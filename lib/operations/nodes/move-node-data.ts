@@ -1,14 +1,14 @@
 import { dirname } from 'node:path/posix';
-import { quote, shell } from '@/lib/commands/quote';
-import { hostOf } from '@/lib/installations/remote';
-import { copyFailed } from '@/lib/operations/backup/errors';
-import { entriesNow, requireSpace, requireStopped } from '@/lib/operations/backup/files';
-import { type BackupEntry, differences } from '@/lib/operations/backup/manifest';
-import { BACKUP_PROGRAMS } from '@/lib/operations/backup/preflight';
+import { hostOf } from '@/lib/cluster/installations/remote';
+import { quote, shell } from '@/lib/core/commands/quote';
+import { copyFailed } from '@/lib/operations/metadata-backup/errors';
+import { entriesNow, requireSpace, requireStopped } from '@/lib/operations/metadata-backup/files';
+import { type BackupEntry, differences } from '@/lib/operations/metadata-backup/manifest';
+import { BACKUP_PROGRAMS } from '@/lib/operations/metadata-backup/preflight';
 import { run } from '@/lib/operations/on-host';
+import { pipeHostToHost, WORTH_BYTES } from '@/lib/protocols/ssh/host-to-host-copy';
+import { pipe } from '@/lib/protocols/ssh/pipe';
 import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
-import { pipeHostToHost, WORTH_BYTES } from '@/lib/ssh/host-to-host-copy';
-import { pipe } from '@/lib/ssh/pipe';
 import { CarryNodeArgs, ReturnNodeArgs } from './args';
 import { asideOf, enter, type Handed, handedOf, leave, settled, sight } from './transfer-directories';
 

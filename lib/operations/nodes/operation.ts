@@ -1,15 +1,20 @@
 import { moveConsequences } from './moves';
 import { isNew } from './steps';
 import 'server-only';
-import { typeName } from '@/lib/clusters/typed-name';
-import { type Finding, forbids } from '@/lib/finding';
-import { confirmJoining } from '@/lib/installations/sessions/confirm-account';
-import { finding } from '@/lib/make-finding';
-import type { DocumentDiff } from '@/lib/revisions/types';
-import type { Text } from '@/lib/text';
-import { type ChangeWay, changeWay, controllersToRestart, movedNodes } from '@/lib/topology/change-nodes';
-import type { NodesBack } from '@/lib/topology/change-nodes-back';
-import { changedDocuments } from '@/lib/topology/change-nodes-files';
+import { confirmJoining } from '@/lib/cluster/installations/sessions/confirm-account';
+import { typeName } from '@/lib/cluster/records/typed-name';
+import type { DocumentDiff } from '@/lib/cluster/revisions/types';
+import { type Finding, forbids } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import type { Text } from '@/lib/core/text';
+import {
+  type ChangeWay,
+  changeWay,
+  controllersToRestart,
+  movedNodes,
+} from '@/lib/core/topology/change-nodes';
+import type { NodesBack } from '@/lib/core/topology/change-nodes-back';
+import { changedDocuments } from '@/lib/core/topology/change-nodes-files';
 import type { Case, Operation } from '../operation';
 import {
   consequencesOf,

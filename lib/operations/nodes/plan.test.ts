@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import type { NodeChange } from '@/lib/core/topology/change-nodes';
+import { suggestHostNodes, suggestNode } from '@/lib/core/topology/change-nodes-defaults';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { parsePlan, planSteps } from '@/lib/runs/plan-schema';
 import { hosts } from '@/lib/testing/hosts';
 import { decideNodes } from '@/lib/testing/nodes';
 import { knownCluster } from '@/lib/testing/operations/known';
-import type { NodeChange } from '@/lib/topology/change-nodes';
-import { suggestHostNodes, suggestNode } from '@/lib/topology/change-nodes-defaults';
-import { defaultHaSpec } from '@/lib/topology/defaults';
-import type { ClusterSpec } from '@/lib/topology/spec';
 
 const ha = defaultHaSpec(hosts(3));
 const deployed = knownCluster(ha, hosts(6));

@@ -1,9 +1,9 @@
-import { shell } from '@/lib/commands/quote';
-import { siteOf } from '@/lib/config/site';
-import { getClusterNodesCfg } from '@/lib/dolphindb/cluster-config';
-import { AppError } from '@/lib/errors';
+import { shell } from '@/lib/core/commands/quote';
+import { siteOf } from '@/lib/core/config/site';
+import { AppError } from '@/lib/core/errors';
+import { namesOf } from '@/lib/core/topology/nodes';
+import { getClusterNodesCfg } from '@/lib/protocols/dolphindb/cluster-config';
 import type { Action } from '@/lib/runs/action';
-import { namesOf } from '@/lib/topology/nodes';
 import { RecordSetupArgs } from './args';
 import { behindWith } from './await-controllers';
 import { onLeaderAgain } from './membership';

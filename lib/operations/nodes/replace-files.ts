@@ -1,8 +1,8 @@
-import type { InstalledAt } from '@/lib/clusters/node';
-import { quote, shell } from '@/lib/commands/quote';
-import { differing, plannedFiles, writeFiles } from '@/lib/installations/config-files';
-import { fileOf } from '@/lib/installations/paths';
-import { hostAction, hostOf, linesOf } from '@/lib/installations/remote';
+import { differing, plannedFiles, writeFiles } from '@/lib/cluster/installations/config-files';
+import { fileOf } from '@/lib/cluster/installations/paths';
+import { hostAction, hostOf, linesOf } from '@/lib/cluster/installations/remote';
+import type { InstalledAt } from '@/lib/cluster/records/node';
+import { quote, shell } from '@/lib/core/commands/quote';
 import { run } from '@/lib/operations/on-host';
 import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
 import { MakeRoomArgs, RecallFilesArgs, ReplaceFilesArgs } from './args';

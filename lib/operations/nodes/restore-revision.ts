@@ -1,11 +1,11 @@
 import 'server-only';
-import { type ResolvedCluster, resolveCluster } from '@/lib/clusters/resolve-cluster';
-import type { ConfigDocument } from '@/lib/config/document';
-import { AppError } from '@/lib/errors';
-import { getRevision } from '@/lib/revisions/history';
-import { configView } from '@/lib/revisions/view';
-import type { NodeChange } from '@/lib/topology/change-nodes';
-import { type NodesBack, nodesBack } from '@/lib/topology/change-nodes-back';
+import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { getRevision } from '@/lib/cluster/revisions/history';
+import { configView } from '@/lib/cluster/revisions/view';
+import type { ConfigDocument } from '@/lib/core/config/document';
+import { AppError } from '@/lib/core/errors';
+import type { NodeChange } from '@/lib/core/topology/change-nodes';
+import { type NodesBack, nodesBack } from '@/lib/core/topology/change-nodes-back';
 import { joiningHosts } from './joining';
 import type { SetupInput } from './schemas';
 

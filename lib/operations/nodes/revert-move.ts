@@ -1,8 +1,8 @@
-import type { ResolvedCluster } from '@/lib/clusters/resolve-cluster';
-import type { Finding } from '@/lib/finding';
-import { finding } from '@/lib/make-finding';
+import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import type { Text } from '@/lib/core/text';
 import type { PlanStep } from '@/lib/runs/plan';
-import type { Text } from '@/lib/text';
 
 /** The steps of a started node move that are needed to revert it. */
 export interface WayHome {

@@ -1,4 +1,4 @@
-import { shell } from '@/lib/commands/quote';
+import { shell } from '@/lib/core/commands/quote';
 import type { Action } from '@/lib/runs/action';
 import { SaveRowsArgs } from './args';
 import { awaitEveryController } from './await-controllers';

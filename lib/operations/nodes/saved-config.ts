@@ -1,5 +1,5 @@
-import type { InstalledAt } from '@/lib/clusters/node';
-import { ownPathsOf, pathsOf } from '@/lib/installations/paths';
+import { ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
+import type { InstalledAt } from '@/lib/cluster/records/node';
 
 /** Returns the directory where a run saves an installation's config files before replacing them. */
 export const copiesOf = ({ dir }: Pick<InstalledAt, 'dir'>, runId: string): string =>

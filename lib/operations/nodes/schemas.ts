@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import type { Text } from '@/lib/text';
-import type { NodeChange } from '@/lib/topology/change-nodes';
-import type { Claims } from '@/lib/topology/claims';
-import { type ClusterSpec, HostSpec, NodeSpec } from '@/lib/topology/spec';
+import type { Text } from '@/lib/core/text';
+import type { NodeChange } from '@/lib/core/topology/change-nodes';
+import type { Claims } from '@/lib/core/topology/claims';
+import { type ClusterSpec, HostSpec, NodeSpec } from '@/lib/core/topology/spec';
 
 const MOST = 500;
 

@@ -1,8 +1,8 @@
-import { capabilities } from '@/lib/dolphindb/capabilities';
-import { hasArrived } from '@/lib/dolphindb/releases';
-import type { Finding } from '@/lib/finding';
-import { finding } from '@/lib/make-finding';
-import { leavingNodes, removedNodes } from '@/lib/topology/change-nodes';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { leavingNodes, removedNodes } from '@/lib/core/topology/change-nodes';
+import { capabilities } from '@/lib/protocols/dolphindb/capabilities';
+import { hasArrived } from '@/lib/protocols/dolphindb/releases';
 import { stillListed } from './consequences';
 import type { SetupFacts } from './gather-facts';
 

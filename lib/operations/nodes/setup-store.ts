@@ -1,5 +1,5 @@
-import { singleton } from '@/lib/singleton';
-import type { NodeChange } from '@/lib/topology/change-nodes';
+import { singleton } from '@/lib/core/singleton';
+import type { NodeChange } from '@/lib/core/topology/change-nodes';
 import type { RecordSetupArgs } from './args';
 
 /** The planned change and the run that applied it. */

@@ -1,9 +1,14 @@
 import { beforeAll, expect, test } from 'vitest';
-import { capabilities } from '@/lib/dolphindb/capabilities';
-import { findLeader } from '@/lib/dolphindb/leader';
-import { hasArrived } from '@/lib/dolphindb/releases';
-import { texts } from '@/lib/dolphindb/values';
-import { withLeader } from '@/lib/dolphindb/with-leader';
+import { changedSpec, type NodeChange } from '@/lib/core/topology/change-nodes';
+import { suggestHostNodes, suggestNode } from '@/lib/core/topology/change-nodes-defaults';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { nodesOf } from '@/lib/core/topology/nodes';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
+import { capabilities } from '@/lib/protocols/dolphindb/capabilities';
+import { findLeader } from '@/lib/protocols/dolphindb/leader';
+import { hasArrived } from '@/lib/protocols/dolphindb/releases';
+import { texts } from '@/lib/protocols/dolphindb/values';
+import { withLeader } from '@/lib/protocols/dolphindb/with-leader';
 import { planDeploy } from '@/lib/testing/case';
 import { askNode } from '@/lib/testing/data';
 import { decideNodes } from '@/lib/testing/nodes';
@@ -18,11 +23,6 @@ import {
   useSandboxBackups,
 } from '@/lib/testing/sandbox';
 import { crash, onHost } from '@/lib/testing/ssh/sandbox';
-import { changedSpec, type NodeChange } from '@/lib/topology/change-nodes';
-import { suggestHostNodes, suggestNode } from '@/lib/topology/change-nodes-defaults';
-import { defaultHaSpec } from '@/lib/topology/defaults';
-import { nodesOf } from '@/lib/topology/nodes';
-import type { ClusterSpec } from '@/lib/topology/spec';
 import { type SetupRecord, setSetupStore } from './setup-store';
 
 const connect = sandboxHosts(3);

@@ -1,3 +1,6 @@
+import type * as Args from '@/lib/cluster/installations/args';
+import { hostInstallation } from '@/lib/cluster/installations/args';
+import { unitName } from '@/lib/cluster/installations/process/systemd-unit';
 import {
   agentsOf,
   type ClusterContext,
@@ -6,18 +9,15 @@ import {
   nodesIn,
   type ResolvedInstallation,
   type StoredInstallation,
-} from '@/lib/clusters/layout';
-import { installedAt, type NodeArgs } from '@/lib/clusters/node';
-import { contextOf, type ResolvedCluster } from '@/lib/clusters/resolve-cluster';
-import type * as Args from '@/lib/installations/args';
-import { hostInstallation } from '@/lib/installations/args';
-import { unitName } from '@/lib/installations/process/systemd-unit';
-import { nodeStep } from '@/lib/rollout/steps';
+} from '@/lib/cluster/records/layout';
+import { installedAt, type NodeArgs } from '@/lib/cluster/records/node';
+import { contextOf, type ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import { nodeStep } from '@/lib/cluster/rollout/steps';
+import { controllersToRestart, removedNodes } from '@/lib/core/topology/change-nodes';
+import { changedSettings, nodeLine } from '@/lib/core/topology/change-nodes-files';
+import { isWorker, nodesOf } from '@/lib/core/topology/nodes';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
 import { clusterStage, clusterStep, MINUTE, stepOn } from '@/lib/runs/steps';
-import { controllersToRestart, removedNodes } from '@/lib/topology/change-nodes';
-import { changedSettings, nodeLine } from '@/lib/topology/change-nodes-files';
-import { isWorker, nodesOf } from '@/lib/topology/nodes';
 import type * as Setup from './args';
 import type { SetupFacts } from './gather-facts';
 import type { Move } from './moves';

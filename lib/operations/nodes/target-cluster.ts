@@ -1,9 +1,9 @@
-import type { StoredInstallation } from '@/lib/clusters/layout';
-import { type ResolvedCluster, resolveLayout } from '@/lib/clusters/resolve-cluster';
-import type { ConfigDocument } from '@/lib/config/document';
-import { diffOf } from '@/lib/revisions/file-locations';
-import type { DocumentDiff } from '@/lib/revisions/types';
-import { changedSpec, type NodeChange } from '@/lib/topology/change-nodes';
+import type { StoredInstallation } from '@/lib/cluster/records/layout';
+import { type ResolvedCluster, resolveLayout } from '@/lib/cluster/records/resolve-cluster';
+import { diffOf } from '@/lib/cluster/revisions/file-locations';
+import type { DocumentDiff } from '@/lib/cluster/revisions/types';
+import type { ConfigDocument } from '@/lib/core/config/document';
+import { changedSpec, type NodeChange } from '@/lib/core/topology/change-nodes';
 
 /**
  * Returns the cluster after a node change. `hosts` are its current and joining hosts; for `earlier`, see `carried`.

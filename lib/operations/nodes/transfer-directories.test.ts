@@ -2,8 +2,8 @@ import { execFile } from 'node:child_process';
 import { mkdir, readdir, rename, writeFile } from 'node:fs/promises';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
+import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { HostContext } from '@/lib/runs/action';
-import type { HostConnection } from '@/lib/ssh/types';
 import { dirForTest } from '@/lib/testing/temp-dir';
 import { enter, handedOf, leave, settled, sight } from './transfer-directories';
 

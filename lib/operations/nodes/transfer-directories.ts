@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { quote } from '@/lib/commands/quote';
+import { quote } from '@/lib/core/commands/quote';
 import { run } from '@/lib/operations/on-host';
 import type { HostContext } from '@/lib/runs/action';
 import type { CarryNodeArgs } from './args';

@@ -1,17 +1,17 @@
 import { beforeAll, expect, test } from 'vitest';
-import { resolveCluster } from '@/lib/clusters/resolve-cluster';
-import { quote } from '@/lib/commands/quote';
-import { chunkState, openWrites } from '@/lib/dolphindb/chunks';
-import type { DdbSession } from '@/lib/dolphindb/session';
-import { forbids } from '@/lib/finding';
-import { operate } from '@/lib/operations/operate/operation';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { quote } from '@/lib/core/commands/quote';
+import { forbids } from '@/lib/core/finding';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { onLeaderOf } from '@/lib/operations/sessions';
+import { operate } from '@/lib/operations/start-stop/operation';
 import { gatherCluster } from '@/lib/operations/upgrade/checks/gather-cluster';
+import { chunkState, openWrites } from '@/lib/protocols/dolphindb/chunks';
+import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { createTable, rowsIn, script, steadyWrites } from '@/lib/testing/data';
 import { ended } from '@/lib/testing/runs/plans';
 import { addresses, everywhere } from '@/lib/testing/sandbox';
 import { admin, beginAccepting, deployCluster, giveProgram, withNodesWorld } from '@/lib/testing/world';
-import { defaultHaSpec } from '@/lib/topology/defaults';
 import { review } from '../operation';
 import { nodes } from './operation';
 

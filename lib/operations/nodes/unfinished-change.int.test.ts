@@ -1,9 +1,14 @@
 import { beforeAll, expect, test } from 'vitest';
-import { db } from '@/lib/db/client';
-import { findLeader } from '@/lib/dolphindb/leader';
-import { forbids } from '@/lib/finding';
-import { operate } from '@/lib/operations/operate/operation';
+import { forbids } from '@/lib/core/finding';
+import { changedSpec } from '@/lib/core/topology/change-nodes';
+import { suggestHostNodes } from '@/lib/core/topology/change-nodes-defaults';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { nodesOf } from '@/lib/core/topology/nodes';
+import { ClusterSpec } from '@/lib/core/topology/spec';
 import { review } from '@/lib/operations/operation';
+import { operate } from '@/lib/operations/start-stop/operation';
+import { db } from '@/lib/platform/db/client';
+import { findLeader } from '@/lib/protocols/dolphindb/leader';
 import { getRunView } from '@/lib/runs/queries';
 import { registerAction } from '@/lib/runs/registry';
 import { resumeRun } from '@/lib/runs/resume';
@@ -18,11 +23,6 @@ import {
   giveProgram,
   withNodesWorld,
 } from '@/lib/testing/world';
-import { changedSpec } from '@/lib/topology/change-nodes';
-import { suggestHostNodes } from '@/lib/topology/change-nodes-defaults';
-import { defaultHaSpec } from '@/lib/topology/defaults';
-import { nodesOf } from '@/lib/topology/nodes';
-import { ClusterSpec } from '@/lib/topology/spec';
 import { unpackPackage } from '../deploy/unpack-package';
 import { nodes } from './operation';
 import { replaceFiles } from './replace-files';

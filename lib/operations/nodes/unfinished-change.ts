@@ -1,13 +1,13 @@
 import 'server-only';
-import { type ResolvedCluster, resolveLayout } from '@/lib/clusters/resolve-cluster';
-import { db } from '@/lib/db/client';
-import { AppError } from '@/lib/errors';
-import { newestApplied } from '@/lib/revisions/store';
+import { type ResolvedCluster, resolveLayout } from '@/lib/cluster/records/resolve-cluster';
+import { newestApplied } from '@/lib/cluster/revisions/store';
+import { AppError } from '@/lib/core/errors';
+import { changedSpec, type NodeChange, removedNodes } from '@/lib/core/topology/change-nodes';
+import { db } from '@/lib/platform/db/client';
 import type { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { getRunView } from '@/lib/runs/queries';
 import { isDone } from '@/lib/runs/transitions';
-import { changedSpec, type NodeChange, removedNodes } from '@/lib/topology/change-nodes';
 import { RecordSetupArgs } from './args';
 import { isSwitched } from './guard';
 import type { WayHome } from './revert-move';

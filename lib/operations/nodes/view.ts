@@ -1,9 +1,9 @@
 import 'server-only';
-import { controllersOf } from '@/lib/clusters/layout';
-import { readClaims } from '@/lib/clusters/read-claims';
-import { resolveCluster } from '@/lib/clusters/resolve-cluster';
-import { db } from '@/lib/db/client';
-import { askLeader } from '@/lib/installations/sessions/leader';
+import { askLeader } from '@/lib/cluster/installations/sessions/leader';
+import { controllersOf } from '@/lib/cluster/records/layout';
+import { readClaims } from '@/lib/cluster/records/read-claims';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { db } from '@/lib/platform/db/client';
 import { blockingRuns } from '@/lib/runs/transitions';
 import { openMoves } from './finalize';
 import { ASK_MS } from './findings';

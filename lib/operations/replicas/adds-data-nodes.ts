@@ -1,5 +1,5 @@
 import 'server-only';
-import { db } from '@/lib/db/client';
+import { db } from '@/lib/platform/db/client';
 import { parsePlan, planSteps } from '@/lib/runs/plan-schema';
 import { AddNodesArgs } from '../nodes/args';
 

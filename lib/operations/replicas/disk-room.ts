@@ -1,6 +1,6 @@
-import { expandForNode } from '@/lib/config/expand';
-import type { ClusterNode } from '@/lib/dolphindb/perf';
-import type { ClusterSpec } from '@/lib/topology/spec';
+import { expandForNode } from '@/lib/core/config/expand';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
+import type { ClusterNode } from '@/lib/protocols/dolphindb/perf';
 
 /** DolphinDB's default for `volumeUsageThreshold`. */
 const THRESHOLD = 0.97;

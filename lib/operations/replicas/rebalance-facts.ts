@@ -1,24 +1,29 @@
-import type { ResolvedCluster } from '@/lib/clusters/resolve-cluster';
-import { recoveryTasks } from '@/lib/dolphindb/chunks';
-import { version } from '@/lib/dolphindb/nodes';
-import { type ClusterNode, clusterPerf } from '@/lib/dolphindb/perf';
+import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import { findingOf } from '@/lib/core/errors';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { placementsOf } from '@/lib/core/topology/replicas';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
+import { type Balance, type BalanceNode, planBalance } from '@/lib/operations/replicas/health/balance';
+import { listedDataNodes } from '@/lib/operations/replicas/health/data-nodes';
+import { type Partition, partitionsOf } from '@/lib/operations/replicas/health/partitions';
+import {
+  MOST_CHUNKS,
+  onDataNodes,
+  onStorageLeader,
+  storageOf,
+} from '@/lib/operations/replicas/health/snapshot';
+import { unseenNodeFindings } from '@/lib/operations/replicas/health/unseen-nodes';
+import { recoveryTasks } from '@/lib/protocols/dolphindb/chunks';
+import { version } from '@/lib/protocols/dolphindb/nodes';
+import { type ClusterNode, clusterPerf } from '@/lib/protocols/dolphindb/perf';
 import {
   countChunks,
   type ListedChunk,
   listChunks,
   localTablets,
   type Tablets,
-} from '@/lib/dolphindb/replicas';
-import { findingOf } from '@/lib/errors';
-import type { Finding } from '@/lib/finding';
-import { finding } from '@/lib/make-finding';
-import { type Balance, type BalanceNode, planBalance } from '@/lib/replicas/balance';
-import { listedDataNodes } from '@/lib/replicas/data-nodes';
-import { type Partition, partitionsOf } from '@/lib/replicas/partitions';
-import { MOST_CHUNKS, onDataNodes, onStorageLeader, storageOf } from '@/lib/replicas/snapshot';
-import { unseenNodeFindings } from '@/lib/replicas/unseen-nodes';
-import { placementsOf } from '@/lib/topology/replicas';
-import type { ClusterSpec } from '@/lib/topology/spec';
+} from '@/lib/protocols/dolphindb/replicas';
 import { mustRun } from '../nodes/replicas';
 import { roomOn, thresholdOf } from './disk-room';
 

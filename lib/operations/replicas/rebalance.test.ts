@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { ClusterNode } from '@/lib/dolphindb/perf';
-import type { ListedChunk } from '@/lib/dolphindb/replicas';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { placementsOf } from '@/lib/core/topology/replicas';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
+import type { ClusterNode } from '@/lib/protocols/dolphindb/perf';
+import type { ListedChunk } from '@/lib/protocols/dolphindb/replicas';
 import { caseOf } from '@/lib/testing/case';
-import { defaultHaSpec } from '@/lib/topology/defaults';
-import { placementsOf } from '@/lib/topology/replicas';
-import type { ClusterSpec } from '@/lib/topology/spec';
 import { decide } from '../operation';
 import { pendingOf } from './move-batch';
 import { rebalance } from './rebalance';

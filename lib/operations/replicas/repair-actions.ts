@@ -1,5 +1,12 @@
-import { shell } from '@/lib/commands/quote';
-import { isDdbError } from '@/lib/dolphindb/errors';
+import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import { shell } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
+import { groupBy } from '@/lib/core/group-by';
+import { counted } from '@/lib/core/text';
+import { isGood } from '@/lib/operations/replicas/health/diagnose';
+import { onDataNodes, onStorageLeader } from '@/lib/operations/replicas/health/snapshot';
+import type { Problem } from '@/lib/operations/replicas/health/types';
+import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import {
   deleteReplicas,
   followReplica,
@@ -8,16 +15,9 @@ import {
   listChunks,
   requestReport,
   setLeaderVersion,
-} from '@/lib/dolphindb/replicas';
-import type { DdbSession } from '@/lib/dolphindb/session';
-import { AppError } from '@/lib/errors';
-import { groupBy } from '@/lib/group-by';
-import { patienceOf, poll } from '@/lib/installations/wait';
-import { isGood } from '@/lib/replicas/diagnose';
-import { onDataNodes, onStorageLeader } from '@/lib/replicas/snapshot';
-import type { Problem } from '@/lib/replicas/types';
+} from '@/lib/protocols/dolphindb/replicas';
+import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import type { Action } from '@/lib/runs/action';
-import { counted } from '@/lib/text';
 import { type Remaining, runMover, unavailable } from '../nodes/place-replicas';
 import { pendingTargets, RepairArgs, type Target } from './repair-target';
 import { describeProblem, isBeingWritten, untilHealthy } from './verify';

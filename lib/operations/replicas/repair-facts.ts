@@ -1,14 +1,20 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
-import type { ResolvedCluster } from '@/lib/clusters/resolve-cluster';
-import { CHUNK_ID, localTablets } from '@/lib/dolphindb/replicas';
-import { findingOf } from '@/lib/errors';
-import type { Finding } from '@/lib/finding';
-import { fingerprint } from '@/lib/replicas/diagnose';
-import { onDataNodes, onStorageLeader, problemsIn, storageOf, takeSnapshot } from '@/lib/replicas/snapshot';
-import { isDestructive } from '@/lib/replicas/texts';
-import { MOST_REPAIRED, type Problem, repairKinds } from '@/lib/replicas/types';
-import { unseenNodeFindings, unseenNodes } from '@/lib/replicas/unseen-nodes';
+import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import { findingOf } from '@/lib/core/errors';
+import type { Finding } from '@/lib/core/finding';
+import { fingerprint } from '@/lib/operations/replicas/health/diagnose';
+import {
+  onDataNodes,
+  onStorageLeader,
+  problemsIn,
+  storageOf,
+  takeSnapshot,
+} from '@/lib/operations/replicas/health/snapshot';
+import { isDestructive } from '@/lib/operations/replicas/health/texts';
+import { MOST_REPAIRED, type Problem, repairKinds } from '@/lib/operations/replicas/health/types';
+import { unseenNodeFindings, unseenNodes } from '@/lib/operations/replicas/health/unseen-nodes';
+import { CHUNK_ID, localTablets } from '@/lib/protocols/dolphindb/replicas';
 import { unavailable } from '../nodes/place-replicas';
 import { mustRun } from '../nodes/replicas';
 

@@ -1,11 +1,16 @@
 import { z } from 'zod';
-import { CHUNK_ID } from '@/lib/dolphindb/replicas';
-import { AppError } from '@/lib/errors';
-import { isGood, isSettled, isSource } from '@/lib/replicas/diagnose';
-import { problemsIn, Storage, takeSnapshot } from '@/lib/replicas/snapshot';
-import { type Problem, problemKinds, type RepairKind, repairKinds } from '@/lib/replicas/types';
-import { requireAllDataNodes } from '@/lib/replicas/unseen-nodes';
-import { destinationOf, type Placement } from '@/lib/topology/replicas';
+import { AppError } from '@/lib/core/errors';
+import { destinationOf, type Placement } from '@/lib/core/topology/replicas';
+import { isGood, isSettled, isSource } from '@/lib/operations/replicas/health/diagnose';
+import { problemsIn, Storage, takeSnapshot } from '@/lib/operations/replicas/health/snapshot';
+import {
+  type Problem,
+  problemKinds,
+  type RepairKind,
+  repairKinds,
+} from '@/lib/operations/replicas/health/types';
+import { requireAllDataNodes } from '@/lib/operations/replicas/health/unseen-nodes';
+import { CHUNK_ID } from '@/lib/protocols/dolphindb/replicas';
 import { describeProblem } from './verify';
 
 /** A chunk to repair, as the review showed it. */

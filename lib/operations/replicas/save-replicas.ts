@@ -1,9 +1,9 @@
 import { z } from 'zod';
-import { quote } from '@/lib/commands/quote';
-import { CHUNK_ID } from '@/lib/dolphindb/replicas';
-import { AppError } from '@/lib/errors';
-import { hostAction } from '@/lib/installations/remote';
-import { counted } from '@/lib/text';
+import { hostAction } from '@/lib/cluster/installations/remote';
+import { quote } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
+import { counted } from '@/lib/core/text';
+import { CHUNK_ID } from '@/lib/protocols/dolphindb/replicas';
 import { succeeds, tryLong } from '../on-host';
 
 const Saved = z.object({

@@ -1,10 +1,15 @@
-import { recoveryFailures, recoveryTasks } from '@/lib/dolphindb/chunks';
-import { AppError } from '@/lib/errors';
-import { patienceOf, poll } from '@/lib/installations/wait';
-import { onStorageLeader, problemsIn, type Storage, takeSnapshot } from '@/lib/replicas/snapshot';
-import type { Problem } from '@/lib/replicas/types';
+import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import { AppError } from '@/lib/core/errors';
+import { counted } from '@/lib/core/text';
+import {
+  onStorageLeader,
+  problemsIn,
+  type Storage,
+  takeSnapshot,
+} from '@/lib/operations/replicas/health/snapshot';
+import type { Problem } from '@/lib/operations/replicas/health/types';
+import { recoveryFailures, recoveryTasks } from '@/lib/protocols/dolphindb/chunks';
 import type { ActionContext } from '@/lib/runs/action';
-import { counted } from '@/lib/text';
 
 /** After this many polls without a recovery task, waiting longer will not help. */
 const IDLE_POLLS = 10;

@@ -1,16 +1,16 @@
 import 'server-only';
-import { consoleAccount } from '@/lib/clusters/console-account';
-import { controllersOf } from '@/lib/clusters/layout';
-import type { NodeArgs } from '@/lib/clusters/node';
-import { resolveCluster } from '@/lib/clusters/resolve-cluster';
-import type { ConfigChange } from '@/lib/config/document';
-import { entriesIn, setEntry } from '@/lib/config/edit';
-import { restartInterval } from '@/lib/dolphindb/dynamic-config';
-import { onNode } from '@/lib/installations/sessions/login-session';
+import { onNode } from '@/lib/cluster/installations/sessions/login-session';
+import { consoleAccount } from '@/lib/cluster/records/console-account';
+import { controllersOf } from '@/lib/cluster/records/layout';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { restartMarks } from '@/lib/cluster/revisions/restart-marks';
+import { configView } from '@/lib/cluster/revisions/view';
+import type { ConfigChange } from '@/lib/core/config/document';
+import { entriesIn, setEntry } from '@/lib/core/config/edit';
 import { configure } from '@/lib/operations/configure/operation';
 import { review } from '@/lib/operations/operation';
-import { restartMarks } from '@/lib/revisions/restart-marks';
-import { configView } from '@/lib/revisions/view';
+import { restartInterval } from '@/lib/protocols/dolphindb/dynamic-config';
 
 const NAME = 'datanodeRestartInterval';
 /** Versions before 2.00.9.4 reject values below 100. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { parseUnitState, parseUnits } from '@/lib/installations/process/systemd-scan';
-import { unitFile, unitName } from '@/lib/installations/process/systemd-unit';
+import { parseUnitState, parseUnits } from '@/lib/cluster/installations/process/systemd-scan';
+import { unitFile, unitName } from '@/lib/cluster/installations/process/systemd-unit';
 import { parsePlan } from '@/lib/runs/plan-schema';
 import { caseOf } from '@/lib/testing/case';
 import { knownCluster, nodeOf } from '@/lib/testing/operations/known';

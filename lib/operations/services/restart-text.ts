@@ -1,4 +1,4 @@
-import type { Text } from '@/lib/text';
+import type { Text } from '@/lib/core/text';
 
 /** Describes the automatic restart of data and compute nodes. `toRestart` lists controllers that lack the saved interval. */
 export function restartText(seconds: number, toRestart: string[]): Text {

@@ -1,19 +1,19 @@
 import 'server-only';
-import { agentsOf, controllersOf } from '@/lib/clusters/layout';
-import type { NodeArgs } from '@/lib/clusters/node';
-import type { ResolvedCluster } from '@/lib/clusters/resolve-cluster';
-import { isAppError } from '@/lib/errors';
-import { groupBy } from '@/lib/group-by';
-import { publicError } from '@/lib/http';
-import { type LaunchRecord, launchStore } from '@/lib/installations/launch/store';
+import { type LaunchRecord, launchStore } from '@/lib/cluster/installations/launch/store';
 import {
   type HostServices,
   parseServices,
   type ServiceState,
   servicesCommand,
-} from '@/lib/installations/process/systemd-host';
-import { onHost } from '@/lib/revisions/read-files';
-import type { HostConnection } from '@/lib/ssh/types';
+} from '@/lib/cluster/installations/process/systemd-host';
+import { agentsOf, controllersOf } from '@/lib/cluster/records/layout';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import { onHost } from '@/lib/cluster/revisions/read-files';
+import { isAppError } from '@/lib/core/errors';
+import { groupBy } from '@/lib/core/group-by';
+import { publicError } from '@/lib/core/http/http';
+import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { ServicesHost } from './view';
 
 const checkMs = 15_000;

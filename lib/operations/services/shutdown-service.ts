@@ -1,13 +1,13 @@
 import { posix as path } from 'node:path';
-import { quote, shell } from '@/lib/commands/quote';
-import { asRoot } from '@/lib/installations/process/systemd';
+import { asRoot } from '@/lib/cluster/installations/process/systemd';
 import {
   parseShutdown,
   type ShutdownService,
   shutdownCommand,
   shutdownPaths,
-} from '@/lib/installations/process/systemd-shutdown';
-import { briefly, runCheck } from '@/lib/installations/remote';
+} from '@/lib/cluster/installations/process/systemd-shutdown';
+import { briefly, runCheck } from '@/lib/cluster/installations/remote';
+import { quote, shell } from '@/lib/core/commands/quote';
 import type { HostContext } from '@/lib/runs/action';
 
 /** Returns the files of an agent's shutdown service. */

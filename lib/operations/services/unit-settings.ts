@@ -1,5 +1,4 @@
-import { quote } from '@/lib/commands/quote';
-import { loginOf } from '@/lib/installations/launch/inspect';
+import { loginOf } from '@/lib/cluster/installations/launch/inspect';
 import {
   hasDefaults,
   inspectNode,
@@ -7,15 +6,16 @@ import {
   saveLaunch,
   settingsFor,
   templateFor,
-} from '@/lib/installations/launch/records';
-import { replayScript } from '@/lib/installations/launch/replay';
-import type { ProcessSettings } from '@/lib/installations/launch/settings';
-import { fallbackOutputOf } from '@/lib/installations/launch/start-record';
-import { pathsOf } from '@/lib/installations/paths';
-import { asRoot } from '@/lib/installations/process/systemd';
-import { unitPath } from '@/lib/installations/process/systemd-unit';
-import { briefly } from '@/lib/installations/remote';
-import type { UnitArgs } from '@/lib/rollout/args';
+} from '@/lib/cluster/installations/launch/records';
+import { replayScript } from '@/lib/cluster/installations/launch/replay';
+import type { ProcessSettings } from '@/lib/cluster/installations/launch/settings';
+import { fallbackOutputOf } from '@/lib/cluster/installations/launch/start-record';
+import { pathsOf } from '@/lib/cluster/installations/paths';
+import { asRoot } from '@/lib/cluster/installations/process/systemd';
+import { unitPath } from '@/lib/cluster/installations/process/systemd-unit';
+import { briefly } from '@/lib/cluster/installations/remote';
+import type { UnitArgs } from '@/lib/cluster/rollout/args';
+import { quote } from '@/lib/core/commands/quote';
 import type { HostContext } from '@/lib/runs/action';
 
 /** Returns the files that give one of Deck's units the settings of the process that it replaces. */

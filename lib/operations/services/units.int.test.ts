@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { quote } from '@/lib/commands/quote';
-import { parseServices, servicesCommand } from '@/lib/installations/process/systemd-host';
-import { holdPath } from '@/lib/installations/process/systemd-unit';
-import { backup } from '@/lib/operations/backup/operation';
-import type { Operation } from '@/lib/rollout/operate-facts';
+import { parseServices, servicesCommand } from '@/lib/cluster/installations/process/systemd-host';
+import { holdPath } from '@/lib/cluster/installations/process/systemd-unit';
+import type { Operation } from '@/lib/cluster/rollout/operate-facts';
+import { quote } from '@/lib/core/commands/quote';
+import { backup } from '@/lib/operations/metadata-backup/operation';
 import type { Plan } from '@/lib/runs/plan';
 import { caseOf, clusterContext, planDeploy } from '@/lib/testing/case';
 import { allowedOperation } from '@/lib/testing/operate';

@@ -1,12 +1,12 @@
 import { z } from 'zod';
-import { quote, shell } from '@/lib/commands/quote';
-import { AppError, isAppError } from '@/lib/errors';
-import { asRoot, needsRoot, unitState } from '@/lib/installations/process/systemd';
-import type { UnitState } from '@/lib/installations/process/systemd-scan';
-import { shutdownUnitName, unitPath } from '@/lib/installations/process/systemd-unit';
-import { CHECK_MS, hostAction, hostOf } from '@/lib/installations/remote';
+import { asRoot, needsRoot, unitState } from '@/lib/cluster/installations/process/systemd';
+import type { UnitState } from '@/lib/cluster/installations/process/systemd-scan';
+import { shutdownUnitName, unitPath } from '@/lib/cluster/installations/process/systemd-unit';
+import { CHECK_MS, hostAction, hostOf } from '@/lib/cluster/installations/remote';
+import { InstallUnitArgs, UnitArgs } from '@/lib/cluster/rollout/args';
+import { quote, shell } from '@/lib/core/commands/quote';
+import { AppError, isAppError } from '@/lib/core/errors';
 import { readText, succeeds } from '@/lib/operations/on-host';
-import { InstallUnitArgs, UnitArgs } from '@/lib/rollout/args';
 import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
 import {
   activateCommands,

@@ -1,11 +1,11 @@
 import 'server-only';
-import type { Actor } from '@/lib/audit/write';
-import { db } from '@/lib/db/client';
-import { AppError } from '@/lib/errors';
-import { updateHost } from '@/lib/hosts/add-hosts';
-import { assignCredential, workAs } from '@/lib/hosts/change-login';
-import { forgetRoutes } from '@/lib/hosts/node-ports';
-import { workingRoute } from '@/lib/hosts/node-route';
+import { AppError } from '@/lib/core/errors';
+import { updateHost } from '@/lib/inventory/hosts/add-hosts';
+import { assignCredential, workAs } from '@/lib/inventory/hosts/change-login';
+import { forgetRoutes } from '@/lib/inventory/hosts/node-ports';
+import { workingRoute } from '@/lib/inventory/hosts/node-route';
+import type { Actor } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
 import type { Repair } from './repairs';
 
 const hostOf = (id: string) => db().host.findUniqueOrThrow({ where: { id } });

@@ -1,8 +1,8 @@
-import { quote } from '@/lib/commands/quote';
-import { groupBy } from '@/lib/group-by';
-import { UnixUser } from '@/lib/hosts/credential-schemas';
-import { isLoopback } from '@/lib/lint/addresses';
-import { finding } from '@/lib/make-finding';
+import { quote } from '@/lib/core/commands/quote';
+import { groupBy } from '@/lib/core/group-by';
+import { isLoopback } from '@/lib/core/lint/addresses';
+import { finding } from '@/lib/core/make-finding';
+import { UnixUser } from '@/lib/inventory/hosts/credential-schemas';
 import { allMembers, type FoundCluster, type HostAt, type Member, type SeenHost } from './clusters';
 import { ownDirectory } from './paths';
 import type { TakeOverFinding } from './repairs';

@@ -1,8 +1,8 @@
-import type { FileKind } from '@/lib/config/tree';
-import type { Finding } from '@/lib/finding';
-import { holdPath } from '@/lib/installations/process/systemd-unit';
-import { finding } from '@/lib/make-finding';
-import { unparsedLines } from '@/lib/topology/unparsed';
+import { holdPath } from '@/lib/cluster/installations/process/systemd-unit';
+import type { FileKind } from '@/lib/core/config/tree';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { unparsedLines } from '@/lib/core/topology/unparsed';
 import { allMembers, type FoundCluster, type SeenHost } from './clusters';
 import { projectFilesOf } from './container-files';
 import { ownDirectory } from './paths';

@@ -1,10 +1,10 @@
 import { posix as path } from 'node:path';
-import { entriesIn, removeEntry, setEntry } from '@/lib/config/edit';
-import { parseOwnSite, siteOf } from '@/lib/config/site';
-import type { Finding } from '@/lib/finding';
-import { lintCluster } from '@/lib/lint/lint';
-import type { GroupKey } from '@/lib/revisions/documents';
-import { withSites } from '@/lib/topology/change-nodes-files';
+import type { GroupKey } from '@/lib/cluster/revisions/documents';
+import { entriesIn, removeEntry, setEntry } from '@/lib/core/config/edit';
+import { parseOwnSite, siteOf } from '@/lib/core/config/site';
+import type { Finding } from '@/lib/core/finding';
+import { lintCluster } from '@/lib/core/lint/lint';
+import { withSites } from '@/lib/core/topology/change-nodes-files';
 import type { FoundCluster, SeenHost } from './clusters';
 import { configFilesOf } from './installations';
 

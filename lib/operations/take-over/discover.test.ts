@@ -2,7 +2,7 @@ import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { copyFileSync, realpathSync } from 'node:fs';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { fileOf } from '@/lib/installations/paths';
+import { fileOf } from '@/lib/cluster/installations/paths';
 import { agent, controller, host, pseudo, run, severalServers, worker } from '@/lib/testing/seen-hosts';
 import { dirForTest } from '@/lib/testing/temp-dir';
 import { clustersIn, type FoundCluster, type SeenHost, withGroup } from './clusters';

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
-import { type ClusterContext, resolveInstallations } from '@/lib/clusters/layout';
-import { quote } from '@/lib/commands/quote';
-import { isDataNodeReady, startNodes } from '@/lib/dolphindb/nodes';
-import type { DdbSession } from '@/lib/dolphindb/session';
-import { scalar } from '@/lib/dolphindb/values';
-import type { HostConnection } from '@/lib/ssh/types';
+import { type ClusterContext, resolveInstallations } from '@/lib/cluster/records/layout';
+import { quote } from '@/lib/core/commands/quote';
+import { isDataNodeReady, startNodes } from '@/lib/protocols/dolphindb/nodes';
+import type { DdbSession } from '@/lib/protocols/dolphindb/session';
+import { scalar } from '@/lib/protocols/dolphindb/values';
+import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { withNode } from '@/lib/testing/data';
 import { localHaProject, quickProject } from '@/lib/testing/foreign-projects';
 import { emptyEngine, hasEngine, imageOf } from '@/lib/testing/images';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ServerProcess } from '@/lib/commands/processes';
+import type { ServerProcess } from '@/lib/core/commands/processes';
 import { haProject, localHaProject, quickProject } from '@/lib/testing/foreign-projects';
 import { clustersIn, type SeenHost } from './clusters';
 import { atHost } from './container-files';

@@ -1,9 +1,9 @@
 import { posix as path } from 'node:path';
-import { canBeOwn } from '@/lib/clusters/layout';
-import type { ServerProcess } from '@/lib/commands/processes';
-import { quote } from '@/lib/commands/quote';
-import { isWithin } from '@/lib/installations/sessions/identity';
-import { IMAGE_PROGRAMS } from '@/lib/topology/compose';
+import { isWithin } from '@/lib/cluster/installations/sessions/identity';
+import { canBeOwn } from '@/lib/cluster/records/layout';
+import type { ServerProcess } from '@/lib/core/commands/processes';
+import { quote } from '@/lib/core/commands/quote';
+import { IMAGE_PROGRAMS } from '@/lib/core/topology/compose';
 
 /** The licence path in DolphinDB's images. */
 export const IMAGE_LICENCE = `${IMAGE_PROGRAMS}/dolphindb.lic`;

@@ -1,6 +1,6 @@
-import { quote } from '@/lib/commands/quote';
-import { canBeOwnUnit } from '@/lib/installations/launch/launcher';
-import { offsetCommand, parseOffsets } from '@/lib/installations/launch/time-zones';
+import { canBeOwnUnit } from '@/lib/cluster/installations/launch/launcher';
+import { offsetCommand, parseOffsets } from '@/lib/cluster/installations/launch/time-zones';
+import { quote } from '@/lib/core/commands/quote';
 import type { SeenHost } from './clusters';
 import type { FoundInstallation } from './installations';
 import { ownDirectory } from './paths';

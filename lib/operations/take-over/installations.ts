@@ -1,5 +1,5 @@
 import { posix as path } from 'node:path';
-import type { ServerProcess } from '@/lib/commands/processes';
+import type { ServerProcess } from '@/lib/core/commands/processes';
 import { directoryInside, type SeenProcess, throughProcess } from './foreign-containers';
 
 /** A controller or agent as its command line describes it. All paths are absolute, and file paths are as seen from the host. */

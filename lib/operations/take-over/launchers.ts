@@ -1,11 +1,11 @@
-import { isAppError } from '@/lib/errors';
-import type { Finding } from '@/lib/finding';
-import { inspectProcess, launcherOf } from '@/lib/installations/launch/inspect';
-import { inspectionContext } from '@/lib/installations/launch/inspection-context';
-import { programOf } from '@/lib/installations/launch/programs';
-import { unknownLaunchers } from '@/lib/installations/launch/unknown-launchers';
-import { finding } from '@/lib/make-finding';
-import type { HostConnection } from '@/lib/ssh/types';
+import { inspectProcess, launcherOf } from '@/lib/cluster/installations/launch/inspect';
+import { inspectionContext } from '@/lib/cluster/installations/launch/inspection-context';
+import { programOf } from '@/lib/cluster/installations/launch/programs';
+import { unknownLaunchers } from '@/lib/cluster/installations/launch/unknown-launchers';
+import { isAppError } from '@/lib/core/errors';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { type Member, membersOf, type SeenHost, type SeenLauncher } from './clusters';
 import { locationsOf } from './paths';
 

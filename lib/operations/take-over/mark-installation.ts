@@ -1,14 +1,14 @@
 import { z } from 'zod';
-import { InstalledAt, NodeArgs } from '@/lib/clusters/node';
-import { quote, shell } from '@/lib/commands/quote';
-import { AppError } from '@/lib/errors';
-import { PackageArgs } from '@/lib/installations/args';
-import { programsCommand, programsOf } from '@/lib/installations/image';
-import { inspectDirectory, type Marker } from '@/lib/installations/marker';
-import { ownPathsOf, pathsOf } from '@/lib/installations/paths';
-import { hostOf } from '@/lib/installations/remote';
-import { recordPrograms } from '@/lib/installations/replacement-state';
-import { versionOf } from '@/lib/installations/sessions/version';
+import { PackageArgs } from '@/lib/cluster/installations/args';
+import { programsCommand, programsOf } from '@/lib/cluster/installations/image';
+import { inspectDirectory, type Marker } from '@/lib/cluster/installations/marker';
+import { ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
+import { hostOf } from '@/lib/cluster/installations/remote';
+import { recordPrograms } from '@/lib/cluster/installations/replacement-state';
+import { versionOf } from '@/lib/cluster/installations/sessions/version';
+import { InstalledAt, NodeArgs } from '@/lib/cluster/records/node';
+import { quote, shell } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
 import { run } from '@/lib/operations/on-host';
 import type { Action, HostContext } from '@/lib/runs/action';
 

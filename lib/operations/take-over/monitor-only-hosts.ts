@@ -1,11 +1,11 @@
 import 'server-only';
-import type { StoredInstallation } from '@/lib/clusters/layout';
-import type { Finding } from '@/lib/finding';
-import { packagePaths } from '@/lib/installations/paths';
-import { homeOf } from '@/lib/installations/sessions/open-node';
-import { finding } from '@/lib/make-finding';
-import { isWorker, nodesOn } from '@/lib/topology/nodes';
-import type { NodeSpec } from '@/lib/topology/spec';
+import { packagePaths } from '@/lib/cluster/installations/paths';
+import { homeOf } from '@/lib/cluster/installations/sessions/open-node';
+import type { StoredInstallation } from '@/lib/cluster/records/layout';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { isWorker, nodesOn } from '@/lib/core/topology/nodes';
+import type { NodeSpec } from '@/lib/core/topology/spec';
 import type { FoundCluster, HostAt } from './clusters';
 
 const ASK_MS = 5000;

@@ -1,5 +1,5 @@
-import type { ServerProcess } from '@/lib/commands/processes';
-import { finding } from '@/lib/make-finding';
+import type { ServerProcess } from '@/lib/core/commands/processes';
+import { finding } from '@/lib/core/make-finding';
 import { loginRemedy } from './check-access';
 import { checkFile } from './check-files';
 import { allMembers, type FoundCluster, type Member, membersOf, type SeenHost } from './clusters';

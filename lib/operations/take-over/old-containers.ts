@@ -1,21 +1,21 @@
 import { z } from 'zod';
-import { InstalledAt } from '@/lib/clusters/node';
-import { quote, shell } from '@/lib/commands/quote';
-import { AppError } from '@/lib/errors';
-import { occupied } from '@/lib/installations/claim';
-import { ownPathsOf } from '@/lib/installations/paths';
-import { isRole, type ScannedProcess } from '@/lib/installations/process/process-scan';
-import { processesOf } from '@/lib/installations/process/processes';
-import { terminate } from '@/lib/installations/process/terminate';
-import { CHECK_MS, hostAction, hostOf } from '@/lib/installations/remote';
-import { requireStopped } from '@/lib/installations/replacement-state';
-import { isWithin } from '@/lib/installations/sessions/identity';
-import { patienceOf, poll } from '@/lib/installations/wait';
-import { copyFailed } from '@/lib/operations/backup/errors';
-import { requireSpace } from '@/lib/operations/backup/files';
+import { occupied } from '@/lib/cluster/installations/claim';
+import { ownPathsOf } from '@/lib/cluster/installations/paths';
+import { isRole, type ScannedProcess } from '@/lib/cluster/installations/process/process-scan';
+import { processesOf } from '@/lib/cluster/installations/process/processes';
+import { terminate } from '@/lib/cluster/installations/process/terminate';
+import { CHECK_MS, hostAction, hostOf } from '@/lib/cluster/installations/remote';
+import { requireStopped } from '@/lib/cluster/installations/replacement-state';
+import { isWithin } from '@/lib/cluster/installations/sessions/identity';
+import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import { InstalledAt } from '@/lib/cluster/records/node';
+import { quote, shell } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
+import type { Text } from '@/lib/core/text';
+import { copyFailed } from '@/lib/operations/metadata-backup/errors';
+import { requireSpace } from '@/lib/operations/metadata-backup/files';
 import { readOnlyStep, run, succeeds } from '@/lib/operations/on-host';
 import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
-import type { Text } from '@/lib/text';
 import { IMAGE_LICENCE } from './foreign-containers';
 
 /** Steps that copy data from the old containers to the new ones and keep the old ones for a revert. */

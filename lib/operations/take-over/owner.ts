@@ -1,7 +1,7 @@
-import type { Finding } from '@/lib/finding';
-import { Marker } from '@/lib/installations/marker';
-import { holdPath } from '@/lib/installations/process/systemd-unit';
-import { finding } from '@/lib/make-finding';
+import { Marker } from '@/lib/cluster/installations/marker';
+import { holdPath } from '@/lib/cluster/installations/process/systemd-unit';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
 import type { FoundCluster } from './clusters';
 import { ownDirectory } from './paths';
 import { markerOf } from './to-installations';

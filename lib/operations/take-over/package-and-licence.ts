@@ -1,16 +1,16 @@
 import 'server-only';
-import type { Actor } from '@/lib/audit/write';
-import { db } from '@/lib/db/client';
-import type { Package } from '@/lib/db/generated/client';
-import { isAppError } from '@/lib/errors';
-import type { Finding } from '@/lib/finding';
-import { withHost } from '@/lib/hosts/check-hosts';
-import { parseLicence } from '@/lib/licences/parse';
-import { finding } from '@/lib/make-finding';
-import { parseImageName } from '@/lib/packages/image-name';
-import { parsePackageName, versionName } from '@/lib/packages/name';
-import { registerDownload, registerImage } from '@/lib/packages/packages';
-import type { Text } from '@/lib/text';
+import { isAppError } from '@/lib/core/errors';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import type { Text } from '@/lib/core/text';
+import { withHost } from '@/lib/inventory/hosts/check-hosts';
+import { parseLicence } from '@/lib/inventory/licences/parse';
+import { parseImageName } from '@/lib/inventory/packages/image-name';
+import { parsePackageName, versionName } from '@/lib/inventory/packages/name';
+import { registerDownload, registerImage } from '@/lib/inventory/packages/packages';
+import type { Actor } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
+import type { Package } from '@/lib/platform/db/generated/client';
 import { type FoundCluster, imageOf, type NamedInstallation } from './clusters';
 import { IMAGE_LICENCE, throughProcess } from './foreign-containers';
 

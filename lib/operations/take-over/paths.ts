@@ -1,8 +1,8 @@
 import { posix as path } from 'node:path';
-import { canBeOwn } from '@/lib/clusters/layout';
-import type { InstallPaths as Parts } from '@/lib/clusters/node';
-import type { Finding } from '@/lib/finding';
-import { containerPaths } from '@/lib/topology/compose';
+import { canBeOwn } from '@/lib/cluster/records/layout';
+import type { InstallPaths as Parts } from '@/lib/cluster/records/node';
+import type { Finding } from '@/lib/core/finding';
+import { containerPaths } from '@/lib/core/topology/compose';
 import type { NamedInstallation } from './clusters';
 import type { FoundInstallation, Started } from './installations';
 import { sharedBinaries } from './shared-binaries';

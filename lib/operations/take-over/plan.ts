@@ -1,7 +1,7 @@
-import { type ClusterContext, nodesIn } from '@/lib/clusters/layout';
-import { installedAt } from '@/lib/clusters/node';
-import type { PackageArgs } from '@/lib/installations/args';
-import { recordLaunchSteps } from '@/lib/rollout/record-launch';
+import type { PackageArgs } from '@/lib/cluster/installations/args';
+import { type ClusterContext, nodesIn } from '@/lib/cluster/records/layout';
+import { installedAt } from '@/lib/cluster/records/node';
+import { recordLaunchSteps } from '@/lib/cluster/rollout/record-launch';
 import type { Plan } from '@/lib/runs/plan';
 import type { RunPolicy } from '@/lib/runs/policy';
 import { clusterStep, MINUTE, stage, stageOf, stepOn } from '@/lib/runs/steps';

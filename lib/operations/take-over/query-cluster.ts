@@ -1,14 +1,14 @@
 import 'server-only';
-import { controllersOf, locate, nodesIn, type ResolvedInstallation } from '@/lib/clusters/layout';
-import type { NodeArgs } from '@/lib/clusters/node';
-import { version } from '@/lib/dolphindb/nodes';
-import { toAppError } from '@/lib/errors';
-import type { Finding } from '@/lib/finding';
-import { onProvenLeader } from '@/lib/installations/sessions/leader';
-import { finding } from '@/lib/make-finding';
+import { onProvenLeader } from '@/lib/cluster/installations/sessions/leader';
+import { controllersOf, locate, nodesIn, type ResolvedInstallation } from '@/lib/cluster/records/layout';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import type { GroupKey } from '@/lib/cluster/revisions/documents';
+import { groupTexts } from '@/lib/cluster/revisions/read-group';
+import { toAppError } from '@/lib/core/errors';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
 import { asGuest } from '@/lib/operations/sessions';
-import type { GroupKey } from '@/lib/revisions/documents';
-import { groupTexts } from '@/lib/revisions/read-group';
+import { version } from '@/lib/protocols/dolphindb/nodes';
 import { allMembers, type FoundCluster } from './clusters';
 import { storedNow } from './to-installations';
 

@@ -1,6 +1,6 @@
-import { decodeConfig } from '@/lib/decode';
-import { toAppError } from '@/lib/errors';
-import type { HostConnection } from '@/lib/ssh/types';
+import { decodeConfig } from '@/lib/core/encoding/decode';
+import { toAppError } from '@/lib/core/errors';
+import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { SeenHost } from './clusters';
 
 const READ_MS = 10_000;

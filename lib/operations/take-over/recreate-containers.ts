@@ -1,16 +1,21 @@
-import { type ClusterContext, controllersOf, ledOf, type ResolvedInstallation } from '@/lib/clusters/layout';
-import { installedAt } from '@/lib/clusters/node';
-import { hostInstallation } from '@/lib/installations/args';
-import { pathsOf } from '@/lib/installations/paths';
+import { hostInstallation } from '@/lib/cluster/installations/args';
+import { pathsOf } from '@/lib/cluster/installations/paths';
+import {
+  type ClusterContext,
+  controllersOf,
+  ledOf,
+  type ResolvedInstallation,
+} from '@/lib/cluster/records/layout';
+import { installedAt } from '@/lib/cluster/records/node';
+import { startStages } from '@/lib/cluster/rollout/start-stages';
+import { knownOf, STOP_MS } from '@/lib/cluster/rollout/steps';
+import { stopStages } from '@/lib/cluster/rollout/stop-stages';
+import type { Text } from '@/lib/core/text';
+import { nodeLine } from '@/lib/core/topology/change-nodes-files';
+import { addressesOutside, containerPaths, holdsPrograms } from '@/lib/core/topology/compose';
 import { compareStage, noteStage } from '@/lib/operations/nodes/plan-controllers';
-import { startStages } from '@/lib/rollout/start-stages';
-import { knownOf, STOP_MS } from '@/lib/rollout/steps';
-import { stopStages } from '@/lib/rollout/stop-stages';
 import type { PlanStage } from '@/lib/runs/plan';
 import { clusterStage, MINUTE, stage, stageOf, stepOn } from '@/lib/runs/steps';
-import type { Text } from '@/lib/text';
-import { nodeLine } from '@/lib/topology/change-nodes-files';
-import { addressesOutside, containerPaths, holdsPrograms } from '@/lib/topology/compose';
 import { configStep, engineStep, filesWith, projectStep } from '../deploy/deploy-steps';
 import { deployContext, distributeStages, groupByHost } from '../deploy/plan';
 import type { CompareContentsArgs, ReplaceFilesArgs, SaveRowsArgs } from '../nodes/args';

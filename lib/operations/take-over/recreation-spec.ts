@@ -1,6 +1,6 @@
-import type { ConfigDocument } from '@/lib/config/document';
-import type { PackageArgs } from '@/lib/installations/args';
-import type { PlannedPackage } from '@/lib/packages/to-plan-package';
+import type { PackageArgs } from '@/lib/cluster/installations/args';
+import type { ConfigDocument } from '@/lib/core/config/document';
+import type { PlannedPackage } from '@/lib/inventory/packages/to-plan-package';
 import { allMembers, type FoundCluster, imageOf } from './clusters';
 import { ownSite, spareSites } from './container-files';
 

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import type { Finding } from '@/lib/finding';
-import { groupBy } from '@/lib/group-by';
-import { UnixUser } from '@/lib/hosts/credential-schemas';
+import type { Finding } from '@/lib/core/finding';
+import { groupBy } from '@/lib/core/group-by';
+import { UnixUser } from '@/lib/inventory/hosts/credential-schemas';
 
 const Id = z.string().max(100);
 const many = <T extends z.ZodType>(item: T) => z.array(item).min(1).max(500);

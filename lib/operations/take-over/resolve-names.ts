@@ -1,8 +1,8 @@
 import 'server-only';
-import { quote } from '@/lib/commands/quote';
-import { withHost } from '@/lib/hosts/check-hosts';
-import { isIp } from '@/lib/lint/addresses';
-import { addressProblem } from '@/lib/topology/address';
+import { quote } from '@/lib/core/commands/quote';
+import { isIp } from '@/lib/core/lint/addresses';
+import { addressProblem } from '@/lib/core/topology/address';
+import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { allMembers, type FoundCluster, type HostAt } from './clusters';
 
 const MOST_NAMES = 200;

@@ -1,8 +1,8 @@
 import { posix as path } from 'node:path';
-import { shell } from '@/lib/commands/quote';
-import type { Finding } from '@/lib/finding';
-import { finding } from '@/lib/make-finding';
-import type { Text } from '@/lib/text';
+import { shell } from '@/lib/core/commands/quote';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import type { Text } from '@/lib/core/text';
 import { membersOf, type NamedInstallation } from './clusters';
 import type { Started } from './installations';
 

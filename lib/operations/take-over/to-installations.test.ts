@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { ServerProcess } from '@/lib/commands/processes';
-import { unitFile } from '@/lib/installations/process/systemd-unit';
+import { unitFile } from '@/lib/cluster/installations/process/systemd-unit';
+import type { ServerProcess } from '@/lib/core/commands/processes';
 import { nodeOf } from '@/lib/testing/operations/known';
 import type { FoundCluster, SeenHost } from './clusters';
 import { installationsIn } from './installations';

@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { StoredInstallation } from '@/lib/clusters/layout';
-import type { Start } from '@/lib/clusters/node';
-import { ownPathsOf, packagePaths, startScriptOf } from '@/lib/installations/paths';
-import { unitName, usualOptions } from '@/lib/installations/process/systemd-unit';
-import { containerPaths } from '@/lib/topology/compose';
+import { ownPathsOf, packagePaths, startScriptOf } from '@/lib/cluster/installations/paths';
+import { unitName, usualOptions } from '@/lib/cluster/installations/process/systemd-unit';
+import type { StoredInstallation } from '@/lib/cluster/records/layout';
+import type { Start } from '@/lib/cluster/records/node';
+import { containerPaths } from '@/lib/core/topology/compose';
 import type { FoundCluster, NamedInstallation } from './clusters';
 import type { FoundInstallation, Started } from './installations';
 import { locationsOf, ownDirectory } from './paths';

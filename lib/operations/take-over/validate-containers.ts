@@ -1,9 +1,9 @@
-import { entriesIn } from '@/lib/config/edit';
-import { siteOf } from '@/lib/config/site';
-import type { Finding } from '@/lib/finding';
-import { finding } from '@/lib/make-finding';
-import { addressesOutside, holdsPrograms } from '@/lib/topology/compose';
-import { isWorker } from '@/lib/topology/nodes';
+import { entriesIn } from '@/lib/core/config/edit';
+import { siteOf } from '@/lib/core/config/site';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { addressesOutside, holdsPrograms } from '@/lib/core/topology/compose';
+import { isWorker } from '@/lib/core/topology/nodes';
 import type { FoundCluster, NamedInstallation } from './clusters';
 import { projectFindings, spareSites } from './container-files';
 import { misfits } from './paths';

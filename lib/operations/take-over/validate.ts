@@ -1,12 +1,12 @@
 import { posix as path } from 'node:path';
-import type { Finding } from '@/lib/finding';
-import { timeZoneFindings } from '@/lib/installations/launch/time-zones';
-import { inPlaceNote } from '@/lib/installations/links';
-import { finding } from '@/lib/make-finding';
-import { GROUP_KEYS, type GroupKey, groupLines } from '@/lib/revisions/documents';
-import { specProblems } from '@/lib/topology/check';
-import { isWorker } from '@/lib/topology/nodes';
-import type { NodeSpec } from '@/lib/topology/spec';
+import { timeZoneFindings } from '@/lib/cluster/installations/launch/time-zones';
+import { inPlaceNote } from '@/lib/cluster/installations/links';
+import { GROUP_KEYS, type GroupKey, groupLines } from '@/lib/cluster/revisions/documents';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { specProblems } from '@/lib/core/topology/check';
+import { isWorker } from '@/lib/core/topology/nodes';
+import type { NodeSpec } from '@/lib/core/topology/spec';
 import { checkAccess } from './check-access';
 import { checkFiles } from './check-files';
 import {

@@ -1,6 +1,6 @@
-import type { Start } from '@/lib/clusters/node';
-import { isWorker } from '@/lib/topology/nodes';
-import type { Role } from '@/lib/topology/spec';
+import type { Start } from '@/lib/cluster/records/node';
+import { isWorker } from '@/lib/core/topology/nodes';
+import type { Role } from '@/lib/core/topology/spec';
 import { allMembers, type FoundCluster, type SeenLauncher } from './clusters';
 import type { Seen } from './discover';
 import { ownerOf } from './owner';

@@ -1,6 +1,11 @@
 import { z } from 'zod';
-import { InstalledAt, NodeArgs } from '@/lib/clusters/node';
-import { ControllersArgs, HostInstallation, LedNodesArgs, PackageArgs } from '@/lib/installations/args';
+import {
+  ControllersArgs,
+  HostInstallation,
+  LedNodesArgs,
+  PackageArgs,
+} from '@/lib/cluster/installations/args';
+import { InstalledAt, NodeArgs } from '@/lib/cluster/records/node';
 
 /** Arguments of the upgrade and rollback actions: plain JSON, no secrets. */
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { allActions } from '@/lib/operations';
+import { allActions } from '@/lib/registry/actions';
 import type { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { inContainers, knownCluster } from '@/lib/testing/operations/known';

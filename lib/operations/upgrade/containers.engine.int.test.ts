@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { inspectImage } from '@/lib/packages/saved-image';
+import { inspectImage } from '@/lib/inventory/packages/saved-image';
 import type { Plan } from '@/lib/runs/plan';
 import { planDeploy } from '@/lib/testing/case';
 import { createTable, rowsIn, script, untilAnswering } from '@/lib/testing/data';

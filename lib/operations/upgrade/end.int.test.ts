@@ -1,9 +1,9 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { Actor } from '@/lib/audit/write';
-import { db } from '@/lib/db/client';
-import { keyOf } from '@/lib/finding';
+import { keyOf } from '@/lib/core/finding';
 import { deleteCluster } from '@/lib/operations/delete-cluster';
 import { begin, review } from '@/lib/operations/operation';
+import type { Actor } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
 import { createRun } from '@/lib/runs/create';
 import { getRunPlan } from '@/lib/runs/queries';
 import { resumeRun } from '@/lib/runs/resume';

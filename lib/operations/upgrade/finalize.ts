@@ -1,5 +1,5 @@
 import 'server-only';
-import { finding } from '@/lib/make-finding';
+import { finding } from '@/lib/core/make-finding';
 import type { Operation } from '../operation';
 import { getUpgrade } from './queries';
 import { changeUpgrade } from './record';

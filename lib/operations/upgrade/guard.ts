@@ -1,10 +1,10 @@
 import 'server-only';
-import { db, type Tx } from '@/lib/db/client';
-import type { Upgrade } from '@/lib/db/generated/client';
-import { overStates } from '@/lib/db/upgrade-states';
-import { AppError } from '@/lib/errors';
-import { versionName } from '@/lib/packages/name';
-import type { RunKind } from '@/lib/run-kind';
+import { AppError } from '@/lib/core/errors';
+import type { RunKind } from '@/lib/core/run-kind';
+import { versionName } from '@/lib/inventory/packages/name';
+import { db, type Tx } from '@/lib/platform/db/client';
+import type { Upgrade } from '@/lib/platform/db/generated/client';
+import { overStates } from '@/lib/platform/db/upgrade-states';
 import type { RunGuard } from '@/lib/runs/guards';
 import type { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';

@@ -1,6 +1,6 @@
+import type { Text } from '@/lib/core/text';
 import { isDone } from '@/lib/runs/transitions';
 import type { StageView, StepView } from '@/lib/runs/view';
-import type { Text } from '@/lib/text';
 
 /** An upgrade's progress on one host. */
 export interface HostState {

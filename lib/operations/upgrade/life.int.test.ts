@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { resolveCluster } from '@/lib/clusters/resolve-cluster';
-import { db } from '@/lib/db/client';
-import { keyOf } from '@/lib/finding';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { keyOf } from '@/lib/core/finding';
+import { deletePackage } from '@/lib/inventory/packages/packages';
 import { begin, review } from '@/lib/operations/operation';
-import { deletePackage } from '@/lib/packages/packages';
+import { db } from '@/lib/platform/db/client';
 import { createRun } from '@/lib/runs/create';
 import { resumeRun } from '@/lib/runs/resume';
 import { planStart } from '@/lib/testing/case';
@@ -21,8 +21,8 @@ import { rollback } from './rollback';
 const leader = vi.hoisted(() => ({ says: undefined as unknown }));
 // The hosts in this test do not exist.
 vi.mock('@/lib/runs/preflight', () => ({ preflightPlan: async () => [], preflight: async () => [] }));
-vi.mock('@/lib/clusters/console-account', () => ({ consoleAccount: async () => ({}) }));
-vi.mock('@/lib/dolphindb/with-leader', () => ({
+vi.mock('@/lib/cluster/records/console-account', () => ({ consoleAccount: async () => ({}) }));
+vi.mock('@/lib/protocols/dolphindb/with-leader', () => ({
   async withLeader() {
     if (leader.says) return leader.says;
     throw new Error('nobody leads');

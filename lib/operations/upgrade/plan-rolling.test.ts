@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { RoundArgs } from '@/lib/rollout/args';
+import type { RoundArgs } from '@/lib/cluster/rollout/args';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { knownCluster, zipOf } from '@/lib/testing/operations/known';
 import { planUpgrade } from '@/lib/testing/upgrade-plans';
-import { defaultHaSpec } from '@/lib/topology/defaults';
 
 const addresses = ['10.0.0.1', '10.0.0.2', '10.0.0.3'];
 const spec = defaultHaSpec(addresses.map((address, at) => ({ name: `P${at + 1}`, address })));

@@ -1,7 +1,7 @@
-import { nodesIn } from '@/lib/clusters/layout';
-import { backupStages, recordBackupStage } from '@/lib/operations/backup/stages';
+import { nodesIn } from '@/lib/cluster/records/layout';
+import { leaderLast, roundStages } from '@/lib/cluster/rollout/rounds';
 import { groupByHost, requireDownloadAddress } from '@/lib/operations/deploy/plan';
-import { leaderLast, roundStages } from '@/lib/rollout/rounds';
+import { backupStages, recordBackupStage } from '@/lib/operations/metadata-backup/stages';
 import type { PlanStage } from '@/lib/runs/plan';
 import { stage } from '@/lib/runs/steps';
 import { prepareStages, type UpgradeInput, upgradeBackup, upgradeContext } from './plan';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import type { PlanStage } from '@/lib/runs/plan';
 import { knownCluster, zipOf } from '@/lib/testing/operations/known';
 import { planRollback, planUpgrade, settings } from '@/lib/testing/upgrade-plans';
-import { defaultHaSpec } from '@/lib/topology/defaults';
 import { neededInBase } from './checks/space';
 import type { UpgradeInput } from './plan';
 

@@ -1,6 +1,8 @@
-import type { ResolvedCluster } from '@/lib/clusters/resolve-cluster';
-import type { BackupPaths } from '@/lib/operations/backup/items';
-import { type BackupOptions, backupStages } from '@/lib/operations/backup/stages';
+import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import { startStages } from '@/lib/cluster/rollout/start-stages';
+import { heldStopStages, releaseStage } from '@/lib/cluster/rollout/stop-stages';
+import { versionName } from '@/lib/inventory/packages/name';
+import type { PlannedPackage } from '@/lib/inventory/packages/to-plan-package';
 import { compareStages } from '@/lib/operations/deploy/deploy-steps';
 import {
   deployContext,
@@ -8,10 +10,8 @@ import {
   groupByHost,
   requireDownloadAddress,
 } from '@/lib/operations/deploy/plan';
-import { versionName } from '@/lib/packages/name';
-import type { PlannedPackage } from '@/lib/packages/to-plan-package';
-import { startStages } from '@/lib/rollout/start-stages';
-import { heldStopStages, releaseStage } from '@/lib/rollout/stop-stages';
+import type { BackupPaths } from '@/lib/operations/metadata-backup/items';
+import { type BackupOptions, backupStages } from '@/lib/operations/metadata-backup/stages';
 import type { PlanStage } from '@/lib/runs/plan';
 import { stage, stageOf } from '@/lib/runs/steps';
 import type { EditedFiles } from './checks/edited-files';

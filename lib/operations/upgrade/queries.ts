@@ -1,11 +1,11 @@
 import 'server-only';
-import { noSuchCluster, resolveCluster } from '@/lib/clusters/resolve-cluster';
-import { db, type Tx } from '@/lib/db/client';
-import type { Upgrade } from '@/lib/db/generated/client';
-import { overStates, type StoredState } from '@/lib/db/upgrade-states';
-import { AppError, isAppError } from '@/lib/errors';
-import type { Finding } from '@/lib/finding';
-import { buildFits, compareVersions, versionName } from '@/lib/packages/name';
+import { noSuchCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { AppError, isAppError } from '@/lib/core/errors';
+import type { Finding } from '@/lib/core/finding';
+import { buildFits, compareVersions, versionName } from '@/lib/inventory/packages/name';
+import { db, type Tx } from '@/lib/platform/db/client';
+import type { Upgrade } from '@/lib/platform/db/generated/client';
+import { overStates, type StoredState } from '@/lib/platform/db/upgrade-states';
 import { guardsAllowResume } from '@/lib/runs/guards';
 import { resumableAfter } from '@/lib/runs/policy';
 import { getRunView } from '@/lib/runs/queries';

@@ -1,12 +1,12 @@
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { db } from '@/lib/db/client';
-import type { Upgrade } from '@/lib/db/generated/client';
-import { registerOperations } from '@/lib/operations/register';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { db } from '@/lib/platform/db/client';
+import type { Upgrade } from '@/lib/platform/db/generated/client';
+import { registerOperations } from '@/lib/registry/register';
 import { createRun } from '@/lib/runs/create';
 import { newCluster } from '@/lib/testing/runs/database';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { planUpgrade } from '@/lib/testing/upgrade-plans';
-import { defaultHaSpec } from '@/lib/topology/defaults';
 import { requireNotHeld } from './guard';
 import { changeUpgrade, insertUpgrade, recordState } from './record';
 import { rollbackSource } from './rollback';

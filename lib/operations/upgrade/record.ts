@@ -1,10 +1,10 @@
 import 'server-only';
-import { clusterFactsChanged } from '@/lib/clusters/changes';
-import { db, type Tx } from '@/lib/db/client';
-import type { Prisma, Upgrade } from '@/lib/db/generated/client';
-import { overStates } from '@/lib/db/upgrade-states';
-import { AppError } from '@/lib/errors';
-import type { DataState } from '@/lib/operations/backup/data-state';
+import { clusterFactsChanged } from '@/lib/cluster/records/changes';
+import { AppError } from '@/lib/core/errors';
+import type { DataState } from '@/lib/operations/metadata-backup/data-state';
+import { db, type Tx } from '@/lib/platform/db/client';
+import type { Prisma, Upgrade } from '@/lib/platform/db/generated/client';
+import { overStates } from '@/lib/platform/db/upgrade-states';
 import { auditWork, json } from '@/lib/runs/store';
 import type { RecordUpgradeArgs } from './args';
 import { requireNoneOpen } from './queries';

@@ -1,6 +1,6 @@
-import { AppError } from '@/lib/errors';
-import type { NewData } from '@/lib/operations/backup/data-state';
-import { counted, type Text } from '@/lib/text';
+import { AppError } from '@/lib/core/errors';
+import { counted, type Text } from '@/lib/core/text';
+import type { NewData } from '@/lib/operations/metadata-backup/data-state';
 
 /** Returns the error for a rollback that would lose new data. */
 export function losesData(text: Text, seen: string): AppError {

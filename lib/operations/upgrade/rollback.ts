@@ -1,26 +1,26 @@
 import 'server-only';
 import { z } from 'zod';
-import { about, writeAudit } from '@/lib/audit/write';
-import { contextOf, type ResolvedCluster } from '@/lib/clusters/resolve-cluster';
-import { typeName } from '@/lib/clusters/typed-name';
-import { db } from '@/lib/db/client';
-import type { Upgrade } from '@/lib/db/generated/client';
-import type { Finding } from '@/lib/finding';
-import { formatDuration } from '@/lib/format/units';
-import { finding } from '@/lib/make-finding';
+import { contextOf, type ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import { typeName } from '@/lib/cluster/records/typed-name';
+import type { Finding } from '@/lib/core/finding';
+import { formatDuration } from '@/lib/core/format/units';
+import { finding } from '@/lib/core/make-finding';
+import type { Text } from '@/lib/core/text';
+import { versionName } from '@/lib/inventory/packages/name';
+import { type PlannedPackage, plannedPackage } from '@/lib/inventory/packages/to-plan-package';
+import { deployContext, distributeStages, groupByHost } from '@/lib/operations/deploy/plan';
 import {
   type DataState,
   type NewData,
   newDataSince,
   readDataState,
-} from '@/lib/operations/backup/data-state';
-import type { BackupPaths } from '@/lib/operations/backup/items';
-import { deployContext, distributeStages, groupByHost } from '@/lib/operations/deploy/plan';
+} from '@/lib/operations/metadata-backup/data-state';
+import type { BackupPaths } from '@/lib/operations/metadata-backup/items';
 import { onLeaderOf } from '@/lib/operations/sessions';
-import { versionName } from '@/lib/packages/name';
-import { type PlannedPackage, plannedPackage } from '@/lib/packages/to-plan-package';
+import { about, writeAudit } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
+import type { Upgrade } from '@/lib/platform/db/generated/client';
 import { getRunView } from '@/lib/runs/queries';
-import type { Text } from '@/lib/text';
 import type { Case, Operation } from '../operation';
 import { upgradePolicy } from './guard';
 import { type RollbackInput, rollbackStages } from './plan-rollback';

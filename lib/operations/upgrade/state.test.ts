@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { overStates } from '@/lib/db/upgrade-states';
+import { overStates } from '@/lib/platform/db/upgrade-states';
 import type { StageView, StepStatus } from '@/lib/runs/view';
 import { hostStates } from './host-states';
 import { isOpen, offersOf, upgradeState, wasAskedAndStopped } from './state';

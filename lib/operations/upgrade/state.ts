@@ -1,5 +1,5 @@
-import { overStates, type StoredState } from '@/lib/db/upgrade-states';
-import { AppError } from '@/lib/errors';
+import { AppError } from '@/lib/core/errors';
+import { overStates, type StoredState } from '@/lib/platform/db/upgrade-states';
 import { isDone } from '@/lib/runs/transitions';
 import type { RunStatus, StageView } from '@/lib/runs/view';
 

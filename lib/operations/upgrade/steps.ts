@@ -1,12 +1,17 @@
-import { agentsOf, type ClusterContext, ledOf, type ResolvedInstallation } from '@/lib/clusters/layout';
-import { installedAt } from '@/lib/clusters/node';
-import { hostInstallation, type NewProgramsArgs } from '@/lib/installations/args';
+import { hostInstallation, type NewProgramsArgs } from '@/lib/cluster/installations/args';
+import {
+  agentsOf,
+  type ClusterContext,
+  ledOf,
+  type ResolvedInstallation,
+} from '@/lib/cluster/records/layout';
+import { installedAt } from '@/lib/cluster/records/node';
+import { settleStage } from '@/lib/cluster/rollout/rounds';
+import { knownOf } from '@/lib/cluster/rollout/steps';
+import type { Text } from '@/lib/core/text';
 import { type DeployContext, type HostGroup, zipOf } from '@/lib/operations/deploy/deploy-steps';
-import { settleStage } from '@/lib/rollout/rounds';
-import { knownOf } from '@/lib/rollout/steps';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
 import { clusterStage, clusterStep, MINUTE, stage, stepOn } from '@/lib/runs/steps';
-import type { Text } from '@/lib/text';
 import type {
   CheckUpgradeArgs,
   NoteDataArgs,

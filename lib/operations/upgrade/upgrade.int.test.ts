@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { pathsOf } from '@/lib/installations/paths';
-import { holdPath } from '@/lib/installations/process/systemd-unit';
+import { pathsOf } from '@/lib/cluster/installations/paths';
+import { holdPath } from '@/lib/cluster/installations/process/systemd-unit';
 import type { Plan } from '@/lib/runs/plan';
 import { planDeploy } from '@/lib/testing/case';
 import { appendRows, createTable, rowsIn, untilAnswering } from '@/lib/testing/data';

@@ -1,6 +1,6 @@
-import type { Finding } from '@/lib/finding';
+import type { Finding } from '@/lib/core/finding';
+import type { Text } from '@/lib/core/text';
 import type { RunError } from '@/lib/runs/view';
-import type { Text } from '@/lib/text';
 import type { HostState } from './host-states';
 import type { UpgradeMethod } from './schemas';
 import type { Offer, UpgradeState } from './state';

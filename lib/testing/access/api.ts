@@ -1,10 +1,10 @@
 import { z } from 'zod';
-import { handleApi } from '@/lib/api/handle';
-import type { ApiRoute } from '@/lib/api/route';
-import { apiRoutes } from '@/lib/api/routes';
-import { accessOf } from '@/lib/auth/grants';
-import type { RoleName } from '@/lib/roles';
-import { createToken } from '@/lib/tokens/tokens';
+import type { RoleName } from '@/lib/core/roles';
+import { handleApi } from '@/lib/entry/api/handle';
+import type { ApiRoute } from '@/lib/entry/api/route';
+import { apiRoutes } from '@/lib/entry/api/routes';
+import { accessOf } from '@/lib/identity/auth/grants';
+import { createToken } from '@/lib/identity/tokens/tokens';
 import { probing } from './probe';
 import type { Answer } from './surface';
 

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
-import type { Exemption } from '@/lib/auth/exemption';
-import type { RoleName } from '@/lib/roles';
+import type { RoleName } from '@/lib/core/roles';
+import type { Exemption } from '@/lib/identity/auth/exemption';
 
 /**
  * Who may use something. The role is needed on the `cluster` that the request is about, on `deck` as a whole, or on `any`

@@ -1,11 +1,11 @@
-import { auth } from '@/lib/auth/auth';
-import { createUser } from '@/lib/auth/create-user';
-import type { CreateUserInput } from '@/lib/auth/schemas';
-import { db } from '@/lib/db/client';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { auth } from '@/lib/identity/auth/auth';
+import { createUser } from '@/lib/identity/auth/create-user';
+import type { CreateUserInput } from '@/lib/identity/auth/schemas';
+import { statusHub } from '@/lib/monitoring/status/hub';
+import type { ClusterGlance } from '@/lib/monitoring/status/types';
+import { db } from '@/lib/platform/db/client';
 import { json } from '@/lib/runs/store';
-import { statusHub } from '@/lib/status/hub';
-import type { ClusterGlance } from '@/lib/status/types';
-import { defaultHaSpec } from '@/lib/topology/defaults';
 import { enforceChangeControl } from '../change-control';
 import { storeCluster } from '../rows';
 import { planOf } from '../runs/plans';

@@ -1,7 +1,7 @@
 import { standardRule } from '@/lib/alerts/kinds';
 import { observe } from '@/lib/alerts/observe';
 import type { AlertKind, Facts, Scene } from '@/lib/alerts/types';
-import type { ClusterStatus, NodeStatus } from '@/lib/status/types';
+import type { ClusterStatus, NodeStatus } from '@/lib/monitoring/status/types';
 import { nodeStatus, statusWith } from './scene';
 
 export const now = new Date(2030, 0, 15, 12).getTime();

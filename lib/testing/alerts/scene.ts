@@ -1,4 +1,4 @@
-import type { ClusterStatus, NodeHealth, NodeStatus } from '@/lib/status/types';
+import type { ClusterStatus, NodeHealth, NodeStatus } from '@/lib/monitoring/status/types';
 
 /** Returns a running data node, with overrides from `more`. */
 export const nodeStatus = (alias: string, more: Partial<NodeStatus> = {}): NodeStatus => ({

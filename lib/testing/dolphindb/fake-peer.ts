@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { type WebSocket, WebSocketServer } from 'ws';
-import { type DdbObj, DdbObj as Obj } from '@/lib/dolphindb/client';
+import { type DdbObj, DdbObj as Obj } from '@/lib/protocols/dolphindb/client';
 
 /** One request as the server's side sees it. */
 export interface FakeRequest {

@@ -1,5 +1,5 @@
 import { onTestFinished } from 'vitest';
-import { openSession } from '@/lib/dolphindb/session';
+import { openSession } from '@/lib/protocols/dolphindb/session';
 import { encode } from '../../../e2e/sandbox/standin/codec';
 import { table, vectorOf } from '../../../e2e/sandbox/standin/script/values';
 import { type FakeHandler, fakePeer, ok } from './fake-peer';

@@ -2,10 +2,10 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { decide } from '@/lib/operations/operation';
 import { caseOf } from '@/lib/testing/case';
 import { localContext } from '@/lib/testing/local-host';
-import { defaultHaSpec } from '@/lib/topology/defaults';
 import { note } from './operation';
 import { writeNote } from './write-note';
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { finding } from '@/lib/make-finding';
+import { finding } from '@/lib/core/make-finding';
 import type { Operation } from '@/lib/operations/operation';
 import { MINUTE, stage, stepOn } from '@/lib/runs/steps';
 

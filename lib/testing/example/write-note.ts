@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { quote } from '@/lib/commands/quote';
-import { CHECK_MS, hostAction } from '@/lib/installations/remote';
+import { CHECK_MS, hostAction } from '@/lib/cluster/installations/remote';
+import { quote } from '@/lib/core/commands/quote';
 
 const Args = z.object({ path: z.string().startsWith('/'), text: z.string() });
 

@@ -1,7 +1,7 @@
-import type { NodeArgs } from '@/lib/clusters/node';
-import type { PlannedPackage } from '@/lib/packages/to-plan-package';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import type { PlannedPackage } from '@/lib/inventory/packages/to-plan-package';
 import { hosts } from '@/lib/testing/hosts';
-import { defaultHaSpec } from '@/lib/topology/defaults';
 
 /** Returns an uploaded package. */
 export const zipOf = (version: string): PlannedPackage => ({

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
-import { whileSignedIn } from '@/lib/auth/streams';
-import { db } from '@/lib/db/client';
-import { tokenActor } from '@/lib/tokens/authenticate';
+import { whileSignedIn } from '@/lib/identity/auth/streams';
+import { tokenActor } from '@/lib/identity/tokens/authenticate';
+import { db } from '@/lib/platform/db/client';
 
 /** The cookies of the browser that the test simulates. */
 export const jar = new Map<string, string>();

@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { entering } from '@/e2e/sandbox/hosts/enter';
-import { connectHost } from '@/lib/ssh/connect';
-import { probeHostKey } from '@/lib/ssh/host-key';
-import type { HostConnection, SshTarget } from '@/lib/ssh/types';
+import { connectHost } from '@/lib/protocols/ssh/connect';
+import { probeHostKey } from '@/lib/protocols/ssh/host-key';
+import type { HostConnection, SshTarget } from '@/lib/protocols/ssh/types';
 
 const run = promisify(execFile);
 

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect } from 'node:net';
 import ssh2 from 'ssh2';
-import { probeHostKey } from '@/lib/ssh/host-key';
-import type { SshTarget } from '@/lib/ssh/types';
+import { probeHostKey } from '@/lib/protocols/ssh/host-key';
+import type { SshTarget } from '@/lib/protocols/ssh/types';
 
 /** A loopback SSH server that rejects all logins and records what it receives. */
 export interface ListeningServer {

@@ -1,4 +1,4 @@
-import type { NodeArgs } from '@/lib/clusters/node';
+import type { NodeArgs } from '@/lib/cluster/records/node';
 import { fakePeer, ok } from '@/lib/testing/dolphindb/fake-peer';
 import { type Column, tableAnswer } from '@/lib/testing/dolphindb/peers';
 import { encode } from '../../../e2e/sandbox/standin/codec';

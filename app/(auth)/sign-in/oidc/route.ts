@@ -1,4 +1,4 @@
-import { startOidc } from '@/lib/sign-in/oidc/flow';
+import { startOidc } from '@/lib/identity/sign-in/oidc/flow';
 import { seeOther } from './see-other';
 
 export async function GET(request: Request): Promise<Response> {

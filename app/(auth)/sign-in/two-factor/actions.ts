@@ -1,10 +1,10 @@
 'use server';
 
 import { redirect } from 'next/navigation';
-import type { ActionResult } from '@/lib/auth/action';
-import { publicError } from '@/lib/http';
-import { CodeInput, EnrolInput } from '@/lib/sign-in/schemas';
-import { endWaiting, enrolAtSignIn, takeSecondStep } from '@/lib/sign-in/steps';
+import { publicError } from '@/lib/core/http/http';
+import type { ActionResult } from '@/lib/identity/auth/action';
+import { CodeInput, EnrolInput } from '@/lib/identity/sign-in/schemas';
+import { endWaiting, enrolAtSignIn, takeSecondStep } from '@/lib/identity/sign-in/steps';
 
 /** These actions have no session to check. The cookie of the first step identifies the user. */
 async function attempt<T>(work: () => Promise<T>): Promise<ActionResult<T>> {

@@ -2,10 +2,10 @@ import type { Metadata } from 'next';
 import { headers } from 'next/headers';
 import { redirect } from 'next/navigation';
 import { SecondStep } from '@/components/sign-in/second-step';
-import { wayBack } from '@/lib/auth/return-url';
-import { currentUser } from '@/lib/auth/session';
-import { waitingUser } from '@/lib/sign-in/steps';
-import { offerAuthenticator } from '@/lib/sign-in/two-factor/enrol';
+import { wayBack } from '@/lib/identity/auth/return-url';
+import { currentUser } from '@/lib/identity/auth/session';
+import { waitingUser } from '@/lib/identity/sign-in/steps';
+import { offerAuthenticator } from '@/lib/identity/sign-in/two-factor/enrol';
 import { cancelSignInAction, enrolAtSignInAction, secondStepAction } from './actions';
 
 export const metadata: Metadata = { title: 'Two-factor sign-in · 双重认证' };

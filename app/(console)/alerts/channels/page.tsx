@@ -1,7 +1,7 @@
 import { ChannelsPanel } from '@/components/alerts/channels-panel';
 import { listChannels } from '@/lib/alerts/channels';
-import { pageUser } from '@/lib/auth/session';
-import { hasRole } from '@/lib/roles';
+import { hasRole } from '@/lib/core/roles';
+import { pageUser } from '@/lib/identity/auth/session';
 import { createChannelAction, deleteChannelAction, testChannelAction, updateChannelAction } from '../actions';
 
 export default async function AlertChannelsPage() {

@@ -3,7 +3,7 @@ import { HistoryTable } from '@/components/alerts/history-table';
 import { Panel } from '@/components/ui/panel';
 import { alertedClusters, alertHistory } from '@/lib/alerts/queries';
 import { HistoryFilter } from '@/lib/alerts/view';
-import { pageUser } from '@/lib/auth/session';
+import { pageUser } from '@/lib/identity/auth/session';
 
 type Params = Record<string, string | string[] | undefined>;
 

@@ -1,11 +1,11 @@
 import { LogPatterns } from '@/components/alerts/log-patterns';
 import { RulesPanel } from '@/components/alerts/rules-panel';
-import { can } from '@/lib/access';
 import { listPatterns } from '@/lib/alerts/log-patterns';
 import { listRules } from '@/lib/alerts/rules';
-import { pageUser } from '@/lib/auth/session';
-import { clusterNodes } from '@/lib/clusters/queries';
-import { hasRole } from '@/lib/roles';
+import { clusterNodes } from '@/lib/cluster/records/queries';
+import { can } from '@/lib/core/access';
+import { hasRole } from '@/lib/core/roles';
+import { pageUser } from '@/lib/identity/auth/session';
 import { deletePatternAction, resetRuleAction, savePatternAction, saveRuleAction } from '../actions';
 
 export default async function AlertRulesPage() {

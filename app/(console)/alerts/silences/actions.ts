@@ -2,7 +2,7 @@
 
 import { z } from 'zod';
 import { createSilence, endSilence, SilenceInput } from '@/lib/alerts/silences';
-import { defineAction } from '@/lib/auth/action';
+import { defineAction } from '@/lib/identity/auth/action';
 import { asChange } from '../../change';
 
 const page = '/alerts/silences';

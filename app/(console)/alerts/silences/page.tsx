@@ -1,7 +1,7 @@
 import { SilencesPanel } from '@/components/alerts/silences-panel';
-import { can } from '@/lib/access';
 import { listSilences, SilenceInput, silenceableClusters } from '@/lib/alerts/silences';
-import { pageUser } from '@/lib/auth/session';
+import { can } from '@/lib/core/access';
+import { pageUser } from '@/lib/identity/auth/session';
 import { createSilenceAction, endSilenceAction } from './actions';
 
 /** The Silence link of an open alert passes its scope. */

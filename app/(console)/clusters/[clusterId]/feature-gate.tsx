@@ -1,11 +1,11 @@
 import { cache, type ReactNode } from 'react';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
-import { storedReport } from '@/lib/compatibility/check';
-import { type FeatureName, featureNames, featureState, features } from '@/lib/compatibility/features';
-import { disabledFindings, oldVersionFindings } from '@/lib/compatibility/findings';
-import { getT } from '@/lib/i18n/locale';
-import type { Text } from '@/lib/text';
+import { storedReport } from '@/lib/cluster/compatibility/check';
+import { type FeatureName, featureNames, featureState, features } from '@/lib/cluster/compatibility/features';
+import { disabledFindings, oldVersionFindings } from '@/lib/cluster/compatibility/findings';
+import { getT } from '@/lib/core/i18n/locale';
+import type { Text } from '@/lib/core/text';
 
 const reportOf = cache(storedReport);
 

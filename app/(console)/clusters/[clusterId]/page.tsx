@@ -1,9 +1,9 @@
 import type { Metadata } from 'next';
 import { DraftSummary } from '@/components/cluster/draft-summary';
 import { LiveOverview } from '@/components/node/live-overview';
-import { pageUser } from '@/lib/auth/session';
-import { httpsAliases } from '@/lib/clusters/certificates';
-import { hasRole } from '@/lib/roles';
+import { httpsAliases } from '@/lib/cluster/records/certificates';
+import { hasRole } from '@/lib/core/roles';
+import { pageUser } from '@/lib/identity/auth/session';
 import { clusterOr404 } from './cluster';
 
 export const metadata: Metadata = { title: 'Cluster · 集群' };

@@ -2,8 +2,8 @@ import type { Metadata } from 'next';
 import { QueriesProvider } from '@/components/form/queries-provider';
 import { PageHeader } from '@/components/ui/panel';
 import { NewCluster } from '@/components/wizard/new-cluster';
-import { pageUser } from '@/lib/auth/session';
-import { getT } from '@/lib/i18n/locale';
+import { getT } from '@/lib/core/i18n/locale';
+import { pageUser } from '@/lib/identity/auth/session';
 import { hostChoices } from '../../hosts/host-actions';
 import { createDraftAction } from '../actions';
 

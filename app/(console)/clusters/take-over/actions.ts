@@ -1,7 +1,7 @@
 'use server';
 
 import { z } from 'zod';
-import { defineAction } from '@/lib/auth/action';
+import { defineAction } from '@/lib/identity/auth/action';
 import { applyRepair } from '@/lib/operations/take-over/apply-repair';
 import { discoverClusters } from '@/lib/operations/take-over/discover';
 import { Repair } from '@/lib/operations/take-over/repairs';

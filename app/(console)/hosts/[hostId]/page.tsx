@@ -6,12 +6,12 @@ import { HostChecks } from '@/components/host/host-checks';
 import { HostState } from '@/components/host/host-state';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { PageHeader } from '@/components/ui/panel';
-import { pageUser } from '@/lib/auth/session';
-import { credentialChoices } from '@/lib/hosts/allowed-addresses';
-import { hostNames } from '@/lib/hosts/queries';
-import { getT } from '@/lib/i18n/locale';
-import { hasRole } from '@/lib/roles';
-import { hostNow } from '@/lib/status/hosts';
+import { getT } from '@/lib/core/i18n/locale';
+import { hasRole } from '@/lib/core/roles';
+import { pageUser } from '@/lib/identity/auth/session';
+import { credentialChoices } from '@/lib/inventory/hosts/allowed-addresses';
+import { hostNames } from '@/lib/inventory/hosts/queries';
+import { hostNow } from '@/lib/monitoring/status/hosts';
 import { checkHostsAction, createOwnCredentialAction, fixHostAction, updateHostAction } from '../actions';
 
 export const metadata: Metadata = { title: 'Host · 主机' };

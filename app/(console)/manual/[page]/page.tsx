@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
-import { pageUser } from '@/lib/auth/session';
+import { pageUser } from '@/lib/identity/auth/session';
 import { ManualPage } from '../manual-page';
 
 export const metadata: Metadata = { title: 'Manual · 手册' };

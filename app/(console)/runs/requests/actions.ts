@@ -1,8 +1,8 @@
 'use server';
 
-import { defineAction } from '@/lib/auth/action';
 import { approveRequest, dryRunRequest, rejectRequest, withdrawRequest } from '@/lib/change-control/decide';
 import { RequestRef, StartOptions } from '@/lib/change-control/schemas';
+import { defineAction } from '@/lib/identity/auth/action';
 import { asChange } from '../../change';
 
 const Decision = RequestRef.extend(StartOptions.shape);

@@ -1,8 +1,8 @@
 'use server';
 
-import { defineAction } from '@/lib/auth/action';
-import { saveReceiver, testReceiver } from '@/lib/syslog/receiver';
-import { ReceiverInput } from '@/lib/syslog/schemas';
+import { defineAction } from '@/lib/identity/auth/action';
+import { saveReceiver, testReceiver } from '@/lib/platform/syslog/receiver';
+import { ReceiverInput } from '@/lib/platform/syslog/schemas';
 import { asChange } from '../../change';
 
 const page = '/settings/audit-forwarding';

@@ -2,9 +2,9 @@ import type { Metadata } from 'next';
 import { SyslogForm } from '@/components/settings/syslog-form';
 import { SyslogState } from '@/components/settings/syslog-state';
 import { PageHeader } from '@/components/ui/panel';
-import { pageUser } from '@/lib/auth/session';
-import { getT } from '@/lib/i18n/locale';
-import { forwardingView } from '@/lib/syslog/receiver';
+import { getT } from '@/lib/core/i18n/locale';
+import { pageUser } from '@/lib/identity/auth/session';
+import { forwardingView } from '@/lib/platform/syslog/receiver';
 import { saveSyslogAction, testSyslogAction } from './actions';
 
 export const metadata: Metadata = { title: 'Audit forwarding · 审计转发' };

@@ -3,9 +3,9 @@ import { ChannelTable } from '@/components/alerts/channel-table';
 import { JobsPanel } from '@/components/settings/jobs-panel';
 import { PageHeader, Panel } from '@/components/ui/panel';
 import { listChannels } from '@/lib/alerts/channels';
-import { pageUser } from '@/lib/auth/session';
-import { getT } from '@/lib/i18n/locale';
-import { jobStates } from '@/lib/jobs/scheduler';
+import { getT } from '@/lib/core/i18n/locale';
+import { jobStates } from '@/lib/core/scheduler/scheduler';
+import { pageUser } from '@/lib/identity/auth/session';
 
 export const metadata: Metadata = { title: 'Deck’s health · Deck 运行状况' };
 

@@ -1,11 +1,11 @@
 'use server';
 
 import { z } from 'zod';
-import { defineAction } from '@/lib/auth/action';
-import { scanTarget } from '@/lib/offsite/copies';
-import { testTarget } from '@/lib/offsite/open-store';
-import { TargetInput } from '@/lib/offsite/schemas';
-import { deleteTarget, saveTarget } from '@/lib/offsite/targets';
+import { defineAction } from '@/lib/identity/auth/action';
+import { scanTarget } from '@/lib/table-backups/offsite-storage/copies';
+import { testTarget } from '@/lib/table-backups/offsite-storage/open-store';
+import { TargetInput } from '@/lib/table-backups/offsite-storage/schemas';
+import { deleteTarget, saveTarget } from '@/lib/table-backups/offsite-storage/targets';
 import { asChange } from '../../change';
 
 const page = '/settings/offsite';

@@ -1,11 +1,11 @@
 import type { Metadata } from 'next';
 import { TargetsPanel } from '@/components/offsite/targets-panel';
 import { PageHeader } from '@/components/ui/panel';
-import { pageUser } from '@/lib/auth/session';
-import { listHosts } from '@/lib/hosts/queries';
-import { getT } from '@/lib/i18n/locale';
-import { listTargets } from '@/lib/offsite/targets';
-import { clusterChoices } from '@/lib/sign-in/queries';
+import { getT } from '@/lib/core/i18n/locale';
+import { pageUser } from '@/lib/identity/auth/session';
+import { clusterChoices } from '@/lib/identity/sign-in/queries';
+import { listHosts } from '@/lib/inventory/hosts/queries';
+import { listTargets } from '@/lib/table-backups/offsite-storage/targets';
 import {
   deleteOffsiteTargetAction,
   saveOffsiteTargetAction,

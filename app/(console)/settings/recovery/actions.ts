@@ -1,8 +1,8 @@
 'use server';
 
 import { revalidatePath } from 'next/cache';
-import { defineAction } from '@/lib/auth/action';
-import { ConfirmInput, confirmHeld } from '@/lib/recovery/confirm';
+import { ConfirmInput, confirmHeld } from '@/lib/continuity/restore/confirm';
+import { defineAction } from '@/lib/identity/auth/action';
 
 export const confirmHeldAction = defineAction(
   'administrator',

@@ -1,12 +1,12 @@
 'use server';
 
 import { z } from 'zod';
-import { defineAction } from '@/lib/auth/action';
-import { checkUsers } from '@/lib/sign-in/check-users';
-import { saveProvider, testProvider } from '@/lib/sign-in/configure';
-import { LdapInput, OidcInput, TwoFactorPolicy } from '@/lib/sign-in/schemas';
-import { saveTwoFactorPolicy } from '@/lib/sign-in/two-factor/policy';
-import { resetTwoFactor } from '@/lib/sign-in/two-factor/remove';
+import { defineAction } from '@/lib/identity/auth/action';
+import { checkUsers } from '@/lib/identity/sign-in/check-users';
+import { saveProvider, testProvider } from '@/lib/identity/sign-in/configure';
+import { LdapInput, OidcInput, TwoFactorPolicy } from '@/lib/identity/sign-in/schemas';
+import { saveTwoFactorPolicy } from '@/lib/identity/sign-in/two-factor/policy';
+import { resetTwoFactor } from '@/lib/identity/sign-in/two-factor/remove';
 import { asChange } from '../../change';
 
 const page = '/settings/sign-in';

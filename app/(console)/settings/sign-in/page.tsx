@@ -4,11 +4,11 @@ import { PolicyForm } from '@/components/sign-in/policy-form';
 import { ProviderPanel } from '@/components/sign-in/provider-panel';
 import { SignInUsers } from '@/components/sign-in/sign-in-users';
 import { PageHeader } from '@/components/ui/panel';
-import { pageUser } from '@/lib/auth/session';
-import { getT } from '@/lib/i18n/locale';
-import { providerView } from '@/lib/sign-in/providers';
-import { listSignInUsers } from '@/lib/sign-in/queries';
-import { twoFactorPolicy } from '@/lib/sign-in/two-factor/policy';
+import { getT } from '@/lib/core/i18n/locale';
+import { pageUser } from '@/lib/identity/auth/session';
+import { providerView } from '@/lib/identity/sign-in/providers';
+import { listSignInUsers } from '@/lib/identity/sign-in/queries';
+import { twoFactorPolicy } from '@/lib/identity/sign-in/two-factor/policy';
 import { checkUsersAction, resetTwoFactorAction, saveTwoFactorPolicyAction } from './actions';
 
 export const metadata: Metadata = { title: 'Sign-in · 登录方式' };

@@ -1,9 +1,9 @@
 'use server';
 
 import { z } from 'zod';
-import { defineAction } from '@/lib/auth/action';
-import { CreateTokenInput } from '@/lib/tokens/schemas';
-import { createToken, revokeToken } from '@/lib/tokens/tokens';
+import { defineAction } from '@/lib/identity/auth/action';
+import { CreateTokenInput } from '@/lib/identity/tokens/schemas';
+import { createToken, revokeToken } from '@/lib/identity/tokens/tokens';
 import { asChange } from '../../change';
 
 const page = '/settings/tokens';

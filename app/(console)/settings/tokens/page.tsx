@@ -1,10 +1,10 @@
 import type { Metadata } from 'next';
 import { TokensPanel } from '@/components/tokens/tokens-panel';
 import { PageHeader } from '@/components/ui/panel';
-import { highestRole } from '@/lib/access';
-import { pageUser } from '@/lib/auth/session';
-import { getT } from '@/lib/i18n/locale';
-import { tokenSettings } from '@/lib/tokens/tokens';
+import { highestRole } from '@/lib/core/access';
+import { getT } from '@/lib/core/i18n/locale';
+import { pageUser } from '@/lib/identity/auth/session';
+import { tokenSettings } from '@/lib/identity/tokens/tokens';
 import { createTokenAction, revokeTokenAction } from './actions';
 
 export const metadata: Metadata = { title: 'API tokens · API 令牌' };

@@ -2,10 +2,10 @@
 
 import { revalidatePath } from 'next/cache';
 import { z } from 'zod';
-import { defineAction } from '@/lib/auth/action';
-import { CodeInput, EnrolInput } from '@/lib/sign-in/schemas';
-import { enrol, offerAuthenticator, renewRecoveryCodes } from '@/lib/sign-in/two-factor/enrol';
-import { turnOffTwoFactor } from '@/lib/sign-in/two-factor/remove';
+import { defineAction } from '@/lib/identity/auth/action';
+import { CodeInput, EnrolInput } from '@/lib/identity/sign-in/schemas';
+import { enrol, offerAuthenticator, renewRecoveryCodes } from '@/lib/identity/sign-in/two-factor/enrol';
+import { turnOffTwoFactor } from '@/lib/identity/sign-in/two-factor/remove';
 
 const anyUser = { on: 'any', exempt: 'deck-only' } as const;
 

@@ -2,9 +2,9 @@ import type { Metadata } from 'next';
 import { BackLink } from '@/components/sign-in/back-link';
 import { TwoFactorPanel } from '@/components/sign-in/two-factor-panel';
 import { PageHeader } from '@/components/ui/panel';
-import { pageUser } from '@/lib/auth/session';
-import { getT } from '@/lib/i18n/locale';
-import { ownSignIn } from '@/lib/sign-in/queries';
+import { getT } from '@/lib/core/i18n/locale';
+import { pageUser } from '@/lib/identity/auth/session';
+import { ownSignIn } from '@/lib/identity/sign-in/queries';
 import {
   enrolAuthenticatorAction,
   offerAuthenticatorAction,

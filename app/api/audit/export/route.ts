@@ -1,8 +1,8 @@
 import { Readable } from 'node:stream';
-import { auditCsv } from '@/lib/audit/export';
-import { AuditFilter } from '@/lib/audit/queries';
-import { defineRoute } from '@/lib/auth/route';
-import { getLocale } from '@/lib/i18n/locale';
+import { getLocale } from '@/lib/core/i18n/locale';
+import { defineRoute } from '@/lib/identity/auth/route';
+import { auditCsv } from '@/lib/platform/audit/export';
+import { AuditFilter } from '@/lib/platform/audit/queries';
 import { download } from '../../download';
 
 /** The filtered audit log as a file. */

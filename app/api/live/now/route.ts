@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { defineRoute } from '@/lib/auth/route';
-import { liveNow } from '@/lib/status/status';
+import { defineRoute } from '@/lib/identity/auth/route';
+import { liveNow } from '@/lib/monitoring/status/status';
 
 const Query = z.object({ cluster: z.string().max(64).optional() });
 

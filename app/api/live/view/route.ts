@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { defineRoute } from '@/lib/auth/route';
-import { AppError } from '@/lib/errors';
-import { setVisible } from '@/lib/status/live-stream';
+import { AppError } from '@/lib/core/errors';
+import { defineRoute } from '@/lib/identity/auth/route';
+import { setVisible } from '@/lib/monitoring/status/live-stream';
 
 const Body = z.object({ stream: z.uuid(), aliases: z.array(z.string().max(200)).max(1000) });
 

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
-import { defineRoute } from '@/lib/auth/route';
+import { defineRoute } from '@/lib/identity/auth/route';
 import { download } from '../../download';
 
 const Input = z.object({ file: z.enum(['deck-rules.yml', 'deck-dashboard.json']) });

@@ -1,10 +1,10 @@
 import { z } from 'zod';
-import { defineRoute } from '@/lib/auth/route';
-import { AppError } from '@/lib/errors';
-import { parsePackageName } from '@/lib/packages/name';
-import { acceptUpload } from '@/lib/packages/packages';
-import { receiveFile } from '@/lib/packages/receive';
-import { isSavedImage } from '@/lib/packages/saved-image';
+import { AppError } from '@/lib/core/errors';
+import { defineRoute } from '@/lib/identity/auth/route';
+import { parsePackageName } from '@/lib/inventory/packages/name';
+import { acceptUpload } from '@/lib/inventory/packages/packages';
+import { receiveFile } from '@/lib/inventory/packages/receive';
+import { isSavedImage } from '@/lib/inventory/packages/saved-image';
 
 /** Receives a package as the raw request body, streamed to disk; the name comes in the query. */
 export const POST = defineRoute(

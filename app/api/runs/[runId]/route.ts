@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { defineRoute } from '@/lib/auth/route';
+import { defineRoute } from '@/lib/identity/auth/route';
 import { getRunView } from '@/lib/runs/queries';
 
 /** One run with its stages and steps. */

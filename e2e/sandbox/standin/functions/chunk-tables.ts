@@ -1,4 +1,4 @@
-import { hasArrived } from '../../../../lib/dolphindb/releases.ts';
+import { hasArrived } from '../../../../lib/protocols/dolphindb/releases.ts';
 import { chunkConditions } from '../chunk-conditions.ts';
 import type { Node } from '../node.ts';
 import type { RecoveryTask } from '../recovery.ts';

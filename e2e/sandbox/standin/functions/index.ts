@@ -1,4 +1,4 @@
-import { capabilityOf } from '../../../../lib/dolphindb/capabilities.ts';
+import { capabilityOf } from '../../../../lib/protocols/dolphindb/capabilities.ts';
 import { ServerError } from '../errors.ts';
 import { arity, asReleased, hasFunction } from '../release.ts';
 import { adaptBuiltins } from '../script/registry.ts';

@@ -1,5 +1,5 @@
-import { capabilities } from '../../../../lib/dolphindb/capabilities.ts';
-import { hasArrived } from '../../../../lib/dolphindb/releases.ts';
+import { capabilities } from '../../../../lib/protocols/dolphindb/capabilities.ts';
+import { hasArrived } from '../../../../lib/protocols/dolphindb/releases.ts';
 import type { PerfRow } from '../controller.ts';
 import { RELEASE } from '../node.ts';
 import type { PerfSample } from '../perf.ts';

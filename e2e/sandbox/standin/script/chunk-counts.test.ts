@@ -1,7 +1,7 @@
 import { afterAll, expect, test } from 'vitest';
-import type { DdbSession } from '@/lib/dolphindb/session';
-import type { DdbTable } from '@/lib/dolphindb/value';
-import { readDataState } from '@/lib/operations/backup/data-state';
+import { readDataState } from '@/lib/operations/metadata-backup/data-state';
+import type { DdbSession } from '@/lib/protocols/dolphindb/session';
+import type { DdbTable } from '@/lib/protocols/dolphindb/value';
 import { FakeCluster } from './fake-cluster.ts';
 import { formatVector } from './format.ts';
 import { T, table, type Value, vectorOf } from './values.ts';

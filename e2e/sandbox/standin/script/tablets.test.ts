@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
-import { parseObject } from '@/lib/dolphindb/client';
-import type { DdbSession } from '@/lib/dolphindb/session';
+import { parseObject } from '@/lib/protocols/dolphindb/client';
+import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import {
   countRows,
   partitionRows,
@@ -8,8 +8,8 @@ import {
   tableSchema,
   tabletSums,
   topRows,
-} from '@/lib/dolphindb/tables';
-import { toValue } from '@/lib/dolphindb/values';
+} from '@/lib/protocols/dolphindb/tables';
+import { toValue } from '@/lib/protocols/dolphindb/values';
 import { encode } from '../codec.ts';
 import { chunkTable } from '../functions/chunk-tables.ts';
 import type { Node } from '../node.ts';

@@ -1,6 +1,6 @@
-import { shell } from '@/lib/commands/quote';
-import { hostOf } from '@/lib/installations/remote';
-import { compareWithBackup, isUntouched, type PartState } from '@/lib/operations/backup/files';
+import { hostOf } from '@/lib/cluster/installations/remote';
+import { shell } from '@/lib/core/commands/quote';
+import { compareWithBackup, isUntouched, type PartState } from '@/lib/operations/metadata-backup/files';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { CheckRollbackArgs } from '../args';
 import { losesData } from '../rollback-refusals';

@@ -1,18 +1,23 @@
-import { quote, shell } from '@/lib/commands/quote';
-import { AppError } from '@/lib/errors';
-import { formatBytes } from '@/lib/format/units';
-import type { PackageArgs } from '@/lib/installations/args';
-import { occupied } from '@/lib/installations/claim';
-import { quickFacts, spaceMissing, toolsMissing, wrongArchitecture } from '@/lib/installations/host-facts';
-import { isUnpacked } from '@/lib/installations/marker';
-import { readyPackage } from '@/lib/installations/new-programs';
-import { ownPathsOf } from '@/lib/installations/paths';
-import { hostOf } from '@/lib/installations/remote';
-import { noSpace } from '@/lib/operations/backup/errors';
+import type { PackageArgs } from '@/lib/cluster/installations/args';
+import { occupied } from '@/lib/cluster/installations/claim';
+import {
+  quickFacts,
+  spaceMissing,
+  toolsMissing,
+  wrongArchitecture,
+} from '@/lib/cluster/installations/host-facts';
+import { isUnpacked } from '@/lib/cluster/installations/marker';
+import { readyPackage } from '@/lib/cluster/installations/new-programs';
+import { ownPathsOf } from '@/lib/cluster/installations/paths';
+import { hostOf } from '@/lib/cluster/installations/remote';
+import { quote, shell } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
+import { formatBytes } from '@/lib/core/format/units';
+import type { Text } from '@/lib/core/text';
+import { buildFits } from '@/lib/inventory/packages/name';
+import { noSpace } from '@/lib/operations/metadata-backup/errors';
 import { ownMarkerIn, readOnlyStep, succeeds } from '@/lib/operations/on-host';
-import { buildFits } from '@/lib/packages/name';
 import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
-import type { Text } from '@/lib/text';
 import { CheckUpgradeArgs } from '../args';
 
 const TOOLS = ['sha256sum', 'setsid', 'find', 'awk'];

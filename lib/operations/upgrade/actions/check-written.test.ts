@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import type { DataState } from '@/lib/operations/backup/data-state';
+import type { DataState } from '@/lib/operations/metadata-backup/data-state';
 import { localContext } from '@/lib/testing/local-host';
 import { checkWritten } from './check-written';
 
@@ -7,7 +7,7 @@ const stored = (versions: number): DataState => ({
   databases: [{ database: 'dfs://a', chunks: 1, versions }],
 });
 const now = vi.hoisted(() => ({ state: undefined as unknown }));
-vi.mock('@/lib/installations/sessions/controllers', () => ({ onLeader: async () => now.state }));
+vi.mock('@/lib/cluster/installations/sessions/controllers', () => ({ onLeader: async () => now.state }));
 vi.mock('../record', () => ({ dataStateBefore: async () => stored(1) }));
 
 const args = { clusterId: 'c1', controllers: [], upgradeId: 'u1' };

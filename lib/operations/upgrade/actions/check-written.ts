@@ -1,7 +1,7 @@
-import { onLeader } from '@/lib/installations/sessions/controllers';
-import { newDataSince, readDataState } from '@/lib/operations/backup/data-state';
+import { onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { counted } from '@/lib/core/text';
+import { newDataSince, readDataState } from '@/lib/operations/metadata-backup/data-state';
 import type { Action } from '@/lib/runs/action';
-import { counted } from '@/lib/text';
 import { CheckWrittenArgs } from '../args';
 import { losesWritten } from '../rollback-refusals';
 

@@ -1,14 +1,14 @@
-import type { InstalledAt } from '@/lib/clusters/node';
-import { quote, shell } from '@/lib/commands/quote';
-import { AppError, findingOf } from '@/lib/errors';
-import type { Finding } from '@/lib/finding';
-import { KEPT, newPathsOf } from '@/lib/installations/new-programs';
-import { pathsOf } from '@/lib/installations/paths';
-import { hostOf } from '@/lib/installations/remote';
-import { isWithin } from '@/lib/installations/sessions/identity';
-import { finding } from '@/lib/make-finding';
-import { isSystemPath } from '@/lib/operations/backup/follow-links';
-import { listLinks, type Remote, rowsOf } from '@/lib/operations/backup/list-links';
+import { KEPT, newPathsOf } from '@/lib/cluster/installations/new-programs';
+import { pathsOf } from '@/lib/cluster/installations/paths';
+import { hostOf } from '@/lib/cluster/installations/remote';
+import { isWithin } from '@/lib/cluster/installations/sessions/identity';
+import type { InstalledAt } from '@/lib/cluster/records/node';
+import { quote, shell } from '@/lib/core/commands/quote';
+import { AppError, findingOf } from '@/lib/core/errors';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { isSystemPath } from '@/lib/operations/metadata-backup/follow-links';
+import { listLinks, type Remote, rowsOf } from '@/lib/operations/metadata-backup/list-links';
 import type { PreflightContext } from '@/lib/runs/action';
 
 /** The directories that every package has. */

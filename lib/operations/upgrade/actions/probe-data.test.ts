@@ -10,11 +10,11 @@ const seen = vi.hoisted(() => ({
   reads: [] as string[],
   broken: '',
 }));
-vi.mock('@/lib/dolphindb/catalogue', () => ({
+vi.mock('@/lib/protocols/dolphindb/catalogue', () => ({
   databaseTree: async () => [{ path: 'dfs://a', tables: ['good', 'odd'] }],
 }));
-vi.mock('@/lib/dolphindb/values', () => ({ scalar: (value: unknown) => value }));
-vi.mock('@/lib/installations/sessions/open-node', () => ({
+vi.mock('@/lib/protocols/dolphindb/values', () => ({ scalar: (value: unknown) => value }));
+vi.mock('@/lib/cluster/installations/sessions/open-node', () => ({
   openNode: async () => ({
     open: true,
     login: async () => {},
@@ -27,8 +27,10 @@ vi.mock('@/lib/installations/sessions/open-node', () => ({
     },
   }),
 }));
-vi.mock('@/lib/clusters/sources', () => ({ sources: () => ({ consoleAccount: async () => ({}) }) }));
-vi.mock('@/lib/installations/sessions/controllers', () => ({ onLeader: async () => ({ databases: [] }) }));
+vi.mock('@/lib/cluster/records/sources', () => ({ sources: () => ({ consoleAccount: async () => ({}) }) }));
+vi.mock('@/lib/cluster/installations/sessions/controllers', () => ({
+  onLeader: async () => ({ databases: [] }),
+}));
 vi.mock('../record', () => ({
   readableBefore: async () => seen.before,
   noteDataState: async (_id: string, _when: string, state: unknown) => {

@@ -1,11 +1,17 @@
-import type { NodeArgs } from '@/lib/clusters/node';
-import { shell } from '@/lib/commands/quote';
-import type { DdbSession } from '@/lib/dolphindb/session';
-import { scalar } from '@/lib/dolphindb/values';
-import { AppError, toAppError } from '@/lib/errors';
-import { fullName, onNode, readRow, TABLES, tablesNow } from '@/lib/installations/sessions/old-tables';
+import {
+  fullName,
+  onNode,
+  readRow,
+  TABLES,
+  tablesNow,
+} from '@/lib/cluster/installations/sessions/old-tables';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { shell } from '@/lib/core/commands/quote';
+import { AppError, toAppError } from '@/lib/core/errors';
+import { counted } from '@/lib/core/text';
+import type { DdbSession } from '@/lib/protocols/dolphindb/session';
+import { scalar } from '@/lib/protocols/dolphindb/values';
 import type { Action, ActionContext } from '@/lib/runs/action';
-import { counted } from '@/lib/text';
 import { ProbeDataArgs } from '../args';
 
 const ASK_MS = 20_000;

@@ -1,10 +1,10 @@
-import { shell } from '@/lib/commands/quote';
-import { toAppError } from '@/lib/errors';
-import { onLeader } from '@/lib/installations/sessions/controllers';
-import { onNode, readableNow, TABLES } from '@/lib/installations/sessions/old-tables';
-import { readDataState } from '@/lib/operations/backup/data-state';
+import { onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { onNode, readableNow, TABLES } from '@/lib/cluster/installations/sessions/old-tables';
+import { shell } from '@/lib/core/commands/quote';
+import { toAppError } from '@/lib/core/errors';
+import { counted, type Text } from '@/lib/core/text';
+import { readDataState } from '@/lib/operations/metadata-backup/data-state';
 import type { Action, ActionContext } from '@/lib/runs/action';
-import { counted, type Text } from '@/lib/text';
 import { NoteDataArgs, RecordUpgradeArgs } from '../args';
 
 /** How many data nodes to try, each for up to the connection timeout. */

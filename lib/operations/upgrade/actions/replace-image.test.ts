@@ -1,10 +1,10 @@
 import { chmodSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { containerPaths } from '@/lib/core/topology/compose';
 import { writeProject } from '@/lib/operations/deploy/write-project';
 import { localContext } from '@/lib/testing/local-host';
 import { dirForFile } from '@/lib/testing/temp-dir';
-import { containerPaths } from '@/lib/topology/compose';
 import { checkUpgradeHost } from './check-upgrade';
 import { replacePrograms } from './replace-programs';
 import { restoreBinaries } from './restore-binaries';

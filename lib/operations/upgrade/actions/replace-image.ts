@@ -1,9 +1,9 @@
-import { quote, shell } from '@/lib/commands/quote';
-import { AppError } from '@/lib/errors';
-import type { NewProgramsArgs } from '@/lib/installations/args';
-import { imageIdOf, programsOf } from '@/lib/installations/image';
-import { newPathsOf } from '@/lib/installations/new-programs';
-import { keepRecord, recordPrograms, requireStopped } from '@/lib/installations/replacement-state';
+import type { NewProgramsArgs } from '@/lib/cluster/installations/args';
+import { imageIdOf, programsOf } from '@/lib/cluster/installations/image';
+import { newPathsOf } from '@/lib/cluster/installations/new-programs';
+import { keepRecord, recordPrograms, requireStopped } from '@/lib/cluster/installations/replacement-state';
+import { quote, shell } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
 import { ownMarkerIn, runLong } from '@/lib/operations/on-host';
 import type { HostContext } from '@/lib/runs/action';
 

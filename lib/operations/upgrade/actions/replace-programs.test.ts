@@ -15,9 +15,9 @@ import { pipeline } from 'node:stream/promises';
 import { beforeEach, describe, expect, test } from 'vitest';
 // @ts-expect-error yazl has no types
 import yazl from 'yazl';
-import type { BackupItem } from '@/lib/operations/backup/manifest';
+import { sha256 } from '@/lib/core/sha256';
+import type { BackupItem } from '@/lib/operations/metadata-backup/manifest';
 import type { PreflightContext } from '@/lib/runs/action';
-import { sha256 } from '@/lib/sha256';
 import { localContext, localHost } from '@/lib/testing/local-host';
 import { dirForTest } from '@/lib/testing/temp-dir';
 import { inspectCommand, parseInspection } from '../checks/inspect-installation';

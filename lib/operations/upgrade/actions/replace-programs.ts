@@ -1,17 +1,17 @@
-import type { InstalledAt } from '@/lib/clusters/node';
-import { quote, shell } from '@/lib/commands/quote';
-import { NewProgramsArgs } from '@/lib/installations/args';
-import { KEPT, newPathsOf, readyPackage, upgradeNoSpace } from '@/lib/installations/new-programs';
-import { ownPathsOf, pathsOf } from '@/lib/installations/paths';
-import { hostAction } from '@/lib/installations/remote';
+import { NewProgramsArgs } from '@/lib/cluster/installations/args';
+import { KEPT, newPathsOf, readyPackage, upgradeNoSpace } from '@/lib/cluster/installations/new-programs';
+import { ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
+import { hostAction } from '@/lib/cluster/installations/remote';
 import {
   isReplaced,
   keepRecord,
   recordPrograms,
   requireInPlace,
   requireStopped,
-} from '@/lib/installations/replacement-state';
-import { turns } from '@/lib/keyed-mutex';
+} from '@/lib/cluster/installations/replacement-state';
+import type { InstalledAt } from '@/lib/cluster/records/node';
+import { turns } from '@/lib/core/async/keyed-mutex';
+import { quote, shell } from '@/lib/core/commands/quote';
 import { applyEdits } from '@/lib/operations/custom-files/keep-edits';
 import { ownMarkerIn, run, tryLong } from '@/lib/operations/on-host';
 import type { HostContext } from '@/lib/runs/action';

@@ -1,10 +1,10 @@
-import { quote, shell } from '@/lib/commands/quote';
-import { AppError } from '@/lib/errors';
-import { programsCommand, programsName, programsOf } from '@/lib/installations/image';
-import { Marker, writeMarker } from '@/lib/installations/marker';
-import { newPathsOf } from '@/lib/installations/new-programs';
-import { ownPathsOf } from '@/lib/installations/paths';
-import { CHECK_MS, hostAction } from '@/lib/installations/remote';
+import { programsCommand, programsName, programsOf } from '@/lib/cluster/installations/image';
+import { Marker, writeMarker } from '@/lib/cluster/installations/marker';
+import { newPathsOf } from '@/lib/cluster/installations/new-programs';
+import { ownPathsOf } from '@/lib/cluster/installations/paths';
+import { CHECK_MS, hostAction } from '@/lib/cluster/installations/remote';
+import { quote, shell } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
 import { restoreLinkedCommand } from '@/lib/operations/custom-files/linked';
 import { ownMarkerIn, run, runLong } from '@/lib/operations/on-host';
 import type { HostContext } from '@/lib/runs/action';

@@ -1,11 +1,17 @@
-import { quote, shell } from '@/lib/commands/quote';
-import { AppError } from '@/lib/errors';
-import { NewProgramsArgs } from '@/lib/installations/args';
-import { hashOf } from '@/lib/installations/hash';
-import { isUnpacked } from '@/lib/installations/marker';
-import { KEPT, newPathsOf, readyPackage, unzipLines, upgradeNoSpace } from '@/lib/installations/new-programs';
-import { pathsOf } from '@/lib/installations/paths';
-import { CHECK_MS, hostAction } from '@/lib/installations/remote';
+import { NewProgramsArgs } from '@/lib/cluster/installations/args';
+import { hashOf } from '@/lib/cluster/installations/hash';
+import { isUnpacked } from '@/lib/cluster/installations/marker';
+import {
+  KEPT,
+  newPathsOf,
+  readyPackage,
+  unzipLines,
+  upgradeNoSpace,
+} from '@/lib/cluster/installations/new-programs';
+import { pathsOf } from '@/lib/cluster/installations/paths';
+import { CHECK_MS, hostAction } from '@/lib/cluster/installations/remote';
+import { quote, shell } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
 import { saveLinkedCommand } from '@/lib/operations/custom-files/linked';
 import { ownMarkerIn, run, runLong, tryLong } from '@/lib/operations/on-host';
 import { closedLinks } from './linked-programs';

@@ -1,9 +1,9 @@
-import { shell } from '@/lib/commands/quote';
-import { AppError } from '@/lib/errors';
-import { programsCommand, programsOf } from '@/lib/installations/image';
-import { inspectDirectory } from '@/lib/installations/marker';
-import { hostOf } from '@/lib/installations/remote';
-import { requireVersion } from '@/lib/installations/sessions/version';
+import { programsCommand, programsOf } from '@/lib/cluster/installations/image';
+import { inspectDirectory } from '@/lib/cluster/installations/marker';
+import { hostOf } from '@/lib/cluster/installations/remote';
+import { requireVersion } from '@/lib/cluster/installations/sessions/version';
+import { shell } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
 import { requireOnline } from '@/lib/operations/deploy/verify-cluster';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { VerifyUpgradeArgs } from '../args';

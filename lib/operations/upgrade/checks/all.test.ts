@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { forbids } from '@/lib/finding';
+import { forbids } from '@/lib/core/finding';
 import { knownCluster } from '@/lib/testing/operations/known';
 import { checkUpgrade } from './all';
 import { configurationChecks } from './config';

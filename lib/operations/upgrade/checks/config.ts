@@ -1,6 +1,6 @@
-import type { Finding } from '@/lib/finding';
-import { lintCluster } from '@/lib/lint/lint';
-import type { ClusterSpec } from '@/lib/topology/spec';
+import type { Finding } from '@/lib/core/finding';
+import { lintCluster } from '@/lib/core/lint/lint';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
 
 const nameOf = ({ rule, severity, file, line, host, alias, message }: Finding) =>
   JSON.stringify([rule, severity, file, line, host, alias, message.en]);

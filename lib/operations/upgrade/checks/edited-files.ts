@@ -1,18 +1,18 @@
 import 'server-only';
-import { nodesIn, type ResolvedInstallation } from '@/lib/clusters/layout';
-import { installedAt } from '@/lib/clusters/node';
-import { db } from '@/lib/db/client';
-import type { Finding } from '@/lib/finding';
-import { withHost } from '@/lib/hosts/check-hosts';
-import { pathsOf } from '@/lib/installations/paths';
-import { finding } from '@/lib/make-finding';
-import type { BackupPaths } from '@/lib/operations/backup/items';
+import { pathsOf } from '@/lib/cluster/installations/paths';
+import { nodesIn, type ResolvedInstallation } from '@/lib/cluster/records/layout';
+import { installedAt } from '@/lib/cluster/records/node';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { withHost } from '@/lib/inventory/hosts/check-hosts';
+import { versionName } from '@/lib/inventory/packages/name';
+import type { PlannedPackage } from '@/lib/inventory/packages/to-plan-package';
 import { findEdits } from '@/lib/operations/custom-files/find-edits';
 import { listed } from '@/lib/operations/custom-files/findings';
 import { type SaveEditsArgs, savedDirOf } from '@/lib/operations/custom-files/keep-edits';
 import { namedPaths, searchPath, settingsOf } from '@/lib/operations/custom-files/named';
-import { versionName } from '@/lib/packages/name';
-import type { PlannedPackage } from '@/lib/packages/to-plan-package';
+import type { BackupPaths } from '@/lib/operations/metadata-backup/items';
+import { db } from '@/lib/platform/db/client';
 
 const FIND_MS = 120_000;
 

@@ -1,6 +1,6 @@
-import type { Finding } from '@/lib/finding';
-import type { InstallLink } from '@/lib/installations/links';
-import type { Text } from '@/lib/text';
+import type { InstallLink } from '@/lib/cluster/installations/links';
+import type { Finding } from '@/lib/core/finding';
+import type { Text } from '@/lib/core/text';
 
 /** Facts gathered before an upgrade. Undefined or null always means unknown. */
 

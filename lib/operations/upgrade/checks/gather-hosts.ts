@@ -1,14 +1,19 @@
 import 'server-only';
-import type { ResolvedInstallation } from '@/lib/clusters/layout';
-import { toAppError } from '@/lib/errors';
-import { withHost } from '@/lib/hosts/check-hosts';
-import { linksCommand, parseLinks } from '@/lib/installations/links';
-import { Marker } from '@/lib/installations/marker';
-import { pathsOf } from '@/lib/installations/paths';
-import { parseLicence } from '@/lib/licences/parse';
-import { followLinks } from '@/lib/operations/backup/follow-links';
-import { type BackupPaths, backupItems, clusterCfgOf, writtenIn } from '@/lib/operations/backup/items';
-import type { HostConnection } from '@/lib/ssh/types';
+import { linksCommand, parseLinks } from '@/lib/cluster/installations/links';
+import { Marker } from '@/lib/cluster/installations/marker';
+import { pathsOf } from '@/lib/cluster/installations/paths';
+import type { ResolvedInstallation } from '@/lib/cluster/records/layout';
+import { toAppError } from '@/lib/core/errors';
+import { withHost } from '@/lib/inventory/hosts/check-hosts';
+import { parseLicence } from '@/lib/inventory/licences/parse';
+import { followLinks } from '@/lib/operations/metadata-backup/follow-links';
+import {
+  type BackupPaths,
+  backupItems,
+  clusterCfgOf,
+  writtenIn,
+} from '@/lib/operations/metadata-backup/items';
+import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { InstallationFacts } from './facts';
 import { type Inspection, inspectCommand, parseInspection } from './inspect-installation';
 

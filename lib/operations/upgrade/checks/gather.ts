@@ -1,11 +1,11 @@
 import 'server-only';
-import type { ResolvedCluster } from '@/lib/clusters/resolve-cluster';
-import { db } from '@/lib/db/client';
-import { AppError, isAppError } from '@/lib/errors';
-import type { BackupPaths } from '@/lib/operations/backup/items';
-import { uploadedFile } from '@/lib/packages/receive';
-import { type PlannedPackage, plannedPackage } from '@/lib/packages/to-plan-package';
-import { withZip } from '@/lib/packages/zip-entries';
+import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import { AppError, isAppError } from '@/lib/core/errors';
+import { uploadedFile } from '@/lib/inventory/packages/receive';
+import { type PlannedPackage, plannedPackage } from '@/lib/inventory/packages/to-plan-package';
+import { withZip } from '@/lib/inventory/packages/zip-entries';
+import type { BackupPaths } from '@/lib/operations/metadata-backup/items';
+import { db } from '@/lib/platform/db/client';
 import { configurationChecks } from './config';
 import { type EditedFiles, gatherEdits } from './edited-files';
 import type { UpgradeFacts } from './facts';

@@ -1,8 +1,8 @@
-import type { Finding } from '@/lib/finding';
-import { finding } from '@/lib/make-finding';
-import { compareVersions, versionLine } from '@/lib/packages/name';
-import type { Text } from '@/lib/text';
-import type { ClusterSpec } from '@/lib/topology/spec';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import type { Text } from '@/lib/core/text';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
+import { compareVersions, versionLine } from '@/lib/inventory/packages/name';
 import type { HazardSettings, UpgradeFacts } from './facts';
 import { ask } from './question';
 

@@ -1,7 +1,7 @@
-import type { Finding } from '@/lib/finding';
-import { inPlaceNote } from '@/lib/installations/links';
-import { finding } from '@/lib/make-finding';
-import { versionName } from '@/lib/packages/name';
+import { inPlaceNote } from '@/lib/cluster/installations/links';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { versionName } from '@/lib/inventory/packages/name';
 import type { InstallationFacts, UpgradeFacts } from './facts';
 import { ask } from './question';
 import { spaceChecks } from './space';

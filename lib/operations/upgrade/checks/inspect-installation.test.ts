@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { resolveLayout } from '@/lib/clusters/resolve-cluster';
-import { backupItems } from '@/lib/operations/backup/items';
-import { defaultHaSpec } from '@/lib/topology/defaults';
+import { resolveLayout } from '@/lib/cluster/records/resolve-cluster';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { backupItems } from '@/lib/operations/metadata-backup/items';
 import { inspectCommand, parseInspection } from './inspect-installation';
 
 test('parses every section of the inspection output, and omits a malformed one', () => {

@@ -1,11 +1,11 @@
-import type { InstalledAt } from '@/lib/clusters/node';
-import { freeKilobytes } from '@/lib/commands/files';
-import { quote } from '@/lib/commands/quote';
-import { programsCommand } from '@/lib/installations/image';
-import { newPathsOf } from '@/lib/installations/new-programs';
-import { ownPathsOf, pathsOf } from '@/lib/installations/paths';
-import { bytesOfPart } from '@/lib/operations/backup/commands';
-import type { BackupItem } from '@/lib/operations/backup/manifest';
+import { programsCommand } from '@/lib/cluster/installations/image';
+import { newPathsOf } from '@/lib/cluster/installations/new-programs';
+import { ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
+import type { InstalledAt } from '@/lib/cluster/records/node';
+import { freeKilobytes } from '@/lib/core/commands/files';
+import { quote } from '@/lib/core/commands/quote';
+import { bytesOfPart } from '@/lib/operations/metadata-backup/commands';
+import type { BackupItem } from '@/lib/operations/metadata-backup/manifest';
 
 /** The inspection command's output, by section. */
 export interface Inspection {

@@ -1,8 +1,8 @@
-import type { Finding } from '@/lib/finding';
-import { licenceDaysLeft, SOON_DAYS } from '@/lib/licence-days';
-import { above } from '@/lib/lint/version';
-import { finding } from '@/lib/make-finding';
-import { counted } from '@/lib/text';
+import type { Finding } from '@/lib/core/finding';
+import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/licence-days';
+import { above } from '@/lib/core/lint/version';
+import { finding } from '@/lib/core/make-finding';
+import { counted } from '@/lib/core/text';
 import type { InstallationFacts, UpgradeFacts } from './facts';
 import { ask } from './question';
 

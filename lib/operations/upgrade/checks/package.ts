@@ -1,6 +1,6 @@
-import type { Finding } from '@/lib/finding';
-import { finding } from '@/lib/make-finding';
-import { buildFits, compareVersions, JIT_IN_ABI_SINCE, versionName } from '@/lib/packages/name';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { buildFits, compareVersions, JIT_IN_ABI_SINCE, versionName } from '@/lib/inventory/packages/name';
 import { compatibilityOf } from './compatibility';
 import type { UpgradeFacts } from './facts';
 import { ask } from './question';

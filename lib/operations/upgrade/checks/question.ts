@@ -1,5 +1,5 @@
-import type { Finding } from '@/lib/finding';
-import { finding } from '@/lib/make-finding';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
 
 const unanswered = {
   en: 'Deck cannot verify this upgrade requirement, so you must confirm it yourself. Run the upgrade checks again, then tick the box next to the requirement.',

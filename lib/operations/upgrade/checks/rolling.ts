@@ -1,6 +1,6 @@
-import type { Finding } from '@/lib/finding';
-import { finding } from '@/lib/make-finding';
-import { counted } from '@/lib/text';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { counted } from '@/lib/core/text';
 import { compatibilityOf } from './compatibility';
 import type { UpgradeFacts } from './facts';
 import { ask } from './question';

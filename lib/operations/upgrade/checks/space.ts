@@ -1,6 +1,6 @@
-import type { Finding } from '@/lib/finding';
-import { formatBytes } from '@/lib/format/units';
-import { finding } from '@/lib/make-finding';
+import type { Finding } from '@/lib/core/finding';
+import { formatBytes } from '@/lib/core/format/units';
+import { finding } from '@/lib/core/make-finding';
 import type { InstallationFacts, UpgradeFacts } from './facts';
 
 /** Copies and unpacked files take more disk space than their size. */

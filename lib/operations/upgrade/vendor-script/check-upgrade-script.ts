@@ -1,9 +1,9 @@
-import { quote, shell } from '@/lib/commands/quote';
-import { quickFacts, toolsMissing, wrongArchitecture } from '@/lib/installations/host-facts';
-import { CHECK_MS, hostOf, linesOf } from '@/lib/installations/remote';
+import { quickFacts, toolsMissing, wrongArchitecture } from '@/lib/cluster/installations/host-facts';
+import { CHECK_MS, hostOf, linesOf } from '@/lib/cluster/installations/remote';
+import { quote, shell } from '@/lib/core/commands/quote';
+import type { Text } from '@/lib/core/text';
 import { readOnlyStep } from '@/lib/operations/on-host';
 import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
-import type { Text } from '@/lib/text';
 import { UpgradeScriptArgs } from '../args';
 import { KNOWN_WORDS, scriptPathsOf } from './upgrade-script';
 import { notThere, unknownScript } from './upgrade-script-errors';

@@ -1,15 +1,15 @@
-import { quote, shell } from '@/lib/commands/quote';
-import { hashOf } from '@/lib/installations/hash';
-import { misplaced, newPathsOf, readyPackage, unzipLines } from '@/lib/installations/new-programs';
-import { ownPathsOf, pathsOf } from '@/lib/installations/paths';
-import { CHECK_MS, hostAction, linesOf } from '@/lib/installations/remote';
+import { hashOf } from '@/lib/cluster/installations/hash';
+import { misplaced, newPathsOf, readyPackage, unzipLines } from '@/lib/cluster/installations/new-programs';
+import { ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
+import { CHECK_MS, hostAction, linesOf } from '@/lib/cluster/installations/remote';
 import {
   isReplaced,
   keepRecord,
   recordPrograms,
   requireInPlace,
   requireStopped,
-} from '@/lib/installations/replacement-state';
+} from '@/lib/cluster/installations/replacement-state';
+import { quote, shell } from '@/lib/core/commands/quote';
 import { applyEdits } from '@/lib/operations/custom-files/keep-edits';
 import { ownMarkerIn, run } from '@/lib/operations/on-host';
 import type { HostContext } from '@/lib/runs/action';

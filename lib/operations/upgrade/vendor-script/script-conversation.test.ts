@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import type { ExecOptions, HostConnection } from '@/lib/protocols/ssh/types';
 import type { ActionContext } from '@/lib/runs/action';
-import type { ExecOptions, HostConnection } from '@/lib/ssh/types';
 import { localContext } from '@/lib/testing/local-host';
 import { converse } from './script-conversation';
 

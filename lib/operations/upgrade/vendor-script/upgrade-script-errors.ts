@@ -1,6 +1,6 @@
-import { AppError } from '@/lib/errors';
-import { upgradeNoSpace } from '@/lib/installations/new-programs';
-import type { Text } from '@/lib/text';
+import { upgradeNoSpace } from '@/lib/cluster/installations/new-programs';
+import { AppError } from '@/lib/core/errors';
+import type { Text } from '@/lib/core/text';
 import { BUSY, WRONG_PACKAGE } from './upgrade-script';
 
 /** How a run of `upgrade.sh` ended. */

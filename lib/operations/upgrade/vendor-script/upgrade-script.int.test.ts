@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { ownPathsOf, pathsOf } from '@/lib/installations/paths';
+import { ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
 import type { ActionContext } from '@/lib/runs/action';
 import { planDeploy } from '@/lib/testing/case';
 import { buildPackage, packageOf, sandboxVersion, zipOf } from '@/lib/testing/packages';

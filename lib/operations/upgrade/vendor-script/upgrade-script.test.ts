@@ -5,7 +5,7 @@ import { pipeline } from 'node:stream/promises';
 import { beforeEach, describe, expect, test } from 'vitest';
 // @ts-expect-error yazl has no types
 import yazl from 'yazl';
-import { sha256 } from '@/lib/sha256';
+import { sha256 } from '@/lib/core/sha256';
 import { dirForTest } from '@/lib/testing/temp-dir';
 import type { UpgradeScriptArgs } from '../args';
 import { hookText, KNOWN_WORDS, prepareCommand, questionsFor, scriptPathsOf } from './upgrade-script';

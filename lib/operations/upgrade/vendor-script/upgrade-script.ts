@@ -1,7 +1,7 @@
-import { quote } from '@/lib/commands/quote';
-import { newPathsOf } from '@/lib/installations/new-programs';
-import { ownPathsOf, pathsOf } from '@/lib/installations/paths';
-import { versionName } from '@/lib/packages/name';
+import { newPathsOf } from '@/lib/cluster/installations/new-programs';
+import { ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
+import { quote } from '@/lib/core/commands/quote';
+import { versionName } from '@/lib/inventory/packages/name';
 import type { UpgradeScriptArgs } from '../args';
 import type { Question } from './script-dialogue';
 

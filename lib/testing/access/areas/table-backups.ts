@@ -1,4 +1,4 @@
-import { db } from '@/lib/db/client';
+import { db } from '@/lib/platform/db/client';
 import { policyInput } from '@/lib/testing/table-backups';
 import type { Area } from '../rules';
 

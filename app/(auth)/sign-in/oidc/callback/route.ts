@@ -1,4 +1,4 @@
-import { finishOidc } from '@/lib/sign-in/oidc/flow';
+import { finishOidc } from '@/lib/identity/sign-in/oidc/flow';
 import { seeOther } from '../see-other';
 
 export async function GET(request: Request): Promise<Response> {

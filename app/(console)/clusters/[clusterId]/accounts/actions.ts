@@ -1,5 +1,6 @@
 'use server';
 
+import { defineAction } from '@/lib/identity/auth/action';
 import {
   changeRight,
   createAccount,
@@ -9,9 +10,8 @@ import {
   disableAccount,
   resetAccountPassword,
   setMembers,
-} from '@/lib/accounts/accounts';
-import { AccountRef, GroupInput, NewAccount, NewPassword, RightChange } from '@/lib/accounts/types';
-import { defineAction } from '@/lib/auth/action';
+} from '@/lib/workspace/accounts/accounts';
+import { AccountRef, GroupInput, NewAccount, NewPassword, RightChange } from '@/lib/workspace/accounts/types';
 import { asChange } from '../../../change';
 
 export const createAccountAction = defineAction('administrator', NewAccount, asChange(createAccount));

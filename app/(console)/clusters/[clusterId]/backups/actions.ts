@@ -2,10 +2,10 @@
 
 import { revalidatePath } from 'next/cache';
 import { z } from 'zod';
-import { defineAction } from '@/lib/auth/action';
-import { BackupSettings } from '@/lib/operations/backup/schemas';
+import { defineAction } from '@/lib/identity/auth/action';
+import { BackupSettings } from '@/lib/operations/metadata-backup/schemas';
 import { requireReach } from '@/lib/operations/reach';
-import { saveBackupSettings } from '@/lib/protection/save-schedule';
+import { saveBackupSettings } from '@/lib/table-backups/policies/save-schedule';
 
 export const saveBackupSettingsAction = defineAction(
   'administrator',

@@ -1,5 +1,5 @@
 import { LinkTabs } from '@/components/ui/link-tabs';
-import { getT } from '@/lib/i18n/locale';
+import { getT } from '@/lib/core/i18n/locale';
 import type { ClusterLayoutProps } from '../../../page-props';
 
 export default async function BackupsLayout({ children, params }: ClusterLayoutProps) {

@@ -1,13 +1,13 @@
 'use server';
 
-import { defineAction } from '@/lib/auth/action';
-import { getLocale } from '@/lib/i18n/locale';
+import { ignoreDrift } from '@/lib/cluster/revisions/drift';
+import { discardRevision, revertTo } from '@/lib/cluster/revisions/history';
+import { getLocale } from '@/lib/core/i18n/locale';
+import { defineAction } from '@/lib/identity/auth/action';
 import { adoptDrift, reviewAdoption } from '@/lib/operations/configure/adopt-drift';
 import { restoreDrift } from '@/lib/operations/configure/restore-drift';
 import { AdoptInput, DriftInput, IgnoreInput, RevisionInput } from '@/lib/operations/configure/schemas';
 import { nodesOfRevision } from '@/lib/operations/nodes/restore-revision';
-import { ignoreDrift } from '@/lib/revisions/drift';
-import { discardRevision, revertTo } from '@/lib/revisions/history';
 import { asChange } from '../../../change';
 
 /** Returns the change that reverts to a revision, for review. Fails if the revert is impossible. Writes nothing. */

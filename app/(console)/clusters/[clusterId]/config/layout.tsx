@@ -4,9 +4,9 @@ import { ReviewDialog } from '@/components/config/review-dialog';
 import { SubTabs } from '@/components/config/sub-tabs';
 import { QueriesProvider } from '@/components/form/queries-provider';
 import { Notice } from '@/components/ui/notice';
-import { pageUser } from '@/lib/auth/session';
-import { getT } from '@/lib/i18n/locale';
-import { hasRole } from '@/lib/roles';
+import { getT } from '@/lib/core/i18n/locale';
+import { hasRole } from '@/lib/core/roles';
+import { pageUser } from '@/lib/identity/auth/session';
 import type { ClusterLayoutProps } from '../../../page-props';
 import { clusterOr404 } from '../cluster';
 import {

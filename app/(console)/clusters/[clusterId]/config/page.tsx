@@ -1,5 +1,5 @@
 import { redirect } from 'next/navigation';
-import { pageUser } from '@/lib/auth/session';
+import { pageUser } from '@/lib/identity/auth/session';
 
 export default async function ConfigPage({ params }: { params: Promise<{ clusterId: string }> }) {
   await pageUser('viewer', params);

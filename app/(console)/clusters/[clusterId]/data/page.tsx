@@ -1,8 +1,8 @@
 import type { Metadata } from 'next';
 import { DataTab } from '@/components/data/data-tab';
 import { QueriesProvider } from '@/components/form/queries-provider';
-import { pageUser } from '@/lib/auth/session';
-import { nodesOf } from '@/lib/topology/nodes';
+import { nodesOf } from '@/lib/core/topology/nodes';
+import { pageUser } from '@/lib/identity/auth/session';
 import type { ClusterPageProps, SearchProps } from '../../../page-props';
 import { clusterOr404 } from '../cluster';
 import { FeatureGate } from '../feature-gate';

@@ -1,7 +1,7 @@
 'use server';
 
 import { z } from 'zod';
-import { defineAction } from '@/lib/auth/action';
+import { defineAction } from '@/lib/identity/auth/action';
 import { storeKept } from '@/lib/operations/licence/host-files';
 import { asChange } from '../../../change';
 

@@ -1,9 +1,9 @@
 import type { Metadata } from 'next';
 import { QueriesProvider } from '@/components/form/queries-provider';
 import { LicencePage } from '@/components/licence/licence-page';
-import { pageUser } from '@/lib/auth/session';
-import { listLicences } from '@/lib/licences/licences';
-import { hasRole } from '@/lib/roles';
+import { hasRole } from '@/lib/core/roles';
+import { pageUser } from '@/lib/identity/auth/session';
+import { listLicences } from '@/lib/inventory/licences/licences';
 import { addLicenceAction } from '../../actions';
 import { storeKeptAction } from './actions';
 

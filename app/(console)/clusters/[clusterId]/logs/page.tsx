@@ -1,8 +1,8 @@
 import type { Metadata } from 'next';
 import { LogsView } from '@/components/logs/logs-view';
-import { pageUser } from '@/lib/auth/session';
-import type { LogNode } from '@/lib/logs/types';
-import { stopsByRuns } from '@/lib/outages/by-run';
+import { pageUser } from '@/lib/identity/auth/session';
+import type { LogNode } from '@/lib/monitoring/logs/types';
+import { stopsByRuns } from '@/lib/monitoring/outages/by-run';
 import { clusterOr404 } from '../cluster';
 
 export const metadata: Metadata = { title: 'Logs · 日志' };

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { LoggedInAs, OwnAccountsPanel, QueryLogin } from '@/components/access/query-account';
-import { pageUser } from '@/lib/auth/session';
-import { loginState } from '@/lib/query/own-account';
+import { pageUser } from '@/lib/identity/auth/session';
+import { loginState } from '@/lib/workspace/query/own-account';
 import { queryLoginAction, queryLogoutAction, setOwnAccountsAction } from './actions';
 
 /** Shows its children once the user may run scripts. Until then, it asks for their own DolphinDB account. */

@@ -1,8 +1,14 @@
 'use server';
 
-import { defineAction } from '@/lib/auth/action';
-import { OfCluster } from '@/lib/clusters/schemas';
-import { logIn, logOut, OwnAccountsInput, OwnLoginInput, setOwnAccounts } from '@/lib/query/own-account';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { defineAction } from '@/lib/identity/auth/action';
+import {
+  logIn,
+  logOut,
+  OwnAccountsInput,
+  OwnLoginInput,
+  setOwnAccounts,
+} from '@/lib/workspace/query/own-account';
 import { asChange } from '../../../change';
 
 export const queryLoginAction = defineAction(

@@ -5,9 +5,9 @@ import { RunsTable } from '@/components/run/runs-table';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { EmptyState, Panel } from '@/components/ui/panel';
-import { pageUser } from '@/lib/auth/session';
 import { rulesPath } from '@/lib/change-control/words';
-import { getT } from '@/lib/i18n/locale';
+import { getT } from '@/lib/core/i18n/locale';
+import { pageUser } from '@/lib/identity/auth/session';
 import { listRuns } from '@/lib/runs/queries';
 import { clusterOr404 } from '../cluster';
 

@@ -1,9 +1,9 @@
 'use server';
 
 import { z } from 'zod';
-import { defineAction } from '@/lib/auth/action';
 import { PageOptions } from '@/lib/change-control/schemas';
 import { startFromPage } from '@/lib/change-control/start';
+import { defineAction } from '@/lib/identity/auth/action';
 import { autoRestartChange } from '@/lib/operations/services/auto-restart';
 
 /** Sets whether the controllers start data and compute nodes automatically. */

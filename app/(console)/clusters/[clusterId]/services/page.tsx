@@ -3,11 +3,11 @@ import { ContainerServices } from '@/components/cluster/container-services';
 import { QueriesProvider } from '@/components/form/queries-provider';
 import { CommandsPanel } from '@/components/operate/commands-panel';
 import { SystemdPanel } from '@/components/operate/systemd-panel';
-import { can } from '@/lib/access';
-import { pageUser } from '@/lib/auth/session';
-import { resolveCluster } from '@/lib/clusters/resolve-cluster';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { can } from '@/lib/core/access';
+import { hasRole } from '@/lib/core/roles';
+import { pageUser } from '@/lib/identity/auth/session';
 import { comeBackAfter, controllersToRestart } from '@/lib/operations/services/auto-restart';
-import { hasRole } from '@/lib/roles';
 import { or404 } from '../../../or-404';
 import { letComeBackAction } from './actions';
 

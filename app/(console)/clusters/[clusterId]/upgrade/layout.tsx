@@ -1,6 +1,6 @@
 import { LinkTabs } from '@/components/ui/link-tabs';
-import { pageUser } from '@/lib/auth/session';
-import { getT } from '@/lib/i18n/locale';
+import { getT } from '@/lib/core/i18n/locale';
+import { pageUser } from '@/lib/identity/auth/session';
 import type { ClusterLayoutProps } from '../../../page-props';
 
 export default async function UpgradeLayout({ children, params }: ClusterLayoutProps) {

@@ -3,9 +3,9 @@ import { RefreshOnRun } from '@/components/live/refresh-on-run';
 import { UpgradeHistory } from '@/components/upgrade/history';
 import { OpenUpgrade } from '@/components/upgrade/open-upgrade';
 import { StartUpgrade } from '@/components/upgrade/start-upgrade';
-import { pageUser } from '@/lib/auth/session';
+import { hasRole } from '@/lib/core/roles';
+import { pageUser } from '@/lib/identity/auth/session';
 import { upgradePage } from '@/lib/operations/upgrade/queries';
-import { hasRole } from '@/lib/roles';
 import { resumeRunAction } from '../../../runs/actions';
 import { clusterOr404 } from '../cluster';
 

@@ -1,9 +1,9 @@
 'use server';
 
-import { defineAction } from '@/lib/auth/action';
-import { requireFeature } from '@/lib/compatibility/check';
-import { EndWorkInput } from '@/lib/work/types';
-import { endWork } from '@/lib/work/work';
+import { requireFeature } from '@/lib/cluster/compatibility/check';
+import { defineAction } from '@/lib/identity/auth/action';
+import { EndWorkInput } from '@/lib/workspace/jobs/types';
+import { endWork } from '@/lib/workspace/jobs/work';
 
 export const endWorkAction = defineAction(
   'operator',

@@ -1,8 +1,8 @@
 import type { Metadata } from 'next';
 import { QueriesProvider } from '@/components/form/queries-provider';
 import { WorkView } from '@/components/work/work-view';
-import { pageUser } from '@/lib/auth/session';
-import { hasRole } from '@/lib/roles';
+import { hasRole } from '@/lib/core/roles';
+import { pageUser } from '@/lib/identity/auth/session';
 import { clusterOr404 } from '../cluster';
 import { FeatureGate, isEnabled } from '../feature-gate';
 import { endWorkAction } from './actions';

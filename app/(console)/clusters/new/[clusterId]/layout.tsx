@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
 import { QueriesProvider } from '@/components/form/queries-provider';
 import { WizardEdits } from '@/components/wizard/wizard-edits';
-import { pageUser } from '@/lib/auth/session';
+import { pageUser } from '@/lib/identity/auth/session';
 import type { ClusterLayoutProps } from '../../../page-props';
 
 export const metadata: Metadata = { title: 'Deploy · 部署' };

@@ -15,12 +15,12 @@ import { FindingList } from '@/components/ui/finding-list';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { PageHeader, Panel } from '@/components/ui/panel';
-import { pageUser } from '@/lib/auth/session';
 import { requestHold } from '@/lib/change-control/hold';
 import { approverControl, clusterOfRequest, getRequest } from '@/lib/change-control/queries';
 import { openStates } from '@/lib/change-control/store';
-import { getT } from '@/lib/i18n/locale';
-import { hasRole } from '@/lib/roles';
+import { getT } from '@/lib/core/i18n/locale';
+import { hasRole } from '@/lib/core/roles';
+import { pageUser } from '@/lib/identity/auth/session';
 import {
   approveRequestAction,
   dryRunRequestAction,

@@ -2,11 +2,11 @@ import type { Metadata } from 'next';
 import { BackLink } from '@/components/sign-in/back-link';
 import { LdapForm } from '@/components/sign-in/ldap-form';
 import { PageHeader } from '@/components/ui/panel';
-import { pageUser } from '@/lib/auth/session';
-import { getT } from '@/lib/i18n/locale';
-import { providerView } from '@/lib/sign-in/providers';
-import { clusterChoices } from '@/lib/sign-in/queries';
-import { methodNames } from '@/lib/sign-in/words';
+import { getT } from '@/lib/core/i18n/locale';
+import { pageUser } from '@/lib/identity/auth/session';
+import { providerView } from '@/lib/identity/sign-in/providers';
+import { clusterChoices } from '@/lib/identity/sign-in/queries';
+import { methodNames } from '@/lib/identity/sign-in/words';
 import { saveLdapAction, testLdapAction } from '../actions';
 
 export const metadata: Metadata = { title: 'LDAP · 目录登录' };

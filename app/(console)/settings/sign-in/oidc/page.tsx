@@ -2,12 +2,12 @@ import type { Metadata } from 'next';
 import { BackLink } from '@/components/sign-in/back-link';
 import { OidcForm } from '@/components/sign-in/oidc-form';
 import { PageHeader } from '@/components/ui/panel';
-import { pageUser } from '@/lib/auth/session';
-import { getT } from '@/lib/i18n/locale';
-import { redirectUri } from '@/lib/sign-in/oidc/client';
-import { providerView } from '@/lib/sign-in/providers';
-import { clusterChoices } from '@/lib/sign-in/queries';
-import { methodNames } from '@/lib/sign-in/words';
+import { getT } from '@/lib/core/i18n/locale';
+import { pageUser } from '@/lib/identity/auth/session';
+import { redirectUri } from '@/lib/identity/sign-in/oidc/client';
+import { providerView } from '@/lib/identity/sign-in/providers';
+import { clusterChoices } from '@/lib/identity/sign-in/queries';
+import { methodNames } from '@/lib/identity/sign-in/words';
 import { saveOidcAction, testOidcAction } from '../actions';
 
 export const metadata: Metadata = { title: 'OpenID Connect · 单点登录' };

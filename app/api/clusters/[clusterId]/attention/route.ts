@@ -1,6 +1,6 @@
-import { defineRoute } from '@/lib/auth/route';
-import { OfCluster } from '@/lib/clusters/schemas';
-import { clusterAttention } from '@/lib/status/cluster-notices';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { defineRoute } from '@/lib/identity/auth/route';
+import { clusterAttention } from '@/lib/monitoring/status/cluster-notices';
 
 /** Findings and drift of a cluster for its header. */
 export const GET = defineRoute('viewer', OfCluster, ({ clusterId }) => clusterAttention(clusterId));

@@ -1,6 +1,6 @@
-import { defineRoute } from '@/lib/auth/route';
-import { OfCluster } from '@/lib/clusters/schemas';
-import { backupsAtStake } from '@/lib/restore-points/locations';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { defineRoute } from '@/lib/identity/auth/route';
+import { backupsAtStake } from '@/lib/operations/backups-at-stake';
 
 /** The backup policies and restore points that Deck forgets with a cluster. */
 export const GET = defineRoute('operator', OfCluster, ({ clusterId }) => backupsAtStake(clusterId));

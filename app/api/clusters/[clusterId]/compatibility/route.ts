@@ -1,6 +1,6 @@
-import { defineRoute } from '@/lib/auth/route';
-import { OfCluster } from '@/lib/clusters/schemas';
-import { reportFile } from '@/lib/compatibility/download';
+import { reportFile } from '@/lib/cluster/compatibility/download';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { defineRoute } from '@/lib/identity/auth/route';
 
 /** The last compatibility report as a file. */
 export const GET = defineRoute('viewer', OfCluster, async ({ clusterId }) => {

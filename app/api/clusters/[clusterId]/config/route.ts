@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { defineRoute } from '@/lib/auth/route';
-import { OfCluster } from '@/lib/clusters/schemas';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { defineRoute } from '@/lib/identity/auth/route';
 import { shownConfig } from '@/lib/operations/mask-secrets';
 
 const Query = OfCluster.extend({ fresh: z.string().optional() });

@@ -1,6 +1,6 @@
-import { defineRoute } from '@/lib/auth/route';
-import { OfCluster } from '@/lib/clusters/schemas';
-import { dataOf } from '@/lib/data/data';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { defineRoute } from '@/lib/identity/auth/route';
+import { dataOf } from '@/lib/workspace/data/data';
 
 /** All tables of a cluster with their sizes. */
 export const GET = defineRoute('viewer', OfCluster, ({ clusterId }) => dataOf(clusterId));

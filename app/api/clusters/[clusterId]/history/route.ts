@@ -1,9 +1,9 @@
 import { z } from 'zod';
-import { defineRoute } from '@/lib/auth/route';
-import { OfCluster } from '@/lib/clusters/schemas';
-import { WHOLE } from '@/lib/status/cluster-totals';
-import { history } from '@/lib/status/history';
-import { metricNames } from '@/lib/status/wire';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { defineRoute } from '@/lib/identity/auth/route';
+import { WHOLE } from '@/lib/monitoring/status/cluster-totals';
+import { history } from '@/lib/monitoring/status/history';
+import { metricNames } from '@/lib/monitoring/status/wire';
 
 const HOUR_MS = 3_600_000;
 const Query = OfCluster.extend({

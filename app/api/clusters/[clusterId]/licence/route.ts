@@ -1,5 +1,5 @@
-import { defineRoute } from '@/lib/auth/route';
-import { OfCluster } from '@/lib/clusters/schemas';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { defineRoute } from '@/lib/identity/auth/route';
 import { clusterLicences } from '@/lib/operations/licence/gather-facts';
 
 /** A cluster's licences as its nodes and hosts currently report them. */

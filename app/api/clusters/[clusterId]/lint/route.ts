@@ -1,7 +1,7 @@
-import { defineRoute } from '@/lib/auth/route';
-import { OfCluster } from '@/lib/clusters/schemas';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { ClusterSpec } from '@/lib/core/topology/spec';
+import { defineRoute } from '@/lib/identity/auth/route';
 import { checkDraft } from '@/lib/operations/deploy/check-draft';
-import { ClusterSpec } from '@/lib/topology/spec';
 
 /** Checks a spec that is being typed; nothing is stored. */
 export const POST = defineRoute(

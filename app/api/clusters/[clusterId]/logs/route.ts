@@ -1,7 +1,7 @@
-import { defineRoute } from '@/lib/auth/route';
-import { OfCluster } from '@/lib/clusters/schemas';
-import { logPage } from '@/lib/logs/page';
-import { PageQuery } from '@/lib/logs/request';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { defineRoute } from '@/lib/identity/auth/route';
+import { logPage } from '@/lib/monitoring/logs/page';
+import { PageQuery } from '@/lib/monitoring/logs/request';
 
 /** A page of the logs of the given nodes. */
 export const GET = defineRoute(

@@ -1,4 +1,4 @@
-import { defineRoute } from '@/lib/auth/route';
+import { defineRoute } from '@/lib/identity/auth/route';
 import { deploy } from '@/lib/operations/deploy/operation';
 import { planOf } from '@/lib/operations/operation';
 import { planScript } from '@/lib/runs/script';

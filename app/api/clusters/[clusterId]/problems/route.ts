@@ -1,7 +1,7 @@
 import { openAlerts } from '@/lib/alerts/queries';
-import { defineRoute } from '@/lib/auth/route';
-import { OfCluster } from '@/lib/clusters/schemas';
-import { outagesOf } from '@/lib/outages/outages';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { defineRoute } from '@/lib/identity/auth/route';
+import { outagesOf } from '@/lib/monitoring/outages/outages';
 
 /** Why a cluster's nodes are down, and its open alerts. */
 export const GET = defineRoute('viewer', OfCluster, async ({ clusterId }) => {

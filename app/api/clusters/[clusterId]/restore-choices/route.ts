@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { defineRoute } from '@/lib/auth/route';
-import { OfCluster } from '@/lib/clusters/schemas';
-import { restoreChoices } from '@/lib/operations/table-restore/choices';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { defineRoute } from '@/lib/identity/auth/route';
+import { restoreChoices } from '@/lib/table-backups/restore/choices';
 
 /** The contents of a restore point, and the clusters that it can be restored into. */
 export const GET = defineRoute(

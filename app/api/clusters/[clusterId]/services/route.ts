@@ -1,6 +1,6 @@
-import { defineRoute } from '@/lib/auth/route';
-import { resolveCluster } from '@/lib/clusters/resolve-cluster';
-import { OfCluster } from '@/lib/clusters/schemas';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { defineRoute } from '@/lib/identity/auth/route';
 import { comeBackAfter, controllersToRestart } from '@/lib/operations/services/auto-restart';
 import { clusterServices } from '@/lib/operations/services/services';
 

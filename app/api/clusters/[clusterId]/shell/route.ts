@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { defineRoute } from '@/lib/auth/route';
-import { OfCluster } from '@/lib/clusters/schemas';
-import { clusterDatabases, runClusterScript, scriptPage } from '@/lib/query/shell';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { defineRoute } from '@/lib/identity/auth/route';
+import { clusterDatabases, runClusterScript, scriptPage } from '@/lib/workspace/query/shell';
 
 const Script = OfCluster.extend({
   alias: z.string().max(200),

@@ -1,5 +1,5 @@
-import { defineRoute } from '@/lib/auth/route';
-import { OfCluster } from '@/lib/clusters/schemas';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { defineRoute } from '@/lib/identity/auth/route';
 import { startBlocker } from '@/lib/operations/start-blocker';
 
 /** Why Start would be rejected now; `blocker` is null if it would not. */

@@ -1,7 +1,7 @@
-import { defineRoute } from '@/lib/auth/route';
-import { OfCluster } from '@/lib/clusters/schemas';
-import { AppError } from '@/lib/errors';
-import { statusOf } from '@/lib/status/status';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { AppError } from '@/lib/core/errors';
+import { defineRoute } from '@/lib/identity/auth/route';
+import { statusOf } from '@/lib/monitoring/status/status';
 
 /** The latest status snapshot of a cluster. */
 export const GET = defineRoute('viewer', OfCluster, ({ clusterId }) => {

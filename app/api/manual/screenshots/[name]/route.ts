@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { defineRoute } from '@/lib/auth/route';
-import { readScreenshot } from '@/lib/manual/read';
+import { readScreenshot } from '@/lib/entry/manual/read';
+import { defineRoute } from '@/lib/identity/auth/route';
 
 export const GET = defineRoute(
   'viewer',

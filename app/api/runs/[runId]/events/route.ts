@@ -1,9 +1,9 @@
 import { z } from 'zod';
-import { defineRoute } from '@/lib/auth/route';
+import { eventStreamHeaders } from '@/lib/core/http/sse';
+import { defineRoute } from '@/lib/identity/auth/route';
 import { tailStart } from '@/lib/runs/log-reader';
 import { getRunPlan } from '@/lib/runs/queries';
 import { runEventStream } from '@/lib/runs/stream';
-import { eventStreamHeaders } from '@/lib/sse';
 
 const Query = z.object({
   runId: z.string(),

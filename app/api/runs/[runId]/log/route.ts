@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { defineRoute } from '@/lib/auth/route';
-import { getLocale } from '@/lib/i18n/locale';
+import { getLocale } from '@/lib/core/i18n/locale';
+import { defineRoute } from '@/lib/identity/auth/route';
 import { logTextStream } from '@/lib/runs/log-download';
 import { getRunPlan, logPage } from '@/lib/runs/queries';
 import { download } from '../../../download';

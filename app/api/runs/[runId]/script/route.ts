@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { defineRoute } from '@/lib/auth/route';
+import { defineRoute } from '@/lib/identity/auth/route';
 import { getRunPlan } from '@/lib/runs/queries';
 import { planScript } from '@/lib/runs/script';
 import { download } from '../../../download';

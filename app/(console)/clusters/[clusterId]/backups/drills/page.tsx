@@ -5,10 +5,10 @@ import { DrillButton } from '@/components/table-restore/point-buttons';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { EmptyState, Panel } from '@/components/ui/panel';
-import { pageUser } from '@/lib/auth/session';
-import { getT } from '@/lib/i18n/locale';
-import { listDrills, newestPoint } from '@/lib/operations/table-restore/drill-report';
-import { hasRole } from '@/lib/roles';
+import { getT } from '@/lib/core/i18n/locale';
+import { hasRole } from '@/lib/core/roles';
+import { pageUser } from '@/lib/identity/auth/session';
+import { listDrills, newestPoint } from '@/lib/table-backups/restore/drill-report';
 import type { ClusterPageProps, SearchProps } from '../../../../page-props';
 import { clusterOr404 } from '../../cluster';
 

@@ -4,12 +4,12 @@ import { CopiesPanel } from '@/components/offsite/copies-panel';
 import { PolicyStates } from '@/components/offsite/policy-states';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
-import { can } from '@/lib/access';
-import { pageUser } from '@/lib/auth/session';
-import { getT } from '@/lib/i18n/locale';
-import { listTargetNames } from '@/lib/offsite/targets';
-import { offsiteView } from '@/lib/offsite/view';
-import { offsiteStates } from '@/lib/protection/offsite';
+import { can } from '@/lib/core/access';
+import { getT } from '@/lib/core/i18n/locale';
+import { pageUser } from '@/lib/identity/auth/session';
+import { listTargetNames } from '@/lib/table-backups/offsite-storage/targets';
+import { offsiteView } from '@/lib/table-backups/offsite-storage/view';
+import { offsiteStates } from '@/lib/table-backups/policies/offsite';
 import { clusterOr404 } from '../../cluster';
 
 export const metadata: Metadata = { title: 'Off-site copies · 异地副本' };

@@ -2,11 +2,11 @@
 
 import { revalidatePath } from 'next/cache';
 import { z } from 'zod';
-import { defineAction } from '@/lib/auth/action';
+import { defineAction } from '@/lib/identity/auth/action';
 import { requireReach } from '@/lib/operations/reach';
-import { findPoints } from '@/lib/protection/find-points';
-import { deletePolicy, pinPoint, savePolicy } from '@/lib/protection/policies';
-import { PolicyInput } from '@/lib/protection/policy-input';
+import { findPoints } from '@/lib/table-backups/policies/find-points';
+import { deletePolicy, pinPoint, savePolicy } from '@/lib/table-backups/policies/policies';
+import { PolicyInput } from '@/lib/table-backups/policies/policy-input';
 
 const Id = z.string().max(64);
 

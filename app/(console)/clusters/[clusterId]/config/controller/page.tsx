@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
 import { ControllerConfig } from '@/components/config/controller-config';
-import { pageUser } from '@/lib/auth/session';
+import { pageUser } from '@/lib/identity/auth/session';
 import type { ClusterPageProps, SearchProps } from '../../../../page-props';
 
 export const metadata: Metadata = { title: 'Controller Config · 控制节点配置' };

@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
 import { DriftView } from '@/components/config/drift-view';
-import { pageUser } from '@/lib/auth/session';
+import { pageUser } from '@/lib/identity/auth/session';
 import type { ClusterPageProps } from '../../../../page-props';
 
 export const metadata: Metadata = { title: 'Drift · 配置漂移' };

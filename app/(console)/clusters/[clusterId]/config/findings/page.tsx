@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
 import { ClusterFindings } from '@/components/config/cluster-findings';
-import { pageUser } from '@/lib/auth/session';
-import { clusterFindings } from '@/lib/revisions/cluster-findings';
+import { clusterFindings } from '@/lib/cluster/revisions/cluster-findings';
+import { pageUser } from '@/lib/identity/auth/session';
 import { clusterOr404 } from '../../cluster';
 
 export const metadata: Metadata = { title: 'Findings · 检查结果' };

@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
 import { NodesConfig } from '@/components/config/nodes-config';
-import { pageUser } from '@/lib/auth/session';
+import { pageUser } from '@/lib/identity/auth/session';
 import type { ClusterPageProps, SearchProps } from '../../../../page-props';
 
 export const metadata: Metadata = { title: 'Nodes Config · 节点配置' };

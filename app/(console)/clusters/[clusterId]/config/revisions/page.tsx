@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
 import { RevisionList } from '@/components/config/revision-list';
-import { pageUser } from '@/lib/auth/session';
+import { pageUser } from '@/lib/identity/auth/session';
 import type { ClusterPageProps } from '../../../../page-props';
 
 export const metadata: Metadata = { title: 'Revisions · 修订记录' };

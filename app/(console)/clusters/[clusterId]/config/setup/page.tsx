@@ -1,11 +1,11 @@
 import type { Metadata } from 'next';
 import { SetupEditor } from '@/components/setup/setup-editor';
 import { ErrorNotice } from '@/components/ui/error-notice';
-import { pageUser } from '@/lib/auth/session';
-import { publicError } from '@/lib/http';
+import { publicError } from '@/lib/core/http/http';
+import { hasRole } from '@/lib/core/roles';
+import { pageUser } from '@/lib/identity/auth/session';
 import { shownSetup } from '@/lib/operations/mask-secrets';
 import { nodesOfRevision } from '@/lib/operations/nodes/restore-revision';
-import { hasRole } from '@/lib/roles';
 import { clusterOr404 } from '../../cluster';
 
 export const metadata: Metadata = { title: 'Nodes Setup · 节点管理' };

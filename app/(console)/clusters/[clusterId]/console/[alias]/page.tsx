@@ -2,10 +2,10 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { ConsoleRedirect } from '@/components/cluster/console-redirect';
 import { ConsoleTunnel } from '@/components/cluster/console-tunnel';
-import { pageUser } from '@/lib/auth/session';
-import { httpsAliases } from '@/lib/clusters/certificates';
-import { directAddresses, tunnelCommand } from '@/lib/hosts/node-ports';
-import { statusOf } from '@/lib/status/status';
+import { httpsAliases } from '@/lib/cluster/records/certificates';
+import { pageUser } from '@/lib/identity/auth/session';
+import { directAddresses, tunnelCommand } from '@/lib/inventory/hosts/node-ports';
+import { statusOf } from '@/lib/monitoring/status/status';
 import { clusterOr404 } from '../../cluster';
 
 export const metadata: Metadata = { title: 'Console · 控制台' };

@@ -1,8 +1,8 @@
 import type { Metadata } from 'next';
 import { QueriesProvider } from '@/components/form/queries-provider';
 import { ReplicasPage } from '@/components/replicas/replicas-page';
-import { pageUser } from '@/lib/auth/session';
-import { hasRole } from '@/lib/roles';
+import { hasRole } from '@/lib/core/roles';
+import { pageUser } from '@/lib/identity/auth/session';
 import type { ClusterPageProps } from '../../../../page-props';
 import { clusterOr404 } from '../../cluster';
 import { FeatureGate } from '../../feature-gate';

@@ -1,9 +1,9 @@
 'use server';
 
-import { defineAction } from '@/lib/auth/action';
 import { unlockDirectChanges } from '@/lib/change-control/direct-changes';
 import { SaveRulesInput, UnlockInput } from '@/lib/change-control/policy-schema';
 import { saveRules } from '@/lib/change-control/save-rules';
+import { defineAction } from '@/lib/identity/auth/action';
 import { asChange } from '../../../../change';
 
 export const saveChangeRulesAction = defineAction('administrator', SaveRulesInput, asChange(saveRules), {

@@ -1,8 +1,8 @@
 'use server';
 
-import { defineAction } from '@/lib/auth/action';
-import { OfCluster } from '@/lib/clusters/schemas';
-import { checkCompatibility } from '@/lib/compatibility/check';
+import { checkCompatibility } from '@/lib/cluster/compatibility/check';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { defineAction } from '@/lib/identity/auth/action';
 
 export const checkCompatibilityAction = defineAction(
   'operator',

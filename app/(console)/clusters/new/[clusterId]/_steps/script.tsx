@@ -4,8 +4,8 @@ import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { ScriptConsole } from '@/components/wizard/script-console';
 import { WayOn } from '@/components/wizard/way-on';
-import { getT } from '@/lib/i18n/locale';
-import { nodesOf } from '@/lib/topology/nodes';
+import { getT } from '@/lib/core/i18n/locale';
+import { nodesOf } from '@/lib/core/topology/nodes';
 import { AccountGate } from '../../../[clusterId]/query/account-gate';
 import type { StepData } from './data';
 

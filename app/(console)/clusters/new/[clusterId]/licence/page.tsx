@@ -1,8 +1,8 @@
 import { Notice } from '@/components/ui/notice';
 import { LicenceForm } from '@/components/wizard/licence-form';
 import { RunStep } from '@/components/wizard/run-step';
-import { getT } from '@/lib/i18n/locale';
-import { listLicences } from '@/lib/licences/licences';
+import { getT } from '@/lib/core/i18n/locale';
+import { listLicences } from '@/lib/inventory/licences/licences';
 import type { ClusterPageProps } from '../../../../page-props';
 import { addLicenceAction, updateDraftAction } from '../../../actions';
 import type { StepData } from '../_steps/data';

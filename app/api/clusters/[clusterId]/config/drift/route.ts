@@ -1,5 +1,5 @@
-import { defineRoute } from '@/lib/auth/route';
-import { OfCluster } from '@/lib/clusters/schemas';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { defineRoute } from '@/lib/identity/auth/route';
 import { shownDrift } from '@/lib/operations/mask-secrets';
 
 /** The result of the last comparison of inventory, Raft group and files. */

@@ -1,4 +1,4 @@
-import { defineRoute } from '@/lib/auth/route';
+import { defineRoute } from '@/lib/identity/auth/route';
 import { configure } from '@/lib/operations/configure/operation';
 import { ChangeInput } from '@/lib/operations/configure/schemas';
 import { review } from '@/lib/operations/operation';

@@ -1,7 +1,7 @@
-import { defineRoute } from '@/lib/auth/route';
-import { OfCluster } from '@/lib/clusters/schemas';
-import { listRevisions } from '@/lib/revisions/history';
-import { restartMarks } from '@/lib/revisions/restart-marks';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { listRevisions } from '@/lib/cluster/revisions/history';
+import { restartMarks } from '@/lib/cluster/revisions/restart-marks';
+import { defineRoute } from '@/lib/identity/auth/route';
 
 /** The revisions of a cluster, newest first, and the nodes that wait for a restart. */
 export const GET = defineRoute('viewer', OfCluster, async ({ clusterId }) => {

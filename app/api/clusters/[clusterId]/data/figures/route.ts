@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { defineRoute } from '@/lib/auth/route';
-import { OfCluster } from '@/lib/clusters/schemas';
-import { figuresOf } from '@/lib/data/data';
-import { TableRef } from '@/lib/data/types';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { defineRoute } from '@/lib/identity/auth/route';
+import { figuresOf } from '@/lib/workspace/data/data';
+import { TableRef } from '@/lib/workspace/data/types';
 
 const Tables = OfCluster.extend({ tables: z.array(TableRef).min(1).max(50) });
 

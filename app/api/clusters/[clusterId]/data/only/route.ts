@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { defineRoute } from '@/lib/auth/route';
-import { OfCluster } from '@/lib/clusters/schemas';
-import { onlyOn } from '@/lib/data/data';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { defineRoute } from '@/lib/identity/auth/route';
+import { onlyOn } from '@/lib/workspace/data/data';
 
 const OfNodes = OfCluster.extend({
   nodes: z

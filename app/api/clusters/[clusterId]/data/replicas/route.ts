@@ -1,6 +1,6 @@
-import { defineRoute } from '@/lib/auth/route';
-import { OfCluster } from '@/lib/clusters/schemas';
-import { checkReplicas, replicaView } from '@/lib/replicas/check';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { defineRoute } from '@/lib/identity/auth/route';
+import { checkReplicas, replicaView } from '@/lib/operations/replicas/health/check';
 
 /** The last check of a cluster's replicas. */
 export const GET = defineRoute('viewer', OfCluster, ({ clusterId }) => replicaView(clusterId));

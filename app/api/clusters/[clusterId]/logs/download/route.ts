@@ -1,7 +1,7 @@
-import { defineRoute } from '@/lib/auth/route';
-import { OfCluster } from '@/lib/clusters/schemas';
-import { logDownload } from '@/lib/logs/download';
-import { DownloadQuery } from '@/lib/logs/request';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { defineRoute } from '@/lib/identity/auth/route';
+import { logDownload } from '@/lib/monitoring/logs/download';
+import { DownloadQuery } from '@/lib/monitoring/logs/request';
 
 /** One node's log as a file. */
 export const GET = defineRoute(

@@ -1,10 +1,10 @@
-import { defineRoute } from '@/lib/auth/route';
-import { OfCluster } from '@/lib/clusters/schemas';
-import { readCursors } from '@/lib/logs/cursors';
-import { followStream } from '@/lib/logs/follow-stream';
-import { nodesByAlias } from '@/lib/logs/nodes';
-import { FollowQuery, filterOf } from '@/lib/logs/request';
-import { eventStreamHeaders } from '@/lib/sse';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { eventStreamHeaders } from '@/lib/core/http/sse';
+import { defineRoute } from '@/lib/identity/auth/route';
+import { readCursors } from '@/lib/monitoring/logs/cursors';
+import { followStream } from '@/lib/monitoring/logs/follow-stream';
+import { nodesByAlias } from '@/lib/monitoring/logs/nodes';
+import { FollowQuery, filterOf } from '@/lib/monitoring/logs/request';
 
 /** Streams new log lines, resuming after the last event that the browser received. */
 export const GET = defineRoute(

@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import { z } from 'zod';
-import { defineRoute } from '@/lib/auth/route';
-import { resultCsv } from '@/lib/query/shell';
+import { defineRoute } from '@/lib/identity/auth/route';
+import { resultCsv } from '@/lib/workspace/query/shell';
 import { download } from '../../../../download';
 
 const OfShell = z.object({ shellId: z.string() });

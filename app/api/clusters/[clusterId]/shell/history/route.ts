@@ -1,6 +1,6 @@
-import { defineRoute } from '@/lib/auth/route';
-import { OfCluster } from '@/lib/clusters/schemas';
-import { historyOf } from '@/lib/query/history';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { defineRoute } from '@/lib/identity/auth/route';
+import { historyOf } from '@/lib/workspace/query/history';
 
 /** The user's script history on a cluster. */
 export const GET = defineRoute('operator', OfCluster, ({ clusterId }, { user }) =>

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { defineRoute } from '@/lib/auth/route';
-import { OfCluster } from '@/lib/clusters/schemas';
-import { openClusterShell } from '@/lib/query/shell';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { defineRoute } from '@/lib/identity/auth/route';
+import { openClusterShell } from '@/lib/workspace/query/shell';
 
 const Wanted = OfCluster.extend({ alias: z.string().min(1).max(200), shellId: z.string().optional() });
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { defineRoute } from '@/lib/auth/route';
-import { resultPoints } from '@/lib/query/shell';
+import { defineRoute } from '@/lib/identity/auth/route';
+import { resultPoints } from '@/lib/workspace/query/shell';
 
 const OfShell = z.object({ shellId: z.string() });
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { defineRoute } from '@/lib/auth/route';
-import { variablesOf } from '@/lib/query/shell';
+import { defineRoute } from '@/lib/identity/auth/route';
+import { variablesOf } from '@/lib/workspace/query/shell';
 
 const OfShell = z.object({ shellId: z.string() });
 

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { defineRoute } from '@/lib/auth/route';
-import { OfCluster } from '@/lib/clusters/schemas';
-import { columnWords, functionWords } from '@/lib/query/words';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { defineRoute } from '@/lib/identity/auth/route';
+import { columnWords, functionWords } from '@/lib/workspace/query/words';
 
 const OfNode = OfCluster.extend({ alias: z.string().min(1).max(200) });
 const OfTable = OfNode.extend({ database: z.string().min(1).max(500), name: z.string().min(1).max(200) });

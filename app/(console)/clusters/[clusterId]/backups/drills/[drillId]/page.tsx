@@ -5,9 +5,9 @@ import { DrillReport } from '@/components/table-restore/drill-report';
 import { PrintButton } from '@/components/table-restore/print-button';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
-import { pageUser } from '@/lib/auth/session';
-import { getT } from '@/lib/i18n/locale';
-import { listDrills } from '@/lib/operations/table-restore/drill-report';
+import { getT } from '@/lib/core/i18n/locale';
+import { pageUser } from '@/lib/identity/auth/session';
+import { listDrills } from '@/lib/table-backups/restore/drill-report';
 import { clusterOr404 } from '../../../cluster';
 
 export const metadata: Metadata = { title: 'Restore drill report · 恢复演练报告' };

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { RevisionPage } from '@/components/config/revision-page';
-import { pageUser } from '@/lib/auth/session';
+import { pageUser } from '@/lib/identity/auth/session';
 
 export const metadata: Metadata = { title: 'Revision · 修订' };
 

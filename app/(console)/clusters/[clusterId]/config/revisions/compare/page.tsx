@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { ComparePage } from '@/components/config/compare-page';
-import { pageUser } from '@/lib/auth/session';
+import { pageUser } from '@/lib/identity/auth/session';
 import type { ClusterPageProps, SearchProps } from '../../../../../page-props';
 
 export const metadata: Metadata = { title: 'Compare revisions · 比较修订' };

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { defineRoute } from '@/lib/auth/route';
+import { defineRoute } from '@/lib/identity/auth/route';
 import { RevisionInput } from '@/lib/operations/configure/schemas';
 import { shownRevision } from '@/lib/operations/mask-secrets';
 

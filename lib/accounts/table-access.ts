@@ -1,2 +1,0 @@
-// Components may not import the protocol's folder.
-export { deeds, tableAccess } from '@/lib/dolphindb/table-access';

@@ -1,9 +1,0 @@
-import type { Locale } from '@/lib/text';
-
-export interface Options {
-  json: boolean;
-  locale: Locale;
-  out: string | undefined;
-  /** For containers: the image, and the project's directory on the hosts. */
-  containers?: { image: string; dir: string };
-}

@@ -1,0 +1,39 @@
+import type { ServerFunctionName } from '@/lib/protocols/dolphindb/capabilities';
+import type { CallOptions, DdbSession } from '@/lib/protocols/dolphindb/session';
+import { askInTurn } from '@/lib/protocols/dolphindb/turns';
+import type { DdbColumn, DdbValue } from '@/lib/protocols/dolphindb/value';
+import { texts } from '@/lib/protocols/dolphindb/values';
+
+/** A read-only call that shows the shape of a function's result. Returns undefined if there is nothing to query. */
+type Probe = (session: DdbSession, options: CallOptions) => Promise<DdbValue | undefined>;
+
+/** The only calls that the check makes besides `version`, `defs` and `funcByName`. Results that can be large are cut on the server. */
+export const probes: Partial<Record<ServerFunctionName, Probe>> = {
+  getClusterPerf: (session, options) => askInTurn(session, 'getClusterPerf', [true], options),
+  defs: (session, options) => session.run('select top 1 * from defs()', options),
+  getClusterChunksStatus: (session, options) =>
+    session.run('select top 1 * from getClusterChunksStatus()', options),
+  getRecoveryTaskStatus: (session, options) =>
+    session.run('select top 1 * from getRecoveryTaskStatus()', options),
+  getTabletsMeta: (session, options) => session.run('getTabletsMeta(diskUsage=true, top=1)', options),
+  getChunksMeta: (session, options) => session.run('getChunksMeta(top=1)', options),
+  objs: (session, options) => session.call('objs', [true], options),
+  getConsoleJobs: (session, options) => session.call('getConsoleJobs', [], options),
+  getRecentJobs: (session, options) => session.call('getRecentJobs', [1], options),
+  getScheduledJobs: (session, options) => session.call('getScheduledJobs', [], options),
+  getSessionMemoryStat: (session, options) => session.call('getSessionMemoryStat', [], options),
+  getCompletedQueries: (session, options) => session.call('getCompletedQueries', [1], options),
+  getStreamingStat: (session, options) => session.call('getStreamingStat', [], options),
+  getUserAccess: (session, options) => session.call('getUserAccess', [], options),
+  async getGroupAccess(session, options) {
+    const groups = texts(await session.call('getGroupList', [], options)).slice(0, 1);
+    return groups.length > 0 ? session.call('getGroupAccess', [groups], options) : undefined;
+  },
+  license: (session, options) => session.call('license', [], options),
+};
+
+/** Returns the columns of a table or the keys of a dictionary, and drops all values. */
+export function shapeOf(value: DdbValue): DdbColumn[] {
+  if (value.form === 'table') return value.columns;
+  return value.form === 'dict' ? value.entries.map(({ key }) => ({ name: String(key), type: 'ANY' })) : [];
+}

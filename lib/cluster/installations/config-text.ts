@@ -1,0 +1,63 @@
+import { quote } from '@/lib/core/commands/quote';
+import { decodeConfig } from '@/lib/core/encoding/decode';
+import { encodeLike } from '@/lib/core/encoding/encode';
+import { AppError } from '@/lib/core/errors';
+import type { HostConnection } from '@/lib/protocols/ssh/types';
+import { CHECK_MS } from './remote';
+
+const NEW_FILE_MODE = 0o644;
+
+interface Remote {
+  conn: HostConnection;
+  signal: AbortSignal;
+}
+
+interface WriteOptions {
+  /** Use the encoding of these bytes instead of the existing file's. */
+  like?: Buffer;
+  /** Overrides the existing file's permissions. */
+  mode?: number;
+}
+
+/** Reads a text file in any supported encoding; undefined if it does not exist. */
+export async function readConfigText({ conn, signal }: Remote, path: string): Promise<string | undefined> {
+  const bytes = await conn.readFile(path, { timeoutMs: CHECK_MS, signal });
+  return bytes && decodeConfig(bytes).text;
+}
+
+/** Encodes like `original`. Throws CONFIG-ENCODING if the result would not read back as `text`. */
+function encodeChecked(original: Buffer | undefined, text: string, where: string): Buffer {
+  const bytes = encodeLike(original, text);
+  if (decodeConfig(bytes).text === text) return bytes;
+  throw new AppError('CONFIG-ENCODING', {
+    en: `Deck did not save ${where}, because your change would make the file’s character encoding impossible to detect. Deck would then misread the file.`,
+    zh: `未写入 ${where}：修改后将无法识别该文件的编码。`,
+    remedy: {
+      en: 'Convert the file to UTF-8 on the host. If the file must stay in GBK, add a long comment in Chinese: Deck needs enough Chinese text to recognise GBK.',
+      zh: '请先在主机上将文件转换为 UTF-8。如需保持现有编码，请在文件中保留一行较长的中文注释，供 Deck 识别编码。',
+    },
+  });
+}
+
+/**
+ * Replaces a configuration file by a rename, and returns its size in bytes. The file keeps its encoding, its permissions
+ * and every byte that `text` does not change; a symbolic link stays a link.
+ */
+export async function writeConfigText(
+  { conn, signal }: Remote,
+  path: string,
+  text: string,
+  { like, mode: wanted }: WriteOptions = {},
+): Promise<number> {
+  const options = { timeoutMs: CHECK_MS, signal };
+  const present = await conn.readFile(path, options);
+  const bytes = encodeChecked(like ?? present, text, `${conn.address}:${path}`);
+  let target = { path, mode: NEW_FILE_MODE };
+  if (present) {
+    const { stdout } = await conn.exec(`stat -L -c %a ${quote(path)} && readlink -f ${quote(path)}`, options);
+    const [mode = '', real] = stdout.trimEnd().split('\n').slice(-2);
+    target = { path: real ?? path, mode: Number.parseInt(mode, 8) || NEW_FILE_MODE };
+  }
+  await conn.writeFile(target.path, bytes, { ...options, mode: wanted ?? target.mode });
+  return bytes.length;
+}

@@ -1,0 +1,38 @@
+import type { Finding } from '@/lib/core/finding';
+import { groupBy } from '@/lib/core/group-by';
+import { finding } from '@/lib/core/make-finding';
+
+/** Returns a command that prints the UTC offset of a process: by its TZ variable, or else by the host's setting. */
+export function offsetCommand(pid: number): string {
+  const environ = `/proc/${pid}/environ`;
+  return `(z=$(tr '\\0' '\\n' <${environ}) || exit 0; z=$(printf '%s\\n' "$z" | grep -m1 '^TZ='); unset TZ; [ -z "$z" ] || export "$z"; printf 'offset\\t%s\\t%s\\n' ${pid} "$(date +%:z)") 2>/dev/null`;
+}
+
+/** Reads the output of `offsetCommand`s: offsets such as `+08:00` by process id. */
+export function parseOffsets(output: string): Record<string, string> {
+  return Object.fromEntries(
+    [...output.matchAll(/^offset\t(\d+)\t([+-]\d\d:\d\d)$/gm)].map(([, pid, offset]) => [pid, offset]),
+  );
+}
+
+/** Returns a warning if the nodes are in different time zones. Pure. */
+export function timeZoneFindings(nodes: { alias: string; offset: string | undefined }[]): Finding[] {
+  const zones = groupBy(
+    nodes.filter(({ offset }) => offset),
+    ({ offset }) => offset,
+  );
+  if (zones.size < 2) return [];
+  return [
+    finding.warning('LAUNCH-TIME-ZONE', {
+      en: 'The nodes run in different time zones, so now() and scheduled jobs differ between them.',
+      zh: '各节点的时区不一致，now() 的结果和定时作业的执行时间会因节点而异。',
+      seen: [...zones]
+        .map(([offset, all]) => `UTC${offset}: ${all.map(({ alias }) => alias).join(', ')}`)
+        .join('\n'),
+      remedy: {
+        en: 'Set the same TZ environment variable for every controller and agent, and restart them with their start scripts or systemd units. Then restart the data and compute nodes, which inherit TZ from their agent.',
+        zh: '请为所有控制节点和代理节点设置相同的 TZ 环境变量，并用各自的启动脚本或 systemd 服务重启。然后重启数据节点和计算节点，它们会继承代理节点的时区。',
+      },
+    }),
+  ];
+}

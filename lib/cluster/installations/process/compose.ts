@@ -1,0 +1,51 @@
+import type { NodeArgs, Start } from '@/lib/cluster/records/node';
+import type { ServerProcess } from '@/lib/core/commands/processes';
+import { quote, shell } from '@/lib/core/commands/quote';
+import { heldAgent } from '@/lib/core/topology/compose';
+import type { HostContext } from '@/lib/runs/action';
+import { isLed } from './process-scan';
+import { processesOf } from './processes';
+import { terminate } from './terminate';
+
+/** An image may have to be pulled first. */
+const START_MS = 10 * 60_000;
+
+type Service = Required<Pick<Start, 'service' | 'project'>>;
+
+/** Returns the Docker Compose service that runs a controller or agent; undefined if it is not in a container. */
+export const serviceOf = ({ start }: Pick<NodeArgs, 'start'>): Service | undefined =>
+  start?.service && start.project ? { service: start.service, project: start.project } : undefined;
+
+/**
+ * Returns the Compose command that starts a node. It creates the container with its dependencies but starts only
+ * that one: `--no-deps` would change its config hash, and the next `docker compose up` would recreate it.
+ */
+export const upCommand = ({ dir }: Pick<NodeArgs, 'dir'>, { service, project }: Service): string =>
+  shell`rm -f ${heldAgent(dir)} && cd ${project} && docker compose up --no-start --no-recreate ${service} && docker compose ps -aq ${service} | xargs docker start`;
+
+/** Starts the container of a controller or agent, without waiting for the node. */
+export async function startService(ctx: HostContext, node: NodeArgs, service: Service): Promise<void> {
+  const command = upCommand(node, service);
+  await ctx.conn.exec(command, { timeoutMs: START_MS, signal: ctx.signal, label: `start ${node.alias}` });
+  ctx.log(command);
+}
+
+/**
+ * Requests a controller or agent to stop, without waiting. An agent's container stays up if data nodes still run in
+ * it, because stopping it would stop them too.
+ */
+export async function stopService(ctx: HostContext, node: NodeArgs, running: ServerProcess): Promise<void> {
+  const { service, project } = serviceOf(node) as Service;
+  const options = { timeoutMs: 30_000, signal: ctx.signal, label: `stop ${node.alias}` };
+  if (node.role === 'agent' && (await processesOf(ctx, node)).some(isLed)) {
+    await ctx.conn.exec(`: > ${quote(heldAgent(node.dir))}`, options);
+    await terminate(ctx, [running]);
+    return ctx.log({
+      en: `sent SIGTERM to process ${running.pid}. Its container keeps running, because other nodes run in it`,
+      zh: `已向进程 ${running.pid} 发送 SIGTERM。其容器中还有其他节点，因此容器保持运行`,
+    });
+  }
+  const command = shell`cd ${project} && setsid nohup docker compose stop ${service}`;
+  await ctx.conn.exec(`{ ${command} & } </dev/null >/dev/null 2>&1`, options);
+  ctx.log(command);
+}

@@ -1,0 +1,47 @@
+import type { InstalledAt, NodeArgs } from '@/lib/cluster/records/node';
+import { steadyNow } from '@/lib/platform/db/steady-clock';
+import type { HostContext } from '@/lib/runs/action';
+import { runCheck } from '../remote';
+import { listenersCommand, ownersCommand, type PortOwner, parseListeners, parseOwners } from './port-scan';
+import {
+  belongingTo,
+  findNode,
+  type ProcessScan,
+  parseScan,
+  runningBinary,
+  type ScannedProcess,
+  scanCommand,
+} from './process-scan';
+
+export interface RunningProcess extends ScannedProcess {
+  /** Its start time, in ms of steady time. */
+  began: number;
+}
+
+/** Lists a host's DolphinDB processes and compares them with an installation. */
+export const scanProcesses = async (ctx: HostContext, at: InstalledAt): Promise<ProcessScan> =>
+  parseScan(await runCheck(ctx, scanCommand(at), 'list processes'));
+
+/** Returns the processes that run an installation's executable, including those of other clusters. */
+export const usersOfBinary = async (ctx: HostContext, at: InstalledAt): Promise<ScannedProcess[]> =>
+  runningBinary(await scanProcesses(ctx, at));
+
+/** Returns the processes that run an installation's executable in its home directory. */
+export async function processesOf(ctx: HostContext, at: InstalledAt): Promise<RunningProcess[]> {
+  const own = belongingTo(await scanProcesses(ctx, at));
+  const now = steadyNow().getTime();
+  return own.map((process) => ({ ...process, began: now - process.ageMs }));
+}
+
+/** Returns the process of one node; undefined when it has none. */
+export async function processOf(ctx: HostContext, node: NodeArgs) {
+  return findNode(await processesOf(ctx, node), node);
+}
+
+/** Returns the processes listening on these ports. A free port has no entry. */
+export async function portOwners(ctx: HostContext, ports: number[]): Promise<PortOwner[]> {
+  const all = parseListeners(await runCheck(ctx, listenersCommand, 'list listening ports'));
+  const taken = all.filter(({ port }) => ports.includes(port));
+  if (taken.length === 0) return [];
+  return parseOwners(taken, await runCheck(ctx, ownersCommand(taken), 'find port owners'));
+}

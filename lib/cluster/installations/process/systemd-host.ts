@@ -1,0 +1,100 @@
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { quote } from '@/lib/core/commands/quote';
+import { pathsOf } from '../paths';
+import { belongingTo, findNode, hostProcessesCommand, parseScan, pathsCommand } from './process-scan';
+import { parseUnitState, parseUnits, type UnitState, unitStateCommand, unitsCommand } from './systemd-scan';
+import { parseShutdown, type ShutdownState, shutdownCommand, shutdownService } from './systemd-shutdown';
+import { unitFile, unitName, unitPath } from './systemd-unit';
+
+/** The state of one controller or agent and its unit on a host. */
+export interface ServiceState {
+  alias: string;
+  role: 'controller' | 'agent';
+  unit: string;
+  /** `not-installed`, or systemd's value: `enabled`, `disabled`, `masked`, … */
+  file: string;
+  /** `active`, `inactive`, `failed`, `activating`, … */
+  active: string;
+  /** The unit file is not what Deck would write. */
+  differs: boolean;
+  /** For an agent with a unit: why a reboot would not stop its data and compute nodes in order. */
+  shutdown?: Exclude<ShutdownState, 'ready'>;
+  /** The process, if running. `outside` means that systemd does not supervise it. */
+  process?: { pid: number; outside: boolean };
+  /** What else runs the node: a unit with a different name, or supervisord. */
+  other?: string;
+  /** The owner of the installation's binary; absent if the binary is missing. */
+  owner?: string;
+}
+
+export interface HostServices {
+  systemd: boolean;
+  services: ServiceState[];
+}
+
+const NODE = '@node';
+
+function nodeCommand(node: NodeArgs, at: number): string {
+  const unit = unitName(node);
+  return [
+    `echo '${NODE} ${at}'`,
+    `${unitStateCommand(unit)} 2>/dev/null`,
+    `printf 'OWNER\\t%s\\n' "$(stat -c %U ${quote(pathsOf(node).binary)} 2>/dev/null)"`,
+    `printf 'FILE\\t%s\\n' "$(base64 ${quote(unitPath(unit))} 2>/dev/null | tr -d '\\n')"`,
+    ...(node.role === 'agent' ? [shutdownCommand(unit)] : []),
+    unitsCommand(node),
+    pathsCommand(node),
+  ].join('\n');
+}
+
+/** Returns a read-only command that inspects the units of these controllers and agents on one host. */
+export function servicesCommand(nodes: NodeArgs[]): string {
+  return [
+    '[ -d /run/systemd/system ] && echo SYSTEMD',
+    hostProcessesCommand(),
+    ...nodes.map(nodeCommand),
+    'true',
+  ].join('\n');
+}
+
+function field(part: string, name: string): string {
+  return new RegExp(`^${name}\\t(.*)$`, 'm').exec(part)?.[1] ?? '';
+}
+
+function processOf(part: string, node: NodeArgs, observed: UnitState): ServiceState['process'] {
+  const found = findNode(belongingTo(parseScan(part)), node);
+  return found ? { pid: found.pid, outside: found.pid !== observed.mainPid } : undefined;
+}
+
+function stateOf(processes: string, part: string, node: NodeArgs, nodes: NodeArgs[]): ServiceState {
+  const observed = parseUnitState(part);
+  const unit = unitName(node);
+  const owner = field(part, 'OWNER');
+  const content = Buffer.from(field(part, 'FILE'), 'base64').toString('utf8');
+  const process = processOf(`${processes}\n${part}`, node, observed);
+  const other = parseUnits(part).find((found) => found.role === node.role && found.unit !== unit)?.unit;
+  const installed = content !== '';
+  const shutdown = installed && node.role === 'agent' && parseShutdown(part, shutdownService(node, nodes));
+  return {
+    alias: node.alias,
+    role: node.role === 'agent' ? 'agent' : 'controller',
+    unit,
+    file: installed ? observed.file || 'static' : 'not-installed',
+    active: observed.active || 'inactive',
+    differs: installed && owner !== '' && content !== unitFile(node, owner),
+    // Starting the agent's unit activates an idle shutdown service.
+    ...((shutdown === 'outdated' || (shutdown === 'idle' && process)) && { shutdown }),
+    ...(process && { process }),
+    ...(other && { other }),
+    ...(owner && { owner }),
+  };
+}
+
+/** Reads the output of `servicesCommand` for the same nodes. */
+export function parseServices(output: string, nodes: NodeArgs[]): HostServices {
+  const [head = '', ...parts] = output.split(new RegExp(`^${NODE} \\d+$`, 'm'));
+  return {
+    systemd: /^SYSTEMD$/m.test(head),
+    services: nodes.map((node, at) => stateOf(head, parts[at] ?? '', node, nodes)),
+  };
+}

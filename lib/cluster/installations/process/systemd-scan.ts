@@ -1,0 +1,57 @@
+import type { InstalledAt } from '@/lib/cluster/records/node';
+import { quote } from '@/lib/core/commands/quote';
+import { pathsOf } from '../paths';
+
+/** A unit file on a host that runs the controller or agent of an installation. */
+export interface FoundUnit {
+  unit: string;
+  role: 'controller' | 'agent';
+}
+
+/** Returns a command that lists the unit files for this installation, Deck's own and hand-written ones. */
+export function unitsCommand(at: InstalledAt): string {
+  const { work } = pathsOf(at);
+  const lines = [work, `${work}/`].map((path) => `-e ${quote(`WorkingDirectory=${path}`)}`).join(' ');
+  return [
+    `for u in $(grep -lxsF ${lines} /etc/systemd/system/*.service /usr/lib/systemd/system/*.service /lib/systemd/system/*.service); do`,
+    `  printf 'UNIT\\t%s\\t%s\\n' "\${u##*/}" "$(grep -m1 '^ExecStart=' "$u")"`,
+    'done; true',
+  ].join('\n');
+}
+
+/** Parses the output of `unitsCommand`. Skips units that run neither a controller nor an agent. */
+export function parseUnits(output: string): FoundUnit[] {
+  return output.split('\n').flatMap((line): FoundUnit[] => {
+    const [kind, unit = '', exec = ''] = line.split('\t');
+    if (kind !== 'UNIT') return [];
+    if (/mode agent|agent\.sh/i.test(exec)) return [{ unit, role: 'agent' }];
+    return /mode controller|controller\.sh/i.test(exec) ? [{ unit, role: 'controller' }] : [];
+  });
+}
+
+/** A unit's state, as reported by systemd. */
+export interface UnitState {
+  /** `loaded`, `not-found`, `masked`, … */
+  load: string;
+  /** `active`, `inactive`, `failed`, `activating`, … */
+  active: string;
+  /** `enabled`, `disabled`, …; empty when there is no file. */
+  file: string;
+  mainPid: number;
+}
+
+/** Returns a command that queries a unit's state; it does not need root. */
+export function unitStateCommand(unit: string): string {
+  return `systemctl show ${quote(unit)} -p LoadState -p ActiveState -p UnitFileState -p MainPID`;
+}
+
+/** Reads the output of `unitStateCommand`. */
+export function parseUnitState(output: string): UnitState {
+  const value = (name: string) => new RegExp(`^${name}=(.*)$`, 'm').exec(output)?.[1] ?? '';
+  return {
+    load: value('LoadState'),
+    active: value('ActiveState'),
+    file: value('UnitFileState'),
+    mainPid: Number(value('MainPID') || 0),
+  };
+}

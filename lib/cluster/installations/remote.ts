@@ -1,0 +1,73 @@
+import { type AppError, isAppError } from '@/lib/core/errors';
+import type { ExecOptions, ExecResult, HostConnection } from '@/lib/protocols/ssh/types';
+import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
+
+/** Timeout in ms for a quick check on a host. */
+export const CHECK_MS = 20_000;
+
+/** Returns the `exec` options for a quick check in a step. */
+export const briefly = ({ signal }: ActionContext, label?: string) => ({
+  timeoutMs: CHECK_MS,
+  signal,
+  label,
+});
+
+/** Returns whether a command failed because the credential does not let it become root. */
+export const isNoRoot = (error: unknown): error is AppError =>
+  isAppError(error) && /^SSH-(NO-SUDO|SUDO-PASSWORD)$/.test(error.code);
+
+const withoutRoot = new WeakSet<HostConnection>();
+
+/** Runs a read-only command, as root if the credential allows it: an ordinary user cannot see the owners of other users' processes and ports. */
+export async function runCheck(
+  ctx: HostContext,
+  command: string,
+  label: string,
+  timeoutMs = CHECK_MS,
+): Promise<string> {
+  const { conn } = ctx;
+  const options = { ...briefly(ctx, label), timeoutMs };
+  if (!withoutRoot.has(conn)) {
+    try {
+      return (await conn.exec(command, { ...options, root: true })).stdout;
+    } catch (error) {
+      if (!isNoRoot(error)) throw error;
+      withoutRoot.add(conn);
+    }
+  }
+  return (await conn.exec(command, options)).stdout;
+}
+
+/** Like `exec`, but returns the complete standard output. `exec` drops the middle of output larger than 1 MiB. */
+export async function execWhole(
+  conn: HostConnection,
+  command: string,
+  options: ExecOptions,
+): Promise<ExecResult> {
+  const lines: string[] = [];
+  const onLine: ExecOptions['onLine'] = (stream, line) => {
+    if (stream === 'out') lines.push(line);
+  };
+  const result = await conn.exec(command, { ...options, onLine });
+  return { ...result, stdout: lines.join('\n') };
+}
+
+/** Returns the step's context connected to a host, by default the step's own. Throws the SSH errors of lib/protocols/ssh. */
+export async function hostOf(ctx: ActionContext, hostId = ctx.step.hostId): Promise<HostContext> {
+  if (!hostId) throw new Error(`step ${ctx.step.key} names no host`);
+  return { ...ctx, conn: await ctx.connect(hostId) };
+}
+
+/** Returns an action that is connected to the host of its step before it checks or applies. */
+export function hostAction<A>({ check, apply, ...rest }: Action<A, HostContext>): Action<A> {
+  return {
+    ...rest,
+    ...(check && { check: async (ctx, args) => check(await hostOf(ctx), args) }),
+    apply: async (ctx, args) => apply(await hostOf(ctx), args),
+  };
+}
+
+/** Returns the non-empty lines of an output. */
+export function linesOf(output: string): string[] {
+  return output.split('\n').filter((line) => line !== '');
+}

@@ -1,0 +1,146 @@
+import 'server-only';
+import { z } from 'zod';
+import { consoleAccount, typedPassword } from '@/lib/cluster/records/console-account';
+import { controllersOf } from '@/lib/cluster/records/layout';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { closeAfter } from '@/lib/core/async/closing';
+import { AppError, toAppError } from '@/lib/core/errors';
+import { forgetRejection, type Login } from '@/lib/core/login-guard';
+import { withAddresses } from '@/lib/inventory/hosts/address-range';
+import { targetFor } from '@/lib/inventory/hosts/target';
+import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
+import { seal } from '@/lib/platform/secrets/seal';
+import type { DdbSession } from '@/lib/protocols/dolphindb/session';
+import { connectHost } from '@/lib/protocols/ssh/connect';
+import { hostLogin } from '@/lib/protocols/ssh/logins';
+import type { SshTarget } from '@/lib/protocols/ssh/types';
+import { onProvenLeader } from './leader';
+
+const TIMEOUT_MS = 15_000;
+
+export const RetryLoginInput = z.object({
+  kind: z.enum(['dolphindb', 'ssh', 'sudo']),
+  targetId: z.string().max(100),
+});
+export type RetryLoginInput = z.infer<typeof RetryLoginInput>;
+
+export const NewPasswordInput = RetryLoginInput.extend({ password: z.string().min(1).max(200) });
+export type NewPasswordInput = z.infer<typeof NewPasswordInput>;
+
+/** Makes one login attempt; the audit log gets a row if it fails. */
+async function attempt(login: Login, record: AuditRecord, actor: Actor, signIn: () => Promise<unknown>) {
+  await forgetRejection(login);
+  try {
+    await signIn();
+  } catch (error) {
+    const details = { ...record.details, code: toAppError(error).code };
+    await writeAudit(db(), actor, { ...record, outcome: 'failed', details });
+    throw error;
+  }
+}
+
+interface OtherAccount {
+  user: string;
+  /** Runs once the login has succeeded. */
+  check: (session: DdbSession) => Promise<unknown>;
+}
+
+async function tryCluster(id: string, password: string | undefined, actor: Actor, other?: OtherAccount) {
+  const cluster = await resolveCluster(id);
+  const controllers = controllersOf(cluster);
+  const user = other?.user ?? (await db().cluster.findUniqueOrThrow({ where: { id } })).consoleUser;
+  const secret = password ?? (await consoleAccount(id, controllers)).password;
+  const record: AuditRecord = {
+    action: password ? 'login.new-password' : 'login.retry',
+    ...about('cluster', id, cluster.name),
+    details: { account: user },
+  };
+  const options = { timeoutMs: TIMEOUT_MS, electionMs: TIMEOUT_MS };
+  await attempt({ kind: 'dolphindb', scope: id, user, secret }, record, actor, () =>
+    onProvenLeader(
+      controllers,
+      { user, password: secret },
+      async (session) => other?.check(session),
+      options,
+    ),
+  );
+  return { record, addresses: cluster.spec.nodes.map(({ host }) => host) };
+}
+
+async function tryHost(kind: 'ssh' | 'sudo', id: string, target: SshTarget, actor: Actor, isNew: boolean) {
+  const { name, credentialId } = await db().host.findUniqueOrThrow({ where: { id } });
+  const record: AuditRecord = {
+    action: isNew ? 'login.new-password' : 'login.retry',
+    ...about('host', id, name),
+    details: { account: target.username, kind },
+  };
+  const options = { timeoutMs: TIMEOUT_MS };
+  await attempt(hostLogin(kind, target), record, actor, async () =>
+    closeAfter(await connectHost(target, options), async (connection) => {
+      if (kind === 'sudo') await connection.exec('true', { ...options, root: true });
+    }),
+  );
+  return { record, credentialId };
+}
+
+/** Retries a stored secret, for example after its account was unlocked. Throws what the login throws; another rejection pauses it again. */
+export async function retryLogin({ kind, targetId }: RetryLoginInput, actor: Actor): Promise<void> {
+  const { record } =
+    kind === 'dolphindb'
+      ? await tryCluster(targetId, undefined, actor)
+      : await tryHost(kind, targetId, await targetFor(targetId), actor, false);
+  await writeAudit(db(), actor, record);
+}
+
+/** Stores the current password of a cluster's account, once the cluster has accepted it. Changes nothing on the cluster. */
+export async function enterClusterPassword(
+  { targetId: id, password }: Omit<NewPasswordInput, 'kind'>,
+  actor: Actor,
+): Promise<void> {
+  const { record, addresses } = await tryCluster(id, password, actor);
+  await db().$transaction(async (tx) => {
+    await tx.cluster.update({
+      where: { id },
+      data: typedPassword(id, password, withAddresses('', addresses)),
+    });
+    await writeAudit(tx, actor, record);
+  });
+}
+
+/** Throws unless the account can sign in to the cluster as an administrator. Stores nothing. */
+export async function testClusterAccount(
+  id: string,
+  { user, password }: { user: string; password: string },
+  actor: Actor,
+): Promise<void> {
+  // Only administrators may list users.
+  const check = (session: DdbSession) => session.call('getUserList', [], { timeoutMs: TIMEOUT_MS });
+  await tryCluster(id, password, actor, { user, check });
+}
+
+/** Stores a host's new SSH or sudo password in its credential, once the host has accepted it. Throws CREDENTIAL-KIND if the credential has no such password. */
+export async function enterHostPassword(
+  { kind, targetId, password }: NewPasswordInput,
+  actor: Actor,
+): Promise<void> {
+  const old = await targetFor(targetId);
+  const field = kind === 'sudo' ? 'sudoPassword' : 'password';
+  if (kind === 'dolphindb' || old[field] === undefined)
+    throw new AppError('CREDENTIAL-KIND', {
+      en: `The host’s credential has no ${kind === 'sudo' ? 'sudo' : 'SSH'} password to update.`,
+      zh: `该主机的凭据中没有可更新的 ${kind === 'sudo' ? 'sudo' : 'SSH'} 密码。`,
+      remedy: { en: 'Replace the credential in Settings.', zh: '请在“设置”中替换该凭据。' },
+    });
+  // sudo usually asks for the login password, so the two change together.
+  const fields = (['password', 'sudoPassword'] as const).filter((each) => old[each] === old[field]);
+  const target = { ...old, ...Object.fromEntries(fields.map((each) => [each, password])) };
+  const { record, credentialId: id } = await tryHost(kind, targetId, target, actor, true);
+  const data = Object.fromEntries(
+    fields.map((each) => [`${each}Sealed`, seal(password, `credential:${id}:${each}`)]),
+  );
+  await db().$transaction(async (tx) => {
+    await tx.credential.update({ where: { id }, data });
+    await writeAudit(tx, actor, record);
+  });
+}

@@ -1,0 +1,25 @@
+import type { InstalledAt } from '@/lib/cluster/records/node';
+import { pathsOf } from '../paths';
+
+/** The identity that a node reports over the connection that will be used. */
+export interface ReportedIdentity {
+  alias: string;
+  /** Absent if the server does not report it to guests. */
+  home?: string;
+}
+
+/** `unsure`: the home directory is not reported, or has a different path, which a symbolic link could explain. */
+export type Verdict = 'own' | 'other' | 'unsure';
+
+/** True when `path` is `dir` or is inside it. */
+export const isWithin = (path: string, dir: string): boolean => path === dir || path.startsWith(`${dir}/`);
+
+/** Checks a node's reported alias, and that its home directory is inside the expected installation. */
+export function checkIdentity(
+  node: InstalledAt & { alias: string },
+  { alias, home }: ReportedIdentity,
+): Verdict {
+  if (alias !== node.alias) return 'other';
+  const own = [node.dir, pathsOf(node).data];
+  return home?.startsWith('/') && own.some((dir) => isWithin(home, dir)) ? 'own' : 'unsure';
+}

@@ -1,0 +1,50 @@
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { type DdbError, isDdbError, type Site } from '@/lib/protocols/dolphindb/errors';
+import { findLeader, type LeaderView, type OpenSite, openAnyone } from '@/lib/protocols/dolphindb/leader';
+import type { DdbSession } from '@/lib/protocols/dolphindb/session';
+import {
+  type DdbCredentials,
+  type WithLeaderOptions,
+  withLeader,
+} from '@/lib/protocols/dolphindb/with-leader';
+import { openNode } from './open-node';
+
+/** Returns a node's address and alias. */
+export const siteOf = ({ address, port, alias }: NodeArgs): Site => ({ host: address, port, alias });
+
+/**
+ * Returns a function that opens sessions with these controllers, verifying each one's identity first. A site
+ * outside the list was named as leader by a verified controller, so it is trusted.
+ */
+export function opener(controllers: NodeArgs[]): OpenSite {
+  return (site, timeoutMs) => {
+    const at = controllers.find(({ address, port }) => address === site.host && port === site.port);
+    const node = at ?? controllers.find(({ alias }) => alias === site.alias);
+    if (!node) return openAnyone(site, timeoutMs);
+    return openNode({ ...node, address: site.host, port: site.port }, timeoutMs);
+  };
+}
+
+/**
+ * Queries all of a cluster's controllers for the leader at once, as guest. A different node at one of their
+ * addresses counts as no response. Never throws on network errors.
+ */
+export function askLeader(controllers: NodeArgs[], timeoutMs: number): Promise<LeaderView> {
+  return findLeader(controllers.map(siteOf), { timeoutMs, open: opener(controllers) });
+}
+
+/** Returns the finding for another cluster's node on a controller's address, when there is no leader. */
+export function strangerIn({ leader, controllers }: LeaderView): DdbError | undefined {
+  if (leader) return undefined;
+  return controllers.find(({ error }) => isDdbError(error, 'DDB-OTHER-NODE'))?.error;
+}
+
+/** Like `withLeader`, but verifies the leader's identity. Runs `work` signed in. */
+export function onProvenLeader<T>(
+  controllers: NodeArgs[],
+  credentials: DdbCredentials,
+  work: (session: DdbSession, leader: Site) => Promise<T>,
+  options: Omit<WithLeaderOptions, 'open'> = {},
+): Promise<T> {
+  return withLeader(controllers.map(siteOf), credentials, work, { ...options, open: opener(controllers) });
+}

@@ -1,0 +1,102 @@
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { closeOnError } from '@/lib/core/async/closing';
+import { singleton } from '@/lib/core/singleton';
+import { DdbError, isDdbError, type Site } from '@/lib/protocols/dolphindb/errors';
+import { type DdbSession, openSession } from '@/lib/protocols/dolphindb/session';
+import { scalar } from '@/lib/protocols/dolphindb/values';
+import { checkIdentity, type ReportedIdentity } from './identity';
+import { witness } from './port-verifier';
+
+/** Home directories that SSH confirmed as links to an installation, by host and directory. Links do not change under a running node. */
+const links = () => singleton('installation-links', () => new Map<string, string>());
+
+async function queryIdentity(session: DdbSession, timeoutMs: number): Promise<ReportedIdentity> {
+  const options = { urgent: true, timeoutMs };
+  const alias = String(scalar(await session.call('getNodeAlias', [], options)));
+  const path = async (name: string, args: string[]) => {
+    try {
+      return String(scalar(await session.call(name, args, options))).replace(/\/+$/, '');
+    } catch (error) {
+      // Denied to guests, or unknown to this version. A lost connection is inconclusive.
+      if (!isDdbError(error) || !session.open) throw error;
+      return undefined;
+    }
+  };
+  const home = await path('getHomeDir', []);
+  if (home !== undefined) return { alias, home };
+  // With enableClientAuth, guests may still read the configuration. A relative path identifies nothing.
+  const configured = await path('getConfig', ['home']);
+  return configured?.startsWith('/') ? { alias, home: configured } : { alias };
+}
+
+/** Returns the home directory that a node reports, for a host without SSH. Undefined if a different node responds, or none. */
+export async function homeOf({ alias, host, port }: Site, timeoutMs: number): Promise<string | undefined> {
+  try {
+    const session = await openSession({ host, port, timeoutMs });
+    const found = await queryIdentity(session, timeoutMs).finally(() => session.close());
+    return found.alias === alias ? found.home : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function stranger(node: NodeArgs, found: ReportedIdentity, cluster: string | undefined): DdbError {
+  const at = `${node.address}:${node.port}`;
+  const text = cluster
+    ? {
+        en: `Deck expected node ${node.alias} at ${at}, but found a node of a different cluster, ${cluster}.`,
+        zh: `${at} 属于集群 ${cluster}，不是本集群的 ${node.alias}。`,
+      }
+    : {
+        en: `Another DolphinDB node answers at ${at}, where Deck expected ${node.alias} of this cluster.`,
+        zh: `${at} 上应答的是另一个 DolphinDB 节点，不是本集群的 ${node.alias}。`,
+      };
+  return new DdbError('DDB-OTHER-NODE', {
+    ...text,
+    seen: `getNodeAlias(): ${found.alias}, getHomeDir(): ${found.home ?? '?'}; ${node.alias}: ${node.dir}`,
+    remedy: {
+      en: `A different DolphinDB node is using the port of ${node.alias}. Deck will not query or change the conflicting node. Before you start this cluster, stop the conflicting node or give ${node.alias} another port.`,
+      zh: `另一个 DolphinDB 节点占用了 ${node.alias} 的端口，Deck 不会查询或修改它。请先停止占用端口的节点再启动本集群，或为 ${node.alias} 更换端口。`,
+    },
+  });
+}
+
+function unproven(node: NodeArgs): DdbError {
+  const at = `${node.address}:${node.port}`;
+  return new DdbError('DDB-OTHER-NODE', {
+    en: `A DolphinDB node answers at ${at}, but Deck cannot confirm that it is this cluster’s node ${node.alias}.`,
+    zh: `无法确认 ${at} 上的节点是否为本集群的 ${node.alias}。`,
+    seen: 'Deck cannot identify the node: getHomeDir() needs a login, and the host is unreachable over SSH',
+    remedy: {
+      en: 'Deck cannot reach the host over SSH, so it cannot check which process is using the node’s port. Check the host’s connection on the Hosts page.',
+      zh: 'Deck 无法通过 SSH 连接该主机，因此无法查看是哪个进程占用了节点端口。请在“主机”页检查该主机的连接。',
+    },
+  });
+}
+
+/** Uses the port verifier when the node's reported identity is inconclusive. */
+async function isOwnProcess(node: NodeArgs, home: string | undefined): Promise<boolean> {
+  const location = `${node.hostId} ${node.dir}`;
+  if (home && links().get(location) === home) return true;
+  const owns = await witness()?.ownsPort(node, { remember: !home });
+  if (owns === undefined && !home) throw unproven(node);
+  if (owns && home) links().set(location, home);
+  return owns === true;
+}
+
+async function prove(session: DdbSession, node: NodeArgs, timeoutMs: number): Promise<void> {
+  const found = await queryIdentity(session, timeoutMs);
+  const verdict = checkIdentity(node, found);
+  if (verdict === 'own') return;
+  const cluster = await witness()?.clusterOf(node, found);
+  if (verdict === 'unsure' && cluster === undefined && (await isOwnProcess(node, found.home))) return;
+  throw stranger(node, found, cluster);
+}
+
+/** Opens a guest session after verifying the node's identity; all reads and writes go through here. Throws DDB-OTHER-NODE for a different or unverifiable node, else as `openSession`. `timeoutMs` applies to each request. */
+export async function openNode(node: NodeArgs, timeoutMs: number): Promise<DdbSession> {
+  const { address: host, port, alias, hostId, dir } = node;
+  const session = await openSession({ host, port, alias, installation: { hostId, dir }, timeoutMs });
+  await closeOnError(session, () => prove(session, node, timeoutMs));
+  return session;
+}

@@ -1,0 +1,74 @@
+import 'server-only';
+import { hasLimitedReaders } from '@/lib/cluster/records/limited-readers';
+import type { InstallPaths, NodeArgs } from '@/lib/cluster/records/node';
+import { closeAfter } from '@/lib/core/async/closing';
+import { onShutdown } from '@/lib/core/async/shutdown';
+import { singleton } from '@/lib/core/singleton';
+import { ClusterSpec } from '@/lib/core/topology/spec';
+import { targetFor } from '@/lib/inventory/hosts/target';
+import { db } from '@/lib/platform/db/client';
+import { SshPool } from '@/lib/protocols/ssh/pool';
+import { listenersCommand, ownersCommand, parseListeners, parseOwners } from '../process/port-scan';
+import { belongingTo, findNode, parseScan, scanCommand } from '../process/process-scan';
+import { isWithin, type ReportedIdentity } from './identity';
+import { setPortVerifier, type Witness } from './port-verifier';
+import { forgetVerified, verifyOnce } from './verified-process';
+
+const CONNECT_MS = 3000;
+const SCAN_MS = 4000;
+
+const pool = () => singleton('witness-ssh', () => new SshPool({ idleMs: 60_000 }));
+
+/** Checks on the host whether the process that holds the node's port is that node. */
+async function ownsPort(node: NodeArgs): Promise<boolean | undefined> {
+  const { hostId, port } = node;
+  try {
+    const conn = await pool().get(await targetFor(hostId), { timeoutMs: CONNECT_MS });
+    return await closeAfter(conn, async () => {
+      const inspect = async (command: string) => (await conn.exec(command, { timeoutMs: SCAN_MS })).stdout;
+      const seen = await inspect(`${scanCommand(node)}\n${listenersCommand}`);
+      const own = findNode(belongingTo(parseScan(seen)), node);
+      const listeners = parseListeners(seen).filter((each) => each.port === port);
+      if (!own || listeners.length === 0) return false;
+      const owners = parseOwners(listeners, await inspect(ownersCommand(listeners)));
+      return owners.some(({ pid }) => pid === own.pid);
+    });
+  } catch {
+    return undefined;
+  }
+}
+
+async function clusterOf(
+  { address, port, hostId, dir: ownDir }: NodeArgs,
+  { home }: ReportedIdentity,
+): Promise<string | undefined> {
+  if (!home) return undefined;
+  const all = await db().installation.findMany({
+    select: {
+      clusterId: true,
+      hostId: true,
+      dir: true,
+      places: true,
+      cluster: { select: { name: true, spec: true } },
+    },
+  });
+  const here = all.filter(({ dir, places }) => isWithin(home, (places as InstallPaths | null)?.data ?? dir));
+  const other = here.find(({ cluster: { spec } }) =>
+    ClusterSpec.safeParse(spec).data?.nodes.some((node) => node.host === address && node.port === port),
+  );
+  if (!other) return undefined;
+  const own = all.find((each) => each.hostId === hostId && each.dir === ownDir);
+  return own && (await hasLimitedReaders(own.clusterId)) ? '' : other.cluster.name;
+}
+
+const onHosts: Witness = {
+  ownsPort: (node, { remember }) => (remember ? verifyOnce(node, () => ownsPort(node)) : ownsPort(node)),
+  clusterOf,
+};
+
+/** Enables the SSH check of nodes whose reported identity is inconclusive, until shutdown. */
+export function startPortVerifier(): void {
+  setPortVerifier(onHosts);
+  onShutdown(forgetVerified);
+  onShutdown(() => pool().closeAll());
+}

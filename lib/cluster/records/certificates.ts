@@ -1,0 +1,139 @@
+import 'server-only';
+import { z } from 'zod';
+import { turns } from '@/lib/core/async/keyed-mutex';
+import { AppError } from '@/lib/core/errors';
+import { singleton } from '@/lib/core/singleton';
+import { ClusterSpec } from '@/lib/core/topology/spec';
+import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
+import { type NodeCertificate, Prisma } from '@/lib/platform/db/generated/client';
+import type { DdbError } from '@/lib/protocols/dolphindb/errors';
+import { json } from '@/lib/runs/store';
+import { blockedError, type Expectation, fingerprintOf, type Transport, trustOf } from './certificate-trust';
+import { isConfiguredForHttps } from './https';
+
+/** A node's stored certificate. */
+export interface CertificateRow {
+  clusterId: string;
+  clusterName: string;
+  alias: string;
+  site: string;
+  trusted?: Transport;
+  /** What the node presents instead; it gets no password until that is accepted. */
+  offered?: Transport;
+}
+
+/** A node of a stored cluster that Deck has just connected to. */
+export interface ConnectedNode
+  extends Pick<CertificateRow, 'clusterId' | 'clusterName' | 'alias' | 'site'>,
+    Pick<Expectation, 'configured' | 'awaitsRestart'> {}
+
+const inTurn = () => singleton('certificate-turns', turns);
+const transportIn = (value: unknown) => (value ?? undefined) as Transport | undefined;
+const keyOf = ({ clusterId, site }: { clusterId: string; site: string }) => ({
+  clusterId_site: { clusterId, site },
+});
+const stored = (node: { clusterId: string; site: string }) =>
+  db().nodeCertificate.findUnique({ where: keyOf(node) });
+
+/** Returns whether Deck has pinned a certificate for this node. */
+export async function isPinned(node: { clusterId: string; site: string }): Promise<boolean> {
+  return typeof transportIn((await stored(node))?.trusted) === 'object';
+}
+
+/** Stores the transport to trust from now on. `undefined` removes the row. */
+async function trust(
+  node: Omit<ConnectedNode, 'awaitsRestart'>,
+  transport: Transport | undefined,
+  actor: Actor,
+): Promise<void> {
+  const { clusterId, clusterName, site, alias, configured } = node;
+  await db().$transaction(async (tx) => {
+    await tx.nodeCertificate.deleteMany({ where: { clusterId, site } });
+    if (transport)
+      await tx.nodeCertificate.create({ data: { clusterId, site, configured, trusted: json(transport) } });
+    await writeAudit(tx, actor, {
+      action: typeof transport === 'object' ? 'cluster.pin-certificate' : 'cluster.allow-unencrypted',
+      ...about('cluster', clusterId, clusterName),
+      details: { node: alias, ...(typeof transport === 'object' && { fingerprint: transport.fingerprint }) },
+    });
+  });
+}
+
+async function note(node: ConnectedNode, row: NodeCertificate | null, offered?: Transport): Promise<void> {
+  const { clusterId, site } = node;
+  const before = transportIn(row?.offered);
+  const configured = node.configured || (node.awaitsRestart && row?.configured === true);
+  const isSame = (before && fingerprintOf(before)) === (offered && fingerprintOf(offered));
+  if (isSame && (!row || row.configured === configured)) return;
+  const data = { configured, offered: offered ? json(offered) : Prisma.DbNull };
+  await db().nodeCertificate.upsert({
+    where: keyOf(node),
+    create: { clusterId, site, ...data },
+    update: data,
+  });
+}
+
+/** Compares a node's transport with the pinned one and records the outcome. Returns an error if no password may be sent to it. */
+export function checkTransport(node: ConnectedNode, seen: Transport): Promise<DdbError | undefined> {
+  return inTurn()(`${node.clusterId} ${node.site}`, async () => {
+    const row = await stored(node);
+    const known = { trusted: transportIn(row?.trusted), wasConfigured: row?.configured ?? false };
+    const verdict = trustOf({ ...node, ...known }, seen);
+    if (verdict === 'pin' || verdict === 'forget')
+      await trust(node, verdict === 'pin' ? seen : undefined, { userName: 'system' });
+    else await note(node, row, verdict === 'block' ? seen : undefined);
+    return verdict === 'block' ? blockedError(node.alias, seen) : undefined;
+  });
+}
+
+/** Returns the stored certificates of one cluster's nodes, or of all clusters. */
+export async function listCertificates(clusterId?: string): Promise<CertificateRow[]> {
+  const clusters = await db().cluster.findMany({
+    where: { ...(clusterId && { id: clusterId }), certificates: { some: {} } },
+    select: { id: true, name: true, spec: true, certificates: { orderBy: { site: 'asc' } } },
+    orderBy: { name: 'asc' },
+  });
+  return clusters.flatMap(({ id, name, spec, certificates }) => {
+    const nodes = ClusterSpec.safeParse(spec).data?.nodes ?? [];
+    const aliases = new Map(nodes.map(({ host, port, alias }) => [`${host}:${port}`, alias]));
+    return certificates.flatMap(({ site, ...row }) => {
+      const alias = aliases.get(site);
+      const [trusted, offered] = [transportIn(row.trusted), transportIn(row.offered)];
+      if (!alias || !(trusted || offered)) return [];
+      return { clusterId: id, clusterName: name, alias, site, trusted, offered };
+    });
+  });
+}
+
+/** Returns the aliases of the nodes whose web console is served over HTTPS. */
+export async function httpsAliases({ id, spec }: { id: string; spec: ClusterSpec }): Promise<string[]> {
+  const seen = new Map((await listCertificates(id)).map((row) => [row.alias, row.offered ?? row.trusted]));
+  const serves = (node: ClusterSpec['nodes'][number]) =>
+    seen.has(node.alias) ? seen.get(node.alias) !== 'plain' : isConfiguredForHttps(spec, node);
+  return spec.nodes.filter(serves).map(({ alias }) => alias);
+}
+
+export const AcceptCertificateInput = z.object({
+  clusterId: z.string().max(100),
+  /** As the page showed it; `plain` allows unencrypted logins. */
+  fingerprint: z.string().max(200),
+  sites: z.array(z.string().max(300)).min(1).max(500),
+});
+export type AcceptCertificateInput = z.infer<typeof AcceptCertificateInput>;
+
+/** Trusts what these nodes present now. Throws CERTIFICATE-MOVED if that is no longer what the administrator saw. */
+export async function acceptCertificate(input: AcceptCertificateInput, actor: Actor): Promise<void> {
+  const rows = await listCertificates(input.clusterId);
+  for (const site of input.sites) {
+    const row = rows.find((each) => each.site === site);
+    const { offered } = row ?? {};
+    if (!row || !offered || fingerprintOf(offered) !== input.fingerprint)
+      throw new AppError('CERTIFICATE-MOVED', {
+        en: `The certificate of ${site} no longer matches the one shown on this page.`,
+        zh: `${site} 当前提供的证书与页面所示不一致。`,
+        remedy: { en: 'Reload the page and check again.', zh: '请刷新页面后重新核对。' },
+      });
+    await inTurn()(`${row.clusterId} ${site}`, () => trust({ ...row, configured: false }, offered, actor));
+  }
+}

@@ -1,0 +1,66 @@
+import 'server-only';
+import { type Access, can } from '@/lib/core/access';
+import type { Text } from '@/lib/core/text';
+import { blockedText } from './certificate-trust';
+import type { CertificateRow } from './certificates';
+import { listCertificates } from './certificates';
+import type { RejectedLogin } from './rejected-logins';
+import { rejectedLogins, rejectedText } from './rejected-logins';
+
+/** Something that keeps Deck from signing in until a user acts. */
+export interface ConnectionProblem {
+  kind: 'login-rejected' | 'certificate-changed';
+  /** Unique within a cluster and kind. */
+  subject: string;
+  message: Text;
+  seen: string;
+}
+
+/** Returns the rejected logins and untrusted nodes of one cluster, or of everything. */
+export async function connectionProblems(clusterId?: string): Promise<ConnectionProblem[]> {
+  const [logins, certificates] = await Promise.all([rejectedLogins(clusterId), listCertificates(clusterId)]);
+  return problemsOf({ logins, certificates });
+}
+
+interface Connections {
+  logins: RejectedLogin[];
+  certificates: CertificateRow[];
+}
+
+/** Returns the rejected logins and the certificates of the clusters that a user sees. */
+export async function visibleConnections(access: Access): Promise<Connections> {
+  const [all, certificates] = await Promise.all([rejectedLogins(), listCertificates()]);
+  if (access.deck) return { logins: all, certificates };
+  const clusterIds = all.length > 0 ? Object.keys(access.clusters) : [];
+  const own = (await Promise.all(clusterIds.map((id) => rejectedLogins(id)))).flat();
+  const logins = all
+    .filter((login) => own.some(({ kind, targetId }) => kind === login.kind && targetId === login.targetId))
+    // Other clusters may share the credential.
+    .map(({ credential, ...login }) => ({
+      ...login,
+      ...(credential && { credential: { ...credential, name: '', hosts: 1 } }),
+    }));
+  return { logins, certificates: certificates.filter(({ clusterId }) => can(access, 'viewer', clusterId)) };
+}
+
+/** Returns the problems that a user sees in the banner. */
+export const visibleProblems = async (access: Access): Promise<ConnectionProblem[]> =>
+  problemsOf(await visibleConnections(access));
+
+function problemsOf({ logins, certificates }: Connections): ConnectionProblem[] {
+  return [
+    ...logins.map(
+      (login): ConnectionProblem => ({
+        kind: 'login-rejected',
+        subject: login.kind === 'dolphindb' ? login.user : `${login.name} ${login.kind}`,
+        message: rejectedText(login),
+        seen: login.seen,
+      }),
+    ),
+    ...certificates.flatMap(({ alias, offered }): ConnectionProblem[] => {
+      if (!offered) return [];
+      const seen = offered === 'plain' ? '' : `SHA-256 ${offered.fingerprint}`;
+      return [{ kind: 'certificate-changed', subject: alias, message: blockedText(alias, offered), seen }];
+    }),
+  ];
+}

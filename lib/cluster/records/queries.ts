@@ -1,0 +1,89 @@
+import 'server-only';
+import { z } from 'zod';
+import { type Access, fullAccess, visibleClusters } from '@/lib/core/access';
+import { ClusterSpec } from '@/lib/core/topology/spec';
+import { forNodes } from '@/lib/inventory/hosts/node-address';
+import { versionName } from '@/lib/inventory/packages/name';
+import { db } from '@/lib/platform/db/client';
+import type { Prisma } from '@/lib/platform/db/generated/client';
+import { activeStatuses } from '@/lib/runs/transitions';
+import { unconfirmed } from './console-account';
+import { noSuchCluster } from './resolve-cluster';
+import { ClusterProgress, type ClusterSummary, type ClusterView } from './schemas';
+
+const include = {
+  hosts: {
+    include: { host: { select: { id: true, name: true, address: true, nodeAddress: true } } },
+    orderBy: { position: 'asc' },
+  },
+  package: { select: { version: true, variant: true, image: true } },
+  runs: { where: { status: { in: activeStatuses } }, select: { id: true } },
+} satisfies Prisma.ClusterInclude;
+
+type Stored = Prisma.ClusterGetPayload<{ include: typeof include }>;
+
+/** All that a summary needs. Validating every node of a fleet would slow down the list. */
+const Outline = z.object({ ha: z.boolean(), nodes: z.array(z.unknown()) });
+
+function summary(cluster: Omit<Stored, 'hosts'>, hosts: number): ClusterSummary {
+  const spec = Outline.parse(cluster.spec);
+  const [run] = cluster.runs;
+  const version = cluster.package ? versionName(cluster.package) : undefined;
+  return {
+    id: cluster.id,
+    name: cluster.name,
+    deployed: cluster.deployedAt !== null,
+    hosts,
+    nodes: spec.nodes.length,
+    ha: spec.ha,
+    updatedAt: cluster.updatedAt.toISOString(),
+    ...(version ? { version } : {}),
+    ...(run ? { activeRun: run.id } : {}),
+  };
+}
+
+/** Returns all clusters and drafts, sorted by name. */
+export async function listClusters(access: Access = fullAccess): Promise<ClusterSummary[]> {
+  const clusters = await db().cluster.findMany({
+    where: { id: visibleClusters(access) },
+    include: { package: include.package, runs: include.runs, _count: { select: { hosts: true } } },
+    orderBy: { name: 'asc' },
+  });
+  return clusters.map((cluster) => summary(cluster, cluster._count.hosts));
+}
+
+/** Returns the deployed clusters with their node aliases, sorted by name. */
+export async function clusterNodes(
+  access: Access = fullAccess,
+): Promise<{ id: string; name: string; nodes: string[] }[]> {
+  const clusters = await db().cluster.findMany({
+    where: { id: visibleClusters(access), deployedAt: { not: null } },
+    select: { id: true, name: true, spec: true },
+    orderBy: { name: 'asc' },
+  });
+  return clusters.map(({ spec, ...cluster }) => ({
+    ...cluster,
+    nodes: ClusterSpec.parse(spec).nodes.map(({ alias }) => alias),
+  }));
+}
+
+/** Returns one cluster with everything the wizard shows and no secret; throws NOT-FOUND. */
+export async function getCluster(id: string): Promise<ClusterView> {
+  const cluster = await db().cluster.findUnique({ where: { id }, include });
+  if (!cluster) throw noSuchCluster();
+  const spec = ClusterSpec.parse(cluster.spec);
+  return {
+    ...summary(cluster, cluster.hosts.length),
+    revision: cluster.revision,
+    spec,
+    image: cluster.package?.image ?? false,
+    installDir: cluster.installDir,
+    consoleUser: cluster.consoleUser,
+    hasConsolePassword: cluster.consolePasswordSealed !== null,
+    unconfirmed: unconfirmed(cluster, spec.nodes),
+    hostList: cluster.hosts.map((h) => forNodes(h.host)),
+    progress: ClusterProgress.parse(cluster.progress ?? {}),
+    ...(cluster.packageId ? { packageId: cluster.packageId } : {}),
+    ...(cluster.licenceId ? { licenceId: cluster.licenceId } : {}),
+  };
+}

@@ -1,0 +1,96 @@
+import 'server-only';
+import { z } from 'zod';
+import { type Claims, serverOf, withoutAliases } from '@/lib/core/topology/claims';
+import { NodeSpec } from '@/lib/core/topology/spec';
+import { claimsOf, type KnownCluster, type KnownHost, serversOf } from '@/lib/inventory/hosts/claims';
+import { forNodes } from '@/lib/inventory/hosts/node-address';
+import { db, type Tx } from '@/lib/platform/db/client';
+import type { Prisma } from '@/lib/platform/db/generated/client';
+import type { Plan } from '@/lib/runs/plan';
+import { activeStatuses } from '@/lib/runs/transitions';
+import { hasLimitedReaders } from './limited-readers';
+
+/** The arguments read from the step that records a node change. */
+const Joining = z.object({ wish: z.object({ add: z.array(NodeSpec.omit({ settings: true })) }) });
+
+/** Returns the nodes that a node change adds. Other plans add none. */
+export function joiningNodes({ stages }: Pick<Plan, 'stages'>): KnownCluster['joining'] {
+  return stages.flatMap(({ steps }) =>
+    steps.flatMap(({ action, args }) =>
+      action === 'record-setup' ? (Joining.safeParse(args).data?.wish.add ?? []) : [],
+    ),
+  );
+}
+
+type Reader = Pick<Tx, 'cluster' | 'host' | 'apiToken'>;
+
+const changingNodes = { kind: 'setup', status: { in: activeStatuses } };
+
+async function readHosts(on: Reader) {
+  const select = { id: true, address: true, nodeAddress: true, hostKey: true, facts: true };
+  return (await on.host.findMany({ select })).map(forNodes);
+}
+
+/** Returns others' claims on the inventory hosts from this cluster's point of view, or from a new cluster's if there is no id. */
+export async function readClaims(clusterId?: string, on: Reader = db()): Promise<Claims> {
+  return claimsAmong(clusterId, on, await readHosts(on), {});
+}
+
+/** Returns the claims on a cluster's own servers. In a fleet, reading every cluster would slow down each page. */
+export async function readClaimsOnOwnHosts(clusterId: string): Promise<Claims> {
+  const all = await readHosts(db());
+  const servers = { servers: serversOf(all) };
+  const own = new Set(
+    (await db().clusterHost.findMany({ where: { clusterId } })).map(({ hostId }) => hostId),
+  );
+  const ownServers = new Set(
+    all.filter(({ id }) => own.has(id)).map(({ address }) => serverOf(servers, address)),
+  );
+  const hosts = all.filter(({ address }) => ownServers.has(serverOf(servers, address)));
+  const some = { hostId: { in: hosts.map(({ id }) => id) } };
+  return claimsAmong(clusterId, db(), hosts, {
+    OR: [
+      { id: clusterId },
+      { hosts: { some } },
+      { installations: { some } },
+      { runs: { some: changingNodes } },
+    ],
+  });
+}
+
+async function claimsAmong(
+  clusterId: string | undefined,
+  on: Reader,
+  hosts: KnownHost[],
+  where: Prisma.ClusterWhereInput,
+): Promise<Claims> {
+  const clusters = await on.cluster.findMany({
+    where,
+    select: {
+      id: true,
+      name: true,
+      createdAt: true,
+      deployedAt: true,
+      spec: true,
+      installations: {
+        select: { dir: true, places: true, host: { select: { address: true, nodeAddress: true } } },
+      },
+      _count: { select: { runs: { where: { kind: 'deploy' } } } },
+      runs: { where: changingNodes, select: { plan: true } },
+    },
+  });
+  const unnamed = clusterId !== undefined && (await hasLimitedReaders(clusterId, on));
+  const known = clusters.map(({ _count, runs, deployedAt, installations, ...cluster }) => ({
+    ...cluster,
+    ...(unnamed && { name: '' }),
+    directories: installations.flatMap(({ dir, places, host }) =>
+      [dir, ...Object.values(places ?? {})]
+        .filter((each) => typeof each === 'string')
+        .map((each) => ({ host: forNodes(host).address, dir: each })),
+    ),
+    begun: deployedAt !== null || _count.runs > 0,
+    joining: runs.flatMap(({ plan }) => joiningNodes(plan as unknown as Plan)),
+  }));
+  const claims = claimsOf(clusterId, known, hosts);
+  return unnamed ? withoutAliases(claims) : claims;
+}

@@ -1,0 +1,67 @@
+import { z } from 'zod';
+import { ClusterSpec } from '@/lib/core/topology/spec';
+
+/** The directory that holds `server/` on every host: absolute, with no spaces, non-ASCII or shell metacharacters. */
+export const InstallDir = z
+  .string()
+  .max(200)
+  .regex(/^(\/[A-Za-z0-9._-]+)+$/)
+  .refine((dir) => !dir.split('/').some((part) => part === '.' || part === '..'));
+
+export const ClusterName = z.string().trim().min(1).max(60);
+
+/** Identifies the cluster that a request is about. */
+export const OfCluster = z.object({ clusterId: z.string().max(100) });
+
+export const CreateDraftInput = z.object({ name: ClusterName, hostIds: z.array(z.string()).min(1).max(50) });
+export type CreateDraftInput = z.infer<typeof CreateDraftInput>;
+
+export const UpdateDraftInput = z.object({
+  id: z.string(),
+  /** The revision that the change is based on. The change is rejected if the database has a newer one. */
+  revision: z.number().int(),
+  name: ClusterName.optional(),
+  installDir: InstallDir.optional(),
+  packageId: z.string().nullable().optional(),
+  licenceId: z.string().nullable().optional(),
+  hostIds: z.array(z.string()).min(1).max(50).optional(),
+  spec: ClusterSpec.optional(),
+  consoleUser: z.string().min(1).max(30).optional(),
+  consolePassword: z.string().min(1).max(100).optional(),
+});
+export type UpdateDraftInput = z.infer<typeof UpdateDraftInput>;
+
+export interface ClusterSummary {
+  id: string;
+  name: string;
+  deployed: boolean;
+  hosts: number;
+  nodes: number;
+  ha: boolean;
+  version?: string;
+  updatedAt: string;
+  activeRun?: string;
+}
+
+export interface ClusterView extends ClusterSummary {
+  revision: number;
+  spec: ClusterSpec;
+  installDir: string;
+  packageId?: string;
+  /** It runs from an image, which has a licence of its own. */
+  image: boolean;
+  licenceId?: string;
+  consoleUser: string;
+  hasConsolePassword: boolean;
+  /** Addresses of nodes to which that password may not be sent yet. */
+  unconfirmed: string[];
+  hostList: { id: string; name: string; address: string }[];
+  progress: ClusterProgress;
+}
+
+/** Results of the wizard's fifth and sixth step, kept so that the summary can show them again. */
+export const ClusterProgress = z.object({
+  database: z.object({ at: z.string(), node: z.string(), rows: z.string().optional() }).optional(),
+  query: z.object({ at: z.string(), node: z.string(), rows: z.string().optional() }).optional(),
+});
+export type ClusterProgress = z.infer<typeof ClusterProgress>;

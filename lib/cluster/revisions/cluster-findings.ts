@@ -1,0 +1,20 @@
+import 'server-only';
+import { lintContext, lintDraft } from '@/lib/cluster/records/lint-draft';
+import { readClaimsOnOwnHosts } from '@/lib/cluster/records/read-claims';
+import { hideSecrets } from '@/lib/core/config/secret-values';
+import type { Finding } from '@/lib/core/finding';
+import { ClusterSpec } from '@/lib/core/topology/spec';
+import { findingsOf } from './findings';
+import { lastRead } from './last-read';
+import { newestApplied } from './store';
+
+/**
+ * Returns the findings that the Config tabs show, without contacting any host. It checks the files' text, because
+ * the spec has lost their line endings, duplicate keys and unparsable lines.
+ */
+export async function clusterFindings(clusterId: string): Promise<Finding[]> {
+  const revision = await newestApplied(clusterId);
+  if (!revision) return hideSecrets(await lintDraft(clusterId));
+  const context = await lintContext(clusterId, readClaimsOnOwnHosts);
+  return hideSecrets(findingsOf(ClusterSpec.parse(context.cluster.spec), lastRead(revision), context));
+}

@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest';
+import type { LintContext } from '@/lib/cluster/records/lint-draft';
+import { addEntry, setEntry } from '@/lib/core/config/edit';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { hosts } from '@/lib/testing/hosts';
+import { documentsOfSpec } from './documents';
+import { findingsOf, newErrors } from './findings';
+
+const spec = defaultHaSpec(hosts(3));
+const before = documentsOfSpec(spec);
+const context = { hosts: [], installDirs: ['/opt/dolphindb'] } as unknown as LintContext;
+const errorsOf = (key: string, edit: (text: string) => string) => {
+  const after = before.map((document) =>
+    document.key === key ? { ...document, text: edit(document.text) } : document,
+  );
+  return newErrors(findingsOf(spec, before, context), findingsOf(spec, after, context, before));
+};
+
+test('an invalid value is reported once for its config file, although every controller has a copy', () => {
+  const errors = errorsOf('cluster.cfg', (text) => setEntry('cluster.cfg', text, 'maxMemSize', 'much'));
+  expect(errors).toMatchObject([{ rule: 'V-VAL-01', file: 'cluster.cfg', line: expect.any(Number) }]);
+});
+
+test('an existing error does not block another change, even if its line has moved', () => {
+  const broken = before.map((document) =>
+    document.key === 'cluster.cfg'
+      ? { ...document, text: `${document.text}datanode1.workerNum=many\n` }
+      : document,
+  );
+  const after = broken.map((document) =>
+    document.key === 'cluster.cfg' ? { ...document, text: `# moved\n${document.text}` } : document,
+  );
+  expect(newErrors(findingsOf(spec, broken, context), findingsOf(spec, after, context, broken))).toEqual([]);
+});
+
+test('an unknown parameter is allowed, but a malformed line is an error', () => {
+  expect(errorsOf('agent.cfg:agent1', (text) => addEntry('agent.cfg', text, 'brandNewSwitch', '1'))).toEqual(
+    [],
+  );
+  expect(errorsOf('agent.cfg:agent1', (text) => `${text}no form\n`)).toHaveLength(1);
+});

@@ -1,0 +1,43 @@
+import type { LintContext } from '@/lib/cluster/records/lint-draft';
+import type { ConfigDocument } from '@/lib/core/config/document';
+import type { Finding } from '@/lib/core/finding';
+import { lintCluster } from '@/lib/core/lint/lint';
+import { unknownNameAsAdvice } from '@/lib/core/lint/unknown-name';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
+import { treeOf } from './documents';
+
+const identity = ({ rule, severity, file, alias, host, message }: Finding, line?: number) =>
+  [rule, severity, file, alias, host, message.en, line].join('\n');
+
+/** Returns the findings for config files, with each file's key as `file`. The copies of cluster.cfg and cluster.nodes count once. */
+export function findingsOf(
+  spec: ClusterSpec,
+  documents: readonly ConfigDocument[],
+  context: LintContext,
+  previous?: readonly ConfigDocument[],
+): Finding[] {
+  const { files, keys } = treeOf(spec, documents);
+  const encodingOf = new Map(documents.map(({ key, encoding }) => [key, encoding ?? 'utf-8']));
+  const found = lintCluster({
+    ...context,
+    files,
+    encodings: Object.fromEntries([...keys].map(([path, key]) => [path, encodingOf.get(key) ?? 'utf-8'])),
+    now: new Date(),
+    ...(previous ? { previous: treeOf(spec, previous).files } : {}),
+  });
+  const byKey = found.map((finding) => {
+    const key = finding.file === undefined ? undefined : keys.get(finding.file);
+    return unknownNameAsAdvice(key === undefined ? finding : { ...finding, file: key });
+  });
+  const seen = new Set<string>();
+  return byKey.filter((finding) => {
+    const id = identity(finding, finding.line);
+    return !seen.has(id) && seen.add(id);
+  });
+}
+
+/** Returns the errors that are new, ignoring changes of line number. */
+export function newErrors(before: readonly Finding[], after: readonly Finding[]): Finding[] {
+  const known = new Set(before.map((finding) => identity(finding)));
+  return after.filter((finding) => finding.severity === 'error' && !known.has(identity(finding)));
+}

@@ -1,0 +1,66 @@
+import 'server-only';
+import { closeAfter } from '@/lib/core/async/closing';
+import { decodeConfig, type Encoding } from '@/lib/core/encoding/decode';
+import { isAppError, toAppError } from '@/lib/core/errors';
+import { groupBy } from '@/lib/core/group-by';
+import { singleton } from '@/lib/core/singleton';
+import type { Text } from '@/lib/core/text';
+import { targetFor } from '@/lib/inventory/hosts/target';
+import { SshPool } from '@/lib/protocols/ssh/pool';
+import type { HostConnection } from '@/lib/protocols/ssh/types';
+import type { FileLocation } from './file-locations';
+
+const READ_MS = 6000;
+/** A larger file cannot be a config file. */
+const MOST_BYTES = 2 ** 20;
+
+/** Deck reads the files only occasionally. An SSH session left open in between would raise questions for the hosts' administrators. */
+const pool = () => singleton('config-ssh-pool', () => new SshPool({ idleMs: 3_000 }));
+
+/** The content of a file on a host, or why it could not be read. */
+export interface FileContent extends FileLocation {
+  text?: string;
+  encoding?: Encoding;
+  problem?: Text;
+}
+
+async function readOne(conn: HostConnection, location: FileLocation): Promise<FileContent> {
+  try {
+    const bytes = await conn.readFile(location.path, { timeoutMs: READ_MS, maxBytes: MOST_BYTES });
+    if (bytes) {
+      const { text, encoding } = decodeConfig(bytes);
+      return { ...location, text, encoding };
+    }
+    const problem = {
+      en: `${location.path} does not exist on ${location.host}.`,
+      zh: `${location.host} 上不存在 ${location.path}。`,
+    };
+    return { ...location, problem };
+  } catch (error) {
+    return { ...location, problem: problemOf(error) };
+  }
+}
+
+function problemOf(error: unknown): Text {
+  const { text, code } = toAppError(error);
+  return isAppError(error) ? text : { en: `${text.en} (${code})`, zh: `${text.zh}（${code}）` };
+}
+
+/** Runs `work` on one host, over the connection shared by the pages' short reads. Throws connection errors. */
+export async function onHost<T>(hostId: string, work: (conn: HostConnection) => Promise<T>): Promise<T> {
+  return closeAfter(await pool().get(await targetFor(hostId), { timeoutMs: READ_MS }), work);
+}
+
+async function readHost(hostId: string, locations: FileLocation[]): Promise<FileContent[]> {
+  try {
+    return await onHost(hostId, (conn) => Promise.all(locations.map((location) => readOne(conn, location))));
+  } catch (error) {
+    return locations.map((location) => ({ ...location, problem: problemOf(error) }));
+  }
+}
+
+/** Reads files on all their hosts at the same time, each within 6 s; never throws for a host that cannot be read. */
+export async function readFiles(locations: readonly FileLocation[]): Promise<FileContent[]> {
+  const read = [...groupBy(locations, ({ hostId }) => hostId)].map(([hostId, own]) => readHost(hostId, own));
+  return (await Promise.all(read)).flat();
+}

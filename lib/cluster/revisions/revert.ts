@@ -1,0 +1,22 @@
+import type { ConfigDocument, CurrentDocument } from '@/lib/core/config/document';
+import { otherNodes } from '@/lib/core/topology/change-nodes-back';
+
+/** Config files that restore an earlier revision, each with the hash of its current text. */
+type Reverted = { key: string; text: string; baseHash: string }[];
+
+/** Returns the files that revert to an earlier revision, or undefined if its nodes differ: only Nodes Setup may change membership, because it checks replicas, agents and processes. The Raft group's node list is kept if only its order differs. */
+export function revertDocuments(
+  earlier: readonly ConfigDocument[],
+  present: readonly CurrentDocument[],
+): Reverted | undefined {
+  const wanted = new Map(earlier.map(({ key, text }) => [key, text]));
+  const nodes = present.find(({ key }) => key === 'cluster.nodes');
+  const before = wanted.get('cluster.nodes');
+  if (nodes && before !== undefined && otherNodes(before, nodes.text)) return undefined;
+  return present.flatMap(({ key, text, hash, source }) => {
+    const then = wanted.get(key);
+    if (then === undefined || then === text) return [];
+    if (key === 'cluster.nodes' && source === 'group') return [];
+    return [{ key, text: then, baseHash: hash }];
+  });
+}

@@ -1,0 +1,110 @@
+import 'server-only';
+import { nodesIn } from '@/lib/cluster/records/layout';
+import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import type { CurrentDocument } from '@/lib/core/config/document';
+import { toAppError, wholeText } from '@/lib/core/errors';
+import { singleton } from '@/lib/core/singleton';
+import type { Text } from '@/lib/core/text';
+import { documentOf, GROUP_KEYS } from './documents';
+import { ownedFiles } from './file-locations';
+import { rememberText } from './known-texts';
+import { rememberRead } from './last-read';
+import { nextSpec } from './next-spec';
+import { readFiles } from './read-files';
+import { readGroup } from './read-group';
+import { readOverrides } from './read-overrides';
+import { lastApplied, settleRevisions } from './store';
+import type { ConfigView } from './types';
+
+/** Pages poll every few seconds; the hosts need not be read that often. */
+const FRESH_MS = 3000;
+
+interface Cached {
+  view: Promise<ConfigView>;
+  /** When it was read. Absent while the shared read is in progress. */
+  at?: number;
+}
+
+const cache = () => singleton('config-views', () => new Map<string, Cached>());
+
+/** Clears a cluster's cached configuration. */
+export function forgetView(clusterId: string): void {
+  cache().delete(clusterId);
+}
+
+type Read = Pick<CurrentDocument, 'source' | 'problem' | 'encoding'> & { text?: string };
+
+async function groupDocuments(cluster: ResolvedCluster): Promise<Map<string, Read>> {
+  if (!cluster.spec.ha) return new Map();
+  try {
+    const { texts, problem } = await readGroup(cluster);
+    return new Map(
+      GROUP_KEYS.map((key) => [key, { source: 'group', text: texts[key], ...(problem && { problem }) }]),
+    );
+  } catch (error) {
+    const problem = wholeText(toAppError(error));
+    return new Map(GROUP_KEYS.map((key) => [key, { source: 'stored', problem }]));
+  }
+}
+
+async function fileDocuments(cluster: ResolvedCluster): Promise<Map<string, Read>> {
+  const files = await readFiles(ownedFiles(cluster.installations, cluster.spec.ha));
+  return new Map(
+    files.map(({ key, text, encoding, problem }): [string, Read] =>
+      text === undefined
+        ? [key, { source: 'stored', ...(problem && { problem }) }]
+        : [key, { source: 'file', text, encoding }],
+    ),
+  );
+}
+
+const lost: Text = { en: 'Deck has no stored copy of this config file.', zh: 'Deck 没有保存过该配置文件。' };
+
+async function read(clusterId: string): Promise<ConfigView> {
+  await settleRevisions(clusterId);
+  const [stored, cluster] = await Promise.all([lastApplied(clusterId), resolveCluster(clusterId)]);
+  const [overrides, ...parts] = await Promise.all([
+    readOverrides(cluster.installations.flatMap(nodesIn)),
+    groupDocuments(cluster),
+    fileDocuments(cluster),
+  ]);
+  const before = new Map(stored.documents.map(({ key, text }) => [key, text]));
+  const documents = parts
+    .flatMap((part) => [...part])
+    .map(([key, { text, source, problem, encoding }]): CurrentDocument => {
+      const known = text ?? before.get(key) ?? '';
+      const why = problem ?? (text === undefined && !before.has(key) ? lost : undefined);
+      return {
+        ...documentOf(key, known),
+        source,
+        hash: rememberText(known),
+        ...(encoding && { encoding }),
+        ...(why && { problem: why }),
+      };
+    });
+  rememberRead(stored, documents);
+  const spec = nextSpec(cluster.spec, documents)?.spec ?? cluster.spec;
+  return { clusterId, revision: stored.number, documents, nodes: spec.nodes, ha: cluster.spec.ha, overrides };
+}
+
+/**
+ * Returns the current content of every config file: cluster.cfg and cluster.nodes from the leader of a
+ * high-availability cluster, all others from the hosts. An unreadable file is returned as last stored, with the
+ * reason. Cached for 3 s unless `fresh`. Throws NOT-FOUND and CONFIG-NOT-DEPLOYED.
+ */
+export function configView(clusterId: string, { fresh = false } = {}): Promise<ConfigView> {
+  const found = cache().get(clusterId);
+  if (found && !fresh && (found.at === undefined || performance.now() - found.at < FRESH_MS))
+    return found.view;
+  const entry: Cached = { view: read(clusterId) };
+  cache().set(clusterId, entry);
+  entry.view.then(
+    () => {
+      entry.at = performance.now();
+    },
+    () => {
+      if (cache().get(clusterId) === entry) cache().delete(clusterId);
+    },
+  );
+  return entry.view;
+}

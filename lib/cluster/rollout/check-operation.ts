@@ -1,0 +1,80 @@
+import { askControllers, onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { strangerIn } from '@/lib/cluster/installations/sessions/leader';
+import { shell } from '@/lib/core/commands/quote';
+import { namesOf } from '@/lib/core/topology/nodes';
+import { loneChunks } from '@/lib/protocols/dolphindb/chunks';
+import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
+import type { Action, ActionContext } from '@/lib/runs/action';
+import { CheckOperationArgs } from './args';
+import { agentRefusal, goneRefusal, leaderRefusal, loneRefusal, majorityRefusal, refused } from './refusals';
+
+function requireKnown({ nodes }: CheckOperationArgs, view: LeaderView): void {
+  if (!view.leader) return;
+  const known = new Set(view.nodes.map(({ alias }) => alias));
+  const gone = nodes.filter(({ alias }) => !known.has(alias));
+  if (gone.length > 0) throw refused(goneRefusal(gone.map(({ alias }) => alias)));
+}
+
+function requireMajority({ away, controllers, ha }: CheckOperationArgs, view: LeaderView): void {
+  const leaving = new Set(away.filter(({ role }) => role === 'controller').map(({ alias }) => alias));
+  if (!ha || leaving.size === 0) return;
+  const up = controllers.filter((_, at) => view.controllers[at]?.reachable);
+  const running = up.filter(({ alias }) => leaving.has(alias));
+  const left = up.length - running.length;
+  if (running.length > 0 && left * 2 <= controllers.length)
+    throw refused(majorityRefusal(running, left, controllers.length));
+}
+
+async function requireReplicas(
+  ctx: ActionContext,
+  { away, confirmed, clusterId, controllers }: CheckOperationArgs,
+  view: LeaderView,
+): Promise<void> {
+  const data = away.filter(({ role }) => role === 'datanode');
+  if (confirmed || data.length === 0 || !view.leader) return;
+  const online = view.nodes.filter((row) => row.online && row.role === 'datanode').map(({ alias }) => alias);
+  const aliases = data.map(({ alias }) => alias);
+  const lone = await onLeader(ctx, clusterId, controllers, (session) => loneChunks(session, aliases, online));
+  if (lone.count > 0) throw refused(loneRefusal(data, lone), lone.examples.join('\n'));
+}
+
+function requireAgents({ start, controllers }: CheckOperationArgs, view: LeaderView): void {
+  if (start.length === 0) return;
+  if (!view.leader) {
+    const up = view.controllers.filter(({ reachable }) => reachable).length;
+    throw strangerIn(view) ?? refused(leaderRefusal(start, up, controllers.length));
+  }
+  const rows = new Map(view.nodes.map((row) => [row.alias, row]));
+  for (const node of start) {
+    const agent = rows.get(rows.get(node.alias)?.agentSite.split(':')[2] ?? '');
+    if (agent && !agent.online)
+      throw refused(agentRefusal([node], [{ ...node, alias: agent.alias, address: agent.host }]));
+  }
+}
+
+/** Rejects an unsafe operation just before it starts, because the state may have changed since planning. Changes nothing and is never skipped. */
+export const checkOperation: Action<CheckOperationArgs> = {
+  name: 'check-operation',
+  args: CheckOperationArgs,
+  describe: ({ nodes, away }) => ({
+    commands: [
+      shell`# ask the leader: getClusterPerf(true) lists ${namesOf(nodes)}`,
+      ...(away.length > 0
+        ? [
+            '# a majority of the controllers stays online; every chunk keeps an online replica (getClusterChunksStatus)',
+          ]
+        : []),
+    ],
+  }),
+  async check(ctx, args) {
+    const view = await askControllers(args.controllers);
+    requireKnown(args, view);
+    requireMajority(args, view);
+    requireAgents(args, view);
+    await requireReplicas(ctx, args, view);
+    return 'needed';
+  },
+  async apply(ctx) {
+    ctx.log({ en: 'checks passed', zh: '检查通过' });
+  },
+};

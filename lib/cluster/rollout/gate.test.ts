@@ -1,0 +1,136 @@
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { askControllers } from '@/lib/cluster/installations/sessions/controllers';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { chunkState, loneChunks, openWrites } from '@/lib/protocols/dolphindb/chunks';
+import type { ActionContext } from '@/lib/runs/action';
+import { awaitGate } from './gate';
+
+vi.mock('@/lib/protocols/dolphindb/chunks');
+vi.mock('@/lib/cluster/installations/sessions/controllers', () => ({
+  askControllers: vi.fn(),
+  onLeader: (_ctx: unknown, _id: unknown, _all: unknown, work: (session: unknown) => unknown) => work({}),
+}));
+// Waits on the test's clock.
+vi.mock('@/lib/cluster/installations/wait', () => ({
+  poll: async (_ctx: unknown, until: number, ask: () => Promise<unknown>, everyMs: number) => {
+    for (; performance.now() <= until; vi.advanceTimersByTime(everyMs)) {
+      const found = await ask();
+      if (found !== undefined) return found;
+    }
+    return undefined;
+  },
+}));
+
+const node = (alias: string, role: NodeArgs['role']) =>
+  ({ alias, role, address: 'h', port: 1, hostId: 'h', dir: '/d' }) as NodeArgs;
+const leaving = [node('dn1', 'datanode')];
+const controllers = ['ctl1', 'ctl2', 'ctl3'].map((alias) => node(alias, 'controller'));
+const HOUR = 3_600_000;
+
+/** Where the replicas of the only chunk are. */
+let replicas: string[];
+let online: string[];
+let incomplete: number;
+const ctx = {
+  signal: new AbortController().signal,
+  log: () => {},
+  progress: () => {},
+} as unknown as ActionContext;
+
+const seconds = () => (performance.now() - begun) / 1000;
+let begun: number;
+
+const wait = (confirmed = false) =>
+  awaitGate(ctx, { clusterId: 'c', controllers, confirmed, leaving }, begun + HOUR);
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['performance'] });
+  begun = performance.now();
+  [replicas, online, incomplete] = [['dn1', 'dn2'], ['dn1', 'dn2', 'dn3'], 0];
+  vi.mocked(askControllers).mockImplementation(
+    async () =>
+      ({
+        leader: { host: 'h', port: 1, alias: 'ctl1' },
+        controllers: controllers.map(() => ({ reachable: true })),
+        nodes: ['dn1', 'dn2', 'dn3'].map((alias) => ({
+          alias,
+          role: 'datanode',
+          online: online.includes(alias),
+        })),
+      }) as never,
+  );
+  vi.mocked(chunkState).mockImplementation(async () => ({ chunks: 1, incomplete, recovering: 0 }));
+  vi.mocked(openWrites).mockResolvedValue([]);
+  vi.mocked(loneChunks).mockImplementation(async (_session, away, there) => {
+    const lone = !replicas.some((alias) => there.includes(alias) && !away.includes(alias));
+    return { count: lone ? 1 : 0, examples: [] };
+  });
+});
+afterEach(() => vi.useRealTimers());
+
+describe('the safety gate before stopping a data node', () => {
+  test('opens once another online node has its data', async () => {
+    await wait();
+    expect(seconds()).toBeLessThan(5);
+  });
+
+  test('opens while a chunk is continuously written, as long as its version advances', async () => {
+    vi.mocked(openWrites).mockImplementation(async () => [`/db/1 (version ${seconds()})`]);
+    await wait();
+    expect(seconds()).toBeLessThan(5);
+  });
+
+  test('waits for a long transaction, and names a chunk whose transaction never ends', async () => {
+    vi.mocked(openWrites).mockImplementation(async () => [`/db/1 (version ${Math.floor(seconds() / 300)})`]);
+    await wait();
+    expect(seconds()).toBe(300);
+    vi.mocked(openWrites).mockResolvedValue(['/db/1 (version 7)']);
+    await expect(wait()).rejects.toMatchObject({
+      code: 'ROLLING-GATE',
+      detail: { seen: expect.stringContaining('/db/1 (version 7)') },
+    });
+  });
+
+  test('fails within minutes, not an hour, when the node holds the only replica of some data', async () => {
+    replicas = ['dn1'];
+    await expect(wait()).rejects.toMatchObject({
+      code: 'ROLLING-LAST-REPLICA',
+      text: { en: expect.stringContaining('only on dn1') },
+      detail: { seen: expect.stringContaining('1 chunk only on dn1') },
+    });
+    expect(seconds()).toBeLessThan(180);
+  });
+
+  test('opens for a node with the only replica once the user has accepted the risk', async () => {
+    replicas = ['dn1'];
+    await wait(true);
+    expect(seconds()).toBeLessThan(5);
+  });
+
+  test('waits while the other replica’s node is offline, and opens when it is back', async () => {
+    online = ['dn1', 'dn3'];
+    const back = wait();
+    vi.mocked(chunkState).mockImplementation(async () => {
+      if (seconds() > 600) online = ['dn1', 'dn2', 'dn3'];
+      return { chunks: 1, incomplete, recovering: 0 };
+    });
+    await back;
+    expect(seconds()).toBeGreaterThan(600);
+  });
+
+  test('fails within a minute when the controller majority is lost', async () => {
+    vi.mocked(askControllers).mockImplementation(
+      async () =>
+        ({ leader: null, controllers: controllers.map(() => ({ reachable: false })), nodes: [] }) as never,
+    );
+    await expect(wait()).rejects.toMatchObject({ code: 'ROLLING-GATE' });
+    expect(seconds()).toBeLessThan(60);
+  });
+
+  test('keeps waiting for data that is being recovered, even if some data has only one replica', async () => {
+    replicas = ['dn1'];
+    incomplete = 1;
+    await expect(wait()).rejects.toMatchObject({ code: 'ROLLING-GATE' });
+    expect(seconds()).toBeGreaterThan(3000);
+  });
+});

@@ -1,0 +1,238 @@
+import { askControllers, onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { poll } from '@/lib/cluster/installations/wait';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { AppError } from '@/lib/core/errors';
+import { counted, type Text } from '@/lib/core/text';
+import { namesOf } from '@/lib/core/topology/nodes';
+import {
+  type ChunkState,
+  chunkState,
+  type LoneChunks,
+  loneChunks,
+  openWrites,
+} from '@/lib/protocols/dolphindb/chunks';
+import { isDdbError } from '@/lib/protocols/dolphindb/errors';
+import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
+import type { ActionContext } from '@/lib/runs/action';
+import { errorLine, inOneLine } from '@/lib/runs/log-words';
+import type { RoundArgs } from './args';
+
+type GateArgs = Pick<RoundArgs, 'clusterId' | 'controllers' | 'confirmed'> & {
+  /** Nodes that will stop together; empty to check only the cluster. */
+  leaving: NodeArgs[];
+  /** No node that holds data stops, so the state of the chunks does not matter. */
+  quorumOnly?: boolean;
+};
+
+interface Observation {
+  open: boolean;
+  /** All required controllers respond, and one is the leader. */
+  led: boolean;
+  /** Too many controllers are down to elect a leader. */
+  lost: boolean;
+  /** The observed state, as one line for the run's log. */
+  seen: Text;
+  chunks?: ChunkState;
+  /** Chunks in a transaction, with their versions. */
+  writes?: string[];
+  /** The only blocker is chunks with no replica on any other node, which waiting cannot fix. */
+  forGood?: boolean;
+}
+
+const POLL_EVERY_MS = 1000;
+/** The gate must be open for this many polls in a row, because the leader notices a lagging replica only after its node has reported. */
+const STEADY_POLLS = 3;
+const TOLD_AGAIN_MS = 30_000;
+/** Longer than an election or a brief network outage. After this, a lost majority fails any wait, and a missing leader fails a wait for data: controllers cannot be started during a run. */
+const UNLED_MS = 45_000;
+/** Long enough for replicas being written, and for nodes to report theirs to a new leader. Waiting longer does not help data with no other replica. */
+const LONE_MS = 120_000;
+/** Errors caused by an election or a leader that just went down. */
+const passing = ['DDB-UNREACHABLE', 'DDB-TIMEOUT', 'DDB-CLOSED', 'DDB-NOT-LEADER', 'DDB-NOT-READY'] as const;
+
+interface Data {
+  state: ChunkState;
+  writes: string[];
+  lone?: LoneChunks;
+  /** How many of them have no replica on a temporarily offline node either. */
+  forGood?: number;
+}
+
+async function askData(ctx: ActionContext, args: GateArgs, view: LeaderView): Promise<Data> {
+  const data = args.leaving.filter(({ role }) => role === 'datanode').map(({ alias }) => alias);
+  const known = view.nodes.filter(({ role }) => role === 'datanode');
+  const online = known.filter((row) => row.online).map(({ alias }) => alias);
+  const all = known.map(({ alias }) => alias);
+  const offline = all.filter((alias) => !online.includes(alias));
+  return onLeader(ctx, args.clusterId, args.controllers, async (session) => {
+    const state = await chunkState(session);
+    const writes = await openWrites(session);
+    if (data.length === 0) return { state, writes };
+    const lone = await loneChunks(session, data, online);
+    if (lone.count === 0 || args.confirmed) return { state, writes, lone };
+    const { count: forGood } = await loneChunks(session, data, all, { offline });
+    return { state, writes, lone, forGood };
+  });
+}
+
+function quorumSeen({ controllers, leaving }: GateArgs, view: LeaderView) {
+  const ha = controllers.length > 1;
+  const up = view.controllers.filter(({ reachable }) => reachable).length;
+  const away = new Set(leaving.map(({ alias }) => alias));
+  const others = controllers.filter(({ alias }, at) => away.has(alias) || view.controllers[at]?.reachable);
+  const leader = view.leader?.alias ?? view.leader?.host;
+  return {
+    ok: others.length === controllers.length && (view.leader !== null || !ha),
+    lost: ha && up * 2 <= controllers.length,
+    seen: {
+      en: `${up} of ${controllers.length} controllers up, ${leader ? `leader ${leader}` : 'no leader'}`,
+      zh: `控制节点在线 ${up}/${controllers.length}，${leader ? `leader 为 ${leader}` : '没有 leader'}`,
+    },
+  };
+}
+
+function loneSeen(
+  { leaving, confirmed }: GateArgs,
+  lone: LoneChunks | undefined,
+): { ok: boolean; seen: Text[] } {
+  if (!lone) return { ok: true, seen: [] };
+  const data = namesOf(leaving.filter(({ role }) => role === 'datanode'));
+  if (lone.count === 0) {
+    const en = `every chunk of ${data} has another online replica`;
+    return { ok: true, seen: [{ en, zh: `${data} 的所有分区均有其他在线副本` }] };
+  }
+  const seen = {
+    en: `${counted(lone.count, 'chunk')} only on ${data}${confirmed ? ' (accepted)' : ''}`,
+    zh: `${lone.count} 个分区仅存于 ${data}${confirmed ? '（已接受）' : ''}`,
+  };
+  return { ok: confirmed, seen: [seen] };
+}
+
+async function inspectAt(ctx: ActionContext, args: GateArgs): Promise<Observation> {
+  const view = await askControllers(args.controllers);
+  const quorum = quorumSeen(args, view);
+  if (!view.leader || args.quorumOnly)
+    return { open: quorum.ok, led: quorum.ok, lost: quorum.lost, seen: quorum.seen };
+  try {
+    const { state, writes, lone, forGood = 0 } = await askData(ctx, args, view);
+    const replicas = loneSeen(args, lone);
+    const complete = state.incomplete === 0 && state.recovering === 0;
+    const { incomplete, chunks, recovering } = state;
+    const seen = [
+      {
+        en: `${incomplete} of ${chunks} chunks recovering`,
+        zh: `${chunks} 个 chunk 中有 ${incomplete} 个正在恢复`,
+      },
+      { en: `${recovering} recovery tasks`, zh: `${recovering} 个恢复任务` },
+      quorum.seen,
+      ...replicas.seen,
+    ];
+    return {
+      open: quorum.ok && complete && replicas.ok,
+      led: quorum.ok,
+      lost: quorum.lost,
+      seen: inOneLine(seen),
+      chunks: state,
+      writes,
+      forGood: quorum.ok && complete && forGood > 0,
+    };
+  } catch (error) {
+    ctx.signal.throwIfAborted();
+    if (!isDdbError(error, ...passing)) throw error;
+    const seen = inOneLine([quorum.seen, errorLine(error)]);
+    return { open: false, led: quorum.ok, lost: quorum.lost, seen };
+  }
+}
+
+function stalledSeen(seen: Text, stalled: string[]): Text {
+  const some = stalled.slice(0, 3).join(', ');
+  const en = `waiting for the transactions on ${counted(stalled.length, 'chunk')} to finish: ${some}`;
+  return inOneLine([seen, { en, zh: `等待 ${stalled.length} 个分区上的事务结束：${some}` }]);
+}
+
+function closedError({ leaving }: GateArgs, seen: Text): AppError {
+  const what = leaving.length
+    ? {
+        en: `The conditions for safely stopping ${namesOf(leaving)} were not met within the time limit.`,
+        zh: `在规定时间内未能满足安全停止 ${namesOf(leaving, 'zh')} 的条件。`,
+      }
+    : {
+        en: 'Deck timed out while waiting for the cluster’s replicas to finish recovering.',
+        zh: '等待集群的副本恢复完成时超时。',
+      };
+  return new AppError('ROLLING-GATE', {
+    ...what,
+    seen: seen.en,
+    remedy: {
+      en: 'Start the cluster to bring back any stopped nodes. Nodes that are already running are not affected. Wait until data recovery and any long transactions have finished, then resume this run.',
+      zh: '请启动集群，使已停止的节点恢复运行（运行中的节点不受影响）。待数据恢复完成、长事务结束后，再继续执行此任务。',
+    },
+  });
+}
+
+function loneError({ leaving }: GateArgs, seen: Text): AppError {
+  const data = namesOf(leaving.filter(({ role }) => role === 'datanode'));
+  return new AppError('ROLLING-LAST-REPLICA', {
+    en: `Some data is stored only on ${data}, so stopping ${data} would make that data unavailable. Waiting will not help, because the cluster is not creating another replica of that data.`,
+    zh: `部分数据仅存于 ${data}，停止 ${data} 会导致这些数据无法读写。集群并未在为这些数据创建其他副本，继续等待无法解决问题。`,
+    seen: seen.en,
+    remedy: {
+      en: 'Add a second replica of the affected data, then resume the run. If this run is an upgrade, you can roll it back instead. If it is a rolling restart, you can start a new one for the remaining nodes on the Overview tab. Its dialog lets you accept that the affected data will be temporarily unavailable.',
+      zh: '请为这些数据增加副本后继续执行。若本任务是升级，也可以回退；若是滚动重启，且可以接受这些数据暂时无法读写，也可在“概览”页对剩余节点重新发起滚动重启，并输入确认文字。',
+    },
+  });
+}
+
+/** Throws when waiting cannot help: the controllers' majority stays down, no leader appears during a wait for data, or the data has no other replica. */
+class Patience {
+  private ledAt = performance.now();
+  private majorityAt = performance.now();
+  private hopefulAt = performance.now();
+
+  constructor(private readonly args: GateArgs) {}
+
+  record({ led, lost, forGood, seen }: Observation): void {
+    const now = performance.now();
+    if (led) this.ledAt = now;
+    if (!lost) this.majorityAt = now;
+    if (!forGood) this.hopefulAt = now;
+    const ledFor = this.args.leaving.length === 0 ? this.ledAt : this.majorityAt;
+    if (now - ledFor > UNLED_MS) throw closedError(this.args, seen);
+    if (now - this.hopefulAt > LONE_MS) throw loneError(this.args, seen);
+  }
+}
+
+/** Waits until the nodes can stop: all other controllers up, a leader, no recovery, another good replica of their data, and the transactions open at that moment finished. Later transactions do not count, or an ingesting cluster would never pass. Throws ROLLING-GATE (early if the majority is lost), and ROLLING-LAST-REPLICA once only unreplicated data blocks it. */
+export async function awaitGate(
+  ctx: ActionContext,
+  args: GateArgs,
+  until: number,
+  checks = STEADY_POLLS,
+): Promise<void> {
+  let steady = 0;
+  let told = { seen: { en: '', zh: '' }, at: 0 };
+  let stalled: string[] = [];
+  const patience = new Patience(args);
+  const open = await poll(
+    ctx,
+    until,
+    async () => {
+      const found = await inspectAt(ctx, args);
+      steady = found.open ? steady + 1 : 0;
+      const { chunks, writes = [] } = found;
+      // One poll cannot tell a write from a transaction that is stuck.
+      stalled = steady === 1 && checks > 1 ? writes : stalled.filter((each) => writes.includes(each));
+      const observed =
+        steady >= checks && stalled.length > 0 ? { ...found, seen: stalledSeen(found.seen, stalled) } : found;
+      if (chunks) ctx.progress(chunks.chunks - chunks.incomplete, chunks.chunks, 'chunks');
+      if (observed.seen.en !== told.seen.en || performance.now() - told.at > TOLD_AGAIN_MS) {
+        told = { seen: observed.seen, at: performance.now() };
+        ctx.log(observed.seen);
+      }
+      patience.record(observed);
+      return steady >= checks && stalled.length === 0 ? true : undefined;
+    },
+    POLL_EVERY_MS,
+  );
+  if (!open) throw closedError(args, told.seen);
+}

@@ -1,0 +1,90 @@
+import 'server-only';
+import { askLeader, onProvenLeader, strangerIn } from '@/lib/cluster/installations/sessions/leader';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { nodesOf } from '@/lib/core/topology/nodes';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
+import { type LoneChunks, loneChunks, loneOneByOne } from '@/lib/protocols/dolphindb/chunks';
+import { restartInterval } from '@/lib/protocols/dolphindb/dynamic-config';
+import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
+import type { DdbSession } from '@/lib/protocols/dolphindb/session';
+import { scalar } from '@/lib/protocols/dolphindb/values';
+import type { OperateFacts, Operation } from './operate-facts';
+import { strangerRefusal } from './refusals';
+
+const askMs = 3000;
+const dataMs = 10_000;
+
+interface FactsInput {
+  spec: ClusterSpec;
+  controllers: NodeArgs[];
+  operation: Operation;
+  /** Nodes of the operation; absent = all. */
+  aliases?: string[] | undefined;
+  account: () => Promise<{ user: string; password: string }>;
+}
+
+/** A rolling restart stops one node at a time; other operations stop them together. */
+function loneOf(
+  session: DdbSession,
+  { operation, aliases, spec }: FactsInput,
+  online: string[],
+): Promise<LoneChunks> {
+  const data = nodesOf(spec, 'datanode').map(({ alias }) => alias);
+  const away = aliases ? data.filter((alias) => aliases.includes(alias)) : data;
+  const ask = operation === 'rolling-restart' ? loneOneByOne : loneChunks;
+  return ask(session, away, online, { timeoutMs: dataMs });
+}
+
+async function levelOf(session: DdbSession): Promise<'CRASH' | 'OFFLINE'> {
+  const value = scalar(await session.call('getConfig', ['datanodeRestartLevel'], { urgent: true }));
+  return String(value ?? '').toUpperCase() === 'OFFLINE' ? 'OFFLINE' : 'CRASH';
+}
+
+async function restartOf(session: DdbSession): Promise<Pick<OperateFacts, 'restart'>> {
+  const seconds = await restartInterval(session);
+  return seconds > 0 ? { restart: { seconds, level: await levelOf(session) } } : {};
+}
+
+const restartUnknown = { restartUnknown: true } as const;
+
+async function dataFacts(
+  input: FactsInput,
+  view: LeaderView,
+): Promise<Pick<OperateFacts, 'lone' | 'restart' | 'restartUnknown'>> {
+  if (!view.leader || input.operation === 'start') return {};
+  const online = view.nodes.filter((row) => row.online && row.role === 'datanode').map(({ alias }) => alias);
+  const options = { timeoutMs: askMs, electionMs: askMs };
+  // Report whatever cannot be queried as unknown; the plan's own check queries it again.
+  return onProvenLeader(
+    input.controllers,
+    await input.account(),
+    async (session) => {
+      const lone = await loneOf(session, input, online).catch(() => undefined);
+      const restart = await restartOf(session).catch(() => restartUnknown);
+      return { ...(lone && { lone }), ...restart };
+    },
+    options,
+  ).catch(() => restartUnknown);
+}
+
+/**
+ * Queries the cluster for what a plan needs: the leader, the nodes that are up, data with no other replica, and
+ * whether nodes restart automatically. Never throws on network errors.
+ */
+export async function operateFacts(input: FactsInput): Promise<OperateFacts> {
+  const { controllers } = input;
+  const view = await askLeader(controllers, askMs);
+  const up = controllers.filter((_, at) => view.controllers[at]?.reachable).map(({ alias }) => alias);
+  const { leader } = view;
+  const stranger = strangerIn(view);
+  return {
+    leader: leader
+      ? (controllers.find(({ address, port }) => address === leader.host && port === leader.port)?.alias ??
+        null)
+      : null,
+    ...(stranger && { stranger: strangerRefusal(stranger) }),
+    controllersUp: up,
+    online: leader ? view.nodes.filter((row) => row.online).map(({ alias }) => alias) : [],
+    ...(await dataFacts(input, view)),
+  };
+}

@@ -1,0 +1,43 @@
+import { ownPathsOf } from '@/lib/cluster/installations/paths';
+import { holdPath } from '@/lib/cluster/installations/process/systemd-unit';
+import { CHECK_MS, hostOf } from '@/lib/cluster/installations/remote';
+import { quote } from '@/lib/core/commands/quote';
+import type { Action, ActionContext } from '@/lib/runs/action';
+import { HoldArgs } from './args';
+
+async function isHeld(ctx: ActionContext, dir: string): Promise<boolean> {
+  const { conn } = await hostOf(ctx);
+  const options = { timeoutMs: CHECK_MS, signal: ctx.signal, check: false };
+  return (await conn.exec(`[ -e ${quote(holdPath(dir))} ]`, options)).exitCode === 0;
+}
+
+async function run(ctx: ActionContext, command: string): Promise<void> {
+  const { conn } = await hostOf(ctx);
+  await conn.exec(command, { timeoutMs: CHECK_MS, signal: ctx.signal, label: command });
+}
+
+const holding = (dir: string) => `mkdir -p ${quote(ownPathsOf(dir).staging)} && : > ${quote(holdPath(dir))}`;
+/** Returns the command that lets an installation's services start its nodes again. */
+export const releasing = (dir: string) => `rm -f ${quote(holdPath(dir))}`;
+
+/** Keeps an installation's services from starting its nodes, at boot or through systemd's own restart. Running nodes are left alone. */
+export const holdServices: Action<HoldArgs> = {
+  name: 'hold-services',
+  args: HoldArgs,
+  effects: () => ({ holds: true }),
+  needs: ({ dir }) => [{ writable: [ownPathsOf(dir).staging] }],
+  describe: ({ dir }) => ({
+    commands: [`${holding(dir)}   # the units have ConditionPathExists=! of it`],
+  }),
+  check: async (ctx, { dir }) => ((await isHeld(ctx, dir)) ? 'done' : 'needed'),
+  apply: (ctx, { dir }) => run(ctx, holding(dir)),
+};
+
+/** Lets the services of an installation start its nodes again. */
+export const releaseServices: Action<HoldArgs> = {
+  name: 'release-services',
+  args: HoldArgs,
+  describe: ({ dir }) => ({ commands: [releasing(dir)] }),
+  check: async (ctx, { dir }) => ((await isHeld(ctx, dir)) ? 'needed' : 'done'),
+  apply: (ctx, { dir }) => run(ctx, releasing(dir)),
+};

@@ -1,0 +1,137 @@
+import type { LedNodesArgs } from '@/lib/cluster/installations/args';
+import { portTaken } from '@/lib/cluster/installations/host-facts';
+import { oneOfEach } from '@/lib/cluster/installations/paths';
+import { findNode } from '@/lib/cluster/installations/process/process-scan';
+import { portOwners, processesOf, processOf } from '@/lib/cluster/installations/process/processes';
+import {
+  type Before,
+  collectEvidence,
+  type Failure,
+  markOutputs,
+  startError,
+} from '@/lib/cluster/installations/process/start-failure';
+import { hostOf } from '@/lib/cluster/installations/remote';
+import { onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { diagnose } from '@/lib/core/diagnosis/diagnose';
+import { groupBy } from '@/lib/core/group-by';
+import { isDdbError } from '@/lib/protocols/dolphindb/errors';
+import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
+import { startNodes } from '@/lib/protocols/dolphindb/nodes';
+import type { ActionContext } from '@/lib/runs/action';
+import { calledOn, errorLine } from '@/lib/runs/log-words';
+
+/** Consecutive polls in which a node's process must be missing before it counts as exited. */
+const MISSES = 3;
+/** An agent forks a node at once, so the start request has failed if there is no process after this long. */
+const NO_PROCESS_MS = 20_000;
+/** A start request may be lost in a leader change. It is repeated no sooner than this. */
+const REPEAT_MS = 5000;
+/** After this long without a process, the node's output is read. */
+const QUICK_END_MS = 3000;
+
+interface Watched {
+  node: NodeArgs;
+  /** When the start was requested, and from which leader. */
+  ordered?: { at: number; leader: string };
+  seen: boolean;
+  misses: number;
+}
+
+const groupByHost = (watched: Watched[]) => groupBy(watched, ({ node }) => node.hostId);
+
+/** Starts nodes through the leader, each only while it has no process, and detects when one exits. */
+export class NodeStarter {
+  private readonly watched: Map<string, Watched>;
+  private readonly before = new Map<string, Before>();
+
+  constructor(
+    private readonly ctx: ActionContext,
+    private readonly args: LedNodesArgs,
+  ) {
+    this.watched = new Map(args.nodes.map((node) => [node.alias, { node, seen: false, misses: 0 }]));
+  }
+
+  /** Checks the hosts of nodes that are not online yet, and starts those without a process. Throws if one has failed. */
+  async advance(view: LeaderView, pending: NodeArgs[]): Promise<void> {
+    const watched = pending.flatMap(({ alias }) => this.watched.get(alias) ?? []);
+    await Promise.all([...groupByHost(watched)].map(([hostId, group]) => this.inspectAt(hostId, group)));
+    const leader = view.leader?.alias ?? '';
+    const due = watched.filter((each) => each.misses > 0 && this.isDue(each, leader));
+    if (due.length > 0) await this.order(due, leader);
+  }
+
+  /** Throws the error for the first node that is still missing at the deadline. */
+  async giveUp(pending: NodeArgs[]): Promise<never> {
+    const [node] = pending;
+    const each = node && this.watched.get(node.alias);
+    if (!each) throw new Error('no node is missing');
+    return this.fail(each, each.misses > 0 ? (each.seen ? 'gone' : 'not-started') : 'silent');
+  }
+
+  private isDue({ ordered, seen }: Watched, leader: string): boolean {
+    if (seen) return false;
+    return !ordered || (ordered.leader !== leader && performance.now() - ordered.at > REPEAT_MS);
+  }
+
+  private async inspectAt(hostId: string, group: Watched[]): Promise<void> {
+    const remote = await hostOf(this.ctx, hostId);
+    const nodes = group.map(({ node }) => node);
+    if (!this.before.has(hostId)) this.before.set(hostId, await markOutputs(remote, nodes));
+    for (const at of oneOfEach(nodes)) {
+      const processes = await processesOf(remote, at);
+      for (const each of group)
+        if (each.node.dir === at.dir) this.note(each, findNode(processes, each.node) !== undefined);
+    }
+    for (const each of group) await this.evaluate(each);
+  }
+
+  private note(each: Watched, running: boolean): void {
+    each.seen ||= running;
+    each.misses = running ? 0 : each.misses + 1;
+  }
+
+  private async evaluate(each: Watched): Promise<void> {
+    if (each.seen && each.misses >= MISSES) await this.fail(each, 'gone');
+    const waited = each.ordered ? performance.now() - each.ordered.at : 0;
+    if (each.seen || waited < QUICK_END_MS) return;
+    // A process that exited between two polls is detected by its output.
+    if (waited > NO_PROCESS_MS) await this.fail(each, 'not-started');
+    else if (each.misses > 0 && diagnose((await this.evidence(each)).output)) await this.fail(each, 'gone');
+  }
+
+  private async order(due: Watched[], leader: string): Promise<void> {
+    await Promise.all([...groupByHost(due)].map(([hostId, group]) => this.requireFreePorts(hostId, group)));
+    const aliases = due.map(({ node }) => node.alias);
+    for (const each of due) each.ordered = { at: performance.now(), leader };
+    this.ctx.log(calledOn(`startDataNode(${JSON.stringify(aliases)})`, leader));
+    try {
+      await onLeader(this.ctx, this.args.clusterId, this.args.controllers, (session) =>
+        startNodes(session, aliases),
+      );
+    } catch (error) {
+      // The leader may have died partway through the request. Polling the hosts shows the outcome.
+      if (!isDdbError(error, 'DDB-CLOSED', 'DDB-TIMEOUT', 'DDB-UNREACHABLE')) throw error;
+      this.ctx.log(errorLine(error), 'err');
+    }
+  }
+
+  private async requireFreePorts(hostId: string, group: Watched[]): Promise<void> {
+    const remote = await hostOf(this.ctx, hostId);
+    const ports = group.map(({ node }) => node.port);
+    const [owner] = await portOwners(remote, ports);
+    const taken = group.find(({ node }) => node.port === owner?.port)?.node;
+    if (!owner || !taken) return;
+    // Something else, such as datanodeRestartInterval, may have just started the node.
+    if (await processOf(remote, taken)) return;
+    throw await portTaken(taken, owner);
+  }
+
+  private async evidence({ node }: Watched) {
+    return collectEvidence(await hostOf(this.ctx, node.hostId), node, this.before.get(node.hostId));
+  }
+
+  private async fail(each: Watched, failure: Failure): Promise<never> {
+    throw startError(each.node, failure, await this.evidence(each));
+  }
+}

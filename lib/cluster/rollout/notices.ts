@@ -1,0 +1,83 @@
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import type { Text } from '@/lib/core/text';
+import { isWorker, namesOf } from '@/lib/core/topology/nodes';
+import type { OperateFacts } from './operate-facts';
+
+const are = (nodes: NodeArgs[], role: NodeArgs['role']) => nodes.filter((node) => node.role === role);
+
+/** Returns the notice if it applies. */
+const notice = (applies: boolean, rule: string, message: Text): Finding[] =>
+  applies ? [finding.warning(rule, { accept: 'read', ...message })] : [];
+
+function restartNotice({ restart, restartUnknown }: OperateFacts): Finding[] {
+  if (restartUnknown)
+    return notice(true, 'OPERATE-INTERVAL', {
+      en: 'Deck could not read the datanodeRestartInterval parameter. If it is set, the leader controller may automatically restart the nodes that you stop.',
+      zh: 'Deck 无法读取 datanodeRestartInterval 参数。如果设置了该参数，leader 可能会自动重启您停止的节点。',
+    });
+  if (!restart || restart.seconds <= 0) return [];
+  const { seconds, level } = restart;
+  return [
+    ...notice(level === 'OFFLINE', 'OPERATE-INTERVAL', {
+      en: `This cluster restarts any stopped node after ${seconds} s, even one that you stopped on purpose. To prevent this during maintenance, set datanodeRestartInterval to 0.`,
+      zh: `节点停止 ${seconds} 秒后，集群会自动重新启动它，即使是您主动停止的节点。维护期间请将 datanodeRestartInterval 设为 0。`,
+    }),
+    ...notice(level !== 'OFFLINE', 'OPERATE-INTERVAL', {
+      en: `If you stop a node through the leader controller, it stays stopped. If a node stops in any other way, this cluster treats that as a crash and restarts the node after ${seconds} s (datanodeRestartInterval).`,
+      zh: `通过 leader 停止的节点会保持停止。以其他方式停止的节点会被集群视为崩溃，并在 ${seconds} 秒后自动重启（datanodeRestartInterval）。`,
+    }),
+  ];
+}
+
+function leaderNotice(away: NodeArgs[], { leader }: OperateFacts, controllers: number): Finding[] {
+  const leaves = away.some(({ alias }) => alias === leader);
+  if (controllers === 1)
+    return notice(leaves, 'OPERATE-LEADER', {
+      en: `${leader} is the cluster’s only controller. Until it runs again, clients cannot read or write DFS tables, and no data or compute node can be started.`,
+      zh: `${leader} 是集群唯一的控制节点。在它恢复运行之前，客户端无法读写分布式表，也无法启动数据节点或计算节点。`,
+    });
+  return notice(leaves, 'OPERATE-LEADER', {
+    en: `${leader} is the leader controller. When it stops, the other controllers take 8 to 16 s to elect a new leader. During the election, clients cannot write and no node can be started.`,
+    zh: `${leader} 是当前 leader。它停止后，其余控制节点需要 8～16 秒选出新的 leader。选举期间客户端无法写入，任何节点都无法启动。`,
+  });
+}
+
+function lossNotices(away: NodeArgs[]): Finding[] {
+  const data = are(away, 'datanode');
+  const compute = are(away, 'computenode');
+  const agents = are(away, 'agent');
+  return [
+    ...notice(data.length > 0, 'OPERATE-AWAY', {
+      en: `Clients connected to ${namesOf(data)} will be disconnected. Writes can fail while the number of online data nodes is below the replication factor (dfsReplicationFactor).`,
+      zh: `连接到 ${namesOf(data, 'zh')} 的客户端会断开。在线数据节点数少于副本数（dfsReplicationFactor）时，写入可能失败。`,
+    }),
+    ...notice(compute.length > 0, 'OPERATE-AWAY', {
+      en: `Queries running on ${namesOf(compute)} will fail.`,
+      zh: `正在 ${namesOf(compute, 'zh')} 上执行的查询会报错终止。`,
+    }),
+    ...notice(agents.length > 0, 'OPERATE-AWAY', {
+      en: `While an agent is down, the leader controller cannot start or stop nodes on that agent’s host. Running nodes keep running. Affected agents: ${namesOf(agents)}.`,
+      zh: `代理节点 ${namesOf(agents, 'zh')} 停止期间，leader 无法启停代理节点所在主机上的节点。运行中的节点不受影响。`,
+    }),
+  ];
+}
+
+/** Shown when Deck could not check for other replicas. */
+const loneUnknown: Text = {
+  en: 'Deck could not check with the leader controller whether the data on these nodes has replicas elsewhere. Some data may therefore be unavailable while these nodes are stopped.',
+  zh: 'Deck 无法向 leader 确认这些节点上的数据在其他节点上是否有副本，因此这些节点停止期间，部分数据可能不可用。',
+};
+
+/** Returns notes on what will be unavailable and what may restart the nodes. `away` are the nodes that stop, and `controllers` is how many the cluster has. */
+export function operateNotices(away: NodeArgs[], facts: OperateFacts, controllers: number): Finding[] {
+  if (away.length === 0) return [];
+  const led = away.some(isWorker);
+  return [
+    ...lossNotices(away),
+    ...leaderNotice(away, facts, controllers),
+    ...notice(!facts.lone && are(away, 'datanode').length > 0, 'OPERATE-REPLICAS', loneUnknown),
+    ...(led ? restartNotice(facts) : []),
+  ];
+}

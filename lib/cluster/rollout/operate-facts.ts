@@ -1,0 +1,21 @@
+import type { Finding } from '@/lib/core/finding';
+
+export type Operation = 'start' | 'stop' | 'restart' | 'rolling-restart';
+
+/** The cluster's state when an operation is planned. */
+export interface OperateFacts {
+  /** Alias of the leader; null when there is none. */
+  leader: string | null;
+  /** Set when there is no leader because another cluster's nodes respond on the controllers' addresses. */
+  stranger?: Finding;
+  /** Aliases of the controllers that respond. */
+  controllersUp: string[];
+  /** Aliases that the leader sees online; empty without a leader. */
+  online: string[];
+  /** Data that is unavailable without the operation's nodes; absent if unknown. */
+  lone?: { count: number; examples: string[] };
+  /** Seconds after which the leader restarts an offline node, and whether that includes nodes stopped on purpose. */
+  restart?: { seconds: number; level: 'CRASH' | 'OFFLINE' };
+  /** The leader did not respond to the query about automatic restarts. */
+  restartUnknown?: true;
+}

@@ -1,0 +1,48 @@
+import { ProveNodesArgs } from '@/lib/cluster/installations/args';
+import { logOf } from '@/lib/cluster/installations/paths';
+import { inspectNode } from '@/lib/cluster/installations/process/node-watch';
+import { collectEvidence, startError } from '@/lib/cluster/installations/process/start-failure';
+import { hostAction } from '@/lib/cluster/installations/remote';
+import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { shell } from '@/lib/core/commands/quote';
+import type { HostContext } from '@/lib/runs/action';
+
+async function prove(ctx: HostContext, node: NodeArgs, until: number): Promise<void> {
+  let last = await inspectNode(ctx, node);
+  const proven = await poll(ctx, until, async () => {
+    last = await inspectNode(ctx, node);
+    return last.state === 'proven' ? last : undefined;
+  });
+  if (!proven)
+    throw startError(node, last.state === 'gone' ? 'gone' : 'silent', await collectEvidence(ctx, node));
+  const { pid } = proven.process;
+  ctx.log({
+    en: `${node.alias} is running as process ${pid} and responds on port ${node.port}${proven.marked ? '. Its log shows that start-up is complete' : ''}`,
+    zh: `${node.alias}：进程 ${pid}，端口 ${node.port} 已应答${proven.marked ? '，日志中有启动标记' : ''}`,
+  });
+}
+
+/**
+ * Verifies on one host what the leader reported: this installation's process, the port and the start marker.
+ * Changes nothing, so it always runs.
+ */
+export const proveNodes = hostAction<ProveNodesArgs>({
+  name: 'prove-nodes',
+  args: ProveNodesArgs,
+  describe: ({ nodes }) => ({
+    commands: nodes.map(
+      (node) =>
+        shell`grep 'Job scheduler initialization completed' ${logOf(node)}   # and port ${node.port} answers`,
+    ),
+  }),
+  async apply(ctx, { nodes }) {
+    const until = patienceOf(ctx);
+    let done = 0;
+    for (const node of nodes) {
+      await prove(ctx, node, until);
+      done += 1;
+      ctx.progress(done, nodes.length, 'nodes');
+    }
+  },
+});

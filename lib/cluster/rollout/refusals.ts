@@ -1,0 +1,105 @@
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { typeName } from '@/lib/cluster/records/typed-name';
+import { AppError } from '@/lib/core/errors';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { namesOf } from '@/lib/core/topology/nodes';
+
+/** Returns the blocker for nodes that are no longer in the cluster. */
+export function goneRefusal(aliases: string[]): Finding {
+  const list = aliases.join(', ');
+  return finding.error('OPERATE-GONE', {
+    en: `The cluster has no node ${list}.`,
+    zh: `集群中没有节点 ${list}。`,
+    remedy: {
+      en: 'Check the cluster’s current nodes, and choose from those (`aliases` in the API).',
+      zh: '请查看集群当前的节点，并从中选择（API 中为 `aliases`）。',
+    },
+  });
+}
+
+/** Returns the blocker for a stop that leaves too few controllers to elect a leader. */
+export function majorityRefusal(away: NodeArgs[], left: number, total: number): Finding {
+  const needed = Math.floor(total / 2) + 1;
+  return finding.error('OPERATE-MAJORITY', {
+    en: `Stopping ${namesOf(away)} leaves only ${left} of ${total} controllers. The cluster needs ${needed} controllers to elect a leader.`,
+    zh: `停止 ${namesOf(away, 'zh')} 后，${total} 个控制节点仅剩 ${left} 个；集群至少需要 ${needed} 个才能选出 leader。`,
+    remedy: {
+      en: 'Select fewer controllers, or first start any controller that is down. You can also use a rolling restart, or stop the whole cluster.',
+      zh: '请少选几个控制节点；如有控制节点已停止，可先将其启动。也可以改用滚动重启，或停止整个集群。',
+    },
+  });
+}
+
+/** Returns the finding for a stop that makes data unavailable; it can be accepted. */
+export function loneRefusal(away: { alias: string }[], lone: { count: number; examples: string[] }): Finding {
+  const some = lone.examples.slice(0, 3).join(', ');
+  const [only, ...more] = away;
+  return finding.error('OPERATE-LAST-REPLICA', {
+    en: `This operation stops ${namesOf(away)}, and ${lone.count === 1 ? '1 chunk has' : `${lone.count} chunks have`} no online replica on any other node. Clients cannot read or write that data until one of its nodes is running again. Affected chunks include ${some}.`,
+    zh: `此操作会停止 ${namesOf(away, 'zh')}，而有 ${lone.count} 个 chunk 在其他节点上没有在线副本。在其副本所在的节点恢复运行之前，客户端无法读写这些数据。受影响的 chunk 包括 ${some}。`,
+    accept: 'word',
+    ...(only && more.length === 0 && { alias: only.alias }),
+    remedy: {
+      en: 'First start the nodes that hold the other replicas of the affected chunks. Or, if you accept that these chunks will be unavailable, type the confirmation text shown below.',
+      zh: '请先启动这些 chunk 的其他副本所在的节点。若可以接受这些 chunk 暂时无法读写，请输入下方的确认文字。',
+    },
+  });
+}
+
+/** Returns the confirmation for stopping the whole cluster. */
+export function wholeRefusal(clusterName: string): Finding {
+  return finding.warning('OPERATE-CONFIRM', {
+    en: 'Deck safely shuts down the data and compute nodes, then the agents, then the controllers. This can take several minutes. Clients cannot read or write until you start the cluster again.',
+    zh: 'Deck 会先安全关闭数据节点和计算节点，再关闭代理节点，最后关闭控制节点，可能需要数分钟。再次启动集群之前，客户端无法读写数据。',
+    accept: 'word',
+    remedy: typeName(clusterName),
+  });
+}
+
+/** Returns the blocker for starting nodes whose agents are down. */
+export function agentRefusal(nodes: NodeArgs[], agents: NodeArgs[]): Finding {
+  return finding.error('OPERATE-AGENT-DOWN', {
+    en: `${namesOf(nodes)} cannot be started without a running agent on ${agents.map(({ address }) => address).join(', ')}. The leader controller reports ${namesOf(agents)} as offline.`,
+    zh: `无法启动 ${namesOf(nodes, 'zh')}：需要 ${agents.map(({ address }) => address).join('、')} 上的代理节点处于运行状态，但 leader 报告 ${namesOf(agents, 'zh')} 离线。`,
+    remedy: {
+      en: 'Start the agents first. If an agent is already running, check its log and the network between its host and the controllers.',
+      zh: '请先启动代理节点。若代理节点已在运行，请检查其日志，以及该主机与控制节点之间的网络。',
+    },
+    fix: 'start-agents',
+  });
+}
+
+/** Returns the blocker for nodes that cannot start without a leader. */
+export function leaderRefusal(nodes: NodeArgs[], up: number, total: number): Finding {
+  return finding.error('OPERATE-NO-LEADER', {
+    en: `${namesOf(nodes)} cannot be started because there is no leader controller. Controllers responding: ${up} of ${total}.`,
+    zh: `无法启动 ${namesOf(nodes, 'zh')}：当前没有 leader，${total} 个控制节点中有 ${up} 个应答。`,
+    remedy: {
+      en: 'Start the controllers first, or start the whole cluster.',
+      zh: '请先启动控制节点，或启动整个集群。',
+    },
+  });
+}
+
+/** Returns the blocker for a rolling restart of a cluster that has no leader. */
+export function rollingRefusal(nodes: NodeArgs[], up: number, total: number): Finding {
+  return {
+    ...leaderRefusal(nodes, up, total),
+    message: {
+      en: `A rolling restart needs a leader controller, but the cluster has none. Controllers responding: ${up} of ${total}.`,
+      zh: `滚动重启需要 leader，但集群当前没有 leader（${total} 个控制节点中有 ${up} 个应答）。`,
+    },
+  };
+}
+
+/** Returns the blocker for an operation that needs a leader when another cluster's node responds instead. */
+export function strangerRefusal({ code, text, detail }: AppError): Finding {
+  const remedy = detail.remedy ?? { en: 'Stop that node first.', zh: '请先停止该节点。' };
+  return finding.error(code, { ...text, remedy });
+}
+
+/** Returns the error that a step or a request throws for a blocker. */
+export function refused({ rule, message, remedy }: Finding, seen?: string): AppError {
+  return new AppError(rule, { ...message, ...(remedy && { remedy }), ...(seen && { seen }) });
+}

@@ -1,0 +1,130 @@
+import { ControllersArgs } from '@/lib/cluster/installations/args';
+import { collectEvidence, startError } from '@/lib/cluster/installations/process/start-failure';
+import { hostOf } from '@/lib/cluster/installations/remote';
+import { askControllers } from '@/lib/cluster/installations/sessions/controllers';
+import { requireVersion, versionOf } from '@/lib/cluster/installations/sessions/version';
+import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { shell } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
+import { namesOf } from '@/lib/core/topology/nodes';
+import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
+import type { Action, ActionContext } from '@/lib/runs/action';
+import { ReadyArgs, RoundArgs } from './args';
+import { offline } from './await-agents';
+import { awaitGate } from './gate';
+import { inService } from './in-service';
+import { dueOf, runningOf } from './running';
+
+/** The gate was passed a moment ago; after a resume it may have closed again. */
+const STILL_OPEN_MS = 120_000;
+
+const dataNodes = (nodes: NodeArgs[]) => nodes.filter(({ role }) => role === 'datanode');
+
+function leadsHere(view: LeaderView, leader: string, old: NodeArgs[]): AppError {
+  return new AppError('ROLLING-LEADER', {
+    en: `Deck cannot upgrade this host yet, because its controller, ${leader}, has become the leader. The leader’s host must be upgraded last, and these nodes on other hosts still need the upgrade: ${namesOf(old)}.`,
+    zh: `暂时不能升级该主机：其上的控制节点 ${leader} 已成为 leader。leader 所在主机必须最后升级，而其他主机上的 ${namesOf(old, 'zh')} 尚未升级。`,
+    seen: view.controllers
+      .map(({ alias, reachable }) => `${alias ?? ''}: ${reachable ? 'up' : 'down'}`)
+      .join('\n'),
+    remedy: {
+      en: 'Choose “Replan remaining steps” on the Upgrade tab. Deck will reorder the remaining hosts.',
+      zh: '请在“升级”页面选择“重新规划剩余步骤”，Deck 会调整剩余主机的顺序。',
+    },
+  });
+}
+
+/** Leadership may have moved since the plan was made. Throws ROLLING-LEADER if another host must go before this one. */
+async function requireFollower({ controllers, nodes, later = [], programs }: RoundArgs): Promise<void> {
+  const target = programs?.[0]?.package.version;
+  if (!target) return;
+  const view = await askControllers(controllers);
+  const leader = view.leader?.alias;
+  if (!leader || !nodes.some(({ alias }) => alias === leader)) return;
+  const versions = await Promise.all(later.map((node) => versionOf(node).catch(() => undefined)));
+  const old = later.filter((_, at) => versions[at] !== target);
+  if (old.length > 0) throw leadsHere(view, leader, old);
+}
+
+/** Waits until the nodes may stop together. Once the round's data nodes are stopped, the state of the chunks does not matter. */
+async function awaitOpen(
+  ctx: ActionContext,
+  round: RoundArgs,
+  until: number,
+  checks?: number,
+): Promise<void> {
+  const data = dataNodes(round.nodes);
+  const quorumOnly = data.length > 0 && (await runningOf(ctx, data)).length === 0;
+  await awaitGate(ctx, { ...round, leaving: round.nodes, quorumOnly }, until, checks);
+  await requireFollower(round);
+}
+
+/** Repeats the gate right before a stop. Does nothing without a round. */
+export async function stillOpen(ctx: ActionContext, round: RoundArgs | undefined): Promise<void> {
+  if (round) await awaitOpen(ctx, round, Math.min(patienceOf(ctx), performance.now() + STILL_OPEN_MS), 1);
+}
+
+/** The dry-run line for repeating the gate. */
+export const askedAgain = (round: RoundArgs | undefined): string[] =>
+  round ? [shell`# check again that ${namesOf(round.nodes)} can be stopped safely`] : [];
+
+const complete =
+  '# on the leader controller: wait until getClusterChunksStatus() shows no RECOVERING or stuck CONSTRUCTING chunk, and getRecoveryTaskStatus() shows no waiting or running task';
+
+/** Holds a round until its nodes can stop together. */
+export const gate: Action<RoundArgs> = {
+  name: 'gate',
+  args: RoundArgs,
+  describe: ({ nodes, controllers }) => ({
+    commands: [
+      shell`# ask ${namesOf(controllers)}: all but ${namesOf(nodes)} answer, one leads`,
+      complete,
+      ...(dataNodes(nodes).length > 0
+        ? [
+            shell`# on the leader: every chunk of ${namesOf(dataNodes(nodes))} has a current replica on another online data node`,
+          ]
+        : []),
+    ],
+  }),
+  async check(ctx, round) {
+    return (await dueOf(ctx, round.nodes, round)).length === 0 ? 'done' : 'needed';
+  },
+  async apply(ctx, round) {
+    await awaitOpen(ctx, round, patienceOf(ctx));
+    const names = namesOf(round.nodes);
+    ctx.log({ en: `safe to stop ${names}`, zh: `现在可以停止 ${names}` });
+  },
+};
+
+/** Waits until the leader and the nodes themselves report them in service. Changes nothing, so it always runs. */
+export const ready: Action<ReadyArgs> = {
+  name: 'ready',
+  args: ReadyArgs,
+  describe: ({ nodes, version }) => ({
+    commands: [
+      shell`# wait until the leader controller reports ${namesOf(nodes)} online and isDataNodeInitialized() is true on the data nodes`,
+      ...(version ? [shell`# check that version() returns ${version} on each of these nodes`] : []),
+    ],
+  }),
+  async apply(ctx, { controllers, nodes, version }) {
+    const back = await poll(ctx, patienceOf(ctx), async () =>
+      (await inService({ clusterId: ctx.clusterId, controllers }, nodes)) ? true : undefined,
+    );
+    const [missing] = back ? [] : [...offline(await askControllers(controllers), nodes), ...nodes];
+    if (missing) throw startError(missing, 'silent', await collectEvidence(await hostOf(ctx), missing));
+    if (version) await requireVersion({ controllers: [], nodes, version });
+    ctx.log({
+      en: `${namesOf(nodes)}: in service${version ? ` with version ${version}` : ''}`,
+      zh: `${namesOf(nodes, 'zh')}：已恢复服务${version ? `，版本 ${version}` : ''}`,
+    });
+  },
+};
+
+/** Waits until all data is complete again. */
+export const settle: Action<ControllersArgs> = {
+  name: 'rolling-settle',
+  args: ControllersArgs,
+  describe: () => ({ commands: [complete] }),
+  apply: (ctx, args) => awaitGate(ctx, { ...args, leaving: [], confirmed: true }, patienceOf(ctx)),
+};

@@ -1,0 +1,47 @@
+import { LedNodesArgs } from '@/lib/cluster/installations/args';
+import { allRestarted } from '@/lib/cluster/installations/process/restart-check';
+import { askControllers, ControllerGuard } from '@/lib/cluster/installations/sessions/controllers';
+import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import { shell } from '@/lib/core/commands/quote';
+import { namesOf } from '@/lib/core/topology/nodes';
+import type { Action } from '@/lib/runs/action';
+import { offline } from './await-agents';
+import { NodeStarter } from './node-starter';
+
+/** Starts the data and compute nodes through the leader, and waits until it reports each of them online. */
+export const startNodesAction: Action<LedNodesArgs> = {
+  name: 'start-nodes',
+  args: LedNodesArgs,
+  effects: ({ nodes }) => ({ starts: nodes.map(({ alias }) => alias) }),
+  describe({ nodes }) {
+    return {
+      commands: [
+        shell`# on the leader, signed in: startDataNode(${JSON.stringify(nodes.map(({ alias }) => alias))})`,
+        '# then getClusterPerf(true) until state = 1 for each',
+      ],
+    };
+  },
+  async check(ctx, { controllers, nodes, since, quorum }) {
+    const view = await askControllers(controllers);
+    const whole = quorum || view.controllers.every(({ reachable }) => reachable);
+    const there = whole && offline(view, nodes).length === 0;
+    return there && (await allRestarted(ctx, nodes, since)) ? 'done' : 'needed';
+  },
+  async apply(ctx, args) {
+    const guard = args.quorum ? undefined : new ControllerGuard(ctx, args.controllers);
+    const starter = new NodeStarter(ctx, args);
+    let pending = args.nodes;
+    await poll(ctx, patienceOf(ctx), async () => {
+      const view = await askControllers(args.controllers);
+      await guard?.check(view);
+      if (!view.leader) return undefined;
+      pending = offline(view, args.nodes);
+      ctx.progress(args.nodes.length - pending.length, args.nodes.length, 'nodes');
+      if (pending.length === 0) return !guard || guard.complete(view) ? true : undefined;
+      await starter.advance(view, pending);
+      return undefined;
+    });
+    if (pending.length > 0) await starter.giveUp(pending);
+    ctx.log({ en: `${namesOf(args.nodes)}: online`, zh: `${namesOf(args.nodes, 'zh')}：在线` });
+  },
+};

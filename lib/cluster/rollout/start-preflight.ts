@@ -1,0 +1,188 @@
+import { about } from '@/lib/cluster/installations/launch/about';
+import { type Inspection, type Login, loginOf, viewHost } from '@/lib/cluster/installations/launch/inspect';
+import { sessionFindings } from '@/lib/cluster/installations/launch/outside-session';
+import {
+  hasDefaults,
+  inspectNode,
+  recordOf,
+  settingsFor,
+  type Template,
+  templateFor,
+} from '@/lib/cluster/installations/launch/records';
+import {
+  isPrivileged,
+  parseUnset,
+  type Scheduling,
+  schedulingLines,
+} from '@/lib/cluster/installations/launch/scheduling';
+import { type Limits, limitsAbove } from '@/lib/cluster/installations/launch/settings';
+import { unprovenFindings } from '@/lib/cluster/installations/launch/start-methods';
+import { startRights } from '@/lib/cluster/installations/launch/start-rights';
+import { type Route, routeFor } from '@/lib/cluster/installations/launch/start-route';
+import { commandsNeedRoot, unitNeedsRoot } from '@/lib/cluster/installations/launch/stop-findings';
+import { launchStore } from '@/lib/cluster/installations/launch/store';
+import { serviceOf } from '@/lib/cluster/installations/process/compose';
+import { unitName } from '@/lib/cluster/installations/process/systemd-unit';
+import { briefly, hostOf } from '@/lib/cluster/installations/remote';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import type { HostContext, PreflightContext } from '@/lib/runs/action';
+import { planSteps } from '@/lib/runs/plan-schema';
+import { stoppedBy, stopsAll } from './plan-position';
+
+function userFindings(
+  node: NodeArgs,
+  { record, source }: Template,
+  login: Login,
+  canSwitch: boolean,
+): Finding[] {
+  const { user, uid } = record.settings;
+  if (source === 'own' ? uid === login.uid || canSwitch : user === login.user) return [];
+  const remedy = {
+    en: `Give the host a credential that logs in as ${user}, or a credential whose “DolphinDB user” field is set to ${user}.`,
+    zh: `请为该主机配置 ${user} 的登录凭据，或在凭据的“DolphinDB 运行用户”中填写 ${user}。`,
+  };
+  if (source === 'own')
+    return [
+      finding.error('LAUNCH-USER', {
+        en: `${node.alias} must run as ${user}, but Deck runs commands as ${login.user} on ${node.address}.`,
+        zh: `${node.alias} 须以用户 ${user} 运行，而 Deck 在 ${node.address} 上使用的用户是 ${login.user}。`,
+        ...about(node),
+        remedy,
+      }),
+    ];
+  return [
+    finding.warning('LAUNCH-OTHER-USER', {
+      en: `${node.alias} will run as user ${login.user} on ${node.address}. This is not the user (${user}) that runs DolphinDB on the existing host ${record.address}.`,
+      zh: `${node.alias} 将在 ${node.address} 上以用户 ${login.user} 运行，而 ${record.address} 上的 DolphinDB 以 ${user} 运行。`,
+      ...about(node),
+      remedy,
+      accept: 'read',
+    }),
+  ];
+}
+
+function limitFindings(
+  node: NodeArgs,
+  { record, source }: Template,
+  login: Login,
+  allowed: Limits,
+): Finding[] {
+  if (!login.prlimit)
+    return [
+      finding.error('LAUNCH-PRLIMIT', {
+        en: `Deck needs prlimit on ${node.address} to start ${node.alias} with its resource limits.`,
+        zh: `Deck 需要 ${node.address} 上的 prlimit 才能按原有资源限制启动 ${node.alias}。`,
+        ...about(node),
+        remedy: { en: 'Install the util-linux package.', zh: '请安装 util-linux 软件包。' },
+      }),
+    ];
+  const { limits } = record.settings;
+  const above = limitsAbove(limits, allowed);
+  if (above.length === 0) return [];
+  const text = {
+    en: `${node.alias} would start with lower resource limits (ulimit) than before, because ${login.user} is not allowed to raise the limits on ${node.address}.`,
+    zh: `${node.alias} 启动后的资源限制会低于原值：${login.user} 无权在 ${node.address} 上调高这些限制。`,
+    ...about(node),
+    seen: above.map((name) => `${name}: ${limits[name]?.[1]} > ${allowed[name]?.[1]}`).join('\n'),
+    remedy: {
+      en: `Raise the hard resource limits of user ${login.user} in /etc/security/limits.conf. Alternatively, edit the host in Deck and choose an SSH credential whose user can run sudo.`,
+      zh: `请在 /etc/security/limits.conf 中调高 ${login.user} 的硬限制，或为该主机配置具有 sudo 权限的凭据。`,
+    },
+  };
+  // Some limits follow the size of the host's memory, so they rarely match on another host.
+  return [
+    source === 'own'
+      ? finding.error('LAUNCH-LIMITS', text)
+      : finding.warning('LAUNCH-LIMITS', { ...text, accept: 'read' }),
+  ];
+}
+
+/** Tries a node's scheduling on a shell that exits at once. */
+async function unappliedScheduling(
+  ctx: HostContext,
+  node: NodeArgs,
+  scheduling: Scheduling | undefined,
+  root: boolean,
+): Promise<Finding[]> {
+  const lines = schedulingLines(scheduling);
+  if (lines.length === 0) return [];
+  const { stdout } = await ctx.conn.exec(lines.join('\n'), { ...briefly(ctx, 'try the scheduling'), root });
+  const lost = parseUnset(stdout);
+  if (lost.length === 0) return [];
+  return [
+    finding.warning('LAUNCH-SCHEDULING', {
+      en: `Deck cannot give ${node.alias} the listed CPU affinity, NUMA policy or priority on ${node.address}, so the node would start without it.`,
+      zh: `Deck 无法在 ${node.address} 上为 ${node.alias} 设置所列的 CPU 亲和性、NUMA 策略或优先级，节点启动后将没有这些设置。`,
+      ...about(node),
+      seen: lost.join(', '),
+      remedy: {
+        en: 'Negative values need a credential with sudo, a NUMA policy needs numactl, and the CPUs must exist on the host. Or enter your own start command on the Services tab.',
+        zh: '负值需要具有 sudo 权限的凭据，NUMA 策略需要 numactl，所列 CPU 须存在于该主机。也可在“系统服务”页填写自己的启动命令。',
+      },
+      accept: 'read',
+    }),
+  ];
+}
+
+/** True if the node's process begins as a child of Deck's SSH session. */
+const isInSession = ({ by }: Route): boolean => by === 'defaults' || by === 'record' || by === 'commands';
+
+/** Checks that a controller or agent can be started the way it runs now, or last ran. */
+export async function startPreflight(ctx: PreflightContext, node: NodeArgs): Promise<Finding[]> {
+  if (serviceOf(node)) return [];
+  const remote = await hostOf(ctx, node.hostId);
+  const steps = ctx.plan.stages.flatMap((stage) => stage.steps);
+  const found = await inspectNode(remote, node);
+  const stops = steps.some(({ action, hostId }) => action === `stop-${node.role}` && hostId === node.hostId);
+  if (found && !stops) return [];
+  const record = found && recordOf(node, found);
+  const template = record ? { record, source: 'own' as const } : await templateFor(ctx, node);
+  const view = found ?? (await viewHost(remote, node));
+  const route = await routeFor(remote, node, template, view);
+  if (route.by === 'commands' && route.commands.root && !view.root) return [commandsNeedRoot(node)];
+  const session = isInSession(route) ? await sessionFindings(remote, node, view.root) : [];
+  if (route.by === 'defaults' || route.by === 'commands') return session;
+  if ('unit' in route && route.unit.uid === undefined && !view.root)
+    return [unitNeedsRoot(node, route.unit.unit)];
+  if (!template) return session;
+  const login = await loginOf(remote);
+  // Files that the run replaces belong to the login afterwards, and a node of another user could not write to them.
+  const replacesFiles = steps.some(({ action }) => action === 'hold-services');
+  const users = userFindings(node, template, login, view.root && !replacesFiles);
+  if (route.by !== 'record' && route.by !== 'join') return users;
+  const { limits, uid, scheduling } = settingsFor(node, template);
+  const needsRoot =
+    route.by === 'join' || (template.source === 'own' && uid !== login.uid) || isPrivileged(scheduling);
+  const { as, allowed } = await startRights(remote, limits, { login, root: view.root, needsRoot });
+  return [
+    ...session,
+    ...users,
+    ...limitFindings(node, template, login, allowed),
+    ...(await unappliedScheduling(remote, node, scheduling, as !== 'login')),
+  ];
+}
+
+/**
+ * Warns, before a running node is stopped, if its next start is in doubt. A plan that only stops nodes is never blocked
+ * for that, because a stop may be urgent.
+ */
+export async function restartOutlook(
+  ctx: PreflightContext,
+  node: NodeArgs,
+  found: Inspection,
+): Promise<Finding[]> {
+  const record = recordOf(node, found);
+  if (!record) return [];
+  const remote = await hostOf(ctx, node.hostId);
+  const route = await routeFor(remote, node, { record, source: 'own' }, found);
+  const staysDown = stoppedBy(planSteps(ctx.plan)).includes(node.alias);
+  const session = staysDown && isInSession(route) ? await sessionFindings(remote, node, found.root) : [];
+  const later = session.map((each): Finding => ({ ...each, severity: 'warning', accept: 'read' }));
+  const all = (await launchStore().nodes(ctx.clusterId)).map(({ alias }) => alias);
+  const isDecks = route.by !== 'commands' && (hasDefaults(record) || found.unit?.unit === unitName(node));
+  if (isDecks || !stopsAll(ctx, all)) return later;
+  const proven = (await launchStore().records(ctx.clusterId)).flatMap((each) => each.proven ?? []);
+  return [...later, ...unprovenFindings(node, route, proven)];
+}

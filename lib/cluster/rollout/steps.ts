@@ -1,0 +1,55 @@
+import type { ControllersArgs } from '@/lib/cluster/installations/args';
+import { agentsOf, type ClusterContext, controllersOf, ledOf, nodesIn } from '@/lib/cluster/records/layout';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import type { Text } from '@/lib/core/text';
+import type { PlanStage, PlanStep } from '@/lib/runs/plan';
+import { clusterStage, MINUTE, stepOn } from '@/lib/runs/steps';
+import type { CheckOperationArgs } from './args';
+
+/** A safe shutdown first flushes caches and finishes transactions. */
+export const STOP_MS = 10 * MINUTE;
+
+/** Returns a step for one node. Its key includes the alias, because a host can have several nodes. */
+export function nodeStep(
+  action: string,
+  node: NodeArgs,
+  title: Text,
+  args: object,
+  timeoutMs: number,
+): PlanStep {
+  return { ...stepOn(node, action, title, args, timeoutMs), key: `${action}@${node.alias}` };
+}
+
+/** Returns all nodes of the cluster: controllers, agents, then data and compute nodes. */
+export function allNodes(context: ClusterContext): NodeArgs[] {
+  return [...controllersOf(context), ...agentsOf(context), ...ledOf(context)];
+}
+
+/** Returns the agent that starts this node. */
+export function agentFor({ installations }: ClusterContext, node: NodeArgs): NodeArgs | undefined {
+  return installations.find((each) => nodesIn(each).some(({ alias }) => alias === node.alias))?.agent;
+}
+
+/** Returns the controllers that cluster-wide steps query. */
+export function knownOf(context: ClusterContext): ControllersArgs {
+  return { clusterId: context.owner.clusterId, controllers: controllersOf(context) };
+}
+
+const verbs = { start: ['Start', '启动'], stop: ['Stop', '停止'] } as const;
+
+/** Returns the title of a start or stop step: a single node by name, several as data and compute nodes. */
+export function stepTitle(verb: keyof typeof verbs, [node, ...more]: NodeArgs[]): Text {
+  const [en, zh] = verbs[verb];
+  if (!node || more.length > 0) return { en: `${en} data and compute nodes`, zh: `${zh}数据节点和计算节点` };
+  return { en: `${en} ${node.alias} on ${node.address}`, zh: `在 ${node.address} 上${zh} ${node.alias}` };
+}
+
+/** Returns the stage that rejects an unsafe operation just before it starts. */
+export function checkStage(
+  context: ClusterContext,
+  rest: Omit<CheckOperationArgs, keyof ControllersArgs>,
+): PlanStage {
+  const title = { en: 'Check that the operation is safe to run now', zh: '确认当前可以执行' };
+  const args: CheckOperationArgs = { ...knownOf(context), ...rest };
+  return clusterStage('check-operation', title, args, MINUTE, 'check');
+}

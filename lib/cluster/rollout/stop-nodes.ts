@@ -1,0 +1,116 @@
+import type { LedNodesArgs } from '@/lib/cluster/installations/args';
+import { collectEvidence } from '@/lib/cluster/installations/process/start-failure';
+import { stillRunning, terminate } from '@/lib/cluster/installations/process/terminate';
+import { hostOf } from '@/lib/cluster/installations/remote';
+import { askControllers, onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import { shell } from '@/lib/core/commands/quote';
+import { toAppError } from '@/lib/core/errors';
+import { namesOf } from '@/lib/core/topology/nodes';
+import { isDdbError } from '@/lib/protocols/dolphindb/errors';
+import { stopNodes } from '@/lib/protocols/dolphindb/nodes';
+import type { Action, ActionContext } from '@/lib/runs/action';
+import { calledOn, errorLine } from '@/lib/runs/log-words';
+import { StopNodesArgs } from './args';
+import { askedAgain, stillOpen } from './round-steps';
+import { dueOf, type Running, runningOf } from './running';
+import { stopNodesPreflight } from './stop-preflight';
+
+/** How long the leader gets to stop the nodes before Deck stops the processes directly. */
+const LEADER_MS = 30_000;
+
+/** Requests the stop from the leader. Without one, Deck stops the processes directly, which is just as safe. */
+async function askLeader(ctx: ActionContext, args: LedNodesArgs, running: Running[]): Promise<boolean> {
+  const view = await askControllers(args.controllers);
+  if (!view.leader) return false;
+  const online = new Set(view.nodes.filter((row) => row.online).map(({ alias }) => alias));
+  const aliases = running.map(({ node }) => node.alias).filter((alias) => online.has(alias));
+  if (aliases.length < running.length) return false;
+  return order(ctx, args, aliases);
+}
+
+/** Retries once if the leader dies partway through the request. Polling the hosts shows the outcome. */
+async function order(
+  ctx: ActionContext,
+  args: LedNodesArgs,
+  aliases: string[],
+  again = true,
+): Promise<boolean> {
+  try {
+    await onLeader(ctx, args.clusterId, args.controllers, async (session, leader) => {
+      await stopNodes(session, aliases);
+      ctx.log(calledOn(`stopDataNode(${JSON.stringify(aliases)})`, leader.alias ?? leader.host));
+    });
+    return true;
+  } catch (error) {
+    ctx.signal.throwIfAborted();
+    ctx.log(errorLine(toAppError(error)), 'err');
+    const lost = isDdbError(error, 'DDB-CLOSED', 'DDB-TIMEOUT', 'DDB-UNREACHABLE');
+    return lost && again ? order(ctx, args, aliases, false) : false;
+  }
+}
+
+const identity = ({ node, process }: Running) => `${node.hostId} ${process.pid} ${process.startedAt}`;
+
+/** Waits for these processes to exit, ignoring any started to replace them. Returns those still running. */
+async function waitUntilGone(ctx: ActionContext, before: Running[], until: number): Promise<Running[]> {
+  const asked = new Set(before.map(identity));
+  const nodes = before.map(({ node }) => node);
+  let now: Running[] = [];
+  const left = () => now.filter((each) => asked.has(identity(each)));
+  await poll(ctx, until, async () => {
+    now = await runningOf(ctx, nodes);
+    ctx.progress(nodes.length - left().length, nodes.length, 'nodes');
+    return left().length === 0 ? true : undefined;
+  });
+  for (const { node, process } of now)
+    if (left().length === 0)
+      ctx.log(
+        {
+          en: `${node.alias} stopped but is running again as process ${process.pid}. It was restarted automatically (datanodeRestartInterval) or by another user`,
+          zh: `${node.alias} 停止后又被启动（进程 ${process.pid}），可能是集群自动重启（datanodeRestartInterval），也可能是其他用户启动的`,
+        },
+        'err',
+      );
+  return left();
+}
+
+async function terminateAll(ctx: ActionContext, running: Running[]): Promise<void> {
+  for (const { node, process } of running) {
+    await terminate(await hostOf(ctx, node.hostId), [process]);
+    ctx.log(calledOn(`${node.alias}: kill -s TERM ${process.pid}`, node.address));
+  }
+}
+
+/** Stops the data and compute nodes, through the leader where there is one, and waits until their processes are gone. */
+export const stopNodesAction: Action<StopNodesArgs> = {
+  name: 'stop-nodes',
+  args: StopNodesArgs,
+  effects: ({ nodes }) => ({ stops: nodes.map(({ alias }) => alias) }),
+  preflight: stopNodesPreflight,
+  describe: ({ nodes, round }) => ({
+    commands: [
+      ...askedAgain(round),
+      shell`# on the leader, signed in: stopDataNode(${JSON.stringify(nodes.map(({ alias }) => alias))}); without a leader: kill -s TERM`,
+      '# wait until their processes are gone',
+    ],
+  }),
+  async check(ctx, { nodes, round }) {
+    return (await dueOf(ctx, nodes, round)).length === 0 ? 'done' : 'needed';
+  },
+  async apply(ctx, args) {
+    if (!args.again) await stillOpen(ctx, args.round);
+    const until = patienceOf(ctx);
+    const running = await runningOf(ctx, args.nodes);
+    const asked = await askLeader(ctx, args, running);
+    const after = asked
+      ? await waitUntilGone(ctx, running, Math.min(until, performance.now() + LEADER_MS))
+      : running;
+    await terminateAll(ctx, after);
+    const [first] = await waitUntilGone(ctx, after, until);
+    if (!first)
+      return ctx.log({ en: `${namesOf(args.nodes)}: stopped`, zh: `${namesOf(args.nodes, 'zh')}：已停止` });
+    const { output } = await collectEvidence(await hostOf(ctx, first.node.hostId), first.node);
+    throw stillRunning(first.node, first.process.pid, output.slice(-1500));
+  },
+};

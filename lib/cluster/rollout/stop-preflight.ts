@@ -1,0 +1,156 @@
+import {
+  notInheritedCommand,
+  notInheritedFindings,
+  schedulingFindings,
+} from '@/lib/cluster/installations/launch/inherited';
+import type { Inspection } from '@/lib/cluster/installations/launch/inspect';
+import type { Job } from '@/lib/cluster/installations/launch/job-scan';
+import { decisionOn, inspectNode, ownRecord } from '@/lib/cluster/installations/launch/records';
+import { parseScheduling, schedulingCommand } from '@/lib/cluster/installations/launch/scheduling';
+import { staleCommandFindings } from '@/lib/cluster/installations/launch/start-methods';
+import {
+  hiddenProcess,
+  notHeld,
+  otherPaths,
+  stopBlockers,
+  stopNotes,
+} from '@/lib/cluster/installations/launch/stop-findings';
+import { launchStore } from '@/lib/cluster/installations/launch/store';
+import { groupOf, hasUnloadedEdits } from '@/lib/cluster/installations/launch/supervisor';
+import { groupKillFindings, unloadedEdits } from '@/lib/cluster/installations/launch/supervisor-findings';
+import { offsetCommand, parseOffsets, timeZoneFindings } from '@/lib/cluster/installations/launch/time-zones';
+import { launcherName } from '@/lib/cluster/installations/launch/unknown-launchers';
+import { jobsOf, starterAtBoot, watchdogFindings } from '@/lib/cluster/installations/launch/watchdogs';
+import { serviceOf } from '@/lib/cluster/installations/process/compose';
+import { answers } from '@/lib/cluster/installations/process/node-watch';
+import { isRole } from '@/lib/cluster/installations/process/process-scan';
+import { portOwners, processesOf } from '@/lib/cluster/installations/process/processes';
+import { unitName } from '@/lib/cluster/installations/process/systemd-unit';
+import { hostOf, runCheck } from '@/lib/cluster/installations/remote';
+import type { LaunchDecision } from '@/lib/cluster/records/launch-decision';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import type { Finding } from '@/lib/core/finding';
+import { groupBy } from '@/lib/core/group-by';
+import type { PreflightContext } from '@/lib/runs/action';
+import { effectsOf } from '@/lib/runs/registry';
+import type { StopNodesArgs } from './args';
+import { bystanderPreflight } from './bystander-preflight';
+import { stepsBefore, stoppedBy } from './plan-position';
+import { type Running, runningOf } from './running';
+import { restartOutlook } from './start-preflight';
+
+/** Compares the time zones of all nodes, once per plan. A host that does not respond is left out. */
+async function clusterTimeZones(ctx: PreflightContext): Promise<Finding[]> {
+  // It is only a warning, so a run that has started does not check again.
+  if (ctx.runId || stepsBefore(ctx).some((step) => effectsOf(step).stops.length > 0)) return [];
+  const nodes = (await launchStore().nodes(ctx.clusterId)).filter(({ project }) => !project);
+  const touched = new Set(ctx.plan.stages.flatMap(({ steps }) => steps.map(({ hostId }) => hostId)));
+  const hosts = [...groupBy(nodes, ({ hostId }) => hostId)];
+  const read = async (hostId: string, own: NodeArgs[]) => {
+    const running = await runningOf(ctx, own);
+    const command = [...running.map(({ process }) => offsetCommand(process.pid)), 'true'].join('\n');
+    const offsets = parseOffsets(await runCheck(await hostOf(ctx, hostId), command, 'read time zones'));
+    return running.map(({ node, process }) => ({ alias: node.alias, offset: offsets[process.pid] }));
+  };
+  // A review must not wait for a dead host that the plan does not need.
+  const patience = (hostId: string) =>
+    new Promise<[]>((resolve) => setTimeout(resolve, touched.has(hostId) ? 10_000 : 3000, []).unref());
+  const zones = await Promise.all(
+    hosts.map(([id, own]) => Promise.race([read(id, own).catch(() => []), patience(id)])),
+  );
+  return timeZoneFindings(zones.flat());
+}
+
+/** Explains a node that responds although no process was identified as it. */
+async function unidentified(ctx: PreflightContext, node: NodeArgs): Promise<Finding> {
+  const [owner] = await portOwners(await hostOf(ctx, node.hostId), [node.port]);
+  return owner?.pid ? otherPaths(node, owner.pid) : hiddenProcess(node);
+}
+
+/** Returns the notes and warnings about a node's launcher. None of them blocks the run. */
+async function launcherNotes(
+  ctx: PreflightContext,
+  node: NodeArgs,
+  found: Inspection,
+  jobs: Job[],
+  { commands }: LaunchDecision,
+): Promise<Finding[]> {
+  const supervision = commands ? undefined : found.supervision;
+  const holds = stepsBefore(ctx).some((step) => effectsOf(step).holds);
+  const starter = holds && starterAtBoot(found, jobs, unitName(node));
+  const edited =
+    supervision?.reachable && (await hasUnloadedEdits(await hostOf(ctx, node.hostId), supervision));
+  return [
+    // The usual note would quote a stopwaitsecs that is not in effect.
+    ...(edited ? [unloadedEdits(node, groupOf(supervision.program))] : stopNotes(node, found, commands)),
+    ...(supervision ? groupKillFindings(node, found, stoppedBy(stepsBefore(ctx))) : []),
+    ...(starter ? [notHeld(node, starter)] : []),
+    ...(await restartOutlook(ctx, node, found)),
+  ];
+}
+
+/** Checks that a controller or agent can be stopped without taking anything else down, and will stay stopped. */
+export async function stopProcessPreflight(ctx: PreflightContext, node: NodeArgs): Promise<Finding[]> {
+  if (serviceOf(node)) return [];
+  const remote = await hostOf(ctx, node.hostId);
+  const found = await inspectNode(remote, node);
+  if (!found && (await answers(node)))
+    return [await unidentified(ctx, node), ...(await bystanderPreflight(ctx, [node]))];
+  const decision = await decisionOn(ctx, node);
+  const jobs = await jobsOf(remote, node, found);
+  const proven = (decision.commands && (await ownRecord(ctx, node))?.proven) || [];
+  return [
+    ...(found ? staleCommandFindings(node, decision, proven, launcherName(found)) : []),
+    ...(found ? stopBlockers(node, found, stoppedBy(stepsBefore(ctx)), decision) : []),
+    // A run that has started needs only the blockers.
+    ...(found && !ctx.runId ? await launcherNotes(ctx, node, found, jobs, decision) : []),
+    ...watchdogFindings(node, jobs, decision.accepted, !found && decision.commands !== undefined),
+    ...(await bystanderPreflight(ctx, [node])),
+    ...(await clusterTimeZones(ctx)),
+  ];
+}
+
+/** An agent that was restarted without its wrapper has lost variables that its older nodes still have. */
+async function notInherited(ctx: PreflightContext, running: Running[]): Promise<Finding[]> {
+  if (ctx.runId) return [];
+  const installations = groupBy(running, ({ node }) => `${node.hostId} ${node.dir}`);
+  const found = [...installations.values()].map(async (own) => {
+    const at = own[0]?.node;
+    if (!at || at.project) return [];
+    const remote = await hostOf(ctx, at.hostId);
+    const agent = (await processesOf(remote, at)).filter(isRole('agent')).find(({ ownConfig }) => ownConfig);
+    // A node started by the current agent has all the variables that the agent passes on.
+    const older = own.filter(({ process }) => agent && Number(process.startedAt) < Number(agent.startedAt));
+    if (!agent) return [];
+    const command = [
+      ...older.map(({ process }) => notInheritedCommand(process.pid, agent.pid)),
+      ...[agent, ...own.map(({ process }) => process)].map(({ pid }) => schedulingCommand(pid)),
+    ].join('\n');
+    const output = await runCheck(remote, command, 'compare environments');
+    const ofAgent = parseScheduling(output, agent.pid);
+    return own.flatMap(({ node, process }) => [
+      ...notInheritedFindings(node, process.pid, output),
+      ...schedulingFindings(node, parseScheduling(output, process.pid), ofAgent),
+    ]);
+  });
+  return (await Promise.all(found)).flat();
+}
+
+/** Checks that Deck can see the processes of running data and compute nodes. Otherwise it would take them for stopped. */
+export async function stopNodesPreflight(
+  ctx: PreflightContext,
+  { nodes, again }: StopNodesArgs,
+): Promise<Finding[]> {
+  if (again) return [];
+  const running = await runningOf(ctx, nodes);
+  const unseen = nodes.filter(({ alias }) => !running.some(({ node }) => node.alias === alias));
+  const hidden = await Promise.all(
+    unseen.map(async (node) => ((await answers(node)) ? [await unidentified(ctx, node)] : [])),
+  );
+  return [
+    ...hidden.flat(),
+    ...(await notInherited(ctx, running)),
+    ...(await bystanderPreflight(ctx, nodes)),
+    ...(await clusterTimeZones(ctx)),
+  ];
+}

@@ -1,0 +1,60 @@
+import { shownCommand } from '@/lib/cluster/installations/launch/own-commands';
+import { stopProcess } from '@/lib/cluster/installations/launch/stop';
+import { pathsOf } from '@/lib/cluster/installations/paths';
+import { serviceOf, stopService } from '@/lib/cluster/installations/process/compose';
+import { collectEvidence } from '@/lib/cluster/installations/process/start-failure';
+import { stillRunning } from '@/lib/cluster/installations/process/terminate';
+import { hostOf } from '@/lib/cluster/installations/remote';
+import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import type { ServerProcess } from '@/lib/core/commands/processes';
+import { shell } from '@/lib/core/commands/quote';
+import type { Action, HostContext } from '@/lib/runs/action';
+import { StopArgs } from './args';
+import { askedAgain, stillOpen } from './round-steps';
+import { dueOf, runningOf } from './running';
+import { stopProcessPreflight } from './stop-preflight';
+
+async function stopContainer(ctx: HostContext, node: NodeArgs, process: ServerProcess): Promise<boolean> {
+  await stopService(ctx, node, process);
+  const gone = async () => ((await runningOf(ctx, [node])).length === 0 ? true : undefined);
+  return (await poll(ctx, patienceOf(ctx), gone)) === true;
+}
+
+function stopAction(role: 'controller' | 'agent'): Action<StopArgs> {
+  return {
+    name: `stop-${role}`,
+    args: StopArgs,
+    effects: ({ node }) => ({ stops: [node.alias] }),
+    preflight: (ctx, { node }) => stopProcessPreflight(ctx, node),
+    describe: ({ node, round, commands }) => ({
+      commands: [
+        ...askedAgain(round),
+        ...(serviceOf(node) ? [] : ['# record its launcher, user, environment and limits']),
+        commands
+          ? shownCommand(node, commands, 'stop')
+          : shell`kill -s TERM <process of ${pathsOf(node).binary} with -mode ${role}, port ${node.port} and its home and config file>   # or systemctl, supervisorctl or docker compose stop`,
+        '# wait until it is gone',
+      ],
+    }),
+    async check(ctx, { node, round }) {
+      return (await dueOf(ctx, [node], round)).length === 0 ? 'done' : 'needed';
+    },
+    async apply(ctx, { node, round }) {
+      await stillOpen(ctx, round);
+      const remote = await hostOf(ctx);
+      const [running] = await runningOf(ctx, [node]);
+      if (!running) return;
+      const gone = await (serviceOf(node) ? stopContainer : stopProcess)(remote, node, running.process);
+      if (gone) return ctx.log({ en: `${node.alias} has stopped`, zh: `${node.alias} 已停止` });
+      const { output } = await collectEvidence(remote, node);
+      throw stillRunning(node, running.process.pid, output.slice(-1500));
+    },
+  };
+}
+
+/** Stops the controller of an installation and waits until it is gone. */
+export const stopController = stopAction('controller');
+
+/** Stops the agent of an installation and waits until it is gone. */
+export const stopAgent = stopAction('agent');

@@ -1,0 +1,85 @@
+// Puts a restored database on hold. It works on the schema of every released version.
+import { beginSqlite, type PlainSql } from '@/lib/platform/db/plain-sql';
+import { type HeldKind, HOLD_SETTING, holdKey, type RestoreHold } from '@/lib/platform/settings/restore-hold';
+import type { Carried } from './carry-over';
+import { isLocalAdministrator } from './carry-users';
+import { putSetting } from './merge';
+import { holdOf, isOpenRequest, type Row, readTables, type Tables, timeOf } from './tables';
+
+export interface Held extends Omit<Carried, 'ended'> {
+  /** How many working tokens and open requests wait. */
+  tokens: number;
+  requests: number;
+  /** The users who can sign in. */
+  users: { name: string; role: string }[];
+  /** A disabled local administrator, if no enabled one is left. */
+  lockedOut?: string;
+}
+
+/** Every background job that changes a cluster or deletes backups needs a kind here. */
+function keysOf({ ApiToken = [], ChangeRequest = [], BackupPolicy = [], Cluster = [] }: Tables): string[] {
+  const keys = (kind: HeldKind, rows: Row[], column = 'id'): string[] =>
+    rows.map((row) => holdKey(kind, String(row[column])));
+  const tokens = ApiToken.filter(({ revokedAt }) => !revokedAt);
+  const drilled = BackupPolicy.filter(({ drillCron }) => drillCron);
+  const begun = BackupPolicy.filter(({ lastRunId }) => lastRunId);
+  // The oldest versions lack the column.
+  const deployed = Cluster.filter(({ deployedAt }) => deployedAt !== null);
+  return [
+    ...keys('token', tokens),
+    ...keys('request', ChangeRequest.filter(isOpenRequest)),
+    ...keys('resume', begun, 'lastRunId'),
+    ...keys('drill', drilled),
+    ...keys('retention', BackupPolicy),
+    ...keys('clean-up', deployed),
+    holdKey('deck-backups', 'all'),
+  ];
+}
+
+function summaryOf({ User = [], ApiToken = [], ChangeRequest = [] }: Tables): Omit<Held, keyof Carried> {
+  const isCurrent = ({ expiresAt }: Row): boolean => timeOf(expiresAt) > Date.now();
+  const active = User.filter(({ disabledAt }) => !disabledAt);
+  const lockedOut = active.some(isLocalAdministrator) ? undefined : User.find(isLocalAdministrator);
+  return {
+    tokens: ApiToken.filter((token) => !token.revokedAt && isCurrent(token)).length,
+    requests: ChangeRequest.filter((request) => isOpenRequest(request) && isCurrent(request)).length,
+    users: active
+      .map(({ name, role }) => ({ name: String(name), role: String(role) }))
+      .sort((a, b) => a.name.localeCompare(b.name)),
+    ...(lockedOut && { lockedOut: String(lockedOut.username) }),
+  };
+}
+
+async function hold(sql: PlainSql, backupAt: string, { comparison, carried, ended }: Carried): Promise<Held> {
+  const tables = await readTables(sql);
+  const record: RestoreHold = {
+    restoredAt: new Date().toISOString(),
+    backupAt,
+    held: keysOf(tables),
+    comparison,
+    carried,
+    ended: [...new Set([...ended, ...(holdOf(tables)?.ended ?? [])])],
+  };
+  await putSetting(sql, HOLD_SETTING, record);
+  await sql.run(
+    "UPDATE AuditEntry SET details = ? WHERE id = (SELECT max(id) FROM AuditEntry WHERE action = 'deck.restore')",
+    [JSON.stringify({ backup: backupAt, carriedOver: carried })],
+  );
+  // Unfinished sign-ins and unlocks may have been ended after the backup.
+  await sql.run('DELETE FROM Verification');
+  if (tables.ChangePolicy) await sql.run('UPDATE ChangePolicy SET unlockedUntil = NULL');
+  return { comparison, carried, ...summaryOf(tables) };
+}
+
+/** Holds what must wait for an administrator, and completes the restore's audit entry. A second call replaces the first. */
+export async function placeHold(database: string, backupAt: string, carried: Carried): Promise<Held> {
+  const sql = beginSqlite(database);
+  try {
+    const held = await hold(sql, backupAt, carried);
+    await sql.commit();
+    await sql.all('PRAGMA journal_mode=DELETE');
+    return held;
+  } finally {
+    await sql.close();
+  }
+}

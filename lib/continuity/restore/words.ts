@@ -1,0 +1,64 @@
+import { type RoleName, roleNames } from '@/lib/core/roles';
+import type { Text } from '@/lib/core/text';
+import type { Comparison } from '@/lib/platform/settings/restore-hold';
+import type { Held } from './place-hold';
+
+export const RECOVERY_PATH = '/settings/recovery';
+
+const undone: Text = {
+  en: 'Users who were disabled, deleted or demoted after the backup may be active again, with their old passwords and second factors. Change control rules may be out of date too, and the audit log may lack later entries.',
+  zh: '备份之后被停用、删除或降级的用户可能已重新生效，并使用旧的密码和双重认证。变更管控规则也可能已过时，审计日志可能缺少之后的记录。',
+};
+
+const blind = (en: string, zh: string): Text => ({ en: `${en} ${undone.en}`, zh: `${zh}${undone.zh}` });
+
+export const comparisonWords: Record<Comparison, Text> = {
+  compared: {
+    en: 'Deck compared the backup with the replaced database, and kept what had been revoked, closed or tightened since.',
+    zh: 'Deck 已将备份与被替换的数据库比对，并沿用了备份之后的吊销、关闭和收紧操作。',
+  },
+  partial: blind(
+    'The replaced database is damaged or does not hold everything that happened after the backup.',
+    '被替换的数据库已损坏，或未包含备份之后的全部变更。',
+  ),
+  unreadable: blind('The replaced database could not be read.', '无法读取被替换的数据库。'),
+  'other-deck': blind(
+    'The replaced database belonged to another installation of Deck.',
+    '被替换的数据库属于另一套 Deck。',
+  ),
+  none: blind('There was no earlier database to compare the backup with.', '没有可与备份比对的原数据库。'),
+};
+
+export const roleWords = (role: string): Text =>
+  roleNames[role as RoleName] ?? { en: 'Roles per cluster', zh: '按集群授权' };
+
+export const holdSummary: Text = {
+  en: 'API tokens, open requests, restore drills and the deletion of old backups wait until an administrator confirms them. Scheduled backups keep running.',
+  zh: 'API 令牌、未处理的申请、恢复演练和旧备份的删除均已挂起，需管理员确认。定时备份照常执行。',
+};
+
+const item = ({ en, zh }: Text): Text => ({ en: `  - ${en}`, zh: `  - ${zh}` });
+
+/** Returns the lines that a command prints after it has put a database on hold. */
+export function heldNotes({ comparison, carried, users, tokens, requests, lockedOut }: Held): Text[] {
+  const people = users.map(({ name, role }) => {
+    const { en, zh } = roleWords(role);
+    return item({ en: `${name} (${en})`, zh: `${name}（${zh}）` });
+  });
+  const active: Text = { en: 'These users are active again:', zh: '以下用户已重新生效：' };
+  const noAdministrator: Text = {
+    en: `No local administrator can sign in. Run “deck reset-password ${lockedOut}” to enable one.`,
+    zh: `没有可登录的本地管理员。请执行“deck reset-password ${lockedOut}”启用该用户。`,
+  };
+  return [
+    comparisonWords[comparison],
+    ...carried.map(item),
+    ...(people.length > 0 ? [active, ...people] : []),
+    ...(lockedOut ? [noAdministrator] : []),
+    holdSummary,
+    {
+      en: `API tokens on hold: ${tokens}. Requests on hold: ${requests}. Confirm them on the “Review after restore” page (${RECOVERY_PATH}).`,
+      zh: `已挂起 ${tokens} 个 API 令牌和 ${requests} 个申请，请在“恢复后确认”页（${RECOVERY_PATH}）确认。`,
+    },
+  ];
+}

@@ -1,0 +1,41 @@
+import { AppError } from '@/lib/core/errors';
+
+/** Enough for a spec with thousands of nodes, or for all config files of a cluster. */
+const MOST_JSON_BYTES = 4_000_000;
+
+const tooLarge = (most: number) =>
+  new AppError('TOO-LARGE', {
+    en: 'The request is too large.',
+    zh: '请求内容过大。',
+    seen: `> ${most} bytes`,
+  });
+
+/** Streams a body and throws TOO-LARGE once it exceeds `most` bytes. The sender may not have declared a length. */
+export function limited(body: ReadableStream<Uint8Array>, most: number): ReadableStream<Uint8Array> {
+  let bytes = 0;
+  const meter = new TransformStream<Uint8Array, Uint8Array>({
+    transform(chunk, controller) {
+      bytes += chunk.length;
+      if (bytes > most) throw tooLarge(most);
+      controller.enqueue(chunk);
+    },
+  });
+  return body.pipeThrough(meter);
+}
+
+/** Returns the request's JSON object, or `{}` for an empty body. Throws TOO-LARGE before buffering it, and INVALID for anything but an object. */
+export async function readJson(request: Request): Promise<object> {
+  if (!request.body) return {};
+  if (Number(request.headers.get('content-length')) > MOST_JSON_BYTES) throw tooLarge(MOST_JSON_BYTES);
+  const text = await new Response(limited(request.body, MOST_JSON_BYTES)).text();
+  try {
+    const value: unknown = text === '' ? {} : JSON.parse(text);
+    if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value;
+  } catch {
+    // Reported below. The parser's message would echo the request body.
+  }
+  throw new AppError('INVALID', {
+    en: 'The request body must be a JSON object.',
+    zh: '请求内容应为 JSON 对象。',
+  });
+}

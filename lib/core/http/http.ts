@@ -1,0 +1,96 @@
+import 'server-only';
+import { ZodError } from 'zod';
+import { en, zhCN } from 'zod/locales';
+import { AppError, toAppError } from '@/lib/core/errors';
+// Sends unexpected errors to Deck's log.
+import '@/lib/core/logger';
+
+const statusOf: Record<string, number> = {
+  'AUTH-REQUIRED': 401,
+  'AUTH-FORBIDDEN': 403,
+  'NOT-FOUND': 404,
+  INVALID: 400,
+  'RUN-ACTIVE': 409,
+  'TOO-LARGE': 413,
+  'DATABASE-UNREACHABLE': 503,
+};
+
+/** Returns an error's public form: code, messages and remedy, but never a stack or an internal message. */
+export function publicError(error: unknown) {
+  const known =
+    error instanceof ZodError
+      ? invalidInput(error)
+      : (ofDatabase(error) ?? ofLeft(error) ?? toAppError(error));
+  const { remedy, seen, fields } = known.detail;
+  return {
+    code: known.code,
+    text: known.text,
+    ...(remedy ? { remedy } : {}),
+    ...(seen ? { seen } : {}),
+    ...(fields ? { fields } : {}),
+  };
+}
+export type PublicError = ReturnType<typeof publicError>;
+
+/** Converts the database errors for a missing row (P2025) and a foreign key violation (P2003). */
+function ofDatabase(error: unknown): AppError | undefined {
+  const code = error instanceof Error ? (error as NodeJS.ErrnoException).code : undefined;
+  const remedy = { en: 'Reload the page.', zh: '请刷新页面。' };
+  if (code === 'P2025')
+    return new AppError('NOT-FOUND', {
+      en: 'This item no longer exists.',
+      zh: '该对象已不存在。',
+      remedy,
+      cause: error,
+    });
+  if (code !== 'P2003') return undefined;
+  return new AppError('REFERENCE', {
+    en: 'Deck cannot save this change. The change either refers to an item that no longer exists or deletes an item that is still in use.',
+    zh: '无法保存此更改：所引用的对象已不存在，或要删除的对象仍在使用中。',
+    remedy,
+    cause: error,
+  });
+}
+
+/** Converts the error of a client that disconnected mid-request, which needs no log entry. */
+function ofLeft(error: unknown): AppError | undefined {
+  if (!(error instanceof Error) || error.message !== 'aborted') return undefined;
+  if ((error as NodeJS.ErrnoException).code !== 'ECONNRESET') return undefined;
+  return new AppError('REQUEST-ABORTED', {
+    en: 'The connection closed before the transfer was complete.',
+    zh: '传输尚未完成，连接已关闭。',
+    remedy: { en: 'Check the network and try again.', zh: '请检查网络后重试。' },
+    cause: error,
+  });
+}
+
+/** Translates zod's stock messages. A message that a schema sets itself is kept. */
+function inChinese(issue: ZodError['issues'][number]): string {
+  // The stock message names the input's type, which the issue no longer holds.
+  if (issue.code === 'invalid_type') return '该值无效。';
+  const raw = { ...issue, input: undefined } as Parameters<ReturnType<typeof en>['localeError']>[0];
+  const chinese = zhCN().localeError(raw);
+  return en().localeError(raw) === issue.message && typeof chinese === 'string' ? chinese : issue.message;
+}
+
+function invalidInput(error: ZodError): AppError {
+  const fields = Object.fromEntries(
+    error.issues.map((i) => [i.path.join('.'), { en: i.message, zh: inChinese(i) }]),
+  );
+  return new AppError('INVALID', {
+    en: 'Some of the values you entered are not valid.',
+    zh: '部分输入无效。',
+    fields,
+    seen: error.issues.map((i) => `${i.path.join('.')}: ${i.message}`).join('\n'),
+    cause: error,
+  });
+}
+
+/** Returns the HTTP response for anything thrown in a route handler. */
+export function toResponse(error: unknown): Response {
+  const body = publicError(error);
+  return Response.json(
+    { error: body },
+    { status: statusOf[body.code] ?? (body.code.startsWith('UNEXPECTED') ? 500 : 422) },
+  );
+}

@@ -1,0 +1,83 @@
+import { show } from '@/lib/core/config/show';
+import type { Finding } from '@/lib/core/finding';
+import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/licence-days';
+import { finding } from '@/lib/core/make-finding';
+import { counted } from '@/lib/core/text';
+import { collect } from './collect';
+import type { LicenceFacts } from './facts';
+import { locationIn } from './finding-parts';
+import { type Model, numberOf, type Process } from './model';
+import { above } from './version';
+
+/** Checks the licence by itself and against the cluster: V-LIC-01, 02, 04, V-RES-01, 05 and 06. */
+export function* licenceRules(model: Model): Iterable<Finding> {
+  const { licence, now, version } = model.input;
+  yield* collect(model.processes, (node) => threads(model, node, licence));
+  if (!licence) return;
+  if (licence.version && version && above(version, licence.version)) {
+    yield finding.error('V-LIC-04', {
+      en: `The licence covers versions up to ${show(licence.version)}, not ${show(version)}`,
+      zh: `授权许可支持的最高版本为 ${show(licence.version)}，不支持 ${show(version)}`,
+    });
+  }
+  yield* expiry(licence, now);
+  yield* collect(model.processes, (node) => memory(model, node, licence));
+  yield* nodeCount(model, licence);
+}
+
+function* expiry({ expiration: date }: LicenceFacts, now: Date): Iterable<Finding> {
+  const days = licenceDaysLeft(date?.replaceAll('.', '-'), now);
+  if (days === undefined) return;
+  if (days < 0) {
+    yield finding.error('V-LIC-01', {
+      en: `The licence expired on ${date}. Nodes will not start`,
+      zh: `授权许可已于 ${date} 过期，节点将无法启动`,
+    });
+    return;
+  }
+  if (days > SOON_DAYS) return;
+  yield finding.warning('V-LIC-02', {
+    en: `The licence expires on ${date}, in ${counted(days, 'day')}`,
+    zh: `授权许可将于 ${date} 到期，还剩 ${days} 天`,
+  });
+}
+
+function* memory(model: Model, node: Process, { maxMemoryPerNodeGb: most }: LicenceFacts): Iterable<Finding> {
+  if (most === undefined || most <= 0) return;
+  const given = model.given(node, 'maxMemSize');
+  const gb = numberOf(given);
+  if (!given || gb === undefined || gb <= most) return;
+  yield finding.error('V-RES-01', {
+    ...locationIn(given),
+    en: `maxMemSize is ${gb} GB, but the licence allows only ${most} GB per node`,
+    zh: `maxMemSize=${gb} 超过授权许可允许的每节点 ${most} GB`,
+  });
+}
+
+function* threads(model: Model, node: Process, licence: LicenceFacts | undefined): Iterable<Finding> {
+  const given = model.given(node, 'workerNum');
+  const workers = numberOf(given);
+  const cores = model.facts.get(node.host)?.cores;
+  const allowed = licence?.maxCoresPerNode || undefined;
+  const most = Math.min(cores ?? Number.POSITIVE_INFINITY, allowed ?? Number.POSITIVE_INFINITY);
+  if (!given || workers === undefined || workers <= most) return;
+  const by =
+    most === cores
+      ? { en: `the host's ${cores} cores`, zh: `主机的 ${cores} 核` }
+      : { en: `the licence's ${allowed} cores`, zh: `授权许可的 ${allowed} 核` };
+  yield finding.warning('V-RES-05', {
+    ...locationIn(given),
+    en: `workerNum is ${workers}, which is more than ${by.en}`,
+    zh: `workerNum=${workers} 超过${by.zh}`,
+  });
+}
+
+/** DolphinDB does not document what counts as a node, so the smallest count gives an error and the largest a warning. */
+function nodeCount({ processes, workers }: Model, { maxNodes: most }: LicenceFacts): Finding[] {
+  if (most === undefined || most <= 0 || processes.length <= most) return [];
+  const location = workers[0] ? { file: workers[0].file ?? '' } : undefined;
+  const certain = workers.length > most;
+  const en = `The licence allows ${most} nodes. The cluster has ${workers.length} data and compute nodes. If the licence also counts controllers and agents, the total is ${processes.length} nodes`;
+  const zh = `授权许可允许 ${most} 个节点，集群有数据节点和计算节点 ${workers.length} 个，全部进程 ${processes.length} 个`;
+  return [finding[certain ? 'error' : 'warning']('V-RES-06', { ...locationIn(location), en, zh })];
+}

@@ -1,0 +1,41 @@
+import { classify } from '@/lib/core/config/tree';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import type { Text } from '@/lib/core/text';
+
+/** The largest input that is checked; docs/configuration.md lists the same numbers. */
+export const LIMITS = { nodes: 20_000, lines: 100_000, lineLength: 65_536, wildcards: 500 };
+
+const tooMany = (most: number, en: string, zh: string): Text => ({
+  en: `The file is too large to check: it has more than ${most} ${en}`,
+  zh: `文件过大，无法检查：${zh}超过 ${most}`,
+});
+
+/** Stops at the first exceeded limit, and keeps no lines in memory. */
+function excess(path: string, text: string): { line: number; message: Text } | undefined {
+  const isNodes = classify(path)?.kind === 'nodes' || /^\W*localSite\W+mode/i.test(text.slice(0, 100));
+  const seen = { line: 0, nodes: 0, wildcards: 0 };
+  for (const [whole, content = ''] of text.matchAll(/([^\r\n]*)(?:\r\n?|\n|$)/g)) {
+    if (whole === '') break;
+    const line = ++seen.line;
+    if (line > LIMITS.lines) return { line, message: tooMany(LIMITS.lines, 'lines', '行数') };
+    if (content.length > LIMITS.lineLength)
+      return { line, message: tooMany(LIMITS.lineLength, 'characters in one line', '单行字符数') };
+    if (isNodes && /^[^#:]*:/.test(content) && ++seen.nodes > LIMITS.nodes)
+      return { line, message: tooMany(LIMITS.nodes, 'nodes', '节点数') };
+    if (!isNodes && /^[^#=%?]*[%?]/.test(content) && ++seen.wildcards > LIMITS.wildcards)
+      return {
+        line,
+        message: tooMany(LIMITS.wildcards, 'lines with % or ? wildcards', '通配符（% 或 ?）配置行数'),
+      };
+  }
+  return undefined;
+}
+
+/** Returns a V-FIL-16 error for each file above a limit. Checking a part of a file would raise false findings. */
+export function oversized(files: Record<string, string>): Finding[] {
+  return Object.entries(files).flatMap(([file, text]) => {
+    const found = excess(file, text);
+    return found ? [finding.error('V-FIL-16', { file, line: found.line, ...found.message })] : [];
+  });
+}

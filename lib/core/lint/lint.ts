@@ -1,0 +1,132 @@
+import { readTree } from '@/lib/core/config/tree';
+import type { Finding } from '@/lib/core/finding';
+import { groupBy } from '@/lib/core/group-by';
+import { finding } from '@/lib/core/make-finding';
+import { clusterFiles, filesOf, uncheckedInstallations } from '@/lib/core/topology/render';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
+import { agentRules } from './agent-rules';
+import { claimRules } from './claim-rules';
+import { clashRules } from './clash-rules';
+import { composeRules } from './compose-rules';
+import { copyRules } from './copy-rules';
+import { differingCopies } from './differing-copies';
+import type { LintInput } from './facts';
+import { formRules } from './form-rules';
+import { keyRules } from './key-rules';
+import { licenceRules } from './licence-rules';
+import { oversized } from './limits';
+import { hostResourceRules, memoryRules } from './memory-rules';
+import { type Model, modelOf, standaloneModels } from './model';
+import { networkRules } from './network-rules';
+import { pathRules } from './path-rules';
+import { replicationRules } from './replication-rules';
+import { resourceRules } from './resource-rules';
+import { rowRules } from './row-rules';
+import { changeRules, sharingRules } from './sharing-rules';
+import { streamingRules } from './streaming-rules';
+import { textRules } from './text-rules';
+import { topologyRules } from './topology-rules';
+
+type Rules = (model: Model) => Iterable<Finding>;
+
+/** Rules that check each file and copy separately. */
+const FILE_RULES: Rules[] = [textRules, formRules, keyRules, copyRules, rowRules, composeRules];
+/** Rules that check the cluster described by one pair of cluster.nodes and cluster.cfg. */
+const CLUSTER_RULES: Rules[] = [
+  clashRules,
+  claimRules,
+  topologyRules,
+  replicationRules,
+  agentRules,
+  pathRules,
+  sharingRules,
+  memoryRules,
+  hostResourceRules,
+  resourceRules,
+  licenceRules,
+  networkRules,
+  streamingRules,
+];
+
+/** The cluster rules that apply to a standalone server too. */
+const STANDALONE_RULES: Rules[] = [clashRules, memoryRules, resourceRules];
+
+/** Maximum findings per rule and file. The rest are only counted. */
+const MOST_ALIKE = 50;
+
+/** Returns the findings for files or a spec, ordered by file, line and rule (see docs/checks.md). Rules that need the licence, version or host facts are skipped without them. Never throws. */
+export function lintCluster(input: LintInput): Finding[] {
+  const files = input.files ?? (input.spec ? specFiles(input.spec) : {});
+  const rejected = oversized(files);
+  if (rejected.length > 0) return rejected;
+  const tree = readTree(files);
+  const model = modelOf(input, tree);
+  const findings = [...FILE_RULES, ...CLUSTER_RULES].flatMap((rules) => [...rules(model)]);
+  for (const server of standaloneModels(model))
+    for (const rules of STANDALONE_RULES) findings.push(...rules(server));
+  for (const { copies, concerns } of differingCopies(model)) {
+    const other = modelOf(input, tree, copies);
+    for (const rules of CLUSTER_RULES)
+      for (const result of rules(other)) if (concerns(result.file)) findings.push(result);
+  }
+  if (input.previous) {
+    const before = modelOf({ now: input.now, files: input.previous }, readTree(input.previous));
+    findings.push(...changeRules(before, model));
+  }
+  return [...limited(distinct(findings.sort(order)))];
+}
+
+function distinct(sorted: readonly Finding[]): Finding[] {
+  return sorted.filter((result, index) => {
+    const before = sorted[index - 1];
+    return !before || order(before, result) !== 0;
+  });
+}
+
+/**
+ * Returns the files of a spec that may be invalid. The rules must see it uncorrected, so line breaks in values are
+ * replaced with a marker character.
+ */
+function specFiles(spec: ClusterSpec): Record<string, string> {
+  const safe = visible(spec);
+  const files = filesOf(uncheckedInstallations(safe));
+  if (Object.keys(files).some((path) => path.endsWith('/cluster.nodes'))) return files;
+  return { ...files, ...clusterFiles(safe) };
+}
+
+function visible<T>(value: T): T {
+  if (typeof value === 'string') return value.replace(/[\r\n]/g, '\u001A') as T;
+  if (Array.isArray(value)) return value.map(visible) as T;
+  if (value === null || typeof value !== 'object') return value;
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [visible(key), visible(item)])) as T;
+}
+
+function order(a: Finding, b: Finding): number {
+  return (
+    compare(a.file ?? '', b.file ?? '') ||
+    (a.line ?? 0) - (b.line ?? 0) ||
+    compare(a.rule, b.rule) ||
+    compare(a.message.en, b.message.en)
+  );
+}
+
+function compare(a: string, b: string): number {
+  return a < b ? -1 : a > b ? 1 : 0;
+}
+
+function* limited(findings: readonly Finding[]): Iterable<Finding> {
+  const key = ({ rule, file }: Finding) => `${rule}\n${file}`;
+  const groups = groupBy(findings, key);
+  const shown = new Set([...groups.values()].flatMap((alike) => alike.slice(0, MOST_ALIKE)));
+  for (const result of findings) {
+    if (shown.has(result)) yield result;
+    const alike = groups.get(key(result));
+    if (alike?.[MOST_ALIKE] !== result) continue;
+    const rest = alike.length - MOST_ALIKE;
+    const text = {
+      en: `Similar problems in this file that are not shown: ${rest}`,
+      zh: `此文件中另有 ${rest} 个同类问题未显示`,
+    };
+    yield finding[result.severity](result.rule, { file: result.file, ...text });
+  }
+}

@@ -1,0 +1,129 @@
+import { untilAborted } from './async/until-aborted';
+import { singleton } from './singleton';
+import type { Text } from './text';
+
+export type LoginKind = 'dolphindb' | 'ssh' | 'sudo';
+
+/** One secret as it is sent to one cluster or host. */
+export interface Login {
+  kind: LoginKind;
+  /** The cluster's id, or the host's `address:port`. */
+  scope: string;
+  user: string;
+  secret: string;
+}
+
+/** A login that the cluster or host rejected. It holds a keyed hash of the secret, never the secret. */
+export interface Rejection extends Omit<Login, 'secret'> {
+  id: string;
+  /** The error message from the cluster or host. */
+  seen: string;
+  at: Date;
+}
+
+/** Keeps rejections across restarts. */
+export interface RejectionStore {
+  /** Keyed hash, so that a stored id does not help to guess the secret. */
+  hash(text: string): string;
+  /** Never throws. */
+  save(rejection: Rejection): Promise<void>;
+  remove(ids: string[]): Promise<void>;
+}
+
+/** The exclusive right to send a secret to a cluster or host. */
+export interface LoginTurn {
+  /** Lets the next login start. Safe to call more than once. */
+  end(): void;
+  /** Records the rejection and ends the turn; resolves when it is stored, and never throws. */
+  reject(seen: string): Promise<void>;
+}
+
+/** A peer that never responds must not block every other login. */
+const LONGEST_TURN_MS = 30_000;
+
+export const pausedRemedy: Text = {
+  en: 'To avoid locking the account, Deck has stopped using the rejected credential. On the Connections page, enter the new password or retry the login.',
+  zh: '为避免账户被锁定，Deck 已停止使用该凭据。请在“连接”页输入新密码或重试。',
+};
+
+const state = () =>
+  singleton('login-guard', () => ({
+    rejections: new Map<string, Rejection>(),
+    queues: new Map<string, Promise<void>>(),
+    store: undefined as RejectionStore | undefined,
+  }));
+
+/** Starts the guard with the rejections of earlier runs. Without a store it remembers them in memory only. */
+export function setRejectionStore(store: RejectionStore, stored: Rejection[]): void {
+  state().store = store;
+  state().rejections = new Map(stored.map((rejection) => [rejection.id, rejection]));
+}
+
+function idOf({ kind, scope, user, secret }: Login): string {
+  const text = JSON.stringify([kind, scope, user, secret]);
+  return state().store?.hash(text) ?? text;
+}
+
+/** Returns the rejection that blocks this login, if there is one. */
+export function rejectionOf(login: Login): Rejection | undefined {
+  const { rejections } = state();
+  return rejections.size > 0 ? rejections.get(idOf(login)) : undefined;
+}
+
+/** Returns all rejections, including those of secrets that have been replaced since. */
+export const allRejections = (): Rejection[] => [...state().rejections.values()];
+
+async function forget(ids: string[]): Promise<void> {
+  if (ids.length === 0) return;
+  // Delete the row first. Otherwise its deletion could also remove the next rejection.
+  await state().store?.remove(ids);
+  for (const id of ids) state().rejections.delete(id);
+}
+
+/** Allows one more attempt with this secret. Call it only because a user acted. */
+export const forgetRejection = (login: Login): Promise<void> =>
+  forget(rejectionOf(login) ? [idOf(login)] : []);
+
+/** Allows one more attempt with every secret that these clusters or hosts rejected. */
+export const allowRetry = (...scopes: string[]): Promise<void> =>
+  forget(allRejections().flatMap(({ id, scope }) => (scopes.includes(scope) ? [id] : [])));
+
+async function record(login: Login, seen: string): Promise<void> {
+  const { kind, scope, user } = login;
+  const rejection = { id: idOf(login), kind, scope, user, seen, at: new Date() };
+  state().rejections.set(rejection.id, rejection);
+  await state().store?.save(rejection);
+}
+
+/** Waits until no other login of this kind is in progress on the cluster or host, so that concurrent callers cause at most one failed login. Check `rejectionOf` once the turn has started. Throws the signal's reason. */
+export async function takeLoginTurn(login: Login, signal?: AbortSignal): Promise<LoginTurn> {
+  const { queues } = state();
+  const key = `${login.kind} ${login.scope}`;
+  const before = queues.get(key) ?? Promise.resolve();
+  let release = () => {};
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  const last = before.then(() => released);
+  queues.set(key, last);
+  void last.then(() => queues.get(key) === last && queues.delete(key));
+  try {
+    await (signal ? untilAborted(before, signal) : before);
+  } catch (error) {
+    release();
+    throw error;
+  }
+  const timer = setTimeout(release, LONGEST_TURN_MS).unref();
+  const end = () => {
+    clearTimeout(timer);
+    release();
+  };
+  return {
+    end,
+    reject(seen) {
+      const stored = record(login, seen);
+      end();
+      return stored;
+    },
+  };
+}

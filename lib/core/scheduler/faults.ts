@@ -1,0 +1,43 @@
+// A job that works through many clusters carries on after an error. This keeps such errors from getting lost.
+import 'server-only';
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { isAppError } from '@/lib/core/errors';
+import { singleton } from '@/lib/core/singleton';
+import { watchUnexpected } from '@/lib/core/unexpected';
+
+/** Holds the first fault of a round. */
+export interface Faults {
+  first?: unknown;
+}
+
+const current = () => singleton('job-faults', () => new AsyncLocalStorage<Faults>());
+
+/** Returns whether an error lies with Deck. A cluster or host that is down or rejects a login has its own alerts. */
+export function isOwnFault(error: unknown): boolean {
+  if (isAppError(error))
+    return /^(UNEXPECTED-|DATABASE-(BUSY|UNREACHABLE)$|DECK-DISK-FULL$|SECRET-(KEY|UNREADABLE))/.test(
+      error.code,
+    );
+  // A deadline that passed while a host was silent.
+  return !(error instanceof Error && ['AbortError', 'TimeoutError'].includes(error.name));
+}
+
+/** Call it where an error is caught. If that is Deck's own fault, the job's current round fails when it ends. */
+export function noteFault(error: unknown): void {
+  const faults = current().getStore();
+  if (faults && isOwnFault(error)) faults.first ??= error;
+}
+
+/** Throws the noted fault, once. */
+export function throwFault(faults: Faults): void {
+  const { first } = faults;
+  faults.first = undefined;
+  if (first) throw first;
+}
+
+/** Runs `work` and collects its faults. Every error that `toAppError` has to convert is noted too. */
+export function collectFaults<T>(work: (faults: Faults) => T): T {
+  watchUnexpected(noteFault);
+  const faults: Faults = {};
+  return current().run(faults, work, faults);
+}

@@ -1,0 +1,136 @@
+import 'server-only';
+import { z } from 'zod';
+import { AppError } from '@/lib/core/errors';
+import { readJson } from '@/lib/core/http/body';
+import { publicError, toResponse } from '@/lib/core/http/http';
+import { auditIfDenied } from '@/lib/identity/auth/denials';
+import { requireUnlocked } from '@/lib/identity/auth/exemption';
+import { authorize } from '@/lib/identity/auth/scope';
+import { authenticate } from '@/lib/identity/tokens/authenticate';
+import { onceFor } from './idempotency';
+import { openApiDocument } from './openapi';
+import { parseStrictly } from './parse';
+import type { ApiRoute } from './route';
+import { apiRoutes } from './routes';
+
+const Nothing = z.object({});
+/** Where the API differs from the console's routes: a client decides by the status whether to retry. */
+const statuses: Record<string, number> = {
+  'API-METHOD': 405,
+  'CHANGE-SELF-APPROVAL': 403,
+  'CHANGE-APPROVER-DEPENDENT': 403,
+  'CHANGE-OVERRIDE-FORBIDDEN': 403,
+  'CHANGE-NOT-REQUESTER': 403,
+  'CHANGE-FROZEN': 409,
+  'CHANGE-NOT-OPEN': 409,
+  'CHANGE-PLAN-CHANGED': 409,
+  'CHANGE-REQUESTED': 409,
+  'CONFIG-CONFLICT': 409,
+  'DATABASE-BUSY': 503,
+  'DECK-DISK-FULL': 503,
+  'STATUS-UNKNOWN': 503,
+};
+
+/** Returns the parameters of a path, or undefined if it does not match. Ids never need escaping. */
+function paramsOf(template: string, parts: string[]): Record<string, string> | undefined {
+  const wanted = template.split('/');
+  const fits = (part: string, at: number) =>
+    part.startsWith('{') ? /^[\w.-]{1,100}$/.test(parts[at] ?? '') : part === parts[at];
+  if (wanted.length !== parts.length || !wanted.every(fits)) return undefined;
+  return Object.fromEntries(
+    wanted.flatMap((part, at) => (part.startsWith('{') ? [[part.slice(1, -1), parts[at] ?? '']] : [])),
+  );
+}
+
+function findRoute(method: string, path: string, headers: Headers) {
+  const parts = path.split('/');
+  const matches = apiRoutes.flatMap((route) => {
+    const params = paramsOf(route.path, parts);
+    return params ? [{ route, params }] : [];
+  });
+  const match = matches.find(({ route }) => route.method === method);
+  if (match) return match;
+  const allowed = matches.map(({ route }) => route.method).join(', ');
+  if (allowed === '')
+    throw new AppError('NOT-FOUND', {
+      en: 'The API has no such route.',
+      zh: 'API 没有该路径。',
+      remedy: { en: 'See /api/v1/openapi.json for all routes.', zh: '全部路径见 /api/v1/openapi.json。' },
+    });
+  headers.set('Allow', allowed);
+  throw new AppError('API-METHOD', {
+    en: `This route only accepts ${allowed}.`,
+    zh: `该路径仅接受 ${allowed}。`,
+  });
+}
+
+/** A repeated parameter becomes a list, which its schema then rejects. */
+function queryOf({ searchParams }: URL): object {
+  return Object.fromEntries(
+    [...searchParams.keys()].map((name) => {
+      const all = searchParams.getAll(name);
+      return [name, all.length > 1 ? all : all[0]];
+    }),
+  );
+}
+
+function checkedResponse({ id, response }: ApiRoute, result: unknown): unknown {
+  const checked = response.safeParse(result);
+  if (checked.success) return checked.data;
+  // Not a ZodError, which would blame the client's input.
+  throw new Error(`the response of ${id} does not match its schema: ${z.prettifyError(checked.error)}`);
+}
+
+async function dispatch(request: Request, headers: Headers): Promise<Response> {
+  const url = new URL(request.url);
+  const path = url.pathname.slice('/api/v1'.length);
+  const method = request.method === 'HEAD' ? 'GET' : request.method;
+  if (method === 'GET' && path === '/openapi.json') return Response.json(openApiDocument());
+  // Session cookies do not count here, so no other site can make a browser call the API.
+  const secret = /^Bearer +(\S+)$/i.exec(request.headers.get('authorization') ?? '')?.[1] ?? '';
+  const address = request.headers.get('x-forwarded-for')?.split(',').at(-1)?.trim();
+  const caller = await authenticate(secret, address);
+  const { route, params } = findRoute(method, path, headers);
+  const actor = { ...caller, ...(address && { address }) };
+  try {
+    const role = await authorize(caller.access, route.role, params, route.on);
+    if (method !== 'GET') await requireUnlocked(params, route);
+    const result = await route.handle({
+      params,
+      query: parseStrictly(route.query ?? Nothing, queryOf(url)),
+      body: parseStrictly(route.body ?? Nothing, await readJson(request)),
+      actor: { ...actor, role },
+      once: onceFor({
+        key: request.headers.get('idempotency-key'),
+        path,
+        tokenId: caller.token.id,
+        secret,
+        onReplay: () => headers.set('Idempotency-Replayed', 'true'),
+      }),
+    });
+    return Response.json(checkedResponse(route, result), { status: route.starts ? 202 : 200 });
+  } catch (error) {
+    if (method !== 'GET')
+      await auditIfDenied(error, {
+        actor,
+        request: `${method} ${url.pathname}`,
+        input: params,
+      });
+    throw error;
+  }
+}
+
+function errorResponse(error: unknown): Response {
+  const response = toResponse(error);
+  const status = statuses[publicError(error).code];
+  return status ? new Response(response.body, { status, headers: response.headers }) : response;
+}
+
+/** Handles a request to /api/v1: checks the token and its role, parses the input and converts errors. Never throws. */
+export async function handleApi(request: Request): Promise<Response> {
+  const headers = new Headers({ 'Cache-Control': 'no-store' });
+  const response = await dispatch(request, headers).catch(errorResponse);
+  if (response.status === 401) headers.set('WWW-Authenticate', 'Bearer');
+  for (const [name, value] of headers) response.headers.set(name, value);
+  return response;
+}

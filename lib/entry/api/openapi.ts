@@ -1,0 +1,89 @@
+import 'server-only';
+import { z } from 'zod';
+import { singleton } from '@/lib/core/singleton';
+import { deckVersion } from '@/lib/core/version';
+import { KEY_PATTERN } from './idempotency';
+import { componentSchemas, jsonSchema } from './json-schema';
+import type { ApiRoute } from './route';
+import { apiRoutes } from './routes';
+import { ErrorResponse } from './schemas';
+
+const OVERVIEW = `Send an API token as a bearer token. You create tokens in Deck under Settings, API tokens. To change a cluster, call an operation's \`review\` endpoint. Then call its \`start\` endpoint with the same input, and confirm any warnings that the review returned. Then poll \`/runs/{runId}\` until \`active\` is false. To change a parameter, use the operation \`configure\`. Lists return \`items\` and \`next\`. To get the next page, pass \`next\` as \`cursor\`. On the last page, \`next\` is null. Requests with unknown fields are rejected. Responses may gain fields and enum values.`;
+
+const idempotencyKey = {
+  name: 'Idempotency-Key',
+  in: 'header',
+  description:
+    'A unique value, such as a UUID. For 30 days, a retry with the same API token, idempotency key and request returns the first result and does not start the operation again.',
+  schema: jsonSchema(z.string().regex(KEY_PATTERN), 'input'),
+};
+
+const json = (schema: object) => ({ 'application/json': { schema } });
+
+function parametersOf({ path, query, starts }: ApiRoute): object[] {
+  const { properties = {}, required = [] } = query ? jsonSchema(query, 'input') : {};
+  return [
+    ...[...path.matchAll(/\{(\w+)\}/g)].map(([, name]) => ({
+      name,
+      in: 'path',
+      required: true,
+      schema: { type: 'string' },
+    })),
+    ...Object.entries(properties).map(([name, schema]) => ({
+      name,
+      in: 'query',
+      required: required.includes(name),
+      description: typeof schema === 'object' ? schema.description : undefined,
+      schema,
+    })),
+    ...(starts ? [idempotencyKey] : []),
+  ];
+}
+
+function operationOf(route: ApiRoute): object {
+  const { id, tag, summary, description, role, body, response, starts } = route;
+  return {
+    operationId: id,
+    tags: [tag],
+    summary,
+    description: [description, `Requires the ${role} role.`].filter(Boolean).join('\n\n'),
+    parameters: parametersOf(route),
+    ...(body && {
+      requestBody: { required: !body.safeParse({}).success, content: json(jsonSchema(body, 'input')) },
+    }),
+    responses: {
+      [starts ? 202 : 200]: {
+        description: starts ? 'Accepted' : 'OK',
+        content: json(jsonSchema(response, 'output')),
+      },
+      default: { $ref: '#/components/responses/Error' },
+    },
+  };
+}
+
+function build(): object {
+  const paths: Record<string, Record<string, object>> = {};
+  for (const route of apiRoutes)
+    paths[route.path] = { ...paths[route.path], [route.method.toLowerCase()]: operationOf(route) };
+  return {
+    openapi: '3.1.0',
+    info: { title: 'DolphinDB Deck', version: deckVersion, description: OVERVIEW },
+    servers: [{ url: '/api/v1' }],
+    security: [{ token: [] }],
+    paths,
+    components: {
+      securitySchemes: { token: { type: 'http', scheme: 'bearer' } },
+      schemas: componentSchemas(),
+      responses: {
+        Error: {
+          description:
+            '400: invalid input. 401: no valid token. 403: the token’s role does not allow this. 404: not found, or the token has no access. 409: the cluster is busy, is in a change freeze, or has changed in the meantime. 422: rejected by a check. 503: try again later.',
+          content: json(jsonSchema(ErrorResponse, 'output')),
+        },
+      },
+    },
+  };
+}
+
+/** Returns the OpenAPI document, which is built from the routes on first use. It holds no data of this installation. */
+export const openApiDocument = (): object => singleton('openapi', build);

@@ -1,0 +1,60 @@
+import type { z } from 'zod';
+import type { RoleName } from '@/lib/core/roles';
+import type { Exemption } from '@/lib/identity/auth/exemption';
+import type { TokenActor } from '@/lib/identity/tokens/authenticate';
+import type { Once } from './idempotency';
+
+type Params<Path extends string> = Path extends `${string}{${infer Name}}${infer Rest}`
+  ? Record<Name, string> & Params<Rest>
+  : unknown;
+
+export interface Call<P = Record<string, string>, Q = unknown, B = unknown> {
+  params: P;
+  query: Q;
+  body: B;
+  /** `role` is the token's role on the cluster that the path names. */
+  actor: TokenActor & { role: RoleName };
+  /** Starts something at most once for the request's Idempotency-Key. */
+  once: Once;
+}
+
+interface Described {
+  /** The operationId in the OpenAPI document. Generated clients depend on it. */
+  id: string;
+  method: 'GET' | 'POST';
+  tag: string;
+  summary: string;
+  description?: string | undefined;
+  /** Needed on the cluster of the path's `clusterId` or `runId`. Without either, it is needed Deck-wide. */
+  role: RoleName;
+  /** The role on any cluster is enough, and the handler filters by `actor.access`. */
+  on?: 'any';
+  /** Without it, a POST route is blocked while direct changes are locked. */
+  exempt?: Exemption;
+  /** It starts a run: it takes an Idempotency-Key and responds with 202. */
+  starts?: true;
+}
+
+/** One route of /api/v1. The dispatcher and the OpenAPI document both read it, so they cannot disagree. */
+export interface ApiRoute extends Described {
+  /** Below /api/v1, with parameters in braces. */
+  path: string;
+  query?: z.ZodType;
+  body?: z.ZodType;
+  /** Fields that it does not list are never sent. */
+  response: z.ZodType;
+  handle(call: Call): unknown;
+}
+
+/** Declares a route, and checks its handler against its path and schemas. */
+export function route<Path extends string, Q extends z.ZodType, B extends z.ZodType, R extends z.ZodType>(
+  spec: Described & {
+    path: Path;
+    query?: Q;
+    body?: B;
+    response: R;
+    handle(call: Call<Params<Path>, z.output<Q>, z.output<B>>): z.input<R> | Promise<z.input<R>>;
+  },
+): ApiRoute {
+  return spec as unknown as ApiRoute;
+}

@@ -1,0 +1,153 @@
+import 'server-only';
+import { z } from 'zod';
+import { listClusters } from '@/lib/cluster/records/queries';
+import type { ClusterSummary } from '@/lib/cluster/records/schemas';
+import { AppError } from '@/lib/core/errors';
+import { statusOf } from '@/lib/monitoring/status/status';
+import type { ClusterStatus } from '@/lib/monitoring/status/types';
+import { shownCluster } from '@/lib/operations/mask-secrets';
+import { Paging, pageList, pageOf } from '../paging';
+import { type ApiRoute, route } from '../route';
+import { named, Text, Time } from '../schemas';
+
+const Health = named(
+  'Health',
+  z.object({
+    at: Time.describe('When Deck last confirmed this status.'),
+    healthy: z.boolean().describe('True if every node is running and the cluster has a leader controller.'),
+    running: z.number().describe('The number of running nodes.'),
+    total: z.number(),
+    leader: z.string().nullable(),
+    quorum: z.object({ alive: z.number(), total: z.number() }).optional(),
+    version: z.string().optional().describe('The DolphinDB version that the leader controller runs.'),
+    licenceExpires: z.string().optional().meta({ format: 'date' }),
+    problems: z.array(Text).describe('The problems that prevented Deck from checking the whole cluster.'),
+  }),
+);
+
+const Cluster = named(
+  'Cluster',
+  z.object({
+    id: z.string(),
+    name: z.string(),
+    deployed: z.boolean().describe('False for a draft.'),
+    ha: z.boolean().describe('High availability: the controllers form a Raft group.'),
+    hosts: z.number(),
+    nodes: z.number(),
+    version: z.string().optional(),
+    activeRun: z.string().optional().describe('The id of a run that is in progress.'),
+    health: Health.nullable().describe(
+      'Null if the cluster is not deployed yet, or if Deck has not polled its status yet.',
+    ),
+  }),
+);
+export type Cluster = z.infer<typeof Cluster>;
+
+const Node = named(
+  'Node',
+  z.object({
+    alias: z.string(),
+    role: z.string().describe('controller, agent, datanode, computenode or single.'),
+    host: z.string(),
+    port: z.number(),
+    health: z.enum(['running', 'starting', 'unresponsive', 'stopped', 'unreachable', 'paused', 'unknown']),
+    since: Time.describe('When Deck first observed the node in its current health state.'),
+    evidence: Text.optional(),
+    isLeader: z.boolean().nullable(),
+    restartFor: z
+      .number()
+      .optional()
+      .describe(
+        'Present if the node must restart to apply a configuration change. The value is the revision number of that change.',
+      ),
+    figures: z
+      .record(z.string(), z.unknown())
+      .describe('Metrics, named as in DolphinDB’s getClusterPerf. Each is a number, a string or null.'),
+  }),
+);
+
+const Status = named('Status', Health.extend({ nodes: z.array(Node) }));
+export type Status = z.infer<typeof Status>;
+
+function statusView({ at, leader, nodes, ...rest }: ClusterStatus): Status {
+  const running = nodes.filter(({ health }) => health === 'running').length;
+  return {
+    ...rest,
+    at: new Date(at).toISOString(),
+    healthy: running === nodes.length && leader !== null,
+    running,
+    total: nodes.length,
+    leader: leader?.alias ?? null,
+    nodes: nodes.map((node) => ({ ...node, since: new Date(node.since).toISOString() })),
+  };
+}
+
+function withHealth<C extends ClusterSummary>(cluster: C): C & Pick<Cluster, 'health'> {
+  const status = statusOf(cluster.id);
+  return { ...cluster, health: status ? statusView(status) : null };
+}
+
+async function currentStatus(clusterId: string): Promise<Status> {
+  const status = statusOf(clusterId);
+  if (status) return statusView(status);
+  if (!(await shownCluster(clusterId)).deployed)
+    throw new AppError('STATUS-DRAFT', {
+      en: 'This cluster is a draft that is not deployed yet, so it has no status.',
+      zh: '该集群仍是草稿，尚未部署，因此没有状态信息。',
+    });
+  throw new AppError('STATUS-UNKNOWN', {
+    en: 'Deck has not polled this cluster yet. Try again in a few seconds.',
+    zh: 'Deck 尚未获取该集群的状态，请稍后重试。',
+  });
+}
+
+const read = { method: 'GET', tag: 'Clusters', role: 'viewer' } as const;
+
+export const clusterRoutes: ApiRoute[] = [
+  route({
+    ...read,
+    id: 'listClusters',
+    path: '/clusters',
+    summary: 'List clusters by name',
+    on: 'any',
+    query: Paging.extend({
+      name: z.string().max(200).optional().describe('Only the cluster with this name.'),
+    }),
+    response: pageOf(Cluster),
+    async handle({ query, actor }) {
+      const clusters = (await listClusters(actor.access)).filter(({ name }) => name === (query.name ?? name));
+      const page = pageList(clusters, query, ({ name }) => name);
+      return { ...page, items: page.items.map(withHealth) };
+    },
+  }),
+  route({
+    ...read,
+    id: 'getCluster',
+    path: '/clusters/{clusterId}',
+    summary: 'Get a cluster',
+    response: Cluster.extend({
+      hostList: z.array(z.object({ id: z.string(), name: z.string(), address: z.string() })),
+      packageId: z.string().optional(),
+      licenceId: z.string().optional(),
+    }),
+    handle: async ({ params }) => withHealth(await shownCluster(params.clusterId)),
+  }),
+  route({
+    ...read,
+    id: 'getStatus',
+    path: '/clusters/{clusterId}/status',
+    summary: 'Get the latest status of a cluster and its nodes',
+    response: Status,
+    handle: ({ params }) => currentStatus(params.clusterId),
+  }),
+  route({
+    ...read,
+    id: 'listNodes',
+    path: '/clusters/{clusterId}/nodes',
+    summary: 'List the nodes of a cluster by alias',
+    query: Paging,
+    response: pageOf(Node),
+    handle: async ({ params, query }) =>
+      pageList((await currentStatus(params.clusterId)).nodes, query, ({ alias }) => alias),
+  }),
+];

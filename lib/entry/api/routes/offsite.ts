@@ -1,0 +1,65 @@
+import 'server-only';
+import { z } from 'zod';
+import { wantedClusters } from '@/lib/core/access';
+import { db } from '@/lib/platform/db/client';
+import { evidenceOf } from '@/lib/table-backups/offsite-storage/damage';
+import { conditionOf } from '@/lib/table-backups/restore-points/evidence';
+import type { DatabaseSummary } from '@/lib/table-backups/restore-points/manifest';
+import { olderThanCursor, Paging, pageOf, toPage } from '../paging';
+import { type ApiRoute, route } from '../route';
+import { Time } from '../schemas';
+
+const OffsiteCopy = z.object({
+  id: z.string(),
+  targetId: z.string(),
+  pointId: z.string(),
+  sourceClusterId: z
+    .string()
+    .describe('The cluster that was backed up. It is not necessarily registered in this Deck installation.'),
+  sourceName: z.string(),
+  policyName: z.string(),
+  serverVersion: z.string(),
+  sizeBytes: z.number(),
+  takenAt: Time,
+  databases: z.array(z.string()),
+  condition: z.enum(['verified', 'expired', 'damaged']),
+  checkedAt: Time.optional().describe('Every file has been read back since then.'),
+  damagedDatabases: z.array(z.string()),
+});
+
+export const offsiteRoutes: ApiRoute[] = [
+  route({
+    id: 'listOffsiteCopies',
+    method: 'GET',
+    path: '/offsite-copies',
+    tag: 'Backups',
+    summary: 'List off-site copies of restore points, newest first',
+    role: 'viewer',
+    on: 'any',
+    query: Paging.extend({ sourceClusterId: z.string().max(500).optional() }),
+    response: pageOf(OffsiteCopy),
+    async handle({ query, actor }) {
+      const rows = await db().offsiteCopy.findMany({
+        where: {
+          sourceClusterId: wantedClusters(actor.access, query.sourceClusterId),
+          ...olderThanCursor(query, 'takenAt'),
+        },
+        orderBy: [{ takenAt: 'desc' }, { id: 'desc' }],
+        take: query.limit + 1,
+      });
+      const now = Date.now();
+      const copies = rows.map((row) => {
+        const databases = (row.databases as unknown as DatabaseSummary[]).map(({ path }) => path);
+        const evidence = evidenceOf(row);
+        return {
+          ...{ ...row, databases, condition: conditionOf(evidence, now) },
+          sizeBytes: Number(row.sizeBytes),
+          takenAt: row.takenAt.toISOString(),
+          checkedAt: row.checkedAt?.toISOString(),
+          damagedDatabases: databases.filter((path) => conditionOf(evidence, now, path) === 'damaged'),
+        };
+      });
+      return toPage(copies, query, ({ takenAt, id }) => [takenAt, id]);
+    },
+  }),
+];

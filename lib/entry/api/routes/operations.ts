@@ -1,0 +1,198 @@
+import 'server-only';
+import { z } from 'zod';
+import { Consent, StartOptions } from '@/lib/change-control/schemas';
+import { reviewOperation, startOperation } from '@/lib/change-control/start';
+import { forbids, keyOf } from '@/lib/core/finding';
+import { dryRun, type Operation } from '@/lib/operations/operation';
+import { requireReach } from '@/lib/operations/reach';
+import { type Kind, operations } from '@/lib/registry/kinds';
+import { jsonSchema } from '../json-schema';
+import { Paging, pageList, pageOf } from '../paging';
+import { parseStrictly } from '../parse';
+import { type ApiRoute, type Call, route } from '../route';
+import { DiffLine, Finding, named, Problem, Stage, Started, Text } from '../schemas';
+import { operationHelp } from './operation-help';
+
+const all: Record<Kind, Operation<{ clusterId: string }, unknown, unknown>> = operations;
+const kinds = Object.keys(all) as Kind[];
+
+type InputCall = Call<{ clusterId: string }, unknown, { input: object }>;
+
+const Review = named(
+  'Review',
+  z.object({
+    title: Text,
+    blocked: z
+      .boolean()
+      .describe(
+        'True if a check found a problem that blocks the operation. You cannot override such a problem by confirming it.',
+      ),
+    findings: z.array(
+      Finding.extend({
+        key: z
+          .string()
+          .describe(
+            'Identifies this check result. To accept the result and proceed, add the key to the `consent.accepted` list when you start the operation.',
+          ),
+      }),
+    ),
+    word: z
+      .string()
+      .optional()
+      .describe(
+        'A confirmation word. If this field is present, send its value as `consent.word` when you start the operation.',
+      ),
+    needsApproval: z.boolean().describe('True if a second user must approve the run before it starts.'),
+    stages: z
+      .array(Stage)
+      .describe('The stages of the operation’s plan. The list is empty if the operation cannot be planned.'),
+    details: z
+      .unknown()
+      .optional()
+      .describe(
+        'Extra details that the web console shows for this operation. The structure of this field may change.',
+      ),
+  }),
+);
+export type Review = z.infer<typeof Review>;
+
+const DryRun = named(
+  'DryRun',
+  z.object({
+    steps: z.array(
+      z.object({
+        key: z.string(),
+        stageKey: z.string(),
+        title: Text,
+        host: z.string().optional(),
+        state: z.enum(['done', 'needed', 'refused', 'unknown']),
+        why: Problem.optional(),
+        commands: z.array(z.string()),
+        files: z.array(
+          z.object({
+            path: z.string(),
+            state: z.enum(['new', 'same', 'changed', 'unknown']),
+            lines: z.array(DiffLine),
+          }),
+        ),
+      }),
+    ),
+  }),
+);
+export type DryRun = z.infer<typeof DryRun>;
+
+const OperationInfo = z.object({
+  name: z.string(),
+  summary: z.string(),
+  input: z.record(z.string(), z.unknown()).describe('The JSON Schema of the operation’s input.'),
+});
+export type OperationInfo = z.infer<typeof OperationInfo>;
+
+/** The path names the cluster, and the role is checked on that one. So the input must not name another. */
+function inputOf(kind: Kind): z.ZodType<object> {
+  const { input } = all[kind];
+  if (!(input instanceof z.ZodObject)) return z.record(z.string(), z.unknown());
+  const { clusterId: _, ...shape } = input.shape;
+  const rest = z.object(shape);
+  return rest.safeParse({}).success ? rest.prefault({}) : rest;
+}
+
+/** Returns the operation's whole input. Throws if it reaches a cluster, host or path that the token cannot operate. */
+async function checkedInput(kind: Kind, { params, body, actor }: InputCall): Promise<{ clusterId: string }> {
+  const input = parseStrictly(all[kind].input, { ...body.input, clusterId: params.clusterId });
+  await requireReach(actor.access, input, all[kind]);
+  return input;
+}
+
+const summaryOf = (kind: Kind): string => operationHelp[kind]?.[0] ?? kind;
+
+function routesOf(kind: Kind): ApiRoute[] {
+  const name = kind.replace(/(?:^|-)(\w)/g, (_, letter: string) => letter.toUpperCase());
+  const common = { method: 'POST', tag: 'Operations', role: 'operator', exempt: 'reads' } as const;
+  const described = (text: string) => [text, operationHelp[kind]?.[1]].filter(Boolean).join('\n\n');
+  const Asked = z.object({ input: inputOf(kind) });
+  return [
+    route({
+      ...common,
+      id: `review${name}`,
+      path: `/clusters/{clusterId}/operations/${kind as 'NAME'}/review`,
+      summary: `${summaryOf(kind)}: review`,
+      description: described(
+        'Checks the cluster, then returns the operation’s plan and any problems found. This call changes nothing.',
+      ),
+      body: Asked.extend({ startAt: StartOptions.shape.startAt }),
+      response: Review,
+      async handle(call) {
+        const input = await checkedInput(kind, call);
+        const review = await reviewOperation({ kind, input, startAt: call.body.startAt }, call.actor);
+        return {
+          ...review,
+          blocked: review.findings.some(forbids),
+          findings: review.findings.map((finding) => ({ ...finding, key: keyOf(finding) })),
+          needsApproval: review.control.approval,
+          details: review.shown,
+        };
+      },
+    }),
+    route({
+      ...common,
+      id: `dryRun${name}`,
+      path: `/clusters/{clusterId}/operations/${kind as 'NAME'}/dry-run`,
+      summary: `${summaryOf(kind)}: dry run`,
+      description: described(
+        'Returns the commands and file changes of each step. This call changes nothing.',
+      ),
+      body: Asked,
+      response: DryRun,
+      handle: async (call) => (await dryRun(all[kind], await checkedInput(kind, call))).dryRun,
+    }),
+    route({
+      ...common,
+      id: `start${name}`,
+      path: `/clusters/{clusterId}/operations/${kind as 'NAME'}/start`,
+      summary: `${summaryOf(kind)}: start`,
+      description: described(
+        'Checks the cluster again, as the `review` call does, then starts the operation. Some check results have an `accept` field. You must confirm each of those results in the `consent` field of your request.',
+      ),
+      exempt: 'request',
+      starts: true,
+      body: Asked.extend({ consent: Consent.default({ accepted: [] }), ...StartOptions.shape }),
+      response: Started,
+      handle(call) {
+        // The confirmations are not part of the request's identity: a client that reviews again gets other findings.
+        const { consent, ...request } = call.body;
+        return call.once(request, async (also) =>
+          startOperation(
+            { ...request, kind, consent, input: await checkedInput(kind, call) },
+            call.actor,
+            also,
+          ),
+        );
+      },
+    }),
+  ];
+}
+
+export const operationRoutes: ApiRoute[] = [
+  route({
+    id: 'listOperations',
+    method: 'GET',
+    path: '/operations',
+    tag: 'Operations',
+    summary: 'List the operations and their inputs',
+    role: 'viewer',
+    on: 'any',
+    query: Paging,
+    response: pageOf(OperationInfo),
+    handle({ query }) {
+      const { items, next } = pageList(kinds, query, (kind) => kind);
+      const info = (name: Kind) => ({
+        name,
+        summary: summaryOf(name),
+        input: jsonSchema(inputOf(name), 'input'),
+      });
+      return { items: items.map(info), next };
+    },
+  }),
+  ...kinds.flatMap(routesOf),
+];

@@ -1,0 +1,205 @@
+import 'server-only';
+import { z } from 'zod';
+import { StartOptions } from '@/lib/change-control/schemas';
+import { resumeOperation } from '@/lib/change-control/start';
+import { wantedClusters } from '@/lib/core/access';
+import { db } from '@/lib/platform/db/client';
+import { cancelRun } from '@/lib/runs/cancel';
+import { runNotFound } from '@/lib/runs/conflict';
+import { readLog } from '@/lib/runs/log-reader';
+import { requestPause } from '@/lib/runs/pause-request';
+import { getRunView, listRuns } from '@/lib/runs/queries';
+import { activeStatuses } from '@/lib/runs/transitions';
+import { numberCursor, olderThanCursor, Paging, pageOf, toPage } from '../paging';
+import { type ApiRoute, type Call, route } from '../route';
+import { named, Problem, Started, Text, Time } from '../schemas';
+
+const Status = z.enum([
+  'queued',
+  'running',
+  'cancelling',
+  'paused',
+  'succeeded',
+  'failed',
+  'cancelled',
+  'interrupted',
+]);
+
+const RunSummary = named(
+  'RunSummary',
+  z.object({
+    id: z.string(),
+    kind: z.string(),
+    title: Text,
+    clusterId: z.string(),
+    clusterName: z.string(),
+    status: Status,
+    active: z
+      .boolean()
+      .describe(
+        'Whether the run is still in progress. False once the run has ended or paused. The run’s status then changes only if you act, for example by resuming the run.',
+      ),
+    done: z.number().describe('The number of completed steps.'),
+    total: z.number(),
+    attempt: z.number(),
+    requestedBy: z.string(),
+    createdAt: Time,
+    startedAt: Time.optional(),
+    endedAt: Time.optional(),
+    error: Problem.optional(),
+  }),
+);
+
+const Step = z.object({
+  key: z.string(),
+  title: Text,
+  host: z.string().optional(),
+  status: z.enum(['pending', 'running', 'succeeded', 'skipped', 'failed', 'cancelled', 'interrupted']),
+  startedAt: Time.optional(),
+  endedAt: Time.optional(),
+  progress: z.object({ done: z.number(), total: z.number(), unit: z.string() }).optional(),
+  error: Problem.optional(),
+});
+
+const Run = named(
+  'Run',
+  RunSummary.extend({
+    stages: z.array(z.object({ key: z.string(), title: Text, steps: z.array(Step) })),
+    canPause: z.boolean(),
+    canCancel: z.boolean(),
+    canResume: z.boolean(),
+  }),
+);
+export type Run = z.infer<typeof Run>;
+
+const LogLine = z.object({
+  seq: z.number(),
+  at: Time,
+  stepKey: z.string().optional(),
+  stream: z.enum(['out', 'err', 'info']),
+  text: z.string(),
+  zh: z.string().optional().describe('The log line in Chinese. Only Deck’s own messages are translated.'),
+});
+
+const RunQuery = Paging.extend({
+  clusterId: z.string().max(100).optional(),
+  kind: z.string().max(100).optional(),
+  status: Status.optional(),
+});
+
+async function runView(runId: string): Promise<Run> {
+  const view = await getRunView(runId);
+  return { ...view, active: activeStatuses.includes(view.status), canPause: view.canWish };
+}
+
+async function runPage({ query, actor }: Call<unknown, z.infer<typeof RunQuery>>) {
+  const { clusterId, kind, status, limit } = query;
+  const rows = await db().run.findMany({
+    where: {
+      ...{ clusterId: wantedClusters(actor.access, clusterId), kind, status },
+      ...olderThanCursor(query, 'createdAt'),
+    },
+    select: { id: true, createdAt: true },
+    orderBy: [{ createdAt: 'desc' }, { id: 'desc' }],
+    take: limit + 1,
+  });
+  const { items, next } = toPage(rows, query, ({ createdAt, id }) => [createdAt, id]);
+  const runs = await listRuns({ ids: items.map(({ id }) => id), limit });
+  return { items: runs.map((run) => ({ ...run, active: activeStatuses.includes(run.status) })), next };
+}
+
+const read = { method: 'GET', tag: 'Runs', role: 'viewer' } as const;
+const act = { method: 'POST', tag: 'Runs', role: 'operator', exempt: 'first-aid' } as const;
+
+export const runRoutes: ApiRoute[] = [
+  route({
+    ...read,
+    id: 'listRuns',
+    path: '/runs',
+    summary: 'List runs, newest first',
+    on: 'any',
+    query: RunQuery,
+    response: pageOf(RunSummary),
+    handle: runPage,
+  }),
+  route({
+    ...read,
+    id: 'getRun',
+    path: '/runs/{runId}',
+    summary: 'Get a run with its steps',
+    description: 'To follow a run, poll this endpoint about once a second until `active` is false.',
+    response: Run,
+    handle: ({ params }) => runView(params.runId),
+  }),
+  route({
+    ...read,
+    id: 'listRunLog',
+    path: '/runs/{runId}/log',
+    summary: 'Read the log of a run, oldest line first',
+    query: Paging.extend({
+      after: z.coerce
+        .number()
+        .int()
+        .min(0)
+        .max(2 ** 31 - 1)
+        .default(0)
+        .describe(
+          'Returns only log lines whose `seq` number is higher than this value. Use it to fetch the new lines of an active run.',
+        ),
+      stepKey: z.string().max(500).optional(),
+    }),
+    response: pageOf(LogLine),
+    async handle({ params: { runId }, query }) {
+      if ((await db().run.count({ where: { id: runId } })) === 0) throw runNotFound();
+      const after = numberCursor(query) ?? query.after;
+      const lines = await readLog(runId, { after, limit: query.limit + 1, stepKey: query.stepKey });
+      return toPage(lines, query, ({ seq }) => seq);
+    },
+  }),
+  route({
+    ...act,
+    id: 'resumeRun',
+    path: '/runs/{runId}/resume',
+    summary: 'Resume a paused, failed, cancelled or interrupted run',
+    description:
+      'Change freezes and approval by a second user apply to resuming a run, just as they apply to starting a run.',
+    exempt: 'request',
+    starts: true,
+    body: StartOptions,
+    response: Started,
+    handle: ({ params: { runId }, body, actor, once }) =>
+      once(body, (also) => resumeOperation({ runId, ...body }, actor, also)),
+  }),
+  route({
+    ...act,
+    id: 'pauseRun',
+    path: '/runs/{runId}/pause',
+    summary: 'Pause a run at the next point where pausing is safe',
+    response: Run,
+    async handle({ params: { runId }, actor }) {
+      await requestPause({ runId, wish: 'pause', actor });
+      return runView(runId);
+    },
+  }),
+  route({
+    ...act,
+    id: 'cancelRun',
+    path: '/runs/{runId}/cancel',
+    summary: 'Cancel a run',
+    body: z.object({
+      when: z
+        .enum(['now', 'safe-point'])
+        .default('now')
+        .describe(
+          'Cancelling with `now` interrupts the steps in progress. Nodes that the run has stopped may then stay stopped.',
+        ),
+    }),
+    response: Run,
+    async handle({ params: { runId }, body, actor }) {
+      await (body.when === 'now'
+        ? cancelRun({ runId, actor })
+        : requestPause({ runId, wish: 'cancel', actor }));
+      return runView(runId);
+    },
+  }),
+];

@@ -1,0 +1,194 @@
+import 'server-only';
+import { z } from 'zod';
+import { db } from '@/lib/platform/db/client';
+import { pinPoint } from '@/lib/table-backups/policies/policies';
+import { protectionOf } from '@/lib/table-backups/policies/state';
+import { OFFSITE_STATES } from '@/lib/table-backups/policies/tables';
+import { VERDICTS } from '@/lib/table-backups/policies/verdict';
+import { conditionOf } from '@/lib/table-backups/restore-points/evidence';
+import { getPoint, type Point, pointsOf, policiesOf } from '@/lib/table-backups/restore-points/store';
+import { olderThanCursor, Paging, pageList, pageOf, toPage } from '../paging';
+import { type ApiRoute, route } from '../route';
+import { named, Time } from '../schemas';
+import { existingCluster } from './existing-cluster';
+
+const Policy = z.object({
+  id: z.string(),
+  name: z.string(),
+  enabled: z.boolean(),
+  selection: z
+    .array(z.object({ database: z.string(), tables: z.array(z.string()).optional() }))
+    .describe(
+      'The databases to back up. An empty list means all databases. A database without `tables` includes all its tables.',
+    ),
+  nodeAlias: z.string(),
+  directory: z.string(),
+  cron: z.string().nullable(),
+  drillCron: z.string().nullable(),
+  timeZone: z.string(),
+  nextBackupAt: Time.optional(),
+  keepDaily: z.number(),
+  keepWeekly: z.number(),
+  keepMonthly: z.number(),
+  offsiteTargetId: z.string().nullable(),
+  lastRunId: z.string().nullable(),
+});
+
+const RestorePoint = named(
+  'RestorePoint',
+  z.object({
+    id: z.string(),
+    policyId: z.string().nullable(),
+    runId: z.string().nullable(),
+    status: z
+      .string()
+      .describe('verified, damaged or deleting. See `condition` for whether it is still verified.'),
+    condition: z
+      .enum(['verified', 'expired', 'damaged'])
+      .describe('`expired` means that some files have not been read for 30 days.'),
+    checkedAt: Time.optional().describe('Every file has been read since then.'),
+    damagedDatabases: z.array(z.string()).describe('The databases that cannot be restored from it.'),
+    takenAt: Time,
+    createdBy: z.string(),
+    nodeAlias: z.string(),
+    path: z.string(),
+    serverVersion: z.string(),
+    sizeBytes: z.number(),
+    pinned: z
+      .boolean()
+      .describe('True if the restore point is pinned, so the retention policy does not delete it.'),
+    drilled: z
+      .boolean()
+      .describe('True if every database in the restore point has passed a restore drill (a test restore).'),
+    databases: z.array(
+      z.object({
+        path: z.string(),
+        tables: z.array(z.object({ name: z.string(), partitions: z.number(), rows: z.number() })),
+      }),
+    ),
+  }),
+);
+
+const Protection = z.object({
+  path: z.string(),
+  exists: z
+    .boolean()
+    .describe('False if the database is no longer in the cluster and exists only in backups.'),
+  uncovered: z.array(z.string()).describe('The tables that no enabled backup policy covers.'),
+  verdict: z.enum(VERDICTS).describe('The state of its worst table. Only `backed-up` and `tested` are good.'),
+  notBackedUp: z.array(z.string()).describe('The covered tables that no restore point has.'),
+  damaged: z.array(z.string()).describe('The tables whose newest restore point is damaged.'),
+  offsite: z.enum(OFFSITE_STATES).optional().describe('The worst off-site copy of its tables.'),
+  verifiedAt: Time.optional(),
+  lastBackupAt: Time.optional(),
+  lastDrillAt: Time.optional(),
+  backupDueAt: Time.optional().describe(
+    'When the next scheduled backup is due. A time in the past means that the backup has not finished yet.',
+  ),
+});
+
+const Drill = z.object({
+  id: z.string(),
+  restorePointId: z.string().nullable(),
+  runId: z.string().nullable(),
+  databases: z.array(z.string()),
+  status: z.string().describe('running, passed or failed.'),
+  startedAt: Time,
+  endedAt: Time.optional(),
+});
+
+const iso = (at: Date | number | null | undefined) => (at ? new Date(at).toISOString() : undefined);
+
+const pointView = (point: Point) => ({
+  ...point,
+  condition: conditionOf({ checkedAt: point.checkedAt.getTime(), damage: point.damage }, Date.now()),
+  checkedAt: iso(point.checkedAt.getTime()),
+  damagedDatabases: point.damage ? (point.damage.databases ?? point.databases.map(({ path }) => path)) : [],
+  takenAt: point.takenAt.toISOString(),
+  sizeBytes: Number(point.sizeBytes),
+});
+
+const list = { method: 'GET', tag: 'Backups', role: 'viewer', query: Paging } as const;
+
+export const tableBackupRoutes: ApiRoute[] = [
+  route({
+    ...list,
+    id: 'listBackupPolicies',
+    path: '/clusters/{clusterId}/backup-policies',
+    summary: 'List table backup policies by name',
+    response: pageOf(Policy),
+    async handle(call) {
+      const policies = await policiesOf(await existingCluster(call.params));
+      const views = policies.map((policy) => ({ ...policy, nextBackupAt: iso(policy.nextBackupAt) }));
+      return pageList(views, call.query, ({ name }) => name);
+    },
+  }),
+  route({
+    ...list,
+    id: 'listRestorePoints',
+    path: '/clusters/{clusterId}/restore-points',
+    summary: 'List restore points, newest first',
+    response: pageOf(RestorePoint),
+    async handle(call) {
+      const points = (await pointsOf({ clusterId: await existingCluster(call.params) })).map(pointView);
+      return pageList(points, call.query, ({ takenAt, id }) => `${takenAt} ${id}`, 'desc');
+    },
+  }),
+  route({
+    id: 'pinRestorePoint',
+    method: 'POST',
+    exempt: 'request',
+    path: '/clusters/{clusterId}/restore-points/{pointId}/pin',
+    tag: 'Backups',
+    summary: 'Pin or unpin a restore point',
+    description:
+      'If the cluster needs approval, unpinning creates a request and responds with the error `CHANGE-REQUESTED`.',
+    role: 'operator',
+    body: z.object({ pinned: z.boolean() }),
+    response: RestorePoint,
+    async handle({ params: { clusterId, pointId }, body, actor }) {
+      await pinPoint(clusterId, pointId, body.pinned, actor);
+      return pointView(await getPoint(clusterId, pointId));
+    },
+  }),
+  route({
+    ...list,
+    id: 'listProtection',
+    path: '/clusters/{clusterId}/protection',
+    summary: 'List databases with their last backup and last test restore',
+    response: pageOf(Protection),
+    async handle(call) {
+      const { databases } = await protectionOf(await existingCluster(call.params));
+      const views = databases.map((each) => ({
+        ...each,
+        verifiedAt: iso(each.verifiedAt),
+        lastBackupAt: iso(each.lastBackupAt),
+        lastDrillAt: iso(each.lastDrillAt),
+        backupDueAt: iso(each.backupDueAt),
+      }));
+      return pageList(views, call.query, ({ path }) => path);
+    },
+  }),
+  route({
+    ...list,
+    id: 'listRestoreDrills',
+    path: '/clusters/{clusterId}/restore-drills',
+    summary: 'List restore drills, newest first',
+    response: pageOf(Drill),
+    async handle(call) {
+      const drills = await db().restoreDrill.findMany({
+        where: { clusterId: await existingCluster(call.params), ...olderThanCursor(call.query, 'startedAt') },
+        omit: { report: true },
+        orderBy: [{ startedAt: 'desc' }, { id: 'desc' }],
+        take: call.query.limit + 1,
+      });
+      const views = drills.map((drill) => ({
+        ...drill,
+        databases: drill.databases as string[],
+        startedAt: drill.startedAt.toISOString(),
+        endedAt: iso(drill.endedAt),
+      }));
+      return toPage(views, call.query, ({ startedAt, id }) => [startedAt, id]);
+    },
+  }),
+];

@@ -1,0 +1,144 @@
+import { once } from 'node:events';
+import http, { type IncomingMessage } from 'node:http';
+import https from 'node:https';
+import { text } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { show } from '@/lib/core/config/show';
+import { AppError } from '@/lib/core/errors';
+import type { Page } from '@/lib/entry/api/paging';
+import type { Cluster } from '@/lib/entry/api/routes/clusters';
+import type { Problem } from '@/lib/entry/api/schemas';
+import type { Connection } from './connection';
+import { EXIT, Failure, failure } from './failure';
+
+/** A review inspects every host, and hosts that are down take their whole timeout. */
+const TIMEOUT_MS = { GET: 120_000, POST: 600_000 };
+const RETRY_DELAYS_MS = [500, 2000];
+const UNTRUSTED = /CERT|SELF_SIGNED|UNABLE_TO_(VERIFY|GET)/;
+
+interface Request {
+  method: 'GET' | 'POST';
+  path: string;
+  body?: object;
+  key?: string;
+}
+
+function unreachable({ host }: URL, error: NodeJS.ErrnoException): Failure {
+  const seen = error.message || error.code;
+  if (!UNTRUSTED.test(error.code ?? '')) {
+    const message = { en: `Deck did not respond at ${host}.`, zh: `${host} 上的 Deck 没有响应。` };
+    return failure(new AppError('CLIENT-UNREACHABLE', { ...message, seen }), EXIT.noAccess, true);
+  }
+  const untrusted = new AppError('CLIENT-CERTIFICATE', {
+    en: `The certificate of ${host} is not trusted.`,
+    zh: `${host} 的证书不受信任。`,
+    seen,
+    remedy: {
+      en: 'Connect using a host name that is listed in the certificate. If a private certificate authority (CA) issued the certificate, specify the CA’s PEM file with --ca or DECK_CA_FILE.',
+      zh: '请使用证书中的主机名。如使用私有 CA，请通过 --ca 或 DECK_CA_FILE 指定其 PEM 文件。',
+    },
+  });
+  return failure(untrusted, EXIT.noAccess);
+}
+
+/** Redirects are not followed, because they would send the token elsewhere. */
+function notDeck({ origin }: URL, { statusCode = 0, headers }: IncomingMessage): Failure {
+  const error = new AppError('CLIENT-RESPONSE', {
+    en: `The response from ${origin} did not come from Deck’s API.`,
+    zh: `${origin} 的响应并非来自 Deck 的 API。`,
+    seen: [`HTTP ${statusCode}`, headers.location].filter(Boolean).join(' → '),
+    remedy: { en: 'Check the address in DECK_URL or --url.', zh: '请检查 DECK_URL 或 --url 中的地址。' },
+  });
+  return failure(error, EXIT.noAccess, statusCode >= 502);
+}
+
+function exitCodeOf(status: number): number {
+  if ([400, 404, 405, 413].includes(status)) return EXIT.usage;
+  if (status === 401 || status > 500) return EXIT.noAccess;
+  return status === 500 ? EXIT.problem : EXIT.rejected;
+}
+
+function parsed(body: string): { error?: Partial<Problem> } | undefined {
+  try {
+    return JSON.parse(body) ?? undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** The client of /api/v1. Its methods throw `Failure`. */
+export class Api {
+  constructor(private readonly connection: Connection) {}
+
+  get<T>(path: string): Promise<T> {
+    return this.retried({ method: 'GET', path });
+  }
+
+  /** Only a request with an idempotency key is retried. */
+  post<T>(path: string, body: object = {}, key?: string): Promise<T> {
+    const request = { method: 'POST', path, body, key } as const;
+    return key ? this.retried(request) : this.send(request);
+  }
+
+  /** Reads all pages of a list. */
+  async list<T>(path: string): Promise<T[]> {
+    const items: T[] = [];
+    for (let cursor = ''; ; ) {
+      const page = await this.get<Page<T>>(`${path}?limit=500${cursor}`);
+      items.push(...page.items);
+      if (!page.next) return items;
+      cursor = `&cursor=${page.next}`;
+    }
+  }
+
+  async cluster(nameOrId: string): Promise<Cluster> {
+    const all = await this.list<Cluster>('/clusters');
+    const found = all.find(({ name }) => name === nameOrId) ?? all.find(({ id }) => id === nameOrId);
+    if (found) return found;
+    const error = new AppError('NOT-FOUND', {
+      en: `There is no cluster ${show(nameOrId)}, or the token does not have access to it.`,
+      zh: `集群 ${show(nameOrId)} 不存在，或该令牌无权访问。`,
+      remedy: { en: 'Run "deck status" to list the clusters.', zh: '请执行“deck status”查看集群列表。' },
+    });
+    throw failure(error, EXIT.usage);
+  }
+
+  private async retried<T>(request: Request): Promise<T> {
+    for (const delay of RETRY_DELAYS_MS) {
+      try {
+        return await this.send(request);
+      } catch (error) {
+        if (!(error instanceof Failure && error.transient)) throw error;
+        await sleep(delay);
+      }
+    }
+    return this.send(request);
+  }
+
+  private async send<T>(request: Request): Promise<T> {
+    const { url } = this.connection;
+    const { response, body } = await this.exchange(request).catch((error: NodeJS.ErrnoException) => {
+      throw unreachable(url, error);
+    });
+    const [status, value] = [response.statusCode ?? 0, parsed(body)];
+    if (status < 300 && typeof value === 'object') return value as T;
+    if (!value?.error?.code || !value.error.text) throw notDeck(url, response);
+    throw new Failure(value.error as Problem, exitCodeOf(status), status > 500);
+  }
+
+  private async exchange({ method, path, body, key }: Request) {
+    const { url, token, ca } = this.connection;
+    const headers = {
+      authorization: `Bearer ${token}`,
+      ...(body && { 'content-type': 'application/json' }),
+      ...(key && { 'idempotency-key': key }),
+    };
+    const options = { method, headers, ca, agent: false, signal: AbortSignal.timeout(TIMEOUT_MS[method]) };
+    const sent = (url.protocol === 'https:' ? https : http).request(`${url}${path}`, options);
+    sent.end(body && JSON.stringify(body));
+    const [response] = (await once(sent, 'response')) as [IncomingMessage];
+    // From here on, reading the response reports the same error.
+    sent.on('error', () => {});
+    return { response, body: await text(response) };
+  }
+}

@@ -1,0 +1,137 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { RequestSummary, Started } from '@/lib/change-control/schemas';
+import { stateNames } from '@/lib/change-control/state-names';
+import type { Text } from '@/lib/core/text';
+import type { DryRun, Review } from '@/lib/entry/api/routes/operations';
+import type { Run } from '@/lib/entry/api/routes/runs';
+import type { Context } from './context';
+import { EXIT, Failure } from './failure';
+
+const POLL_MS = 1000;
+/** Long enough for Deck to restart, or for its standby to take over. */
+const OUTAGE_MS = 120_000;
+
+/** How far a start got. All but `exitCode` is the JSON result. */
+export interface Outcome {
+  exitCode: number;
+  run?: Run;
+  request?: RequestSummary;
+  review?: Review;
+  dryRun?: DryRun;
+}
+
+const deadlineOf = ({ flags }: Context): number =>
+  performance.now() + Number(flags.timeout ?? Infinity) * 1000;
+
+/** Reads `path` until `isOver` or the deadline, and returns the last value. */
+async function poll<T>(
+  path: string,
+  { api }: Context,
+  deadline: number,
+  isOver: (value: T) => boolean,
+): Promise<T> {
+  for (let answeredAt = -Infinity; ; await sleep(POLL_MS)) {
+    try {
+      const value = await api.get<T>(path);
+      if (isOver(value) || performance.now() >= deadline) return value;
+      answeredAt = performance.now();
+    } catch (error) {
+      const giveUp = performance.now() >= Math.min(deadline, answeredAt + OUTAGE_MS);
+      if (giveUp || !(error instanceof Failure && error.transient)) throw error;
+    }
+  }
+}
+
+const endings: Partial<Record<Run['status'], Text>> = {
+  succeeded: { en: 'succeeded', zh: '已完成' },
+  failed: { en: 'failed', zh: '失败' },
+  cancelled: { en: 'was cancelled', zh: '已取消' },
+  interrupted: { en: 'was interrupted', zh: '被中断' },
+  paused: { en: 'is paused', zh: '已暂停' },
+};
+
+/** Prints each step as it finishes, and then how the run ended. */
+export async function followRun(
+  id: string,
+  context: Context,
+  deadline = deadlineOf(context),
+): Promise<Outcome> {
+  const { out } = context;
+  const printed = new Set<string>();
+  const run = await poll<Run>(
+    `/runs/${encodeURIComponent(id)}`,
+    context,
+    deadline,
+    ({ stages, total, active }) => {
+      for (const { key, status, title, host } of stages.flatMap(({ steps }) => steps)) {
+        if (printed.has(key) || (status !== 'succeeded' && status !== 'skipped')) continue;
+        printed.add(key);
+        out.progress(`[${printed.size}/${total}] ${out.step(title, host)}`);
+      }
+      return !active;
+    },
+  );
+  if (run.error) out.problem(run.error);
+  const { en, zh } = endings[run.status] ?? { en: 'is still in progress', zh: '仍在执行' };
+  out.line({ en: `Run ${id} ${en}.`, zh: `任务 ${id} ${zh}。` });
+  if (run.canResume)
+    out.line({
+      en: `To continue it: deck runs resume ${id} --wait`,
+      zh: `如需继续：deck runs resume ${id} --wait`,
+    });
+  if (run.active || run.status === 'paused') return { run, exitCode: EXIT.unfinished };
+  return { run, exitCode: run.status === 'succeeded' ? EXIT.ok : EXIT.problem };
+}
+
+const isOpen = ({ state }: RequestSummary): boolean => state === 'pending' || state === 'scheduled';
+
+function describe({ id, state, startAt, comment }: RequestSummary): Text {
+  if (state === 'pending')
+    return {
+      en: `Request ${id} is waiting for a second user to approve it.`,
+      zh: `申请 ${id} 正在等待他人审批。`,
+    };
+  if (state === 'scheduled')
+    return { en: `Request ${id} will start at ${startAt}.`, zh: `申请 ${id} 将于 ${startAt} 开始。` };
+  return {
+    en: `Request ${id} will not run (${state}). ${comment}`,
+    zh: `申请 ${id} 不会执行（${stateNames[state].zh}）。${comment}`,
+  };
+}
+
+/** Reports the result of a start. With --wait it waits for approval and for the run. With `follow` it waits for a run that has started. */
+export async function followStart(
+  started: Started,
+  clusterId: string,
+  context: Context,
+  follow = context.flags.wait,
+): Promise<Outcome> {
+  const { out, flags } = context;
+  const deadline = deadlineOf(context);
+  let runId = started.state === 'started' ? started.runId : '';
+  if (started.state === 'waiting') {
+    const path = `/clusters/${clusterId}/requests/${started.requestId}`;
+    let shown = '';
+    const request = await poll<RequestSummary>(path, context, deadline, (now) => {
+      if (flags.wait && isOpen(now) && shown !== now.state) out.progress(describe(now));
+      shown = now.state;
+      return !flags.wait || !isOpen(now);
+    });
+    if (!request.runId) {
+      if (request.error) out.problem(request.error);
+      out.line(describe(request));
+      return { request, exitCode: isOpen(request) ? EXIT.unfinished : EXIT.rejected };
+    }
+    runId = request.runId;
+  }
+  out.progress({ en: `Run ${runId} has started.`, zh: `任务 ${runId} 已开始。` });
+  if (follow) return followRun(runId, context, deadline);
+  out.line(runId);
+  return { run: await context.api.get<Run>(`/runs/${runId}`), exitCode: EXIT.ok };
+}
+
+/** Prints an outcome for --json and returns its exit code. */
+export function finish({ exitCode, ...result }: Outcome, { out }: Context): number {
+  out.result(result);
+  return exitCode;
+}

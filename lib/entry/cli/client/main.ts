@@ -1,0 +1,75 @@
+import { show } from '@/lib/core/config/show';
+import type { Locale } from '@/lib/core/text';
+import { clientFlags, connectionFlags } from '../client-commands';
+import type { Flags } from '../usage';
+import { UsageError } from '../usage-error';
+import { Api } from './api';
+import { apply } from './config-apply';
+import { diff } from './config-diff';
+import { pull } from './config-pull';
+import { connectionOf } from './connection';
+import type { ClientCommand } from './context';
+import { Failure } from './failure';
+import { Output } from './output';
+import { run } from './run';
+import { cancel, pause, resume, wait } from './runs';
+import { status } from './status';
+
+type Name = keyof typeof clientFlags;
+
+const commands: Record<Name, [command: ClientCommand, needs?: string]> = {
+  status: [status],
+  run: [run],
+  'runs wait': [wait, 'the id of a run'],
+  'runs resume': [resume, 'the id of a run'],
+  'runs pause': [pause, 'the id of a run'],
+  'runs cancel': [cancel, 'the id of a run'],
+  'config pull': [pull, 'a directory'],
+  'config diff': [diff, 'a directory'],
+  'config apply': [apply, 'a directory'],
+};
+
+function checkFlags(name: Name, flags: Flags): void {
+  const allowed: string[] = ['json', 'lang', ...connectionFlags, ...clientFlags[name]];
+  for (const [flag, value] of Object.entries(flags)) {
+    if (!allowed.includes(flag)) throw new UsageError(`${name} does not take --${flag} (see --help)`);
+    if (value === '') throw new UsageError(`--${flag} needs a value`);
+  }
+  if (flags.timeout !== undefined && !/^\d{1,8}$/.test(flags.timeout))
+    throw new UsageError('--timeout must be a whole number of seconds');
+  if (!/^[ -~]{1,200}$/.test(flags['idempotency-key'] ?? '-'))
+    throw new UsageError('--idempotency-key must be 1 to 200 ASCII characters');
+}
+
+/** Runs a command against a running Deck and returns its exit code. Throws `UsageError`. */
+export async function runClient(words: string[], flags: Flags, locale: Locale): Promise<number> {
+  const names = Object.keys(commands) as Name[];
+  const name = names.find((each) => each.split(' ').every((word, at) => word === words[at]));
+  if (!name) {
+    const choices = names.flatMap((each) =>
+      each.startsWith(`${words[0]} `) ? each.split(' ').slice(1) : [],
+    );
+    throw new UsageError(`${words[0]} needs one of: ${choices.join(', ')} (see --help)`);
+  }
+  const [argument = '', extra] = words.slice(name.split(' ').length);
+  const [command, needs] = commands[name];
+  if (extra !== undefined) throw new UsageError(`unexpected argument ${show(extra)} (see --help)`);
+  if (needs && argument === '') throw new UsageError(`${name} needs ${needs} (see --help)`);
+  checkFlags(name, flags);
+  const out = new Output(flags.json ?? false, locale);
+  const connection = await connectionOf(flags);
+  const { protocol, hostname } = connection.url;
+  if (protocol === 'http:' && !/^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname))
+    out.progress({
+      en: 'Warning: the token is sent unencrypted. Use https://.',
+      zh: '警告：令牌以明文发送，请改用 https://。',
+    });
+  try {
+    return await command(argument, { api: new Api(connection), out, flags });
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error;
+    out.problem(error.problem);
+    out.result({ error: error.problem });
+    return error.exitCode;
+  }
+}

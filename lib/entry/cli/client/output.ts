@@ -1,0 +1,59 @@
+import { hideSecrets } from '@/lib/core/config/secret-values';
+import { visible } from '@/lib/core/config/show';
+import type { Locale, Text } from '@/lib/core/text';
+import type { Problem } from '@/lib/entry/api/schemas';
+
+/** Output often ends up in a CI log, so secrets are masked for every role. Text from servers cannot control the terminal. */
+const printable = (text: string): string =>
+  `${hideSecrets(text)
+    .split(/\r?\n/)
+    .map((line) => line.split('\t').map(visible).join('\t'))
+    .join('\n')}\n`;
+
+/** Chinese characters take two columns. */
+const widthOf = (text: string): number =>
+  text.length + (text.match(/[\u2e80-\u9fff\uff00-\uff60]/g)?.length ?? 0);
+
+/** Standard output gets the result, and standard error gets progress. With --json, the result is one JSON document. */
+export class Output {
+  constructor(
+    readonly json: boolean,
+    readonly locale: Locale,
+  ) {}
+
+  t(text: Text | string): string {
+    return typeof text === 'string' ? text : text[this.locale];
+  }
+
+  /** Returns a step's title, with its host unless the title names it. */
+  step(title: Text, host: string | undefined): string {
+    const text = this.t(title);
+    return host && !text.includes(host) ? `${text} (${host})` : text;
+  }
+
+  /** Prints human-readable output only. */
+  line(text: Text | string): void {
+    if (!this.json) process.stdout.write(printable(this.t(text)));
+  }
+
+  table(rows: (Text | string)[][]): void {
+    const cells = rows.map((row) => row.map((cell) => this.t(cell)));
+    const widths = (cells[0] ?? []).map((_, at) => Math.max(...cells.map((row) => widthOf(row[at] ?? ''))));
+    const padded = (cell: string, at: number) => cell + ' '.repeat((widths[at] ?? 0) - widthOf(cell));
+    for (const row of cells) this.line(row.map(padded).join('  ').trimEnd());
+  }
+
+  progress(text: Text | string): void {
+    process.stderr.write(printable(this.t(text)));
+  }
+
+  /** Prints machine-readable output only. */
+  result(value: unknown): void {
+    if (this.json) process.stdout.write(`${JSON.stringify(hideSecrets(value), null, 2)}\n`);
+  }
+
+  problem({ code, text, seen, remedy }: Problem): void {
+    const more = [seen, remedy && this.t(remedy)].flatMap((part) => part?.split('\n') ?? []);
+    this.progress([`deck: ${this.t(text)} (${code})`, ...more].join('\n  '));
+  }
+}

@@ -1,0 +1,32 @@
+import type { Started } from '@/lib/change-control/schemas';
+import type { Run } from '@/lib/entry/api/routes/runs';
+import type { ClientCommand } from './context';
+import { EXIT } from './failure';
+import { finish, followRun, followStart } from './follow';
+import { idempotencyKey, startOptions } from './start';
+
+const pathOf = (id: string): string => `/runs/${encodeURIComponent(id)}`;
+
+export const wait: ClientCommand = async (id, context) => finish(await followRun(id, context), context);
+
+export const resume: ClientCommand = async (id, context) => {
+  const { api, flags } = context;
+  const { clusterId } = await api.get<Run>(pathOf(id));
+  const started = await api.post<Started>(`${pathOf(id)}/resume`, startOptions(flags), idempotencyKey(flags));
+  return finish(await followStart(started, clusterId, context), context);
+};
+
+export const pause: ClientCommand = async (id, context) => {
+  const run = await context.api.post<Run>(`${pathOf(id)}/pause`);
+  context.out.line({
+    en: `Run ${id} will pause at the next point where pausing is safe.`,
+    zh: `任务 ${id} 将在下一个安全点暂停。`,
+  });
+  return finish({ run, exitCode: EXIT.ok }, context);
+};
+
+export const cancel: ClientCommand = async (id, context) => {
+  const run = await context.api.post<Run>(`${pathOf(id)}/cancel`);
+  context.out.line({ en: `Run ${id} is being cancelled.`, zh: `正在取消任务 ${id}。` });
+  return finish({ run, exitCode: EXIT.ok }, context);
+};

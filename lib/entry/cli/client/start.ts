@@ -1,0 +1,88 @@
+import { randomUUID } from 'node:crypto';
+import type { Started, StartOptions } from '@/lib/change-control/schemas';
+import { quote } from '@/lib/core/commands/quote';
+import type { Text } from '@/lib/core/text';
+import type { DryRun, Review } from '@/lib/entry/api/routes/operations';
+import { severityWords } from '../report';
+import type { Flags } from '../usage';
+import type { Context } from './context';
+import { diffText } from './diff-text';
+import { EXIT, Failure } from './failure';
+import { followStart, type Outcome } from './follow';
+
+/** Without a key from the user, a random one still makes this process's own retries safe. */
+export const idempotencyKey = (flags: Flags): string => flags['idempotency-key'] ?? randomUUID();
+
+export const startOptions = (flags: Flags): StartOptions => ({
+  note: flags.note,
+  startAt: flags['start-at'],
+  overrideReason: flags['override-freeze'],
+});
+
+function printReview({ title, findings, needsApproval }: Review, { out }: Context): void {
+  out.progress(title);
+  for (const { severity, rule, message, remedy } of findings) {
+    out.progress(`  ${severityWords[out.locale][severity]} ${rule}: ${out.t(message)}`);
+    if (remedy) out.progress(`    ${out.t(remedy)}`);
+  }
+  if (needsApproval)
+    out.progress({ en: '  A second user must approve this run.', zh: '  此任务须经他人审批。' });
+}
+
+/** Returns the flags that the review still requires. */
+function missingFlags({ findings, word }: Review, { accept = [], confirm }: Flags): string[] {
+  const rules = new Set(
+    findings.flatMap((each) => (each.accept && !accept.includes(each.rule) ? [each.rule] : [])),
+  );
+  return [
+    ...[...rules].map((rule) => `--accept ${rule}`),
+    ...(word && word !== confirm ? [`--confirm ${quote(word)}`] : []),
+  ];
+}
+
+const confirmWith = (flags: string[]): Text => ({
+  en: `To accept the check results above, add these options to the command: ${flags.join(' ')}`,
+  zh: `如需接受上述检查结果，请在命令中添加以下选项：${flags.join(' ')}`,
+});
+
+async function preview(path: string, input: object, review: Review, context: Context): Promise<Outcome> {
+  const { api, out, flags } = context;
+  if (review.blocked) return { review, exitCode: EXIT.rejected };
+  const dryRun = await api.post<DryRun>(`${path}/dry-run`, { input });
+  for (const { state, title, host, commands, files, why } of dryRun.steps) {
+    out.line(`[${state}] ${out.step(title, host)}${why ? `: ${out.t(why.text)}` : ''}`);
+    for (const command of commands) out.line(command.replace(/^/gm, '    '));
+    for (const file of files) out.line(`${file.path}\n${diffText(file.lines)}`.replace(/^/gm, '    '));
+  }
+  const missing = missingFlags(review, flags);
+  if (missing.length > 0) out.progress(confirmWith(missing));
+  const refused = dryRun.steps.some(({ state }) => state === 'refused');
+  return { review, dryRun, exitCode: refused ? EXIT.rejected : EXIT.ok };
+}
+
+/** Reviews an operation and starts it with the confirmations in the flags. With --dry-run it starts nothing. */
+export async function startOperation(
+  { clusterId, name, input, follow }: { clusterId: string; name: string; input: object; follow?: true },
+  context: Context,
+): Promise<Outcome> {
+  const { api, flags } = context;
+  const path = `/clusters/${clusterId}/operations/${name}`;
+  const review = await api.post<Review>(`${path}/review`, { input, startAt: flags['start-at'] });
+  printReview(review, context);
+  if (flags['dry-run']) return preview(path, input, review, context);
+  const accepted = review.findings.filter(({ rule }) => flags.accept?.includes(rule)).map(({ key }) => key);
+  const body = { input, consent: { accepted, word: flags.confirm }, ...startOptions(flags) };
+  // Send it even after a failed review: Deck audits the rejection, and replays a start that this key has already
+  // made.
+  const started = await api
+    .post<Started>(`${path}/start`, body, idempotencyKey(flags))
+    .catch((error: unknown) => {
+      const missing = missingFlags(review, flags);
+      if (!(error instanceof Failure) || review.blocked || missing.length === 0) throw error;
+      const isUnconfirmed = review.findings.some(({ rule, accept }) => accept && rule === error.problem.code);
+      throw isUnconfirmed
+        ? new Failure({ ...error.problem, remedy: confirmWith(missing) }, error.exitCode)
+        : error;
+    });
+  return followStart(started, clusterId, context, follow ?? flags.wait);
+}

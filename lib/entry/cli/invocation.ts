@@ -1,0 +1,9 @@
+import type { Locale } from '@/lib/core/text';
+import type { Flags } from './usage';
+
+/** How a command was called. */
+export interface Invocation {
+  argument: string | undefined;
+  flags: Flags;
+  locale: Locale;
+}

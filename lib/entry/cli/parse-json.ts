@@ -1,0 +1,21 @@
+import { hasUndecodable } from '@/lib/core/config/characters';
+import { splitLines } from '@/lib/core/config/lines';
+import { jsonFault } from './json-fault';
+import { UsageError } from './usage-error';
+
+/** Parses a user's JSON file. Throws `UsageError` with the line and the cause. */
+export function parseJson(file: string, decoded: string): unknown {
+  const text = decoded.replace(/^\uFEFF/, '');
+  const damaged = splitLines(text).lines.find((line) => hasUndecodable(line.text));
+  if (damaged)
+    throw new UsageError(
+      `${file}:${damaged.number}: this line has unreadable characters. Either the file is not UTF-8, GBK or UTF-16, or it was damaged when its encoding was converted`,
+    );
+  try {
+    return JSON.parse(text);
+  } catch {
+    const { offset, reason } = jsonFault(text);
+    const line = text.slice(0, offset).split(/\r\n?|\n/).length;
+    throw new UsageError(`${file}:${line}: not JSON: ${reason}`);
+  }
+}

@@ -1,0 +1,51 @@
+import { canBeOwn } from '@/lib/cluster/records/layout';
+import { show, visible } from '@/lib/core/config/show';
+import { DEFAULT_IMAGE, isImage, renderContainers } from '@/lib/core/topology/compose';
+import { readSpec } from '@/lib/core/topology/read-spec';
+import { renderFiles, SpecError } from '@/lib/core/topology/render';
+import type { Options } from './options';
+import { parseJson } from './parse-json';
+import { readDecoded } from './read-files';
+import { UsageError } from './usage-error';
+import { writeFiles } from './write-files';
+
+export async function render(file: string, { out, locale, containers }: Options): Promise<number> {
+  if (out === undefined) throw new UsageError('render needs --out DIR');
+  const json = parseJson(file, (await readDecoded(file)).text);
+  try {
+    const spec = readSpec(json);
+    const files = containers ? renderContainers(spec, containers) : renderFiles(spec);
+    await writeFiles(out, files);
+    process.stdout.write(
+      Object.keys(files)
+        .map((name) => `${name}\n`)
+        .join(''),
+    );
+    return 0;
+  } catch (error) {
+    if (!(error instanceof SpecError)) throw error;
+    const lines = error.problems
+      .slice(0, 50)
+      .map(({ path, text }) => `${show(path)}: ${visible(text[locale])}`);
+    throw new UsageError(lines.join('\n'));
+  }
+}
+
+export function containersOf({
+  runtime,
+  image,
+  dir,
+}: Record<'runtime' | 'image' | 'dir', string | undefined>) {
+  if (runtime === undefined || runtime === 'process') {
+    if (image ?? dir) throw new UsageError('--image and --dir need --runtime compose');
+    return {};
+  }
+  if (runtime !== 'compose') throw new UsageError('--runtime must be process or compose');
+  const containers = { image: image ?? DEFAULT_IMAGE, dir: (dir ?? '/opt/dolphindb').replace(/\/+$/, '') };
+  if (!isImage(containers.image)) throw new UsageError(`not an image: ${show(containers.image)}`);
+  if (!canBeOwn(containers.dir))
+    throw new UsageError(
+      `${show(containers.dir)}: --dir must be an absolute path to a dedicated directory, without special characters`,
+    );
+  return { containers };
+}

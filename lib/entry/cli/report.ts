@@ -1,0 +1,49 @@
+import { show } from '@/lib/core/config/show';
+import type { Finding, Severity } from '@/lib/core/finding';
+import { counted, type Locale, pick } from '@/lib/core/text';
+
+export const severityWords: Record<Locale, Record<Severity, string>> = {
+  en: { error: 'error', warning: 'warning', info: 'info' },
+  zh: { error: '错误', warning: '警告', info: '提示' },
+};
+
+/** Returns findings as a JSON array of `{rule, severity, file, line?, message}` in one language, with `seen` and `remedy` where there are any. */
+export function asJson(findings: readonly Finding[], locale: Locale): string {
+  const rows = findings.map(({ rule, severity, file, line, alias, host, message, seen, remedy }) => ({
+    rule,
+    severity,
+    file: file ?? '',
+    line,
+    message: pick(message, locale),
+    alias,
+    host,
+    seen,
+    remedy: remedy && pick(remedy, locale),
+  }));
+  return `${JSON.stringify(rows, null, 2)}\n`;
+}
+
+/** Returns findings as aligned lines `severity rule file:line message` with a summary as the last line. */
+export function asText(findings: readonly Finding[], locale: Locale): string {
+  const rows = findings.map(({ rule, severity, file = '', line, message }) => ({
+    severity: severityWords[locale][severity],
+    rule,
+    place: show(file) + (line === undefined ? '' : `:${line}`),
+    message: pick(message, locale),
+  }));
+  const width = (key: 'severity' | 'rule' | 'place') =>
+    rows.reduce((most, row) => Math.max(most, row[key].length), 0);
+  const [severity, rule, location] = [width('severity'), width('rule'), Math.min(width('place'), 60)];
+  const lines = rows.map(
+    (row) =>
+      `${row.severity.padEnd(severity)}  ${row.rule.padEnd(rule)}  ${row.place.padEnd(location)}  ${row.message}`,
+  );
+  return [...lines, summary(findings, locale), ''].join('\n');
+}
+
+function summary(findings: readonly Finding[], locale: Locale): string {
+  const count = (severity: Severity) => findings.filter((finding) => finding.severity === severity).length;
+  const [errors, warnings, infos] = [count('error'), count('warning'), count('info')];
+  if (locale === 'zh') return `${errors} 个错误，${warnings} 个警告，${infos} 条提示`;
+  return `${counted(errors, 'error')}, ${counted(warnings, 'warning')}, ${infos} info`;
+}

@@ -1,0 +1,28 @@
+import { show } from '@/lib/core/config/show';
+import { resetTwoFactor } from '@/lib/identity/sign-in/two-factor/remove';
+import { db } from '@/lib/platform/db/client';
+import { lockDirectory } from '@/prisma/engine/lock.mjs';
+import { migrate } from '@/scripts/server-start.mjs';
+import { existingDataDirectory, keepOwner } from './data-directory';
+import { appDir } from './installation';
+import type { Invocation } from './invocation';
+import { UsageError } from './usage-error';
+
+/** Removes a user's second factor, for when no administrator can sign in. */
+export async function resetSecondFactor({ argument: name, flags, locale }: Invocation): Promise<number> {
+  if (name === undefined) throw new UsageError('usage: deck reset-two-factor USER');
+  const dataDir = existingDataDirectory(flags);
+  keepOwner(dataDir);
+  process.env.DECK_DATA = dataDir;
+  if (!migrate(appDir, process.env)) return 1;
+  lockDirectory(dataDir);
+  const user = await db().user.findUnique({ where: { username: name.toLowerCase() } });
+  if (!user) throw new UsageError(`There is no user ${show(name)}.`);
+  await resetTwoFactor(user.id, { userName: 'reset-two-factor (command line)' });
+  const done = {
+    en: `Two-factor sign-in has been reset for ${name}. If two-factor sign-in is required, the user must set it up again at their next sign-in.`,
+    zh: `已重置 ${name} 的双重认证。如果已强制要求双重认证，该用户下次登录时需重新设置。`,
+  };
+  console.log(done[locale]);
+  return 0;
+}

@@ -1,0 +1,55 @@
+import { accessSync, constants, existsSync } from 'node:fs';
+import path from 'node:path';
+import { restoreBackup } from '@/lib/continuity/restore/restore-backup';
+import { heldNotes } from '@/lib/continuity/restore/words';
+import { AppError } from '@/lib/core/errors';
+import type { Text } from '@/lib/core/text';
+import { isSharedDatabase } from '@/lib/platform/db/postgresql/lease-store';
+import { openDirectory } from '@/prisma/engine/examine.mjs';
+import { lockDirectory } from '@/prisma/engine/lock.mjs';
+import { dataDirectory, keepOwner } from './data-directory';
+import { appDir } from './installation';
+import type { Invocation } from './invocation';
+import { UsageError } from './usage-error';
+
+const migrated: Text = {
+  en: 'The database was migrated to this version of Deck, because the backup’s version cannot store everything that was carried over. To go back to the older version, restore into an empty directory.',
+  zh: '备份所属的版本无法保存全部沿用的内容，因此数据库已迁移到当前版本。如需回退到旧版本，请恢复到空目录。',
+};
+
+/** Restores a backup of Deck. It replaces a database only with `--force`, and keeps the old one. */
+export async function restore({ argument, flags, locale }: Invocation): Promise<number> {
+  if (argument === undefined) throw new UsageError('restore needs a backup file (see --help)');
+  accessSync(argument, constants.R_OK);
+  const dataDir = dataDirectory(flags);
+  const database = path.join(dataDir, 'deck.db');
+  keepOwner(dataDir);
+  openDirectory(dataDir, database);
+  lockDirectory(dataDir);
+  if (!isSharedDatabase() && existsSync(database) && !flags.force)
+    throw new AppError('DECK-RESTORE-EXISTS', {
+      en: `${dataDir} already has a database. Add --force to replace the database. Deck then moves the old database to a subfolder of that directory.`,
+      zh: `${dataDir} 中已有数据库。如需替换请加 --force，原数据库会保留在该目录的子目录中。`,
+    });
+  const { createdAt, replaced, missingPackages, held, isMigrated } = await restoreBackup(argument, dataDir, {
+    root: appDir,
+    force: flags.force,
+  });
+  const target = isSharedDatabase() ? 'PostgreSQL' : dataDir;
+  const notes = [
+    {
+      en: `Restored the backup taken at ${createdAt} into ${target}.`,
+      zh: `已将 ${createdAt} 的备份恢复到 ${target}。`,
+    },
+    ...(replaced ? [{ en: `The previous data is in ${replaced}.`, zh: `原有数据保存在 ${replaced}。` }] : []),
+    ...missingPackages.map((name) => ({
+      en: `The package ${name} is not in the backup. Upload it again on the Packages page.`,
+      zh: `备份中不含安装包 ${name}，请在“安装包”页重新上传。`,
+    })),
+    ...(isMigrated ? [migrated] : []),
+    ...heldNotes(held),
+    { en: 'Start Deck and sign in again.', zh: '请启动 Deck 并重新登录。' },
+  ];
+  for (const note of notes) console.log(note[locale]);
+  return 0;
+}

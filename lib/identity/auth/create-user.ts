@@ -1,0 +1,83 @@
+import 'server-only';
+import { randomUUID } from 'node:crypto';
+import { asRole } from '@/lib/core/access';
+import { AppError } from '@/lib/core/errors';
+import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
+import { db, type Tx } from '@/lib/platform/db/client';
+import { auth } from './auth';
+import { storeAccess } from './grants';
+import { CreateUserInput } from './schemas';
+
+async function insertUser(tx: Tx, input: CreateUserInput, passwordHash: string): Promise<string> {
+  const id = randomUUID();
+  const username = input.username.toLowerCase();
+  await tx.user.create({
+    data: {
+      id,
+      name: input.username,
+      username,
+      displayUsername: input.username,
+      email: `${username}@deck.invalid`,
+      role: input.role,
+    },
+  });
+  await tx.account.create({
+    data: { id: randomUUID(), userId: id, accountId: id, providerId: 'credential', password: passwordHash },
+  });
+  return id;
+}
+
+async function hashPassword(password: string): Promise<string> {
+  const context = await auth().$context;
+  return context.password.hash(password);
+}
+
+const nameTaken = (name: string) =>
+  new AppError('USER-NAME-TAKEN', {
+    en: `A user named ${name} already exists.`,
+    zh: `用户 ${name} 已存在。`,
+  });
+
+/** Adds a user with a password; throws USER-NAME-TAKEN. */
+export async function createUser(raw: CreateUserInput, actor: Actor): Promise<string> {
+  const input = CreateUserInput.parse(raw);
+  const hash = await hashPassword(input.password);
+  if (await db().user.findUnique({ where: { username: input.username.toLowerCase() } }))
+    throw nameTaken(input.username);
+  return db().$transaction(async (tx) => {
+    const id = await insertUser(tx, input, hash);
+    await writeAudit(tx, actor, {
+      action: 'user.create',
+      ...about('user', id, input.username),
+      details: { role: input.role },
+    });
+    if (input.clusters)
+      await storeAccess(tx, id, { deck: asRole(input.role), clusters: input.clusters }, actor);
+    return id;
+  });
+}
+
+/** Returns whether there are no users yet, in which case the next visitor creates the first administrator. */
+export async function needsFirstUser(): Promise<boolean> {
+  return (await db().user.count()) === 0;
+}
+
+/** Adds the first administrator. Throws SETUP-DONE if someone else has already done so. */
+export async function createFirstAdministrator(raw: Omit<CreateUserInput, 'role'>): Promise<void> {
+  const input = CreateUserInput.parse({ ...raw, role: 'administrator' });
+  const hash = await hashPassword(input.password);
+  await db().$transaction(async (tx) => {
+    if ((await tx.user.count()) > 0) {
+      throw new AppError('SETUP-DONE', {
+        en: 'The first administrator already exists. Sign in.',
+        zh: '首个管理员已创建，请登录。',
+      });
+    }
+    const id = await insertUser(tx, input, hash);
+    await writeAudit(
+      tx,
+      { userName: input.username, userId: id },
+      { action: 'user.create-first', objectType: 'user', objectId: id, objectName: input.username },
+    );
+  });
+}

@@ -1,0 +1,81 @@
+import 'server-only';
+import { headers } from 'next/headers';
+import { notFound, redirect } from 'next/navigation';
+import { cache } from 'react';
+import { type Access, highestRole, roleOn } from '@/lib/core/access';
+import { AppError } from '@/lib/core/errors';
+import { hasRole, type RoleName } from '@/lib/core/roles';
+import type { Actor } from '@/lib/platform/audit/write';
+import { hasDiskSpace } from '@/lib/platform/db/disk-space';
+import { auth } from './auth';
+import { accessOf } from './grants';
+import { requireAnywhere } from './scope';
+
+export interface SessionUser {
+  id: string;
+  /** Others may be signed in with the same account. */
+  sessionId: string;
+  name: string;
+  /** The role on the cluster that the request is about. Otherwise the Deck-wide role, or viewer if there is none. */
+  role: RoleName;
+  access: Access;
+}
+
+/** Returns the signed-in user, or undefined for a guest, an expired session or a disabled account. */
+export const currentUser = cache(async (): Promise<SessionUser | undefined> => {
+  const full = !hasDiskSpace();
+  const session = await auth()
+    .api.getSession({ headers: await headers(), query: { disableRefresh: full } })
+    .catch((error) => {
+      // An expired session cannot be deleted while the disk is full.
+      if (full) return null;
+      throw error;
+    });
+  const access = session && (await accessOf(session.user.id));
+  if (!session || !access) return undefined;
+  const { id, username, name } = session.user;
+  return { id, sessionId: session.session.id, name: username ?? name, role: access.deck ?? 'viewer', access };
+});
+
+/** Returns the signed-in user. Throws AUTH-REQUIRED for guests, and AUTH-FORBIDDEN if they have the role on no cluster. */
+export async function requireUser(needed: RoleName): Promise<SessionUser> {
+  const user = await currentUser();
+  if (!user) {
+    throw new AppError('AUTH-REQUIRED', { en: 'Sign in to continue.', zh: '请先登录。' });
+  }
+  requireAnywhere(user.access, needed);
+  return user;
+}
+
+/** Returns the client's address: the connection's, or the last one appended by a configured proxy (scripts/server-preload.mjs). */
+export async function requestAddress(): Promise<string | undefined> {
+  const forwarded = (await headers()).get('x-forwarded-for');
+  return forwarded?.split(',').at(-1)?.trim() || undefined;
+}
+
+/** Returns the actor for the current request's audit rows. */
+export async function actorOf(user: SessionUser): Promise<Actor> {
+  const address = await requestAddress();
+  const { id, name, role, access } = user;
+  return { userId: id, userName: name, role, access, ...(address ? { address } : {}) };
+}
+
+type PageScope = 'any' | { clusterId: string | null } | Promise<{ clusterId: string }>;
+
+/**
+ * Returns the signed-in user of a page, with their role on the cluster in `scope` (pass the page's `params`).
+ * Without a scope the role must be Deck-wide. With `any`, the page must filter what it shows by `user.access`.
+ * Sends guests to the sign-in page and lower roles to a page that says so. A hidden cluster is "not found".
+ */
+export async function pageUser(needed: RoleName, scope?: PageScope): Promise<SessionUser> {
+  const user = await currentUser();
+  if (!user) redirect('/sign-in');
+  if (scope === 'any') {
+    if (!hasRole(highestRole(user.access), needed)) redirect(`/forbidden?needs=${needed}`);
+    return user;
+  }
+  const role = roleOn(user.access, (await scope)?.clusterId);
+  if (!role && scope) notFound();
+  if (!role || !hasRole(role, needed)) redirect(`/forbidden?needs=${needed}${scope ? '' : '&on=deck'}`);
+  return { ...user, role };
+}

@@ -1,0 +1,138 @@
+import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import { signIn } from '@/lib/identity/sign-in/sign-in';
+import { db } from '@/lib/platform/db/client';
+import { withDatabase } from '@/lib/testing/runs/with-database';
+import { auth } from './auth';
+import { changeOwnPassword } from './change-own-password';
+import { createFirstAdministrator, createUser } from './create-user';
+import { currentUser } from './session';
+import { deleteUser, updateUser } from './update-user';
+
+const hashing = vi.hoisted(() => ({ now: 0, most: 0, verified: 0 }));
+vi.mock('better-auth/crypto', async (original) => {
+  // Real hashing would make this the slowest test, and only the timing of the calls matters here.
+  const hashed = async (password: string) => {
+    hashing.most = Math.max(hashing.most, ++hashing.now);
+    await new Promise(setImmediate);
+    hashing.now--;
+    return `hash of ${password}`;
+  };
+  return {
+    ...(await original<typeof import('better-auth/crypto')>()),
+    hashPassword: hashed,
+    verifyPassword: async ({ hash, password }: { hash: string; password: string }) => {
+      hashing.verified++;
+      return (await hashed(password)) === hash;
+    },
+  };
+});
+const request = vi.hoisted(() => ({ headers: new Headers() }));
+vi.mock('next/headers', () => ({ headers: async () => request.headers }));
+
+const password = 'a-good-password';
+const admin = { userName: 'deck-admin' };
+
+withDatabase();
+beforeAll(async () => {
+  await createFirstAdministrator({ username: 'Deck-Admin', password });
+  await createUser({ username: 'otto', password, role: 'operator' }, admin);
+});
+beforeEach(() => {
+  request.headers = new Headers({ 'x-forwarded-for': '10.1.1.1' });
+  Object.assign(hashing, { now: 0, most: 0, verified: 0 });
+});
+afterEach(async () => {
+  await db().signInThrottle.deleteMany();
+});
+
+const code = (username: string, given = password) =>
+  signIn({ username, password: given }).then(
+    () => 'in',
+    (error) => error.code as string,
+  );
+
+test('created users can sign in, and the username is case-insensitive', async () => {
+  for (const name of ['Deck-Admin', 'deck-admin', 'otto']) expect(await code(name)).toBe('in');
+});
+
+test('an unknown username and a wrong password return the same error, and both are audited', async () => {
+  const told = (username: string) =>
+    signIn({ username, password: 'a-wrong-one' }).catch(({ code, text }) => ({ code, text }));
+  expect(await told('otto')).toEqual(await told('nobody'));
+  const noted = await db().auditEntry.findMany({ where: { outcome: 'refused' } });
+  expect(noted.map(({ userName, action }) => `${userName} ${action}`).sort()).toEqual([
+    'nobody session.sign-in',
+    'otto session.sign-in',
+  ]);
+});
+
+/** Signs in, so that the following requests use this account's session. */
+async function begin(username: string): Promise<void> {
+  const { headers } = await auth().api.signInUsername({ body: { username, password }, returnHeaders: true });
+  const cookie = headers.getSetCookie().map((each) => each.split(';')[0]);
+  request.headers = new Headers({ cookie: cookie.join('; ') });
+}
+
+test('a session is no longer valid after it expires', async () => {
+  await begin('otto');
+  expect(await currentUser()).toMatchObject({ name: 'otto' });
+  await db().session.updateMany({ data: { expiresAt: new Date(Date.now() - 1) } });
+  expect(await currentUser()).toBeUndefined();
+});
+
+test('the last administrator cannot be demoted, disabled or deleted', async () => {
+  const { id } = await db().user.findFirstOrThrow({ where: { role: 'administrator' } });
+  for (const change of [{ role: 'viewer' as const }, { disabled: true }])
+    await expect(updateUser({ id, ...change }, admin)).rejects.toMatchObject({ code: 'USER-LAST-ADMIN' });
+  await expect(deleteUser(id, admin)).rejects.toMatchObject({ code: 'USER-LAST-ADMIN' });
+});
+
+test('a deleted user is signed out and cannot sign in again, and users cannot delete their own account', async () => {
+  const id = await createUser({ username: 'gone', password, role: 'viewer' }, admin);
+  await begin('gone');
+  await expect(deleteUser(id, { ...admin, userId: id })).rejects.toMatchObject({ code: 'USER-SELF' });
+  expect(await currentUser()).toBeDefined();
+  await deleteUser(id, admin);
+  expect(await currentUser()).toBeUndefined();
+  expect(await code('gone')).toBe('SIGN-IN-REFUSED');
+});
+
+test('changing your own password requires the current one and ends all your sessions', async () => {
+  const id = await createUser({ username: 'vera', password, role: 'viewer' }, admin);
+  const sessions = () => db().session.count({ where: { userId: id } });
+  await begin('vera');
+  await begin('vera');
+  expect(await sessions()).toBe(2);
+  const change = (current: string) => changeOwnPassword(id, { current, next: 'another-good-one' }, admin);
+  await expect(change('not-the-present-one')).rejects.toMatchObject({ code: 'PASSWORD-WRONG' });
+  expect(await currentUser()).toBeDefined();
+  await change(password);
+  expect(await currentUser()).toBeUndefined();
+  expect(await sessions()).toBe(0);
+  expect([await code('vera'), await code('vera', 'another-good-one')]).toEqual(['SIGN-IN-REFUSED', 'in']);
+});
+
+test('checks only five of thirty concurrent sign-ins from one address, one at a time', async () => {
+  const guesses = Array.from({ length: 28 }, (_, at) => `guess-${at}`);
+  const told = await Promise.all(['otto', 'deck-admin', ...guesses].map((name) => code(name, 'a-wrong-one')));
+  expect(told.filter((each) => each === 'SIGN-IN-REFUSED')).toHaveLength(5);
+  expect(told.filter((each) => each === 'SIGN-IN-WAIT')).toHaveLength(25);
+  expect(hashing.most).toBe(1);
+});
+
+test('a password reset by an administrator lifts the lockout after failed sign-ins', async () => {
+  for (let n = 0; n < 5; n++) await code('otto', 'wrong-password');
+  request.headers = new Headers({ 'x-forwarded-for': '10.1.1.2' });
+  expect(await code('otto')).toBe('SIGN-IN-WAIT');
+  const { id } = await db().user.findUniqueOrThrow({ where: { username: 'otto' } });
+  await updateUser({ id, password }, admin);
+  expect(await code('otto')).toBe('in');
+});
+
+test('signing in to a disabled account is rejected but still verifies the password hash', async () => {
+  const { id } = await db().user.findUniqueOrThrow({ where: { username: 'otto' } });
+  await updateUser({ id, disabled: true }, admin);
+  expect(await code('otto')).toBe('SIGN-IN-REFUSED');
+  expect(hashing.verified).toBe(1);
+  expect(await db().session.count({ where: { userId: id } })).toBe(0);
+});

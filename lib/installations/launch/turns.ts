@@ -1,7 +1,0 @@
-import type { NodeArgs } from '@/lib/clusters/node';
-import { turns } from '@/lib/keyed-mutex';
-import { singleton } from '@/lib/singleton';
-
-/** Serializes the stops and starts on one host. Its installations may share a unit, and each must see the previous one's changes to it. */
-export const oneAtATime = <T>({ hostId }: Pick<NodeArgs, 'hostId'>, work: () => Promise<T>): Promise<T> =>
-  singleton('launch-turns', turns)(hostId, work);

@@ -1,0 +1,135 @@
+import 'server-only';
+import { AppError } from '@/lib/core/errors';
+import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
+import { db, type Tx } from '@/lib/platform/db/client';
+import { locationOf, requireAddress } from './address-range';
+import { chooseCredential } from './allowed-addresses';
+import { requireNoBackupCopies } from './backup-uses';
+import { parseHostList } from './host-list';
+import { forNodes, isThroughSsh } from './node-address';
+import { changedRoute, requireAdministrator } from './route';
+import { AddHostsInput, type UpdateHostInput } from './schemas';
+
+/**
+ * Adds one or more hosts (ranges allowed) to the inventory, all or none, and returns their ids. Throws HOST-EXISTS,
+ * HOST-ADDRESS, HOST-WAY, and like `chooseCredential`.
+ */
+export async function addHosts(raw: AddHostsInput, actor: Actor): Promise<string[]> {
+  const input = AddHostsInput.parse(raw);
+  const hosts = parseHostList(input.addresses, input.port);
+  return db().$transaction(async (tx) => {
+    const wanted = new Set(hosts.map((host) => locationOf(host).toLowerCase()));
+    const known = await tx.host.findMany({ select: { address: true, port: true } });
+    const there = known.map(locationOf).filter((location) => wanted.has(location.toLowerCase()));
+    if (there.length > 0) {
+      const names = there.join(', ');
+      throw new AppError('HOST-EXISTS', {
+        en: `Already on the Hosts page: ${names}.`,
+        zh: `已在主机列表中：${names}。`,
+      });
+    }
+    const { credentialId, way } = input;
+    const changed = await changedRoute(tx, way, actor);
+    const credential = await chooseCredential(tx, credentialId, hosts, actor);
+    const ids: string[] = [];
+    for (const { address, port } of hosts) {
+      const name = locationOf({ address, port });
+      const host = await tx.host.create({
+        data: { name, address, port, credentialId, ...way },
+      });
+      await writeAudit(tx, actor, {
+        action: 'host.create',
+        ...about('host', host.id, host.name),
+        details: { credential, ...changed },
+      });
+      ids.push(host.id);
+    }
+    return ids;
+  });
+}
+
+/** Removes a host from the inventory; throws HOST-IN-USE while a cluster has it, others are reached through it, or it receives backups. */
+export async function deleteHost(id: string, actor: Actor): Promise<void> {
+  await db().$transaction(async (tx) => {
+    const host = await tx.host.findUniqueOrThrow({
+      where: { id },
+      include: { behind: true, clusters: { include: { cluster: true } } },
+    });
+    if (host.clusters.length > 0) {
+      const names = host.clusters.map((c) => c.cluster.name).join(', ');
+      throw new AppError('HOST-IN-USE', {
+        en: `${host.name} belongs to ${names}.`,
+        zh: `${host.name} 属于集群 ${names}。`,
+      });
+    }
+    if (host.behind.length > 0) {
+      const names = host.behind.map(({ name }) => name).join(', ');
+      throw new AppError('HOST-IN-USE', {
+        en: `${host.name} is the jump host for ${names}.`,
+        zh: `${host.name} 是 ${names} 的跳板机。`,
+        remedy: {
+          en: 'First edit the hosts that use this jump host, and choose another jump host (or none) under “Connect through”.',
+          zh: '请先编辑使用该跳板机的主机，在“跳板机”中改选其他主机，或不使用跳板机。',
+        },
+      });
+    }
+    await requireNoBackupCopies(tx, host);
+    await tx.host.delete({ where: { id } });
+    await writeAudit(tx, actor, { action: 'host.delete', ...about('host', id, host.name) });
+  });
+}
+
+/** Parses a single address. Returns undefined if it is empty or equals the SSH address. Throws HOST-ADDRESS. */
+function nodeAddressOf(text: string, ssh: string): string | undefined {
+  const address = text.trim() === '' ? undefined : requireAddress(text.trim());
+  return address === ssh ? undefined : address;
+}
+
+/** Clusters identify the host by this address, so it must be unique and cannot change while a cluster uses the host. */
+async function requireNodeAddress(tx: Tx, id: string, address: string): Promise<void> {
+  const uses = await tx.clusterHost.findMany({ where: { hostId: id }, select: { cluster: true } });
+  if (uses.length > 0) {
+    const names = uses.map(({ cluster }) => cluster.name).join(', ');
+    throw new AppError('HOST-IN-USE', {
+      en: `You cannot change this host’s “Address for nodes”, because the address is in the configuration of these clusters: ${names}.`,
+      zh: `节点地址无法修改：集群 ${names} 的配置正在使用它。`,
+    });
+  }
+  const others = await tx.host.findMany({ where: { id: { not: id } } });
+  const other = others.find((host) => forNodes(host).address === address);
+  if (!other) return;
+  throw new AppError('HOST-EXISTS', {
+    en: `${other.name} already has the address ${address}.`,
+    zh: `${other.name} 已使用地址 ${address}。`,
+  });
+}
+
+/**
+ * Changes a host's name, credential, route or node address (empty means the SSH address). Throws HOST-ADDRESS,
+ * HOST-IN-USE, HOST-EXISTS, HOST-WAY, and like `chooseCredential` if the credential changes.
+ */
+export async function updateHost(input: UpdateHostInput, actor: Actor): Promise<void> {
+  await db().$transaction(async (tx) => {
+    const { id, name, credentialId } = input;
+    const host = await tx.host.findUniqueOrThrow({ where: { id } });
+    const isSame = host.credentialId === credentialId;
+    const credential = isSame ? undefined : await chooseCredential(tx, credentialId, [host], actor);
+    const nodeAddress =
+      input.nodeAddress === undefined
+        ? host.nodeAddress
+        : (nodeAddressOf(input.nodeAddress, host.address) ?? null);
+    const moved = nodeAddress !== host.nodeAddress;
+    if (moved) await requireNodeAddress(tx, id, nodeAddress ?? host.address);
+    const isRouted = host.nodePorts !== 'direct' || isThroughSsh({ ...host, nodeAddress });
+    if (moved && isRouted) requireAdministrator(actor);
+    const way = input.way && (await changedRoute(tx, input.way, actor, host));
+    await tx.host.update({ where: { id }, data: { name, credentialId, nodeAddress, ...input.way } });
+    await writeAudit(tx, actor, {
+      action: 'host.update',
+      ...about('host', id, name),
+      ...((credential || moved || way) && {
+        details: { ...(credential && { credential }), ...(moved && { nodeAddress }), ...way },
+      }),
+    });
+  });
+}

@@ -1,0 +1,25 @@
+import 'server-only';
+import { AppError } from '@/lib/core/errors';
+import type { Tx } from '@/lib/platform/db/client';
+
+const SCHEDULE = 'backups:';
+
+/** Throws HOST-IN-USE if a host receives copies of backups. Removing it would end them without change control. */
+export async function requireNoBackupCopies(tx: Tx, host: { id: string; name: string }): Promise<void> {
+  const schedules = await tx.setting.findMany({ where: { key: { startsWith: SCHEDULE } } });
+  const ids = schedules
+    .filter(({ value }) => (value as { copyTo?: { hostId: string } }).copyTo?.hostId === host.id)
+    .map(({ key }) => key.slice(SCHEDULE.length));
+  const clusters = await tx.cluster.count({ where: { id: { in: ids } } });
+  const targets = await tx.offsiteTarget.findMany({ select: { location: true } });
+  if (clusters === 0 && !targets.some(({ location }) => (location as { hostId?: string }).hostId === host.id))
+    return;
+  throw new AppError('HOST-IN-USE', {
+    en: `${host.name} receives copies of backups.`,
+    zh: `${host.name} 用于存放备份的副本。`,
+    remedy: {
+      en: 'First choose another host in the clusters’ schedules of metadata backups, and remove the off-site targets on this host.',
+      zh: '请先在各集群的元数据备份计划中改选其他主机，并删除位于该主机上的异地存储目标。',
+    },
+  });
+}

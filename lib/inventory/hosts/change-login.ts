@@ -1,0 +1,67 @@
+import 'server-only';
+import { AppError } from '@/lib/core/errors';
+import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
+import { updateHost } from './add-hosts';
+import { mayAllowAddress } from './allowed-addresses';
+import { CredentialInput } from './credential-schemas';
+import { createCredential, freeName } from './credentials';
+import { secretsOf } from './target';
+
+/** Returns the hosts. Throws HOST-IN-USE if one is in a deployed cluster, whose files belong to the current user. */
+async function freeHosts(hostIds: string[]) {
+  const hosts = await db().host.findMany({
+    where: { id: { in: hostIds } },
+    include: { clusters: { where: { cluster: { deployedAt: { not: null } } }, select: { cluster: true } } },
+  });
+  const used = hosts.find(({ clusters }) => clusters.length > 0);
+  if (!used) return hosts;
+  const names = used.clusters.map(({ cluster }) => cluster.name).join(', ');
+  throw new AppError('HOST-IN-USE', {
+    en: `You cannot change the SSH user for host ${used.name}. Deck needs the existing SSH user to manage these clusters on the host: ${names}.`,
+    zh: `无法更改主机 ${used.name} 的 SSH 用户：Deck 需要用现有用户管理该主机上的集群 ${names}。`,
+    remedy: {
+      en: 'Deck uses only one SSH user on each host. Run all clusters on this host as the same user.',
+      zh: 'Deck 在每台主机上只使用一个 SSH 用户，请以同一用户运行该主机上的所有集群。',
+    },
+  });
+}
+
+/** Assigns a credential to hosts. Throws HOST-IN-USE, and as `updateHost`. */
+export async function assignCredential(hostIds: string[], credentialId: string, actor: Actor): Promise<void> {
+  for (const { id, name } of await freeHosts(hostIds)) await updateHost({ id, name, credentialId }, actor);
+}
+
+/**
+ * Makes Deck work as `user` on these hosts, with the logins that they have. A credential that other hosts share is copied, so those stay as they are.
+ * Throws HOST-IN-USE, and CREDENTIAL-PRIVATE unless the actor is an administrator or owns the credential.
+ */
+export async function workAs(hostIds: string[], user: string, actor: Actor): Promise<void> {
+  for (const id of new Set((await freeHosts(hostIds)).map(({ credentialId }) => credentialId))) {
+    const credential = await db().credential.findUniqueOrThrow({ where: { id }, include: { hosts: true } });
+    const { name, username, kind, sudo, hosts } = credential;
+    if (!mayAllowAddress(credential, actor)) {
+      throw new AppError('CREDENTIAL-PRIVATE', {
+        en: `Only an administrator can change the credential ${name}.`,
+        zh: `只有管理员可以修改凭据 ${name}。`,
+        remedy: {
+          en: 'Ask an administrator to change the credential, or choose “Change login” to enter your own SSH credential for this host.',
+          zh: '请联系管理员，或通过“更换登录凭据”录入您自己的凭据。',
+        },
+      });
+    }
+    const login = { name, username, kind, sudo, workAs: user === username ? undefined : user };
+    const input = CredentialInput.parse({ ...login, ...secretsOf(credential) });
+    const changed = hosts.map((host) => host.id).filter((hostId) => hostIds.includes(hostId));
+    if (changed.length < hosts.length) {
+      const copy = { ...input, name: await freeName(`${name.slice(0, 20)} (${user})`) };
+      await assignCredential(changed, await createCredential(copy, actor), actor);
+      continue;
+    }
+    await db().$transaction(async (tx) => {
+      await tx.credential.update({ where: { id }, data: { workAs: input.workAs ?? null } });
+      const details = { workAs: user };
+      await writeAudit(tx, actor, { action: 'credential.update', ...about('credential', id, name), details });
+    });
+  }
+}

@@ -1,0 +1,150 @@
+import 'server-only';
+import { closeAfter } from '@/lib/core/async/closing';
+import { changeLock, outcomeAfter } from '@/lib/core/change-lock';
+import { toAppError } from '@/lib/core/errors';
+import type { Finding } from '@/lib/core/finding';
+import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
+import { Prisma } from '@/lib/platform/db/generated/client';
+import { connectHost } from '@/lib/protocols/ssh/connect';
+import type { HostConnection } from '@/lib/protocols/ssh/types';
+import { updateHost } from './add-hosts';
+import { checkNodePorts, FIRST_PORT, THROUGH_SSH } from './check-node-ports';
+import { forNodes, isThroughSsh } from './node-address';
+import { engineCommand, engineFindings, parseEngine } from './probe/engine';
+import type { HostFacts } from './probe/facts-schema';
+import { applyFix } from './probe/fix';
+import { gatherFacts } from './probe/gather';
+import { type PlannedUse, preChecks } from './probe/pre-checks';
+import { targetFor } from './target';
+
+const connectMs = 15_000;
+const atOnce = 10;
+
+/** Connects to an inventory host, runs `work`, and always closes the connection. */
+export async function withHost<T>(hostId: string, work: (conn: HostConnection) => Promise<T>): Promise<T> {
+  return closeAfter(await connectHost(await targetFor(hostId), { timeoutMs: connectMs }), work);
+}
+
+const json = (value: unknown) => JSON.parse(JSON.stringify(value));
+
+async function storeFailure(hostId: string, error: unknown): Promise<void> {
+  const { code, text, detail } = toAppError(error);
+  const lastError = { code, text, seen: detail.seen || undefined, remedy: detail.remedy };
+  await db().host.update({ where: { id: hostId }, data: { lastError: json(lastError) } });
+}
+
+async function checkEngine(conn: HostConnection): Promise<Finding[]> {
+  const { stdout } = await conn.exec(engineCommand, {
+    timeoutMs: connectMs,
+    label: 'check the container engine',
+  });
+  return engineFindings(parseEngine(stdout));
+}
+
+/** Logs in and returns a host's facts and findings. Throws SSH errors. */
+export async function inspectHost(
+  hostId: string,
+  planned?: PlannedUse,
+): Promise<{ facts: HostFacts; findings: Finding[] }> {
+  const { clusters, ...host } = await db().host.findUniqueOrThrow({
+    where: { id: hostId },
+    include: { clusters: true },
+  });
+  const target = await targetFor(hostId);
+  return withHost(hostId, async (conn) => {
+    const facts = await gatherFacts(conn, { directories: planned?.installDir ? [planned.installDir] : [] });
+    const free = planned?.ports?.[0] ?? (clusters.length === 0 ? FIRST_PORT : undefined);
+    const throughSsh = isThroughSsh(host);
+    const { address } = host.nodePorts === 'ssh-address' && !throughSsh ? host : forNodes(host);
+    const reached = { address, throughSsh, free };
+    const engine = planned?.containers ? await checkEngine(conn) : [];
+    return {
+      facts,
+      findings: [
+        ...engine,
+        ...(await checkNodePorts(conn, target, reached, facts)),
+        ...preChecks(facts, planned),
+      ],
+    };
+  });
+}
+
+/**
+ * Logs in, gathers facts, runs the pre-checks and stores both. A failure is stored with the host instead of thrown.
+ * Returns whether it succeeded.
+ */
+export async function checkHost(hostId: string, planned?: PlannedUse): Promise<boolean> {
+  try {
+    const { facts, findings } = await inspectHost(hostId, planned);
+    const data = {
+      facts: json(facts),
+      findings: json(findings),
+      factsAt: new Date(),
+      lastError: Prisma.DbNull,
+    };
+    await db().host.update({ where: { id: hostId }, data });
+    return true;
+  } catch (error) {
+    await storeFailure(hostId, error);
+    return false;
+  }
+}
+
+/** Checks many hosts, several at a time. Returns how many were reachable. */
+export async function checkHosts(
+  hostIds: string[],
+  planned?: PlannedUse,
+): Promise<{ reached: number; failed: number }> {
+  const queue = [...hostIds];
+  const results: boolean[] = [];
+  const worker = async () => {
+    for (let id = queue.shift(); id; id = queue.shift()) results.push(await checkHost(id, planned));
+  };
+  await Promise.all(Array.from({ length: Math.min(atOnce, hostIds.length) }, worker));
+  const reached = results.filter(Boolean).length;
+  return { reached, failed: results.length - reached };
+}
+
+/** Applies a safe fix on a host, then checks the host again. Throws if the fix fails. */
+export async function fixHost(
+  input: { hostId: string; fix: string; planned?: PlannedUse },
+  actor: Actor,
+): Promise<void> {
+  const host = await db().host.findUniqueOrThrow({ where: { id: input.hostId } });
+  if (input.fix === THROUGH_SSH) {
+    await updateHost(
+      { ...host, nodeAddress: undefined, way: { viaId: host.viaId, nodePorts: 'ssh' } },
+      actor,
+    );
+    await checkHost(host.id, input.planned);
+    return;
+  }
+  const record: AuditRecord = {
+    action: `host.fix.${input.fix}`,
+    ...about('host', host.id, host.name),
+  };
+  try {
+    await changeLock()?.beforeHostChange(host.id);
+    await withHost(host.id, (conn) =>
+      applyFix(conn, input.fix, {
+        installDir: input.planned?.installDir,
+        ports: input.planned?.ports,
+        address: forNodes(host).address,
+      }),
+    );
+    await writeAudit(db(), actor, record);
+  } catch (error) {
+    await writeAudit(db(), actor, {
+      ...record,
+      outcome: outcomeAfter(error),
+      details: { code: toAppError(error).code },
+    });
+    throw error;
+  }
+  await checkHost(host.id, input.planned);
+}
+
+/** Returns whether Deck can sign in to a host now; never throws. */
+export const isReached = (hostId: string): Promise<boolean> =>
+  withHost(hostId, async () => true).catch(() => false);

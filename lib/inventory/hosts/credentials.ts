@@ -1,0 +1,120 @@
+import 'server-only';
+import { randomUUID } from 'node:crypto';
+import { AppError } from '@/lib/core/errors';
+import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
+import { seal } from '@/lib/platform/secrets/seal';
+import { usableKey } from '@/lib/protocols/ssh/private-key';
+import { CredentialInput, type CredentialRow } from './credential-schemas';
+
+/** An administrator's credentials are shared with everyone; an operator's are private to that operator. */
+const ownerOf = ({ role, userId }: Actor) => (role === 'administrator' ? null : (userId ?? null));
+
+type NamedCredential = CredentialInput & { name: string };
+
+/** Returns `wanted`, with a number added if a credential other than `ownId` has that name. */
+export async function freeName(wanted: string, ownId?: string): Promise<string> {
+  const rows = await db().credential.findMany({ select: { id: true, name: true } });
+  const names = new Set(rows.filter(({ id }) => id !== ownId).map(({ name }) => name));
+  let name = wanted;
+  for (let number = 2; names.has(name); number++) name = `${wanted} ${number}`;
+  return name;
+}
+
+/** Validates a credential, converts its key to a form that ssh2 reads, and fills in the default name. */
+async function parseCredential(raw: CredentialInput, ownId?: string): Promise<NamedCredential> {
+  const input = CredentialInput.parse(raw);
+  const key = input.kind === 'key' ? await usableKey(input.privateKey ?? '', input.passphrase) : {};
+  return { ...input, ...key, name: input.name || (await freeName(input.username, ownId)) };
+}
+
+/** Returns a credential's database row, with its secrets encrypted. */
+function rowOf(id: string, input: NamedCredential, actor: Actor) {
+  const put = (field: string, value: string | undefined) =>
+    value ? seal(value, `credential:${id}:${field}`) : null;
+  const byPassword = input.kind === 'password';
+  const sudoPassword = input.sudo === 'password' ? (input.sudoPassword ?? input.password) : undefined;
+  return {
+    name: input.name,
+    username: input.username,
+    kind: input.kind,
+    sudo: input.sudo,
+    workAs: input.workAs ?? null,
+    ownerId: ownerOf(actor),
+    passwordSealed: put('password', byPassword ? input.password : undefined),
+    privateKeySealed: put('privateKey', byPassword ? undefined : input.privateKey),
+    passphraseSealed: put('passphrase', byPassword ? undefined : input.passphrase),
+    sudoPasswordSealed: put('sudoPassword', sudoPassword),
+  };
+}
+
+/** Stores an encrypted credential with no allowed addresses yet. Throws CREDENTIAL-KEY for an unreadable key and CREDENTIAL-NAME for a taken name. */
+export async function createCredential(raw: CredentialInput, actor: Actor): Promise<string> {
+  const input = await parseCredential(raw);
+  if (await db().credential.findUnique({ where: { name: input.name } })) {
+    throw new AppError('CREDENTIAL-NAME', {
+      en: `A credential named ${input.name} already exists.`,
+      zh: `名为 ${input.name} 的凭据已存在。`,
+    });
+  }
+  const id = randomUUID();
+  await db().$transaction(async (tx) => {
+    await tx.credential.create({ data: { id, ...rowOf(id, input, actor) } });
+    const { username, kind, sudo, workAs } = input;
+    const details = { username, kind, sudo, ...(workAs && { workAs }) };
+    await writeAudit(tx, actor, {
+      action: 'credential.create',
+      ...about('credential', id, input.name),
+      details,
+    });
+  });
+  return id;
+}
+
+/** Replaces a credential's login and secrets, for all hosts that use it. */
+export async function updateCredential(id: string, raw: CredentialInput, actor: Actor): Promise<void> {
+  const input = await parseCredential(raw, id);
+  await db().$transaction(async (tx) => {
+    await tx.credential.update({ where: { id }, data: rowOf(id, input, actor) });
+    await writeAudit(tx, actor, { action: 'credential.update', ...about('credential', id, input.name) });
+  });
+}
+
+/** Removes a credential; throws CREDENTIAL-IN-USE while hosts need it. */
+export async function deleteCredential(id: string, actor: Actor): Promise<void> {
+  await db().$transaction(async (tx) => {
+    const found = await tx.credential.findUniqueOrThrow({
+      where: { id },
+      include: { hosts: { select: { name: true } } },
+    });
+    if (found.hosts.length > 0) {
+      const names = found.hosts.map((h) => h.name).join(', ');
+      throw new AppError('CREDENTIAL-IN-USE', {
+        en: `Hosts still use this credential: ${names}.`,
+        zh: `仍有主机在使用此凭据：${names}。`,
+      });
+    }
+    await tx.credential.delete({ where: { id } });
+    await writeAudit(tx, actor, { action: 'credential.delete', ...about('credential', id, found.name) });
+  });
+}
+
+/** Returns all credentials without their secrets. */
+export async function listCredentials(): Promise<CredentialRow[]> {
+  const rows = await db().credential.findMany({
+    orderBy: { name: 'asc' },
+    include: { _count: { select: { hosts: true } } },
+  });
+  const owners = await db().user.findMany({
+    where: { id: { in: rows.flatMap(({ ownerId }) => ownerId ?? []) } },
+    select: { id: true, name: true, username: true },
+  });
+  return rows.map(({ id, name, username, kind, sudo, workAs, addresses, ownerId, _count }) => {
+    const owner = owners.find((user) => user.id === ownerId);
+    return {
+      ...{ id, name, username, kind, sudo, addresses, hosts: _count.hosts },
+      ...(workAs && { workAs }),
+      ...(owner && { owner: owner.username ?? owner.name }),
+    };
+  });
+}

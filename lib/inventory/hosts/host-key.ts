@@ -1,0 +1,58 @@
+import 'server-only';
+import { AppError } from '@/lib/core/errors';
+import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
+import { probeHostKey } from '@/lib/protocols/ssh/host-key';
+import { viaOf } from './target';
+
+const deadlineMs = 10_000;
+
+export interface OfferedKey {
+  hostId: string;
+  address: string;
+  algorithm: string;
+  fingerprint: string;
+  /** The pinned fingerprint, when there is one and it differs. */
+  pinned?: string;
+}
+
+/** Fetches a host's key without logging in, so that a user can compare the fingerprint. */
+export async function offeredKey(hostId: string): Promise<OfferedKey> {
+  const host = await db().host.findUniqueOrThrow({ where: { id: hostId } });
+  const key = await probeHostKey(host.address, host.port, { timeoutMs: deadlineMs, via: await viaOf(host) });
+  const differs = host.hostKey && host.hostKey !== key.fingerprint;
+  return {
+    hostId,
+    address: host.address,
+    ...key,
+    ...(differs && host.hostKey ? { pinned: host.hostKey } : {}),
+  };
+}
+
+/** Pins the fingerprint that a user accepted. Throws HOST-KEY-MOVED if the host now presents a different one. */
+export async function acceptHostKey(
+  input: { hostId: string; fingerprint: string },
+  actor: Actor,
+): Promise<void> {
+  const offered = await offeredKey(input.hostId);
+  if (offered.fingerprint !== input.fingerprint) {
+    throw new AppError('HOST-KEY-MOVED', {
+      en: `The SSH host key that ${offered.address} now presents is not the key you were asked to accept.`,
+      zh: `${offered.address} 当前的 SSH 主机密钥与页面上请您确认的密钥不一致。`,
+      seen: offered.fingerprint,
+    });
+  }
+  await db().$transaction(async (tx) => {
+    const before = await tx.host.findUniqueOrThrow({ where: { id: input.hostId } });
+    await tx.host.update({
+      where: { id: input.hostId },
+      data: { hostKey: offered.fingerprint, hostKeyType: offered.algorithm },
+    });
+    const details = { fingerprint: offered.fingerprint, replaced: before.hostKey };
+    await writeAudit(tx, actor, {
+      action: 'host.accept-key',
+      ...about('host', before.id, before.name),
+      details,
+    });
+  });
+}

@@ -1,0 +1,96 @@
+import 'server-only';
+import type { Duplex } from 'node:stream';
+import { singleton } from '@/lib/core/singleton';
+import { db } from '@/lib/platform/db/client';
+import { setTunnel } from '@/lib/protocols/dolphindb/tunnel';
+import { openThrough } from '@/lib/protocols/ssh/dial';
+import { openSocket } from '@/lib/protocols/ssh/open-socket';
+import type { SshTarget } from '@/lib/protocols/ssh/types';
+import { locationOf } from './address-range';
+import { forNodes, isThroughSsh } from './node-address';
+import { routeTo } from './route';
+import { targetFor } from './target';
+
+/** Nodes are polled every second or two, so avoid decrypting the credentials for each poll. */
+const KNOWN_MS = 1000;
+
+/** Returns the hosts whose nodes Deck reaches through SSH, keyed by node address. */
+export async function hostsThroughSsh(): Promise<Map<string, string>> {
+  const hosts = await db().host.findMany({
+    where: { OR: [{ nodePorts: 'ssh' }, { nodeAddress: { not: null } }] },
+    select: { id: true, address: true, nodeAddress: true, nodePorts: true },
+  });
+  return new Map(
+    hosts
+      .filter(isThroughSsh)
+      .map(forNodes)
+      .map(({ id, address }) => [address, id]),
+  );
+}
+
+/** Returns the ssh command that forwards a node's port to the user's computer. Undefined if Deck reaches the node without a tunnel. */
+export async function tunnelCommand({
+  host,
+  port,
+}: {
+  host: string;
+  port: number;
+}): Promise<string | undefined> {
+  const id = (await hostsThroughSsh()).get(host);
+  if (!id) return undefined;
+  const [last, ...before] = await routeTo(db(), id);
+  if (!last) return undefined;
+  const jumps = before.length > 0 ? ['-J', before.map(locationOf).reverse().join(',')] : [];
+  const ssh = last.port === 22 ? [] : ['-p', String(last.port)];
+  const site = host.includes(':') ? `[${host}]` : host;
+  return ['ssh', '-N', '-L', `${port}:${site}:${port}`, ...jumps, ...ssh, last.address].join(' ');
+}
+
+/** Returns the SSH addresses at which Deck connects to nodes directly, keyed by node address. */
+export async function directAddresses(): Promise<Map<string, string>> {
+  const hosts = await db().host.findMany({ where: { nodePorts: 'ssh-address' } });
+  return new Map(
+    hosts.filter((host) => !isThroughSsh(host)).map((host) => [forNodes(host).address, host.address]),
+  );
+}
+
+/** This connection does not use SSH, so its failure must read like that of any direct one. */
+function asSystemError(error: unknown): never {
+  throw error instanceof Error && error.cause
+    ? error.cause
+    : Object.assign(new Error('timed out'), { code: 'ETIMEDOUT' });
+}
+
+class Routes {
+  readonly readAt = performance.now();
+  private readonly hosts = Promise.all([hostsThroughSsh(), directAddresses()]);
+  private readonly targets = new Map<string, Promise<SshTarget>>();
+
+  /** Connects to a node's port. Returns undefined if the caller should use the node's own address. */
+  async open(address: string, port: number, timeoutMs: number): Promise<Duplex | undefined> {
+    const [tunnelled, direct] = await this.hosts;
+    const other = direct.get(address);
+    if (other) return openSocket({ address: other, port }, { timeoutMs }).catch(asSystemError);
+    const id = tunnelled.get(address);
+    if (!id) return undefined;
+    const target = this.targets.get(id) ?? targetFor(id);
+    this.targets.set(id, target);
+    return openThrough(await target, { address, port }, { timeoutMs });
+  }
+}
+
+const cache = () => singleton<{ routes?: Routes | undefined }>('node-ports', () => ({}));
+
+/** Makes the next connection read the routes from the inventory again. */
+export function forgetRoutes(): void {
+  cache().routes = undefined;
+}
+
+/** Enables the inventory's routes for connections to node ports. */
+export function startNodePorts(): void {
+  setTunnel(({ host, port }, timeoutMs) => {
+    const held = cache();
+    if (!held.routes || performance.now() - held.routes.readAt > KNOWN_MS) held.routes = new Routes();
+    return held.routes.open(host, port, timeoutMs);
+  });
+}

@@ -1,0 +1,186 @@
+import { quote } from '@/lib/core/commands/quote';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import type { HostFacts } from './facts-schema';
+import { isOwn, type PlannedUse } from './planned-use';
+
+type Directory = HostFacts['directories'][number];
+const GB = 1024 ** 3;
+const gb = (bytes: number) => `${(bytes / GB).toFixed(1)} GB`;
+
+/** Checks the installation directory's path, contents, permissions, free space and file system. */
+export function checkStorage(facts: HostFacts, plan: PlannedUse): Finding[] {
+  if (!plan.installDir) return [];
+  const path = checkPath(plan.installDir);
+  const directory = facts.directories.find((one) => one.path === plan.installDir);
+  if (path.length > 0) return path;
+  if (!directory) return [notSeen(plan.installDir)];
+  return [
+    ...(isOwn(facts, plan) ? [] : checkContent(directory)),
+    ...checkWritable(facts, directory),
+    ...checkSpace(directory, plan),
+    ...checkExecutable(directory),
+    ...checkFileSystem(facts, directory),
+  ];
+}
+
+/** Warns that the directory was not checked, because no finding would look like a pass. */
+function notSeen(installDir: string): Finding {
+  return finding.warning('H-DIR-02', {
+    en: `${installDir} has not been checked yet.`,
+    zh: `尚未检查 ${installDir}。`,
+    why: {
+      en: 'Deck does not know how much disk space is free, or whether the directory is empty.',
+      zh: 'Deck 无法确定该目录是否为空，以及磁盘还有多少可用空间。',
+    },
+    remedy: { en: 'Check the host again.', zh: '请重新检查主机。' },
+  });
+}
+
+function checkPath(installDir: string): Finding[] {
+  if (/^\/[!-~]*$/.test(installDir)) return [];
+  return [
+    finding.error('V-PTH-07', {
+      en: `The installation path ${installDir} must be absolute and contain no spaces or non-ASCII characters.`,
+      zh: `安装路径 ${installDir} 必须为绝对路径，且不能包含空格或中文等非 ASCII 字符。`,
+      seen: installDir,
+      why: {
+        en: 'Data nodes cannot start from a path that is relative or contains spaces or non-ASCII characters.',
+        zh: '使用相对路径，或路径含有空格、非 ASCII 字符时，数据节点无法启动。',
+      },
+      remedy: { en: 'Choose a path such as /opt/dolphindb.', zh: '请改用如 /opt/dolphindb 的路径。' },
+    }),
+  ];
+}
+
+function* checkContent({ path, other, entries }: Directory): Iterable<Finding> {
+  if (!other && entries.length === 0) return;
+  yield finding.error('H-DIR-01', {
+    ...(other
+      ? { en: `${path} exists but is not a directory.`, zh: `${path} 已存在，但不是目录。` }
+      : { en: `${path} is not empty.`, zh: `${path} 不是空目录。` }),
+    seen: entries.join(', ') || path,
+    why: {
+      en: 'Deck never overwrites files that it did not install.',
+      zh: 'Deck 不会覆盖不是由它安装的文件。',
+    },
+    remedy: {
+      en: 'Choose another directory, or move this directory’s contents elsewhere.',
+      zh: '请选择其他目录，或移走其中的内容。',
+    },
+  });
+}
+
+function* checkWritable({ user, root }: HostFacts, directory: Directory): Iterable<Finding> {
+  if (directory.other || (directory.exists ? directory.writable : directory.nearestWritable)) return;
+  const canFix =
+    root === 'yes' && user.uid !== 0 && directory.entries.length === 0 && /^\/[!-~]+$/.test(directory.path);
+  yield finding.error('V-PTH-15', {
+    ...(directory.exists
+      ? {
+          en: `${user.name} cannot write to ${directory.path}.`,
+          zh: `用户 ${user.name} 对 ${directory.path} 没有写权限。`,
+        }
+      : {
+          en: `${directory.path} does not exist, and ${user.name} cannot create it.`,
+          zh: `${directory.path} 不存在，且用户 ${user.name} 无权创建。`,
+        }),
+    seen: directory.exists ? directory.path : `${directory.nearest} is not writable`,
+    why: {
+      en: 'Deck stores the package, configuration, data and logs in this directory.',
+      zh: '安装包、配置、数据和日志都存放在该目录。',
+    },
+    remedy: {
+      en: `Run “install -d -o ${user.name} ${quote(directory.path)}” as root.`,
+      zh: `请以 root 执行“install -d -o ${user.name} ${quote(directory.path)}”。`,
+    },
+    ...(canFix ? { fix: 'create-install-dir' } : {}),
+  });
+}
+
+function* checkSpace(
+  { path, freeBytes, freeInodes }: Directory,
+  { needBytes }: PlannedUse,
+): Iterable<Finding> {
+  if (needBytes !== undefined && freeBytes !== null && freeBytes < needBytes) {
+    yield finding.error('H-DSK-01', {
+      en: `${path} has ${gb(freeBytes)} free, but ${gb(needBytes)} is needed.`,
+      zh: `${path} 可用空间 ${gb(freeBytes)}，需要 ${gb(needBytes)}。`,
+      seen: `${freeBytes} bytes free`,
+      why: {
+        en: 'There is not enough disk space for the package and its extracted files.',
+        zh: '空间不足以存放安装包及解压后的文件。',
+      },
+      remedy: {
+        en: 'Free up disk space or choose a directory on another disk.',
+        zh: '请清理空间，或选择其他磁盘上的目录。',
+      },
+    });
+  }
+  if (freeInodes !== null && freeInodes > 0 && freeInodes < 100_000) {
+    yield finding.warning('H-DSK-02', {
+      en: `Only ${freeInodes} inodes are free at ${path}.`,
+      zh: `${path} 仅剩 ${freeInodes} 个可用 inode。`,
+      seen: `${freeInodes} inodes`,
+      why: {
+        en: 'Each partition uses several files. A database cannot write once the inodes run out.',
+        zh: '每个分区由多个文件组成，inode 用尽后数据库将无法写入。',
+      },
+      remedy: {
+        en: 'Use a file system with more inodes, such as xfs.',
+        zh: '请使用 inode 充足的文件系统（如 xfs）。',
+      },
+    });
+  }
+}
+
+function* checkExecutable({ path, noexec }: Directory): Iterable<Finding> {
+  if (!noexec) return;
+  yield finding.error('H-EXE-01', {
+    en: `The file system of ${path} does not allow binaries to run.`,
+    zh: `${path} 所在磁盘不允许运行程序。`,
+    seen: 'noexec',
+    why: {
+      en: 'Nodes installed in this directory would not start.',
+      zh: '安装在该目录中的节点将无法启动。',
+    },
+    remedy: {
+      en: 'Mount the disk without noexec (/etc/fstab), or choose a directory on another disk.',
+      zh: '请去掉该磁盘的 noexec 挂载选项（/etc/fstab），或选择其他磁盘上的目录。',
+    },
+  });
+}
+
+function* checkFileSystem({ user }: HostFacts, { path, fsType }: Directory): Iterable<Finding> {
+  if (!fsType) return;
+  if (/^(nfs|cifs|smb|fuse\.sshfs)/.test(fsType)) {
+    yield finding.warning('V-PTH-10', {
+      en: `${path} is on a network file system.`,
+      zh: `${path} 位于网络文件系统上。`,
+      seen: fsType,
+      why: {
+        en: 'Network file systems are slow and their locks are unreliable. To use one, DolphinDB must run as root.',
+        zh: '网络文件系统性能差且锁不可靠。DolphinDB 仅在以 root 运行时才支持网络文件系统。',
+      },
+      remedy:
+        user.uid === 0
+          ? { en: 'A local disk is recommended.', zh: '建议使用本地磁盘。' }
+          : { en: 'Use a local disk.', zh: '请使用本地磁盘。' },
+    });
+    return;
+  }
+  if (/^(xfs|ext4|overlay|btrfs|zfs)$/.test(fsType)) return;
+  yield finding[fsType === 'tmpfs' ? 'warning' : 'info']('H-FST-01', {
+    en: `${path} is on ${fsType}. The recommended file systems are xfs and ext4.`,
+    zh: `${path} 所在文件系统为 ${fsType}，建议使用 xfs 或 ext4。`,
+    seen: fsType,
+    why:
+      fsType === 'tmpfs'
+        ? { en: 'Files on tmpfs are lost when the host reboots.', zh: 'tmpfs 上的文件会在主机重启后丢失。' }
+        : { en: 'DolphinDB is tested with xfs.', zh: '官方以 xfs 进行测试。' },
+    remedy: {
+      en: 'Choose a directory on an xfs or ext4 disk.',
+      zh: '请选择位于 xfs 或 ext4 磁盘上的目录。',
+    },
+  });
+}

@@ -1,0 +1,123 @@
+import type { Finding } from '@/lib/core/finding';
+import { groupBy } from '@/lib/core/group-by';
+import { finding } from '@/lib/core/make-finding';
+import type { Text } from '@/lib/core/text';
+import type { ClockSample } from './clock';
+import { clockAdvice } from './clock-advice';
+import type { PortState } from './listener';
+
+/** One attempt to reach a planned port from another host. */
+export interface Reach {
+  from: string;
+  to: string;
+  port: number;
+  /** `filtered`: no response, or blocked by the network; `unknown`: could not be tested. */
+  result: 'ok' | 'refused' | 'filtered' | 'unknown';
+  /** Whether Deck's temporary listener or another process had the port. */
+  behind: PortState;
+  seen: string;
+}
+
+const MAX_SKEW_MS = 1000;
+
+/** Returns the findings of the checks between hosts: V-NET-10 for clocks, V-NET-09 for ports. */
+export function connectivityFindings(
+  clocks: Record<string, ClockSample>,
+  reaches: Reach[],
+  firewalls: Record<string, string[]>,
+): Finding[] {
+  return [...skew(clocks), ...blockedPorts(reaches, firewalls), ...untested(reaches)];
+}
+
+function* skew(clocks: Record<string, ClockSample>): Iterable<Finding> {
+  const sorted = Object.entries(clocks).sort(([, a], [, b]) => a.offsetMs - b.offsetMs);
+  const [first, last] = [sorted[0], sorted.at(-1)];
+  if (!first || !last) return;
+  const apartMs = last[1].offsetMs - first[1].offsetMs;
+  if (apartMs - first[1].uncertaintyMs - last[1].uncertaintyMs <= MAX_SKEW_MS) return;
+  const seconds = (apartMs / 1000).toFixed(1);
+  yield {
+    ...clockAdvice,
+    host: last[0],
+    message: {
+      en: `The clocks of ${first[0]} and ${last[0]} are ${seconds} s apart.`,
+      zh: `${first[0]} 与 ${last[0]} 的时钟相差 ${seconds} 秒。`,
+    },
+    seen: sorted
+      .map(([address, { offsetMs }]) => `${address} ${offsetMs >= 0 ? '+' : ''}${offsetMs} ms`)
+      .join(', '),
+  };
+}
+
+function blockedPorts(reaches: Reach[], firewalls: Record<string, string[]>): Finding[] {
+  const blocked = reaches.filter(({ result }) => result === 'refused' || result === 'filtered');
+  const groups = groupBy(blocked, ({ to, port, result }) => `${to} ${port} ${result}`);
+  return [...groups.values()].map((group) => blockedPort(group[0], group, firewalls[group[0].to] ?? []));
+}
+
+function blockedPort({ to, port, result, behind }: Reach, group: Reach[], seenFirewalls: string[]): Finding {
+  const from = group.map((one) => one.from);
+  const canFix = seenFirewalls.some((name) => name === 'firewalld' || name === 'ufw');
+  const cause = causeOf(to, seenFirewalls, result === 'refused' && behind === 'taken');
+  const what =
+    result === 'filtered' ? { en: 'no response', zh: '没有响应' } : { en: 'refused', zh: '连接被拒绝' };
+  return finding.error('V-NET-09', {
+    en: `Port ${port} on host ${to} cannot be reached from ${from.join(', ')} (${what.en}), although a process is listening on it. The likely cause is that ${cause.en}.`,
+    zh: `${to} 的端口 ${port} 已有进程监听，但从 ${from.join('、')} 无法访问（${what.zh}）。可能的原因：${cause.zh}。`,
+    host: to,
+    seen: [...new Set(group.map((one) => `${one.from}: ${one.seen}`))].join('; '),
+    why: {
+      en: 'The nodes of a cluster connect to each other over these ports.',
+      zh: '集群节点之间通过这些端口通信。',
+    },
+    remedy: {
+      en: 'Open the port between all hosts of the cluster.',
+      zh: '请在集群的所有主机之间放行该端口。',
+    },
+    ...(canFix ? { fix: 'open-port' } : {}),
+  });
+}
+
+function causeOf(to: string, firewalls: string[], ownedByOther: boolean): Text {
+  const names = firewalls.join(', ');
+  if (names)
+    return {
+      en: `the firewall (${names}) on ${to} blocks the port`,
+      zh: `被 ${to} 的防火墙（${names}）拦截`,
+    };
+  if (ownedByOther)
+    return {
+      en: `the process that uses the port listens on another IP address of the host, not on ${to}`,
+      zh: '占用该端口的进程只监听了该主机的其他 IP 地址',
+    };
+  return { en: 'a firewall between the hosts blocks the port', zh: '被主机之间的防火墙拦截' };
+}
+
+function untested(reaches: Reach[]): Finding[] {
+  const groups = groupBy(
+    reaches.filter(({ result }) => result === 'unknown'),
+    ({ to }) => to,
+  );
+  return [...groups].map(([to, group]) => {
+    const ports = [...new Set(group.map(({ port }) => port))].join(', ');
+    const denied = group.some(({ behind }) => behind === 'denied');
+    return finding.warning('H-NET-01', {
+      en: `Deck could not test whether these ports of ${to} are reachable: ${ports}.`,
+      zh: `无法测试 ${to} 的端口 ${ports} 是否可达。`,
+      host: to,
+      seen: denied
+        ? 'the SSH user is not allowed to listen on these ports'
+        : [...new Set(group.map((one) => `${one.from}: ${one.seen}`))].join('; '),
+      why: {
+        en: 'Without the port test, you will find out about a blocked port only when the nodes start.',
+        zh: '若端口被拦截，要到启动节点时才能发现。',
+      },
+      remedy: denied
+        ? { en: 'Choose ports above 1023.', zh: '请选择大于 1023 的端口。' }
+        : {
+            en: 'Install python3 or perl on the hosts, or check the firewall rules yourself.',
+            zh: '请在主机上安装 python3 或 perl，或自行确认防火墙设置。',
+          },
+    });
+  });
+}

@@ -1,0 +1,112 @@
+import { quote } from '@/lib/core/commands/quote';
+import type { Text } from '@/lib/core/text';
+import { WITH_SBIN } from './script';
+
+/** The limit that DolphinDB recommends. */
+const OPEN_FILES = 102_400;
+
+/** Returns the command that installs a program with the host's package manager; exit 81: none known. */
+export function installTool(tool: 'unzip' | 'tar'): string {
+  const apt = `apt-get install -y -q --no-install-recommends ${tool} </dev/null >&2`;
+  return [
+    `command -v ${tool} >/dev/null 2>&1 && exit 0`,
+    'if command -v apt-get >/dev/null 2>&1; then export DEBIAN_FRONTEND=noninteractive',
+    `${apt} || { apt-get update -q </dev/null >&2; ${apt}; }`,
+    `elif command -v dnf >/dev/null 2>&1; then dnf install -y -q ${tool} </dev/null >&2`,
+    `elif command -v yum >/dev/null 2>&1; then yum install -y -q ${tool} </dev/null >&2`,
+    `elif command -v zypper >/dev/null 2>&1; then zypper -n -q install ${tool} </dev/null >&2`,
+    'else exit 81; fi',
+    `hash -r; command -v ${tool} >/dev/null 2>&1`,
+  ].join('\n');
+}
+
+/** Below this, Deck warns about the process limit. CentOS 7 allows 4096, and the kernel's default for 4 GB of memory is higher. */
+export const MIN_PROCESSES = 10_240;
+const PROCESSES = 102_400;
+
+/** Returns the lines that set a user's soft and hard limit to `$_v` in a dedicated file in limits.d, keeping its other lines. */
+function writeLimit(user: string, item: 'nofile' | 'nproc'): string[] {
+  const file = quote('/etc/security/limits.d/90-dolphindb-deck.conf');
+  return [
+    'umask 022; [ -d /etc/security/limits.d ] || mkdir -p /etc/security/limits.d || exit 1',
+    `_l=${quote(`${user} soft ${item} `)}$_v; _m=${quote(`${user} hard ${item} `)}$_v`,
+    `{ [ ! -f ${file} ] || grep -v ${quote(`^${user.replaceAll('.', '\\.')} [a-z]* ${item} `)} ${file}; printf '%s\\n' "$_l" "$_m"; } > ${file}.new`,
+    `chmod 644 ${file}.new && mv -f ${file}.new ${file} && grep -qxF "$_m" ${file}`,
+  ];
+}
+
+/**
+ * Returns the command that raises a user's open files limit. It first tests whether root can set that limit,
+ * because PAM would reject the user's next login if it cannot be set. Exit 82: it cannot.
+ */
+export function raiseNofile(user: string): string {
+  return [
+    `sh -c 'ulimit -H -n ${OPEN_FILES} && ulimit -S -n ${OPEN_FILES}' 2>/dev/null || exit 82`,
+    `_v=${OPEN_FILES}`,
+    ...writeLimit(user, 'nofile'),
+  ].join('\n');
+}
+
+/**
+ * Returns the command that raises a user's limit of processes and threads. Where root cannot raise limits, as in a
+ * container, it uses the system's. Exit 85: that is too low. The option is -u in bash and -p in dash.
+ */
+export function raiseNproc(user: string): string {
+  return [
+    `_v=${PROCESSES}; sh -c "ulimit -u $_v || ulimit -p $_v" 2>/dev/null || _v=$(awk '/^Max processes/{print $4}' /proc/1/limits)`,
+    `[ "$_v" -ge ${MIN_PROCESSES} ] 2>/dev/null || exit 85`,
+    ...writeLimit(user, 'nproc'),
+  ].join('\n');
+}
+
+/** Returns the command that prints the directory that keeps the user from writing to `dir`, or nothing. */
+export const closedParent = (dir: string): string =>
+  `d=${quote(dir)}; [ -w "$d" ] && [ -x "$d" ] && exit 0; while [ ! -e "$d" ]; do d=$(dirname "$d"); done; echo "$d"`;
+
+/** Returns the remedy for the directory that `closedParent` has printed. */
+export const openParent = (closed: string): Text => ({
+  en: `Choose another directory, or run as root: chmod o+x ${closed}`,
+  zh: `请选择其他目录，或以 root 执行：chmod o+x ${closed}`,
+});
+
+/** Returns the command that creates a directory for a user. Exit 83: it exists and is not empty. */
+export function createInstallDir(directory: string, user: string): string {
+  const name = quote(directory);
+  return [
+    `[ ! -e ${name} ] || [ -d ${name} ] || exit 83`,
+    `[ -z "$(ls -A -- ${name} 2>/dev/null)" ] || exit 83`,
+    // With root's umask 077, the user could not enter the new parent directories.
+    'umask 022',
+    `mkdir -p -- ${name} && chown -- ${quote(user)}: ${name} && chmod 755 -- ${name}`,
+    `[ "$(stat -c %U -- ${name})" = ${quote(user)} ]`,
+  ].join('\n');
+}
+
+/** Sets `$_z` to the firewalld zone of the interface that has the address, else of the default route's, else the default zone. */
+const findZone = (address: string) => [
+  `_a=$(getent ahosts ${quote(address)} 2>/dev/null | awk '{print $1; exit}')`,
+  `_i=$(ip -o addr show 2>/dev/null | awk -v a="\${_a:-none}/" '$2 != "lo" && index($4, a) == 1 {print $2; exit}')`,
+  `[ -n "$_i" ] || _i=$(ip route show 2>/dev/null | sed -n 's/^default.* dev \\([^ ]*\\).*/\\1/p' | head -n 1)`,
+  '[ -n "$_i" ] && _z=$(firewall-cmd --get-zone-of-interface="$_i" 2>/dev/null) || _z=$(firewall-cmd --get-default-zone) || exit 1',
+];
+
+/**
+ * Returns the command that opens TCP ports of the nodes at `address` in firewalld or ufw, now and permanently; exit 84: neither is active.
+ * It never reloads firewalld, which would drop the rules that exist only at runtime.
+ */
+export function openPorts(ports: number[], address: string): string {
+  const each = (line: (port: number) => string) => ports.map(line).join(' && ');
+  const both = (verb: string) => (port: number) =>
+    ['', '--permanent ']
+      .map((when) => `firewall-cmd -q ${when}--zone="$_z" --${verb}-port=${port}/tcp`)
+      .join(' && ');
+  return [
+    WITH_SBIN,
+    'if command -v firewall-cmd >/dev/null 2>&1 && [ "$(firewall-cmd --state 2>/dev/null)" = running ]; then',
+    ...findZone(address),
+    `${each(both('add'))} && ${each(both('query'))}`,
+    'elif command -v ufw >/dev/null 2>&1 && LC_ALL=C ufw status | grep -q "^Status: active"; then',
+    `${each((port) => `ufw allow ${port}/tcp >/dev/null`)} && _s=$(LC_ALL=C ufw status) && ${each((port) => `printf '%s\\n' "$_s" | grep -q '^${port}/tcp .*ALLOW'`)}`,
+    'else exit 84; fi',
+  ].join('\n');
+}

@@ -1,0 +1,17 @@
+import type { Finding, Severity } from '@/lib/core/finding';
+import { checkPrograms } from './check-programs';
+import { checkStorage } from './check-storage';
+import { checkSystem } from './check-system';
+import type { HostFacts } from './facts-schema';
+import type { PlannedUse } from './planned-use';
+
+export type { PlannedUse } from './planned-use';
+
+const ORDER: Severity[] = ['error', 'warning', 'info'];
+
+/** Returns a host's preflight findings (`H-…` and `V-…` rules), most severe first. */
+export function preChecks(facts: HostFacts, plan: PlannedUse = {}): Finding[] {
+  return [...checkStorage(facts, plan), ...checkPrograms(facts, plan), ...checkSystem(facts, plan)].sort(
+    (a, b) => ORDER.indexOf(a.severity) - ORDER.indexOf(b.severity),
+  );
+}

@@ -1,0 +1,59 @@
+import 'server-only';
+import { type Access, fullAccess } from '@/lib/core/access';
+import type { Finding } from '@/lib/core/finding';
+import { db } from '@/lib/platform/db/client';
+import { HostFacts } from './probe/facts-schema';
+import type { HostRow } from './schemas';
+import { shownHost, visibleHosts } from './visible';
+
+const include = {
+  credential: { select: { name: true, username: true } },
+  via: { select: { name: true } },
+  clusters: { include: { cluster: { select: { id: true, name: true } } } },
+} as const;
+
+type Stored = NonNullable<Awaited<ReturnType<typeof readOne>>>;
+
+function readOne(id: string, access: Access) {
+  return db().host.findFirst({ where: { id, ...visibleHosts(access) }, include });
+}
+
+function toRow(host: Stored): HostRow {
+  const facts = HostFacts.safeParse(host.facts);
+  return {
+    id: host.id,
+    name: host.name,
+    address: host.address,
+    port: host.port,
+    ...(host.nodeAddress ? { nodeAddress: host.nodeAddress } : {}),
+    viaId: host.viaId,
+    ...(host.via ? { via: host.via.name } : {}),
+    nodePorts: host.nodePorts as HostRow['nodePorts'],
+    credentialId: host.credentialId,
+    credential: host.credential.name,
+    username: host.credential.username,
+    ...(host.hostKey ? { hostKey: host.hostKey, hostKeyType: host.hostKeyType ?? '' } : {}),
+    ...(facts.success ? { facts: facts.data } : {}),
+    ...(host.factsAt ? { factsAt: host.factsAt.toISOString() } : {}),
+    findings: (host.findings ?? []) as unknown as Finding[],
+    ...(host.lastError ? { lastError: host.lastError as unknown as HostRow['lastError'] } : {}),
+    clusters: host.clusters.map((c) => c.cluster),
+  } as HostRow;
+}
+
+/** Returns the inventory sorted by name, with the facts and findings of the last check and without secrets. */
+export async function listHosts(access: Access = fullAccess): Promise<HostRow[]> {
+  const hosts = await db().host.findMany({ where: visibleHosts(access), include, orderBy: { name: 'asc' } });
+  return hosts.map((host) => shownHost(toRow(host), access));
+}
+
+/** Returns one host, or undefined. */
+export async function getHost(id: string, access: Access = fullAccess): Promise<HostRow | undefined> {
+  const host = await readOne(id, access);
+  return host ? shownHost(toRow(host), access) : undefined;
+}
+
+/** Returns all hosts by name, for selection lists. */
+export function hostNames(): Promise<{ id: string; name: string }[]> {
+  return db().host.findMany({ select: { id: true, name: true }, orderBy: { name: 'asc' } });
+}

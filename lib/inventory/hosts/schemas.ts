@@ -1,0 +1,52 @@
+import { z } from 'zod';
+import type { Finding } from '@/lib/core/finding';
+import type { Text } from '@/lib/core/text';
+import type { HostFacts } from './probe/facts-schema';
+
+/** The route to a host: its jump host, and whether node ports are reached at the nodes' address, at the host's SSH address or through SSH. */
+export const Way = z.object({
+  viaId: z.string().min(1).nullable(),
+  nodePorts: z.enum(['direct', 'ssh-address', 'ssh']),
+});
+export type Way = z.infer<typeof Way>;
+
+export const AddHostsInput = z.object({
+  addresses: z.string().min(1).max(50_000),
+  port: z.coerce.number().int().min(1).max(65_535).default(22),
+  credentialId: z.string().min(1),
+  way: Way.default({ viaId: null, nodePorts: 'direct' }),
+});
+export type AddHostsInput = z.input<typeof AddHostsInput>;
+
+export const UpdateHostInput = z.object({
+  id: z.string(),
+  name: z.string().trim().min(1).max(60),
+  credentialId: z.string(),
+  nodeAddress: z.string().max(253).optional(),
+  way: Way.optional(),
+});
+export type UpdateHostInput = z.infer<typeof UpdateHostInput>;
+
+export interface HostRow extends Way {
+  id: string;
+  name: string;
+  /** For SSH. */
+  address: string;
+  /** The address of its nodes, if different from the SSH address. */
+  nodeAddress?: string;
+  port: number;
+  /** Name of its jump host. */
+  via?: string;
+  credentialId: string;
+  credential: string;
+  username: string;
+  hostKey?: string;
+  hostKeyType?: string;
+  facts?: HostFacts;
+  factsAt?: string;
+  findings: Finding[];
+  /** None of its nodes is reachable now, regardless of the last check's result. */
+  silent?: true;
+  lastError?: { code: string; text: Text; seen?: string; remedy?: Text };
+  clusters: { id: string; name: string }[];
+}

@@ -1,0 +1,67 @@
+import 'server-only';
+import { AppError } from '@/lib/core/errors';
+import { db } from '@/lib/platform/db/client';
+import type { Credential, Host } from '@/lib/platform/db/generated/client';
+import { unseal } from '@/lib/platform/secrets/seal';
+import type { SshTarget } from '@/lib/protocols/ssh/types';
+import { requireAllowedAddress } from './allowed-addresses';
+
+const opened = (sealed: string | null, context: string) => (sealed ? unseal(sealed, context) : undefined);
+
+/** Returns a credential's secrets by name. Call it only to mask them; code that connects gets them from `targetFor`. */
+export function secretsOf(
+  c: Credential,
+): Partial<Record<'password' | 'privateKey' | 'passphrase' | 'sudoPassword', string>> {
+  const context = (field: string) => `credential:${c.id}:${field}`;
+  const secrets = {
+    password: opened(c.passwordSealed, context('password')),
+    privateKey: opened(c.privateKeySealed, context('privateKey')),
+    passphrase: opened(c.passphraseSealed, context('passphrase')),
+    sudoPassword: opened(c.sudoPasswordSealed, context('sudoPassword')),
+  };
+  return Object.fromEntries(Object.entries(secrets).filter(([, value]) => value !== undefined));
+}
+
+function targetOf(host: Host & { credential: Credential }, via: SshTarget | undefined): SshTarget {
+  const { credential } = host;
+  requireAllowedAddress(credential, [host]);
+  return {
+    address: host.address,
+    port: host.port,
+    username: credential.username,
+    sudo: credential.sudo as SshTarget['sudo'],
+    ...(credential.workAs && { workAs: credential.workAs }),
+    ...secretsOf(credential),
+    ...(host.hostKey ? { hostKey: host.hostKey } : {}),
+    ...(via && { via }),
+  };
+}
+
+/**
+ * Returns the connection details of an inventory host and its jump hosts. Throws HOST-KEY-MISSING until its host
+ * key is accepted, and CREDENTIAL-ADDRESS if its credential may not be sent there.
+ */
+export async function targetFor(hostId: string): Promise<SshTarget> {
+  const host = await db().host.findUnique({ where: { id: hostId }, include: { credential: true } });
+  if (!host)
+    throw new AppError('NOT-FOUND', {
+      en: 'This host is no longer in Deck’s list of hosts.',
+      zh: '该主机已不在主机列表中。',
+    });
+  if (!host.hostKey) {
+    throw new AppError('HOST-KEY-MISSING', {
+      en: `The host key of ${host.address} has not been accepted yet.`,
+      zh: `尚未接受 ${host.address} 的主机密钥。`,
+      remedy: {
+        en: 'On the Hosts page, verify the fingerprint of the SSH host key, then accept the key.',
+        zh: '请在“主机”页核对指纹后接受。',
+      },
+    });
+  }
+  return targetOf(host, await viaOf(host));
+}
+
+/** Returns the connection details of this host's jump host, if any. Throws like `targetFor`. */
+export async function viaOf({ viaId }: Pick<Host, 'viaId'>): Promise<SshTarget | undefined> {
+  return viaId ? targetFor(viaId) : undefined;
+}

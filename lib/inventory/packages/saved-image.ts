@@ -1,0 +1,94 @@
+import { createReadStream } from 'node:fs';
+import { open } from 'node:fs/promises';
+import type { Readable } from 'node:stream';
+import { createGunzip } from 'node:zlib';
+import { z } from 'zod';
+import { AppError, isAppError } from '@/lib/core/errors';
+import { type ImageName, parseImageName } from './image-name';
+import type { PackageArch } from './name';
+
+const BLOCK = 512;
+/** An image's manifests and config take a few kilobytes; its layers are larger than this. */
+const SMALL = 1_000_000;
+const MOST_FILES = 2000;
+
+const Manifest = z.array(z.object({ Config: z.string(), RepoTags: z.array(z.string()).nullish() })).min(1);
+const Config = z.object({ architecture: z.string() });
+const ARCHITECTURES: Record<string, PackageArch> = { amd64: 'x86_64', arm64: 'aarch64' };
+
+/** Returns whether the file name indicates an image written by `docker save`. */
+export const isSavedImage = (fileName: string): boolean => /\.(tar|tar\.gz|tgz)$/i.test(fileName);
+
+async function bytesOf(path: string): Promise<Readable> {
+  const file = await open(path, 'r');
+  const { buffer } = await file.read(Buffer.alloc(2), 0, 2, 0).finally(() => file.close());
+  const stream = createReadStream(path);
+  return buffer.readUInt16BE() === 0x1f8b ? stream.pipe(createGunzip()) : stream;
+}
+
+function headerOf(block: Buffer): { name: string; size: number; isFile: boolean } {
+  const text = (from: number, to: number) => block.toString('latin1', from, to).replace(/[\0 ].*$/s, '');
+  const isEnd = block.subarray(0, BLOCK).every((byte) => byte === 0);
+  if (!isEnd && text(257, 262) !== 'ustar') throw new Error('not a tar archive');
+  // Sizes that octal digits cannot hold are binary numbers, marked by the first bit.
+  const isLarge = ((block[124] ?? 0) & 0x80) !== 0;
+  const size = isLarge ? block.readUIntBE(130, 6) : Number.parseInt(text(124, 136) || '0', 8);
+  return { name: text(0, 100), size, isFile: ['', '0'].includes(text(156, 157)) && !isEnd };
+}
+
+/** Returns the small files of a tar archive by their names, without holding the large ones in memory. */
+async function smallFiles(path: string): Promise<Map<string, Buffer>> {
+  const found = new Map<string, Buffer>();
+  let rest = Buffer.alloc(0);
+  let toPass = 0;
+  for await (const chunk of (await bytesOf(path)) as AsyncIterable<Buffer>) {
+    const passed = Math.min(toPass, chunk.length);
+    toPass -= passed;
+    rest = Buffer.concat([rest, chunk.subarray(passed)]);
+    while (rest.length >= BLOCK) {
+      const { name, size, isFile } = headerOf(rest);
+      const end = BLOCK + Math.ceil(size / BLOCK) * BLOCK;
+      if (size <= SMALL && rest.length < end) break;
+      if (size <= SMALL && isFile) found.set(name, Buffer.from(rest.subarray(BLOCK, BLOCK + size)));
+      if (found.size > MOST_FILES) throw new Error('too many files for an image');
+      toPass = Math.max(0, end - rest.length);
+      rest = rest.subarray(end);
+    }
+  }
+  return found;
+}
+
+function noImage(seen: string): AppError {
+  return new AppError('IMAGE-FILE', {
+    en: 'The file is not an image exported with docker save.',
+    zh: '该文件不是 docker save 导出的镜像。',
+    seen: seen.slice(0, 300),
+    remedy: {
+      en: 'Export the image with docker save, giving its name and tag. For example: docker save -o dolphindb.tar dolphindb/dolphindb:v3.00.5',
+      zh: '请用 docker save 导出镜像，并指定镜像名称和标签，例如：docker save -o dolphindb.tar dolphindb/dolphindb:v3.00.5',
+    },
+  });
+}
+
+interface ImageFacts extends ImageName {
+  /** With the tag. */
+  name: string;
+  arch: PackageArch;
+}
+
+/** Inspects a saved image file, gzipped or not. Throws IMAGE-FILE, or IMAGE-NAME if its tag does not give the version. */
+export async function inspectImage(path: string): Promise<ImageFacts> {
+  try {
+    const files = await smallFiles(path);
+    const read = (name: string) => JSON.parse(files.get(name)?.toString('utf8') ?? '');
+    const [image] = Manifest.parse(read('manifest.json'));
+    const name = image?.RepoTags?.[0];
+    const arch = ARCHITECTURES[Config.parse(read(image?.Config ?? '')).architecture];
+    if (!name || !arch)
+      throw noImage(name ? 'neither amd64 nor arm64' : 'the image was saved by its ID, so it has no name');
+    return { name, arch, ...parseImageName(name) };
+  } catch (error) {
+    if (isAppError(error)) throw error;
+    throw noImage(error instanceof Error ? error.message : String(error));
+  }
+}

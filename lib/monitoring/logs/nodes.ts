@@ -1,0 +1,50 @@
+import 'server-only';
+import { logOf, outputsOf, pathsOf } from '@/lib/cluster/installations/paths';
+import { locate, nodesIn } from '@/lib/cluster/records/layout';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { hostsOf, layoutInclude, noSuchCluster, rowsOf } from '@/lib/cluster/records/resolve-cluster';
+import { AppError } from '@/lib/core/errors';
+import { ClusterSpec } from '@/lib/core/topology/spec';
+import { db } from '@/lib/platform/db/client';
+import type { LogKind } from './types';
+
+/** A node with everything that is needed to find its log. */
+export interface ResolvedNode extends NodeArgs {
+  /** The node that serves this log: itself for controllers and agents, otherwise its agent, if any. */
+  teller?: NodeArgs;
+}
+
+/** Returns all nodes of a cluster with their locations. Throws NOT-FOUND and the errors of `locate`. */
+export async function resolveNodes(clusterId: string): Promise<ResolvedNode[]> {
+  const cluster = await db().cluster.findUnique({ where: { id: clusterId }, include: layoutInclude });
+  if (!cluster) throw noSuchCluster();
+  const installations = locate(rowsOf(cluster), ClusterSpec.parse(cluster.spec), hostsOf(cluster));
+  return installations.flatMap((at) =>
+    nodesIn(at).map((node) => {
+      const teller = node.role === 'controller' ? node : at.agent;
+      return { ...node, ...(teller && { teller }) };
+    }),
+  );
+}
+
+/** Returns the nodes with these aliases, in the same order. Throws NOT-FOUND for an unknown alias. */
+export async function nodesByAlias(clusterId: string, aliases: string[]): Promise<ResolvedNode[]> {
+  const all = new Map((await resolveNodes(clusterId)).map((node) => [node.alias, node]));
+  return aliases.map((alias) => {
+    const node = all.get(alias);
+    if (node) return node;
+    throw new AppError('NOT-FOUND', {
+      en: `The cluster has no node ${alias}.`,
+      zh: `集群中没有节点 ${alias}。`,
+    });
+  });
+}
+
+/** Returns the path of a node's log file of this kind, or undefined if such nodes have none. */
+export function logPath(node: ResolvedNode, kind: LogKind): string | undefined {
+  const outputs = outputsOf(node);
+  if (kind === 'log') return logOf(node);
+  if (kind === 'output') return outputs.at(-1);
+  if (kind === 'errors') return outputs.length > 1 ? outputs[0] : undefined;
+  return node.role === 'agent' ? undefined : `${pathsOf(node).log}/${node.alias}_job.log`;
+}

@@ -1,0 +1,112 @@
+import { listenersCommand, parseListeners } from '@/lib/cluster/installations/process/port-scan';
+import {
+  belongingTo,
+  findNode,
+  hostProcessesCommand,
+  parseScan,
+  pathsCommand,
+} from '@/lib/cluster/installations/process/process-scan';
+import {
+  fullDisksCommand,
+  parseFullDisks,
+  startOutputCommand,
+} from '@/lib/cluster/installations/process/start-output';
+import { quote } from '@/lib/core/commands/quote';
+import { logPath, type ResolvedNode } from '@/lib/monitoring/logs/nodes';
+
+/** Evidence about a host. Times are epoch ms on Deck's clock. */
+export interface HostEvidence {
+  bootedAt: number;
+  /** Kernel messages about DolphinDB processes; absent if the login may not read them. */
+  kernel?: { at: number; text: string }[];
+}
+
+/** Evidence about one down node. */
+export interface NodeEvidence {
+  /** The last sign of life in its log. */
+  wroteAt?: number;
+  /** Its log since its last start, newest last, then its console output, which may be from earlier starts. */
+  output: string[];
+  /** The lines of its log alone. */
+  log: string[];
+  /** The login may not read its log. */
+  denied?: true;
+  fullDisks: string[];
+  pid?: number;
+  /** A process is listening on its port. */
+  portTaken: boolean;
+}
+
+const DATED = /^\d{4}-\d\d-\d\d /;
+const KERNEL_EVENTS = '/dolphindb/ && /segfault|[Oo]ut of memory|oom-kill|[Kk]illed process/';
+
+/** Prints DENIED if the login cannot access the log or a directory above it. */
+function deniedCommand(log: string): string {
+  return `LC_ALL=C head -c 1 ${quote(log)} 2>&1 >/dev/null | grep -q 'Permission denied' && echo DENIED`;
+}
+
+/** Returns a command that collects evidence of why these nodes of one host stopped. */
+export function hostFactsCommand(nodes: ResolvedNode[]): string {
+  return [
+    'echo "NOW $(date +%s)"',
+    `awk '/^btime/ {print "BOOT " $2}' /proc/stat`,
+    'dmesg >/dev/null 2>&1 && echo KERNEL',
+    `dmesg 2>/dev/null | awk -F'[][]' '${KERNEL_EVENTS} {print "EVENT " $2 " " $0}' | tail -n 20`,
+    listenersCommand,
+    hostProcessesCommand(),
+    ...nodes.flatMap((node, at) => [
+      `echo "NODE ${at} $(stat -c %Y ${quote(logPath(node, 'log') ?? '')} 2>/dev/null || echo 0)"`,
+      deniedCommand(logPath(node, 'log') ?? ''),
+      pathsCommand(node),
+      fullDisksCommand(node),
+      `{ ${startOutputCommand(node, {})}\n} | sed 's/^/| /'`,
+    ]),
+    'true',
+  ].join('\n');
+}
+
+function nodeEvidence(
+  node: ResolvedNode,
+  section: string,
+  processes: string,
+  listening: Set<number>,
+  toDeck: (s: number) => number,
+) {
+  const wrote = Number(/^\d+ (\d+)/.exec(section)?.[1] ?? 0);
+  const pid = findNode(belongingTo(parseScan(`${processes}\n${section}`)), node)?.pid;
+  const output = section.split('\n').flatMap((line) => (line.startsWith('| ') ? [line.slice(2)] : []));
+  const observed: NodeEvidence = {
+    ...(wrote > 0 && { wroteAt: toDeck(wrote) }),
+    output,
+    log: output.filter((line) => DATED.test(line)),
+    ...(/^DENIED$/m.test(section) && { denied: true as const }),
+    fullDisks: parseFullDisks(section),
+    ...(pid !== undefined && { pid }),
+    portTaken: listening.has(node.port),
+  };
+  return observed;
+}
+
+/** Parses the output of `hostFactsCommand`, received at `now` (ms). */
+export function parseHostFacts(
+  output: string,
+  nodes: ResolvedNode[],
+  now: number,
+): { host: HostEvidence; nodes: NodeEvidence[] } {
+  const [head = '', ...sections] = output.split(/^NODE /m);
+  const figure = (name: string) => Number(new RegExp(`^${name} (\\d+)`, 'm').exec(head)?.[1] ?? 0);
+  const ahead = figure('NOW') * 1000 - now;
+  const toDeck = (seconds: number) => seconds * 1000 - ahead;
+  const boot = figure('BOOT');
+  const events = [...head.matchAll(/^EVENT +([\d.]+) (.*)$/gm)];
+  const listening = new Set(parseListeners(head).map(({ port }) => port));
+  return {
+    host: {
+      bootedAt: toDeck(boot),
+      ...(/^KERNEL$/m.test(head) && {
+        kernel: events.map(([, since, text = '']) => ({ at: toDeck(boot + Number(since)), text })),
+      }),
+    },
+    nodes: nodes.map((node, at) => nodeEvidence(node, sections[at] ?? '', head, listening, toDeck)),
+  };
+}

@@ -1,0 +1,165 @@
+import { diagnose, diagnoseExit, diskFull } from '@/lib/core/diagnosis/diagnose';
+import { crashRemedy, killedRemedy } from '@/lib/core/diagnosis/host-signatures';
+import { completesStart, showsStarting } from '@/lib/core/diagnosis/start-phase';
+import type { Text } from '@/lib/core/text';
+import type { NodeStatus } from '@/lib/monitoring/status/types';
+import type { HostEvidence, NodeEvidence } from './collect-evidence';
+import type { Outage } from './types';
+
+type Found = Pick<Outage, 'died' | 'at' | 'why' | 'remedy'>;
+type Gone = Pick<NodeStatus, 'health' | 'since' | 'witnessed' | 'evidence' | 'port'>;
+
+/** Tolerance when ordering events, to allow for host clocks, Deck's polling interval and whole-second timestamps. */
+const BLUR_MS = 30_000;
+
+const LAST_WORDS = 12;
+/** How many log lines are read. A shorter log means that the node ran only briefly. */
+const OUTPUT_LINES = 60;
+
+const signals: Record<string, string> = {
+  1: 'SIGHUP',
+  2: 'SIGINT',
+  3: 'SIGQUIT',
+  6: 'SIGABRT',
+  7: 'SIGBUS',
+  8: 'SIGFPE',
+  11: 'SIGSEGV',
+  15: 'SIGTERM',
+};
+const crashes = ['6', '7', '8', '11'];
+
+const crashed = (name: string): Pick<Outage, 'died' | 'why' | 'remedy'> => ({
+  died: true,
+  why: { en: `The process crashed (${name}).`, zh: `进程崩溃（${name}）。` },
+  remedy: crashRemedy,
+});
+
+/** An existing process has not exited, whatever the state of its port. */
+function alive({ port, health, evidence }: Gone, { pid, portTaken }: NodeEvidence): Found | undefined {
+  if (pid === undefined) {
+    if (!portTaken) return undefined;
+    return {
+      died: false,
+      why: {
+        en: `Another process is listening on port ${port}.`,
+        zh: `该节点的端口 ${port} 已被其他进程占用。`,
+      },
+      remedy: {
+        en: 'Stop that process, then start the node.',
+        zh: '请先结束该进程，再启动节点。',
+      },
+    };
+  }
+  if (health === 'unresponsive' && evidence) return { died: false, why: evidence };
+  return {
+    died: false,
+    why: {
+      en: `The process (${pid}) is running, but its port is closed. The node is still starting or shutting down.`,
+      zh: `进程（${pid}）仍在运行，但端口未开放：正在启动或退出。`,
+    },
+  };
+}
+
+function byKernel({ since }: Gone, { kernel = [] }: HostEvidence, wroteAt: number): Found | undefined {
+  const event = kernel.find(({ at }) => at >= wroteAt - BLUR_MS && at <= since + BLUR_MS);
+  if (!event) return undefined;
+  if (/segfault/.test(event.text)) return { ...crashed('SIGSEGV'), at: event.at };
+  return {
+    died: true,
+    at: event.at,
+    why: {
+      en: 'The kernel killed the process because the host ran out of memory.',
+      zh: '主机内存耗尽，进程被内核终止（OOM）。',
+    },
+    remedy: killedRemedy,
+  };
+}
+
+/** Checks the log's last lines for a requested shutdown or a logged crash. */
+function byShutdown(log: string[], at: number): Found | undefined {
+  const last = log.slice(-LAST_WORDS).join('\n');
+  const signal = /Received signal (\d+)/.exec(last)?.[1];
+  if (!signal && !last.includes('MainServer shutdown')) return undefined;
+  const name = signal ? (signals[signal] ?? `signal ${signal}`) : undefined;
+  if (signal && name && crashes.includes(signal)) return { ...crashed(name), at };
+  const how = name ? { en: ` by ${name}`, zh: `（${name}）` } : { en: '', zh: '' };
+  return {
+    died: false,
+    at,
+    why: {
+      en: `The node was shut down cleanly${how.en}. The shutdown request came from a person, a script or a service, not from Deck.`,
+      zh: `该节点已正常关闭${how.zh}。关闭请求来自用户、脚本或系统服务，而非 Deck。`,
+    },
+  };
+}
+
+/** Finds a known cause: any for a failed start, but only a fatal one for a node that had been running. */
+function byDiagnosis({ output, log, fullDisks }: NodeEvidence, shutDown: boolean): Found | undefined {
+  const started = log.findLastIndex(completesStart);
+  const starting = log.findLastIndex(showsStarting);
+  const served = starting > started ? false : started >= 0 || log.length >= OUTPUT_LINES;
+  // Lines up to an earlier start's completion belong to the process before this one.
+  const ofThisStart =
+    started >= 0 ? log.slice(log.findIndex((line, at) => at > started && showsStarting(line))) : output;
+  const known = served ? diagnoseExit(log.slice(-LAST_WORDS)) : diagnose(ofThisStart.join('\n'));
+  const disk = served && shutDown ? undefined : diskFull(fullDisks);
+  const found = disk ?? (known?.impact === 'stop' ? undefined : known);
+  return found && { died: served, why: found.cause, remedy: found.remedy };
+}
+
+const withoutTrace = ({ kernel }: HostEvidence): Text =>
+  kernel
+    ? {
+        en: 'The process was probably killed with kill -9. Its log shows no shutdown, and the kernel log shows no cause.',
+        zh: '日志中没有关闭记录，内核也没有相关信息：进程很可能被强制终止（kill -9）。',
+      }
+    : {
+        en: 'The process was killed: its log shows no shutdown. Deck cannot tell whether the host ran out of memory, because the SSH user has no permission to read the kernel log (dmesg).',
+        zh: '日志中没有关闭记录：进程被强制终止。SSH 用户无权读取内核日志（dmesg），无法判断是否因内存耗尽。',
+      };
+
+/** Returns why a node is down, from the evidence on its host. */
+export function diagnoseOutage(node: Gone, host: HostEvidence, observed: NodeEvidence): Found {
+  const { wroteAt } = observed;
+  const noticed = node.witnessed ? { at: node.since } : {};
+  const living = alive(node, observed);
+  if (living) return living;
+  if (observed.denied)
+    return {
+      died: false,
+      ...noticed,
+      why: {
+        en: 'The cause is unknown, because the SSH user has no permission to read the node’s log.',
+        zh: '原因未知：SSH 用户无权读取该节点的日志。',
+      },
+      remedy: {
+        en: 'Give the SSH user read access to the log, or allow that user to use sudo.',
+        zh: '请授予 SSH 用户读取该日志的权限，或允许其使用 sudo。',
+      },
+    };
+  if (wroteAt === undefined)
+    return {
+      died: false,
+      ...noticed,
+      why: {
+        en: 'Deck found no log for this node. The node has probably never been started on this host.',
+        zh: '未找到该节点的日志：该节点可能从未在此主机上启动过。',
+      },
+    };
+  if (host.bootedAt > wroteAt && host.bootedAt <= node.since + BLUR_MS)
+    return {
+      died: true,
+      at: host.bootedAt,
+      why: { en: 'The host restarted.', zh: '所在主机重新启动过。' },
+      remedy: {
+        en: 'Start the node. To start controllers and agents automatically after a reboot, install systemd services on the Services tab.',
+        zh: '请启动该节点。安装系统服务（“系统服务”页）后，控制节点和代理节点可随主机自动启动。',
+      },
+    };
+  const asked = byShutdown(observed.log, wroteAt);
+  const found =
+    (asked ? undefined : byKernel(node, host, wroteAt)) ??
+    byDiagnosis(observed, asked !== undefined) ??
+    asked;
+  return { ...noticed, ...(found ?? { died: true, why: withoutTrace(host) }) };
+}

@@ -1,0 +1,100 @@
+import type { Text } from '@/lib/core/text';
+import type { ColumnId } from './columns';
+
+const descriptions: Record<ColumnId, Text> = {
+  name: { en: 'alias of the node', zh: '节点别名' },
+  mode: { en: 'node type', zh: '节点类型' },
+  zone: {
+    en: 'the node’s availability zone, as set in cluster.nodes',
+    zh: 'cluster.nodes 中为该节点配置的区域（zone）',
+  },
+  computeGroup: { en: 'compute group of a compute node', zh: '计算节点所属计算组' },
+  isLeader: { en: 'whether this controller is the Raft leader', zh: '该控制节点是否为 Raft 组的 leader' },
+  state: { en: 'the node’s state and when it last changed', zh: '节点状态及其最近一次变化的时间' },
+  serverLog: { en: 'the node’s server log', zh: '节点的运行日志' },
+  site: { en: 'host and port', zh: '主机和端口' },
+  connectionNum: { en: 'open connections', zh: '当前连接数' },
+  memoryUsed: { en: 'memory in use', zh: '已使用的内存' },
+  memoryAlloc: { en: 'memory allocated from the operating system', zh: '已从系统分配的内存' },
+  cpuUsage: { en: 'current CPU usage', zh: 'CPU 使用率' },
+  avgLoad: { en: 'average CPU load', zh: '平均负载' },
+  medLast10QueryTime: { en: 'median duration of the last 10 queries', zh: '最近 10 个查询耗时的中位数' },
+  maxLast10QueryTime: { en: 'longest duration of the last 10 queries', zh: '最近 10 个查询的最长耗时' },
+  medLast100QueryTime: { en: 'median duration of the last 100 queries', zh: '最近 100 个查询耗时的中位数' },
+  maxLast100QueryTime: {
+    en: 'duration of the slowest of the last 100 queries',
+    zh: '最近 100 个查询的最长耗时',
+  },
+  maxRunningQueryTime: {
+    en: 'how long the oldest query still in progress has been running',
+    zh: '正在执行的查询的最长耗时',
+  },
+  runningJobs: { en: 'jobs that are running', zh: '正在执行的作业数' },
+  queuedJobs: { en: 'jobs that are waiting', zh: '排队的作业数' },
+  runningTasks: { en: 'tasks that are running', zh: '正在执行的子任务数' },
+  queuedTasks: { en: 'tasks that are waiting', zh: '排队的子任务数' },
+  jobLoad: { en: 'workload from jobs', zh: '作业负载' },
+  diskCapacity: { en: 'capacity of the volumes', zh: '数据卷总容量' },
+  diskFreeSpace: { en: 'free space on the volumes', zh: '数据卷剩余空间' },
+  diskFreeSpaceRatio: { en: 'free space as a percentage of capacity', zh: '数据卷剩余空间占比' },
+  diskWriteRate: { en: 'current disk write rate', zh: '当前磁盘写入速率' },
+  diskReadRate: { en: 'current disk read rate', zh: '当前磁盘读取速率' },
+  lastMinuteWriteVolume: { en: 'data written to disk in the last minute', zh: '最近一分钟写入磁盘的数据量' },
+  lastMinuteReadVolume: { en: 'data read from disk in the last minute', zh: '最近一分钟从磁盘读取的数据量' },
+  workerNum: { en: 'worker threads', zh: '工作线程数' },
+  maxConnections: { en: 'maximum number of connections', zh: '允许的最大连接数' },
+  maxMemSize: { en: 'maximum memory the node may use', zh: '允许使用的最大内存' },
+  networkSendRate: { en: 'current network send rate', zh: '当前网络发送速率' },
+  networkRecvRate: { en: 'current network receive rate', zh: '当前网络接收速率' },
+  lastMinuteNetworkSend: { en: 'data sent in the last minute', zh: '最近一分钟发送量' },
+  lastMinuteNetworkRecv: { en: 'data received in the last minute', zh: '最近一分钟接收量' },
+  lastMsgLatency: { en: 'latency of the last stream message received', zh: '流订阅最近一条消息的延时' },
+  cumMsgLatency: { en: 'mean latency of all stream messages received', zh: '流订阅所有消息的平均延时' },
+};
+
+/** The headings in DolphinDB's own web console, where they differ from Deck's. */
+const consoleNames: Partial<Record<ColumnId, string>> = {
+  mode: 'Mode',
+  computeGroup: 'ComputeGroup',
+  isLeader: 'IsLeader',
+  serverLog: 'ServerLog',
+  site: 'Site',
+  connectionNum: 'Conns',
+  memoryUsed: 'MemUsed',
+  memoryAlloc: 'MemAlloc',
+  cpuUsage: 'CpuUsage',
+  avgLoad: 'AvgLoad',
+  medLast10QueryTime: 'MedQT10',
+  maxLast10QueryTime: 'MaxQT10',
+  medLast100QueryTime: 'MedQT100',
+  maxLast100QueryTime: 'MaxQT100',
+  maxRunningQueryTime: 'MaxRunningQT',
+  runningJobs: 'RunningJobs',
+  queuedJobs: 'QueuedJobs',
+  runningTasks: 'RunningTasks',
+  queuedTasks: 'QueuedTasks',
+  jobLoad: 'JobLoad',
+  diskCapacity: 'DiskCapacity',
+  diskFreeSpace: 'DiskFree',
+  diskFreeSpaceRatio: 'DiskFreeRatio',
+  diskWriteRate: 'DiskWriteRate',
+  diskReadRate: 'DiskReadRate',
+  lastMinuteWriteVolume: 'LastMinWrite',
+  lastMinuteReadVolume: 'LastMinRead',
+  maxConnections: 'MaxConns',
+  maxMemSize: 'MaxMem',
+  networkSendRate: 'NetSendRate',
+  networkRecvRate: 'NetRecvRate',
+  lastMinuteNetworkSend: 'LastMinSend',
+  lastMinuteNetworkRecv: 'LastMinRecv',
+  lastMsgLatency: 'LastMsgLatency',
+  cumMsgLatency: 'CumMsgLatency',
+};
+
+/** The tooltip of each column of the node table: its description, then DolphinDB's name for it. */
+export const columnNotes = Object.fromEntries(
+  Object.entries(descriptions).map(([id, { en, zh }]) => {
+    const name = consoleNames[id as ColumnId];
+    return [id, name ? { en: `${en} (${name})`, zh: `${zh}（${name}）` } : { en, zh }];
+  }),
+) as Record<ColumnId, Text>;

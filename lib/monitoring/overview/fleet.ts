@@ -1,0 +1,43 @@
+import type { ClusterGlance } from '@/lib/monitoring/status/types';
+import { leadership } from './picture';
+
+/** From worst to best. */
+const STATES = ['no-quorum', 'stopped', 'election', 'nodes-down', 'unseen', 'running'] as const;
+
+export interface ClusterCondition {
+  state: (typeof STATES)[number];
+  /** Nodes that are not running. */
+  down: number;
+}
+
+export function conditionOf(glance: ClusterGlance | undefined): ClusterCondition {
+  if (!glance || glance.source === 'none') return { state: 'unseen', down: 0 };
+  const counts = Object.values(glance.counts);
+  const running = counts.reduce((sum, count) => sum + count.running, 0);
+  const down = counts.reduce((sum, count) => sum + count.total, 0) - running;
+  if (running === 0) return { state: 'stopped', down };
+  const leader = glance.leader === null ? null : { alias: glance.leader, host: '', port: 0 };
+  const led = leadership({ ...glance, leader } as never);
+  if (led === 'election' || led === 'no-quorum') return { state: led, down };
+  return { state: down > 0 ? 'nodes-down' : 'running', down };
+}
+
+export interface FleetRow extends ClusterCondition {
+  name: string;
+  version: string;
+  alerts: number;
+}
+
+const hasProblems = ({ state, alerts }: FleetRow): boolean => state !== 'running' || alerts > 0;
+
+/** Returns the clusters whose name or version contains every word, worst first. Equal ones keep their order. */
+export function arrangeFleet<T extends FleetRow>(rows: T[], text: string, onlyProblems: boolean): T[] {
+  const words = text.normalize('NFKC').toLowerCase().split(/\s+/);
+  const matches = ({ name, version }: T): boolean =>
+    words.every((word) => `${name} ${version}`.normalize('NFKC').toLowerCase().includes(word));
+  return rows
+    .filter((row) => matches(row) && (!onlyProblems || hasProblems(row)))
+    .sort(
+      (a, b) => STATES.indexOf(a.state) - STATES.indexOf(b.state) || b.down - a.down || b.alerts - a.alerts,
+    );
+}

@@ -1,0 +1,46 @@
+import type { Outage } from '@/lib/monitoring/outages/types';
+import type { NodeStatus } from '@/lib/monitoring/status/types';
+import { isAway, sortNodes } from './rows';
+
+/** Nodes that are down for the same reason. */
+export interface Problem {
+  nodes: NodeStatus[];
+  /** Set if they are all on this host and it does not respond. */
+  host?: string;
+  /** The first node's outage; absent until Deck knows it. */
+  outage?: Outage;
+}
+
+/** Nodes that went down further apart than this are listed separately, each with its own time. */
+const TOGETHER_MS = 60_000;
+
+function reasonOf({ alias, host, health }: NodeStatus, outage: Outage | undefined): string {
+  if (health === 'unreachable') return `host ${host}`;
+  return outage ? `${outage.run?.id} ${outage.died} ${outage.why.en}` : alias;
+}
+
+function isSameEvent(a: Outage | undefined, b: Outage | undefined): boolean {
+  return a?.run !== undefined || Math.abs((a?.at ?? 0) - (b?.at ?? 0)) < TOGETHER_MS;
+}
+
+/** Groups down nodes by cause, unexpected exits first. */
+export function problemsOf(nodes: NodeStatus[], outages: Outage[]): Problem[] {
+  const known = new Map(outages.map((outage) => [outage.alias, outage]));
+  const byReason = new Map<string, Problem[]>();
+  for (const node of sortNodes(nodes.filter(isAway))) {
+    const outage = node.health === 'unreachable' ? undefined : known.get(node.alias);
+    const reason = reasonOf(node, outage);
+    const groups = byReason.get(reason) ?? [];
+    byReason.set(reason, groups);
+    const same = groups.find((group) => isSameEvent(group.outage, outage));
+    if (same) same.nodes.push(node);
+    else
+      groups.push({
+        nodes: [node],
+        ...(node.health === 'unreachable' && { host: node.host }),
+        ...(outage && { outage }),
+      });
+  }
+  const isStopped = ({ outage }: Problem) => Number(outage?.run !== undefined);
+  return [...byReason.values()].flat().sort((a, b) => isStopped(a) - isStopped(b));
+}

@@ -1,0 +1,31 @@
+import type { DdbRole, NodeMetric } from '@/lib/core/perf-columns';
+import type { NodeStatus } from './types';
+
+/** The alias under which the cluster's totals are stored. */
+export const WHOLE = '';
+
+const sum = (values: number[]) => values.reduce((all, value) => all + value, 0);
+const mean = (values: number[]) => sum(values) / values.length;
+const ways: Partial<Record<NodeMetric, (values: number[]) => number>> = {
+  cpuUsage: mean,
+  memoryUsed: sum,
+  runningJobs: sum,
+  queuedJobs: sum,
+  diskFreeSpaceRatio: (values) => Math.min(...values),
+};
+const working: DdbRole[] = ['datanode', 'computenode', 'single'];
+
+/** Returns the cluster's totals, from its data and compute nodes. Unreported metrics are absent. */
+export function wholeOf(nodes: NodeStatus[]): Pick<NodeStatus, 'alias' | 'figures'> {
+  const figures: NodeStatus['figures'] = {};
+  for (const [metric, way] of Object.entries(ways) as [NodeMetric, (values: number[]) => number][]) {
+    const values = nodes.flatMap(({ role, figures: own }) => {
+      // Nodes without volumes report 0 of 0 bytes free.
+      const hasNone = metric === 'diskFreeSpaceRatio' && !Number(own.diskCapacity);
+      const figure = working.includes(role) && !hasNone ? own[metric] : null;
+      return figure === null || figure === undefined ? [] : [Number(figure)];
+    });
+    if (values.length > 0) figures[metric] = way(values);
+  }
+  return { alias: WHOLE, figures };
+}

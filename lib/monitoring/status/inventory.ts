@@ -1,0 +1,76 @@
+import 'server-only';
+import { locate, nodesIn } from '@/lib/cluster/records/layout';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { hostsOf, layoutInclude, rowsOf } from '@/lib/cluster/records/resolve-cluster';
+import { logger } from '@/lib/core/logger';
+import { singleton } from '@/lib/core/singleton';
+import { ClusterSpec, type NodeSpec } from '@/lib/core/topology/spec';
+import { db } from '@/lib/platform/db/client';
+
+/** A deployed cluster as recorded in Deck's inventory. */
+export interface WatchedCluster {
+  id: string;
+  name: string;
+  nodes: NodeSpec[];
+  /** Controllers form a Raft group. */
+  ha: boolean;
+  /** Each node and its installation, by alias. Used to verify a node's identity before trusting it. */
+  places: Map<string, NodeArgs>;
+  /** Configuration revision that a node still has to be restarted for, by alias. */
+  restartFor: Map<string, number>;
+}
+
+function locationsOf(...cluster: Parameters<typeof locate>): WatchedCluster['places'] {
+  try {
+    return new Map(
+      locate(...cluster)
+        .flatMap(nodesIn)
+        .map((node) => [node.alias, node]),
+    );
+  } catch (err) {
+    logger().warn({ err }, 'the paths of a cluster’s nodes are not known');
+    return new Map();
+  }
+}
+
+const select = {
+  id: true,
+  name: true,
+  updatedAt: true,
+  ...layoutInclude,
+  restartMarks: { select: { alias: true, revision: true } },
+} as const;
+
+/** The last result for each cluster, with the rows that it came from. */
+const known = () =>
+  singleton('watched-clusters', () => new Map<string, { from: string; cluster?: WatchedCluster }>());
+
+async function readCluster(id: string): Promise<WatchedCluster | undefined> {
+  const cluster = await db().cluster.findUnique({ where: { id }, select: { ...select, spec: true } });
+  const spec = ClusterSpec.safeParse(cluster?.spec);
+  if (!cluster || !spec.success) return undefined;
+  const { nodes, ha } = spec.data;
+  return {
+    id,
+    name: cluster.name,
+    nodes,
+    ha: ha || nodes.filter(({ role }) => role === 'controller').length > 1,
+    places: locationsOf(rowsOf(cluster), spec.data, hostsOf(cluster)),
+    restartFor: new Map(cluster.restartMarks.map(({ alias, revision }) => [alias, revision])),
+  };
+}
+
+/** Returns every cluster that has been deployed. An unchanged cluster is the same object as last time, because parsing specs is costly. */
+export async function watchedClusters(): Promise<WatchedCluster[]> {
+  const rows = await db().cluster.findMany({ where: { deployedAt: { not: null } }, select });
+  const all: WatchedCluster[] = [];
+  for (const row of rows) {
+    const from = JSON.stringify(row);
+    const before = known().get(row.id);
+    const cluster = before?.from === from ? before.cluster : await readCluster(row.id);
+    known().set(row.id, { from, cluster });
+    if (cluster) all.push(cluster);
+  }
+  for (const id of known().keys()) if (!rows.some((row) => row.id === id)) known().delete(id);
+  return all;
+}

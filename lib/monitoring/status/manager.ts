@@ -1,0 +1,175 @@
+import 'server-only';
+import { dequal } from 'dequal/lite';
+import { onOwnChange } from '@/lib/cluster/records/changes';
+import { heldAway } from '@/lib/cluster/rollout/plan-effects';
+import { onShutdown } from '@/lib/core/async/shutdown';
+import { logger } from '@/lib/core/logger';
+import { noteFault } from '@/lib/core/scheduler/faults';
+import { startJob } from '@/lib/core/scheduler/scheduler';
+import { db } from '@/lib/platform/db/client';
+import { loadStatusSettings, statusSettings } from '@/lib/platform/settings/status';
+import { onRunEvent } from '@/lib/runs/events';
+import type { Plan } from '@/lib/runs/plan';
+import { activeStatuses, isDone } from '@/lib/runs/transitions';
+import { startHistory } from './history';
+import { type AlertCounts, statusHub } from './hub';
+import { type WatchedCluster, watchedClusters } from './inventory';
+import { whenIdle } from './pace';
+import { ClusterPoller } from './poller';
+import { closeProcessConnections } from './process-facts';
+import { glanceOf, isNews } from './summary';
+
+/** Picks up changes that raised no event, such as those of another process. */
+const REFRESH_MS = 10_000;
+const NUDGE_MS = 200;
+/** With this many clusters or more, background polls take turns. */
+const FLEET = 8;
+/** Every this many clusters lengthen the time between cluster refreshes by one interval. */
+const CLUSTERS_PER_REFRESH = 20;
+
+const hub = () => statusHub();
+
+function glance(clusterId: string): void {
+  const { pollers, glances, alerts, activeRuns, events } = hub();
+  const status = pollers.get(clusterId)?.status;
+  if (!status) return;
+  const after = glanceOf(status, alerts.byCluster[clusterId] ?? 0, activeRuns.get(clusterId));
+  if (!isNews(glances.get(clusterId), after)) return;
+  glances.set(clusterId, after);
+  events.emit('glances', [after], []);
+}
+
+function newPoller(cluster: WatchedCluster): ClusterPoller {
+  return new ClusterPoller(cluster, {
+    intervalMs: (watched) => 1000 * (watched ? statusSettings().watchedS : statusSettings().idleS),
+    nextTurn: () => (hub().pollers.size >= FLEET ? whenIdle() : undefined),
+    changed: (status, before) => {
+      hub().events.emit('status', status, before);
+      glance(status.clusterId);
+    },
+    confirmed: (status) => {
+      hub().events.emit('confirmed', status);
+      glance(status.clusterId);
+    },
+  });
+}
+
+async function readClusters(): Promise<void> {
+  const clusters = await watchedClusters();
+  const { pollers, glances, events } = hub();
+  for (const cluster of clusters) {
+    const known = pollers.get(cluster.id);
+    if (known) known.update(cluster);
+    else pollers.set(cluster.id, newPoller(cluster));
+  }
+  const present = new Set(clusters.map(({ id }) => id));
+  const gone = [...pollers.keys()].filter((id) => !present.has(id));
+  for (const id of gone) {
+    pollers.get(id)?.stop();
+    pollers.delete(id);
+    glances.delete(id);
+  }
+  if (gone.length > 0) events.emit('glances', [], gone);
+}
+
+async function readRuns(): Promise<void> {
+  const runs = await db().run.findMany({
+    where: { status: { in: activeStatuses } },
+    // Of overlapping runs, the last one is shown: the one that blocks the most.
+    orderBy: { lane: 'asc' },
+    select: {
+      id: true,
+      clusterId: true,
+      lane: true,
+      plan: true,
+      requestedBy: true,
+      steps: { where: { attempt: { gt: 0 } }, select: { key: true, status: true } },
+    },
+  });
+  const before = hub().activeRuns;
+  hub().activeRuns = new Map(
+    runs.map(({ id, clusterId, requestedBy: by, steps, ...run }) => {
+      const plan = run.plan as unknown as Plan;
+      const away = heldAway(plan, new Map(steps.map(({ key, status }) => [key, isDone(status)])));
+      return [
+        clusterId,
+        {
+          id,
+          title: plan.title,
+          by,
+          away,
+          ...(['background', 'auxiliary'].includes(run.lane) && { background: true }),
+        },
+      ];
+    }),
+  );
+  for (const [id, poller] of hub().pollers) {
+    const [was, is] = [before, hub().activeRuns].map((active) => [active.get(id)?.id, active.get(id)?.away]);
+    if (!dequal(was, is)) poller.nodesChanged();
+    glance(id);
+  }
+}
+
+/** Shows how many alerts are open, in the header and beside each cluster. */
+export function showAlerts(counts: AlertCounts): void {
+  if (dequal(hub().alerts, counts)) return;
+  hub().alerts = counts;
+  hub().events.emit('alerts', counts);
+  for (const id of hub().pollers.keys()) glance(id);
+}
+
+/** Logs errors from a database read instead of throwing, because the next read follows soon. */
+function quietly(work: () => Promise<void>): Promise<void> {
+  return work().catch((err: unknown) => logger().error({ err }, 'reading data for the live status failed'));
+}
+
+async function tellRun(runId: string): Promise<void> {
+  const run = await db().run.findUnique({ where: { id: runId }, select: { clusterId: true, status: true } });
+  if (!run) return;
+  hub().events.emit('run', { runId, ...run });
+  await readRuns();
+  if (!activeStatuses.some((status) => status === run.status)) await readClusters();
+}
+
+/** Coalesces a run's rapid changes into one event. */
+function followRuns(): () => void {
+  const waiting = new Set<string>();
+  return onRunEvent('*', ({ runId, what }) => {
+    if (what !== 'changed' || waiting.has(runId)) return;
+    waiting.add(runId);
+    setTimeout(() => {
+      waiting.delete(runId);
+      void quietly(() => tellRun(runId));
+    }, NUDGE_MS);
+  });
+}
+
+/** Polls every deployed cluster until shutdown. */
+export async function startStatus(): Promise<void> {
+  await loadStatusSettings();
+  await Promise.all([readClusters(), readRuns()]);
+  hub().started = true;
+  let rounds = 0;
+  const refresh = async () => {
+    if (++rounds % Math.ceil((hub().pollers.size || 1) / CLUSTERS_PER_REFRESH) === 0) await readClusters();
+    await readRuns();
+    for (const poller of hub().pollers.values()) poller.errors.forEach(noteFault);
+  };
+  startJob({
+    name: 'cluster-status',
+    title: { en: 'Poll the clusters’ status', zh: '轮询集群状态' },
+    firstMs: REFRESH_MS,
+    everyMs: REFRESH_MS,
+    run: refresh,
+  });
+  const own = onOwnChange({
+    inventory: () => quietly(readClusters),
+    facts: (clusterId) => hub().pollers.get(clusterId)?.forgetFacts(),
+  });
+  const ends = [startHistory(), followRuns(), own];
+  onShutdown(() => {
+    for (const end of ends) end();
+    for (const poller of hub().pollers.values()) poller.stop();
+    closeProcessConnections();
+  });
+}

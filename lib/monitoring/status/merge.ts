@@ -1,0 +1,210 @@
+import { dequal } from 'dequal/lite';
+import type { Text } from '@/lib/core/text';
+import type { NodeSpec } from '@/lib/core/topology/spec';
+import type { Site } from '@/lib/protocols/dolphindb/errors';
+import type { ClusterNode } from '@/lib/protocols/dolphindb/perf';
+import { type CallSeen, decide, type PortSeen, type ProcessSeen } from './decide';
+import { figuresOf } from './node-figures';
+import type { ClusterStatus, NodeStatus } from './types';
+
+/** The current observations of a cluster. Expired ones are absent. */
+export interface Observed {
+  clusterId: string;
+  now: number;
+  intervalMs: number;
+  ha: boolean;
+  nodes: NodeSpec[];
+  restartFor: ReadonlyMap<string, number>;
+  /** The latest table from a controller. */
+  table?: { at: number; from: 'leader' | 'controller'; rows: ClusterNode[]; leader: Site | null };
+  ports: ReadonlyMap<string, PortSeen>;
+  calls: ReadonlyMap<string, CallSeen>;
+  processes: ReadonlyMap<string, ProcessSeen>;
+  /** When ports were last probed, if ever. */
+  probedAt?: number;
+  version?: string;
+  licenceExpires?: string;
+  problems: Text[];
+}
+
+type Row = ClusterNode | undefined;
+type Node = Pick<NodeSpec, 'alias' | 'host' | 'port'> & { spec?: NodeSpec; row: Row };
+
+/** Returns the nodes of the inventory in its order, then those that only the cluster knows. */
+export function allNodes(nodes: NodeSpec[], rows: ClusterNode[]): Node[] {
+  const byAlias = new Map(rows.map((row) => [row.alias, row]));
+  const known = nodes.map((spec): Node => {
+    const row = byAlias.get(spec.alias);
+    byAlias.delete(spec.alias);
+    return { alias: spec.alias, host: spec.host, port: spec.port, spec, row };
+  });
+  const foreign = [...byAlias.values()].map((row): Node => {
+    return { alias: row.alias, host: row.host, port: row.port, row };
+  });
+  return [...known, ...foreign];
+}
+
+/** Returns the controllers that a server before 2.00.7 leaves out: its table marks no leader and lists no other controller. */
+export function unlistedControllers(nodes: NodeSpec[], rows: ClusterNode[]): string[] {
+  const [own, ...others] = rows.filter(({ role }) => role === 'controller');
+  if (own?.isLeader !== null || others.length > 0) return [];
+  return nodes.flatMap(({ role, alias }) => (role === 'controller' && alias !== own.alias ? [alias] : []));
+}
+
+function leaderMark(node: Node, { table, ha }: Observed): boolean | null {
+  if (!ha || (node.row ?? node.spec)?.role !== 'controller' || !table?.leader) return null;
+  return isAt(node, table.leader);
+}
+
+function isAt(node: { alias: string; host: string; port: number }, site: Site): boolean {
+  return node.alias === site.alias || (node.host === site.host && node.port === site.port);
+}
+
+/** Avoids spreads, because it runs for every node in every poll. */
+function nodeStatus(node: Node, all: Observed, answering: Set<string>, before?: NodeStatus): NodeStatus {
+  const { alias, row, spec } = node;
+  const port = all.ports.get(alias);
+  const { health, evidence } = decide({
+    now: all.now,
+    row: row && all.table && { state: row.state, from: all.table.from },
+    port,
+    call: all.calls.get(alias),
+    process: all.processes.get(alias),
+    hostAnswers: answering.has(node.host),
+    before: before?.health,
+  });
+  const lasts = before?.health === health;
+  const status: NodeStatus = {
+    alias,
+    role: row && row.role !== 'unknown' ? row.role : (spec?.role ?? 'unknown'),
+    host: node.host,
+    port: node.port,
+    health,
+    since: lasts ? before.since : all.now,
+    isLeader: leaderMark(node, all),
+    agent: row ? (row.agentSite.split(':')[2] ?? '') : (before?.agent ?? ''),
+    zone: row?.zone || (spec?.zone ?? ''),
+    computeGroup: row?.computeGroup || (spec?.computeGroup ?? ''),
+    publicNames: row && row.publicNames.length > 0 ? row.publicNames : (before?.publicNames ?? []),
+    figures: figuresOf(row, before?.figures ?? {}, health),
+  };
+  if (port?.throughSsh) status.throughSsh = true;
+  if (lasts ? before.witnessed : before !== undefined && before.health !== 'unknown') status.witnessed = true;
+  if (evidence) status.evidence = evidence;
+  if (all.restartFor.has(alias)) status.restartFor = all.restartFor.get(alias);
+  return status;
+}
+
+function present<K extends string, V>(key: K, value: V | undefined): { [P in K]?: V } {
+  return value === undefined ? {} : ({ [key]: value } as { [P in K]?: V });
+}
+
+/** Returns the hosts that responded on a port (a refusal counts) or over SSH. */
+function answeringHosts(nodes: Node[], { ports, processes }: Observed): Set<string> {
+  const answers = ({ alias }: Node) =>
+    processes.has(alias) || (ports.get(alias)?.result ?? 'silent') !== 'silent';
+  return new Set(nodes.filter(answers).map(({ host }) => host));
+}
+
+/** Returns the table's rows without the data nodes that Deck has removed. The leader lists those as offline until the controllers restart. */
+function presentRows({ nodes, restartFor, table }: Observed): ClusterNode[] {
+  const rows = table?.rows ?? [];
+  if (!nodes.some(({ role, alias }) => role === 'controller' && restartFor.has(alias))) return rows;
+  const known = new Set(nodes.map(({ alias }) => alias));
+  return rows.filter(({ alias, state }) => state !== 0 || known.has(alias));
+}
+
+const listed = (aliases: string[]) => aliases.slice(0, 5).join(', ') + (aliases.length > 5 ? ' …' : '');
+
+/** Reports nodes that are only in the inventory or only in the cluster. */
+function strangers(nodes: Node[], { table, ha, nodes: known }: Observed): Text[] {
+  if (table?.from !== 'leader') return [];
+  const foreign = nodes.filter(({ spec }) => !spec).map(({ alias }) => alias);
+  const unlisted = ha ? unlistedControllers(known, table.rows) : [];
+  const missing = nodes
+    .filter(({ row, alias }) => !row && !unlisted.includes(alias))
+    .map(({ alias }) => alias);
+  const problems: Text[] = [];
+  if (foreign.length > 0)
+    problems.push({
+      en: `The cluster has nodes that are not registered in Deck: ${listed(foreign)}.`,
+      zh: `集群中存在 Deck 未登记的节点：${listed(foreign)}。`,
+    });
+  if (missing.length > 0)
+    problems.push({
+      en: `The leader controller does not list these nodes: ${listed(missing)}.`,
+      zh: `leader 的节点列表中没有：${listed(missing)}。`,
+    });
+  return problems;
+}
+
+/** Reports the cluster's addresses at which foreign nodes respond. Deck reads nothing from them. */
+function takenAddresses({ calls }: Observed): Text[] {
+  const whose = [...calls.values()].flatMap(({ result, who }) => (result === 'other' && who ? [who] : []));
+  const [first] = whose;
+  if (!first) return [];
+  const more = whose.length - 1;
+  const others = {
+    en: more > 0 ? ` The same problem affects ${more} more of this cluster’s addresses.` : '',
+    zh: more > 0 ? `本集群另有 ${more} 个地址也被占用。` : '',
+  };
+  return [
+    {
+      en: `${first.en}${others.en} Deck does not query or change unidentified nodes that use this cluster’s ports. Before you start this cluster, stop the unidentified nodes or move this cluster’s nodes to other ports.`,
+      zh: `${first.zh}${others.zh}对于无法确认属于本集群的节点，Deck 不会查询或修改。启动本集群之前，请先停止这些节点，或为本集群的节点更换端口。`,
+    },
+  ];
+}
+
+function leaderOf(nodes: NodeStatus[], table: Observed['table']): ClusterStatus['leader'] {
+  if (!table?.leader) return null;
+  const { host, port, alias } = table.leader;
+  const found = nodes.find((node) => node.role !== 'agent' && isAt(node, { host, port, alias }));
+  return { alias: found?.alias ?? alias ?? `${host}:${port}`, host: found?.host ?? host, port };
+}
+
+function quorumOf(nodes: NodeStatus[], ha: boolean): ClusterStatus['quorum'] {
+  if (!ha) return undefined;
+  const controllers = nodes.filter(({ role }) => role === 'controller');
+  return {
+    alive: controllers.filter(({ health }) => health === 'running').length,
+    total: controllers.length,
+  };
+}
+
+/** Builds a cluster's status from observations. Unchanged parts keep their object identity and `seq`, so reference comparison finds changes. */
+export function mergeStatus(all: Observed, before?: ClusterStatus): ClusterStatus {
+  const nodes = allNodes(all.nodes, presentRows(all));
+  const answering = answeringHosts(nodes, all);
+  const old = new Map(before?.nodes.map((node) => [node.alias, node]));
+  const merged = nodes.map((node) => {
+    const was = old.get(node.alias);
+    const is = nodeStatus(node, all, answering, was);
+    return was?.figures === is.figures && dequal(was, is) ? was : is;
+  });
+  const { table } = all;
+  const leader = leaderOf(merged, table);
+  const changedLeader = leader && before?.leader?.alias !== leader.alias;
+  const leaderSince = changedLeader ? all.now : before?.leaderSince;
+  const quorum = quorumOf(merged, all.ha);
+  const after: ClusterStatus = {
+    clusterId: all.clusterId,
+    seq: before?.seq ?? 0,
+    at: table?.at ?? all.probedAt ?? all.now,
+    intervalMs: all.intervalMs,
+    source: table?.from ?? (all.probedAt === undefined ? 'none' : 'probes'),
+    leader,
+    ...(quorum ? { quorum } : {}),
+    ...present('leaderSince', leaderSince),
+    ...present('version', all.version),
+    ...present('licenceExpires', all.licenceExpires),
+    nodes: before && sameList(before.nodes, merged) ? before.nodes : merged,
+    problems: [...takenAddresses(all), ...strangers(nodes, all), ...all.problems],
+  };
+  if (before && dequal({ ...before, at: 0 }, { ...after, at: 0 })) return { ...before, at: after.at };
+  return { ...after, seq: after.seq + 1 };
+}
+
+function sameList(a: NodeStatus[], b: NodeStatus[]): boolean {
+  return a.length === b.length && a.every((node, at) => node === b[at]);
+}

@@ -1,0 +1,230 @@
+import 'server-only';
+import { opener } from '@/lib/cluster/installations/sessions/leader';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { logger } from '@/lib/core/logger';
+import { CallWatch } from './calls';
+import type { WatchedCluster } from './inventory';
+import { type Inspection, type LeaderFacts, LeaderLink, siteKey } from './leader-link';
+import { Loop } from './loop';
+import { allNodes, mergeStatus, type Observed, unlistedControllers } from './merge';
+import { type NamedAddress, PortWatch } from './ports';
+import { ProcessWatch } from './processes';
+import type { ClusterStatus } from './types';
+
+export interface PollerHooks {
+  /** Milliseconds between polls, depending on whether the cluster is watched. */
+  intervalMs: (watched: boolean) => number;
+  /** Resolves when a background poll may start. Undefined means at once. */
+  nextTurn?: () => Promise<void> | undefined;
+  changed: (status: ClusterStatus, before: ClusterStatus | undefined) => void;
+  /** Called after every response from a controller, even if nothing changed. */
+  confirmed: (status: ClusterStatus) => void;
+}
+
+const FACTS_EVERY_MS = 10 * 60_000;
+const GUARD_MS = 100;
+
+const controllersOf = ({ places }: WatchedCluster): NodeArgs[] =>
+  [...places.values()].filter(({ role }) => role === 'controller');
+
+/** Keeps one cluster's status current from three independent sources: the leader, port probes and, when no controller responds, SSH. */
+export class ClusterPoller {
+  status: ClusterStatus | undefined;
+  private readonly ports = new PortWatch();
+  private readonly calls = new CallWatch((site, timeoutMs) =>
+    opener([...this.cluster.places.values()])(site, timeoutMs),
+  );
+  private readonly processes = new ProcessWatch();
+  private link: LeaderLink;
+  private table: Observed['table'];
+  /** Aliases that the table lists as online. */
+  private online = new Set<string>();
+  private facts: LeaderFacts = {};
+  private factsOf = { site: '', at: 0 };
+  private watchers = 0;
+  private hasPolled = false;
+  private isStopped = false;
+  /** Callbacks that cut short the waits in `paced`. */
+  private readonly waits = new Set<() => void>();
+  private merging: NodeJS.Immediate | undefined;
+  private mergeError: unknown;
+  private readonly loops: Loop[];
+  private readonly guard: NodeJS.Timeout;
+
+  constructor(
+    private cluster: WatchedCluster,
+    private readonly hooks: PollerHooks,
+  ) {
+    this.link = new LeaderLink(controllersOf(cluster));
+    const interval = () => hooks.intervalMs(this.watchers > 0);
+    this.loops = [
+      new Loop(() => this.paced(() => this.poll()), interval),
+      // Wait for the first poll. Before it, every node would be a suspect and get a throwaway connection.
+      new Loop(() => (this.hasPolled ? this.paced(() => this.probe()) : Promise.resolve()), interval),
+    ];
+    this.guard = setInterval(() => {
+      if (!this.link.alive) this.wake();
+    }, GUARD_MS).unref();
+  }
+
+  get name(): string {
+    return this.cluster.name;
+  }
+
+  /** The errors that currently keep the status from being updated. */
+  get errors(): unknown[] {
+    return [this.mergeError, ...this.loops.map(({ error }) => error)].filter(Boolean);
+  }
+
+  /** Applies the current inventory data. */
+  update(cluster: WatchedCluster): void {
+    if (cluster === this.cluster) return;
+    const moved = JSON.stringify(controllersOf(cluster)) !== JSON.stringify(controllersOf(this.cluster));
+    this.cluster = cluster;
+    if (moved) {
+      this.link.close();
+      this.link = new LeaderLink(controllersOf(cluster));
+    }
+    this.soon();
+  }
+
+  /** Registers a viewer. Returns a function that unregisters it. */
+  watch(): () => void {
+    this.watchers++;
+    for (const end of this.waits) end();
+    this.wake();
+    let done = false;
+    return () => {
+      if (!done) this.watchers--;
+      done = true;
+    };
+  }
+
+  /** Triggers a poll now that also queries the version and licence again. */
+  forgetFacts(): void {
+    this.factsOf = { site: '', at: 0 };
+    this.wake();
+  }
+
+  /** Call after nodes were started or stopped: what Deck saw of their processes is no longer true. */
+  nodesChanged(): void {
+    this.processes.forget();
+    for (const end of this.waits) end();
+    this.wake();
+  }
+
+  /** Polls again now. */
+  wake(): void {
+    for (const loop of this.loops) loop.wake();
+  }
+
+  stop(): void {
+    this.isStopped = true;
+    clearInterval(this.guard);
+    clearImmediate(this.merging);
+    for (const loop of this.loops) loop.stop();
+    this.ports.close();
+    this.calls.close();
+    this.link.close();
+  }
+
+  /** Polls of an unwatched cluster wait for their turn. A new viewer cuts the wait short. */
+  private async paced(work: () => Promise<void>): Promise<void> {
+    const turn = this.watchers === 0 && this.hooks.nextTurn?.();
+    if (turn)
+      await new Promise<void>((resolve) => {
+        this.waits.add(resolve);
+        void turn.then(resolve).then(() => this.waits.delete(resolve));
+      });
+    if (!this.isStopped) await work();
+  }
+
+  private async poll(): Promise<void> {
+    const { link } = this;
+    const inspection = await link.poll();
+    if (link !== this.link) return;
+    const isFirst = !this.hasPolled;
+    this.hasPolled = true;
+    this.take(inspection);
+    if (isFirst) this.loops[1]?.wake();
+    this.processes.expire(inspection.source !== 'none');
+    if (inspection.source === 'none')
+      void this.processes.round(this.cluster.nodes, this.cluster.places, () => this.soon());
+    if (this.status) this.hooks.confirmed(this.status);
+    if (inspection.source === 'leader' && inspection.leader) void this.askFacts(siteKey(inspection.leader));
+  }
+
+  private take(inspection: Inspection): void {
+    const at = Date.now();
+    const { source, leader, nodes } = inspection;
+    this.table = source === 'none' ? undefined : { at, from: source, rows: nodes, leader };
+    this.online = new Set(this.table?.rows.filter((row) => row.online).map(({ alias }) => alias));
+    for (const { alias, address, port } of controllersOf(this.cluster)) {
+      const answer = inspection.asked.get(siteKey({ host: address, port }));
+      if (answer) this.calls.note(alias, answer, at);
+    }
+    this.merge();
+  }
+
+  /** Version and licence rarely change. Code that changes them calls `forgetFacts`. */
+  private async askFacts(site: string): Promise<void> {
+    if (this.factsOf.site === site && performance.now() - this.factsOf.at < FACTS_EVERY_MS) return;
+    this.factsOf = { site, at: performance.now() };
+    this.facts = { ...this.facts, ...(await this.link.facts()) };
+    this.soon();
+  }
+
+  private async probe(): Promise<void> {
+    const nodes: NamedAddress[] = allNodes(this.cluster.nodes, this.table?.rows ?? []);
+    const suspect = (alias: string) => !this.online.has(alias);
+    const unlisted = unlistedControllers(this.cluster.nodes, this.table?.rows ?? []);
+    // An open probe stays open when the network is cut, so a call without a response triggers a new probe.
+    const reprobe = (alias: string) =>
+      this.calls.seen.get(alias)?.result === 'silent' || (suspect(alias) && !unlisted.includes(alias));
+    await this.ports.round(nodes, reprobe, () => this.soon());
+    this.calls.expire(this.ports.seen);
+    const open = nodes.filter(({ alias }) => this.ports.seen.get(alias)?.result === 'accepts');
+    const asked = this.watchers > 0 ? open : open.filter(({ alias }) => suspect(alias));
+    void this.calls.round(asked, suspect, () => this.soon(), this.watchers > 0);
+    // While a controller responds, its next poll rebuilds the status anyway. Changes were reported above.
+    if (!this.table) this.soon();
+  }
+
+  /** Coalesces simultaneous updates into one rebuild of the status. */
+  private soon(): void {
+    this.merging ??= setImmediate(() => this.merge());
+  }
+
+  private merge(): void {
+    clearImmediate(this.merging);
+    this.merging = undefined;
+    const { id, ha, nodes, restartFor } = this.cluster;
+    const before = this.status;
+    const { roundAt } = this.ports;
+    try {
+      this.status = mergeStatus(
+        {
+          clusterId: id,
+          now: Date.now(),
+          intervalMs: this.hooks.intervalMs(this.watchers > 0),
+          ha,
+          nodes,
+          restartFor,
+          ...(this.table ? { table: this.table } : {}),
+          ports: this.ports.seen,
+          calls: this.calls.seen,
+          processes: this.processes.seen,
+          ...(roundAt === undefined ? {} : { probedAt: roundAt }),
+          ...this.facts,
+          problems: [...this.processes.problems.values()],
+        },
+        before,
+      );
+      if (this.status.seq !== before?.seq) this.hooks.changed(this.status, before);
+      this.mergeError = undefined;
+    } catch (err) {
+      this.mergeError = err;
+      logger().error({ err, clusterId: id }, 'building the cluster status failed');
+    }
+  }
+}

@@ -1,0 +1,79 @@
+import { Socket } from 'node:net';
+import type { Duplex } from 'node:stream';
+import { toAppError, wholeText } from '@/lib/core/errors';
+import { detour } from '@/lib/protocols/dolphindb/tunnel';
+import type { PortSeen } from './decide';
+
+export interface Address {
+  host: string;
+  port: number;
+}
+
+/** These errors mean that nothing is listening. Any other counts as no response. */
+const REFUSALS = new Set(['ECONNREFUSED', 'ECONNRESET']);
+
+/** A probe through a tunnel may need a new SSH connection first, so it gets more time. */
+const DETOUR_MS = 4000;
+const KEEP_ALIVE_MS = 10_000;
+
+/** The result of one port probe. */
+export type Inspection = Pick<PortSeen, 'result' | 'why' | 'throughSsh'>;
+
+/**
+ * Opens a connection and passes it to `keep`. Never throws. Returns within the timeout in ms, or four seconds
+ * through an SSH tunnel.
+ */
+export async function probePort(
+  address: Address,
+  timeoutMs: number,
+  keep: (open: Duplex) => void,
+): Promise<Inspection> {
+  try {
+    const stream = await detour(address, DETOUR_MS);
+    if (stream) keep(stream);
+    return stream
+      ? { result: 'accepts', throughSsh: true }
+      : { result: await straight(address, timeoutMs, keep) };
+  } catch (error) {
+    const failure = toAppError(error);
+    const isRefused = /refused/i.test(failure.detail.seen ?? '');
+    return {
+      throughSsh: true,
+      ...(isRefused ? { result: 'refuses' } : { result: 'silent', why: wholeText(failure) }),
+    };
+  }
+}
+
+function straight(
+  { host, port }: Address,
+  timeoutMs: number,
+  keep: (open: Duplex) => void,
+): Promise<PortSeen['result']> {
+  return new Promise((resolve) => {
+    const socket = new Socket();
+    const end = (result: PortSeen['result']) => {
+      clearTimeout(timer);
+      if (result === 'accepts') keep(socket.setKeepAlive(true, KEEP_ALIVE_MS).unref());
+      else socket.destroy();
+      resolve(result);
+    };
+    // When Deck is busy, timers run before the network is read. The second check keeps that from counting as a
+    // timeout.
+    const timer = setTimeout(() => setImmediate(() => socket.connecting && end('silent')), timeoutMs);
+    socket.once('connect', () => end('accepts'));
+    socket.on('error', (error: NodeJS.ErrnoException) =>
+      end(REFUSALS.has(error.code ?? '') ? 'refuses' : 'silent'),
+    );
+    socket.connect({ host, port });
+  });
+}
+
+/** Returns a port's state after another probe. */
+export function portSeen(before: PortSeen | undefined, inspect: Inspection, at: number): PortSeen {
+  const { result } = inspect;
+  const same = before?.result === result;
+  const acceptedAt = result === 'accepts' ? at : before?.acceptedAt;
+  const seen: PortSeen = { result, at, since: same ? before.since : at, times: same ? before.times + 1 : 1 };
+  if (acceptedAt !== undefined) seen.acceptedAt = acceptedAt;
+  return Object.assign(seen, inspect);
+}

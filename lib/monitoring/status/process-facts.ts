@@ -1,0 +1,44 @@
+import { oneOfEach } from '@/lib/cluster/installations/paths';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import 'server-only';
+import {
+  belongingTo,
+  findNode,
+  parseScan,
+  scanCommand,
+} from '@/lib/cluster/installations/process/process-scan';
+import { singleton } from '@/lib/core/singleton';
+import { SshPool } from '@/lib/protocols/ssh/pool';
+import type { SshTarget } from '@/lib/protocols/ssh/types';
+import type { ProcessSeen } from './decide';
+
+const CONNECT_MS = 3000;
+const SCAN_MS = 4000;
+
+/** SSH connections for host checks outside runs. */
+export const pool = () => singleton('status-ssh', () => new SshPool({ idleMs: 60_000 }));
+
+/** Returns the process state of some nodes on one host, by alias. Throws connection and command errors. Takes at most eight seconds. */
+export async function processesOn(host: SshTarget, nodes: NodeArgs[]): Promise<Map<string, ProcessSeen>> {
+  const connection = await pool().get(host, { timeoutMs: CONNECT_MS });
+  const seen = new Map<string, ProcessSeen>();
+  try {
+    for (const at of oneOfEach(nodes)) {
+      const { stdout } = await connection.exec(scanCommand(at), { timeoutMs: SCAN_MS });
+      const own = belongingTo(parseScan(stdout));
+      for (const node of nodes.filter(({ dir }) => dir === at.dir)) {
+        const process = findNode(own, node);
+        const state = process ? (process.halted ? 'frozen' : 'running') : 'none';
+        seen.set(node.alias, { state, at: performance.now() });
+      }
+    }
+  } finally {
+    connection.close();
+  }
+  return seen;
+}
+
+/** Closes the pooled connections used for process checks. */
+export function closeProcessConnections(): void {
+  pool().closeAll();
+}

@@ -1,0 +1,52 @@
+import 'server-only';
+import { type Access, can, fullAccess } from '@/lib/core/access';
+import { hasDiskSpace } from '@/lib/platform/db/disk-space';
+import { onHub, statusHub } from './hub';
+import type { ClusterGlance, ClusterStatus } from './types';
+import { visibleCounts } from './visible';
+import type { LiveNow } from './wire';
+
+/** Longer than the interval between requests from a tab that polls `liveNow`. */
+const ASKED_MS = 15_000;
+
+/** Returns a cluster's latest status. Undefined for a draft and just after startup. */
+export function statusOf(clusterId: string): ClusterStatus | undefined {
+  return statusHub().pollers.get(clusterId)?.status;
+}
+
+/** Returns the summary of every deployed cluster for the clusters page. */
+export function glances(access: Access = fullAccess): ClusterGlance[] {
+  return [...statusHub().glances].flatMap(([id, glance]) => (can(access, 'viewer', id) ? [glance] : []));
+}
+
+/** Calls `listener` on each status change. Returns a function that unsubscribes. */
+export function onStatusChange(
+  listener: (status: ClusterStatus, before: ClusterStatus | undefined) => void,
+): () => void {
+  return onHub('status', listener);
+}
+
+/** Polls a cluster at the fast interval until the signal aborts. */
+export function watchStatus(clusterId: string, signal: AbortSignal): void {
+  if (signal.aborted) return;
+  const leave = statusHub().pollers.get(clusterId)?.watch();
+  if (leave) signal.addEventListener('abort', leave, { once: true });
+}
+
+/** Returns one snapshot of the live stream's data. The caller counts as a viewer until its next request is due. */
+export function liveNow(wanted: string | undefined, access: Access = fullAccess): LiveNow {
+  const clusterId = can(access, 'viewer', wanted) ? wanted : undefined;
+  const status = clusterId ? statusOf(clusterId) : undefined;
+  if (clusterId) {
+    const left = new AbortController();
+    watchStatus(clusterId, left.signal);
+    setTimeout(() => left.abort(), ASKED_MS).unref();
+  }
+  return {
+    now: Date.now(),
+    glances: glances(access),
+    alerts: visibleCounts(statusHub().alerts, access),
+    ...(status && { status }),
+    ...(!hasDiskSpace() && { diskFull: true }),
+  };
+}

@@ -1,0 +1,99 @@
+import type { DdbRole, Figure, NodeMetric } from '@/lib/core/perf-columns';
+import type { Text } from '@/lib/core/text';
+
+export type { DdbRole, Figure, NodeMetric };
+
+/**
+ * A node's health:
+ * - `running`: it responds.
+ * - `starting`: it has a process but is not in service yet.
+ * - `unresponsive`: it holds its port but does not respond.
+ * - `stopped`: it has no process.
+ * - `unreachable`: its host does not respond.
+ * - `paused`: the server reports state 2.
+ * - `unknown`: it has not been observed yet.
+ */
+export type NodeHealth =
+  | 'running'
+  | 'starting'
+  | 'unresponsive'
+  | 'stopped'
+  | 'unreachable'
+  | 'paused'
+  | 'unknown';
+
+export interface NodeStatus {
+  alias: string;
+  role: DdbRole;
+  host: string;
+  port: number;
+  /** Deck reaches its port only through SSH, so browsers probably cannot reach it. */
+  throughSsh?: true;
+  health: NodeHealth;
+  /** When `health` last changed, in epoch ms. */
+  since: number;
+  /** Deck observed the change. Otherwise `since` is only the time of Deck's first check. */
+  witnessed?: true;
+  /** The evidence for `health`, unless the node is simply running. */
+  evidence?: Text;
+  /** null when unknown and where the cluster has no Raft group. */
+  isLeader: boolean | null;
+  /** Alias of the agent that starts this node; empty for controllers. */
+  agent: string;
+  zone: string;
+  computeGroup: string;
+  publicNames: string[];
+  /** Units as in `ClusterNode`. Columns that the server's version lacks are absent. All are null for a node without a process. */
+  figures: Partial<Record<NodeMetric, Figure>>;
+  /** Number of the configuration revision for which it has to be restarted. */
+  restartFor?: number;
+}
+
+/** The source of the status: the leader, another controller, probes only, or none yet. */
+export type StatusSource = 'leader' | 'controller' | 'probes' | 'none';
+
+export interface ClusterStatus {
+  clusterId: string;
+  /** Increments with every status change. */
+  seq: number;
+  /** When the status was last confirmed, in epoch ms. */
+  at: number;
+  /** The current polling interval. */
+  intervalMs: number;
+  source: StatusSource;
+  leader: { alias: string; host: string; port: number } | null;
+  /** Responding and total Raft members. Absent without a Raft group. */
+  quorum?: { alive: number; total: number };
+  /** When Deck last saw the leader change, in epoch ms. */
+  leaderSince?: number;
+  /** Version that the leader runs. */
+  version?: string;
+  /** Last day of the licence that the leader has loaded, `YYYY-MM-DD`. */
+  licenceExpires?: string;
+  nodes: NodeStatus[];
+  /** Problems that kept Deck from getting a complete status. */
+  problems: Text[];
+}
+
+/** One row of the clusters page. */
+export interface ClusterGlance {
+  clusterId: string;
+  at: number;
+  source: StatusSource;
+  /** Running and total nodes, by role. */
+  counts: Partial<Record<DdbRole, { running: number; total: number }>>;
+  leader: string | null;
+  quorum?: { alive: number; total: number };
+  version?: string;
+  licenceExpires?: string;
+  openAlerts: number;
+  activeRun?: {
+    id: string;
+    title: Text;
+    by: string;
+    /** Aliases of the nodes that the run currently keeps out of service. */
+    away: string[];
+    /** Nodes can be started while it runs. */
+    background?: true;
+  };
+}

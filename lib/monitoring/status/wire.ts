@@ -1,0 +1,149 @@
+import { metricNames, type NodeMetric } from '@/lib/core/perf-columns';
+import { significant } from './significant';
+import type { ClusterGlance, ClusterStatus, Figure, NodeStatus } from './types';
+
+export { metricNames };
+
+/** The events of `GET /api/live`: each event's name and the type of its JSON data. */
+export interface LiveEvents {
+  /** First event: the name of this stream, for `POST /api/live/view`. */
+  hello: { stream: string };
+  /** Every cluster at first, later those that changed; `gone` has the ids of clusters that are no longer there. */
+  glances: { changed: ClusterGlance[]; gone?: string[] };
+  /** The cluster's full status. Sent again when a delta cannot express a change. */
+  snapshot: WireSnapshot;
+  delta: StatusDelta;
+  /** Open alerts of all clusters together, and by cluster. */
+  alerts: { open: number; byCluster: Record<string, number> };
+  /** A run changed. This is only a hint to fetch it again. */
+  run: { clusterId: string; runId: string; status: string };
+  /** Sent every second. `now` is the server's clock, and `at` is when the status was last confirmed. `diskFull` refers to Deck's own disk. */
+  beat: { now: number; at?: number; intervalMs?: number; diskFull?: boolean };
+}
+
+/** The response of `GET /api/live/now`. */
+export interface LiveNow {
+  /** The server's clock. */
+  now: number;
+  glances: ClusterGlance[];
+  alerts: LiveEvents['alerts'];
+  diskFull?: boolean;
+  /** The requested cluster's status. */
+  status?: ClusterStatus;
+}
+
+/**
+ * `[node, columns, ...values]`: position of the node in `nodes`, a bit for each column of `metricNames`,
+ * and the values of the columns whose bit is set, in that order.
+ */
+export type FigureRow = [node: number, columns: number, ...values: Figure[]];
+
+type Head = Omit<ClusterStatus, 'clusterId' | 'seq' | 'at' | 'nodes'>;
+type Plain = Omit<NodeStatus, 'figures'>;
+/** The fields that changed; null where an optional one is gone. */
+export type Change<T> = { [K in keyof T]?: T[K] | null };
+
+export interface WireSnapshot extends Omit<ClusterStatus, 'nodes'> {
+  nodes: Plain[];
+  figures: FigureRow[];
+}
+
+/** The changes between two status snapshots of one cluster. Nodes are identified by position. */
+export interface StatusDelta {
+  clusterId: string;
+  /** The `seq` of the status it applies to. */
+  base: number;
+  seq: number;
+  at: number;
+  head?: Change<Head>;
+  nodes?: [node: number, change: Change<Plain>][];
+  figures?: FigureRow[];
+}
+
+/** Keys of the parts that are compared and sent one by one. */
+export const headKeys: (keyof Head)[] = [
+  'intervalMs',
+  'source',
+  'leader',
+  'quorum',
+  'leaderSince',
+  'version',
+  'licenceExpires',
+  'problems',
+];
+export const nodeKeys: (keyof Plain)[] = [
+  'alias',
+  'role',
+  'host',
+  'port',
+  'throughSsh',
+  'health',
+  'since',
+  'witnessed',
+  'evidence',
+  'isLeader',
+  'agent',
+  'zone',
+  'computeGroup',
+  'publicNames',
+  'restartFor',
+];
+
+const DIGITS = 3;
+/** Counts are not rounded. */
+const counts = new Set<NodeMetric>([
+  'maxConnections',
+  'maxMemSize',
+  'workerNum',
+  'connectionNum',
+  'runningJobs',
+  'queuedJobs',
+  'runningTasks',
+  'queuedTasks',
+]);
+
+/** Returns a metric as sent for an off-screen row: counts exactly, everything else as a number with three significant digits. */
+export function quantise(metric: NodeMetric, figure: Figure): Figure {
+  if (figure === null || counts.has(metric)) return figure;
+  return significant(Number(figure), DIGITS);
+}
+
+/** Returns a row's metrics, by DolphinDB's column names. */
+function valuesOf([, columns, ...values]: FigureRow): NodeStatus['figures'] {
+  const names = metricNames.filter((_, bit) => columns & (1 << bit));
+  return Object.fromEntries(names.map((name, at) => [name, values[at] ?? null]));
+}
+
+/** Decodes a `snapshot` event. */
+export function readSnapshot({ nodes, figures, ...head }: WireSnapshot): ClusterStatus {
+  const byNode = new Map(figures.map((row) => [row[0], valuesOf(row)]));
+  return { ...head, nodes: nodes.map((node, at) => ({ ...node, figures: byNode.get(at) ?? {} })) };
+}
+
+/** Fields for which null is a valid value. For all others, null means that the field was removed. */
+const nullable = new Set(['leader', 'isLeader']);
+
+function changed<T extends object>(before: T, change: object): T {
+  const kept = Object.entries(change).filter(([key, value]) => value !== null || nullable.has(key));
+  const after = { ...before, ...Object.fromEntries(kept) };
+  for (const [key, value] of Object.entries(change)) {
+    if (value === null && !nullable.has(key)) delete (after as Record<string, unknown>)[key];
+  }
+  return after;
+}
+
+/** Applies a `delta`, keeping unchanged node objects. Undefined if the delta does not match this status: reopen the stream. */
+export function applyDelta(picture: ClusterStatus, delta: StatusDelta): ClusterStatus | undefined {
+  if (delta.clusterId !== picture.clusterId || delta.base !== picture.seq) return undefined;
+  const after = delta.head ? changed(picture, delta.head) : { ...picture };
+  const nodes = delta.nodes || delta.figures ? [...picture.nodes] : picture.nodes;
+  for (const [at, change] of delta.nodes ?? []) {
+    const node = nodes[at];
+    if (node) nodes[at] = changed(node, change);
+  }
+  for (const row of delta.figures ?? []) {
+    const node = nodes[row[0]];
+    if (node) nodes[row[0]] = { ...node, figures: { ...node.figures, ...valuesOf(row) } };
+  }
+  return { ...after, seq: delta.seq, at: delta.at, nodes };
+}

@@ -1,0 +1,12 @@
+import 'server-only';
+import { type ResolvedNode, resolveNodes } from '@/lib/monitoring/logs/nodes';
+import { statusOf } from './status';
+
+/** Returns the running nodes that users work with. Excludes agents and all controllers but the leader. Throws NOT-FOUND. */
+export async function workingNodes(clusterId: string): Promise<ResolvedNode[]> {
+  const status = new Map(statusOf(clusterId)?.nodes.map((node) => [node.alias, node]));
+  return (await resolveNodes(clusterId)).filter(({ alias, role }) => {
+    const node = status.get(alias);
+    return role !== 'agent' && node?.health === 'running' && node.isLeader !== false;
+  });
+}

@@ -1,0 +1,109 @@
+import 'server-only';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { isReached } from '@/lib/inventory/hosts/check-hosts';
+import { db } from '@/lib/platform/db/client';
+import type { Plan } from '@/lib/runs/plan';
+import { planSteps } from '@/lib/runs/plan-schema';
+import { activeStatuses } from '@/lib/runs/transitions';
+import { RecordBackupArgs } from './args';
+import type { ListedBackup } from './plan';
+import { listBackups } from './store';
+
+/** States of an upgrade that can still be rolled back, for which its backup is needed. */
+const ROLLS_BACK = ['running', 'verify-needed', 'rolling-back'];
+
+/** Returns the findings that block deleting a backup: an open upgrade may need it for a rollback. */
+export async function neededBy(id: string): Promise<Finding[]> {
+  const upgrade = await db().upgrade.findFirst({
+    where: { backupId: id, state: { in: ROLLS_BACK } },
+    select: { fromVersion: true, toVersion: true },
+  });
+  if (!upgrade) return [];
+  const { fromVersion, toVersion } = upgrade;
+  return [
+    finding.error('BACKUP-NEEDED', {
+      en: `This backup is needed to roll back the upgrade from ${fromVersion} to ${toVersion}. That upgrade is not finalized yet.`,
+      zh: `从 ${fromVersion} 到 ${toVersion} 的升级尚未确认完成，回退需要该备份。`,
+      remedy: {
+        en: 'Before you delete this backup, either finalize the upgrade to make it permanent, or roll the upgrade back.',
+        zh: '删除该备份之前，请先确认完成升级，或回退升级。',
+      },
+    }),
+  ];
+}
+
+/** Returns a backup's locations, including copies, on hosts that are still in Deck. */
+export async function onKnownHosts({ id, places: own }: ListedBackup): Promise<ListedBackup> {
+  const copies = own.flatMap(({ copy }) => copy ?? []);
+  const locations = [...own, ...(copies[0] && (await isReached(copies[0].hostId)) ? copies : [])];
+  const wanted = locations.map(({ hostId }) => hostId);
+  const hosts = await db().host.findMany({ where: { id: { in: wanted } }, select: { id: true } });
+  const known = new Set(hosts.map((host) => host.id));
+  return { id, places: locations.filter(({ hostId }) => known.has(hostId)) };
+}
+
+/**
+ * Returns the oldest scheduled backups that one more backup would push past `keep`. Skips those that an open
+ * upgrade needs.
+ */
+export async function tooMany(clusterId: string, keep: number): Promise<ListedBackup[]> {
+  const open = await db().upgrade.findMany({ where: { clusterId, state: { in: ROLLS_BACK } } });
+  const needed = new Set(open.map(({ backupId }) => backupId));
+  const scheduled = (await listBackups(clusterId)).filter(({ kind }) => kind === 'scheduled');
+  const old = scheduled.slice(Math.max(0, keep - 1)).filter(({ id }) => !needed.has(id));
+  return Promise.all(old.map(onKnownHosts));
+}
+
+/** How many recent runs to check for leftovers. */
+const RECENT_RUNS = 20;
+
+const locationsIn = (plan: Plan): ListedBackup[] =>
+  planSteps(plan)
+    .filter(({ action }) => action === 'record-backup')
+    .flatMap(({ args }) => RecordBackupArgs.safeParse(args).data ?? []);
+
+/** Returns the backups of upgrades that ended after `since`, including incomplete ones from failed attempts. Skips upgrades closed without rollback, whose copies may be the only way to recover. */
+async function takenByUpgrades(clusterId: string, since: Date | undefined): Promise<ListedBackup[]> {
+  const state = { in: ['finalized', 'rolled-back'] };
+  const over = await db().upgrade.findMany({
+    where: { clusterId, state, ...(since && { endedAt: { gt: since } }) },
+  });
+  const spans = over.map(({ createdAt, endedAt }) => ({
+    createdAt: { gte: createdAt, ...(endedAt && { lte: endedAt }) },
+  }));
+  if (spans.length === 0) return [];
+  const runs = await db().run.findMany({
+    where: { clusterId, kind: 'upgrade', status: { notIn: [...activeStatuses] }, OR: spans },
+    select: { plan: true },
+  });
+  const taken = runs.flatMap(({ plan }) => locationsIn(plan as unknown as Plan));
+  return [...new Map(taken.map((backup) => [backup.id, backup])).values()];
+}
+
+/**
+ * Returns the leftovers of backups that did not finish since the last good one, including those of ended upgrades:
+ * complete copies on some hosts that will never be recorded. A backup in progress does not count, because it may
+ * succeed before the plan runs.
+ */
+export async function leftBehind(clusterId: string): Promise<ListedBackup[]> {
+  const runs = await db().run.findMany({
+    where: {
+      clusterId,
+      kind: { in: ['backup', 'scheduled-backup'] },
+      status: { notIn: [...activeStatuses] },
+    },
+    orderBy: { createdAt: 'desc' },
+    take: RECENT_RUNS,
+    select: { status: true, plan: true, createdAt: true },
+  });
+  const good = runs.findIndex(({ status }) => status === 'succeeded');
+  const failed = runs.slice(0, good < 0 ? runs.length : good);
+  const backups = [
+    ...failed.flatMap(({ plan }) => locationsIn(plan as unknown as Plan)),
+    ...(await takenByUpgrades(clusterId, runs[good]?.createdAt)),
+  ];
+  const listed = await db().backup.findMany({ where: { id: { in: backups.map(({ id }) => id) } } });
+  const known = new Set(listed.map(({ id }) => id));
+  return Promise.all(backups.filter(({ id }) => !known.has(id)).map(onKnownHosts));
+}

@@ -1,0 +1,75 @@
+import { AppError } from '@/lib/core/errors';
+import { counted } from '@/lib/core/text';
+
+const gigabytes = (bytes: number) => `${(bytes / 1e9).toFixed(2)} GB`;
+
+/** The error for an installation that has running nodes. */
+export function nodesRun(address: string, dir: string, pids: number[]): AppError {
+  return new AppError('BACKUP-RUNNING', {
+    en: `DolphinDB is still running on ${address}. Deck found ${counted(pids.length, 'process', 'processes')} running from ${dir}.`,
+    zh: `${address} 上的 DolphinDB 仍在运行：有 ${pids.length} 个从 ${dir} 启动的进程。`,
+    seen: pids.join(', '),
+    remedy: {
+      en: 'If Deck has just stopped the cluster, a watchdog or another user started these processes. Pause whatever starts them, stop them with SIGTERM, then resume the run. Otherwise stop the nodes first.',
+      zh: '若 Deck 刚刚停止过集群，则这些进程是由守护程序或其他用户启动的。请暂停负责拉起它们的程序，用 SIGTERM 停止这些进程，再继续执行任务。其他情况下，请先停止这些节点。',
+    },
+  });
+}
+
+export function noSpace(address: string, path: string, need: number, free: number): AppError {
+  return new AppError('BACKUP-NO-SPACE', {
+    en: `${path} on ${address} has too little disk space: ${gigabytes(need)} needed, ${gigabytes(free)} free.`,
+    zh: `${address} 上 ${path} 的可用空间不足：需要 ${gigabytes(need)}，可用 ${gigabytes(free)}。`,
+    seen: `${need} > ${free}`,
+    remedy: {
+      en: 'Delete older backups or free some space, then resume.',
+      zh: '请删除旧备份或清理磁盘后继续执行。',
+    },
+  });
+}
+
+/** The error for a copy that failed. */
+export function copyFailed(address: string, path: string, seen: string): AppError {
+  const full = /No space left|disk full/i.test(seen);
+  return new AppError(full ? 'BACKUP-NO-SPACE' : 'BACKUP-COPY', {
+    ...(full
+      ? {
+          en: `The disk on ${address} filled up while Deck was writing ${path}.`,
+          zh: `写入 ${path} 时，${address} 的磁盘已满。`,
+        }
+      : { en: `${path} could not be copied on ${address}.`, zh: `${address} 上的 ${path} 复制失败。` }),
+    seen,
+    ...(full && { remedy: { en: 'Free some space, then resume.', zh: '请清理磁盘后继续执行。' } }),
+  });
+}
+
+/** The error for files that keep changing. */
+export function filesChange(address: string, seen: string): AppError {
+  return new AppError('BACKUP-BUSY', {
+    en: `The metadata on ${address} kept changing during the copy, so no backup was saved.`,
+    zh: `复制过程中 ${address} 上的元数据持续变化，因此本次备份未保存。`,
+    seen,
+    remedy: {
+      en: 'Try again when there are fewer writes, or take the backup with the cluster stopped.',
+      zh: '请在写入较少时重试，或停止集群后再备份。',
+    },
+  });
+}
+
+/** The error for a backup that does not match its manifest. */
+export function damaged(address: string, path: string, wrong: string[]): AppError {
+  return new AppError('BACKUP-DAMAGED', {
+    en: `The backup ${path} on ${address} has changed since it was taken. Deck found ${counted(wrong.length, 'difference')}.`,
+    zh: `${address} 上的备份 ${path} 已被改动：${wrong.length} 处差异。`,
+    seen: wrong.slice(0, 20).join('\n'),
+    remedy: { en: 'Do not use this backup. Take a new one.', zh: '请勿使用该备份。请重新创建一个备份。' },
+  });
+}
+
+/** The error for a backup that is missing from its location. */
+export function backupGone(address: string, path: string): AppError {
+  return new AppError('BACKUP-GONE', {
+    en: `There is no complete backup at ${path} on ${address}.`,
+    zh: `${address} 上的 ${path} 没有完整的备份。`,
+  });
+}

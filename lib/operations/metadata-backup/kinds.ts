@@ -1,0 +1,28 @@
+import type { Text } from '@/lib/core/text';
+
+/** What a part of a backup holds. */
+export const backupKinds = ['raft', 'dfsMeta', 'sysmgmt', 'chunkMeta', 'configuration', 'programs'] as const;
+export type BackupKind = (typeof backupKinds)[number];
+
+/** Why a backup was taken. A `restore` backup holds the state before a restore. */
+export const backupOrigins = ['manual', 'scheduled', 'upgrade', 'restore'] as const;
+export type BackupOrigin = (typeof backupOrigins)[number];
+
+/** The kinds that make up a cluster's metadata. A restore moves the newer metadata aside as a whole first. */
+export const metadataKinds: readonly BackupKind[] = ['raft', 'dfsMeta', 'sysmgmt', 'chunkMeta'];
+
+/** Display names of the kinds. */
+const kindWords: Record<BackupKind, Text> = {
+  raft: { en: 'Raft log', zh: 'Raft 日志' },
+  dfsMeta: { en: 'DFS metadata', zh: 'DFS 元数据' },
+  sysmgmt: { en: 'users and jobs', zh: '用户与作业' },
+  chunkMeta: { en: 'chunk metadata', zh: 'chunk 元数据' },
+  configuration: { en: 'configuration', zh: '配置' },
+  programs: { en: 'binaries', zh: '程序' },
+};
+
+/** Returns a description of what a backup contains, in a fixed order. */
+export function holds(kinds: readonly string[]): Text {
+  const own = backupKinds.filter((kind) => kinds.includes(kind)).map((kind) => kindWords[kind]);
+  return { en: own.map(({ en }) => en).join(', '), zh: own.map(({ zh }) => zh).join('、') };
+}

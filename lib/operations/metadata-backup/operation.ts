@@ -1,0 +1,154 @@
+import 'server-only';
+import { join } from 'node:path/posix';
+import { z } from 'zod';
+import { contextOf, type ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import { typeName } from '@/lib/cluster/records/typed-name';
+import { wholeRefusal } from '@/lib/cluster/rollout/refusals';
+import { startStages } from '@/lib/cluster/rollout/start-stages';
+import { stillStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import type { Text } from '@/lib/core/text';
+import { db } from '@/lib/platform/db/client';
+import { isHeld } from '@/lib/platform/settings/restore-hold';
+import type { Case, Operation } from '../operation';
+import type { BackupLocationArgs } from './args';
+import { leftBehind, neededBy, onKnownHosts, tooMany } from './disposal';
+import { backupPaths, installedVersion } from './paths';
+import { copyStage, deleteStages, type ListedBackup, verifyStage } from './plan';
+import { TakeRequest } from './schemas';
+import { backupSettings } from './settings';
+import { type BackupOptions, backupLocations, backupStages } from './stages';
+import { getBackup } from './store';
+
+const One = z.object({ clusterId: z.string().max(64), id: z.string().max(64) });
+type One = z.infer<typeof One>;
+
+interface TakeFacts extends Pick<BackupOptions, 'version' | 'settings'> {
+  /** Older backups, and leftovers of failed ones, to delete once this one is recorded. */
+  prune: ListedBackup[];
+  /** Where the copy goes; null if that host was removed from the inventory. */
+  copyTo?: Omit<BackupLocationArgs, 'path'> | null | undefined;
+}
+
+const noCopy = finding.warning('BACKUP-NO-COPY', {
+  en: 'This backup will not be copied to another host, because the host chosen for backup copies has been removed from Deck.',
+  zh: '用于存放备份副本的主机已从 Deck 移除，因此本次备份不会复制到其他主机。',
+  remedy: { en: 'Choose another host under “Schedule and location”.', zh: '请在“定时与位置”中另选主机。' },
+});
+
+const outdated = finding.warning('BACKUP-OLD-CONFIG', {
+  en: 'Deck could not read the cluster’s current configuration, so this backup uses the last configuration that Deck applied. If someone later moved a metadata directory without using Deck, the backup will miss that directory.',
+  zh: 'Deck 无法读取集群的当前配置，本次备份将依据 Deck 最近一次应用的配置。若此后有人在 Deck 之外改变了元数据目录的位置，备份将遗漏该目录。',
+});
+
+async function copyLocation(clusterId: string, { hostId, dir }: { hostId: string; dir: string }) {
+  const host = await db().host.findUnique({ where: { id: hostId }, select: { address: true } });
+  // Keeps copies apart from backups even if both settings name the same directory.
+  return host && { ...host, hostId, dir: join(dir, `${clusterId}-copies`) };
+}
+
+async function gatherBackupFacts({ id }: ResolvedCluster, kind: 'manual' | 'scheduled'): Promise<TakeFacts> {
+  const [settings, { keep, copyTo }, version] = await Promise.all([
+    backupPaths(id),
+    backupSettings(id),
+    installedVersion(id),
+  ]);
+  // Queried last: while slow hosts responded, an incomplete backup may have been completed and listed.
+  const left = await leftBehind(id);
+  return {
+    settings,
+    version,
+    copyTo: copyTo && (await copyLocation(id, copyTo)),
+    prune: (await isHeld('clean-up', id))
+      ? []
+      : [...left, ...(kind === 'scheduled' ? await tooMany(id, keep) : [])],
+  };
+}
+
+function takeStages(
+  { id, cluster, input, facts }: Case<TakeRequest, TakeFacts>,
+  kind: BackupOptions['kind'],
+) {
+  const { mode, programs, note } = input;
+  const { prune, copyTo, ...known } = facts;
+  const context = contextOf(cluster);
+  const stop = mode === 'stop';
+  const consistency = mode === 'running' ? 'quiet' : 'stopped';
+  return [
+    ...(stop ? [...stopStages(context), ...stillStages(context)] : []),
+    ...backupStages(context, { ...known, id, kind, consistency, programs, note }),
+    ...(stop ? startStages(context) : []),
+    ...prune.flatMap((old) => deleteStages(cluster.id, old, `#${old.id.slice(-8)}`)),
+    // Last, so that retention still runs when the host for copies is down or full.
+    ...(copyTo ? [copyStage(id, backupLocations(context, { ...known, id }), copyTo)] : []),
+  ];
+}
+
+/** Backs up a cluster: by stopping and restarting it, while it is already stopped, or while it runs. */
+export const backup = (kind: 'manual' | 'scheduled'): Operation<TakeRequest, TakeFacts> => ({
+  kind: kind === 'scheduled' ? 'scheduled-backup' : 'backup',
+  // A newer run may have removed this run's partial files.
+  policy: {
+    effect: kind === 'scheduled' ? 'none' : 'start-stop',
+    resumeAfter: [],
+    allowedDuring: ['open-upgrade'],
+  },
+  contained: true,
+  input: TakeRequest,
+  title: ({ cluster: { name } }) => ({ en: `Back up ${name}`, zh: `备份 ${name}` }),
+  gatherFacts: (cluster) => gatherBackupFacts(cluster, kind),
+  validate: ({ cluster, input, facts }) => [
+    ...(input.mode === 'stop' ? [wholeRefusal(cluster.name)] : []),
+    ...(facts.copyTo === null ? [noCopy] : []),
+    ...(facts.settings.isOutdated ? [outdated] : []),
+  ],
+  plan: (it) => takeStages(it, kind),
+});
+
+const Verify = One.extend({ how: z.enum(['hashes', 'proof']) });
+type Verify = z.infer<typeof Verify>;
+
+const verifyTitle = ({ cluster: { name }, input: { how } }: Case<Verify, ListedBackup>): Text =>
+  how === 'proof'
+    ? { en: `Test restore of a backup of ${name}`, zh: `验证 ${name} 的备份可恢复` }
+    : { en: `Check a backup of ${name}`, zh: `校验 ${name} 的备份` };
+
+/** Rechecks the hashes of a backup, or runs a test restore. */
+export const verify: Operation<Verify, ListedBackup> = {
+  kind: 'verify-backup',
+  policy: {
+    effect: 'none',
+    resumeAfter: [],
+    allowedDuring: ['open-upgrade', 'unfinished-upgrade', 'unfinished-node-change'],
+  },
+  contained: true,
+  input: Verify,
+  title: verifyTitle,
+  gatherFacts: ({ id }, input) => getBackup(id, input.id),
+  validate: () => [],
+  plan: (it) => [verifyStage(it.facts, it.input.how, verifyTitle(it))],
+};
+
+const goesFor = (name: string) =>
+  finding.warning('BACKUP-TYPED', {
+    en: 'Deck will delete the backup’s files from all hosts.',
+    zh: '将从所有主机删除备份文件。',
+    accept: 'word',
+    remedy: typeName(name),
+  });
+
+/** Deletes a backup that no upgrade needs. */
+export const remove: Operation<One, { backup: ListedBackup; needed: Finding[] }> = {
+  kind: 'delete-backup',
+  policy: { effect: 'none', resumeAfter: [], allowedDuring: ['open-upgrade', 'unfinished-upgrade'] },
+  contained: true,
+  input: One,
+  title: ({ cluster: { name } }) => ({ en: `Delete a backup of ${name}`, zh: `删除 ${name} 的备份` }),
+  gatherFacts: async ({ id }, input) => ({
+    backup: await onKnownHosts(await getBackup(id, input.id)),
+    needed: await neededBy(input.id),
+  }),
+  validate: ({ cluster, facts }) => [...facts.needed, goesFor(cluster.name)],
+  plan: ({ cluster, facts }) => deleteStages(cluster.id, facts.backup),
+};

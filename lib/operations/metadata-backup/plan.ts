@@ -1,0 +1,79 @@
+import type { Text } from '@/lib/core/text';
+import type { PlanStage } from '@/lib/runs/plan';
+import { clusterStep, MINUTE, stage, stageOf, stepOn } from '@/lib/runs/steps';
+import type {
+  BackupLocationArgs,
+  CopyBackupArgs,
+  DeleteBackupArgs,
+  ForgetBackupArgs,
+  VerifyBackupArgs,
+} from './args';
+import type { BackupLocation } from './types';
+
+const COPY_MS = 30 * MINUTE;
+
+/** A recorded backup, with the fields that plans need. */
+export interface ListedBackup {
+  id: string;
+  places: (BackupLocationArgs & Partial<Pick<BackupLocation, 'manifestSha256' | 'copy'>>)[];
+}
+
+/** Numbers the installations that share a host. */
+function numbered(places: ListedBackup['places']): (ListedBackup['places'][number] & { number: number })[] {
+  const seen = new Map<string, number>();
+  return places.map((place) => {
+    const number = (seen.get(place.hostId) ?? 0) + 1;
+    seen.set(place.hostId, number);
+    return { ...place, number };
+  });
+}
+
+/** Returns the stages that delete a backup. Its record is removed only after its files. `suffix` distinguishes several deletions in one plan. */
+export function deleteStages(clusterId: string, { id, places }: ListedBackup, suffix = ''): PlanStage[] {
+  const title = (address: string): Text => ({ en: `Delete on ${address}`, zh: `删除 ${address} 上的文件` });
+  const steps = numbered(places).map((at) => {
+    const args: DeleteBackupArgs = { id, dir: at.dir, place: at.path };
+    const step = stepOn(at, 'delete-backup', title(at.address), args, COPY_MS);
+    return { ...step, key: `${step.key}${suffix}` };
+  });
+  const forget = { en: 'Remove it from the list', zh: '从列表中移除' };
+  const args: ForgetBackupArgs = { id, clusterId };
+  const last = clusterStep('forget-backup', forget, args, MINUTE);
+  return [
+    ...stageOf(`delete-backup${suffix}`, { en: 'Delete a backup', zh: '删除备份' }, steps),
+    stage(`forget-backup${suffix}`, forget, [{ ...last, key: `${last.key}${suffix}` }], 1),
+  ];
+}
+
+/** Returns the stage that verifies a backup: by hashes only, or also by a test restore into a scratch directory. */
+export function verifyStage(
+  { id, places }: ListedBackup,
+  how: VerifyBackupArgs['how'],
+  title: Text,
+): PlanStage {
+  const steps = numbered(places).map((at) => {
+    const { dir, path: place, manifestSha256 } = at;
+    const args: VerifyBackupArgs = { id, dir, place, how, ...(manifestSha256 && { manifestSha256 }) };
+    const where = { en: `Check on ${at.address}`, zh: `校验 ${at.address}` };
+    return stepOn(at, 'verify-backup', where, args, COPY_MS);
+  });
+  return stage('verify-backup', title, steps);
+}
+
+/** Returns the stage that copies every part of a backup to one host, below `dir`. */
+export function copyStage(
+  id: string,
+  places: BackupLocationArgs[],
+  host: Omit<BackupLocationArgs, 'path'>,
+): PlanStage {
+  const steps = numbered(places).map(({ number, ...from }, at) => {
+    const args: CopyBackupArgs = {
+      id,
+      from,
+      to: { ...host, path: `${host.dir}/${from.address}/${number}/${id}` },
+    };
+    const title = { en: `Copy from ${from.address}`, zh: `从 ${from.address} 复制` };
+    return stepOn({ ...host, number: at + 1 }, 'copy-backup', title, args, COPY_MS);
+  });
+  return stage('copy-backup', { en: `Copy to ${host.address}`, zh: `复制到 ${host.address}` }, steps, 1);
+}

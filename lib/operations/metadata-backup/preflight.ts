@@ -1,0 +1,73 @@
+import { dirname } from 'node:path/posix';
+import { CHECK_MS, hostOf, linesOf } from '@/lib/cluster/installations/remote';
+import { findingOf } from '@/lib/core/errors';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import type { Needs, PreflightContext } from '@/lib/runs/action';
+import { unmetNeeds } from '@/lib/runs/needs';
+import type { RestoreBackupArgs, TakeBackupArgs } from './args';
+import { bytesOfPart, oddFile, oddOfPart, unreadableOfPart } from './commands';
+import { followLinks } from './follow-links';
+
+/** The tools needed to copy and compare the files of a backup. */
+export const BACKUP_PROGRAMS: string[] = ['tar', 'find', 'xargs', 'sha256sum', 'awk'];
+
+/** A restore moves newer files aside: into `.deck` for parts inside the installation, else beside the part. */
+export function restoreNeeds({ dir, items }: Pick<RestoreBackupArgs, 'dir' | 'items'>): Needs {
+  const aside = items.map(({ path }) => (path.startsWith(`${dir}/`) ? `${dir}/.deck` : dirname(path)));
+  return { programs: BACKUP_PROGRAMS, writable: [...items.map(({ path }) => path), ...aside] };
+}
+
+const skippedLinks = (host: string, links: string[]): Finding =>
+  finding.warning('BACKUP-LINK-SKIPPED', {
+    en: `The backup on ${host} will contain the listed symbolic links, but not what they point to.`,
+    zh: `${host} 上的备份将包含所列的符号链接，但不包含其指向的内容。`,
+    host,
+    seen: links.slice(0, 20).join('\n'),
+    why: {
+      en: 'Deck does not follow links to missing files, system files, table data, logs or a parent directory. Beside the executable, it follows only the linked directories that belong to DolphinDB, such as plugins and modules.',
+      zh: 'Deck 不会跟随指向不存在的文件、系统文件、表数据、日志或上级目录的链接。对于可执行文件所在目录中的目录链接，只跟随 plugins、modules 等属于 DolphinDB 的目录。',
+    },
+    remedy: {
+      en: 'If a target is missing, check that its disk is mounted. Back up the other targets yourself if you need them.',
+      zh: '若目标不存在，请确认其所在磁盘已挂载。其他目标如有需要，请自行备份。',
+    },
+  });
+
+/** Checks that the SSH user can read everything that a backup copies, and that the copy fits on the disk. */
+export async function backupPreflight(ctx: PreflightContext, args: TakeBackupArgs): Promise<Finding[]> {
+  const { conn } = await hostOf(ctx);
+  const { items, skipped, closed } = await followLinks({ conn, signal: ctx.signal }, args);
+  const print = async (commands: string[]): Promise<string[]> => {
+    const options = {
+      timeoutMs: 3 * CHECK_MS,
+      signal: ctx.signal,
+      check: false,
+      label: 'measure the backup size',
+    };
+    return linesOf((await conn.exec(commands.join('\n'), options)).stdout);
+  };
+  const bytes = (await print(items.map(bytesOfPart))).reduce((sum, line) => sum + Number(line), 0);
+  const found = await unmetNeeds(conn, [{ space: [{ dir: dirname(args.place), bytes }] }], ctx.signal);
+  const host = conn.address;
+  if (skipped.length > 0) found.push(skippedLinks(host, skipped));
+  // A node may remove its own sockets when it stops, so only the targets of links are checked in advance.
+  const targets = items.filter(({ linkOf }) => linkOf);
+  const [odd] = targets.length > 0 ? await print(targets.map(oddOfPart)) : [];
+  if (odd) found.push({ ...findingOf(oddFile(odd)), host });
+  const unreadable = [...closed, ...(await print(items.map(unreadableOfPart)))];
+  if (unreadable.length === 0) return found;
+  return [
+    ...found,
+    finding.error('PREFLIGHT-READ', {
+      en: `The SSH user on ${host} cannot read all the files to back up.`,
+      zh: `${host} 上的 SSH 用户无权读取部分待备份的文件。`,
+      host,
+      seen: unreadable.slice(0, 10).join('\n'),
+      remedy: {
+        en: 'Give the SSH user permission to read the files, or change the host’s credential so that Deck logs in as the files’ owner.',
+        zh: '请为该用户授予读权限，或为该主机改用文件属主的凭据。',
+      },
+    }),
+  ];
+}

@@ -1,0 +1,77 @@
+import { quote } from '@/lib/core/commands/quote';
+import {
+  closedDirectory,
+  copyWords,
+  fingerprint,
+  freeName,
+  moveEntriesTo,
+  recreateDirectory,
+} from './commands';
+import { metadataKinds } from './kinds';
+import type { ManifestItem } from './manifest';
+import { routesOf } from './restore-links';
+
+/** Returns the lines that `sha256sum -c` takes in the directory of a backup. */
+export function checksums(items: readonly ManifestItem[]): string {
+  return items
+    .flatMap(({ key, entries }) =>
+      entries.flatMap(({ path, sha256 }) => (sha256 ? [`${sha256}  files/${key}/${path}\n`] : [])),
+    )
+    .join('');
+}
+
+const wordOf = ({ kind }: ManifestItem) => (metadataKinds.includes(kind) ? 'metadata' : kind);
+
+/** Newer state stays on its file system, so that moving it is a rename. */
+const asideOf = (dir: string, { key, path, linkOf }: ManifestItem) =>
+  linkOf || path.startsWith(`${dir}/`) ? `${dir}/.deck/aside/by-hand/${key}` : `${path}.deck-aside-by-hand`;
+
+const copyWord = ({ key }: ManifestItem): string => `"$here"/files/${quote(key)}`;
+
+/** A link's target may belong to another user, so it is touched only if it has changed. */
+const ifDue = (item: ManifestItem): string =>
+  item.linkOf
+    ? `if [ "$( ${fingerprint(item, quote(item.path))})" != "$( ${fingerprint({}, copyWord(item))})" ]; then`
+    : 'if true; then';
+
+/** Stops the script before any change if a link's target cannot be restored. */
+function checks(item: ManifestItem, all: readonly ManifestItem[]): string {
+  const restored = all.filter((each) => wordOf(each) === wordOf(item));
+  const lines = routesOf(item, restored).map(({ named, real }) => `leads ${quote(named)} ${quote(real)}`);
+  if (item.linkOf || item.rootLink) lines.push(`${ifDue(item)} writable ${quote(item.path)}; fi`);
+  return lines.length > 0 ? `case $wanted in *' ${wordOf(item)} '*)\n${lines.join('\n')} ;;\nesac\n` : '';
+}
+
+function block(dir: string, item: ManifestItem): string {
+  const { key, path, present } = item;
+  return `case $wanted in *' ${wordOf(item)} '*)
+${ifDue(item)}
+aside=$(${freeName(asideOf(dir, item))})
+${item.linkOf ? 'chmod 700 "$aside"\n' : ''}${present ? `${recreateDirectory(item)}\n` : ''}(
+${moveEntriesTo(item, '"$aside"')}
+)
+${present ? `(\n${copyWords({}, copyWord(item), quote(path))}\n)\n` : ''}rmdir "$aside" 2>/dev/null || echo "newer state: $aside"
+fi
+printf '%s: %s\n' ${quote(key)} ${quote(path)} ;;
+esac
+`;
+}
+
+/** Returns restore.sh, which restores a backup without Deck. It verifies the copies, refuses while a node runs, and moves current files aside. */
+export function restoreScript(dir: string, items: readonly ManifestItem[]): string {
+  return `#!/bin/sh
+# Puts this backup back on this host, without Deck. Stop every node of the cluster first, and do it on every host.
+# usage: sh restore.sh [metadata] [configuration] [programs]     (nothing named: metadata)
+set -eu
+cd -- "$(dirname -- "$0")"
+here=$(pwd)
+dir=$(readlink -f ${quote(dir)})
+for exe in /proc/[0-9]*/exe; do
+case $(readlink "$exe" 2>/dev/null || true) in "$dir"/*) echo "$exe: a node runs" >&2; exit 1 ;; esac
+done
+[ ! -s SHA256SUMS ] || sha256sum -c --quiet SHA256SUMS
+wanted=" \${*:-metadata} "
+leads() { [ "$(readlink -m -- "$1")" = "$(readlink -m -- "$2")" ] || { echo "$1 must lead to $2, as it did when the backup was taken" >&2; exit 1; }; }
+writable() { closed=$(${closedDirectory('"$1"')}); [ -z "$closed" ] || { echo "cannot write to $closed" >&2; exit 1; }; }
+${items.map((item) => checks(item, items)).join('')}${items.map((item) => block(dir, item)).join('')}`;
+}

@@ -1,0 +1,81 @@
+import 'server-only';
+import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
+import { db, type Tx } from '@/lib/platform/db/client';
+import { BackupSettings } from './schemas';
+
+/** Returns the key under which a cluster's backup settings are stored. */
+export const keyOf = (clusterId: string) => `backups:${clusterId}`;
+
+/** Returns the backup settings of a cluster, or their defaults. */
+export async function backupSettings(clusterId: string, client: Tx = db()): Promise<BackupSettings> {
+  const row = await client.setting.findUnique({ where: { key: keyOf(clusterId) } });
+  const parsed = BackupSettings.safeParse(row?.value ?? {});
+  return parsed.success ? parsed.data : BackupSettings.parse({});
+}
+
+/** Stores the backup settings of a cluster with an audit row. Users' changes come through change control first. */
+export async function storeBackupSettings(
+  tx: Tx,
+  clusterId: string,
+  value: BackupSettings,
+  actor: Actor,
+): Promise<void> {
+  const key = keyOf(clusterId);
+  const cluster = await tx.cluster.findUniqueOrThrow({ where: { id: clusterId }, select: { name: true } });
+  const stored = { value, updatedBy: actor.userName };
+  await tx.setting.upsert({ where: { key }, create: { key, ...stored }, update: stored });
+  await writeAudit(tx, actor, {
+    action: 'setting.backups',
+    ...about('cluster', clusterId, cluster.name),
+    details: value,
+  });
+}
+
+/** A backup during an upgrade would mix two versions, and retention could then delete a good one. */
+async function isChanging(clusterId: string): Promise<boolean> {
+  const states = ['running', 'rolling-back'];
+  return (await db().upgrade.count({ where: { clusterId, state: { in: states } } })) > 0;
+}
+
+const HOUR_MS = 3_600_000;
+
+/**
+ * Returns when the next scheduled backup is due after the attempt at `last`. Both are in epoch ms. The result may
+ * be in the past.
+ */
+function nextAfter({ everyHours, startAt }: BackupSettings, last: number): number {
+  const interval = everyHours * HOUR_MS;
+  if (!startAt) return last + interval;
+  const first = Date.parse(startAt);
+  return last < first ? first : first + (Math.floor((last - first) / interval) + 1) * interval;
+}
+
+async function dueAt(clusterId: string, settings: BackupSettings): Promise<number | undefined> {
+  if (!settings.enabled) return undefined;
+  const last = await db().run.findFirst({
+    where: { clusterId, kind: 'scheduled-backup' },
+    orderBy: { createdAt: 'desc' },
+    select: { createdAt: true },
+  });
+  return nextAfter(settings, last?.createdAt.getTime() ?? 0);
+}
+
+/** Returns the time of the next backup in epoch ms: now if overdue, undefined without a schedule. */
+export async function nextBackup(clusterId: string): Promise<number | undefined> {
+  const due = await dueAt(clusterId, await backupSettings(clusterId));
+  return due && Math.max(due, Date.now());
+}
+
+/** Returns the clusters with a scheduled backup due, except those with an unfinished upgrade or rollback. */
+export async function dueClusters(now: Date): Promise<string[]> {
+  const rows = await db().setting.findMany({ where: { key: { startsWith: 'backups:' } } });
+  const due: string[] = [];
+  for (const { key, value } of rows) {
+    const clusterId = key.slice('backups:'.length);
+    const settings = BackupSettings.safeParse(value);
+    const at = settings.success ? await dueAt(clusterId, settings.data) : undefined;
+    if (at === undefined || at > now.getTime() || (await isChanging(clusterId))) continue;
+    if ((await db().cluster.count({ where: { id: clusterId } })) > 0) due.push(clusterId);
+  }
+  return due;
+}

@@ -1,0 +1,146 @@
+import 'server-only';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { requireFeature } from '@/lib/cluster/compatibility/check';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { turns } from '@/lib/core/async/keyed-mutex';
+import { toAppError } from '@/lib/core/errors';
+import { singleton } from '@/lib/core/singleton';
+import { db } from '@/lib/platform/db/client';
+import { countChunks, suspectChunks, unsettledChunks } from '@/lib/protocols/dolphindb/replicas';
+import { tabletSums } from '@/lib/protocols/dolphindb/tables';
+import { json } from '@/lib/runs/store';
+import { listedDataNodes } from './data-nodes';
+import {
+  MOST_CHUNKS,
+  onDataNodes,
+  onStorageLeader,
+  problemsIn,
+  type Storage,
+  storageOf,
+  takeSnapshot,
+} from './snapshot';
+import { confirm, isOutdated, problemCount } from './summary';
+import type { NodeShare, ReplicaReport, ReplicaView } from './types';
+
+const MINUTE = 60_000;
+const EVERY_MS = 5 * MINUTE;
+const COMPARE_EVERY_MS = 24 * 60 * MINUTE;
+/** Longer than a commit takes to reach the leader and every replica. */
+const RECHECK_MS = 3000;
+/** With more suspects than this, one script cannot name them all, and every chunk is read. */
+const MOST_SUSPECTS = 2000;
+
+const unchecked: ReplicaReport = {
+  chunks: 0,
+  offline: [],
+  nodes: [],
+  counts: {},
+  recovering: 0,
+  problems: [],
+  watched: [],
+};
+
+/** Returns the last check of a cluster's replicas. */
+export async function storedReplicaReport(clusterId: string): Promise<ReplicaReport | undefined> {
+  const row = await db().replicaCheck.findUnique({ where: { clusterId }, select: { report: true } });
+  return row?.report as ReplicaReport | undefined;
+}
+
+async function measureNodes(storage: Storage, stopped: string[]): Promise<NodeShare[]> {
+  const sums = await onDataNodes(storage, stopped, (session) =>
+    tabletSums(session, undefined, { timeoutMs: 2 * MINUTE }),
+  );
+  return storage.dataNodes.map(({ alias }) => {
+    const zone = storage.placements.find(({ groups }) =>
+      groups.flat().some((node) => node.alias === alias),
+    )?.zone;
+    const total = (of: 'bytes' | 'partitions') => sums.get(alias)?.reduce((sum, table) => sum + table[of], 0);
+    return { alias, zone, bytes: total('bytes'), chunks: total('partitions') };
+  });
+}
+
+async function inspect(storage: Storage, before: ReplicaReport, full: boolean): Promise<ReplicaReport> {
+  const { chunks, stopped, unknown, listed } = await onStorageLeader(storage, async (session) => ({
+    chunks: await countChunks(session),
+    ...(await listedDataNodes(session, storage)),
+    listed: await suspectChunks(session, storage.placements, MOST_SUSPECTS + 1),
+  }));
+  const local = await onDataNodes(storage, stopped, (session) => unsettledChunks(session, MOST_SUSPECTS + 1));
+  const aliases = storage.dataNodes.map(({ alias }) => alias);
+  const offline = aliases.filter((alias) => !local.has(alias));
+  const isBack =
+    before.offline.length + (before.unknown?.length ?? 0) > 0 && offline.length + unknown.length === 0;
+  const hasOtherNodes = aliases.join() !== before.nodes.map(({ alias }) => alias).join();
+  const compare =
+    full ||
+    isBack ||
+    hasOtherNodes ||
+    isOutdated(before, chunks) ||
+    Date.now() - (before.comparedAt ?? 0) > COMPARE_EVERY_MS;
+  const earlier = [...before.problems, ...before.watched];
+  const suspects = new Set([...earlier.map(({ id }) => id), ...listed, ...[...local.values()].flat()]);
+  const read = async (ids: string[], all: boolean) => {
+    if (chunks <= MOST_CHUNKS && (all || ids.length > MOST_SUSPECTS))
+      return problemsIn(storage, await takeSnapshot(storage));
+    return ids.length > 0
+      ? problemsIn(storage, await takeSnapshot(storage, ids.slice(0, MOST_SUSPECTS)))
+      : [];
+  };
+  // Problems that the last report could not list may be visible only to a full comparison.
+  const first = await read([...suspects], compare || problemCount(before) > before.problems.length);
+  if (first.length > 0) await sleep(RECHECK_MS);
+  const second = await read(
+    first.map(({ id }) => id),
+    false,
+  );
+  const now = Date.now();
+  return {
+    checkedAt: now,
+    comparedAt: compare ? now : before.comparedAt,
+    comparedChunks: compare ? chunks : before.comparedChunks,
+    chunks,
+    offline,
+    unknown,
+    nodes: compare ? await measureNodes(storage, stopped) : before.nodes,
+    ...confirm(first, second, earlier, now),
+  };
+}
+
+async function checkAndStore(clusterId: string, full: boolean): Promise<ReplicaReport> {
+  const storage = storageOf(await resolveCluster(clusterId));
+  const before = (await storedReplicaReport(clusterId)) ?? unchecked;
+  const report = await requireFeature(clusterId, 'replicaHealth')
+    .then(() => inspect(storage, before, full))
+    .catch((error: unknown): ReplicaReport => ({ ...before, failure: toAppError(error).text }));
+  // A few problems are cheap to recheck often, so that their alert is raised and cleared quickly.
+  const count = problemCount(report);
+  const isFollowed = !report.failure && count > 0 && count === report.problems.length;
+  const data = { report: json(report), dueAt: new Date(Date.now() + (isFollowed ? MINUTE : EVERY_MS)) };
+  await db().replicaCheck.upsert({ where: { clusterId }, create: { clusterId, ...data }, update: data });
+  return report;
+}
+
+const checks = () =>
+  singleton('replica-checks', () => ({ inTurn: turns(), pending: new Map<string, number>() }));
+
+/**
+ * Checks a cluster's replicas and stores the report. Checks of one cluster run one at a time. A `full` check
+ * compares every replica and measures the nodes; the others do so once a day, and when the running data nodes have
+ * changed or much was loaded or dropped. If the cluster does not respond, the report has `failure`. Throws NOT-FOUND.
+ */
+export async function checkReplicas(clusterId: string, { full }: { full: boolean }): Promise<ReplicaReport> {
+  const { inTurn, pending } = checks();
+  pending.set(clusterId, (pending.get(clusterId) ?? 0) + 1);
+  try {
+    return await inTurn(clusterId, () => checkAndStore(clusterId, full));
+  } finally {
+    pending.set(clusterId, (pending.get(clusterId) ?? 1) - 1);
+  }
+}
+
+/** Returns the last report for the page. A cluster without one is checked first. Throws NOT-FOUND. */
+export async function replicaView(clusterId: string): Promise<ReplicaView> {
+  const { watched: _, ...report } =
+    (await storedReplicaReport(clusterId)) ?? (await checkReplicas(clusterId, { full: false }));
+  return { ...report, checking: (checks().pending.get(clusterId) ?? 0) > 0 };
+}

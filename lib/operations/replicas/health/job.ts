@@ -1,0 +1,57 @@
+import 'server-only';
+import { onShutdown } from '@/lib/core/async/shutdown';
+import { logger } from '@/lib/core/logger';
+import { noteFault } from '@/lib/core/scheduler/faults';
+import { startJob } from '@/lib/core/scheduler/scheduler';
+import { db } from '@/lib/platform/db/client';
+import { onRunEvent } from '@/lib/runs/events';
+import { activeStatuses } from '@/lib/runs/transitions';
+import { checkReplicas } from './check';
+
+const TICK_MS = 30_000;
+/** These runs change where replicas are. */
+const MOVING = ['rebalance', 'repair-replicas', 'restore-replicas', 'setup'];
+
+function warn(err: unknown): void {
+  noteFault(err);
+  logger().warn({ err }, 'checking replicas failed');
+}
+
+/** Checks the clusters that are due, one at a time. */
+async function checkDue(clusterIds: string[]): Promise<void> {
+  const later = await db().replicaCheck.findMany({
+    where: { dueAt: { gt: new Date() } },
+    select: { clusterId: true },
+    orderBy: { clusterId: 'asc' },
+  });
+  const fresh = new Set(later.map(({ clusterId }) => clusterId));
+  for (const id of clusterIds) if (!fresh.has(id)) await checkReplicas(id, { full: false }).catch(warn);
+}
+
+async function checkAfterRun(runId: string): Promise<void> {
+  const run = await db().run.findFirst({
+    where: { id: runId, kind: { in: MOVING }, status: { notIn: [...activeStatuses] } },
+    select: { clusterId: true },
+  });
+  if (run) await checkReplicas(run.clusterId, { full: true });
+}
+
+/** Starts checking the replicas of the clusters that `ready` returns, and of any cluster after a run has moved replicas. */
+export function startReplicaJob(ready: () => string[]): void {
+  const job = startJob({
+    name: 'replica-check',
+    title: { en: 'Check replicas', zh: '检查副本' },
+    firstMs: TICK_MS,
+    everyMs: TICK_MS,
+    hangsAfterMs: 6 * 3_600_000,
+    run: () => checkDue(ready()),
+  });
+  const end = onRunEvent('*', ({ runId, what }) => {
+    if (what !== 'changed') return;
+    checkAfterRun(runId).catch((err: unknown) => {
+      job.report(err);
+      logger().warn({ err, runId }, 'checking replicas after a run failed');
+    });
+  });
+  onShutdown(end);
+}

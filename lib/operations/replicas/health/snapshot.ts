@@ -1,0 +1,112 @@
+import pMap from 'p-map';
+import { z } from 'zod';
+import { ControllersArgs } from '@/lib/cluster/installations/args';
+import { onProvenLeader } from '@/lib/cluster/installations/sessions/leader';
+import { onNode } from '@/lib/cluster/installations/sessions/login-session';
+import { controllersOf, ledOf } from '@/lib/cluster/records/layout';
+import { NodeArgs } from '@/lib/cluster/records/node';
+import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import { sources } from '@/lib/cluster/records/sources';
+import { toAppError } from '@/lib/core/errors';
+import { Placement, placementsOf } from '@/lib/core/topology/replicas';
+import { databaseTree } from '@/lib/protocols/dolphindb/catalogue';
+import { pathOf } from '@/lib/protocols/dolphindb/dfs-path';
+import { listChunks, localChunks, localTablets } from '@/lib/protocols/dolphindb/replicas';
+import type { DdbSession } from '@/lib/protocols/dolphindb/session';
+import { tableSchema } from '@/lib/protocols/dolphindb/tables';
+import { listedDataNodes } from './data-nodes';
+import { diagnose, type Snapshot } from './diagnose';
+import type { Problem } from './types';
+
+/** The nodes that hold a cluster's replicas, and where replicas belong. Steps store it in their arguments. */
+export const Storage = ControllersArgs.extend({
+  dataNodes: z.array(NodeArgs),
+  placements: z.array(Placement),
+});
+export type Storage = z.infer<typeof Storage>;
+
+/** Deck reads all chunks of a cluster only up to this number, which keeps each response below a session's size limit. */
+export const MOST_CHUNKS = 200_000;
+
+const ASK_MS = 10_000;
+const PARALLEL = 8;
+
+export function storageOf(cluster: ResolvedCluster): Storage {
+  return {
+    clusterId: cluster.id,
+    controllers: controllersOf(cluster),
+    dataNodes: ledOf(cluster).filter(({ role }) => role === 'datanode'),
+    placements: placementsOf(cluster.spec),
+  };
+}
+
+/** Runs `work` on the leader, signed in. Throws as `onProvenLeader`. */
+export async function onStorageLeader<T>(
+  { clusterId, controllers }: Pick<Storage, 'clusterId' | 'controllers'>,
+  work: (session: DdbSession) => Promise<T>,
+): Promise<T> {
+  const account = await sources().consoleAccount(clusterId, controllers);
+  return onProvenLeader(controllers, account, work, { timeoutMs: ASK_MS, electionMs: ASK_MS });
+}
+
+/** Runs `work` on each data node that is not in `skipped`. Returns the results by alias, without the nodes that failed. */
+export async function onDataNodes<T>(
+  { clusterId, dataNodes }: Pick<Storage, 'clusterId' | 'dataNodes'>,
+  skipped: readonly string[],
+  work: (session: DdbSession) => Promise<T>,
+): Promise<Map<string, T>> {
+  const nodes = dataNodes.filter(({ alias }) => !skipped.includes(alias));
+  const account = await sources().consoleAccount(clusterId, nodes);
+  const ask = async (node: NodeArgs): Promise<[string, T][]> => {
+    try {
+      return [[node.alias, await onNode(node, account, ASK_MS, work)]];
+    } catch (error) {
+      if (!toAppError(error).code.startsWith('DDB-')) throw error;
+      return [];
+    }
+  };
+  return new Map((await pMap(nodes, ask, { concurrency: PARALLEL })).flat());
+}
+
+/** Queries the leader, then the data nodes, for the chunks with these ids, or for all chunks. */
+export async function takeSnapshot(storage: Storage, ids?: readonly string[]): Promise<Snapshot> {
+  const [{ stopped, unknown }, chunks] = await onStorageLeader(
+    storage,
+    async (session) => [await listedDataNodes(session, storage), await listChunks(session, ids)] as const,
+  );
+  const nodes = await onDataNodes(storage, stopped, async (session) => ({
+    chunks: await localChunks(session, ids),
+    tablets: await localTablets(session, { ids }),
+  }));
+  const offline = storage.dataNodes.map(({ alias }) => alias).filter((alias) => !nodes.has(alias));
+  return { chunks, nodes, offline, unknown, placements: storage.placements };
+}
+
+/** Returns the ids of those chunks whose tables use the OLAP engine. */
+async function olapChunks(session: DdbSession, problems: Problem[], { nodes }: Snapshot): Promise<string[]> {
+  const databases = (await databaseTree(session)).map(({ path }) => path).reverse();
+  const engines = new Map<string, string>();
+  const ids: string[] = [];
+  for (const { id, path } of problems) {
+    const database = databases.find((each) => path.startsWith(`${pathOf(each)}/`));
+    const name = [...nodes.values()].flatMap(({ tablets }) => tablets.get(id)?.tables ?? [])[0];
+    if (!database || !name) continue;
+    if (!engines.has(database))
+      engines.set(database, (await tableSchema(session, { database, name })).engine);
+    if (engines.get(database) === 'OLAP') ids.push(id);
+  }
+  return ids;
+}
+
+/** As `diagnose`. Row counts are compared only for OLAP tables: other engines drop duplicates on each replica at its own time. */
+export async function problemsIn(storage: Storage, snapshot: Snapshot): Promise<Problem[]> {
+  const problems = diagnose(snapshot);
+  const different = problems.filter(({ kind }) => kind === 'different');
+  if (different.length === 0) return problems;
+  const dataNodes = storage.dataNodes.filter(({ alias }) => snapshot.nodes.has(alias)).slice(0, 1);
+  const answers = await onDataNodes({ ...storage, dataNodes }, [], (session) =>
+    olapChunks(session, different, snapshot),
+  );
+  const comparable = new Set([...answers.values()].flat());
+  return problems.filter(({ id, kind }) => kind !== 'different' || comparable.has(id));
+}

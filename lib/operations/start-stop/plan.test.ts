@@ -1,0 +1,222 @@
+import { describe, expect, test } from 'vitest';
+import type { OperateFacts, Operation } from '@/lib/cluster/rollout/operate-facts';
+import { caseOf } from '@/lib/testing/case';
+import { knownCluster } from '@/lib/testing/operations/known';
+import { decide } from '../operation';
+import { operate } from './operation';
+
+const { cluster, hosts } = knownCluster();
+const { spec } = cluster;
+const of = (role: string) => spec.nodes.filter((node) => node.role === role).map(({ alias }) => alias);
+const everything = spec.nodes.map(({ alias }) => alias);
+
+const well: OperateFacts = {
+  leader: 'controller2',
+  controllersUp: of('controller'),
+  online: everything,
+  lone: { count: 0, examples: [] },
+};
+
+interface Options {
+  operation: Operation;
+  aliases?: string[];
+  startAgents?: boolean;
+}
+type Decided = ReturnType<typeof plan>;
+
+function plan({ operation, ...input }: Options, facts: Partial<OperateFacts> = {}) {
+  const it = { ...caseOf({ cluster, hosts }, input, { ...well, ...facts }), at: '2024-01-05T09:30:00.000Z' };
+  return decide(operate(operation), it);
+}
+
+const refusals = ({ findings }: Decided) => findings.filter(({ severity }) => severity === 'error');
+const codes = (result: Decided) => refusals(result).map(({ rule }) => rule);
+const stages = ({ plan: { stages: all } }: Decided) => all.map(({ key }) => key);
+const keys = ({ plan: { stages: all } }: Decided) => all.flatMap(({ steps }) => steps.map(({ key }) => key));
+
+describe('stage order', () => {
+  test('a restart stops data nodes, then agents, then controllers, and starts them in reverse order', () => {
+    expect(stages(plan({ operation: 'restart' }))).toEqual([
+      'stop-nodes',
+      'stop-agents',
+      'stop-controllers',
+      'controllers',
+      'leader',
+      'agents',
+      'agents-online',
+      'nodes',
+      'nodes-ready',
+    ]);
+  });
+
+  test('restarting selected nodes runs a check, then stops and starts only those nodes', () => {
+    const result = plan({ operation: 'restart', aliases: ['datanode1', 'computenode3'] });
+    expect(stages(result)).toEqual(['check', 'stop-nodes', 'nodes', 'nodes-ready']);
+    const named = result.plan.stages.flatMap(({ steps }) =>
+      steps.flatMap(({ args }) => (args.nodes as { alias: string }[]).map(({ alias }) => alias)),
+    );
+    expect(new Set(named)).toEqual(new Set(['datanode1', 'computenode3']));
+  });
+
+  test('a full start waits for all controllers, and a start of selected nodes waits only for a majority', () => {
+    const patience = (aliases?: string[]) =>
+      plan({ operation: 'start', ...(aliases && { aliases }) })
+        .plan.stages.flatMap(({ steps }) => steps)
+        .filter(({ action }) => ['await-leader', 'await-agents', 'start-nodes'].includes(action))
+        .map(({ action, args }) => `${action}${args.quorum ? ' by majority' : ''}`);
+    expect(patience()).toEqual(['await-leader', 'await-agents', 'start-nodes']);
+    expect(patience(['controller1', 'agent1', 'datanode1'])).toEqual([
+      'await-agents by majority',
+      'start-nodes by majority',
+    ]);
+  });
+
+  test('a rolling restart gates each node in order: compute nodes, data nodes, agents, controllers, leader last', () => {
+    const result = plan({ operation: 'rolling-restart' });
+    const order = [
+      ...of('computenode'),
+      ...of('datanode'),
+      ...of('agent'),
+      'controller1',
+      'controller3',
+      'controller2',
+    ];
+    const round = (alias: string) => {
+      const action = /^(controller|agent)/.exec(alias)?.[0] ?? 'nodes';
+      return ['gate', `stop-${action}`, `start-${action}`, 'ready'].map((key) => `${key}@${alias}`);
+    };
+    expect(keys(result)).toEqual(['check-operation', ...order.flatMap(round), 'rolling-settle']);
+    for (const { key, parallelism } of result.plan.stages)
+      if (key.startsWith('rolling-')) expect(parallelism).toBe(1);
+    expect(stages(result).at(-1)).toBe('rolling-settle');
+  });
+
+  test('the same input gives the same plan', () => {
+    expect(plan({ operation: 'rolling-restart' })).toEqual(plan({ operation: 'rolling-restart' }));
+  });
+});
+
+describe('blocking findings', () => {
+  test('blocks stopping or restarting a majority of controllers', () => {
+    const two = plan({ operation: 'stop', aliases: ['controller1', 'controller2'] });
+    expect(codes(two)).toEqual(['OPERATE-MAJORITY']);
+    expect(codes(plan({ operation: 'stop', aliases: ['controller1'] }))).toEqual([]);
+    expect(codes(plan({ operation: 'restart', aliases: ['controller1', 'controller2'] }))).toEqual([
+      'OPERATE-MAJORITY',
+    ]);
+  });
+
+  test('does not announce an election when no majority would be left', () => {
+    const rules = (aliases: string[]) =>
+      plan({ operation: 'stop', aliases }, { leader: 'controller1' }).findings.map(({ rule }) => rule);
+    expect(rules(['controller1'])).toEqual(['OPERATE-LEADER']);
+    expect(rules(['controller1', 'controller2'])).toEqual(['OPERATE-MAJORITY']);
+  });
+
+  test('blocks stopping a second controller when one is already down, even in a rolling restart', () => {
+    const facts = { controllersUp: ['controller1', 'controller2'] };
+    expect(codes(plan({ operation: 'stop', aliases: ['controller1'] }, facts))).toEqual(['OPERATE-MAJORITY']);
+    expect(codes(plan({ operation: 'rolling-restart', aliases: of('controller') }, facts))).toEqual([
+      'OPERATE-MAJORITY',
+    ]);
+    expect(codes(plan({ operation: 'stop', aliases: ['controller3'] }, facts))).toEqual([]);
+  });
+
+  test('stopping the last replica of some data requires typed confirmation', () => {
+    const lone = { count: 3, examples: ['/db/20240105'] };
+    const one = plan({ operation: 'stop', aliases: ['datanode1'] }, { lone });
+    const accepted = { rule: 'OPERATE-LAST-REPLICA', accept: 'word' };
+    expect(refusals(one)).toMatchObject([{ ...accepted, alias: 'datanode1' }]);
+    expect(one.plan.stages[0]?.steps[0]?.args).toMatchObject({ confirmed: true });
+    const several = plan({ operation: 'stop', aliases: ['datanode1', 'datanode2'] }, { lone });
+    expect(refusals(several)).toMatchObject([accepted]);
+    expect(refusals(several)[0]?.alias).toBeUndefined();
+  });
+
+  test('starting a node whose agent is down offers to start the agent, and then starts it first', () => {
+    const facts = { online: everything.filter((alias) => !['agent1', 'datanode1'].includes(alias)) };
+    const input = { operation: 'start' as const, aliases: ['datanode1'] };
+    expect(refusals(plan(input, facts))).toMatchObject([{ rule: 'OPERATE-AGENT-DOWN', fix: 'start-agents' }]);
+    expect(stages(plan({ ...input, startAgents: true }, facts))).toEqual([
+      'check',
+      'agents',
+      'agents-online',
+      'nodes',
+      'nodes-ready',
+    ]);
+    expect(codes(plan({ ...input, aliases: ['datanode1', 'agent1'] }, facts))).toEqual([]);
+  });
+
+  test('a restart starts the missing agent before it stops any node', () => {
+    const facts = { online: everything.filter((alias) => alias !== 'agent1') };
+    const restart = plan(
+      { operation: 'restart', aliases: ['datanode1', 'agent2'], startAgents: true },
+      facts,
+    );
+    expect(stages(restart).slice(0, 4)).toEqual([
+      'check',
+      'agents-first',
+      'agents-online-first',
+      'stop-nodes',
+    ]);
+    const keys = restart.plan.stages.flatMap(({ steps }) => steps.map(({ key }) => key));
+    expect(new Set(keys).size).toBe(keys.length);
+  });
+
+  test('blocks starting data nodes without a leader, unless the controllers are started too', () => {
+    const facts = { leader: null, controllersUp: ['controller1'], online: [] };
+    expect(codes(plan({ operation: 'start', aliases: ['datanode1'] }, facts))).toEqual(['OPERATE-NO-LEADER']);
+    const together = plan(
+      { operation: 'start', aliases: [...of('controller'), ...of('agent'), 'datanode1'] },
+      facts,
+    );
+    expect(codes(together)).toEqual([]);
+  });
+
+  test('blocks a rolling restart when no controller is up, but not during an election', () => {
+    const facts = { leader: null, controllersUp: [], online: [] };
+    const each = [{}, { aliases: of('controller') }, { aliases: ['datanode1'] }];
+    for (const input of each)
+      expect(codes(plan({ operation: 'rolling-restart', ...input }, facts))).toEqual(['OPERATE-NO-LEADER']);
+    // Elections finish quickly.
+    const election = { leader: null, online: [] };
+    expect(codes(plan({ operation: 'rolling-restart' }, election))).toEqual([]);
+  });
+
+  test('blocks with the probe’s own finding when another cluster responds at a controller’s address', () => {
+    const text = { en: 'It belongs to another cluster.', zh: '属于其他集群。' };
+    const stranger = { rule: 'DDB-OTHER-NODE', severity: 'error', message: text, remedy: text } as const;
+    const facts = { leader: null, controllersUp: [], online: [], stranger };
+    for (const operation of ['start', 'restart', 'rolling-restart'] as const)
+      expect(refusals(plan({ operation, aliases: ['datanode1'] }, facts))).toEqual([stranger]);
+  });
+
+  test('blocks an operation on a node that no longer exists', () => {
+    const [gone] = refusals(plan({ operation: 'stop', aliases: ['datanode1', 'datanode9'] }));
+    expect(gone).toMatchObject({
+      rule: 'OPERATE-GONE',
+      message: { en: 'The cluster has no node datanode9.' },
+    });
+  });
+});
+
+describe('notices', () => {
+  const notices = ({ findings }: Decided) => findings.map(({ message }) => message.en).join('\n');
+
+  test('warn that the leader will restart a stopped node, and give the delay', () => {
+    const facts = { restart: { seconds: 60, level: 'OFFLINE' as const } };
+    expect(notices(plan({ operation: 'stop', aliases: ['datanode1'] }, facts))).toContain(
+      'restarts any stopped node after 60 s',
+    );
+    const crash = { restart: { seconds: 60, level: 'CRASH' as const } };
+    expect(notices(plan({ operation: 'stop', aliases: ['datanode1'] }, crash))).toContain('stays stopped');
+    expect(notices(plan({ operation: 'start', aliases: ['datanode1'] }, facts))).toBe('');
+  });
+
+  test('warn when the controller to be stopped is the leader', () => {
+    expect(notices(plan({ operation: 'stop', aliases: ['controller2'] }))).toContain(
+      'controller2 is the leader',
+    );
+    expect(notices(plan({ operation: 'stop', aliases: ['controller1'] }))).not.toContain('is the leader');
+  });
+});

@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest';
+import { noFormula } from '@/lib/core/format/csv';
+import { dayBegins, zoned } from '@/lib/core/format/zones';
+import { auditPairs, auditSentence } from './sentences';
+
+test('formats an audit entry as a localised sentence, with its other details as label-value pairs', () => {
+  const row = {
+    action: 'run.create',
+    objectName: 'prod',
+    details: { runId: 'r1', kind: 'restart', title: { en: 'Restart d1', zh: '重启 d1' }, hosts: ['a', 'b'] },
+  };
+  expect(auditSentence(row, 'en')).toBe('Start “Restart d1”');
+  expect(auditSentence(row, 'zh')).toBe('发起“重启 d1”');
+  expect(auditPairs(row, 'en')).toEqual([['Hosts', 'a, b']]);
+  expect(auditSentence({ action: 'host.create' }, 'en')).toBe('Add host …');
+  expect(auditPairs({ action: 'x', details: { newThing: true } }, 'zh')).toEqual([['New thing', '是']]);
+});
+
+test('empty values leave no stray labels or commas', () => {
+  const details = { config: { selection: [], cron: '', keepDaily: 7 }, hosts: ['', 'a'] };
+  expect(auditPairs({ action: 'x', details }, 'en')).toEqual([
+    ['Settings', 'Daily backups kept: 7'],
+    ['Hosts', 'a'],
+  ]);
+});
+
+test('exported times include the UTC offset, days start in the user’s time zone, and formulas are escaped', () => {
+  const at = Date.parse('2026-03-29T00:30:00Z');
+  expect(zoned(at, 'Asia/Kolkata')).toBe('2026-03-29 06:00:00 +05:30');
+  expect(zoned(at, 'America/New_York')).toBe('2026-03-28 20:30:00 -04:00');
+  // Daylight saving time starts in Berlin on this day.
+  expect(new Date(dayBegins('2026-03-29', 'Europe/Berlin')).toISOString()).toBe('2026-03-28T23:00:00.000Z');
+  expect(new Date(dayBegins('2026-03-30', 'Europe/Berlin')).toISOString()).toBe('2026-03-29T22:00:00.000Z');
+  expect(['=1+1', '-2', '@x', 'a=1'].map(noFormula)).toEqual(["'=1+1", "'-2", "'@x", 'a=1']);
+});
+
+test('puts no comma after a sentence, and translates the name of a token’s user', () => {
+  const note = [
+    { en: 'First.', zh: '第一。' },
+    { en: 'Second.', zh: '第二。' },
+  ];
+  const row = { action: 'host.create', details: { note, user: 'carol (API token ci)' } };
+  const values = (locale: 'en' | 'zh') => auditPairs(row, locale).map(([, value]) => value);
+  expect(values('en')).toEqual(['First. Second.', 'carol (API token ci)']);
+  expect(values('zh')).toEqual(['第一。第二。', 'carol（API 令牌 ci）']);
+});

@@ -1,0 +1,218 @@
+import { actorName } from '@/lib/core/format/actor-name';
+import type { Locale, Text } from '@/lib/core/text';
+
+const words: Record<string, Text> = {
+  account: { en: 'Account', zh: '账户' },
+  added: { en: 'Added', zh: '新增' },
+  address: { en: 'Address', zh: '地址' },
+  addresses: { en: 'Addresses', zh: '地址' },
+  aliases: { en: 'Nodes', zh: '节点' },
+  answer: { en: 'Response', zh: '响应' },
+  answered: { en: 'Confirmed', zh: '已确认' },
+  approval: { en: 'Second approval', zh: '双人审批' },
+  approver: { en: 'Approved by', zh: '审批人' },
+  askConsent: { en: 'Ask for consent', zh: '请求授权' },
+  backup: { en: 'Backup', zh: '备份' },
+  base: { en: 'Address', zh: '地址' },
+  baseDir: { en: 'Directory', zh: '目录' },
+  before: { en: 'Before', zh: '此前' },
+  bindDn: { en: 'Bind DN', zh: '绑定 DN' },
+  ca: { en: 'CA certificate', zh: 'CA 证书' },
+  carriedOver: { en: 'Carried over', zh: '沿用的变更' },
+  changed: { en: 'Changed', zh: '改动项' },
+  claims: { en: 'Claims', zh: '声明' },
+  clearS: { en: 'Clears after (s)', zh: '恢复确认时间（秒）' },
+  client: { en: 'Client', zh: '客户' },
+  clientId: { en: 'Client ID', zh: '客户端 ID' },
+  cluster: { en: 'Cluster', zh: '集群' },
+  clusters: { en: 'Clusters', zh: '集群' },
+  code: { en: 'Error', zh: '错误' },
+  config: { en: 'Settings', zh: '设置' },
+  consolePassword: { en: 'Password', zh: '密码' },
+  consoleUser: { en: 'Account', zh: '账户' },
+  consistency: { en: 'Cluster state', zh: '备份时集群状态' },
+  copyTo: { en: 'Copy to', zh: '复制到' },
+  credential: { en: 'Credential', zh: '凭据' },
+  cron: { en: 'Schedule', zh: '备份计划' },
+  database: { en: 'Database', zh: '数据库' },
+  dir: { en: 'Directory', zh: '目录' },
+  directory: { en: 'Directory', zh: '目录' },
+  disabled: { en: 'Disabled', zh: '停用' },
+  documents: { en: 'Files', zh: '文件' },
+  driftMinutes: { en: 'Every (min)', zh: '间隔（分钟）' },
+  drillCron: { en: 'Drill schedule', zh: '演练计划' },
+  enabled: { en: 'Enabled', zh: '启用' },
+  entries: { en: 'Entries', zh: '条目' },
+  errors: { en: 'Errors', zh: '错误数' },
+  everyHours: { en: 'Every (h)', zh: '间隔（小时）' },
+  evidence: { en: 'Evidence', zh: '依据' },
+  exceptions: { en: 'Exceptions', zh: '例外日期' },
+  expiration: { en: 'Expires', zh: '到期日' },
+  findings: { en: 'Findings', zh: '检查结果数' },
+  fingerprint: { en: 'Fingerprint', zh: '指纹' },
+  forS: { en: 'Raised after (s)', zh: '触发时长（秒）' },
+  from: { en: 'From', zh: '从' },
+  gone: { en: 'Lost', zh: '已失去' },
+  groupBase: { en: 'Group base DN', zh: '用户组 Base DN' },
+  groups: { en: 'Groups', zh: '用户组' },
+  groupsClaim: { en: 'Groups claim', zh: '用户组声明' },
+  held: { en: 'Start deferred', zh: '暂缓启动' },
+  historyD: { en: 'History (days)', zh: '历史保留（天）' },
+  hosts: { en: 'Hosts', zh: '主机' },
+  hostId: { en: 'Host', zh: '主机' },
+  hostIds: { en: 'Hosts', zh: '主机' },
+  how: { en: 'Method', zh: '方式' },
+  idleS: { en: 'Background polling interval (s)', zh: '平时间隔（秒）' },
+  impact: { en: 'Impact', zh: '影响' },
+  includeSettings: { en: 'Users and permissions', zh: '用户和权限' },
+  installDir: { en: 'Directory', zh: '安装目录' },
+  isAdmin: { en: 'Administrator', zh: '管理员' },
+  isRegex: { en: 'Regular expression', zh: '正则表达式' },
+  issuer: { en: 'Issuer', zh: 'Issuer 地址' },
+  job: { en: 'Job', zh: '作业' },
+  keep: { en: 'Backups to keep', zh: '保留份数' },
+  keepDaily: { en: 'Daily backups kept', zh: '每日备份保留份数' },
+  keepMonthly: { en: 'Monthly backups kept', zh: '每月备份保留份数' },
+  keepWeekly: { en: 'Weekly backups kept', zh: '每周备份保留份数' },
+  kind: { en: 'Type', zh: '类型' },
+  label: { en: 'Name', zh: '名称' },
+  language: { en: 'Language', zh: '语言' },
+  licenceId: { en: 'Licence', zh: '授权许可' },
+  lockDirect: { en: 'Direct changes locked', zh: '锁定直接变更' },
+  losesData: { en: 'Loses newer data', zh: '丢失较新数据' },
+  mappings: { en: 'Roles of groups', zh: '用户组角色' },
+  members: { en: 'Members', zh: '成员' },
+  method: { en: 'Method', zh: '方式' },
+  minutesH: { en: 'One-minute averages kept (h)', zh: '分钟数据保留（小时）' },
+  name: { en: 'Name', zh: '名称' },
+  nameAttribute: { en: 'User name attribute', zh: '用户名属性' },
+  nameClaim: { en: 'User name claim', zh: '用户名声明' },
+  node: { en: 'Node', zh: '节点' },
+  nodeAddress: { en: 'Address for nodes', zh: '节点地址' },
+  nodeAlias: { en: 'Node', zh: '节点' },
+  nodes: { en: 'Nodes', zh: '节点' },
+  offsiteTargetId: { en: 'Off-site target', zh: '异地存储目标' },
+  point: { en: 'Restore point', zh: '恢复点' },
+  policy: { en: 'Policy', zh: '策略' },
+  note: { en: 'Note', zh: '备注' },
+  object: { en: 'Object', zh: '对象' },
+  ok: { en: 'Complete', zh: '完整' },
+  outcome: { en: 'Outcome', zh: '结果' },
+  packageId: { en: 'Package', zh: '安装包' },
+  passwordChanged: { en: 'New password', zh: '重置密码' },
+  passwordFor: { en: 'Allowed addresses', zh: '允许的地址' },
+  promoted: { en: 'Promoted', zh: '提升权限' },
+  query: { en: 'Query', zh: '查询' },
+  raisedAt: { en: 'Raised', zh: '触发时间' },
+  range: { en: 'Range', zh: '时间范围' },
+  reason: { en: 'Reason', zh: '原因' },
+  removed: { en: 'Removed', zh: '移除' },
+  replaced: { en: 'Replaced', zh: '原指纹' },
+  repository: { en: 'Repository', zh: '仓库' },
+  request: { en: 'Request', zh: '请求' },
+  requester: { en: 'Requested by', zh: '申请人' },
+  restart: { en: 'Restart required', zh: '需重启' },
+  revertOf: { en: 'Revert to revision', zh: '恢复到修订' },
+  revision: { en: 'Revision', zh: '修订' },
+  right: { en: 'Permission', zh: '权限' },
+  role: { en: 'Role', zh: '角色' },
+  rule: { en: 'Rule', zh: '规则' },
+  scopes: { en: 'Scopes', zh: '请求的 Scope' },
+  script: { en: 'Script', zh: '脚本' },
+  secondFactor: { en: 'Second factor', zh: '第二重认证' },
+  selection: { en: 'Selection', zh: '备份范围' },
+  sendHistory: { en: 'Send earlier entries', zh: '发送历史记录' },
+  severity: { en: 'Severity', zh: '级别' },
+  sha256: { en: 'SHA-256', zh: 'SHA-256' },
+  sizeBytes: { en: 'Bytes', zh: '字节数' },
+  skipped: { en: 'Earlier attempts not recorded', zh: '此前未记录的尝试次数' },
+  spec: { en: 'Settings', zh: '设置' },
+  startAt: { en: 'Starting at', zh: '开始时间' },
+  subject: { en: 'Subject', zh: '对象' },
+  sudo: { en: 'sudo', zh: 'sudo' },
+  table: { en: 'Table', zh: '表' },
+  tables: { en: 'Tables', zh: '表' },
+  text: { en: 'Text', zh: '文本' },
+  threshold: { en: 'Threshold', zh: '阈值' },
+  timeZone: { en: 'Time zone', zh: '时区' },
+  tls: { en: 'TLS', zh: 'TLS' },
+  to: { en: 'To', zh: '到' },
+  until: { en: 'Until', zh: '截止时间' },
+  untouched: { en: 'Hosts unchanged', zh: '主机未改动' },
+  url: { en: 'Address', zh: '地址' },
+  urls: { en: 'Servers', zh: '服务器' },
+  user: { en: 'User', zh: '用户' },
+  userBase: { en: 'User base DN', zh: '用户 Base DN' },
+  userFilter: { en: 'User filter', zh: '用户过滤器' },
+  username: { en: 'User name', zh: '用户名' },
+  watchedS: { en: 'Polling interval while viewing (s)', zh: '查看时间隔（秒）' },
+  windows: { en: 'Freeze windows', zh: '冻结时段' },
+  workAs: { en: 'DolphinDB user', zh: 'DolphinDB 运行用户' },
+  written: { en: 'Data written since', zh: '此后写入' },
+  zone: { en: 'Time zone', zh: '时区' },
+};
+
+/** Labels of the fixed values that Deck itself stores in details. */
+const stored: Record<string, Text> = {
+  manual: { en: 'manual', zh: '手动' },
+  scheduled: { en: 'scheduled', zh: '定时' },
+  upgrade: { en: 'before an upgrade', zh: '升级前' },
+  restore: { en: 'before a restore', zh: '恢复前' },
+  stopped: { en: 'nodes stopped', zh: '节点已停止' },
+  quiet: { en: 'while running', zh: '运行中' },
+  hashes: { en: 'hashes', zh: '校验哈希' },
+  proof: { en: 'restored to a scratch directory', zh: '恢复到临时目录' },
+};
+const ofBackups = new Set(['kind', 'consistency', 'how']);
+
+const people = new Set(['user', 'requester', 'approver']);
+
+/** Translates the words that Deck itself put into a detail. Other values are returned unchanged. */
+export function ownWord(action: string, key: string, value: unknown): unknown {
+  if (people.has(key) && typeof value === 'string') return actorName(value);
+  return (action.startsWith('backup.') && ofBackups.has(key) && stored[String(value)]) || value;
+}
+
+/** Returns the label of a detail. An unknown key is split into words. */
+export function detailWords(key: string): Text {
+  const known = words[key];
+  if (known) return known;
+  const spelt = key.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
+  const text = spelt.charAt(0).toUpperCase() + spelt.slice(1);
+  return { en: text, zh: text };
+}
+
+const isText = (value: object): value is Text => 'en' in value && 'zh' in value;
+
+/** Returns the labels of the changed fields. */
+export const changedWords = (names: unknown[], locale: Locale): string =>
+  valueWords(
+    names.map((name) => detailWords(String(name))),
+    locale,
+  );
+
+/** Joins with commas, except after a whole sentence. */
+function joinWords(parts: string[], locale: Locale): string {
+  const [comma, gap] = locale === 'zh' ? ['、', ''] : [', ', ' '];
+  const after = (part: string): string => (/[.。]$/.test(part) ? gap : comma);
+  return parts.map((part, index) => (index < parts.length - 1 ? part + after(part) : part)).join('');
+}
+
+/** Formats a detail's value: lists with commas, object fields with their names. Empty values are left out. */
+export function valueWords(value: unknown, locale: Locale): string {
+  if (value === null || value === undefined) return '';
+  if (typeof value === 'boolean') {
+    const [yes, no] = locale === 'zh' ? ['是', '否'] : ['yes', 'no'];
+    return value ? yes : no;
+  }
+  if (typeof value !== 'object') return String(value);
+  if (Array.isArray(value))
+    return joinWords(value.map((item) => valueWords(item, locale)).filter(Boolean), locale);
+  if (isText(value)) return value[locale];
+  const colon = locale === 'zh' ? '：' : ': ';
+  const pairs = Object.entries(value)
+    .map(([key, item]) => [detailWords(key)[locale], valueWords(item, locale)])
+    .filter(([, text]) => text !== '')
+    .map((pair) => pair.join(colon));
+  return joinWords(pairs, locale);
+}

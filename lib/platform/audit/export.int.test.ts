@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { db } from '@/lib/platform/db/client';
+import { withDatabase } from '@/lib/testing/runs/with-database';
+import { auditCsv } from './export';
+import { auditPage } from './queries';
+import { writeAudit } from './write';
+
+withDatabase();
+
+test('an export contains exactly the filtered rows from all pages, and is itself audited', async () => {
+  await db().$transaction(async (tx) => {
+    for (let i = 0; i < 230; i++)
+      await writeAudit(
+        tx,
+        { userName: i % 2 ? 'anna' : 'ben' },
+        { action: 'host.create', objectType: 'host', objectName: `=h${i}`, details: { credential: '=x' } },
+      );
+  });
+  const firstTen = { objectName: { in: Array.from({ length: 10 }, (_, i) => `=h${i}`) } };
+  await db().auditEntry.updateMany({ where: firstTen, data: { at: new Date('2020-01-01') } });
+  const filter = { text: 'anna', range: 'week' as const, zone: 'Asia/Shanghai' };
+  let text = '';
+  for await (const part of await auditCsv(filter, 'en', { userName: 'anna' })) text += part;
+  const lines = text.trimEnd().split('\r\n');
+  expect(lines).toHaveLength(1 + 110);
+  expect(lines[1]).toMatch(/ \+08:00,anna,,,Add host =h229,done,Credential: =x,host\.create$/);
+  expect((await auditPage({ action: 'audit.export' })).rows).toMatchObject([{ details: { range: 'week' } }]);
+});

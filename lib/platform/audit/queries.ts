@@ -1,0 +1,111 @@
+import 'server-only';
+import { z } from 'zod';
+import { type Access, fullAccess, visibleClusters } from '@/lib/core/access';
+import { dayBegins, isZone } from '@/lib/core/format/zones';
+import { db } from '@/lib/platform/db/client';
+
+const dayMs = 86_400_000;
+const ranges = { day: dayMs, week: 7 * dayMs, month: 30 * dayMs };
+
+export const AuditFilter = z.object({
+  text: z.string().max(200).optional(),
+  action: z.string().max(100).optional(),
+  outcome: z.enum(['ok', 'refused', 'failed', 'begun']).optional(),
+  /** A period that ends now. `from` and `to` apply only if this is absent. */
+  range: z.enum(['day', 'week', 'month']).optional(),
+  from: z.iso.date().optional(),
+  to: z.iso.date().optional(),
+  /** The user's time zone, which sets the day boundaries. */
+  zone: z.string().max(60).refine(isZone).optional(),
+  before: z.coerce.number().int().optional(),
+});
+export type AuditFilter = z.infer<typeof AuditFilter>;
+
+export interface AuditRow {
+  id: number;
+  at: string;
+  userName: string;
+  address?: string;
+  action: string;
+  objectName?: string;
+  /** The cluster that it was about. */
+  cluster?: string;
+  outcome: string;
+  details?: Record<string, unknown>;
+}
+
+const pageSize = 100;
+
+function timeOf({ range, from, to, zone }: AuditFilter) {
+  if (range) return { at: { gte: new Date(Date.now() - ranges[range]) } };
+  const dayAfter = to && new Date(Date.parse(to) + dayMs).toISOString().slice(0, 10);
+  return {
+    at: {
+      ...(from && { gte: new Date(dayBegins(from, zone)) }),
+      ...(dayAfter && { lt: new Date(dayBegins(dayAfter, zone)) }),
+    },
+  };
+}
+
+/** Returns a Prisma filter for the entries that a user sees: all, or those about their clusters. */
+export function visibleEntries(access: Access): { objectType?: string; objectId?: { in: string[] } } {
+  const objectId = visibleClusters(access);
+  return objectId ? { objectType: 'cluster', objectId } : {};
+}
+
+function where(filter: AuditFilter) {
+  const { text } = filter;
+  const has = { contains: text };
+  return {
+    ...timeOf(filter),
+    ...(filter.action ? { action: { startsWith: filter.action } } : {}),
+    ...(filter.outcome ? { outcome: filter.outcome } : {}),
+    ...(filter.before ? { id: { lt: filter.before } } : {}),
+    ...(text && { OR: [{ userName: has }, { objectName: has }, { action: has }] }),
+  };
+}
+
+/** Returns one page of the audit log, newest first. Pass `next` as `before` to get the next page. */
+export async function auditPage(
+  filter: AuditFilter,
+  access: Access = fullAccess,
+): Promise<{ rows: AuditRow[]; next?: number }> {
+  const found = await db().auditEntry.findMany({
+    where: { ...where(filter), ...visibleEntries(access) },
+    orderBy: { id: 'desc' },
+    take: pageSize + 1,
+  });
+  const rows = found.slice(0, pageSize).map((r) => ({
+    id: r.id,
+    at: r.at.toISOString(),
+    userName: r.userName,
+    ...(r.address ? { address: r.address } : {}),
+    action: r.action,
+    ...(r.objectName ? { objectName: r.objectName } : {}),
+    ...(r.objectType === 'cluster' && r.objectName ? { cluster: r.objectName } : {}),
+    outcome: r.outcome,
+    ...(r.details ? { details: r.details as Record<string, unknown> } : {}),
+  }));
+  const last = rows.at(-1);
+  return { rows, ...(found.length > pageSize && last ? { next: last.id } : {}) };
+}
+
+/** Returns the actions that occur, for the filter's list. */
+export async function auditActions(access: Access): Promise<string[]> {
+  const where = visibleEntries(access);
+  if (where.objectId) {
+    const found = await db().auditEntry.groupBy({ by: ['action'], where, orderBy: { action: 'asc' } });
+    return found.map(({ action }) => action);
+  }
+  // One index look-up per action. Grouping would read every entry.
+  const actions: string[] = [];
+  for (;;) {
+    const next = await db().auditEntry.findFirst({
+      where: { action: { gt: actions.at(-1) ?? '' } },
+      select: { action: true },
+      orderBy: { action: 'asc' },
+    });
+    if (!next) return actions;
+    actions.push(next.action);
+  }
+}

@@ -1,0 +1,58 @@
+import 'server-only';
+import type { Access } from '@/lib/core/access';
+import type { RoleName } from '@/lib/core/roles';
+import type { Tx } from '@/lib/platform/db/client';
+import type { AuditAction } from './sentences';
+
+export interface Actor {
+  /** Identifies the person. For an API token, this is its owner. */
+  userId?: string;
+  /** For display only. It also names the API token, if one was used. */
+  userName: string;
+  token?: { id: string; name: string };
+  /** Absent when Deck acts on its own, which grants no permissions. */
+  role?: RoleName;
+  /** Roles on all clusters. `role` is the one on the cluster that the request is about. */
+  access?: Access;
+  address?: string;
+}
+
+export interface AuditRecord {
+  action: AuditAction;
+  objectType?: string;
+  objectId?: string;
+  objectName?: string;
+  /** `begun`: the outcome has not been recorded yet. */
+  outcome?: 'ok' | 'refused' | 'failed' | 'begun';
+  /** Never a secret. */
+  details?: Record<string, unknown>;
+}
+
+/** Returns the fields of an audit entry that identify its object. */
+export const about = (objectType: string, objectId: string, objectName?: string) => ({
+  objectType,
+  objectId,
+  objectName,
+});
+
+/** Adds an audit row in the caller's transaction, so that it is stored atomically with the change. Returns its id. */
+export async function writeAudit(
+  tx: Pick<Tx, 'auditEntry'>,
+  actor: Actor,
+  record: AuditRecord,
+): Promise<number> {
+  const { id } = await tx.auditEntry.create({
+    data: {
+      userId: actor.userId ?? null,
+      userName: actor.userName,
+      address: actor.address ?? null,
+      action: record.action,
+      objectType: record.objectType ?? null,
+      objectId: record.objectId ?? null,
+      objectName: record.objectName ?? null,
+      outcome: record.outcome ?? 'ok',
+      ...(record.details ? { details: JSON.parse(JSON.stringify(record.details)) } : {}),
+    },
+  });
+  return id;
+}

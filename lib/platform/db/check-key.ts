@@ -1,0 +1,38 @@
+import 'server-only';
+import { env } from '@/lib/core/env';
+import { AppError } from '@/lib/core/errors';
+import { finishRotation, KEY_MARK as MARK } from '@/lib/platform/secrets/key-file';
+import { derivedKey, keyExists, keyFile } from '@/lib/platform/secrets/seal';
+import { db } from './client';
+
+async function holdsSecrets(): Promise<boolean> {
+  const [credentials, clusters, channels] = await Promise.all([
+    db().credential.count(),
+    db().cluster.count(),
+    db().alertChannel.count({ where: { secretSealed: { not: null } } }),
+  ]);
+  return credentials + clusters + channels > 0;
+}
+
+/**
+ * Throws SECRET-KEY, SECRET-KEY-MISSING or SECRET-KEY-OTHER if the database has secrets that the key file, or a
+ * newly generated one, could not decrypt. DECK_NEW_KEY=1 allows the mismatch.
+ */
+export async function refuseOtherKey(): Promise<void> {
+  const known = await db().setting.findUnique({ where: { key: MARK } });
+  finishRotation(keyFile(), known?.value);
+  const mayDiffer = env().DECK_NEW_KEY === '1' || !(await holdsSecrets());
+  if (!keyExists() && !mayDiffer)
+    throw new AppError('SECRET-KEY-MISSING', {
+      en: 'Deck’s own database contains encrypted secrets, but the encryption key file is missing. Restore the file to Deck’s data directory under the name “key”, or to the path set in DECK_KEY_FILE.',
+      zh: '数据库中有加密保存的机密信息，但密钥文件不存在。请恢复密钥文件（数据目录下的 key，或 DECK_KEY_FILE 指定的文件）。',
+    });
+  const value = derivedKey('mark');
+  if (known?.value === value) return;
+  if (known && !mayDiffer)
+    throw new AppError('SECRET-KEY-OTHER', {
+      en: 'The key file does not match the secrets in the database. Restore the correct key file. If that file is lost, start Deck once with DECK_NEW_KEY=1 and enter all stored passwords and SSH keys again.',
+      zh: '密钥文件与数据库中加密的机密信息不匹配。请恢复正确的密钥文件；如已丢失，请以 DECK_NEW_KEY=1 启动一次 Deck，并重新录入所有已保存的密码和 SSH 密钥。',
+    });
+  await db().setting.upsert({ where: { key: MARK }, create: { key: MARK, value }, update: { value } });
+}

@@ -1,0 +1,78 @@
+import 'server-only';
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { chmodSync, existsSync } from 'node:fs';
+import { dataPath } from '@/lib/core/env';
+import { singleton } from '@/lib/core/singleton';
+import { postgresqlUrl } from '@/prisma/engine/postgresql.mjs';
+import { PrismaClient } from './generated/client';
+import { getPrismaClientClass } from './generated/internal/class-postgresql';
+import { oneWriter } from './one-writer';
+import { postgresqlAdapter } from './postgresql/adapter';
+import { defaultOrder } from './postgresql/default-order';
+import { sealing } from './sealing';
+
+/** The client inside a transaction. Await only queries there. */
+export type Tx = Parameters<Parameters<PrismaClient['$transaction']>[0]>[0];
+
+/** How long a write waits for another process's lock, and how long a transaction waits for earlier ones and for a slow disk. */
+const waitMs = { lock: 15_000, transaction: 20_000 };
+
+/** SQLite gives its side files the database's permissions, and a restored backup may have wider ones. */
+function keepFromOthers(file: string): void {
+  for (const suffix of ['', '-wal', '-shm']) {
+    if (existsSync(file + suffix)) chmodSync(file + suffix, 0o600);
+  }
+}
+
+/**
+ * Tracks a client's interactive transactions through everything that their callbacks call. Returns a function that
+ * reports whether the caller is inside one.
+ */
+function watchTransactions(client: PrismaClient): () => boolean {
+  const callback = new AsyncLocalStorage<{ running: boolean }>();
+  const start = client.$transaction.bind(client) as (work: unknown, options?: object) => Promise<unknown>;
+  const inside = (work: (tx: Tx) => Promise<unknown>) => async (tx: Tx) => {
+    const here = { running: true };
+    try {
+      return await callback.run(here, () => work(tx));
+    } finally {
+      here.running = false;
+    }
+  };
+  const $transaction = (work: unknown, options?: object) =>
+    start(typeof work === 'function' ? inside(work as Parameters<typeof inside>[0]) : work, options);
+  Object.assign(client, { $transaction });
+  return () => callback.getStore()?.running === true;
+}
+
+function connect(): PrismaClient {
+  const transactionOptions = { maxWait: waitMs.transaction, timeout: waitMs.transaction };
+  const url = postgresqlUrl();
+  if (url) {
+    const PostgresqlClient = getPrismaClientClass() as unknown as typeof PrismaClient;
+    const client = new PostgresqlClient({ adapter: postgresqlAdapter(url, waitMs.lock), transactionOptions });
+    return client.$extends(defaultOrder) as unknown as PrismaClient;
+  }
+  const file = dataPath('deck.db');
+  keepFromOthers(file);
+  return new PrismaClient({ adapter: oneWriter(file, waitMs.lock), transactionOptions });
+}
+
+function open() {
+  // The encryption extension changes no types.
+  const client = connect().$extends(sealing) as unknown as PrismaClient;
+  return { client, isInside: watchTransactions(client) };
+}
+
+/**
+ * Returns this process's database client. Throws inside a transaction, where a write that bypasses the
+ * transaction's client would wait for it to finish (ADR 022).
+ */
+export function db(): PrismaClient {
+  const { client, isInside } = singleton('db', open);
+  if (isInside()) throw new Error('Inside a transaction, use its own client.');
+  return client;
+}
+
+/** Returns the provider's name, for libraries that need it. */
+export const databaseProvider = (): 'postgresql' | 'sqlite' => (postgresqlUrl() ? 'postgresql' : 'sqlite');

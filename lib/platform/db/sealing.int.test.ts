@@ -1,0 +1,109 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { dataPath } from '@/lib/core/env';
+import { json } from '@/lib/runs/store';
+import { withDatabase } from '@/lib/testing/runs/with-database';
+import { db } from './client';
+import { sealStored } from './seal-stored';
+
+const keys = ['Quartz-4f81-Pyrite', 'Basalt-77c2-Garnet'] as const;
+const documents = [
+  { key: 'cluster.cfg', kind: 'cluster.cfg', text: `a=1\r\ndn1.s3SecretAccessKey = ${keys[0]}\r\n` },
+];
+const spec = { hosts: [], nodeSettings: [{ name: 's3SecretAccessKey', value: keys[0] }] };
+const step = { args: { files: [{ name: 'controller.cfg', content: `metricsToken=${keys[1]}\n` }] } };
+const plan = { stages: [{ steps: [step] }] };
+
+withDatabase();
+
+const onDisk = () =>
+  ['', '-wal']
+    .map((suffix) => `${dataPath('deck.db')}${suffix}`)
+    .filter(existsSync)
+    .map((file) => readFileSync(file, 'latin1'))
+    .join('');
+const leaked = () => keys.filter((key) => onDisk().includes(key));
+
+/** Stores clear text as versions without encryption did, bypassing the encryption extension. */
+async function storeInClear(): Promise<void> {
+  const now = new Date().toISOString();
+  await db()
+    .$executeRaw`INSERT INTO Cluster (id, name, spec, createdBy, updatedAt) VALUES ('old', 'old', ${JSON.stringify(spec)}, 'anna', ${now})`;
+  await db()
+    .$executeRaw`INSERT INTO ConfigRevision (id, clusterId, number, kind, documents, changes, restart, author)
+    VALUES ('r1', 'old', 1, 'first', ${JSON.stringify(documents)}, '[]', '[]', 'anna')`;
+  await db()
+    .$executeRaw`INSERT INTO Run (id, kind, clusterId, plan, requestedBy) VALUES ('run', 'deploy', 'old', ${JSON.stringify(plan)}, 'anna')`;
+}
+
+test('plaintext from earlier versions is encrypted at startup, leaves no trace on disk and reads back unchanged', async () => {
+  await storeInClear();
+  expect(leaked()).toEqual(keys);
+  await sealStored();
+  expect(leaked()).toEqual([]);
+  const cluster = await db().cluster.findUniqueOrThrow({
+    where: { id: 'old' },
+    include: { revisions: true, runs: true },
+  });
+  expect(cluster).toMatchObject({ spec, revisions: [{ documents }], runs: [{ plan }] });
+});
+
+test('configuration is encrypted by create, createMany, upsert and update, and reads back unchanged', async () => {
+  const { id } = await db().$transaction(async (tx) => {
+    const made = await tx.cluster.create({ data: { name: 'new', spec: json(spec), createdBy: 'anna' } });
+    await tx.run.createMany({
+      data: [{ kind: 'deploy', clusterId: made.id, plan: json(plan), requestedBy: 'anna', status: 'failed' }],
+    });
+    const data = {
+      checkedAt: new Date(),
+      items: json([{ name: 'metricsToken', stored: keys[1] }]),
+      problems: [],
+    };
+    await tx.configDrift.upsert({
+      where: { clusterId: made.id },
+      create: { clusterId: made.id, ...data },
+      update: data,
+    });
+    return made;
+  });
+  await db().$transaction([
+    db().cluster.update({ where: { id }, data: { spec: json({ ...spec, ha: true }) } }),
+  ]);
+  expect(leaked()).toEqual([]);
+  const found = await db().cluster.findFirstOrThrow({ where: { id }, include: { runs: true, drift: true } });
+  expect(found).toMatchObject({
+    spec: { ...spec, ha: true },
+    runs: [{ plan }],
+    drift: { items: [{ name: 'metricsToken', stored: keys[1] }] },
+  });
+});
+
+test('nested writes keep their relations and also encrypt their configuration', async () => {
+  const credential = await db().credential.create({
+    data: { name: 'root', username: 'root', kind: 'password' },
+  });
+  const host = { name: 'h80', address: '10.0.0.80', credentialId: credential.id };
+  const made = await db().cluster.create({
+    data: {
+      name: 'whole',
+      spec: json(spec),
+      createdBy: 'anna',
+      hosts: { create: [{ position: 0, host: { create: host } }] },
+      runs: { create: { kind: 'deploy', plan: json(plan), requestedBy: 'anna', status: 'failed' } },
+    },
+    include: { runs: true, hosts: { include: { host: true } } },
+  });
+  expect(leaked()).toEqual([]);
+  expect(made).toMatchObject({ spec, runs: [{ plan }], hosts: [{ host }] });
+});
+
+test('no relation shares a name with a column, because encryption finds configuration by field name', () => {
+  const models = readFileSync('prisma/schema.prisma', 'utf8').matchAll(/^model (\w+) \{\n(.*?)^\}/gms);
+  const fields = [...models].flatMap(([, , body = '']) => [...body.matchAll(/^ {2}(\w+) +(\w+)/gm)]);
+  const kinds = new Map<string, Set<boolean>>();
+  for (const [, name = '', type = ''] of fields) {
+    const relation = !/^(String|Int|BigInt|Float|Boolean|DateTime|Json|Bytes)$/.test(type);
+    kinds.set(name, (kinds.get(name) ?? new Set()).add(relation));
+  }
+  expect([...kinds].filter(([, seen]) => seen.size > 1)).toEqual([]);
+});

@@ -1,0 +1,73 @@
+import { randomBytes } from 'node:crypto';
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { decrypt, encrypt } from './cipher';
+import { reencrypt } from './reencrypt';
+
+const [from, to] = [randomBytes(32), randomBytes(32)];
+
+/** Every encrypted column, with the context that its writer uses for the row `7`. */
+const CONTEXTS = {
+  'Credential.passwordSealed': 'credential:7:password',
+  'Credential.privateKeySealed': 'credential:7:privateKey',
+  'Credential.passphraseSealed': 'credential:7:passphrase',
+  'Credential.sudoPasswordSealed': 'credential:7:sudoPassword',
+  'SignInProvider.secretSealed': 'sign-in-provider:7:secret',
+  'ExternalIdentity.refreshTokenSealed': 'external-identity:7:refreshToken',
+  'TwoFactor.secretSealed': 'two-factor:7:secret',
+  'Cluster.consolePasswordSealed': 'cluster:7:consolePassword',
+  'Cluster.nextPasswordSealed': 'cluster:7:consolePassword',
+  'AlertChannel.secretSealed': 'alert-channel:7',
+  'ChangeRequest.payloadSealed': 'change-request:7:payload',
+  'SyslogReceiver.clientKeySealed': 'syslog-receiver:7:clientKey',
+  'OffsiteTarget.secretSealed': 'offsite-target:7',
+  'OffsiteTarget.encryptionKeySealed': 'offsite-target:7:encryptionKey',
+  'NodeLaunch.recordSealed': 'launch:c:h:agent1',
+};
+
+test.each(Object.entries(CONTEXTS))(
+  '%s is re-encrypted with its own encryption context',
+  (location, context) => {
+    const [table = '', column = ''] = location.split('.');
+    const { text } = reencrypt(
+      {
+        table,
+        column,
+        row: { id: '7', clusterId: 'c', hostId: 'h', alias: 'agent1' },
+        text: encrypt(from, '密码', context),
+      },
+      from,
+      to,
+    );
+    expect(decrypt(to, text, context)).toBe('密码');
+  },
+);
+
+test('every encrypted column and every module that uses the key is on the key rotation checklist', () => {
+  const models = readFileSync('prisma/schema.prisma', 'utf8').matchAll(/^model (\w+) \{([\s\S]*?)^\}/gm);
+  const columns = [...models].flatMap(([, table, body = '']) =>
+    [...body.matchAll(/^ +(\w+Sealed) /gm)].map(([, column]) => `${table}.${column}`),
+  );
+  expect(columns.sort()).toEqual(Object.keys(CONTEXTS).sort());
+  const writers = readdirSync('lib', { recursive: true, encoding: 'utf8' })
+    .filter((name) => /(?<!\.test)\.ts$/.test(name) && !/testing|generated/.test(name))
+    .filter((name) => /\b(seal|derivedKey)\(/.test(readFileSync(`lib/${name}`, 'utf8')));
+  expect(writers.sort()).toEqual([
+    'alerts/channels.ts',
+    'change-control/store.ts',
+    'cluster/installations/launch/store.ts',
+    'cluster/installations/sessions/fix-login.ts',
+    'cluster/records/console-account.ts',
+    'cluster/records/rejected-logins.ts',
+    'identity/auth/auth.ts',
+    'identity/sign-in/secrets.ts',
+    'inventory/hosts/credentials.ts',
+    'platform/db/check-key.ts',
+    'platform/secrets/seal.ts',
+    'platform/secrets/sealed-values.ts',
+    'platform/syslog/receiver.ts',
+    'table-backups/offsite-storage/targets.ts',
+    // In memory only.
+    'workspace/query/own-account.ts',
+  ]);
+});

@@ -1,0 +1,43 @@
+import 'server-only';
+import { z } from 'zod';
+import { env } from '@/lib/core/env';
+import type { Actor } from '@/lib/platform/audit/write';
+import { storedSetting, storeSetting } from './store';
+
+/** An http(s) URL that ends in a slash and contains nothing a shell could interpret. */
+export const DownloadBase = z
+  .url({ protocol: /^https?$/ })
+  .max(300)
+  .regex(/^[A-Za-z0-9:/._~-]+$/)
+  .transform((base) => (base.endsWith('/') ? base : `${base}/`));
+
+/** An image name without a tag, containing nothing a shell could interpret. */
+export const ImageRepository = z
+  .string()
+  .trim()
+  .max(200)
+  .regex(/^[a-z0-9][a-z0-9._/:-]*[a-z0-9]$/)
+  .refine((name) => !/:[^/]*$/.test(name));
+
+const key = 'download-base';
+const imagesKey = 'image-repository';
+
+/** Returns the base URL for package downloads, DolphinDB's by default. */
+export async function downloadBase(): Promise<string> {
+  return DownloadBase.catch(env().DECK_DOWNLOAD_BASE).parse(await storedSetting(key));
+}
+
+/** Returns the repository for images added by tag, DolphinDB's by default. */
+export async function imageRepository(): Promise<string> {
+  return ImageRepository.catch('dolphindb/dolphindb').parse(await storedSetting(imagesKey));
+}
+
+/** Stores the repository from which hosts pull images. */
+export async function saveImageRepository(repository: string, actor: Actor): Promise<void> {
+  await storeSetting(imagesKey, repository, actor, { repository });
+}
+
+/** Stores the address from which hosts download packages. */
+export async function saveDownloadBase(base: string, actor: Actor): Promise<void> {
+  await storeSetting(key, base, actor, { base });
+}

@@ -1,0 +1,55 @@
+// What Deck does when a server lacks an optional function, as shown in the compatibility report.
+import type { Text } from '@/lib/core/text';
+
+export const fromConfig: Text = {
+  en: 'If this DolphinDB function is unavailable, Deck gets the same information from getConfig instead.',
+  zh: '改用 getConfig 读取该值。',
+};
+export const byRestart: Text = {
+  en: 'If this DolphinDB function is unavailable, changes to the setting that it controls take effect only after a restart.',
+  zh: '缺少此函数时，对应参数的修改须重启节点才能生效。',
+};
+export const ownSetter: Text = {
+  en: 'If this DolphinDB function is unavailable, Deck calls a separate function for each setting, such as setMaxMemSize for maxMemSize.',
+  zh: '改用各参数专用的设置函数。',
+};
+export const overSsh: Text = {
+  en: 'If this DolphinDB function is unavailable, Deck reads the node’s log over SSH.',
+  zh: '改为通过 SSH 读取日志。',
+};
+export const noCatalogs: Text = {
+  en: 'If this DolphinDB function is unavailable, Deck cannot show catalog permissions.',
+  zh: '缺少此函数时，Deck 无法显示 catalog 权限。',
+};
+export const identityOverSsh: Text = {
+  en: 'If this DolphinDB function is unavailable, Deck verifies the node’s identity over SSH instead.',
+  zh: '改为通过 SSH 确认节点身份。',
+};
+export const stateFromLeader: Text = {
+  en: 'If this DolphinDB function is unavailable, Deck gets the node’s state from the leader controller.',
+  zh: '缺少此函数时，Deck 改从 leader 获取节点状态。',
+};
+export const editNodeList: Text = {
+  en: 'If this DolphinDB function is unavailable, Deck removes a node by deleting it from the cluster’s node list. The node still appears as stopped until the controllers restart.',
+  zh: '缺少此函数时，Deck 移除节点的方式是将其从集群的节点列表中删除。控制节点重启前，该节点仍显示为已停止。',
+};
+export const readAtStart: Text = {
+  en: 'If this DolphinDB function is unavailable, changes to a node’s config files take effect only when the node next starts.',
+  zh: '缺少此函数时，配置文件的修改要到节点下次启动时才生效。',
+};
+export const progressPerTable: Text = {
+  en: 'If this DolphinDB function is unavailable, Deck shows the progress of a restore per table, not per partition.',
+  zh: '恢复进度改为按表显示。',
+};
+export const noSlowQueries: Text = {
+  en: 'If this DolphinDB function is unavailable, Deck cannot list slow queries.',
+  zh: '缺少此函数时，Deck 无法列出慢查询。',
+};
+export const noSubscriptions: Text = {
+  en: 'If this DolphinDB function is unavailable, Deck cannot check for stream subscriptions before an upgrade.',
+  zh: '缺少此函数时，Deck 无法在升级前检查流数据订阅。',
+};
+export const noFlush: Text = {
+  en: 'If this DolphinDB function is unavailable, Deck backs up tables without first writing their cached rows to disk.',
+  zh: '缺少此函数时，Deck 备份前不会先将缓存中的数据刷盘。',
+};

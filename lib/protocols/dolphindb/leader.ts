@@ -1,0 +1,122 @@
+import { closeAfter } from '@/lib/core/async/closing';
+import { type DdbError, isDdbError, type Site } from './errors';
+import { type ControllerAnswer, decideLeader, isSelf } from './leader-decide';
+import { type ClusterNode, perfTable } from './perf';
+import { type DdbSession, openSession } from './session';
+import { shareTurns } from './turns';
+import { scalar } from './values';
+
+export interface FindLeaderOptions {
+  /** Deadline in ms for each controller. Deck connects to all at once and queries them in turn. */
+  timeoutMs?: number;
+  /** Opens a session at a site. The default does not check the node's identity. */
+  open?: OpenSite;
+}
+
+/** Opens a session with the node that is expected at a site, within a deadline in ms. */
+export type OpenSite = (site: Site, timeoutMs: number) => Promise<DdbSession>;
+
+/** Connects without an identity check. */
+export const openAnyone: OpenSite = ({ host, port }, timeoutMs) => openSession({ host, port, timeoutMs });
+
+export interface ControllerState extends Site {
+  reachable: boolean;
+  isLeader: boolean | null;
+  /** Why it did not respond. */
+  error?: DdbError;
+}
+
+export interface LeaderView {
+  /** The address at which Deck reaches the leader; null during an election or without a majority. */
+  leader: Site | null;
+  controllers: ControllerState[];
+  /** More than half of the controllers responded. */
+  quorum: boolean;
+  /** The nodes as reported by the leader, or else by the first controller that responded. Empty if none did. */
+  nodes: ClusterNode[];
+}
+
+interface Asked extends ControllerAnswer {
+  error?: DdbError;
+}
+
+/** Returns the leader's alias, or '' if this controller knows of no leader. */
+async function activeMaster(session: DdbSession, timeoutMs: number): Promise<string> {
+  try {
+    return String(scalar(await session.call('getActiveMaster', [], { urgent: true, timeoutMs })) ?? '');
+  } catch (error) {
+    if (!isDdbError(error) || !session.open) throw error;
+    return '';
+  }
+}
+
+async function askController(site: Site, options: FindLeaderOptions): Promise<Asked> {
+  const timeoutMs = options.timeoutMs ?? 3000;
+  const deadline = performance.now() + timeoutMs;
+  try {
+    const session = await (options.open ?? openAnyone)(site, timeoutMs);
+    const leftMs = Math.max(1, deadline - performance.now());
+    return await closeAfter(session, async () => {
+      const { nodes, marksLeader } = await perfTable(session, { timeoutMs: leftMs });
+      const own = nodes.find((node) => node.port === site.port && node.host === site.host);
+      const answer = { site: { ...site, alias: site.alias ?? own?.alias }, nodes };
+      return marksLeader ? answer : { ...answer, activeMaster: await activeMaster(session, leftMs) };
+    });
+  } catch (error) {
+    if (!isDdbError(error)) throw error;
+    return { site, redirect: error.leader, error };
+  }
+}
+
+function claimedElsewhere(answers: Asked[]): Site[] {
+  const claims = answers.flatMap(({ redirect, nodes }) => [
+    ...(redirect ? [redirect] : []),
+    ...(nodes ?? [])
+      .filter((node) => node.role === 'controller' && node.isLeader)
+      .map(({ host, port, alias }) => ({ host, port, alias })),
+  ]);
+  const unknown = claims.filter((claim) => !answers.some((answer) => isSelf(answer, claim)));
+  return unknown.slice(0, 1);
+}
+
+/** Resolves the leader alias reported by a server without `isLeader` to that controller's site. */
+function withNamedLeader(answer: Asked, all: Asked[]): Asked {
+  if (!answer.activeMaster) return answer;
+  const known = [...all.map(({ site }) => site), ...(answer.nodes ?? [])];
+  const named = known.find(({ alias }) => alias === answer.activeMaster);
+  return named ? { ...answer, redirect: { host: named.host, port: named.port, alias: named.alias } } : answer;
+}
+
+/** Servers without `isLeader` do not list the other controllers, so each one's own row is added. */
+function nodesOf(chosen: ControllerAnswer | undefined, all: Asked[]): ClusterNode[] {
+  const source = chosen ?? all.find(({ nodes }) => nodes);
+  const nodes = source?.nodes ?? [];
+  if (source?.activeMaster === undefined) return nodes;
+  const ownRows = all.flatMap((answer) => answer.nodes?.filter((row) => isSelf(answer, row)) ?? []);
+  return [...nodes, ...ownRows.filter((row) => !nodes.some(({ alias }) => alias === row.alias))];
+}
+
+/** Queries all controllers for the leader, as guest. A leader outside the list is queried too. Never throws on network errors. */
+export async function findLeader(controllers: Site[], options: FindLeaderOptions = {}): Promise<LeaderView> {
+  const ask = async (sites: Site[]): Promise<Asked[]> => {
+    shareTurns([...controllers, ...sites]);
+    const answers = await Promise.all(sites.map((site) => askController(site, options)));
+    return answers.map((answer) => withNamedLeader(answer, answers));
+  };
+  const listed = await ask(controllers);
+  const further = await ask(claimedElsewhere(listed));
+  const chosen = decideLeader([...listed, ...further]);
+  const reachable = (answer: Asked) =>
+    answer.nodes !== undefined || isDdbError(answer.error, 'DDB-NOT-LEADER');
+  return {
+    leader: chosen?.site ?? null,
+    controllers: listed.map((answer) => ({
+      ...answer.site,
+      reachable: reachable(answer),
+      isLeader: chosen ? answer === chosen : null,
+      error: answer.error,
+    })),
+    quorum: listed.filter(reachable).length * 2 > controllers.length,
+    nodes: nodesOf(chosen, listed),
+  };
+}

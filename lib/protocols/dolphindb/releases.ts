@@ -1,0 +1,19 @@
+import { below } from '@/lib/core/lint/version';
+
+/** The first release with a feature, for each version line that received it. Later lines have it from their first release. */
+export type Since = readonly string[];
+
+const lineOf = (version: string): string => version.split('.').slice(0, 2).join('.');
+
+/** Returns whether this server version has a feature introduced in `since`. Without `since`, every version has it. */
+export function hasArrived(version: string, since: Since | undefined): boolean {
+  if (!since) return true;
+  const first = since.find((release) => lineOf(release) === lineOf(version));
+  return first ? !below(version, first) : since.every((release) => below(release, version));
+}
+
+/** The oldest release that Deck supports in full. */
+export const FULL_SUPPORT = '2.00.10';
+
+/** Returns whether Deck supports this version in full. Older ones work with fallbacks and get a warning. */
+export const isFullySupported = (version: string): boolean => !below(version, FULL_SUPPORT);

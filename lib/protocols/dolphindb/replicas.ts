@@ -1,0 +1,182 @@
+import type { Placement } from '@/lib/core/topology/replicas';
+import { isSuspect } from './chunks';
+import { pathOf } from './dfs-path';
+import { literal } from './server-jobs';
+import type { CallOptions, DdbSession } from './session';
+import type { Cell } from './value';
+import { scalar } from './values';
+
+/** A replica as the leader lists it. */
+export interface ListedReplica {
+  alias: string;
+  version: number;
+  corrupted: boolean;
+}
+
+/** A chunk as the leader lists it. */
+export interface ListedChunk {
+  id: string;
+  path: string;
+  version: number;
+  /** COMPLETE, CONSTRUCTING or RECOVERING. */
+  state: string;
+  replicas: ListedReplica[];
+  /** In a cold volume, in S3 or in transfer. DolphinDB neither moves nor recovers such a chunk. */
+  readOnly: boolean;
+  /** The server's wall-clock time as sortable text; empty for chunks of very old versions. */
+  updated: string;
+}
+
+/** A replica as its data node reports it. */
+export interface LocalChunk {
+  version: number;
+  /** 0 final, 1 and 2 in a transaction, 3 waiting for recovery, 4 recovering. */
+  state: number;
+  /** Its location on the node's disk. */
+  path: string;
+}
+
+/** The rows of a replica. A chunk has several tables only with `chunkGranularity=DATABASE`. */
+export interface Tablets {
+  tables: string[];
+  rows: number;
+  bytes: number;
+}
+
+/** A node that measures its disk usage reads the size of every file. */
+const whole: CallOptions = { timeoutMs: 120_000, page: { limit: Number.MAX_SAFE_INTEGER } };
+
+const PAGE = 100_000;
+
+export const CHUNK_ID = /^[\w-]{1,64}$/;
+
+async function rowsOf(session: DdbSession, script: string): Promise<Cell[][]> {
+  const value = await session.run(script, whole);
+  return value.form === 'table' ? value.rows : [];
+}
+
+function among(ids: readonly string[]): string {
+  const bad = ids.find((id) => !CHUNK_ID.test(id));
+  if (bad !== undefined) throw new Error(`not a chunk id: ${bad}`);
+  return ids.length > 0 ? `string(chunkId) in ${JSON.stringify(ids)}` : 'false';
+}
+
+const where = (ids: readonly string[] | undefined): string => (ids ? ` where ${among(ids)}` : '');
+
+function listedReplicas(text: string): ListedReplica[] {
+  return text
+    .split(',')
+    .filter(Boolean)
+    .map((replica) => {
+      const [alias = '', version, flag] = replica.split(':', 3);
+      return { alias, version: Number(version), corrupted: flag === '1' || flag === 'true' };
+    });
+}
+
+/** Returns the number of chunks that the leader lists. */
+export async function countChunks(session: DdbSession): Promise<number> {
+  return Number(scalar(await session.run('exec count(*) from getClusterChunksStatus()', whole)));
+}
+
+/** Returns the leader's chunks with these ids, or all of them. */
+export const listChunks = (session: DdbSession, ids?: readonly string[]): Promise<ListedChunk[]> =>
+  selectChunks(session, where(ids));
+
+/** Returns the leader's chunks below a database's path, in pages that stay below a session's size limit. */
+export async function databaseChunks(session: DdbSession, database: string): Promise<ListedChunk[]> {
+  const filter = ` where file like ${literal(`${pathOf(database)}/%`)} order by file`;
+  const pages: ListedChunk[][] = [];
+  do pages.push(await selectChunks(session, `${filter} limit ${pages.length * PAGE}, ${PAGE}`));
+  while (pages.at(-1)?.length === PAGE);
+  return pages.flat();
+}
+
+async function selectChunks(session: DdbSession, clauses: string): Promise<ListedChunk[]> {
+  const script = `select string(chunkId) as id, file, version, state, replicas, permission, lastUpdated
+from getClusterChunksStatus()${clauses}`;
+  return (await rowsOf(session, script)).map(([id, path, version, state, replicas, permission, updated]) => ({
+    id: String(id),
+    path: String(path),
+    version: Number(version),
+    state: String(state),
+    replicas: listedReplicas(String(replicas ?? '')),
+    readOnly: permission === 'READ_ONLY',
+    updated: String(updated ?? ''),
+  }));
+}
+
+/**
+ * Returns the ids of at most `most` chunks that are incomplete, have a bad replica on one of the nodes, or lack a
+ * replica. Filters on the leader.
+ */
+export async function suspectChunks(
+  session: DdbSession,
+  placements: Placement[],
+  most: number,
+): Promise<string[]> {
+  const script = `select top ${most} string(chunkId) as id from getClusterChunksStatus() where ${isSuspect(placements)}`;
+  return (await rowsOf(session, script)).map(([id]) => String(id));
+}
+
+/** Returns a data node's replicas with these ids, or all of them, by id. Those marked as deleted are left out. */
+export async function localChunks(
+  session: DdbSession,
+  ids?: readonly string[],
+): Promise<Map<string, LocalChunk>> {
+  const script = `select string(chunkId) as id, version, state, path from getChunksMeta(top=-1) where flag == 0${ids ? ` and ${among(ids)}` : ''}`;
+  const chunks = new Map<string, LocalChunk>();
+  for (const [id, version, state, path] of await rowsOf(session, script))
+    chunks.set(String(id), { version: Number(version), state: Number(state), path: String(path) });
+  return chunks;
+}
+
+/** Returns the ids of at most `most` replicas that a data node reports in a non-final state. */
+export async function unsettledChunks(session: DdbSession, most: number): Promise<string[]> {
+  const script = `select top ${most} string(chunkId) as id from getChunksMeta(top=-1) where state != 0`;
+  return (await rowsOf(session, script)).map(([id]) => String(id));
+}
+
+/** Returns the rows of a data node's replicas by chunk id, and their bytes if `measured`. The server leaves out chunks without rows. */
+export async function localTablets(
+  session: DdbSession,
+  { ids, measured }: { ids?: readonly string[] | undefined; measured?: boolean },
+): Promise<Map<string, Tablets>> {
+  const script = measured
+    ? 'select string(chunkId) as id, tableName, rowNum, diskUsage from getTabletsMeta(diskUsage=true, top=-1)'
+    : 'select string(chunkId) as id, tableName, rowNum from getTabletsMeta(diskUsage=false, top=-1)';
+  const tablets = new Map<string, Tablets>();
+  for (const [id, table, rows, bytes] of await rowsOf(session, script + where(ids))) {
+    const before = tablets.get(String(id));
+    tablets.set(String(id), {
+      tables: before ? [...before.tables, String(table)] : [String(table)],
+      rows: (before?.rows ?? 0) + Number(rows),
+      bytes: (before?.bytes ?? 0) + Number(bytes ?? 0),
+    });
+  }
+  return tablets;
+}
+
+/** Deletes a node's replicas of these chunks through the leader. The server does not protect the last replica. */
+export async function deleteReplicas(session: DdbSession, ids: string[], alias: string): Promise<void> {
+  await session.call('deleteReplicas', [ids, alias]);
+}
+
+/** Makes a data node report its chunks to the leader again. */
+export async function requestReport(session: DdbSession, alias: string): Promise<void> {
+  await session.call('triggerNodeReport', [alias]);
+}
+
+/** Makes the leader and all other replicas follow the replica on this node. */
+export async function followReplica(session: DdbSession, id: string, alias: string): Promise<void> {
+  await session.call('forceCorrectVersionByReplica', [id, alias]);
+}
+
+/** Sets the version that the leader expects of a chunk. No data changes. */
+export async function setLeaderVersion(session: DdbSession, id: string, version: number): Promise<void> {
+  await session.call('updateChunkVersionOnMaster', [id, version]);
+}
+
+/** Deletes the leader's record of a chunk. */
+export async function forgetChunk(session: DdbSession, path: string, id: string): Promise<void> {
+  await session.call('deleteChunkMetaOnMasterById', [path, id]);
+}

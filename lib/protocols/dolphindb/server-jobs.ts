@@ -1,0 +1,64 @@
+import { sha256 } from '@/lib/core/sha256';
+import type { DdbSession } from './session';
+import type { DdbValue } from './value';
+import { records, scalar } from './values';
+
+/** A call to run in the background on a node. */
+export interface JobRequest {
+  /** One function call with positional arguments. Quote strings with `literal`. */
+  call: string;
+  /** What the job works on, such as a directory. Two jobs never work on the same resource at once. */
+  resource: string;
+}
+
+const JOB_PREFIX = 'deck_job_';
+
+/** True for a job that Deck submitted. Its run reports the failures, and retries most of them. */
+export const isDeckJob = (id: string): boolean => id.startsWith(JOB_PREFIX);
+
+const options = { urgent: true, timeoutMs: 30_000 };
+
+/** Returns a string or a list of strings as a script literal. */
+export function literal(value: string | readonly string[]): string {
+  if (typeof value !== 'string') return `[${value.map(literal).join(', ')}]`;
+  const escaped = value.replace(/["\\]/g, '\\$&').replaceAll('\n', '\\n');
+  if (/\p{Cc}/u.test(escaped)) throw new Error('control character in a script argument');
+  return `"${escaped}"`;
+}
+
+// The description identifies the job, so Deck finds it after a restart without having stored its id.
+const resourceTag = ({ resource }: JobRequest) => `Deck ${sha256(resource).slice(0, 12)}`;
+const nameOf = ({ call }: JobRequest) => call.slice(0, call.indexOf('('));
+const describe = (job: JobRequest) => `${resourceTag(job)} ${nameOf(job)} ${sha256(job.call).slice(0, 12)}`;
+
+/** Returns the id of the new job. */
+export async function submitJob(session: DdbSession, job: JobRequest): Promise<string> {
+  const name = nameOf(job);
+  const args = job.call.slice(name.length + 1, -1);
+  const script = `submitJob(${literal(JOB_PREFIX + name)}, ${literal(describe(job))}, ${name}, ${args})`;
+  return String(scalar(await session.run(script, options)));
+}
+
+export interface JobState {
+  id: string;
+  /** It runs the requested call, not another one on the same resource. */
+  same: boolean;
+  ended: boolean;
+  error: string;
+}
+
+/** Returns the jobs that the node knows on the request's resource: the unfinished ones, and all that ran the same call. */
+export async function jobsOn(session: DdbSession, job: JobRequest): Promise<JobState[]> {
+  const own = describe(job);
+  const script = `select * from getRecentJobs() where jobDesc like ${literal(`${resourceTag(job)} %`)} and (isNull(endTime) or jobDesc == ${literal(own)})`;
+  return records(await session.run(script, options)).map((row) => ({
+    id: String(row.jobId),
+    same: row.jobDesc === own,
+    ended: Boolean(row.endTime),
+    error: String(row.errorMsg ?? row.errorMessage ?? ''),
+  }));
+}
+
+export function jobResult(session: DdbSession, id: string): Promise<DdbValue> {
+  return session.call('getJobReturn', [id], { timeoutMs: 120_000, page: { limit: 1_000_000 } });
+}

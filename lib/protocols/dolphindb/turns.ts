@@ -1,0 +1,97 @@
+import { singleton } from '@/lib/core/singleton';
+import { EXPIRED, within } from './deadline';
+import { isDdbError, type Site } from './errors';
+import { type DdbArg, type DdbSession, DEFAULT_TIMEOUT_MS } from './session';
+import { callTimeout } from './transport-errors';
+import type { DdbValue } from './value';
+
+interface Turn {
+  begun: boolean;
+  answer: Promise<DdbValue>;
+}
+
+/** The latest turn for each node and function, shared by the whole process. */
+const turns = singleton('dolphindb-turns', () => new Map<string, Turn>());
+
+/** The calls of one cluster's controllers, in order. */
+interface Queue {
+  last: Promise<unknown>;
+}
+
+/** The queue of each controller, by `host:port`. */
+const queues = singleton('dolphindb-turn-queues', () => new Map<string, Queue>());
+
+/**
+ * Serializes calls across these controllers too. Two simultaneous `getClusterPerf` calls can deadlock an HA cluster
+ * before 2.00.9, and many can hang one before 3.00.4.1. This applies to every version, because a cluster runs two
+ * during an upgrade.
+ */
+export function shareTurns(controllers: Site[]): void {
+  const keys = controllers.map(({ host, port }) => `${host}:${port}`);
+  const queue = keys.map((key) => queues.get(key)).find(Boolean) ?? { last: Promise.resolve() };
+  for (const key of keys) queues.set(key, queue);
+}
+
+function afterPeers(site: string, ask: () => Promise<DdbValue>): Promise<DdbValue> {
+  const queue = queues.get(site);
+  if (!queue) return ask();
+  const answer = queue.last.then(ask);
+  queue.last = answer.then(
+    () => {},
+    () => {},
+  );
+  return answer;
+}
+
+/** True for an error specific to one session. Callers that shared the failed call retry. */
+const ofSession = (error: unknown) =>
+  isDdbError(error, 'DDB-TIMEOUT', 'DDB-CLOSED', 'DDB-CANCELLED', 'DDB-UNREACHABLE');
+
+/**
+ * Calls a function with at most one call in flight per node, across all sessions. Callers that arrive during a call
+ * share the next one, so no response is older than its request. Throws like `DdbSession.call`.
+ */
+export async function askInTurn(
+  session: DdbSession,
+  name: string,
+  args: DdbArg[],
+  { timeoutMs = DEFAULT_TIMEOUT_MS }: { timeoutMs?: number } = {},
+): Promise<DdbValue> {
+  const key = `${session.site} ${name}`;
+  const deadline = performance.now() + timeoutMs;
+  const late = () => callTimeout(session.site, name, timeoutMs, false);
+  const ask = async () => {
+    const leftMs = deadline - performance.now();
+    if (leftMs <= 0) throw late();
+    // Time spent waiting for an unresponsive peer is not counted, or one controller would make all of them appear
+    // down.
+    return afterPeers(session.site, () => session.call(name, args, { urgent: true, timeoutMs: leftMs }));
+  };
+  for (;;) {
+    const last = turns.get(key);
+    const shared = last && !last.begun ? last : undefined;
+    const turn = shared ?? takeTurn(key, last, ask);
+    try {
+      const answer = await within(turn.answer, deadline - performance.now());
+      if (answer !== EXPIRED) return answer;
+      if (shared || !turn.begun) throw late();
+      return await turn.answer;
+    } catch (error) {
+      if (!shared || !ofSession(error) || performance.now() >= deadline) throw error;
+    }
+  }
+}
+
+function takeTurn(key: string, before: Turn | undefined, ask: () => Promise<DdbValue>): Turn {
+  const begin = async () => {
+    await before?.answer.catch(() => {});
+    turn.begun = true;
+    return ask();
+  };
+  const end = () => {
+    if (turns.get(key) === turn) turns.delete(key);
+  };
+  const turn: Turn = { begun: false, answer: Promise.resolve().then(begin).finally(end) };
+  turns.set(key, turn);
+  return turn;
+}

@@ -1,0 +1,82 @@
+import { setTimeout as wait } from 'node:timers/promises';
+import { closeAfter } from '@/lib/core/async/closing';
+import { DdbError, isDdbError, type Site } from './errors';
+import { type FindLeaderOptions, findLeader, type LeaderView, openAnyone } from './leader';
+import type { DdbSession } from './session';
+
+export interface DdbCredentials {
+  user: string;
+  password: string;
+}
+
+export interface WithLeaderOptions extends FindLeaderOptions {
+  /** How long to wait for a leader, in ms. An election takes 8 to 16 s with default settings. */
+  electionMs?: number;
+  signal?: AbortSignal;
+}
+
+const DEFAULT_ELECTION_MS = 40_000;
+const CONNECT_MS = 5000;
+
+/**
+ * Returns an error if no controller is reachable and a different node responds at one of their addresses. An
+ * election cannot fix that.
+ */
+function strangersOnly({ controllers }: LeaderView): DdbError | undefined {
+  if (controllers.some(({ reachable }) => reachable)) return undefined;
+  return controllers.find(({ error }) => isDdbError(error, 'DDB-OTHER-NODE'))?.error;
+}
+
+function noLeader(view: LeaderView | undefined, electionMs: number): DdbError {
+  const all = view?.controllers ?? [];
+  const down = all.filter((controller) => !controller.reachable).map(({ host, port }) => `${host}:${port}`);
+  const up = all.length - down.length;
+  return new DdbError('DDB-NOT-LEADER', {
+    en: `The cluster had no leader controller for ${electionMs / 1000} s. Controllers responding: ${up} of ${all.length}.`,
+    zh: `集群持续 ${electionMs / 1000} 秒没有 leader：${all.length} 个控制节点中有 ${up} 个应答。`,
+    seen: down.length > 0 ? `no answer: ${down.join(', ')}` : undefined,
+    remedy: {
+      en: 'Start the controllers that are down. More than half of all controllers must be running.',
+      zh: '请启动已停止的控制节点。运行中的控制节点必须超过半数。',
+    },
+  });
+}
+
+/**
+ * Runs `work` in a session on the leader, signed in if credentials are given, then closes the session. If a
+ * follower or a controller that is not ready rejects the call, nothing was executed, so it retries until
+ * `electionMs` has passed. Any other error from `work` is rethrown unchanged. Throws DDB-OTHER-NODE if only
+ * unexpected nodes respond.
+ */
+export async function withLeader<T>(
+  controllers: Site[],
+  credentials: DdbCredentials | undefined,
+  work: (session: DdbSession, leader: Site) => Promise<T>,
+  options: WithLeaderOptions = {},
+): Promise<T> {
+  const { electionMs = DEFAULT_ELECTION_MS, open = openAnyone, timeoutMs } = options;
+  const deadline = performance.now() + electionMs;
+  let hint: Site | undefined;
+  let view: LeaderView | undefined;
+  for (let pause = 200; ; pause = Math.min(pause * 1.5, 1000)) {
+    if (!hint) view = await findLeader(controllers, options);
+    const stranger = hint || !view ? undefined : strangersOnly(view);
+    if (stranger) throw stranger;
+    const leader = hint ?? view?.leader;
+    hint = undefined;
+    if (leader) {
+      try {
+        return await closeAfter(await open(leader, timeoutMs ?? CONNECT_MS), async (session) => {
+          if (credentials) await session.login(credentials.user, credentials.password, { timeoutMs });
+          return work(session, leader);
+        });
+      } catch (error) {
+        if (!isDdbError(error, 'DDB-NOT-LEADER', 'DDB-NOT-READY') || performance.now() >= deadline)
+          throw error;
+        hint = error.leader;
+      }
+    }
+    if (performance.now() >= deadline) throw noLeader(view, electionMs);
+    if (!hint || pause > 200) await wait(pause, undefined, { signal: options.signal });
+  }
+}

@@ -1,0 +1,102 @@
+import type { Duplex } from 'node:stream';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Client } from 'ssh2';
+import { untilAborted } from '@/lib/core/async/until-aborted';
+import { toAppError } from '@/lib/core/errors';
+import { singleton } from '@/lib/core/singleton';
+import { streamOf } from './channel-stream';
+import { cancelled, handshakeTimeout } from './errors';
+import { checkPinned, type KeyCheck } from './fingerprint';
+import { DroppedEarly, shake } from './handshake';
+import { pausedError } from './logins';
+import { openSocket } from './open-socket';
+import { noRouteOn, noRouteTo } from './route-errors';
+import { Carriers } from './tunnel-pool';
+import type { ConnectOptions, SshTarget } from './types';
+
+const ATTEMPTS = 5;
+
+const carriers = () => singleton('ssh-carriers', () => new Carriers(dial));
+
+/**
+ * Opens one authenticated SSH connection, through the jump host if there is one. All of Deck's connections start
+ * here. Retries with backoff only if the host dropped us before the key exchange. A secret that the host has
+ * rejected throws SSH-AUTH without connecting.
+ */
+export async function dial(
+  target: SshTarget,
+  options: ConnectOptions,
+  checkKey: KeyCheck = checkPinned(target),
+): Promise<Client> {
+  const paused = pausedError('ssh', target);
+  if (paused) throw paused;
+  const deadline = performance.now() + options.timeoutMs;
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await dialOnce(target, { ...options, deadline, checkKey });
+    } catch (error) {
+      if (!(error instanceof DroppedEarly)) throw error;
+      const pauseMs = (100 + Math.random() * 300) * 2 ** attempt;
+      if (attempt >= ATTEMPTS || performance.now() + pauseMs >= deadline) throw error.shown;
+      await sleep(pauseMs);
+    }
+  }
+}
+
+async function dialOnce(target: SshTarget, handshake: Parameters<typeof shake>[2]): Promise<Client> {
+  const left = { ...handshake, timeoutMs: Math.max(0, handshake.deadline - performance.now()) };
+  const socket = await (target.via ? openThrough(target.via, target, left) : openSocket(target, left));
+  return shake(target, socket, handshake);
+}
+
+/**
+ * Opens a TCP connection from the host `via`, over one SSH connection shared by all traffic through that host.
+ * Throws SSH-UNREACHABLE, which reports the hop that failed, or SSH-CANCELLED.
+ */
+export async function openThrough(
+  via: SshTarget,
+  to: Pick<SshTarget, 'address' | 'port'>,
+  { timeoutMs, signal }: ConnectOptions,
+): Promise<Duplex> {
+  const time = AbortSignal.timeout(Math.ceil(timeoutMs));
+  const over = signal ? AbortSignal.any([signal, time]) : time;
+  const { client: opening, giveBack, banned } = carriers().lend(via, timeoutMs);
+  try {
+    const client = await unlessOver(opening, over).catch((error) => {
+      const late = handshakeTimeout(via.address, timeoutMs, 'no answer');
+      throw noRouteTo(to, via, over.aborted ? late : toAppError(error));
+    });
+    const stream = await unlessOver(forward(client, to, over), over).catch((error) => {
+      if (error.reason === 1) banned();
+      throw noRouteOn(to, via, error);
+    });
+    const cut = () => stream.destroy(new Error(`the connection to the jump host ${via.address} was lost`));
+    client.once('close', cut);
+    stream.once('close', () => {
+      client.off('close', cut);
+      giveBack();
+    });
+    return stream;
+  } catch (error) {
+    giveBack();
+    throw signal?.aborted ? cancelled(to.address, 'connect') : error;
+  }
+}
+
+function forward(
+  client: Client,
+  { address, port }: Pick<SshTarget, 'address' | 'port'>,
+  over: AbortSignal,
+): Promise<Duplex> {
+  return new Promise((resolve, reject) => {
+    client.forwardOut('127.0.0.1', 0, address, port, (error, channel) => {
+      if (error) return reject(error);
+      const stream = streamOf(channel);
+      if (over.aborted) stream.destroy();
+      resolve(stream);
+    });
+  });
+}
+
+const unlessOver = <T>(work: Promise<T>, over: AbortSignal) =>
+  untilAborted(work, over, () => new Error('timed out'));

@@ -1,0 +1,150 @@
+import { randomBytes } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { untilAborted } from '@/lib/core/async/until-aborted';
+import { currentLease } from '@/lib/core/lease';
+import { cancelled, commandFailed, noSudo, sudoPassword, timedOut } from './errors';
+import type { Ending, ExecChannel } from './exec-channel';
+import { endRemote } from './kill';
+import type { Link } from './link';
+import type { FeedOptions, RemoteRun } from './remote-run';
+import { notBegun } from './session-errors';
+import { awaitSudo, startRun } from './start-run';
+import { Stop } from './stop';
+import type { ExecResult } from './types';
+import { shellMark, type WrapOptions, wrap } from './wrap';
+
+/** Commands with a longer deadline also watch their own SSH session and exit with it. For a short check, that would be half of the work. */
+const WATCH_FROM_MS = 20_000;
+const TAIL_CHARS = 2000;
+
+/** Runs one command on the link and returns its result. Throws as `HostConnection.exec`. */
+export async function runRemote(link: Link, command: string, options: FeedOptions): Promise<ExecResult> {
+  const label = link.redact(options.label ?? shorten(command));
+  const stop = new Stop(options.timeoutMs, options.signal);
+  try {
+    const how = link.becoming(options.root);
+    const { as } = how;
+    const nonce = `deck-${randomBytes(6).toString('hex')}`;
+    const line = wrap(command, {
+      nonce,
+      ...how,
+      watch: options.timeoutMs > WATCH_FROM_MS,
+      lease: currentLease(),
+      keepEnvironment: options.keepEnvironment,
+    });
+    const open = () => unlessStopped(link.openExec(line, stop.signal, options.terminal !== undefined), stop);
+    const release = await link.slots.acquire(stop.signal);
+    const { run, code, signal } = await startRun(link, open, { nonce, as }, options, stop.signal)
+      .then(async (run) => ({ run, ...(await waitForEnd(link, run, stop, options.root === true)) }))
+      .finally(release);
+    const result = {
+      ...emptyResult(stop),
+      exitCode: code,
+      signal,
+      stdout: run.out.text(),
+      stderr: run.err.text(),
+    };
+    if (!run.process && !stop.reason) throw notStarted(link, run, { as, nonce }, label, result);
+    check(link, label, options, result);
+    return result;
+  } catch (error) {
+    if (!stop.reason || error !== stop.signal.reason) throw error;
+    const result = emptyResult(stop);
+    check(link, label, options, result);
+    return result;
+  } finally {
+    stop.clear();
+  }
+}
+
+/** Runs a command that receives a file. The caller checks the exit code. Throws SSH-CANCELLED and SSH-TIMEOUT. */
+export async function runReceiver(link: Link, command: string, options: FeedOptions & { label: string }) {
+  const result = await runRemote(link, command, { ...options, check: false });
+  if (result.cancelled) throw cancelled(link.address, options.label);
+  if (result.timedOut) throw timedOut(link.address, options.label, options.timeoutMs);
+  return result;
+}
+
+/** A channel that opens after the caller gave up is closed at once. */
+function unlessStopped(opening: Promise<ExecChannel>, stop: Stop): Promise<ExecChannel> {
+  return untilAborted(opening, stop.signal).catch((error) => {
+    opening.then((channel) => channel.discard()).catch(() => {});
+    throw error;
+  });
+}
+
+function waitForEnd(link: Link, run: RemoteRun, stop: Stop, root: boolean): Promise<Ending> {
+  return new Promise((resolve, reject) => {
+    const onStop = () => void endAndLeave(link, run, root);
+    const quiet = link.whenGone((error) => {
+      if (run.process && link.running.delete(run)) void endRemote(link, run.process, root);
+      settle();
+      reject(error);
+    });
+    const settle = () => {
+      quiet();
+      stop.signal.removeEventListener('abort', onStop);
+    };
+    link.running.set(run, root);
+    stop.signal.addEventListener('abort', onStop, { once: true });
+    if (stop.reason) onStop();
+    run.ended.then(async (ending) => {
+      if (ending.code === null && ending.signal === null) await sleep(50);
+      link.running.delete(run);
+      settle();
+      resolve(ending);
+    });
+  });
+}
+
+async function endAndLeave(link: Link, run: RemoteRun, root: boolean): Promise<void> {
+  await Promise.race([run.started, run.ended, sleep(1000)]);
+  await awaitSudo(run);
+  if (run.process) await endRemote(link, run.process, root);
+  await Promise.race([run.ended, sleep(run.process ? 2000 : 0)]);
+  run.abandon();
+}
+
+function emptyResult(stop: Stop): ExecResult {
+  return {
+    exitCode: null,
+    signal: null,
+    stdout: '',
+    stderr: '',
+    timedOut: stop.reason === 'timedOut',
+    cancelled: stop.reason === 'cancelled',
+  };
+}
+
+function notStarted(
+  link: Link,
+  run: RemoteRun,
+  { as, nonce }: Pick<WrapOptions, 'as' | 'nonce'>,
+  label: string,
+  result: ExecResult,
+): Error {
+  const { address, username } = link.target;
+  const [before = '', after] = Buffer.from(run.noise, 'latin1').toString().split(shellMark(nonce));
+  const tail = (text: string) => link.redact(text.trim()).slice(-TAIL_CHARS);
+  if (after === undefined)
+    return notBegun(link.target, label, result.exitCode, tail(`${before}\n${run.refusal}`));
+  const words = tail(run.refusal || after);
+  if (as === 'plain') return commandFailed(address, label, `exit ${result.exitCode}`, result.exitCode, words);
+  if (run.isSudoRejected) return sudoPassword(address, username);
+  return noSudo(address, username, words);
+}
+
+function check(link: Link, label: string, options: FeedOptions, result: ExecResult): void {
+  if (options.check === false) return;
+  const tail = link.redact(result.stderr.slice(-TAIL_CHARS)).trim();
+  if (result.cancelled) throw cancelled(link.address, label);
+  if (result.timedOut) throw timedOut(link.address, label, options.timeoutMs, tail);
+  if (result.exitCode === 0) return;
+  const how = result.signal ?? (result.exitCode === null ? 'no exit status' : `exit ${result.exitCode}`);
+  throw commandFailed(link.address, label, how, result.exitCode, tail);
+}
+
+function shorten(command: string): string {
+  const first = command.trim().split('\n', 1)[0] ?? '';
+  return first.length > 120 ? `${first.slice(0, 117)}...` : first;
+}

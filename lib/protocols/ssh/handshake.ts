@@ -1,0 +1,191 @@
+import type { Duplex } from 'node:stream';
+import ssh2, { type Client } from 'ssh2';
+import type { AppError } from '@/lib/core/errors';
+import type { LoginTurn } from '@/lib/core/login-guard';
+import { makeAuthChooser } from './auth';
+import { badKey, cancelled, handshakeTimeout, unreachable } from './errors';
+import type { KeyCheck } from './fingerprint';
+import {
+  dropped,
+  firstLine,
+  isOtherService,
+  type LoginTrace,
+  loginFailed,
+  noAlgorithm,
+  notSsh,
+} from './handshake-errors';
+import { takeHostTurn, VERDICT_MS } from './logins';
+import { makeRedactor } from './redact';
+import type { ConnectOptions, SshTarget } from './types';
+
+/** With a count of 3, a silent host is detected after 6 to 8 s. */
+const KEEPALIVE_MS = 2000;
+
+const GREETING_BYTES = 4096;
+const SAID_CHARS = 500;
+
+/** pam_nologin rejects all logins during boot and shutdown, whatever the password. */
+const NO_LOGIN = /system is (booting up|going down)/i;
+
+/** The host dropped us before the key exchange: sshd's MaxStartups or a restart. */
+export class DroppedEarly extends Error {
+  /** `shown` is the error for the user if no later attempt succeeds. */
+  constructor(readonly shown: AppError) {
+    super(shown.message);
+  }
+}
+
+interface Handshake extends ConnectOptions {
+  /** As `performance.now()`. */
+  deadline: number;
+  checkKey: KeyCheck;
+}
+
+/**
+ * Signs in over an open socket, one login at a time on each host, and destroys the socket on failure. Throws
+ * DroppedEarly, SSH-TIMEOUT, SSH-AUTH, SSH-CANCELLED, SSH-UNREACHABLE or the error from `checkKey`.
+ */
+export function shake(
+  target: SshTarget,
+  socket: Duplex,
+  { timeoutMs, signal, deadline, checkKey }: Handshake,
+): Promise<Client> {
+  const { address, username } = target;
+  const client = new ssh2.Client();
+  return new Promise((resolve, reject) => {
+    let greeted = false;
+    let keyError: AppError | undefined;
+    const trace: LoginTrace = { isPartial: false, messages: [] };
+    let received = '';
+    const onData = (chunk: Buffer) => {
+      if (received.length < GREETING_BYTES) received += chunk.toString('latin1');
+    };
+    /** Held from sending the secret until the host has responded. */
+    let turn: LoginTurn | undefined;
+    let abandoned = false;
+    const settled = new AbortController();
+    const fail = (error: Error) => {
+      settle();
+      client.on('error', () => {});
+      client.destroy();
+      socket.destroy();
+      reject(error);
+    };
+    const giveUp = (error: Error) => {
+      if (!turn) return fail(error);
+      // The caller gives up now, but a rejection must still be observed, or the next poll would repeat it.
+      abandoned = true;
+      clearTimeout(timer);
+      timer = setTimeout(() => fail(error), VERDICT_MS).unref();
+      reject(error);
+    };
+    const onAbort = () => giveUp(cancelled(address, 'connect'));
+    const late = () => giveUp(lateError(target, timeoutMs, greeted ? undefined : received));
+    let timer = setTimeout(late, Math.max(0, deadline - performance.now()));
+    const settle = () => {
+      clearTimeout(timer);
+      settled.abort();
+      turn?.end();
+      signal?.removeEventListener('abort', onAbort);
+      socket.off('data', onData);
+      client.removeAllListeners();
+    };
+    client.on('handshake', () => {
+      greeted = true;
+    });
+    client.on('banner', (text) => trace.messages.push(text));
+    client.on('ready', () => {
+      if (abandoned) return fail(cancelled(address, 'connect'));
+      settle();
+      countTrafficAsAnswer(client, socket);
+      resolve(client);
+    });
+    const ended = (error?: Error & { level?: string }) => {
+      if (keyError) return fail(keyError);
+      if (!greeted) return fail(earlyError(target, received, error));
+      const { seen, isRejected } = readFailure(target, trace, error);
+      if (isRejected) void turn?.reject(seen);
+      fail(loginFailed(target, trace, { seen, cause: error }));
+    };
+    client.on('error', ended);
+    client.on('close', () => ended());
+    const choose = makeAuthChooser(username, target, trace);
+    const authHandler: typeof choose = (...asked) => {
+      if (turn) return choose(...asked);
+      takeHostTurn('ssh', target, settled.signal)
+        .then((taken) => {
+          if (settled.signal.aborted) return taken.end();
+          turn = taken;
+          choose(...asked);
+        })
+        .catch(fail);
+    };
+    signal?.addEventListener('abort', onAbort, { once: true });
+    try {
+      client.connect({
+        sock: socket,
+        username,
+        privateKey: target.privateKey,
+        passphrase: target.passphrase,
+        authHandler,
+        hostVerifier: (key: Buffer) => {
+          keyError = checkKey(key);
+          return !keyError;
+        },
+        readyTimeout: 0,
+        keepaliveInterval: KEEPALIVE_MS,
+        keepaliveCountMax: 3,
+      });
+      // ssh2 has paused the socket by now, so this listener takes no data from it.
+      socket.prependListener('data', onData);
+    } catch (error) {
+      fail(badKey(address, username, error));
+    }
+  });
+}
+
+/** `received` is what the host has sent, if the key exchange is not complete. */
+function lateError(target: SshTarget, timeoutMs: number, received: string | undefined): AppError {
+  if (received === undefined) return handshakeTimeout(target.address, timeoutMs, 'no answer during sign-in');
+  if (isOtherService(received)) return notSsh(target, received);
+  const seen = received ? `no key exchange after “${firstLine(received)}”` : 'no SSH greeting';
+  return handshakeTimeout(target.address, timeoutMs, seen);
+}
+
+/** Returns what the host said about a failed login, and whether it rejected the secret itself. */
+function readFailure({ password }: SshTarget, trace: LoginTrace, error?: Error & { level?: string }) {
+  const isDenied = error?.level === 'client-authentication';
+  const how = isDenied
+    ? `offered: ${trace.offered?.join(', ') || 'no method'}`
+    : (error?.message ?? 'the host closed the connection during sign-in');
+  const said = makeRedactor([password])(trace.messages.join(' ')).replace(/\s+/g, ' ').trim();
+  return {
+    seen: [how, said.slice(-SAID_CHARS)].filter(Boolean).join('\n'),
+    isRejected: (isDenied || /too many authentication failures/i.test(how)) && !NO_LOGIN.test(said),
+  };
+}
+
+/** Only a lost connection is worth another try; a failed negotiation would fail again. */
+function earlyError(target: SshTarget, received: string, error?: Error & { code?: unknown }): Error {
+  if (isOtherService(received)) return notSsh(target, received);
+  const isLost =
+    !error ||
+    error.code === 'ECONNRESET' ||
+    error.code === 'EPIPE' ||
+    /lost before handshake/i.test(error.message);
+  const cause = error ?? new Error('Connection closed before handshake');
+  if (isLost) return new DroppedEarly(dropped(target, received, cause));
+  return received
+    ? noAlgorithm(target, cause)
+    : unreachable(target.address, target.port, { seen: cause.message, cause });
+}
+
+/** On a slow link the keepalive reply waits behind our data, so any byte from the host counts as a reply. */
+function countTrafficAsAnswer(client: Client, socket: Duplex): void {
+  let last = performance.now();
+  socket.on('data', () => {
+    if (performance.now() - last < 500) return;
+    last = performance.now();
+    (client as unknown as { _resetKA?: () => void })._resetKA?.();
+  });
+}

@@ -1,0 +1,41 @@
+import { AppError } from '@/lib/core/errors';
+import { type Login, type LoginTurn, pausedRemedy, rejectionOf, takeLoginTurn } from '@/lib/core/login-guard';
+import { authFailed, sudoPassword } from './errors';
+import type { SshTarget } from './types';
+
+/** PAM delays its response to a wrong password by seconds. Deck waits this long for it, even after the caller has given up. */
+export const VERDICT_MS = 15_000;
+
+/** Returns the login guard's name for a host. */
+export const hostScope = ({ address, port }: Pick<SshTarget, 'address' | 'port'>): string =>
+  `${address}:${port}`;
+
+/** Returns the secret that a host gets for SSH or for sudo. */
+export function hostLogin(kind: 'ssh' | 'sudo', target: SshTarget): Login {
+  const secret = kind === 'ssh' ? (target.privateKey ?? target.password) : target.sudoPassword;
+  return { kind, scope: hostScope(target), user: target.username, secret: secret ?? '' };
+}
+
+/** Returns SSH-AUTH or SSH-SUDO-PASSWORD if the host has rejected this secret before. */
+export function pausedError(kind: 'ssh' | 'sudo', target: SshTarget): AppError | undefined {
+  const login = hostLogin(kind, target);
+  // Both count against one account, so sudo never gets a password that SSH has rejected.
+  const rejection = rejectionOf(login) ?? rejectionOf({ ...login, kind: 'ssh' });
+  if (!rejection) return undefined;
+  const { address, username } = target;
+  const { code, text } = kind === 'ssh' ? authFailed(address, username, {}) : sudoPassword(address, username);
+  return new AppError(code, { ...text, seen: rejection.seen, remedy: pausedRemedy });
+}
+
+/** Waits for the turn to send this secret; throws `pausedError` or the signal's reason. */
+export async function takeHostTurn(
+  kind: 'ssh' | 'sudo',
+  target: SshTarget,
+  signal?: AbortSignal,
+): Promise<LoginTurn> {
+  const turn = await takeLoginTurn(hostLogin(kind, target), signal);
+  const paused = pausedError(kind, target);
+  if (!paused) return turn;
+  turn.end();
+  throw paused;
+}

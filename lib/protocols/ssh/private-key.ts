@@ -1,0 +1,73 @@
+import { createPrivateKey } from 'node:crypto';
+import ssh2 from 'ssh2';
+import sshpk from 'sshpk';
+import { isAppError } from '@/lib/core/errors';
+import { keyError } from './private-key-errors';
+import { decryptPuttyKey } from './private-key-putty';
+
+/** A private key in a form that ssh2 reads, and the passphrase if it still needs one. */
+export interface UsableKey {
+  privateKey: string;
+  passphrase: string | undefined;
+}
+
+const PEM = /-----BEGIN ([A-Z0-9 ]*PRIVATE KEY)-----([\s\S]*?)-----END \1-----/;
+const PUBLIC = /-{4,5} ?BEGIN [A-Z0-9 ]*PUBLIC KEY|(^|\s)(ssh|ecdsa|sk)-[\w@.-]+\s+AAAA/;
+
+/** Rebuilds a PEM block whose lines were indented, joined or given other line endings. */
+function tidyPem(label: string, body: string): string {
+  const header = /(Proc-Type|DEK-Info): *\S+/g;
+  const headers = body.match(header) ?? [];
+  const base64 = body.replace(header, '').replace(/\\[rn]|[\s>]/g, '');
+  const lines = [...headers, ...(headers.length > 0 ? [''] : []), ...(base64.match(/.{1,64}/g) ?? [])];
+  return `-----BEGIN ${label}-----\n${lines.join('\n')}\n-----END ${label}-----\n`;
+}
+
+function fromPkcs8(pem: string, isEncrypted: boolean, passphrase: string | undefined): string {
+  if (isEncrypted && !passphrase) throw keyError('locked');
+  let key: ReturnType<typeof createPrivateKey>;
+  try {
+    key = createPrivateKey({ key: pem, ...(passphrase && { passphrase }) });
+  } catch {
+    throw keyError(isEncrypted ? 'locked' : 'damaged');
+  }
+  if (!['rsa', 'ec', 'ed25519', 'dsa'].includes(key.asymmetricKeyType ?? '')) throw keyError('algorithm');
+  const curve = key.asymmetricKeyDetails?.namedCurve;
+  if (curve && !['prime256v1', 'secp384r1', 'secp521r1'].includes(curve)) throw keyError('algorithm');
+  return sshpk.parsePrivateKey(key.export({ type: 'pkcs8', format: 'pem' }), 'pkcs8').toString('openssh');
+}
+
+async function convert(text: string, passphrase: string | undefined): Promise<UsableKey> {
+  if (text.includes('PuTTY-User-Key-File-')) {
+    const plain = await decryptPuttyKey(text, passphrase);
+    return { privateKey: sshpk.parsePrivateKey(plain, 'auto').toString('openssh'), passphrase: undefined };
+  }
+  const [, label, body = ''] = PEM.exec(text) ?? [];
+  if (label === 'PRIVATE KEY' || label === 'ENCRYPTED PRIVATE KEY')
+    return {
+      privateKey: fromPkcs8(tidyPem(label, body), label !== 'PRIVATE KEY', passphrase),
+      passphrase: undefined,
+    };
+  if (label) return { privateKey: tidyPem(label, body), passphrase };
+  if (text.includes('BEGIN SSH2 ENCRYPTED PRIVATE KEY')) throw keyError('ssh.com');
+  if (/(BEGIN|END) [A-Z ]*PRIVATE KEY/.test(text)) throw keyError('damaged');
+  if (PUBLIC.test(text)) throw keyError('public');
+  throw keyError(text.includes('BEGIN CERTIFICATE') ? 'certificate' : 'unknown');
+}
+
+/**
+ * Returns a pasted OpenSSH, PEM, PKCS#8 or PuTTY key in a form that ssh2 reads. PKCS#8 and PuTTY keys come back decrypted.
+ * Throws CREDENTIAL-KEY, which names the cause and repeats nothing of the key.
+ */
+export async function usableKey(text: string, passphrase: string | undefined): Promise<UsableKey> {
+  const usable = await convert(text.replace(/[\u200b-\u200f\ufeff]/g, ''), passphrase).catch(
+    (error: unknown) => {
+      throw isAppError(error) ? error : keyError('damaged');
+    },
+  );
+  const parsed = ssh2.utils.parseKey(usable.privateKey, usable.passphrase);
+  if (!(parsed instanceof Error)) return usable;
+  if (/passphrase|encrypted/i.test(parsed.message) || usable.privateKey.includes('DEK-Info'))
+    throw keyError('locked');
+  throw keyError(/unsupported.*key type/i.test(parsed.message) ? 'algorithm' : 'damaged');
+}

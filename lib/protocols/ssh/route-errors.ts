@@ -1,0 +1,51 @@
+import { AppError } from '@/lib/core/errors';
+
+interface NodeLocation {
+  address: string;
+  port: number;
+}
+
+/** Returns SSH-UNREACHABLE for a target whose jump host Deck cannot reach. */
+export function noRouteTo(
+  { address, port }: NodeLocation,
+  via: NodeLocation,
+  { text, detail }: AppError,
+): AppError {
+  return new AppError('SSH-UNREACHABLE', {
+    en: `Deck cannot connect to the jump host ${via.address}, which it needs to reach ${address}:${port}: ${text.en}`,
+    zh: `Deck 须经跳板机 ${via.address} 连接 ${address}:${port}，但无法连接该跳板机：${text.zh}`,
+    ...detail,
+  });
+}
+
+/** Returns SSH-UNREACHABLE for a target that a host cannot reach or forward to. In ssh2's `cause`, reason 1 means prohibited (RFC 4254 section 5.1). */
+export function noRouteOn(
+  { address, port }: NodeLocation,
+  via: NodeLocation,
+  cause: Error & { reason?: unknown },
+): AppError {
+  const seen = cause.message.replace(/^\(SSH\) Channel open failure: /, '');
+  if (cause.reason === 1) return notForwarded(`${address}:${port}`, via.address, { seen, cause });
+  return new AppError('SSH-UNREACHABLE', {
+    en: `${address}:${port} cannot be reached from ${via.address}.`,
+    zh: `从 ${via.address} 无法连接 ${address}:${port}。`,
+    seen,
+    cause,
+    remedy: {
+      en: 'Check that a service is listening on that port and that no firewall blocks it.',
+      zh: '请检查该端口是否有服务监听，以及中间是否有防火墙拦截。',
+    },
+  });
+}
+
+function notForwarded(site: string, via: string, detail: { seen: string; cause: unknown }): AppError {
+  return new AppError('SSH-UNREACHABLE', {
+    en: `The SSH service on ${via} does not allow forwarding to ${site}.`,
+    zh: `${via} 的 SSH 服务不允许转发到 ${site}。`,
+    ...detail,
+    remedy: {
+      en: `Set “AllowTcpForwarding yes” in /etc/ssh/sshd_config on ${via} and reload sshd. Forwarding can also be blocked by PermitOpen in that file, or by the “restrict” option before the key in authorized_keys.`,
+      zh: `请在 ${via} 的 /etc/ssh/sshd_config 中设置“AllowTcpForwarding yes”并重新加载 sshd。该文件中的 PermitOpen，或 authorized_keys 中密钥前的“restrict”选项，也可能阻止转发。`,
+    },
+  });
+}

@@ -1,0 +1,186 @@
+import { awaitAgents } from '@/lib/cluster/rollout/await-agents';
+import { awaitLeader } from '@/lib/cluster/rollout/await-leader';
+import { checkOperation } from '@/lib/cluster/rollout/check-operation';
+import { holdServices, releaseServices } from '@/lib/cluster/rollout/hold';
+import { legacyActions } from '@/lib/cluster/rollout/legacy-actions';
+import { proveNodes } from '@/lib/cluster/rollout/prove-nodes';
+import { recordLaunch } from '@/lib/cluster/rollout/record-launch';
+import { gate, ready, settle } from '@/lib/cluster/rollout/round-steps';
+import { startNodesAction } from '@/lib/cluster/rollout/start-nodes';
+import { startAgent, startController } from '@/lib/cluster/rollout/start-process';
+import { stopNodesAction } from '@/lib/cluster/rollout/stop-nodes';
+import { stopAgent, stopController } from '@/lib/cluster/rollout/stop-process';
+import { keepingComments } from '@/lib/operations/configure/keep-comments';
+import { readBack } from '@/lib/operations/configure/read-back';
+import { recordRevision } from '@/lib/operations/configure/record-revision';
+import { reloadConfig } from '@/lib/operations/configure/reload-config';
+import { replaceFile } from '@/lib/operations/configure/replace-file';
+import { saveGroupConfig } from '@/lib/operations/configure/save-group-config';
+import { setOnlineAction } from '@/lib/operations/configure/set-online';
+import { verifyBase } from '@/lib/operations/configure/verify-base';
+import { copyFiles } from '@/lib/operations/custom-files/copy-files';
+import { saveEdits } from '@/lib/operations/custom-files/keep-edits';
+import { loadImage, pullImage } from '@/lib/operations/deploy/bring-image';
+import { checkEngine } from '@/lib/operations/deploy/check-engine';
+import { checkHost } from '@/lib/operations/deploy/check-host';
+import { comparePackages } from '@/lib/operations/deploy/compare-packages';
+import { downloadPackage } from '@/lib/operations/deploy/download-package';
+import { placeLicence } from '@/lib/operations/deploy/place-licence';
+import { setPassword } from '@/lib/operations/deploy/set-password';
+import { unpackPackage } from '@/lib/operations/deploy/unpack-package';
+import { uploadPackage } from '@/lib/operations/deploy/upload-package';
+import { verifyCluster } from '@/lib/operations/deploy/verify-cluster';
+import { writeConfig } from '@/lib/operations/deploy/write-config';
+import { writeProject } from '@/lib/operations/deploy/write-project';
+import { saveLaunchDecision } from '@/lib/operations/launch-commands/save-decision';
+import { inspectLicence } from '@/lib/operations/licence/inspect-licence';
+import { recordLicence, replaceLicence } from '@/lib/operations/licence/replace-licence';
+import { updateLicences } from '@/lib/operations/licence/update-licences';
+import { verifyLicences } from '@/lib/operations/licence/verify-licences';
+import { copyBackup } from '@/lib/operations/metadata-backup/copy-backup';
+import { deleteBackup, forgetBackup } from '@/lib/operations/metadata-backup/delete-backup';
+import { discoverBackups } from '@/lib/operations/metadata-backup/discover-backups';
+import { recordBackup } from '@/lib/operations/metadata-backup/record-backup';
+import { restoreBackup } from '@/lib/operations/metadata-backup/restore-backup';
+import { takeBackup } from '@/lib/operations/metadata-backup/take-backup';
+import { verifyBackup } from '@/lib/operations/metadata-backup/verify-backup';
+import { addAgent } from '@/lib/operations/nodes/add-agent';
+import { addNodes } from '@/lib/operations/nodes/add-nodes';
+import { compareContents, noteContents } from '@/lib/operations/nodes/compare-contents';
+import { deleteMoved } from '@/lib/operations/nodes/finalize';
+import { moveNodeData, returnNode } from '@/lib/operations/nodes/move-node-data';
+import { placeReplicas } from '@/lib/operations/nodes/place-replicas';
+import { rebuildMetadata, restoreAccounts } from '@/lib/operations/nodes/rebuild-metadata';
+import { recordSetup } from '@/lib/operations/nodes/record-setup';
+import { removeNodes } from '@/lib/operations/nodes/remove-nodes';
+import { makeRoom, recallFiles, replaceFiles } from '@/lib/operations/nodes/replace-files';
+import { saveRowsAction } from '@/lib/operations/nodes/save-rows';
+import { replicaActions } from '@/lib/operations/replicas/actions';
+import { disableUnit, enableUnit, installUnit, removeUnit } from '@/lib/operations/services/units';
+import { markInstallation } from '@/lib/operations/take-over/mark-installation';
+import {
+  checkContainers,
+  copyContainers,
+  endContainers,
+  lendAddresses,
+} from '@/lib/operations/take-over/old-containers';
+import { checkRollback } from '@/lib/operations/upgrade/actions/check-rollback';
+import { checkUpgradeHost } from '@/lib/operations/upgrade/actions/check-upgrade';
+import { checkWritten } from '@/lib/operations/upgrade/actions/check-written';
+import { probeData } from '@/lib/operations/upgrade/actions/probe-data';
+import { noteData, recordUpgrade } from '@/lib/operations/upgrade/actions/record-data-state';
+import { replacePrograms } from '@/lib/operations/upgrade/actions/replace-programs';
+import { restoreBinaries } from '@/lib/operations/upgrade/actions/restore-binaries';
+import { unpackNew } from '@/lib/operations/upgrade/actions/unpack-new';
+import { verifyUpgrade } from '@/lib/operations/upgrade/actions/verify-upgrade';
+import { checkUpgradeScript } from '@/lib/operations/upgrade/vendor-script/check-upgrade-script';
+import { runUpgradeScript } from '@/lib/operations/upgrade/vendor-script/run-upgrade-script';
+import type { Action } from '@/lib/runs/action';
+import { tableBackupActions } from '@/lib/table-backups/backup/actions';
+import { pruneTarget, uploadCopy } from '@/lib/table-backups/offsite/copy-actions';
+import { downloadCopy } from '@/lib/table-backups/offsite/fetch-action';
+import { rehearseAction } from '@/lib/table-backups/rehearsal/action';
+import { tableRestoreActions } from '@/lib/table-backups/restore/actions';
+import { verifyPointAction } from '@/lib/table-backups/scrub/verify-point';
+
+/** Every action that a plan may name; the engine checks arguments with the action's own schema. */
+export const allActions: readonly Action<unknown>[] = [
+  checkHost,
+  uploadPackage,
+  downloadPackage,
+  comparePackages,
+  unpackPackage,
+  placeLicence,
+  writeConfig,
+  checkEngine,
+  pullImage,
+  loadImage,
+  writeProject,
+  startController,
+  awaitLeader,
+  startAgent,
+  awaitAgents,
+  startNodesAction,
+  proveNodes,
+  setPassword,
+  verifyCluster,
+  stopNodesAction,
+  stopAgent,
+  stopController,
+  checkOperation,
+  gate,
+  ready,
+  settle,
+  ...legacyActions,
+  installUnit,
+  enableUnit,
+  disableUnit,
+  removeUnit,
+  saveLaunchDecision,
+  keepingComments(addAgent),
+  keepingComments(addNodes),
+  keepingComments(removeNodes),
+  copyFiles,
+  moveNodeData,
+  returnNode,
+  keepingComments(saveRowsAction),
+  replaceFiles,
+  noteContents,
+  makeRoom,
+  restoreAccounts,
+  rebuildMetadata,
+  compareContents,
+  recallFiles,
+  recordSetup,
+  placeReplicas,
+  ...replicaActions,
+  deleteMoved,
+  verifyBase,
+  keepingComments(saveGroupConfig),
+  replaceFile,
+  reloadConfig,
+  readBack,
+  recordRevision,
+  setOnlineAction,
+  checkUpgradeHost,
+  unpackNew,
+  saveEdits,
+  replacePrograms,
+  checkUpgradeScript,
+  runUpgradeScript,
+  holdServices,
+  releaseServices,
+  verifyUpgrade,
+  probeData,
+  noteData,
+  recordUpgrade,
+  checkRollback,
+  checkWritten,
+  restoreBinaries,
+  inspectLicence,
+  replaceLicence,
+  updateLicences,
+  verifyLicences,
+  recordLicence,
+  uploadCopy,
+  pruneTarget,
+  downloadCopy,
+  takeBackup,
+  recordBackup,
+  copyBackup,
+  restoreBackup,
+  verifyBackup,
+  deleteBackup,
+  forgetBackup,
+  discoverBackups,
+  ...tableRestoreActions,
+  ...tableBackupActions,
+  verifyPointAction,
+  rehearseAction,
+  markInstallation,
+  recordLaunch,
+  checkContainers,
+  endContainers,
+  copyContainers,
+  lendAddresses,
+];

@@ -1,0 +1,75 @@
+import { setOnline } from '@/lib/operations/configure/online';
+import { configure } from '@/lib/operations/configure/operation';
+import { deploy } from '@/lib/operations/deploy/operation';
+import { launchCommands } from '@/lib/operations/launch-commands/operation';
+import { licence } from '@/lib/operations/licence/operation';
+import { backup, remove, verify } from '@/lib/operations/metadata-backup/operation';
+import { restore } from '@/lib/operations/metadata-backup/restore';
+import { finalizeMoves } from '@/lib/operations/nodes/finalize';
+import { nodes } from '@/lib/operations/nodes/operation';
+import { restoreReplicas } from '@/lib/operations/nodes/replicas';
+import type { Operation } from '@/lib/operations/operation';
+import { rebalance } from '@/lib/operations/replicas/rebalance';
+import { repairReplicas } from '@/lib/operations/replicas/repair';
+import { services } from '@/lib/operations/services/operation';
+import { operate } from '@/lib/operations/start-stop/operation';
+import { continueUpgrade } from '@/lib/operations/upgrade/continue';
+import { end } from '@/lib/operations/upgrade/end';
+import { finalize } from '@/lib/operations/upgrade/finalize';
+import { upgrade } from '@/lib/operations/upgrade/operation';
+import { rollback } from '@/lib/operations/upgrade/rollback';
+import { deletePoint } from '@/lib/table-backups/backup/delete';
+import { tableBackup } from '@/lib/table-backups/backup/operation';
+import { offsiteCopy } from '@/lib/table-backups/offsite/copy';
+import { offsiteFetch } from '@/lib/table-backups/offsite/fetch';
+import { rehearse } from '@/lib/table-backups/rehearsal/operation';
+import { restoreDrill } from '@/lib/table-backups/restore/drill';
+import { dropKeptTable } from '@/lib/table-backups/restore/kept-tables';
+import { tableRestore } from '@/lib/table-backups/restore/operation';
+import { verifyPoint } from '@/lib/table-backups/scrub/verify-point';
+
+/** The operations that pages can request for a cluster. */
+export const operations = {
+  deploy,
+  start: operate('start'),
+  stop: operate('stop'),
+  restart: operate('restart'),
+  'rolling-restart': operate('rolling-restart'),
+  configure,
+  'set-online': setOnline,
+  setup: nodes,
+  'move-finalize': finalizeMoves,
+  'restore-replicas': restoreReplicas,
+  'repair-replicas': repairReplicas,
+  rebalance,
+  licence,
+  backup: backup('manual'),
+  'offsite-copy': offsiteCopy,
+  'offsite-fetch': offsiteFetch,
+  'verify-backup': verify,
+  'delete-backup': remove,
+  restore,
+  'table-restore': tableRestore,
+  'restore-drill': restoreDrill,
+  'drop-kept-table': dropKeptTable,
+  'table-backup': tableBackup,
+  'delete-restore-point': deletePoint,
+  'verify-restore-point': verifyPoint,
+  rehearse,
+  'services-install': services('install'),
+  'services-enable': services('enable'),
+  'services-disable': services('disable'),
+  'services-remove': services('remove'),
+  'launch-commands': launchCommands,
+  upgrade,
+  'continue-upgrade': continueUpgrade,
+  'upgrade-rollback': rollback,
+  'upgrade-finalize': finalize,
+  'upgrade-end': end,
+};
+
+export type Kind = keyof typeof operations;
+export type InputOf<K extends Kind> =
+  (typeof operations)[K] extends Operation<infer I, infer _F, infer _S> ? I : never;
+export type ShownOf<K extends Kind> =
+  (typeof operations)[K] extends Operation<infer _I, infer _F, infer S> ? S : never;

@@ -1,0 +1,23 @@
+import 'server-only';
+import { observeNodes } from '@/lib/cluster/rollout/observe-nodes';
+import { claimsGuard } from '@/lib/operations/claims-guard';
+import { backup } from '@/lib/operations/metadata-backup/operation';
+import { nodeChangeGuard } from '@/lib/operations/nodes/guard';
+import { takeOverPolicy } from '@/lib/operations/take-over/plan';
+import { upgradeGuard } from '@/lib/operations/upgrade/guard';
+import { registerGuard } from '@/lib/runs/guards';
+import { registerPolicy } from '@/lib/runs/policy';
+import { registerAction } from '@/lib/runs/registry';
+import { registerNodeObserver } from '@/lib/runs/watch';
+import { allActions } from './actions';
+import { operations } from './kinds';
+
+/** Registers every operation's actions, run policies and guards with the engine. */
+export function registerOperations(): void {
+  for (const action of allActions) registerAction(action);
+  for (const { kind, policy } of [...Object.values(operations), backup('scheduled')])
+    registerPolicy(kind, policy);
+  registerPolicy('take-over', takeOverPolicy);
+  for (const guard of [upgradeGuard, nodeChangeGuard, claimsGuard]) registerGuard(guard);
+  registerNodeObserver(observeNodes);
+}

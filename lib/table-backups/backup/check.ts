@@ -1,0 +1,185 @@
+import 'server-only';
+import { closeAfter } from '@/lib/core/async/closing';
+import { oneLine } from '@/lib/core/commands/quote';
+import { formatBytes } from '@/lib/core/format/units';
+import { groupBy } from '@/lib/core/group-by';
+import { counted } from '@/lib/core/text';
+import { isDdbError } from '@/lib/protocols/dolphindb/errors';
+import {
+  type BackedUpChunk,
+  backupList,
+  badChunks,
+  batchCall,
+  checkBackupCall,
+  renewCall,
+} from '@/lib/protocols/dolphindb/table-backups';
+import type { Action, ActionContext } from '@/lib/runs/action';
+import { MINUTE } from '@/lib/runs/steps';
+import { examineSoon } from '@/lib/table-backups/restore-points/examine';
+import { backupDirOf, databaseFolder, workDir } from '@/lib/table-backups/restore-points/layout';
+import { type ManifestDatabase, partitionPath } from '@/lib/table-backups/restore-points/manifest';
+import { NodeLink } from '@/lib/table-backups/restore-points/node-job';
+import { DatabaseArgs, stagingDir } from './args';
+import { BATCH_PARTITIONS } from './batches';
+import { DatabaseCopy } from './copy';
+import { writeOnBackupHost } from './disk';
+import { incomplete, superseded } from './errors';
+import { freeze, freezeCommands, partsOf, removeLocks } from './freeze';
+import { orLeaveOut } from './left-out';
+import { readWorkState, type WorkState, writeWorkState } from './work-state';
+
+const NO_ACCESS = /S01068|permission denied/i;
+
+type Final = NonNullable<WorkState['final']>;
+
+/** What this step leaves for the manifest. `database` is null if its tables were dropped during the backup. */
+export interface CheckedDatabase {
+  database: ManifestDatabase | null;
+  newBytes: number;
+}
+
+interface Problem {
+  table: string;
+  chunkPath: string;
+  text: string;
+}
+
+/** Compares the backup's own list with the chunks that the cluster had. */
+export function missingChunks({ tables, chunks }: Final, listed: BackedUpChunk[]): Problem[] {
+  const found = new Map(listed.map(({ chunkId, rows }) => [chunkId, rows]));
+  // Other engines drop duplicates in the background, so their replicas can report different row counts.
+  const exact = new Set(tables.filter(({ engine }) => engine === 'OLAP').map(({ name }) => name));
+  return chunks.flatMap(({ table, chunkId, dfsPath: chunkPath, rows }) => {
+    const saved = found.get(chunkId);
+    if (saved === undefined) return [{ table, chunkPath, text: 'missing' }];
+    const differs = exact.has(table) && rows !== undefined && rows !== saved;
+    return differs ? [{ table, chunkPath, text: `${saved} rows, expected ${rows}` }] : [];
+  });
+}
+
+async function freezeAndVerify(ctx: ActionContext, link: NodeLink, args: DatabaseArgs, final: Final) {
+  const { database: path } = args;
+  const dir = backupDirOf(stagingDir(args), path);
+  const { newBytes, chunkBytes } = await freeze(ctx, args);
+  const tables: ManifestDatabase['tables'] = [];
+  for (const table of final.tables) {
+    const listed = await link
+      .ask((session) =>
+        backupList(session, dir, { database: path, name: table.name }, { timeoutMs: 10 * MINUTE }),
+      )
+      .catch((error: unknown) => {
+        // Copying again would not help a server that cannot open or lock the directory.
+        if (!isDdbError(error, 'DDB-ERROR') || NO_ACCESS.test(error.text.en)) throw error;
+        // The server may have nothing to list. That is a fault only if the table has rows, which the comparison finds.
+        if (final.chunks.some((chunk) => chunk.table === table.name)) ctx.log(error.text, 'err');
+        return [];
+      });
+    const partitions = listed.map((chunk) => ({
+      ...chunk,
+      path: partitionPath(path, chunk.chunkPath, table.partitionedBy.length),
+      bytes: chunkBytes.get(chunk.chunkId) ?? 0,
+    }));
+    tables.push({ ...table, partitions });
+  }
+  const listed = tables.flatMap(({ partitions }) => partitions);
+  const call = checkBackupCall(dir, path);
+  const bad = listed.length > 0 ? badChunks(await link.runJob({ call, resource: args.root })) : [];
+  const { takenAt, lockMs, whole } = final;
+  // Unchanged files are links into earlier restore points, so those may be damaged too.
+  const place = { clusterId: ctx.clusterId, hostId: args.node.hostId, dir: `${args.root}/points` };
+  const rejected = listed.filter(({ chunkPath }) => bad.some((chunk) => chunk.chunkPath === chunkPath));
+  if (bad.length > 0)
+    await examineSoon(
+      place,
+      rejected.length === bad.length ? rejected.map(({ chunkId }) => chunkId) : [databaseFolder(path)],
+    );
+  return {
+    problems: [...missingChunks(final, listed), ...bad.map((chunk) => ({ ...chunk, text: 'bad checksum' }))],
+    checked: {
+      newBytes,
+      database: {
+        path,
+        dir: `data/${databaseFolder(path)}`,
+        whole,
+        takenAt,
+        lockMs,
+        tables,
+        ...final.definition,
+      },
+    },
+    partitions: listed.length,
+  };
+}
+
+/** An incremental call skips a damaged partition, so these are copied with `force`. */
+async function copyAgain(
+  copy: DatabaseCopy,
+  args: DatabaseArgs,
+  final: Final,
+  problems: Problem[],
+): Promise<void> {
+  const { database } = args;
+  const dir = workDir(args.root, database);
+  for (const [table, bad] of groupBy(problems, (problem) => problem.table)) {
+    const levels = final.tables.find(({ name }) => name === table)?.partitionedBy.length ?? 0;
+    const paths = [...new Set(bad.map(({ chunkPath }) => partitionPath(database, chunkPath, levels)))];
+    if (levels === 0) await copy.job(renewCall(dir, database, table));
+    for (let at = 0; levels > 0 && at < paths.length; at += BATCH_PARTITIONS)
+      await copy.job(batchCall(dir, database, table, paths.slice(at, at + BATCH_PARTITIONS), true));
+  }
+}
+
+const describeAll = (problems: Problem[]) => problems.map(({ chunkPath, text }) => `${chunkPath}: ${text}`);
+
+async function verified(ctx: ActionContext, link: NodeLink, args: DatabaseArgs): Promise<CheckedDatabase> {
+  const state = await readWorkState(ctx, args);
+  if (state.pointId !== args.pointId) throw superseded();
+  const copy = new DatabaseCopy(ctx, link, args, state);
+  for (let repaired = false; ; repaired = true) {
+    if (!state.final) await copy.finish();
+    const { final } = state;
+    if (!final || final.tables.length === 0) {
+      ctx.log({
+        en: `${args.database} was dropped during the backup.`,
+        zh: `${args.database} 已在备份期间被删除。`,
+      });
+      return { database: null, newBytes: 0 };
+    }
+    const { problems, checked, partitions } = await freezeAndVerify(ctx, link, args, final);
+    if (problems.length === 0) {
+      ctx.log({
+        en: `Verified ${counted(partitions, 'partition')}. This backup added ${formatBytes(checked.newBytes)} to the disk space in use.`,
+        zh: `已校验 ${partitions} 个分区，新占用空间 ${formatBytes(checked.newBytes)}。`,
+      });
+      return checked;
+    }
+    if (repaired) throw incomplete(args.database, describeAll(problems));
+    ctx.log(describeAll(problems.slice(0, 20)).join('\n'), 'err');
+    ctx.log({
+      en: 'Some partitions in the backup are damaged or missing, so Deck is backing them up again.',
+      zh: 'Deck 正在重新复制损坏或缺失的分区。',
+    });
+    // From here on, the working copy no longer represents a single point in time.
+    delete state.final;
+    await writeWorkState(ctx, args, state);
+    await copyAgain(copy, args, final, problems);
+  }
+}
+
+/** Moves one database from the working copy into the unfinished restore point, and verifies it there. */
+export const checkDatabase: Action<DatabaseArgs> = {
+  name: 'table-backup-check',
+  args: DatabaseArgs,
+  describe: (args) => ({
+    commands: [
+      ...freezeCommands(args),
+      `# ${oneLine(`on ${args.node.alias}: ${checkBackupCall(backupDirOf(stagingDir(args), args.database), args.database)}`)}`,
+    ],
+  }),
+  apply: (ctx, args) =>
+    orLeaveOut(ctx, args, async () => {
+      const checked = await closeAfter(new NodeLink(ctx, args.node), (link) => verified(ctx, link, args));
+      await removeLocks(ctx, args);
+      await writeOnBackupHost(ctx, args, `${partsOf(args, args.database)}.json`, JSON.stringify(checked));
+    }),
+};

@@ -1,0 +1,80 @@
+import { CHECK_MS, hostOf } from '@/lib/cluster/installations/remote';
+import { shell } from '@/lib/core/commands/quote';
+import { isAppError } from '@/lib/core/errors';
+import { formatBytes } from '@/lib/core/format/units';
+import { runLong } from '@/lib/operations/on-host';
+import type { HostConnection } from '@/lib/protocols/ssh/types';
+import type { ActionContext } from '@/lib/runs/action';
+import type { Target } from './args';
+import { diskFull } from './errors';
+
+const WATCH_MS = 3000;
+
+export interface Disk {
+  freeBytes: number;
+  /** Deck leaves this much free, because the live data may be on the same disk. */
+  reserveBytes: number;
+  device: string;
+}
+
+/** Returns the disk of a directory, or of its nearest parent that exists. */
+export async function diskOf(conn: HostConnection, dir: string, signal?: AbortSignal): Promise<Disk> {
+  const command = shell`d=${dir}; while [ ! -e "$d" ]; do d=$(dirname "$d"); done; echo "$(stat -f -c '%a %b %S' "$d") $(stat -L -c %d "$d")"`;
+  const { stdout } = await conn.exec(command, { timeoutMs: CHECK_MS, signal, label: 'check free space' });
+  const [free = 0, total = 0, block = 0, device] = stdout.trim().split(' ').map(Number);
+  const reserveBytes = Math.min(2 ** 30, Math.round(total * block * 0.05));
+  return { freeBytes: free * block, reserveBytes, device: String(device) };
+}
+
+/** Throws TABLE-BACKUP-SPACE unless `bytes` fit on the backup disk. */
+export async function requireSpace(ctx: ActionContext, { node, root }: Target, bytes: number): Promise<void> {
+  const { freeBytes, reserveBytes } = await diskOf(await ctx.connect(node.hostId), root, ctx.signal);
+  if (freeBytes >= bytes + reserveBytes) return;
+  const seen = `free ${formatBytes(freeBytes)}, needed ${formatBytes(bytes)}, reserve ${formatBytes(reserveBytes)}`;
+  throw diskFull(node.address, root, seen);
+}
+
+/** Returns a check to call while a job writes. It tolerates a host that is restarting. */
+export function spaceWatch(ctx: ActionContext, target: Target): () => Promise<void> {
+  let last = performance.now();
+  return async () => {
+    if (performance.now() - last < WATCH_MS) return;
+    last = performance.now();
+    await requireSpace(ctx, target, 0).catch((error: unknown) => {
+      if (!isAppError(error) || !error.code.startsWith('SSH-')) throw error;
+    });
+  };
+}
+
+/** Runs a script on the backup host, with its input. A full disk becomes TABLE-BACKUP-SPACE. */
+export async function onBackupHost(
+  ctx: ActionContext,
+  { node, root }: Target,
+  label: string,
+  script: string,
+  stdin?: string,
+): Promise<string> {
+  const host = await hostOf(ctx, node.hostId);
+  const command = `set -e; export LC_ALL=C; umask 022\n${script}`;
+  try {
+    if (stdin === undefined) return await runLong(host, command, label);
+    return (
+      await host.conn.exec(command, { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label, stdin })
+    ).stdout;
+  } catch (error) {
+    const seen = (isAppError(error) && error.detail.seen) || '';
+    throw /no space left|quota exceeded/i.test(seen) ? diskFull(node.address, root, seen) : error;
+  }
+}
+
+/** Replaces a file on the backup host by rename. */
+export async function writeOnBackupHost(
+  ctx: ActionContext,
+  target: Target,
+  path: string,
+  text: string,
+): Promise<void> {
+  const part = `${path}.tmp`;
+  const script = shell`cat > ${part}; [ "$(stat -c %s ${part})" = ${Buffer.byteLength(text)} ]; mv -f ${part} ${path}`;
+  await onBackupHost(ctx, target, `write ${path}`, script, text);
+}

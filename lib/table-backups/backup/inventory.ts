@@ -1,0 +1,91 @@
+import 'server-only';
+import { onNode } from '@/lib/cluster/installations/sessions/login-session';
+import { consoleAccount } from '@/lib/cluster/records/console-account';
+import { ledOf } from '@/lib/cluster/records/layout';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { treeWithoutSystemTables } from '@/lib/protocols/dolphindb/catalogue';
+import { isDdbError } from '@/lib/protocols/dolphindb/errors';
+import type { DdbSession } from '@/lib/protocols/dolphindb/session';
+import { flushCache } from '@/lib/protocols/dolphindb/table-backups';
+import { tableSchema } from '@/lib/protocols/dolphindb/tables';
+import type { ActionContext } from '@/lib/runs/action';
+import { MINUTE } from '@/lib/runs/steps';
+import type { NodeLink } from '@/lib/table-backups/restore-points/node-job';
+import { selectedTables, userDatabases } from '@/lib/table-backups/restore-points/selection';
+import type { DatabaseArgs } from './args';
+import type { TableShape } from './work-state';
+
+const CONNECT_MS = 5000;
+
+export const dataNodesOf = (cluster: ResolvedCluster): NodeArgs[] =>
+  ledOf(cluster).filter(({ role }) => role === 'datanode');
+
+/** Runs `work` on a data node. Returns undefined if the node is down. */
+export async function ifRunning<T>(
+  clusterId: string,
+  node: NodeArgs,
+  work: (session: DdbSession) => Promise<T>,
+): Promise<T | undefined> {
+  try {
+    return await onNode(node, await consoleAccount(clusterId, [node]), CONNECT_MS, work);
+  } catch (error) {
+    if (isDdbError(error, 'DDB-UNREACHABLE', 'DDB-TIMEOUT', 'DDB-CLOSED', 'DDB-NOT-READY')) return undefined;
+    throw error;
+  }
+}
+
+/** Returns the selected tables as they are now. `whole` is true if the database has no others. */
+export function liveTables(
+  link: NodeLink,
+  { database, tables }: DatabaseArgs,
+): Promise<{ tables: TableShape[]; whole: boolean }> {
+  return link.ask(async (session) => {
+    const options = { timeoutMs: MINUTE };
+    const tree = (await treeWithoutSystemTables(session, options)).filter(({ path }) => path === database);
+    const names = userDatabases(tree, database).flatMap((entry) =>
+      selectedTables([{ database, tables }], entry),
+    );
+    const shapes: TableShape[] = [];
+    for (const name of names) {
+      const { engine, columns, partitionedBy, sortColumns } = await tableSchema(
+        session,
+        { database, name },
+        options,
+      );
+      shapes.push({ name, engine, columns, partitionedBy, sortColumns });
+    }
+    return { tables: shapes, whole: names.length === tree[0]?.tables.length };
+  });
+}
+
+/** Runs `work` on the backup's node, waiting for it if need be, and on every other data node that is running. */
+export async function onEveryDataNode<T>(
+  ctx: ActionContext,
+  link: NodeLink,
+  { node }: DatabaseArgs,
+  work: (session: DdbSession, alias: string) => Promise<T>,
+): Promise<T[]> {
+  const others = dataNodesOf(await resolveCluster(ctx.clusterId)).filter(({ alias }) => alias !== node.alias);
+  const answers = await Promise.all([
+    link.ask((session) => work(session, node.alias)),
+    ...others.map((other) => ifRunning(ctx.clusterId, other, (session) => work(session, other.alias))),
+  ]);
+  return answers.filter((answer) => answer !== undefined);
+}
+
+/** Writes the cached rows of these tables' engine to disk. DolphinDB does not document whether a backup includes them. */
+export async function flushCaches(
+  ctx: ActionContext,
+  link: NodeLink,
+  args: DatabaseArgs,
+  tables: TableShape[],
+): Promise<void> {
+  for (const engine of new Set(tables.map((table) => table.engine)))
+    await onEveryDataNode(ctx, link, args, (session) =>
+      flushCache(session, engine, { timeoutMs: 30 * MINUTE, signal: ctx.signal }).catch((error: unknown) => {
+        // The node has no such cache.
+        if (!isDdbError(error, 'DDB-ERROR', 'DDB-UNKNOWN-FUNCTION', 'DDB-NO-PRIVILEGE')) throw error;
+      }),
+    );
+}

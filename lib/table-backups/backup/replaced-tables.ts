@@ -1,0 +1,42 @@
+import 'server-only';
+import type { ActionContext } from '@/lib/runs/action';
+import { readManifest } from '@/lib/table-backups/restore-points/files';
+import type { Manifest, ManifestTable } from '@/lib/table-backups/restore-points/manifest';
+import { pointsOf } from '@/lib/table-backups/restore-points/store';
+
+const MANIFESTS = 5;
+const READ_MS = 120_000;
+
+/** A table that keeps none of its chunks is another table with the same name. */
+function sinceOf(table: ManifestTable, before: ManifestTable, pointId: string): string | undefined {
+  const chunks = new Set(before.partitions.map(({ chunkId }) => chunkId));
+  const isSame = chunks.size === 0 || table.partitions.some(({ chunkId }) => chunks.has(chunkId));
+  return isSame ? before.since : pointId;
+}
+
+/** Sets `since` on a new manifest's tables, by comparing each with its last backup that can be read. */
+export async function markReplacedTables(ctx: ActionContext, manifest: Manifest): Promise<void> {
+  const pending = new Map<string, ManifestTable>(
+    manifest.databases.flatMap(({ path, tables }) => tables.map((table) => [`${path}/${table.name}`, table])),
+  );
+  let reads = 0;
+  for (const point of await pointsOf({ clusterId: ctx.clusterId, policyId: manifest.policy.id })) {
+    const hasPending = point.databases.some(({ path, tables }) =>
+      tables.some(({ name }) => pending.has(`${path}/${name}`)),
+    );
+    if (!hasPending) continue;
+    if (++reads > MANIFESTS) return;
+    const earlier = await ctx
+      .connect(point.hostId)
+      .then((conn) => readManifest(conn, point, { timeoutMs: READ_MS, signal: ctx.signal }))
+      // A lost restore point must not stop the backup that replaces it.
+      .catch(() => undefined);
+    ctx.signal.throwIfAborted();
+    for (const { path, tables } of earlier?.databases ?? [])
+      for (const before of tables) {
+        const table = pending.get(`${path}/${before.name}`);
+        if (table) table.since = sinceOf(table, before, manifest.id);
+        pending.delete(`${path}/${before.name}`);
+      }
+  }
+}

@@ -1,0 +1,56 @@
+import { isAppError } from '@/lib/core/errors';
+import type { ActionContext } from '@/lib/runs/action';
+import { readWhole } from '@/lib/table-backups/restore-points/files';
+import { workDir } from '@/lib/table-backups/restore-points/layout';
+import type { ManifestTable } from '@/lib/table-backups/restore-points/manifest';
+import type { DatabaseArgs } from './args';
+import type { Definition } from './definition';
+import { writeOnBackupHost } from './disk';
+
+export type TableShape = Omit<ManifestTable, 'partitions'>;
+
+/** A chunk that the backup must have. `rows` is absent if the chunk changed during the final call. */
+export interface ExpectedChunk {
+  table: string;
+  chunkId: string;
+  dfsPath: string;
+  rows?: number;
+}
+
+/** What the working copy of one database holds. It is stored beside it, so that any Deck can resume. */
+export interface WorkState {
+  /** The backup that wrote to it last. */
+  pointId: string;
+  /** Chunk versions at the time of copying, by table and chunk id. They only decide what is copied in batches: the final call finds the rest. */
+  copied: Record<string, Record<string, number>>;
+  /** Present once the final call has succeeded. No tables means that all were dropped. */
+  final?: {
+    takenAt: string;
+    lockMs: number;
+    whole: boolean;
+    tables: TableShape[];
+    chunks: ExpectedChunk[];
+    definition?: Definition;
+  };
+}
+
+const fileOf = ({ root, database }: DatabaseArgs) => `${workDir(root, database)}.json`;
+
+/** Returns an empty state if the file is missing or unreadable. */
+export async function readWorkState(ctx: ActionContext, args: DatabaseArgs): Promise<WorkState> {
+  const conn = await ctx.connect(args.node.hostId);
+  try {
+    const content = await readWhole(conn, fileOf(args), {
+      timeoutMs: ctx.step.timeoutMs,
+      signal: ctx.signal,
+    });
+    return JSON.parse(content.toString('utf8')) as WorkState;
+  } catch (error) {
+    if (isAppError(error) && error.code !== 'RESTORE-POINT-DAMAGED') throw error;
+    return { pointId: '', copied: {} };
+  }
+}
+
+export function writeWorkState(ctx: ActionContext, args: DatabaseArgs, state: WorkState): Promise<void> {
+  return writeOnBackupHost(ctx, args, fileOf(args), JSON.stringify(state));
+}

@@ -1,0 +1,213 @@
+import 'server-only';
+import { randomUUID } from 'node:crypto';
+import { AppError } from '@/lib/core/errors';
+import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
+import { db, type Tx } from '@/lib/platform/db/client';
+import { Prisma } from '@/lib/platform/db/generated/client';
+import { seal, unseal } from '@/lib/platform/secrets/seal';
+import { formatAgeKey, parseAgeKey } from './age-key';
+import { checkLocation } from './check-location';
+import { hasCode } from './errors';
+import { Location, type S3Location, type TargetInput, type TargetRow } from './schemas';
+import { checkClusters, requireMovable, requireUnused } from './target-clusters';
+
+export interface Target {
+  id: string;
+  name: string;
+  location: Location;
+  secretSealed: string | null;
+  encryptionKeySealed: string | null;
+  /** In MB/s. */
+  rateLimit: number | null;
+}
+
+/** What a plan may know of a target. */
+export type TargetName = Pick<Target, 'id' | 'name' | 'location'>;
+
+const sealContext = (id: string): string => `offsite-target:${id}`;
+const keyContext = (id: string): string => `${sealContext(id)}:encryptionKey`;
+
+const clustersOf = ({ clusterIds }: { clusterIds: unknown }) => clusterIds as string[] | null;
+const isUsableBy = (clusterId: string, row: { clusterIds: unknown }) =>
+  clustersOf(row)?.includes(clusterId) ?? true;
+
+/** With `clusterId`, a target of other clusters counts as missing. Throws NOT-FOUND. */
+export async function targetById(id: string, clusterId?: string): Promise<Target> {
+  const row = await db().offsiteTarget.findUnique({ where: { id }, omit: { createdAt: true } });
+  if (row && (clusterId === undefined || isUsableBy(clusterId, row))) {
+    const { clusterIds: _, ...target } = row;
+    return { ...target, location: Location.parse(row.location) };
+  }
+  throw new AppError('NOT-FOUND', {
+    en: 'This off-site target no longer exists, or this cluster may not use it.',
+    zh: '该异地存储目标已不存在，或本集群无权使用。',
+  });
+}
+
+/**
+ * Returns the secret key. It is encrypted together with its endpoint and cannot be decrypted for any other. Throws
+ * OFFSITE-KEY and SECRET-UNREADABLE.
+ */
+export function secretKeyFor(
+  { id, secretSealed }: Pick<Target, 'id' | 'secretSealed'>,
+  { endpoint }: S3Location,
+): string {
+  const saved =
+    secretSealed && (JSON.parse(unseal(secretSealed, sealContext(id))) as { endpoint: string; key: string });
+  if (saved && saved.endpoint === endpoint) return saved.key;
+  throw new AppError('OFFSITE-KEY', {
+    en: `Enter the secret key for ${endpoint}. Deck does not reuse a key that was saved for a different endpoint.`,
+    zh: `请输入 ${endpoint} 的 Secret Key。Deck 不会沿用为其他 Endpoint 保存的密钥。`,
+  });
+}
+
+/** Throws OFFSITE-ENCRYPTION-KEY. */
+function secretIn(text: string): Uint8Array {
+  const secret = parseAgeKey(text);
+  if (secret) return secret;
+  throw new AppError('OFFSITE-ENCRYPTION-KEY', {
+    en: 'The encryption key is incomplete or mistyped.',
+    zh: '加密密钥不完整或输入有误。',
+    remedy: {
+      en: 'Paste the whole key. It starts with AGE-SECRET-KEY-1 and has 74 characters.',
+      zh: '请粘贴完整的密钥。密钥以 AGE-SECRET-KEY-1 开头，共 74 个字符。',
+    },
+  });
+}
+
+/** Returns the secret of a target's encryption key, if it has one. Throws SECRET-UNREADABLE. */
+export const encryptionSecretOf = ({ id, encryptionKeySealed }: Target): Uint8Array | undefined =>
+  encryptionKeySealed ? secretIn(unseal(encryptionKeySealed, keyContext(id))) : undefined;
+
+/** A new key would make the known copies unreadable. A key that Deck can no longer decrypt may be entered again. */
+async function requireSameEncryption(before: Target, after: Target): Promise<void> {
+  if ((await db().offsiteCopy.count({ where: { targetId: before.id } })) === 0) return;
+  try {
+    if (String(encryptionSecretOf(before)) === String(encryptionSecretOf(after))) return;
+  } catch (error) {
+    if (hasCode(error, 'SECRET-UNREADABLE') && after.encryptionKeySealed) return;
+  }
+  throw new AppError('OFFSITE-ENCRYPTION-FIXED', {
+    en: 'You cannot change the encryption of a target that holds copies.',
+    zh: '目标中已有副本，无法更改其加密设置。',
+    remedy: {
+      en: 'Add a target with a different prefix or directory, and choose it in the backup policy.',
+      zh: '请添加一个使用其他前缀或目录的目标，并在备份策略中选用。',
+    },
+  });
+}
+
+/** Returns the target that a form describes, without saving it. Throws OFFSITE-LOCATION, OFFSITE-ENCRYPTION-KEY, OFFSITE-KEY and NOT-FOUND. */
+export async function targetOf(input: TargetInput): Promise<Target> {
+  const before = input.id
+    ? await targetById(input.id)
+    : { id: randomUUID(), secretSealed: null, encryptionKeySealed: null, rateLimit: null };
+  const location = checkLocation(input.location);
+  const { name, encryptionKey: key, rateLimit = before.rateLimit } = input;
+  const newKey = typeof key === 'string' ? seal(formatAgeKey(secretIn(key)), keyContext(before.id)) : null;
+  const encryptionKeySealed = key === undefined ? before.encryptionKeySealed : newKey;
+  const target = { id: before.id, name, location, secretSealed: null, encryptionKeySealed, rateLimit };
+  if (location.kind === 'host') {
+    if (await db().host.findUnique({ where: { id: location.hostId }, select: { id: true } })) return target;
+    throw new AppError('NOT-FOUND', {
+      en: 'Choose a host that is listed on the Hosts page.',
+      zh: '请从主机列表中选择一台主机。',
+    });
+  }
+  const secret = { endpoint: location.endpoint, key: input.secretKey || secretKeyFor(before, location) };
+  return { ...target, secretSealed: seal(JSON.stringify(secret), sealContext(before.id)) };
+}
+
+/** Returns a location in one line. */
+export async function addressOf(location: Location): Promise<string> {
+  if (location.kind === 's3')
+    return [location.endpoint, location.bucket, location.prefix].filter(Boolean).join('/');
+  const host = await db().host.findUnique({ where: { id: location.hostId }, select: { address: true } });
+  return `${host?.address ?? '?'}:${location.directory}`;
+}
+
+/** Creates or changes a target and returns its id. Throws OFFSITE-NAME, OFFSITE-ENCRYPTION-FIXED, OFFSITE-CLUSTERS, OFFSITE-IN-USE, OFFSITE-CONTROLLED and the errors of `targetOf`. */
+export async function saveTarget(input: TargetInput, actor: Actor): Promise<string> {
+  const { id, ...data } = await targetOf(input);
+  const address = await addressOf(data.location);
+  const before = input.id ? await targetById(id) : undefined;
+  const hasMoved = before !== undefined && address !== (await addressOf(before.location));
+  if (before && !hasMoved) await requireSameEncryption(before, { id, ...data });
+  if (hasMoved) await requireMovable(id);
+  const { clusterIds } = input;
+  const stored = { ...data, ...(clusterIds !== undefined && { clusterIds: clusterIds ?? Prisma.DbNull }) };
+  await db().$transaction(async (tx) => {
+    const clusters = clusterIds && (await checkClusters(tx, id, clusterIds));
+    if (await tx.offsiteTarget.findFirst({ where: { name: data.name, id: { not: id } } }))
+      throw new AppError('OFFSITE-NAME', {
+        en: `A target named ${data.name} already exists.`,
+        zh: `名为 ${data.name} 的目标已存在。`,
+      });
+    await tx.offsiteTarget.upsert({ where: { id }, create: { id, ...stored }, update: stored });
+    if (hasMoved) {
+      await tx.offsiteCopy.deleteMany({ where: { targetId: id } });
+      await tx.offsiteBadFile.deleteMany({ where: { targetId: id } });
+    }
+    // The change may be the fix for a failed copy, so the next attempt need not wait.
+    await tx.offsiteAttempt.deleteMany({ where: { targetId: id } });
+    await writeAudit(tx, actor, {
+      action: input.id ? 'offsite-target.update' : 'offsite-target.create',
+      ...about('offsite-target', id, data.name),
+      details: { address, clusters: clusters === null ? { en: 'all', zh: '全部' } : clusters },
+    });
+  });
+  return id;
+}
+
+/** Removes a target from Deck but keeps its files. Throws OFFSITE-IN-USE and NOT-FOUND. */
+export async function deleteTarget({ id }: { id: string }, actor: Actor): Promise<void> {
+  const { name } = await targetById(id);
+  await db().$transaction(async (tx) => {
+    await requireUnused(tx, id, []);
+    await tx.offsiteTarget.delete({ where: { id } });
+    await writeAudit(tx, actor, { action: 'offsite-target.delete', ...about('offsite-target', id, name) });
+  });
+}
+
+/** Returns the targets that a cluster may use. */
+export async function listTargetNames(
+  clusterId: string,
+  client: Tx = db(),
+): Promise<{ id: string; name: string }[]> {
+  const rows = await client.offsiteTarget.findMany({
+    select: { id: true, name: true, clusterIds: true },
+    orderBy: { name: 'asc' },
+  });
+  return rows.filter((row) => isUsableBy(clusterId, row)).map(({ id, name }) => ({ id, name }));
+}
+
+export async function listTargets(): Promise<TargetRow[]> {
+  const rows = await db().offsiteTarget.findMany({
+    select: {
+      id: true,
+      name: true,
+      location: true,
+      rateLimit: true,
+      clusterIds: true,
+      encryptionKeySealed: true,
+      _count: { select: { copies: true } },
+    },
+    orderBy: { name: 'asc' },
+  });
+  return Promise.all(
+    rows.map(async ({ id, name, rateLimit, _count, ...row }) => {
+      const location = Location.parse(row.location);
+      const [address, isEncrypted] = [await addressOf(location), row.encryptionKeySealed !== null];
+      return {
+        id,
+        name,
+        location,
+        address,
+        copies: _count.copies,
+        isEncrypted,
+        rateLimit,
+        clusterIds: clustersOf(row),
+      };
+    }),
+  );
+}

@@ -1,0 +1,100 @@
+import 'server-only';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { type Access, visibleClusters } from '@/lib/core/access';
+import { db } from '@/lib/platform/db/client';
+import { type Condition, conditionOf, type Damage } from '@/lib/table-backups/restore-points/evidence';
+import type { DatabaseSummary } from '@/lib/table-backups/restore-points/manifest';
+import { evidenceOf } from './damage';
+import { listTargetNames } from './targets';
+
+const MOST_COPIES = 500;
+
+/** An off-site copy as pages show it. */
+export interface CopyRow {
+  id: string;
+  pointId: string;
+  /** ISO 8601 in UTC. */
+  takenAt: string;
+  sourceClusterId: string;
+  policyName: string;
+  target: { id: string; name: string };
+  serverVersion: string;
+  databases: string[];
+  hasSettings: boolean;
+  sizeBytes: number;
+  /** Every file has been read back since then, in ms since 1970. */
+  checkedAt: number | undefined;
+  damage: Damage | undefined;
+  condition: Condition;
+}
+
+export interface OffsiteView {
+  /** The clusters, known to this Deck or not, whose copies the user may see. */
+  sources: { id: string; name: string }[];
+  sourceId: string;
+  copies: CopyRow[];
+  /** The cluster's own restore points that can be copied, newest first. */
+  points: { id: string; takenAt: string; policyName: string }[];
+  dataNodes: string[];
+  /** A suggested download directory. */
+  directory: string;
+}
+
+/** Returns what the Off-site page of a cluster shows, with the copies of `wantedSource` or else of the cluster itself. */
+export async function offsiteView(
+  clusterId: string,
+  access: Access,
+  wantedSource?: string,
+): Promise<OffsiteView> {
+  const targetId = { in: (await listTargetNames(clusterId)).map(({ id }) => id) };
+  const groups = await db().offsiteCopy.groupBy({
+    by: ['sourceClusterId'],
+    where: { targetId, sourceClusterId: visibleClusters(access) },
+    _max: { sourceName: true },
+    orderBy: { sourceClusterId: 'asc' },
+  });
+  const sources = groups
+    .map(({ sourceClusterId: id, _max }) => ({ id, name: _max.sourceName ?? id }))
+    .sort((a, b) => a.name.localeCompare(b.name));
+  const sourceId =
+    [wantedSource, clusterId].find((wanted) => sources.some(({ id }) => id === wanted)) ??
+    sources[0]?.id ??
+    clusterId;
+  const copies = await db().offsiteCopy.findMany({
+    where: { targetId, sourceClusterId: sourceId },
+    include: { target: { select: { id: true, name: true } } },
+    orderBy: [{ takenAt: 'desc' }, { id: 'asc' }],
+    take: MOST_COPIES,
+  });
+  const points = await db().restorePoint.findMany({
+    where: { clusterId, status: 'verified', policyId: { not: null } },
+    select: { id: true, takenAt: true, policy: { select: { name: true, directory: true } } },
+    orderBy: { takenAt: 'desc' },
+  });
+  const { installations, installDir } = await resolveCluster(clusterId);
+  const nodes = installations
+    .flatMap((installation) => installation.nodes)
+    .filter(({ role }) => role === 'datanode');
+  return {
+    sources,
+    sourceId,
+    copies: copies.map(
+      ({ id, pointId, sourceClusterId, policyName, target, serverVersion, hasSettings, ...copy }) => ({
+        ...{ id, pointId, sourceClusterId, policyName, target, serverVersion, hasSettings },
+        takenAt: copy.takenAt.toISOString(),
+        databases: (copy.databases as unknown as DatabaseSummary[]).map(({ path }) => path),
+        sizeBytes: Number(copy.sizeBytes),
+        ...evidenceOf(copy),
+        condition: conditionOf(evidenceOf(copy), Date.now()),
+      }),
+    ),
+    points: points.map(({ id, takenAt, policy }) => ({
+      id,
+      takenAt: takenAt.toISOString(),
+      policyName: policy?.name ?? '',
+    })),
+    dataNodes: nodes.map(({ alias }) => alias),
+    // Upgrades and node changes leave `.deck` alone.
+    directory: points[0]?.policy?.directory ?? `${nodes[0]?.dir ?? installDir}/.deck/table-backups`,
+  };
+}

@@ -1,0 +1,151 @@
+import 'server-only';
+import { z } from 'zod';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import type { Operation } from '@/lib/operations/operation';
+import type { OffsiteCopy } from '@/lib/platform/db/generated/client';
+import { stage, stepOn } from '@/lib/runs/steps';
+import { directoryRule, isBackupDirectory } from '@/lib/table-backups/offsite-storage/check-location';
+import { getCopy } from '@/lib/table-backups/offsite-storage/copies';
+import { evidenceOf, isLost } from '@/lib/table-backups/offsite-storage/damage';
+import { totalBytes } from '@/lib/table-backups/offsite-storage/store';
+import { type TargetName, targetById } from '@/lib/table-backups/offsite-storage/targets';
+import { conditionOf } from '@/lib/table-backups/restore-points/evidence';
+import { pointId } from '@/lib/table-backups/restore-points/layout';
+import type { DatabaseSummary } from '@/lib/table-backups/restore-points/manifest';
+import { type NodeDirectories, nodeDirectoriesOn, reservedDirectory } from './fetch-directory';
+import { inBackground, TRANSFER_MS, targetArgs } from './shared';
+
+const Id = z.string().max(64);
+
+const Input = z.object({
+  clusterId: Id,
+  /** The cluster that was backed up, which this Deck need not know. Access to the copy is checked on it. */
+  sourceClusterId: z.string().max(500),
+  copyId: Id,
+  nodeAlias: z.string().max(200),
+  directory: z.string().trim().max(300),
+  /** Omit it to fetch all databases. */
+  databases: z.array(z.string().max(500)).max(10_000).optional(),
+});
+
+interface Facts {
+  copy: OffsiteCopy;
+  target: TargetName;
+  node: NodeArgs | undefined;
+  directories: NodeDirectories[];
+}
+
+const trimmed = (directory: string): string => directory.replace(/\/+$/, '');
+
+const rootOf = (directory: string): string => `${trimmed(directory)}/fetched`;
+
+/** The index has the sizes of tables, not of files, so this is the chosen databases' share of the copy. */
+function sizeOf(copy: OffsiteCopy, paths: string[] | undefined): number {
+  const sum = (databases: DatabaseSummary[]): number => totalBytes(databases.flatMap(({ tables }) => tables));
+  const all = copy.databases as unknown as DatabaseSummary[];
+  const share = paths && sum(all) > 0 ? sum(all.filter(({ path }) => paths.includes(path))) / sum(all) : 1;
+  return Math.ceil(Number(copy.sizeBytes) * share);
+}
+
+function selectionFindings(copy: OffsiteCopy, paths: string[] | undefined): Finding[] {
+  const all = (copy.databases as unknown as DatabaseSummary[]).map(({ path }) => path);
+  if (paths && (paths.length === 0 || paths.some((path) => !all.includes(path))))
+    return [
+      finding.error('OFFSITE-DATABASES', {
+        en: 'The selection is empty, or it names a database that is not in this copy.',
+        zh: '未选择数据库，或所选数据库不在该副本中。',
+        remedy: {
+          en: 'Select at least one of the copy’s databases.',
+          zh: '请至少选择该副本中的一个数据库。',
+        },
+      }),
+    ];
+  const evidence = evidenceOf(copy);
+  if (isLost(copy))
+    return [
+      finding.warning('OFFSITE-DAMAGED', {
+        en: 'This copy’s manifest or file list was unreadable when Deck last read it. If it still is, the fetch fails.',
+        zh: 'Deck 上次读取该副本时，其清单文件或文件列表无法读取。若问题仍在，取回将失败。',
+        seen: evidence.damage?.seen ?? '',
+        remedy: {
+          en: 'Verify the copy to repair it from its restore point, or fetch another copy.',
+          zh: '请校验该副本，以便从其恢复点修复，或取回其他副本。',
+        },
+      }),
+    ];
+  const damaged = (paths ?? all).filter((path) => conditionOf(evidence, 0, path) === 'damaged');
+  if (damaged.length === 0) return [];
+  return [
+    finding.warning('OFFSITE-DAMAGED', {
+      en: `This copy had unreadable files in ${damaged.join(', ')} when Deck last read it. Deck will fetch the files that it can read.`,
+      zh: `Deck 上次读取该副本时，${damaged.join('、')} 有无法读取的文件。Deck 将取回能够读取的文件。`,
+      seen: evidence.damage?.seen ?? '',
+      remedy: {
+        en: 'Fetch those databases from a copy in which they are not damaged. If the files are archived, restore them in the provider’s console first.',
+        zh: '请从这些数据库未损坏的副本中取回。若文件已转为归档存储，请先在服务商的控制台中解冻。',
+      },
+    }),
+  ];
+}
+
+const download = { en: 'Download and verify the files', zh: '下载并校验文件' };
+
+/** Turns an off-site copy into a restore point of this cluster. Changes no table. */
+export const offsiteFetch: Operation<z.infer<typeof Input>, Facts> = {
+  kind: 'offsite-fetch',
+  policy: inBackground,
+  input: Input,
+  contained: true,
+  title: ({ facts: { copy, target } }) => ({
+    en: `Fetch restore point ${copy.pointId} from ${target.name}`,
+    zh: `从 ${target.name} 取回恢复点 ${copy.pointId}`,
+  }),
+  async gatherFacts({ id: clusterId, installations }, { copyId, sourceClusterId, nodeAlias }) {
+    const copy = await getCopy(copyId, sourceClusterId);
+    const { id, name, location } = await targetById(copy.targetId, clusterId);
+    const node = installations
+      .flatMap(({ nodes }) => nodes)
+      .find(({ alias, role }) => alias === nodeAlias && role === 'datanode');
+    return {
+      copy,
+      target: { id, name, location },
+      node,
+      directories: node ? await nodeDirectoriesOn(node.hostId) : [],
+    };
+  },
+  validate({ cluster, input, facts: { node, copy, directories } }) {
+    if (!node)
+      return [
+        finding.error('OFFSITE-NODE', {
+          en: 'Choose a data node of this cluster.',
+          zh: '请选择本集群的一个数据节点。',
+        }),
+      ];
+    if (!isBackupDirectory(trimmed(input.directory)))
+      return [finding.error('OFFSITE-DIRECTORY', directoryRule)];
+    const reserved = reservedDirectory(rootOf(input.directory), directories);
+    if (reserved) return [reserved];
+    const mount = finding.warning('OFFSITE-MOUNT', {
+      en: 'The node runs in a container. To restore from this directory, mount the directory in the container, using the same path as on the host.',
+      zh: '该节点运行在容器中。只有该目录以相同路径挂载到容器内，才能从中恢复。',
+    });
+    return [...selectionFindings(copy, input.databases), ...(cluster.contained ? [mount] : [])];
+  },
+  plan({ id, input, facts: { copy, target, node } }) {
+    if (!node) return [];
+    const args = {
+      target: targetArgs(target),
+      copy: { policyId: copy.policyId, pointId: copy.pointId, manifestSha256: copy.manifestSha256 },
+      node: { hostId: node.hostId, alias: node.alias },
+      root: rootOf(input.directory),
+      id: pointId(copy.takenAt.toISOString(), id),
+      sizeBytes: sizeOf(copy, input.databases),
+      ...(input.databases && { databases: input.databases }),
+    };
+    return [
+      stage('offsite-download', download, [stepOn(node, 'offsite-download', download, args, TRANSFER_MS)]),
+    ];
+  },
+};

@@ -1,0 +1,144 @@
+import { isUsable } from '@/lib/table-backups/restore-points/retention';
+import { nextOccurrence } from '@/lib/table-backups/restore-points/schedule';
+import { selectedTables } from '@/lib/table-backups/restore-points/selection';
+import type { Point, Policy } from '@/lib/table-backups/restore-points/store';
+import type { KnownDatabase } from './known-databases';
+import {
+  type Backup,
+  evidenceByTable,
+  OFFSITE_STATES,
+  type OffsiteCondition,
+  offsiteCondition,
+} from './tables';
+
+export interface PassedDrill {
+  policyId: string | null;
+  databases: string[];
+  at: number;
+}
+
+/** Times are in ms since 1970. */
+export interface DatabaseProtection {
+  path: string;
+  /** False if only restore points have it. */
+  exists: boolean;
+  tables: number;
+  /** The enabled policies that cover at least one of its tables. */
+  policies: string[];
+  /** Tables that no enabled policy covers. */
+  uncovered: string[];
+  /** Covered tables that no restore point has. */
+  notBackedUp: string[];
+  /** Tables whose newest restore point is damaged. */
+  damaged: string[];
+  /** The newest restore point of a table has not been read for too long. */
+  expired: boolean;
+  /** Every table is in an intact restore point that passed a drill. */
+  tested: boolean;
+  /** The worst off-site copy of its tables. Absent if none of its policies has a target. */
+  offsite?: OffsiteCondition | undefined;
+  /** Of the table whose newest intact restore point is oldest. */
+  lastBackupAt?: number | undefined;
+  /** Every file of those restore points has been read since then. */
+  verifiedAt?: number | undefined;
+  lastDrillAt?: number | undefined;
+  /** The first scheduled time that has no restore point yet. It may be in the future. */
+  backupDueAt?: number | undefined;
+  drillDueAt?: number | undefined;
+}
+
+export interface ProtectionInput {
+  databases: KnownDatabase[];
+  policies: Policy[];
+  points: (Backup & Pick<Point, 'status'>)[];
+  /** The off-site copies in each policy's current target. */
+  copies: Backup[];
+  now: number;
+  drills: PassedDrill[];
+}
+
+const latest = (times: number[]) => (times.length > 0 ? Math.max(...times) : undefined);
+const earliest = (times: number[]) => (times.length > 0 ? Math.min(...times) : undefined);
+
+/** Returns how each database is protected, including dropped ones that a restore point still has. */
+export function assess({
+  databases,
+  policies,
+  points,
+  copies,
+  drills,
+  now,
+}: ProtectionInput): DatabaseProtection[] {
+  const kept = points.filter(({ status }) => status !== 'deleting');
+  // A fetched or found restore point may be of another cluster, whose tables only share their names.
+  const own = kept.filter(({ policyId }) => policies.some(({ id }) => id === policyId));
+  const local = evidenceByTable(own, now);
+  const copied = evidenceByTable(copies, now);
+  const backups = kept.map((point) => ({
+    policyId: point.policyId,
+    at: point.takenAt.getTime(),
+    databases: point.databases.map(({ path }) => path).filter((path) => isUsable(point, path)),
+  }));
+  const dropped = [...new Set(backups.flatMap((backup) => backup.databases))]
+    .filter((path) => !databases.some((each) => each.path === path))
+    .map((path) => ({ path, tables: [], since: 0 }));
+  // Evaluating a cron expression is slow, and most databases share their last backup.
+  const cache = new Map<string, number | undefined>();
+  const nextAfter = (cron: string | null, zone: string, after: number) => {
+    const key = `${cron} ${zone} ${after}`;
+    if (!cache.has(key)) cache.set(key, nextOccurrence(cron, zone, new Date(after))?.getTime());
+    return cache.get(key) ?? [];
+  };
+  return [...databases, ...dropped].map((database) => {
+    const { path, tables, since } = database;
+    const covering = policies.filter(
+      ({ enabled, selection }) => enabled && selectedTables(selection, database).length > 0,
+    );
+    const covered = new Set(covering.flatMap(({ selection }) => selectedTables(selection, database)));
+    const timesOf = (events: PassedDrill[], policy?: Policy) =>
+      events
+        .filter((event) => event.databases.includes(path) && (!policy || event.policyId === policy.id))
+        .map(({ at }) => at);
+    const dueAt = (events: PassedDrill[], schedule: 'cron' | 'drillCron') =>
+      earliest(
+        covering.flatMap((policy) =>
+          nextAfter(
+            policy[schedule],
+            policy.timeZone,
+            Math.max(since, policy.scheduledSince.getTime(), ...timesOf(events, policy)),
+          ),
+        ),
+      );
+    const of = (name: string) => local.get(`${path}/${name}`);
+    const good = tables.flatMap((name) => of(name)?.good ?? []);
+    const offsite = covering
+      .flatMap(({ selection, offsiteTargetId }) =>
+        offsiteTargetId ? selectedTables(selection, database) : [],
+      )
+      .map((name) => offsiteCondition(copied.get(`${path}/${name}`), of(name)));
+    return {
+      path,
+      exists: tables.length > 0,
+      tables: tables.length,
+      policies: covering.map(({ name }) => name),
+      uncovered: tables.filter((name) => !covered.has(name)),
+      notBackedUp: [...covered].filter((name) => !of(name)),
+      damaged: tables.filter((name) => of(name)?.newest === 'damaged'),
+      expired: tables.some((name) => of(name)?.newest === 'expired'),
+      tested: tables.every((name) => of(name)?.drilled),
+      offsite: OFFSITE_STATES.find((state) => offsite.includes(state)),
+      lastBackupAt:
+        tables.length > 0 ? earliest(good.map(({ takenAt }) => takenAt)) : latest(timesOf(backups)),
+      verifiedAt: earliest(good.map(({ checkedAt = 0 }) => checkedAt)) || undefined,
+      lastDrillAt: latest(timesOf(drills)),
+      backupDueAt: dueAt(backups, 'cron'),
+      drillDueAt: dueAt(drills, 'drillCron'),
+    };
+  });
+}
+
+/** Default hours after its scheduled time at which a backup or a drill is overdue. The alert rules can change them. */
+export const GRACE_HOURS = { backup: 6, drill: 24 } as const;
+
+export const isOverdue = (dueAt: number | undefined, graceHours: number, now: number): boolean =>
+  dueAt !== undefined && now - dueAt > graceHours * 3_600_000;

@@ -1,0 +1,120 @@
+import 'server-only';
+import { posix } from 'node:path';
+import { linesOf } from '@/lib/cluster/installations/remote';
+import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { shell } from '@/lib/core/commands/quote';
+import { AppError, isAppError } from '@/lib/core/errors';
+import { withHost } from '@/lib/inventory/hosts/check-hosts';
+import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
+import { dataNodesOf } from '@/lib/table-backups/backup/inventory';
+import { columnsFrom } from '@/lib/table-backups/restore-points/columns';
+import { placeKey, placeOf } from '@/lib/table-backups/restore-points/examine';
+import { readWhole } from '@/lib/table-backups/restore-points/files';
+import { MANIFEST_FILE } from '@/lib/table-backups/restore-points/layout';
+import { PointId } from '@/lib/table-backups/restore-points/manifest';
+import { directoryProblem } from './policy-input';
+
+const options = { timeoutMs: 30_000 };
+/** Manifests can be large, so the request needs a time limit. */
+const BUDGET_MS = 60_000;
+
+export interface FoundPoints {
+  added: number;
+  known: number;
+  /** Directories whose manifest is damaged, or of a newer format. */
+  unreadable: string[];
+  /** Time ran out. Searching again continues with the rest. */
+  more: boolean;
+}
+
+/** Names the host by its id, or by a data node of the cluster. */
+interface Search {
+  clusterId: string;
+  hostId?: string | undefined;
+  nodeAlias?: string | undefined;
+  directory: string;
+}
+
+/** A host without a data node of the cluster is recorded under its own name. */
+async function hostOf(
+  cluster: ResolvedCluster,
+  { hostId, nodeAlias }: Search,
+): Promise<{ hostId: string; alias: string } | undefined> {
+  const node = dataNodesOf(cluster).find((each) =>
+    hostId ? each.hostId === hostId : each.alias === nodeAlias,
+  );
+  if (node || !hostId) return node;
+  const host = await db().host.findUnique({ where: { id: hostId }, select: { name: true } });
+  return host ? { hostId, alias: host.name } : undefined;
+}
+
+/** Adds the restore points that are in a directory of a host and that Deck does not list. Throws RESTORE-POINT-SEARCH and SSH errors. */
+export async function findPoints(input: Search, actor: Actor): Promise<FoundPoints> {
+  const { clusterId, directory } = input;
+  const cluster = await resolveCluster(clusterId);
+  const node = await hostOf(cluster, input);
+  const problem = directoryProblem(directory);
+  if (problem || !node)
+    throw new AppError(
+      'RESTORE-POINT-SEARCH',
+      problem ?? { en: 'Choose a host that is listed in Deck.', zh: '请选择 Deck 中已有的主机。' },
+    );
+  const began = performance.now();
+  return withHost(node.hostId, async (conn) => {
+    const search = shell`find -H ${directory} -maxdepth 4 -type f -path ${`*/points/*/${MANIFEST_FILE}`} 2>/dev/null | sort -r`;
+    const paths = linesOf((await conn.exec(search, options)).stdout).map((file) => posix.dirname(file));
+    const found: FoundPoints = { added: 0, known: 0, unreadable: [], more: false };
+    for (const path of paths) {
+      const id = posix.basename(path);
+      if (!PointId.safeParse(id).success || !path.endsWith(`/points/${id}`)) continue;
+      if ((await db().restorePoint.count({ where: { id } })) > 0) {
+        found.known++;
+        continue;
+      }
+      if (performance.now() - began > BUDGET_MS) return { ...found, more: true };
+      try {
+        const columns = columnsFrom(
+          (await readWhole(conn, `${path}/${MANIFEST_FILE}`, options)).toString('utf8'),
+        );
+        await db().$transaction(async (tx) => {
+          await tx.restorePoint.create({
+            data: {
+              ...columns,
+              id,
+              clusterId,
+              path,
+              nodeAlias: node.alias,
+              hostId: node.hostId,
+              checkedAt: new Date(0),
+            },
+          });
+          // Deck has not read its files, so it is not verified until a new pass of the scrub has.
+          await tx.scrubCursor.deleteMany({
+            where: { place: placeKey(placeOf({ clusterId, path, hostId: node.hostId })) },
+          });
+          const entry = { ...about('cluster', clusterId, cluster.name), details: { point: id, dir: path } };
+          await writeAudit(tx, actor, { action: 'restore-point.create', ...entry });
+        });
+        found.added++;
+      } catch (error) {
+        if (!isAppError(error) || !error.code.startsWith('RESTORE-POINT-')) throw error;
+        found.unreadable.push(path);
+      }
+    }
+    return found;
+  });
+}
+
+/** Returns every host that can be searched, those with the cluster's data nodes first. */
+export async function searchableHosts(clusterId: string): Promise<{ id: string; name: string }[]> {
+  const nodes = dataNodesOf(await resolveCluster(clusterId));
+  const hosts = await db().host.findMany({
+    select: { id: true, name: true, address: true },
+    orderBy: { name: 'asc' },
+  });
+  const isOwn = (id: string) => Number(nodes.some(({ hostId }) => hostId === id));
+  return hosts
+    .map(({ id, name, address }) => ({ id, name: name === address ? name : `${name} (${address})` }))
+    .sort((a, b) => isOwn(b.id) - isOwn(a.id));
+}

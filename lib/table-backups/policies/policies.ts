@@ -1,0 +1,50 @@
+import 'server-only';
+import { changeSetting } from '@/lib/change-control/setting-requests';
+import { requireStorable } from '@/lib/change-control/settings';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import type { Actor } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
+import { dataNodesOf } from '@/lib/table-backups/backup/inventory';
+import { invalidPolicy, storePolicy } from '@/lib/table-backups/restore-points/policy-store';
+import { getPoint, getPolicy } from '@/lib/table-backups/restore-points/store';
+import { type PolicyInput, policyProblems } from './policy-input';
+
+// Where a cluster needs approval, a change that protects less throws CHANGE-REQUESTED and waits for a second user.
+
+/** Creates a policy, or changes the one with `policyId`, and returns its id. Throws BACKUP-POLICY-INVALID and NOT-FOUND. */
+export async function savePolicy(
+  { clusterId, policyId }: { clusterId: string; policyId?: string | undefined },
+  policy: PolicyInput,
+  actor: Actor,
+): Promise<string> {
+  const cluster = await resolveCluster(clusterId);
+  if (policyId !== undefined) await getPolicy(clusterId, policyId);
+  const problems = policyProblems(
+    policy,
+    dataNodesOf(cluster).map(({ alias }) => alias),
+  );
+  if (Object.keys(problems).length > 0) throw invalidPolicy(problems);
+  if (policyId === undefined)
+    return db().$transaction(async (tx) => {
+      await requireStorable(tx, { clusterId, policy });
+      return storePolicy(tx, { clusterId }, policy, actor);
+    });
+  await changeSetting({ kind: 'backup-policy', input: { clusterId, policyId, policy } }, actor);
+  return policyId;
+}
+
+/** Deletes a policy. Its restore points stay until a user deletes them. Throws BACKUP-POLICY-BUSY and NOT-FOUND. */
+export function deletePolicy(clusterId: string, policyId: string, actor: Actor): Promise<void> {
+  return changeSetting({ kind: 'delete-backup-policy', input: { clusterId, policyId } }, actor);
+}
+
+/** Pins a restore point against retention and deletion, or unpins it. Throws NOT-FOUND. */
+export async function pinPoint(
+  clusterId: string,
+  pointId: string,
+  pinned: boolean,
+  actor: Actor,
+): Promise<void> {
+  await getPoint(clusterId, pointId);
+  await changeSetting({ kind: 'pin', input: { clusterId, pointId, pinned } }, actor);
+}

@@ -1,0 +1,103 @@
+import 'server-only';
+import { groupBy } from '@/lib/core/group-by';
+import { logger } from '@/lib/core/logger';
+import { noteFault } from '@/lib/core/scheduler/faults';
+import { singleton } from '@/lib/core/singleton';
+import { withHost } from '@/lib/inventory/hosts/check-hosts';
+import { db } from '@/lib/platform/db/client';
+import { repairFromCopies } from '@/lib/table-backups/offsite-storage/repair-points';
+import { damageOf } from '@/lib/table-backups/restore-points/damaged-files';
+import {
+  EXAMINE_MS,
+  examine,
+  type Place,
+  placeKey,
+  placeOf,
+  setDamage,
+} from '@/lib/table-backups/restore-points/examine';
+import { type Point, pointsOf } from '@/lib/table-backups/restore-points/store';
+import { isBusy, isFrozen } from './start';
+
+const HOUR_MS = 3_600_000;
+/** A pass reads every file once. A file can wait for two passes, which is still less than `VERIFIED_DAYS`. */
+const PASS_MS = 240 * HOUR_MS;
+const MIN_BYTES = 8 * 2 ** 30;
+const RETRY_MS = HOUR_MS;
+/** The number of four-digit prefixes of a SHA-256. */
+const PREFIXES = 0x10000;
+
+/** Returns the next part of a pass. Hashes are spread evenly, so a share of the prefixes is that share of the bytes. */
+export function nextRange(
+  after: string,
+  totalBytes: number,
+  idleMs: number,
+): { after: string; until: string } {
+  const share = Math.max(Math.min(idleMs, 72 * HOUR_MS) / PASS_MS, MIN_BYTES / Math.max(totalBytes, 1));
+  const last = (after ? Number.parseInt(after, 16) : -1) + Math.ceil(Math.min(share, 1) * PREFIXES);
+  return {
+    after,
+    until: Math.min(last, PREFIXES - 1)
+      .toString(16)
+      .padStart(4, '0'),
+  };
+}
+
+/** A scrub follows the day's backup, which administrators schedule in quiet hours. Without one it runs every other day. */
+const isDue = (points: Point[], lastAt: number, now: number): boolean =>
+  now - lastAt > (points.some(({ takenAt }) => takenAt.getTime() > lastAt) ? 20 : 48) * HOUR_MS;
+
+async function scrub(place: Place, points: Point[], now: Date): Promise<void> {
+  const where = { place: placeKey(place) };
+  const cursor = await db().scrubCursor.findUnique({ where });
+  const lastAt = cursor?.lastAt.getTime() ?? Math.min(...points.map(({ checkedAt }) => checkedAt.getTime()));
+  const hasNewDamage = points.some(({ damage }) => damage && damage.at > lastAt);
+  const isScheduled = isDue(points, lastAt, now.getTime());
+  if (!isScheduled && !hasNewDamage) return;
+  if ((await isBusy(place.clusterId)) || (await isFrozen(place.clusterId))) return;
+  const unshared = points.slice(0, -1).map(({ newBytes }) => Number(newBytes));
+  const bytes = unshared.reduce((sum, each) => sum + each, Number(points.at(-1)?.sizeBytes));
+  const range = nextRange(cursor?.after ?? '', bytes, now.getTime() - lastAt);
+  const passStartedAt = cursor?.after ? cursor.passStartedAt : now;
+  const { unusable } = await withHost(place.hostId, async (conn) => {
+    const options = { timeoutMs: EXAMINE_MS, signal: AbortSignal.timeout(EXAMINE_MS) };
+    const found = await examine(conn, place, { range, repair: true }, options);
+    await repairFromCopies(conn, place, options);
+    return found;
+  });
+  const isWhole = range.until === 'ffff';
+  // A part that could open no restore point read nothing, so it is repeated.
+  const after = unusable.size === points.length ? range.after : isWhole ? '' : range.until;
+  const data = { after, passStartedAt, lastAt: new Date(Math.max(now.getTime(), Date.now())) };
+  await db().scrubCursor.upsert({ where, create: { ...where, ...data }, update: data });
+  const read = points.filter(({ id, checkedAt }) => !unusable.has(id) && checkedAt < passStartedAt);
+  if (isWhole)
+    await db().restorePoint.updateMany({
+      where: { id: { in: read.map(({ id }) => id) } },
+      data: { checkedAt: passStartedAt },
+    });
+}
+
+async function markUnreachable(points: Point[]): Promise<void> {
+  const seen = 'its host has been removed from Deck';
+  for (const { id, databases, damage } of points)
+    if (damage?.seen !== seen) await setDamage(id, damageOf(databases, { seen }, damage));
+}
+
+/** Rereads the next part of every backup directory that is due, one directory at a time. */
+export async function scrubRestorePoints(now = new Date()): Promise<void> {
+  const failedAt = singleton('scrub-failures', () => new Map<string, number>());
+  const clusters = await db().restorePoint.groupBy({ by: ['clusterId'] });
+  for (const { clusterId } of clusters) {
+    const kept = (await pointsOf({ clusterId })).filter(({ status }) => status !== 'deleting');
+    for (const [key, points] of groupBy(kept, (point) => placeKey(placeOf(point)))) {
+      if (now.getTime() - (failedAt.get(key) ?? 0) < RETRY_MS) continue;
+      const place = placeOf(points[0] as Point);
+      const isKnown = (await db().host.count({ where: { id: place.hostId } })) > 0;
+      await (isKnown ? scrub(place, points, now) : markUnreachable(points)).catch((err: unknown) => {
+        noteFault(err);
+        failedAt.set(key, now.getTime());
+        logger().warn({ err, clusterId, dir: place.dir }, 'cannot verify the restore points');
+      });
+    }
+  }
+}

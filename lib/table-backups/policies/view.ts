@@ -1,0 +1,125 @@
+import 'server-only';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import type { Text } from '@/lib/core/text';
+import { db } from '@/lib/platform/db/client';
+import type { DatabaseEntry } from '@/lib/protocols/dolphindb/catalogue';
+import { within } from '@/lib/protocols/dolphindb/deadline';
+import { dataNodesOf } from '@/lib/table-backups/backup/inventory';
+import { listTargetNames } from '@/lib/table-backups/offsite-storage/targets';
+import { knownDatabases, refreshDatabases } from './known-databases';
+import type { PolicyInput } from './policy-input';
+import { type Attempt, type PolicyState, type Protection, protectionOf } from './state';
+import { type Verdict, worstOf } from './verdict';
+
+/** How long the page waits for the cluster's list of databases, with and without a stored list to fall back on. */
+const WAIT_MS = 1000;
+const FIRST_WAIT_MS = 8000;
+
+export type DatabaseRow = Protection['databases'][number];
+
+export interface PolicyRow {
+  id: string;
+  settings: PolicyInput;
+  nextBackupAt?: number | undefined;
+  nextDrillAt?: number | undefined;
+  backup?: Attempt | undefined;
+  drill?: Attempt | undefined;
+  obstacle?: Text | undefined;
+  /** The name of its off-site target. */
+  target?: string | undefined;
+}
+
+/** The data nodes that can hold backups, and a suggested directory. */
+export interface Destinations {
+  nodes: { alias: string; address: string }[];
+  directory: string;
+}
+
+export async function destinationsOf(clusterId: string): Promise<Destinations> {
+  const cluster = await resolveCluster(clusterId);
+  const nodes = dataNodesOf(cluster);
+  return {
+    nodes: nodes.map(({ alias, address }) => ({ alias, address })),
+    // Upgrades and node changes leave `.deck` alone.
+    directory: `${nodes[0]?.dir ?? cluster.installDir}/.deck/table-backups`,
+  };
+}
+
+/** The choices in the policy form. */
+export interface PolicyChoices extends Destinations {
+  databases: DatabaseEntry[];
+  offsiteTargets: { id: string; name: string }[];
+}
+
+function policyRow(
+  { policy, backup, drill, obstacle }: PolicyState,
+  targets: PolicyChoices['offsiteTargets'],
+): PolicyRow {
+  const { name, enabled, selection, includeSettings, nodeAlias, directory, timeZone } = policy;
+  const { keepDaily, keepWeekly, keepMonthly } = policy;
+  return {
+    id: policy.id,
+    settings: {
+      ...{ name, enabled, selection, includeSettings, nodeAlias, directory, timeZone },
+      ...{ keepDaily, keepWeekly, keepMonthly },
+      cron: policy.cron ?? '',
+      drillCron: policy.drillCron ?? '',
+      offsiteTargetId: policy.offsiteTargetId ?? '',
+    },
+    nextBackupAt: policy.nextBackupAt?.getTime(),
+    nextDrillAt: policy.nextDrillAt?.getTime(),
+    backup,
+    drill,
+    obstacle,
+    target: targets.find(({ id }) => id === policy.offsiteTargetId)?.name,
+  };
+}
+
+export interface ProtectionView {
+  databases: DatabaseRow[];
+  policies: PolicyRow[];
+  choices: PolicyChoices;
+  checkedAt: number | undefined;
+  /** False if the cluster did not list its databases in time. */
+  current: boolean;
+}
+
+export async function protectionView(clusterId: string): Promise<ProtectionView> {
+  const waitMs = (await knownDatabases(clusterId)) ? WAIT_MS : FIRST_WAIT_MS;
+  const current =
+    (await within(
+      refreshDatabases(clusterId).catch(() => false),
+      waitMs,
+    )) === true;
+  const [destinations, known, protection, offsiteTargets] = await Promise.all([
+    destinationsOf(clusterId),
+    knownDatabases(clusterId),
+    protectionOf(clusterId),
+    listTargetNames(clusterId),
+  ]);
+  return {
+    databases: protection.databases,
+    policies: protection.policies.map((state) => policyRow(state, offsiteTargets)),
+    choices: {
+      ...destinations,
+      databases: known?.databases ?? [],
+      offsiteTargets,
+    },
+    checkedAt: protection.checkedAt,
+    current,
+  };
+}
+
+/** Returns the state of each cluster's worst database. A cluster without databases has none. */
+export async function verdictsOf(clusterIds: string[]): Promise<Record<string, Verdict | undefined>> {
+  const listed = await db().knownDatabases.findMany({
+    where: { clusterId: { in: clusterIds } },
+    select: { clusterId: true },
+  });
+  const verdicts: Record<string, Verdict | undefined> = {};
+  for (const { clusterId } of listed) {
+    const { databases } = await protectionOf(clusterId);
+    verdicts[clusterId] = worstOf(databases.filter(({ exists }) => exists).map(({ verdict }) => verdict));
+  }
+  return verdicts;
+}

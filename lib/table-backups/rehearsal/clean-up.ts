@@ -1,0 +1,62 @@
+import 'server-only';
+import { storedRehearsal, updateRehearsal } from '@/lib/cluster/compatibility/check';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { turns } from '@/lib/core/async/keyed-mutex';
+import { shell } from '@/lib/core/commands/quote';
+import { logger } from '@/lib/core/logger';
+import { noteFault } from '@/lib/core/scheduler/faults';
+import { sha256 } from '@/lib/core/sha256';
+import { singleton } from '@/lib/core/singleton';
+import { withHost } from '@/lib/inventory/hosts/check-hosts';
+import { storageOf } from '@/lib/operations/replicas/health/snapshot';
+import { requireAllDataNodes } from '@/lib/operations/replicas/health/unseen-nodes';
+import { db } from '@/lib/platform/db/client';
+import { isHeld } from '@/lib/platform/settings/restore-hold';
+import { databaseTree } from '@/lib/protocols/dolphindb/catalogue';
+import { dropDatabase } from '@/lib/protocols/dolphindb/table-restore';
+import { MINUTE } from '@/lib/runs/steps';
+import { activeStatuses } from '@/lib/runs/transitions';
+import { onRestoreNode } from '@/lib/table-backups/restore/source';
+import { isScratchDatabase } from '@/lib/table-backups/restore-points/selection';
+
+/** Keeps the periodic clean-up away from a rehearsal that is running. */
+export const inTurn = singleton('rehearsal-turns', turns);
+
+/** Deck deletes only directories with this name. */
+const SCRATCH_DIR = /^\/(?:[^\n]*\/)?deck-rehearsal-[0-9a-f]{8}$/;
+
+export const scratchDirIn = (directory: string, clusterId: string): string =>
+  `${directory.replace(/\/+$/, '')}/deck-rehearsal-${sha256(clusterId).slice(0, 8)}`;
+
+/** Removes the databases and files of the last rehearsal, if any are left. Call it in turn. Throws as `requireAllDataNodes`. */
+export async function removeScratch(clusterId: string): Promise<void> {
+  const scratch = (await storedRehearsal(clusterId))?.scratch;
+  if (!scratch) return;
+  const storage = storageOf(await resolveCluster(clusterId));
+  // The files first, because they may be what has filled a disk.
+  if (SCRATCH_DIR.test(scratch.dir) && (await db().host.count({ where: { id: scratch.hostId } })) > 0)
+    await withHost(scratch.hostId, (conn) => conn.exec(shell`rm -rf ${scratch.dir}`, { timeoutMs: MINUTE }));
+  await requireAllDataNodes(storage);
+  const [node] = storage.dataNodes;
+  if (node)
+    await onRestoreNode(clusterId, node, async (session) => {
+      for (const { path } of await databaseTree(session))
+        if (isScratchDatabase(path)) await dropDatabase(session, path);
+    });
+  await updateRehearsal(clusterId, { scratch: undefined });
+}
+
+/** Removes what a crash or a stopped node has left, on clusters without an active run. */
+export async function removeLeftScratch(): Promise<void> {
+  const idle = await db().cluster.findMany({
+    where: { deployedAt: { not: null }, runs: { none: { status: { in: activeStatuses } } } },
+    select: { id: true },
+    orderBy: { id: 'asc' },
+  });
+  for (const { id: clusterId } of idle)
+    if (!(await isHeld('clean-up', clusterId)))
+      await inTurn(clusterId, () => removeScratch(clusterId)).catch((err: unknown) => {
+        noteFault(err);
+        logger().debug({ err, clusterId }, 'cannot remove the scratch data of a rehearsal');
+      });
+}

@@ -1,0 +1,98 @@
+import { type CheckResult, describeFailure, type Reason } from '@/lib/cluster/compatibility/rehearsal';
+import { AppError, isAppError, toAppError } from '@/lib/core/errors';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+
+/** Codes and server messages that come from the state of the cluster, not from how this server version behaves. */
+const OUTAGE_CODE =
+  /^(SSH|HOST|DATABASE|DECK|SECRET)-|^DDB-(?!ERROR$)|NODE|DISK|SPACE|OFFLINE|LINKS|PRIVILEGE|RIGHTS|PERMISSION|DIRECTORY/;
+const OUTAGE_TEXT =
+  /NotAvail|NotReady|NotLeader|UnknownLeader|InRecovery|NoPrivilege|not granted|out of memory|no space left|quota exceeded|disk (is )?full|restarted \d+ times/i;
+/** A directory that the node may not use. A file that it cannot lock is Deck's doing. */
+const NO_ACCESS = /^(?!.*(\block\b|S01068)).*permission denied/is;
+
+/** True if the error says nothing about the server's backups, because a node, a disk or a permission was missing. */
+export function isObstacle(error: unknown): boolean {
+  if (!isAppError(error)) return true;
+  const seen = error.detail.seen ?? '';
+  return OUTAGE_CODE.test(error.code) || OUTAGE_TEXT.test(seen) || NO_ACCESS.test(seen);
+}
+
+export function reasonOf(error: unknown): Reason {
+  const { code, text, detail } = toAppError(error);
+  return { code, text, seen: detail.seen?.slice(0, 1000) };
+}
+
+export function valuesDiffer(table: string, expected: string[], found: string[]): AppError {
+  const only = (sign: string, own: string[], other: string[]) =>
+    own.filter((row) => !other.includes(row)).map((row) => `${sign} ${row}`);
+  return new AppError('REHEARSAL-VALUES', {
+    en: `The scratch table ${table} does not hold the expected rows.`,
+    zh: `临时表 ${table} 中的数据与预期不一致。`,
+    seen: [
+      `expected ${expected.length} rows, found ${found.length}`,
+      ...only('missing:', expected, found).slice(0, 3),
+      ...only('unexpected:', found, expected).slice(0, 3),
+    ].join('\n'),
+    remedy: {
+      en: 'Send the compatibility report to DolphinDB’s support and to Deck’s maintainers.',
+      zh: '请将兼容性报告发送给 DolphinDB 技术支持和 Deck 的维护者。',
+    },
+  });
+}
+
+export function schemeAccepted(): AppError {
+  return new AppError('REHEARSAL-SCHEME', {
+    en: 'The server restored a backup into a database with a different number of hash buckets, and Deck could not see the difference.',
+    zh: '服务器将备份恢复到了哈希桶数不同的数据库，且 Deck 无法发现这一差异。',
+    remedy: { en: 'Restore into a new database.', zh: '请恢复到新的数据库。' },
+  });
+}
+
+export function tooSlow(): AppError {
+  return new AppError('REHEARSAL-TIMEOUT', {
+    en: 'The rehearsal did not finish in 20 minutes.',
+    zh: '预演在 20 分钟内未完成。',
+    remedy: {
+      en: 'Check that all data nodes are running and that their job queues are not full. Then rehearse again.',
+      zh: '请确认所有数据节点均在运行且作业队列未满，然后重新预演。',
+    },
+  });
+}
+
+export function failedFinding(failure: CheckResult): Finding {
+  const { text, seen } = failure.reason ?? {};
+  const { en, zh } = describeFailure(failure);
+  return finding.error('REHEARSAL-FAILED', {
+    en: `${en} ${text?.en ?? ''}`.trim(),
+    zh: `${zh}${text?.zh ?? ''}`,
+    ...(seen && { seen }),
+    remedy: {
+      en: 'Open Compatibility on the Upgrade tab to see which restores are disabled. Fix the cause or upgrade DolphinDB, then choose “Rehearse…” there.',
+      zh: '请在“升级 → 兼容性”中查看已停用的恢复方式。排除原因或升级 DolphinDB 后，在该页点击“预演…”。',
+    },
+  });
+}
+
+export function couldNotRun({ code, text, seen }: Reason): AppError {
+  return new AppError('REHEARSAL-INCOMPLETE', {
+    en: `Deck could not rehearse backups and restores on this server. None of your tables was changed. ${text.en}`,
+    zh: `Deck 未能在此服务器上预演备份与恢复，现有的表均未改动。${text.zh}`,
+    seen: [code, seen].filter(Boolean).join('\n'),
+    remedy: {
+      en: 'The rehearsal needs all data nodes, free disk space and the permission to create databases. Fix the cause, then resume the run. A restore into a new database works without it.',
+      zh: '预演需要所有数据节点在线、磁盘有可用空间，且账户有权创建数据库。请排除原因后继续执行该任务。恢复到新的数据库无需预演通过。',
+    },
+  });
+}
+
+export function chunksUnseen(table: string): AppError {
+  return new AppError('REHEARSAL-CHUNKS', {
+    en: `Deck cannot find the partitions of the scratch table ${table} after it was renamed, so it could not tell whether a later backup of a restored table is complete.`,
+    zh: `临时表 ${table} 重命名后，Deck 找不到它的分区，因此无法判断已恢复的表之后的备份是否完整。`,
+    remedy: {
+      en: 'Send the compatibility report to DolphinDB’s support and to Deck’s maintainers.',
+      zh: '请将兼容性报告发送给 DolphinDB 技术支持和 Deck 的维护者。',
+    },
+  });
+}

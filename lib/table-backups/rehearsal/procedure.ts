@@ -1,0 +1,77 @@
+import 'server-only';
+import { randomUUID } from 'node:crypto';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import { refusalOf } from '@/lib/core/errors';
+import { forbids } from '@/lib/core/finding';
+import { sha256 } from '@/lib/core/sha256';
+import { steadyNow } from '@/lib/platform/db/steady-clock';
+import type { ActionContext } from '@/lib/runs/action';
+import { bindStep } from '@/lib/runs/registry';
+import { checkDatabase } from '@/lib/table-backups/backup/check';
+import { copyDatabase } from '@/lib/table-backups/backup/copy';
+import { prepareBackup } from '@/lib/table-backups/backup/prepare';
+import { completePoint } from '@/lib/table-backups/backup/seal';
+import { gatherRestoreFacts } from '@/lib/table-backups/restore/facts';
+import type { RestoreInput } from '@/lib/table-backups/restore/input';
+import { tableRestore } from '@/lib/table-backups/restore/operation';
+import { pointDir, pointId } from '@/lib/table-backups/restore-points/layout';
+import { type Manifest, parseManifest } from '@/lib/table-backups/restore-points/manifest';
+
+/** Where a rehearsal works. Deck deletes `dir`. */
+export interface Place {
+  ctx: ActionContext;
+  cluster: ResolvedCluster;
+  node: NodeArgs;
+  dir: string;
+}
+
+/** A restore point that has no row in Deck's database, so no list, policy or copy sees it. */
+export interface ScratchPoint {
+  id: string;
+  path: string;
+  manifestSha256: string;
+  manifest: Manifest;
+}
+
+export const backupRoot = (dir: string): string => `${dir}/backups`;
+
+/** Backs up a scratch database with the actions of a table backup. Unchanged files are linked from `base`. */
+export async function backUp(
+  { ctx, node, dir }: Place,
+  database: string,
+  { tables, base }: { tables?: string[]; base?: ScratchPoint } = {},
+): Promise<ScratchPoint> {
+  const id = pointId(steadyNow().toISOString(), randomUUID());
+  const target = { root: backupRoot(dir), pointId: id, node };
+  const args = { ...target, database, tables, base: base?.path };
+  await prepareBackup.apply(ctx, { ...target, databases: [database] });
+  await copyDatabase.apply(ctx, args);
+  await checkDatabase.apply(ctx, args);
+  const policy = { id: 'rehearsal', name: 'rehearsal' };
+  const text = await completePoint(ctx, { ...target, databases: [database], policy });
+  return { id, path: pointDir(target.root, id), manifestSha256: sha256(text), manifest: parseManifest(text) };
+}
+
+/** Reviews, plans and runs a table restore. Throws the review's first blocker, and the errors of the steps. */
+export async function restore(
+  { ctx, cluster, node, dir }: Place,
+  point: ScratchPoint,
+  what: Pick<RestoreInput, 'database' | 'table' | 'partitions' | 'newDatabase'>,
+): Promise<void> {
+  const { id, path, manifestSha256 } = point;
+  const { alias: nodeAlias, hostId, address } = node;
+  const clusterId = cluster.id;
+  const input = { ...what, clusterId, pointId: id, nodeAlias, directory: dir };
+  const row = { id, path, manifestSha256, clusterId, hostId, address, policyId: null, status: 'verified' };
+  const at = steadyNow().toISOString();
+  // The temporary tables of a user's unfinished restore are not the rehearsal's to drop.
+  const facts = { ...(await gatherRestoreFacts(cluster, input, row)), leftovers: [] };
+  const it = { id: randomUUID(), at, cluster, input, facts };
+  const blockers = tableRestore.validate(it).filter(forbids);
+  if (blockers.length > 0) throw refusalOf(blockers);
+  for (const step of tableRestore.plan(it).flatMap(({ steps }) => steps)) {
+    const [bound, own] = [bindStep(step), { ...ctx, step }];
+    if ((await bound.check?.(own)) !== 'done') await bound.apply(own);
+  }
+}

@@ -1,0 +1,141 @@
+import 'server-only';
+import { posix } from 'node:path';
+import { turns } from '@/lib/core/async/keyed-mutex';
+import { isAppError } from '@/lib/core/errors';
+import { singleton } from '@/lib/core/singleton';
+import { withHost } from '@/lib/inventory/hosts/check-hosts';
+import { db } from '@/lib/platform/db/client';
+import { Prisma } from '@/lib/platform/db/generated/client';
+import { EXPIRED, within } from '@/lib/protocols/dolphindb/deadline';
+import { cancelled, timedOut } from '@/lib/protocols/ssh/errors';
+import type { ConnectOptions, HostConnection } from '@/lib/protocols/ssh/types';
+import { json } from '@/lib/runs/store';
+import { damageOf } from './damaged-files';
+import type { Damage } from './evidence';
+import { type Inspection, inspectFiles, type Reading } from './inspect-files';
+import { databaseFolder } from './layout';
+import { type Point, pointsOf } from './store';
+
+/** How long a failing review or step waits for the other restore points to be checked. The check then continues alone. */
+const WAIT_MS = 20_000;
+export const EXAMINE_MS = 48 * 3_600_000;
+
+/** One `points` directory. Its restore points share files through hard links, so they are examined together. */
+export interface Place {
+  clusterId: string;
+  hostId: string;
+  dir: string;
+}
+
+export const placeOf = ({
+  clusterId,
+  hostId,
+  path,
+}: Pick<Point, 'clusterId' | 'hostId' | 'path'>): Place => ({
+  clusterId,
+  hostId,
+  dir: posix.dirname(path),
+});
+
+export const placeKey = ({ hostId, dir }: Place): string => `host:${hostId}:${posix.dirname(dir)}`;
+
+export async function pointsAt(place: Place): Promise<Point[]> {
+  const points = await pointsOf({ clusterId: place.clusterId });
+  return points.filter(
+    (point) => point.status !== 'deleting' && placeKey(placeOf(point)) === placeKey(place),
+  );
+}
+
+/** A restore point that is being deleted keeps that state. */
+export async function setDamage(id: string, damage: Damage | undefined): Promise<void> {
+  await db().restorePoint.updateMany({
+    where: { id, status: { not: 'deleting' } },
+    data: damage
+      ? { status: 'damaged', damage: json(damage) }
+      : { status: 'verified', damage: Prisma.DbNull },
+  });
+}
+
+/** Returns what must be read again before a restore point's damage can count as gone. */
+function suspects({ damage, databases }: Point): string[] {
+  if (!damage) return [];
+  const folders = (damage.databases ?? databases.map(({ path }) => path)).map(databaseFolder);
+  const isComplete = damage.files.length < 100 && !damage.files.some((file) => file.endsWith('/'));
+  return isComplete ? damage.files : [...folders, 'settings.bin'];
+}
+
+function damageFrom(point: Point, { bad, unusable }: Inspection): Damage | undefined {
+  const { id, databases, damage: earlier } = point;
+  const [why, files] = [unusable.get(id), bad.get(id)];
+  if (why !== undefined) return damageOf(databases, { seen: why }, earlier);
+  if (!files) return earlier?.lasting ? earlier : undefined;
+  const seen = files.slice(0, 10).map((file) => `${file}: FAILED`);
+  const found = damageOf(databases, { files, seen: seen.join('\n') }, earlier?.lasting ? earlier : null);
+  return { ...found, at: earlier?.at ?? found.at };
+}
+
+/**
+ * Checks every restore point of a place and records what is damaged now. Files that were bad are always read again,
+ * so damage ends only on evidence. Throws SSH errors.
+ */
+export async function examine(
+  conn: Pick<HostConnection, 'exec' | 'address'>,
+  place: Place,
+  reading: Reading,
+  options: ConnectOptions,
+): Promise<Inspection> {
+  const work = singleton('examine-turns', turns)(placeKey(place), async () => {
+    const points = await pointsAt(place);
+    const names = [...new Set([...(reading.names ?? []), ...points.flatMap(suspects)])];
+    const found = await inspectFiles(conn, place.dir, points, { ...reading, names }, options);
+    const now = new Map((await pointsAt(place)).map(({ id, damage }) => [id, JSON.stringify(damage)]));
+    for (const point of points) {
+      const damage = damageFrom(point, found);
+      const before = JSON.stringify(point.damage);
+      // Damage that was reported during the reading is newer evidence. It gets its own examination.
+      if (now.get(point.id) === before && JSON.stringify(damage) !== before)
+        await setDamage(point.id, damage);
+    }
+    return found;
+  });
+  // The deadline includes the wait for a scrub of the same place.
+  const found = await within(work, options.timeoutMs, options.signal);
+  if (found !== EXPIRED) return found;
+  const label = 'verify restore points';
+  throw options.signal?.aborted
+    ? cancelled(conn.address, label)
+    : timedOut(conn.address, label, options.timeoutMs);
+}
+
+/** Has the other restore points of a place checked for files that were seen to be bad. A failure is left to the scrub. */
+export async function examineSoon(place: Place, names: string[] = []): Promise<void> {
+  const work = withHost(place.hostId, (conn) => examine(conn, place, { names }, { timeoutMs: EXAMINE_MS }));
+  await within(
+    work.catch(() => {}),
+    WAIT_MS,
+  );
+}
+
+/** Records damage that was seen in one restore point, and marks the others that share the files. */
+export async function reportDamage(id: string, report: Parameters<typeof damageOf>[1]): Promise<void> {
+  const row = await db().restorePoint.findUnique({ where: { id }, select: { clusterId: true } });
+  const [point] = row ? await pointsOf({ clusterId: row.clusterId, id }) : [];
+  if (!point) return;
+  await setDamage(id, damageOf(point.databases, report, point.damage));
+  await examineSoon(placeOf(point));
+}
+
+/** Runs work that reads a restore point, and records the damage if it throws RESTORE-POINT-DAMAGED. */
+export async function noticingDamage<T>(id: string, work: () => Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } catch (error) {
+    if (!isAppError(error) || error.code !== 'RESTORE-POINT-DAMAGED') throw error;
+    const seen = error.detail.seen ?? '';
+    const named = [...seen.matchAll(/^(settings\.bin|data\/.+?): /gm)].map(([, path = '']) => path);
+    // A long report was cut off, so the rest of those databases is suspect too.
+    const folders = seen.split('\n').length < 10 ? [] : named.map((path) => `data/${path.split('/')[1]}/`);
+    await reportDamage(id, { seen, files: named.length > 0 ? [...named, ...folders] : undefined });
+    throw error;
+  }
+}

@@ -1,0 +1,156 @@
+import { pathsOf } from '@/lib/cluster/installations/paths';
+import { briefly, CHECK_MS } from '@/lib/cluster/installations/remote';
+import { onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { closeAfter } from '@/lib/core/async/closing';
+import { quote, shell } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
+import { counted } from '@/lib/core/text';
+import { changeServerRight, serverAccounts, serverGroups } from '@/lib/protocols/dolphindb/accounts';
+import { databaseTree } from '@/lib/protocols/dolphindb/catalogue';
+import { isDdbError } from '@/lib/protocols/dolphindb/errors';
+import { userList } from '@/lib/protocols/dolphindb/new-controllers';
+import type { DdbSession } from '@/lib/protocols/dolphindb/session';
+import { addSettings } from '@/lib/protocols/dolphindb/table-restore';
+import type { Action, ActionContext } from '@/lib/runs/action';
+import { SETTINGS_FILE } from '@/lib/table-backups/restore-points/layout';
+import { NodeLink } from '@/lib/table-backups/restore-points/node-job';
+import { RightsArgs, SettingsArgs, type TableRight } from './args';
+import { isKeptTable, originalName } from './names';
+
+const MAX_SETTINGS_BYTES = 256 * 1024 * 1024;
+
+/** DolphinDB's codes for permissions on tables and databases. */
+const CODES: Record<string, number> = {
+  TABLE_READ: 0,
+  TABLE_WRITE: 1,
+  TABLE_INSERT: 13,
+  TABLE_UPDATE: 14,
+  TABLE_DELETE: 15,
+  DBOBJ_CREATE: 2,
+  DBOBJ_DELETE: 3,
+  DB_MANAGE: 4,
+  DB_READ: 16,
+  DB_INSERT: 18,
+  DB_UPDATE: 19,
+  DB_DELETE: 20,
+};
+
+/** Returns the permissions of users and groups on single tables and databases. Call on the leader as an administrator. */
+export async function tableRights(session: DdbSession): Promise<TableRight[]> {
+  const holders = [...(await serverAccounts(session)), ...(await serverGroups(session))];
+  return holders.flatMap(({ name: account, rights }) =>
+    rights
+      .filter(({ right }) => right in CODES)
+      .flatMap(({ right, allowed, objects }) =>
+        objects.map((object) => ({ account, right, allowed, object })),
+      ),
+  );
+}
+
+const keyOf = ({ account, right, object }: TableRight) => [account, right, object].join('\n');
+
+/** A denial also applies to the kept tables, which hold the same kind of data. */
+async function keptDenials(ctx: ActionContext, { rights, kept }: RightsArgs): Promise<TableRight[]> {
+  if (!kept) return [];
+  const tree = await closeAfter(new NodeLink(ctx, kept.node), (link) => link.ask(databaseTree));
+  return kept.tables.flatMap(({ database, name, replaced }) => {
+    const denials = rights.filter(({ allowed, object }) => !allowed && object === `${database}/${name}`);
+    return (tree.find(({ path }) => path === database)?.tables ?? [])
+      .filter((each) => isKeptTable(each) && originalName(each) === name && each >= replaced)
+      .flatMap((each) => denials.map((denial) => ({ ...denial, object: `${database}/${each}` })));
+  });
+}
+
+/** Never overrides a permission that is already set, whether granted or denied. */
+async function setRights(ctx: ActionContext, session: DdbSession, rights: TableRight[]): Promise<void> {
+  const present = new Set((await tableRights(session)).map(keyOf));
+  const holders = [...(await serverAccounts(session)), ...(await serverGroups(session))];
+  for (const { account, right, allowed, object } of rights.filter((each) => !present.has(keyOf(each)))) {
+    const [how, code] = [allowed ? ('grant' as const) : ('deny' as const), CODES[right]];
+    const call = `${how}("${account}", ${right}, "${object}")`;
+    const skip = (en: string, zh: string) =>
+      ctx.log({ en: `Skipped ${call}: ${en}`, zh: `已跳过 ${call}：${zh}` });
+    if (!holders.some(({ name }) => name === account))
+      skip('the cluster has no such user or group.', '集群中没有该用户或组。');
+    else if (code === undefined) skip('set this permission yourself.', '请自行设置该权限。');
+    else
+      await changeServerRight(session, how, { name: account, code, object }).then(
+        () => ctx.log(call, 'out'),
+        (error: unknown) => {
+          if (!allowed || !isDdbError(error) || !/in conflict/.test(error.detail.seen ?? '')) throw error;
+          skip('a wider denial overrides it.', '存在范围更大的禁止权限。');
+        },
+      );
+  }
+}
+
+/** Sets permissions again. DolphinDB deletes them with a table, and does not document whether they stay with the name or follow a renamed table. */
+export const restoreTableRights: Action<RightsArgs> = {
+  name: 'restore-table-rights',
+  args: RightsArgs,
+  describe: ({ rights }) => ({
+    commands: rights.map(
+      ({ account, right, allowed, object }) =>
+        shell`# on the leader, if this permission is not set yet: ${allowed ? 'grant' : 'deny'}("${account}", ${right}, "${object}")`,
+    ),
+  }),
+  async apply(ctx, args) {
+    const rights = [...args.rights, ...(await keptDenials(ctx, args))];
+    await onLeader(ctx, ctx.clusterId, args.controllers, (session) => setRights(ctx, session, rights));
+  },
+};
+
+const settingsMissing = (file: string) =>
+  new AppError('RESTORE-SETTINGS-MISSING', {
+    en: 'Deck cannot restore users and permissions, because its temporary copy of the backup’s users and permissions file is missing.',
+    zh: '无法恢复用户和权限：Deck 从备份中复制的用户和权限临时文件已丢失。',
+    seen: file,
+    remedy: { en: 'Start a new restore from the same restore point.', zh: '请从该恢复点重新发起恢复。' },
+  });
+
+/** Adds the users, permissions and function views that the cluster lacks. Existing accounts, including Deck's, stay as they are. */
+export const restoreUsers: Action<SettingsArgs> = {
+  name: 'restore-users',
+  args: SettingsArgs,
+  describe: ({ workspace }) => ({
+    commands: [shell`# on the leader: restoreSettings(<copy of ${workspace}/${SETTINGS_FILE}>, false)`],
+  }),
+  async apply(ctx, { node, workspace, controllers }) {
+    const source = `${workspace}/${SETTINGS_FILE}`;
+    const options = { ...briefly(ctx), maxBytes: MAX_SETTINGS_BYTES };
+    const content = await (await ctx.connect(node.hostId)).readFile(source, options);
+    if (!content) throw settingsMissing(source);
+    const users = () => onLeader(ctx, ctx.clusterId, controllers, userList);
+    const before = new Set(await users());
+    await onLeader(ctx, ctx.clusterId, controllers, async (session, { host, port, alias }) => {
+      const leader = controllers.find(
+        (each) => each.alias === alias || (each.address === host && each.port === port),
+      );
+      if (!leader) throw new Error(`the leader ${host}:${port} is not a controller of this cluster`);
+      const conn = await ctx.connect(leader.hostId);
+      const { data } = pathsOf(leader);
+      const file = `${data}/deck-restored-settings`;
+      await conn.writeFile(file, content, { ...briefly(ctx), mode: 0o600 });
+      try {
+        await conn.exec(`chown --reference=${quote(data)} ${quote(file)}`, { ...briefly(ctx), check: false });
+        await addSettings(session, file);
+      } finally {
+        // It holds password hashes.
+        await conn.exec(shell`rm -f ${file}`, { timeoutMs: CHECK_MS, check: false });
+      }
+    });
+    const added = (await users()).filter((name) => !before.has(name));
+    const list = added.slice(0, 50);
+    ctx.log(
+      added.length === 0
+        ? {
+            en: 'Every user in the restore point already exists in the cluster.',
+            zh: '集群已包含恢复点中的全部用户。',
+          }
+        : {
+            en: `Added ${counted(added.length, 'user')} with their permissions: ${list.join(', ')}`,
+            zh: `已添加 ${added.length} 个用户及其权限：${list.join('、')}`,
+          },
+    );
+  },
+};

@@ -1,0 +1,110 @@
+import 'server-only';
+import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import { onLeaderOf } from '@/lib/operations/sessions';
+import { databaseTree } from '@/lib/protocols/dolphindb/catalogue';
+import { isDdbError } from '@/lib/protocols/dolphindb/errors';
+import type { DdbSession } from '@/lib/protocols/dolphindb/session';
+import { type DatabaseFacts, databaseFacts } from '@/lib/protocols/dolphindb/table-restore';
+import { countRows, type TableName, type TableSchema, tableSchema } from '@/lib/protocols/dolphindb/tables';
+import type { ManifestTable } from '@/lib/table-backups/restore-points/manifest';
+import { tableRights } from './accounts';
+import type { Part, TableRight } from './args';
+import type { RestoreInput } from './input';
+import { isStagingTable } from './names';
+import { matchPartitions, selectPart } from './select';
+import { ASK_MS, gatherSource, onRestoreNode, type PointRow, type Source } from './source';
+import { partitionIn, tableState } from './table-state';
+
+/** One table to restore. */
+export interface Target {
+  /** Its database in the restore point. */
+  from: string;
+  /** Reduced to the selected partitions. */
+  table: ManifestTable;
+  to: TableName;
+  exists: boolean;
+  /** The live rows that would be replaced; absent if they could not be counted. */
+  liveRows?: number | undefined;
+  /** Of each selected live partition, or of the whole live table under the empty path. */
+  versions?: Record<string, string> | undefined;
+}
+
+export interface RestoreFacts extends Source {
+  part: Part;
+  /** Partitions that the user entered but the restore point does not have. */
+  unknown: string[];
+  targets: Target[];
+  /** Of the target databases that exist, by path. */
+  databases: Record<string, DatabaseFacts>;
+  /** Of the live table, when partitions are restored. */
+  liveColumns?: TableSchema['columns'] | undefined;
+  /** Temporary tables of earlier restores that never finished, if they can be dropped now. */
+  leftovers: TableName[];
+  rights: TableRight[];
+}
+
+export const objectOf = ({ database, name }: TableName): string => `${database}/${name}`;
+
+function partOf({ manifest }: Source, { database, table, partitions }: RestoreInput) {
+  const saved = table ? selectPart(manifest, { database, table })[0]?.tables[0] : undefined;
+  const matched = partitions && saved && matchPartitions(saved, partitions);
+  return { part: { database, table, partitions: matched?.paths }, unknown: matched?.unknown ?? [] };
+}
+
+/** A table that cannot be queried is a reason to restore it, so that must not fail the review. */
+async function countLive(session: DdbSession, targets: Target[]): Promise<void> {
+  const until = performance.now() + ASK_MS;
+  for (const target of targets.filter(({ exists }) => exists)) {
+    if (!session.open || performance.now() > until) return;
+    target.liveRows = await countRows(session, target.to, { timeoutMs: ASK_MS }).catch((error: unknown) => {
+      if (!isDdbError(error)) throw error;
+      return undefined;
+    });
+  }
+}
+
+async function readLive(clusterId: string, target: Target, partitions: string[] | undefined): Promise<void> {
+  const state = await tableState(clusterId, target.to, partitions ? target.table.partitionedBy.length : 0);
+  const paths = partitions ?? [''];
+  target.versions = Object.fromEntries(paths.map((path) => [path, partitionIn(state, path).version]));
+  if (partitions) target.liveRows = paths.reduce((sum, path) => sum + partitionIn(state, path).rows, 0);
+}
+
+export async function gatherRestoreFacts(
+  cluster: ResolvedCluster,
+  input: RestoreInput,
+  known?: PointRow,
+): Promise<RestoreFacts> {
+  const source = await gatherSource(cluster, input, known);
+  const { part, unknown } = partOf(source, input);
+  const facts = await onRestoreNode(cluster.id, source.node, async (session): Promise<RestoreFacts> => {
+    const tree = new Map((await databaseTree(session)).map(({ path, tables }) => [path, tables]));
+    const targets = selectPart(source.manifest, part).flatMap(({ path: from, tables }) =>
+      tables.map((table): Target => {
+        const to = { database: input.newDatabase ?? from, name: input.newTable ?? table.name };
+        return { from, table, to, exists: tree.get(to.database)?.includes(to.name) ?? false };
+      }),
+    );
+    const databases: RestoreFacts['databases'] = {};
+    for (const path of new Set(targets.map(({ to }) => to.database)))
+      if (tree.has(path)) databases[path] = await databaseFacts(session, path);
+    const leftovers: TableName[] = [];
+    for (const [database, all] of source.unseen.silent.length > 0 ? [] : tree) {
+      const names = all.filter(isStagingTable);
+      if (names.length > 0 && !(await databaseFacts(session, database)).replicated)
+        leftovers.push(...names.map((name) => ({ database, name })));
+    }
+    const found = { ...source, part, unknown, targets, databases, leftovers, rights: [] };
+    const [first] = targets;
+    // Before the rows are counted, so that the state never covers more than the review shows.
+    if (part.partitions || input.discardReplaced)
+      for (const target of targets) if (target.exists) await readLive(cluster.id, target, part.partitions);
+    if (!part.partitions) await countLive(session, targets);
+    else if (first?.exists) return { ...found, liveColumns: (await tableSchema(session, first.to)).columns };
+    return found;
+  });
+  const replaced = new Set(facts.targets.filter(({ exists }) => exists).map(({ to }) => objectOf(to)));
+  if (replaced.size === 0) return facts;
+  const rights = await onLeaderOf(cluster, ASK_MS, tableRights);
+  return { ...facts, rights: rights.filter(({ object }) => replaced.has(object)) };
+}

@@ -1,0 +1,137 @@
+import { controllersOf } from '@/lib/cluster/records/layout';
+import { groupBy } from '@/lib/core/group-by';
+import type { Text } from '@/lib/core/text';
+import type { PlanStage, PlanStep } from '@/lib/runs/plan';
+import { MINUTE, stageOf, stepOn } from '@/lib/runs/steps';
+import type { PartitionArgs, WorkspaceArgs } from './args';
+import type { Target } from './facts';
+import { directoryOf, type RestoreCase, sizeOf } from './findings';
+import { replacedName, stagingName, workspaceIn } from './names';
+import { savedRights } from './rights';
+
+/** The server restores about 1 TB an hour at best. */
+export const LONG_STEP_MS = 72 * 60 * MINUTE;
+
+const workspaceOf = ({ cluster, facts }: RestoreCase): WorkspaceArgs => ({
+  node: facts.node,
+  point: facts.point,
+  workspace: workspaceIn(directoryOf(facts), 'restore', cluster.id),
+});
+
+/** Returns the name of the table that holds the replaced data, if there is any. */
+export const keptName = (it: RestoreCase, { to, exists, liveRows }: Target): string | undefined =>
+  exists && !(it.facts.part.partitions && liveRows === 0) ? replacedName(to.name, it.at) : undefined;
+
+const step = (it: RestoreCase, action: string, title: Text, args: object, key = action): PlanStep => ({
+  ...stepOn(it.facts.node, action, title, args, LONG_STEP_MS),
+  key,
+});
+
+const single = (it: RestoreCase, action: string, title: Text, args: object, key = action): PlanStage[] =>
+  stageOf(key, title, [step(it, action, title, args, key)], 1);
+
+function tableStages(it: RestoreCase): PlanStage[] {
+  const { node, targets } = it.facts;
+  const databases = [...groupBy(targets, ({ from }) => from)].map(([database, all]) => ({
+    database,
+    target: it.input.newDatabase ?? database,
+    tables: all.map((each) => ({ ...each, staging: stagingName(each.to.name, it.id) })),
+  }));
+  const loads = databases.map(({ database, target, tables }) => {
+    const title = { en: `Restore and verify the tables of ${target}`, zh: `恢复并校验 ${target} 的表` };
+    const names = tables.map(({ table, staging }) => ({ name: table.name, staging }));
+    const args = { ...workspaceOf(it), database, target, tables: names };
+    return step(it, 'restore-tables', title, args, `restore-tables:${database}`);
+  });
+  const swaps = databases.map(({ database, target, tables }) => {
+    const title = { en: `Rename the tables of ${target}`, zh: `重命名 ${target} 的表` };
+    const names = tables.map((each) => ({
+      name: each.to.name,
+      staging: each.staging,
+      replaced: keptName(it, each),
+    }));
+    return step(it, 'swap-restored-tables', title, { node, target, tables: names }, `swap:${database}`);
+  });
+  return [
+    ...stageOf(
+      'restore',
+      { en: 'Restore under temporary names and verify', zh: '以临时表名恢复并校验' },
+      loads,
+      1,
+    ),
+    ...stageOf('swap', { en: 'Switch to the restored tables', zh: '切换到恢复后的表' }, swaps, 1),
+  ];
+}
+
+function partitionStages(
+  it: RestoreCase,
+  { from, table, to, versions }: Target,
+  partitions: string[],
+): PlanStage[] {
+  const args: PartitionArgs = {
+    ...workspaceOf(it),
+    ...{ database: from, table: table.name, partitions, target: to },
+    ...{ staging: stagingName(to.name, it.id), replaced: replacedName(to.name, it.at) },
+    ...(it.input.discardReplaced && { reviewedState: versions }),
+  };
+  const stage = { en: 'Restore into a temporary table and verify', zh: '恢复到临时表并校验' };
+  const drop = { en: 'Drop the temporary table', zh: '删除临时表' };
+  const keep = {
+    en: 'Copy the partitions that will be overwritten to a separate table',
+    zh: '将现有分区另存为一张表',
+  };
+  const replace = { en: 'Overwrite the partitions and verify', zh: '覆盖分区并校验' };
+  const temporary = { node: args.node, tables: [{ ...to, name: args.staging }] };
+  return [
+    ...single(it, 'stage-partitions', stage, args),
+    ...(it.input.discardReplaced ? [] : single(it, 'keep-partitions', keep, args)),
+    ...single(it, 'replace-partitions', replace, args),
+    ...single(it, 'drop-restore-tables', drop, temporary, 'drop-temporary'),
+  ];
+}
+
+function rightsStages(it: RestoreCase): PlanStage[] {
+  const { node, targets } = it.facts;
+  const saved = savedRights(it.facts).filter(({ allowed }) => !allowed || it.input.includeGrants);
+  const rights = [...it.facts.rights, ...saved];
+  if (rights.length === 0) return [];
+  const tables = targets.flatMap(({ to, exists }) =>
+    exists ? { ...to, replaced: replacedName(to.name, it.at) } : [],
+  );
+  const args = { controllers: controllersOf(it.cluster), rights, kept: { node, tables } };
+  return single(it, 'restore-table-rights', { en: 'Reapply table permissions', zh: '重新设置表权限' }, args);
+}
+
+export function planRestore(it: RestoreCase): PlanStage[] {
+  const { input, facts } = it;
+  const { node, part, targets, leftovers } = facts;
+  const [first] = targets;
+  const dropping = (key: string, title: Text, tables: object[]) =>
+    tables.length > 0 ? single(it, 'drop-restore-tables', title, { node, tables }, key) : [];
+  const discarded = targets.flatMap((target) => {
+    const name = input.discardReplaced && !part.partitions && keptName(it, target);
+    return name ? [{ ...target.to, name, reviewedState: target.versions?.[''] }] : [];
+  });
+  const copy = { en: 'Copy the backup files and check their hashes', zh: '复制备份文件并校验哈希' };
+  const users = { en: 'Add missing users and permissions', zh: '添加缺少的用户和权限' };
+  const settings = { ...workspaceOf(it), controllers: controllersOf(it.cluster) };
+  return [
+    ...single(it, 'copy-restore-point', copy, { ...workspaceOf(it), part, sizeBytes: sizeOf(facts) }),
+    ...dropping(
+      'drop-leftovers',
+      { en: 'Drop leftover temporary tables', zh: '删除遗留的临时表' },
+      leftovers,
+    ),
+    ...(part.partitions && first ? partitionStages(it, first, part.partitions) : tableStages(it)),
+    // Users first, so that their permissions can be set.
+    ...(input.includeSettings ? single(it, 'restore-users', users, settings) : []),
+    ...rightsStages(it),
+    ...dropping('drop-replaced', { en: 'Drop the replaced tables', zh: '删除被替换的表' }, discarded),
+    ...single(
+      it,
+      'delete-restore-copy',
+      { en: 'Delete the copied files', zh: '删除复制的文件' },
+      workspaceOf(it),
+    ),
+  ];
+}

@@ -1,0 +1,67 @@
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { counted } from '@/lib/core/text';
+import type { TableRight } from './args';
+import { objectOf, type RestoreFacts } from './facts';
+
+type Facts = Pick<RestoreFacts, 'manifest' | 'targets' | 'databases'>;
+
+const rightsIn = ({ manifest }: Facts, path: string) =>
+  manifest.databases.find((each) => each.path === path)?.rights;
+
+/** Returns the backup's permissions on the tables and databases that the restore creates, under their new names. */
+export function savedRights(facts: Facts): TableRight[] {
+  const rights = facts.targets.flatMap(({ from, table, to, exists }) =>
+    (rightsIn(facts, from) ?? []).flatMap((right) => {
+      if (!exists && right.object === `${from}/${table.name}`) return { ...right, object: objectOf(to) };
+      return !facts.databases[to.database] && right.object === from ? { ...right, object: to.database } : [];
+    }),
+  );
+  return [...new Map(rights.map((right) => [JSON.stringify(right), right])).values()];
+}
+
+const listed = (rights: TableRight[]): string =>
+  rights
+    .slice(0, 20)
+    .map(
+      ({ account, right, allowed, object }) => `${allowed ? 'grant' : 'deny'} ${account} ${right} ${object}`,
+    )
+    .join('\n');
+
+/** DolphinDB deletes the permissions on a table or database when it is dropped. */
+export function rightsFindings(facts: Facts, includeGrants: boolean | undefined): Finding[] {
+  const saved = savedRights(facts);
+  const applied = saved.filter(({ allowed }) => !allowed || includeGrants);
+  const left = saved.filter((right) => !applied.includes(right));
+  return [
+    facts.targets.some(({ from, exists }) => !exists && !rightsIn(facts, from)) &&
+      finding.warning('RESTORE-RIGHTS-UNKNOWN', {
+        en: 'This restore point does not list the permissions on its tables, so new tables start without grants and denials. Users with a wider grant can read them.',
+        zh: '该恢复点未记录表的权限，新建的表不带任何授权或禁止权限。拥有更大范围授权的用户可以读取这些表。',
+        remedy: {
+          en: 'After the restore, set the permissions on the Accounts tab.',
+          zh: '恢复后请在“账户”页设置权限。',
+        },
+      }),
+    left.length > 0 &&
+      finding.warning('RESTORE-GRANTS-SKIPPED', {
+        en: `The new tables and databases will lack ${counted(left.length, 'grant')} from the backup, so those users may be refused.`,
+        zh: `新建的库表将缺少备份中的 ${left.length} 项授权，相关用户可能无法访问。`,
+        seen: listed(left),
+        remedy: {
+          en: 'Tick “Give recreated tables the grants that they had”, or set includeGrants in the API.',
+          zh: '请勾选“为重建的表恢复原有授权”，或在 API 中设置 includeGrants。',
+        },
+      }),
+    applied.length > 0 &&
+      finding.info('RESTORE-RIGHTS', {
+        en: `Deck sets ${counted(applied.length, 'permission')} from the backup on the new tables and databases, for the users and groups that exist.`,
+        zh: `Deck 将按备份为新建的库表设置 ${applied.length} 项权限，仅涉及集群中存在的用户和组。`,
+        seen: listed(applied),
+        remedy: {
+          en: 'After the restore, check them on the Accounts tab.',
+          zh: '恢复后请在“账户”页核对这些权限。',
+        },
+      }),
+  ].filter((each) => each !== false);
+}

@@ -1,0 +1,73 @@
+import 'server-only';
+import { z } from 'zod';
+import { formatBytes } from '@/lib/core/format/units';
+import { counted } from '@/lib/core/text';
+import type { Operation } from '@/lib/operations/operation';
+import { db } from '@/lib/platform/db/client';
+import type { Action } from '@/lib/runs/action';
+import { clusterStage } from '@/lib/runs/steps';
+import { repairFromCopies } from '@/lib/table-backups/offsite-storage/repair-points';
+import { EXAMINE_MS, examine, placeOf } from '@/lib/table-backups/restore-points/examine';
+import { damagedPoint, PointId } from '@/lib/table-backups/restore-points/manifest';
+import { getPoint, type Point } from '@/lib/table-backups/restore-points/store';
+
+const Args = z.object({ pointId: PointId, path: z.string(), hostId: z.string() });
+
+export const verifyPointAction: Action<z.infer<typeof Args>> = {
+  name: 'verify-restore-point',
+  args: Args,
+  describe: ({ path }) => ({
+    commands: [
+      `# in ${JSON.stringify(path)}: sha256sum -c, with the hashes of files.tsv`,
+      '# replace each bad file for which the working copy, another restore point or the off-site copy has the right content',
+    ],
+  }),
+  needs: ({ hostId }) => [{ hostId, programs: ['find', 'awk', 'sha256sum'] }],
+  async apply(ctx, { pointId, hostId }) {
+    const place = placeOf(await getPoint(ctx.clusterId, pointId));
+    const [conn, checkedAt] = [await ctx.connect(hostId), new Date()];
+    const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal };
+    const { readBytes, repaired, bad, unusable } = await examine(
+      conn,
+      place,
+      { pointId, repair: true },
+      options,
+    );
+    // Marks the other restore points that share the bad files.
+    if (bad.size > 0) await examine(conn, place, {}, options);
+    const fetched = await repairFromCopies(conn, place, options);
+    if (!unusable.has(pointId))
+      await db().restorePoint.updateMany({ where: { id: pointId }, data: { checkedAt } });
+    ctx.log({
+      en: `Read ${formatBytes(readBytes)} and repaired ${counted(repaired + fetched, 'file')}.`,
+      zh: `已读取 ${formatBytes(readBytes)}，修复了 ${repaired + fetched} 个文件。`,
+    });
+    const { damage } = await getPoint(ctx.clusterId, pointId);
+    if (damage) throw damagedPoint(damage.seen);
+  },
+};
+
+const Input = z.object({ clusterId: z.string().max(64), pointId: z.string().max(64) });
+
+/** Reads every file of a restore point, and repairs what it can. */
+export const verifyPoint: Operation<z.infer<typeof Input>, Point> = {
+  kind: 'verify-restore-point',
+  policy: {
+    effect: 'none',
+    resumeAfter: ['none', 'start-stop'],
+    allowedDuring: ['open-upgrade'],
+    lane: 'background',
+  },
+  input: Input,
+  title: ({ input: { pointId } }) => ({ en: `Verify restore point ${pointId}`, zh: `校验恢复点 ${pointId}` }),
+  gatherFacts: ({ id }, { pointId }) => getPoint(id, pointId),
+  validate: () => [],
+  plan: ({ facts: { id: pointId, path, hostId } }) => [
+    clusterStage(
+      'verify-restore-point',
+      { en: 'Read every file and repair bad ones', zh: '读取全部文件并修复损坏的文件' },
+      { pointId, path, hostId },
+      EXAMINE_MS,
+    ),
+  ],
+};

@@ -1,0 +1,206 @@
+import 'server-only';
+import pMap from 'p-map';
+import { onNode } from '@/lib/cluster/installations/sessions/login-session';
+import { consoleAccount } from '@/lib/cluster/records/console-account';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { AppError, toAppError } from '@/lib/core/errors';
+import { singleton } from '@/lib/core/singleton';
+import { workingNodes } from '@/lib/monitoring/status/working-nodes';
+import { databaseTree } from '@/lib/protocols/dolphindb/catalogue';
+import { singleCopyTables } from '@/lib/protocols/dolphindb/chunks';
+import type { DdbSession } from '@/lib/protocols/dolphindb/session';
+import {
+  countRows,
+  partitionRows,
+  partitionStates,
+  type TableSchema,
+  type TabletSum,
+  tableSchema,
+  tabletSums,
+} from '@/lib/protocols/dolphindb/tables';
+import type { DdbCredentials } from '@/lib/protocols/dolphindb/with-leader';
+import { onLeader } from '@/lib/workspace/accounts/on-leader';
+import { markOf, onlyThere, readPartition, tableLines } from './read';
+import type { DataList, OnlyThere, PartitionPage, TableDetail, TableFigures, TableRef } from './types';
+
+const ASK_MS = 10_000;
+/** Nodes stat every file for this. */
+const MEASURE_MS = 60_000;
+const PARALLEL = 16;
+export const PARTITIONS_PAGE = 50;
+
+interface Asked {
+  nodes: NodeArgs[];
+  account: DdbCredentials;
+}
+
+async function dataNodes(clusterId: string): Promise<Asked> {
+  const nodes = (await workingNodes(clusterId)).filter(({ role }) => role === 'datanode');
+  return { nodes, account: await consoleAccount(clusterId, nodes) };
+}
+
+/** Runs `work` on any data node, since each sees all tables. */
+async function onData<T>({ nodes, account }: Asked, work: (session: DdbSession) => Promise<T>): Promise<T> {
+  const [first] = nodes;
+  if (!first) throw noDataNode();
+  return onNode(first, account, ASK_MS, work);
+}
+
+/** The error for a cluster whose data nodes are all down. */
+export function noDataNode(): AppError {
+  return new AppError('DATA-NO-NODE', {
+    en: 'No data node is running.',
+    zh: '当前没有运行中的数据节点。',
+    remedy: { en: 'Start one on the Overview tab.', zh: '请在“概览”页启动数据节点。' },
+  });
+}
+
+/** Returns each data node's share of all tables, or of one, and the nodes that did not respond. */
+async function measure({ nodes, account }: Asked, table?: TableRef) {
+  const missed: DataList['missed'] = [];
+  const parts = await pMap(
+    nodes,
+    async (node) => {
+      const ask = (session: DdbSession) => tabletSums(session, table, { timeoutMs: MEASURE_MS });
+      const sums = await onNode(node, account, ASK_MS, ask).catch((error): TabletSum[] => {
+        missed.push({ node: node.alias, why: toAppError(error).text });
+        return [];
+      });
+      return sums.map((sum) => ({ ...sum, node: node.alias }));
+    },
+    { concurrency: PARALLEL },
+  );
+  return { sums: parts.flat(), missed };
+}
+
+async function inspect(clusterId: string): Promise<DataList> {
+  const asked = await dataNodes(clusterId);
+  if (asked.nodes.length === 0) return { nodes: 0, tables: [], empty: [], missed: [] };
+  const [tree, { sums, missed }] = await Promise.all([
+    onData(asked, (session) => databaseTree(session, { timeoutMs: ASK_MS })),
+    measure(asked),
+  ]);
+  return {
+    nodes: asked.nodes.length,
+    tables: tableLines(tree, sums),
+    empty: tree.flatMap(({ path, tables }) => (tables.length === 0 ? [path] : [])),
+    missed,
+  };
+}
+
+const checks = () => singleton('data-looks', () => new Map<string, Promise<DataList>>());
+
+/**
+ * Returns a cluster's tables with their sizes. Concurrent callers share one result. Throws NOT-FOUND, the errors of
+ * `consoleAccount`, and the first data node's error.
+ */
+export function dataOf(clusterId: string): Promise<DataList> {
+  const underWay = checks().get(clusterId);
+  if (underWay) return underWay;
+  const list = inspect(clusterId).finally(() => checks().delete(clusterId));
+  checks().set(clusterId, list);
+  return list;
+}
+
+const pathIn = ({ database, mark }: TableRef, { ownChunks }: Pick<TableSchema, 'ownChunks'>) => ({
+  database,
+  ...(ownChunks && mark && { mark }),
+});
+
+/**
+ * Returns the row count, partition count and engine of the given tables, in order. Values still unknown after ten
+ * seconds are omitted. Any other failure becomes the table's `problem`.
+ */
+export async function figuresOf(clusterId: string, tables: TableRef[]): Promise<TableFigures[]> {
+  const deadline = performance.now() + ASK_MS;
+  const left = () => ({ timeoutMs: Math.max(1, deadline - performance.now()) });
+  const found: (TableFigures & { schema?: TableSchema })[] = tables.map(() => ({}));
+  const noting = (figures: TableFigures[], work: Promise<unknown>) =>
+    work.catch((error: unknown) => {
+      const { code, text } = toAppError(error);
+      if (code !== 'DDB-TIMEOUT') for (const each of figures) each.problem ??= text;
+    });
+  await onData(await dataNodes(clusterId), async (session) => {
+    for (const [i, table] of tables.entries()) {
+      const figures = found[i] as (typeof found)[number];
+      if (!session.open) break;
+      await noting(
+        [figures],
+        tableSchema(session, table, left()).then((schema) => Object.assign(figures, { schema })),
+      );
+      if (!session.open) break;
+      await noting(
+        [figures],
+        countRows(session, table, left()).then((rows) => Object.assign(figures, { rows })),
+      );
+    }
+  });
+  await noting(
+    found,
+    onLeader(clusterId, async (session) => {
+      for (const [i, table] of tables.entries()) {
+        const { schema } = found[i] as (typeof found)[number];
+        if (!schema) continue;
+        // A table without a mark has no rows on any node.
+        const states =
+          schema.ownChunks && !table.mark
+            ? {}
+            : await partitionStates(session, pathIn(table, schema), left());
+        Object.assign(found[i] as object, { partitions: sum(Object.values(states)) });
+      }
+    }),
+  );
+  return found.map(({ schema, ...figures }) => ({ ...figures, ...(schema && { engine: schema.engine }) }));
+}
+
+const sum = (numbers: number[]) => numbers.reduce((all, one) => all + one, 0);
+
+/** Returns a table's structure and each data node's share of it. */
+export async function tableDetail(clusterId: string, table: TableRef): Promise<TableDetail> {
+  const asked = await dataNodes(clusterId);
+  const { schema, rows } = await onData(asked, async (session) => ({
+    schema: await tableSchema(session, table, { timeoutMs: ASK_MS }),
+    rows: await countRows(session, table, { timeoutMs: ASK_MS }),
+  }));
+  const { sums, missed } = await measure(asked, table);
+  const [first] = sums;
+  const nodes = sums.map(({ node, rows: here, bytes, partitions }) => ({
+    node,
+    rows: here,
+    bytes,
+    partitions,
+  }));
+  return { schema, rows, nodes, missed, ...(first && schema.ownChunks && { mark: markOf(first.example) }) };
+}
+
+/** Returns some of a table's partitions with their replicas. Pass the `mark` that `tableDetail` returned. */
+export async function partitionsOf(
+  clusterId: string,
+  table: TableRef,
+  offset: number,
+): Promise<PartitionPage> {
+  const running = new Set((await workingNodes(clusterId)).map(({ alias }) => alias));
+  const options = { timeoutMs: ASK_MS };
+  return onLeader(clusterId, async (session) => {
+    const states = await partitionStates(session, table, options);
+    const page = { offset, limit: PARTITIONS_PAGE };
+    const total = sum(Object.values(states));
+    return {
+      total,
+      incomplete: total - (states.COMPLETE ?? 0) - (states.CONSTRUCTING ?? 0),
+      partitions: (await partitionRows(session, table, page, options)).map((row) =>
+        readPartition(row, table, running),
+      ),
+    };
+  });
+}
+
+/** Returns the tables with partitions that have no running replica outside the given nodes. */
+export async function onlyOn(clusterId: string, away: string[]): Promise<OnlyThere[]> {
+  const online = (await workingNodes(clusterId)).filter(({ role }) => role === 'datanode');
+  const names = online.map(({ alias }) => alias);
+  const locations = await onLeader(clusterId, (session) =>
+    singleCopyTables(session, away, names, { timeoutMs: ASK_MS }),
+  );
+  return locations.length === 0 ? [] : onlyThere(locations, (await dataOf(clusterId)).tables);
+}

@@ -1,0 +1,117 @@
+import 'server-only';
+import pMap from 'p-map';
+import { onNode } from '@/lib/cluster/installations/sessions/login-session';
+import { consoleAccount } from '@/lib/cluster/records/console-account';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { changeLock, outcomeAfter } from '@/lib/core/change-lock';
+import { toAppError } from '@/lib/core/errors';
+import { type Clean, lineCleaner } from '@/lib/monitoring/logs/clean';
+import { nodesByAlias } from '@/lib/monitoring/logs/nodes';
+import { heldSessionIds } from '@/lib/monitoring/status/held-sessions';
+import { workingNodes } from '@/lib/monitoring/status/working-nodes';
+import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
+import type { DdbSession } from '@/lib/protocols/dolphindb/session';
+import type { DdbCredentials } from '@/lib/protocols/dolphindb/with-leader';
+import { cancelJob, cancelQuery, closeSession, nodeWork } from '@/lib/protocols/dolphindb/work';
+import { withoutSecrets } from '@/lib/workspace/query/clean-script';
+import { noteStoppedOn, usersOnNode } from '@/lib/workspace/query/shell';
+import { readWork } from './read';
+import type { EndWorkInput, Work } from './types';
+
+const ASK_MS = 5000;
+const PARALLEL = 16;
+
+async function ask(clusterId: string, alias: string, session: DdbSession, clean: Clean) {
+  const all = await nodeWork(session, ASK_MS);
+  // Deck's own monitoring sessions are not listed.
+  const held = heldSessionIds(session.site);
+  const told = {
+    ...all,
+    sessions: all.sessions.filter(({ sessionId }) => !held.includes(String(sessionId))),
+  };
+  const users = await usersOnNode(clusterId, alias);
+  return readWork(alias, told, { now: Date.now(), clean, ownSession: session.id, users });
+}
+
+async function workOn(
+  clusterId: string,
+  node: NodeArgs,
+  account: DdbCredentials,
+  clean: Clean,
+): Promise<Omit<Work, 'now' | 'nodes'>> {
+  try {
+    return await onNode(node, account, ASK_MS, async (session) => ({
+      ...(await ask(clusterId, node.alias, session, clean)),
+      missed: [],
+    }));
+  } catch (error) {
+    const missed = [{ node: node.alias, why: toAppError(error).text }];
+    return { running: [], slow: [], slowMissed: [], jobs: [], scheduled: [], sessions: [], missed };
+  }
+}
+
+/**
+ * Returns the work on a cluster's running nodes, with the longest query, newest job and largest session first.
+ * Throws NOT-FOUND and the errors of `consoleAccount`.
+ */
+export async function workOf(clusterId: string): Promise<Work> {
+  const asked = await workingNodes(clusterId);
+  const account = await consoleAccount(clusterId, asked);
+  const clean = await lineCleaner(clusterId);
+  const parts = await pMap(asked, (node) => workOn(clusterId, node, account, clean), {
+    concurrency: PARALLEL,
+  });
+  return {
+    now: Date.now(),
+    nodes: asked.length,
+    running: parts.flatMap(({ running }) => running).sort((a, b) => a.startedAt - b.startedAt),
+    slow: parts.flatMap(({ slow }) => slow).sort((a, b) => b.tookMs - a.tookMs),
+    slowMissed: parts.flatMap(({ slowMissed }) => slowMissed),
+    jobs: parts.flatMap(({ jobs }) => jobs).sort((a, b) => b.receivedAt - a.receivedAt),
+    scheduled: parts.flatMap(({ scheduled }) => scheduled),
+    sessions: parts.flatMap(({ sessions }) => sessions).sort((a, b) => b.memoryBytes - a.memoryBytes),
+    missed: parts.flatMap(({ missed }) => missed),
+  };
+}
+
+const endings = { query: cancelQuery, job: cancelJob, session: closeSession };
+const verbs = { query: 'work.stop-query', job: 'work.stop-job', session: 'work.close-session' } as const;
+const lists = { query: 'running', job: 'jobs', session: 'sessions' } as const;
+const keptChars = 200;
+
+/**
+ * Cancels a query or job, or closes a session, on its node. The audit log records the owner and the outcome, even
+ * on failure. Throws NOT-FOUND, the errors of `consoleAccount`, and the node's errors.
+ */
+export async function endWork(
+  { clusterId, node: alias, kind, id }: EndWorkInput,
+  actor: Actor,
+): Promise<void> {
+  const { name } = await resolveCluster(clusterId);
+  const [node] = await nodesByAlias(clusterId, [alias]);
+  const details: Record<string, string> = { node: alias, ...(kind === 'job' && { job: id }) };
+  const record: AuditRecord = { action: verbs[kind], ...about('cluster', clusterId, name), details };
+  try {
+    // Stopping a runaway query or job is first aid, like starting a node.
+    if (kind === 'session') await changeLock()?.beforeChange(clusterId);
+    const account = await consoleAccount(clusterId, node ? [node] : []);
+    const clean = await lineCleaner(clusterId);
+    if (node)
+      await onNode(node, account, ASK_MS, async (session) => {
+        const item = (await ask(clusterId, alias, session, clean))[lists[kind]].find(
+          (each) => each.id === id,
+        );
+        if (item) details.user = ('by' in item && item.by) || item.user;
+        if (item && 'text' in item) details.query = withoutSecrets(item.text, String, keptChars);
+        const ofDeck = item && ('session' in item ? item.session : kind === 'session' && id);
+        if (ofDeck) noteStoppedOn({ clusterId, alias }, ofDeck, actor.userName);
+        await endings[kind](session, id);
+      });
+  } catch (error) {
+    await writeAudit(db(), actor, { ...record, outcome: outcomeAfter(error) });
+    throw error;
+  }
+  await writeAudit(db(), actor, record);
+}

@@ -1,0 +1,244 @@
+import 'server-only';
+import { randomUUID } from 'node:crypto';
+import { z } from 'zod';
+import { openSignedIn } from '@/lib/cluster/installations/sessions/login-session';
+import {
+  consoleAccount,
+  hasPublishedPassword,
+  notConfirmed,
+  unconfirmed,
+} from '@/lib/cluster/records/console-account';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { roleTooLow } from '@/lib/core/access';
+import { changeLock } from '@/lib/core/change-lock';
+import { env } from '@/lib/core/env';
+import { AppError, toAppError } from '@/lib/core/errors';
+import { forgetRejection } from '@/lib/core/login-guard';
+import { singleton } from '@/lib/core/singleton';
+import type { SessionUser } from '@/lib/identity/auth/session';
+import { whileSignedIn } from '@/lib/identity/auth/streams';
+import { workingNodes } from '@/lib/monitoring/status/working-nodes';
+import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
+import { seal, unseal } from '@/lib/platform/secrets/seal';
+import { isDdbError } from '@/lib/protocols/dolphindb/errors';
+import type { DdbSession } from '@/lib/protocols/dolphindb/session';
+import { endShells } from '@/lib/protocols/dolphindb/shell';
+import type { DdbCredentials } from '@/lib/protocols/dolphindb/with-leader';
+import { countLogin } from './login-limit';
+
+const CONNECT_MS = 10_000;
+
+/** A Deck user in one browser session. */
+export type Requester = Pick<SessionUser, 'id' | 'sessionId' | 'name'>;
+
+/** A user's DolphinDB login. It exists in memory only, and only as long as their Deck session. */
+interface OwnLogin {
+  id: string;
+  clusterId: string;
+  user: string;
+  sealed: string;
+  /** Forgets the password and closes the shells that were opened with it. */
+  end(by: string): Promise<void>;
+}
+
+const logins = () => singleton('own-dolphindb-logins', () => new Map<string, OwnLogin>());
+const keyOf = (clusterId: string, { sessionId }: Requester) => `${sessionId} ${clusterId}`;
+
+function remember(clusterId: string, { user, password }: DdbCredentials, requester: Requester): void {
+  const [id, key, signedIn] = [randomUUID(), keyOf(clusterId, requester), whileSignedIn(requester)];
+  const expire = () => void end('Deck');
+  const timer = setTimeout(expire, Math.min(env().DECK_SESSION_HOURS, 24) * 3_600_000).unref();
+  async function end(by: string): Promise<void> {
+    clearTimeout(timer);
+    signedIn.removeEventListener('abort', expire);
+    if (logins().get(key)?.id === id) logins().delete(key);
+    await endShells(({ login }) => login === id, by);
+  }
+  signedIn.addEventListener('abort', expire);
+  void logins().get(key)?.end(requester.name);
+  logins().set(key, { id, clusterId, user, sealed: seal(password, `own-login:${id}`), end });
+}
+
+const loginRequired = () =>
+  new AppError('QUERY-LOGIN', {
+    en: 'To run queries on this cluster, you must log in with your own DolphinDB account.',
+    zh: '该集群要求使用您自己的 DolphinDB 账户查询。',
+    remedy: { en: 'Open or reload the Query tab, and log in there.', zh: '请打开或刷新“查询”页并登录。' },
+  });
+
+const loginRejected = (user: string, { detail }: AppError) =>
+  new AppError('QUERY-LOGIN-REJECTED', {
+    en: `The cluster rejected the login of ${user}.`,
+    zh: `集群拒绝了 ${user} 的登录。`,
+    ...(detail.seen && { seen: detail.seen }),
+    remedy: {
+      en: 'Check the account and password, then log in again on the Query tab. Deck does not retry a rejected password.',
+      zh: '请核对账户和密码，然后在“查询”页重新登录。Deck 不会重试被拒绝的密码。',
+    },
+  });
+
+/** Users' passwords go only to the addresses that are confirmed for the cluster. */
+async function openAs(clusterId: string, node: NodeArgs, account: DdbCredentials): Promise<DdbSession> {
+  const cluster = await db().cluster.findUniqueOrThrow({ where: { id: clusterId } });
+  const unknown = unconfirmed(cluster, [{ host: node.address }]);
+  if (unknown.length > 0) throw notConfirmed({ consoleUser: account.user }, unknown);
+  return openSignedIn(node, account, CONNECT_MS).catch((error: unknown) => {
+    throw isDdbError(error, 'DDB-AUTH') ? loginRejected(account.user, error) : error;
+  });
+}
+
+/** The account with which a user runs scripts and reads rows. */
+export interface QueryAccount {
+  /** Set for the user's own account: the id of that login, and the account. */
+  own?: DdbCredentials & { id: string };
+  connect(node: NodeArgs): Promise<DdbSession>;
+}
+
+async function usesOwnAccounts(clusterId: string): Promise<boolean> {
+  const select = { ownAccounts: true };
+  return (await db().cluster.findUniqueOrThrow({ where: { id: clusterId }, select })).ownAccounts;
+}
+
+/** Returns Deck's account, or the user's own if the cluster requires that. Throws QUERY-LOGIN instead of falling back. */
+export async function queryAccount(clusterId: string, requester: Requester): Promise<QueryAccount> {
+  if (!(await usesOwnAccounts(clusterId)))
+    return {
+      connect: async (node) => openSignedIn(node, await consoleAccount(clusterId, [node]), CONNECT_MS),
+    };
+  const login = logins().get(keyOf(clusterId, requester));
+  if (!login) throw loginRequired();
+  const own = { id: login.id, user: login.user, password: unseal(login.sealed, `own-login:${login.id}`) };
+  const connect = (node: NodeArgs) =>
+    openAs(clusterId, node, own).catch((error: unknown) => {
+      const isCurrent = logins().get(keyOf(clusterId, requester)) === login;
+      if (isCurrent && toAppError(error).code === 'QUERY-LOGIN-REJECTED') void login.end('Deck');
+      throw error;
+    });
+  return { own, connect };
+}
+
+/**
+ * Throws CHANGE-LOCKED if the cluster blocks scripts under this account. With a user's own account, the database's
+ * permissions decide. The account that Deck stores and the built-in `admin` belong to no one user.
+ */
+export async function requireScriptsAllowed(clusterId: string, ownUser: string | undefined): Promise<void> {
+  const { consoleUser } = await db().cluster.findUniqueOrThrow({
+    where: { id: clusterId },
+    select: { consoleUser: true },
+  });
+  if (ownUser === undefined || ['admin', consoleUser.toLowerCase()].includes(ownUser.toLowerCase()))
+    await changeLock()?.beforeChange(clusterId);
+}
+
+export const OwnLoginInput = OfCluster.extend({
+  user: z.string().trim().min(1).max(100),
+  password: z.string().min(1).max(200),
+});
+export type OwnLoginInput = z.infer<typeof OwnLoginInput>;
+
+/** Tries a user's DolphinDB account once, and keeps it for their Deck session. Throws QUERY-LOGIN-REJECTED, QUERY-LOGIN-LIMIT and QUERY-NO-NODE. */
+export async function logIn(
+  { clusterId, ...account }: OwnLoginInput,
+  requester: Requester,
+  actor: Actor,
+): Promise<void> {
+  const { name, consoleUser } = await db().cluster.findUniqueOrThrow({
+    where: { id: clusterId },
+    select: { name: true, consoleUser: true },
+  });
+  const { spec } = await resolveCluster(clusterId);
+  const [node] = (await workingNodes(clusterId)).filter(
+    ({ role }) => role === 'datanode' || role === 'computenode',
+  );
+  if (!node) {
+    throw new AppError('QUERY-NO-NODE', {
+      en: 'No data or compute node is running.',
+      zh: '当前没有运行中的数据节点或计算节点。',
+      remedy: {
+        en: 'Start a data or compute node on the Overview tab.',
+        zh: '请在“概览”页启动一个数据节点或计算节点。',
+      },
+    });
+  }
+  const details = { account: account.user };
+  const record: AuditRecord = {
+    action: 'cluster.query-login',
+    ...about('cluster', clusterId, name),
+    details,
+  };
+  await forgetRejection({
+    kind: 'dolphindb',
+    scope: clusterId,
+    user: account.user,
+    secret: account.password,
+  });
+  let uncount = () => {};
+  try {
+    uncount = countLogin({ id: clusterId, spec, consoleUser }, account.user);
+    (await openAs(clusterId, node, account)).close();
+    uncount();
+  } catch (error) {
+    if (toAppError(error).code !== 'QUERY-LOGIN-REJECTED') uncount();
+    await writeAudit(db(), actor, { ...record, outcome: 'failed' });
+    throw error;
+  }
+  await writeAudit(db(), actor, record);
+  remember(clusterId, account, requester);
+}
+
+/** Forgets a user's DolphinDB password, and stops the scripts that run with it. */
+export async function logOut(clusterId: string, requester: Requester): Promise<void> {
+  await logins().get(keyOf(clusterId, requester))?.end(requester.name);
+}
+
+export interface QueryLoginState {
+  ownAccounts: boolean;
+  /** The DolphinDB account that the user has logged in with. */
+  user?: string | undefined;
+}
+
+/** Returns the login state for the Query page. */
+export async function loginState(clusterId: string, requester: Requester): Promise<QueryLoginState> {
+  return {
+    ownAccounts: await usesOwnAccounts(clusterId),
+    user: logins().get(keyOf(clusterId, requester))?.user,
+  };
+}
+
+/** Returns whether change control blocks this user's scripts now. */
+export async function areScriptsLocked(clusterId: string, requester: Requester): Promise<boolean> {
+  const { ownAccounts, user } = await loginState(clusterId, requester);
+  return requireScriptsAllowed(clusterId, ownAccounts ? user : undefined).then(
+    () => false,
+    (error: unknown) => toAppError(error).code === 'CHANGE-LOCKED',
+  );
+}
+
+/** With own accounts, an operator who chose Deck's password could log in as the cluster's administrator. Throws AUTH-FORBIDDEN. */
+export async function requireMayRenew(clusterId: string, { role }: Actor): Promise<void> {
+  if (role === 'administrator' || !(await usesOwnAccounts(clusterId))) return;
+  if (!(await hasPublishedPassword(clusterId))) throw roleTooLow('administrator', role);
+}
+
+export const OwnAccountsInput = OfCluster.extend({ on: z.boolean() });
+export type OwnAccountsInput = z.infer<typeof OwnAccountsInput>;
+
+/** Changes the setting and ends the cluster's Query sessions. Only an administrator may turn it off. */
+export async function setOwnAccounts({ clusterId, on }: OwnAccountsInput, actor: Actor): Promise<void> {
+  if (!on && actor.role !== 'administrator') throw roleTooLow('administrator', actor.role);
+  const changed = await db().$transaction(async (tx) => {
+    const { name, ownAccounts } = await tx.cluster.findUniqueOrThrow({ where: { id: clusterId } });
+    if (ownAccounts === on) return false;
+    await tx.cluster.update({ where: { id: clusterId }, data: { ownAccounts: on } });
+    const action = on ? 'cluster.own-accounts-on' : 'cluster.own-accounts-off';
+    await writeAudit(tx, actor, { action, ...about('cluster', clusterId, name) });
+    return true;
+  });
+  if (!changed) return;
+  const own = [...logins().values()].filter((login) => login.clusterId === clusterId);
+  await Promise.all(own.map((login) => login.end(actor.userName)));
+  await endShells(({ place }) => place.startsWith(`${clusterId} `), actor.userName);
+}
