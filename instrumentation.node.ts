@@ -33,8 +33,8 @@ import { registerOperations } from '@/lib/registry/register';
 import { startEngine } from '@/lib/runs/boot';
 import { stopEngine } from '@/lib/runs/shutdown';
 import { startProtection } from '@/lib/table-backups/policies/scheduler';
-import { lockDirectory } from '@/prisma/engine/lock.mjs';
-import { RESTART_CODE } from '@/scripts/supervise.mjs';
+import { lockDirectory } from '@/server/database/lock.mjs';
+import { RESTART_CODE } from '@/server/supervise.mjs';
 
 const graceMs = 8000;
 
@@ -51,7 +51,7 @@ function endOnSignals(term: Term | undefined): void {
   }
 }
 
-/** Without scripts/front.mjs in front of Next, other sites could send requests as the signed-in user. */
+/** Without server/front.mjs in front of Next, other sites could send requests as the signed-in user. */
 function requireFront(): void {
   if (!('deckFront' in globalThis))
     throw new Error('Start Deck with `npm start`: nothing stands before Next.');

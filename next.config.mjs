@@ -1,4 +1,4 @@
-// The script policy needs a new nonce for every response, so it is set in scripts/front.mjs.
+// The script policy needs a new nonce for every response, so it is set in server/front.mjs.
 const headers = [
   { key: 'X-Content-Type-Options', value: 'nosniff' },
   { key: 'X-Frame-Options', value: 'DENY' },

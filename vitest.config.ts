@@ -29,7 +29,7 @@ export default defineConfig({
           ...bounds,
           // A process per file would double the time that the tests take.
           pool: 'threads',
-          include: ['lib/**/*.test.ts', 'e2e/**/*.test.ts', 'scripts/**/*.test.ts'],
+          include: ['lib/**/*.test.ts', 'e2e/**/*.test.ts', '{scripts,server}/**/*.test.ts'],
           exclude: [...exclude, '**/*.int.test.ts'],
         },
       },
@@ -48,10 +48,10 @@ export default defineConfig({
         ...shared,
         // Runs on demand only: it takes ten minutes or more.
         test: {
-          name: 'cut-off',
+          name: 'cancelled-runs',
           ...bounds,
           testTimeout: 120 * 60_000,
-          include: ['e2e/cut-off/*.walk.ts'],
+          include: ['e2e/cancelled-runs/*.walk.ts'],
           fileParallelism: false,
         },
       },

@@ -10,7 +10,7 @@ import { loadAreas } from '@/lib/testing/access/rules';
 import { addUser, signIn, storeTarget } from '@/lib/testing/access/scene';
 import { type Action, type Handler, loadSurface, type Surface } from '@/lib/testing/access/surface';
 import { withDatabase } from '@/lib/testing/runs/with-database';
-import { guarded } from '@/scripts/front.mjs';
+import { guarded } from '@/server/front.mjs';
 
 const request = vi.hoisted(() => ({ headers: new Headers() }));
 vi.mock('next/headers', () => ({

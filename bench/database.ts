@@ -48,7 +48,7 @@ async function writeAndKill(dir: string, database: Database.Database): Promise<S
 export async function benchDatabase(): Promise<void> {
   const dir = mkdtempSync(path.join(os.tmpdir(), 'deck-bench-database-'));
   const file = path.join(dir, 'deck.db');
-  execFileSync(process.execPath, ['prisma/engine/migrate.mjs', file]);
+  execFileSync(process.execPath, ['server/database/migrate.mjs', file]);
   const database = new Database(file, { timeout: 60_000 });
   const start = performance.now();
   const { kept, files, locks } = await writeAndKill(dir, database);

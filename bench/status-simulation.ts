@@ -1,8 +1,8 @@
 import { createServer } from 'node:http';
 import { WebSocketServer } from 'ws';
 import type { ClusterSpec, NodeSpec } from '@/lib/core/topology/spec';
-import { type Column, string, T, table, type Value, vectorOf } from '../e2e/sandbox/standin/script/values';
-import { errorAnswer, okAnswer, parseRequest } from '../e2e/sandbox/standin/wire';
+import { type Column, string, T, table, type Value, vectorOf } from '../e2e/simulator/script/values';
+import { errorAnswer, okAnswer, parseRequest } from '../e2e/simulator/wire';
 
 const PER_HOST = 10;
 const CONTROLLERS = 3;

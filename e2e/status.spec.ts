@@ -19,7 +19,7 @@ test('/healthz is public, /metrics needs a token, a full disk is reported, and a
     status: true,
     version: expect.stringMatching(/^\d+\.\d+\.\d+/),
   });
-  const second = spawnSync(process.execPath, ['prisma/engine/migrate.mjs', `${deck.dataDir}/deck.db`]);
+  const second = spawnSync(process.execPath, ['server/database/migrate.mjs', `${deck.dataDir}/deck.db`]);
   expect(second.stderr.toString(), 'another Deck on the same data').toContain(`(process ${deck.pid}) uses`);
   const figures = (token?: string) =>
     fetch(`${deck.url}/metrics`, token ? { headers: { authorization: `Bearer ${token}` } } : {});

@@ -18,7 +18,7 @@ rmSync(dist, { recursive: true, force: true });
 copyServer(dist);
 await bundleCommandLine(dist);
 const scratch = path.join(dist, 'scratch');
-run(process.execPath, [path.join(dist, 'prisma/engine/migrate.mjs'), path.join(scratch, 'deck.db')], {
+run(process.execPath, [path.join(dist, 'server/database/migrate.mjs'), path.join(scratch, 'deck.db')], {
   stdio: ['ignore', 'ignore', 'inherit'],
   env: { ...process.env, DECK_DATABASE_URL: '' },
 });

@@ -6,7 +6,9 @@ import { root } from './prepare.mjs';
 
 const LINK = /\]\(([^)\s]+)\)/g;
 const CODE = /`([^`\n]+)`/g;
-const OWN_PATH = /^(?:app|components|lib|prisma|public|e2e|docs|scripts|bench|\.ci)\/[^\s<>…$]*$/;
+/** DolphinDB has a `server` directory too, so only our scripts in it count. */
+const OWN_PATH =
+  /^(?:(?:app|components|lib|prisma|public|e2e|docs|scripts|bench|\.ci)\/[^\s<>…$]*|server\/\S*\.mjs)$/;
 
 /** For a pattern, only the folder before the first wildcard can be checked. */
 function fixedPart(name) {

@@ -30,7 +30,7 @@ const browser = (files, output) => [
 /** Container tests need only one host, which starts with its container engine. */
 const containers = ['env', 'SANDBOX_ENGINE=docker', ...hosts(1)];
 
-const UNIT = /^(lib|e2e|scripts)\/.*(?<!\.int)\.test\.ts$/;
+const UNIT = /^(lib|e2e|scripts|server)\/.*(?<!\.int)\.test\.ts$/;
 /** The unit tests' second run, on the version that started the check. */
 const SECOND_NODE = `node ${process.versions.node.split('.')[0]}`;
 

@@ -8,7 +8,7 @@ import { runsOnShipped } from './shipped-node.mjs';
 
 const work = dirForFile('deck-phases-');
 const S3 = 'lib/table-backups/offsite-storage/offsite.int.test.ts';
-const SOCKETS = 'scripts/tls.test.ts';
+const SOCKETS = 'server/tls.test.ts';
 const PURE = 'scripts/results.test.ts';
 const FILES = [S3, 'lib/platform/audit/export.int.test.ts', SOCKETS, PURE];
 const missing = () => undefined;

@@ -12,6 +12,7 @@ const sources = [
   'lib',
   'prisma',
   'public',
+  'server',
   'package.json',
   'package-lock.json',
   'next.config.mjs',

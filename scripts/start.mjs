@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { migrate, serverSettings, startMessage } from '../server/start.mjs';
+import { supervise } from '../server/supervise.mjs';
 import { buildWhenStale, checkNode, fail, generateClient, installPackages, root } from './prepare.mjs';
-import { migrate, serverSettings, startMessage } from './server-start.mjs';
-import { supervise } from './supervise.mjs';
 
 const dev = process.argv.includes('--dev');
 
@@ -28,7 +28,7 @@ if (!migrate(root, settings)) process.exit(1);
 
 const { version } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'));
 console.log(startMessage(version, settings));
-const preload = pathToFileURL(path.join(root, 'scripts/server-preload.mjs')).href;
+const preload = pathToFileURL(path.join(root, 'server/preload.mjs')).href;
 const next = [
   'node_modules/next/dist/bin/next',
   dev ? 'dev' : 'start',

@@ -4,7 +4,7 @@ import { AddressNotice } from '@/components/shell/address-notice';
 import { Preferences } from '@/components/shell/preferences';
 import { env } from '@/lib/core/env';
 import { deckVersion } from '@/lib/core/version';
-import { hostOf } from '@/scripts/own-origin.mjs';
+import { hostOf } from '@/server/own-origin.mjs';
 
 export default async function AuthLayout({ children }: { children: ReactNode }) {
   const host = hostOf(Object.fromEntries(await headers()));

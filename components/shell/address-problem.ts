@@ -1,5 +1,5 @@
 import type { ShownError } from '@/components/ui/error-notice';
-import { isFromDeck } from '@/scripts/own-origin.mjs';
+import { isFromDeck } from '@/server/own-origin.mjs';
 
 export interface ServerView {
   deckUrl: string;

@@ -27,7 +27,7 @@ import { bindStep, registerAction } from '@/lib/runs/registry';
 import { resumeRun } from '@/lib/runs/resume';
 import { type Postgresql, startPostgresql } from '@/lib/testing/postgresql';
 import { dirForFile } from '@/lib/testing/temp-dir';
-import { writeBackup } from '@/prisma/engine/backup.mjs';
+import { writeBackup } from '@/server/database/backup.mjs';
 import { query, RELEASES, unpackRelease } from './fixtures.ts';
 
 const work = dirForFile('deck-released-');
@@ -72,7 +72,7 @@ describe.each(cases)('the data directory of %s on %s', (commit, database) => {
     process.env.DECK_DATABASE_URL = database === 'PostgreSQL' ? await server.newDatabase() : '';
     await restart(dir);
     if (database === 'PostgreSQL') await copyToPostgresql(dir, { root: '.' });
-    else execFileSync(process.execPath, ['prisma/engine/migrate.mjs', path.join(dir, 'deck.db')]);
+    else execFileSync(process.execPath, ['server/database/migrate.mjs', path.join(dir, 'deck.db')]);
     await refuseOtherKey();
     await sealStored();
   });

@@ -98,7 +98,7 @@ async function routes(): Promise<string[]> {
 
 /** Variables that code reads, and not those that a message or comment only mentions. */
 function variables(): string[] {
-  const sources = ['lib', 'scripts', 'prisma/engine']
+  const sources = ['lib', 'scripts', 'server']
     .flatMap(filesIn)
     .filter((file) => /(?<!\.test)\.(ts|mjs)$/.test(file));
   const use = /(?:env(?:\(\))?|given)\.(DECK_\w+|HOST|PORT)\b|\b(DECK_\w+):/g;

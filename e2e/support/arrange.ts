@@ -90,7 +90,7 @@ const withinMs = 10 * 60_000;
 
 /** Sets the scenario up in the data directory of a stopped Deck, in a child process. */
 export async function arrange(dataDir: string, scenario: Scenario = {}): Promise<Arranged> {
-  const preload = path.join(root, 'scripts/server-preload.mjs');
+  const preload = path.join(root, 'server/preload.mjs');
   const main = await bundled('e2e/support/arrange-main.ts');
   const args = ['--conditions=react-server', '--import', preload, main];
   const child = spawn(process.execPath, args, {

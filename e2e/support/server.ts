@@ -29,7 +29,7 @@ export interface Deck {
 
 function migrate(dataDir: string): void {
   execFileSync(process.execPath, [
-    path.join(root, 'prisma/engine/migrate.mjs'),
+    path.join(root, 'server/database/migrate.mjs'),
     path.join(dataDir, 'deck.db'),
   ]);
 }
@@ -54,7 +54,7 @@ export async function startDeck(
   let child: ChildProcess;
 
   const launch = async () => {
-    const preload = pathToFileURL(path.join(root, 'scripts/server-preload.mjs')).href;
+    const preload = pathToFileURL(path.join(root, 'server/preload.mjs')).href;
     const next = path.join(root, 'node_modules/next/dist/bin/next');
     const args = [
       '--trace-warnings',

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { encode } from '@/e2e/sandbox/standin/codec';
-import { string } from '@/e2e/sandbox/standin/script/values';
+import { encode } from '@/e2e/simulator/codec';
+import { string } from '@/e2e/simulator/script/values';
 import { setSources } from '@/lib/cluster/records/sources';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { fakePeer, ok } from '@/lib/testing/dolphindb/fake-peer';

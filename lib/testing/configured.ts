@@ -1,5 +1,5 @@
 import { beforeAll, expect } from 'vitest';
-import { Client } from '@/e2e/sandbox/standin/testing/client';
+import { Client } from '@/e2e/simulator/testing/client';
 import { listRevisions } from '@/lib/cluster/revisions/history';
 import type { ConfigView } from '@/lib/cluster/revisions/types';
 import { configView } from '@/lib/cluster/revisions/view';

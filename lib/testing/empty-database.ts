@@ -24,7 +24,7 @@ function template(): string {
   if (existsSync(file)) return file;
   mkdirSync(CACHE, { recursive: true });
   const dir = mkdtempSync(`${file}-`);
-  execFileSync(process.execPath, ['prisma/engine/migrate.mjs', path.join(dir, 'deck.db')]);
+  execFileSync(process.execPath, ['server/database/migrate.mjs', path.join(dir, 'deck.db')]);
   renameSync(path.join(dir, 'deck.db'), file);
   rmSync(dir, { recursive: true });
   return file;

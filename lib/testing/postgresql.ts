@@ -5,7 +5,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { withConnection } from '../../prisma/engine/postgresql.mjs';
+import { withConnection } from '@/server/database/postgresql.mjs';
 
 export const POSTGRESQL_PASSWORD = 'Pg-s3cret#@/1';
 const NOBODY = 65534;

@@ -26,7 +26,7 @@ export function unpackAccess(directory: string): Secrets {
 }
 
 export function migrateDirectory(directory: string): void {
-  execFileSync(process.execPath, ['prisma/engine/migrate.mjs', path.join(directory, 'deck.db')], {
+  execFileSync(process.execPath, ['server/database/migrate.mjs', path.join(directory, 'deck.db')], {
     env: { ...process.env, DECK_DATABASE_URL: '' },
   });
 }

@@ -7,7 +7,7 @@ import { restoreBackup } from '@/lib/continuity/restore/restore-backup';
 import { heldNotes } from '@/lib/continuity/restore/words';
 import type { Actor } from '@/lib/platform/audit/write';
 import { type HeldKind, restoreHold } from '@/lib/platform/settings/restore-hold';
-import { writeBackup } from '@/prisma/engine/backup.mjs';
+import { writeBackup } from '@/server/database/backup.mjs';
 import {
   atFixtureTime,
   migrateDirectory,

@@ -34,11 +34,7 @@ export async function bundleCommandLine(dist) {
     }),
     build({
       ...shared,
-      entryPoints: [
-        'prisma/engine/migrate.mjs',
-        'prisma/engine/daily-backup.mjs',
-        'scripts/server-preload.mjs',
-      ],
+      entryPoints: ['server/database/migrate.mjs', 'server/database/daily-backup.mjs', 'server/preload.mjs'],
       outdir: dist,
     }),
   ]);

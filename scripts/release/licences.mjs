@@ -53,7 +53,7 @@ function licenceFiles(directory) {
 
 /** Returns the licences of every package that the product imports, directly or not. */
 export function npmLicences() {
-  const imported = ['app', 'components', 'lib', 'prisma/engine']
+  const imported = ['app', 'components', 'lib', 'server']
     .flatMap((folder) => [...filesBelow(path.join(root, folder))])
     .filter((file) => file.endsWith('.mjs') || isSource(path.relative(root, file)))
     .flatMap((file) => [...readFileSync(file, 'utf8').matchAll(IMPORT)].map(([, name]) => name));

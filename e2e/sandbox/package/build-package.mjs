@@ -23,7 +23,7 @@ import { ZipFile } from 'yazl';
 import { addPad, addServer, filesIn } from './layout.mjs';
 
 const here = path.dirname(fileURLToPath(import.meta.url));
-const standinFolder = path.join(here, '../standin');
+const standinFolder = path.join(here, '../../simulator');
 const cache = process.env.SANDBOX_CACHE ?? '/var/tmp/deck-sandbox-cache';
 const zips = process.env.SANDBOX_ZIPS ?? path.join(cache, 'zips');
 const versionForm = /^[123]\.\d{2}\.\d{1,2}(\.\d{1,2})?$/;

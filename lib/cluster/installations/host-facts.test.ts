@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { encode } from '@/e2e/sandbox/standin/codec';
-import { string } from '@/e2e/sandbox/standin/script/values';
+import { encode } from '@/e2e/simulator/codec';
+import { string } from '@/e2e/simulator/script/values';
 import { fakePeer, ok } from '@/lib/testing/dolphindb/fake-peer';
 import { portTaken } from './host-facts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Security } from '@/e2e/sandbox/standin/security';
+import { Security } from '@/e2e/simulator/security';
 import { madePassword, PASSWORD, passwordRules } from './password';
 
 test.each<Record<string, string>>([

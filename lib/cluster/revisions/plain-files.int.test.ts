@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { Client } from '@/e2e/sandbox/standin/testing/client';
+import { Client } from '@/e2e/simulator/testing/client';
 import type { ConfigChange } from '@/lib/core/config/document';
 import { addEntry, setEntry } from '@/lib/core/config/edit';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { Client } from '@/e2e/sandbox/standin/testing/client';
+import { Client } from '@/e2e/simulator/testing/client';
 import { joiningAccount } from '@/lib/cluster/installations/sessions/confirm-account';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { keyOf } from '@/lib/core/finding';

@@ -9,7 +9,7 @@ import { restoreHold } from '@/lib/platform/settings/restore-hold';
 import { outcome } from '@/lib/testing/outcome';
 import { requestTo, tokenAnswer } from '@/lib/testing/released-access';
 import { admin, atStartTime, confirm, items, withRestorableDeck } from '@/lib/testing/restorable-deck';
-import { writeAutomaticBackup } from '@/prisma/engine/backup.mjs';
+import { writeAutomaticBackup } from '@/server/database/backup.mjs';
 import { announceHold, confirmHeld } from './confirm';
 
 const { deck, backUp, restore } = withRestorableDeck();

@@ -7,10 +7,10 @@ import { beginSqlite } from '@/lib/platform/db/plain-sql';
 import { migrateCopy } from '@/lib/platform/db/postgresql/load';
 import { unpackBackup } from '@/lib/platform/db/unpack-backup';
 import { keyFileOf, markOf, readKey } from '@/lib/platform/secrets/key-file';
-import { timestamp, writeAutomaticBackup } from '@/prisma/engine/backup.mjs';
-import { missingMigrations } from '@/prisma/engine/examine.mjs';
-import { postgresqlUrl } from '@/prisma/engine/postgresql.mjs';
-import { migrationsIn } from '@/prisma/engine/postgresql-migrate.mjs';
+import { timestamp, writeAutomaticBackup } from '@/server/database/backup.mjs';
+import { missingMigrations } from '@/server/database/examine.mjs';
+import { postgresqlUrl } from '@/server/database/postgresql.mjs';
+import { migrationsIn } from '@/server/database/postgresql-migrate.mjs';
 import { carryFromBackup, carryOver, needsMigration, nothingCarried, type Source } from './carry-over';
 import { type Held, placeHold } from './place-hold';
 

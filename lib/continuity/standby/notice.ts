@@ -92,7 +92,7 @@ function answer(notice: Notice, request: IncomingMessage, response: ServerRespon
   response.end(isPage ? pageOf(notice) : JSON.stringify(json));
 }
 
-/** Serves the notice for every request before it reaches Next (scripts/server-preload.mjs). Pass undefined to serve the console again. */
+/** Serves the notice for every request before it reaches Next (server/preload.mjs). Pass undefined to serve the console again. */
 export function showNotice(notice: Notice | undefined): void {
   Object.assign(globalThis, { deckNotice: notice && answer.bind(undefined, notice) });
 }

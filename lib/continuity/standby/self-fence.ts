@@ -1,7 +1,7 @@
 import { writeSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { uptime } from 'node:os';
-import { RESTART_CODE } from '@/scripts/supervise.mjs';
+import { RESTART_CODE } from '@/server/supervise.mjs';
 
 /** Unlike Node's monotonic clock, this one keeps counting while the machine is suspended. */
 export const elapsedMs = (): number => uptime() * 1000;

@@ -4,7 +4,7 @@ import { show } from '@/lib/core/config/show';
 import { AppError } from '@/lib/core/errors';
 import { fetchPackages } from '@/lib/platform/db/shared-files';
 import { keyFileOf } from '@/lib/platform/secrets/key-file';
-import { backupDirectory, timestamp, writeBackup } from '@/prisma/engine/backup.mjs';
+import { backupDirectory, timestamp, writeBackup } from '@/server/database/backup.mjs';
 import { existingDataDirectory, keepOwner } from './data-directory';
 import { appDir } from './installation';
 import type { Invocation } from './invocation';

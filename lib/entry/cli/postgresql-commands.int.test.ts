@@ -6,7 +6,7 @@ import { sha256 } from '@/lib/core/sha256';
 import { builtCommand } from '@/lib/testing/built-command';
 import { type Postgresql, startPostgresql } from '@/lib/testing/postgresql';
 import { dirForFile } from '@/lib/testing/temp-dir';
-import { withConnection } from '@/prisma/engine/postgresql.mjs';
+import { withConnection } from '@/server/database/postgresql.mjs';
 
 const main = await builtCommand();
 const work = dirForFile('deck-postgresql-commands-');

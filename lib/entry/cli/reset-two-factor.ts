@@ -1,8 +1,8 @@
 import { show } from '@/lib/core/config/show';
 import { resetTwoFactor } from '@/lib/identity/sign-in/two-factor/remove';
 import { db } from '@/lib/platform/db/client';
-import { lockDirectory } from '@/prisma/engine/lock.mjs';
-import { migrate } from '@/scripts/server-start.mjs';
+import { lockDirectory } from '@/server/database/lock.mjs';
+import { migrate } from '@/server/start.mjs';
 import { existingDataDirectory, keepOwner } from './data-directory';
 import { appDir } from './installation';
 import type { Invocation } from './invocation';

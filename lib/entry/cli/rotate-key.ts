@@ -1,6 +1,6 @@
 import { rotateKey } from '@/lib/platform/db/rotate-key';
-import { lockDirectory } from '@/prisma/engine/lock.mjs';
-import { migrate } from '@/scripts/server-start.mjs';
+import { lockDirectory } from '@/server/database/lock.mjs';
+import { migrate } from '@/server/start.mjs';
 import { existingDataDirectory, keepOwner } from './data-directory';
 import { appDir } from './installation';
 import type { Invocation } from './invocation';

@@ -1,8 +1,8 @@
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { deckVersion } from '@/lib/core/version';
-import { migrate, type Settings, serverSettings, startMessage } from '@/scripts/server-start.mjs';
-import { supervise } from '@/scripts/supervise.mjs';
+import { migrate, type Settings, serverSettings, startMessage } from '@/server/start.mjs';
+import { supervise } from '@/server/supervise.mjs';
 import { dataDirectory } from './data-directory';
 import { appDir, isBuilt } from './installation';
 import type { Invocation } from './invocation';
@@ -37,11 +37,11 @@ export async function serve({ flags }: Invocation): Promise<number> {
   Object.assign(process.env, { HOSTNAME: settings.HOST, NODE_ENV: 'production' });
   if (settings.DECK_DATABASE_URL) {
     // A Deck that loses its lease exits, so something must restart it.
-    const preload = pathToFileURL(path.join(appDir, 'scripts/server-preload.mjs')).href;
+    const preload = pathToFileURL(path.join(appDir, 'server/preload.mjs')).href;
     supervise(['--import', preload, 'server.js'], { cwd: appDir, env: process.env });
     return 0;
   }
-  await load('scripts/server-preload.mjs');
+  await load('server/preload.mjs');
   await load('server.js');
   return 0;
 }

@@ -38,7 +38,7 @@ const sealed = (dir: string) => query(dir, 'SELECT passwordSealed FROM Credentia
 
 /** Simulates a running Deck: it holds the lock, has a commit that is only in the WAL, and has an open transaction. */
 async function running() {
-  const code = `import Database from 'libsql'; import { lockDirectory } from './prisma/engine/lock.mjs';
+  const code = `import Database from 'libsql'; import { lockDirectory } from './server/database/lock.mjs';
     lockDirectory(${JSON.stringify(data)}); globalThis.kept = new Database(${JSON.stringify(`${data}/deck.db`)});
     kept.exec("PRAGMA journal_mode=WAL; UPDATE User SET name = 'committed'; BEGIN; UPDATE User SET name = 'open'");
     console.log('up'); process.stdin.resume();`;
@@ -51,7 +51,7 @@ async function running() {
 
 beforeAll(() => {
   unpackRelease('0582a1a', template);
-  const migrate = path.join(main, '../../prisma/engine/migrate.mjs');
+  const migrate = path.join(main, '../../server/database/migrate.mjs');
   expect(spawnSync(process.execPath, [migrate, `${template}/deck.db`]).status).toBe(0);
 });
 beforeEach(() => {

@@ -43,7 +43,7 @@ function unkept(response: Response): Response {
 /**
  * Creates a route handler. It parses query, JSON body and path parameters as one input (the path wins), checks the
  * user's role in the scope `on`, and turns anything thrown into a public error. The result of `answer` is sent as
- * JSON unless it is a Response. With `raw`, `answer` reads the body itself. scripts/front.mjs has already rejected
+ * JSON unless it is a Response. With `raw`, `answer` reads the body itself. server/front.mjs has already rejected
  * foreign origins. Any method but GET also checks the lock on direct changes unless it is `exempt`, and audits a denial.
  */
 export function defineRoute<S extends z.ZodType>(

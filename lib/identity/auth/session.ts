@@ -47,7 +47,7 @@ export async function requireUser(needed: RoleName): Promise<SessionUser> {
   return user;
 }
 
-/** Returns the client's address: the connection's, or the last one appended by a configured proxy (scripts/server-preload.mjs). */
+/** Returns the client's address: the connection's, or the last one appended by a configured proxy (server/preload.mjs). */
 export async function requestAddress(): Promise<string | undefined> {
   const forwarded = (await headers()).get('x-forwarded-for');
   return forwarded?.split(',').at(-1)?.trim() || undefined;

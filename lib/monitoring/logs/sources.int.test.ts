@@ -1,8 +1,8 @@
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Sandbox } from '@/e2e/sandbox/standin/testing/cluster';
-import { type HaCluster, startHa, startNodes } from '@/e2e/sandbox/standin/testing/ha-cluster';
+import { Sandbox } from '@/e2e/simulator/testing/cluster';
+import { type HaCluster, startHa, startNodes } from '@/e2e/simulator/testing/ha-cluster';
 import { openSession } from '@/lib/protocols/dolphindb/session';
 import { localHost } from '@/lib/testing/local-host';
 import { longLog } from '@/lib/testing/logs';

@@ -2,7 +2,7 @@ import 'server-only';
 import { Gauge, Registry } from 'prom-client';
 import { deckVersion } from '@/lib/core/version';
 import { isEngineOpen } from '@/lib/runs/engine';
-import { backupsToKeep } from '@/prisma/engine/backup.mjs';
+import { backupsToKeep } from '@/server/database/backup.mjs';
 import { ownState } from './own-state';
 
 function addTime(register: Registry, name: string, help: string, at: Date): void {

@@ -11,7 +11,7 @@ export interface OwnState {
 
 /** Returns what the console and /metrics report about Deck itself. */
 export function ownState(): OwnState {
-  // Set by scripts/tls.mjs, which runs outside Next's bundle.
+  // Set by server/tls.mjs, which runs outside Next's bundle.
   const { deckCertificate } = globalThis as { deckCertificate?: OwnState['certificate'] };
   return { certificate: deckCertificate, backup: dailyBackupState(), isDemo: env().DECK_DEMO === '1' };
 }

@@ -1,7 +1,7 @@
 import { dirname } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { Sandbox, until } from '@/e2e/sandbox/standin/testing/cluster';
-import { type HaCluster, HOSTS, startHa, startNodes } from '@/e2e/sandbox/standin/testing/ha-cluster';
+import { Sandbox, until } from '@/e2e/simulator/testing/cluster';
+import { type HaCluster, HOSTS, startHa, startNodes } from '@/e2e/simulator/testing/ha-cluster';
 import type { WatchedCluster } from './inventory';
 import { ClusterPoller } from './poller';
 import type { ClusterStatus, NodeStatus } from './types';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { encode } from '@/e2e/simulator/codec';
+import { string } from '@/e2e/simulator/script/values';
 import { fakePeer, ok } from '@/lib/testing/dolphindb/fake-peer';
-import { encode } from '../../../e2e/sandbox/standin/codec';
-import { string } from '../../../e2e/sandbox/standin/script/values';
 import type { FoundCluster } from './clusters';
 import { askWatched } from './monitor-only-hosts';
 import { storedFrom } from './to-installations';

@@ -3,7 +3,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { chmodSync, existsSync } from 'node:fs';
 import { dataPath } from '@/lib/core/env';
 import { singleton } from '@/lib/core/singleton';
-import { postgresqlUrl } from '@/prisma/engine/postgresql.mjs';
+import { postgresqlUrl } from '@/server/database/postgresql.mjs';
 import { PrismaClient } from './generated/client';
 import { getPrismaClientClass } from './generated/internal/class-postgresql';
 import { oneWriter } from './one-writer';

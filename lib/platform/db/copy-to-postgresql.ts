@@ -4,7 +4,7 @@ import path from 'node:path';
 import { AppError } from '@/lib/core/errors';
 import { keyFileOf, markOf, readKey } from '@/lib/platform/secrets/key-file';
 import { withKey } from '@/lib/platform/secrets/seal';
-import { postgresqlUrl } from '@/prisma/engine/postgresql.mjs';
+import { postgresqlUrl } from '@/server/database/postgresql.mjs';
 import { storedKeyMark } from './offline';
 import { beginSqlite } from './plain-sql';
 import type { CopiedTable } from './postgresql/import';

@@ -6,7 +6,7 @@ import { AppError } from '@/lib/core/errors';
 import { logger } from '@/lib/core/logger';
 import { startJob } from '@/lib/core/scheduler/scheduler';
 import { singleton } from '@/lib/core/singleton';
-import { backupsToKeep, listBackups } from '@/prisma/engine/backup.mjs';
+import { backupsToKeep, listBackups } from '@/server/database/backup.mjs';
 import { db } from './client';
 
 const DAY_MS = 86_400_000;
@@ -25,7 +25,7 @@ export const dailyBackupState = (): DailyBackupState => singleton('daily-backup'
 
 /** Returns the path of the new backup. */
 function runBackup(now: Date): Promise<string> {
-  const script = path.join(/* turbopackIgnore: true */ process.cwd(), 'prisma/engine/daily-backup.mjs');
+  const script = path.join(/* turbopackIgnore: true */ process.cwd(), 'server/database/daily-backup.mjs');
   return new Promise((resolve, reject) => {
     execFile(
       process.execPath,

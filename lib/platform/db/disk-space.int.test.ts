@@ -12,7 +12,7 @@ const isMounted = spawnSync('mount', ['-t', 'tmpfs', '-o', 'size=4m', 'tmpfs', d
 
 beforeAll(() => {
   process.env.DECK_DATA = dir;
-  if (isMounted) execFileSync(process.execPath, ['prisma/engine/migrate.mjs', path.join(dir, 'deck.db')]);
+  if (isMounted) execFileSync(process.execPath, ['server/database/migrate.mjs', path.join(dir, 'deck.db')]);
 });
 afterAll(async () => {
   if (isMounted) {
@@ -23,8 +23,9 @@ afterAll(async () => {
 });
 
 const start = () =>
-  spawnSync(process.execPath, ['prisma/engine/migrate.mjs', path.join(dir, 'deck.db')], { encoding: 'utf8' })
-    .stderr;
+  spawnSync(process.execPath, ['server/database/migrate.mjs', path.join(dir, 'deck.db')], {
+    encoding: 'utf8',
+  }).stderr;
 const put = (key: string) =>
   db()
     .setting.create({ data: { key, value: 'x'.repeat(100_000) } })

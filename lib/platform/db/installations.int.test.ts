@@ -21,7 +21,7 @@ async function migrateAgain(): Promise<void> {
   const since = ['0008_installations', '0011_watched_only'].map((name) => `'${name}'`).join();
   database.exec(`DELETE FROM _prisma_migrations WHERE migration_name IN (${since})`);
   database.close();
-  execFileSync(process.execPath, ['prisma/engine/migrate.mjs', file]);
+  execFileSync(process.execPath, ['server/database/migrate.mjs', file]);
 }
 
 test('migrating an old database backfills installation directories and marks deployed clusters', async () => {

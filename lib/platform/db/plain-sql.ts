@@ -1,7 +1,7 @@
 // Plain SQL over every column of every table, for work that must not miss a column. It hides the differences between the two databases.
 import path from 'node:path';
 import Database from 'libsql';
-import { connect, postgresqlUrl } from '@/prisma/engine/postgresql.mjs';
+import { connect, postgresqlUrl } from '@/server/database/postgresql.mjs';
 import { beginExclusive } from './postgresql/exclusive';
 
 type Row = Record<string, unknown>;

@@ -11,7 +11,7 @@ import {
   readKey,
 } from '@/lib/platform/secrets/key-file';
 import { reencrypt } from '@/lib/platform/secrets/reencrypt';
-import { timestamp, writeAutomaticBackup } from '@/prisma/engine/backup.mjs';
+import { timestamp, writeAutomaticBackup } from '@/server/database/backup.mjs';
 import { recordCommand, storedKeyMark, storedNow } from './offline';
 import { beginPlainSql, type PlainSql } from './plain-sql';
 

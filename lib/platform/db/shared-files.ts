@@ -4,7 +4,7 @@ import { createReadStream, existsSync } from 'node:fs';
 import { mkdir, open, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import type { Client } from 'pg';
-import { postgresqlUrl, withConnection } from '@/prisma/engine/postgresql.mjs';
+import { postgresqlUrl, withConnection } from '@/server/database/postgresql.mjs';
 
 const PART_BYTES = 2 ** 20;
 

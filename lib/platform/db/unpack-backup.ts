@@ -5,7 +5,7 @@ import { pipeline } from 'node:stream/promises';
 import yauzl from 'yauzl';
 import { z } from 'zod';
 import { AppError } from '@/lib/core/errors';
-import { BACKUP_FORMAT, MANIFEST, PACKAGE_ENTRY, sha256OfFile } from '@/prisma/engine/backup.mjs';
+import { BACKUP_FORMAT, MANIFEST, PACKAGE_ENTRY, sha256OfFile } from '@/server/database/backup.mjs';
 
 /** The promise API of yauzl 3, which its published types lack. */
 interface Zip {

@@ -4,7 +4,7 @@ import { AppError } from '@/lib/core/errors';
 import type { Text } from '@/lib/core/text';
 import { db, type Tx } from '@/lib/platform/db/client';
 
-/** prisma/engine/backup.mjs reads this setting too. */
+/** server/database/backup.mjs reads this setting too. */
 export const HOLD_SETTING = 'restore-hold';
 
 /**

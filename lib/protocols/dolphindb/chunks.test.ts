@@ -1,7 +1,7 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import { FakeCluster } from '@/e2e/sandbox/standin/script/fake-cluster';
-import { formatVector } from '@/e2e/sandbox/standin/script/format';
-import { T, table, vectorOf } from '@/e2e/sandbox/standin/script/values';
+import { FakeCluster } from '@/e2e/simulator/script/fake-cluster';
+import { formatVector } from '@/e2e/simulator/script/format';
+import { T, table, vectorOf } from '@/e2e/simulator/script/values';
 import { chunkState, damagedChunks, loneChunks, loneOneByOne, recoveryFailures, shortChunks } from './chunks';
 import type { DdbSession } from './session';
 

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Sandbox } from '@/e2e/sandbox/standin/testing/cluster';
-import { dataNodeSite, HOSTS, startHa } from '@/e2e/sandbox/standin/testing/ha-cluster';
+import { Sandbox } from '@/e2e/simulator/testing/cluster';
+import { dataNodeSite, HOSTS, startHa } from '@/e2e/simulator/testing/ha-cluster';
 import { databaseTree } from './catalogue';
 import * as config from './cluster-config';
 import type { Site } from './errors';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { T } from '@/e2e/sandbox/standin/script/values';
+import { T } from '@/e2e/simulator/script/values';
 import { type Column, tableAnswer, testSession } from '@/lib/testing/dolphindb/peers';
 import { clusterPerf } from './perf';
 

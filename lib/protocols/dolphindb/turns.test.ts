@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { T } from '@/e2e/sandbox/standin/script/values';
+import { T } from '@/e2e/simulator/script/values';
 import { tableAnswer, testPeer } from '@/lib/testing/dolphindb/peers';
 import { clusterPerf } from './perf';
 import { openSession } from './session';

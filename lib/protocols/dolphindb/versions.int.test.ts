@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { Sandbox, until } from '@/e2e/sandbox/standin/testing/cluster';
-import { HOSTS, haFiles } from '@/e2e/sandbox/standin/testing/ha-cluster';
-import { SMALL_HOST, smallFiles } from '@/e2e/sandbox/standin/testing/small-cluster';
+import { Sandbox, until } from '@/e2e/simulator/testing/cluster';
+import { HOSTS, haFiles } from '@/e2e/simulator/testing/ha-cluster';
+import { SMALL_HOST, smallFiles } from '@/e2e/simulator/testing/small-cluster';
 import { restartInterval, runningValue, setterFor } from './dynamic-config';
 import { findLeader } from './leader';
 import { removeComputeNodes } from './membership';

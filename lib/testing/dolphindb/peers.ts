@@ -1,7 +1,7 @@
 import { onTestFinished } from 'vitest';
+import { encode } from '@/e2e/simulator/codec';
+import { table, vectorOf } from '@/e2e/simulator/script/values';
 import { openSession } from '@/lib/protocols/dolphindb/session';
-import { encode } from '../../../e2e/sandbox/standin/codec';
-import { table, vectorOf } from '../../../e2e/sandbox/standin/script/values';
 import { type FakeHandler, fakePeer, ok } from './fake-peer';
 
 export type Column = [name: string, type: number, cells: Parameters<typeof vectorOf>[1]];

@@ -1,8 +1,8 @@
+import { encode } from '@/e2e/simulator/codec';
+import { string, T } from '@/e2e/simulator/script/values';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { fakePeer, ok } from '@/lib/testing/dolphindb/fake-peer';
 import { type Column, tableAnswer } from '@/lib/testing/dolphindb/peers';
-import { encode } from '../../../e2e/sandbox/standin/codec';
-import { string, T } from '../../../e2e/sandbox/standin/script/values';
 
 type Peer = Awaited<ReturnType<typeof fakePeer>>;
 

@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
-import { encode } from '@/e2e/sandbox/standin/codec';
-import { string } from '@/e2e/sandbox/standin/script/values';
+import { encode } from '@/e2e/simulator/codec';
+import { string } from '@/e2e/simulator/script/values';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { ok } from '@/lib/testing/dolphindb/fake-peer';
 import { testPeer } from '@/lib/testing/dolphindb/peers';

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import type { WebSocket } from 'ws';
-import { encode } from '@/e2e/sandbox/standin/codec';
-import { string } from '@/e2e/sandbox/standin/script/values';
+import { encode } from '@/e2e/simulator/codec';
+import { string } from '@/e2e/simulator/script/values';
 import { ok } from '@/lib/testing/dolphindb/fake-peer';
 import { testPeer } from '@/lib/testing/dolphindb/peers';
 import { forgetVerified, verifyOnce } from './verified-process';

@@ -7,7 +7,7 @@ import type {
 } from '@prisma/driver-adapter-utils';
 import { databaseProblem, databaseUnreachable } from '@/lib/core/errors';
 import { currentLease } from '@/lib/core/lease';
-import { WRITE_LOCK } from '@/prisma/engine/postgresql.mjs';
+import { WRITE_LOCK } from '@/server/database/postgresql.mjs';
 import { pooledClientClass, READ_ONLY } from './pooled-client';
 
 const READERS = 6;

@@ -7,7 +7,7 @@ import { newDataDir } from '@/lib/testing/empty-database';
 import { freePort, type Postgresql, startPostgresql } from '@/lib/testing/postgresql';
 import { newCluster } from '@/lib/testing/runs/database';
 import { restart } from '@/lib/testing/runs/with-database';
-import { clientConfig, postgresqlUrl, withConnection } from '@/prisma/engine/postgresql.mjs';
+import { clientConfig, postgresqlUrl, withConnection } from '@/server/database/postgresql.mjs';
 import { db } from '../client';
 import { insertSamples } from '../insert-samples';
 import { LeaseStore } from './lease-store';

@@ -1,7 +1,7 @@
 import type { Client } from 'pg';
 import { AppError } from '@/lib/core/errors';
-import { WRITE_LOCK } from '@/prisma/engine/postgresql.mjs';
-import { appliedMigrations } from '@/prisma/engine/postgresql-migrate.mjs';
+import { WRITE_LOCK } from '@/server/database/postgresql.mjs';
+import { appliedMigrations } from '@/server/database/postgresql-migrate.mjs';
 
 /** Begins a transaction for a command that needs Deck stopped. No Deck can become active until it ends. Throws DECK-ACTIVE. */
 export async function beginExclusive(client: Client): Promise<void> {

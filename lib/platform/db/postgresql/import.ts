@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import Database from 'libsql';
 import type { Client } from 'pg';
 import { AppError } from '@/lib/core/errors';
-import { type Column, readRows, tablesOf } from '@/prisma/engine/postgresql-export.mjs';
+import { type Column, readRows, tablesOf } from '@/server/database/postgresql-export.mjs';
 
 /** Below PostgreSQL's limit of 65,535 parameters, and small enough for long plans. */
 const BATCH = 200;

@@ -2,15 +2,15 @@
 import type { Client } from 'pg';
 import type { Lease } from '@/lib/core/lease';
 import { KEY_MARK } from '@/lib/platform/secrets/key-file';
-import { writeAutomaticBackup } from '@/prisma/engine/backup.mjs';
+import { writeAutomaticBackup } from '@/server/database/backup.mjs';
 import {
   cannotUse,
   connect,
   postgresqlUrl,
   WRITE_LOCK,
   withConnection,
-} from '@/prisma/engine/postgresql.mjs';
-import { appliedMigrations, migrate, pendingMigrations } from '@/prisma/engine/postgresql-migrate.mjs';
+} from '@/server/database/postgresql.mjs';
+import { appliedMigrations, migrate, pendingMigrations } from '@/server/database/postgresql-migrate.mjs';
 
 /** One of the Decks that share a database. */
 export interface Instance {

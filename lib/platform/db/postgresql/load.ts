@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import type { Client } from 'pg';
 import { AppError } from '@/lib/core/errors';
-import { describeUrl, withConnection } from '@/prisma/engine/postgresql.mjs';
-import { applyPending } from '@/prisma/engine/postgresql-migrate.mjs';
+import { describeUrl, withConnection } from '@/server/database/postgresql.mjs';
+import { applyPending } from '@/server/database/postgresql-migrate.mjs';
 import { beginExclusive } from './exclusive';
 import { type CopiedTable, importFromSqlite } from './import';
 
@@ -12,7 +12,7 @@ export function migrateCopy(root: string, file: string): void {
   const env = { ...process.env, DECK_DATABASE_URL: '', DECK_BACKUP_DIR: '' };
   const { status, stderr } = spawnSync(
     process.execPath,
-    [path.join(root, 'prisma/engine/migrate.mjs'), file],
+    [path.join(root, 'server/database/migrate.mjs'), file],
     { env, encoding: 'utf8' },
   );
   if (status === 0) return;

@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events';
 import type { Client } from 'pg';
-import { connect } from '@/prisma/engine/postgresql.mjs';
+import { connect } from '@/server/database/postgresql.mjs';
 
 /** The SQLSTATE of a write to a server that has become a replica. */
 export const READ_ONLY = '25006';

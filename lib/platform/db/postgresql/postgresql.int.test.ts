@@ -9,8 +9,8 @@ import { writeAudit } from '@/lib/platform/audit/write';
 import { newDataDir } from '@/lib/testing/empty-database';
 import { POSTGRESQL_PASSWORD, type Postgresql, startPostgresql } from '@/lib/testing/postgresql';
 import { newCluster } from '@/lib/testing/runs/database';
-import { connect, WRITE_LOCK } from '@/prisma/engine/postgresql.mjs';
-import { migrate, pendingMigrations } from '@/prisma/engine/postgresql-migrate.mjs';
+import { connect, WRITE_LOCK } from '@/server/database/postgresql.mjs';
+import { migrate, pendingMigrations } from '@/server/database/postgresql-migrate.mjs';
 import { db } from '../client';
 import { LeaseStore } from './lease-store';
 
@@ -44,7 +44,7 @@ afterAll(async () => {
 
 test('schema.prisma matches the PostgreSQL migrations', async () => {
   const env = { ...process.env, DECK_DATABASE_URL: await server.newDatabase() };
-  const result = spawnSync(process.execPath, ['prisma/engine/diff-postgresql.mjs'], {
+  const result = spawnSync(process.execPath, ['scripts/schema-diff-postgresql.mjs'], {
     encoding: 'utf8',
     env,
   });

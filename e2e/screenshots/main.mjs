@@ -1,0 +1,30 @@
+// Retakes the pictures in docs/screenshots: English in the light theme, Chinese in the dark one.
+// usage: npm run sandbox -- with 4 -- node e2e/screenshots/main.mjs
+import { backups } from './backup.mjs';
+import { containers } from './containers.mjs';
+import { deploy } from './deploy.mjs';
+import { faults } from './faults.mjs';
+import { licence } from './licence.mjs';
+import { liveConsole } from './live.mjs';
+import { openStudio } from './studio.mjs';
+import { takeOver } from './take-over.mjs';
+import { topology } from './topology.mjs';
+import { upgrade } from './upgrade.mjs';
+
+const studio = await openStudio();
+try {
+  const clusterId = await deploy(studio);
+  await liveConsole(studio, clusterId);
+  await topology(studio, clusterId);
+  await backups(studio, clusterId);
+  await licence(studio, clusterId);
+  await faults(studio, clusterId);
+  await upgrade(studio, clusterId);
+  await takeOver(studio, clusterId);
+  await containers(studio);
+} catch (error) {
+  console.error(error, `\nthe page as it was: ${await studio.captureFailure()}`);
+  process.exitCode = 1;
+} finally {
+  await studio.close();
+}

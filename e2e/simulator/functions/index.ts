@@ -1,0 +1,80 @@
+import { capabilityOf } from '../../../lib/protocols/dolphindb/capabilities.ts';
+import { ServerError } from '../errors.ts';
+import { arity, asReleased, hasFunction } from '../release.ts';
+import { adaptBuiltins } from '../script/registry.ts';
+import { access } from './access.ts';
+import { cluster } from './cluster.ts';
+import { configuration } from './configuration.ts';
+import { definitions } from './definitions.ts';
+import { dynamic } from './dynamic.ts';
+import { identity } from './identity.ts';
+import { jobFunctions } from './job-functions.ts';
+import { licences } from './licences.ts';
+import { logs } from './logs.ts';
+import { membership } from './membership.ts';
+import { metadata } from './metadata.ts';
+import { asValue, type ServerFunction } from './registry.ts';
+import { remote } from './remote.ts';
+import { replicas } from './replicas.ts';
+import { streaming } from './streaming.ts';
+
+/** Every function that the node itself implements. They take precedence over the script engine's built-ins. */
+const FUNCTIONS: Record<string, ServerFunction> = {
+  ...identity,
+  ...access,
+  ...cluster,
+  ...configuration,
+  ...dynamic,
+  ...membership,
+  ...metadata,
+  ...replicas,
+  ...logs,
+  ...licences,
+  ...remote,
+  ...jobFunctions,
+  ...streaming,
+  ...definitions(() => Object.keys(FUNCTIONS)),
+};
+
+function requireArguments(name: string, count: number): void {
+  const takes = capabilityOf(name) && arity(name);
+  if (takes && (count < takes.min || count > takes.max))
+    throw new ServerError(
+      `The function [${name}] expects ${takes.min}~${takes.max} argument(s), but the actual number of arguments is: ${count}`,
+    );
+}
+
+/** Returns a function as it behaves in this release. */
+export function findFunction(name: string): ServerFunction | undefined {
+  const run = Object.hasOwn(FUNCTIONS, name) && hasFunction(name) ? FUNCTIONS[name] : undefined;
+  if (!run) return undefined;
+  return async (args, call) => {
+    requireArguments(name, args.length);
+    return asReleased(name, asValue(await run(args, call)));
+  };
+}
+
+adaptBuiltins((name, found) => {
+  if (!capabilityOf(name)) return found;
+  if (!hasFunction(name)) return undefined;
+  return { ...found, run: async (args, site) => asReleased(name, await found.run(args, site)) };
+});
+
+/** Functions that can be called before login when enableClientAuth is on. */
+export const GUEST_FUNCTIONS = new Set([
+  'isClientAuth',
+  'getNodeType',
+  'getNodeAlias',
+  'login',
+  'authenticateByTicket',
+  'getControllerAlias',
+  'version',
+  'license',
+  'getActiveMaster',
+  'getClusterPerf',
+  'loadClusterNodesConfigs',
+  'getConfig',
+  'oauthLogin',
+  'getCurrentSessionAndUser',
+  'getDynamicPublicKey',
+]);

@@ -1,0 +1,70 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { capabilityOf } from '../../lib/protocols/dolphindb/capabilities.ts';
+import { hasArrived } from '../../lib/protocols/dolphindb/releases.ts';
+import { type Arity, arityOf } from '../../lib/protocols/dolphindb/signature.ts';
+import { RELEASE } from './node.ts';
+import { stringVector, type Value } from './script/values.ts';
+import { texts } from './script/vectors.ts';
+
+/** Signatures of DolphinDB's function reference, by name. */
+declare const STANDIN_SIGNATURES: Record<string, string>;
+
+/** The file `standin-differences.json` next to the executable. Tests use it to make this server deviate from its version. */
+interface Differences {
+  /** Functions that it does not have. */
+  remove?: string[];
+  /** Functions that it has, but `defs()` does not list. */
+  unlisted?: string[];
+  /** New names of result columns: `{ "getRecentJobs.endTime": "finishTime" }`. */
+  rename?: Record<string, string>;
+}
+
+const file = join(dirname(process.execPath), 'standin-differences.json');
+
+/** Read at every call, so that a test can change a running server. */
+export const differences = (): Differences =>
+  existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8') || '{}') as Differences) : {};
+
+/** Scripts call built-ins in loops, so only functions in Deck's capability table can be changed. */
+export function hasFunction(name: string): boolean {
+  const capability = capabilityOf(name);
+  return !capability || (hasArrived(RELEASE, capability.since) && !differences().remove?.includes(name));
+}
+
+export const documentedSignature = (name: string): string | undefined =>
+  Object.hasOwn(STANDIN_SIGNATURES, name) ? STANDIN_SIGNATURES[name] : undefined;
+
+/** The documented argument counts, without those that this release does not have yet. */
+export function arity(name: string): Arity | undefined {
+  const signature = documentedSignature(name);
+  if (!signature) return undefined;
+  const { min, max } = arityOf(signature);
+  const tooNew = Object.entries(capabilityOf(name)?.newerArgs ?? {})
+    .filter(([, since]) => !hasArrived(RELEASE, since))
+    .map(([count]) => Number(count) - 1);
+  // The reference omits the brackets of getRecentJobs' parameter, and the third parameter of login that clients send.
+  if (name === 'getRecentJobs') return { min: 0, max };
+  return { min, max: name === 'login' ? 3 : Math.min(max, ...tooNew) };
+}
+
+/** A result with the columns, or dictionary keys, that this release has. */
+export function asReleased(name: string, result: Value): Value {
+  const capability = capabilityOf(name);
+  if (!capability || (result.form !== 'table' && result.form !== 'dict')) return result;
+  const { rename = {} } = differences();
+  const renamed = (column: string): string => rename[`${name}.${column}`] ?? column;
+  const exists = (column: string): boolean => hasArrived(RELEASE, capability.columnsSince?.[column]);
+  if (result.form === 'table') {
+    const columns = result.columns.filter((column) => exists(column.name));
+    return { ...result, columns: columns.map((column) => ({ ...column, name: renamed(column.name) })) };
+  }
+  if (!Array.isArray(result.values.data)) return result;
+  const keys = texts(result.keys);
+  const data = (result.values.data as Value[]).filter((_, i) => exists(keys[i] ?? ''));
+  return {
+    ...result,
+    keys: stringVector(keys.filter(exists).map(renamed)),
+    values: { ...result.values, data },
+  };
+}
