@@ -15,7 +15,7 @@ test('server incompatibilities appear in the check and its report, and affected 
     remove: ['grant'],
     rename: { 'getRecentJobs.endTime': 'finishTime' },
   });
-  await onEveryHost(`echo '${differences}' > /opt/dolphindb/server/standin-differences.json`);
+  await onEveryHost(`echo '${differences}' > /opt/dolphindb/server/simulator-differences.json`);
   await signIn(page);
   await page.goto(`${base}/upgrade`);
   await page.getByRole('link', { name: 'Compatibility', exact: true }).click();

@@ -13,13 +13,13 @@ const changed = 'Changed-pass-77';
 const sshFailures = async () =>
   (await onEveryHost('journalctl -q --no-pager | grep -c "Failed password for root" || true')).map(Number);
 const clusterFailures = async () =>
-  (await onEveryHost('grep -c " rejected " /run/standin-logins || true')).reduce(
+  (await onEveryHost('grep -c " rejected " /run/simulator-logins || true')).reduce(
     (sum, n) => sum + Number(n),
     0,
   );
 
 test.afterEach(() =>
-  onEveryHost(`echo 'root:${sandbox('ROOT_PASSWORD')}' | chpasswd; rm -f /run/standin-logins`),
+  onEveryHost(`echo 'root:${sandbox('ROOT_PASSWORD')}' | chpasswd; rm -f /run/simulator-logins`),
 );
 
 /** Requests everything that a cluster's tabs poll, all at once. */
@@ -54,7 +54,7 @@ test('a password changed outside Deck causes only one failed login, even across 
   await page.goto(`/clusters/${clusterId}`);
   const before = await sshFailures();
   const sshSince = async () => (await sshFailures()).map((count, at) => count - (before[at] ?? 0));
-  await onEveryHost(`: > /run/standin-logins; echo 'root:${changed}' | chpasswd`);
+  await onEveryHost(`: > /run/simulator-logins; echo 'root:${changed}' | chpasswd`);
   await once(await leaderSite(), 'changePwd', ['123456', changed]);
 
   await readEverything(page, clusterId);

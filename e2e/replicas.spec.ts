@@ -62,7 +62,7 @@ test('a corrupted replica is repaired, and data is rebalanced from three data no
 
   await test.step('repair a corrupted replica', async () => {
     const bad = (await chunksAt(leader)).find(({ file }) => file.startsWith('/ticks/7/')) as Listed;
-    await leader.call('standinDamageReplica', [bad.chunkId, bad.replicas.split(':')[0], 'corrupted']);
+    await leader.call('simulatorDamageReplica', [bad.chunkId, bad.replicas.split(':')[0], 'corrupted']);
     await page.goto(`${cluster}/data`);
     await page.getByRole('link', { name: 'Replicas', exact: true }).click();
     await page.getByRole('button', { name: 'Check now' }).click();
@@ -108,7 +108,7 @@ test('a corrupted replica is repaired, and data is rebalanced from three data no
       Promise.all(
         hosts
           .slice(0, 3)
-          .map((host) => onHost(host, `echo ${ms} > /opt/dolphindb/server/standin-recovery-ms`)),
+          .map((host) => onHost(host, `echo ${ms} > /opt/dolphindb/server/simulator-recovery-ms`)),
       );
     await recoveryTakes('Infinity');
     await accept(page, 'Rebalance');

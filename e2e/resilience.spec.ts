@@ -18,11 +18,11 @@ const nodesOf = (role: string) => `-f -- '-mode [${role[0]}]${role.slice(1)}'`;
 const halted = (role: string) => async () =>
   (await onEveryHost(`pgrep -r T ${nodesOf(role)}; true`)).some(Boolean);
 /** Makes nodes of this role suspend themselves at startup. */
-const halt = (role: string) => () => onEveryHost(`touch /run/standin-halts-${role}`);
+const halt = (role: string) => () => onEveryHost(`touch /run/simulator-halts-${role}`);
 /** An unzip wrapper that suspends itself once, before unpacking. */
 const haltingUnzip = `printf '%s\\n' '#!/bin/sh' 'case " $* " in *" -d "*) rm "$0"; kill -STOP $$ ;; esac' 'exec /usr/bin/unzip "$@"' > /usr/local/bin/unzip; chmod +x /usr/local/bin/unzip`;
 const release = (role: string) =>
-  onEveryHost(`rm /run/standin-halts-${role}; pkill -CONT ${nodesOf(role)}; true`);
+  onEveryHost(`rm /run/simulator-halts-${role}; pkill -CONT ${nodesOf(role)}; true`);
 /** Counts how often a run found a process that it did not start. */
 const meetings = async (page: Page, runId: string) =>
   (await (await page.request.get(`/api/runs/${runId}/log`)).text()).split('is already running as').length - 1;
@@ -235,7 +235,7 @@ async function expectEveryLineOnce(page: Page, runId: string): Promise<void> {
 
 // Leftovers from a failed test would suspend the next test's nodes.
 test.afterEach(async () => {
-  await onEveryHost('rm -f /run/standin-halts-* /usr/local/bin/unzip');
+  await onEveryHost('rm -f /run/simulator-halts-* /usr/local/bin/unzip');
 });
 
 test('Deck finishes a deployment without repeating work after being stopped, killed or cancelled at each stage', async ({

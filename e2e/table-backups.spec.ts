@@ -11,7 +11,7 @@ import { deckGone, expect, test } from './support/test.ts';
 test.use({ scenario: runningCluster });
 
 const [first = '', second = ''] = hosts;
-const HOOKS = '/opt/dolphindb/server/standin-backup';
+const HOOKS = '/opt/dolphindb/server/simulator-backup';
 const PARTITIONS = 200;
 
 async function inspect(page: Page): Promise<void> {

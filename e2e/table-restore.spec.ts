@@ -14,7 +14,7 @@ test.use({ scenario: runningCluster });
 const [first = '', second = ''] = hosts;
 const DB = 'dfs://market';
 const PARTITIONS = 200;
-const HOOKS = '/opt/dolphindb/server/standin-backup';
+const HOOKS = '/opt/dolphindb/server/simulator-backup';
 const ticks = `loadTable("${DB}", "ticks")`;
 
 async function ask<T>(script: string): Promise<T> {

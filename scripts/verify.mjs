@@ -5,7 +5,6 @@ import { missingPaths } from './doc-paths.mjs';
 import { longFiles } from './file-length.mjs';
 import { importFaults } from './import-order.mjs';
 import { lockFaults, lockFile } from './lock-file.mjs';
-import { machinePaths } from './machine-paths.mjs';
 import { anchorFaults, citationFaults, languageFaults } from './manual-check.mjs';
 import { ownFiles, textOf } from './own-files.mjs';
 import { root } from './prepare.mjs';
@@ -52,7 +51,6 @@ const CHECKS = {
     languageFaults(ownFiles(), JSON.parse(textOf('lib/entry/manual/pages.json'))).join('\n'),
   'reference of codes': async () => codeReferenceFaults(ownFiles()).join('\n'),
   'citations in comments': async () => citationFaults(ownFiles(), textOf).join('\n'),
-  'no machine paths': async () => machinePaths(ownFiles()).join('\n'),
   'lock file': async () => lockFaults(lockFile()).join('\n'),
 };
 

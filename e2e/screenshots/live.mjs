@@ -124,7 +124,7 @@ async function services({ page, both, button }, cluster) {
 
 async function rollingRestart({ page, both }, cluster) {
   // The simulator's replicas lag for this long, as on a busy server, so the gates have to wait.
-  for (const host of hosts) await onHost(host, 'echo 8000 > /opt/dolphindb/server/standin-recovery-ms');
+  for (const host of hosts) await onHost(host, 'echo 8000 > /opt/dolphindb/server/simulator-recovery-ms');
   await page.goto(cluster);
   await page.getByText('Actions', { exact: true }).click();
   await page.getByRole('button', { name: 'Rolling restart of all…' }).click();
@@ -139,7 +139,7 @@ async function rollingRestart({ page, both }, cluster) {
       .first()
       .scrollIntoViewIfNeeded(),
   );
-  for (const host of hosts) await onHost(host, 'rm /opt/dolphindb/server/standin-recovery-ms');
+  for (const host of hosts) await onHost(host, 'rm /opt/dolphindb/server/simulator-recovery-ms');
 }
 
 async function data({ page, both }, cluster) {

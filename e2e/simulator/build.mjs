@@ -23,7 +23,7 @@ import { build } from 'esbuild';
 
 const here = dirname(fileURLToPath(import.meta.url));
 const root = resolve(here, '../..');
-const cacheDir = join(root, 'node_modules/.cache/standin');
+const cacheDir = join(root, 'node_modules/.cache/simulator');
 const KEEP = 8;
 
 const { values } = parseArgs({
@@ -62,10 +62,10 @@ async function bundle() {
       // server's output.
       'process.env.WS_NO_BUFFER_UTIL': '"1"',
       'process.env.WS_NO_UTF_8_VALIDATE': '"1"',
-      STANDIN_VERSION: JSON.stringify(values.version),
-      STANDIN_VARIANT: JSON.stringify(values.variant),
-      STANDIN_SIGNATURES: JSON.stringify(signatures()),
-      STANDIN_BROKEN: JSON.stringify(values.broken),
+      SIMULATOR_VERSION: JSON.stringify(values.version),
+      SIMULATOR_VARIANT: JSON.stringify(values.variant),
+      SIMULATOR_SIGNATURES: JSON.stringify(signatures()),
+      SIMULATOR_BROKEN: JSON.stringify(values.broken),
     },
     logLevel: 'warning',
   });

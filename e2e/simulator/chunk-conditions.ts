@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** The conditions that a test sets for the leader in `standin-chunks.json`, next to its executable. */
+/** The conditions that a test sets for the leader in `simulator-chunks.json`, next to its executable. */
 interface ChunkConditions {
   /** How long each write keeps its chunks CONSTRUCTING. */
   writeMs?: number;
@@ -14,7 +14,7 @@ let file: string | undefined;
 
 /** Sets the directory of the executable. */
 export function readConditionsFrom(serverDir: string): void {
-  file = join(serverDir, 'standin-chunks.json');
+  file = join(serverDir, 'simulator-chunks.json');
 }
 
 /** Returns the current conditions. */

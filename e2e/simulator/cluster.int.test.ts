@@ -285,7 +285,7 @@ describe('an HA cluster driven by the official client', () => {
   it('serves the JSON API and a web page on the same port', async () => {
     const url = `http://${controllerSite(1)}`;
     const page = await (await fetch(url)).text();
-    expect(page).toContain('stand-in');
+    expect(page).toContain('simulator');
     const body = JSON.stringify({ sessionID: '0', functionName: 'getNodeAlias', params: [] });
     const answer = (await (await fetch(url, { method: 'POST', body })).json()) as {
       resultCode: string;

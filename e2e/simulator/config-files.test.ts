@@ -8,7 +8,7 @@ import { countedNodes, parseLicence } from './licence.ts';
 import { nodeRows, parseSite } from './sites.ts';
 import { COMMUNITY, licenceText } from './testing/cluster.ts';
 
-const dir = mkdtempSync(join(tmpdir(), 'standin-config-'));
+const dir = mkdtempSync(join(tmpdir(), 'simulator-config-'));
 afterAll(() => rmSync(dir, { recursive: true }));
 
 function file(text: string): string {

@@ -93,7 +93,7 @@ export class HttpApi {
   async handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
     if (request.method === 'POST') return this.json(request, response);
     const { self, role } = this.node;
-    const body = `<!doctype html><meta charset="utf-8"><title>${self.alias}</title><h1>${self.alias}</h1><p>${siteText(self)} (${role})</p><p>${VERSION_TEXT}</p><p>This is a stand-in for a DolphinDB server, made for tests.</p>`;
+    const body = `<!doctype html><meta charset="utf-8"><title>${self.alias}</title><h1>${self.alias}</h1><p>${siteText(self)} (${role})</p><p>${VERSION_TEXT}</p><p>This is a simulator for a DolphinDB server, made for tests.</p>`;
     response.writeHead(200, { 'content-type': 'text/html; charset=utf-8' }).end(body);
   }
 

@@ -53,7 +53,7 @@ function endOnSignal(log: Logger, stop: () => void): void {
 async function main(): Promise<void> {
   const args = parseArgs(process.argv.slice(1));
   // Lets a test keep a node running but not ready, without racing against its startup.
-  if (existsSync(`/run/standin-halts-${args.get('mode')}`)) process.kill(process.pid, 'SIGSTOP');
+  if (existsSync(`/run/simulator-halts-${args.get('mode')}`)) process.kill(process.pid, 'SIGSTOP');
   const log = openCommandLog(args);
   process.on('uncaughtException', (error) => refuse(log, error));
   process.on('unhandledRejection', (reason) => refuse(log, reason as Error));

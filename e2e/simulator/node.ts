@@ -40,17 +40,17 @@ export interface Node {
   logOf(alias: string): string | undefined;
 }
 
-declare const STANDIN_VERSION: string;
-declare const STANDIN_VARIANT: string;
-declare const STANDIN_BROKEN: boolean;
+declare const SIMULATOR_VERSION: string;
+declare const SIMULATOR_VARIANT: string;
+declare const SIMULATOR_BROKEN: boolean;
 
 /** Release number, e.g. `2.00.11.3`. */
-export const RELEASE = STANDIN_VERSION;
+export const RELEASE = SIMULATOR_VERSION;
 /** A release that converts the metadata to its own format and then deliberately fails to start. */
-export const BROKEN = STANDIN_BROKEN;
+export const BROKEN = SIMULATOR_BROKEN;
 
 /** The result of version(). It has DolphinDB's format but identifies the simulator. */
-export const VERSION_TEXT = `${STANDIN_VERSION} 2023.11.20 LINUX${STANDIN_VARIANT ? `_${STANDIN_VARIANT}` : ''} x86_64 (Deck stand-in)`;
+export const VERSION_TEXT = `${SIMULATOR_VERSION} 2023.11.20 LINUX${SIMULATOR_VARIANT ? `_${SIMULATOR_VARIANT}` : ''} x86_64 (Deck simulator)`;
 
 export const isTrue = (value: string | undefined): boolean =>
   value === '1' || value?.toLowerCase() === 'true';

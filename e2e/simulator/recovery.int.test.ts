@@ -26,7 +26,7 @@ describe('a data node that is down during writes', () => {
       loadTable("dfs://r", "t").append!(t)`);
 
   const recoverAfter = (ms: number) => {
-    for (const { server } of cluster.hosts) writeFileSync(`${server}/standin-recovery-ms`, String(ms));
+    for (const { server } of cluster.hosts) writeFileSync(`${server}/simulator-recovery-ms`, String(ms));
   };
 
   beforeAll(async () => {

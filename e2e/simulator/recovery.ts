@@ -36,12 +36,12 @@ const KEPT_TASKS = 1000;
 const BUSY_FAILURES = 6;
 
 /**
- * How long a lagging replica waits before it catches up, in ms. Read from the file `standin-recovery-ms` next to
- * the executable, or else from STANDIN_RECOVERY_MS.
+ * How long a lagging replica waits before it catches up, in ms. Read from the file `simulator-recovery-ms` next to
+ * the executable, or else from SIMULATOR_RECOVERY_MS.
  */
 function delayMs(serverDir: string): number {
-  const file = join(serverDir, 'standin-recovery-ms');
-  const given = existsSync(file) ? readFileSync(file, 'utf8') : process.env.STANDIN_RECOVERY_MS;
+  const file = join(serverDir, 'simulator-recovery-ms');
+  const given = existsSync(file) ? readFileSync(file, 'utf8') : process.env.SIMULATOR_RECOVERY_MS;
   return Number(given?.trim() || DELAY_MS);
 }
 

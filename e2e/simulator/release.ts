@@ -8,9 +8,9 @@ import { stringVector, type Value } from './script/values.ts';
 import { texts } from './script/vectors.ts';
 
 /** Signatures of DolphinDB's function reference, by name. */
-declare const STANDIN_SIGNATURES: Record<string, string>;
+declare const SIMULATOR_SIGNATURES: Record<string, string>;
 
-/** The file `standin-differences.json` next to the executable. Tests use it to make this server deviate from its version. */
+/** The file `simulator-differences.json` next to the executable. Tests use it to make this server deviate from its version. */
 interface Differences {
   /** Functions that it does not have. */
   remove?: string[];
@@ -20,7 +20,7 @@ interface Differences {
   rename?: Record<string, string>;
 }
 
-const file = join(dirname(process.execPath), 'standin-differences.json');
+const file = join(dirname(process.execPath), 'simulator-differences.json');
 
 /** Read at every call, so that a test can change a running server. */
 export const differences = (): Differences =>
@@ -33,7 +33,7 @@ export function hasFunction(name: string): boolean {
 }
 
 export const documentedSignature = (name: string): string | undefined =>
-  Object.hasOwn(STANDIN_SIGNATURES, name) ? STANDIN_SIGNATURES[name] : undefined;
+  Object.hasOwn(SIMULATOR_SIGNATURES, name) ? SIMULATOR_SIGNATURES[name] : undefined;
 
 /** The documented argument counts, without those that this release does not have yet. */
 export function arity(name: string): Arity | undefined {

@@ -2,7 +2,7 @@ import { appendFileSync, existsSync } from 'node:fs';
 import { ServerError } from './errors.ts';
 
 /** A test that creates this file on a host gets a line for every password that its nodes receive. */
-const LOGIN_RECORD = '/run/standin-logins';
+const LOGIN_RECORD = '/run/simulator-logins';
 
 const MINUTE_MS = 60_000;
 const MOST_FAILURES = 5;

@@ -6,7 +6,7 @@ import { onHost } from './hosts.ts';
 export const deckAccount = { user: 'deck', password: 'Deck-pass-2024' };
 
 export const productionDir = '/home/DolphinDB';
-const RECORD = '/run/standin-logins';
+const RECORD = '/run/simulator-logins';
 
 /** The tutorial's HA cluster as a bank runs it: no guests, account lock-out, and HTTPS unless `https` is false. */
 export function productionCluster(hosts: string[], { https = true } = {}): HandMade {
@@ -62,7 +62,7 @@ export const HISTORY_ROWS = 1100;
 
 /** Sets how the simulator reports chunks; its README lists the conditions. */
 export function setChunkConditions(hosts: string[], conditions: object): Promise<unknown> {
-  const line = `cd ${productionDir}/server; echo '${JSON.stringify(conditions)}' > next; mv next standin-chunks.json`;
+  const line = `cd ${productionDir}/server; echo '${JSON.stringify(conditions)}' > next; mv next simulator-chunks.json`;
   return Promise.all(hosts.map((host) => onHost(host, line)));
 }
 
@@ -72,7 +72,7 @@ export const openWrites = { writeMs: 300 };
 /** Loads the cluster with many chunks and more than 200 jobs. */
 export async function loadProduction(hosts: string[], dataNode: string): Promise<void> {
   await Promise.all(
-    hosts.map((host) => onHost(host, `echo 0 > ${productionDir}/server/standin-recovery-ms`)),
+    hosts.map((host) => onHost(host, `echo 0 > ${productionDir}/server/simulator-recovery-ms`)),
   );
   await asAdmin(
     dataNode,

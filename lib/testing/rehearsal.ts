@@ -7,7 +7,7 @@ import { onHost } from '@/lib/testing/ssh/sandbox';
 export async function setDoubts(doubts: string[], hosts = 1, more: object = {}): Promise<void> {
   const json = JSON.stringify({ doubts, ...more });
   for (const at of addresses.slice(0, hosts).keys())
-    await onHost(at, `echo '${json}' > /opt/dolphindb/server/standin-backup.json`);
+    await onHost(at, `echo '${json}' > /opt/dolphindb/server/simulator-backup.json`);
 }
 
 /** Returns the failed checks of the last rehearsal, such as `swap TSDB`. */

@@ -2,7 +2,7 @@
 
 readonly HOST_PACKAGES=openssh-server,unzip,wget,curl,procps,systemd,systemd-sysv,dbus,libpam-systemd,sudo,iproute2,iptables,nftables,iputils-ping,lsof,libstdc++6,python3,tcsh,supervisor,cron,tmux,screen,runit,numactl,locales
 # what the simulator runs on: here, so that its packages are small
-readonly HOST_NODE=/usr/lib/standin/node
+readonly HOST_NODE=/usr/lib/simulator/node
 
 own_archive() { # SANDBOX_MIRROR, or where this machine itself gets its Debian packages from
   [ -z "${SANDBOX_MIRROR:-}" ] || { echo "$SANDBOX_MIRROR"; return 0; }

@@ -89,7 +89,7 @@ engine_storage() { # an overlay's own files cannot lie on an overlay; without th
 
 images_dir() { echo "$SANDBOX_DIR/images"; }
 
-make_image() { # VERSION: dolphindb/dolphindb:v<VERSION>, like the vendor's (busybox, glibc, /data/ddb/server) around the stand-in
+make_image() { # VERSION: dolphindb/dolphindb:v<VERSION>, like the vendor's (busybox, glibc, /data/ddb/server) around the simulator
   local images zip root lib base layer config
   [ -n "$SANDBOX_ENGINE" ] || die "images need SANDBOX_ENGINE=docker"
   [ -f "$SANDBOX_DIR/$MARKER" ] || die "no sandbox is up to offer the image"

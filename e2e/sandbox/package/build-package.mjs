@@ -23,7 +23,7 @@ import { ZipFile } from 'yazl';
 import { addPad, addServer, filesIn } from './layout.mjs';
 
 const here = path.dirname(fileURLToPath(import.meta.url));
-const standinFolder = path.join(here, '../../simulator');
+const simulatorFolder = path.join(here, '../../simulator');
 const cache = process.env.SANDBOX_CACHE ?? '/var/tmp/deck-sandbox-cache';
 const zips = process.env.SANDBOX_ZIPS ?? path.join(cache, 'zips');
 const versionForm = /^[123]\.\d{2}\.\d{1,2}(\.\d{1,2})?$/;
@@ -64,8 +64,8 @@ function hashOf(folders, words) {
 }
 
 /** Returns the simulator executable for this version, from the cache or newly built. */
-function standinExecutable({ version, variant, broken }) {
-  if (process.env.SANDBOX_STANDIN_EXE) return process.env.SANDBOX_STANDIN_EXE;
+function simulatorExecutable({ version, variant, broken }) {
+  if (process.env.SANDBOX_SIMULATOR_EXE) return process.env.SANDBOX_SIMULATOR_EXE;
   const lock = createHash('sha256')
     .update(readFileSync(path.join(here, '../../../package-lock.json')))
     .digest('hex');
@@ -77,18 +77,18 @@ function standinExecutable({ version, variant, broken }) {
     'core/lint/version',
   ].map((name) => readFileSync(path.join(here, `../../../lib/${name}.ts`), 'utf8'));
   const hash = hashOf(
-    [standinFolder],
+    [simulatorFolder],
     [version, variant ?? '', lock, shared, process.env.SANDBOX_NODE, ...(broken ? ['broken'] : [])],
   ).slice(0, 16);
   const folder = path.join(
     cache,
-    'standin',
+    'simulator',
     [version, variant, broken && 'broken'].filter(Boolean).join('_'),
   );
   const file = path.join(folder, hash);
   if (existsSync(file)) return file;
   mkdirSync(folder, { recursive: true });
-  const build = path.join(standinFolder, 'build.mjs');
+  const build = path.join(simulatorFolder, 'build.mjs');
   const words = [
     '--version',
     version,
@@ -99,7 +99,7 @@ function standinExecutable({ version, variant, broken }) {
     `${file}.part`,
   ];
   const { status } = spawnSync(process.execPath, [build, ...words], { stdio: ['ignore', 2, 2] });
-  if (status !== 0) fail(`the stand-in ${version} could not be built`);
+  if (status !== 0) fail(`the simulator ${version} could not be built`);
   for (const old of filesIn(folder).filter((name) => name !== `${hash}.part`)) rmSync(path.join(folder, old));
   renameSync(`${file}.part`, file);
   return file;
@@ -119,7 +119,7 @@ async function main() {
   const name = `DolphinDB_Linux64_V${[what.version, what.variant].filter(Boolean).join('_')}.zip`;
   const target = path.join(out, name);
   const keyFile = path.join(out, `.${name}.key`);
-  const executable = standinExecutable(what);
+  const executable = simulatorExecutable(what);
   const key = hashOf([here], [what, createHash('sha256').update(readFileSync(executable)).digest('hex')]);
   mkdirSync(out, { recursive: true });
   const fresh = existsSync(target) && existsSync(keyFile) && readFileSync(keyFile, 'utf8') === key;

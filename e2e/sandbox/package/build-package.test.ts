@@ -17,7 +17,7 @@ beforeAll(() => {
   const dummy = path.join(folder, 'dummy');
   writeFileSync(dummy, 'not a server\n');
   chmodSync(dummy, 0o755);
-  env = { ...process.env, SANDBOX_STANDIN_EXE: dummy, SANDBOX_CACHE: folder };
+  env = { ...process.env, SANDBOX_SIMULATOR_EXE: dummy, SANDBOX_CACHE: folder };
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -87,7 +87,7 @@ describe('package', () => {
 
   test('is built again when the executable has changed', () => {
     const before = hash(build('2.00.12.2'));
-    writeFileSync(env.SANDBOX_STANDIN_EXE!, 'another server\n');
+    writeFileSync(env.SANDBOX_SIMULATOR_EXE!, 'another server\n');
     expect(hash(build('2.00.12.2'))).not.toBe(before);
   });
 

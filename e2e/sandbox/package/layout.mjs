@@ -34,8 +34,8 @@ export function addServer(zip, { version, variant, executable, downloads }) {
   for (const folder of emptyFolders) zip.addEmptyDirectory(folder, { mtime: options.mtime, mode: 0o40755 });
   addText('server/dolphindb.lic', licenceText('community'));
   // the simulator needs no libraries: these only complete the layout, under names that the loader never requests
-  addText('server/libDolphinDB.so', `stand-in ${fullVersion}\n`);
-  if (variant === 'JIT') addText('server/libLLVM-7.1.so', `stand-in ${fullVersion}\n`);
+  addText('server/libDolphinDB.so', `simulator ${fullVersion}\n`);
+  if (variant === 'JIT') addText('server/libLLVM-7.1.so', `simulator ${fullVersion}\n`);
   zip.addFile(executable, 'server/dolphindb', options);
 }
 

@@ -23,7 +23,7 @@ beforeAll(async () => {
   const downloads = 'http://10.0.0.1:8000/downloads/';
   const env = {
     ...process.env,
-    SANDBOX_STANDIN_EXE: dummy,
+    SANDBOX_SIMULATOR_EXE: dummy,
     SANDBOX_CACHE: folder,
     SANDBOX_DOWNLOADS: downloads,
   };

@@ -125,7 +125,7 @@ export const replicas: Record<string, ServerFunction> = {
     );
   },
   /** For tests only; DolphinDB has no such function. */
-  async standinDamageReplica(args, call) {
+  async simulatorDamageReplica(args, call) {
     const [id, alias, name] = [
       needText(args, 0, 'chunkId'),
       needText(args, 1, 'nodeAlias'),
@@ -133,6 +133,6 @@ export const replicas: Record<string, ServerFunction> = {
     ];
     const fault = faults.find((each) => each === name);
     if (!fault) throw new ServerError(`The fault must be one of ${faults.join(', ')}.`);
-    await damage(leading(call, 'standinDamageReplica', alias).host, id, alias, fault);
+    await damage(leading(call, 'simulatorDamageReplica', alias).host, id, alias, fault);
   },
 };

@@ -13,8 +13,8 @@ const run = async (script: string) =>
 const total = (name: string, url = 'url') => run(`exec int(sum(qty)) from loadTable(${url}, "${name}")`);
 const write = (day: number) => run(`loadTable(url, "sales").append!(table([${day}] as day, [100] as qty))`);
 const ask = (what: object) =>
-  writeFileSync(join(cluster.folder, 'standin-backup.json'), JSON.stringify(what));
-const held = () => expect.poll(() => existsSync(join(cluster.folder, 'standin-backup.held'))).toBe(true);
+  writeFileSync(join(cluster.folder, 'simulator-backup.json'), JSON.stringify(what));
+const held = () => expect.poll(() => existsSync(join(cluster.folder, 'simulator-backup.held'))).toBe(true);
 
 beforeEach(async () => {
   cluster = new FakeCluster();

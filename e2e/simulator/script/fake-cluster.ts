@@ -11,7 +11,7 @@ import type { Value } from './values.ts';
 type Handler = (body: Buffer) => Promise<Buffer>;
 
 export class FakeCluster {
-  readonly folder = mkdtempSync(join(tmpdir(), 'standin-script-'));
+  readonly folder = mkdtempSync(join(tmpdir(), 'simulator-script-'));
   readonly config = new Map<string, string>([['newValuePartitionPolicy', 'add']]);
   readonly down = new Set<string>();
   readonly printed: string[] = [];

@@ -22,7 +22,7 @@ const PATIENCE_MS = 5 * 60_000;
 /** Installations of the simulator in a temporary directory, laid out like DolphinDB's package. */
 
 const here = dirname(fileURLToPath(import.meta.url));
-const cache = join(here, '../../../node_modules/.cache/standin');
+const cache = join(here, '../../../node_modules/.cache/simulator');
 
 export const licenceText = (head: string): string =>
   `${head}\n${(

@@ -19,7 +19,7 @@ const rolling = operate('rolling-restart');
 let id: string;
 
 const differ = (differences: object) =>
-  everywhere(`echo '${JSON.stringify(differences)}' > /opt/dolphindb/server/standin-differences.json`);
+  everywhere(`echo '${JSON.stringify(differences)}' > /opt/dolphindb/server/simulator-differences.json`);
 const inState = async (state: string) => {
   const report = await storedReport(id);
   return featureNames.filter((name) => featureState(report, name).state === state);

@@ -71,7 +71,7 @@ describe('a start that cannot succeed fails with its cause', () => {
 });
 
 describe('a controller that dies while it starts', () => {
-  const HALTS = '/run/standin-halts-controller';
+  const HALTS = '/run/simulator-halts-controller';
   /** Kills the controller once, before it is ready. */
   const watch = () =>
     onHost(

@@ -21,7 +21,7 @@ const PARTITIONS = 1100;
 let id: string;
 
 const conditions = (wanted: object) =>
-  everywhere(`cd ${server} && echo ${quote(JSON.stringify(wanted))} > next && mv next standin-chunks.json`);
+  everywhere(`cd ${server} && echo ${quote(JSON.stringify(wanted))} > next && mv next simulator-chunks.json`);
 const onLeader = async <T>(ask: (session: DdbSession) => Promise<T>) =>
   onLeaderOf(await resolveCluster(id), 10_000, ask);
 const removal = () => ({
@@ -33,7 +33,7 @@ withNodesWorld();
 beforeAll(async () => {
   id = await deployCluster('busy', '/opt/dolphindb', defaultHaSpec(hosts, { computeNodesPerHost: 0 }));
   await giveProgram(id);
-  await everywhere(`echo 0 > ${server}/standin-recovery-ms`);
+  await everywhere(`echo 0 > ${server}/simulator-recovery-ms`);
   await createTable('dfs://live');
 });
 

@@ -34,7 +34,7 @@ const call = (name: string, ...args: (string | string[])[]) =>
 
 const allChunks = () => onLeader((session) => listChunks(session));
 const conditions = (json: string) =>
-  everywhere(`cd /opt/dolphindb/server && echo '${json}' > next && mv next standin-chunks.json`);
+  everywhere(`cd /opt/dolphindb/server && echo '${json}' > next && mv next simulator-chunks.json`);
 
 /** Returns the chunk of one partition of `dfs://db`, and its holders. */
 async function chunk(partition: number) {
@@ -46,7 +46,7 @@ async function chunk(partition: number) {
 async function damage(partition: number, ...faults: string[]): Promise<void> {
   const { id, first, second } = await chunk(partition);
   for (const [at, fault] of faults.entries())
-    await call('standinDamageReplica', id, at ? second : first, fault);
+    await call('simulatorDamageReplica', id, at ? second : first, fault);
 }
 
 const inputOf = async (repair: RepairKind, ...partitions: number[]) => ({
@@ -79,7 +79,7 @@ beforeAll(async () => {
     '/opt/dolphindb',
     defaultHaSpec(hosts, { computeNodesPerHost: 0, ha: false }),
   );
-  await everywhere('echo 0 > /opt/dolphindb/server/standin-recovery-ms');
+  await everywhere('echo 0 > /opt/dolphindb/server/simulator-recovery-ms');
   await createTable('dfs://db');
   await script('loadTable("dfs://db", "t").append!(table(1..12 as k, 1..12 as v))');
   await createTable('dfs://live');
@@ -176,7 +176,7 @@ test('nothing is deleted if the replica to keep becomes corrupted after the revi
   cancelAt(deleteBadReplicas);
   const { id: runId } = await run(await inputOf('recopy', 11));
   registerAction(deleteBadReplicas);
-  await call('standinDamageReplica', id, second, 'corrupted');
+  await call('simulatorDamageReplica', id, second, 'corrupted');
   await resumeRun({ runId, actor: admin });
   expect([(await ended(runId)).error?.code, (await chunk(11)).second]).toEqual(['REPAIR-CHANGED', second]);
   await script('dropDatabase("dfs://db")');

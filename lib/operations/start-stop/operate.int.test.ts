@@ -28,7 +28,7 @@ async function identity(host: number, pattern: string): Promise<string> {
 const nodePattern = (alias: string) => `localSite [^ ]*:${alias} `;
 const rolePattern = (role: string) => `mode [${role[0]}]${role.slice(1)}`;
 
-const recoverAfter = (ms: string) => everywhere(`echo ${ms} > /opt/dolphindb/server/standin-recovery-ms`);
+const recoverAfter = (ms: string) => everywhere(`echo ${ms} > /opt/dolphindb/server/simulator-recovery-ms`);
 /** More polls than a gate needs to open. A gate that ignored the chunks would never poll this often. */
 const POLLS_WAITED = 4;
 

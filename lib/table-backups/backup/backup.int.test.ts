@@ -30,7 +30,7 @@ import { deletePoint } from './delete';
 import { tableBackup } from './operation';
 
 const DB = 'dfs://market/l2';
-const HOOKS = '/opt/dolphindb/server/standin-backup';
+const HOOKS = '/opt/dolphindb/server/simulator-backup';
 const options = { timeoutMs: 60_000 };
 const ask = (script: string) => askNode(addresses[0], 8802, script);
 const write = (keys: string) => ask(`loadTable("${DB}", "ticks").append!(table(${keys} as k, ${keys} as v))`);

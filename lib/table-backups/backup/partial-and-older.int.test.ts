@@ -50,7 +50,7 @@ test('a short replica costs no database its backup, and a database without a goo
       const chunk = (await listChunks(session)).find(({ path }) => path.startsWith(prefix)) as ListedChunk;
       for (const [at, fault] of faults.entries())
         if (fault)
-          await session.call('standinDamageReplica', [chunk.id, chunk.replicas[at]?.alias ?? '', fault]);
+          await session.call('simulatorDamageReplica', [chunk.id, chunk.replicas[at]?.alias ?? '', fault]);
     });
   const cluster = await resolveCluster(clusterId);
   await appendRows('dfs://bad/short');

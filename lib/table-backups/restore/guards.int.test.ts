@@ -28,7 +28,7 @@ import { dropKeptTable } from './kept-tables';
 import { tableRestore } from './operation';
 
 const DB = 'dfs://market';
-const HOOKS = '/opt/dolphindb/server/standin-backup';
+const HOOKS = '/opt/dolphindb/server/simulator-backup';
 /** 1 + 2 + … + 12 */
 const SAVED = 78;
 let clusterId: string;

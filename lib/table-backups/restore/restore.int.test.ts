@@ -27,7 +27,7 @@ import type { RestoreInput } from './input';
 import { tableRestore } from './operation';
 
 const DB = 'dfs://market/l2';
-const HOOKS = '/opt/dolphindb/server/standin-backup';
+const HOOKS = '/opt/dolphindb/server/simulator-backup';
 const hosts = addresses.slice(0, 3).map((address, at) => ({ name: `P${at + 1}`, address }));
 let clusterId: string;
 let spareId: string;

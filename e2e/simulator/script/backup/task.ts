@@ -8,9 +8,9 @@ import { at } from '../values.ts';
 
 type Kind = 'backup' | 'restore';
 
-/** The file `standin-backup.json` next to the executable. Partitions are counted from the file's last change. */
+/** The file `simulator-backup.json` next to the executable. Partitions are counted from the file's last change. */
 interface Conditions {
-  /** Waits after this many partitions until the file changes. `standin-backup.held` exists while it waits. */
+  /** Waits after this many partitions until the file changes. `simulator-backup.held` exists while it waits. */
   hold?: Partial<Record<Kind, number>>;
   /** Fails as on a full disk after this many partitions. */
   full?: Partial<Record<Kind, number>>;
@@ -42,7 +42,7 @@ export const conditionsAt = { dir: dirname(process.execPath) };
 let known = { text: '', backup: 0, restore: 0 };
 
 export function conditions(): Conditions {
-  const file = join(conditionsAt.dir, 'standin-backup.json');
+  const file = join(conditionsAt.dir, 'simulator-backup.json');
   const text = existsSync(file) ? readFileSync(file, 'utf8').trim() : '';
   if (text !== known.text) known = { text, backup: 0, restore: 0 };
   return JSON.parse(text || '{}') as Conditions;
@@ -58,7 +58,7 @@ export const stopsNext = (kind: Kind): boolean => reached('hold', kind) || reach
 export async function nextPartition(engine: Engine, kind: Kind): Promise<void> {
   await engine.rest();
   if (reached('hold', kind)) {
-    const marker = join(conditionsAt.dir, 'standin-backup.held');
+    const marker = join(conditionsAt.dir, 'simulator-backup.held');
     writeFileSync(marker, '');
     try {
       while (reached('hold', kind)) await delay(POLL_MS).then(() => engine.rest());
