@@ -1,5 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
-import { placed } from '../upgrade-faults/table.ts';
+import { mkdirSync, writeFileSync } from 'node:fs';
 
 /** How a run that was cancelled in one stage continued after Start. */
 export interface Outcome {
@@ -15,11 +14,9 @@ export interface Walked {
   outcomes: Outcome[];
 }
 
-const HEAD = '### ';
-
 const section = ({ title, outcomes }: Walked) =>
   [
-    `${HEAD}${title}`,
+    `# ${title}`,
     '',
     '| cancelled in | then Start, and the run was |',
     '| --- | --- |',
@@ -28,14 +25,9 @@ const section = ({ title, outcomes }: Walked) =>
     ),
   ].join('\n');
 
-const file = 'e2e/cancelled-runs/RESULTS.md';
+const FOLDER = 'test-results/cancelled-runs';
 
-/** Writes one operation's table into the document, leaving the other tables unchanged. */
 export function write(walked: Walked): void {
-  const document = readFileSync(file, 'utf8');
-  const [, ...old] = document.split(new RegExp(`^${HEAD}`, 'm'));
-  const others = old.map((text) => `${HEAD}${text.split('<!--')[0]?.trim()}`);
-  const at = others.findIndex((text) => text.startsWith(`${HEAD}${walked.title}\n`));
-  others.splice(at < 0 ? others.length : at, at < 0 ? 0 : 1, section(walked));
-  writeFileSync(file, placed(document, others.join('\n\n')));
+  mkdirSync(FOLDER, { recursive: true });
+  writeFileSync(`${FOLDER}/${walked.title.toLowerCase().replace(/\W+/g, '-')}.md`, `${section(walked)}\n`);
 }

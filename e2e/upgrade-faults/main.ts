@@ -1,5 +1,5 @@
-// Injects faults into upgrades in a sandbox, in batches, and writes RESULTS.md. `main.ts write` only writes the file.
-import { readFileSync, writeFileSync } from 'node:fs';
+// Injects faults into upgrades in a sandbox, in batches, and writes a report. `main.ts write` only writes the report.
+import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { hosts } from '../support/hosts.ts';
 import { type Cell, faults, missing, moments, type Outcome } from './cells.ts';
@@ -7,13 +7,13 @@ import { Chain, endOf } from './chain.ts';
 import type { Deck, Picture } from './deck.ts';
 import { prove, proveMetadata } from './proof.ts';
 import { Store } from './results.ts';
-import { backTable, placed, tables } from './table.ts';
+import { reportOf } from './table.ts';
 import { World } from './world.ts';
 
 const WORK = process.env.FAULTS_WORK ?? path.resolve('node_modules/.cache/upgrade-faults');
 const BUDGET_MS = Number(process.env.FAULTS_SECONDS ?? 300) * 1000;
 const only = (process.env.FAULTS_ONLY ?? '').split(',').filter(Boolean);
-const document = path.resolve(import.meta.dirname, 'RESULTS.md');
+const document = path.resolve('test-results/upgrade-faults.md');
 
 const store = new Store(path.join(WORK, 'results.json'));
 const { kept } = store;
@@ -21,13 +21,9 @@ const end = Date.now() + BUDGET_MS;
 const late = () => Date.now() > end;
 const report = (text: string) => console.log(`${new Date().toISOString().slice(11, 19)} ${text}`);
 
-/** Writes the tables, leaving unchanged any for which there are no results. */
 function write(): void {
-  const { stages, backStages } = kept;
-  const text = readFileSync(document, 'utf8');
-  const upgrades = Object.keys(kept.results).some((key) => !key.startsWith('back '));
-  const first = stages.length > 0 && upgrades ? placed(text, tables(kept)) : text;
-  writeFileSync(document, backStages.length > 0 ? placed(first, backTable(kept), 'rollbacks') : first);
+  mkdirSync(path.dirname(document), { recursive: true });
+  writeFileSync(document, reportOf(kept));
 }
 
 /** Lets the run finish. Throws unless it succeeds. */

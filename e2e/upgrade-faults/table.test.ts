@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { type Cell, keyOf, missing } from './cells.ts';
 import type { Kept } from './results.ts';
-import { backTable, describeOutcome, placed, tables } from './table.ts';
+import { describeOutcome, reportOf } from './table.ts';
 
 const cell: Cell = { goal: 'finish', stage: 'backup', fault: 'disk', moment: 'in' };
 const kept: Kept = {
@@ -16,7 +16,7 @@ const kept: Kept = {
 test('a cell with no outcome reads "not run", and an unrecoverable outcome is shown in bold', () => {
   expect(describeOutcome(undefined)).toBe('not run');
   expect(describeOutcome({ way: 'no-way-on', code: 'X', at: 'verify', seconds: 1 })).toBe(
-    '**NO WAY ON** X in verify',
+    '**STUCK** X in verify',
   );
 });
 
@@ -25,14 +25,8 @@ test('the list of missing cells follows the stages and omits those that have an 
   expect(missing(kept.stages, kept.results, about).map(({ stage }) => stage)).toEqual(['check']);
 });
 
-test('the generated tables replace the text between the markers and leave the rest of the document unchanged', () => {
-  const document = 'before\n<!-- generated: begin -->\nold\n<!-- generated: end -->\nafter\n';
-  const text = placed(document, tables(kept));
-  expect(text).toMatch(/^before\n/);
-  expect(text).toMatch(/\nafter\n$/);
-  expect(text).not.toContain('old');
+test('the report has a row for every stage of the upgrade and of the rollback', () => {
+  const text = reportOf(kept);
   expect(text).toContain('| `backup` | not run | BACKUP-NO-SPACE; resumed, finished | not run |');
-  expect(placed(text, tables(kept))).toBe(text);
-  expect(() => placed(text, '', 'rollbacks')).toThrow('marks');
-  expect(backTable(kept)).toContain('| `restore` | not run |');
+  expect(text).toContain('| `restore` | not run |');
 });

@@ -16,7 +16,7 @@ export function describeOutcome(outcome: Outcome | undefined): string {
   const stopped = `${waited ? 'waited, ' : ''}${code || 'stopped'}${at ? ` in ${at}` : ''}`;
   switch (way) {
     case 'untouched':
-      return waited ? 'waited until it was mended, finished' : 'finished';
+      return waited ? 'waited until it was repaired, finished' : 'finished';
     case 'none':
       return 'no leader then';
     case 'retried':
@@ -30,7 +30,7 @@ export function describeOutcome(outcome: Outcome | undefined): string {
         ...(metadata ? ['metadata as in the backup'] : []),
       ].join('; ');
     case 'no-way-on':
-      return `**NO WAY ON** ${stopped}`;
+      return `**STUCK** ${stopped}`;
   }
 }
 
@@ -56,24 +56,24 @@ function counts({ results, stages }: Kept): string {
   const of = (...ways: Outcome['way'][]) => all.filter(({ way }) => ways.includes(way)).length;
   const possible = stages.length * (faults.length * moments.length + 1);
   return [
-    `${all.length} of ${possible} cells run`,
+    `${all.length} of ${possible} cases run`,
     `${of('untouched')} finished without help`,
     `${of('retried')} after a resume`,
     `${of('continued')} replanned`,
     `${of('rolled-back')} rolled back`,
-    `${of('none')} without the thing that was to fail`,
-    `${of('no-way-on')} without a way on`,
+    `${of('none')} had no leader to kill`,
+    `${of('no-way-on')} could not be completed`,
   ].join(', ');
 }
 
 const moment: Record<Moment, string> = {
-  before: 'at its begin',
+  before: 'at its start',
   in: 'while its first step works',
   after: 'its work done, not recorded yet',
 };
 
 /** Returns the generated table of faults during a rollback. */
-export function backTable({ backStages, results }: Kept): string {
+function backTable({ backStages, results }: Kept): string {
   return tableOf(
     backStages,
     results,
@@ -83,7 +83,7 @@ export function backTable({ backStages, results }: Kept): string {
 }
 
 /** Returns the generated tables of faults during an upgrade. */
-export function tables(kept: Kept): string {
+function tables(kept: Kept): string {
   const { stages, results } = kept;
   const [from, to] = kept.versions;
   const parts = faults.map((fault) =>
@@ -111,10 +111,7 @@ export function tables(kept: Kept): string {
   ].join('\n\n');
 }
 
-/** Inserts a generated part between its markers. Throws if they are missing. */
-export function placed(document: string, generated: string, part = 'generated'): string {
-  const begin = `<!-- ${part}: begin -->`;
-  const [from, to] = [document.indexOf(begin), document.indexOf(`<!-- ${part}: end -->`)];
-  if (from < 0 || to < from) throw new Error('the marks of the generated part are missing');
-  return `${document.slice(0, from + begin.length)}\n\n${generated}\n\n${document.slice(to)}`;
+/** Returns the report of all results so far. README.md explains its words. */
+export function reportOf(kept: Kept): string {
+  return `${['# Upgrades under faults', tables(kept), '### During a rollback', backTable(kept)].join('\n\n')}\n`;
 }
