@@ -25,7 +25,7 @@ export default defineConfig({
     // Without a GPU, an animated spinner uses as much CPU as the server.
     contextOptions: { reducedMotion: 'reduce' },
     // Tracing slows every step. Use `--trace on` for a failing test.
-    trace: 'on-first-retry',
+    trace: 'off',
     actionTimeout: 120_000,
     navigationTimeout: 120_000,
     launchOptions: {

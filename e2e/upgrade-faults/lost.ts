@@ -1,4 +1,4 @@
-// Loses a host permanently while a rolling upgrade replaces its binaries, then recovers through the pages. See RESULTS.md.
+// Loses a host permanently while a rolling upgrade replaces its binaries, then recovers through the pages. See README.md.
 import assert from 'node:assert/strict';
 import type { NodeSpec } from '@/lib/core/topology/spec';
 import { fault } from '../support/hosts.ts';
