@@ -11,7 +11,7 @@ const PAGES: [pattern: RegExp, page: string][] = [
   [/^\/clusters\/[^/]+\/logs/, 'logs'],
   [/^\/clusters\/[^/]+\/backups\/(tables|points)/, 'table-backups'],
   [/^\/clusters\/[^/]+\/backups\/drills/, 'table-restore'],
-  [/^\/clusters\/[^/]+\/backups/, 'backups'],
+  [/^\/clusters\/[^/]+\/backups/, 'metadata-backups'],
   [/^\/clusters\/[^/]+\/licence/, 'licence'],
   [/^\/clusters\/[^/]+\/(upgrade\/)?compatibility/, 'compatibility'],
   [/^\/clusters\/[^/]+\/upgrade/, 'upgrade'],
