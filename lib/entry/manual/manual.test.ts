@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { movedTo } from './moved-pages';
 import { manualPageFor } from './page-for';
 import pages from './pages.json';
 import { readManual, readScreenshot } from './read';
@@ -12,7 +13,18 @@ test('every console page has a page in the manual', () => {
   expect(paths.length).toBeGreaterThan(30);
   expect(paths.filter((path) => !pages.includes(manualPageFor(path)))).toEqual([]);
   expect(manualPageFor('/clusters/c1/config/setup')).toBe('scaling');
+  expect(manualPageFor('/clusters/c1/backups')).toBe('metadata-backups');
+  expect(manualPageFor('/settings/audit-forwarding')).toBe('security');
 });
+
+test.each(['en', 'zh'] as const)(
+  'the address of a merged page leads to its section in %s',
+  async (locale) => {
+    const [, page, anchor] = /^\/manual\/(.+)#([!-~]+)$/.exec(movedTo('audit-forwarding', locale));
+    expect(renderManual(await readManual(page, locale))).toContain(`<h2 id="${decodeURIComponent(anchor)}">`);
+    expect(pages.filter((served) => movedTo(served, locale))).toEqual([]);
+  },
+);
 
 test('links point to manual pages and images in Deck, and links to files it does not serve become plain text', () => {
   const html = renderManual(

@@ -22,9 +22,8 @@ const PAGES: [pattern: RegExp, page: string][] = [
   [/^\/connections/, 'hardened-clusters'],
   [/^\/alerts/, 'alerts'],
   [/^\/settings\/tokens/, 'api'],
-  [/^\/settings\/audit-forwarding/, 'audit-forwarding'],
   [/^\/forbidden/, 'access'],
-  [/^\/audit/, 'security'],
+  [/^(\/settings)?\/audit/, 'security'],
   [/^\/settings\/(sign-in|two-factor)/, 'sign-in'],
   [/^\/settings/, 'running-deck'],
 ];

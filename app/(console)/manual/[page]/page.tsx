@@ -1,5 +1,8 @@
 import type { Metadata } from 'next';
+import { redirect } from 'next/navigation';
 import type { ReactNode } from 'react';
+import { getLocale } from '@/lib/core/i18n/locale';
+import { movedTo } from '@/lib/entry/manual/moved-pages';
 import { pageUser } from '@/lib/identity/auth/session';
 import { ManualPage } from '../manual-page';
 
@@ -11,5 +14,8 @@ export default async function ManualRoute({
   params: Promise<{ page: string }>;
 }): Promise<ReactNode> {
   await pageUser('viewer', 'any');
-  return <ManualPage page={(await params).page} />;
+  const { page } = await params;
+  const address = movedTo(page, await getLocale());
+  if (address) redirect(address);
+  return <ManualPage page={page} />;
 }

@@ -1,0 +1,12 @@
+import type { Locale, Text } from '@/lib/core/text';
+
+/** Pages that became a section of another page. Their addresses are released, so they redirect. */
+const MOVED = new Map<string, { page: string; anchor: Text }>([
+  ['audit-forwarding', { page: 'security', anchor: { en: 'audit-forwarding', zh: '审计转发' } }],
+]);
+
+/** Returns the new address of a page that has moved. */
+export function movedTo(page: string, locale: Locale): string | undefined {
+  const moved = MOVED.get(page);
+  return moved && `/manual/${moved.page}#${encodeURIComponent(moved.anchor[locale])}`;
+}
