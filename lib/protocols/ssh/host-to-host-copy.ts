@@ -1,5 +1,5 @@
-import ssh2 from 'ssh2';
 import { quote, shell } from '@/lib/core/commands/quote';
+import { newKeyPair } from './key-pair';
 import type { End, PipeOptions } from './pipe';
 import type { ConnectOptions, HostConnection } from './types';
 
@@ -73,7 +73,7 @@ async function prepare(
     ...(signal && { signal }),
     label: 'prepare a host-to-host copy',
   };
-  const pair = ssh2.utils.generateKeyPairSync('ed25519');
+  const pair = newKeyPair();
   const key = pair.public.split(' ').slice(0, 2).join(' ');
   const admitted = await target.exec(admit(command, key, Math.ceil(timeoutMs / 1000)), options);
   const [where = '', ...hostKeys] = admitted.stdout.trim().split('\n');

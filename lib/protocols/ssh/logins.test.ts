@@ -5,6 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { allowRetry, rejectionOf } from '@/lib/core/login-guard';
 import { dial, openThrough } from './dial';
 import { probeHostKey } from './host-key';
+import { newKeyPair } from './key-pair';
 import { hostLogin, hostScope } from './logins';
 import type { SshTarget } from './types';
 
@@ -13,7 +14,7 @@ const options = { timeoutMs: 60_000 };
 /** A host that accepts the password `right`; `answer` delays its response. */
 async function host({ banner = '', answer = async () => {} } = {}) {
   const attempts: string[] = [];
-  const hostKeys = [ssh2.utils.generateKeyPairSync('ecdsa', { bits: 256 }).private];
+  const hostKeys = [newKeyPair().private];
   const server = new ssh2.Server({ hostKeys, ...(banner && { banner }) }, (client) => {
     client.on('error', () => undefined);
     client.on('authentication', async (ctx) => {

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, connect } from 'node:net';
 import ssh2 from 'ssh2';
 import { probeHostKey } from '@/lib/protocols/ssh/host-key';
+import { newKeyPair } from '@/lib/protocols/ssh/key-pair';
 import type { SshTarget } from '@/lib/protocols/ssh/types';
 
 /** A loopback SSH server that rejects all logins and records what it receives. */
@@ -15,7 +16,7 @@ export interface ListeningServer {
 /** Starts a server that records every password that a client tries. */
 export async function listeningServer(): Promise<ListeningServer> {
   const attempts: string[] = [];
-  const hostKey = ssh2.utils.generateKeyPairSync('ed25519').private;
+  const hostKey = newKeyPair().private;
   const server = new ssh2.Server({ hostKeys: [hostKey] }, (client) => {
     client.on('error', () => undefined);
     client.on('authentication', (ctx) => {
@@ -47,7 +48,7 @@ export async function forwardingServer(address: string, { forwards = true } = {}
   const asked: string[] = [];
   const clients = new Set<ssh2.Connection>();
   const password = `of ${address}`;
-  const hostKeys = [ssh2.utils.generateKeyPairSync('ed25519').private];
+  const hostKeys = [newKeyPair().private];
   const server = new ssh2.Server({ hostKeys }, (client) => {
     client.on('error', () => undefined);
     client.on('close', () => clients.delete(client));
