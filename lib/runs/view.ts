@@ -1,15 +1,17 @@
 import type { RunKind } from '@/lib/core/run-kind';
 import type { Text } from '@/lib/core/text';
 
-export type RunStatus =
-  | 'queued'
-  | 'running'
-  | 'cancelling'
-  | 'paused'
-  | 'succeeded'
-  | 'failed'
-  | 'cancelled'
-  | 'interrupted';
+export const runStatuses = [
+  'queued',
+  'running',
+  'cancelling',
+  'paused',
+  'succeeded',
+  'failed',
+  'cancelled',
+  'interrupted',
+] as const;
+export type RunStatus = (typeof runStatuses)[number];
 export type StepStatus =
   | 'pending'
   | 'running'

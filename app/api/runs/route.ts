@@ -2,17 +2,9 @@ import { z } from 'zod';
 import { wantedClusters } from '@/lib/core/access';
 import { defineRoute } from '@/lib/identity/auth/route';
 import { listRuns } from '@/lib/runs/queries';
+import { runStatuses } from '@/lib/runs/view';
 
-const status = z.enum([
-  'queued',
-  'running',
-  'cancelling',
-  'paused',
-  'succeeded',
-  'failed',
-  'cancelled',
-  'interrupted',
-]);
+const status = z.enum(runStatuses);
 const Query = z.object({
   cluster: z.string().optional(),
   status: z.union([status.transform((only) => [only]), z.array(status)]).optional(),

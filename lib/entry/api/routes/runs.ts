@@ -10,20 +10,12 @@ import { readLog } from '@/lib/runs/log-reader';
 import { requestPause } from '@/lib/runs/pause-request';
 import { getRunView, listRuns } from '@/lib/runs/queries';
 import { activeStatuses } from '@/lib/runs/transitions';
+import { runStatuses } from '@/lib/runs/view';
 import { numberCursor, olderThanCursor, Paging, pageOf, toPage } from '../paging';
 import { type ApiRoute, type Call, route } from '../route';
 import { named, Problem, Started, Text, Time } from '../schemas';
 
-const Status = z.enum([
-  'queued',
-  'running',
-  'cancelling',
-  'paused',
-  'succeeded',
-  'failed',
-  'cancelled',
-  'interrupted',
-]);
+const Status = z.enum(runStatuses);
 
 const RunSummary = named(
   'RunSummary',
