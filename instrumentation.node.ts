@@ -20,7 +20,6 @@ import { startNodePorts } from '@/lib/inventory/hosts/node-ports';
 import { clearHalfUploads } from '@/lib/inventory/packages/receive';
 import { startStatus } from '@/lib/monitoring/status/manager';
 import { glances, onStatusChange, statusOf } from '@/lib/monitoring/status/status';
-import { startBackupJob } from '@/lib/operations/metadata-backup/job';
 import { startReplicaJob } from '@/lib/operations/replicas/health/job';
 import { wireSources } from '@/lib/operations/sources';
 import { refuseOtherKey } from '@/lib/platform/db/check-key';
@@ -81,7 +80,6 @@ async function bringUp(): Promise<void> {
   startConfigurationJob();
   startCompatibilityJob();
   startReplicaJob(() => glances().flatMap(({ clusterId, leader }) => (leader ? [clusterId] : [])));
-  startBackupJob();
   startProtection();
   startDailyBackup();
   startRestoreReminder();

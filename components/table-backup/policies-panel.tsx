@@ -15,6 +15,7 @@ import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import type { Attempt } from '@/lib/table-backups/policies/state';
 import type { PolicyChoices, PolicyRow } from '@/lib/table-backups/policies/view';
+import type { NextStart } from '@/lib/table-backups/policies/waiting';
 import type { SavePolicy } from './policy-dialog';
 import { describeSchedule } from './schedule';
 
@@ -33,10 +34,26 @@ interface Props {
 
 const states: Record<Attempt['state'], { tone: Tone; text: Text }> = {
   running: { tone: 'starting', text: { en: 'running', zh: '执行中' } },
+  waiting: { tone: 'attention', text: { en: 'interrupted', zh: '已中断' } },
   succeeded: { tone: 'running', text: { en: 'succeeded', zh: '成功' } },
   failed: { tone: 'failed', text: { en: 'failed', zh: '失败' } },
   cancelled: { tone: 'stopped', text: { en: 'cancelled', zh: '已取消' } },
 };
+
+const waits: Record<NonNullable<Attempt['waitsFor']>, Text> = {
+  run: { en: 'Deck resumes it when the current run ends.', zh: '当前任务结束后将自动继续。' },
+  freeze: { en: 'Deck resumes it when the freeze ends.', zh: '冻结期结束后将自动继续。' },
+  'long-freeze': {
+    en: 'It will be too old to resume when the freeze ends. Back up again after the freeze.',
+    zh: '冻结期结束时该备份已超过可继续的时限，请在冻结期结束后重新备份。',
+  },
+};
+
+function nextText(due: string | undefined, afterFreeze: boolean): Text {
+  if (!due) return { en: 'Next: when the freeze ends', zh: '下次：冻结期结束后' };
+  if (afterFreeze) return { en: `Next: ${due}, when the freeze ends`, zh: `下次：${due}（冻结期结束后）` };
+  return { en: `Next: ${due}`, zh: `下次：${due}` };
+}
 
 function ScheduleCell({
   cron,
@@ -44,25 +61,24 @@ function ScheduleCell({
   last,
 }: {
   cron: string;
-  next: number | undefined;
+  next: NextStart | undefined;
   last: Attempt | undefined;
 }) {
   const t = useT();
   const when = useWhen();
-  const due = next && when.time(new Date(next));
+  const due = next?.at === undefined ? undefined : when.time(new Date(next.at));
   const badge = last && <Badge tone={states[last.state].tone}>{t(states[last.state].text)}</Badge>;
   return (
     <Td className="max-w-72">
       {t(describeSchedule(cron))}
-      {due ? (
-        <div className="text-[13px] text-muted">{t({ en: `Next: ${due}`, zh: `下次：${due}` })}</div>
-      ) : null}
+      {next ? <div className="text-[13px] text-muted">{t(nextText(due, next.afterFreeze))}</div> : null}
       {last ? (
         <div className="text-[13px] text-muted">
           {t({ en: 'Last: ', zh: '上次：' })}
           {last.runId ? <Link href={`/runs/${last.runId}`}>{badge}</Link> : badge}
         </div>
       ) : null}
+      {last?.waitsFor ? <div className="text-[13px] text-muted">{t(waits[last.waitsFor])}</div> : null}
       {last?.error ? <div className="text-[13px] text-failed">{t(last.error.text)}</div> : null}
     </Td>
   );
@@ -86,8 +102,8 @@ function SettingsCells({ row }: { row: PolicyRow }) {
         <div className="text-[13px] text-muted">{timeZone}</div>
         {row.obstacle ? <div className="text-[13px] text-failed">{t(row.obstacle)}</div> : null}
       </Td>
-      <ScheduleCell cron={cron} next={row.nextBackupAt} last={row.backup} />
-      <ScheduleCell cron={drillCron} next={row.nextDrillAt} last={row.drill} />
+      <ScheduleCell cron={cron} next={row.nextBackup} last={row.backup} />
+      <ScheduleCell cron={drillCron} next={row.nextDrill} last={row.drill} />
       <Td className="max-w-64">
         {t({
           en: `${keepDaily} daily, ${keepWeekly} weekly, ${keepMonthly} monthly`,

@@ -1,8 +1,8 @@
 import { beforeEach, expect, test } from 'vitest';
-import { takeDueBackups } from '@/lib/operations/metadata-backup/job';
 import { BackupSettings } from '@/lib/operations/metadata-backup/schemas';
 import { db } from '@/lib/platform/db/client';
 import { json } from '@/lib/runs/store';
+import { takeDueBackups } from '@/lib/table-backups/policies/metadata-backups';
 import { saveBackupSettings } from '@/lib/table-backups/policies/save-schedule';
 import { statusWith } from '@/lib/testing/alerts/scene';
 import { newCluster } from '@/lib/testing/runs/database';
@@ -90,8 +90,8 @@ test('a schedule with no successful backup for twice its interval raises an aler
 
 test('a scheduled backup that cannot start raises an alert long before it is overdue', async () => {
   await schedule(true);
-  for (let i = 0; i < 2; i++) await takeDueBackups();
+  for (let i = 0; i < 2; i++) await takeDueBackups(new Date(now + i * 60_000));
   expect(await watch()).toEqual([]);
-  await takeDueBackups();
+  await takeDueBackups(new Date(now));
   expect(await watch()).toEqual([expect.stringMatching(/^backup-missing: .* is due but cannot start\./)]);
 });

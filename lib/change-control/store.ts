@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { AppError } from '@/lib/core/errors';
 import type { Text } from '@/lib/core/text';
 import type { Consent } from '@/lib/operations/operation';
-import type { Actor } from '@/lib/platform/audit/write';
+import { type Actor, scheduleActor } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { ChangeRequest } from '@/lib/platform/db/generated/client';
 import { seal, unseal } from '@/lib/platform/secrets/seal';
@@ -129,7 +129,6 @@ type Ending =
   | { state: 'expired' | 'void' | 'missed' | 'blocked'; error?: AppError };
 
 /** The actor of events that no user caused. */
-const DECK: Actor = { userName: 'schedule' };
 
 /** Closes an open request without a run. Returns false if its state has changed since `row` was read. */
 export function closeRequest(row: ChangeRequest, ending: Ending): Promise<boolean> {
@@ -148,7 +147,7 @@ export function closeRequest(row: ChangeRequest, ending: Ending): Promise<boolea
     if ((await tx.changeRequest.updateMany({ where, data })).count === 0) return false;
     const details = { title, note: comment, code: error?.code, reason: error?.text };
     const outcome = error ? 'failed' : 'ok';
-    await recordEvent(tx, by ?? DECK, {
+    await recordEvent(tx, by ?? scheduleActor, {
       action: `change.${state}`,
       clusterId,
       requestId: id,

@@ -1,48 +1,11 @@
 import 'server-only';
-import { isAppError } from '@/lib/core/errors';
-import { singleton } from '@/lib/core/singleton';
-import type { Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
 import { activeStatuses } from '@/lib/runs/transitions';
 import type { RunError } from '@/lib/runs/view';
 import { BackupSettings } from './schemas';
 import { keyOf } from './settings';
+import { startFailureOf } from './start-failures';
 import type { ScheduleState } from './types';
-
-/** Why a scheduled backup could not start, and how many times in a row. */
-export interface Refusal {
-  times: number;
-  code: string;
-  text?: Text;
-}
-
-/**
- * Failures to start are kept only in memory. The backup is retried every minute, so a new process soon sees the
- * failure again.
- */
-const refusals = () => singleton('backup-refusals', () => new Map<string, Refusal>());
-
-/** Records that a cluster's scheduled backup could not start. */
-export function noteRefusal(clusterId: string, err: unknown): void {
-  const times = (refusals().get(clusterId)?.times ?? 0) + 1;
-  const told = isAppError(err) ? { code: err.code, text: err.text } : { code: 'INTERNAL' };
-  refusals().set(clusterId, { times, ...told });
-}
-
-/** Records that a cluster's scheduled backup has started. */
-export function noteBegun(clusterId: string): void {
-  refusals().delete(clusterId);
-}
-
-/** Clears the start failures of clusters that no longer have a backup due. */
-export function keepRefusals(due: string[]): void {
-  for (const clusterId of refusals().keys()) if (!due.includes(clusterId)) refusals().delete(clusterId);
-}
-
-/** Returns why a cluster's scheduled backup could not start, or undefined if the last one started. */
-function refusalOf(clusterId: string): Refusal | undefined {
-  return refusals().get(clusterId);
-}
 
 const kind = 'scheduled-backup';
 
@@ -65,7 +28,7 @@ export async function scheduleState(clusterId: string): Promise<ScheduleState> {
     }),
   ]);
   const active = last !== null && activeStatuses.some((status) => status === last.status);
-  const refused = refusalOf(clusterId);
+  const refused = await startFailureOf(clusterId);
   return {
     on: true,
     everyHours: settings.data.everyHours,

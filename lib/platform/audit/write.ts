@@ -17,6 +17,9 @@ export interface Actor {
   address?: string;
 }
 
+/** Deck itself, when it acts on a schedule. */
+export const scheduleActor: Actor = { userName: 'schedule' };
+
 export interface AuditRecord {
   action: AuditAction;
   objectType?: string;

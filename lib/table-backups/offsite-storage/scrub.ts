@@ -2,7 +2,7 @@ import 'server-only';
 import { onShutdown } from '@/lib/core/async/shutdown';
 import { isAppError } from '@/lib/core/errors';
 import { logger } from '@/lib/core/logger';
-import { about, writeAudit } from '@/lib/platform/audit/write';
+import { about, scheduleActor, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { damageOf } from '@/lib/table-backups/restore-points/damaged-files';
 import {
@@ -105,14 +105,10 @@ async function scrub(folder: Folder, now: Date, budget: Budget, signal: AbortSig
   const lastAt = new Date(Math.max(now.getTime(), Date.now()));
   await db().scrubCursor.updateMany({ where: cursorOf(folder), data: { lastAt } });
   for (const point of sources)
-    await writeAudit(
-      db(),
-      { userName: 'schedule' },
-      {
-        ...{ action: 'offsite-copy.repair', details: { point, target: target.name } },
-        ...about('offsite-target', target.id, target.name),
-      },
-    );
+    await writeAudit(db(), scheduleActor, {
+      ...{ action: 'offsite-copy.repair', details: { point, target: target.name } },
+      ...about('offsite-target', target.id, target.name),
+    });
   const read = { files: reading.good.size, bytes: reading.bytes, badFiles: reading.bad.size };
   logger().info({ ...folder, ...read }, 'scrubbed off-site copies');
 }

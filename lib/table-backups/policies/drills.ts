@@ -1,15 +1,15 @@
 import 'server-only';
-import { type AppError, toAppError } from '@/lib/core/errors';
-import { logger } from '@/lib/core/logger';
+import type { AppError } from '@/lib/core/errors';
+import { scheduleActor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import type { BackupPolicy, RestorePoint } from '@/lib/platform/db/generated/client';
-import { isHeld } from '@/lib/platform/settings/restore-hold';
 import { json } from '@/lib/runs/store';
 import { restoreDrill } from '@/lib/table-backups/restore/drill';
 import { type DrillReport, newestPoint } from '@/lib/table-backups/restore/drill-report';
 import type { DatabaseSummary } from '@/lib/table-backups/restore-points/manifest';
 import { nextOccurrence } from '@/lib/table-backups/restore-points/schedule';
-import { scheduler, startScheduled } from './start';
+import { startScheduled } from './start';
+import { runTask, type Task } from './task';
 
 const RETRY_MS = 60 * 60_000;
 
@@ -31,7 +31,7 @@ async function recordRefusal(
     });
     const { code, text, detail } = error;
     const report: DrillReport = {
-      ...{ requestedBy: scheduler.userName, clusterName, nodeAlias: '', serverVersion: '', results: [] },
+      ...{ requestedBy: scheduleActor.userName, clusterName, nodeAlias: '', serverVersion: '', results: [] },
       point: { id, takenAt: takenAt.toISOString(), manifestSha256, clusterName, policyName: policy.name },
       startError: { code, text, remedy: detail.remedy },
     };
@@ -45,29 +45,25 @@ async function recordRefusal(
   });
 }
 
-async function startDrill(policy: BackupPolicy, now: Date): Promise<void> {
+function drillTask(policy: BackupPolicy, point: RestorePoint, now: Date): Task {
   const { id: policyId, clusterId, nextDrillAt, drillCron, timeZone } = policy;
-  const point = await newestPoint({ clusterId, policyId });
-  // The drill stays due until the policy has a restore point.
-  if (!point) return;
   const unchanged = { id: policyId, nextDrillAt };
   const next = nextOccurrence(drillCron, timeZone, now);
-  const scheduled: typeof restoreDrill = {
-    ...restoreDrill,
-    // In the run's own transaction, so that a crash neither loses nor repeats a drill.
-    async record(tx, it, run) {
-      await restoreDrill.record?.(tx, it, run);
-      await tx.backupPolicy.updateMany({ where: unchanged, data: { nextDrillAt: next } });
+  return {
+    kind: restoreDrill.kind,
+    clusterId,
+    hold: { kind: 'drill', id: policyId },
+    retryMs: RETRY_MS,
+    next,
+    start: () =>
+      startScheduled(restoreDrill, { clusterId, pointId: point.id }, (tx) =>
+        tx.backupPolicy.updateMany({ where: unchanged, data: { nextDrillAt: next } }),
+      ),
+    async recordFailure(error, retryAt) {
+      await db().backupPolicy.updateMany({ where: unchanged, data: { nextDrillAt: retryAt } });
+      await recordRefusal(policy, point, error, now);
     },
   };
-  try {
-    await startScheduled(scheduled, { clusterId, pointId: point.id });
-  } catch (err) {
-    logger().warn({ err, clusterId, policyId }, 'a scheduled restore drill could not start');
-    const retry = new Date(Math.min(now.getTime() + RETRY_MS, next?.getTime() ?? Number.POSITIVE_INFINITY));
-    await db().backupPolicy.updateMany({ where: unchanged, data: { nextDrillAt: retry } });
-    await recordRefusal(policy, point, toAppError(err), now);
-  }
 }
 
 /** Starts the drills that are due, each on its policy's newest restore point. */
@@ -76,5 +72,9 @@ export async function startDueDrills(now: Date): Promise<void> {
     where: { enabled: true, nextDrillAt: { lte: now } },
     orderBy: [{ nextDrillAt: 'asc' }, { id: 'asc' }],
   });
-  for (const policy of due) if (!(await isHeld('drill', policy.id))) await startDrill(policy, now);
+  for (const policy of due) {
+    const point = await newestPoint({ clusterId: policy.clusterId, policyId: policy.id });
+    // The drill stays due until the policy has a restore point.
+    if (point) await runTask(drillTask(policy, point, now), now);
+  }
 }

@@ -1,7 +1,6 @@
 import 'server-only';
 import { Gauge, Registry } from 'prom-client';
-import { toAppError, wholeText } from '@/lib/core/errors';
-import { logger } from '@/lib/core/logger';
+import { wholeText } from '@/lib/core/errors';
 import type { Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
 import { activeStatuses } from '@/lib/runs/transitions';
@@ -9,6 +8,7 @@ import { offsiteCopy } from '@/lib/table-backups/offsite/copy';
 import { evidenceOf } from '@/lib/table-backups/offsite-storage/damage';
 import { type Condition, conditionOf } from '@/lib/table-backups/restore-points/evidence';
 import { startScheduled } from './start';
+import { runTask, type Task } from './task';
 
 const RETRY_MS = 30 * 60_000;
 
@@ -96,19 +96,27 @@ const isCopying = async (clusterId: string): Promise<boolean> =>
   (await db().run.count({ where: { clusterId, kind: offsiteCopy.kind, status: { in: activeStatuses } } })) >
   0;
 
+function copyTask({ clusterId, policyId, targetId }: OffsiteState, pointId: string, now: Date): Task {
+  return {
+    kind: offsiteCopy.kind,
+    clusterId,
+    retryMs: RETRY_MS,
+    start: () => startScheduled(offsiteCopy, { clusterId, pointId, targetId }),
+    // `isDue` counts the pause from `at`, as it does for a copy that started and failed.
+    recordFailure(error) {
+      const data = { targetId, pointId, runId: null, error: { ...wholeText(error) }, at: now };
+      return db().offsiteAttempt.upsert({ where: { policyId }, create: { policyId, ...data }, update: data });
+    },
+  };
+}
+
 /** Starts copying the newest restore point of each policy whose target lacks it. */
 export async function startDueCopies(now: Date): Promise<void> {
   for (const state of await offsiteStates()) {
-    const { clusterId, policyId, targetId, pendingPointId: pointId } = state;
+    const { clusterId, pendingPointId: pointId } = state;
     if (!pointId || !isDue(state, now)) continue;
     if (await isCopying(clusterId)) continue;
-    try {
-      await startScheduled(offsiteCopy, { clusterId, pointId, targetId });
-    } catch (err) {
-      logger().warn({ err, clusterId }, 'an off-site copy could not start');
-      const data = { targetId, pointId, runId: null, error: { ...wholeText(toAppError(err)) }, at: now };
-      await db().offsiteAttempt.upsert({ where: { policyId }, create: { policyId, ...data }, update: data });
-    }
+    await runTask(copyTask(state, pointId, now), now);
   }
 }
 

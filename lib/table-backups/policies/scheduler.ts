@@ -6,11 +6,13 @@ import { db } from '@/lib/platform/db/client';
 import { removeLeftScratch } from '@/lib/table-backups/rehearsal/clean-up';
 import { duties } from './duties';
 import { refreshDatabases } from './known-databases';
+import { hasMetadataSchedule, takeDueBackups } from './metadata-backups';
 import { scrubDueCopies } from './offsite-scrub';
 import { scrubRestorePoints } from './scrub';
 
 const HOUR_MS = 3_600_000;
 const TICK_MS = 15_000;
+const METADATA_TICK_MS = 60_000;
 const SCRUB_MS = 60_000;
 const REFRESH_MS = 10 * 60_000;
 /** Clusters without a policy are listed less often, and only for the metrics. */
@@ -41,8 +43,18 @@ async function refreshAll(): Promise<void> {
     });
 }
 
-/** Starts the scheduler for table backups and their follow-up tasks. */
+/** Starts the scheduler for metadata backups, table backups and their follow-up tasks. */
 export function startProtection(): void {
+  // Each kind of backup has its own job, so that a slow cluster delays only that kind.
+  startJob({
+    name: 'metadata-backups',
+    title: { en: 'Start scheduled metadata backups', zh: '启动定时元数据备份' },
+    firstMs: 5000,
+    everyMs: METADATA_TICK_MS,
+    hangsAfterMs: HOUR_MS,
+    run: () => takeDueBackups(),
+    isUsed: hasMetadataSchedule,
+  });
   startJob({
     name: 'table-backups',
     title: { en: 'Start table backups, off-site copies and drills', zh: '启动库表备份、异地复制和恢复演练' },

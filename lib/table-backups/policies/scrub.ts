@@ -16,7 +16,7 @@ import {
   setDamage,
 } from '@/lib/table-backups/restore-points/examine';
 import { type Point, pointsOf } from '@/lib/table-backups/restore-points/store';
-import { isBusy, isFrozen } from './start';
+import { isBusy, isFrozen } from './waiting';
 
 const HOUR_MS = 3_600_000;
 /** A pass reads every file once. A file can wait for two passes, which is still less than `VERIFIED_DAYS`. */

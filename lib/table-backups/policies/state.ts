@@ -1,8 +1,10 @@
 import 'server-only';
+import { freezeOf, rulesOf } from '@/lib/change-control/rules';
 import { storedRehearsal } from '@/lib/cluster/compatibility/check';
 import { rehearsalProblem } from '@/lib/cluster/compatibility/rehearsal';
 import type { Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
+import type { Run } from '@/lib/platform/db/generated/client';
 import { isHeld } from '@/lib/platform/settings/restore-hold';
 import { activeStatuses } from '@/lib/runs/transitions';
 import type { RunError, RunStatus } from '@/lib/runs/view';
@@ -17,10 +19,13 @@ import { obstaclesOf } from './obstacles';
 import { willResume } from './resume';
 import type { Backup } from './tables';
 import { type Verdict, verdictOf } from './verdict';
+import { isBusy } from './waiting';
 
 /** How the latest backup or drill of a policy went. */
 export interface Attempt {
-  state: 'running' | 'succeeded' | 'failed' | 'cancelled';
+  state: 'running' | 'waiting' | 'succeeded' | 'failed' | 'cancelled';
+  /** Why an interrupted backup has not been resumed. After a `long-freeze`, it is too old to resume. */
+  waitsFor?: 'run' | 'freeze' | 'long-freeze' | undefined;
   runId?: string | undefined;
   error?: RunError | undefined;
 }
@@ -48,11 +53,19 @@ export interface Protection {
 
 const DRILLS = 500;
 
+async function resumeWaitsFor(run: Omit<Run, 'plan'>): Promise<Attempt['waitsFor']> {
+  const freeze = freezeOf(await rulesOf(run.clusterId));
+  if (freeze) return freeze.to !== null && willResume(run, new Date(freeze.to)) ? 'freeze' : 'long-freeze';
+  return (await isBusy(run.clusterId)) ? 'run' : undefined;
+}
+
 async function attemptOf(runId: string | null): Promise<Attempt | undefined> {
   const run = runId && (await db().run.findUnique({ where: { id: runId }, omit: { plan: true } }));
   if (!run) return undefined;
   const status = run.status as RunStatus;
   const resumes = willResume(run, new Date()) && !(await isHeld('resume', run.id));
+  const waitsFor = resumes ? await resumeWaitsFor(run) : undefined;
+  if (waitsFor) return { state: 'waiting', waitsFor, runId: run.id };
   if (activeStatuses.includes(status) || resumes) return { state: 'running', runId: run.id };
   if (status === 'succeeded' || status === 'cancelled') return { state: status, runId: run.id };
   return { state: 'failed', runId: run.id, error: (run.error as unknown as RunError | null) ?? undefined };

@@ -1,4 +1,6 @@
 import 'server-only';
+import type { ChangeRules } from '@/lib/change-control/policy-schema';
+import { rulesOf } from '@/lib/change-control/rules';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
@@ -10,6 +12,7 @@ import { knownDatabases, refreshDatabases } from './known-databases';
 import type { PolicyInput } from './policy-input';
 import { type Attempt, type PolicyState, type Protection, protectionOf } from './state';
 import { type Verdict, worstOf } from './verdict';
+import { type NextStart, nextStart } from './waiting';
 
 /** How long the page waits for the cluster's list of databases, with and without a stored list to fall back on. */
 const WAIT_MS = 1000;
@@ -20,8 +23,8 @@ export type DatabaseRow = Protection['databases'][number];
 export interface PolicyRow {
   id: string;
   settings: PolicyInput;
-  nextBackupAt?: number | undefined;
-  nextDrillAt?: number | undefined;
+  nextBackup?: NextStart | undefined;
+  nextDrill?: NextStart | undefined;
   backup?: Attempt | undefined;
   drill?: Attempt | undefined;
   obstacle?: Text | undefined;
@@ -54,6 +57,7 @@ export interface PolicyChoices extends Destinations {
 function policyRow(
   { policy, backup, drill, obstacle }: PolicyState,
   targets: PolicyChoices['offsiteTargets'],
+  rules: ChangeRules,
 ): PolicyRow {
   const { name, enabled, selection, includeSettings, nodeAlias, directory, timeZone } = policy;
   const { keepDaily, keepWeekly, keepMonthly } = policy;
@@ -66,8 +70,8 @@ function policyRow(
       drillCron: policy.drillCron ?? '',
       offsiteTargetId: policy.offsiteTargetId ?? '',
     },
-    nextBackupAt: policy.nextBackupAt?.getTime(),
-    nextDrillAt: policy.nextDrillAt?.getTime(),
+    nextBackup: policy.nextBackupAt ? nextStart(rules, policy.nextBackupAt) : undefined,
+    nextDrill: policy.nextDrillAt ? nextStart(rules, policy.nextDrillAt) : undefined,
     backup,
     drill,
     obstacle,
@@ -91,15 +95,16 @@ export async function protectionView(clusterId: string): Promise<ProtectionView>
       refreshDatabases(clusterId).catch(() => false),
       waitMs,
     )) === true;
-  const [destinations, known, protection, offsiteTargets] = await Promise.all([
+  const [destinations, known, protection, offsiteTargets, rules] = await Promise.all([
     destinationsOf(clusterId),
     knownDatabases(clusterId),
     protectionOf(clusterId),
     listTargetNames(clusterId),
+    rulesOf(clusterId),
   ]);
   return {
     databases: protection.databases,
-    policies: protection.policies.map((state) => policyRow(state, offsiteTargets)),
+    policies: protection.policies.map((state) => policyRow(state, offsiteTargets, rules)),
     choices: {
       ...destinations,
       databases: known?.databases ?? [],
