@@ -4,7 +4,6 @@ import { useQuery } from '@tanstack/react-query';
 import { BellOff, Check } from 'lucide-react';
 import { useEffect } from 'react';
 import { type Action, useAction } from '@/components/form/use-action';
-import { readJson } from '@/components/host/queries';
 import { useAlertCounts } from '@/components/live/use-live';
 import { useNow } from '@/components/run/use-now';
 import { Button } from '@/components/ui/button';
@@ -15,6 +14,7 @@ import { Table, Td } from '@/components/ui/table';
 import { useWhen } from '@/components/ui/time';
 import type { AlertRow, OpenAlerts } from '@/lib/alerts/view';
 import { span } from '@/lib/core/format/when';
+import { fetchJson } from '@/lib/core/http/fetch-json';
 import { useT } from '@/lib/core/i18n/client';
 import { AlertWords, ClusterLink, SeverityBadge, SilenceLink, SubjectLink } from './alert-cells';
 
@@ -35,7 +35,7 @@ export function OpenAlertsView({ initial, mayAcknowledge, acknowledge }: Props) 
   const counts = useAlertCounts();
   const query = useQuery({
     queryKey: ['alerts'],
-    queryFn: () => readJson<OpenAlerts>('/api/alerts'),
+    queryFn: () => fetchJson<OpenAlerts>('/api/alerts'),
     initialData: initial,
     refetchInterval: againMs,
   });

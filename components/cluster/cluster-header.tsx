@@ -8,6 +8,7 @@ import { ConsoleLink } from '@/components/node/node-links';
 import { Badge } from '@/components/ui/badge';
 import { Link } from '@/components/ui/link';
 import { useWhen } from '@/components/ui/time';
+import { fetchJson } from '@/lib/core/http/fetch-json';
 import { useT } from '@/lib/core/i18n/client';
 import { counted } from '@/lib/core/text';
 import { isPlanned, isStopped, leadership, nodesState, quorumState } from '@/lib/monitoring/overview/picture';
@@ -78,9 +79,9 @@ function useAttention(clusterId: string, first: ClusterAttention): ClusterAttent
   const [attention, setAttention] = useState(first);
   const ask = useCallback(async () => {
     // Deck may go down before or during the response.
-    const now = await fetch(`/api/clusters/${clusterId}/attention`)
-      .then((answer) => (answer.ok ? answer.json() : undefined))
-      .catch(() => undefined);
+    const now = await fetchJson<ClusterAttention>(`/api/clusters/${clusterId}/attention`).catch(
+      () => undefined,
+    );
     if (now) setAttention(now);
   }, [clusterId]);
   useEffect(() => {

@@ -11,13 +11,14 @@ import { Spinner } from '@/components/ui/spinner';
 import { useWhen } from '@/components/ui/time';
 import type { DriftItem, DriftReport } from '@/lib/cluster/revisions/types';
 import { groupBy } from '@/lib/core/group-by';
+import { fetchJson } from '@/lib/core/http/fetch-json';
 import { useT } from '@/lib/core/i18n/client';
 import { useConfig } from './config-provider';
 import { DocumentDrift } from './document-drift';
 import { DriftTable } from './drift-table';
 import { driftAddress, useDrift } from './history';
 import { OverrideNotice } from './override-notice';
-import { readShown, shownError } from './requests';
+import { shownError } from './requests';
 
 /** Compares the stored configuration, the Raft group and the files side by side. */
 export function DriftView() {
@@ -28,7 +29,7 @@ export function DriftView() {
   const { data, error } = useDrift(clusterId);
   const take = (report: DriftReport) => client.setQueryData(['config-drift', clusterId], report);
   const checking = useMutation({
-    mutationFn: () => readShown<DriftReport>(driftAddress(clusterId), { method: 'POST' }),
+    mutationFn: () => fetchJson<DriftReport>(driftAddress(clusterId), { body: {} }),
     onSuccess: take,
   });
   const failed = checking.error ?? error;

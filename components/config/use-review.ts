@@ -4,9 +4,10 @@ import { useQuery } from '@tanstack/react-query';
 import type { ConfigReview } from '@/lib/cluster/revisions/types';
 import { changeOf } from '@/lib/core/config/edit-session';
 import { forbids } from '@/lib/core/finding';
+import { fetchJson } from '@/lib/core/http/fetch-json';
 import type { Review } from '@/lib/operations/operation';
 import { useConfig } from './config-provider';
-import { asJson, readShown, shownError } from './requests';
+import { shownError } from './requests';
 
 /** Debounce delay while the user types. */
 const pauseMs = 500;
@@ -25,8 +26,8 @@ export function useReview() {
     queryFn: async ({ signal }) => {
       await new Promise((resolve) => setTimeout(resolve, pauseMs));
       signal.throwIfAborted();
-      return readShown<Review<ConfigReview>>(`/api/clusters/${clusterId}/config/review`, {
-        ...asJson(change),
+      return fetchJson<Review<ConfigReview>>(`/api/clusters/${clusterId}/config/review`, {
+        body: change,
         signal,
       });
     },

@@ -7,6 +7,7 @@ import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import type { ConnectionProblem } from '@/lib/cluster/records/connection-problems';
+import { fetchJson } from '@/lib/core/http/fetch-json';
 import { useT } from '@/lib/core/i18n/client';
 
 const page = '/connections';
@@ -26,8 +27,8 @@ export function ConnectionBanner({ initial }: { initial: ConnectionProblem[] }) 
   useEffect(() => {
     if (!hasMoved) return;
     const stale = new AbortController();
-    fetch('/api/connections', { signal: stale.signal })
-      .then(async (response) => response.ok && setFetched({ over: initial, problems: await response.json() }))
+    fetchJson<ConnectionProblem[]>('/api/connections', { signal: stale.signal })
+      .then((problems) => setFetched({ over: initial, problems }))
       .catch(() => undefined);
     return () => stale.abort();
   }, [trigger, hasMoved]);

@@ -1,11 +1,12 @@
 'use client';
 
 import { useMutation } from '@tanstack/react-query';
-import { asJson, readShown, shownError } from '@/components/config/requests';
+import { shownError } from '@/components/config/requests';
 import { ResultTable } from '@/components/query/result-table';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Panel } from '@/components/ui/panel';
+import { fetchJson } from '@/lib/core/http/fetch-json';
 import { useT } from '@/lib/core/i18n/client';
 import type { TableRef } from '@/lib/workspace/data/types';
 import type { DdbValue } from '@/lib/workspace/query/as-table';
@@ -15,7 +16,7 @@ export function FirstRows(props: { clusterId: string; table: TableRef; mayRead: 
   const { clusterId, table, mayRead } = props;
   const t = useT();
   const read = useMutation({
-    mutationFn: () => readShown<DdbValue>(`/api/clusters/${clusterId}/data/rows`, asJson(table)),
+    mutationFn: () => fetchJson<DdbValue>(`/api/clusters/${clusterId}/data/rows`, { body: table }),
   });
   const { data } = read;
   return (

@@ -2,11 +2,11 @@
 
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
-import { asJson, readShown } from '@/components/config/requests';
 import { Link } from '@/components/ui/link';
 import { Spinner } from '@/components/ui/spinner';
 import { Table, Td, Th } from '@/components/ui/table';
 import { bytes, count } from '@/lib/core/format/figures';
+import { fetchJson } from '@/lib/core/http/fetch-json';
 import { useT } from '@/lib/core/i18n/client';
 import { tablePath } from '@/lib/workspace/data/address';
 import type { TableFigures, TableLine } from '@/lib/workspace/data/types';
@@ -43,10 +43,9 @@ export function TableList({ clusterId, tables }: { clusterId: string; tables: Ta
   const { data: figures, isPending } = useQuery({
     queryKey: ['table-figures', clusterId, refs],
     queryFn: async () => {
-      const found = await readShown<TableFigures[]>(
-        `/api/clusters/${clusterId}/data/figures`,
-        asJson({ tables: refs }),
-      );
+      const found = await fetchJson<TableFigures[]>(`/api/clusters/${clusterId}/data/figures`, {
+        body: { tables: refs },
+      });
       return new Map(shown.map((table, i) => [nameOf(table), found[i]]));
     },
     enabled: shown.length > 0,

@@ -1,3 +1,4 @@
+import { type FetchError, fetchJson } from '@/lib/core/http/fetch-json';
 import { leaveForSignIn } from '@/lib/core/http/sse-reader';
 import { noteAvailability } from '@/lib/core/unavailable';
 import type { LiveNow } from '@/lib/monitoring/status/wire';
@@ -19,13 +20,18 @@ export function askNow(store: LiveStore, clusterId: string | undefined): () => v
   const left = new AbortController();
   const ask = async () => {
     const address = `/api/live/now${clusterId ? `?cluster=${encodeURIComponent(clusterId)}` : ''}`;
-    const answer = await fetch(address, { signal: left.signal }).catch(() => undefined);
-    if (answer?.status === 401) leaveForSignIn();
-    const now: LiveNow | undefined = answer?.ok ? await answer.json().catch(() => undefined) : undefined;
-    if (left.signal.aborted) return;
-    void noteAvailability(answer);
-    if (now) take(store, now);
-    else store.set({ link: 'lost' });
+    try {
+      const now = await fetchJson<LiveNow>(address, { signal: left.signal });
+      if (left.signal.aborted) return;
+      noteAvailability();
+      take(store, now);
+    } catch (thrown) {
+      if (left.signal.aborted) return;
+      const error = thrown as FetchError;
+      if (error.status === 401) leaveForSignIn();
+      noteAvailability(error);
+      store.set({ link: 'lost' });
+    }
   };
   delete store.clock.at;
   void ask();

@@ -5,7 +5,7 @@ import type { ClusterGlance, ClusterStatus } from '@/lib/monitoring/status/types
 import { useFirstPicture, useLiveStore } from './live-provider';
 import type { AlertCounts, LiveLink, LiveState } from './store';
 
-function useLive<T>(pick: (state: LiveState) => T): T {
+export function useLive<T>(pick: (state: LiveState) => T): T {
   const store = useLiveStore();
   return useSyncExternalStore(
     store.subscribe,
@@ -61,33 +61,4 @@ export function useOwnStream(on: boolean): void {
     count(1);
     return () => count(-1);
   }, [store, on]);
-}
-
-const debounceMs = 300;
-/** The number of a cluster's nodes for which the stream sends every metric exactly. */
-const sentInFull = 64;
-const mostNamed = 200;
-
-/** Reports the visible nodes, whose metrics are then sent first and exact. Not needed for clusters sent in full. */
-export function useShownNodes(part: string, aliases: string[], all: number): void {
-  const store = useLiveStore();
-  const stream = useLive((state) => state.stream);
-  const key = aliases.join('\n');
-  useEffect(() => {
-    if (all <= sentInFull || !stream || key === '') return;
-    store.onScreen.set(part, key.split('\n'));
-    const timer = setTimeout(() => {
-      const named = [...new Set([...store.onScreen.values()].flat())].slice(0, mostNamed);
-      // If the stream has just closed, the rows are reported again on the next one.
-      fetch('/api/live/view', {
-        method: 'POST',
-        headers: { 'content-type': 'application/json' },
-        body: JSON.stringify({ stream, aliases: named }),
-      }).catch(() => undefined);
-    }, debounceMs);
-    return () => {
-      clearTimeout(timer);
-      store.onScreen.delete(part);
-    };
-  }, [part, key, all, stream, store]);
 }

@@ -2,6 +2,7 @@
 
 import { useEffect, useState } from 'react';
 import type { Finding } from '@/lib/core/finding';
+import { fetchJson } from '@/lib/core/http/fetch-json';
 
 /** Returns why Start would be rejected: null if it would not, undefined while that is unknown. Refetches each time `wanted` becomes true. */
 export function useStartBlocker(clusterId: string, wanted: boolean): Finding | null | undefined {
@@ -9,8 +10,7 @@ export function useStartBlocker(clusterId: string, wanted: boolean): Finding | n
   useEffect(() => {
     if (!wanted) return;
     let isCurrent = true;
-    fetch(`/api/clusters/${clusterId}/start-blocker`)
-      .then((response) => response.json())
+    fetchJson<{ blocker: Finding | null }>(`/api/clusters/${clusterId}/start-blocker`)
       .then((body) => isCurrent && setBlocker(body.blocker))
       // It stays unknown. The server checks again when Start is pressed.
       .catch(() => {});

@@ -2,6 +2,7 @@
 
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { ShownError } from '@/components/ui/error-notice';
+import { type FetchError, fetchJson } from '@/lib/core/http/fetch-json';
 import { mergeLoaded } from '@/lib/monitoring/logs/merge';
 import type { LogCursor, LogPage, LogPart } from '@/lib/monitoring/logs/types';
 import { type LogQuery, pageParams, writeQuery } from './log-query';
@@ -22,24 +23,11 @@ export interface Logs {
   change: (alias: string, by: (log: NodeLog) => NodeLog) => void;
 }
 
-class Failure extends Error {
-  constructor(readonly shown: ShownError) {
-    super(shown.code);
-  }
-}
-
 const noAnswer: ShownError = {
   code: 'NETWORK',
   text: { en: 'Deck is not responding.', zh: 'Deck 无响应。' },
   remedy: { en: 'Check the connection and refresh.', zh: '请检查网络连接后刷新。' },
 };
-
-async function fetchPage(clusterId: string, params: URLSearchParams, signal: AbortSignal): Promise<LogPage> {
-  const answer = await fetch(`/api/clusters/${clusterId}/logs?${params}`, { signal });
-  const body = await answer.json();
-  if (!answer.ok) throw new Failure(body.error);
-  return body as LogPage;
-}
 
 function cursorsOf(logs: NodeLog[], side: 'start' | 'end'): Record<string, LogCursor> {
   const known = logs.flatMap((log): [string, LogCursor][] => {
@@ -68,12 +56,14 @@ export function useLogs(clusterId: string, query: LogQuery): Logs {
       request.current = own;
       setLoading(what);
       try {
-        const page = await fetchPage(clusterId, params, own.signal);
+        const page = await fetchJson<LogPage>(`/api/clusters/${clusterId}/logs?${params}`, {
+          signal: own.signal,
+        });
         if (own.signal.aborted) return;
         setFailed(undefined);
         take(page);
       } catch (error) {
-        if (!own.signal.aborted) setFailed(error instanceof Failure ? error.shown : noAnswer);
+        if (!own.signal.aborted) setFailed((error as FetchError).shown ?? noAnswer);
       }
       if (!own.signal.aborted) setLoading(undefined);
     },

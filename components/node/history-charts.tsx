@@ -1,11 +1,12 @@
 'use client';
 
 import { useQuery } from '@tanstack/react-query';
+import { shownError } from '@/components/config/requests';
 import { QueriesProvider } from '@/components/form/queries-provider';
-import { readJson } from '@/components/host/queries';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Spinner } from '@/components/ui/spinner';
 import { byteRate, bytes, type Shown } from '@/lib/core/format/figures';
+import { fetchJson } from '@/lib/core/http/fetch-json';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import type { Series } from '@/lib/monitoring/status/series';
@@ -55,7 +56,7 @@ async function history({ clusterId, alias, kinds, hours }: Props): Promise<Histo
     from: String(from),
     to: String(to),
   });
-  return { ...(await readJson<Series>(`/api/clusters/${clusterId}/history?${query}`)), span: [from, to] };
+  return { ...(await fetchJson<Series>(`/api/clusters/${clusterId}/history?${query}`)), span: [from, to] };
 }
 
 function Charts(props: Props) {
@@ -70,10 +71,10 @@ function Charts(props: Props) {
   if (!data && error)
     return (
       <ErrorNotice
-        error={{
+        error={shownError(error, {
           code: 'DECK-UNREACHABLE',
           text: { en: 'The history could not be loaded.', zh: '无法读取历史数据。' },
-        }}
+        })}
       />
     );
   if (!data) return <Spinner label={t({ en: 'loading…', zh: '读取中…' })} />;

@@ -1,6 +1,6 @@
 'use client';
 
-import { useShownNodes } from '@/components/live/use-live';
+import { useShownNodes } from '@/components/live/use-shown-nodes';
 import { NodeActions } from '@/components/operate/node-actions';
 import { Drawer } from '@/components/ui/drawer';
 import { lazily } from '@/components/ui/lazily';

@@ -2,7 +2,7 @@
 
 import { ArrowDown, ArrowUp } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
-import { useShownNodes } from '@/components/live/use-live';
+import { useShownNodes } from '@/components/live/use-shown-nodes';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import type { ColumnId, NodeColumn } from '@/lib/monitoring/overview/columns';

@@ -3,6 +3,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { useLiveGlance, useRunNudge } from '@/components/live/use-live';
 import type { AlertRow } from '@/lib/alerts/view';
+import { fetchJson } from '@/lib/core/http/fetch-json';
 import type { Outage } from '@/lib/monitoring/outages/types';
 import { isAway } from '@/lib/monitoring/overview/rows';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
@@ -26,9 +27,7 @@ export function useProblems(clusterId: string, nodes: NodeStatus[]): Problems {
   const asked = useRef(0);
   const ask = useCallback(async () => {
     const turn = ++asked.current;
-    const told: Problems | undefined = await fetch(`/api/clusters/${clusterId}/problems`)
-      .then((answer) => (answer.ok ? answer.json() : undefined))
-      .catch(() => undefined);
+    const told = await fetchJson<Problems>(`/api/clusters/${clusterId}/problems`).catch(() => undefined);
     // A slow response can arrive after a newer one.
     if (turn === asked.current) setKnown((before) => told ?? { ...before, failed: true });
   }, [clusterId]);

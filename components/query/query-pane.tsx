@@ -3,12 +3,13 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { Play, Square } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { readShown, shownError } from '@/components/config/requests';
+import { shownError } from '@/components/config/requests';
 import { Button } from '@/components/ui/button';
 import { controlClass, Options } from '@/components/ui/field';
 import { Notice } from '@/components/ui/notice';
 import { Panel } from '@/components/ui/panel';
 import { useToast } from '@/components/ui/toast';
+import { fetchJson } from '@/lib/core/http/fetch-json';
 import { useT } from '@/lib/core/i18n/client';
 import type { NamedTable } from '@/lib/workspace/query/named-tables';
 import { Editor } from './editor';
@@ -85,7 +86,7 @@ function useColumns(clusterId: string, alias: string) {
     queries.fetchQuery({
       queryKey: ['columns', clusterId, alias, database, name],
       queryFn: () =>
-        readShown<Word[]>(
+        fetchJson<Word[]>(
           `${shellAddress(clusterId, '/words')}?${new URLSearchParams({ alias, database, name })}`,
         ),
       staleTime: columnsKeptMs,

@@ -1,5 +1,6 @@
-import { asJson, readShown, shownError } from '@/components/config/requests';
+import { shownError } from '@/components/config/requests';
 import type { ShownError } from '@/components/ui/error-notice';
+import { fetchJson } from '@/lib/core/http/fetch-json';
 import type { DdbValue } from '@/lib/workspace/query/as-table';
 
 /** The outcome of a script. */
@@ -33,15 +34,15 @@ export function resultPage(
 ): Promise<DdbValue> {
   const query = new URLSearchParams({ shellId: of.shellId, offset: String(offset), limit: String(limit) });
   if (of.variable) query.set('variable', of.variable);
-  return readShown<DdbValue>(`${shellAddress(clusterId)}?${query}`);
+  return fetchJson<DdbValue>(`${shellAddress(clusterId)}?${query}`);
 }
 
 /** Opens a shell on a node, so that scripts in it can be cancelled. Reuses the given shell if it is still open. */
 export const openShell = (clusterId: string, shell: { alias: string; shellId?: string | undefined }) =>
-  readShown<{ shellId: string }>(shellAddress(clusterId, '/open'), asJson(shell));
+  fetchJson<{ shellId: string }>(shellAddress(clusterId, '/open'), { body: shell });
 
 export const cancelScript = (clusterId: string, shellId: string) =>
-  readShown<null>(shellAddress(clusterId, '/cancel'), asJson({ shellId }));
+  fetchJson<null>(shellAddress(clusterId, '/cancel'), { body: { shellId } });
 
 interface Shown {
   /** Number of result rows shown initially. */
@@ -70,11 +71,11 @@ async function outcomeOf(
 
 /** Runs a script and returns its outcome. Never throws. */
 export const runScript = (clusterId: string, script: Script, shown: Shown): Promise<Ran> =>
-  outcomeOf(clusterId, readShown(shellAddress(clusterId), asJson(script)), shown);
+  outcomeOf(clusterId, fetchJson(shellAddress(clusterId), { body: script }), shown);
 
 /** Waits for a shell's running script and returns the outcome of its last script. Returns undefined if the shell has closed. */
 export async function lastRun(clusterId: string, shellId: string, shown: Shown): Promise<Ran | undefined> {
-  const asked = readShown<Ran & { shellId: string }>(
+  const asked = fetchJson<Ran & { shellId: string }>(
     `${shellAddress(clusterId, '/outcome')}?shellId=${shellId}`,
   );
   const ran = await outcomeOf(clusterId, asked, shown);

@@ -3,13 +3,14 @@
 import { useMutation } from '@tanstack/react-query';
 import dynamic from 'next/dynamic';
 import { useState } from 'react';
-import { asJson, readShown, shownError, useRead } from '@/components/config/requests';
+import { shownError, useRead } from '@/components/config/requests';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
 import { Spinner } from '@/components/ui/spinner';
 import { Time } from '@/components/ui/time';
 import { grouped } from '@/lib/core/format/exact';
+import { fetchJson } from '@/lib/core/http/fetch-json';
 import { useT } from '@/lib/core/i18n/client';
 import { problemKinds, type ReplicaView } from '@/lib/operations/replicas/health/types';
 import { BalancePanel } from './balance-panel';
@@ -27,7 +28,10 @@ export function ReplicasPage({ clusterId, mayOperate }: { clusterId: string; may
   const { data, error, refetch } = useRead<ReplicaView>(['replicas', clusterId], address, {
     refetchInterval: ({ state }) => (state.data?.checking ? 1000 : 10_000),
   });
-  const check = useMutation({ mutationFn: () => readShown(address, asJson({})), onSettled: () => refetch() });
+  const check = useMutation({
+    mutationFn: () => fetchJson(address, { body: {} }),
+    onSettled: () => refetch(),
+  });
   const failure = check.error ?? error;
   const problem = failure ? <ErrorNotice error={shownError(failure)} /> : null;
   const checking = <Spinner label={t({ en: 'Checking the replicas…', zh: '正在检查副本…' })} />;

@@ -1,8 +1,9 @@
 'use client';
 
 import { useEffect, useState } from 'react';
-import { readShown, shownError } from '@/components/config/requests';
+import { shownError } from '@/components/config/requests';
 import type { ShownError } from '@/components/ui/error-notice';
+import { fetchJson } from '@/lib/core/http/fetch-json';
 import type { RestoreChoices } from '@/lib/table-backups/restore/choices';
 
 const PAUSE_MS = 500;
@@ -17,7 +18,7 @@ export function useChoices({ clusterId, pointId }: PointDialogProps) {
   const [state, setState] = useState<{ choices?: RestoreChoices; error?: ShownError }>({});
   useEffect(() => {
     const address = `/api/clusters/${clusterId}/restore-choices?${new URLSearchParams({ pointId })}`;
-    readShown<RestoreChoices>(address).then(
+    fetchJson<RestoreChoices>(address).then(
       (choices) => setState({ choices }),
       (error: unknown) => setState({ error: shownError(error) }),
     );

@@ -1,8 +1,9 @@
 'use client';
 
 import { useEffect, useRef, useState } from 'react';
-import { readShown, shownError } from '@/components/config/requests';
+import { shownError } from '@/components/config/requests';
 import { useRunNudge } from '@/components/live/use-live';
+import { fetchJson } from '@/lib/core/http/fetch-json';
 import type { KeptTables } from '@/lib/workspace/data/types';
 
 /** Reads the list, and again when a run of the cluster changes. Each read queries every data node, so only one runs at a time. */
@@ -16,7 +17,7 @@ export function useKeptTables(clusterId: string): KeptTables | undefined {
     state.isBusy = true;
     while (state.isDue) {
       state.isDue = false;
-      await readShown<KeptTables>(`/api/clusters/${clusterId}/data/kept`).then(setKept, (error: unknown) =>
+      await fetchJson<KeptTables>(`/api/clusters/${clusterId}/data/kept`).then(setKept, (error: unknown) =>
         setKept({ tables: [], problem: shownError(error).text }),
       );
     }

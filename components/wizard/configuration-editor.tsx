@@ -13,6 +13,7 @@ import { lazily } from '@/components/ui/lazily';
 import { Notice } from '@/components/ui/notice';
 import { Panel } from '@/components/ui/panel';
 import type { ClusterView } from '@/lib/cluster/records/schemas';
+import { fetchJson } from '@/lib/core/http/fetch-json';
 import { useT } from '@/lib/core/i18n/client';
 import { counted } from '@/lib/core/text';
 import { withoutClashes } from '@/lib/core/topology/claims';
@@ -41,14 +42,7 @@ interface Props {
 async function check(clusterId: string, spec: ClusterSpec, signal: AbortSignal): Promise<DraftCheck> {
   // Debounce, so that typing does not send a request per keystroke.
   await new Promise((resolve) => setTimeout(resolve, 250));
-  const response = await fetch(`/api/clusters/${clusterId}/lint`, {
-    method: 'POST',
-    body: JSON.stringify({ spec }),
-    signal,
-    headers: { 'content-type': 'application/json' },
-  });
-  if (!response.ok) throw new Error(String(response.status));
-  return response.json() as Promise<DraftCheck>;
+  return fetchJson<DraftCheck>(`/api/clusters/${clusterId}/lint`, { body: { spec }, signal });
 }
 
 export function ConfigurationEditor({ cluster, initialCheck, save }: Props) {

@@ -3,13 +3,13 @@
 import { useQuery } from '@tanstack/react-query';
 import { Plus, Trash2 } from 'lucide-react';
 import { useId, useState } from 'react';
-import { readJson } from '@/components/host/queries';
 import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { Form } from '@/components/ui/form';
 import { IconButton } from '@/components/ui/icon-button';
 import { Panel } from '@/components/ui/panel';
 import type { ParameterChoice, ParameterChoices } from '@/lib/cluster/records/parameter-choices';
+import { fetchJson } from '@/lib/core/http/fetch-json';
 import { useT } from '@/lib/core/i18n/client';
 import type { ClusterSpec, NodeSetting } from '@/lib/core/topology/spec';
 
@@ -42,7 +42,7 @@ export function SettingsEditor({ spec, isReadOnly, onChange }: Props) {
   const [file, setFile] = useState<FileName>('controller.cfg');
   const { data: choices } = useQuery({
     queryKey: ['parameters'],
-    queryFn: () => readJson<ParameterChoices>('/api/parameters'),
+    queryFn: () => fetchJson<ParameterChoices>('/api/parameters'),
     staleTime: Number.POSITIVE_INFINITY,
   });
   const rows = rowsOf(spec, file);

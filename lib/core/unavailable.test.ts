@@ -1,10 +1,18 @@
-import { expect, test } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
 import { databaseUnreachable } from './errors';
+import { fetchJson } from './http/fetch-json';
 import { noteAvailability, unavailableReason } from './unavailable';
 
+afterEach(() => vi.unstubAllGlobals());
+
+async function answer(response: Response): Promise<void> {
+  vi.stubGlobal('fetch', async () => response);
+  await fetchJson('/api/live/now').catch(noteAvailability);
+}
+
 test('the browser learns that the database is down, and does not blame it for a proxy’s error', async () => {
-  await noteAvailability(Response.json({ error: databaseUnreachable }, { status: 503 }));
+  await answer(Response.json({ error: databaseUnreachable }, { status: 503 }));
   expect(unavailableReason()).toEqual(databaseUnreachable);
-  await noteAvailability(new Response('<h1>Service Unavailable</h1>', { status: 503 }));
+  await answer(new Response('<h1>Service Unavailable</h1>', { status: 503 }));
   expect(unavailableReason()).toBeUndefined();
 });

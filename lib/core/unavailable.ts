@@ -1,4 +1,5 @@
 // In the browser: why Deck does not serve requests, if it has said so. Its database may be down, or it is a standby.
+import type { FetchError } from './http/fetch-json';
 import type { Text } from './text';
 
 export interface Unavailable {
@@ -18,9 +19,8 @@ export function onUnavailable(listener: () => void): () => void {
 }
 
 /** Takes the reason from a 503 response. Any other response, or none, clears it. */
-export async function noteAvailability(answer?: Response): Promise<void> {
-  const body = answer?.status === 503 ? await answer.json().catch(() => undefined) : undefined;
-  const next: Unavailable | undefined = body?.error?.text ? body.error : undefined;
+export function noteAvailability(error?: FetchError): void {
+  const next = error?.status === 503 ? error.shown : undefined;
   if (next?.code === reason?.code) return;
   reason = next;
   for (const listener of listeners) listener();

@@ -59,7 +59,7 @@ beforeEach(() => {
   vi.stubGlobal('EventSource', Source);
   vi.stubGlobal(
     'fetch',
-    vi.fn(async () => ({ status })),
+    vi.fn(async () => ({ status, ok: status === 200, json: async () => ({}) })),
   );
   const location = { pathname: '/runs/r1', search: '?step=a', assign };
   vi.stubGlobal('window', Object.assign(new EventTarget(), { location }));

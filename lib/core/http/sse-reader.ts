@@ -1,4 +1,5 @@
 import { noteAvailability } from '@/lib/core/unavailable';
+import { type FetchError, fetchJson } from './fetch-json';
 
 /** Options for reading server-sent events in a browser. */
 interface StreamReader {
@@ -31,9 +32,12 @@ export function leaveForSignIn(): void {
 
 /** EventSource does not expose the response status. */
 async function isSignedOut(): Promise<boolean> {
-  const answer = await fetch('/api/live/now').catch(() => undefined);
-  void noteAvailability(answer);
-  return answer?.status === 401;
+  const error = await fetchJson('/api/live/now').then(
+    () => undefined,
+    (thrown: FetchError) => thrown,
+  );
+  noteAvailability(error);
+  return error?.status === 401;
 }
 
 class Reader {
@@ -89,7 +93,7 @@ class Reader {
 
   private alive(): void {
     const { silenceMs, onLink } = this.options;
-    if (this.failures > 0) void noteAvailability();
+    if (this.failures > 0) noteAvailability();
     this.failures = 0;
     if (silenceMs !== undefined) this.later(() => this.lost(), silenceMs);
     onLink('live');

@@ -1,0 +1,31 @@
+// How the browser asks Deck. Every page loads this file, so keep it small.
+import type { Text } from '@/lib/core/text';
+
+/** What `fetchJson` throws. Without a response, it has neither property. */
+export interface FetchError extends Error {
+  status?: number;
+  /** The server's error. A proxy's error page has none. */
+  shown?: { code: string; text: Text; remedy?: Text; seen?: string };
+}
+
+interface Options {
+  /** Posted as JSON. Without it, the request is a GET. */
+  body?: object;
+  signal?: AbortSignal;
+}
+
+/** Fetches JSON from Deck. Throws a `FetchError`. */
+export async function fetchJson<T>(address: string, { body, signal }: Options = {}): Promise<T> {
+  const response = await fetch(address, {
+    signal,
+    ...(body && {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify(body),
+    }),
+  });
+  if (response.ok) return response.json();
+  const { status } = response;
+  const answer = await response.json().catch(() => undefined);
+  throw Object.assign(new Error(`${status}`), { status, shown: answer?.error?.text && answer.error });
+}
