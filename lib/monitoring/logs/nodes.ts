@@ -1,12 +1,10 @@
 import 'server-only';
-import { logOf, outputsOf, pathsOf } from '@/lib/cluster/installations/paths';
 import { locate, nodesIn } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { hostsOf, layoutInclude, noSuchCluster, rowsOf } from '@/lib/cluster/records/resolve-cluster';
 import { AppError } from '@/lib/core/errors';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { db } from '@/lib/platform/db/client';
-import type { LogKind } from './types';
 
 /** A node with everything that is needed to find its log. */
 export interface ResolvedNode extends NodeArgs {
@@ -38,13 +36,4 @@ export async function nodesByAlias(clusterId: string, aliases: string[]): Promis
       zh: `集群中没有节点 ${alias}。`,
     });
   });
-}
-
-/** Returns the path of a node's log file of this kind, or undefined if such nodes have none. */
-export function logPath(node: ResolvedNode, kind: LogKind): string | undefined {
-  const outputs = outputsOf(node);
-  if (kind === 'log') return logOf(node);
-  if (kind === 'output') return outputs.at(-1);
-  if (kind === 'errors') return outputs.length > 1 ? outputs[0] : undefined;
-  return node.role === 'agent' ? undefined : `${pathsOf(node).log}/${node.alias}_job.log`;
 }

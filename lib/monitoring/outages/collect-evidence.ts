@@ -12,7 +12,8 @@ import {
   startOutputCommand,
 } from '@/lib/cluster/installations/process/start-output';
 import { quote } from '@/lib/core/commands/quote';
-import { logPath, type ResolvedNode } from '@/lib/monitoring/logs/nodes';
+import { logPath } from '@/lib/monitoring/logs/log-path';
+import type { ResolvedNode } from '@/lib/monitoring/logs/nodes';
 
 /** Evidence about a host. Times are epoch ms on Deck's clock. */
 export interface HostEvidence {
