@@ -3,7 +3,7 @@
 import { UserPlus } from 'lucide-react';
 import { useState } from 'react';
 import { Pending } from '@/components/config/pending';
-import { useRead } from '@/components/config/requests';
+import { useRead } from '@/components/form/requests';
 import type { Action } from '@/components/form/use-action';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';

@@ -1,6 +1,7 @@
 'use client';
 
 import { useRouter } from 'next/navigation';
+import { shownError } from '@/components/form/requests';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Panel } from '@/components/ui/panel';
 import { Spinner } from '@/components/ui/spinner';
@@ -14,7 +15,6 @@ import { useConfig } from './config-provider';
 import { DocumentDiffs } from './document-diffs';
 import { useRevision, useRevisions } from './history';
 import { cellClass } from './parameter-input';
-import { shownError } from './requests';
 
 function differences(from: RevisionView, to: RevisionView): DocumentDiff[] {
   const textIn = (revision: RevisionView, key: string) =>

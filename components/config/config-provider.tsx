@@ -1,6 +1,7 @@
 'use client';
 
 import { createContext, type ReactNode, useCallback, useContext, useEffect, useMemo, useState } from 'react';
+import { shownError, useRead } from '@/components/form/requests';
 import { useTabState } from '@/components/form/use-tab-state';
 import type { ShownError } from '@/components/ui/error-notice';
 import { useToast } from '@/components/ui/toast';
@@ -18,7 +19,6 @@ import {
 import { useLocale } from '@/lib/core/i18n/client';
 import { pick } from '@/lib/core/text';
 import type { ConfigActions } from './config-actions';
-import { shownError, useRead } from './requests';
 
 export interface ConfigSession {
   clusterId: string;

@@ -2,6 +2,7 @@
 
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { RefreshCw } from 'lucide-react';
+import { shownError } from '@/components/form/requests';
 import { useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -18,7 +19,6 @@ import { DocumentDrift } from './document-drift';
 import { DriftTable } from './drift-table';
 import { driftAddress, useDrift } from './history';
 import { OverrideNotice } from './override-notice';
-import { shownError } from './requests';
 
 /** Compares the stored configuration, the Raft group and the files side by side. */
 export function DriftView() {

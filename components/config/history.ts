@@ -1,5 +1,6 @@
 'use client';
 
+import { useRead } from '@/components/form/requests';
 import type { Tone } from '@/components/ui/badge';
 import type {
   DriftReport,
@@ -10,7 +11,6 @@ import type {
   RevisionView,
 } from '@/lib/cluster/revisions/types';
 import type { Text } from '@/lib/core/text';
-import { useRead } from './requests';
 
 interface History {
   revisions: RevisionSummary[];

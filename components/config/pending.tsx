@@ -1,10 +1,10 @@
 'use client';
 
+import { shownError } from '@/components/form/requests';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Spinner } from '@/components/ui/spinner';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
-import { shownError } from './requests';
 
 const loading: Text = { en: 'Loading…', zh: '正在读取…' };
 

@@ -1,13 +1,13 @@
 'use client';
 
 import { useQuery } from '@tanstack/react-query';
+import { shownError } from '@/components/form/requests';
 import type { ConfigReview } from '@/lib/cluster/revisions/types';
 import { changeOf } from '@/lib/core/config/edit-session';
 import { forbids } from '@/lib/core/finding';
 import { fetchJson } from '@/lib/core/http/fetch-json';
 import type { Review } from '@/lib/operations/operation';
 import { useConfig } from './config-provider';
-import { shownError } from './requests';
 
 /** Debounce delay while the user types. */
 const pauseMs = 500;

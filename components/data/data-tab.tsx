@@ -1,8 +1,8 @@
 'use client';
 
 import { useState } from 'react';
-import { shownError, useRead } from '@/components/config/requests';
 import { SearchField } from '@/components/config/search-field';
+import { shownError, useRead } from '@/components/form/requests';
 import { LostTables } from '@/components/operate/lost-tables';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';

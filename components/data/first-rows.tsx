@@ -1,7 +1,7 @@
 'use client';
 
 import { useMutation } from '@tanstack/react-query';
-import { shownError } from '@/components/config/requests';
+import { shownError } from '@/components/form/requests';
 import { ResultTable } from '@/components/query/result-table';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';

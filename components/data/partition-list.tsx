@@ -2,7 +2,7 @@
 
 import { keepPreviousData } from '@tanstack/react-query';
 import { useState } from 'react';
-import { shownError, useRead } from '@/components/config/requests';
+import { shownError, useRead } from '@/components/form/requests';
 import { Badge, type Tone } from '@/components/ui/badge';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Panel } from '@/components/ui/panel';

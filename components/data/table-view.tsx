@@ -1,7 +1,7 @@
 'use client';
 
 import { Pending } from '@/components/config/pending';
-import { useRead } from '@/components/config/requests';
+import { useRead } from '@/components/form/requests';
 import { useLiveCluster } from '@/components/live/use-live';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';

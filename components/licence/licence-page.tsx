@@ -2,7 +2,7 @@
 
 import { RefreshCw } from 'lucide-react';
 import { useState } from 'react';
-import { shownError, unanswered, useRead } from '@/components/config/requests';
+import { shownError, unanswered, useRead } from '@/components/form/requests';
 import { type Action, useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';

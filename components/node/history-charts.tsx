@@ -1,8 +1,8 @@
 'use client';
 
 import { useQuery } from '@tanstack/react-query';
-import { shownError } from '@/components/config/requests';
 import { QueriesProvider } from '@/components/form/queries-provider';
+import { shownError } from '@/components/form/requests';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Spinner } from '@/components/ui/spinner';
 import { byteRate, bytes, type Shown } from '@/lib/core/format/figures';

@@ -3,7 +3,7 @@
 import { RefreshCw } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { useState } from 'react';
-import { shownError, unanswered, useRead } from '@/components/config/requests';
+import { shownError, unanswered, useRead } from '@/components/form/requests';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';

@@ -1,7 +1,7 @@
 'use client';
 
-import { shownError, useRead } from '@/components/config/requests';
 import { QueriesProvider } from '@/components/form/queries-provider';
+import { shownError, useRead } from '@/components/form/requests';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';

@@ -1,8 +1,8 @@
 'use client';
 
 import { Pending } from '@/components/config/pending';
-import { useRead } from '@/components/config/requests';
 import { QueriesProvider } from '@/components/form/queries-provider';
+import { useRead } from '@/components/form/requests';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';

@@ -1,7 +1,7 @@
 'use client';
 
 import { Database, Table2 } from 'lucide-react';
-import { useRead } from '@/components/config/requests';
+import { useRead } from '@/components/form/requests';
 import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
 import { shellAddress } from './requests';

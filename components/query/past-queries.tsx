@@ -1,6 +1,6 @@
 'use client';
 
-import { useRead } from '@/components/config/requests';
+import { useRead } from '@/components/form/requests';
 import { Badge } from '@/components/ui/badge';
 import { Panel } from '@/components/ui/panel';
 import { useWhen } from '@/components/ui/time';

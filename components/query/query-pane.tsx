@@ -3,7 +3,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { Play, Square } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { shownError } from '@/components/config/requests';
+import { shownError } from '@/components/form/requests';
 import { Button } from '@/components/ui/button';
 import { controlClass, Options } from '@/components/ui/field';
 import { Notice } from '@/components/ui/notice';

@@ -1,4 +1,4 @@
-import { shownError } from '@/components/config/requests';
+import { shownError } from '@/components/form/requests';
 import type { ShownError } from '@/components/ui/error-notice';
 import { fetchJson } from '@/lib/core/http/fetch-json';
 import type { DdbValue } from '@/lib/workspace/query/as-table';

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useMemo } from 'react';
 import uPlot from 'uplot';
-import { shownError, useRead } from '@/components/config/requests';
+import { shownError, useRead } from '@/components/form/requests';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { CheckboxField, controlClass, Options } from '@/components/ui/field';
 import { Plot, timeTicks } from '@/components/ui/plot';

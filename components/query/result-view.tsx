@@ -2,7 +2,7 @@
 
 import { ChartLine, Download } from 'lucide-react';
 import { useState } from 'react';
-import { shownError } from '@/components/config/requests';
+import { shownError } from '@/components/form/requests';
 import { Badge } from '@/components/ui/badge';
 import { Button, buttonClass } from '@/components/ui/button';
 import { ErrorNotice, type ShownError } from '@/components/ui/error-notice';

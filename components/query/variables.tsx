@@ -1,6 +1,6 @@
 'use client';
 
-import { useRead } from '@/components/config/requests';
+import { useRead } from '@/components/form/requests';
 import { Table, Td } from '@/components/ui/table';
 import { bytes } from '@/lib/core/format/figures';
 import { useT } from '@/lib/core/i18n/client';

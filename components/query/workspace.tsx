@@ -2,7 +2,7 @@
 
 import { Plus, X } from 'lucide-react';
 import { useEffect } from 'react';
-import { useRead } from '@/components/config/requests';
+import { useRead } from '@/components/form/requests';
 import { useLiveCluster } from '@/components/live/use-live';
 import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';

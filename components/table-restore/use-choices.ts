@@ -1,7 +1,7 @@
 'use client';
 
 import { useEffect, useState } from 'react';
-import { shownError } from '@/components/config/requests';
+import { shownError } from '@/components/form/requests';
 import type { ShownError } from '@/components/ui/error-notice';
 import { fetchJson } from '@/lib/core/http/fetch-json';
 import type { RestoreChoices } from '@/lib/table-backups/restore/choices';

@@ -1,7 +1,7 @@
 'use client';
 
 import { useEffect, useRef, useState } from 'react';
-import { shownError } from '@/components/config/requests';
+import { shownError } from '@/components/form/requests';
 import { useRunNudge } from '@/components/live/use-live';
 import { fetchJson } from '@/lib/core/http/fetch-json';
 import type { KeptTables } from '@/lib/workspace/data/types';

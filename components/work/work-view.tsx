@@ -2,9 +2,9 @@
 
 import { useState } from 'react';
 import { Pending } from '@/components/config/pending';
-import { shownError, useRead } from '@/components/config/requests';
 import { SearchField } from '@/components/config/search-field';
 import { Missed } from '@/components/data/parts';
+import { shownError, useRead } from '@/components/form/requests';
 import type { Action } from '@/components/form/use-action';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';

@@ -1,9 +1,9 @@
 import 'server-only';
+import { onLeader } from '@/lib/cluster/installations/sessions/on-leader';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { singleton } from '@/lib/core/singleton';
 import { isDeckJob } from '@/lib/protocols/dolphindb/server-jobs';
-import { onLeader } from '@/lib/workspace/accounts/on-leader';
 import { workOf } from '@/lib/workspace/jobs/work';
 import { currentRules } from './rules';
 import type { FailedJob } from './types';

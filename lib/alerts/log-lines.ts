@@ -1,11 +1,11 @@
 import 'server-only';
 import { z } from 'zod';
+import { resolveNodes } from '@/lib/cluster/records/resolve-nodes';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { singleton } from '@/lib/core/singleton';
 import { lineCleaner } from '@/lib/monitoring/logs/clean';
 import { Follower } from '@/lib/monitoring/logs/follower';
-import { resolveNodes } from '@/lib/monitoring/logs/nodes';
 import { signedIn } from '@/lib/monitoring/logs/open';
 import type { LogReader } from '@/lib/monitoring/logs/reader';
 import { ServerLogReader } from '@/lib/monitoring/logs/server-reader';

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { show } from '@/lib/core/show';
 import { knownNames, parameter, parametersFor } from './catalogue';
 import { entriesOf, parseCfg } from './cfg';
 import { expandForNode, matchesAlias } from './expand';
 import { joinLines } from './lines';
 import { nearestName } from './nearest';
 import { parseNodes } from './nodes-file';
-import { show } from './show';
 import { parseSite } from './site';
 import { classify } from './tree';
 import { checkValue } from './value-check';

@@ -1,6 +1,6 @@
+import { show } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';
 import type { Parameter } from './catalogue';
-import { show } from './show';
 
 export interface ValueProblem {
   text: Text;

@@ -1,4 +1,4 @@
-import { show } from '@/lib/core/config/show';
+import { show } from '@/lib/core/show';
 import { configSignatures } from './config-signatures';
 import { explainRefId, isScriptError, refIdsIn } from './error-codes';
 import { hostSignatures } from './host-signatures';

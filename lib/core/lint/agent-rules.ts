@@ -1,7 +1,7 @@
-import { show } from '@/lib/core/config/show';
 import { parseSite, type Site, siteOf } from '@/lib/core/config/site';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
+import { show } from '@/lib/core/show';
 import { aboutNode, locationIn, some } from './finding-parts';
 import { locationOf, type Model, type OwnCfg, type Process } from './model';
 

@@ -1,9 +1,9 @@
-import { show } from '@/lib/core/config/show';
 import { siteOf } from '@/lib/core/config/site';
 import { besideIn } from '@/lib/core/config/tree';
 import type { Finding } from '@/lib/core/finding';
 import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/make-finding';
+import { show } from '@/lib/core/show';
 import { aboutNode, locationIn } from './finding-parts';
 import { locationOf, type Model, numberOf, type Sited, sited } from './model';
 

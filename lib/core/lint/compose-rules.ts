@@ -1,10 +1,10 @@
 import path from 'node:path';
 import { outermost, writtenBy } from '@/lib/core/config/data-directories';
 import { expandForNode } from '@/lib/core/config/expand';
-import { show } from '@/lib/core/config/show';
 import type { Finding, Severity } from '@/lib/core/finding';
 import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/make-finding';
+import { show } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';
 import { type Project, projectsIn, type Service } from './compose-project';
 import { locationIn, some } from './finding-parts';

@@ -1,5 +1,5 @@
 import { isSecret } from '@/lib/core/config/secret-values';
-import { show } from '@/lib/core/config/show';
+import { show } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';
 
 /** Where a finding points. */

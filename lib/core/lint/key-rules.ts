@@ -1,11 +1,11 @@
 import { type CfgName, isKnownName, type Parameter, parameter } from '@/lib/core/config/catalogue';
 import { type CfgEntry, type CfgLine, entriesOf } from '@/lib/core/config/cfg';
 import { nearestName } from '@/lib/core/config/nearest';
-import { show } from '@/lib/core/config/show';
 import type { ConfigFile, FileKind } from '@/lib/core/config/tree';
 import { checkValue } from '@/lib/core/config/value-check';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
+import { show } from '@/lib/core/show';
 import { causeIn } from '@/lib/core/topology/unparsed';
 import { inFile, locationIn, shown } from './finding-parts';
 import type { Model } from './model';

@@ -1,7 +1,7 @@
-import { show } from '@/lib/core/config/show';
 import type { Finding } from '@/lib/core/finding';
 import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/licence-days';
 import { finding } from '@/lib/core/make-finding';
+import { show } from '@/lib/core/show';
 import { counted } from '@/lib/core/text';
 import { collect } from './collect';
 import type { LicenceFacts } from './facts';

@@ -1,6 +1,6 @@
-import { show } from '@/lib/core/config/show';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
+import { show } from '@/lib/core/show';
 import { isIp, isLoopback } from './addresses';
 import { aboutNode, inFile, locationIn, type SourceLocation } from './finding-parts';
 import { flagOf, type Model, type Process } from './model';

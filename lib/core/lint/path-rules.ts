@@ -1,8 +1,8 @@
 import { parameter } from '@/lib/core/config/catalogue';
 import { hasWildcard, matchesAlias } from '@/lib/core/config/expand';
-import { show } from '@/lib/core/config/show';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
+import { show } from '@/lib/core/show';
 import type { Role } from '@/lib/core/topology/spec';
 import { aboutNode, inFile, locationIn, type SourceLocation } from './finding-parts';
 import { locationOf, type Model } from './model';

@@ -1,6 +1,6 @@
-import { show } from '@/lib/core/config/show';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
+import { show } from '@/lib/core/show';
 import { mostFrequent } from '@/lib/core/topology/common';
 import { locationIn, shown } from './finding-parts';
 import { flagOf, locationOf, type Model, numberOf, type OwnCfg } from './model';

@@ -1,6 +1,6 @@
-import { show } from '@/lib/core/config/show';
 import type { Finding, Severity } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
+import { show } from '@/lib/core/show';
 import { collect } from './collect';
 import { locationIn } from './finding-parts';
 import { type Given, type Model, numberOf, type Process } from './model';

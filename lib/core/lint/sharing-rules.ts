@@ -1,7 +1,7 @@
-import { show } from '@/lib/core/config/show';
 import type { Finding } from '@/lib/core/finding';
 import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/make-finding';
+import { show } from '@/lib/core/show';
 import { aboutNode, inFile, locationIn, some } from './finding-parts';
 import type { Given, Model, Process } from './model';
 import { normalPath, pathsIn, uses } from './path-rules';

@@ -1,6 +1,6 @@
-import { show } from '@/lib/core/config/show';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
+import { show } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';
 import { collect } from './collect';
 import { inFile, locationIn, type SourceLocation, some } from './finding-parts';

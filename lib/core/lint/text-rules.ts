@@ -1,9 +1,9 @@
 import { hasUndecodable } from '@/lib/core/config/characters';
 import type { SourceLine } from '@/lib/core/config/lines';
-import { show } from '@/lib/core/config/show';
 import type { ConfigFile } from '@/lib/core/config/tree';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
+import { show } from '@/lib/core/show';
 import { inFile, locationIn } from './finding-parts';
 import { isUtf16 } from './form-rules';
 import type { Model } from './model';

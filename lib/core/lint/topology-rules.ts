@@ -1,8 +1,8 @@
-import { show } from '@/lib/core/config/show';
 import { siteOf } from '@/lib/core/config/site';
 import type { Finding } from '@/lib/core/finding';
 import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/make-finding';
+import { show } from '@/lib/core/show';
 import { isWorker } from '@/lib/core/topology/nodes';
 import { isLoopback, isPublicIp } from './addresses';
 import { inFile, locationIn, some } from './finding-parts';

@@ -1,4 +1,4 @@
-import { show } from '@/lib/core/config/show';
+import { show } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';
 import { addressProblem } from './address';
 import { isAddress, isAlias, isHostName, isQualifier, isSettingName, isValue } from './names';

@@ -1,6 +1,5 @@
 import { type CfgEntry, entriesOf } from '@/lib/core/config/cfg';
 import type { NodeRow } from '@/lib/core/config/nodes-file';
-import { show } from '@/lib/core/config/show';
 import { parseOwnSite, type Site, siteOf } from '@/lib/core/config/site';
 import {
   type ConfigFile,
@@ -12,6 +11,7 @@ import {
 import type { Finding } from '@/lib/core/finding';
 import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/make-finding';
+import { show } from '@/lib/core/show';
 import { RENDERED } from './check';
 import type { OwnFile } from './common';
 import { splitCommon } from './common';

@@ -1,6 +1,6 @@
 import { hostname, userInfo } from 'node:os';
 import { forceApprovalOff } from '@/lib/change-control/emergency';
-import { show } from '@/lib/core/config/show';
+import { show } from '@/lib/core/show';
 import { db } from '@/lib/platform/db/client';
 import { existingDataDirectory, keepOwner } from './data-directory';
 import type { Invocation } from './invocation';

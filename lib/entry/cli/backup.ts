@@ -1,7 +1,7 @@
 import { accessSync, constants, existsSync, mkdirSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { show } from '@/lib/core/config/show';
 import { AppError } from '@/lib/core/errors';
+import { show } from '@/lib/core/show';
 import { fetchPackages } from '@/lib/platform/db/shared-files';
 import { keyFileOf } from '@/lib/platform/secrets/key-file';
 import { backupDirectory, timestamp, writeBackup } from '@/server/database/backup.mjs';

@@ -1,7 +1,7 @@
 import { existsSync, lchownSync, lstatSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import path from 'node:path';
-import { show } from '@/lib/core/config/show';
+import { show } from '@/lib/core/show';
 import { installDir, isBuilt } from './installation';
 import type { Flags } from './usage';
 import { UsageError } from './usage-error';

@@ -1,8 +1,8 @@
 import { createReadStream } from 'node:fs';
-import { show } from '@/lib/core/config/show';
 import { levelOf } from '@/lib/core/diagnosis/explain';
 import { type LogFinding, LogScanner } from '@/lib/core/diagnosis/scan';
 import { decodeLines } from '@/lib/core/encoding/decode-stream';
+import { show } from '@/lib/core/show';
 import { UsageError } from './usage-error';
 
 /** A known problem in a log file. */

@@ -1,4 +1,4 @@
-import { show } from '@/lib/core/config/show';
+import { show } from '@/lib/core/show';
 import { type Locale, pick } from '@/lib/core/text';
 import { explainLog, type Trouble } from './explain-logs';
 import type { Options } from './options';

@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util';
-import { show } from '@/lib/core/config/show';
 import { isAppError } from '@/lib/core/errors';
+import { show } from '@/lib/core/show';
 import { deckVersion } from '@/lib/core/version';
 import { clientCommands, refuseClientFlags } from './client-commands';
 import type { Options } from './options';

@@ -1,7 +1,7 @@
-import { show } from '@/lib/core/config/show';
 import { siteOf } from '@/lib/core/config/site';
 import { readTree } from '@/lib/core/config/tree';
 import { formRules } from '@/lib/core/lint/form-rules';
+import { show } from '@/lib/core/show';
 import { nodesOf } from '@/lib/core/topology/nodes';
 import { specFromFiles } from '@/lib/core/topology/parse';
 import { unparsedFindings } from '@/lib/core/topology/unparsed';

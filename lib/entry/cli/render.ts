@@ -1,5 +1,5 @@
 import { canBeOwn } from '@/lib/cluster/records/layout';
-import { show, visible } from '@/lib/core/config/show';
+import { show, visible } from '@/lib/core/show';
 import { DEFAULT_IMAGE, isImage, renderContainers } from '@/lib/core/topology/compose';
 import { readSpec } from '@/lib/core/topology/read-spec';
 import { renderFiles, SpecError } from '@/lib/core/topology/render';

@@ -1,5 +1,5 @@
-import { show } from '@/lib/core/config/show';
 import type { Finding, Severity } from '@/lib/core/finding';
+import { show } from '@/lib/core/show';
 import { counted, type Locale, pick } from '@/lib/core/text';
 
 export const severityWords: Record<Locale, Record<Severity, string>> = {

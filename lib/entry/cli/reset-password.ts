@@ -1,8 +1,8 @@
 import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { show } from '@/lib/core/config/show';
 import { AppError } from '@/lib/core/errors';
+import { show } from '@/lib/core/show';
 import type { Locale } from '@/lib/core/text';
 import { passwordRules } from '@/lib/identity/auth/password-rules';
 import { updateUser } from '@/lib/identity/auth/update-user';

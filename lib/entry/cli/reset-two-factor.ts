@@ -1,4 +1,4 @@
-import { show } from '@/lib/core/config/show';
+import { show } from '@/lib/core/show';
 import { resetTwoFactor } from '@/lib/identity/sign-in/two-factor/remove';
 import { db } from '@/lib/platform/db/client';
 import { lockDirectory } from '@/server/database/lock.mjs';

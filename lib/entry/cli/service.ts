@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { show } from '@/lib/core/config/show';
+import { show } from '@/lib/core/show';
 import { dataDirectory, SERVICE_DATA } from './data-directory';
 import { installDir, isBuilt } from './installation';
 import type { Invocation } from './invocation';

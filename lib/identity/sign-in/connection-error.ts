@@ -1,5 +1,5 @@
-import { show } from '@/lib/core/config/show';
 import { AppError } from '@/lib/core/errors';
+import { show } from '@/lib/core/show';
 import { withAdvice } from './symptoms';
 
 /** Explains why a connection to a directory or provider failed. */

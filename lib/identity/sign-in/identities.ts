@@ -1,8 +1,8 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { NO_ROLE } from '@/lib/core/access';
-import { show } from '@/lib/core/config/show';
 import { AppError } from '@/lib/core/errors';
+import { show } from '@/lib/core/show';
 import { accessChanged, storeAccess } from '@/lib/identity/auth/grants';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';

@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
-import { show } from '@/lib/core/config/show';
 import { AppError } from '@/lib/core/errors';
+import { show } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';
 import { serverUrls } from './ldap/connect';
 import { isDn } from './ldap/dn';

@@ -1,5 +1,5 @@
-import { show } from '@/lib/core/config/show';
 import { AppError } from '@/lib/core/errors';
+import { show } from '@/lib/core/show';
 import { addressProblem, isIpv6 } from '@/lib/core/topology/address';
 
 /** Maximum number of hosts that can be added at once. */

@@ -1,9 +1,9 @@
 import 'server-only';
 import { Readable } from 'node:stream';
 import { createGzip } from 'node:zlib';
+import { nodesByAlias } from '@/lib/cluster/records/resolve-nodes';
 import { closeOnError } from '@/lib/core/async/closing';
 import { byteCleaner } from './clean';
-import { nodesByAlias } from './nodes';
 import { openLog } from './open';
 import type { LogReader } from './reader';
 import type { DownloadQuery } from './request';

@@ -1,10 +1,10 @@
 import 'server-only';
 import { setTimeout as wait } from 'node:timers/promises';
+import { nodesByAlias, type ResolvedNode } from '@/lib/cluster/records/resolve-nodes';
 import { publicError } from '@/lib/core/http/http';
 import { type Clean, lineCleaner } from './clean';
 import { isFiltering } from './filter';
 import { Follower } from './follower';
-import { nodesByAlias, type ResolvedNode } from './nodes';
 import { type OpenedLog, openLog } from './open';
 import { ownSignal } from './own-signal';
 import { cleaned } from './page';

@@ -1,6 +1,6 @@
 import 'server-only';
 import { logOf, outputsOf, pathsOf } from '@/lib/cluster/installations/paths';
-import type { ResolvedNode } from './nodes';
+import type { ResolvedNode } from '@/lib/cluster/records/resolve-nodes';
 import type { LogKind } from './types';
 
 /** Returns the path of a node's log file of this kind, or undefined if such nodes have none. */

@@ -1,6 +1,7 @@
 import 'server-only';
 import { openSignedIn } from '@/lib/cluster/installations/sessions/login-session';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
+import type { ResolvedNode } from '@/lib/cluster/records/resolve-nodes';
 import { closeOnError } from '@/lib/core/async/closing';
 import { AppError, toAppError } from '@/lib/core/errors';
 import { singleton } from '@/lib/core/singleton';
@@ -10,7 +11,6 @@ import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { SshPool } from '@/lib/protocols/ssh/pool';
 import { HostLogReader } from './host-reader';
 import { logPath } from './log-path';
-import type { ResolvedNode } from './nodes';
 import type { LogReader } from './reader';
 import { ServerLogReader } from './server-reader';
 import type { LogKind, LogSource, LogWay } from './types';

@@ -1,10 +1,10 @@
 import 'server-only';
+import { nodesByAlias, type ResolvedNode } from '@/lib/cluster/records/resolve-nodes';
 import { closeAfter } from '@/lib/core/async/closing';
 import { publicError } from '@/lib/core/http/http';
 import { type Clean, lineCleaner } from './clean';
 import { isFiltering, passes } from './filter';
 import { readMoment, stampOf } from './format';
-import { nodesByAlias, type ResolvedNode } from './nodes';
 import { openLog, openRotated } from './open';
 import { ownSignal } from './own-signal';
 import { readPart } from './read-part';

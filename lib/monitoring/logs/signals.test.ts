@@ -7,7 +7,7 @@ import { MOST_NODES } from './request';
 
 const reads = vi.hoisted(() => ({ of: new Map<string, number>() }));
 
-vi.mock('./nodes', () => ({
+vi.mock('@/lib/cluster/records/resolve-nodes', () => ({
   nodesByAlias: async (_: string, aliases: string[]) => aliases.map((alias) => ({ alias })),
 }));
 vi.mock('./clean', () => ({ lineCleaner: async () => (text: string) => text }));

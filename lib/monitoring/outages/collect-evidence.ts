@@ -11,9 +11,9 @@ import {
   parseFullDisks,
   startOutputCommand,
 } from '@/lib/cluster/installations/process/start-output';
+import type { ResolvedNode } from '@/lib/cluster/records/resolve-nodes';
 import { quote } from '@/lib/core/commands/quote';
 import { logPath } from '@/lib/monitoring/logs/log-path';
-import type { ResolvedNode } from '@/lib/monitoring/logs/nodes';
 
 /** Evidence about a host. Times are epoch ms on Deck's clock. */
 export interface HostEvidence {

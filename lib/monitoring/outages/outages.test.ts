@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ResolvedNode } from '@/lib/monitoring/logs/nodes';
+import type { ResolvedNode } from '@/lib/cluster/records/resolve-nodes';
 import { parseHostFacts } from './collect-evidence';
 import { diagnoseOutage } from './diagnose';
 import { ranSince } from './superseded';

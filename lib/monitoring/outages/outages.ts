@@ -1,11 +1,11 @@
 import 'server-only';
 import { isNoRoot } from '@/lib/cluster/installations/remote';
+import { type ResolvedNode, resolveNodes } from '@/lib/cluster/records/resolve-nodes';
 import { toAppError } from '@/lib/core/errors';
 import { groupBy } from '@/lib/core/group-by';
 import { singleton } from '@/lib/core/singleton';
 import { targetFor } from '@/lib/inventory/hosts/target';
 import { lineCleaner } from '@/lib/monitoring/logs/clean';
-import { type ResolvedNode, resolveNodes } from '@/lib/monitoring/logs/nodes';
 import { pool } from '@/lib/monitoring/status/process-facts';
 import { statusOf } from '@/lib/monitoring/status/status';
 import type { NodeStatus } from '@/lib/monitoring/status/types';

@@ -1,5 +1,5 @@
 import 'server-only';
-import { type ResolvedNode, resolveNodes } from '@/lib/monitoring/logs/nodes';
+import { type ResolvedNode, resolveNodes } from '@/lib/cluster/records/resolve-nodes';
 import { statusOf } from './status';
 
 /** Returns the running nodes that users work with. Excludes agents and all controllers but the leader. Throws NOT-FOUND. */

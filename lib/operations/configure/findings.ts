@@ -3,9 +3,9 @@ import type { Override } from '@/lib/cluster/revisions/types';
 import { hasUndecodable } from '@/lib/core/config/characters';
 import { splitLines } from '@/lib/core/config/lines';
 import { maskedKeys } from '@/lib/core/config/secret-values';
-import { show } from '@/lib/core/config/show';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
+import { show } from '@/lib/core/show';
 import type { DocumentChange } from './plan';
 
 /** Warns of each changed value that a command-line option overrides. */

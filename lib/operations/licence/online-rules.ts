@@ -1,4 +1,4 @@
-import { show } from '@/lib/core/config/show';
+import { show } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';
 import { type LicenceTerms, limitOf } from '@/lib/inventory/licences/terms';
 

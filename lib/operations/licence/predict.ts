@@ -1,8 +1,8 @@
-import { show } from '@/lib/core/config/show';
 import type { Finding } from '@/lib/core/finding';
 import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/licence-days';
 import { above } from '@/lib/core/lint/version';
 import { finding } from '@/lib/core/make-finding';
+import { show } from '@/lib/core/show';
 import { counted, type Text } from '@/lib/core/text';
 import { type LicenceTerms, limitOf, sameLicence } from '@/lib/inventory/licences/terms';
 import { onlineObstacles } from './online-rules';

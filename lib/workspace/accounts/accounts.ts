@@ -1,5 +1,6 @@
 import 'server-only';
 import { requireFeature } from '@/lib/cluster/compatibility/check';
+import { onLeader } from '@/lib/cluster/installations/sessions/on-leader';
 import { madePassword, passwordRules } from '@/lib/cluster/records/password';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { changeLock, outcomeAfter } from '@/lib/core/change-lock';
@@ -19,7 +20,6 @@ import {
   serverGroups,
 } from '@/lib/protocols/dolphindb/accounts';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
-import { onLeader } from './on-leader';
 import { objectOf } from './right-object';
 import { rights } from './rights';
 import type { AccountRef, ClusterAccounts, GroupInput, NewAccount, NewPassword, RightChange } from './types';

@@ -1,6 +1,7 @@
 import 'server-only';
 import pMap from 'p-map';
 import { onNode } from '@/lib/cluster/installations/sessions/login-session';
+import { onLeader } from '@/lib/cluster/installations/sessions/on-leader';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { AppError, toAppError } from '@/lib/core/errors';
@@ -19,7 +20,6 @@ import {
   tabletSums,
 } from '@/lib/protocols/dolphindb/tables';
 import type { DdbCredentials } from '@/lib/protocols/dolphindb/with-leader';
-import { onLeader } from '@/lib/workspace/accounts/on-leader';
 import { markOf, onlyThere, readPartition, tableLines } from './read';
 import type { DataList, OnlyThere, PartitionPage, TableDetail, TableFigures, TableRef } from './types';
 

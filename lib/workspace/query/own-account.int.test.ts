@@ -24,7 +24,7 @@ import { functionWords } from './words';
 
 // No poller runs in this test, and all nodes are up.
 vi.mock('@/lib/monitoring/status/working-nodes', async () => ({
-  workingNodes: (await import('@/lib/monitoring/logs/nodes')).resolveNodes,
+  workingNodes: (await import('@/lib/cluster/records/resolve-nodes')).resolveNodes,
 }));
 
 const operator = { userName: 'otto', role: 'operator' } as const;

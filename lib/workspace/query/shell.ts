@@ -1,8 +1,8 @@
 import 'server-only';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { nodesByAlias } from '@/lib/cluster/records/resolve-nodes';
 import { ClusterProgress } from '@/lib/cluster/records/schemas';
 import { outcomeAfter } from '@/lib/core/change-lock';
-import { nodesByAlias } from '@/lib/monitoring/logs/nodes';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { databaseTree } from '@/lib/protocols/dolphindb/catalogue';

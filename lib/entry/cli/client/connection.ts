@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { show } from '@/lib/core/config/show';
+import { show } from '@/lib/core/show';
 import { readDecoded } from '../read-files';
 import type { Flags } from '../usage';
 import { UsageError } from '../usage-error';

@@ -1,4 +1,4 @@
-import { show } from '@/lib/core/config/show';
+import { show } from '@/lib/core/show';
 import type { Locale } from '@/lib/core/text';
 import { clientFlags, connectionFlags } from '../client-commands';
 import type { Flags } from '../usage';

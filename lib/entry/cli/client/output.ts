@@ -1,5 +1,5 @@
 import { hideSecrets } from '@/lib/core/config/secret-values';
-import { visible } from '@/lib/core/config/show';
+import { visible } from '@/lib/core/show';
 import type { Locale, Text } from '@/lib/core/text';
 import type { Problem } from '@/lib/entry/api/schemas';
 

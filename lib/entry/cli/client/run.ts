@@ -1,8 +1,8 @@
 import { buffer } from 'node:stream/consumers';
 import { coerce } from '@/lib/core/config/coerce';
 import { isSecret } from '@/lib/core/config/secret-values';
-import { show } from '@/lib/core/config/show';
 import { decodeText } from '@/lib/core/encoding/decode';
+import { show } from '@/lib/core/show';
 import type { OperationInfo } from '@/lib/entry/api/routes/operations';
 import { parseJson } from '../parse-json';
 import { readDecoded } from '../read-files';

@@ -1,5 +1,5 @@
-import { show } from '@/lib/core/config/show';
 import { AppError } from '@/lib/core/errors';
+import { show } from '@/lib/core/show';
 import type { Checked, KnownUser } from '../identities';
 import { accessFor, mappingsFor } from '../mapping';
 import { withAdvice } from '../symptoms';

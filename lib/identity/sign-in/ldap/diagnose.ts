@@ -1,8 +1,8 @@
 import { PresenceFilter } from 'ldapts';
-import { show } from '@/lib/core/config/show';
 import { findingOf } from '@/lib/core/errors';
 import { finding } from '@/lib/core/make-finding';
 import { roleNames } from '@/lib/core/roles';
+import { show } from '@/lib/core/show';
 import { mappingsFor } from '../mapping';
 import { type TestReport, tryStep } from '../report';
 import { noMemberOf, noUsersVisible } from './check';

@@ -1,8 +1,8 @@
 import * as openid from 'openid-client';
 import { z } from 'zod';
-import { show } from '@/lib/core/config/show';
 import { env } from '@/lib/core/env';
 import { AppError, isAppError } from '@/lib/core/errors';
+import { show } from '@/lib/core/show';
 import { withAdvice } from '../symptoms';
 import { badResponse, type Provider } from './discovery';
 import { type Reply, request } from './request';

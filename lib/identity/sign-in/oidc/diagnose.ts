@@ -1,7 +1,7 @@
 import 'server-only';
-import { show } from '@/lib/core/config/show';
 import { AppError } from '@/lib/core/errors';
 import { finding } from '@/lib/core/make-finding';
+import { show } from '@/lib/core/show';
 import { type TestReport, tryStep } from '../report';
 import { withAdvice } from '../symptoms';
 import {

@@ -1,7 +1,7 @@
 import type { ExportedJWKSCache } from 'openid-client';
 import { z } from 'zod';
-import { show } from '@/lib/core/config/show';
 import { AppError } from '@/lib/core/errors';
+import { show } from '@/lib/core/show';
 import { withAdvice } from '../symptoms';
 import { isSafeUrl, type Oidc, request } from './request';
 

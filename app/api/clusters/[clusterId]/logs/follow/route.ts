@@ -1,9 +1,9 @@
+import { nodesByAlias } from '@/lib/cluster/records/resolve-nodes';
 import { OfCluster } from '@/lib/cluster/records/schemas';
 import { eventStreamHeaders } from '@/lib/core/http/sse';
 import { defineRoute } from '@/lib/identity/auth/route';
 import { readCursors } from '@/lib/monitoring/logs/cursors';
 import { followStream } from '@/lib/monitoring/logs/follow-stream';
-import { nodesByAlias } from '@/lib/monitoring/logs/nodes';
 import { FollowQuery, filterOf } from '@/lib/monitoring/logs/request';
 
 /** Streams new log lines, resuming after the last event that the browser received. */
