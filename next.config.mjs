@@ -5,13 +5,16 @@ const headers = [
   { key: 'Referrer-Policy', value: 'same-origin' },
 ];
 
+// Only `npm run dist` needs the standalone server, and the source maps that tell which packages were bundled.
+const isShipped = process.env.DECK_STANDALONE === '1';
+
 /** @type {import('next').NextConfig} */
 const config = {
   poweredByHeader: false,
   headers: async () => [{ source: '/:path*', headers }],
   distDir: process.env.DECK_DIST ?? '.next',
-  // The standalone copy of the server takes seconds, and only `npm run dist` needs it.
-  ...(process.env.DECK_STANDALONE === '1' && { output: 'standalone' }),
+  ...(isShipped && { output: 'standalone' }),
+  productionBrowserSourceMaps: isShipped,
   outputFileTracingIncludes: { '/manual': ['./docs/*.md', './docs/screenshots/*'] },
   // Deck has no images to resize. The optimizer would add a native library and a cache inside the installation.
   images: { unoptimized: true },
@@ -45,7 +48,9 @@ const config = {
     turbopackFileSystemCacheForBuild: false,
     // Unminified server code gives readable stack traces without source maps.
     turbopackMinify: { server: false },
-    turbopackSourceMaps: false,
+    turbopackSourceMaps: isShipped,
+    // A package's own source maps can point outside it, which would hide it from the SBOM.
+    turbopackInputSourceMaps: false,
     // Preloading every page takes seconds in which Deck should be resuming its monitoring.
     preloadEntriesOnStart: false,
   },

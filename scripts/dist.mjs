@@ -1,8 +1,11 @@
 // npm run dist: builds `dist`, the server and the command line without sources or build tools (ADR 036).
 // The npm package, the release archive and the container image all ship this directory.
-import { renameSync, rmSync, writeFileSync } from 'node:fs';
+import { renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { buildWhenStale, checkNode, generateClient, installPackages, root, run } from './prepare.mjs';
+import { writeInventory } from './release/inventory.mjs';
+import { npmPackageComponents } from './release/npm-components.mjs';
+import { removeSourceMaps } from './release/shipped-sources.mjs';
 
 checkNode();
 if (!process.argv.includes('--no-install')) installPackages();
@@ -12,10 +15,10 @@ buildWhenStale({ standalone: true });
 // Imported late, because these need esbuild, which a fresh clone has only just installed.
 const { bundleCommandLine } = await import('./release/bundle.mjs');
 const { copyServer } = await import('./release/server.mjs');
-const { npmLicences } = await import('./release/licences.mjs');
 const dist = path.join(root, 'dist');
 rmSync(dist, { recursive: true, force: true });
 copyServer(dist);
+removeSourceMaps(dist);
 await bundleCommandLine(dist);
 const scratch = path.join(dist, 'scratch');
 run(process.execPath, [path.join(dist, 'server/database/migrate.mjs'), path.join(scratch, 'deck.db')], {
@@ -24,5 +27,5 @@ run(process.execPath, [path.join(dist, 'server/database/migrate.mjs'), path.join
 });
 renameSync(path.join(scratch, 'deck.db'), path.join(dist, 'prisma/empty.db'));
 rmSync(scratch, { recursive: true });
-writeFileSync(path.join(dist, 'THIRD-PARTY-LICENSES.txt'), npmLicences());
+writeInventory('npm', npmPackageComponents(dist), dist);
 console.log(`deck: built ${dist}`);

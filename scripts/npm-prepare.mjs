@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, lstatSync, mkdirSync, readFileSync, realpathSync, unlinkSync } from 'node:fs';
 import path from 'node:path';
 import { root } from './prepare.mjs';
-import { withDependencies } from './release/licences.mjs';
+import { withDependencies } from './release/packages.mjs';
 
 const { INIT_CWD = root, npm_command: command, npm_config_global, npm_config_global_prefix } = process.env;
 const isGlobal = npm_config_global === 'true';

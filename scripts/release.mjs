@@ -1,16 +1,20 @@
-// npm run release [-- --node DIRECTORY-OR-ARCHIVE]: builds the release archive with its checksum, and the image's build context.
+// npm run release [-- --node DIRECTORY-OR-ARCHIVE]: builds the release archive, its SBOM and checksums, and the image's build context.
 import { createHash } from 'node:crypto';
-import { cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { machine } from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { fail, filesBelow, root, run } from './prepare.mjs';
 import { writeImageSystem } from './release/image.mjs';
-import { withDependencies } from './release/licences.mjs';
+import { LICENCE_FILE, writeInventory } from './release/inventory.mjs';
+import { compiledIntoLibsql, systemComponents } from './release/native-components.mjs';
+import { distComponents, packageComponents } from './release/npm-components.mjs';
+import { withDependencies } from './release/packages.mjs';
 import { copyRuntime, findRuntime, oldestGlibc } from './release/runtime.mjs';
+import { SBOM_FILE } from './release/sbom.mjs';
 
 const LIMIT_BYTES = 100e6;
-const DOCUMENTS = ['LICENSE', 'CHANGELOG.md', 'README.md', 'README.zh.md', 'docs'];
+const DOCUMENTS = ['LICENSE', 'CHANGELOG.md', 'README.md', 'README.zh.md', 'SECURITY.md', 'docs'];
 
 function readOptions() {
   try {
@@ -18,6 +22,25 @@ function readOptions() {
   } catch {
     return fail('usage: npm run release [-- --node DIRECTORY-OR-ARCHIVE] [--no-install]');
   }
+}
+
+/**
+ * Writes the file that `sha256sum -c` reads.
+ * @param {string} file
+ */
+function writeChecksum(file) {
+  const hash = createHash('sha256').update(readFileSync(file)).digest('hex');
+  writeFileSync(`${file}.sha256`, `${hash}  ${path.basename(file)}\n`);
+}
+
+/**
+ * Copies a package's SBOM beside the archive.
+ * @param {string} directory
+ * @param {string} file
+ */
+function publishSbom(directory, file) {
+  cpSync(path.join(directory, SBOM_FILE), file);
+  writeChecksum(file);
 }
 
 const options = readOptions();
@@ -38,14 +61,26 @@ run(process.execPath, ['scripts/dist.mjs', ...(options['no-install'] ? ['--no-in
 const native = `@libsql/linux-${process.arch}-gnu`;
 if (!existsSync(path.join(root, 'node_modules', native)))
   fail(`${native} is not installed: build on a glibc system.`);
-const packages = withDependencies(['libsql', native]).map((directory) => path.relative(root, directory));
-for (const each of ['dist', ...DOCUMENTS, ...packages])
+const packages = withDependencies(['libsql', native]);
+for (const each of ['dist', ...DOCUMENTS, ...packages.map((directory) => path.relative(root, directory))])
   cpSync(path.join(root, each), path.join(tree, each), { recursive: true });
-const licences = 'THIRD-PARTY-LICENSES.txt';
-renameSync(path.join(tree, 'dist', licences), path.join(tree, licences));
-writeFileSync(path.join(tree, licences), runtime.licences, { flag: 'a' });
+// Those in `dist` describe the npm package.
+for (const each of [SBOM_FILE, LICENCE_FILE]) rmSync(path.join(tree, 'dist', each));
 
-const entries = [path.join(tree, 'runtime/bin/node'), path.join(tree, 'node_modules', native, 'index.node')];
+const binding = `node_modules/${native}/index.node`;
+const components = [
+  ...packageComponents(root, packages, 'copied').flatMap((each) =>
+    each.name === native
+      ? [{ ...each, files: [binding] }, ...compiledIntoLibsql(path.join(tree, binding), each.purl)]
+      : each,
+  ),
+  ...distComponents(root, path.join(tree, 'dist')),
+  ...runtime.components,
+];
+writeInventory('archive', components, tree);
+publishSbom(tree, path.join(out, `${name}.cdx.json`));
+
+const entries = [path.join(tree, 'runtime/bin/node'), path.join(tree, binding)];
 const glibc = oldestGlibc([...entries, ...filesBelow(path.join(tree, 'runtime/lib'))]);
 const launcher = readFileSync(path.join(root, 'scripts/release/launcher.sh'), 'utf8');
 writeFileSync(path.join(tree, 'deck'), launcher.replace('@GLIBC@', glibc).replace('@MACHINE@', machine()), {
@@ -65,12 +100,14 @@ run('tar', [
   context,
   name,
 ]);
-const bytes = readFileSync(archive);
-writeFileSync(`${archive}.sha256`, `${createHash('sha256').update(bytes).digest('hex')}  ${name}.tar.gz\n`);
+writeChecksum(archive);
+const { size } = statSync(archive);
 
-writeImageSystem(context, entries);
+const system = systemComponents(writeImageSystem(context, entries));
+writeInventory('image', [...components, ...system], tree, [path.join(context, 'system')]);
+publishSbom(tree, path.join(out, `${name}-image.cdx.json`));
 renameSync(tree, path.join(context, 'deck'));
 console.log(
-  `deck: ${archive}: ${(bytes.length / 1e6).toFixed(1)} MB, Node.js ${runtime.version}, needs glibc ${glibc} or newer`,
+  `deck: ${archive}: ${(size / 1e6).toFixed(1)} MB, Node.js ${runtime.version}, needs glibc ${glibc} or newer`,
 );
-if (bytes.length > LIMIT_BYTES) fail(`the archive is larger than ${LIMIT_BYTES / 1e6} MB.`);
+if (size > LIMIT_BYTES) fail(`the archive is larger than ${LIMIT_BYTES / 1e6} MB.`);

@@ -15,7 +15,7 @@ const RESOLVERS = /^lib(nss_dns|nss_files|resolv)\.so\.2$/;
 const COPYRIGHTS = ['libc6', 'libgcc-s1', 'libstdc++6'].map((name) => `/usr/share/doc/${name}/copyright`);
 
 /**
- * Writes everything but `deck` into the context.
+ * Writes everything but `deck` into the context. Returns the system libraries that it copied.
  * @param {string} context
  * @param {string[]} binaries
  */
@@ -24,16 +24,14 @@ export function writeImageSystem(context, binaries) {
   const libraries = binaries.flatMap(librariesOf).filter((file) => !file.startsWith(context));
   const directory = path.dirname(libraries.find((file) => path.basename(file) === 'libc.so.6'));
   const resolvers = readdirSync(directory).filter((name) => RESOLVERS.test(name));
-  const copied = [
-    ...libraries,
-    ...resolvers.map((name) => path.join(directory, name)),
-    ...COPYRIGHTS.filter(existsSync),
-  ];
-  for (const file of new Set(copied)) cpSync(realpathSync(file), path.join(system, file));
+  const copied = [...new Set([...libraries, ...resolvers.map((name) => path.join(directory, name))])];
+  for (const file of [...copied, ...COPYRIGHTS.filter(existsSync)])
+    cpSync(realpathSync(file), path.join(system, file));
   for (const [name, text] of Object.entries(FILES)) {
     mkdirSync(path.dirname(path.join(system, name)), { recursive: true });
     writeFileSync(path.join(system, name), text, { mode: text.startsWith('#!') ? 0o755 : 0o644 });
   }
   for (const name of ['data', 'tmp'])
     mkdirSync(path.join(context, 'writable', name), { recursive: true, mode: 0o700 });
+  return copied;
 }

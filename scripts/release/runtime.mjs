@@ -1,11 +1,11 @@
 // The Node.js runtime of the release archive: an official build, or conda-forge's with its libraries.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, realpathSync } from 'node:fs';
 import path from 'node:path';
 import { installConda } from '../conda.mjs';
-import { fail, filesBelow, run } from '../prepare.mjs';
+import { fail, run } from '../prepare.mjs';
 import { SHIPPED_MAJOR as MAJOR } from '../shipped-node.mjs';
-import { licenceSection } from './licences.mjs';
+import { runtimeComponents } from './native-components.mjs';
 
 /** What every glibc system has. */
 const SYSTEM_LIBRARY = /^(ld-linux.*|lib(c|m|dl|rt|pthread|util|resolv|gcc_s|stdc\+\+)\.so.*)$/;
@@ -45,33 +45,7 @@ export function findRuntime(given, cache) {
 }
 
 /**
- * @param {string} prefix
- * @param {string} version
- * @param {string[]} shipped files of the runtime, relative to `prefix`
- */
-function licencesOf(prefix, version, shipped) {
-  const meta = path.join(prefix, 'conda-meta');
-  if (!existsSync(meta)) {
-    const own = ['LICENSE', 'share/doc/nodejs/copyright']
-      .map((name) => path.join(prefix, name))
-      .find(existsSync);
-    return licenceSection(`Node.js ${version}`, [own ?? fail(`${prefix} has no LICENSE file of Node.js.`)]);
-  }
-  return readdirSync(meta)
-    .filter((name) => name.endsWith('.json'))
-    .map((name) => JSON.parse(readFileSync(path.join(meta, name), 'utf8')))
-    .filter(({ files }) => files.some((file) => shipped.includes(file)))
-    .map(({ name, version, license, extracted_package_dir: unpacked }) =>
-      licenceSection(`${name} ${version} from conda-forge (${license})`, [
-        ...filesBelow(path.join(unpacked, 'info/licenses')),
-        ...filesBelow(path.join(prefix, 'share/licenses', name)),
-      ]),
-    )
-    .join('');
-}
-
-/**
- * Copies `node` and its bundled libraries. Returns its version and the licence texts.
+ * Copies `node` and its bundled libraries. Returns its version and its SBOM entries.
  * @param {string} from
  * @param {string} target
  */
@@ -89,7 +63,7 @@ export function copyRuntime(from, target) {
   );
   if (foreign)
     fail(`${node} needs ${foreign}, which other hosts may lack. Pass an official build with --node.`);
-  return { version, licences: licencesOf(prefix, version, shipped) };
+  return { version, components: runtimeComponents(prefix, shipped) };
 }
 
 /**
