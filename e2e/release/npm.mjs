@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -49,6 +49,14 @@ for (const way of process.argv.length > 2 ? process.argv.slice(2) : ['tarball', 
     sourceOf(way),
   );
   const deck = path.join(prefix, 'bin/deck');
+  const dist = path.join(prefix, 'lib/node_modules/dolphindb-deck/dist');
+  const sbom = JSON.parse(readFileSync(path.join(dist, 'sbom.cdx.json'), 'utf8'));
+  const listed = sbom.components.map(({ name, version }) => `${name}@${version}`);
+  for (const name of ['node_modules/next', 'node_modules/ssh2', '../node_modules/libsql']) {
+    const manifest = JSON.parse(readFileSync(path.join(dist, name, 'package.json'), 'utf8'));
+    assert.ok(listed.includes(`${manifest.name}@${manifest.version}`), `the SBOM lacks ${manifest.name}`);
+  }
+  assert.ok(!listed.some((each) => each.startsWith('nodejs@')), 'the npm package ships no Node.js');
   const files = () => run(work, 'find', prefix, '-printf', '%p %T@\n');
   const before = files();
   const port = await freePort();

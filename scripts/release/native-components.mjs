@@ -2,8 +2,8 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import path from 'node:path';
-import Database from 'libsql';
 import { fail, filesBelow } from '../prepare.mjs';
 import { purlOf } from './sbom.mjs';
 
@@ -150,6 +150,8 @@ export function compiledIntoLibsql(binary, inside) {
     version,
     purl: purlOf('cargo', name, version),
   }));
+  // Loaded late, because a fresh clone has only just installed it.
+  const Database = createRequire(import.meta.url)('libsql');
   const database = new Database(':memory:');
   const [{ version }] = database.prepare('select sqlite_version() as version').all();
   database.close();

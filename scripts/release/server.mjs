@@ -10,6 +10,9 @@ import { root } from '../prepare.mjs';
 const NATIVE =
   /^node_modules\/(libsql|@libsql\/(linux|darwin|win32)-[^/]+|sharp|@img|cpu-features|ssh2\/lib\/protocol\/crypto\/build)$/;
 
+/** Tracing copies these browser bundles of the DolphinDB client's helper library. Deck never loads them. */
+const UNUSED = /^node_modules\/xshell\/(antd|react)\.(development|production)\.js$/;
+
 /** A path that Next cannot follow makes it copy the whole checkout, which may hold a data directory with its key. */
 const SERVER_FILES = ['.next', 'node_modules', 'server.js'];
 
@@ -40,6 +43,7 @@ export function copyServer(dist) {
   const filter = (/** @type {string} */ file) => {
     const name = path.relative(standalone, file);
     if (name !== '' && !SERVER_FILES.includes(name.split('/')[0])) return false;
+    if (UNUSED.test(name)) return false;
     return name !== '.next/node_modules' && !NATIVE.test(name) && !name.endsWith('.nft.json');
   };
   cpSync(standalone, dist, { recursive: true, filter });
