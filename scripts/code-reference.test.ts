@@ -10,13 +10,13 @@ test('every error code needs a remedy in both languages, and unneeded entries in
     ['A-OWN', [{ message }, { message, remedy }]],
     ['A-LISTED', [{ message }]],
   ]);
-  const missing = ['A-LISTED has no remedy: add one in English and Chinese to scripts/code-remedies.json'];
+  const missing = ['A-LISTED has no remedy: add one in English and Chinese to lib/core/remedies'];
   expect(remedyFaults(codes, { 'A-LISTED': remedy })).toEqual([]);
   expect(remedyFaults(codes, {})).toEqual(missing);
   expect(remedyFaults(codes, { 'A-LISTED': { en: remedy.en } })).toEqual(missing);
   expect(remedyFaults(codes, { 'A-GONE': remedy, 'A-LISTED': remedy, 'A-OWN': remedy })).toEqual([
-    'A-GONE is not a code: remove it from scripts/code-remedies.json',
-    'A-OWN already has a remedy: remove it from scripts/code-remedies.json',
+    'A-GONE is not a code: remove it from lib/core/remedies',
+    'A-OWN already has a remedy: remove it from lib/core/remedies',
   ]);
 });
 

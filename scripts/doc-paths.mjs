@@ -17,9 +17,10 @@ function fixedPart(name) {
   return wild < 0 ? name : parts.slice(0, wild).join('/');
 }
 
-function exists(base, name) {
+function exists(base, name, files) {
   const clean = fixedPart(name.replace(/#.*$/, '').replace(/:\d+(-\d+)?$/, ''));
-  return clean === '' || existsSync(path.resolve(root, base, decodeURI(clean)));
+  const target = path.resolve(root, base, decodeURI(clean));
+  return clean === '' || existsSync(target) || files.includes(path.relative(root, target));
 }
 
 /** Returns the paths named in one document: relative links, and code spans that start with one of our folders. */
@@ -35,13 +36,13 @@ export function namedPaths(file, text) {
   return [...links, ...words];
 }
 
-/** Returns one line for each path that a document names and that does not exist. */
-export function missingPaths(files) {
+/** Returns one line for each path that a document names and that does not exist. `files` may list some that a build writes. */
+export function missingPaths(files, read = textOf) {
   return files
     .filter((file) => file.endsWith('.md'))
     .flatMap((file) =>
-      namedPaths(file, textOf(file))
-        .filter(({ base, name }) => !exists(base, name))
+      namedPaths(file, read(file))
+        .filter(({ base, name }) => !exists(base, name, files))
         .map(({ name }) => `${file}: ${name} does not exist`),
     );
 }

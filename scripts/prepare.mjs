@@ -40,7 +40,7 @@ export function run(command, args, options = {}) {
     fail(`\`${command} ${args.join(' ')}\` failed${error ? `: ${error.message}` : ` (exit ${status})`}.`);
 }
 
-function digest(parts) {
+export function digest(parts) {
   const hash = createHash('sha256');
   for (const part of parts) hash.update(part).update('\0');
   return hash.digest('hex');
@@ -82,8 +82,14 @@ export function generateClient() {
   );
 }
 
+/** Writes the manual's pages of error and finding codes, unless they are up to date. */
+export function generateCodeReference() {
+  run(process.execPath, ['scripts/code-reference.mjs']);
+}
+
 /** `standalone` also copies the server and the packages it loads into `.next/standalone`. */
 export function buildWhenStale({ standalone = false } = {}) {
+  generateCodeReference();
   if (standalone && !existsSync(path.join(root, '.next/standalone')))
     rmSync(path.join(root, '.next/deck-stamp'), { force: true });
   const files = sources.flatMap((entry) => [...filesBelow(path.join(root, entry))]);

@@ -4,7 +4,15 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { migrate, serverSettings, startMessage } from '../server/start.mjs';
 import { supervise } from '../server/supervise.mjs';
-import { buildWhenStale, checkNode, fail, generateClient, installPackages, root } from './prepare.mjs';
+import {
+  buildWhenStale,
+  checkNode,
+  fail,
+  generateClient,
+  generateCodeReference,
+  installPackages,
+  root,
+} from './prepare.mjs';
 
 const dev = process.argv.includes('--dev');
 
@@ -21,7 +29,8 @@ checkNode();
 const settings = readSettings();
 installPackages();
 generateClient();
-if (!dev) buildWhenStale();
+if (dev) generateCodeReference();
+else buildWhenStale();
 // Only this user may access the database and its side files.
 process.umask(0o077);
 if (!migrate(root, settings)) process.exit(1);

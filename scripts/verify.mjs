@@ -1,6 +1,6 @@
 // npm run verify: checks formatting, lint, types, dead code, and the rules for docs and files. Changes nothing.
 import { spawn } from 'node:child_process';
-import { codeReferenceFaults } from './code-reference.mjs';
+import { codeReference } from './code-reference.mjs';
 import { missingPaths } from './doc-paths.mjs';
 import { longFiles } from './file-length.mjs';
 import { importFaults } from './import-order.mjs';
@@ -31,6 +31,13 @@ async function types() {
   );
 }
 
+let reference;
+/** Computed on first use, so that the external tools are already running by then. */
+const codes = () => (reference ??= codeReference());
+/** The build writes the code reference, but links to it must hold without a build. */
+const withGenerated = () => [...ownFiles(), ...codes().pages.keys()];
+const pageText = (file) => codes().pages.get(file) ?? textOf(file);
+
 /** Each returns its problems as text, empty if there are none. */
 const CHECKS = {
   'format and lint': () =>
@@ -45,12 +52,12 @@ const CHECKS = {
   'dead code': () => tool('node_modules/knip/bin/knip.js', '--no-progress'),
   'order of imports': async () => importFaults(ownFiles()).join('\n'),
   'length of files': async () => longFiles(ownFiles()).join('\n'),
-  'paths in the documents': async () => missingPaths(ownFiles()).join('\n'),
-  'anchors in the documents': async () => anchorFaults(ownFiles(), textOf).join('\n'),
+  'paths in the documents': async () => missingPaths(withGenerated(), pageText).join('\n'),
+  'anchors in the documents': async () => anchorFaults(withGenerated(), pageText).join('\n'),
   'manual in both languages': async () =>
-    languageFaults(ownFiles(), JSON.parse(textOf('lib/entry/manual/pages.json'))).join('\n'),
-  'reference of codes': async () => codeReferenceFaults(ownFiles()).join('\n'),
-  'citations in comments': async () => citationFaults(ownFiles(), textOf).join('\n'),
+    languageFaults(withGenerated(), JSON.parse(textOf('lib/entry/manual/pages.json'))).join('\n'),
+  'reference of codes': async () => codes().faults.join('\n'),
+  'citations in comments': async () => citationFaults(withGenerated(), pageText).join('\n'),
   'lock file': async () => lockFaults(lockFile()).join('\n'),
 };
 

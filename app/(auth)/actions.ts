@@ -2,6 +2,7 @@
 
 import { redirect } from 'next/navigation';
 import { type PublicError, publicError } from '@/lib/core/http/http';
+import { withRemedies } from '@/lib/core/remedies/remedies';
 import { createFirstAdministrator } from '@/lib/identity/auth/create-user';
 import { requireSafeName } from '@/lib/identity/auth/setup-name';
 import { needsSetupToken, requireSetupToken } from '@/lib/identity/auth/setup-token';
@@ -26,7 +27,7 @@ async function attempt(
   try {
     next = await work(input, fields);
   } catch (error) {
-    return { error: publicError(error), username: input.username };
+    return { error: withRemedies(publicError(error)), username: input.username };
   }
   redirect(next);
 }

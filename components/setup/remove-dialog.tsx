@@ -21,7 +21,7 @@ export default function RemoveDialog({ view, nodeChange, selected, onClose, onCh
   const requested = { ...nodeChange, remove: [...new Set([...nodeChange.remove, ...aliases])] };
   const alone = { hosts: [], add: [], remove: aliases };
   const { reasons } = changeWay(view.spec, alone);
-  const findings = changeFindings(view.spec, requested);
+  const findings = changeFindings(view.spec, requested, { remedies: view.remedies });
   const blocking = forbidsPart(findings);
   const messages = [...reasons, ...consequencesOf(view.spec, alone)];
   return (

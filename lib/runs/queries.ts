@@ -1,4 +1,5 @@
 import 'server-only';
+import { withRemedies } from '@/lib/core/remedies/remedies';
 import type { RunKind } from '@/lib/core/run-kind';
 import { db } from '@/lib/platform/db/client';
 import type { Prisma, Run, RunStep } from '@/lib/platform/db/generated/client';
@@ -116,7 +117,7 @@ function summary(run: StoredRun, plan: Plan): RunSummary {
     ...(run.cancelRequestedBy ? { cancelRequestedBy: run.cancelRequestedBy } : {}),
     createdAt: run.createdAt.toISOString(),
     ...times(run),
-    ...(run.error ? { error: run.error as unknown as RunError } : {}),
+    ...(run.error ? { error: withRemedies(run.error as unknown as RunError) } : {}),
     done: run.steps.filter((step) => isDone(step.status)).length,
     total: run.steps.length,
   };
@@ -133,7 +134,7 @@ function stepView(runId: string, step: PlanStep, row: RunStep | undefined): Step
     attempt: row?.attempt ?? 0,
     timeoutMs: step.timeoutMs,
     ...(row ? times(row) : {}),
-    ...(row?.error ? { error: row.error as unknown as RunError } : {}),
+    ...(row?.error ? { error: withRemedies(row.error as unknown as RunError) } : {}),
     ...(live ? { lastOutputAt: live.lastOutputAt.toISOString() } : {}),
     ...(live?.progress ? { progress: live.progress } : {}),
   };

@@ -3,6 +3,7 @@ import { redirect } from 'next/navigation';
 import { AuthForm } from '@/components/shell/auth-form';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { publicError } from '@/lib/core/http/http';
+import { withRemedies } from '@/lib/core/remedies/remedies';
 import { needsFirstUser } from '@/lib/identity/auth/create-user';
 import { passwordHelp } from '@/lib/identity/auth/password-rules';
 import { requireSafeName } from '@/lib/identity/auth/setup-name';
@@ -15,7 +16,7 @@ export default async function SetupPage() {
   if (!(await needsFirstUser())) redirect('/sign-in');
   const askToken = needsSetupToken();
   const refused = askToken ? undefined : await requireSafeName().then(() => undefined, publicError);
-  if (refused) return <ErrorNotice error={refused} />;
+  if (refused) return <ErrorNotice error={withRemedies(refused)} />;
   return (
     <AuthForm
       action={setupAction}

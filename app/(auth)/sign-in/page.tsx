@@ -5,6 +5,7 @@ import { buttonClass } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { env } from '@/lib/core/env';
 import { getT } from '@/lib/core/i18n/locale';
+import { withRemedies } from '@/lib/core/remedies/remedies';
 import { needsFirstUser } from '@/lib/identity/auth/create-user';
 import { wayBack } from '@/lib/identity/auth/return-url';
 import { currentUser } from '@/lib/identity/auth/session';
@@ -41,7 +42,7 @@ export default async function SignInPage(props: {
       />
       {oidc?.enabled ? (
         <div className="flex flex-col gap-4 border-line border-t pt-4">
-          <ErrorNotice error={query.failed ? await oidcFailure.read() : undefined} />
+          <ErrorNotice error={query.failed ? withRemedies(await oidcFailure.read()) : undefined} />
           <a href={start.href} className={buttonClass()}>
             <span className="truncate">
               {label

@@ -3,7 +3,7 @@
 import { revalidatePath } from 'next/cache';
 import { z } from 'zod';
 import { allowHostRetry } from '@/lib/cluster/records/rejected-logins';
-import { toAppError, wholeText } from '@/lib/core/errors';
+import { textWithRemedy } from '@/lib/core/remedies/remedies';
 import { defineAction } from '@/lib/identity/auth/action';
 import { addHosts, deleteHost, updateHost } from '@/lib/inventory/hosts/add-hosts';
 import { checkBetweenHosts } from '@/lib/inventory/hosts/check-connectivity';
@@ -51,7 +51,7 @@ export const offeredKeyAction = defineAction(
     const results = await Promise.allSettled(ids.map((id) => offeredKey(id)));
     const keys = results.flatMap((r) => (r.status === 'fulfilled' ? [r.value] : []));
     const silent = results.flatMap((r, i) =>
-      r.status === 'rejected' ? [{ hostId: ids[i] ?? '', why: wholeText(toAppError(r.reason)) }] : [],
+      r.status === 'rejected' ? [{ hostId: ids[i] ?? '', why: textWithRemedy(r.reason) }] : [],
     );
     return { keys, silent };
   },

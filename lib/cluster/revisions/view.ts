@@ -2,7 +2,7 @@ import 'server-only';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { CurrentDocument } from '@/lib/core/config/document';
-import { toAppError, wholeText } from '@/lib/core/errors';
+import { textWithRemedy } from '@/lib/core/remedies/remedies';
 import { singleton } from '@/lib/core/singleton';
 import type { Text } from '@/lib/core/text';
 import { documentOf, GROUP_KEYS } from './documents';
@@ -42,7 +42,7 @@ async function groupDocuments(cluster: ResolvedCluster): Promise<Map<string, Rea
       GROUP_KEYS.map((key) => [key, { source: 'group', text: texts[key], ...(problem && { problem }) }]),
     );
   } catch (error) {
-    const problem = wholeText(toAppError(error));
+    const problem = textWithRemedy(error);
     return new Map(GROUP_KEYS.map((key) => [key, { source: 'stored', problem }]));
   }
 }

@@ -2,6 +2,7 @@ import 'server-only';
 import { ZodError } from 'zod';
 import { en, zhCN } from 'zod/locales';
 import { AppError, toAppError } from '@/lib/core/errors';
+import { withRemedies } from '@/lib/core/remedies/remedies';
 // Sends unexpected errors to Deck's log.
 import '@/lib/core/logger';
 
@@ -88,7 +89,7 @@ function invalidInput(error: ZodError): AppError {
 
 /** Returns the HTTP response for anything thrown in a route handler. */
 export function toResponse(error: unknown): Response {
-  const body = publicError(error);
+  const body = withRemedies(publicError(error));
   return Response.json(
     { error: body },
     { status: statusOf[body.code] ?? (body.code.startsWith('UNEXPECTED') ? 500 : 422) },

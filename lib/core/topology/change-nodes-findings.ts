@@ -1,6 +1,6 @@
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import { counted } from '@/lib/core/text';
+import { counted, type Text } from '@/lib/core/text';
 import { changedSpec, leavingNodes, ledBy, movedNodes, type NodeChange } from './change-nodes';
 import { controllerFindings } from './change-nodes-controllers';
 import { type Claims, freeShift, portFinding, portOwners } from './claims';
@@ -14,6 +14,8 @@ export interface ChangeFacts {
   maxNodes?: number;
   /** Ports and directories that others use on the hosts. */
   claims?: Claims;
+  /** Default remedies by code. The browser does not have the table, so the page sends those of `CHANGE_CODES`. */
+  remedies?: Record<string, Text | undefined>;
 }
 
 /** Rules checked here; the linter's findings for them would be duplicates. */
@@ -34,6 +36,17 @@ export const CHANGE_RULES = new Set([
   'V-REP-01',
 ]);
 
+/** The codes of `changeFindings` that need a default remedy. */
+export const CHANGE_CODES = [
+  ...CHANGE_RULES,
+  'SETUP-AGENT',
+  'SETUP-EMPTY',
+  'SETUP-HOST',
+  'SETUP-METADATA',
+  'SETUP-MOVE-CONTROLLER',
+  'SETUP-UNKNOWN',
+];
+
 /** Returns the findings for a node change. Fast enough to call on every keystroke. */
 export function changeFindings(
   spec: ClusterSpec,
@@ -41,7 +54,7 @@ export function changeFindings(
   facts: ChangeFacts = {},
 ): Finding[] {
   const after = changedSpec(spec, nodeChange);
-  return [
+  const findings = [
     ...nodeChange.add.flatMap((node, index) => [...newNodeFindings(spec, nodeChange, node, index)]),
     ...(facts.claims ? claimedPorts(spec, nodeChange, facts.claims) : []),
     ...hostFindings(after, nodeChange),
@@ -49,6 +62,10 @@ export function changeFindings(
     ...removalFindings(spec, after, nodeChange),
     ...licenceFindings(after, nodeChange, facts),
   ];
+  return findings.map((each) => {
+    const remedy = each.remedy ?? facts.remedies?.[each.rule];
+    return remedy ? { ...each, remedy } : each;
+  });
 }
 
 function* newNodeFindings(

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { AppError } from '@/lib/core/errors';
 import { readJson } from '@/lib/core/http/body';
 import { publicError, toResponse } from '@/lib/core/http/http';
+import { withRemedies } from '@/lib/core/remedies/remedies';
 import { auditIfDenied } from '@/lib/identity/auth/denials';
 import { requireUnlocked } from '@/lib/identity/auth/exemption';
 import { authorize } from '@/lib/identity/auth/scope';
@@ -108,7 +109,7 @@ async function dispatch(request: Request, headers: Headers): Promise<Response> {
         onReplay: () => headers.set('Idempotency-Replayed', 'true'),
       }),
     });
-    return Response.json(checkedResponse(route, result), { status: route.starts ? 202 : 200 });
+    return Response.json(checkedResponse(route, withRemedies(result)), { status: route.starts ? 202 : 200 });
   } catch (error) {
     if (method !== 'GET')
       await auditIfDenied(error, {

@@ -80,6 +80,7 @@ describe('deck', () => {
     const text = deck('lint', path.join(work, 'bad'));
     expect(text.code).toBe(1);
     expect(text.out).toMatch(/^error +V-FIL-07 +P1\/config\/agent\.cfg:3 +workNum is not a known parameter/m);
+    expect(text.out).toMatch(/V-AGT-01 .*\n {4}In agent\.cfg, set controllerSite/);
     expect(text.out.trimEnd().split('\n').at(-1)).toMatch(/^\d+ errors?, \d+ warnings?, \d+ info$/);
   });
 

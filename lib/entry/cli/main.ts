@@ -1,5 +1,6 @@
 import { parseArgs } from 'node:util';
 import { isAppError } from '@/lib/core/errors';
+import { defaultRemedy } from '@/lib/core/remedies/remedies';
 import { show } from '@/lib/core/show';
 import { deckVersion } from '@/lib/core/version';
 import { clientCommands, refuseClientFlags } from './client-commands';
@@ -32,6 +33,8 @@ async function run(argv: string[]): Promise<number> {
     return runServerCommand(positionals, values, lang).catch((error: unknown) => {
       if (!isAppError(error)) throw error;
       process.stderr.write(`deck: ${error.text[lang]}\n`);
+      const remedy = error.detail.remedy ?? defaultRemedy(error.code);
+      if (remedy) process.stderr.write(`  ${remedy[lang]}\n`);
       return 1;
     });
   if (clientCommands.includes(name))

@@ -1,5 +1,6 @@
 import type { Finding, Severity } from '@/lib/core/finding';
-import { show } from '@/lib/core/show';
+import { withRemedies } from '@/lib/core/remedies/remedies';
+import { show, visible } from '@/lib/core/show';
 import { counted, type Locale, pick } from '@/lib/core/text';
 
 export const severityWords: Record<Locale, Record<Severity, string>> = {
@@ -9,35 +10,44 @@ export const severityWords: Record<Locale, Record<Severity, string>> = {
 
 /** Returns findings as a JSON array of `{rule, severity, file, line?, message}` in one language, with `seen` and `remedy` where there are any. */
 export function asJson(findings: readonly Finding[], locale: Locale): string {
-  const rows = findings.map(({ rule, severity, file, line, alias, host, message, seen, remedy }) => ({
-    rule,
-    severity,
-    file: file ?? '',
-    line,
-    message: pick(message, locale),
-    alias,
-    host,
-    seen,
-    remedy: remedy && pick(remedy, locale),
-  }));
+  const rows = withRemedies(findings).map(
+    ({ rule, severity, file, line, alias, host, message, seen, remedy }) => ({
+      rule,
+      severity,
+      file: file ?? '',
+      line,
+      message: pick(message, locale),
+      alias,
+      host,
+      seen,
+      remedy: remedy && pick(remedy, locale),
+    }),
+  );
   return `${JSON.stringify(rows, null, 2)}\n`;
 }
 
-/** Returns findings as aligned lines `severity rule file:line message` with a summary as the last line. */
+/**
+ * Returns findings as aligned lines `severity rule file:line message` with a summary as the last line. Each distinct
+ * remedy is printed once, indented under its first finding.
+ */
 export function asText(findings: readonly Finding[], locale: Locale): string {
-  const rows = findings.map(({ rule, severity, file = '', line, message }) => ({
+  const rows = withRemedies(findings).map(({ rule, severity, file = '', line, message, remedy }) => ({
     severity: severityWords[locale][severity],
     rule,
     place: show(file) + (line === undefined ? '' : `:${line}`),
     message: pick(message, locale),
+    remedy: remedy && pick(remedy, locale),
   }));
   const width = (key: 'severity' | 'rule' | 'place') =>
     rows.reduce((most, row) => Math.max(most, row[key].length), 0);
   const [severity, rule, location] = [width('severity'), width('rule'), Math.min(width('place'), 60)];
-  const lines = rows.map(
-    (row) =>
-      `${row.severity.padEnd(severity)}  ${row.rule.padEnd(rule)}  ${row.place.padEnd(location)}  ${row.message}`,
-  );
+  const printed = new Set<string>();
+  const lines = rows.flatMap((row) => {
+    const line = `${row.severity.padEnd(severity)}  ${row.rule.padEnd(rule)}  ${row.place.padEnd(location)}  ${row.message}`;
+    if (!row.remedy || printed.has(row.remedy)) return [line];
+    printed.add(row.remedy);
+    return [line, ...row.remedy.split('\n').map((part) => `    ${visible(part)}`)];
+  });
   return [...lines, summary(findings, locale), ''].join('\n');
 }
 

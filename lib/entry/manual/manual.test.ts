@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { movedTo } from './moved-pages';
@@ -42,6 +43,7 @@ test('an error code heading gets an anchor, and raw HTML is escaped', () => {
 });
 
 test('only the manual’s own pages and images can be read', async () => {
+  execFileSync(process.execPath, ['scripts/code-reference.mjs']);
   expect(await readManual('codes', 'zh')).toContain('## RUN-ACTIVE');
   for (const reading of [() => readManual('../README', 'en'), () => readScreenshot('../../package.json')])
     await expect(reading()).rejects.toMatchObject({ code: 'NOT-FOUND' });

@@ -3,6 +3,7 @@ import { headers } from 'next/headers';
 import { unstable_rethrow } from 'next/navigation';
 import type { z } from 'zod';
 import { type PublicError, publicError } from '@/lib/core/http/http';
+import { withRemedies } from '@/lib/core/remedies/remedies';
 import type { RoleName } from '@/lib/core/roles';
 import type { Actor } from '@/lib/platform/audit/write';
 import { auditIfDenied } from './denials';
@@ -34,7 +35,7 @@ export function defineAction<S extends z.ZodType, T>(
       const user = { ...caller, role: await authorize(caller.access, needed, parsed, options.on) };
       await requireUnlocked(parsed, options);
       const data = await run(parsed, { user, actor: await actorOf(user) });
-      return { ok: true, data };
+      return { ok: true, data: withRemedies(data) };
     } catch (error) {
       unstable_rethrow(error);
       if (caller)
@@ -44,7 +45,7 @@ export function defineAction<S extends z.ZodType, T>(
           input,
           exempt: options.exempt,
         });
-      return { ok: false, error: publicError(error) };
+      return { ok: false, error: withRemedies(publicError(error)) };
     }
   };
 }

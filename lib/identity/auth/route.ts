@@ -2,6 +2,7 @@ import 'server-only';
 import type { z } from 'zod';
 import { readJson } from '@/lib/core/http/body';
 import { toResponse } from '@/lib/core/http/http';
+import { withRemedies } from '@/lib/core/remedies/remedies';
 import type { RoleName } from '@/lib/core/roles';
 import type { Actor } from '@/lib/platform/audit/write';
 import { auditIfDenied } from './denials';
@@ -76,7 +77,7 @@ export function defineRoute<S extends z.ZodType>(
           return AbortSignal.any([request.signal, signedIn]);
         },
       });
-      return unkept(given instanceof Response ? given : Response.json(given));
+      return unkept(given instanceof Response ? given : Response.json(withRemedies(given)));
     } catch (error) {
       if (caller && !isRead)
         await auditIfDenied(error, {

@@ -2,6 +2,7 @@ import 'server-only';
 import { setTimeout as wait } from 'node:timers/promises';
 import { nodesByAlias, type ResolvedNode } from '@/lib/cluster/records/resolve-nodes';
 import { publicError } from '@/lib/core/http/http';
+import { withRemedies } from '@/lib/core/remedies/remedies';
 import { type Clean, lineCleaner } from './clean';
 import { isFiltering } from './filter';
 import { Follower } from './follower';
@@ -56,7 +57,7 @@ class NodeFollower {
     } catch (error) {
       if (this.options.signal.aborted) return 0;
       this.close();
-      this.tell('problem', { alias: this.node.alias, problem: publicError(error) });
+      this.tell('problem', { alias: this.node.alias, problem: withRemedies(publicError(error)) });
       return RETRY_MS;
     }
   }

@@ -1,5 +1,6 @@
 import 'server-only';
 import { lastSteps, stoppingSteps } from '@/lib/cluster/rollout/plan-effects';
+import { withRemedies } from '@/lib/core/remedies/remedies';
 import { db } from '@/lib/platform/db/client';
 import type { Prisma } from '@/lib/platform/db/generated/client';
 import type { Plan } from '@/lib/runs/plan';
@@ -76,7 +77,8 @@ function notBack(error: RunError | null): Pick<Outage, 'why' | 'remedy'> {
         zh: '任务已停止该节点，尚未将其重新启动。',
       },
     };
-  return { why: error.text, ...(error.remedy && { remedy: error.remedy }) };
+  const { text, remedy } = withRemedies(error);
+  return { why: text, ...(remedy && { remedy }) };
 }
 
 /** Returns when a cluster's recent runs stopped nodes, so that a shutdown in a log can be attributed to a run. */

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { Text } from '@/lib/core/text';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
+import type { ChangeFacts } from '@/lib/core/topology/change-nodes-findings';
 import type { Claims } from '@/lib/core/topology/claims';
 import { type ClusterSpec, HostSpec, NodeSpec } from '@/lib/core/topology/spec';
 
@@ -71,6 +72,7 @@ export interface SetupView {
   /** What other clusters already use on the hosts. */
   claims: Claims;
   maxNodes?: number;
+  remedies?: ChangeFacts['remedies'];
   /** Aliases that the leader reports as online; absent if it could not be queried. */
   online?: string[];
   leader?: string;

@@ -2,6 +2,7 @@
 
 import { redirect } from 'next/navigation';
 import { publicError } from '@/lib/core/http/http';
+import { withRemedies } from '@/lib/core/remedies/remedies';
 import type { ActionResult } from '@/lib/identity/auth/action';
 import { CodeInput, EnrolInput } from '@/lib/identity/sign-in/schemas';
 import { endWaiting, enrolAtSignIn, takeSecondStep } from '@/lib/identity/sign-in/steps';
@@ -11,7 +12,7 @@ async function attempt<T>(work: () => Promise<T>): Promise<ActionResult<T>> {
   try {
     return { ok: true, data: await work() };
   } catch (error) {
-    return { ok: false, error: publicError(error) };
+    return { ok: false, error: withRemedies(publicError(error)) };
   }
 }
 

@@ -7,6 +7,7 @@ import { HostState } from '@/components/host/host-state';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { PageHeader } from '@/components/ui/panel';
 import { getT } from '@/lib/core/i18n/locale';
+import { withRemedies } from '@/lib/core/remedies/remedies';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { credentialChoices } from '@/lib/inventory/hosts/allowed-addresses';
@@ -19,7 +20,7 @@ export const metadata: Metadata = { title: 'Host · 主机' };
 export default async function HostPage({ params }: { params: Promise<{ hostId: string }> }) {
   const user = await pageUser('viewer', 'any');
   const { hostId } = await params;
-  const host = await hostNow(hostId, user.access);
+  const host = withRemedies(await hostNow(hostId, user.access));
   const mayOperate = hasRole(user.role, 'operator');
   if (!host) notFound();
   const credentials = mayOperate

@@ -4,6 +4,7 @@ import { JobsPanel } from '@/components/settings/jobs-panel';
 import { PageHeader, Panel } from '@/components/ui/panel';
 import { listChannels } from '@/lib/alerts/channels';
 import { getT } from '@/lib/core/i18n/locale';
+import { withRemedies } from '@/lib/core/remedies/remedies';
 import { jobStates } from '@/lib/core/scheduler/scheduler';
 import { pageUser } from '@/lib/identity/auth/session';
 
@@ -23,7 +24,7 @@ export default async function HealthPage() {
         })}
       />
       <div className="flex flex-col gap-4">
-        <JobsPanel jobs={jobStates()} />
+        <JobsPanel jobs={withRemedies(jobStates())} />
         {channels.length > 0 ? (
           <Panel title={t({ en: 'Where alerts are sent', zh: '告警发送到' })}>
             <ChannelTable rows={channels} />

@@ -1,4 +1,5 @@
 import type { AppError } from '@/lib/core/errors';
+import { defaultRemedy } from '@/lib/core/remedies/remedies';
 import type { Problem } from '@/lib/entry/api/schemas';
 
 /** Scripts depend on these, so none may change. */
@@ -19,4 +20,8 @@ export class Failure extends Error {
 
 /** Wraps an error that the command raises itself. */
 export const failure = ({ code, text, detail }: AppError, exitCode: number, transient = false): Failure =>
-  new Failure({ code, text, remedy: detail.remedy, seen: detail.seen }, exitCode, transient);
+  new Failure(
+    { code, text, remedy: detail.remedy ?? defaultRemedy(code), seen: detail.seen },
+    exitCode,
+    transient,
+  );

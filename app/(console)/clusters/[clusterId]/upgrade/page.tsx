@@ -3,6 +3,7 @@ import { RefreshOnRun } from '@/components/live/refresh-on-run';
 import { UpgradeHistory } from '@/components/upgrade/history';
 import { OpenUpgrade } from '@/components/upgrade/open-upgrade';
 import { StartUpgrade } from '@/components/upgrade/start-upgrade';
+import { withRemedies } from '@/lib/core/remedies/remedies';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { upgradePage } from '@/lib/operations/upgrade/queries';
@@ -17,7 +18,7 @@ export default async function UpgradePage({ params }: { params: Promise<{ cluste
   const cluster = await clusterOr404(clusterId);
   if (!cluster.deployed) return null;
   const mayOperate = hasRole(user.role, 'operator');
-  const view = await upgradePage(clusterId);
+  const view = withRemedies(await upgradePage(clusterId));
   return (
     <div className="flex flex-col gap-4">
       <RefreshOnRun clusterId={clusterId} />

@@ -19,6 +19,7 @@ import { requestHold } from '@/lib/change-control/hold';
 import { approverControl, clusterOfRequest, getRequest } from '@/lib/change-control/queries';
 import { openStates } from '@/lib/change-control/store';
 import { getT } from '@/lib/core/i18n/locale';
+import { withRemedies } from '@/lib/core/remedies/remedies';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import {
@@ -36,7 +37,7 @@ export default async function RequestPage({ params }: { params: Promise<{ reques
   const clusterId = (await clusterOfRequest(id)) ?? notFound();
   const user = await pageUser('viewer', { clusterId });
   const which = { clusterId, id };
-  const [t, request] = await Promise.all([getT(), getRequest(which, user.role)]);
+  const [t, request] = await Promise.all([getT(), getRequest(which, user.role).then(withRemedies)]);
   const { state, startAt, runId, review } = request;
   const hold = await requestHold(which);
   const isOpen = openStates.includes(state);

@@ -2,6 +2,7 @@ import type { Metadata } from 'next';
 import { RefreshOnRun } from '@/components/live/refresh-on-run';
 import { PoliciesPanel } from '@/components/table-backup/policies-panel';
 import { ProtectionPanel } from '@/components/table-backup/protection-panel';
+import { withRemedies } from '@/lib/core/remedies/remedies';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { protectionView } from '@/lib/table-backups/policies/view';
@@ -14,7 +15,7 @@ export const metadata: Metadata = { title: 'Table backups · 库表备份' };
 export default async function ProtectionPage({ params }: { params: Promise<{ clusterId: string }> }) {
   const user = await pageUser('viewer', params);
   const { id } = await clusterOr404((await params).clusterId);
-  const view = await protectionView(id);
+  const view = withRemedies(await protectionView(id));
   return (
     <div className="flex flex-col gap-3">
       <RefreshOnRun clusterId={id} />

@@ -1,6 +1,7 @@
 import type { Metadata } from 'next';
 import { ClusterFindings } from '@/components/config/cluster-findings';
 import { clusterFindings } from '@/lib/cluster/revisions/cluster-findings';
+import { withRemedies } from '@/lib/core/remedies/remedies';
 import { pageUser } from '@/lib/identity/auth/session';
 import { clusterOr404 } from '../../cluster';
 
@@ -10,5 +11,5 @@ export default async function FindingsPage({ params }: { params: Promise<{ clust
   await pageUser('viewer', params);
   const { clusterId } = await params;
   if (!(await clusterOr404(clusterId)).deployed) return null;
-  return <ClusterFindings clusterId={clusterId} findings={await clusterFindings(clusterId)} />;
+  return <ClusterFindings clusterId={clusterId} findings={withRemedies(await clusterFindings(clusterId))} />;
 }

@@ -2,7 +2,9 @@ import type { Metadata } from 'next';
 import { SetupEditor } from '@/components/setup/setup-editor';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { publicError } from '@/lib/core/http/http';
+import { defaultRemedies, withRemedies } from '@/lib/core/remedies/remedies';
 import { hasRole } from '@/lib/core/roles';
+import { CHANGE_CODES } from '@/lib/core/topology/change-nodes-findings';
 import { pageUser } from '@/lib/identity/auth/session';
 import { shownSetup } from '@/lib/operations/mask-secrets';
 import { nodesOfRevision } from '@/lib/operations/nodes/restore-revision';
@@ -22,17 +24,19 @@ export default async function SetupPage({ params, searchParams }: Props) {
   const cluster = await clusterOr404(clusterId);
   if (!cluster.deployed) return null;
   const mayEdit = hasRole(role, 'operator');
+  const loadView = async () => ({
+    ...(await shownSetup(clusterId, access)),
+    remedies: defaultRemedies(CHANGE_CODES),
+  });
   const revertOf = Number(back);
   if (mayEdit && Number.isSafeInteger(revertOf) && revertOf > 0) {
     const found = await nodesOfRevision(clusterId, revertOf).catch(publicError);
-    if ('code' in found) return <ErrorNotice error={found} />;
+    if ('code' in found) return <ErrorNotice error={withRemedies(found)} />;
     const { hosts, add, remove } = found.nodeChange;
     const nodeChange = { hosts, add, remove };
-    return (
-      <SetupEditor view={await shownSetup(clusterId, access)} role={role} back={{ revertOf, nodeChange }} />
-    );
+    return <SetupEditor view={await loadView()} role={role} back={{ revertOf, nodeChange }} />;
   }
-  const view = await shownSetup(clusterId, access);
+  const view = await loadView();
   const made = [view.half, view.wayBack].find((each) => each && each.origin === undo);
   if (!mayEdit || !made) return <SetupEditor view={view} role={role} />;
   const nodeChange = {

@@ -6,6 +6,7 @@ import { PageHeader } from '@/components/ui/panel';
 import { StepsNav } from '@/components/wizard/steps-nav';
 import { lintDraft } from '@/lib/cluster/records/lint-draft';
 import { getT } from '@/lib/core/i18n/locale';
+import { withRemedies } from '@/lib/core/remedies/remedies';
 import type { Text } from '@/lib/core/text';
 import { pageUser } from '@/lib/identity/auth/session';
 import { doneWizardSteps } from '@/lib/operations/deploy/step-state';
@@ -39,7 +40,7 @@ export async function WizardFrame({ params, slug, why, body: Body }: Props) {
   const cluster = await or404(editedDraft(clusterId, role));
   const [t, done, findings] = await Promise.all([getT(), doneWizardSteps(clusterId), lintDraft(clusterId)]);
   const settled = settledSteps(cluster, findings);
-  const body = await Body({ cluster, done, settled, findings });
+  const body = await Body({ cluster, done, settled, findings: withRemedies(findings) });
   return (
     <>
       <PageHeader

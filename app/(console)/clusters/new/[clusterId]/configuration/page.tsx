@@ -1,5 +1,6 @@
 import { ConfigurationEditor } from '@/components/wizard/configuration-editor';
 import { RunStep } from '@/components/wizard/run-step';
+import { withRemedies } from '@/lib/core/remedies/remedies';
 import { checkDraft } from '@/lib/operations/deploy/check-draft';
 import type { ClusterPageProps } from '../../../../page-props';
 import { updateDraftAction } from '../../../actions';
@@ -12,7 +13,7 @@ const why = {
 };
 
 async function ConfigurationStep({ cluster, done, settled }: StepData) {
-  const check = await checkDraft(cluster.id, cluster.spec);
+  const check = withRemedies(await checkDraft(cluster.id, cluster.spec));
   return (
     <>
       <ConfigurationEditor cluster={cluster} initialCheck={check} save={updateDraftAction} />

@@ -6,6 +6,7 @@ import { PrintButton } from '@/components/table-restore/print-button';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { getT } from '@/lib/core/i18n/locale';
+import { withRemedies } from '@/lib/core/remedies/remedies';
 import { pageUser } from '@/lib/identity/auth/session';
 import { listDrills } from '@/lib/table-backups/restore/drill-report';
 import { clusterOr404 } from '../../../cluster';
@@ -20,7 +21,7 @@ export default async function DrillPage({
   await pageUser('viewer', params);
   const { clusterId, drillId } = await params;
   await clusterOr404(clusterId);
-  const [t, [drill]] = await Promise.all([getT(), listDrills({ clusterId, id: drillId })]);
+  const [t, [drill]] = await Promise.all([getT(), listDrills({ clusterId, id: drillId }).then(withRemedies)]);
   if (!drill) notFound();
   return (
     <div className="flex max-w-4xl flex-col gap-3">
