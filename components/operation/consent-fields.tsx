@@ -50,15 +50,19 @@ export function ConsentFields({ review, consent, onChange }: Props) {
           </legend>
           {questions.map((question) => {
             const key = keyOf(question);
+            // The remedy of an upgrade question only says to tick its box.
+            const remedy = question.rule.startsWith('UPGRADE-ASK-') ? undefined : question.remedy;
             const others = consent.answered.filter((each) => each !== key);
             return (
-              <CheckboxField
-                key={key}
-                checked={consent.answered.includes(key)}
-                onChange={(on) => onChange({ ...consent, answered: on ? [...others, key] : others })}
-              >
-                {t(question.message)}
-              </CheckboxField>
+              <div key={key}>
+                <CheckboxField
+                  checked={consent.answered.includes(key)}
+                  onChange={(on) => onChange({ ...consent, answered: on ? [...others, key] : others })}
+                >
+                  {t(question.message)}
+                </CheckboxField>
+                {remedy ? <p className="ml-6 text-[13px] text-muted">→ {t(remedy)}</p> : null}
+              </div>
             );
           })}
         </fieldset>

@@ -3,6 +3,7 @@ import { Panel } from '@/components/ui/panel';
 import { DownloadForm } from '@/components/wizard/download-form';
 import { RunStep } from '@/components/wizard/run-step';
 import { getT } from '@/lib/core/i18n/locale';
+import { withRemedies } from '@/lib/core/remedies/remedies';
 import { listHosts } from '@/lib/inventory/hosts/queries';
 import { listPackages } from '@/lib/inventory/packages/packages';
 import { downloadBase, imageRepository } from '@/lib/platform/settings/settings';
@@ -21,7 +22,7 @@ async function DownloadStep({ cluster, done, settled, findings }: StepData) {
   const [t, packages, hosts, base, repository] = await Promise.all([
     getT(),
     listPackages(),
-    listHosts(),
+    listHosts().then(withRemedies),
     downloadBase(),
     imageRepository(),
   ]);
