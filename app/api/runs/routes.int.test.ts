@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { AppError } from '@/lib/core/errors';
+import { db } from '@/lib/platform/db/client';
 import { startEngine } from '@/lib/runs/boot';
 import { stopEngine } from '@/lib/runs/shutdown';
 import { startRun } from '@/lib/testing/runs/engine';
@@ -97,4 +98,15 @@ test('the event stream sets no-transform, resumes after the last line received, 
     expect(answer.headers.get('cache-control')).toContain('no-transform');
     expect((await firstLog(answer, leave))[0]?.text).toBe(first);
   }
+});
+
+test('an error that was stored without a remedy is returned with the default one', async () => {
+  const error = { code: 'START-EXITED', text: { en: 'The node exited.', zh: '节点已退出。' } };
+  await db().run.update({ where: { id: runId }, data: { error } });
+  await db().runStep.updateMany({ where: { runId }, data: { error } });
+  const shown = { ...error, remedy: { en: expect.stringContaining('resume the run') } };
+  expect(await (await run(get(), of(runId))).json()).toMatchObject({
+    error: shown,
+    stages: [{ steps: [{ error: shown }] }],
+  });
 });
