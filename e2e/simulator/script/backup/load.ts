@@ -51,7 +51,7 @@ function addValues(host: NodeHost, database: Database, saved: SchemeLevel[]): vo
 async function prepare(host: NodeHost, { url, table, create }: RestoreRequest, saved: SavedScheme) {
   if (!create) await needTable(host, url, table);
   const { engine, partitionType } = saved;
-  const definition = { ...saved.database, replicated: false, tables: {} };
+  const definition: Database['definition'] = { ...saved.database, replicated: false, tables: {} };
   const database = (await findDatabase(host, url)) ?? { url, engine, partitionType, definition, chunks: [] };
   const differs = shape(database.definition.levels) !== shape(saved.database.levels);
   if (database.engine !== engine || (differs && !doubted('hidesScheme')))
