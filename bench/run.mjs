@@ -11,7 +11,7 @@ import {
 } from '../scripts/prepare.mjs';
 
 // Use a minimal init on the hosts: twenty systemds need more inotify instances than the kernel's default of 128.
-const sshOnly = { hosts: 20, env: { SANDBOX_VERSION: 'none', SANDBOX_RUNG: '2' } };
+const sshOnly = { hosts: 20, env: { SANDBOX_VERSION: 'none', SANDBOX_LEVEL: '2' } };
 const BENCHES = {
   config: { ...sshOnly, debian: [{ command: 'ansible-playbook', package: 'ansible-core' }] },
   upload: { ...sshOnly, debian: [{ command: 'scp', package: 'openssh-client' }] },

@@ -7,7 +7,7 @@
 #   exec HOST COMMAND...            run a command as root in a host without ssh (HOST: 80, h80 or 10.0.0.80)
 #   with N -- COMMAND...            N hosts and COMMAND in throw-away name spaces; for tests and CI
 #   env [--json]                    addresses, accounts, paths
-#   rung                            what this machine allows
+#   level                           what this machine allows
 #   package VERSION [--variant ABI|JIT] [--pad MB] [--broken] [--out DIR]
 #   image VERSION                   dolphindb/dolphindb:v<VERSION> for hosts with an engine
 #   licences [--out DIR]            licence files in DolphinDB's form
@@ -23,8 +23,10 @@
 #     mend                          ends what was done to its processes and network, and boots it when it is down
 #
 # Settings (environment): SANDBOX_DIR, SANDBOX_CACHE, SANDBOX_TMP, SANDBOX_NET=10.0.0, SANDBOX_PORT=8000,
-#   SANDBOX_VERSION, SANDBOX_SUITE, SANDBOX_MIRROR, SANDBOX_RUNG, SANDBOX_ENGINE=docker
+#   SANDBOX_VERSION, SANDBOX_SUITE, SANDBOX_MIRROR, SANDBOX_LEVEL, SANDBOX_ENGINE=docker
 set -euo pipefail
+# SANDBOX_RUNG and the command `rung` are the earlier names of SANDBOX_LEVEL and `level`.
+SANDBOX_LEVEL=${SANDBOX_LEVEL:-${SANDBOX_RUNG:-}}
 [[ $0 == /* && ! -L $0 ]] && SANDBOX_HOME=${0%/*} || SANDBOX_HOME=$(dirname "$(readlink -f "$0")")
 for part in common need base engine seed net host boot faults packages env instance with; do
   # shellcheck disable=SC1090
@@ -45,7 +47,7 @@ main() {
     status) status ;;
     with) with_hosts "$@" ;;
     env) print_env "$@" ;;
-    rung) rung_text "${SANDBOX_RUNG:-$(find_rung)}" ;;
+    level | rung) level_text "${SANDBOX_LEVEL:-$(find_level)}" ;;
     package) make_package "$@" ;;
     image) make_image "$@" ;;
     licences) licences "$@" ;;
@@ -60,7 +62,7 @@ main() {
     _seed) seed_inside ;;
     _engine) engine_inside ;;
     _boot) boot_host "$@" ;;
-    _with) use_rung; with_inside "$@" ;;
+    _with) use_level; with_inside "$@" ;;
     help | --help | -h) sed -n '2,/^set -/s/^# \{0,1\}//p' "$0" ;;
     *) die "no such command: $command (try: help)" ;;
   esac

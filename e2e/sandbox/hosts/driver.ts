@@ -23,9 +23,9 @@ export interface Sandbox {
  * Returns the sandbox level that this machine supports: 1 (hosts with systemd), 2 (without systemd) or 0 (no
  * hosts).
  */
-export function rung(): number {
-  const told = spawnSync('bash', [script, 'rung'], { encoding: 'utf8' }).stdout;
-  return Number(/^rung (\d)/.exec(told)?.[1] ?? 0);
+export function level(): number {
+  const told = spawnSync('bash', [script, 'level'], { encoding: 'utf8' }).stdout;
+  return Number(/^level (\d)/.exec(told)?.[1] ?? 0);
 }
 
 /** Quotes a word for a POSIX shell. */

@@ -12,7 +12,7 @@ make_engine() {
   local d
   [ -n "$SANDBOX_ENGINE" ] || return 0
   [ "$SANDBOX_ENGINE" = docker ] || die "SANDBOX_ENGINE is docker or nothing"
-  if [ "$RUNG" != 1 ]; then
+  if [ "$LEVEL" != 1 ]; then
     say "WARNING: no engine in the hosts: that needs root and a control group v2 tree"
     SANDBOX_ENGINE=
     return 0

@@ -5,7 +5,8 @@ environment() { # NAME=value, one a line, values unquoted
   for id in $(host_ids); do hosts+=("$(address "$id")"); done
   cat <<END
 SANDBOX_SH=$SANDBOX_HOME/sandbox.sh
-SANDBOX_RUNG=$RUNG
+SANDBOX_LEVEL=$LEVEL
+SANDBOX_RUNG=$LEVEL
 SANDBOX_INIT=$INIT
 SANDBOX_CAPABILITIES=$([ "$INIT" = systemd ] && echo systemd,)${SANDBOX_ENGINE:+$SANDBOX_ENGINE,}password,key,net-faults,firewall
 SANDBOX_DIR=$SANDBOX_DIR

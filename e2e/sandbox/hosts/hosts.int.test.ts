@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { quote, rung, type Sandbox, startSandbox } from './driver';
+import { level, quote, type Sandbox, startSandbox } from './driver';
 
-const machineRung = rung();
+const machineLevel = level();
 let sandbox: Sandbox;
 
 beforeAll(async () => {
-  if (machineRung === 0)
-    throw new Error('This machine allows no sandbox hosts (rung 0): nothing here was tested.');
+  if (machineLevel === 0)
+    throw new Error('This machine allows no sandbox hosts (level 0): nothing here was tested.');
   sandbox = await startSandbox(2, { SANDBOX_VERSION: 'none' });
 });
 afterAll(() => sandbox?.end());
@@ -30,11 +30,11 @@ const byPassword = (user: string, password: string, line: string) =>
       'code=$?; rm -f $ask; (exit $code)',
   );
 
-test('reports the sandbox capability level (rung) that the tests ran on', async () => {
-  const used = await sandbox.env('SANDBOX_RUNG');
-  console.log(`hosts.int.test: rung ${used}, capabilities ${await sandbox.env('SANDBOX_CAPABILITIES')}`);
+test('reports the sandbox capability level that the tests ran on', async () => {
+  const used = await sandbox.env('SANDBOX_LEVEL');
+  console.log(`hosts.int.test: level ${used}, capabilities ${await sandbox.env('SANDBOX_CAPABILITIES')}`);
   expect([1, 2]).toContain(Number(used));
-  expect(Number(used)).toBe(machineRung);
+  expect(Number(used)).toBe(machineLevel);
 });
 
 test('a real sshd responds at each sandbox address, and each host is a separate machine', async () => {
@@ -52,7 +52,7 @@ test('a real sshd responds at each sandbox address, and each host is a separate 
 });
 
 test('PID 1 is systemd, and it reports the system as running', async ({ skip }) => {
-  if (machineRung !== 1) skip(`no systemd on rung ${machineRung}`);
+  if (machineLevel !== 1) skip(`no systemd on level ${machineLevel}`);
   expect((await sandbox.inHost(81, 'cat /proc/1/comm')).out).toBe('systemd');
   expect((await sandbox.inHost(81, 'systemctl is-system-running --wait')).out).toBe('running');
 });

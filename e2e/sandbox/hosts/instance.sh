@@ -8,7 +8,7 @@ prepare() {
   [ -f "$SANDBOX_DIR/id_ed25519" ] || ssh-keygen -q -t ed25519 -N '' -C deck-sandbox -f "$SANDBOX_DIR/id_ed25519" </dev/null
   # under sudo the key is of use only to the person who called
   [ -z "${SUDO_UID:-}" ] || chown "$SUDO_UID:${SUDO_GID:-0}" "$SANDBOX_DIR/id_ed25519"
-  for kept in SANDBOX_NET SANDBOX_PORT SANDBOX_SUITE SANDBOX_VERSION SANDBOX_ENGINE SANDBOX_CACHE RUNG INIT OVERLAY_OPTIONS; do
+  for kept in SANDBOX_NET SANDBOX_PORT SANDBOX_SUITE SANDBOX_VERSION SANDBOX_ENGINE SANDBOX_CACHE LEVEL INIT OVERLAY_OPTIONS; do
     printf '%s=%q\n' "$kept" "${!kept:-}"
   done > "$SANDBOX_DIR/settings"
   make_seed
@@ -40,12 +40,12 @@ up() {
   [[ $n =~ ^[1-9][0-9]{0,2}$ ]] || die "usage: up [--hosts N]"
   is_root || die "'up' needs root (sudo npm run sandbox -- up); without root use 'with N -- COMMAND'"
   need_for_hosts
-  use_rung
+  use_level
   make_base
   make_engine
   sweep
   bring_up "$n"
-  say "$(rung_text "$RUNG")"
+  say "$(level_text "$LEVEL")"
   status
 }
 

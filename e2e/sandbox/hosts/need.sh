@@ -1,4 +1,4 @@
-# What the machine must have, and which rung of the ladder it allows.
+# What the machine must have, and which capability level it allows.
 
 # command -> Debian package
 readonly -A PACKAGE_OF=([ip]=iproute2 [tc]=iproute2 [ssh-keygen]=openssh-client [unshare]=util-linux
@@ -31,26 +31,26 @@ cgroup_root() { # the cgroup v2 tree (hybrid machines keep it in unified/); noth
 }
 
 # 1: root, systemd in the hosts.  2: no root or no cgroup v2 tree, a small init in the hosts.  0: no hosts at all.
-find_rung() {
+find_level() {
   if is_root && unshare --net --mount --pid --fork true 2>/dev/null; then
     [ -n "$(cgroup_root)" ] && echo 1 || echo 2
   elif unshare --user --map-root-user --map-auto --net --mount --pid --fork true 2>/dev/null; then echo 2
   else echo 0; fi
 }
 
-use_rung() { # sets RUNG and INIT for this instance; stops with the reason when there is no rung
-  RUNG=${SANDBOX_RUNG:-$(find_rung)}
-  case $RUNG in
+use_level() { # sets LEVEL and INIT for this instance; stops with the reason when there is no level
+  LEVEL=${SANDBOX_LEVEL:-$(find_level)}
+  case $LEVEL in
     1) INIT=systemd ;;
     2) INIT=tiny ;;
     *) die "this machine allows no hosts: it needs root, or unprivileged user name spaces with a line for $(id -un) in /etc/subuid and /etc/subgid" ;;
   esac
 }
 
-rung_text() {
+level_text() {
   case $1 in
-    1) echo "rung 1: Debian hosts with systemd, started as root" ;;
-    2) echo "rung 2: Debian hosts with a small init instead of systemd" ;;
-    *) echo "rung 0: this machine allows no hosts" ;;
+    1) echo "level 1: Debian hosts with systemd, started as root" ;;
+    2) echo "level 2: Debian hosts with a small init instead of systemd" ;;
+    *) echo "level 0: this machine allows no hosts" ;;
   esac
 }

@@ -3,15 +3,15 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { rung } from './driver';
+import { level } from './driver';
 
 const script = fileURLToPath(new URL('../sandbox.sh', import.meta.url));
 const isRoot = process.getuid?.() === 0;
 let folder: string;
 
 beforeEach(() => {
-  if (rung() === 0)
-    throw new Error('This machine allows no sandbox hosts (rung 0): nothing here was tested.');
+  if (level() === 0)
+    throw new Error('This machine allows no sandbox hosts (level 0): nothing here was tested.');
   folder = mkdtempSync(path.join('/var/tmp', 'deck-sandbox-test-'));
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
@@ -145,7 +145,7 @@ test('"up", "status", "env" and "down" manage three hosts and leave nothing behi
   const { stdout, stderr, status } = inEmptyNetwork(
     `set -e; bash ${script} up; bash ${script} status; bash ${script} env --json; bash ${script} down; echo left: $(ls "$SANDBOX_TMP") $(ls -d /run/netns 2>/dev/null) $(ip -o link | wc -l)`,
   );
-  expect(stderr).toContain('rung');
+  expect(stderr).toContain('level');
   expect(status).toBe(0);
   expect(stdout).toContain('h82 10.0.0.82 up ssh');
   expect(JSON.parse(/\{[^}]*\}/.exec(stdout)?.[0] ?? '').SANDBOX_HOSTS).toBe('10.0.0.80 10.0.0.81 10.0.0.82');

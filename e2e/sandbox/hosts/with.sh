@@ -8,7 +8,7 @@ with_hosts() {
   [ "${1:-}" != -- ] || shift
   [ $# -gt 0 ] || die "usage: with N -- COMMAND"
   need_for_hosts
-  use_rung
+  use_level
   if ! is_root; then
     user=(--user --map-root-user --map-auto)
     export OVERLAY_OPTIONS=userxattr,
@@ -20,7 +20,7 @@ with_hosts() {
   dir=${LOCK%.lock}
   # letting go of the lock is what tells the inside that this process has ended, however it ended
   trap 'exec 8>&-' TERM HUP
-  SANDBOX_DIR=$dir SANDBOX_ENGINE=$SANDBOX_ENGINE SANDBOX_CACHE=$SANDBOX_CACHE SANDBOX_RUNG=$RUNG run_waiting unshare "${user[@]}" --net --mount --pid --fork --kill-child --mount-proc --uts --ipc \
+  SANDBOX_DIR=$dir SANDBOX_ENGINE=$SANDBOX_ENGINE SANDBOX_CACHE=$SANDBOX_CACHE SANDBOX_LEVEL=$LEVEL run_waiting unshare "${user[@]}" --net --mount --pid --fork --kill-child --mount-proc --uts --ipc \
     bash "$SANDBOX_HOME/sandbox.sh" _with "$n" "$@" || rc=$?
   exec 8>&-
   sweep_with

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { quote, rung, type Sandbox, startSandbox } from '../hosts/driver';
+import { level, quote, type Sandbox, startSandbox } from '../hosts/driver';
 
 // The scripts signal every process of their user, so they only ever run in a sandbox host.
 
@@ -15,8 +15,8 @@ let folder: string;
 let sandbox: Sandbox;
 
 beforeAll(async () => {
-  if (rung() === 0)
-    throw new Error('This machine allows no sandbox hosts (rung 0): nothing here was tested.');
+  if (level() === 0)
+    throw new Error('This machine allows no sandbox hosts (level 0): nothing here was tested.');
   folder = mkdtempSync(path.join(tmpdir(), 'deck-scripts-'));
   const dummy = path.join(folder, 'dummy');
   writeFileSync(dummy, '#!/bin/sh\nwhile :; do sleep 1; done\n');
