@@ -53,7 +53,7 @@ export async function deleteHost(id: string, actor: Actor): Promise<void> {
   await db().$transaction(async (tx) => {
     const host = await tx.host.findUniqueOrThrow({
       where: { id },
-      include: { behind: true, clusters: { include: { cluster: true } } },
+      include: { behind: { orderBy: { createdAt: 'asc' } }, clusters: { include: { cluster: true } } },
     });
     if (host.clusters.length > 0) {
       const names = host.clusters.map((c) => c.cluster.name).join(', ');

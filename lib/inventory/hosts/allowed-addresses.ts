@@ -82,7 +82,7 @@ export async function saveAddresses(raw: SaveAddressesInput, actor: Actor): Prom
   await db().$transaction(async (tx) => {
     const credential = await tx.credential.findUniqueOrThrow({
       where: { id: input.id },
-      include: { hosts: true },
+      include: { hosts: { orderBy: { createdAt: 'asc' } } },
     });
     const cutOff = outside(addresses, credential.hosts.map(locationOf));
     if (cutOff.length > 0) {

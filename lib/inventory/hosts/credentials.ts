@@ -85,7 +85,7 @@ export async function deleteCredential(id: string, actor: Actor): Promise<void> 
   await db().$transaction(async (tx) => {
     const found = await tx.credential.findUniqueOrThrow({
       where: { id },
-      include: { hosts: { select: { name: true } } },
+      include: { hosts: { select: { name: true }, orderBy: { createdAt: 'asc' } } },
     });
     if (found.hosts.length > 0) {
       const names = found.hosts.map((h) => h.name).join(', ');

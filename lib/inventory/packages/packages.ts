@@ -163,7 +163,7 @@ function deleteRow(id: string, actor: Actor): Promise<string | null> {
   return db().$transaction(async (tx) => {
     const found = await tx.package.findUniqueOrThrow({
       where: { id },
-      include: { clusters: { select: { name: true } } },
+      include: { clusters: { select: { name: true }, orderBy: { createdAt: 'asc' } } },
     });
     if (found.clusters.length > 0) {
       const names = found.clusters.map((c) => c.name).join(', ');

@@ -4,6 +4,7 @@ import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vi
 import { toAppError } from '@/lib/core/errors';
 import { setLease } from '@/lib/core/lease';
 import { countTry } from '@/lib/identity/auth/throttle';
+import { deleteCredential } from '@/lib/inventory/hosts/credentials';
 import { auditPage } from '@/lib/platform/audit/queries';
 import { writeAudit } from '@/lib/platform/audit/write';
 import { newDataDir } from '@/lib/testing/empty-database';
@@ -124,6 +125,18 @@ test('text, JSON and times behave as in SQLite', async () => {
   expect(Math.abs(updatedAt.getTime() - Date.now())).toBeLessThan(3_600_000);
   await writeAudit(db(), { userName: 'Anna\0' }, { action: 'deck.restore' });
   expect((await auditPage({ text: 'aNNa' })).rows).toMatchObject([{ userName: 'Anna\uFFFD' }]);
+});
+
+test('an error lists hosts in the order in which they were added, even after one has changed', async () => {
+  const { id } = await db().credential.create({ data: { name: 'root', username: 'root', kind: 'password' } });
+  for (const at of [1, 2])
+    await db().host.create({
+      data: { name: `h${at}`, address: `127.0.0.${at}`, credentialId: id, createdAt: new Date(at) },
+    });
+  await db().host.updateMany({ where: { name: 'h1' }, data: { port: 2222 } });
+  await expect(deleteCredential(id, { userId: 'u1', userName: 'anna' })).rejects.toMatchObject({
+    text: { en: expect.stringContaining('h1, h2') },
+  });
 });
 
 test('only one Deck holds the lease, and writes from the previous holder are rejected', async () => {
