@@ -16,6 +16,7 @@ const shared = {
 /** These timeouts only catch hangs. They must never fail a test, however busy the machine is. */
 const bounds = { testTimeout: 15 * 60_000, hookTimeout: 15 * 60_000, expect: { poll: { timeout: 120_000 } } };
 const setupFiles = ['scripts/between-files.ts'];
+const globalSetup = ['lib/testing/test-database.ts'];
 const exclude = ['**/node_modules/**', '**/.next/**', 'data/**', 'dist/**', 'release/**'];
 
 export default defineConfig({
@@ -26,6 +27,7 @@ export default defineConfig({
         test: {
           name: 'unit',
           setupFiles,
+          globalSetup,
           ...bounds,
           // A process per file would double the time that the tests take.
           pool: 'threads',
@@ -38,6 +40,7 @@ export default defineConfig({
         test: {
           name: 'integration',
           setupFiles,
+          globalSetup,
           include: ['**/*.int.test.ts'],
           exclude,
           ...bounds,

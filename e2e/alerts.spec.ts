@@ -1,7 +1,7 @@
-import { createClient } from '@libsql/client';
 import type { Page } from '@playwright/test';
 import { type HttpSink, httpSink } from '@/lib/testing/alerts/http-sink';
 import { type SmtpFake, smtpFake } from '@/lib/testing/alerts/smtp-fake';
+import { query } from '@/lib/testing/test-database';
 import { runningCluster, viewer } from './support/arrange.ts';
 import { once } from './support/client.ts';
 import { hosts, onHost, processesOf } from './support/hosts.ts';
@@ -137,13 +137,13 @@ test.describe('on a running cluster', () => {
     await until('Deck sees that the node is stopped', stopped);
     // lib/alerts/evaluator.int.test.ts uses a fake clock to verify that no alert follows, however long the node
     // stays stopped.
-    const database = createClient({ url: `file:${deck.dataDir}/deck.db` });
     await until('Deck has noted that it is meant to be stopped', async () => {
-      const { rows } = await database.execute(
-        "SELECT value FROM Setting WHERE key = 'alerts-stopped-on-purpose'",
+      const rows = await query(
+        deck.database,
+        `SELECT CAST(value AS TEXT) AS value FROM "Setting" WHERE key = 'alerts-stopped-on-purpose'`,
       );
       return alias in JSON.parse(String(rows[0]?.value))[clusterId];
-    }).finally(() => database.close());
+    });
     expect(told()).toHaveLength(2);
     await page.goto('/alerts');
     await expect(page.getByText('No open alerts')).toBeVisible();

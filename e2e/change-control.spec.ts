@@ -193,7 +193,10 @@ test('a directory user requests an upgrade during a freeze, a second user approv
       await expect(page.getByText('This freeze is shortened or removed')).toBeVisible();
       // The administrator let both directory users in today, so neither can approve this.
       const command = ['approval-off', 'market-data', '--reason', 'No second user', '--data', deck.dataDir];
-      execFileSync('npm', ['run', '-s', 'deck', '--', ...command], { cwd: root });
+      execFileSync('npm', ['run', '-s', 'deck', '--', ...command], {
+        cwd: root,
+        env: { ...process.env, ...deck.database },
+      });
       const soon = Math.ceil((Date.now() + 45_000) / MINUTE) * MINUTE;
       await freezeUntil(page, clusterId, soon, true);
       await open(his, `/runs/requests/${requestId}`);

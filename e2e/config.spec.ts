@@ -1,8 +1,9 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Browser, Page } from '@playwright/test';
 import pMap from 'p-map';
 import type { RevisionSummary } from '@/lib/cluster/revisions/types';
+import { databaseFiles } from '@/lib/testing/test-database';
 import { leaderSite } from './faults/cluster.ts';
 import { found, needlesOf } from './faults/needles.ts';
 import { planted, runningCluster, viewer } from './support/arrange.ts';
@@ -375,10 +376,10 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
     await reader.context().close();
   });
 
-  await test.step('Deck’s database and log contain no configuration secrets', () => {
-    const files = readdirSync(deck.dataDir).filter((name) => name.startsWith('deck.db'));
-    expect(files).toContain('deck.db');
-    const kept = files.map((name) => ({ name, body: readFileSync(path.join(deck.dataDir, name)) }));
+  await test.step('Deck’s database and log contain no configuration secrets', async () => {
+    const files = await databaseFiles(deck.database);
+    expect(files).toContain(path.join(deck.dataDir, 'deck.db'));
+    const kept = files.map((name) => ({ name, body: readFileSync(name) }));
     const all = [...kept, { name: 'output of the server', body: Buffer.from(deck.log()) }];
     expect(all.flatMap(({ name, body }) => found(needlesOf(planted), name, body))).toEqual([]);
   });

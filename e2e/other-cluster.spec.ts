@@ -1,8 +1,7 @@
 import { execFileSync } from 'node:child_process';
-import path from 'node:path';
-import { createClient, type InValue } from '@libsql/client';
 import pMap from 'p-map';
 import { keyOf } from '@/lib/core/finding';
+import { type DatabaseEnv, query } from '@/lib/testing/test-database';
 import { leaderSite } from './faults/cluster.ts';
 import { runningCluster } from './support/arrange.ts';
 import { groupLines } from './support/config.ts';
@@ -43,30 +42,26 @@ const kindsOf = (dataDir: string) =>
   inDeck(dataDir, 'operations', '@/lib/registry/kinds', 'Object.keys(operations).join()').split(',');
 
 /** Adds a second cluster with the same hosts, ports and aliases to the inventory, as a Deck without port checks would have allowed. */
-async function addTwin(dataDir: string, clusterId: string): Promise<void> {
-  const db = createClient({ url: `file:${path.join(dataDir, 'deck.db')}` });
-  const copy = async (table: string, where: string, changes: Record<string, InValue>) => {
-    const { rows, columns } = await db.execute({
-      sql: `SELECT * FROM "${table}" WHERE ${where}`,
-      args: [clusterId],
-    });
-    for (const row of rows) {
-      const values = columns.map((column) => (column in changes ? changes[column] : row[column]) as InValue);
-      const names = columns.map((column) => `"${column}"`).join();
-      await db.execute({
-        sql: `INSERT INTO "${table}" (${names}) VALUES (${columns.map(() => '?').join()})`,
-        args: values,
-      });
-    }
-    return rows.length;
+async function addTwin(database: DatabaseEnv, clusterId: string): Promise<void> {
+  const copy = async (table: string, where: string, changes: Record<string, string>) => {
+    const from = `FROM "${table}" WHERE ${where}`;
+    const [row] = await query(database, `SELECT * ${from}`, [clusterId]);
+    if (!row) return;
+    const kept = Object.keys(row).filter((column) => !(column in changes));
+    const quoted = (columns: string[]) => columns.map((column) => `"${column}"`).join();
+    const changed = Object.keys(changes);
+    await query(
+      database,
+      `INSERT INTO "${table}" (${quoted([...changed, ...kept])}) SELECT ${changed.map(() => '?')}, ${quoted(kept)} ${from}`,
+      [...Object.values(changes), clusterId],
+    );
   };
   const of = { clusterId: solo.id };
-  await copy('Cluster', 'id = ?', { ...solo, consolePasswordSealed: sealedPassword(dataDir) });
-  await copy('ClusterHost', 'clusterId = ?', of);
-  await copy('Installation', 'clusterId = ?', { ...of, dir: solo.installDir });
-  await copy('Run', `clusterId = ? AND kind = 'deploy'`, { ...of, id: 'solo-deployment' });
-  await copy('ConfigRevision', 'clusterId = ? AND number = 1', { ...of, id: 'solo-revision' });
-  db.close();
+  await copy('Cluster', 'id = ?', { ...solo, consolePasswordSealed: sealedPassword(database.DECK_DATA) });
+  await copy('ClusterHost', '"clusterId" = ?', of);
+  await copy('Installation', '"clusterId" = ?', { ...of, dir: solo.installDir });
+  await copy('Run', `"clusterId" = ? AND kind = 'deploy'`, { ...of, id: 'solo-deployment' });
+  await copy('ConfigRevision', '"clusterId" = ? AND number = 1', { ...of, id: 'solo-revision' });
 }
 
 /**
@@ -229,7 +224,7 @@ test('operations on a stopped cluster never affect a running one with the same h
   const prod = arranged.clusterId ?? '';
   await onEveryHost(`cp -a /opt/dolphindb /opt/solo && sed -i 's/${prod}/${solo.id}/' /opt/solo/.deck.json`);
   await deck.stop();
-  await addTwin(deck.dataDir, prod);
+  await addTwin(deck.database, prod);
   await deck.restart();
   await signIn(page);
   const before = await fingerprint();

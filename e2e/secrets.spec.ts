@@ -3,6 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:f
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { Page } from '@playwright/test';
+import { databaseFiles } from '@/lib/testing/test-database';
 import { leaderSite, wholeCluster } from './faults/cluster.ts';
 import { found, needlesOf } from './faults/needles.ts';
 import { record } from './faults/record.ts';
@@ -248,6 +249,8 @@ test('entered secrets appear in no file, log, response, page or process list', a
     expect(hits.filter((hit) => !hit.includes('Watched-command-line'))).toEqual([]);
     expect(hits, 'the watch sees command lines').not.toEqual([]);
     expect(await filesWithSecrets(), 'files on the hosts').toEqual([]);
+    // With PostgreSQL, this puts its rows into the data directory.
+    await databaseFiles(deck.database);
     const running = filesBelow(deck.dataDir).map((file) => ({ url: file, body: readFileSync(file) }));
     await page.goto('about:blank');
     await deck.stop();

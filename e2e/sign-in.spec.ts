@@ -150,7 +150,10 @@ test('users sign in through LDAP, OpenID Connect and a second factor, and lose a
     await Promise.all([page.goto('about:blank'), directory.stop()]);
     await deck.stop();
     const command = ['reset-two-factor', administrator.username, '--data', deck.dataDir];
-    execFileSync('npm', ['run', '-s', 'deck', '--', ...command], { cwd: root });
+    execFileSync('npm', ['run', '-s', 'deck', '--', ...command], {
+      cwd: root,
+      env: { ...process.env, ...deck.database },
+    });
     await deck.restart();
     await page.goto('/sign-in');
     await fillSignIn(page, administrator);

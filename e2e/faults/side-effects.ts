@@ -74,7 +74,9 @@ export async function writings(): Promise<Map<string, string>> {
 /** Returns the files left by an unfinished transfer or extraction. */
 export async function halfFiles(): Promise<string[]> {
   const locations = '/opt /tmp /var/tmp /root /home /etc';
-  const names = String.raw`\( -name '*.deck-*' -o -name '*.part' -o -path '*/.deck/unpack' -o -name server.old \)`;
+  // With PostgreSQL, Deck keeps one directory per user on each host to tell its commands from another Deck's.
+  const notFence = `! -path '/tmp/.deck-${'[0-9a-f]'.repeat(12)}-[0-9]*'`;
+  const names = String.raw`${notFence} \( -name '*.deck-*' -o -name '*.part' -o -path '*/.deck/unpack' -o -name server.old \)`;
   const search = `find ${locations} -xdev ${names} -prune -print 2>/dev/null; find /opt -mindepth 1 -xdev ${names} -prune -print; true`;
   const found = await Promise.all(
     hosts.map(async (host) =>

@@ -18,6 +18,7 @@ import { db } from '@/lib/platform/db/client';
 import { askNode } from '@/lib/testing/data';
 import { sandboxVersion } from '@/lib/testing/packages';
 import { ended } from '@/lib/testing/runs/plans';
+import { databaseFiles } from '@/lib/testing/test-database';
 import { admin, logOf } from '@/lib/testing/world';
 import { fault, onHost } from '../support/hosts';
 import { setUpByHand } from '../support/typing';
@@ -69,8 +70,9 @@ export class Walk {
       await this[step]();
       await this.remedies.resumePaused();
     }
-    for (const name of ['deck.db', 'deck.db-wal'])
-      expect(readFileSync(dataPath(name)).includes(SECRET), `a secret in ${name}`).toBe(false);
+    const files = await databaseFiles(process.env);
+    expect(files).toContain(dataPath('deck.db'));
+    for (const file of files) expect(readFileSync(file).includes(SECRET), `a secret in ${file}`).toBe(false);
     await deck.exit();
     await untilLoggedOut([...new Set(baseline.nodes.map(({ host }) => host))]);
     await baseline.expectUnchanged('after Deck has exited');

@@ -3,7 +3,7 @@ import { rmSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { newDataDir } from '../../lib/testing/empty-database.ts';
-import { databaseEnv } from '../../lib/testing/test-database.ts';
+import { type DatabaseEnv, databaseEnv, query } from '../../lib/testing/test-database.ts';
 import { freePort } from './free-port.ts';
 import { until } from './poll.ts';
 
@@ -13,6 +13,8 @@ export const root = path.resolve(import.meta.dirname, '../..');
 export interface Deck {
   readonly url: string;
   readonly dataDir: string;
+  /** The variables that a command needs to reach the same data. */
+  readonly database: DatabaseEnv;
   /** The server's process id. It changes after a restart. */
   readonly pid: number;
   /** Everything the server has written to its standard output and error so far. */
@@ -27,11 +29,14 @@ export interface Deck {
   remove(): Promise<void>;
 }
 
-function migrate(dataDir: string): void {
-  execFileSync(process.execPath, [
-    path.join(root, 'server/database/migrate.mjs'),
-    path.join(dataDir, 'deck.db'),
-  ]);
+function migrate(database: DatabaseEnv): void {
+  const args = [path.join(root, 'server/database/migrate.mjs'), path.join(database.DECK_DATA, 'deck.db')];
+  execFileSync(process.execPath, args, { env: { ...process.env, ...database } });
+}
+
+/** Spares the next start the 20 seconds for which a dead Deck keeps its lease. e2e/standby tests that wait. */
+async function endLease(database: DatabaseEnv): Promise<void> {
+  if (database.DECK_DATABASE_URL) await query(database, 'UPDATE _deck_lease SET expires_at = now()');
 }
 
 const ended = (child: ChildProcess) => child.exitCode !== null || child.signalCode !== null;
@@ -72,7 +77,6 @@ export async function startDeck(
       stdio: ['ignore', 'pipe', 'pipe'],
       env: {
         ...process.env,
-        DECK_DATA: dataDir,
         DECK_URL: url,
         NODE_ENV: 'production',
         NEXT_TELEMETRY_DISABLED: '1',
@@ -99,6 +103,7 @@ export async function startDeck(
   return {
     url,
     dataDir,
+    database,
     get pid() {
       return child.pid ?? 0;
     },
@@ -108,7 +113,8 @@ export async function startDeck(
     restart: async (changed) => {
       if (!ended(child)) await stop();
       env = changed ?? env;
-      migrate(dataDir);
+      migrate(database);
+      await endLease(database);
       await launch();
     },
     remove: async () => {

@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { test as base, expect, type Page } from '@playwright/test';
 import { newDataDir } from '@/lib/testing/empty-database';
+import { usesPostgresql } from '@/lib/testing/test-database';
 import type { Arranged, Scenario } from './arrange.ts';
 import { cleanHosts } from './hosts.ts';
 import { type Deck, startDeck } from './server.ts';
@@ -39,7 +40,10 @@ interface Fixtures {
 }
 
 /** The errors that a browser logs while Deck is down. Which one depends on the state of its socket at the time. */
-export const deckGone = /net::ERR_[A-Z_]+|Failed to fetch|TypeError: network error/;
+export const deckGone = new RegExp(
+  // With PostgreSQL, Deck responds with 503 until it holds the lease and has started.
+  `net::ERR_[A-Z_]+|Failed to fetch|TypeError: network error${usesPostgresql() ? '|status of 503' : ''}`,
+);
 
 async function prepare(scenario: Scenario | false): Promise<Prepared> {
   if (scenario) return arrangedDataDir(scenario);

@@ -3,21 +3,21 @@ import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { bundled } from '@/e2e/support/bundle';
-import { newDataDir } from '@/lib/testing/empty-database';
 import { states, until } from '@/lib/testing/runs/plans';
+import { type DatabaseEnv, emptyDatabaseEnv } from '@/lib/testing/test-database';
 import type { RunView } from './view';
 
 let program: string;
-let data: string;
+let database: DatabaseEnv;
 let world: string;
 
 beforeAll(async () => {
   program = await bundled('lib/testing/runs/crash-child.ts');
-  data = newDataDir();
-  world = path.join(data, 'world');
+  database = await emptyDatabaseEnv();
+  world = path.join(database.DECK_DATA, 'world');
   mkdirSync(path.join(world, 'effects'), { recursive: true });
 });
-afterAll(() => rmSync(data, { recursive: true, force: true }));
+afterAll(() => rmSync(database.DECK_DATA, { recursive: true, force: true }));
 
 interface Outcome {
   interrupted: string[];
@@ -27,7 +27,7 @@ interface Outcome {
 function deck(mode: 'create' | 'resume', haltAt?: number) {
   const args = ['--conditions=react-server', program, mode, world, String(haltAt ?? '')];
   const child = spawn(process.execPath, args, {
-    env: { ...process.env, DECK_DATA: data },
+    env: { ...process.env, ...database },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   let [out, err] = ['', ''];

@@ -9,7 +9,8 @@ import { stopEngine } from './shutdown';
 
 const world = new FakeWorld();
 
-withDatabase();
+// The test fills the disk with an SQLite pragma.
+withDatabase({ sqliteOnly: true });
 beforeAll(async () => {
   world.register();
   await startEngine(fakeDeps);
@@ -32,10 +33,7 @@ async function fillDisk(): Promise<unknown> {
 }
 const makeRoom = () => db().$queryRaw`PRAGMA max_page_count = 1000000`;
 
-/** The test fills the disk with an SQLite pragma. */
-const sqliteTest = test.skipIf(process.env.DECK_TEST_DATABASE === 'postgresql');
-
-sqliteTest('a full disk rejects changes, and a run waits until there is free space', async () => {
+test('a full disk rejects changes, and a run waits until there is free space', async () => {
   const full = gate();
   let met: unknown;
   world.behaviours.set('a', async ({ log }) => {

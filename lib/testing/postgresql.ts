@@ -11,7 +11,7 @@ export const POSTGRESQL_PASSWORD = 'Pg-s3cret#@/1';
 const NOBODY = 65534;
 const VERSIONS = '/usr/lib/postgresql';
 
-/** A real PostgreSQL on loopback that accepts only TLS and a password. */
+/** A real PostgreSQL on loopback that requires a password and, by default, TLS. */
 export interface Postgresql {
   /** Creates an empty database and returns its URL. */
   newDatabase(options?: string): Promise<string>;
@@ -38,8 +38,21 @@ export const onNetworkOf = (address: string, ...options: string[]): string[] =>
     ? []
     : ['nsenter', `--net=/run/netns/deck-sandbox-h${address.split('.').at(-1)}`, ...options];
 
-/** Starts Debian's PostgreSQL in a temporary directory. `address` may be that of a sandbox host. */
-export async function startPostgresql(address = '127.0.0.1'): Promise<Postgresql> {
+/** For many small, short-lived databases, of which none needs to survive a crash. */
+const LIGHT = [
+  'autovacuum=off',
+  'full_page_writes=off',
+  'synchronous_commit=off',
+  'max_wal_size=128MB',
+  'max_connections=300',
+  'jit=off',
+];
+
+/**
+ * Starts Debian's PostgreSQL in a temporary directory. `address` may be that of a sandbox host. With `isLight`, it
+ * saves CPU time by going without TLS and housekeeping.
+ */
+export async function startPostgresql(address = '127.0.0.1', { isLight = false } = {}): Promise<Postgresql> {
   const bin = path.join(VERSIONS, String(Math.max(...readdirSync(VERSIONS).map(Number))), 'bin');
   const dir = mkdtempSync(path.join(tmpdir(), 'deck-postgresql-'));
   // PostgreSQL refuses to run as root.
@@ -56,13 +69,19 @@ export async function startPostgresql(address = '127.0.0.1'): Promise<Postgresql
     writeFileSync(`${dir}/data/postgresql.auto.conf`, lines.join(''));
     writeFileSync(`${dir}/data/pg_hba.conf`, `${hba}\n`);
   };
-  configure({});
+  configure({}, isLight ? 'host all all all password' : undefined);
+  const tls = isLight ? 'sslmode=disable' : `sslmode=verify-full&sslrootcert=${dir}/data/server.crt`;
   const port = await freePort();
   const urlOf = (name: string) =>
-    `postgresql://deck:${encodeURIComponent(POSTGRESQL_PASSWORD)}@${address}:${port}/${name}?sslmode=verify-full&sslrootcert=${dir}/data/server.crt`;
+    `postgresql://deck:${encodeURIComponent(POSTGRESQL_PASSWORD)}@${address}:${port}/${name}?${tls}`;
   const execute = (sql: string) => withConnection(urlOf('postgres'), (client) => client.query(sql));
   // A time zone other than UTC, as on most real servers.
-  const settings = ['fsync=off', 'unix_socket_directories=', 'timezone=Asia/Shanghai'];
+  const settings = [
+    'fsync=off',
+    'unix_socket_directories=',
+    'timezone=Asia/Shanghai',
+    ...(isLight ? LIGHT : []),
+  ];
   const args = ['-D', 'data', '-h', address, '-p', String(port), ...settings.flatMap((each) => ['-c', each])];
   let server: ReturnType<typeof spawn>;
   const isRunning = () => server.exitCode === null && server.signalCode === null;

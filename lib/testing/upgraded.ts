@@ -4,6 +4,7 @@ import { registerOperations } from '@/lib/registry/register';
 import { json } from '@/lib/runs/store';
 import { freshDatabase } from '@/lib/testing/runs/database';
 import { storeCluster } from './rows';
+import type { DatabaseOptions } from './test-database';
 import { planUpgrade, settings } from './upgrade-plans';
 
 /** Nothing listens on these addresses. */
@@ -26,8 +27,8 @@ async function addPackage(version: string): Promise<string> {
  * Creates an `UpgradeWorld` with all actions registered. `packages` holds the ids of the old and new package.
  * `planned` is the cluster in the form that planners take.
  */
-export async function upgradeWorld() {
-  const remove = await freshDatabase();
+export async function upgradeWorld(options?: DatabaseOptions) {
+  const remove = await freshDatabase(options);
   registerOperations();
   const packages: [string, string] = [await addPackage('2.00.11.3'), await addPackage('2.00.12.1')];
   const { clusterId } = await storeCluster(spec, { packageId: packages[0] });

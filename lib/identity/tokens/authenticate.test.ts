@@ -5,7 +5,7 @@ import { freshDatabase } from '@/lib/testing/runs/database';
 import { authenticate, tokenActor } from './authenticate';
 import { createToken, tokenSettings } from './tokens';
 
-beforeAll(freshDatabase);
+beforeAll(() => freshDatabase());
 
 test('a token is paused while the directory does not confirm its owner, and works again afterwards', async () => {
   const dana = await addUser('dana', 'operator');

@@ -25,7 +25,8 @@ async function migrateAgain(): Promise<void> {
 }
 
 test('migrating an old database backfills installation directories and marks deployed clusters', async () => {
-  const world = await upgradeWorld();
+  // PostgreSQL's migrations start after this one.
+  const world = await upgradeWorld({ sqliteOnly: true });
   await addUpgrade(world, 'u1', 'failed', (stage) => stage !== 'verify');
   const plan = { version: 1, kind: 'deploy', title: { en: '', zh: '' }, stages: [], complete: true };
   const endedAt = new Date('2026-01-02T03:04:05Z');

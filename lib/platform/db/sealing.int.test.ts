@@ -14,7 +14,8 @@ const spec = { hosts: [], nodeSettings: [{ name: 's3SecretAccessKey', value: key
 const step = { args: { files: [{ name: 'controller.cfg', content: `metricsToken=${keys[1]}\n` }] } };
 const plan = { stages: [{ steps: [step] }] };
 
-withDatabase();
+// These tests search the pages of SQLite's files, the free ones too.
+withDatabase({ sqliteOnly: true });
 
 const onDisk = () =>
   ['', '-wal']

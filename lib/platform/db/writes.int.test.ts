@@ -12,7 +12,8 @@ import { oneWriter } from './one-writer';
 let dir: string;
 let file: string;
 
-withDatabase();
+// These tests are about SQLite's locks and files.
+withDatabase({ sqliteOnly: true });
 beforeAll(async () => {
   dir = process.env.DECK_DATA as string;
   file = path.join(dir, 'deck.db');
