@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { harmlessActions } from '@/lib/change-control/impact';
 import { hasRole, type RoleName, roles } from '@/lib/core/roles';
+import { allActions } from '@/lib/registry/actions';
 import { addToken, apiSurface, callApi, checksItself } from '@/lib/testing/access/api';
 import { exemptSteps } from '@/lib/testing/access/exempt-steps';
 import { probing } from '@/lib/testing/access/probe';
@@ -171,8 +171,8 @@ test('a locked cluster blocks every action and route that is not listed as exemp
 });
 
 test('every step of a run is disruptive unless it is listed as exempt', () => {
-  const { routine, change } = harmlessActions;
-  expect({ routine: routine.toSorted(), change: change.toSorted() }).toEqual(exemptSteps);
+  const named = (impact: string) => allActions.flatMap((each) => (each.impact === impact ? each.name : []));
+  expect({ routine: named('routine').sort(), change: named('change').sort() }).toEqual(exemptSteps);
 });
 
 test('denied changes are audited with their cluster, up to a limit, and denied reads are not', async () => {

@@ -6,7 +6,7 @@ import { HostFacts } from '@/lib/inventory/hosts/probe/facts-schema';
 import { scheduleState } from '@/lib/operations/metadata-backup/schedule-state';
 import { storedReplicaReport } from '@/lib/operations/replicas/health/check';
 import { db } from '@/lib/platform/db/client';
-import type { Plan } from '@/lib/runs/plan';
+import { storedHeading } from '@/lib/runs/stored-plan';
 import { activeStatuses } from '@/lib/runs/transitions';
 import type { RunError, RunStatus } from '@/lib/runs/view';
 import { offsiteStates } from '@/lib/table-backups/policies/offsite';
@@ -65,7 +65,7 @@ async function lastRunOf(clusterId: string): Promise<Facts['lastRun']> {
     select: { status: true, plan: true, createdAt: true, endedAt: true, error: true },
   });
   if (!run || activeStatuses.some((status) => status === run.status)) return undefined;
-  const { title } = run.plan as unknown as Plan;
+  const { title } = storedHeading(run);
   const error = run.error as unknown as RunError | null;
   const at = (run.endedAt ?? run.createdAt).getTime();
   return { title, status: run.status as RunStatus, at, ...(error && { why: error.text }) };

@@ -4,7 +4,7 @@ import { plannedNodes } from '@/lib/cluster/rollout/plan-effects';
 import { singleton } from '@/lib/core/singleton';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
 import { db } from '@/lib/platform/db/client';
-import type { Plan } from '@/lib/runs/plan';
+import { storedPlan } from '@/lib/runs/stored-plan';
 import { activeStatuses } from '@/lib/runs/transitions';
 
 /** When (ms) each node was stopped on purpose: by cluster, then by alias. */
@@ -61,7 +61,7 @@ export async function noteRun(runId: string, now: number): Promise<void> {
   });
   if (!run) return;
   const begun = new Set(run.steps.filter(({ status }) => status !== 'pending').map((step) => step.key));
-  const { touched, stopped, started } = plannedNodes(run.plan as unknown as Plan, (step) => begun.has(step));
+  const { touched, stopped, started } = plannedNodes(storedPlan(run), (step) => begun.has(step));
   const { busy } = memory();
   const isActive = activeStatuses.includes(run.status as (typeof activeStatuses)[number]);
   if (isActive && touched.length > 0) busy.set(run.clusterId, { runId, aliases: new Set(touched) });

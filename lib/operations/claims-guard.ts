@@ -4,23 +4,23 @@ import { joiningNodes, readClaims } from '@/lib/cluster/records/read-claims';
 import { AppError } from '@/lib/core/errors';
 import { directoryFindings, ofClusters, portFinding, portOwners } from '@/lib/core/topology/claims';
 import type { Tx } from '@/lib/platform/db/client';
+import { stepsOf } from '@/lib/runs/find-steps';
 import type { RunGuard } from '@/lib/runs/guards';
 import type { Plan } from '@/lib/runs/plan';
+import { checkHost } from './deploy/check-host';
 
 const MOST_NAMED = 8;
 
-/** The arguments read from a deployment's host check step. */
-const Installed = z.object({
-  nodes: z.array(z.object({ address: z.string(), port: z.number(), dir: z.string() })),
-});
+/** Only the arguments that are read here, which the host checks of every version have. */
+const hostCheck = {
+  name: checkHost.name,
+  args: z.object({ nodes: z.array(z.object({ address: z.string(), port: z.number(), dir: z.string() })) }),
+};
 
 /** Returns the ports and directories that a plan uses, for the nodes of new installations and for joining nodes. */
 function locationsOf(plan: Plan) {
-  const installed = plan.stages
-    .flatMap(({ steps }) => steps)
-    .flatMap(({ action, args }) =>
-      action === 'check-host' ? (Installed.safeParse(args).data?.nodes ?? []) : [],
-    )
+  const installed = stepsOf(plan, hostCheck, { skipInvalid: true })
+    .flatMap(({ args }) => args.nodes)
     .map(({ address, port, dir }) => ({ host: address, port, dir }));
   const directories = new Map(installed.map(({ host, dir }) => [`${host}:${dir}`, { host, dir }]));
   return { ports: [...installed, ...joiningNodes(plan)], directories: [...directories.values()] };

@@ -67,10 +67,24 @@ export interface Needs {
 /** What a preflight check may use. In a review there is no run yet, and `runId` is empty. */
 export type PreflightContext = ActionContext & { plan: Plan };
 
-/** One kind of step. `check` reports whether it is already done; `apply` does it and verifies the result. */
-export interface Action<A, Context = ActionContext> {
+/**
+ * How change control treats a step. A `routine` step only reads, waits, copies or starts nodes, and is never held
+ * back. A `change` does not disturb clients, but needs approval. A `disruptive` step is also blocked by a freeze.
+ */
+export type Impact = 'routine' | 'change' | 'disruptive';
+
+/** What it takes to plan or read a step. `Input` is the type of its stored arguments, `A` that of the parsed ones. */
+export interface StepType<A, Input = A> {
+  /** Stored in plans, so it must never change. */
   name: string;
-  args: z.ZodType<A>;
+  args: z.ZodType<A, Input>;
+}
+
+/** One kind of step. `check` reports whether it is already done; `apply` does it and verifies the result. */
+export interface Action<A, Input = A, Context = ActionContext> extends StepType<A, Input> {
+  impact: Impact;
+  /** For arguments that hold the time of the plan: returns them with this time, when a resumed run starts over. */
+  withPlanTime?(args: Input, time: string): Input;
   describe(args: A, step: PlanStep): StepPreview;
   effects?(args: A): Effects;
   /** Checked in the review, and again before the run's first stop. */

@@ -2,8 +2,8 @@ import 'server-only';
 import { AppError } from '@/lib/core/errors';
 import { db } from '@/lib/platform/db/client';
 import { Prisma } from '@/lib/platform/db/generated/client';
-import type { Plan } from './plan';
 import { laneOf } from './policy';
+import { storedHeading } from './stored-plan';
 import { blockingRuns } from './transitions';
 
 /** Returns whether a write violated a unique constraint. */
@@ -21,7 +21,7 @@ export async function activeError(
     // If two runs overlap, report the urgent one: it blocks every run except another background run.
     orderBy: { lane: 'desc' },
   });
-  const title = run ? (run.plan as unknown as Plan).title : { en: 'another run', zh: '其他任务' };
+  const title = run ? storedHeading(run).title : { en: 'another run', zh: '其他任务' };
   const by = run?.requestedBy ?? '?';
   const since = run?.createdAt.toISOString() ?? '?';
   return new AppError('RUN-ACTIVE', {

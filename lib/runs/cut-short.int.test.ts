@@ -151,6 +151,7 @@ describe('resume', () => {
       name: 'record',
       effects: () => ({ commits: true }),
       args: z.object({ since: z.string() }),
+      withPlanTime: (args, since) => ({ ...args, since }),
       describe: () => ({ commands: [] }),
       apply: async ({ step }, { since }) => void world.effects.push(`${step.key} since ${since > '2000'}`),
     });

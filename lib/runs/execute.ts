@@ -7,12 +7,13 @@ import { skippedLine } from './log-words';
 import { isBoundary } from './pause-points';
 import { takePauseRequest } from './pause-request';
 import type { Plan } from './plan';
-import { parsePlan, planHosts } from './plan-schema';
+import { planHosts } from './plan-schema';
 import { stored } from './retry-write';
 import { runStage } from './stage';
 import { checkOutcome, type RunScope, type StepEnd } from './step';
 import { isStopError } from './stop';
 import { claimRun, finishRun, type RunEnd, saveLostNodes } from './store';
+import { storedPlan } from './stored-plan';
 import { isDone } from './transitions';
 import type { PauseRequest, RunError } from './view';
 import { type LostNode, RunWatch } from './watch';
@@ -30,7 +31,7 @@ export async function executeRun(runId: string, signal: AbortSignal, deps: RunDe
   let redact: Redact = (text) => text;
   let end: End;
   try {
-    const plan = parsePlan(run.plan);
+    const plan = storedPlan(run);
     const [targets, secrets] = await Promise.all([
       loadTargets(planHosts(plan), deps),
       deps.clusterSecrets(run.clusterId),

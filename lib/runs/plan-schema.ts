@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { AppError } from '@/lib/core/errors';
 import { Plan, type PlanStep } from './plan';
 
-/** Parses a plan from the database or a planner. Throws RUN-PLAN if it is malformed or has a duplicate step key. */
+/** Parses a plan from a planner. Throws RUN-PLAN if it is malformed or has a duplicate step key. */
 export function parsePlan(value: unknown): Plan {
   const parsed = Plan.safeParse(value);
   if (!parsed.success) throw badPlan(z.prettifyError(parsed.error));

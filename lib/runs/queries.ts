@@ -9,8 +9,8 @@ import { liveStep } from './live';
 import { type LogQuery, readLog } from './log-reader';
 import { hasBoundaryAhead } from './pause-points';
 import type { Plan, PlanStep } from './plan';
-import { parsePlan } from './plan-schema';
 import { superseding } from './policy';
+import { storedHeading, storedPlan } from './stored-plan';
 import { isDone, resumableStatuses } from './transitions';
 import type {
   LogLine,
@@ -30,7 +30,7 @@ type StoredRun = Run & { steps: RunStep[]; cluster: { name: string } };
 export async function getRunView(runId: string): Promise<RunView> {
   const run = await db().run.findUnique({ where: { id: runId }, include });
   if (!run) throw runNotFound();
-  const plan = parsePlan(run.plan);
+  const plan = storedPlan(run);
   const byKey = new Map(run.steps.map((step) => [step.key, step]));
   const stages = plan.stages.map(({ key, title, parallelism, steps }) => ({
     key,
@@ -82,7 +82,7 @@ export async function listRuns({
     orderBy: [{ createdAt: 'desc' }, { id: 'desc' }],
     take: limit,
   });
-  return runs.map((run) => summary(run, run.plan as unknown as Plan));
+  return runs.map((run) => summary(run, storedHeading(run)));
 }
 
 /** Returns a page of log lines in order; `next` is the `after` of the next page. */
@@ -99,12 +99,12 @@ export async function logPage(
 export async function getRunPlan(runId: string): Promise<Plan> {
   const run = await db().run.findUnique({ where: { id: runId }, select: { plan: true } });
   if (!run) throw runNotFound();
-  return parsePlan(run.plan);
+  return storedPlan(run);
 }
 
 const hasNewer = async (run: StoredRun) => (await db().run.count({ where: superseding(run) })) > 0;
 
-function summary(run: StoredRun, plan: Plan): RunSummary {
+function summary(run: StoredRun, plan: Pick<Plan, 'title'>): RunSummary {
   return {
     id: run.id,
     kind: run.kind as RunKind,

@@ -1,17 +1,17 @@
-import { z } from 'zod';
 import { AppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { singleton } from '@/lib/core/singleton';
 import { unreadable } from '@/lib/platform/secrets/seal';
 import { holdsSealed } from '@/lib/platform/secrets/sealed-values';
-import type { Action, ActionContext, Effects, Needs, PreflightContext, StepPreview } from './action';
+import type { Action, ActionContext, Effects, Impact, Needs, PreflightContext, StepPreview } from './action';
+import { argsOf, isStepOf } from './find-steps';
 import type { PlanStep } from './plan';
 
 const actions = () => singleton('run-actions', () => new Map<string, Action<unknown>>());
 
 /** Registers an action by name. A later one with the same name replaces it, because Next loads modules more than once. */
-export function registerAction<A>(action: Action<A>): void {
-  actions().set(action.name, action as Action<unknown>);
+export function registerAction(action: Action<unknown>): void {
+  actions().set(action.name, action);
 }
 
 /** Returns the action of this name; throws RUN-UNKNOWN-ACTION. */
@@ -44,22 +44,15 @@ export interface BoundStep {
 export function bindStep(step: PlanStep): BoundStep {
   if (holdsSealed(step.args)) throw unreadable();
   const action = actionFor(step.action);
-  const parsed = action.args.safeParse(step.args);
-  if (!parsed.success) {
-    throw new AppError('RUN-BAD-ARGS', {
-      en: `The step "${step.key}" of this run has invalid arguments.`,
-      zh: `该任务中步骤“${step.key}”的参数无效。`,
-      seen: z.prettifyError(parsed.error),
-    });
-  }
+  const args = argsOf(step, action);
   const check = action.check?.bind(action);
   const preflight = action.preflight?.bind(action);
   return {
-    needs: () => action.needs?.(parsed.data) ?? [],
-    ...(preflight && { preflight: (ctx: PreflightContext) => preflight(ctx, parsed.data) }),
-    describe: () => action.describe(parsed.data, step),
-    ...(check ? { check: (ctx: ActionContext) => check(ctx, parsed.data) } : {}),
-    apply: (ctx) => action.apply(ctx, parsed.data),
+    needs: () => action.needs?.(args) ?? [],
+    ...(preflight && { preflight: (ctx: PreflightContext) => preflight(ctx, args) }),
+    describe: () => action.describe(args, step),
+    ...(check ? { check: (ctx: ActionContext) => check(ctx, args) } : {}),
+    apply: (ctx) => action.apply(ctx, args),
   };
 }
 
@@ -76,4 +69,16 @@ export function effectsOf(step: PlanStep): Required<Effects> {
   const all = { stops: [], starts: [], joins: [], replaces: [], holds: false, commits: false, ...declared };
   if (action) effects.set(step, all);
   return all;
+}
+
+/** Returns the impact that a step's action declares. A step that this version does not know is disruptive. */
+export function declaredImpact(step: PlanStep): Impact {
+  return actions().get(step.action)?.impact ?? 'disruptive';
+}
+
+/** Returns the step as if it had been planned at this time. */
+export function withPlanTime(step: PlanStep, time: string): PlanStep {
+  const action = actions().get(step.action);
+  if (!action?.withPlanTime || !isStepOf(step, action)) return step;
+  return { ...step, args: Object.assign({}, step.args, action.withPlanTime(step.args, time)) };
 }

@@ -10,8 +10,9 @@ import { emitRunEvent } from './events';
 import { type Clearance, guardAdmission, guardQueue, guardResume } from './guards';
 import type { Plan } from './plan';
 import { kindsWith, superseding } from './policy';
-import { effectsOf } from './registry';
+import { effectsOf, withPlanTime } from './registry';
 import { auditRun, json, moveRun, moveSteps } from './store';
+import { storedPlan } from './stored-plan';
 import { isDone, resumableStatuses } from './transitions';
 import type { RunStatus, StepStatus } from './view';
 
@@ -51,7 +52,7 @@ export async function remainingWork(
   await guardResume(db(), runId);
   const { clusterId, status, attempt } = run;
   if (!resumableStatuses.includes(status as RunStatus)) throw notResumable();
-  const plan = run.plan as unknown as Plan;
+  const plan = storedPlan(run);
   return {
     clusterId,
     status,
@@ -73,14 +74,14 @@ async function requeue(tx: Tx, { runId, actor, clearance, also }: ResumeInput): 
   const fresh = { endedAt: null, error: Prisma.DbNull, cancelRequestedAt: null, cancelRequestedBy: null };
   await guardResume(tx, runId);
   const run = await tx.run.findUniqueOrThrow({ where: { id: runId }, include: { steps: true } });
-  const plan = run.plan as unknown as Plan;
+  const plan = storedPlan(run);
   await guardQueue(tx, run.clusterId, plan);
   await clearPauseRequest(tx, runId);
   const startsOver = await mustRecheck(tx, run, plan);
   const next = {
     ...fresh,
     attempt: { increment: 1 },
-    ...(startsOver && { plan: json(from(plan, steadyNow().toISOString())) }),
+    ...(startsOver && { plan: json(plannedAt(plan, steadyNow().toISOString())) }),
   };
   if (!(await moveRun(tx, runId, 'queued', next))) throw notResumable();
   const { clusterId, status: resumedFrom } = run;
@@ -115,8 +116,13 @@ async function mustRecheck(
 }
 
 /** Nodes that were started before the change was in force do not count as restarted for it. */
-const from = (plan: Plan, since: string): Plan =>
-  JSON.parse(JSON.stringify(plan), (key, value) => (key === 'since' ? since : value));
+function plannedAt(plan: Plan, time: string): Plan {
+  const stages = plan.stages.map((stage) => ({
+    ...stage,
+    steps: stage.steps.map((step) => withPlanTime(step, time)),
+  }));
+  return { ...plan, stages };
+}
 
 /** Clears a pause or cancel request that was honoured. If the run was interrupted first, the request still applies. */
 async function clearPauseRequest(tx: Tx, runId: string): Promise<void> {

@@ -3,6 +3,7 @@ import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/
 import { db, type Tx } from '@/lib/platform/db/client';
 import { Prisma } from '@/lib/platform/db/generated/client';
 import { emitRunEvent } from './events';
+import { storedHeading } from './stored-plan';
 import { runFrom, stepFrom } from './transitions';
 import type { RunError, RunStatus, StepStatus } from './view';
 
@@ -102,7 +103,7 @@ async function noteDeployed(tx: Tx, runId: string): Promise<void> {
     where: { id: runId },
     select: { clusterId: true, plan: true },
   });
-  if (!(plan as { complete?: boolean }).complete) return;
+  if (!storedHeading({ plan }).complete) return;
   await tx.cluster.updateMany({
     where: { id: clusterId, deployedAt: null },
     data: { deployedAt: new Date() },
@@ -138,7 +139,7 @@ export async function auditRun(tx: Tx, runId: string, record: AuditRecord, actor
     where: { id: runId },
     include: { cluster: { select: { name: true } } },
   });
-  const { title = null } = run.plan as { title?: unknown };
+  const { title } = storedHeading(run);
   await writeAudit(tx, actor ?? requesterOf(run), {
     ...about('cluster', run.clusterId, run.cluster.name),
     ...record,

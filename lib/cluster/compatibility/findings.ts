@@ -1,8 +1,10 @@
+import { knownSteps } from '@/lib/cluster/records/known-steps';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
 import { FULL_SUPPORT, isFullySupported } from '@/lib/protocols/dolphindb/releases';
-import type { Plan, PlanStep } from '@/lib/runs/plan';
+import { stepsOf } from '@/lib/runs/find-steps';
+import type { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { type FeatureName, featureNames, featureState, features } from './features';
 import type { CompatibilityReport } from './report';
@@ -44,11 +46,10 @@ export function oldVersionFindings(versions: Iterable<string>): Finding[] {
 }
 
 /** Compute groups and zones are the sixth and seventh arguments of `addNode`. */
-function newerArgumentFindings(report: CompatibilityReport | undefined, steps: PlanStep[]): Finding[] {
+function newerArgumentFindings(report: CompatibilityReport | undefined, plan: Plan): Finding[] {
   const most = report?.functions.find(({ name }) => name === 'addNode')?.maxArguments ?? 7;
-  return steps
-    .filter(({ action }) => action === 'add-nodes')
-    .flatMap(({ args }) => args.nodes as { alias: string; computeGroup?: string; zone?: string }[])
+  return stepsOf(plan, knownSteps.addNodes)
+    .flatMap(({ args }) => args.nodes)
     .filter(({ computeGroup, zone }) => (zone ? 7 : computeGroup ? 6 : 0) > most)
     .map(({ alias, zone }) =>
       finding.error('COMPAT-DISABLED', {
@@ -66,9 +67,9 @@ function newerArgumentFindings(report: CompatibilityReport | undefined, steps: P
 /** Returns a report's findings for a plan, and warnings about old versions that the plan installs or upgrades. */
 export function planFindings(report: CompatibilityReport | undefined, plan: Plan): Finding[] {
   const steps = planSteps(plan);
-  const installed = steps
-    .filter(({ action }) => action === 'verify-cluster' || action === 'verify-upgrade')
-    .map(({ args }) => String(args.version));
+  const installed = [knownSteps.verifyCluster, knownSteps.verifyUpgrade]
+    .flatMap((type) => stepsOf(plan, type))
+    .map(({ args }) => args.version);
   const running = plan.kind === 'upgrade' ? (report?.nodes.map(({ version }) => version) ?? []) : [];
   const warnings = oldVersionFindings([...installed, ...running]);
   if (NEVER_BLOCKED.includes(plan.kind)) return warnings;
@@ -77,7 +78,7 @@ export function planFindings(report: CompatibilityReport | undefined, plan: Plan
   );
   return [
     ...needed.flatMap((name) => disabledFindings(report, name)),
-    ...newerArgumentFindings(report, steps),
+    ...newerArgumentFindings(report, plan),
     ...warnings,
   ];
 }

@@ -59,7 +59,11 @@ export async function hostOf(ctx: ActionContext, hostId = ctx.step.hostId): Prom
 }
 
 /** Returns an action that is connected to the host of its step before it checks or applies. */
-export function hostAction<A>({ check, apply, ...rest }: Action<A, HostContext>): Action<A> {
+export function hostAction<A, Input = A>({
+  check,
+  apply,
+  ...rest
+}: Action<A, Input, HostContext>): Action<A, Input> {
   return {
     ...rest,
     ...(check && { check: async (ctx, args) => check(await hostOf(ctx), args) }),

@@ -1,25 +1,19 @@
 import 'server-only';
-import { z } from 'zod';
 import { type Claims, serverOf, withoutAliases } from '@/lib/core/topology/claims';
-import { NodeSpec } from '@/lib/core/topology/spec';
 import { claimsOf, type KnownCluster, type KnownHost, serversOf } from '@/lib/inventory/hosts/claims';
 import { forNodes } from '@/lib/inventory/hosts/node-address';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { Prisma } from '@/lib/platform/db/generated/client';
+import { stepsOf } from '@/lib/runs/find-steps';
 import type { Plan } from '@/lib/runs/plan';
+import { storedPlan } from '@/lib/runs/stored-plan';
 import { activeStatuses } from '@/lib/runs/transitions';
+import { knownSteps } from './known-steps';
 import { hasLimitedReaders } from './limited-readers';
 
-/** The arguments read from the step that records a node change. */
-const Joining = z.object({ wish: z.object({ add: z.array(NodeSpec.omit({ settings: true })) }) });
-
 /** Returns the nodes that a node change adds. Other plans add none. */
-export function joiningNodes({ stages }: Pick<Plan, 'stages'>): KnownCluster['joining'] {
-  return stages.flatMap(({ steps }) =>
-    steps.flatMap(({ action, args }) =>
-      action === 'record-setup' ? (Joining.safeParse(args).data?.wish.add ?? []) : [],
-    ),
-  );
+export function joiningNodes(plan: Pick<Plan, 'stages'>): KnownCluster['joining'] {
+  return stepsOf(plan, knownSteps.recordSetup, { skipInvalid: true }).flatMap(({ args }) => args.wish.add);
 }
 
 type Reader = Pick<Tx, 'cluster' | 'host' | 'apiToken'>;
@@ -89,7 +83,7 @@ async function claimsAmong(
         .map((each) => ({ host: forNodes(host).address, dir: each })),
     ),
     begun: deployedAt !== null || _count.runs > 0,
-    joining: runs.flatMap(({ plan }) => joiningNodes(plan as unknown as Plan)),
+    joining: runs.flatMap((run) => joiningNodes(storedPlan(run))),
   }));
   const claims = claimsOf(clusterId, known, hosts);
   return unnamed ? withoutAliases(claims) : claims;

@@ -1,4 +1,5 @@
 import 'server-only';
+import { knownSteps } from '@/lib/cluster/records/known-steps';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { turns } from '@/lib/core/async/keyed-mutex';
 import type { ConfigDocument } from '@/lib/core/config/document';
@@ -8,11 +9,10 @@ import type { Text } from '@/lib/core/text';
 import { unparsedLines } from '@/lib/core/topology/unparsed';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
-import type { Plan } from '@/lib/runs/plan';
-import { planSteps } from '@/lib/runs/plan-schema';
+import { stepsOf } from '@/lib/runs/find-steps';
 import { json } from '@/lib/runs/store';
+import { storedPlan } from '@/lib/runs/stored-plan';
 import { blockingRuns } from '@/lib/runs/transitions';
-import { RecordRevisionArgs } from './args';
 import { driftOf, keepIgnored } from './compare';
 import { documentOf, GROUP_KEYS, isGroupKey } from './documents';
 import { fileLocations } from './file-locations';
@@ -130,8 +130,9 @@ async function settleHeld(
   const found = await compare(clusterId, written);
   const isHeld = ![...found.unread, ...found.items.map(({ key }) => key)].some((key) => keys.has(key));
   if (!isHeld || !items.some(({ key }) => keys.has(key))) return undefined;
-  const record = planSteps(run.plan as unknown as Plan).find(({ action }) => action === 'record-revision');
-  await recordApplied(row.id, RecordRevisionArgs.parse(record?.args).restart);
+  const [record] = stepsOf(storedPlan(run), knownSteps.recordRevision);
+  if (!record) return undefined;
+  await recordApplied(row.id, record.args.restart);
   return found;
 }
 

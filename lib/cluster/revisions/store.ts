@@ -1,14 +1,15 @@
 import 'server-only';
-import { ConfigArgs } from '@/lib/cluster/installations/args';
+import { knownSteps } from '@/lib/cluster/records/known-steps';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { ConfigDocument } from '@/lib/core/config/document';
 import { AppError } from '@/lib/core/errors';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { ConfigRevision } from '@/lib/platform/db/generated/client';
+import { stepsOf } from '@/lib/runs/find-steps';
 import type { Plan } from '@/lib/runs/plan';
-import { planSteps } from '@/lib/runs/plan-schema';
 import { json } from '@/lib/runs/store';
+import { storedHeading, storedPlan } from '@/lib/runs/stored-plan';
 import { documentOf, isGroupKey, ownKey } from './documents';
 import type { DocumentDiff, RevisionKind, RevisionStatus } from './types';
 
@@ -72,8 +73,8 @@ function writtenBy(
   locations: Awaited<ReturnType<typeof resolveCluster>>['installations'],
 ): ConfigDocument[] {
   const documents = new Map<string, ConfigDocument>();
-  for (const step of planSteps(plan).filter(({ action }) => action === 'write-config')) {
-    const { dir, files } = ConfigArgs.parse(step.args);
+  for (const step of stepsOf(plan, knownSteps.writeConfig)) {
+    const { dir, files } = step.args;
     const at = locations.find((location) => location.hostId === step.hostId && location.dir === dir);
     for (const { name, content } of files) {
       const owner = name === 'controller.cfg' ? at?.controller : at?.agent;
@@ -91,10 +92,10 @@ async function makeFirst(clusterId: string): Promise<void> {
     where: { clusterId, kind: 'deploy', status: 'succeeded' },
     orderBy: { endedAt: 'desc' },
   });
-  const run = runs.find(({ plan }) => (plan as { complete?: boolean }).complete === true);
+  const run = runs.find((each) => storedHeading(each).complete);
   if (!run) throw notDeployed();
   const { installations } = await resolveCluster(clusterId);
-  const documents = writtenBy(run.plan as unknown as Plan, installations);
+  const documents = writtenBy(storedPlan(run), installations);
   const at = run.endedAt ?? run.createdAt;
   const data = {
     clusterId,

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { ControllersArgs, LedNodesArgs, NewProgramsArgs } from '@/lib/cluster/installations/args';
 import { LaunchCommands } from '@/lib/cluster/records/launch-decision';
 import { NodeArgs } from '@/lib/cluster/records/node';
+import type { StepType } from '@/lib/runs/action';
 
 /** The arguments of the actions that operate a running cluster: plain JSON, no secrets. */
 
@@ -39,6 +40,12 @@ export const StopArgs = z.object({
   commands: LaunchCommands.optional(),
 });
 export type StopArgs = z.infer<typeof StopArgs>;
+
+/** Returns the type of the step that stops a controller or agent, for checks that its action imports. */
+export const stopStepType = (role: NodeArgs['role']): StepType<StopArgs> => ({
+  name: `stop-${role}`,
+  args: StopArgs,
+});
 
 /** Arguments for stopping data and compute nodes. */
 export const StopNodesArgs = LedNodesArgs.extend({

@@ -32,6 +32,7 @@ function agentsOffline(missing: NodeArgs[], seen: string): AppError {
 /** Waits until the leader sees every agent online; only then can it start nodes. */
 export const awaitAgents: Action<LedNodesArgs> = {
   name: 'await-agents',
+  impact: 'routine',
   args: LedNodesArgs,
   describe: ({ nodes }) => ({
     commands: [shell`# ask the leader: getClusterPerf(true), state = 1 for ${namesOf(nodes)}`],

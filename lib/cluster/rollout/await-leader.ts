@@ -25,6 +25,7 @@ function noLeader(view: LeaderView | undefined): AppError {
 /** Waits until all controllers respond and one of them is the leader. */
 export const awaitLeader: Action<ControllersArgs> = {
   name: 'await-leader',
+  impact: 'routine',
   args: ControllersArgs,
   describe: ({ controllers }) => ({
     commands: controllers.map(

@@ -55,6 +55,7 @@ function requireAgents({ start, controllers }: CheckOperationArgs, view: LeaderV
 /** Rejects an unsafe operation just before it starts, because the state may have changed since planning. Changes nothing and is never skipped. */
 export const checkOperation: Action<CheckOperationArgs> = {
   name: 'check-operation',
+  impact: 'routine',
   args: CheckOperationArgs,
   describe: ({ nodes, away }) => ({
     commands: [

@@ -23,6 +23,7 @@ export const releasing = (dir: string) => `rm -f ${quote(holdPath(dir))}`;
 /** Keeps an installation's services from starting its nodes, at boot or through systemd's own restart. Running nodes are left alone. */
 export const holdServices: Action<HoldArgs> = {
   name: 'hold-services',
+  impact: 'disruptive',
   args: HoldArgs,
   effects: () => ({ holds: true }),
   needs: ({ dir }) => [{ writable: [ownPathsOf(dir).staging] }],
@@ -36,6 +37,7 @@ export const holdServices: Action<HoldArgs> = {
 /** Lets the services of an installation start its nodes again. */
 export const releaseServices: Action<HoldArgs> = {
   name: 'release-services',
+  impact: 'routine',
   args: HoldArgs,
   describe: ({ dir }) => ({ commands: [releasing(dir)] }),
   check: async (ctx, { dir }) => ((await isHeld(ctx, dir)) ? 'needed' : 'done'),

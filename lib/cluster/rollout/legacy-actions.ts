@@ -5,6 +5,7 @@ import { isWorker } from '@/lib/core/topology/nodes';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { PlanStep } from '@/lib/runs/plan';
 import { RoundArgs } from './args';
+import { type Timed, withSince } from './plan-time';
 import { gate, ready, settle } from './round-steps';
 import { startNodesAction } from './start-nodes';
 import { startAgent, startController } from './start-process';
@@ -22,9 +23,15 @@ const part = <A>(action: Action<A>, args: A) => ({
 });
 type Part = ReturnType<typeof part>;
 
-const inOne = <A>(name: string, args: z.ZodType<A>, parts: (args: A) => Part[]): Action<A> => ({
+const inOne = <A extends Timed>(
+  name: string,
+  args: z.ZodType<A, A>,
+  parts: (args: A) => Part[],
+): Action<A> => ({
   name,
+  impact: 'disruptive',
   args,
+  withPlanTime: withSince,
   effects(given) {
     const all = parts(given).map(({ effects }) => effects());
     return {
@@ -74,7 +81,7 @@ function restarts(round: RoundArgs): Part[] {
 }
 
 /** The actions that older plans use for the steps of their rounds. */
-export const legacyActions = [
+export const legacyActions: Action<unknown>[] = [
   inOne('rolling-gate', OneNode, (args) => [part(gate, roundOf(args))]),
   inOne('rolling-restart', OneNode, (args) => restarts(roundOf(args))),
   inOne('rolling-host-gate', RoundArgs, (round) => [part(gate, round)]),
@@ -83,4 +90,4 @@ export const legacyActions = [
     part(ready, { ...round, version: round.programs?.[0]?.package.version }),
     part(settle, round),
   ]),
-] as Action<unknown>[];
+];

@@ -29,6 +29,7 @@ async function prove(ctx: HostContext, node: NodeArgs, until: number): Promise<v
  */
 export const proveNodes = hostAction<ProveNodesArgs>({
   name: 'prove-nodes',
+  impact: 'routine',
   args: ProveNodesArgs,
   describe: ({ nodes }) => ({
     commands: nodes.map(

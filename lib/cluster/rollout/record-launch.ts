@@ -13,6 +13,7 @@ const RecordLaunchArgs = z.object({ nodes: z.array(NodeArgs) });
 /** Records how running controllers and agents were started, so that Deck can start them the same way after a crash. */
 export const recordLaunch = hostAction<z.infer<typeof RecordLaunchArgs>>({
   name: 'record-launch',
+  impact: 'routine',
   args: RecordLaunchArgs,
   describe: ({ nodes }) => ({
     commands: [
@@ -48,6 +49,6 @@ export function recordLaunchSteps({ installations }: Pick<ClusterContext, 'insta
         en: `Record the environment of ${namesOf(nodes)}`,
         zh: `记录 ${namesOf(nodes)} 的运行环境`,
       };
-      return stepOn(at, 'record-launch', title, { nodes }, 2 * MINUTE);
+      return stepOn(at, recordLaunch, title, { nodes }, 2 * MINUTE);
     });
 }

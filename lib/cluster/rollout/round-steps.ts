@@ -14,6 +14,7 @@ import { ReadyArgs, RoundArgs } from './args';
 import { offline } from './await-agents';
 import { awaitGate } from './gate';
 import { inService } from './in-service';
+import { withSince } from './plan-time';
 import { dueOf, runningOf } from './running';
 
 /** The gate was passed a moment ago; after a resume it may have closed again. */
@@ -75,7 +76,9 @@ const complete =
 /** Holds a round until its nodes can stop together. */
 export const gate: Action<RoundArgs> = {
   name: 'gate',
+  impact: 'disruptive',
   args: RoundArgs,
+  withPlanTime: withSince,
   describe: ({ nodes, controllers }) => ({
     commands: [
       shell`# ask ${namesOf(controllers)}: all but ${namesOf(nodes)} answer, one leads`,
@@ -100,6 +103,7 @@ export const gate: Action<RoundArgs> = {
 /** Waits until the leader and the nodes themselves report them in service. Changes nothing, so it always runs. */
 export const ready: Action<ReadyArgs> = {
   name: 'ready',
+  impact: 'routine',
   args: ReadyArgs,
   describe: ({ nodes, version }) => ({
     commands: [
@@ -124,6 +128,7 @@ export const ready: Action<ReadyArgs> = {
 /** Waits until all data is complete again. */
 export const settle: Action<ControllersArgs> = {
   name: 'rolling-settle',
+  impact: 'routine',
   args: ControllersArgs,
   describe: () => ({ commands: [complete] }),
   apply: (ctx, args) => awaitGate(ctx, { ...args, leaving: [], confirmed: true }, patienceOf(ctx)),

@@ -5,6 +5,7 @@ import type { Text } from '@/lib/core/text';
 import type { PlanStage } from '@/lib/runs/plan';
 import { clusterStage, MINUTE, stage, stageOf } from '@/lib/runs/steps';
 import type { ReadyArgs, RoundArgs } from './args';
+import { gate, ready, settle } from './round-steps';
 import { startStages } from './start-stages';
 import { allNodes, knownOf } from './steps';
 import { heldStopStages, releaseStage, stopStages } from './stop-stages';
@@ -28,7 +29,7 @@ export function leaderLast<R extends Pick<Round, 'nodes'>>(rounds: R[], leader: 
 /** Returns the stage that waits until the leader reports all chunks complete. */
 export function settleStage(context: ClusterContext): PlanStage {
   const title = { en: 'Wait until all data has recovered', zh: '等待全部数据恢复完整' };
-  return clusterStage('rolling-settle', title, knownOf(context), GATE_MS);
+  return clusterStage(settle, title, knownOf(context), GATE_MS);
 }
 
 /** Returns the stages of one round: gate, stop, the operation's change, start and readiness check. After a change, all data must recover before the next round. */
@@ -49,13 +50,13 @@ export function roundStages(
       .map((step) => (step.hostId ? step : { ...step, ...at, key: `${step.key}@${name}` }));
     return stage(`${key}@${name}`, { en: `${name}: ${en}`, zh: `${name}：${zh}` }, steps, 1);
   };
-  const gate = { en: `Wait until it is safe to stop ${name}`, zh: `等待可以停止 ${name}` };
-  const ready = { en: `Wait until ${name} is back in service`, zh: `等待 ${name} 恢复服务` };
+  const gateTitle = { en: `Wait until it is safe to stop ${name}`, zh: `等待可以停止 ${name}` };
+  const readyTitle = { en: `Wait until ${name} is back in service`, zh: `等待 ${name} 恢复服务` };
   const start = startStages(context, nodes, since);
   const changes = change.length > 0;
   return [
     own('gate', { en: 'wait until it is safe to stop', zh: '等待可以停止' }, [
-      clusterStage('gate', gate, round, GATE_MS),
+      clusterStage(gate, gateTitle, round, GATE_MS),
     ]),
     own(
       'stop',
@@ -69,7 +70,7 @@ export function roundStages(
       ...(nodes.length > 1 ? start : start.slice(0, 1)),
     ]),
     own('ready', { en: 'wait until its data has recovered', zh: '等待数据恢复完整' }, [
-      clusterStage('ready', ready, back, READY_MS),
+      clusterStage(ready, readyTitle, back, READY_MS),
       ...(changes ? [settleStage(context)] : []),
     ]),
   ];

@@ -7,11 +7,14 @@ import { namesOf } from '@/lib/core/topology/nodes';
 import type { Action } from '@/lib/runs/action';
 import { offline } from './await-agents';
 import { NodeStarter } from './node-starter';
+import { withSince } from './plan-time';
 
 /** Starts the data and compute nodes through the leader, and waits until it reports each of them online. */
 export const startNodesAction: Action<LedNodesArgs> = {
   name: 'start-nodes',
+  impact: 'routine',
   args: LedNodesArgs,
+  withPlanTime: withSince,
   effects: ({ nodes }) => ({ starts: nodes.map(({ alias }) => alias) }),
   describe({ nodes }) {
     return {

@@ -29,6 +29,8 @@ import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { HostContext, PreflightContext } from '@/lib/runs/action';
 import { planSteps } from '@/lib/runs/plan-schema';
+import { stopStepType } from './args';
+import { holdServices } from './hold';
 import { stoppedBy, stopsAll } from './plan-position';
 
 function userFindings(
@@ -135,7 +137,8 @@ export async function startPreflight(ctx: PreflightContext, node: NodeArgs): Pro
   const remote = await hostOf(ctx, node.hostId);
   const steps = ctx.plan.stages.flatMap((stage) => stage.steps);
   const found = await inspectNode(remote, node);
-  const stops = steps.some(({ action, hostId }) => action === `stop-${node.role}` && hostId === node.hostId);
+  const stop = stopStepType(node.role);
+  const stops = steps.some(({ action, hostId }) => action === stop.name && hostId === node.hostId);
   if (found && !stops) return [];
   const record = found && recordOf(node, found);
   const template = record ? { record, source: 'own' as const } : await templateFor(ctx, node);
@@ -149,7 +152,7 @@ export async function startPreflight(ctx: PreflightContext, node: NodeArgs): Pro
   if (!template) return session;
   const login = await loginOf(remote);
   // Files that the run replaces belong to the login afterwards, and a node of another user could not write to them.
-  const replacesFiles = steps.some(({ action }) => action === 'hold-services');
+  const replacesFiles = steps.some(({ action }) => action === holdServices.name);
   const users = userFindings(node, template, login, view.root && !replacesFiles);
   if (route.by !== 'record' && route.by !== 'join') return users;
   const { limits, uid, scheduling } = settingsFor(node, template);

@@ -23,6 +23,7 @@ import { patienceOf, poll } from '@/lib/cluster/installations/wait';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { shell } from '@/lib/core/commands/quote';
 import type { Action, HostContext } from '@/lib/runs/action';
+import { withSince } from './plan-time';
 import { startPreflight } from './start-preflight';
 
 type Managed = 'controller' | 'agent';
@@ -87,7 +88,9 @@ async function waitUntilProven(
 function startAction(role: Managed): Action<NodeStepArgs> {
   return {
     name: `start-${role}`,
+    impact: 'routine',
     args: NodeStepArgs,
+    withPlanTime: withSince,
     effects: ({ node }) => ({ starts: [node.alias] }),
     preflight: (ctx, { node }) => startPreflight(ctx, node),
     describe({ node, commands }) {

@@ -9,19 +9,25 @@ import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { Text } from '@/lib/core/text';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
 import { clusterStage, MINUTE, stageOf, stepOn } from '@/lib/runs/steps';
+import { awaitAgents } from './await-agents';
+import { awaitLeader } from './await-leader';
+import { proveNodes } from './prove-nodes';
+import { startNodesAction } from './start-nodes';
+import { startAgent, startController } from './start-process';
 import { allNodes, knownOf, stepTitle } from './steps';
 
 /** Returns the step that starts an installation's controller or agent. With `since`, only a newer process counts as started. */
 function startStep(at: ResolvedInstallation, node: NodeArgs, since?: string): PlanStep {
   const args: Args.NodeStepArgs = { node, ...(since && { since }) };
-  return stepOn(at, `start-${node.role}`, stepTitle('start', [node]), args, 2 * MINUTE);
+  const action = node.role === 'controller' ? startController : startAgent;
+  return stepOn(at, action, stepTitle('start', [node]), args, 2 * MINUTE);
 }
 
 /** Returns the step that verifies an installation's data and compute nodes against the host's processes. */
 function proofStep(at: ResolvedInstallation): PlanStep {
   const args: Args.ProveNodesArgs = { nodes: at.nodes };
   const title = { en: `Check the nodes on ${at.address}`, zh: `确认 ${at.address} 上的节点` };
-  return stepOn(at, 'prove-nodes', title, args, 3 * MINUTE);
+  return stepOn(at, proveNodes, title, args, 3 * MINUTE);
 }
 
 /** Returns the stages that start these nodes, or the whole cluster, in DolphinDB's order: controllers, agents, then data and compute nodes through the leader. With `since`, only newer processes count as started. */
@@ -58,12 +64,10 @@ export function startStages(
   const work = stepTitle('start', workers.nodes);
   return [
     ...start('controller', { en: 'Start the controllers', zh: '启动控制节点' }),
-    ...(all ? [clusterStage('await-leader', elect, known, 2 * MINUTE, 'leader')] : []),
+    ...(all ? [clusterStage(awaitLeader, elect, known, 2 * MINUTE, 'leader')] : []),
     ...start('agent', { en: 'Start the agents', zh: '启动代理节点' }),
-    ...(agents.nodes.length > 0
-      ? [clusterStage('await-agents', see, agents, 2 * MINUTE, 'agents-online')]
-      : []),
-    ...(workers.nodes.length > 0 ? [clusterStage('start-nodes', work, workers, 5 * MINUTE, 'nodes')] : []),
+    ...(agents.nodes.length > 0 ? [clusterStage(awaitAgents, see, agents, 2 * MINUTE, 'agents-online')] : []),
+    ...(workers.nodes.length > 0 ? [clusterStage(startNodesAction, work, workers, 5 * MINUTE, 'nodes')] : []),
     ...stageOf(
       'nodes-ready',
       { en: 'Wait until the data and compute nodes are ready', zh: '等待数据节点和计算节点就绪' },

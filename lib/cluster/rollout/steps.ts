@@ -3,21 +3,22 @@ import { agentsOf, type ClusterContext, controllersOf, ledOf, nodesIn } from '@/
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { Text } from '@/lib/core/text';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
-import { clusterStage, MINUTE, stepOn } from '@/lib/runs/steps';
+import { clusterStage, MINUTE, type Plannable, stepOn } from '@/lib/runs/steps';
 import type { CheckOperationArgs } from './args';
+import { checkOperation } from './check-operation';
 
 /** A safe shutdown first flushes caches and finishes transactions. */
 export const STOP_MS = 10 * MINUTE;
 
 /** Returns a step for one node. Its key includes the alias, because a host can have several nodes. */
-export function nodeStep(
-  action: string,
+export function nodeStep<A extends object>(
+  action: Plannable<A>,
   node: NodeArgs,
   title: Text,
-  args: object,
+  args: NoInfer<A>,
   timeoutMs: number,
 ): PlanStep {
-  return { ...stepOn(node, action, title, args, timeoutMs), key: `${action}@${node.alias}` };
+  return { ...stepOn(node, action, title, args, timeoutMs), key: `${action.name}@${node.alias}` };
 }
 
 /** Returns all nodes of the cluster: controllers, agents, then data and compute nodes. */
@@ -51,5 +52,5 @@ export function checkStage(
 ): PlanStage {
   const title = { en: 'Check that the operation is safe to run now', zh: '确认当前可以执行' };
   const args: CheckOperationArgs = { ...knownOf(context), ...rest };
-  return clusterStage('check-operation', title, args, MINUTE, 'check');
+  return clusterStage(checkOperation, title, args, MINUTE, 'check');
 }

@@ -12,6 +12,7 @@ import { stopNodes } from '@/lib/protocols/dolphindb/nodes';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { calledOn, errorLine } from '@/lib/runs/log-words';
 import { StopNodesArgs } from './args';
+import { withRoundSince } from './plan-time';
 import { askedAgain, stillOpen } from './round-steps';
 import { dueOf, type Running, runningOf } from './running';
 import { stopNodesPreflight } from './stop-preflight';
@@ -85,7 +86,9 @@ async function terminateAll(ctx: ActionContext, running: Running[]): Promise<voi
 /** Stops the data and compute nodes, through the leader where there is one, and waits until their processes are gone. */
 export const stopNodesAction: Action<StopNodesArgs> = {
   name: 'stop-nodes',
+  impact: 'disruptive',
   args: StopNodesArgs,
+  withPlanTime: withRoundSince,
   effects: ({ nodes }) => ({ stops: nodes.map(({ alias }) => alias) }),
   preflight: stopNodesPreflight,
   describe: ({ nodes, round }) => ({

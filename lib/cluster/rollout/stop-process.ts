@@ -10,7 +10,8 @@ import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ServerProcess } from '@/lib/core/commands/processes';
 import { shell } from '@/lib/core/commands/quote';
 import type { Action, HostContext } from '@/lib/runs/action';
-import { StopArgs } from './args';
+import { type StopArgs, stopStepType } from './args';
+import { withRoundSince } from './plan-time';
 import { askedAgain, stillOpen } from './round-steps';
 import { dueOf, runningOf } from './running';
 import { stopProcessPreflight } from './stop-preflight';
@@ -23,8 +24,9 @@ async function stopContainer(ctx: HostContext, node: NodeArgs, process: ServerPr
 
 function stopAction(role: 'controller' | 'agent'): Action<StopArgs> {
   return {
-    name: `stop-${role}`,
-    args: StopArgs,
+    ...stopStepType(role),
+    impact: 'disruptive',
+    withPlanTime: withRoundSince,
     effects: ({ node }) => ({ stops: [node.alias] }),
     preflight: (ctx, { node }) => stopProcessPreflight(ctx, node),
     describe: ({ node, round, commands }) => ({

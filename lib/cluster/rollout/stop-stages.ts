@@ -3,14 +3,17 @@ import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { Text } from '@/lib/core/text';
 import { isWorker } from '@/lib/core/topology/nodes';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
-import { clusterStage, MINUTE, stage, stageOf, stepOn } from '@/lib/runs/steps';
+import { clusterStage, MINUTE, type Plannable, stage, stageOf, stepOn } from '@/lib/runs/steps';
 import type { HoldArgs, RoundArgs, StopArgs, StopNodesArgs } from './args';
+import { holdServices, releaseServices } from './hold';
 import { allNodes, knownOf, STOP_MS, stepTitle } from './steps';
+import { stopNodesAction } from './stop-nodes';
+import { stopAgent, stopController } from './stop-process';
 
 function steps(
   { installations }: ClusterContext,
   nodes: NodeArgs[],
-  action: string,
+  action: Plannable<HoldArgs>,
   { en, zh }: Text,
 ): PlanStep[] {
   const chosen = new Set(nodes.map(({ alias }) => alias));
@@ -31,7 +34,7 @@ function workers(
 ): PlanStage[] {
   const own = nodes.filter(isWorker);
   const args: StopNodesArgs = { ...knownOf(context), nodes: own, ...more };
-  return own.length > 0 ? [clusterStage('stop-nodes', stepTitle('stop', own), args, STOP_MS, key)] : [];
+  return own.length > 0 ? [clusterStage(stopNodesAction, stepTitle('stop', own), args, STOP_MS, key)] : [];
 }
 
 /** Returns the stages that stop these nodes, or the whole cluster: data and compute nodes, agents, then controllers. In a round, the other nodes keep serving. */
@@ -47,7 +50,15 @@ export function stopStages(
       const node = at[role];
       if (!node || !chosen.has(node.alias)) return [];
       const args: StopArgs = { node, ...more };
-      return [stepOn(at, `stop-${role}`, stepTitle('stop', [node]), args, STOP_MS)];
+      return [
+        stepOn(
+          at,
+          role === 'controller' ? stopController : stopAgent,
+          stepTitle('stop', [node]),
+          args,
+          STOP_MS,
+        ),
+      ];
     });
   return [
     ...workers(context, 'stop-nodes', nodes, { ...more }),
@@ -83,7 +94,7 @@ export function heldStopStages(...chosen: Parameters<typeof stopStages>): PlanSt
     en: 'Prevent the systemd services that Deck installed from starting nodes',
     zh: '禁止 Deck 安装的系统服务拉起节点',
   };
-  const hold = steps(context, nodes, 'hold-services', {
+  const hold = steps(context, nodes, holdServices, {
     en: 'Suspend any Deck services on',
     zh: '暂停 Deck 的系统服务',
   });
@@ -94,5 +105,5 @@ export function heldStopStages(...chosen: Parameters<typeof stopStages>): PlanSt
 export function releaseStage(context: ClusterContext, nodes: NodeArgs[] = allNodes(context)): PlanStage {
   const title = { en: 'Let systemd start nodes again', zh: '恢复系统服务' };
   const release = { en: 'Re-enable the services on', zh: '恢复系统服务' };
-  return stage('release', title, steps(context, nodes, 'release-services', release));
+  return stage('release', title, steps(context, nodes, releaseServices, release));
 }

@@ -3,7 +3,7 @@ import { lastSteps, stoppingSteps } from '@/lib/cluster/rollout/plan-effects';
 import { withRemedies } from '@/lib/core/remedies/remedies';
 import { db } from '@/lib/platform/db/client';
 import type { Prisma } from '@/lib/platform/db/generated/client';
-import type { Plan } from '@/lib/runs/plan';
+import { storedPlan } from '@/lib/runs/stored-plan';
 import { isDone } from '@/lib/runs/transitions';
 import type { RunError } from '@/lib/runs/view';
 import type { LostNode } from '@/lib/runs/watch';
@@ -37,7 +37,7 @@ async function lastRuns(where: Prisma.RunWhereInput) {
   });
   return runs.map(({ id, plan, requestedBy: by, steps, lostNodes }) => {
     const byKey = new Map(steps.map((step) => [step.key, step]));
-    return { id, plan: plan as unknown as Plan, by, byKey, lost: (lostNodes ?? []) as unknown as LostNode[] };
+    return { id, plan: storedPlan({ plan }), by, byKey, lost: (lostNodes ?? []) as unknown as LostNode[] };
   });
 }
 

@@ -98,8 +98,9 @@ test('the stream starts with its ID, the cluster summaries and a status snapshot
 
 test('a run’s status change is sent to a stream that has no cluster selected', async () => {
   const reader = new Reader();
+  const plan = { version: 1, kind: 'start', title: { en: 'Start', zh: '启动' }, stages: [] };
   const run = await db().run.create({
-    data: { kind: 'start', clusterId, status: 'succeeded', plan: {}, requestedBy: 'test' },
+    data: { kind: 'start', clusterId, status: 'succeeded', plan, requestedBy: 'test' },
   });
   emitRunEvent({ runId: run.id, what: 'changed' });
   await expect.poll(() => reader.of('run')[0]).toEqual({ clusterId, runId: run.id, status: 'succeeded' });
@@ -134,7 +135,7 @@ test('healthz reports the engine as down when it was not started', async () => {
 
 test('the status is read again when a run ends, without waiting for the next poll', async () => {
   await saveStatusSettings({ ...statusSettings(), idleS: 600 }, { userName: 'test' });
-  const plan = { title: { en: 'Restart', zh: '重启' }, stages: [] };
+  const plan = { version: 1, kind: 'restart', title: { en: 'Restart', zh: '重启' }, stages: [] };
   const run = await db().run.create({
     data: { kind: 'restart', clusterId, status: 'running', plan, requestedBy: 'test' },
   });

@@ -9,7 +9,7 @@ import { startJob } from '@/lib/core/scheduler/scheduler';
 import { db } from '@/lib/platform/db/client';
 import { loadStatusSettings, statusSettings } from '@/lib/platform/settings/status';
 import { onRunEvent } from '@/lib/runs/events';
-import type { Plan } from '@/lib/runs/plan';
+import { storedPlan } from '@/lib/runs/stored-plan';
 import { activeStatuses, isDone } from '@/lib/runs/transitions';
 import { startHistory } from './history';
 import { type AlertCounts, statusHub } from './hub';
@@ -89,7 +89,7 @@ async function readRuns(): Promise<void> {
   const before = hub().activeRuns;
   hub().activeRuns = new Map(
     runs.map(({ id, clusterId, requestedBy: by, steps, ...run }) => {
-      const plan = run.plan as unknown as Plan;
+      const plan = storedPlan(run);
       const away = heldAway(plan, new Map(steps.map(({ key, status }) => [key, isDone(status)])));
       return [
         clusterId,

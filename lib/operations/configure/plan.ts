@@ -10,6 +10,13 @@ import { sha256 } from '@/lib/core/sha256';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
 import { clusterStage, MINUTE, stageOf, stepOn } from '@/lib/runs/steps';
 import type * as Args from './args';
+import { readBack } from './read-back';
+import { recordRevision } from './record-revision';
+import { reloadConfig } from './reload-config';
+import { replaceFile } from './replace-file';
+import { saveGroupConfig } from './save-group-config';
+import { setOnlineAction } from './set-online';
+import { verifyBase } from './verify-base';
 
 /** A config file's content before and after the change. */
 export interface DocumentChange {
@@ -59,7 +66,7 @@ export function writeStages(writing: Writing): PlanStage[] {
   const replace = ({ key, hostId, host, path, base, text }: FileChange): PlanStep => {
     const args: Args.ReplaceFileArgs = { clusterId, key, path, backup, baseHash: sha256(base), text };
     const title = { en: `Write ${path} on ${host}`, zh: `在 ${host} 上写入 ${path}` };
-    const step = stepOn({ hostId, address: host }, 'replace-file', title, args, FILE_MS);
+    const step = stepOn({ hostId, address: host }, replaceFile, title, args, FILE_MS);
     return { ...step, key: `${step.key}:${path}` };
   };
   const keys = group.map(({ key }) => key).join(', ');
@@ -71,7 +78,7 @@ export function writeStages(writing: Writing): PlanStage[] {
     en: 'Check that the configuration has not changed since this plan was reviewed',
     zh: '确认审阅之后没有变化',
   };
-  const readBack = { en: 'Read back and compare', zh: '读回并比对' };
+  const readTitle = { en: 'Read back and compare', zh: '读回并比对' };
   const record = { en: `Record revision ${revision.number}`, zh: `记录修订 ${revision.number}` };
   const recorded: RecordRevisionArgs = {
     clusterId,
@@ -80,14 +87,14 @@ export function writeStages(writing: Writing): PlanStage[] {
     restart,
   };
   return [
-    clusterStage('verify-base', verify, touched, GROUP_MS),
+    clusterStage(verifyBase, verify, touched, GROUP_MS),
     ...(group.length > 0
-      ? [clusterStage('save-group-config', save, { ...of, documents: group }, GROUP_MS, 'save-group')]
+      ? [clusterStage(saveGroupConfig, save, { ...of, documents: group }, GROUP_MS, 'save-group')]
       : []),
     ...stageOf('save-files', write, files.map(replace)),
-    ...(reloads ? [clusterStage('reload-config', reload, of, GROUP_MS, 'reload')] : []),
-    clusterStage('read-back', readBack, touched, GROUP_MS),
-    clusterStage('record-revision', record, recorded, GROUP_MS, 'record'),
+    ...(reloads ? [clusterStage(reloadConfig, reload, of, GROUP_MS, 'reload')] : []),
+    clusterStage(readBack, readTitle, touched, GROUP_MS),
+    clusterStage(recordRevision, record, recorded, GROUP_MS, 'record'),
   ];
 }
 
@@ -112,5 +119,5 @@ export function onlineStep(
   const args: Args.SetOnlineArgs = { clusterId, node, settings: values, stored };
   const names = values.map(({ name, value }) => `${name}=${shownValue(name, value)}`).join(', ');
   const title = { en: `Set ${names} on ${node.alias}`, zh: `在 ${node.alias} 上设置 ${names}` };
-  return nodeStep('set-online', node, title, args, FILE_MS);
+  return nodeStep(setOnlineAction, node, title, args, FILE_MS);
 }

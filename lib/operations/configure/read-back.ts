@@ -53,6 +53,7 @@ async function readFile(ctx: ActionContext, file: FileArgs): Promise<void> {
 /** Verifies that the current leader and the files on the hosts have the new content. */
 export const readBack: Action<TouchedArgs> = {
   name: 'read-back',
+  impact: 'routine',
   args: TouchedArgs,
   describe: ({ group, files }) => ({
     commands: [

@@ -5,6 +5,7 @@ import type { Action } from '@/lib/runs/action';
 /** Makes a revision the cluster's current one, and marks the nodes that need a restart. */
 export const recordRevision: Action<RecordRevisionArgs> = {
   name: 'record-revision',
+  impact: 'change',
   args: RecordRevisionArgs,
   effects: () => ({ commits: true }),
   describe: ({ number, restart }) => ({

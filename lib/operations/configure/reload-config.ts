@@ -11,6 +11,7 @@ const ASK_MS = 10_000;
 /** Makes a single controller reload cluster.cfg. A stopped controller reads it when it starts. */
 export const reloadConfig: Action<ControllersArgs> = {
   name: 'reload-config',
+  impact: 'change',
   args: ControllersArgs,
   describe: ({ controllers }) => ({
     commands: controllers.map(

@@ -42,6 +42,7 @@ async function standing(ctx: HostContext, args: ReplaceFileArgs): Promise<'done'
 /** Replaces one config file by a rename, after saving a copy of the old one. */
 export const replaceFile = hostAction<ReplaceFileArgs>({
   name: 'replace-file',
+  impact: 'change',
   args: ReplaceFileArgs,
   needs: ({ path }) => [{ writable: [dirname(path)] }],
   describe: ({ path, text, backup }) => ({

@@ -87,6 +87,7 @@ async function saveAll(ctx: ActionContext, args: SaveGroupArgs): Promise<void> {
  */
 export const saveGroupConfig: Action<SaveGroupArgs> = {
   name: 'save-group-config',
+  impact: 'change',
   args: SaveGroupArgs,
   describe: ({ documents }) => ({
     commands: documents.flatMap(({ key, text }) => [

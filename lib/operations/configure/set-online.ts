@@ -52,6 +52,7 @@ function callText({ name, value }: Setting): string {
 /** Sets values in one running node and reads them back. They are lost when it restarts. */
 export const setOnlineAction: Action<SetOnlineArgs> = {
   name: 'set-online',
+  impact: 'disruptive',
   args: SetOnlineArgs,
   describe: ({ node, settings }) => ({
     commands: settings.map((setting) => shell`# on ${node.address}:${node.port}: ${callText(setting)}`),

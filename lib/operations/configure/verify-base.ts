@@ -55,6 +55,7 @@ async function verifyFile(ctx: ActionContext, clusterId: string, file: FileArgs)
 /** Rereads everything before the first write. If anything changed since the review, nothing is written. */
 export const verifyBase: Action<TouchedArgs> = {
   name: 'verify-base',
+  impact: 'routine',
   args: TouchedArgs,
   describe: ({ group, files }) => ({
     commands: [

@@ -173,6 +173,7 @@ function logFiles(ctx: ActionContext, { set, files, kept }: Due): void {
 /** Copies plugins, modules, scripts and the files that the configuration names to an installation that receives nodes. */
 export const copyFiles: Action<CopyFilesArgs> = {
   name: 'copy-files',
+  impact: 'disruptive',
   args: CopyFilesArgs,
   describe: ({ sets }) => ({
     commands: sets.map(

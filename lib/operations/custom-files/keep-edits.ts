@@ -92,6 +92,7 @@ async function isReplacing(ctx: HostContext, { dir, from }: SaveEditsArgs): Prom
 /** Saves the scripts, modules and calendars that an upgrade could overwrite, while the cluster still runs. Throws UPGRADE-EDIT-CONFLICT. */
 export const saveEdits = hostAction<SaveEditsArgs>({
   name: 'save-edits',
+  impact: 'disruptive',
   args: SaveEditsArgs,
   describe: (args) => ({
     commands: [

@@ -71,6 +71,7 @@ async function fetchImage(ctx: HostContext, image: string, command: string): Pro
 /** Pulls an image on one host, unless the host already has it. */
 export const pullImage = hostAction<ImageArgs>({
   name: 'pull-image',
+  impact: 'disruptive',
   args: ImageArgs,
   describe: ({ dirs, package: { fileName } }) => ({
     commands: [...dirs.map((dir) => shell`mkdir -p ${dir}/.deck`), shell`docker pull ${fileName}`],
@@ -97,6 +98,7 @@ const loadedPath = ({ dirs, package: { sha256 } }: ImageArgs) =>
 /** Sends a saved image to one host and loads it into the container engine. */
 export const loadImage = hostAction<ImageArgs>({
   name: 'load-image',
+  impact: 'disruptive',
   args: ImageArgs,
   describe: ({ dirs, file = '', package: { fileName, sha256 } }) => ({
     commands: [

@@ -22,6 +22,7 @@ async function inspect(ctx: ActionContext): Promise<Text> {
 /** Checks whether containers can run on a host. Changes nothing, is never skipped, and also fails a dry run. */
 export const checkEngine: Action<object> = {
   name: 'check-engine',
+  impact: 'disruptive',
   args: z.object({}),
   describe: () => ({
     commands: ['docker info', 'docker compose version', 'ls /etc/localtime /etc/machine-id'],

@@ -105,6 +105,7 @@ const found = new WeakMap<ActionContext, Text>();
 /** Checks a host's tools, clock, directory, ports and disk space. Changes nothing, is never skipped, and also fails a dry run. */
 export const checkHost: Action<CheckHostArgs> = {
   name: 'check-host',
+  impact: 'disruptive',
   args: CheckHostArgs,
   describe({ dirs, tools, nodes }) {
     return {

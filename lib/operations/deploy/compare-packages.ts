@@ -10,6 +10,7 @@ import { downloadPackage } from './download-package';
 /** Verifies that all hosts downloaded the same bytes, if no hash was known in advance. Runs every time. */
 export const comparePackages: Action<ComparePackagesArgs> = {
   name: 'compare-packages',
+  impact: 'disruptive',
   args: ComparePackagesArgs,
   describe: (args) => ({
     commands: args.hosts.map(

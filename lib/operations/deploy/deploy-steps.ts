@@ -11,9 +11,21 @@ import {
 import { installedAt } from '@/lib/cluster/records/node';
 import type { ConfigDocument } from '@/lib/core/config/document';
 import { composeProject } from '@/lib/core/topology/compose';
+import { argsOf } from '@/lib/runs/find-steps';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
 import { clusterStep, MINUTE, stage, stepOn } from '@/lib/runs/steps';
+import { loadImage, pullImage } from './bring-image';
+import { checkEngine } from './check-engine';
+import { checkHost } from './check-host';
+import { comparePackages } from './compare-packages';
 import type { DeployInput } from './deploy-input';
+import { downloadPackage } from './download-package';
+import { placeLicence } from './place-licence';
+import { unpackPackage } from './unpack-package';
+import { uploadPackage } from './upload-package';
+import { verifyCluster } from './verify-cluster';
+import { writeConfig } from './write-config';
+import { writeProject } from './write-project';
 
 /** The speed assumed for transfer deadlines. It is slower than any network that a cluster should use. */
 const SLOW_BYTES_PER_MS = 500;
@@ -54,7 +66,7 @@ export function checkHostStep(context: DeployContext, group: HostGroup): PlanSte
     needBytes: Math.ceil(sizeOf(context) + unpacked * group.installations.length),
   };
   const title = { en: `Check ${group.address}`, zh: `检查主机 ${group.address}` };
-  return stepOn(group, 'check-host', title, args, 2 * MINUTE);
+  return stepOn(group, checkHost, title, args, 2 * MINUTE);
 }
 
 /**
@@ -62,7 +74,8 @@ export function checkHostStep(context: DeployContext, group: HostGroup): PlanSte
  * its download URL.
  */
 export function packageStep(context: DeployContext, group: HostGroup, near?: HostGroup): PlanStep {
-  const { source, url } = context.input.package;
+  // `requireDownloadAddress` rejects a download without an address.
+  const { source, url = '' } = context.input.package;
   const args: Args.PackageOnHostArgs = {
     ...context.owner,
     dirs: dirsOf(group),
@@ -75,10 +88,10 @@ export function packageStep(context: DeployContext, group: HostGroup, near?: Hos
   const timeoutMs = 10 * MINUTE + Math.ceil(sizeOf(context) / SLOW_BYTES_PER_MS);
   if (source === 'download') {
     const title = { en: `Download the package on ${group.address}`, zh: `在 ${group.address} 上下载安装包` };
-    return stepOn(group, 'download-package', title, { ...args, url }, timeoutMs);
+    return stepOn(group, downloadPackage, title, { ...args, url }, timeoutMs);
   }
   const title = { en: `Send the package to ${group.address}`, zh: `上传安装包到 ${group.address}` };
-  return stepOn(group, 'upload-package', title, args, timeoutMs);
+  return stepOn(group, uploadPackage, title, args, timeoutMs);
 }
 
 /** Compares the downloads of all hosts, if no hash was known in advance. */
@@ -95,11 +108,11 @@ export function compareStages(
       id: group.hostId,
       address: group.address,
       zip: zipOf(context, group),
-      ...(downloads[at] && { download: Args.DownloadArgs.parse(downloads[at].args) }),
+      ...(downloads[at] && { download: argsOf(downloads[at], downloadPackage) }),
     })),
   };
   const title = { en: 'Compare the packages on the hosts', zh: '比对各主机的安装包' };
-  const step = clusterStep('compare-packages', title, args, downloads[0]?.timeoutMs ?? 3 * MINUTE);
+  const step = clusterStep(comparePackages, title, args, downloads[0]?.timeoutMs ?? 3 * MINUTE);
   return [stage('compare', { en: 'Compare the packages', zh: '比对安装包' }, [step], 1)];
 }
 
@@ -112,14 +125,14 @@ export function unpackStep(context: DeployContext, group: HostGroup, at: Resolve
     package: context.package,
   };
   const title = { en: `Unpack to ${at.address}:${at.dir}`, zh: `解压到 ${at.address}:${at.dir}` };
-  return stepOn(at, 'unpack-package', title, args, 10 * MINUTE);
+  return stepOn(at, unpackPackage, title, args, 10 * MINUTE);
 }
 
 /** Installs the licence in one installation. */
 export function licenceStep({ input: { licence } }: DeployContext, at: ResolvedInstallation): PlanStep {
   const args: Args.LicenceArgs = { ...installedAt(at), licenceId: licence.id, sha256: licence.sha256 };
   const title = { en: `Install the licence on ${at.address}`, zh: `在 ${at.address} 上安装授权许可` };
-  return stepOn(at, 'place-licence', title, args, MINUTE);
+  return stepOn(at, placeLicence, title, args, MINUTE);
 }
 
 /** Returns an installation's files, with the text of these config files replacing the rendered text. */
@@ -150,7 +163,7 @@ export function configStep({ input }: DeployContext, at: ResolvedInstallation): 
     files: Object.entries(files).map(([name, content]) => ({ name, content })),
   };
   const title = { en: `Write the configuration on ${at.address}`, zh: `在 ${at.address} 上写入配置文件` };
-  return stepOn(at, 'write-config', title, args, MINUTE);
+  return stepOn(at, writeConfig, title, args, MINUTE);
 }
 
 /** Verifies the deployed cluster. */
@@ -164,7 +177,7 @@ export function verifyStep(context: DeployContext): PlanStep {
     licenceSha256: input.licence.sha256,
     installations: installations.map(Args.hostInstallation),
   };
-  return clusterStep('verify-cluster', { en: 'Verify the cluster', zh: '验证集群' }, args, 2 * MINUTE);
+  return clusterStep(verifyCluster, { en: 'Verify the cluster', zh: '验证集群' }, args, 2 * MINUTE);
 }
 
 /** Long enough to pull DolphinDB's image from a slow registry. */
@@ -176,7 +189,7 @@ export function engineStep(group: HostGroup): PlanStep {
     en: `Check the container engine on ${group.address}`,
     zh: `检查 ${group.address} 的容器引擎`,
   };
-  return stepOn(group, 'check-engine', title, {}, MINUTE);
+  return stepOn(group, checkEngine, title, {}, MINUTE);
 }
 
 /** Returns the step that gets the image to one host: from its registry, or from Deck's image file. */
@@ -185,10 +198,10 @@ export function imageStep(context: DeployContext, group: HostGroup): PlanStep {
   const args: Args.ImageArgs = { ...context.owner, dirs, package: context.package };
   if (context.input.package.source === 'download') {
     const title = { en: `Pull the image on ${group.address}`, zh: `在 ${group.address} 上拉取镜像` };
-    return stepOn(group, 'pull-image', title, args, PULL_MS);
+    return stepOn(group, pullImage, title, args, PULL_MS);
   }
   const title = { en: `Load the image on ${group.address}`, zh: `在 ${group.address} 上加载镜像` };
-  return stepOn(group, 'load-image', title, { ...args, file: zipOf(context, group) }, PULL_MS);
+  return stepOn(group, loadImage, title, { ...args, file: zipOf(context, group) }, PULL_MS);
 }
 
 /** The text of cluster.cfg, which only installations with a controller have. */
@@ -219,5 +232,5 @@ export function projectStep(context: DeployContext, at: ResolvedInstallation): P
     en: `Write the Docker Compose project on ${at.address}`,
     zh: `在 ${at.address} 上写入 Docker Compose 项目`,
   };
-  return [stepOn(at, 'write-project', title, args, 2 * MINUTE)];
+  return [stepOn(at, writeProject, title, args, 2 * MINUTE)];
 }

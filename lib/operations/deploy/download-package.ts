@@ -50,6 +50,7 @@ async function fetchPart(ctx: HostContext, { url, package: pkg }: DownloadArgs, 
  */
 export const downloadPackage = hostAction<DownloadArgs>({
   name: 'download-package',
+  impact: 'disruptive',
   args: DownloadArgs,
   describe({ dirs, zip, url, package: pkg }) {
     return {

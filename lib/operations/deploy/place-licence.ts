@@ -10,6 +10,7 @@ import { shell } from '@/lib/core/commands/quote';
 /** Replaces the package's community licence with the cluster's licence. */
 export const placeLicence = hostAction<LicenceArgs>({
   name: 'place-licence',
+  impact: 'disruptive',
   args: LicenceArgs,
   describe(args) {
     const path = pathsOf(args).licence;

@@ -20,6 +20,7 @@ import {
   unpackStep,
   verifyStep,
 } from './deploy-steps';
+import { setPassword } from './set-password';
 
 export type { DeployInput } from './deploy-input';
 
@@ -146,7 +147,7 @@ export function deployStages(
     ...installStages(input, installations),
     ...startStages(context),
     ...(setsPassword
-      ? [clusterStage('set-password', { en: 'Set the password', zh: '设置密码' }, {}, MINUTE)]
+      ? [clusterStage(setPassword, { en: 'Set the password', zh: '设置密码' }, {}, MINUTE)]
       : []),
     stage('verify', { en: 'Verify', zh: '验证' }, [verifyStep(context)], 1),
   ];

@@ -7,6 +7,7 @@ const account = () => import('@/lib/cluster/installations/sessions/renew-account
 /** Replaces a new cluster's default password with the one that was encrypted when the run started. Plans never contain it. */
 export const setPassword: Action<object> = {
   name: 'set-password',
+  impact: 'disruptive',
   args: z.object({}),
   describe: () => ({
     commands: ['# on the leader: changePwd, from the default password to the new one'],

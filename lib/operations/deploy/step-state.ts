@@ -2,7 +2,8 @@ import 'server-only';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { ClusterProgress } from '@/lib/cluster/records/schemas';
 import { db } from '@/lib/platform/db/client';
-import type { Plan, PlanStage, PlanStep } from '@/lib/runs/plan';
+import type { PlanStage, PlanStep } from '@/lib/runs/plan';
+import { storedPlan } from '@/lib/runs/stored-plan';
 import { deploy } from './operation';
 import { type WizardSlug, wizardSteps } from './wizard-steps';
 
@@ -20,7 +21,7 @@ async function doneSteps(clusterId: string): Promise<Set<string>> {
   const done = new Set<string>();
   for (const run of runs) {
     const keys = new Set(run.steps.map((s) => s.key));
-    for (const stage of (run.plan as unknown as Plan).stages) {
+    for (const stage of storedPlan(run).stages) {
       for (const step of stage.steps) if (keys.has(step.key)) done.add(sameStep(step));
     }
   }

@@ -100,6 +100,7 @@ async function mayReplace(ctx: HostContext, args: UnpackArgs, marker: Marker): P
 /** Unpacks the package into a temporary directory, checks the result and renames it into place. */
 export const unpackPackage = hostAction<UnpackArgs>({
   name: 'unpack-package',
+  impact: 'disruptive',
   args: UnpackArgs,
   needs: () => [{ programs: ['unzip'] }],
   describe({ dir, zip }) {

@@ -49,6 +49,7 @@ async function fetchFrom(
 /** Sends the package to one host; a host that has it with the same hash, or has unpacked it, is skipped. */
 export const uploadPackage = hostAction<PackageOnHostArgs>({
   name: 'upload-package',
+  impact: 'disruptive',
   args: PackageOnHostArgs,
   describe({ dirs, zip, package: pkg, near }) {
     const user = '"$USER"';

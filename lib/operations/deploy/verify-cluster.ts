@@ -71,6 +71,7 @@ async function requireLicence(
  */
 export const verifyCluster: Action<VerifyArgs> = {
   name: 'verify-cluster',
+  impact: 'routine',
   args: VerifyArgs,
   describe({ controllers, nodes, installations, licenceSha256, version: wanted }) {
     return {

@@ -61,6 +61,7 @@ async function filesToWrite(ctx: HostContext, args: ConfigArgs): Promise<ConfigF
 /** Writes the configuration files of one installation, each by a rename. */
 export const writeConfig = hostAction<ConfigArgs>({
   name: 'write-config',
+  impact: 'disruptive',
   args: ConfigArgs,
   describe(args) {
     return { commands: [shell`mkdir -p ${pathsOf(args).config}`], files: plannedFiles(args) };

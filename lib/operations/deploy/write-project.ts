@@ -42,6 +42,7 @@ async function removeIdle(ctx: HostContext, args: ProjectArgs): Promise<void> {
 /** Writes the Docker Compose project of one installation, and records which image it runs. */
 export const writeProject = hostAction<ProjectArgs>({
   name: 'write-project',
+  impact: 'disruptive',
   args: ProjectArgs,
   describe: (args) => ({ commands: [removing(args, servicesIn(args))], files: filesOf(args) }),
   async check(ctx, args) {

@@ -9,7 +9,7 @@ import { about as auditSubject, writeAudit } from '@/lib/platform/audit/write';
 import { MINUTE, stage } from '@/lib/runs/steps';
 import type { Case, Operation } from '../operation';
 import { commandFindings } from './check-commands';
-import type { SaveDecisionArgs } from './save-decision';
+import { type SaveDecisionArgs, saveLaunchDecision } from './save-decision';
 import { inspectLaunches, launchedNodes, type NodeLaunchView } from './view';
 
 const Input = z.object({
@@ -132,7 +132,7 @@ export const launchCommands: Operation<Input, NodeLaunchView[], NodeLaunchView[]
       chosen(it).map((args) => {
         const { alias } = args.node;
         const save = { en: `Save how ${alias} is stopped and started`, zh: `保存 ${alias} 的启停方式` };
-        return nodeStep('save-launch-decision', args.node, save, args, MINUTE);
+        return nodeStep(saveLaunchDecision, args.node, save, args, MINUTE);
       }),
     ),
   ],

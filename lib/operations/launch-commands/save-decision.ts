@@ -11,8 +11,9 @@ const SaveDecisionArgs = z.object({ node: NodeArgs, decision: LaunchDecision });
 export type SaveDecisionArgs = z.infer<typeof SaveDecisionArgs>;
 
 /** Stores how Deck stops and starts a controller or agent from now on. Runs nothing on the host. */
-export const saveLaunchDecision: Action<SaveDecisionArgs> = {
+export const saveLaunchDecision: Action<SaveDecisionArgs, z.input<typeof SaveDecisionArgs>> = {
   name: 'save-launch-decision',
+  impact: 'disruptive',
   args: SaveDecisionArgs,
   needs: ({ node, decision }) => (decision.commands?.root ? [{ hostId: node.hostId, root: true }] : []),
   describe: ({ node, decision: { commands, accepted } }) => ({

@@ -1,9 +1,10 @@
 import 'server-only';
 import { db } from '@/lib/platform/db/client';
-import { parsePlan, planSteps } from '@/lib/runs/plan-schema';
+import { stepsOf } from '@/lib/runs/find-steps';
 import { getRunView } from '@/lib/runs/queries';
+import { storedPlan } from '@/lib/runs/stored-plan';
 import type { RunStatus } from '@/lib/runs/view';
-import { RecordLicenceArgs } from './args';
+import { recordLicence } from './replace-licence';
 import type { ClusterLicences } from './view';
 
 const OPEN: RunStatus[] = ['failed', 'cancelled', 'interrupted', 'paused'];
@@ -16,7 +17,8 @@ export async function failedReplacement(clusterId: string): Promise<ClusterLicen
     select: { id: true, status: true, plan: true },
   });
   if (!last || !OPEN.includes(last.status as RunStatus)) return undefined;
-  const record = planSteps(parsePlan(last.plan)).find(({ action }) => action === 'record-licence');
+  const [record] = stepsOf(storedPlan(last), recordLicence);
+  if (!record) return undefined;
   const { canResume } = await getRunView(last.id);
-  return { runId: last.id, licenceId: RecordLicenceArgs.parse(record?.args).licenceId, canResume };
+  return { runId: last.id, licenceId: record.args.licenceId, canResume };
 }

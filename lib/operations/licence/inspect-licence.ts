@@ -75,6 +75,7 @@ const stagedPath = ({ node, sha256 }: InspectLicenceArgs) =>
 /** Makes the server read the new licence from a separate file before the real one is touched. */
 export const inspectLicence = hostAction<InspectLicenceArgs>({
   name: 'inspect-licence',
+  impact: 'routine',
   args: InspectLicenceArgs,
   describe: (args) => ({
     commands: [

@@ -8,7 +8,11 @@ import type { LicenceTerms } from '@/lib/inventory/licences/terms';
 import type { PlanStage } from '@/lib/runs/plan';
 import { clusterStage, MINUTE, stage, stageOf, stepOn } from '@/lib/runs/steps';
 import type * as Args from './args';
+import { inspectLicence } from './inspect-licence';
 import type { LicenceWay } from './predict';
+import { recordLicence, replaceLicence } from './replace-licence';
+import { updateLicences } from './update-licences';
+import { verifyLicences } from './verify-licences';
 
 export interface LicencePlanInput {
   context: ClusterContext;
@@ -45,7 +49,7 @@ function inspectStage({ context, licence, terms, ways }: LicencePlanInput): Plan
       en: `Have ${node.alias} read the new licence`,
       zh: `由 ${node.alias} 读取新的授权许可`,
     };
-    return [nodeStep('inspect-licence', node, title, args, MINUTE)];
+    return [nodeStep(inspectLicence, node, title, args, MINUTE)];
   });
   const title = {
     en: 'Validate the new licence before replacing anything',
@@ -65,7 +69,7 @@ function replaceStep(at: ResolvedInstallation, { licence, at: time }: LicencePla
     en: `Replace ${pathsOf(at).licence} on ${at.address}`,
     zh: `替换 ${at.address} 上的 ${pathsOf(at).licence}`,
   };
-  return stepOn(at, 'replace-licence', title, args, 2 * MINUTE);
+  return stepOn(at, replaceLicence, title, args, 2 * MINUTE);
 }
 
 function updateStage({ context, terms, ways }: LicencePlanInput): PlanStage[] {
@@ -77,7 +81,7 @@ function updateStage({ context, terms, ways }: LicencePlanInput): PlanStage[] {
     en: `Load the new licence on ${counted(nodes.length, 'running node')} without a restart`,
     zh: `${nodes.length} 个运行中的节点在线加载，无需重启`,
   };
-  return [clusterStage('update-licences', title, args, 5 * MINUTE)];
+  return [clusterStage(updateLicences, title, args, 5 * MINUTE)];
 }
 
 function lastStages({ context, licence, terms, ways }: LicencePlanInput): PlanStage[] {
@@ -94,8 +98,8 @@ function lastStages({ context, licence, terms, ways }: LicencePlanInput): PlanSt
   const read = { en: 'Verify the licence on every node and host', zh: '从各节点和主机读回授权许可' };
   const keep = { en: 'Save the new licence in Deck’s record of the cluster', zh: '登记为集群的授权许可' };
   return [
-    clusterStage('verify-licences', read, verify, 3 * MINUTE),
-    clusterStage('record-licence', keep, record, MINUTE),
+    clusterStage(verifyLicences, read, verify, 3 * MINUTE),
+    clusterStage(recordLicence, keep, record, MINUTE),
   ];
 }
 

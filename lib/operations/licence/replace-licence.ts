@@ -59,6 +59,7 @@ async function write(remote: HostContext, args: ReplaceLicenceArgs, content: Buf
 /** Replaces the licence file of one installation by a rename, after saving the old one next to it with a timestamp. */
 export const replaceLicence: Action<ReplaceLicenceArgs> = {
   name: 'replace-licence',
+  impact: 'disruptive',
   args: ReplaceLicenceArgs,
   needs: (args) => [{ writable: [dirname(pathsOf(args).licence)] }],
   async preflight(ctx, args) {
@@ -103,6 +104,7 @@ export const replaceLicence: Action<ReplaceLicenceArgs> = {
 /** Makes a licence the cluster's current one, after it was verified on every node. */
 export const recordLicence: Action<RecordLicenceArgs> = {
   name: 'record-licence',
+  impact: 'change',
   args: RecordLicenceArgs,
   describe: () => ({ commands: ['# in Deck: record this as the cluster’s licence'] }),
   async apply(ctx, args) {

@@ -12,6 +12,7 @@ const CALL_MS = 10_000;
 /** Calls `updateLicense()` on each running node, since it affects only the node it runs on. On failure, reports each node's licence. */
 export const updateLicences: Action<UpdateLicenceArgs> = {
   name: 'update-licences',
+  impact: 'disruptive',
   args: UpdateLicenceArgs,
   describe: ({ nodes }) => ({
     commands: nodes.map(

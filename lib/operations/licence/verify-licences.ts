@@ -40,6 +40,7 @@ async function oddNodes(ctx: ActionContext, args: VerifyLicenceArgs): Promise<Li
 /** Verifies the replacement: the file on every host, and the licence that every node reports. Changes nothing, so it runs every time. */
 export const verifyLicences: Action<VerifyLicenceArgs> = {
   name: 'verify-licences',
+  impact: 'routine',
   args: VerifyLicenceArgs,
   describe: ({ nodes, installations, sha256, terms }) => ({
     commands: [

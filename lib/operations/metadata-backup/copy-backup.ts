@@ -18,6 +18,7 @@ rm -rf ${path} && mv -T ${path}.part ${path}`;
 /** Copies one host's part of a recorded backup to another host, through Deck, and verifies every file there. */
 export const copyBackup: Action<CopyBackupArgs> = {
   name: 'copy-backup',
+  impact: 'routine',
   args: CopyBackupArgs,
   describe: ({ from, to }) => ({
     commands: [`${shell`ssh ${from.address} ${pack(from.path)}`} | (${unpack(to.path)})`],

@@ -11,6 +11,7 @@ import { readManifest } from './files';
 /** Deletes the files of a backup on one host; a directory that is not this backup is left alone. */
 export const deleteBackup = hostAction<DeleteBackupArgs>({
   name: 'delete-backup',
+  impact: 'change',
   args: DeleteBackupArgs,
   describe: ({ place }) => ({ commands: [shell`mv -T ${place} ${place}.part && rm -rf ${place}.part`] }),
   async check(ctx, { place }) {
@@ -36,6 +37,7 @@ export const deleteBackup = hostAction<DeleteBackupArgs>({
 /** Removes a backup from the list once its files are deleted. */
 export const forgetBackup: Action<ForgetBackupArgs> = {
   name: 'forget-backup',
+  impact: 'change',
   args: ForgetBackupArgs,
   describe: ({ id }) => ({ commands: [shell`# remove backup ${id} from the list`] }),
   async check(_ctx, { id }) {

@@ -45,6 +45,7 @@ async function backupsOn(ctx: ActionContext, clusterId: string, own: [Installati
 /** Records the backups that an earlier Deck left on a cluster's hosts, even if the cluster's hosts have changed since. */
 export const discoverBackups: Action<RecallBackupsArgs> = {
   name: 'recall-backups',
+  impact: 'disruptive',
   args: RecallBackupsArgs,
   describe: ({ installations }) => ({
     commands: installations.map((at) => shell`ls ${folderOf(at)}/*/manifest.json   # on ${at.address}`),

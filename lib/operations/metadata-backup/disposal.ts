@@ -3,11 +3,11 @@ import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { isReached } from '@/lib/inventory/hosts/check-hosts';
 import { db } from '@/lib/platform/db/client';
-import type { Plan } from '@/lib/runs/plan';
-import { planSteps } from '@/lib/runs/plan-schema';
+import { stepsOf } from '@/lib/runs/find-steps';
+import { storedPlan } from '@/lib/runs/stored-plan';
 import { activeStatuses } from '@/lib/runs/transitions';
-import { RecordBackupArgs } from './args';
 import type { ListedBackup } from './plan';
+import { recordBackup } from './record-backup';
 import { listBackups } from './store';
 
 /** States of an upgrade that can still be rolled back, for which its backup is needed. */
@@ -58,10 +58,8 @@ export async function tooMany(clusterId: string, keep: number): Promise<ListedBa
 /** How many recent runs to check for leftovers. */
 const RECENT_RUNS = 20;
 
-const locationsIn = (plan: Plan): ListedBackup[] =>
-  planSteps(plan)
-    .filter(({ action }) => action === 'record-backup')
-    .flatMap(({ args }) => RecordBackupArgs.safeParse(args).data ?? []);
+const locationsIn = (run: { plan: unknown }): ListedBackup[] =>
+  stepsOf(storedPlan(run), recordBackup, { skipInvalid: true }).map(({ args }) => args);
 
 /** Returns the backups of upgrades that ended after `since`, including incomplete ones from failed attempts. Skips upgrades closed without rollback, whose copies may be the only way to recover. */
 async function takenByUpgrades(clusterId: string, since: Date | undefined): Promise<ListedBackup[]> {
@@ -77,7 +75,7 @@ async function takenByUpgrades(clusterId: string, since: Date | undefined): Prom
     where: { clusterId, kind: 'upgrade', status: { notIn: [...activeStatuses] }, OR: spans },
     select: { plan: true },
   });
-  const taken = runs.flatMap(({ plan }) => locationsIn(plan as unknown as Plan));
+  const taken = runs.flatMap(locationsIn);
   return [...new Map(taken.map((backup) => [backup.id, backup])).values()];
 }
 
@@ -100,7 +98,7 @@ export async function leftBehind(clusterId: string): Promise<ListedBackup[]> {
   const good = runs.findIndex(({ status }) => status === 'succeeded');
   const failed = runs.slice(0, good < 0 ? runs.length : good);
   const backups = [
-    ...failed.flatMap(({ plan }) => locationsIn(plan as unknown as Plan)),
+    ...failed.flatMap(locationsIn),
     ...(await takenByUpgrades(clusterId, runs[good]?.createdAt)),
   ];
   const listed = await db().backup.findMany({ where: { id: { in: backups.map(({ id }) => id) } } });

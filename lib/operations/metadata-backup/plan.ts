@@ -8,7 +8,10 @@ import type {
   ForgetBackupArgs,
   VerifyBackupArgs,
 } from './args';
+import { copyBackup } from './copy-backup';
+import { deleteBackup, forgetBackup } from './delete-backup';
 import type { BackupLocation } from './types';
+import { verifyBackup } from './verify-backup';
 
 const COPY_MS = 30 * MINUTE;
 
@@ -33,12 +36,12 @@ export function deleteStages(clusterId: string, { id, places }: ListedBackup, su
   const title = (address: string): Text => ({ en: `Delete on ${address}`, zh: `删除 ${address} 上的文件` });
   const steps = numbered(places).map((at) => {
     const args: DeleteBackupArgs = { id, dir: at.dir, place: at.path };
-    const step = stepOn(at, 'delete-backup', title(at.address), args, COPY_MS);
+    const step = stepOn(at, deleteBackup, title(at.address), args, COPY_MS);
     return { ...step, key: `${step.key}${suffix}` };
   });
   const forget = { en: 'Remove it from the list', zh: '从列表中移除' };
   const args: ForgetBackupArgs = { id, clusterId };
-  const last = clusterStep('forget-backup', forget, args, MINUTE);
+  const last = clusterStep(forgetBackup, forget, args, MINUTE);
   return [
     ...stageOf(`delete-backup${suffix}`, { en: 'Delete a backup', zh: '删除备份' }, steps),
     stage(`forget-backup${suffix}`, forget, [{ ...last, key: `${last.key}${suffix}` }], 1),
@@ -55,7 +58,7 @@ export function verifyStage(
     const { dir, path: place, manifestSha256 } = at;
     const args: VerifyBackupArgs = { id, dir, place, how, ...(manifestSha256 && { manifestSha256 }) };
     const where = { en: `Check on ${at.address}`, zh: `校验 ${at.address}` };
-    return stepOn(at, 'verify-backup', where, args, COPY_MS);
+    return stepOn(at, verifyBackup, where, args, COPY_MS);
   });
   return stage('verify-backup', title, steps);
 }
@@ -73,7 +76,7 @@ export function copyStage(
       to: { ...host, path: `${host.dir}/${from.address}/${number}/${id}` },
     };
     const title = { en: `Copy from ${from.address}`, zh: `从 ${from.address} 复制` };
-    return stepOn({ ...host, number: at + 1 }, 'copy-backup', title, args, COPY_MS);
+    return stepOn({ ...host, number: at + 1 }, copyBackup, title, args, COPY_MS);
   });
   return stage('copy-backup', { en: `Copy to ${host.address}`, zh: `复制到 ${host.address}` }, steps, 1);
 }

@@ -37,6 +37,7 @@ export function locationOf(at: BackupLocationArgs, manifest: BackupManifest, tex
 /** Records a backup once it is complete on every host. */
 export const recordBackup: Action<RecordBackupArgs> = {
   name: 'record-backup',
+  impact: 'routine',
   args: RecordBackupArgs,
   describe: ({ places }) => ({
     commands: places.map(({ address, path }) => shell`# read ${path}/manifest.json on ${address}`),

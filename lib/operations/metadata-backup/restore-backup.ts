@@ -103,6 +103,7 @@ async function putAllBack(ctx: HostContext, args: RestoreBackupArgs, items: Mani
 /** Restores parts of a backup, after moving newer state aside. A part that matches the backup is left alone. */
 export const restoreBackup = hostAction<RestoreBackupArgs>({
   name: 'restore-backup',
+  impact: 'disruptive',
   args: RestoreBackupArgs,
   effects: ({ dir, items }) => ({ replaces: items.some(({ kind }) => kind === 'programs') ? [dir] : [] }),
   needs: (args) => [restoreNeeds(args)],

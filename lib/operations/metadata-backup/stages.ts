@@ -15,6 +15,10 @@ import { type BackupPaths, backupItems, clusterCfgOf, writtenIn } from './items'
 import { type BackupKind, metadataKinds } from './kinds';
 import type { BackupItem, Consistency } from './manifest';
 import type { ListedBackup } from './plan';
+import { recordBackup } from './record-backup';
+import { restoreBackup } from './restore-backup';
+import { takeBackup } from './take-backup';
+import { verifyBackup } from './verify-backup';
 
 const COPY_MS = 30 * MINUTE;
 const LIST_MS = 2 * MINUTE;
@@ -105,7 +109,7 @@ function takeStep(context: ClusterContext, at: ResolvedInstallation, options: Ba
     items,
     written: writtenIn(at, settings, clusterCfg),
   };
-  return stepOn(at, 'take-backup', titled(at, 'Back up', '备份'), args, COPY_MS);
+  return stepOn(at, takeBackup, titled(at, 'Back up', '备份'), args, COPY_MS);
 }
 
 /** Returns the backup's location for each installation. */
@@ -132,7 +136,7 @@ export function recordBackupStage(context: ClusterContext, options: BackupOption
     places: backupLocations(context, options),
     ...(partial && { partial }),
   };
-  return clusterStage('record-backup', title, args, LIST_MS);
+  return clusterStage(recordBackup, title, args, LIST_MS);
 }
 
 const keyOf = (word: string, context: ClusterContext, { hosts }: Chosen) =>
@@ -184,7 +188,7 @@ export function fitStage(context: ClusterContext, options: RestoreOptions): Plan
       fits: items,
       ...(manifestSha256 && { manifestSha256 }),
     };
-    return stepOn(at, 'verify-backup', titled(at, 'Check the backup on', '校验备份'), args, COPY_MS);
+    return stepOn(at, verifyBackup, titled(at, 'Check the backup on', '校验备份'), args, COPY_MS);
   });
   return stage('verify-backup', { en: 'Check the backup', zh: '校验备份' }, steps);
 }
@@ -192,7 +196,7 @@ export function fitStage(context: ClusterContext, options: RestoreOptions): Plan
 /** Returns the stage that restores a backup. Current files are moved aside, never merged or deleted. */
 export function restoreStages(context: ClusterContext, options: RestoreOptions): PlanStage[] {
   const steps = restoreArgs(context, options).map(({ at, args }) =>
-    stepOn(at, 'restore-backup', titled(at, 'Restore on', '恢复'), args, COPY_MS),
+    stepOn(at, restoreBackup, titled(at, 'Restore on', '恢复'), args, COPY_MS),
   );
   return [stage(keyOf('restore', context, options), { en: 'Restore the backup', zh: '恢复备份' }, steps)];
 }

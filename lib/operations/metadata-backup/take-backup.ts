@@ -150,6 +150,7 @@ async function finish(ctx: HostContext, args: TakeBackupArgs, items: ManifestIte
 /** Copies one installation's metadata, configuration and binaries into a directory with a manifest of hashes. */
 export const takeBackup = hostAction<TakeBackupArgs>({
   name: 'take-backup',
+  impact: 'routine',
   args: TakeBackupArgs,
   needs: (args) => [
     { programs: BACKUP_PROGRAMS, writable: [folderOf(args.place)] },

@@ -59,6 +59,7 @@ async function inspect(ctx: HostContext, args: VerifyBackupArgs): Promise<string
 /** Rechecks the hashes of a backup. A test restore also checks the files restored into a scratch directory. */
 export const verifyBackup = hostAction<VerifyBackupArgs>({
   name: 'verify-backup',
+  impact: 'routine',
   args: VerifyBackupArgs,
   needs: ({ how }) => [{ programs: how === 'proof' ? BACKUP_PROGRAMS : ['find', 'xargs', 'sha256sum'] }],
   describe: ({ place, how }) => ({

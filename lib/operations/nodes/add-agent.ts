@@ -58,6 +58,7 @@ async function takeIn(ctx: ActionContext, args: AddAgentArgs): Promise<void> {
 /** Starts a new host's agent and adds it through the leader while the cluster runs. */
 export const addAgent: Action<AddAgentArgs> = {
   name: 'add-agent',
+  impact: 'disruptive',
   args: AddAgentArgs,
   effects: ({ node }) => ({ starts: [node.alias] }),
   preflight: (ctx, { node }) => startPreflight(ctx, node),

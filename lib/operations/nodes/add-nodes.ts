@@ -33,6 +33,7 @@ async function addMissing(ctx: ActionContext, session: DdbSession, args: AddNode
 /** Adds data and compute nodes through the leader, initially stopped, and verifies that it lists them. */
 export const addNodes: Action<AddNodesArgs> = {
   name: 'add-nodes',
+  impact: 'disruptive',
   args: AddNodesArgs,
   effects: ({ nodes }) => ({ joins: nodes.map(({ alias }) => alias) }),
   describe: ({ nodes, settings }) => ({

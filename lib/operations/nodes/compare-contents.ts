@@ -31,6 +31,7 @@ export async function readNote(
  */
 export const noteContents: Action<NoteContentsArgs> = {
   name: 'note-contents',
+  impact: 'disruptive',
   args: NoteContentsArgs,
   describe: ({ at, contentsOnly }) => ({
     commands: [
@@ -81,6 +82,7 @@ function lacks(missing: string[]): AppError {
 /** Waits until the controllers have all recorded databases, tables, rows and users. Throws SETUP-HA-MISSING. */
 export const compareContents: Action<CompareContentsArgs> = {
   name: 'compare-contents',
+  impact: 'disruptive',
   args: CompareContentsArgs,
   describe: ({ at, of = '<run>' }) => ({
     commands: [

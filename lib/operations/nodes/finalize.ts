@@ -11,11 +11,12 @@ import { isReached } from '@/lib/inventory/hosts/check-hosts';
 import { db } from '@/lib/platform/db/client';
 import { chunkState } from '@/lib/protocols/dolphindb/chunks';
 import type { Action } from '@/lib/runs/action';
-import type { Plan } from '@/lib/runs/plan';
-import { planSteps } from '@/lib/runs/plan-schema';
+import { stepsOf } from '@/lib/runs/find-steps';
 import { clusterStep, MINUTE, stage, stepOn } from '@/lib/runs/steps';
+import { storedPlan } from '@/lib/runs/stored-plan';
 import type { Operation } from '../operation';
 import { CarryNodeArgs } from './args';
+import { moveNodeData } from './move-node-data';
 import { foundOnLeader, mustRun } from './replicas';
 import { asideOf, handedOf } from './transfer-directories';
 
@@ -47,16 +48,18 @@ export async function openMoves(clusterId: string): Promise<OpenMove[]> {
     },
     select: { plan: true, status: true },
   });
-  return runs.flatMap(({ plan, status }) =>
-    planSteps(plan as unknown as Plan)
-      .filter(({ action }) => action === 'carry-node')
-      .map(({ args }) => ({ ...CarryNodeArgs.parse(args), proven: status === 'succeeded' })),
+  return runs.flatMap((run) =>
+    stepsOf(storedPlan(run), moveNodeData).map(({ args }) => ({
+      ...args,
+      proven: run.status === 'succeeded',
+    })),
   );
 }
 
 /** Deletes a moved node's data from its old host. A step without a host only logs what remains there. */
 export const deleteMoved: Action<CarryNodeArgs> = {
   name: 'delete-moved',
+  impact: 'change',
   args: CarryNodeArgs,
   describe: (move, { hostId }) => ({
     commands: pathsLeft(move).map((path) =>
@@ -168,18 +171,18 @@ export const finalizeMoves: Operation<{ clusterId: string }, Facts> = {
       const step = reached
         ? stepOn(
             from,
-            'delete-moved',
+            deleteMoved,
             { en: `Delete the old copy of ${alias}`, zh: `删除 ${alias} 的旧数据` },
             move,
             60 * MINUTE,
           )
         : clusterStep(
-            'delete-moved',
+            deleteMoved,
             { en: `Keep the old copy of ${alias}`, zh: `保留 ${alias} 的旧数据` },
             move,
             MINUTE,
           );
-      return { ...step, key: `delete-moved@${alias}/${at + 1}` };
+      return { ...step, key: `${deleteMoved.name}@${alias}/${at + 1}` };
     });
     return [stage('delete', { en: 'Delete the old copies', zh: '删除旧数据' }, steps, 1)];
   },

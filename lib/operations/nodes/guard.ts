@@ -2,24 +2,22 @@ import 'server-only';
 import { AppError } from '@/lib/core/errors';
 import type { RunKind } from '@/lib/core/run-kind';
 import { db } from '@/lib/platform/db/client';
+import { stepsOf } from '@/lib/runs/find-steps';
 import type { RunGuard } from '@/lib/runs/guards';
 import type { Plan } from '@/lib/runs/plan';
 import { policyOf } from '@/lib/runs/policy';
 import { isDone } from '@/lib/runs/transitions';
+import { moveNodeData } from './move-node-data';
+import { recordSetup } from './record-setup';
 
 /**
- * Stage and step keys. SWITCH writes the new controllers' files or reverts a move, SAVE gives the Raft group
- * new addresses, CARRY copies node data, and RECORD ends the change.
+ * Stage keys. SWITCH writes the new controllers' files or reverts a move, and SAVE gives the Raft
+ * group new addresses.
  */
 const SWITCH = 'switch';
 const SAVE = 'save';
-const CARRY = 'carry-node';
-const RECORD = 'record-setup';
 
-const takesBack = ({ stages }: Plan) =>
-  stages.some(({ steps }) =>
-    steps.some(({ action, args }) => action === RECORD && args.undoes !== undefined),
-  );
+const takesBack = (plan: Plan) => stepsOf(plan, recordSetup).some(({ args }) => args.undoes !== undefined);
 
 /** Whether a node change was interrupted at a point where the recorded controllers would start empty, which could wipe the others' metadata. */
 export async function isSwitched(clusterId: string): Promise<boolean> {
@@ -31,9 +29,9 @@ export async function isSwitched(clusterId: string): Promise<boolean> {
   });
   for (const { steps } of runs) {
     const done = steps.filter(({ status }) => isDone(status)).map(({ key }) => key);
-    if (done.includes(RECORD)) return false;
+    if (done.includes(recordSetup.name)) return false;
     const begun = (stage: string) => steps.some(({ stageKey, attempt }) => stageKey === stage && attempt > 0);
-    const moves = steps.some(({ key }) => key.startsWith(`${CARRY}@`));
+    const moves = steps.some(({ key }) => key.startsWith(`${moveNodeData.name}@`));
     if (begun(SWITCH) || (moves && begun(SAVE))) return true;
   }
   return false;

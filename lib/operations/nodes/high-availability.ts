@@ -16,10 +16,10 @@ import {
 import { backupSettings } from '@/lib/operations/metadata-backup/settings';
 import { onLeaderOf } from '@/lib/operations/sessions';
 import { db } from '@/lib/platform/db/client';
-import type { Plan } from '@/lib/runs/plan';
-import { planSteps } from '@/lib/runs/plan-schema';
-import { NoteContentsArgs } from './args';
-import { proofOf } from './compare-contents';
+import { stepsOf } from '@/lib/runs/find-steps';
+import { storedPlan } from '@/lib/runs/stored-plan';
+import type { NoteContentsArgs } from './args';
+import { noteContents, proofOf } from './compare-contents';
 import { copiesOf } from './saved-config';
 import { isRehearsed } from './unfinished-change';
 
@@ -67,12 +67,9 @@ export async function haFacts(
     where: { id: undoes ?? '' },
     include: { steps: { where: { stageKey: 'switch', attempt: { gt: 0 } }, select: { key: true } } },
   });
-  const note = planSteps(run.plan as unknown as Plan).find(({ action }) => action === 'note-contents');
+  const [note] = stepsOf(storedPlan(run), noteContents);
   const switched = run.steps.length > 0;
-  const written =
-    note && run.status === 'succeeded'
-      ? await writtenSince(cluster, NoteContentsArgs.parse(note.args), run.id)
-      : [];
+  const written = note && run.status === 'succeeded' ? await writtenSince(cluster, note.args, run.id) : [];
   return { back: { of: run.id, switched, ...(written && { written }) } };
 }
 

@@ -81,6 +81,7 @@ async function carry(ctx: ActionContext, { source, target }: Ends, handed: Hande
 /** Copies a stopped node's directories to the same paths on its new host. The old copy is kept under another name. */
 export const moveNodeData: Action<CarryNodeArgs> = {
   name: 'carry-node',
+  impact: 'disruptive',
   args: CarryNodeArgs,
   needs: ({ from, paths, mounts = [] }) => [
     { programs: BACKUP_PROGRAMS },
@@ -122,6 +123,7 @@ export const moveNodeData: Action<CarryNodeArgs> = {
 /** Restores a node's directories on its old host. Data already on the new host is kept there as a partial copy for a later move. */
 export const returnNode: Action<ReturnNodeArgs> = {
   name: 'return-node',
+  impact: 'disruptive',
   args: ReturnNodeArgs,
   describe: (args) => ({
     commands: handedOf(args).map((each) => shell`mv ${asideOf(each, 'moved')} ${each.path}`),

@@ -133,6 +133,7 @@ export async function runMover(
 /** Makes the leader move or copy replicas until it lists every chunk as planned. Throws SETUP-REPLICAS-STUCK. */
 export const placeReplicas: Action<PlaceReplicasArgs> = {
   name: 'place-replicas',
+  impact: 'disruptive',
   args: PlaceReplicasArgs,
   describe: (args) => ({
     commands: [
@@ -164,7 +165,7 @@ export function replicasStage(
       .map(({ alias }) => alias);
     const verb = emptied ? 'moveReplicas' : 'copyReplicas';
     const args: PlaceReplicasArgs = { ...knownOf(contextOf(cluster)), placement, from, verb };
-    const step = clusterStep('place-replicas', title, args, 24 * 60 * MINUTE);
+    const step = clusterStep(placeReplicas, title, args, 24 * 60 * MINUTE);
     return zone ? { ...step, key: `${step.key}@${zone}`, title: { en: zone, zh: zone } } : step;
   });
   return stage('replicas', title, steps, 1);

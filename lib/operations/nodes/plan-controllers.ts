@@ -10,6 +10,9 @@ import { backupStages } from '@/lib/operations/metadata-backup/stages';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
 import { clusterStage, MINUTE, stageOf, stepOn } from '@/lib/runs/steps';
 import type * as Args from './args';
+import { compareContents, noteContents } from './compare-contents';
+import { rebuildMetadata, restoreAccounts } from './rebuild-metadata';
+import { makeRoom, recallFiles } from './replace-files';
 import { type Change, filesStep, keyed, living } from './steps';
 
 const LONG_MS = 20 * MINUTE;
@@ -24,7 +27,7 @@ function asking(context: ClusterContext, single: ResolvedInstallation) {
 /** Returns the stage that compares the cluster's contents with the recorded counts. */
 export const compareStage = (args: Args.CompareContentsArgs): PlanStage =>
   clusterStage(
-    'compare-contents',
+    compareContents,
     { en: 'Compare databases, tables, rows and users', zh: '核对数据库、表、行数和用户' },
     args,
     LONG_MS,
@@ -33,7 +36,7 @@ export const compareStage = (args: Args.CompareContentsArgs): PlanStage =>
 /** Returns the stage that records the cluster's contents. */
 export const noteStage = (args: Args.NoteContentsArgs): PlanStage =>
   clusterStage(
-    'note-contents',
+    noteContents,
     { en: 'Count databases, tables, rows and users', zh: '统计数据库、表、行数和用户' },
     args,
     LONG_MS,
@@ -64,7 +67,7 @@ function roomStep({ after, fresh }: Change, at: ResolvedInstallation): PlanStep[
     en: `Move old metadata of ${controller.alias} aside`,
     zh: `移走 ${controller.alias} 的旧元数据`,
   };
-  return [stepOn(at, 'make-room', title, args, MINUTE)];
+  return [stepOn(at, makeRoom, title, args, MINUTE)];
 }
 
 function switchStep(at: ResolvedInstallation): PlanStep {
@@ -75,7 +78,7 @@ function switchStep(at: ResolvedInstallation): PlanStep {
 function recallStep(at: ResolvedInstallation, of?: string): PlanStep {
   const args: Args.RecallFilesArgs = { ...installedAt(at), names: CONFIGURATION, ...(of && { of }) };
   const title = { en: `Restore the config files on ${at.address}`, zh: `恢复 ${at.address} 上的配置文件` };
-  return stepOn(at, 'recall-files', title, args, MINUTE);
+  return stepOn(at, recallFiles, title, args, MINUTE);
 }
 
 interface Return {
@@ -113,7 +116,7 @@ function firstStart(change: Change, args: Args.RestoreAccountsArgs): PlanStage[]
 
 const accountsStage = (args: Args.RestoreAccountsArgs): PlanStage =>
   clusterStage(
-    'restore-accounts',
+    restoreAccounts,
     { en: 'Restore users, permissions and function views', zh: '恢复用户、权限和函数视图' },
     args,
     2 * MINUTE,
@@ -156,7 +159,7 @@ export function highAvailabilityStages(change: Change): PlanStage[] {
     ...stageOf('switch', files, after.installations.map(switchStep)),
     releaseStage(before),
     ...firstStart(change, accounts),
-    clusterStage('rebuild-metadata', rebuild, now satisfies Args.RebuildMetadataArgs, LONG_MS),
+    clusterStage(rebuildMetadata, rebuild, now satisfies Args.RebuildMetadataArgs, LONG_MS),
     // Rebuilt metadata counts only after it survives a restart. Permissions refer to databases, which exist only now.
     ...[...stopStages(then), ...startStages(then, undefined, since), accountsStage(accounts)].map((at) =>
       keyed('again', at),

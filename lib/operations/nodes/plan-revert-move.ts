@@ -5,19 +5,30 @@ import { allNodes } from '@/lib/cluster/rollout/steps';
 import { stillStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
 import type { Text } from '@/lib/core/text';
 import { RestoreBackupArgs } from '@/lib/operations/metadata-backup/args';
+import { restoreBackup } from '@/lib/operations/metadata-backup/restore-backup';
+import { disableUnit, enableUnit } from '@/lib/operations/services/units';
+import { argsOf, isStepOf } from '@/lib/runs/find-steps';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
-import { stage, stageOf } from '@/lib/runs/steps';
-import { CarryNodeArgs, type ReturnNodeArgs } from './args';
+import { clusterStep, type Plannable, stage, stageOf } from '@/lib/runs/steps';
+import type { ReturnNodeArgs } from './args';
+import { moveNodeData, returnNode } from './move-node-data';
 import type { WayHome } from './revert-move';
 import { type Change, keyed, living } from './steps';
 
-const like = (step: PlanStep, action: string, title: Text, args: object): PlanStep => ({
+/** Returns a step of another action in the same place. */
+const like = <A extends object>(
+  step: PlanStep,
+  action: Plannable<A>,
+  title: Text,
+  args: NoInfer<A>,
+): PlanStep => ({
   ...step,
-  ...{ key: step.key.replace(step.action, action), action, title, args: { ...args } },
+  ...clusterStep(action, title, args, step.timeoutMs),
+  key: step.key.replace(step.action, action.name),
 });
 
 function returnStep(step: PlanStep, silent: readonly string[]): PlanStep {
-  const { from, ...args } = CarryNodeArgs.parse(step.args);
+  const { from, ...args } = argsOf(step, moveNodeData);
   const { hostId = '', host = '' } = step;
   const back: ReturnNodeArgs = {
     ...args,
@@ -27,7 +38,7 @@ function returnStep(step: PlanStep, silent: readonly string[]): PlanStep {
     en: `Restore the directories of ${args.alias} on ${from.address}`,
     zh: `恢复 ${args.alias} 在 ${from.address} 上的目录`,
   };
-  return { ...like(step, 'return-node', title, back), hostId: from.hostId, host: from.address };
+  return { ...like(step, returnNode, title, back), hostId: from.hostId, host: from.address };
 }
 
 /**
@@ -60,13 +71,16 @@ export function revertMoveStages(change: Change, home: WayHome): PlanStage[] {
       home.backups
         .filter(isThere)
         .map((step) =>
-          like(step, 'restore-backup', restore, RestoreBackupArgs.parse({ ...step.args, stamp: id })),
+          like(step, restoreBackup, restore, RestoreBackupArgs.parse({ ...step.args, stamp: id })),
         ),
     ),
     ...stageOf(
       'services',
       enable,
-      home.services.filter(isThere).map((step) => like(step, 'enable-unit', enable, step.args)),
+      home.services
+        .filter(isThere)
+        .filter((step) => isStepOf(step, disableUnit))
+        .map((step) => like(step, enableUnit, enable, step.args)),
     ),
     ...startStages(own, nodes, since),
   ];

@@ -50,6 +50,7 @@ async function hand(ctx: ActionContext, session: DdbSession, leader: NodeArgs, c
  */
 export const restoreAccounts: Action<RestoreAccountsArgs> = {
   name: 'restore-accounts',
+  impact: 'disruptive',
   args: RestoreAccountsArgs,
   describe: ({ at }) => ({
     commands: [
@@ -87,6 +88,7 @@ export const restoreAccounts: Action<RestoreAccountsArgs> = {
 /** Makes the new controllers rebuild the metadata from the data nodes. */
 export const rebuildMetadata: Action<RebuildMetadataArgs> = {
   name: 'rebuild-metadata',
+  impact: 'disruptive',
   args: RebuildMetadataArgs,
   describe: ({ nodes }) => ({
     commands: [

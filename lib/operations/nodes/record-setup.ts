@@ -12,6 +12,7 @@ import { setupStore } from './setup-store';
 /** Compares the leader's list with the plan and stores the change in Deck: topology, hosts, revision, marks, audit. */
 export const recordSetup: Action<RecordSetupArgs> = {
   name: 'record-setup',
+  impact: 'disruptive',
   args: RecordSetupArgs,
   effects: () => ({ commits: true }),
   describe: ({ wish: nodeChange }) => ({

@@ -83,6 +83,7 @@ async function isOut(session: DdbSession, { nodes }: RemoveNodesArgs): Promise<b
  */
 export const removeNodes: Action<RemoveNodesArgs> = {
   name: 'remove-nodes',
+  impact: 'disruptive',
   args: RemoveNodesArgs,
   effects: ({ nodes }) => ({ stops: aliasesOf(nodes) }),
   describe({ nodes, settings }) {

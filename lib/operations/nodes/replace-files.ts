@@ -21,6 +21,7 @@ async function keepCopy(ctx: HostContext, at: InstalledAt, name: string): Promis
 /** Replaces an installation's config files by rename, after saving a copy of each. */
 export const replaceFiles = hostAction<ReplaceFilesArgs>({
   name: 'replace-files',
+  impact: 'disruptive',
   args: ReplaceFilesArgs,
   describe(args) {
     return {
@@ -52,6 +53,7 @@ const copies = (args: RecallFilesArgs, runId: string) =>
 /** Restores the config files that a run replaced in an installation. If the run did not get that far, they are still in place. */
 export const recallFiles: Action<RecallFilesArgs> = {
   name: 'recall-files',
+  impact: 'disruptive',
   args: RecallFilesArgs,
   describe: (args) => ({
     commands: copies(args, '<run>').map(({ from, to }) => shell`[ ! -e ${from} ] || cp -p ${from} ${to}`),
@@ -75,6 +77,7 @@ export const recallFiles: Action<RecallFilesArgs> = {
 /** Moves aside what earlier controllers with the same names left behind. Metadata of two Raft groups must not mix. */
 export const makeRoom: Action<MakeRoomArgs> = {
   name: 'make-room',
+  impact: 'disruptive',
   args: MakeRoomArgs,
   describe: ({ paths }) => ({
     commands: paths.map((path) => shell`[ ! -e ${path} ] || mv ${path} ${path}.deck-old`),

@@ -7,6 +7,7 @@ import { hasRows, ifAsked, onLeaderAgain, saveRows } from './membership';
 /** Saves the node list that applies from the controllers' next start, while the leader can still accept it. */
 export const saveRowsAction: Action<SaveRowsArgs> = {
   name: 'save-rows',
+  impact: 'disruptive',
   args: SaveRowsArgs,
   describe: ({ add, remove }) => ({
     commands: [

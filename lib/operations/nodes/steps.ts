@@ -16,11 +16,21 @@ import { nodeStep } from '@/lib/cluster/rollout/steps';
 import { controllersToRestart, removedNodes } from '@/lib/core/topology/change-nodes';
 import { changedSettings, nodeLine } from '@/lib/core/topology/change-nodes-files';
 import { isWorker, nodesOf } from '@/lib/core/topology/nodes';
+import { copyFiles } from '@/lib/operations/custom-files/copy-files';
+import { writeConfig } from '@/lib/operations/deploy/write-config';
+import { disableUnit } from '@/lib/operations/services/units';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
 import { clusterStage, clusterStep, MINUTE, stepOn } from '@/lib/runs/steps';
+import { addAgent } from './add-agent';
+import { addNodes } from './add-nodes';
 import type * as Setup from './args';
 import type { SetupFacts } from './gather-facts';
+import { moveNodeData } from './move-node-data';
 import type { Move } from './moves';
+import { recordSetup } from './record-setup';
+import { removeNodes } from './remove-nodes';
+import { replaceFiles } from './replace-files';
+import { saveRowsAction } from './save-rows';
 import type { SetupInput } from './schemas';
 
 /** Context shared by all steps of one change. */
@@ -86,7 +96,7 @@ export function addAgentStep(change: Change, at: ResolvedInstallation, node: Nod
     en: `Start ${node.alias} on ${at.address} and add it to the cluster`,
     zh: `在 ${at.address} 上启动 ${node.alias} 并加入集群`,
   };
-  return stepOn(at, 'add-agent', title, args, 2 * MINUTE);
+  return stepOn(at, addAgent, title, args, 2 * MINUTE);
 }
 
 /** Registers data and compute nodes with the leader, without starting them. */
@@ -102,7 +112,7 @@ export function addNodesStep(change: Change): PlanStep {
     settings: { add: settingsOf(change).add, remove: [] },
   };
   const title = { en: 'Add the nodes through the leader', zh: '通过 leader 添加节点' };
-  return clusterStep('add-nodes', title, args, 2 * MINUTE);
+  return clusterStep(addNodes, title, args, 2 * MINUTE);
 }
 
 /** Removes stopped nodes through the leader. */
@@ -117,7 +127,7 @@ export function removeNodesStep(change: Change): PlanStep {
     settings: { add: [], remove: settingsOf(change).remove },
   };
   const title = { en: 'Remove the nodes through the leader', zh: '通过 leader 移除节点' };
-  return clusterStep('remove-nodes', title, args, 2 * MINUTE);
+  return clusterStep(removeNodes, title, args, 2 * MINUTE);
 }
 
 /** Saves on the leader the node list that applies from the controllers' next start. */
@@ -130,7 +140,7 @@ export function saveRowsStage(change: Change): PlanStage {
     settings: settingsOf(change),
   };
   const title = { en: 'Ask the leader controller to save the node list', zh: '通过 leader 保存节点列表' };
-  return clusterStage('save-rows', title, args, MINUTE, 'save');
+  return clusterStage(saveRowsAction, title, args, MINUTE, 'save');
 }
 
 /** Returns the files of an installation's new agent or controller if `isNew`, otherwise those of the existing ones. */
@@ -155,7 +165,7 @@ export function newFilesStep(change: Change, at: ResolvedInstallation): PlanStep
     files,
   };
   const title = { en: `Write the configuration on ${at.address}`, zh: `在 ${at.address} 上写入配置文件` };
-  return [stepOn(at, 'write-config', title, args, MINUTE)];
+  return [stepOn(at, writeConfig, title, args, MINUTE)];
 }
 
 /** Transfers a node's files to the host that it moves to. */
@@ -167,7 +177,7 @@ export function carryStep({ alias, from, to, paths, mounts }: Move): PlanStep[] 
     zh: `将 ${alias} 的数据从 ${from.address} 复制到 ${to.address}`,
   };
   const args: Setup.CarryNodeArgs = { alias, from: hostInstallation(from), paths, ...(mounts && { mounts }) };
-  return [nodeStep('carry-node', node, title, args, 24 * 60 * MINUTE)];
+  return [nodeStep(moveNodeData, node, title, args, 24 * 60 * MINUTE)];
 }
 
 /** Returns a step for each installation that receives plugins, modules or scripts. */
@@ -175,7 +185,7 @@ export function copyFilesSteps({ after, customFiles = [] }: Change): PlanStep[] 
   return after.installations.flatMap((at) => {
     const args = customFiles.find((each) => each.hostId === at.hostId && each.args.dir === at.dir)?.args;
     const title = { en: `Copy files to ${at.address}:${at.dir}`, zh: `复制文件到 ${at.address}:${at.dir}` };
-    return args && args.sets.length > 0 ? [stepOn(at, 'copy-files', title, args, 120 * MINUTE)] : [];
+    return args && args.sets.length > 0 ? [stepOn(at, copyFiles, title, args, 120 * MINUTE)] : [];
   });
 }
 
@@ -185,13 +195,13 @@ export function retireStep(node: NodeArgs): PlanStep {
     en: `Disable automatic start of ${node.alias} on ${node.address}`,
     zh: `禁止 ${node.alias} 在 ${node.address} 上自动启动`,
   };
-  return nodeStep('disable-unit', node, title, { node, unit: node.start?.unit ?? unitName(node) }, MINUTE);
+  return nodeStep(disableUnit, node, title, { node, unit: node.start?.unit ?? unitName(node) }, MINUTE);
 }
 
 /** Replaces these files of an installation. */
 export function filesStep(at: ResolvedInstallation, files: Setup.ReplaceFilesArgs['files']): PlanStep {
   const title = { en: `Update the config files on ${at.address}`, zh: `更新 ${at.address} 上的配置文件` };
-  return stepOn(at, 'replace-files', title, { ...installedAt(at), files }, MINUTE);
+  return stepOn(at, replaceFiles, title, { ...installedAt(at), files }, MINUTE);
 }
 
 /** The files that list the controllers in the remaining installations. cluster.cfg belongs to the Raft group. */
@@ -221,5 +231,5 @@ export function recordStep(change: Change): PlanStep {
     ...(silent.length > 0 && { gone: silent }),
   };
   const title = { en: 'Verify the node list and save it in Deck', zh: '回读节点列表，核对并记录' };
-  return clusterStep('record-setup', title, args, MINUTE);
+  return clusterStep(recordSetup, title, args, MINUTE);
 }

@@ -3,22 +3,25 @@ import { type ResolvedCluster, resolveLayout } from '@/lib/cluster/records/resol
 import { newestApplied } from '@/lib/cluster/revisions/store';
 import { AppError } from '@/lib/core/errors';
 import { changedSpec, type NodeChange, removedNodes } from '@/lib/core/topology/change-nodes';
+import { takeBackup } from '@/lib/operations/metadata-backup/take-backup';
+import { disableUnit } from '@/lib/operations/services/units';
 import { db } from '@/lib/platform/db/client';
-import type { Plan } from '@/lib/runs/plan';
+import type { Action } from '@/lib/runs/action';
+import { stepsOf } from '@/lib/runs/find-steps';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { getRunView } from '@/lib/runs/queries';
+import { storedPlan } from '@/lib/runs/stored-plan';
 import { isDone } from '@/lib/runs/transitions';
-import { RecordSetupArgs } from './args';
+import type { RecordSetupArgs } from './args';
 import { isSwitched } from './guard';
+import { moveNodeData } from './move-node-data';
+import { recordSetup } from './record-setup';
 import type { WayHome } from './revert-move';
 import type { UnfinishedChange, WayBack } from './schemas';
 
 const ENDED = ['failed', 'cancelled', 'interrupted', 'paused'];
 
-const recordIn = (plan: unknown) => {
-  const step = planSteps(plan as Plan).find(({ action }) => action === 'record-setup');
-  return step && { key: step.key, args: RecordSetupArgs.parse(step.args) };
-};
+const recordIn = (run: { plan: unknown }) => stepsOf(storedPlan(run), recordSetup).at(0);
 
 const lastSetup = (clusterId: string) =>
   db().run.findFirst({
@@ -33,8 +36,8 @@ async function originOf(
   args: RecordSetupArgs,
 ): Promise<{ runId: string; args: RecordSetupArgs }> {
   if (args.undoes === undefined) return { runId, args };
-  const { plan } = await db().run.findUniqueOrThrow({ where: { id: args.undoes }, select: { plan: true } });
-  const origin = recordIn(plan);
+  const run = await db().run.findUniqueOrThrow({ where: { id: args.undoes }, select: { plan: true } });
+  const origin = recordIn(run);
   return origin ? originOf(args.undoes, origin.args) : { runId, args };
 }
 
@@ -53,7 +56,7 @@ export async function findUnfinishedChange(
   const last = await lastSetup(clusterId);
   if (!last || !ENDED.includes(last.status) || last.steps.every(({ attempt }) => attempt === 0))
     return undefined;
-  const record = recordIn(last.plan);
+  const record = recordIn(last);
   if (!record || last.steps.some(({ key, status }) => key === record.key && isDone(status))) return undefined;
   const { runId, args } = await originOf(last.id, record.args);
   return {
@@ -71,7 +74,7 @@ export async function findUnfinishedChange(
  */
 export async function wayBack(clusterId: string): Promise<Made | undefined> {
   const last = await lastSetup(clusterId);
-  const args = last?.status === 'succeeded' ? recordIn(last.plan)?.args : undefined;
+  const args = last?.status === 'succeeded' ? recordIn(last)?.args : undefined;
   if (!last || !args?.wish.ha || args.rehearsal) return undefined;
   return (await newestApplied(clusterId))?.runId === last.id ? madeBy(last.id, args) : undefined;
 }
@@ -79,7 +82,7 @@ export async function wayBack(clusterId: string): Promise<Made | undefined> {
 /** Returns whether enabling high availability was rehearsed, with no other change of nodes since. */
 export async function isRehearsed(clusterId: string): Promise<boolean> {
   const last = await lastSetup(clusterId);
-  const args = last?.status === 'succeeded' ? recordIn(last.plan)?.args : undefined;
+  const args = last?.status === 'succeeded' ? recordIn(last)?.args : undefined;
   return args?.wish.ha === true && args.rehearsal === true;
 }
 
@@ -95,7 +98,7 @@ async function isUntouched(clusterId: string): Promise<boolean> {
     select: { steps: { where: { attempt: { gt: 0 } }, select: { key: true, stageKey: true, status: true } } },
   });
   for (const { steps } of runs) {
-    if (steps.some(({ key, status }) => key === 'record-setup' && isDone(status))) break;
+    if (steps.some(({ key, status }) => key === recordSetup.name && isDone(status))) break;
     if (!steps.every(({ key, stageKey }) => PREPARES.test(key) && stageKey !== 'new-files')) return false;
   }
   return true;
@@ -107,10 +110,11 @@ async function wayHome(cluster: ResolvedCluster, runId: string): Promise<WayHome
     where: { id: runId },
     include: { steps: true },
   });
-  const all = planSteps(plan as unknown as Plan);
+  const all = planSteps(storedPlan({ plan }));
   const begun = (stageKey: string) => steps.some((step) => step.stageKey === stageKey && step.attempt > 0);
-  const of = (action: string) => all.filter((step) => step.action === action);
-  const [carried, backups] = [of('carry-node'), of('take-backup')];
+  const of = ({ name }: Action<unknown>) => all.filter((step) => step.action === name);
+  const carried = of(moveNodeData);
+  const backups = of(takeBackup);
   const untouched = await isUntouched(cluster.id);
   if (carried.length === 0 && !untouched) return undefined;
   if (begun('save') && backups.length === 0) throw notHalf();
@@ -120,7 +124,7 @@ async function wayHome(cluster: ResolvedCluster, runId: string): Promise<WayHome
     untouched,
     carried,
     backups: begun('save') ? backups : [],
-    services: of('disable-unit').filter(({ key }) => changed.has(key)),
+    services: of(disableUnit).filter(({ key }) => changed.has(key)),
     started: begun('controllers'),
   };
 }

@@ -115,6 +115,7 @@ async function remainingOf(session: DdbSession, args: MoveBatchArgs, moves: Move
 /** Makes the moves of one batch, and verifies each group of chunks on the leader and the data nodes before the next one moves. */
 export const moveBatch: Action<MoveBatchArgs> = {
   name: 'move-replica-batch',
+  impact: 'disruptive',
   args: MoveBatchArgs,
   describe: () => ({
     commands: [

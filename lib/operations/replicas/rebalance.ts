@@ -13,7 +13,7 @@ import { busy } from '../nodes/replicas';
 import { moveDefects } from '../nodes/server-limits';
 import type { Case, Operation } from '../operation';
 import { thresholdOf } from './disk-room';
-import { CHUNKS_AT_ONCE, inGroups, type MoveBatchArgs } from './move-batch';
+import { CHUNKS_AT_ONCE, inGroups, type MoveBatchArgs, moveBatch } from './move-batch';
 import { type Planned, type RebalanceFacts, rebalanceFacts } from './rebalance-facts';
 
 const Input = z.object({
@@ -145,7 +145,7 @@ export const rebalance: Operation<Input, RebalanceFacts, RebalanceShown | undefi
       const number = at + 1;
       const args: MoveBatchArgs = { ...storage, number, thresholds };
       const step = clusterStep(
-        'move-replica-batch',
+        moveBatch,
         { en: 'Move and verify replicas', zh: '迁移并核验副本' },
         args,
         7 * 24 * 60 * MINUTE,

@@ -34,6 +34,7 @@ async function chunksById(session: DdbSession, args: RepairArgs): Promise<Map<st
 /** Makes data nodes report their chunks to the leader again. */
 export const reportChunks: Action<RepairArgs> = {
   name: 'report-chunks',
+  impact: 'routine',
   args: RepairArgs,
   describe: (args) => ({
     commands: nodesOf(args).map((alias) => shell`# on the leader, signed in: triggerNodeReport(${alias})`),
@@ -67,6 +68,7 @@ const toDelete = ({ nodes, kind, keep }: Target, { replicas }: Problem): string[
 /** Deletes the bad replicas of chunks whose kept replica is still good, and waits until the leader no longer lists them. */
 export const deleteBadReplicas: Action<RepairArgs> = {
   name: 'delete-bad-replicas',
+  impact: 'disruptive',
   args: RepairArgs,
   describe: ({ targets }) => ({
     commands: targets.flatMap(({ id, nodes }) =>
@@ -125,6 +127,7 @@ async function remainingCopies(session: DdbSession, args: RepairArgs): Promise<R
 /** Copies the kept replica of each chunk to the nodes that lack it. */
 export const copyGoodReplicas: Action<RepairArgs> = {
   name: 'copy-good-replicas',
+  impact: 'disruptive',
   args: RepairArgs,
   describe: ({ targets }) => ({
     commands: targets.flatMap(({ id, keep = '', nodes }) =>
@@ -140,6 +143,7 @@ const keptVersion = ({ keep = '', versions }: Target): number => versions[keep] 
 /** Changes the leader's record of chunks that still have the reviewed problem. */
 export const correctMetadata: Action<RepairArgs> = {
   name: 'correct-chunk-metadata',
+  impact: 'disruptive',
   args: RepairArgs,
   describe: ({ repair, targets }) => ({
     commands: targets.map((target) => {
@@ -171,6 +175,7 @@ export const correctMetadata: Action<RepairArgs> = {
 /** Waits until the repaired chunks are healthy on the leader and on every data node. */
 export const verifyRepair: Action<RepairArgs> = {
   name: 'verify-replicas',
+  impact: 'routine',
   args: RepairArgs,
   describe: () => ({
     commands: [

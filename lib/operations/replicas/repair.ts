@@ -7,11 +7,18 @@ import { repairsOf } from '@/lib/operations/replicas/health/diagnose';
 import { storageOf } from '@/lib/operations/replicas/health/snapshot';
 import { isDestructive, repairTexts } from '@/lib/operations/replicas/health/texts';
 import type { Problem, RepairKind } from '@/lib/operations/replicas/health/types';
-import { clusterStage, MINUTE, stageOf, stepOn } from '@/lib/runs/steps';
+import { clusterStage, MINUTE, type Plannable, stageOf, stepOn } from '@/lib/runs/steps';
 import type { Case, Operation } from '../operation';
+import {
+  copyGoodReplicas,
+  correctMetadata,
+  deleteBadReplicas,
+  reportChunks,
+  verifyRepair,
+} from './repair-actions';
 import { type RepairFacts, RepairInput, repairFacts } from './repair-facts';
 import { type RepairArgs, type Target, targetOf } from './repair-target';
-import type { SaveReplicasArgs } from './save-replicas';
+import { type SaveReplicasArgs, saveReplicas } from './save-replicas';
 
 type Repair = Case<RepairInput, RepairFacts>;
 
@@ -20,30 +27,35 @@ export type RepairShown = { chunks: (Problem & { keep?: string | undefined })[] 
 
 const DAY = 24 * 60 * MINUTE;
 
-const steps = {
-  'report-chunks': {
-    title: { en: 'Request reports from the data nodes', zh: '要求数据节点重新汇报' },
-    timeoutMs: 5 * MINUTE,
-  },
-  'delete-bad-replicas': {
-    title: { en: 'Delete the bad replicas', zh: '删除异常副本' },
-    timeoutMs: 10 * MINUTE,
-  },
-  'copy-good-replicas': { title: { en: 'Copy the good replicas', zh: '复制完好的副本' }, timeoutMs: DAY },
-  'correct-chunk-metadata': {
-    title: { en: 'Correct the leader’s metadata', zh: '修正 leader 的元数据' },
-    timeoutMs: 30 * MINUTE,
-  },
-  'verify-replicas': { title: { en: 'Verify the replicas', zh: '核验副本' }, timeoutMs: DAY },
-} satisfies Record<string, { title: Text; timeoutMs: number }>;
+/** Returns a planner for one stage of a repair. */
+const repairStage = (action: Plannable<RepairArgs>, title: Text, timeoutMs: number) => (args: RepairArgs) =>
+  clusterStage(action, title, args, timeoutMs);
 
-const procedures: Record<RepairKind, (keyof typeof steps)[]> = {
-  report: ['report-chunks'],
-  copy: ['copy-good-replicas'],
-  recopy: ['delete-bad-replicas', 'copy-good-replicas'],
-  adopt: ['correct-chunk-metadata', 'report-chunks'],
-  'lower-version': ['correct-chunk-metadata', 'report-chunks'],
-  forget: ['correct-chunk-metadata'],
+const report = repairStage(
+  reportChunks,
+  { en: 'Request reports from the data nodes', zh: '要求数据节点重新汇报' },
+  5 * MINUTE,
+);
+const deleteBad = repairStage(
+  deleteBadReplicas,
+  { en: 'Delete the bad replicas', zh: '删除异常副本' },
+  10 * MINUTE,
+);
+const copy = repairStage(copyGoodReplicas, { en: 'Copy the good replicas', zh: '复制完好的副本' }, DAY);
+const correct = repairStage(
+  correctMetadata,
+  { en: 'Correct the leader’s metadata', zh: '修正 leader 的元数据' },
+  30 * MINUTE,
+);
+const verify = repairStage(verifyRepair, { en: 'Verify the replicas', zh: '核验副本' }, DAY);
+
+const procedures: Record<RepairKind, ReturnType<typeof repairStage>[]> = {
+  report: [report],
+  copy: [copy],
+  recopy: [deleteBad, copy],
+  adopt: [correct, report],
+  'lower-version': [correct, report],
+  forget: [correct],
 };
 
 function targetsOf({ cluster, input: { repair, keep }, facts: { problems, full } }: Repair): Target[] {
@@ -174,13 +186,11 @@ export const repairReplicas: Operation<RepairInput, RepairFacts, RepairShown> = 
     const args: RepairArgs = { ...storageOf(it.cluster), repair, targets };
     const saves = savesOf(it, targets).map(({ node, args: own }) => {
       const title = { en: `Save the replicas of ${node.alias}`, zh: `保存 ${node.alias} 的副本` };
-      return { ...stepOn(node, 'save-replicas', title, own, DAY), key: `save-replicas@${node.alias}` };
+      return { ...stepOn(node, saveReplicas, title, own, DAY), key: `${saveReplicas.name}@${node.alias}` };
     });
     return [
       ...stageOf('save', { en: 'Save all replicas', zh: '保存所有副本' }, saves),
-      ...[...procedures[repair], 'verify-replicas' as const].map((action) =>
-        clusterStage(action, steps[action].title, args, steps[action].timeoutMs),
-      ),
+      ...[...procedures[repair], verify].map((planStage) => planStage(args)),
     ];
   },
   show(it) {

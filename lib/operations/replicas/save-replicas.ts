@@ -44,6 +44,7 @@ const notSaved = (host: string, path: string, seen: string): AppError =>
 /** Copies one data node's replicas aside before a repair that can lose data. */
 export const saveReplicas = hostAction<SaveReplicasArgs>({
   name: 'save-replicas',
+  impact: 'routine',
   args: SaveReplicasArgs,
   describe: ({ dir, replicas }) => ({ commands: replicas.map((replica) => copying(dir, replica)) }),
   needs: ({ dir, totalBytes }) => [

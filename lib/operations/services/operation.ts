@@ -3,7 +3,6 @@ import type { ServiceState } from '@/lib/cluster/installations/process/systemd-h
 import { shutdownService } from '@/lib/cluster/installations/process/systemd-shutdown';
 import { unitFile, unitName } from '@/lib/cluster/installations/process/systemd-unit';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import type { UnitArgs } from '@/lib/cluster/rollout/args';
 import { nodeStep } from '@/lib/cluster/rollout/steps';
 import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
@@ -11,7 +10,7 @@ import type { PlanStep } from '@/lib/runs/plan';
 import { MINUTE, stage } from '@/lib/runs/steps';
 import type { Case, Operation } from '../operation';
 import { clusterServices, serviceNodes } from './services';
-import type { InstallArgs } from './units';
+import { disableUnit, enableUnit, type InstallArgs, installUnit, removeUnit } from './units';
 import type { ServicesHost } from './view';
 
 const Input = z.object({
@@ -50,6 +49,8 @@ function installArgs(
   };
 }
 
+const switches = { enable: enableUnit, disable: disableUnit, remove: removeUnit };
+
 function stepsOf({ cluster, input, facts }: Case<Input, ServicesHost[]>, operation: UnitOperation) {
   const states = new Map(facts.flatMap(({ services }) => services.map((state) => [state.alias, state])));
   const nodes = serviceNodes(cluster);
@@ -58,12 +59,11 @@ function stepsOf({ cluster, input, facts }: Case<Input, ServicesHost[]>, operati
     .filter(({ hostId }) => !input.hostIds || input.hostIds.includes(hostId))
     .flatMap((node): PlanStep[] => {
       const unit = unitName(node);
-      const args: UnitArgs | undefined =
-        operation === 'install'
-          ? installArgs(node, nodes, states.get(node.alias), input.update === true)
-          : { node, unit };
       const title = { en: `${en}: ${unit}`, zh: `${zh}：${unit}` };
-      return args ? [nodeStep(`${operation}-unit`, node, title, args, 2 * MINUTE)] : [];
+      if (operation !== 'install')
+        return [nodeStep(switches[operation], node, title, { node, unit }, 2 * MINUTE)];
+      const args = installArgs(node, nodes, states.get(node.alias), input.update === true);
+      return args ? [nodeStep(installUnit, node, title, args, 2 * MINUTE)] : [];
     });
 }
 

@@ -7,7 +7,7 @@ import { InstallUnitArgs, UnitArgs } from '@/lib/cluster/rollout/args';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { AppError, isAppError } from '@/lib/core/errors';
 import { readText, succeeds } from '@/lib/operations/on-host';
-import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
+import type { Action, ActionContext, HostContext, Impact } from '@/lib/runs/action';
 import {
   activateCommands,
   installShutdown,
@@ -86,6 +86,7 @@ const isGone = ({ file }: UnitState) => file === '';
 /** Writes the unit file and enables it. A process that is already running comes under systemd at its next start. */
 export const installUnit = hostAction<InstallArgs>({
   name: 'install-unit',
+  impact: 'change',
   args: InstallArgs,
   preflight: installPreflight,
   needs: () => [{ root: true }],
@@ -126,11 +127,13 @@ export const installUnit = hostAction<InstallArgs>({
 
 function switchAction(
   name: string,
+  impact: Impact,
   commands: (args: UnitArgs) => string[],
   so: (observed: UnitState) => boolean,
 ): Action<UnitArgs> {
   return {
     name,
+    impact,
     args: UnitArgs,
     needs: () => [{ root: true }],
     describe: (args) => ({ commands: commands(args) }),
@@ -144,12 +147,14 @@ function switchAction(
 /** Makes systemd start the unit at boot. */
 export const enableUnit = switchAction(
   'enable-unit',
+  'change',
   ({ unit }) => [`systemctl enable ${quote(unit)}`],
   isEnabled,
 );
 
 const disable = switchAction(
   'disable-unit',
+  'change',
   ({ unit }) => [`systemctl disable ${quote(unit)}`],
   ({ file }) => file !== 'enabled',
 );
@@ -168,6 +173,7 @@ export const disableUnit: Action<UnitArgs> = {
 /** Removes the unit file and an agent's shutdown service; the process keeps running outside systemd. */
 export const removeUnit = switchAction(
   'remove-unit',
+  'disruptive',
   ({ node, unit }) => {
     const { dropIn, script } = settingsFiles(unit);
     return [

@@ -40,6 +40,7 @@ function otherVersion(alias: string, found: string, wanted: string): AppError {
 /** Records the owner and package in an installation that Deck did not set up, after verifying that its node runs from there. */
 export const markInstallation: Action<MarkArgs> = {
   name: 'mark-installation',
+  impact: 'disruptive',
   args: MarkArgs,
   describe: ({ node, ...at }) => ({
     commands: [

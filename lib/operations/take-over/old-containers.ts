@@ -81,6 +81,7 @@ async function requireRoom(ctx: ActionContext, args: CopyContainersArgs): Promis
 /** Before anything is stopped, rejects data that could not be copied afterwards. Never skipped. */
 export const checkContainers: Action<CopyContainersArgs> = {
   name: 'check-containers',
+  impact: 'disruptive',
   args: CopyContainersArgs,
   describe: ({ dir, copies }) => ({
     commands: [shell`du -sk ${copies.map(({ from }) => from)}   # in the containers`, shell`df ${dir}`],
@@ -107,6 +108,7 @@ function goesOn(address: string, processes: ScannedProcess[]): AppError {
 /** Shuts down the controllers or agents in the old containers cleanly, and prevents the engine from restarting them. */
 export const endContainers = hostAction<EndContainersArgs>({
   name: 'end-containers',
+  impact: 'disruptive',
   args: EndContainersArgs,
   needs: () => [{ programs: ['docker'] }],
   describe: ({ containers, role }) => ({
@@ -168,6 +170,7 @@ async function sourceOf(ctx: HostContext, { container, from }: Copy) {
 /** Copies the stopped containers' data to the new containers' locations. The old containers keep their data. */
 export const copyContainers = hostAction<CopyContainersArgs>({
   name: 'copy-containers',
+  impact: 'disruptive',
   args: CopyContainersArgs,
   describe: ({ dir, copies, licence }) => ({
     commands: [...copies.map(copying), ...(licence ? [copyLicence(dir, licence)] : [])],
@@ -216,6 +219,7 @@ const lending = ({ addresses, lend }: LendAddressesArgs) =>
 /** Adds or removes the containers' old addresses on the host's loopback. A Raft group accepts new addresses only while it runs with the old ones. */
 export const lendAddresses = hostAction<LendAddressesArgs>({
   name: 'lend-addresses',
+  impact: 'disruptive',
   args: LendAddressesArgs,
   describe: (args) => ({ commands: lending(args) }),
   async apply(ctx, args) {

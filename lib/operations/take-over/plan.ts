@@ -2,10 +2,11 @@ import type { PackageArgs } from '@/lib/cluster/installations/args';
 import { type ClusterContext, nodesIn } from '@/lib/cluster/records/layout';
 import { installedAt } from '@/lib/cluster/records/node';
 import { recordLaunchSteps } from '@/lib/cluster/rollout/record-launch';
+import { discoverBackups } from '@/lib/operations/metadata-backup/discover-backups';
 import type { Plan } from '@/lib/runs/plan';
 import type { RunPolicy } from '@/lib/runs/policy';
 import { clusterStep, MINUTE, stage, stageOf, stepOn } from '@/lib/runs/steps';
-import type { MarkArgs } from './mark-installation';
+import { type MarkArgs, markInstallation } from './mark-installation';
 import { recreateStages } from './recreate-containers';
 import type { Remake } from './recreation-spec';
 
@@ -29,10 +30,10 @@ export function takeOverPlan(context: ClusterContext, pkg: PackageArgs, remake?:
     if (!node) return [];
     const title = { en: `Record ${at.dir}`, zh: `记录 ${at.dir}` };
     const args: MarkArgs = { ...owner, ...installedAt(at), node, package: pkg };
-    return [stepOn(at, 'mark-installation', title, args, 2 * MINUTE)];
+    return [stepOn(at, markInstallation, title, args, 2 * MINUTE)];
   });
   const locations = installations.map(({ hostId, address, dir }) => ({ hostId, address, dir }));
-  const backups = clusterStep('recall-backups', recall, { clusterId, installations: locations }, 10 * MINUTE);
+  const backups = clusterStep(discoverBackups, recall, { clusterId, installations: locations }, 10 * MINUTE);
   return {
     version: 1,
     kind: 'take-over',

@@ -14,13 +14,23 @@ import type { Text } from '@/lib/core/text';
 import { nodeLine } from '@/lib/core/topology/change-nodes-files';
 import { addressesOutside, containerPaths, holdsPrograms } from '@/lib/core/topology/compose';
 import { compareStage, noteStage } from '@/lib/operations/nodes/plan-controllers';
+import { replaceFiles } from '@/lib/operations/nodes/replace-files';
+import { saveRowsAction } from '@/lib/operations/nodes/save-rows';
 import type { PlanStage } from '@/lib/runs/plan';
-import { clusterStage, MINUTE, stage, stageOf, stepOn } from '@/lib/runs/steps';
+import { clusterStage, MINUTE, type Plannable, stage, stageOf, stepOn } from '@/lib/runs/steps';
 import { configStep, engineStep, filesWith, projectStep } from '../deploy/deploy-steps';
 import { deployContext, distributeStages, groupByHost } from '../deploy/plan';
 import type { CompareContentsArgs, ReplaceFilesArgs, SaveRowsArgs } from '../nodes/args';
 import { keyed } from '../nodes/steps';
-import type { CopyContainersArgs, EndContainersArgs, LendAddressesArgs } from './old-containers';
+import {
+  type CopyContainersArgs,
+  checkContainers,
+  copyContainers,
+  type EndContainersArgs,
+  endContainers,
+  type LendAddressesArgs,
+  lendAddresses,
+} from './old-containers';
 import type { Old, Remake } from './recreation-spec';
 
 const COPY_MS = 12 * 60 * MINUTE;
@@ -44,7 +54,7 @@ function endStage(pairs: Pair[], role: EndContainersArgs['role'], title: Text): 
     const here = pairs.filter(({ old }) => old.hostId === at.hostId && old.inside === dir);
     const ids = here.flatMap(({ old }) => (role === 'agent' ? old.agents : (old.controller ?? [])));
     const args: EndContainersArgs = { dir, places: containerPaths(dir), role, containers: ids };
-    const step = stepOn(at, 'end-containers', on(title, at), args, STOP_MS);
+    const step = stepOn(at, endContainers, on(title, at), args, STOP_MS);
     return ids.length > 0 ? [{ ...step, key: `end-${role}@${at.address}` }] : [];
   });
   return stageOf(`end-${role}s`, title, steps);
@@ -76,7 +86,12 @@ function copiesOf({ at, old }: Pair, pairs: Pair[], clusterCfg: string): CopyCon
   ];
 }
 
-function copyStage(pairs: Pair[], clusterCfg: string, action: string, title: Text): PlanStage {
+function copyStage(
+  pairs: Pair[],
+  clusterCfg: string,
+  action: Plannable<CopyContainersArgs>,
+  title: Text,
+): PlanStage {
   const steps = pairs.map((pair) => {
     const { at, old } = pair;
     const licence = old.licence ? (old.controller ?? old.agents[0]) : undefined;
@@ -84,7 +99,7 @@ function copyStage(pairs: Pair[], clusterCfg: string, action: string, title: Tex
     const args: CopyContainersArgs = { ...installedAt(at), copies, ...(licence && { licence }) };
     return stepOn(at, action, on(title, at), args, COPY_MS);
   });
-  return stage(action, title, steps);
+  return stage(action.name, title, steps);
 }
 
 /** New projects are written while the old ones run. */
@@ -124,7 +139,7 @@ function regroupStages(context: ClusterContext, { group, spec, documents }: Rema
   const controllers = controllersOf(context);
   const lending = (key: string, lend: boolean, title: Text) => {
     const args: LendAddressesArgs = { addresses: group.addresses, lend };
-    return stage(key, title, [{ ...stepOn(at, 'lend-addresses', title, args, MINUTE), key }]);
+    return stage(key, title, [{ ...stepOn(at, lendAddresses, title, args, MINUTE), key }]);
   };
   const rows: SaveRowsArgs = {
     ...knownOf(context),
@@ -140,7 +155,7 @@ function regroupStages(context: ClusterContext, { group, spec, documents }: Rema
       ...installedAt(each),
       files: all.filter(({ name }) => REPLACED.includes(name)),
     };
-    return stepOn(each, 'replace-files', replace, args, MINUTE);
+    return stepOn(each, replaceFiles, replace, args, MINUTE);
   });
   return [
     lending('lend', true, {
@@ -148,7 +163,7 @@ function regroupStages(context: ClusterContext, { group, spec, documents }: Rema
       zh: '临时为主机添加原地址',
     }),
     ...startStages(context, controllers),
-    clusterStage('save-rows', save, rows, 2 * MINUTE),
+    clusterStage(saveRowsAction, save, rows, 2 * MINUTE),
     ...stopStages(context, controllers),
     stage('files', replace, files),
     lending('return', false, { en: 'Remove the temporary addresses', zh: '移除临时地址' }),
@@ -185,12 +200,12 @@ export function recreateStages(context: ClusterContext, remake: Remake): PlanSta
   const copy = { en: 'Copy data from the old containers', zh: '复制原容器写入的数据' };
   return [
     ...prepareStages({ ...context, installations: pairs.map(({ at }) => at) }, remake),
-    copyStage(pairs, clusterCfg, 'check-containers', room),
+    copyStage(pairs, clusterCfg, checkContainers, room),
     noteStage({ ...noted, ...knownOf(now), contentsOnly: true }),
     ...(running.length > 0 ? stopStages(now, running) : []),
     ...endStage(pairs, 'agent', { en: 'Stop the agents', zh: '停止代理节点' }),
     ...endStage(pairs, 'controller', { en: 'Stop the controllers', zh: '停止控制节点' }),
-    copyStage(pairs, clusterCfg, 'copy-containers', copy),
+    copyStage(pairs, clusterCfg, copyContainers, copy),
     ...regroupStages(context, remake),
     ...startStages(context),
     compareStage(noted),

@@ -1,6 +1,11 @@
 import type { Text } from '@/lib/core/text';
+import { restoreBackup } from '@/lib/operations/metadata-backup/restore-backup';
+import { takeBackup } from '@/lib/operations/metadata-backup/take-backup';
+import type { Action } from '@/lib/runs/action';
 import { isDone } from '@/lib/runs/transitions';
 import type { StageView, StepView } from '@/lib/runs/view';
+import { replacePrograms } from './actions/replace-programs';
+import { runUpgradeScript } from './vendor-script/run-upgrade-script';
 
 /** An upgrade's progress on one host. */
 export interface HostState {
@@ -27,13 +32,13 @@ function progressOf(steps: StepView[]): Progress {
 
 /** Returns a host's state after one more run. Anything that the run did not reach is unchanged. */
 function after(before: Omit<HostState, 'text'>, steps: StepView[]): Omit<HostState, 'text'> {
-  const of = (...actions: string[]) =>
-    progressOf(steps.filter(({ key }) => actions.some((action) => key.startsWith(`${action}@`))));
-  const replaced = of('replace-programs', 'run-upgrade-script');
-  const restored = of('restore-backup');
-  const takes = steps.some(({ key }) => key.startsWith('take-backup@'));
+  const of = (...actions: Action<unknown>[]) =>
+    progressOf(steps.filter(({ key }) => actions.some(({ name }) => key.startsWith(`${name}@`))));
+  const replaced = of(replacePrograms, runUpgradeScript);
+  const restored = of(restoreBackup);
+  const takes = steps.some(({ key }) => key.startsWith(`${takeBackup.name}@`));
   // While nothing has been replaced, a new plan takes a new backup.
-  const backup = takes && before.programs === 'old' ? of('take-backup') === 'done' : before.backup;
+  const backup = takes && before.programs === 'old' ? of(takeBackup) === 'done' : before.backup;
   if (restored !== 'none') return { ...before, backup, programs: restored === 'done' ? 'old' : 'mixed' };
   if (replaced !== 'none') return { ...before, backup, programs: replaced === 'done' ? 'new' : 'mixed' };
   return { ...before, backup };

@@ -7,8 +7,11 @@ import { heldStopStages, releaseStage } from '@/lib/cluster/rollout/stop-stages'
 import type { VerifyBackupArgs } from '@/lib/operations/metadata-backup/args';
 import type { BackupPaths } from '@/lib/operations/metadata-backup/items';
 import { locationOf, recordBackupStage, restoreStages } from '@/lib/operations/metadata-backup/stages';
+import { verifyBackup } from '@/lib/operations/metadata-backup/verify-backup';
 import type { PlanStage } from '@/lib/runs/plan';
 import { clusterStage, MINUTE, stage, stageOf, stepOn } from '@/lib/runs/steps';
+import { checkRollback } from './actions/check-rollback';
+import { checkWritten } from './actions/check-written';
 import type { CheckRollbackArgs, CheckWrittenArgs } from './args';
 import { oldProgramsStep, provenStage, recordStage } from './steps';
 
@@ -50,7 +53,7 @@ function copiesOf(context: ClusterContext, { backup, from }: RollbackInput) {
 function compareStages(context: ClusterContext, input: RollbackInput): PlanStage[] {
   const steps = copiesOf(context, input).map(({ at, args }) => {
     const title = { en: `Check for new data on ${at.address}`, zh: `检查 ${at.address} 是否有新数据` };
-    return stepOn(at, 'check-rollback', title, args, 5 * MINUTE);
+    return stepOn(at, checkRollback, title, args, 5 * MINUTE);
   });
   return stageOf('check-rollback', { en: 'Check for new data', zh: '检查新数据' }, steps);
 }
@@ -60,7 +63,7 @@ function verifyStages(context: ClusterContext, input: RollbackInput): PlanStage[
   const steps = copiesOf(context, input).map(({ at, args: copy }) => {
     const args: VerifyBackupArgs = { ...copy, how: 'hashes' };
     const title = { en: `Check the backup on ${at.address}`, zh: `校验 ${at.address} 上的备份` };
-    return stepOn(at, 'verify-backup', title, args, 30 * MINUTE);
+    return stepOn(at, verifyBackup, title, args, 30 * MINUTE);
   });
   return stageOf('verify-backup', { en: 'Check the backup', zh: '校验备份' }, steps);
 }
@@ -69,7 +72,7 @@ function askStages(context: ClusterContext, { ask, upgradeId }: RollbackInput): 
   if (!ask) return [];
   const args: CheckWrittenArgs = { ...knownOf(context), upgradeId };
   const title = { en: 'Repeat the check for new data', zh: '再次检查新数据' };
-  return [clusterStage('check-written', title, args, MINUTE)];
+  return [clusterStage(checkWritten, title, args, MINUTE)];
 }
 
 function restore(context: ClusterContext, input: RollbackInput): PlanStage[] {

@@ -1,15 +1,18 @@
 import 'server-only';
 import { noSuchCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { holdServices } from '@/lib/cluster/rollout/hold';
 import { AppError, isAppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { buildFits, compareVersions, versionName } from '@/lib/inventory/packages/name';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { Upgrade } from '@/lib/platform/db/generated/client';
 import { overStates, type StoredState } from '@/lib/platform/db/upgrade-states';
+import type { Action } from '@/lib/runs/action';
 import { guardsAllowResume } from '@/lib/runs/guards';
 import { resumableAfter } from '@/lib/runs/policy';
 import { getRunView } from '@/lib/runs/queries';
 import type { RunView, StageView } from '@/lib/runs/view';
+import { replacePrograms } from './actions/replace-programs';
 import { hostStates } from './host-states';
 import type { OfUpgrade, UpgradeMethod } from './schemas';
 import { isOpen, notNow, offersOf, upgradeState } from './state';
@@ -61,9 +64,9 @@ export async function stagesOf({ clusterId, createdAt }: Upgrade): Promise<Stage
 }
 
 /** Returns whether a run of this upgrade has started a step with this action on any host. */
-export async function hasBegun({ clusterId, createdAt }: Upgrade, action: string): Promise<boolean> {
+export async function hasBegun({ clusterId, createdAt }: Upgrade, action: Action<unknown>): Promise<boolean> {
   const run = { clusterId, kind: { in: ['upgrade', 'upgrade-rollback'] }, createdAt: { gte: createdAt } };
-  const where = { run, key: { startsWith: `${action}@` }, attempt: { gt: 0 } };
+  const where = { run, key: { startsWith: `${action.name}@` }, attempt: { gt: 0 } };
   return (await db().runStep.count({ where })) > 0;
 }
 
@@ -83,8 +86,8 @@ async function viewOf(upgrade: Upgrade): Promise<UpgradeView> {
     rolling: upgrade.method === 'rolling',
     // Services are held before a host's first node is stopped. Until then, a run has only done checks and staged
     // the package.
-    untouched: open && !(await hasBegun(upgrade, 'hold-services')),
-    replaced: open && (await hasBegun(upgrade, 'replace-programs')),
+    untouched: open && !(await hasBegun(upgrade, holdServices)),
+    replaced: open && (await hasBegun(upgrade, replacePrograms)),
     from: versionName({ version: upgrade.fromVersion, variant: upgrade.fromVariant }),
     to: newVersionOf(upgrade),
     runId,

@@ -22,6 +22,7 @@ import { db } from '@/lib/platform/db/client';
 import type { Upgrade } from '@/lib/platform/db/generated/client';
 import { getRunView } from '@/lib/runs/queries';
 import type { Case, Operation } from '../operation';
+import { replacePrograms } from './actions/replace-programs';
 import { upgradePolicy } from './guard';
 import { type RollbackInput, rollbackStages } from './plan-rollback';
 import { getUpgrade, hasBegun, stagesOf } from './queries';
@@ -132,7 +133,7 @@ export async function rollbackSource(
   const settings = upgrade.settings as unknown as BackupPaths;
   const id = upgrade.backupId;
   if (upgrade.method === 'rolling')
-    return (await hasBegun(upgrade, 'replace-programs'))
+    return (await hasBegun(upgrade, replacePrograms))
       ? { id, settings, byHost: true, keepMetadata }
       : undefined;
   return (await db().backup.findUnique({ where: { id } })) ? { id, settings } : undefined;

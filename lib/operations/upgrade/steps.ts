@@ -9,9 +9,17 @@ import { installedAt } from '@/lib/cluster/records/node';
 import { settleStage } from '@/lib/cluster/rollout/rounds';
 import { knownOf } from '@/lib/cluster/rollout/steps';
 import type { Text } from '@/lib/core/text';
+import { saveEdits } from '@/lib/operations/custom-files/keep-edits';
 import { type DeployContext, type HostGroup, zipOf } from '@/lib/operations/deploy/deploy-steps';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
 import { clusterStage, clusterStep, MINUTE, stage, stepOn } from '@/lib/runs/steps';
+import { checkUpgradeHost } from './actions/check-upgrade';
+import { probeData } from './actions/probe-data';
+import { noteData, recordUpgrade } from './actions/record-data-state';
+import { replacePrograms } from './actions/replace-programs';
+import { restoreBinaries } from './actions/restore-binaries';
+import { unpackNew } from './actions/unpack-new';
+import { verifyUpgrade } from './actions/verify-upgrade';
 import type {
   CheckUpgradeArgs,
   NoteDataArgs,
@@ -22,6 +30,8 @@ import type {
   VerifyUpgradeArgs,
 } from './args';
 import type { EditedFiles } from './checks/edited-files';
+import { checkUpgradeScript } from './vendor-script/check-upgrade-script';
+import { runUpgradeScript } from './vendor-script/run-upgrade-script';
 
 /** Context shared by all steps of an upgrade. */
 export interface UpgradeContext extends DeployContext {
@@ -46,7 +56,7 @@ export function checkStep(
 ): PlanStep {
   const location = { dir: at.dir, ...(at.project && { project: at.project }) };
   const args: CheckUpgradeArgs = { ...owner, ...location, package: pkg, ...roomFor(at) };
-  return stepOn(at, 'check-upgrade', titled(at, 'Check', '检查'), args, 2 * MINUTE);
+  return stepOn(at, checkUpgradeHost, titled(at, 'Check', '检查'), args, 2 * MINUTE);
 }
 
 /** Returns the step arguments for one installation's new binaries. */
@@ -62,19 +72,19 @@ export function newPrograms(context: UpgradeContext, at: ResolvedInstallation): 
 /** Unpacks the package beside the running binaries. */
 export function unpackStep(context: UpgradeContext, at: ResolvedInstallation): PlanStep {
   const title = titled(at, 'Unpack on', '解压');
-  return stepOn(at, 'unpack-new', title, newPrograms(context, at), 10 * MINUTE);
+  return stepOn(at, unpackNew, title, newPrograms(context, at), 10 * MINUTE);
 }
 
 /** Returns the step that saves an installation's edited files, if it has any. */
 export function saveEditsStep({ edits = [] }: UpgradeContext, at: ResolvedInstallation): PlanStep[] {
   const found = edits.find(({ hostId, args }) => hostId === at.hostId && args.dir === at.dir);
   const title = titled(at, 'Save edited files on', '保存已修改的文件');
-  return found ? [stepOn(at, 'save-edits', title, found.args, 60 * MINUTE)] : [];
+  return found ? [stepOn(at, saveEdits, title, found.args, 60 * MINUTE)] : [];
 }
 
 export function replaceStep(context: UpgradeContext, at: ResolvedInstallation): PlanStep {
   const title = titled(at, 'Replace the binaries on', '替换程序');
-  return stepOn(at, 'replace-programs', title, newPrograms(context, at), 10 * MINUTE);
+  return stepOn(at, replacePrograms, title, newPrograms(context, at), 10 * MINUTE);
 }
 
 /** Reverts Deck's installation record after the old binaries are restored. */
@@ -85,7 +95,7 @@ export function oldProgramsStep(
 ): PlanStep {
   const args: OldProgramsArgs = { ...owner, ...installedAt(at), version };
   const title = titled(at, 'Verify the old binaries on', '核对旧程序');
-  return stepOn(at, 'recall-programs', title, args, 3 * MINUTE);
+  return stepOn(at, restoreBinaries, title, args, 3 * MINUTE);
 }
 
 /** Verifies the versions, executables and nodes of the whole cluster. */
@@ -97,7 +107,7 @@ export function provenStage(context: ClusterContext, version: string): PlanStage
     installations: context.installations.map(hostInstallation),
   };
   const title = { en: `Verify version ${version} on every node`, zh: `确认所有节点均为 ${version} 版本` };
-  const step = clusterStep('verify-upgrade', title, args, 3 * MINUTE);
+  const step = clusterStep(verifyUpgrade, title, args, 3 * MINUTE);
   return stage('verify', { en: 'Verify', zh: '验证' }, [step], 1);
 }
 
@@ -117,7 +127,7 @@ export function probeStages(context: ClusterContext, upgradeId: string): PlanSta
   if (!probe) return [];
   const args: ProbeDataArgs = { clusterId: context.owner.clusterId, ...probe, upgradeId };
   const title = { en: 'Test writing and reading', zh: '读写验证' };
-  return [clusterStage('probe-data', title, args, 3 * MINUTE)];
+  return [clusterStage(probeData, title, args, 3 * MINUTE)];
 }
 
 function noteStage(context: UpgradeContext, when: NoteDataArgs['when']): PlanStage {
@@ -132,7 +142,7 @@ function noteStage(context: UpgradeContext, when: NoteDataArgs['when']): PlanSta
     when === 'before'
       ? { en: 'Record the state of the databases before the upgrade', zh: '记录升级前的数据状态' }
       : { en: 'Record the state of the databases after the upgrade', zh: '记录升级后的数据状态' };
-  const step = clusterStep('note-data', title, args, 3 * MINUTE);
+  const step = clusterStep(noteData, title, args, 3 * MINUTE);
   return stage(`note-${when}`, title, [{ ...step, key: `note-data-${when}` }], 1);
 }
 
@@ -144,7 +154,7 @@ export function recordStage(
 ): PlanStage {
   const args: RecordUpgradeArgs = { upgradeId, state, ...more };
   const title = { en: 'Record the result', zh: '登记结果' };
-  const step = clusterStep('record-upgrade', title, args, MINUTE);
+  const step = clusterStep(recordUpgrade, title, args, MINUTE);
   if (state !== 'rolling-back') return stage('record-upgrade', title, [step], 1);
   const begun = { en: 'Start the rollback', zh: '开始回退' };
   return stage('begin-rollback', begun, [{ ...step, title: begun, key: 'begin-rollback' }], 1);
@@ -184,7 +194,7 @@ export function checkScriptStep(
   at: ResolvedInstallation,
 ): PlanStep {
   const title = { en: `Check upgrade.sh on ${locationOf(at)}`, zh: `检查 ${locationOf(at)} 上的 upgrade.sh` };
-  return stepOn(at, 'check-upgrade-script', title, argsFor(context, mode, at), 2 * MINUTE);
+  return stepOn(at, checkUpgradeScript, title, argsFor(context, mode, at), 2 * MINUTE);
 }
 
 /** Replaces the binaries with `upgrade.sh`. */
@@ -194,5 +204,5 @@ export function runScriptStep(context: UpgradeContext, mode: ScriptMode, at: Res
     mode === 'online'
       ? Math.ceil((context.package.sizeBytes ?? UNKNOWN_PACKAGE_BYTES) / SLOW_BYTES_PER_MS)
       : 0;
-  return stepOn(at, 'run-upgrade-script', title, argsFor(context, mode, at), 15 * MINUTE + download);
+  return stepOn(at, runUpgradeScript, title, argsFor(context, mode, at), 15 * MINUTE + download);
 }

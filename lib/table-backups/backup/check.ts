@@ -169,6 +169,7 @@ async function verified(ctx: ActionContext, link: NodeLink, args: DatabaseArgs):
 /** Moves one database from the working copy into the unfinished restore point, and verifies it there. */
 export const checkDatabase: Action<DatabaseArgs> = {
   name: 'table-backup-check',
+  impact: 'routine',
   args: DatabaseArgs,
   describe: (args) => ({
     commands: [

@@ -153,6 +153,7 @@ export class DatabaseCopy {
 
 export const copyDatabase: Action<DatabaseArgs> = {
   name: 'table-backup-copy',
+  impact: 'disruptive',
   args: DatabaseArgs,
   describe: ({ node, root, database, tables }) => ({
     commands: [

@@ -105,6 +105,7 @@ const RetentionArgs = z.object({ policyId: z.string(), hosts: z.array(z.object({
 
 export const applyRetention: Action<z.infer<typeof RetentionArgs>> = {
   name: 'table-backup-retention',
+  impact: 'change',
   args: RetentionArgs,
   describe: () => ({ commands: ['# rm -rf of each restore point that the policy no longer keeps'] }),
   async apply(ctx, { policyId }) {
@@ -135,6 +136,7 @@ const DeleteArgs = z.object({ pointId: PointId, path: z.string(), hostId: z.stri
 
 export const deletePointAction: Action<z.infer<typeof DeleteArgs>> = {
   name: 'delete-restore-point',
+  impact: 'change',
   args: DeleteArgs,
   describe: ({ path }) => ({ commands: [shell`rm -rf ${path}`] }),
   check: async (_ctx, { pointId }) =>
@@ -209,7 +211,7 @@ export const deletePoint: Operation<z.infer<typeof Input>, Facts> = {
   validate: ({ cluster, facts }) => validate(cluster.name, facts),
   plan: ({ facts: { point, hostKnown } }) => [
     clusterStage(
-      'delete-restore-point',
+      deletePointAction,
       deleting,
       { pointId: point.id, path: point.path, ...(hostKnown && { hostId: point.hostId }) },
       120 * MINUTE,

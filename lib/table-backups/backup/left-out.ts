@@ -58,6 +58,7 @@ export async function orLeaveOut(
 /** Fails the run if its restore point lacks a database. That raises the alert, and keeps retention from deleting the database's last backups. */
 export const requireComplete: Action<Target> = {
   name: 'table-backup-complete',
+  impact: 'disruptive',
   args: Target,
   describe: () => ({ commands: [`# Deck checks that ${MANIFEST_FILE} has every database`] }),
   async apply(ctx, { node, root, pointId }) {

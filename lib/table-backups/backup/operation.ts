@@ -5,12 +5,20 @@ import type { Text } from '@/lib/core/text';
 import type { Case, Operation } from '@/lib/operations/operation';
 import { Prisma } from '@/lib/platform/db/generated/client';
 import type { PlanStage } from '@/lib/runs/plan';
-import { MINUTE, stage, stepOn } from '@/lib/runs/steps';
+import { MINUTE, type Plannable, stage, stepOn } from '@/lib/runs/steps';
 import { databaseFolder, pointId, policyRoot } from '@/lib/table-backups/restore-points/layout';
 import { rehearsalGate } from '../rehearsal/gate';
+import type { DatabaseArgs } from './args';
+import { checkDatabase } from './check';
+import { copyDatabase } from './copy';
+import { applyRetention } from './delete';
 import { type DatabaseEstimate, estimate, neededBytes } from './estimate';
 import { type BackupFacts, gatherBackupFacts } from './facts';
 import { backupFindings, settingsObstacle } from './findings';
+import { requireComplete } from './left-out';
+import { prepareBackup } from './prepare';
+import { sealPoint } from './seal';
+import { saveSettings } from './settings';
 
 const Input = z.object({ clusterId: z.string().max(64), policyId: z.string().max(64) });
 type It = Case<z.infer<typeof Input>, BackupFacts>;
@@ -29,36 +37,41 @@ function plan({ id, at, cluster, facts: { policy, node, server, hostIds } }: It)
   if (!node || !server) return [];
   const target = { root: policyRoot(policy), pointId: pointId(at, id), node };
   const databases = server.databases.map(({ path }) => path);
-  const one = (action: string, title: Text, args: object, timeoutMs: number, key = action) =>
-    stage(key, title, [{ ...stepOn(node, action, title, args, timeoutMs), key }], 1);
-  const perDatabase = (action: string, title: (database: string) => Text) =>
+  const one = <A extends object>(
+    action: Plannable<A>,
+    title: Text,
+    args: NoInfer<A>,
+    timeoutMs: number,
+    key = action.name,
+  ) => stage(key, title, [{ ...stepOn(node, action, title, args, timeoutMs), key }], 1);
+  const perDatabase = (action: Plannable<DatabaseArgs>, title: (database: string) => Text) =>
     databases.map((database) => {
       const tables = policy.selection.find((each) => each.database === database)?.tables;
       const args = { ...target, database, databaseCount: databases.length, ...(tables && { tables }) };
-      return one(action, title(database), args, 72 * HOUR, `${action}#${databaseFolder(database)}`);
+      return one(action, title(database), args, 72 * HOUR, `${action.name}#${databaseFolder(database)}`);
     });
   const settings = one(
-    'table-backup-settings',
+    saveSettings,
     { en: 'Save users, permissions and function views', zh: '保存用户、权限和函数视图' },
     { ...target, controllers: controllersOf(cluster) },
     10 * MINUTE,
   );
   return [
     one(
-      'table-backup-prepare',
+      prepareBackup,
       { en: 'Prepare the directory', zh: '准备备份目录' },
       { ...target, databases },
       2 * HOUR,
     ),
     // All copies come first, which keeps the databases as close in time as they can be.
-    ...perDatabase('table-backup-copy', (name) => ({ en: `Copy ${name}`, zh: `复制 ${name}` })),
+    ...perDatabase(copyDatabase, (name) => ({ en: `Copy ${name}`, zh: `复制 ${name}` })),
     ...(policy.includeSettings && !settingsObstacle(cluster, server) ? [settings] : []),
-    ...perDatabase('table-backup-check', (name) => ({
+    ...perDatabase(checkDatabase, (name) => ({
       en: `Store and verify ${name}`,
       zh: `保存并校验 ${name}`,
     })),
     one(
-      'table-backup-seal',
+      sealPoint,
       { en: 'Create the restore point', zh: '生成恢复点' },
       { ...target, databases, policy: { id: policy.id, name: policy.name } },
       2 * HOUR,
@@ -66,7 +79,7 @@ function plan({ id, at, cluster, facts: { policy, node, server, hostIds } }: It)
     ...(databases.length > 1
       ? [
           one(
-            'table-backup-complete',
+            requireComplete,
             { en: 'Check that no database was left out', zh: '确认没有数据库被跳过' },
             target,
             10 * MINUTE,
@@ -74,7 +87,7 @@ function plan({ id, at, cluster, facts: { policy, node, server, hostIds } }: It)
         ]
       : []),
     one(
-      'table-backup-retention',
+      applyRetention,
       { en: 'Delete expired restore points', zh: '删除过期的恢复点' },
       { policyId: policy.id, hosts: hostIds.map((hostId) => ({ hostId })) },
       6 * HOUR,

@@ -23,6 +23,7 @@ function script(args: PrepareArgs): string {
 
 export const prepareBackup: Action<PrepareArgs> = {
   name: 'table-backup-prepare',
+  impact: 'routine',
   args: PrepareArgs,
   describe: (args) => ({ commands: [script(args)] }),
   needs: ({ root }) => [{ programs: ['find', 'xargs', 'awk', 'sha256sum'], writable: [root] }],

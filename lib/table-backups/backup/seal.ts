@@ -130,6 +130,7 @@ async function record(ctx: ActionContext, args: SealArgs, text: string): Promise
 
 export const sealPoint: Action<SealArgs> = {
   name: 'table-backup-seal',
+  impact: 'routine',
   args: SealArgs,
   describe: (args) => ({
     commands: [listScript(args), `# Deck writes ${MANIFEST_FILE}`, renameScript(args)],

@@ -46,6 +46,7 @@ function fetchSettings(ctx: ActionContext, { controllers }: SettingsArgs): Promi
 
 export const saveSettings: Action<SettingsArgs> = {
   name: 'table-backup-settings',
+  impact: 'routine',
   args: SettingsArgs,
   describe: (args) => ({
     commands: [

@@ -49,6 +49,7 @@ function notReread(checkedAt: Date | null): Text {
 
 export const uploadCopy: Action<z.infer<typeof UploadArgs>> = {
   name: 'offsite-upload',
+  impact: 'routine',
   args: UploadArgs,
   describe: ({ pointId }) => ({
     commands: [
@@ -121,6 +122,7 @@ const PruneArgs = z.object({ target: TargetArgs, policyId: z.string(), pointId: 
 
 export const pruneTarget: Action<z.infer<typeof PruneArgs>> = {
   name: 'offsite-prune',
+  impact: 'change',
   args: PruneArgs,
   describe: () => ({
     commands: ['# Deck deletes expired off-site copies. Files shared with a remaining copy are kept'],

@@ -8,6 +8,7 @@ import { Prisma } from '@/lib/platform/db/generated/client';
 import { clusterStage } from '@/lib/runs/steps';
 import { type TargetName, targetById } from '@/lib/table-backups/offsite-storage/targets';
 import { getPoint, type Point } from '@/lib/table-backups/restore-points/store';
+import { pruneTarget, uploadCopy } from './copy-actions';
 import { inBackground, TRANSFER_MS, targetArgs } from './shared';
 
 const Id = z.string().max(64);
@@ -57,16 +58,17 @@ export const offsiteCopy: Operation<Input, Facts> = {
   },
   validate,
   plan({ facts: { point, isCopied, ...facts } }) {
+    if (!point.policyId) return [];
     const common = { target: targetArgs(facts.target), pointId: point.id };
     return [
       clusterStage(
-        'offsite-upload',
+        uploadCopy,
         { en: 'Copy and verify the files', zh: '复制并校验文件' },
         { ...common, hostId: point.hostId, verifyAll: isCopied },
         TRANSFER_MS,
       ),
       clusterStage(
-        'offsite-prune',
+        pruneTarget,
         { en: 'Delete expired copies', zh: '删除过期副本' },
         { ...common, policyId: point.policyId },
         TRANSFER_MS,

@@ -80,6 +80,7 @@ async function download(ctx: ActionContext, { target, copy, databases }: Args, s
 
 export const downloadCopy: Action<Args> = {
   name: 'offsite-download',
+  impact: 'change',
   args: Args,
   describe: ({ root, id }) => ({
     commands: [

@@ -14,6 +14,7 @@ import { type TargetName, targetById } from '@/lib/table-backups/offsite-storage
 import { conditionOf } from '@/lib/table-backups/restore-points/evidence';
 import { pointId } from '@/lib/table-backups/restore-points/layout';
 import type { DatabaseSummary } from '@/lib/table-backups/restore-points/manifest';
+import { downloadCopy } from './fetch-action';
 import { type NodeDirectories, nodeDirectoriesOn, reservedDirectory } from './fetch-directory';
 import { inBackground, TRANSFER_MS, targetArgs } from './shared';
 
@@ -144,8 +145,6 @@ export const offsiteFetch: Operation<z.infer<typeof Input>, Facts> = {
       sizeBytes: sizeOf(copy, input.databases),
       ...(input.databases && { databases: input.databases }),
     };
-    return [
-      stage('offsite-download', download, [stepOn(node, 'offsite-download', download, args, TRANSFER_MS)]),
-    ];
+    return [stage('offsite-download', download, [stepOn(node, downloadCopy, download, args, TRANSFER_MS)])];
   },
 };

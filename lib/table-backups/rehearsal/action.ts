@@ -24,11 +24,11 @@ import { type Engine, engines } from '@/lib/protocols/dolphindb/scratch-tables';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { MINUTE } from '@/lib/runs/steps';
 import { onRestoreNode } from '@/lib/table-backups/restore/source';
+import { RehearseArgs } from './args';
 import { Checklist } from './checklist';
 import { inTurn, removeScratch, scratchDirIn } from './clean-up';
 import { checkEngine } from './engine-checks';
 import { couldNotRun, failedFinding, reasonOf, tooSlow } from './errors';
-import { RehearseArgs } from './gate';
 import { checkOddValues } from './odd-values';
 
 /** Shorter than the step's deadline, so that a backup still runs after a rehearsal that hangs. */
@@ -95,6 +95,7 @@ async function rehearseNow(ctx: ActionContext, args: RehearseArgs): Promise<Reas
 /** Runs Deck's backup and restore procedures on scratch databases. It fails only if the rest of the run must not happen. */
 export const rehearseAction: Action<RehearseArgs> = {
   name: 'rehearse',
+  impact: 'routine',
   args: RehearseArgs,
   describe: ({ node, directory, version: server }) => ({
     commands: [

@@ -1,34 +1,15 @@
 import 'server-only';
-import { z } from 'zod';
 import { storedRehearsal } from '@/lib/cluster/compatibility/check';
 import { failuresFor, type RestoreKind } from '@/lib/cluster/compatibility/rehearsal';
-import { NodeArgs } from '@/lib/cluster/records/node';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { Prerequisites } from '@/lib/operations/operation';
 import type { PlanStage } from '@/lib/runs/plan';
 import { MINUTE, stage, stepOn } from '@/lib/runs/steps';
 import type { ManifestDatabase } from '@/lib/table-backups/restore-points/manifest';
+import { rehearseAction } from './action';
+import type { RehearseArgs } from './args';
 import { failedFinding } from './errors';
-
-export const RehearseArgs = z.object({
-  node: NodeArgs,
-  /** On that node's host. The rehearsal works in a subdirectory. */
-  directory: z.string().startsWith('/'),
-  /** The server's version at the review. */
-  version: z.string(),
-  /** What the rest of the run restores. */
-  restores: z.array(
-    z.object({
-      engine: z.string(),
-      into: z.enum(['new-database', 'new-table', 'table', 'partitions']),
-      oddValues: z.boolean(),
-    }),
-  ),
-  /** A user asked for it, so it always runs, and every failure fails the run. */
-  requested: z.boolean().optional(),
-});
-export type RehearseArgs = z.infer<typeof RehearseArgs>;
 
 const title = { en: 'Rehearse backup and restore on scratch databases', zh: '在临时库上预演备份与恢复' };
 
@@ -36,7 +17,7 @@ export const rehearsalStage = (args: RehearseArgs): PlanStage =>
   stage(
     'rehearse',
     title,
-    [{ ...stepOn(args.node, 'rehearse', title, args, 30 * MINUTE), key: 'rehearse' }],
+    [{ ...stepOn(args.node, rehearseAction, title, args, 30 * MINUTE), key: 'rehearse' }],
     1,
   );
 

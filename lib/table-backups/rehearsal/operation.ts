@@ -9,7 +9,8 @@ import { unseenNodeFindings, unseenNodes } from '@/lib/operations/replicas/healt
 import { version } from '@/lib/protocols/dolphindb/nodes';
 import { onRestoreNode } from '@/lib/table-backups/restore/source';
 import { policiesOf } from '@/lib/table-backups/restore-points/store';
-import { type RehearseArgs, rehearsalNote, rehearsalStage } from './gate';
+import type { RehearseArgs } from './args';
+import { rehearsalNote, rehearsalStage } from './gate';
 
 const Input = z.object({ clusterId: z.string().max(64) });
 

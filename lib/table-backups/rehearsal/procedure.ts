@@ -13,8 +13,9 @@ import { copyDatabase } from '@/lib/table-backups/backup/copy';
 import { prepareBackup } from '@/lib/table-backups/backup/prepare';
 import { completePoint } from '@/lib/table-backups/backup/seal';
 import { gatherRestoreFacts } from '@/lib/table-backups/restore/facts';
+import { restoreFindings } from '@/lib/table-backups/restore/findings';
 import type { RestoreInput } from '@/lib/table-backups/restore/input';
-import { tableRestore } from '@/lib/table-backups/restore/operation';
+import { planRestore } from '@/lib/table-backups/restore/plan';
 import { pointDir, pointId } from '@/lib/table-backups/restore-points/layout';
 import { type Manifest, parseManifest } from '@/lib/table-backups/restore-points/manifest';
 
@@ -68,9 +69,9 @@ export async function restore(
   // The temporary tables of a user's unfinished restore are not the rehearsal's to drop.
   const facts = { ...(await gatherRestoreFacts(cluster, input, row)), leftovers: [] };
   const it = { id: randomUUID(), at, cluster, input, facts };
-  const blockers = tableRestore.validate(it).filter(forbids);
+  const blockers = restoreFindings(it).filter(forbids);
   if (blockers.length > 0) throw refusalOf(blockers);
-  for (const step of tableRestore.plan(it).flatMap(({ steps }) => steps)) {
+  for (const step of planRestore(it).flatMap(({ steps }) => steps)) {
     const [bound, own] = [bindStep(step), { ...ctx, step }];
     if ((await bound.check?.(own)) !== 'done') await bound.apply(own);
   }

@@ -87,6 +87,7 @@ async function setRights(ctx: ActionContext, session: DdbSession, rights: TableR
 /** Sets permissions again. DolphinDB deletes them with a table, and does not document whether they stay with the name or follow a renamed table. */
 export const restoreTableRights: Action<RightsArgs> = {
   name: 'restore-table-rights',
+  impact: 'disruptive',
   args: RightsArgs,
   describe: ({ rights }) => ({
     commands: rights.map(
@@ -111,6 +112,7 @@ const settingsMissing = (file: string) =>
 /** Adds the users, permissions and function views that the cluster lacks. Existing accounts, including Deck's, stay as they are. */
 export const restoreUsers: Action<SettingsArgs> = {
   name: 'restore-users',
+  impact: 'disruptive',
   args: SettingsArgs,
   describe: ({ workspace }) => ({
     commands: [shell`# on the leader: restoreSettings(<copy of ${workspace}/${SETTINGS_FILE}>, false)`],

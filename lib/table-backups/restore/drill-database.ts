@@ -82,6 +82,7 @@ async function cleanUp(step: ActionContext, args: DrillArgs): Promise<void> {
 /** Restores one database into a scratch database, compares it with the manifest, drops it and records the result. */
 export const drillOneDatabase: Action<DrillArgs> = {
   name: 'drill-database',
+  impact: 'disruptive',
   args: DrillArgs,
   describe: (args) => ({
     commands: [

@@ -7,6 +7,7 @@ import type { ManifestDatabase } from '@/lib/table-backups/restore-points/manife
 import { rehearsalGate, restoreKinds } from '../rehearsal/gate';
 import type { DrillArgs } from './args';
 import { defectFindings } from './defect-findings';
+import { drillOneDatabase } from './drill-database';
 import type { DrillReport } from './drill-report';
 import { SourceInput } from './input';
 import { drillDatabase, workspaceIn } from './names';
@@ -70,7 +71,7 @@ export const restoreDrill: Operation<DrillInput, Source> = {
       };
       const key = `drill:${database}`;
       const title = { en: `Test the restore of ${database}`, zh: `演练恢复 ${database}` };
-      return stage(key, title, [{ ...stepOn(node, 'drill-database', title, args, LONG_STEP_MS), key }], 1);
+      return stage(key, title, [{ ...stepOn(node, drillOneDatabase, title, args, LONG_STEP_MS), key }], 1);
     });
   },
   prerequisites: (it) =>

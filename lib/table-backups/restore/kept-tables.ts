@@ -20,6 +20,7 @@ import { dropFindings } from './defect-findings';
 import { replicated } from './guard';
 import { isKeptTable, isStagingTable, originalName } from './names';
 import { onRestoreNode } from './source';
+import { dropRestoreTables } from './swap-tables';
 import { type PartitionState, tableState, wholeOf } from './table-state';
 
 const Name = z
@@ -134,6 +135,6 @@ export const dropKeptTable: Operation<Input, Facts> = {
     if (!found) return [];
     const { node, state } = found;
     const args: DropArgs = { node, tables: [{ database, name, reviewedState: state.version }], strict: true };
-    return [stage('drop', dropping, [stepOn(node, 'drop-restore-tables', dropping, args, 60 * MINUTE)], 1)];
+    return [stage('drop', dropping, [stepOn(node, dropRestoreTables, dropping, args, 60 * MINUTE)], 1)];
   },
 };

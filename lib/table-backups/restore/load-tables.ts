@@ -96,6 +96,7 @@ export async function loadTables(
 /** Restores tables under temporary names, beside the live ones. */
 export const restoreBeside: Action<LoadArgs> = {
   name: 'restore-tables',
+  impact: 'disruptive',
   args: LoadArgs,
   describe: ({ node, workspace, database, target, tables }) => ({
     commands: tables.map(

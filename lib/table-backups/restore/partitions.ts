@@ -51,6 +51,7 @@ function partitionAction(
 ): Action<PartitionArgs> {
   return {
     name,
+    impact: 'disruptive',
     args: PartitionArgs,
     describe: (args) => ({ commands: commands(args) }),
     apply: (ctx, args) =>

@@ -2,12 +2,17 @@ import { controllersOf } from '@/lib/cluster/records/layout';
 import { groupBy } from '@/lib/core/group-by';
 import type { Text } from '@/lib/core/text';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
-import { MINUTE, stageOf, stepOn } from '@/lib/runs/steps';
-import type { PartitionArgs, WorkspaceArgs } from './args';
+import { MINUTE, type Plannable, stageOf, stepOn } from '@/lib/runs/steps';
+import { restoreTableRights, restoreUsers } from './accounts';
+import type { DropArgs, PartitionArgs, WorkspaceArgs } from './args';
 import type { Target } from './facts';
 import { directoryOf, type RestoreCase, sizeOf } from './findings';
+import { restoreBeside } from './load-tables';
 import { replacedName, stagingName, workspaceIn } from './names';
+import { keepPartitions, replacePartitions, stagePartitions } from './partitions';
 import { savedRights } from './rights';
+import { dropRestoreTables, swapTables } from './swap-tables';
+import { copyRestorePoint, deleteRestoreCopy } from './workspace';
 
 /** The server restores about 1 TB an hour at best. */
 export const LONG_STEP_MS = 72 * 60 * MINUTE;
@@ -22,13 +27,24 @@ const workspaceOf = ({ cluster, facts }: RestoreCase): WorkspaceArgs => ({
 export const keptName = (it: RestoreCase, { to, exists, liveRows }: Target): string | undefined =>
   exists && !(it.facts.part.partitions && liveRows === 0) ? replacedName(to.name, it.at) : undefined;
 
-const step = (it: RestoreCase, action: string, title: Text, args: object, key = action): PlanStep => ({
+const step = <A extends object>(
+  it: RestoreCase,
+  action: Plannable<A>,
+  title: Text,
+  args: NoInfer<A>,
+  key = action.name,
+): PlanStep => ({
   ...stepOn(it.facts.node, action, title, args, LONG_STEP_MS),
   key,
 });
 
-const single = (it: RestoreCase, action: string, title: Text, args: object, key = action): PlanStage[] =>
-  stageOf(key, title, [step(it, action, title, args, key)], 1);
+const single = <A extends object>(
+  it: RestoreCase,
+  action: Plannable<A>,
+  title: Text,
+  args: NoInfer<A>,
+  key = action.name,
+): PlanStage[] => stageOf(key, title, [step(it, action, title, args, key)], 1);
 
 function tableStages(it: RestoreCase): PlanStage[] {
   const { node, targets } = it.facts;
@@ -41,7 +57,7 @@ function tableStages(it: RestoreCase): PlanStage[] {
     const title = { en: `Restore and verify the tables of ${target}`, zh: `恢复并校验 ${target} 的表` };
     const names = tables.map(({ table, staging }) => ({ name: table.name, staging }));
     const args = { ...workspaceOf(it), database, target, tables: names };
-    return step(it, 'restore-tables', title, args, `restore-tables:${database}`);
+    return step(it, restoreBeside, title, args, `restore-tables:${database}`);
   });
   const swaps = databases.map(({ database, target, tables }) => {
     const title = { en: `Rename the tables of ${target}`, zh: `重命名 ${target} 的表` };
@@ -50,7 +66,7 @@ function tableStages(it: RestoreCase): PlanStage[] {
       staging: each.staging,
       replaced: keptName(it, each),
     }));
-    return step(it, 'swap-restored-tables', title, { node, target, tables: names }, `swap:${database}`);
+    return step(it, swapTables, title, { node, target, tables: names }, `swap:${database}`);
   });
   return [
     ...stageOf(
@@ -83,10 +99,10 @@ function partitionStages(
   const replace = { en: 'Overwrite the partitions and verify', zh: '覆盖分区并校验' };
   const temporary = { node: args.node, tables: [{ ...to, name: args.staging }] };
   return [
-    ...single(it, 'stage-partitions', stage, args),
-    ...(it.input.discardReplaced ? [] : single(it, 'keep-partitions', keep, args)),
-    ...single(it, 'replace-partitions', replace, args),
-    ...single(it, 'drop-restore-tables', drop, temporary, 'drop-temporary'),
+    ...single(it, stagePartitions, stage, args),
+    ...(it.input.discardReplaced ? [] : single(it, keepPartitions, keep, args)),
+    ...single(it, replacePartitions, replace, args),
+    ...single(it, dropRestoreTables, drop, temporary, 'drop-temporary'),
   ];
 }
 
@@ -99,15 +115,15 @@ function rightsStages(it: RestoreCase): PlanStage[] {
     exists ? { ...to, replaced: replacedName(to.name, it.at) } : [],
   );
   const args = { controllers: controllersOf(it.cluster), rights, kept: { node, tables } };
-  return single(it, 'restore-table-rights', { en: 'Reapply table permissions', zh: '重新设置表权限' }, args);
+  return single(it, restoreTableRights, { en: 'Reapply table permissions', zh: '重新设置表权限' }, args);
 }
 
 export function planRestore(it: RestoreCase): PlanStage[] {
   const { input, facts } = it;
   const { node, part, targets, leftovers } = facts;
   const [first] = targets;
-  const dropping = (key: string, title: Text, tables: object[]) =>
-    tables.length > 0 ? single(it, 'drop-restore-tables', title, { node, tables }, key) : [];
+  const dropping = (key: string, title: Text, tables: DropArgs['tables']) =>
+    tables.length > 0 ? single(it, dropRestoreTables, title, { node, tables }, key) : [];
   const discarded = targets.flatMap((target) => {
     const name = input.discardReplaced && !part.partitions && keptName(it, target);
     return name ? [{ ...target.to, name, reviewedState: target.versions?.[''] }] : [];
@@ -116,7 +132,7 @@ export function planRestore(it: RestoreCase): PlanStage[] {
   const users = { en: 'Add missing users and permissions', zh: '添加缺少的用户和权限' };
   const settings = { ...workspaceOf(it), controllers: controllersOf(it.cluster) };
   return [
-    ...single(it, 'copy-restore-point', copy, { ...workspaceOf(it), part, sizeBytes: sizeOf(facts) }),
+    ...single(it, copyRestorePoint, copy, { ...workspaceOf(it), part, sizeBytes: sizeOf(facts) }),
     ...dropping(
       'drop-leftovers',
       { en: 'Drop leftover temporary tables', zh: '删除遗留的临时表' },
@@ -124,12 +140,12 @@ export function planRestore(it: RestoreCase): PlanStage[] {
     ),
     ...(part.partitions && first ? partitionStages(it, first, part.partitions) : tableStages(it)),
     // Users first, so that their permissions can be set.
-    ...(input.includeSettings ? single(it, 'restore-users', users, settings) : []),
+    ...(input.includeSettings ? single(it, restoreUsers, users, settings) : []),
     ...rightsStages(it),
     ...dropping('drop-replaced', { en: 'Drop the replaced tables', zh: '删除被替换的表' }, discarded),
     ...single(
       it,
-      'delete-restore-copy',
+      deleteRestoreCopy,
       { en: 'Delete the copied files', zh: '删除复制的文件' },
       workspaceOf(it),
     ),

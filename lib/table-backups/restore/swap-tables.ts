@@ -81,6 +81,7 @@ async function whenUnlocked<T>(
 /** Renames verified tables to their final names. A live table is renamed, never dropped. */
 export const swapTables: Action<SwapArgs> = {
   name: 'swap-restored-tables',
+  impact: 'disruptive',
   args: SwapArgs,
   describe: ({ node, target, tables }) => ({
     commands: tables.flatMap(({ name, staging, replaced }) => [
@@ -131,6 +132,7 @@ async function dropUnchanged(
 /** Drops temporary and replaced tables. Its arguments accept only names that Deck generated. */
 export const dropRestoreTables: Action<DropArgs> = {
   name: 'drop-restore-tables',
+  impact: 'disruptive',
   args: DropArgs,
   describe: ({ node, tables }) => ({
     commands: tables.map(

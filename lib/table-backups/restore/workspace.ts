@@ -158,6 +158,7 @@ export const copyCommands = ({ node, workspace, point }: WorkspaceArgs): string[
 
 export const copyRestorePoint: Action<CopyArgs> = {
   name: 'copy-restore-point',
+  impact: 'disruptive',
   args: CopyArgs,
   describe: (args) => ({ commands: copyCommands(args) }),
   needs: workspaceNeeds,
@@ -172,6 +173,7 @@ export const copyRestorePoint: Action<CopyArgs> = {
 
 export const deleteRestoreCopy: Action<WorkspaceArgs> = {
   name: 'delete-restore-copy',
+  impact: 'disruptive',
   args: WorkspaceArgs,
   describe: ({ workspace }) => ({ commands: [shell`rm -rf ${workspace}`] }),
   apply: deleteWorkspace,

@@ -15,6 +15,7 @@ const Args = z.object({ pointId: PointId, path: z.string(), hostId: z.string() }
 
 export const verifyPointAction: Action<z.infer<typeof Args>> = {
   name: 'verify-restore-point',
+  impact: 'routine',
   args: Args,
   describe: ({ path }) => ({
     commands: [
@@ -64,7 +65,7 @@ export const verifyPoint: Operation<z.infer<typeof Input>, Point> = {
   validate: () => [],
   plan: ({ facts: { id: pointId, path, hostId } }) => [
     clusterStage(
-      'verify-restore-point',
+      verifyPointAction,
       { en: 'Read every file and repair bad ones', zh: '读取全部文件并修复损坏的文件' },
       { pointId, path, hostId },
       EXAMINE_MS,

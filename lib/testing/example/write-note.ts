@@ -10,6 +10,7 @@ const writing = ({ path, text }: z.infer<typeof Args>) =>
 /** Leaves a note for users of the host. */
 export const writeNote = hostAction<z.infer<typeof Args>>({
   name: 'write-note',
+  impact: 'change',
   args: Args,
   describe: (args) => ({ commands: [writing(args)] }),
   async check(ctx, { path, text }) {

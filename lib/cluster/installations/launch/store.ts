@@ -1,4 +1,5 @@
 import 'server-only';
+import { knownSteps } from '@/lib/cluster/records/known-steps';
 import type { StoredDecision } from '@/lib/cluster/records/launch-decision';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
@@ -6,9 +7,10 @@ import { decisionsOf, resolveCluster } from '@/lib/cluster/records/resolve-clust
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
 import { seal, unseal } from '@/lib/platform/secrets/seal';
-import { Plan, type PlanStep } from '@/lib/runs/plan';
+import { stepsOf } from '@/lib/runs/find-steps';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
+import { storedPlan } from '@/lib/runs/stored-plan';
 import type { Launcher } from './launcher';
 import type { PidFiles } from './pid-files';
 import type { ProcessSettings } from './settings';
@@ -71,12 +73,11 @@ const inDatabase: LaunchStore = {
   },
   async staysOnHost({ clusterId, runId }, { alias, hostId }) {
     const run = await db().run.findUnique({ where: { id: runId }, select: { plan: true } });
-    const steps = run ? planSteps(Plan.parse(run.plan)) : [];
-    const starts = steps.filter((step) => effectsOf(step).starts.includes(alias));
+    const plan = run ? storedPlan(run) : { stages: [] };
+    const starts = planSteps(plan).filter((step) => effectsOf(step).starts.includes(alias));
     if (starts.length > 0) return starts.at(-1)?.hostId === hostId;
-    const retires = ({ action, args }: PlanStep) =>
-      action === 'disable-unit' && (args.node as NodeArgs).alias === alias;
-    const nodes = steps.some(retires) ? [] : await inDatabase.nodes(clusterId);
+    const retires = stepsOf(plan, knownSteps.disableUnit).some(({ args }) => args.node.alias === alias);
+    const nodes = retires ? [] : await inDatabase.nodes(clusterId);
     return nodes.some((node) => node.alias === alias && node.hostId === hostId);
   },
 };

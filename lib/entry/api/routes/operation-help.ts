@@ -1,3 +1,5 @@
+import type { Kind } from '@/lib/registry/kinds';
+
 const nodes =
   '`aliases` lists the names of the nodes to act on. If you omit it, the operation applies to the whole cluster.';
 const hosts =
@@ -6,8 +8,8 @@ const backup = '`id` is the id of a backup.';
 const point = '`pointId` is the id of a restore point.';
 const upgrade = '`upgradeId` is the id of an upgrade.';
 
-/** The summary and input notes of each operation. An operation that is missing here is still served, under its name. */
-export const operationHelp: Record<string, [summary: string, input?: string]> = {
+/** The summary and input notes of each operation. */
+export const operationHelp: Record<Kind, [summary: string, input?: string]> = {
   deploy: [
     'Deploy a draft',
     '`until` names the last step of the deployment to run: `download`, `licence`, `configuration` or `start`. Set `password` to replace DolphinDB’s default admin password.',

@@ -104,12 +104,12 @@ async function checkedInput(kind: Kind, { params, body, actor }: InputCall): Pro
   return input;
 }
 
-const summaryOf = (kind: Kind): string => operationHelp[kind]?.[0] ?? kind;
+const summaryOf = (kind: Kind): string => operationHelp[kind][0];
 
 function routesOf(kind: Kind): ApiRoute[] {
   const name = kind.replace(/(?:^|-)(\w)/g, (_, letter: string) => letter.toUpperCase());
   const common = { method: 'POST', tag: 'Operations', role: 'operator', exempt: 'reads' } as const;
-  const described = (text: string) => [text, operationHelp[kind]?.[1]].filter(Boolean).join('\n\n');
+  const described = (text: string) => [text, operationHelp[kind][1]].filter(Boolean).join('\n\n');
   const Asked = z.object({ input: inputOf(kind) });
   return [
     route({

@@ -29,6 +29,7 @@ async function requireNothingNew(ctx: ActionContext, at: CheckRollbackArgs): Pro
 /** Blocks a rollback if chunk metadata differs from the backup's. Used when the cluster cannot be queried. Also fails a dry run. */
 export const checkRollback: Action<CheckRollbackArgs> = {
   name: 'check-rollback',
+  impact: 'disruptive',
   args: CheckRollbackArgs,
   describe: ({ place }) => ({ commands: [shell`# compare chunk metadata with ${place}/manifest.json`] }),
   async check(ctx, args) {

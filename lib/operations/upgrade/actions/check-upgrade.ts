@@ -81,6 +81,7 @@ async function inspect(ctx: ActionContext, args: CheckUpgradeArgs): Promise<Text
 /** Checks one installation's owner, build, architecture, tools and disk space. Read-only, never skipped, and also fails a dry run. */
 export const checkUpgradeHost: Action<CheckUpgradeArgs> = {
   name: 'check-upgrade',
+  impact: 'disruptive',
   args: CheckUpgradeArgs,
   describe: (args) => ({
     commands: [

@@ -8,6 +8,7 @@ import { losesWritten } from '../rollback-refusals';
 /** Blocks a rollback if clients have written since the upgrade started. Runs just before the stop, because the review may be minutes old. */
 export const checkWritten: Action<CheckWrittenArgs> = {
   name: 'check-written',
+  impact: 'disruptive',
   args: CheckWrittenArgs,
   describe: () => ({
     commands: ['# on the leader: check that no database has new chunks or chunk versions since the upgrade'],

@@ -75,6 +75,7 @@ async function probe(ctx: ActionContext, node: NodeArgs, args: ProbeDataArgs): P
  */
 export const probeData: Action<ProbeDataArgs> = {
   name: 'probe-data',
+  impact: 'disruptive',
   args: ProbeDataArgs,
   describe: ({ nodes, database }) => ({
     commands: [

@@ -29,6 +29,7 @@ async function readableTables(
 /** Records the chunks and their versions in Deck, to detect later writes. Before an upgrade, also records which tables are readable. */
 export const noteData: Action<NoteDataArgs> = {
   name: 'note-data',
+  impact: 'change',
   args: NoteDataArgs,
   describe: ({ probe }) => ({
     commands: [
@@ -89,6 +90,7 @@ const meanings: Record<RecordUpgradeArgs['state'], Text> = {
 /** Updates the upgrade's state. */
 export const recordUpgrade: Action<RecordUpgradeArgs> = {
   name: 'record-upgrade',
+  impact: 'change',
   args: RecordUpgradeArgs,
   describe: ({ state }) => ({
     commands: [shell`# in Deck: ${meanings[state].en}`],

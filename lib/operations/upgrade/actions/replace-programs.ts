@@ -60,6 +60,7 @@ async function replaceFiles(ctx: HostContext, args: NewProgramsArgs): Promise<vo
 /** Replaces one installation's binaries or image. Keeps configuration, data, logs, the licence and plugins that the package lacks. */
 export const replacePrograms = hostAction<NewProgramsArgs>({
   name: 'replace-programs',
+  impact: 'disruptive',
   args: NewProgramsArgs,
   effects: ({ dir }) => ({ replaces: [dir] }),
   needs: (args) => [

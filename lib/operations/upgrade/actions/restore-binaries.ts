@@ -37,6 +37,7 @@ async function packageBefore(ctx: HostContext, args: OldProgramsArgs): Promise<B
  */
 export const restoreBinaries = hostAction<OldProgramsArgs>({
   name: 'recall-programs',
+  impact: 'disruptive',
   args: OldProgramsArgs,
   effects: ({ dir }) => ({ replaces: [dir] }),
   describe: (args) => ({

@@ -37,6 +37,7 @@ function badPackage(address: string, seen: string): AppError {
 /** Unpacks the new package beside the running binaries and hashes every file. */
 export const unpackNew = hostAction<NewProgramsArgs>({
   name: 'unpack-new',
+  impact: 'disruptive',
   args: NewProgramsArgs,
   needs: () => [{ programs: ['unzip', 'find', 'xargs', 'sha256sum'] }],
   describe: ({ dir, zip }) => ({

@@ -32,6 +32,7 @@ async function requirePrograms(
  */
 export const verifyUpgrade: Action<VerifyUpgradeArgs> = {
   name: 'verify-upgrade',
+  impact: 'routine',
   args: VerifyUpgradeArgs,
   describe: ({ controllers, nodes, version, installations }) => ({
     commands: [

@@ -82,6 +82,7 @@ async function inspect(ctx: ActionContext, args: UpgradeScriptArgs): Promise<Tex
  */
 export const checkUpgradeScript: Action<UpgradeScriptArgs> = {
   name: 'check-upgrade-script',
+  impact: 'disruptive',
   args: UpgradeScriptArgs,
   describe: (args) => ({
     commands: [

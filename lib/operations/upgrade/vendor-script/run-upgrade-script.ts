@@ -78,6 +78,7 @@ async function runScript(ctx: HostContext, args: UpgradeScriptArgs): Promise<voi
 /** Runs `upgrade.sh` on one installation. Success requires UpgradeSuccess and files equal to the package. The script takes no backup, checks no processes or hashes, and may drop the execute bit, so Deck handles those. */
 export const runUpgradeScript = hostAction<UpgradeScriptArgs>({
   name: 'run-upgrade-script',
+  impact: 'disruptive',
   args: UpgradeScriptArgs,
   effects: ({ dir }) => ({ replaces: [dir] }),
   needs: ({ dir }) => [{ programs: ['unzip', 'flock'], writable: [dir] }],
