@@ -35,6 +35,7 @@ export async function bundleCommandLine(dist) {
     build({
       ...shared,
       entryPoints: ['server/database/migrate.mjs', 'server/database/daily-backup.mjs', 'server/preload.mjs'],
+      outbase: root,
       outdir: dist,
     }),
   ]);
