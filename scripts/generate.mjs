@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process';
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { promisify } from 'node:util';
-import { postgresqlSchema } from '../server/database/postgresql-schema.mjs';
+import { postgresqlSchema } from './postgresql-schema.mjs';
 
 const SCRATCH = 'node_modules/.cache/prisma-postgresql';
 

@@ -4,8 +4,8 @@
 import { PrismaPg } from '@prisma/adapter-pg';
 import { clientConfig, postgresqlUrl, withConnection } from '../server/database/postgresql.mjs';
 import { migrationsIn } from '../server/database/postgresql-migrate.mjs';
-import { adjustSql, postgresqlSchema } from '../server/database/postgresql-schema.mjs';
 import { migrationNames, sqlFromSchema } from '../server/database/schema-engine.mjs';
+import { adjustSql, postgresqlSchema } from './postgresql-schema.mjs';
 
 const SHAPE = `
   SELECT concat_ws(' ', 'column', table_name || '.' || column_name, data_type, is_nullable, column_default, collation_name) AS line
