@@ -1,8 +1,8 @@
 // npm run dist: builds `dist`, the server and the command line without sources or build tools (ADR 036).
 // The npm package, the release archive and the container image all ship this directory.
-import { renameSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import path from 'node:path';
-import { buildWhenStale, checkNode, generateClient, installPackages, root, run } from './prepare.mjs';
+import { buildWhenStale, checkNode, generateClient, installPackages, root } from './prepare.mjs';
 import { writeInventory } from './release/inventory.mjs';
 import { npmPackageComponents } from './release/npm-components.mjs';
 import { removeSourceMaps } from './release/shipped-sources.mjs';
@@ -20,12 +20,5 @@ rmSync(dist, { recursive: true, force: true });
 copyServer(dist);
 removeSourceMaps(dist);
 await bundleCommandLine(dist);
-const scratch = path.join(dist, 'scratch');
-run(process.execPath, [path.join(dist, 'server/database/migrate.mjs'), path.join(scratch, 'deck.db')], {
-  stdio: ['ignore', 'ignore', 'inherit'],
-  env: { ...process.env, DECK_DATABASE_URL: '' },
-});
-renameSync(path.join(scratch, 'deck.db'), path.join(dist, 'prisma/empty.db'));
-rmSync(scratch, { recursive: true });
 writeInventory('npm', npmPackageComponents(dist), dist);
 console.log(`deck: built ${dist}`);

@@ -22,7 +22,11 @@ const sources = [
   'instrumentation.node.ts',
 ];
 
-/** Exits with a clear message instead of a stack trace. */
+/**
+ * Exits with a clear message instead of a stack trace.
+ * @param {string} message
+ * @returns {never}
+ */
 export function fail(message) {
   console.error(`deck: ${message}`);
   process.exit(1);
@@ -34,18 +38,28 @@ export function checkNode() {
     fail(`Node.js 20.19 or newer is needed; this is ${process.versions.node}.`);
 }
 
+/**
+ * @param {string} command
+ * @param {string[]} args
+ * @param {import('node:child_process').SpawnSyncOptions} [options]
+ */
 export function run(command, args, options = {}) {
   const { status, error } = spawnSync(command, args, { cwd: root, stdio: 'inherit', ...options });
   if (error || status !== 0)
     fail(`\`${command} ${args.join(' ')}\` failed${error ? `: ${error.message}` : ` (exit ${status})`}.`);
 }
 
+/** @param {(string | Buffer)[]} parts */
 export function digest(parts) {
   const hash = createHash('sha256');
   for (const part of parts) hash.update(part).update('\0');
   return hash.digest('hex');
 }
 
+/**
+ * @param {string} entry
+ * @returns {Generator<string>}
+ */
 export function* filesBelow(entry) {
   if (!existsSync(entry)) return;
   if (!statSync(entry).isDirectory()) {
@@ -57,6 +71,11 @@ export function* filesBelow(entry) {
   }
 }
 
+/**
+ * @param {string} file
+ * @param {string} value
+ * @param {() => void} make
+ */
 function stamped(file, value, make) {
   const stamp = path.join(root, file);
   if (existsSync(stamp) && readFileSync(stamp, 'utf8') === value) return;

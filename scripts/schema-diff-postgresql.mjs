@@ -2,10 +2,10 @@
 // It changes nothing.
 // If they differ, it lists the differences and exits with 2. With --from-empty it prints the SQL for schema.prisma.
 import { PrismaPg } from '@prisma/adapter-pg';
+import { migrationsIn } from '../server/database/migrations.mjs';
 import { clientConfig, postgresqlUrl, withConnection } from '../server/database/postgresql.mjs';
-import { migrationsIn } from '../server/database/postgresql-migrate.mjs';
-import { migrationNames, sqlFromSchema } from '../server/database/schema-engine.mjs';
 import { adjustSql, postgresqlSchema } from './postgresql-schema.mjs';
+import { sqlFromSchema } from './schema-engine.mjs';
 
 const SHAPE = `
   SELECT concat_ws(' ', 'column', table_name || '.' || column_name, data_type, is_nullable, column_default, collation_name) AS line
@@ -42,7 +42,9 @@ if (process.argv.includes('--from-empty')) process.stdout.write(wanted, () => pr
 else {
   const migrations = migrationsIn('prisma/postgresql');
   const [have, want] = [await shapeOf(migrations.map(({ sql }) => sql).join('\n')), await shapeOf(wanted)];
-  const twins = migrationNames().filter((name) => name >= migrations[0].name);
+  const twins = migrationsIn('prisma/migrations')
+    .map(({ name }) => name)
+    .filter((name) => name >= migrations[0].name);
   const problems = [
     ...want.filter((line) => !have.includes(line)).map((line) => `missing in the migrations: ${line}`),
     ...have.filter((line) => !want.includes(line)).map((line) => `only in the migrations: ${line}`),

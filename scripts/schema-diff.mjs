@@ -8,7 +8,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { createClient } from '@libsql/client';
-import { sqlFromSchema } from '../server/database/schema-engine.mjs';
+import { sqlFromSchema } from './schema-engine.mjs';
 
 /** What Prisma cannot express and the migrations add by hand. */
 const onlyInMigrations = new Set([

@@ -1,9 +1,8 @@
-// npm start: prepares what is missing or stale, migrates the database and serves Deck on one port.
-import { readFileSync } from 'node:fs';
-import path from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { migrate, serverSettings, startMessage } from '../server/start.mjs';
-import { supervise } from '../server/supervise.mjs';
+// npm start: installs and builds what is missing or stale, then hands over to server/.
+// Installed systemd units name this file, so it must stay here. Nothing that it imports may need a package.
+import { serveCheckout } from '../server/checkout.mjs';
+import { asFault } from '../server/fault.mjs';
+import { serverSettings } from '../server/start.mjs';
 import {
   buildWhenStale,
   checkNode,
@@ -21,7 +20,7 @@ function readSettings() {
   try {
     return serverSettings({ ...process.env, DECK_DATA: process.env.DECK_DATA || './data' }, root);
   } catch (error) {
-    return fail(error.message);
+    return fail(asFault(error).message);
   }
 }
 
@@ -31,22 +30,4 @@ installPackages();
 generateClient();
 if (dev) generateCodeReference();
 else buildWhenStale();
-// Only this user may access the database and its side files.
-process.umask(0o077);
-if (!migrate(root, settings)) process.exit(1);
-
-const { version } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'));
-console.log(startMessage(version, settings));
-const preload = pathToFileURL(path.join(root, 'server/preload.mjs')).href;
-const next = [
-  'node_modules/next/dist/bin/next',
-  dev ? 'dev' : 'start',
-  '-p',
-  settings.PORT,
-  '-H',
-  settings.HOST,
-];
-supervise(['--import', preload, ...next], {
-  cwd: root,
-  env: { ...settings, NODE_ENV: dev ? 'development' : 'production' },
-});
+serveCheckout(root, settings, { dev });

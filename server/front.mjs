@@ -2,11 +2,18 @@
 import { randomBytes } from 'node:crypto';
 import { hostOf, isFromDeck, isFromDeckUrl } from './own-origin.mjs';
 
+/** @typedef {import('node:http').IncomingMessage} Request */
+/** @typedef {import('node:http').ServerResponse} Response */
+/** @typedef {{ deckUrl: string, behindProxy?: boolean }} Options */
+
 const WHOLE_MS = 60_000;
 const UPLOAD = '/api/packages/upload';
 const WARN_AGAIN_MS = 3_600_000;
 
-/** Signs of a wrongly configured proxy, each with the line for Deck's log. */
+/**
+ * Signs of a wrongly configured proxy, each with the line for Deck's log.
+ * @type {[isMade: (request: Request, options: Options) => unknown, line: (request: Request) => string][]}
+ */
 const MISTAKES = [
   [
     // After an action that redirects, Next repeats the request to Deck with this header, and with Deck's nonce.
@@ -15,18 +22,23 @@ const MISTAKES = [
       'ignored the X-Forwarded-For header of a request. If Deck can be reached only through your own reverse proxy, set DECK_TRUST_PROXY=1, or all users share its address in the audit log and in sign-in limits. Otherwise leave it unset, because any client can send this header.',
   ],
   [
-    ({ headers }) => /[^/]/.test(headers['x-forwarded-prefix'] ?? ''),
+    ({ headers }) => /[^/]/.test(String(headers['x-forwarded-prefix'] ?? '')),
     () => 'a proxy serves Deck under a path, which does not work. Give Deck its own host name or port.',
   ],
   [
     (request, { deckUrl }) => request.headers.origin && !isFromDeck(request, deckUrl),
     ({ headers }) =>
-      `FOREIGN-PAGE: rejected a request from ${JSON.stringify(headers.origin.slice(0, 200))} to ${JSON.stringify(hostOf(headers).slice(0, 200))}. If the first is Deck's address, set DECK_URL to it.`,
+      `FOREIGN-PAGE: rejected a request from ${JSON.stringify(headers.origin?.slice(0, 200))} to ${JSON.stringify(hostOf(headers).slice(0, 200))}. If the first is Deck's address, set DECK_URL to it.`,
   ],
 ];
 
-/** Returns a function that logs a request's mistakes, each kind at most once an hour. */
+/**
+ * Returns a function that logs a request's mistakes, each kind at most once an hour.
+ * @param {Options} options
+ * @returns {(request: Request) => void}
+ */
 function mistakeLog(options) {
+  /** @type {Map<unknown, number>} */
   const loggedAt = new Map();
   return (request) => {
     for (const [isMade, line] of MISTAKES) {
@@ -37,6 +49,10 @@ function mistakeLog(options) {
   };
 }
 
+/**
+ * @param {Request} request
+ * @param {Response} response
+ */
 function refuse({ headers }, response) {
   const error = {
     code: 'FOREIGN-PAGE',
@@ -58,12 +74,17 @@ function refuse({ headers }, response) {
   response.end(JSON.stringify({ error }));
 }
 
-/** An upload may take hours as long as it makes progress. Any other incomplete request is aborted soon. */
+/**
+ * An upload may take hours as long as it makes progress. Any other incomplete request is aborted soon.
+ * @param {Request} request
+ * @param {Response} response
+ * @param {number} wholeMs
+ */
 function endHalfSent(request, response, wholeMs) {
   let before = 0;
   const inspect = setInterval(() => {
     const { bytesRead } = request.socket;
-    const underWay = request.url.startsWith(UPLOAD) && !response.writableEnded && bytesRead > before;
+    const underWay = request.url?.startsWith(UPLOAD) && !response.writableEnded && bytesRead > before;
     before = bytesRead;
     if (!request.complete && !underWay) request.destroy();
   }, wholeMs);
@@ -74,6 +95,8 @@ function endHalfSent(request, response, wholeMs) {
 /**
  * Next gives its scripts the nonce that it finds in the request's policy. A `proxy.ts` could set it too, but would
  * make Next keep a copy of every body.
+ * @param {Request} request
+ * @param {Response} response
  */
 function allowScripts(request, response) {
   const nonce = randomBytes(16).toString('base64');
@@ -88,6 +111,9 @@ function allowScripts(request, response) {
  * Wraps `listener` so that it rejects cross-origin pages, aborts incomplete requests and sets the script policy.
  * X-Forwarded-For is trusted only behind a proxy that the administrator has declared, so that a client cannot
  * choose the address that Deck records for it.
+ * @param {import('node:http').RequestListener} listener
+ * @param {Options & { wholeMs?: number }} options
+ * @returns {import('node:http').RequestListener}
  */
 export function guarded(listener, { deckUrl, behindProxy = false, wholeMs = WHOLE_MS }) {
   const logMistakes = mistakeLog({ deckUrl, behindProxy });

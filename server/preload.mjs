@@ -13,17 +13,19 @@ const options = {
   deckUrl: process.env.DECK_URL ?? 'http://localhost:3000',
   behindProxy: process.env.DECK_TRUST_PROXY === '1',
 };
-/** A Deck that is not the active one responds without Next (lib/continuity/standby/notice.ts). */
+/**
+ * A Deck that is not the active one responds without Next (lib/continuity/standby/notice.ts).
+ * @param {http.RequestListener} listener
+ * @returns {http.RequestListener}
+ */
 const unlessNotice = (listener) => (request, response) =>
   (globalThis.deckNotice ?? listener)(request, response);
-const create = http.createServer;
-http.createServer = (...args) => {
-  const server = create(
-    ...args.map((each) => (typeof each === 'function' ? guarded(unlessNotice(each), options) : each)),
-  );
+
+/** @param {import('node:http').Server} server */
+function configure(server) {
   server.requestTimeout = 0;
-  server.on('error', (error) => {
-    if (!['listen', 'getaddrinfo'].includes(error.syscall)) return;
+  server.on('error', (/** @type {import('./fault.mjs').Fault} */ error) => {
+    if (error.syscall !== 'listen' && error.syscall !== 'getaddrinfo') return;
     const address = `${error.address ?? error.hostname}:${error.port ?? process.env.PORT}`;
     console.error(`deck: cannot listen on ${address} (${error.code}). Choose another PORT or HOST.`);
     process.exit(1);
@@ -31,7 +33,16 @@ http.createServer = (...args) => {
   const { DECK_TLS_CERT: cert, DECK_TLS_KEY: key } = process.env;
   if (cert && key) process.on('SIGHUP', serveTls(server, { cert, key }));
   return server;
-};
+}
+
+http.createServer = new Proxy(http.createServer, {
+  apply(create, _this, /** @type {(http.ServerOptions | http.RequestListener)[]} */ args) {
+    const wrapped = args.map((each) =>
+      typeof each === 'function' ? guarded(unlessNotice(each), options) : each,
+    );
+    return configure(Reflect.apply(create, http, wrapped));
+  },
+});
 if (process.env.DECK_SUPERVISED === '1') {
   // Child processes must not inherit this.
   process.env.DECK_SUPERVISED = '';

@@ -16,19 +16,20 @@ const PATHS = ['DECK_DATA', 'DECK_KEY_FILE', 'DECK_BACKUP_DIR', 'DECK_TLS_CERT',
  * @returns {Record<string, string>}
  */
 export const absolutePaths = (env, base) =>
-  Object.fromEntries(PATHS.filter((name) => env[name]).map((name) => [name, path.resolve(base, env[name])]));
+  Object.fromEntries(PATHS.flatMap((name) => (env[name] ? [[name, path.resolve(base, env[name])]] : [])));
 
-/** @param {Environment} env */
+/** @param {Environment & { HOST: string, PORT: string }} env */
 const listenUrl = ({ HOST, PORT, DECK_TLS_CERT }) =>
   `${DECK_TLS_CERT ? 'https' : 'http'}://${HOST.includes(':') ? `[${HOST}]` : HOST}:${PORT}`;
 
 /**
  * Returns the server's environment with its defaults. Throws a readable message if a setting is invalid.
- * @param {Environment} given
+ * @param {Environment & { DECK_DATA: string }} given
  * @param {string} base directory that relative paths start from
  * @returns {Settings}
  */
 export function serverSettings(given, base) {
+  /** @type {Environment & { HOST: string, PORT: string, DECK_DATA: string }} */
   const env = {
     ...given,
     ...absolutePaths(given, base),
@@ -40,7 +41,7 @@ export function serverSettings(given, base) {
     throw new Error(`PORT must be a number from 1 to 65535, not "${PORT}".`);
   if (!URL.canParse(listenUrl(env))) throw new Error(`HOST must be an address or a name, not "${env.HOST}".`);
   if (!cert !== !key) throw new Error('HTTPS needs both DECK_TLS_CERT and DECK_TLS_KEY.');
-  if (cert) readCertificate({ cert, key });
+  if (cert && key) readCertificate({ cert, key });
   const url = env.DECK_URL || listenUrl(env);
   if (!/^https?:\/\//.test(url) || !URL.canParse(url))
     throw new Error(`DECK_URL must be an http:// or https:// address, not "${url}".`);
@@ -84,13 +85,13 @@ export const startMessage = (version, settings) =>
  * Locks, checks and migrates the data directory in a separate process. Returns false if Deck cannot use it, after
  * that process has printed why.
  * @param {string} root the checkout, or the built `dist`
- * @param {Environment} env
+ * @param {Environment & { DECK_DATA: string }} env
  */
 export function migrate(root, env) {
   const { status, stdout } = spawnSync(
     process.execPath,
     [path.join(root, 'server/database/migrate.mjs'), path.join(env.DECK_DATA, 'deck.db')],
-    { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'], env },
+    { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'], env: { ...process.env, ...env } },
   );
   if (status === 0 && stdout.trim()) console.log(`deck: database: ${stdout.trim().replaceAll('\n', ', ')}`);
   return status === 0;

@@ -18,7 +18,7 @@ export function supervise(args, { cwd, env }) {
     server = spawn(process.execPath, args, {
       cwd,
       stdio: ['pipe', 'inherit', 'inherit'],
-      env: { ...env, DECK_SUPERVISED: '1' },
+      env: { ...process.env, ...env, DECK_SUPERVISED: '1' },
     });
     server.on('exit', (code, signal) => {
       if (code === RESTART_CODE && !isStopping) start();

@@ -2,6 +2,7 @@
 import { createPrivateKey, randomBytes, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import tls from 'node:tls';
+import { asFault } from './fault.mjs';
 
 const DAY_MS = 86_400_000;
 const WARN_DAYS = 30;
@@ -21,7 +22,8 @@ function orSay(problem, read) {
   try {
     return read();
   } catch (error) {
-    throw new Error(`${problem} (${error.code ?? error.message}).`);
+    const { code, message } = asFault(error);
+    throw new Error(`${problem} (${code ?? message}).`);
   }
 }
 
@@ -38,6 +40,7 @@ export function readCertificate(files) {
   );
   if (!leaf.checkPrivateKey(own))
     throw new Error(`the key ${files.key} does not belong to the first certificate in ${files.cert}.`);
+  /** @type {tls.SecureContextOptions} */
   const options = { cert, key, minVersion: 'TLSv1.2' };
   orSay(`the certificate ${files.cert} cannot be used`, () => tls.createSecureContext(options));
   return { options, expires: new Date(leaf.validTo) };
@@ -94,7 +97,7 @@ function redirectPlainRequests(server) {
   const secret = randomBytes(16).toString('hex');
   const listeners = server.listeners('request');
   server.removeAllListeners('request').on('request', (request, response) => {
-    if (request.socket.encrypted) request.headers[OWN_REQUEST] = secret;
+    if (request.socket instanceof tls.TLSSocket) request.headers[OWN_REQUEST] = secret;
     if (request.headers[OWN_REQUEST] === secret) {
       for (const listener of listeners) listener.call(server, request, response);
       return;
@@ -130,7 +133,7 @@ export function serveTls(server, files) {
       log(30, `reloaded the TLS certificate, valid until ${current.expires.toISOString()}`);
       reportExpiry(current.expires);
     } catch (error) {
-      log(50, `kept the previous TLS certificate: ${error.message}`);
+      log(50, `kept the previous TLS certificate: ${asFault(error).message}`);
     }
   };
 }

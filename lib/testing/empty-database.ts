@@ -19,7 +19,7 @@ const CACHE = 'node_modules/.cache/databases';
 function template(): string {
   const hash = createHash('sha256');
   for (const name of readdirSync('prisma', { recursive: true, encoding: 'utf8' }).sort())
-    if (/\.(sql|mjs)$/.test(name)) hash.update(name).update(readFileSync(path.join('prisma', name)));
+    if (name.endsWith('.sql')) hash.update(name).update(readFileSync(path.join('prisma', name)));
   const file = path.join(CACHE, hash.digest('hex'));
   if (existsSync(file)) return file;
   mkdirSync(CACHE, { recursive: true });

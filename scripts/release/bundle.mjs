@@ -4,8 +4,6 @@ import path from 'node:path';
 import { build } from 'esbuild';
 import { root } from '../prepare.mjs';
 
-const ENGINE = '@prisma/schema-engine-wasm';
-
 /** @type {import('esbuild').BuildOptions} */
 const shared = {
   absWorkingDir: root,
@@ -15,8 +13,8 @@ const shared = {
   target: 'node20.19',
   conditions: ['react-server'],
   outExtension: { '.js': '.mjs' },
-  // libsql is native, and the engine loads its WebAssembly by path. No command handles Next requests.
-  external: ['libsql', ENGINE, 'next', 'pg-native'],
+  // libsql is native. No command handles Next requests.
+  external: ['libsql', 'next', 'pg-native'],
   banner: {
     js: "import { createRequire as deckRequire } from 'node:module'; const require = deckRequire(import.meta.url);",
   },
@@ -39,11 +37,6 @@ export async function bundleCommandLine(dist) {
       outdir: dist,
     }),
   ]);
-  for (const name of [
-    'prisma/schema.prisma',
-    'prisma/migrations',
-    'prisma/postgresql',
-    `node_modules/${ENGINE}`,
-  ])
+  for (const name of ['prisma/migrations', 'prisma/postgresql'])
     cpSync(path.join(root, name), path.join(dist, name), { recursive: true });
 }

@@ -1,6 +1,7 @@
 // Writes the daily backup and prints its path. It is a separate process with a low priority, because a fleet's database takes minutes to compress.
 // usage: node server/database/daily-backup.mjs DATA_DIR ISO_TIME
 import { constants, setPriority } from 'node:os';
+import { asFault } from '../fault.mjs';
 import { writeAutomaticBackup } from './backup.mjs';
 
 const [dataDir = '', time = ''] = process.argv.slice(2);
@@ -14,7 +15,7 @@ try {
 try {
   console.log(await writeAutomaticBackup(dataDir, 'daily', new Date(time)));
 } catch (error) {
-  console.log(error.message);
+  console.log(asFault(error).message);
   process.exitCode = 1;
 }
 process.stdin.destroy();

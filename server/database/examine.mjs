@@ -3,7 +3,10 @@ import { accessSync, chmodSync, constants, existsSync, mkdirSync, statfsSync, st
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import Database from 'libsql';
+import { asFault } from '../fault.mjs';
+import { findPending } from './migrations.mjs';
 import { refusal } from './refusal.mjs';
+import { RESTORE_COMMAND, readHistory } from './sqlite-migrate.mjs';
 
 const { R_OK, W_OK } = constants;
 /**
@@ -12,13 +15,18 @@ const { R_OK, W_OK } = constants;
  */
 const LARGE_BYTES = 2 ** 30;
 
-/** Creates the data directory, accessible only to this user. Throws if Deck cannot write there. */
+/**
+ * Creates the data directory, accessible only to this user. Throws if Deck cannot write there.
+ * @param {string} dataDir
+ * @param {string} file
+ */
 export function openDirectory(dataDir, file) {
   try {
     mkdirSync(dataDir, { recursive: true, mode: 0o700 });
     for (const each of [dataDir, file]) if (existsSync(each)) accessSync(each, R_OK | W_OK);
     if ((statSync(dataDir).mode & 0o777) !== 0o700) chmodSync(dataDir, 0o700);
-  } catch ({ code, path: location = dataDir }) {
+  } catch (error) {
+    const { code, path: location = dataDir } = asFault(error);
     throw refusal(
       `cannot write to ${location} (${code}). Check that the user who runs Deck owns it and that the disk is writable, or set DECK_DATA to another directory.`,
       `无法写入 ${location}（${code}）。请确认该目录属于运行 Deck 的用户且磁盘并非只读，或将 DECK_DATA 设为其他目录。`,
@@ -35,39 +43,43 @@ export function openDirectory(dataDir, file) {
 /**
  * Opens the database without changing it, not even to recover the files of a crashed process. The exception is a
  * partial transaction in a journal, which must be rolled back first.
+ * @param {string} file
  */
 function openUnchanged(file) {
   if (existsSync(`${file}-journal`)) return new Database(file);
   return new Database(`${pathToFileURL(file)}?${existsSync(`${file}-wal`) ? 'mode=ro' : 'immutable=1'}`);
 }
 
+/** @param {string} file */
 function read(file) {
   if (!existsSync(file) || statSync(file).size === 0) return { tables: 0, migrations: [] };
   const database = openUnchanged(file);
   try {
-    const rows = (sql) => database.prepare(sql).all();
+    const tables = /** @type {{ name: string }[]} */ (
+      database.prepare("SELECT name FROM sqlite_master WHERE type = 'table'").all()
+    ).map(({ name }) => name);
     const parts =
       statSync(file).size < LARGE_BYTES
         ? ['1']
-        : rows("SELECT name FROM sqlite_master WHERE type = 'table' AND name != 'NodeSample'").map(
-            ({ name }) => `"${name}"`,
-          );
+        : tables.filter((name) => name !== 'NodeSample').map((name) => `"${name}"`);
     for (const part of parts) {
-      const [{ quick_check: fault }] = rows(`PRAGMA quick_check(${part})`);
-      if (fault !== 'ok') throw new Error(fault);
+      const [result] = /** @type {{ quick_check: string }[]} */ (
+        database.prepare(`PRAGMA quick_check(${part})`).all()
+      );
+      if (result?.quick_check !== 'ok') throw new Error(result?.quick_check);
     }
-    const [{ tables }] = rows("SELECT count(*) AS tables FROM sqlite_master WHERE type = 'table'");
-    return { tables, migrations: tables ? rows('SELECT * FROM _prisma_migrations') : [] };
+    return { tables: tables.length, migrations: tables.length > 0 ? readHistory(database) : [] };
   } finally {
     database.close();
   }
 }
 
+/** @param {string} file */
 function readable(file) {
   try {
     return read(file);
   } catch (error) {
-    const fault = error.message.split('\n').at(-1);
+    const fault = asFault(error).message.split('\n').at(-1);
     throw refusal(
       `the database ${file} is damaged or is not a Deck database (${fault}). Restore a backup with \`deck restore\` (docs/deck-backups.md).`,
       `数据库 ${file} 已损坏，或不是 Deck 的数据库（${fault}）。请用 \`deck restore\` 恢复备份（见 docs/deck-backups.zh.md）。`,
@@ -75,7 +87,10 @@ function readable(file) {
   }
 }
 
-/** An empty database would let the first visitor become the administrator. */
+/**
+ * An empty database would let the first visitor become the administrator.
+ * @param {string} file
+ */
 function refuseEmptied(file) {
   const own = path.join(path.dirname(file), 'key');
   // A key file outside the data directory may exist before the first start.
@@ -87,23 +102,20 @@ function refuseEmptied(file) {
   );
 }
 
-/** Returns the `known` migrations that the database lacks, without changing anything. Throws if this Deck cannot use the database. */
+/**
+ * Returns the `known` migrations that the database lacks, without changing anything. Throws if this Deck cannot use the database.
+ * @param {string} file
+ * @param {import('./migrations.mjs').Migration[]} known
+ */
 export function missingMigrations(file, known) {
   const { tables, migrations } = readable(file);
   if (tables === 0) refuseEmptied(file);
-  const applied = migrations.filter((each) => each.rolled_back_at === null);
-  const half = applied.find((each) => each.finished_at === null)?.migration_name;
+  const half = migrations.find(({ finishedAt }) => finishedAt === null)?.name;
   if (half)
     throw refusal(
       `the migration ${half} of ${file} was interrupted. Restore the backup that was made before the upgrade, then start again.`,
       `数据库 ${file} 的迁移 ${half} 中途中断。请恢复升级前的数据库备份，然后重新启动。`,
     );
-  const names = applied.map((each) => each.migration_name);
-  const newer = names.find((name) => !known.includes(name));
-  if (newer)
-    throw refusal(
-      `the database ${file} was made by a newer Deck (${newer}). Start that version, or restore the before-migration backup with \`deck restore\`.`,
-      `数据库 ${file} 由更新版本的 Deck 创建（${newer}）。请启动该版本，或用 \`deck restore\` 恢复 before-migration 备份。`,
-    );
-  return known.filter((name) => !names.includes(name));
+  const applied = migrations.map(({ name }) => name);
+  return findPending({ label: file, restoreCommand: RESTORE_COMMAND, applied }, known);
 }

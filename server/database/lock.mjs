@@ -3,9 +3,13 @@
 import { chmodSync, closeSync, openSync, readFileSync, statSync, truncateSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'libsql';
+import { asFault } from '../fault.mjs';
 import { refusal } from './refusal.mjs';
 
-/** Returns the process that holds the lock. The kernel reports it only if it is visible to this process. */
+/**
+ * Returns the process that holds the lock. The kernel reports it only if it is visible to this process.
+ * @param {string} file
+ */
 function holderOf(file) {
   try {
     const inode = `:${statSync(file).ino} `;
@@ -18,6 +22,7 @@ function holderOf(file) {
   }
 }
 
+/** @param {string} file */
 function take(file) {
   // Like every file in the directory, it is accessible only to Deck's user.
   closeSync(openSync(file, 'a', 0o600));
@@ -28,7 +33,10 @@ function take(file) {
   return database;
 }
 
-/** Locks the data directory until this process exits. Throws if another process holds the lock. */
+/**
+ * Locks the data directory until this process exits. Throws if another process holds the lock.
+ * @param {string} dataDir
+ */
 export function lockDirectory(dataDir) {
   // Opening and closing the file again in this process would release the lock.
   if (globalThis.deckLock) return;
@@ -36,13 +44,14 @@ export function lockDirectory(dataDir) {
   try {
     globalThis.deckLock = take(file);
   } catch (error) {
-    if (error.code === 'SQLITE_NOTADB') {
+    const { code } = asFault(error);
+    if (code === 'SQLITE_NOTADB') {
       // Earlier versions wrote process ids into the lock file.
       truncateSync(file);
       lockDirectory(dataDir);
       return;
     }
-    if (error.code !== 'SQLITE_BUSY') throw error;
+    if (code !== 'SQLITE_BUSY') throw error;
     const holder = holderOf(file);
     throw refusal(
       `another Deck (${holder ? `process ${holder}` : 'in another container'}) uses ${dataDir}. Stop it, or set DECK_DATA to another directory.`,

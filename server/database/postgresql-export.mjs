@@ -1,32 +1,33 @@
 // Copies Deck's data from PostgreSQL into an SQLite file, so that backups have one format and need no pg_dump.
-import { createHash, randomUUID } from 'node:crypto';
 import path from 'node:path';
 import Database from 'libsql';
+import { migrationsIn } from './migrations.mjs';
 import { withConnection } from './postgresql.mjs';
-import { appliedMigrations, migrationsIn } from './postgresql-migrate.mjs';
+import { appliedMigrations } from './postgresql-migrate.mjs';
+import { migrateSqlite } from './sqlite-migrate.mjs';
 
 const BATCH = 200;
 
 /** @typedef {{ name: string, type: string }} Column */
-
-const MIGRATIONS_TABLE = `CREATE TABLE "_prisma_migrations" (
-  "id" TEXT PRIMARY KEY NOT NULL, "checksum" TEXT NOT NULL, "finished_at" DATETIME, "migration_name" TEXT NOT NULL,
-  "logs" TEXT, "rolled_back_at" DATETIME, "started_at" DATETIME NOT NULL DEFAULT current_timestamp,
-  "applied_steps_count" INTEGER UNSIGNED NOT NULL DEFAULT 0)`;
 
 /**
  * Returns Deck's tables in an SQLite database, with their columns and declared types.
  * @param {import('libsql').Database} database
  * @returns {{ table: string, columns: Column[] }[]}
  */
-export const tablesOf = (database) =>
-  database
-    .prepare("SELECT name FROM sqlite_master WHERE type = 'table' AND name GLOB '[A-Z]*' ORDER BY name")
-    .all()
-    .map(({ name }) => ({
-      table: name,
-      columns: database.prepare('SELECT name, type FROM pragma_table_info(?)').all([name]),
-    }));
+export function tablesOf(database) {
+  const tables = /** @type {{ name: string }[]} */ (
+    database
+      .prepare("SELECT name FROM sqlite_master WHERE type = 'table' AND name GLOB '[A-Z]*' ORDER BY name")
+      .all()
+  );
+  return tables.map(({ name }) => ({
+    table: name,
+    columns: /** @type {Column[]} */ (
+      database.prepare('SELECT name, type FROM pragma_table_info(?)').all([name])
+    ),
+  }));
+}
 
 /**
  * Returns the expression that reads a column of PostgreSQL in the form that SQLite stores.
@@ -56,22 +57,15 @@ export async function* readRows(client, table, columns) {
 }
 
 /**
- * @param {import('libsql').Database} database
+ * Returns SQLite's migrations up to and including `last`.
  * @param {string} root
- * @param {string} last name of the last migration to apply
+ * @param {string} last
  */
-function createSchema(database, root, last) {
+function migrationsUpTo(root, last) {
   const all = migrationsIn(path.join(/* turbopackIgnore: true */ root, 'prisma/migrations'));
   if (!all.some(({ name }) => name === last))
     throw new Error(`this version does not know the migration ${last}`);
-  database.exec(MIGRATIONS_TABLE);
-  const record = database.prepare(`INSERT INTO _prisma_migrations
-    (id, checksum, migration_name, started_at, finished_at, applied_steps_count) VALUES (?, ?, ?, ?, ?, 1)`);
-  for (const { name, sql } of all.filter((each) => each.name <= last)) {
-    database.exec(sql);
-    const now = new Date().toISOString().replace('Z', '+00:00');
-    record.run([randomUUID(), createHash('sha256').update(sql).digest('hex'), name, now, now]);
-  }
+  return all.filter(({ name }) => name <= last);
 }
 
 /**
@@ -89,7 +83,7 @@ export function exportToSqlite(url, root, file) {
     const database = new Database(file);
     try {
       database.exec('PRAGMA synchronous=OFF; PRAGMA journal_mode=MEMORY');
-      createSchema(database, root, last);
+      await migrateSqlite(database, file, migrationsUpTo(root, last));
       database.exec('PRAGMA foreign_keys=OFF; BEGIN');
       for (const { table, columns } of tablesOf(database)) {
         const names = columns.map(({ name }) => `"${name}"`);

@@ -1,6 +1,6 @@
 // Applies the migrations in prisma/postgresql. Each has the name of the SQLite migration that leads to the same schema.
-import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { applyMigrations, findPending, migrationsIn } from './migrations.mjs';
 import { describeUrl, WRITE_LOCK } from './postgresql.mjs';
 import { refusal } from './refusal.mjs';
 
@@ -20,20 +20,6 @@ const OWN_TABLES = `
   INSERT INTO _deck_lease DEFAULT VALUES ON CONFLICT DO NOTHING`;
 const TABLES = 'SELECT tablename::text AS name FROM pg_tables WHERE schemaname = current_schema()';
 
-/**
- * Returns the migrations in a directory, in their order.
- * @param {string} directory
- * @returns {{ name: string, sql: string }[]}
- */
-export const migrationsIn = (directory) =>
-  readdirSync(/* turbopackIgnore: true */ directory)
-    .filter((name) => /^\d/.test(name))
-    .sort()
-    .map((name) => ({
-      name,
-      sql: readFileSync(path.join(/* turbopackIgnore: true */ directory, name, 'migration.sql'), 'utf8'),
-    }));
-
 /** @param {string} root the checkout, or the built `dist` */
 const known = (root) => migrationsIn(path.join(/* turbopackIgnore: true */ root, 'prisma/postgresql'));
 
@@ -49,20 +35,26 @@ export async function appliedMigrations(client) {
 }
 
 /**
+ * @param {import('pg').Client} client
+ * @param {string} url
+ * @returns {Promise<import('./migrations.mjs').Target>}
+ */
+const targetOf = async (client, url) => ({
+  label: describeUrl(url),
+  restoreCommand: 'deck restore --force',
+  applied: await appliedMigrations(client),
+  execute: ({ sql }) => client.query(sql),
+  record: ({ name }) => client.query('INSERT INTO _deck_migrations (name) VALUES ($1)', [name]),
+});
+
+/**
  * Returns the migrations that the database lacks. Throws if a newer Deck has migrated it.
  * @param {import('pg').Client} client
  * @param {string} url
  * @param {string} root
  */
 export async function pendingMigrations(client, url, root) {
-  const [applied, all] = [await appliedMigrations(client), known(root)];
-  const newer = applied.find((name) => !all.some((each) => each.name === name));
-  if (newer)
-    throw refusal(
-      `the database ${describeUrl(url)} was made by a newer Deck (${newer}). Start that version, or restore the before-migration backup with \`deck restore --force\`.`,
-      `数据库 ${describeUrl(url)} 由更新版本的 Deck 创建（${newer}）。请启动该版本，或用 \`deck restore --force\` 恢复 before-migration 备份。`,
-    );
-  return all.filter(({ name }) => !applied.includes(name));
+  return findPending(await targetOf(client, url), known(root));
 }
 
 /**
@@ -83,10 +75,7 @@ export async function applyPending(client, url, root) {
   const foreign = (await client.query(`${TABLES} EXCEPT SELECT name FROM _deck_tables`)).rows.map(
     ({ name }) => name,
   );
-  for (const { name, sql } of await pendingMigrations(client, url, root)) {
-    await client.query(sql);
-    await client.query('INSERT INTO _deck_migrations (name) VALUES ($1)', [name]);
-  }
+  await applyMigrations(await targetOf(client, url), known(root));
   await client.query('DELETE FROM _deck_tables');
   await client.query(`INSERT INTO _deck_tables ${TABLES} EXCEPT SELECT unnest($1::text[])`, [foreign]);
 }

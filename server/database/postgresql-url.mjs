@@ -3,7 +3,10 @@ import { refusal } from './refusal.mjs';
 
 const PARTS = /^(?<start>postgres(?:ql)?:\/\/(?:[^/?#]*@)?)(?<hosts>[^/?#]*)(?<path>[^?#]*)(?<query>[^#]*)$/;
 const SSL_MODES = ['disable', 'allow', 'prefer', 'require', 'verify-ca', 'verify-full'];
-/** The modes that try one kind of connection and then the other. */
+/**
+ * The modes that try one kind of connection and then the other.
+ * @type {Record<string, string[]>}
+ */
 const FALLBACKS = { prefer: ['prefer', 'disable'], allow: ['disable', 'prefer'] };
 
 /** @param {string} url */
@@ -40,7 +43,8 @@ function byParameters(url) {
   return hosts.map((host, at) => {
     const one = new URL(url);
     one.searchParams.set('host', host);
-    if (ports.length > 1) one.searchParams.set('port', ports[at]);
+    const port = ports[at];
+    if (ports.length > 1 && port !== undefined) one.searchParams.set('port', port);
     return one;
   });
 }
@@ -48,10 +52,12 @@ function byParameters(url) {
 /**
  * Returns one URL for each server, in their order. Errors never repeat the URL, which may hold a password.
  * @param {string} url
- * @returns {URL[]}
+ * @returns {[URL, ...URL[]]}
  */
 export function serversOf(url) {
-  const parts = PARTS.exec(url.trim())?.groups;
+  const parts = /** @type {Record<'start' | 'hosts' | 'path' | 'query', string> | undefined} */ (
+    PARTS.exec(url.trim())?.groups
+  );
   // A / or ? in the password moves the rest of it, and the @, behind what seems to be the host.
   if (!parts || (parts.path || parts.query).includes('@')) throw malformed(url);
   const singles = parts.hosts.split(',').map((host) => parts.start + host + parts.path + parts.query);
@@ -62,7 +68,9 @@ export function serversOf(url) {
       `sslmode in DECK_DATABASE_URL must be one of ${SSL_MODES.join(', ')}.`,
       `DECK_DATABASE_URL 中的 sslmode 必须是 ${SSL_MODES.join('、')} 之一。`,
     );
-  return singles.flatMap((single) => byParameters(new URL(single)));
+  const [first, ...others] = singles.flatMap((single) => byParameters(new URL(single)));
+  if (!first) throw malformed(url);
+  return [first, ...others];
 }
 
 /**
@@ -71,7 +79,7 @@ export function serversOf(url) {
  * @returns {string[]}
  */
 export function attemptsOf(server) {
-  return (FALLBACKS[server.searchParams.get('sslmode')] ?? [undefined]).map((mode) => {
+  return (FALLBACKS[server.searchParams.get('sslmode') ?? ''] ?? [undefined]).map((mode) => {
     const url = new URL(server);
     url.searchParams.set('uselibpqcompat', 'true');
     if (mode) url.searchParams.set('sslmode', mode);

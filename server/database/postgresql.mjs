@@ -1,4 +1,5 @@
 // Connections to PostgreSQL. Plain JavaScript, because start-up and backups need them before any TypeScript can run.
+import { asFault } from '../fault.mjs';
 import { adviceFor } from './postgresql-advice.mjs';
 import { addressOf, attemptsOf, serversOf } from './postgresql-url.mjs';
 import { refusal } from './refusal.mjs';
@@ -12,7 +13,10 @@ const SERVER_FACTS = `SELECT current_setting('server_version_num') AS number, cu
 /** After these, `prefer` and `allow` try the other kind of connection. A wrong password is not sent twice. */
 const OTHER_KIND_MAY_WORK = /^(28000|08P01 SSL|ERR_SSL|EPROTO)|SSL connection|secure TLS connection/;
 
-/** By URL, the server that worked last. It is tried first, so that a dead one does not delay every connection. */
+/**
+ * By URL, the server that worked last. It is tried first, so that a dead one does not delay every connection.
+ * @type {Map<string, string>}
+ */
 const lastServer = new Map();
 
 /**
@@ -50,31 +54,28 @@ export function clientConfig(url) {
 }
 
 /**
- * Returns a client class that closes its connection when a query times out. The driver's own timeout would leave
- * the connection in use.
+ * Makes a client close its connection when a query times out. The driver's own timeout would leave the connection
+ * in use.
+ * @param {import('pg').Client} client
  * @param {number} queryMs
- * @returns {Promise<typeof import('pg').Client>}
  */
-async function clientClass(queryMs) {
-  const { default: pg } = await import('pg');
-  return class extends pg.Client {
-    constructor(config) {
-      super(config);
-      // The query that is running gets the same error.
-      this.on('error', () => {});
-    }
-
-    query(...args) {
-      const silent = () => this.connection.stream.destroy(new Error(`no answer within ${queryMs / 1000} s`));
+function limitQueries(client, queryMs) {
+  // The query that is running gets the same error.
+  client.on('error', () => {});
+  const silent = () => client.connection.stream.destroy(new Error(`no answer within ${queryMs / 1000} s`));
+  client.query = new Proxy(client.query, {
+    apply(query, _this, /** @type {unknown[]} */ args) {
       const timer = setTimeout(silent, queryMs).unref();
       const done = args.at(-1);
-      if (typeof done !== 'function') return super.query(...args).finally(() => clearTimeout(timer));
-      return super.query(...args.slice(0, -1), (error, result) => {
+      if (typeof done !== 'function')
+        return Reflect.apply(query, client, args).finally(() => clearTimeout(timer));
+      const finish = (/** @type {unknown[]} */ ...outcome) => {
         clearTimeout(timer);
-        done(error, result);
-      });
-    }
-  };
+        done(...outcome);
+      };
+      return Reflect.apply(query, client, args.with(-1, finish));
+    },
+  });
 }
 
 /**
@@ -83,8 +84,9 @@ async function clientClass(queryMs) {
  * @param {...unknown} causes one for each server that was tried
  */
 export function cannotUse(url, ...causes) {
-  const reason = causes.map(({ message, code }) => message || code).join('; ');
-  const advice = adviceFor(causes);
+  const faults = causes.map(asFault);
+  const reason = faults.map(({ message, code }) => message || code).join('; ');
+  const advice = adviceFor(faults);
   const error = refusal(
     `Deck cannot use PostgreSQL at ${describeUrl(url)} (${reason}). ${advice.en}`,
     `Deck 无法使用 ${describeUrl(url)} 上的 PostgreSQL（${reason}）。${advice.zh}`,
@@ -110,23 +112,29 @@ async function requireSuitable(client, server, mayBeReadOnly) {
 
 /**
  * @param {URL} server
- * @param {typeof import('pg').Client} Client
+ * @param {number} queryMs
  * @param {boolean} mayBeReadOnly
  */
-async function connectTo(server, Client, mayBeReadOnly) {
-  const attempts = attemptsOf(server);
-  for (const connectionString of attempts) {
-    const client = new Client({ ...clientConfig(server.href), connectionString });
+async function connectTo(server, queryMs, mayBeReadOnly) {
+  // Imported late, because `npm start` loads this file before it installs the packages.
+  const { default: pg } = await import('pg');
+  /** @type {unknown} */
+  let failure;
+  for (const connectionString of attemptsOf(server)) {
+    const client = new pg.Client({ ...clientConfig(server.href), connectionString });
+    limitQueries(client, queryMs);
     try {
       await client.connect();
       await requireSuitable(client, server, mayBeReadOnly);
       return client;
     } catch (error) {
       client.connection.stream.destroy();
-      const isLast = connectionString === attempts.at(-1);
-      if (isLast || !OTHER_KIND_MAY_WORK.test(`${error.code} ${error.message}`)) throw error;
+      failure = error;
+      const { code, message } = asFault(error);
+      if (!OTHER_KIND_MAY_WORK.test(`${code} ${message}`)) break;
     }
   }
+  throw failure;
 }
 
 /**
@@ -137,17 +145,16 @@ async function connectTo(server, Client, mayBeReadOnly) {
  * @returns {Promise<import('pg').Client>}
  */
 export async function connect(url, queryMs = 30 * 60_000, { onlyReads = false } = {}) {
-  const Client = await clientClass(queryMs);
   const servers = serversOf(url);
-  const isLast = (server) => Number(server.href === lastServer.get(url));
+  const isLast = (/** @type {URL} */ server) => Number(server.href === lastServer.get(url));
   const causes = [];
   for (const server of servers.toSorted((a, b) => isLast(b) - isLast(a))) {
     try {
-      const client = await connectTo(server, Client, onlyReads && servers.length === 1);
+      const client = await connectTo(server, queryMs, onlyReads && servers.length === 1);
       lastServer.set(url, server.href);
       return client;
     } catch (cause) {
-      if (cause.text) throw cause;
+      if (asFault(cause).text) throw cause;
       causes.push(cause);
     }
   }
@@ -167,7 +174,7 @@ export async function withConnection(url, work, options) {
   try {
     return await work(client);
   } catch (error) {
-    throw error.severity ? cannotUse(url, error) : error;
+    throw asFault(error).severity ? cannotUse(url, error) : error;
   } finally {
     await client.end();
   }

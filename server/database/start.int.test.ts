@@ -9,13 +9,14 @@ import {
   readFileSync,
   rmSync,
   statSync,
+  symlinkSync,
   truncateSync,
   writeFileSync,
 } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import Database from 'libsql';
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 
 let scratch: string;
 let template: string;
@@ -169,6 +170,42 @@ test('a failed migration leaves the database unchanged and removes the leftovers
   });
   expect(readFileSync(file)).toEqual(before);
   expect(existsSync(`${file}.next`)).toBe(false);
+});
+
+test('a migration that an older Deck rolled back is applied again', () => {
+  const database = new Database(file);
+  database.exec('ALTER TABLE Host DROP COLUMN nodeAddress');
+  database.exec(
+    "UPDATE _prisma_migrations SET finished_at = NULL, rolled_back_at = started_at WHERE migration_name LIKE '0007%'",
+  );
+  database.close();
+  expect(start()).toEqual({ status: 0, output: expect.stringContaining('applied 0007_node_address') });
+  expect(start()).toEqual({ status: 0, output: '' });
+});
+
+test('a kill in the middle of a migration leaves the database unchanged, and the next start migrates it', async () => {
+  // A later version of Deck, with one more migration.
+  const later = path.join(scratch, 'later');
+  for (const name of ['server', 'prisma']) cpSync(name, path.join(later, name), { recursive: true });
+  symlinkSync(path.resolve('node_modules'), path.join(later, 'node_modules'));
+  const migration = path.join(later, 'prisma/migrations/9999_later/migration.sql');
+  mkdirSync(path.dirname(migration));
+  const slow =
+    'WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 1e9) SELECT max(i) FROM n';
+  writeFileSync(migration, `CREATE TABLE Later (i); INSERT INTO Later ${slow};`);
+  const args = [path.join(later, 'server/database/migrate.mjs'), file];
+  const before = readFileSync(file);
+
+  const child = spawn(process.execPath, args, { stdio: 'inherit' });
+  onTestFinished(() => void child.kill('SIGKILL'));
+  await expect.poll(() => existsSync(`${file}.next-journal`)).toBe(true);
+  child.kill('SIGKILL');
+  await once(child, 'exit');
+  expect(readFileSync(file).equals(before)).toBe(true);
+
+  writeFileSync(migration, 'CREATE TABLE Later (i);');
+  expect(execFileSync(process.execPath, args, { encoding: 'utf8' })).toContain('applied 9999_later');
+  expect(readdirSync(dir).sort()).toEqual(['backups', 'deck.db', 'deck.lock']);
 });
 
 test('a migration keeps the writes that a killed Deck left in the WAL', () => {

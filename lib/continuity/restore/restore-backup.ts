@@ -9,8 +9,8 @@ import { unpackBackup } from '@/lib/platform/db/unpack-backup';
 import { keyFileOf, markOf, readKey } from '@/lib/platform/secrets/key-file';
 import { timestamp, writeAutomaticBackup } from '@/server/database/backup.mjs';
 import { missingMigrations } from '@/server/database/examine.mjs';
+import { migrationsIn } from '@/server/database/migrations.mjs';
 import { postgresqlUrl } from '@/server/database/postgresql.mjs';
-import { migrationsIn } from '@/server/database/postgresql-migrate.mjs';
 import { carryFromBackup, carryOver, needsMigration, nothingCarried, type Source } from './carry-over';
 import { type Held, placeHold } from './place-hold';
 
@@ -143,10 +143,7 @@ export async function restoreBackup(
   try {
     const createdAt = await unpackBackup(file, scratch);
     const [database, key] = [path.join(scratch, 'deck.db'), path.join(scratch, 'key')];
-    missingMigrations(
-      database,
-      migrationsIn(path.join(options.root, 'prisma/migrations')).map(({ name }) => name),
-    );
+    missingMigrations(database, migrationsIn(path.join(options.root, 'prisma/migrations')));
     const { mark, uploads } = await prepare(database);
     const withKey = needsBackupKey(keyFileOf(dataDir), readKey(key), mark);
     const present = readKey(keyFileOf(dataDir));

@@ -40,7 +40,7 @@ export async function resetPassword({ argument: name, flags, locale }: Invocatio
   const dataDir = existingDataDirectory(flags);
   keepOwner(dataDir);
   process.env.DECK_DATA = dataDir;
-  if (!migrate(appDir, process.env)) return 1;
+  if (!migrate(appDir, { ...process.env, DECK_DATA: dataDir })) return 1;
   lockDirectory(dataDir);
   const user = await db().user.findUnique({ where: { username: name.toLowerCase() } });
   if (!user) throw new UsageError(`There is no user ${show(name)}.`);

@@ -12,6 +12,6 @@ export interface OwnState {
 /** Returns what the console and /metrics report about Deck itself. */
 export function ownState(): OwnState {
   // Set by server/tls.mjs, which runs outside Next's bundle.
-  const { deckCertificate } = globalThis as { deckCertificate?: OwnState['certificate'] };
+  const { deckCertificate } = globalThis;
   return { certificate: deckCertificate, backup: dailyBackupState(), isDemo: env().DECK_DEMO === '1' };
 }

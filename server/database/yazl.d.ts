@@ -1,0 +1,12 @@
+// yazl ships no types. These cover what backup.mjs uses.
+declare module 'yazl' {
+  import { EventEmitter } from 'node:events';
+  import type { PassThrough } from 'node:stream';
+
+  export class ZipFile extends EventEmitter<{ error: [Error] }> {
+    outputStream: PassThrough;
+    addBuffer(content: Buffer, name: string): void;
+    addFile(file: string, name: string, options?: { mode?: number; compress?: boolean }): void;
+    end(): void;
+  }
+}
