@@ -1,5 +1,5 @@
 // Only one process may use a data directory. The kernel holds the lock, so it is released however the process exits
-// and it works across containers. Process ids cannot guarantee that (docs/adr/025-lock-of-the-kernel.md).
+// and it works across containers. Process ids cannot guarantee that (docs/adr/025-data-directory-lock.md).
 import { chmodSync, closeSync, openSync, readFileSync, statSync, truncateSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'libsql';

@@ -4,7 +4,7 @@ import { adviceFor } from './postgresql-advice.mjs';
 import { addressOf, attemptsOf, serversOf } from './postgresql-url.mjs';
 import { refusal } from './refusal.mjs';
 
-/** The advisory lock that every writer holds, so that writes happen one after another, as in SQLite (ADR 047). */
+/** The advisory lock that every writer holds, so that writes happen one after another, as in SQLite (ADR 002). */
 export const WRITE_LOCK = 0x6465636b;
 const CONNECT_MS = 5000;
 const OLDEST_VERSION = 10;

@@ -1,4 +1,4 @@
-// Keeps the audit entries that only the replaced database has. Approvals are judged by them (ADR 054).
+// Keeps the audit entries that only the replaced database has. Approvals are judged by them (ADR 046).
 import type { PlainSql } from '@/lib/platform/db/plain-sql';
 import { insert, type Merge, update } from './merge';
 import { byId, openReader, type Reader, type Row, timeOf } from './tables';

@@ -66,7 +66,7 @@ function open() {
 
 /**
  * Returns this process's database client. Throws inside a transaction, where a write that bypasses the
- * transaction's client would wait for it to finish (ADR 022).
+ * transaction's client would wait for it to finish (ADR 002).
  */
 export function db(): PrismaClient {
   const { client, isInside } = singleton('db', open);

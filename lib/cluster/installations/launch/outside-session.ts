@@ -12,7 +12,7 @@ import { descendantsOf, parseTable, SYSTEMD_CGROUP, type TableRow, tableCommand 
 import { fieldOf } from './settings';
 
 // setsid and nohup do not leave a login session's cgroup, and logind may kill that cgroup at logout.
-// See docs/adr/049-unknown-means-ask.md.
+// See docs/adr/032-launchers.md.
 
 /** What happens to the processes of Deck's SSH session on a host. */
 interface Session {

@@ -101,7 +101,7 @@ export function parseScan(output: string): ProcessScan {
 /**
  * Returns the processes that run this installation's executable, whichever cluster they belong to. An interpreted
  * executable is the first or second word of the command line. Containers share the image's executable, so they are
- * matched by home directory (docs/adr/029-containers-like-hosts.md).
+ * matched by home directory (docs/adr/029-containers.md).
  */
 export function runningBinary({ binary, processes }: ProcessScan): ScannedProcess[] {
   return processes.filter((process) => {

@@ -90,7 +90,7 @@ async function begin(start: () => Promise<Transaction>, waitMs: number): Promise
   }
 }
 
-/** Provides one write connection and several read connections, so that the code can rely on a single writer with both databases (ADR 047). */
+/** Provides one write connection and several read connections, so that the code can rely on a single writer with both databases (ADR 002). */
 export function postgresqlAdapter(url: string, waitMs: number): SqlDriverAdapterFactory {
   const connect = async (): Promise<SqlDriverAdapter> => {
     const { PrismaPg } = await import('@prisma/adapter-pg');
