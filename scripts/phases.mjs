@@ -44,6 +44,7 @@ const SUITES = [
   },
   {
     suite: 'postgresql',
+    takes: () => process.env.DECK_TEST_DATABASE !== 'postgresql',
     has: /^lib\/(runs\/(active|engine|log|pause-request)|identity\/auth\/sign-in|alerts\/alerts|platform\/audit\/export|monitoring\/status\/history)\.int\.test\.ts$/,
     needs: ['client', 'debian'],
     part: 'integration',
