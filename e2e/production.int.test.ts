@@ -36,7 +36,7 @@ import { ended } from '@/lib/testing/runs/plans';
 import { admin, beginAccepting, logOf, withWorld } from '@/lib/testing/world';
 import { accountsOf, createAccount, disableAccount } from '@/lib/workspace/accounts/accounts';
 import { dataOf } from '@/lib/workspace/data/data';
-import { workOf } from '@/lib/workspace/jobs/work';
+import { workOf } from '@/lib/workspace/jobs/activity';
 import { clusterDatabases } from '@/lib/workspace/query/shell';
 import { once } from './support/client.ts';
 import { hosts } from './support/hosts.ts';

@@ -50,7 +50,7 @@ const ORDER = {
       'access',
       'upgrade',
       'compatibility',
-      'work',
+      'activity',
       'accounts',
       'data',
       'query',

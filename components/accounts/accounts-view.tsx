@@ -21,8 +21,8 @@ import type {
 } from '@/lib/workspace/accounts/types';
 import { AccessPanel } from './access-panel';
 import { AddAccount, ResetPassword } from './account-forms';
-import { EndAccount, type Ending } from './end-account';
 import { type GroupActions, GroupsPanel } from './groups-panel';
+import { EndAccount, type Ending } from './revoke-account-dialog';
 import { ChangeRights, Rights } from './rights-of';
 
 interface Props {

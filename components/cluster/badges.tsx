@@ -4,7 +4,7 @@ import { Badge, type Tone } from '@/components/ui/badge';
 import { useT, useZone } from '@/lib/core/i18n/client';
 import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/licence-days';
 import { counted, type Text } from '@/lib/core/text';
-import { type QuorumState, quorumState } from '@/lib/monitoring/overview/picture';
+import { type QuorumState, quorumState } from '@/lib/monitoring/overview/cluster-state';
 
 const quorumWords: Record<QuorumState, { tone: Tone; text: Text }> = {
   complete: { tone: 'plain', text: { en: 'complete', zh: '完整' } },

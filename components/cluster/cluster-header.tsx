@@ -2,7 +2,7 @@
 
 import { Crown } from 'lucide-react';
 import { type ReactNode, useCallback, useEffect, useState } from 'react';
-import { PictureAge } from '@/components/live/picture-age';
+import { PictureAge } from '@/components/live/status-age';
 import { useLiveCluster, useLiveGlance, useRunNudge } from '@/components/live/use-live';
 import { ConsoleLink } from '@/components/node/node-links';
 import { Badge } from '@/components/ui/badge';
@@ -11,7 +11,13 @@ import { useWhen } from '@/components/ui/time';
 import { fetchJson } from '@/lib/core/http/fetch-json';
 import { useT } from '@/lib/core/i18n/client';
 import { counted } from '@/lib/core/text';
-import { isPlanned, isStopped, leadership, nodesState, quorumState } from '@/lib/monitoring/overview/picture';
+import {
+  isPlanned,
+  isStopped,
+  leadership,
+  nodesState,
+  quorumState,
+} from '@/lib/monitoring/overview/cluster-state';
 import type { ClusterAttention } from '@/lib/monitoring/status/cluster-notices';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
 import { LicenceBadge, QuorumBadge } from './badges';

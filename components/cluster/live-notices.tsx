@@ -12,7 +12,7 @@ import {
   type LeaderChange,
   leaderChange,
   leadership,
-} from '@/lib/monitoring/overview/picture';
+} from '@/lib/monitoring/overview/cluster-state';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
 
 function useLeaderChange(status: ClusterStatus | undefined): [LeaderChange | undefined, () => void] {

@@ -12,7 +12,7 @@ import { useT } from '@/lib/core/i18n/client';
 import type { CredentialChoice } from '@/lib/inventory/hosts/credential-schemas';
 import type { HostRow } from '@/lib/inventory/hosts/schemas';
 import type { HostActions } from './actions';
-import { BetweenPanel } from './between-panel';
+import { BetweenPanel } from './connectivity-panel';
 import { type Asking, HostDialogs } from './host-dialogs';
 import { PagedHosts } from './paged-hosts';
 import { hostsQuery, hostsRenewMs } from './queries';

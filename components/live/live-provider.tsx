@@ -3,8 +3,8 @@
 import { usePathname } from 'next/navigation';
 import { createContext, type ReactNode, useContext, useEffect, useState, useSyncExternalStore } from 'react';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
-import { askNow } from './ask-now';
 import { connect } from './connect';
+import { askNow } from './poll-status';
 import { type LiveState, LiveStore } from './store';
 
 const StoreContext = createContext<LiveStore | undefined>(undefined);

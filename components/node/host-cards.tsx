@@ -2,7 +2,7 @@
 
 import { Badge } from '@/components/ui/badge';
 import { useT } from '@/lib/core/i18n/client';
-import { byHost, type HostGroup } from '@/lib/monitoring/overview/picture';
+import { byHost, type HostGroup } from '@/lib/monitoring/overview/cluster-state';
 import { cpuUsage, diskUsage, memoryUsage } from '@/lib/monitoring/overview/usage';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
 import { NodeState } from './node-state';

@@ -7,7 +7,7 @@ import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { shownNodes } from '@/lib/monitoring/overview/rows';
 import type { DdbRole, NodeStatus } from '@/lib/monitoring/status/types';
 import { NodeState } from './node-state';
-import { TopologyPicture } from './topology-picture';
+import { TopologyPicture } from './topology-diagram';
 
 interface Props {
   spec: Pick<ClusterSpec, 'ha' | 'hosts' | 'nodes'>;

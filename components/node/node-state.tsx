@@ -6,7 +6,7 @@ import { useLiveGlance } from '@/components/live/use-live';
 import { Badge } from '@/components/ui/badge';
 import { useWhen } from '@/components/ui/time';
 import { useT } from '@/lib/core/i18n/client';
-import { isHeld } from '@/lib/monitoring/overview/picture';
+import { isHeld } from '@/lib/monitoring/overview/cluster-state';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
 import { healthWords } from './words';
 

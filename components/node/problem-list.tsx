@@ -13,7 +13,7 @@ import type { AlertRow } from '@/lib/alerts/view';
 import type { Finding } from '@/lib/core/finding';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
-import { isPlanned } from '@/lib/monitoring/overview/picture';
+import { isPlanned } from '@/lib/monitoring/overview/cluster-state';
 import { type Problem, problemsOf } from '@/lib/monitoring/overview/problems';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
 import type { Problems } from './use-problems';

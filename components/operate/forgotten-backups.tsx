@@ -6,7 +6,7 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';
 import { counted } from '@/lib/core/text';
-import type { BackupsAtStake } from '@/lib/operations/backups-at-stake';
+import type { BackupsAtStake } from '@/lib/operations/dependent-backups';
 
 function Losses({ clusterId }: { clusterId: string }) {
   const t = useT();

@@ -13,7 +13,7 @@ import { actorName } from '@/lib/core/format/actor-name';
 import { formatDuration } from '@/lib/core/format/units';
 import { useT } from '@/lib/core/i18n/client';
 import type { RunView } from '@/lib/runs/view';
-import { CutOff } from './cut-off';
+import { CutOff } from './interrupted-notice';
 import { PauseRequestNotice } from './pause-request';
 import { RunActions } from './run-actions';
 import { RunGrid } from './run-grid';

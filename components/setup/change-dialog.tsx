@@ -15,7 +15,7 @@ import { type ChangeWay, changeWay, type NodeChange } from '@/lib/core/topology/
 import { isWorker, nodesOf } from '@/lib/core/topology/nodes';
 import type { SetupView } from '@/lib/operations/nodes/schemas';
 import type { InputOf, ShownOf } from '@/lib/registry/kinds';
-import { BroughtBack } from './brought-back';
+import { BroughtBack } from './restored-parts';
 
 /** What to revert to: an earlier revision, or the nodes before an interrupted change. */
 export type Back = Pick<InputOf<'setup'>, 'revertOf' | 'undoes'>;

@@ -7,7 +7,7 @@ import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import { changeFindings, forbidsPart } from '@/lib/core/topology/change-nodes-findings';
-import { ChangePicture } from './change-picture';
+import { ChangePicture } from './change-diagram';
 import type { Migration } from './migrations';
 import { locationsOf, targetsOf } from './node-addresses';
 import { NodeChangeDialog, type NodeChangeProps } from './node-change-dialog';

@@ -13,7 +13,7 @@ import { useT } from '@/lib/core/i18n/client';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
 import type { NodeSpec } from '@/lib/core/topology/spec';
 import type { SetupView } from '@/lib/operations/nodes/schemas';
-import { type How, HowBadge, howOf } from './change-picture';
+import { type How, HowBadge, howOf } from './change-diagram';
 
 interface Props {
   view: SetupView;

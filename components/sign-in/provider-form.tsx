@@ -14,8 +14,8 @@ import { type Limits, limitsOf } from '@/lib/identity/sign-in/limits';
 import type { ProviderView } from '@/lib/identity/sign-in/providers';
 import type { TestReport } from '@/lib/identity/sign-in/report';
 import type { Mapping, ProviderInput } from '@/lib/identity/sign-in/schemas';
+import { LosingDialog } from './access-loss-dialog';
 import { LimitsPanel } from './limits-panel';
-import { LosingDialog } from './losing-dialog';
 import { MappingPanel, newMapping } from './mapping-panel';
 import { TestResult } from './test-result';
 

@@ -10,11 +10,11 @@ import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
 import type { UpgradePage, UpgradeView } from '@/lib/operations/upgrade/view';
-import { Begun, Checked } from './begun';
 import { EndHosts } from './end-hosts';
 import { HostTable } from './host-table';
 import { MixedNotice } from './mixed-notice';
 import { RollbackDialog } from './rollback-dialog';
+import { Begun, Checked } from './start-details';
 import { stateWords } from './words';
 
 interface Props {

@@ -4,7 +4,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useRouter } from 'next/navigation';
 import { useDeferredValue, useMemo } from 'react';
 import { useAction } from '@/components/form/use-action';
-import { TopologyPicture } from '@/components/node/topology-picture';
+import { TopologyPicture } from '@/components/node/topology-diagram';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -30,7 +30,7 @@ import { useDraftPart } from './wizard-edits';
 // Loaded on demand, to keep the page within its size limit.
 const FilePreview = lazily(async () => ({ default: (await import('./file-preview')).FilePreview }));
 const OvertakenNotice = lazily(async () => ({
-  default: (await import('./overtaken-notice')).OvertakenNotice,
+  default: (await import('./stale-draft-notice')).OvertakenNotice,
 }));
 
 interface Props {

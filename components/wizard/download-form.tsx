@@ -17,9 +17,9 @@ import { nodesOn } from '@/lib/core/topology/nodes';
 import type { HostRow } from '@/lib/inventory/hosts/schemas';
 import type { PackageRow } from '@/lib/inventory/packages/schemas';
 import { type DownloadChoice, type Stored, withProposed } from '@/lib/operations/deploy/wizard-edits';
-import { OvertakenNotice } from './overtaken-notice';
 import { type ForPackages, PackagePanel } from './package-panel';
 import type { Save } from './save';
+import { OvertakenNotice } from './stale-draft-notice';
 import { whyNotSave } from './why-not-save';
 import { useDraftPart } from './wizard-edits';
 

@@ -11,8 +11,8 @@ import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import { type WizardSlug, wizardSteps } from '@/lib/operations/deploy/wizard-steps';
 import type { InputOf } from '@/lib/registry/kinds';
+import { WayOn } from './step-footer';
 import { StepLinks, UnsavedNotice } from './unsaved';
-import { WayOn } from './way-on';
 import { useWizardEdits } from './wizard-edits';
 
 const DeployDialog = lazily(() => import('./deploy-dialog'));

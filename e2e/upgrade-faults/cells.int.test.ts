@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { cleanHosts } from '../support/hosts.ts';
 import type { Cell, Outcome } from './cells.ts';
 import { Chain, endOf } from './chain.ts';
-import { prove } from './proof.ts';
+import { prove } from './verify.ts';
 import { World } from './world.ts';
 
 const cell = (stage: string, kind: Cell['fault']): Cell => ({

@@ -4,7 +4,7 @@ import type { NodeSpec } from '@/lib/core/topology/spec';
 import { fault } from '../support/hosts.ts';
 import { endOf } from './chain.ts';
 import type { Picture } from './deck.ts';
-import { prove } from './proof.ts';
+import { prove } from './verify.ts';
 import { World } from './world.ts';
 
 const report = (...words: unknown[]) => console.log(new Date().toISOString().slice(11, 19), ...words);

@@ -5,9 +5,9 @@ import { hosts } from '../support/hosts.ts';
 import { type Cell, faults, missing, moments, type Outcome } from './cells.ts';
 import { Chain, endOf } from './chain.ts';
 import type { Deck, Picture } from './deck.ts';
-import { prove, proveMetadata } from './proof.ts';
 import { Store } from './results.ts';
 import { reportOf } from './table.ts';
+import { prove, proveMetadata } from './verify.ts';
 import { World } from './world.ts';
 
 const WORK = process.env.FAULTS_WORK ?? path.resolve('node_modules/.cache/upgrade-faults');

@@ -4,7 +4,7 @@ import { sampleFailedJobs } from './failed-jobs';
 const { warn, onLeader, workOf } = vi.hoisted(() => ({ warn: vi.fn(), onLeader: vi.fn(), workOf: vi.fn() }));
 vi.mock('@/lib/core/logger', () => ({ logger: () => ({ warn }) }));
 vi.mock('@/lib/cluster/installations/sessions/on-leader', () => ({ onLeader }));
-vi.mock('@/lib/workspace/jobs/work', () => ({ workOf }));
+vi.mock('@/lib/workspace/jobs/activity', () => ({ workOf }));
 vi.mock('./rules', () => ({ currentRules: async () => [{ kind: 'job-failed', enabled: true }] }));
 
 test('failing to read jobs logs one warning per outage', async () => {

@@ -4,7 +4,7 @@ import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { singleton } from '@/lib/core/singleton';
 import { isDeckJob } from '@/lib/protocols/dolphindb/server-jobs';
-import { workOf } from '@/lib/workspace/jobs/work';
+import { workOf } from '@/lib/workspace/jobs/activity';
 import { currentRules } from './rules';
 import type { FailedJob } from './types';
 

@@ -45,12 +45,12 @@ const each = (names: string, ...counts: number[]): Call[] =>
 export const computedCalls: Record<string, Call[][]> = {
   // These pass on what their callers name.
   'lib/protocols/dolphindb/session.ts': [[]],
-  'lib/protocols/dolphindb/turns.ts': [[]],
+  'lib/protocols/dolphindb/shared-calls.ts': [[]],
   'lib/protocols/dolphindb/accounts.ts': [
     each('grant deny revoke', 2, 3),
     each('addGroupMember deleteGroupMember', 2),
   ],
-  'lib/protocols/dolphindb/catalogue.ts': [each('getClusterDFSTables getClusterDFSDatabases', 0)],
+  'lib/protocols/dolphindb/database-tree.ts': [each('getClusterDFSTables getClusterDFSDatabases', 0)],
   'lib/protocols/dolphindb/dynamic-config.ts': [
     Object.values(onlineSettings).map(({ setter, leading = [] }) => ({
       name: setter,

@@ -1,7 +1,7 @@
 import { Plus } from 'lucide-react';
 import type { Metadata } from 'next';
+import { GlanceTable } from '@/components/cluster/cluster-table';
 import { DraftTable } from '@/components/cluster/draft-table';
-import { GlanceTable } from '@/components/cluster/glance-table';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { EmptyState, PageHeader, Panel } from '@/components/ui/panel';

@@ -1,8 +1,8 @@
 import { afterAll, expect, test } from 'vitest';
+import { nodeWork } from '@/lib/protocols/dolphindb/activity';
 import { parseObject } from '@/lib/protocols/dolphindb/client';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { toValue } from '@/lib/protocols/dolphindb/values';
-import { nodeWork } from '@/lib/protocols/dolphindb/work';
 import { encode } from '../codec.ts';
 import { jobFunctions } from '../functions/job-functions.ts';
 import type { Call } from '../functions/registry.ts';

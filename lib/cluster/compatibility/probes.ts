@@ -1,6 +1,6 @@
 import type { ServerFunctionName } from '@/lib/protocols/dolphindb/capabilities';
 import type { CallOptions, DdbSession } from '@/lib/protocols/dolphindb/session';
-import { askInTurn } from '@/lib/protocols/dolphindb/turns';
+import { askInTurn } from '@/lib/protocols/dolphindb/shared-calls';
 import type { DdbColumn, DdbValue } from '@/lib/protocols/dolphindb/value';
 import { texts } from '@/lib/protocols/dolphindb/values';
 

@@ -13,7 +13,7 @@ import { allowRetry } from '@/lib/core/login-guard';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { db } from '@/lib/platform/db/client';
 import { openSession } from '@/lib/protocols/dolphindb/session';
-import { setTunnel } from '@/lib/protocols/dolphindb/tunnel';
+import { setTunnel } from '@/lib/protocols/dolphindb/tunnel-hook';
 import { openThrough } from '@/lib/protocols/ssh/dial';
 import { json } from '@/lib/runs/store';
 import { ok } from '@/lib/testing/dolphindb/fake-peer';

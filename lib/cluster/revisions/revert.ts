@@ -1,5 +1,5 @@
 import type { ConfigDocument, CurrentDocument } from '@/lib/core/config/document';
-import { otherNodes } from '@/lib/core/topology/change-nodes-back';
+import { otherNodes } from '@/lib/core/topology/change-nodes-restore';
 
 /** Config files that restore an earlier revision, each with the hash of its current text. */
 type Reverted = { key: string; text: string; baseHash: string }[];

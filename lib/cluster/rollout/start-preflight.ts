@@ -1,4 +1,4 @@
-import { about } from '@/lib/cluster/installations/launch/about';
+import { about } from '@/lib/cluster/installations/launch/finding-subject';
 import { type Inspection, type Login, loginOf, viewHost } from '@/lib/cluster/installations/launch/inspect';
 import { sessionFindings } from '@/lib/cluster/installations/launch/outside-session';
 import {

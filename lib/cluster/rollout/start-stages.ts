@@ -11,10 +11,10 @@ import type { PlanStage, PlanStep } from '@/lib/runs/plan';
 import { clusterStage, MINUTE, stageOf, stepOn } from '@/lib/runs/steps';
 import { awaitAgents } from './await-agents';
 import { awaitLeader } from './await-leader';
-import { proveNodes } from './prove-nodes';
 import { startNodesAction } from './start-nodes';
 import { startAgent, startController } from './start-process';
 import { allNodes, knownOf, stepTitle } from './steps';
+import { proveNodes } from './verify-nodes';
 
 /** Returns the step that starts an installation's controller or agent. With `since`, only a newer process counts as started. */
 function startStep(at: ResolvedInstallation, node: NodeArgs, since?: string): PlanStep {

@@ -2,7 +2,7 @@ import 'server-only';
 import type { Duplex } from 'node:stream';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
-import { setTunnel } from '@/lib/protocols/dolphindb/tunnel';
+import { setTunnel } from '@/lib/protocols/dolphindb/tunnel-hook';
 import { openThrough } from '@/lib/protocols/ssh/dial';
 import { openSocket } from '@/lib/protocols/ssh/open-socket';
 import type { SshTarget } from '@/lib/protocols/ssh/types';

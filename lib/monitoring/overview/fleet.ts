@@ -1,5 +1,5 @@
 import type { ClusterGlance } from '@/lib/monitoring/status/types';
-import { leadership } from './picture';
+import { leadership } from './cluster-state';
 
 /** From worst to best. */
 const STATES = ['no-quorum', 'stopped', 'election', 'nodes-down', 'unseen', 'running'] as const;

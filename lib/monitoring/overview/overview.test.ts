@@ -1,8 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
 import { nodeStatus } from '@/lib/testing/alerts/scene';
+import {
+  byHost,
+  isPlanned,
+  isStale,
+  isStopped,
+  leaderChange,
+  leadership,
+  quorumState,
+} from './cluster-state';
 import { figureOf, nodeColumns, offeredColumns } from './columns';
-import { byHost, isPlanned, isStale, isStopped, leaderChange, leadership, quorumState } from './picture';
 import { filterNodes, keepOrder, nextSort, shownNodes, sortNodes } from './rows';
 
 const node: typeof nodeStatus = (alias, more) => nodeStatus(alias, { port: 8802, agent: 'agent1', ...more });

@@ -1,7 +1,7 @@
 import { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { toAppError, wholeText } from '@/lib/core/errors';
-import { detour } from '@/lib/protocols/dolphindb/tunnel';
+import { detour } from '@/lib/protocols/dolphindb/tunnel-hook';
 import type { PortSeen } from './decide';
 
 export interface Address {

@@ -1,4 +1,4 @@
-import { about } from '@/lib/cluster/installations/launch/about';
+import { about } from '@/lib/cluster/installations/launch/finding-subject';
 import type { LaunchCommands } from '@/lib/cluster/records/launch-decision';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { hideSecrets } from '@/lib/core/config/secret-values';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { about } from '@/lib/cluster/installations/launch/about';
+import { about } from '@/lib/cluster/installations/launch/finding-subject';
 import { decisionFor, LaunchDecision } from '@/lib/cluster/records/launch-decision';
 import { nodeStep } from '@/lib/cluster/rollout/steps';
 import type { Finding } from '@/lib/core/finding';

@@ -13,8 +13,8 @@ import {
   controllersToRestart,
   movedNodes,
 } from '@/lib/core/topology/change-nodes';
-import type { NodesBack } from '@/lib/core/topology/change-nodes-back';
 import { changedDocuments } from '@/lib/core/topology/change-nodes-files';
+import type { NodesBack } from '@/lib/core/topology/change-nodes-restore';
 import type { Case, Operation } from '../operation';
 import {
   consequencesOf,

@@ -5,7 +5,7 @@ import { configView } from '@/lib/cluster/revisions/view';
 import type { ConfigDocument } from '@/lib/core/config/document';
 import { AppError } from '@/lib/core/errors';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
-import { type NodesBack, nodesBack } from '@/lib/core/topology/change-nodes-back';
+import { type NodesBack, nodesBack } from '@/lib/core/topology/change-nodes-restore';
 import { joiningHosts } from './joining';
 import type { SetupInput } from './schemas';
 

@@ -10,7 +10,7 @@ import { type ListedChunk, listChunks } from '@/lib/protocols/dolphindb/replicas
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import type { Action } from '@/lib/runs/action';
 import { type Order, type Remaining, runMover, unavailable } from '../nodes/place-replicas';
-import { roomOn } from './disk-room';
+import { roomOn } from './disk-capacity';
 import { isBeingWritten, untilHealthy } from './verify';
 
 export const MoveBatchArgs = Storage.extend({

@@ -25,7 +25,7 @@ import {
   type Tablets,
 } from '@/lib/protocols/dolphindb/replicas';
 import { mustRun } from '../nodes/replicas';
-import { roomOn, thresholdOf } from './disk-room';
+import { roomOn, thresholdOf } from './disk-capacity';
 
 /** The responses of the leader and the data nodes. */
 export interface Inventory {

@@ -12,7 +12,7 @@ import { json } from '@/lib/runs/store';
 import { busy } from '../nodes/replicas';
 import { moveDefects } from '../nodes/server-limits';
 import type { Case, Operation } from '../operation';
-import { thresholdOf } from './disk-room';
+import { thresholdOf } from './disk-capacity';
 import { CHUNKS_AT_ONCE, inGroups, type MoveBatchArgs, moveBatch } from './move-batch';
 import { type Planned, type RebalanceFacts, rebalanceFacts } from './rebalance-facts';
 

@@ -1,4 +1,4 @@
-import { about } from '@/lib/cluster/installations/launch/about';
+import { about } from '@/lib/cluster/installations/launch/finding-subject';
 import { viewHost } from '@/lib/cluster/installations/launch/inspect';
 import { canBeOwnUnit, serversIn } from '@/lib/cluster/installations/launch/launcher';
 import { inspectNode } from '@/lib/cluster/installations/launch/records';

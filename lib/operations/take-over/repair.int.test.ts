@@ -7,7 +7,7 @@ import { startNodePorts } from '@/lib/inventory/hosts/node-ports';
 import { gatherInstallations } from '@/lib/operations/upgrade/checks/gather-hosts';
 import { db } from '@/lib/platform/db/client';
 import { openSession } from '@/lib/protocols/dolphindb/session';
-import { setTunnel } from '@/lib/protocols/dolphindb/tunnel';
+import { setTunnel } from '@/lib/protocols/dolphindb/tunnel-hook';
 import { outcome } from '@/lib/testing/outcome';
 import { ended } from '@/lib/testing/runs/plans';
 import { addresses, everywhere } from '@/lib/testing/sandbox';

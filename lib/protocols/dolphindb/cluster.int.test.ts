@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Sandbox } from '@/e2e/simulator/testing/cluster';
 import { dataNodeSite, HOSTS, startHa } from '@/e2e/simulator/testing/ha-cluster';
-import { databaseTree } from './catalogue';
 import * as config from './cluster-config';
+import { databaseTree } from './database-tree';
 import type { Site } from './errors';
 import { findLeader } from './leader';
 import { loadedLicence } from './licence';

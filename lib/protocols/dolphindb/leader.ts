@@ -3,7 +3,7 @@ import { type DdbError, isDdbError, type Site } from './errors';
 import { type ControllerAnswer, decideLeader, isSelf } from './leader-decide';
 import { type ClusterNode, perfTable } from './perf';
 import { type DdbSession, openSession } from './session';
-import { shareTurns } from './turns';
+import { shareTurns } from './shared-calls';
 import { scalar } from './values';
 
 export interface FindLeaderOptions {

@@ -6,7 +6,7 @@ import {
   type NodeMetric,
 } from '@/lib/core/perf-columns';
 import type { DdbSession } from './session';
-import { askInTurn } from './turns';
+import { askInTurn } from './shared-calls';
 import type { Cell } from './value';
 
 export type { DdbRole, Figure, NodeMetric } from '@/lib/core/perf-columns';

@@ -27,7 +27,7 @@ import {
   unreachable,
   unreadableAnswer,
 } from './transport-errors';
-import { detour } from './tunnel';
+import { detour } from './tunnel-hook';
 import type { DdbValue } from './value';
 import { type Page, toValue } from './values';
 

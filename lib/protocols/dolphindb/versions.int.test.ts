@@ -2,13 +2,13 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Sandbox, until } from '@/e2e/simulator/testing/cluster';
 import { HOSTS, haFiles } from '@/e2e/simulator/testing/ha-cluster';
 import { SMALL_HOST, smallFiles } from '@/e2e/simulator/testing/small-cluster';
+import { nodeWork, unfinishedJobs } from './activity';
 import { restartInterval, runningValue, setterFor } from './dynamic-config';
 import { findLeader } from './leader';
 import { removeComputeNodes } from './membership';
 import { onlineSettings } from './online-settings';
 import { clusterPerf } from './perf';
 import { type DdbSession, openSession } from './session';
-import { nodeWork, unfinishedJobs } from './work';
 
 async function signedIn(port: number): Promise<DdbSession> {
   return until(`port ${port} signs in`, async () => {

@@ -1,9 +1,9 @@
 import { checkDatabase } from './check';
+import { sealPoint } from './complete-point';
 import { copyDatabase } from './copy';
 import { applyRetention, deletePointAction } from './delete';
 import { requireComplete } from './left-out';
 import { prepareBackup } from './prepare';
-import { sealPoint } from './seal';
 import { saveSettings } from './settings';
 
 export const tableBackupActions = [

@@ -2,7 +2,7 @@ import 'server-only';
 import { poll } from '@/lib/cluster/installations/wait';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { onStorageLeader, storageOf } from '@/lib/operations/replicas/health/snapshot';
-import { databaseTree } from '@/lib/protocols/dolphindb/catalogue';
+import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { clusterPerf } from '@/lib/protocols/dolphindb/perf';
 import { databaseChunks, type ListedChunk, localChunks } from '@/lib/protocols/dolphindb/replicas';

@@ -24,8 +24,8 @@ import { BATCH_PARTITIONS } from './batches';
 import { DatabaseCopy } from './copy';
 import { writeOnBackupHost } from './disk';
 import { incomplete, superseded } from './errors';
-import { freeze, freezeCommands, partsOf, removeLocks } from './freeze';
 import { orLeaveOut } from './left-out';
+import { freeze, freezeCommands, partsOf, removeLocks } from './stage-files';
 import { readWorkState, type WorkState, writeWorkState } from './work-state';
 
 const NO_ACCESS = /S01068|permission denied/i;

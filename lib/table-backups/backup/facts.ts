@@ -4,7 +4,7 @@ import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { placementsOf } from '@/lib/core/topology/replicas';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { db } from '@/lib/platform/db/client';
-import { treeWithoutSystemTables } from '@/lib/protocols/dolphindb/catalogue';
+import { treeWithoutSystemTables } from '@/lib/protocols/dolphindb/database-tree';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { version } from '@/lib/protocols/dolphindb/nodes';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';

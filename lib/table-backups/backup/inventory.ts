@@ -4,7 +4,7 @@ import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { ledOf } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { treeWithoutSystemTables } from '@/lib/protocols/dolphindb/catalogue';
+import { treeWithoutSystemTables } from '@/lib/protocols/dolphindb/database-tree';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { flushCache } from '@/lib/protocols/dolphindb/table-backups';

@@ -9,7 +9,7 @@ import { type LeftOut, parseManifest } from '@/lib/table-backups/restore-points/
 import { type DatabaseArgs, stagingDir, Target } from './args';
 import { onBackupHost, writeOnBackupHost } from './disk';
 import { partial } from './errors';
-import { partsOf } from './freeze';
+import { partsOf } from './stage-files';
 
 /** Faults of one database. Any other, such as a full disk or a stopped node, would hit the next database too. */
 const OWN_FAULTS = [

@@ -10,6 +10,7 @@ import { databaseFolder, pointId, policyRoot } from '@/lib/table-backups/restore
 import { rehearsalGate } from '../rehearsal/gate';
 import type { DatabaseArgs } from './args';
 import { checkDatabase } from './check';
+import { sealPoint } from './complete-point';
 import { copyDatabase } from './copy';
 import { applyRetention } from './delete';
 import { type DatabaseEstimate, estimate, neededBytes } from './estimate';
@@ -17,7 +18,6 @@ import { type BackupFacts, gatherBackupFacts } from './facts';
 import { backupFindings, settingsObstacle } from './findings';
 import { requireComplete } from './left-out';
 import { prepareBackup } from './prepare';
-import { sealPoint } from './seal';
 import { saveSettings } from './settings';
 
 const Input = z.object({ clusterId: z.string().max(64), policyId: z.string().max(64) });

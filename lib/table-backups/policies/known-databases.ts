@@ -1,7 +1,7 @@
 import 'server-only';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { db } from '@/lib/platform/db/client';
-import { type DatabaseEntry, treeWithoutSystemTables } from '@/lib/protocols/dolphindb/catalogue';
+import { type DatabaseEntry, treeWithoutSystemTables } from '@/lib/protocols/dolphindb/database-tree';
 import { json } from '@/lib/runs/store';
 import { dataNodesOf, ifRunning } from '@/lib/table-backups/backup/inventory';
 import { userDatabases } from '@/lib/table-backups/restore-points/selection';

@@ -4,10 +4,10 @@ import { noteFault } from '@/lib/core/scheduler/faults';
 import { startJob } from '@/lib/core/scheduler/scheduler';
 import { db } from '@/lib/platform/db/client';
 import { removeLeftScratch } from '@/lib/table-backups/rehearsal/clean-up';
-import { duties } from './duties';
 import { refreshDatabases } from './known-databases';
 import { hasMetadataSchedule, takeDueBackups } from './metadata-backups';
 import { scrubDueCopies } from './offsite-scrub';
+import { duties } from './scheduled-tasks';
 import { scrubRestorePoints } from './scrub';
 
 const HOUR_MS = 3_600_000;

@@ -4,7 +4,7 @@ import { rulesOf } from '@/lib/change-control/rules';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
-import type { DatabaseEntry } from '@/lib/protocols/dolphindb/catalogue';
+import type { DatabaseEntry } from '@/lib/protocols/dolphindb/database-tree';
 import { within } from '@/lib/protocols/dolphindb/deadline';
 import { dataNodesOf } from '@/lib/table-backups/backup/inventory';
 import { listTargetNames } from '@/lib/table-backups/offsite-storage/targets';

@@ -12,7 +12,7 @@ import { storageOf } from '@/lib/operations/replicas/health/snapshot';
 import { requireAllDataNodes } from '@/lib/operations/replicas/health/unseen-nodes';
 import { db } from '@/lib/platform/db/client';
 import { isHeld } from '@/lib/platform/settings/restore-hold';
-import { databaseTree } from '@/lib/protocols/dolphindb/catalogue';
+import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import { dropDatabase } from '@/lib/protocols/dolphindb/table-restore';
 import { MINUTE } from '@/lib/runs/steps';
 import { activeStatuses } from '@/lib/runs/transitions';

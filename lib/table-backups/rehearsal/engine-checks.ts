@@ -1,6 +1,6 @@
 import 'server-only';
 import { isAppError } from '@/lib/core/errors';
-import { databaseTree } from '@/lib/protocols/dolphindb/catalogue';
+import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import {
   addNote,
   appendRows,

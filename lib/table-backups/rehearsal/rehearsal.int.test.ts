@@ -4,7 +4,7 @@ import { reportFile } from '@/lib/cluster/compatibility/download';
 import { forbids } from '@/lib/core/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { review } from '@/lib/operations/operation';
-import { databaseTree } from '@/lib/protocols/dolphindb/catalogue';
+import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import { tableBackup } from '@/lib/table-backups/backup/operation';
 import { refreshDatabases } from '@/lib/table-backups/policies/known-databases';
 import { savePolicy } from '@/lib/table-backups/policies/policies';

@@ -4,11 +4,11 @@ import { openSignedIn } from '@/lib/cluster/installations/sessions/login-session
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { AppError } from '@/lib/core/errors';
+import { cancelJob } from '@/lib/protocols/dolphindb/activity';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { type JobRequest, jobResult, jobsOn, submitJob } from '@/lib/protocols/dolphindb/server-jobs';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import type { DdbValue } from '@/lib/protocols/dolphindb/value';
-import { cancelJob } from '@/lib/protocols/dolphindb/work';
 import type { ActionContext } from '@/lib/runs/action';
 
 /** How long a step waits for a node that is down, and for a partition that is locked. */

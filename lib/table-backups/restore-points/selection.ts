@@ -1,4 +1,4 @@
-import type { DatabaseEntry } from '@/lib/protocols/dolphindb/catalogue';
+import type { DatabaseEntry } from '@/lib/protocols/dolphindb/database-tree';
 
 /** What a policy backs up. An empty list means all databases, and a database without `tables` means all its tables. Both include future ones. */
 export type Selection = { database: string; tables?: string[] | undefined }[];

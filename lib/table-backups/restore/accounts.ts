@@ -6,7 +6,7 @@ import { quote, shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import { counted } from '@/lib/core/text';
 import { changeServerRight, serverAccounts, serverGroups } from '@/lib/protocols/dolphindb/accounts';
-import { databaseTree } from '@/lib/protocols/dolphindb/catalogue';
+import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { userList } from '@/lib/protocols/dolphindb/new-controllers';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';

@@ -1,7 +1,7 @@
 import { closeAfter } from '@/lib/core/async/closing';
 import { shell } from '@/lib/core/commands/quote';
 import { toAppError } from '@/lib/core/errors';
-import { databaseTree } from '@/lib/protocols/dolphindb/catalogue';
+import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import { badChunks, checkBackupCall } from '@/lib/protocols/dolphindb/table-backups';
 import { dropDatabase } from '@/lib/protocols/dolphindb/table-restore';
 import type { Action, ActionContext } from '@/lib/runs/action';

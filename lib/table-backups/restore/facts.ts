@@ -1,7 +1,7 @@
 import 'server-only';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { onLeaderOf } from '@/lib/operations/sessions';
-import { databaseTree } from '@/lib/protocols/dolphindb/catalogue';
+import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { type DatabaseFacts, databaseFacts } from '@/lib/protocols/dolphindb/table-restore';

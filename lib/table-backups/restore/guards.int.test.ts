@@ -7,7 +7,7 @@ import { forbids } from '@/lib/core/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { begin, review } from '@/lib/operations/operation';
 import { db } from '@/lib/platform/db/client';
-import { databaseTree } from '@/lib/protocols/dolphindb/catalogue';
+import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import { countRows, topRows } from '@/lib/protocols/dolphindb/tables';
 import { resumeRun } from '@/lib/runs/resume';
 import { tableBackup } from '@/lib/table-backups/backup/operation';

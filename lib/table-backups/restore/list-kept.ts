@@ -3,7 +3,7 @@ import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { toAppError } from '@/lib/core/errors';
 import { groupBy } from '@/lib/core/group-by';
 import { onDataNodes, storageOf } from '@/lib/operations/replicas/health/snapshot';
-import { databaseTree } from '@/lib/protocols/dolphindb/catalogue';
+import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { tabletSums } from '@/lib/protocols/dolphindb/tables';
 import { keptAt, originalName } from '@/lib/table-backups/restore/names';

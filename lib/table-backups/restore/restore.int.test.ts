@@ -7,7 +7,7 @@ import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { begin, review } from '@/lib/operations/operation';
 import { operate } from '@/lib/operations/start-stop/operation';
 import { db } from '@/lib/platform/db/client';
-import { databaseTree } from '@/lib/protocols/dolphindb/catalogue';
+import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import { resumeRun } from '@/lib/runs/resume';
 import { tableBackup } from '@/lib/table-backups/backup/operation';
 import { startDueDrills } from '@/lib/table-backups/policies/drills';

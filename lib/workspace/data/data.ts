@@ -7,8 +7,8 @@ import type { NodeArgs } from '@/lib/cluster/records/node';
 import { AppError, toAppError } from '@/lib/core/errors';
 import { singleton } from '@/lib/core/singleton';
 import { workingNodes } from '@/lib/monitoring/status/working-nodes';
-import { databaseTree } from '@/lib/protocols/dolphindb/catalogue';
 import { singleCopyTables } from '@/lib/protocols/dolphindb/chunks';
+import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import {
   countRows,

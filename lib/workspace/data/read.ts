@@ -1,5 +1,5 @@
-import type { DatabaseEntry } from '@/lib/protocols/dolphindb/catalogue';
 import { parseReplicas } from '@/lib/protocols/dolphindb/chunks';
+import type { DatabaseEntry } from '@/lib/protocols/dolphindb/database-tree';
 import { pathOf } from '@/lib/protocols/dolphindb/dfs-path';
 import type { PartitionRow, TablePath, TabletSum } from '@/lib/protocols/dolphindb/tables';
 import type { ChunkLocation, OnlyThere, Partition, ReplicaState, TableLine } from './types';

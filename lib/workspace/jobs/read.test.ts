@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { NodeWork } from '@/lib/protocols/dolphindb/work';
+import type { NodeWork } from '@/lib/protocols/dolphindb/activity';
 import { readWork } from './read';
 
 const told: NodeWork = {

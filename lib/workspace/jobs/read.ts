@@ -1,4 +1,4 @@
-import type { NodeWork } from '@/lib/protocols/dolphindb/work';
+import type { NodeWork } from '@/lib/protocols/dolphindb/activity';
 import type { BatchJob, RunningQuery, ScheduledJob, ServerSession, SlowQuery, Work } from './types';
 
 type Row = NodeWork['console'][number];

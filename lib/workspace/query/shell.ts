@@ -5,7 +5,7 @@ import { ClusterProgress } from '@/lib/cluster/records/schemas';
 import { outcomeAfter } from '@/lib/core/change-lock';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
-import { databaseTree } from '@/lib/protocols/dolphindb/catalogue';
+import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import type { ScriptOutcome } from '@/lib/protocols/dolphindb/script';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';

@@ -14,7 +14,7 @@ import { passwordRules } from '@/lib/cluster/records/password';
 import { can } from '@/lib/core/access';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
-import { firstPicture } from '@/lib/monitoring/overview/first-picture';
+import { firstPicture } from '@/lib/monitoring/overview/initial-status';
 import { clusterAttention } from '@/lib/monitoring/status/cluster-notices';
 import { statusOf } from '@/lib/monitoring/status/status';
 import type { ClusterLayoutProps } from '../../page-props';

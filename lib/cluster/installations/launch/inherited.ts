@@ -1,7 +1,7 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import { about } from './about';
+import { about } from './finding-subject';
 import { describeScheduling, type Scheduling } from './scheduling';
 
 /** These differ between any two starts, or follow from the start script. */

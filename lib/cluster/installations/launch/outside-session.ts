@@ -7,7 +7,7 @@ import { LOGOUT, parseLogout } from '@/lib/inventory/hosts/probe/logout';
 import type { ExecOptions } from '@/lib/protocols/ssh/types';
 import type { HostContext } from '@/lib/runs/action';
 import { briefly } from '../remote';
-import { about } from './about';
+import { about } from './finding-subject';
 import { descendantsOf, parseTable, SYSTEMD_CGROUP, type TableRow, tableCommand } from './process-table';
 import { fieldOf } from './settings';
 

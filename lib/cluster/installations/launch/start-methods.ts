@@ -4,7 +4,7 @@ import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { sha256 } from '@/lib/core/sha256';
 import type { Text } from '@/lib/core/text';
-import { about } from './about';
+import { about } from './finding-subject';
 import type { Route } from './start-route';
 
 /** Returns the name under which a successful start is recorded. Every command counts as a method of its own. */

@@ -6,6 +6,7 @@ import type { HostContext } from '@/lib/runs/action';
 import { pathsOf, startScriptOf } from '../paths';
 import { processOf } from '../process/processes';
 import { poll } from '../wait';
+import { oneAtATime } from './host-mutex';
 import { type HostView, viewHost } from './inspect';
 import { mustStayActive, serversIn, type UnitFacts } from './launcher';
 import { startOutsideSession } from './outside-session';
@@ -20,7 +21,6 @@ import { startFromRecord } from './start-record';
 import { type Route, routeFor } from './start-route';
 import { launchStore } from './store';
 import { control } from './supervisor';
-import { oneAtATime } from './turns';
 import { disarm, onManager, override, removeOverride, startUnit, stopUnit, unitFacts } from './units';
 import { launcherName } from './unknown-launchers';
 

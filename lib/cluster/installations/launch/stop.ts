@@ -6,12 +6,12 @@ import type { HostContext } from '@/lib/runs/action';
 import { processOf } from '../process/processes';
 import { terminate } from '../process/terminate';
 import { patienceOf, poll } from '../wait';
+import { oneAtATime } from './host-mutex';
 import { type Inspection, inspectProcess, viewHost } from './inspect';
 import { commandFailed, runOwnCommand } from './own-commands';
 import { decisionOn, saveLaunch } from './records';
 import { stopBlockers } from './stop-findings';
 import { control } from './supervisor';
-import { oneAtATime } from './turns';
 import { disarm, removeOverride, stopUnit, unitFacts } from './units';
 
 function restartedError(node: NodeArgs, pid: number): AppError {

@@ -2,7 +2,7 @@ import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
-import { about } from './about';
+import { about } from './finding-subject';
 import type { Inspection } from './inspect';
 import { ancestorsOf, isWorkerRow, type TableRow } from './process-table';
 

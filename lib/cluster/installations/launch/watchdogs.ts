@@ -5,7 +5,7 @@ import type { Text } from '@/lib/core/text';
 import type { HostContext } from '@/lib/runs/action';
 import { unitName } from '../process/systemd-unit';
 import { runCheck } from '../remote';
-import { about } from './about';
+import { about } from './finding-subject';
 import type { Inspection } from './inspect';
 import { type Job, jobsCommand, parseJobs } from './job-scan';
 import { canBeOwnUnit } from './launcher';

@@ -2,7 +2,7 @@ import type { NodeArgs } from '@/lib/cluster/records/node';
 import { sources } from '@/lib/cluster/records/sources';
 import { closeAfter } from '@/lib/core/async/closing';
 import { toAppError } from '@/lib/core/errors';
-import { databaseTree } from '@/lib/protocols/dolphindb/catalogue';
+import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import type { ActionContext } from '@/lib/runs/action';
 import { openNode } from './open-node';

@@ -9,7 +9,7 @@ import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { sources } from '@/lib/cluster/records/sources';
 import { toAppError } from '@/lib/core/errors';
 import { Placement, placementsOf } from '@/lib/core/topology/replicas';
-import { databaseTree } from '@/lib/protocols/dolphindb/catalogue';
+import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import { pathOf } from '@/lib/protocols/dolphindb/dfs-path';
 import { listChunks, localChunks, localTablets } from '@/lib/protocols/dolphindb/replicas';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';

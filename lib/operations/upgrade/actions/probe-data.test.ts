@@ -10,7 +10,7 @@ const seen = vi.hoisted(() => ({
   reads: [] as string[],
   broken: '',
 }));
-vi.mock('@/lib/protocols/dolphindb/catalogue', () => ({
+vi.mock('@/lib/protocols/dolphindb/database-tree', () => ({
   databaseTree: async () => [{ path: 'dfs://a', tables: ['good', 'odd'] }],
 }));
 vi.mock('@/lib/protocols/dolphindb/values', () => ({ scalar: (value: unknown) => value }));

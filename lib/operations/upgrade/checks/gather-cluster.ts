@@ -10,12 +10,12 @@ import { isAppError, wholeText } from '@/lib/core/errors';
 import { isWorker, nodesOf, nodesOn } from '@/lib/core/topology/nodes';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { onLeaderOf } from '@/lib/operations/sessions';
+import { unfinishedJobs } from '@/lib/protocols/dolphindb/activity';
 import { chunkState, loneChunks } from '@/lib/protocols/dolphindb/chunks';
 import { restartInterval } from '@/lib/protocols/dolphindb/dynamic-config';
 import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { records, scalar } from '@/lib/protocols/dolphindb/values';
-import { unfinishedJobs } from '@/lib/protocols/dolphindb/work';
 import type { NodeFacts, UpgradeFacts } from './facts';
 import type { RollingFacts } from './rolling';
 

@@ -2,8 +2,8 @@
 
 import { requireFeature } from '@/lib/cluster/compatibility/check';
 import { defineAction } from '@/lib/identity/auth/action';
+import { endWork } from '@/lib/workspace/jobs/activity';
 import { EndWorkInput } from '@/lib/workspace/jobs/types';
-import { endWork } from '@/lib/workspace/jobs/work';
 
 export const endWorkAction = defineAction(
   'operator',

@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
+import { WorkView } from '@/components/activity/activity-view';
 import { QueriesProvider } from '@/components/form/queries-provider';
-import { WorkView } from '@/components/work/work-view';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { clusterOr404 } from '../cluster';

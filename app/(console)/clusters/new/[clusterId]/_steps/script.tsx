@@ -3,7 +3,7 @@ import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { ScriptConsole } from '@/components/wizard/script-console';
-import { WayOn } from '@/components/wizard/way-on';
+import { WayOn } from '@/components/wizard/step-footer';
 import { getT } from '@/lib/core/i18n/locale';
 import { nodesOf } from '@/lib/core/topology/nodes';
 import { AccountGate } from '../../../[clusterId]/query/account-gate';

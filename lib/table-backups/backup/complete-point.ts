@@ -16,9 +16,9 @@ import { SealArgs, stagingDir } from './args';
 import type { CheckedDatabase } from './check';
 import { onBackupHost, writeOnBackupHost } from './disk';
 import { nothingLeft, superseded } from './errors';
-import { partsOf } from './freeze';
 import { leftOutFile } from './left-out';
 import { markReplacedTables } from './replaced-tables';
+import { partsOf } from './stage-files';
 
 /** Prints the hash of the file list, its number of files, their bytes, and 1 if it has the settings. */
 const listScript = (

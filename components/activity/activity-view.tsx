@@ -12,7 +12,7 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { EmptyState } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
 import type { EndWorkInput, Work } from '@/lib/workspace/jobs/types';
-import { type Ending, EndWork } from './end-work';
+import { type Ending, EndWork } from './stop-dialog';
 import { JobsTable, RunningTable, ScheduledTable, SessionsTable, SlowTable } from './tables';
 import { endWords } from './words';
 

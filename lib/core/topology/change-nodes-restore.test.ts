@@ -4,9 +4,9 @@ import type { ConfigDocument } from '@/lib/core/config/document';
 import { setEntry } from '@/lib/core/config/edit';
 import { hosts } from '@/lib/testing/hosts';
 import { changedSpec, type NodeChange } from './change-nodes';
-import { nodesBack, otherNodes } from './change-nodes-back';
 import { suggestHostNodes, suggestNode } from './change-nodes-defaults';
 import { changedDocuments } from './change-nodes-files';
+import { nodesBack, otherNodes } from './change-nodes-restore';
 import { defaultHaSpec } from './defaults';
 import type { ClusterSpec } from './spec';
 

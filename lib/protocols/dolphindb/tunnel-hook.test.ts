@@ -5,7 +5,7 @@ import { fakePeer } from '@/lib/testing/dolphindb/fake-peer';
 import { type ForwardingServer, forwardingServer } from '@/lib/testing/ssh/server';
 import { DdbInt } from './client';
 import { openSession } from './session';
-import { setTunnel } from './tunnel';
+import { setTunnel } from './tunnel-hook';
 
 const peer = await fakePeer(() => new DdbInt(7));
 const site = `${peer.host}:${peer.port}`;

@@ -3,7 +3,7 @@
 import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
-import type { NodesBack } from '@/lib/core/topology/change-nodes-back';
+import type { NodesBack } from '@/lib/core/topology/change-nodes-restore';
 
 interface Props {
   revision: number;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { treeWithoutSystemTables } from './catalogue';
+import { treeWithoutSystemTables } from './database-tree';
 import type { DdbSession } from './session';
 
 test.each([

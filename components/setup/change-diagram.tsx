@@ -1,6 +1,6 @@
 'use client';
 
-import { TopologyPicture } from '@/components/node/topology-picture';
+import { TopologyPicture } from '@/components/node/topology-diagram';
 import { Badge, type Tone } from '@/components/ui/badge';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';

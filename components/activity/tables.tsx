@@ -15,7 +15,7 @@ import type {
   SlowQuery,
 } from '@/lib/workspace/jobs/types';
 import { LongText, WorkTable } from './cells';
-import type { Ending } from './end-work';
+import type { Ending } from './stop-dialog';
 import { jobStates, scheduleWords } from './words';
 
 type EndButton = (ending: Ending) => ReactNode;

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { Badge } from '@/components/ui/badge';
 import { ago } from '@/lib/core/format/when';
 import { useT } from '@/lib/core/i18n/client';
-import { isStale } from '@/lib/monitoring/overview/picture';
+import { isStale } from '@/lib/monitoring/overview/cluster-state';
 import { useLiveStore } from './live-provider';
 import { useLiveCluster, useLiveLink } from './use-live';
 
