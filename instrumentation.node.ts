@@ -17,9 +17,9 @@ import { deckVersion } from '@/lib/core/version';
 import { announceSetupToken } from '@/lib/identity/auth/setup-token';
 import { startUserChecks } from '@/lib/identity/sign-in/check-users';
 import { startNodePorts } from '@/lib/inventory/hosts/node-ports';
-import { clearHalfUploads } from '@/lib/inventory/packages/receive';
+import { clearPartialUploads } from '@/lib/inventory/packages/receive';
 import { startStatus } from '@/lib/monitoring/status/manager';
-import { glances, onStatusChange, statusOf } from '@/lib/monitoring/status/status';
+import { onStatusChange, statusOf, statusSummaries } from '@/lib/monitoring/status/status';
 import { startReplicaJob } from '@/lib/operations/replicas/health/job';
 import { wireSources } from '@/lib/operations/sources';
 import { refuseOtherKey } from '@/lib/platform/db/check-key';
@@ -37,7 +37,7 @@ import { RESTART_CODE } from '@/server/supervise.mjs';
 
 const graceMs = 8000;
 
-function endOnSignals(term: Term | undefined): void {
+function exitOnSignals(term: Term | undefined): void {
   for (const signal of ['SIGTERM', 'SIGINT'] as const) {
     process.once(signal, async () => {
       logger().info({ signal }, 'stopping');
@@ -53,17 +53,17 @@ function endOnSignals(term: Term | undefined): void {
 /** Without server/front.mjs in front of Next, other sites could send requests as the signed-in user. */
 function requireFront(): void {
   if (!('deckFront' in globalThis))
-    throw new Error('Start Deck with `npm start`: nothing stands before Next.');
+    throw new Error('Start Deck with `npm start`: Next must run behind the front server.');
 }
 
-async function bringUp(): Promise<void> {
+async function initialize(): Promise<void> {
   requireFront();
   lockDirectory(dataPath());
   const term = isSharedDatabase() ? await becomeActive() : undefined;
   await refuseOtherKey();
   await keepSteadyTime(await term?.now());
   await sealStored();
-  await clearHalfUploads();
+  await clearPartialUploads();
   wireSources();
   await startLoginGuard();
   startNodePolicies();
@@ -74,19 +74,19 @@ async function bringUp(): Promise<void> {
   if (term) await announceFailover(term, interrupted.length);
   startChangeControl();
   await startStatus();
-  const clusterIds = () => glances().map(({ clusterId }) => clusterId);
+  const clusterIds = () => statusSummaries().map(({ clusterId }) => clusterId);
   await startAlerts({ clusterIds, statusOf, onStatusChange });
   startDatabaseWatch();
   startConfigurationJob();
   startCompatibilityJob();
-  startReplicaJob(() => glances().flatMap(({ clusterId, leader }) => (leader ? [clusterId] : [])));
+  startReplicaJob(() => statusSummaries().flatMap(({ clusterId, leader }) => (leader ? [clusterId] : [])));
   startProtection();
   startDailyBackup();
   startRestoreReminder();
   startAuditForwarding();
   startUserChecks();
   await announceSetupToken();
-  endOnSignals(term);
+  exitOnSignals(term);
   term?.open();
   startHeartbeat();
 }
@@ -94,7 +94,7 @@ async function bringUp(): Promise<void> {
 /** Initializes what actions depend on, then the run engine, which cleans up interrupted runs. Exits the process on failure. */
 export async function boot(): Promise<void> {
   try {
-    await bringUp();
+    await initialize();
     logger().info({ version: deckVersion }, 'Deck is ready');
   } catch (err) {
     if (isAppError(err))

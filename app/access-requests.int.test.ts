@@ -157,10 +157,10 @@ test('a live stream carries only the reader’s clusters, and ends when their ro
   });
   request.headers = new Headers({ cookie });
   const received = (await call('GET /api/live')).text();
-  const { events, glances, alerts } = statusHub();
+  const { events, summaries, alerts } = statusHub();
   for (const { clusterId, runId } of [other, own])
     events.emit('run', { clusterId, runId, status: 'running' });
-  events.emit('glances', [...glances.values()], [other.clusterId]);
+  events.emit('summaries', [...summaries.values()], [other.clusterId]);
   events.emit('alerts', alerts);
   await updateUser({ id, clusters: {} }, { userName: 'test' });
   const text = await received;

@@ -116,7 +116,7 @@ export async function benchFleet(): Promise<void> {
       const tab = new Tab(deck, id);
       tabs.push(tab);
       await tab.shows('every node runs', ({ nodes }) => nodes.every(({ health }) => health === 'running'));
-      await tab.show(tab.picture?.nodes.slice(0, 40).map(({ alias }) => alias) ?? []);
+      await tab.show(tab.status?.nodes.slice(0, 40).map(({ alias }) => alias) ?? []);
     }
     await measureLoad(`${tabs.length} open pages`, deck.pid);
     await measurePages(deck, ids[0] as string);

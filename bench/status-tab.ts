@@ -5,7 +5,7 @@ import { applyDelta, type LiveEvents, readSnapshot } from '@/lib/monitoring/stat
 
 /** Reads the live stream as a browser tab does, and counts the bytes received. */
 export class Tab {
-  picture: ClusterStatus | undefined;
+  status: ClusterStatus | undefined;
   stream: string | undefined;
   bytes = 0;
   figures = 0;
@@ -38,13 +38,13 @@ export class Tab {
   }
 
   /** Waits until the status passes the check. Returns the time in epoch ms. */
-  async shows(what: string, check: (picture: ClusterStatus) => boolean, ms = 60_000): Promise<number> {
-    await until(what, () => this.picture !== undefined && check(this.picture), this.changes, ms);
+  async shows(what: string, check: (status: ClusterStatus) => boolean, ms = 60_000): Promise<number> {
+    await until(what, () => this.status !== undefined && check(this.status), this.changes, ms);
     return Date.now();
   }
 
   health(alias: string): NodeHealth | undefined {
-    return this.picture?.nodes.find((node) => node.alias === alias)?.health;
+    return this.status?.nodes.find((node) => node.alias === alias)?.health;
   }
 
   close(): void {
@@ -77,12 +77,12 @@ export class Tab {
     const value = JSON.parse(data) as never;
     if (event === 'hello') this.stream = (value as LiveEvents['hello']).stream;
     if (event === 'beat') this.beats++;
-    if (event === 'snapshot') this.picture = readSnapshot(value);
-    if (event === 'delta' && this.picture) {
+    if (event === 'snapshot') this.status = readSnapshot(value);
+    if (event === 'delta' && this.status) {
       const { figures = [] } = value as LiveEvents['delta'];
       this.figures += figures.reduce((sum, row) => sum + row.length - 2, 0);
-      this.picture = applyDelta(this.picture, value);
-      if (!this.picture) throw new Error('A delta did not fit the picture.');
+      this.status = applyDelta(this.status, value);
+      if (!this.status) throw new Error('A delta did not fit the status.');
     }
     for (const listener of this.listeners) listener();
   }

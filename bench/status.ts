@@ -103,7 +103,7 @@ class Faults {
   async pullNetwork(): Promise<void> {
     const { tab, controllers } = this;
     const delays = await this.rounds(FEW, async () => {
-      const follower = controllers.find(({ alias }) => alias !== tab.picture?.leader?.alias)!;
+      const follower = controllers.find(({ alias }) => alias !== tab.status?.leader?.alias)!;
       const there = this.nodes.filter(({ host }) => host === follower.host);
       const from = Date.now();
       await fault(follower.host, 'linkdown');
@@ -120,7 +120,7 @@ class Faults {
     const { tab } = this;
     const elected: number[] = [];
     const delays = await this.rounds(FEW, async () => {
-      const old = this.node(tab.picture?.leader?.alias ?? '');
+      const old = this.node(tab.status?.leader?.alias ?? '');
       const from = await signal(old, 'controller', '9');
       const at = await tab.shows('stopped', () => tab.health(old.alias) === 'stopped');
       const next = await tab.shows(
@@ -138,16 +138,16 @@ class Faults {
   async killMajority(): Promise<void> {
     const { tab } = this;
     const delays = await this.rounds(FEW, async () => {
-      const leader = tab.picture?.leader?.alias;
+      const leader = tab.status?.leader?.alias;
       const two = [...this.controllers]
         .sort((a, b) => Number(b.alias === leader) - Number(a.alias === leader))
         .slice(0, 2);
       const times = await Promise.all(two.map((node) => signal(node, 'controller', '9')));
       const at = await tab.shows(
         'no leader, no quorum',
-        (picture) =>
-          picture.leader === null &&
-          picture.quorum?.alive === 1 &&
+        (status) =>
+          status.leader === null &&
+          status.quorum?.alive === 1 &&
           two.every(({ alias }) => tab.health(alias) === 'stopped'),
       );
       await Promise.all(two.map(startController));

@@ -6,9 +6,9 @@ import { open, prefer } from './support/tour.ts';
 import { foreign, wordsOf } from './support/words.ts';
 
 /** Presses Tab until the focus is on something with this name; returns how many presses it took. */
-async function tabTo(page: Page, name: string | RegExp, most = 40): Promise<number> {
+async function tabTo(page: Page, name: string | RegExp, max = 40): Promise<number> {
   const seen: string[] = [];
-  for (let presses = 1; presses <= most; presses++) {
+  for (let presses = 1; presses <= max; presses++) {
     await page.keyboard.press('Tab');
     const text = await page.evaluate(() => {
       const { activeElement } = document;

@@ -48,7 +48,7 @@ async function take(page: Page, clusterId: string, note: string, inspect = false
  * Kills Deck when two hosts have finished their part of a backup and the third has not. After resuming, the backup
  * is complete.
  */
-async function cutOff(page: Page, clusterId: string, deck: Deck): Promise<void> {
+async function interrupt(page: Page, clusterId: string, deck: Deck): Promise<void> {
   await fault(third, 'freeze');
   await take(page, clusterId, 'cut off');
   for (const host of [first, second])
@@ -144,7 +144,7 @@ test('an online backup is taken, test-restored, flagged when damaged, deleted, r
 
   await page.goto(`/clusters/${clusterId}/backups`);
   await expect(page.getByText('No backups yet')).toBeVisible();
-  await cutOff(page, clusterId, deck);
+  await interrupt(page, clusterId, deck);
   await page.getByLabel('Back up metadata and configuration regularly').check();
   await page.getByLabel('Backups to keep').fill('2');
   await page.getByRole('button', { name: 'Save' }).click();

@@ -131,7 +131,7 @@ function questions({ documents, licenceId, packageId }: Known) {
       ['adoptDriftAction', { shown: [] }],
       ['restoreDriftAction'],
       ['checkCompatibilityAction'],
-      ['endWorkAction', { node: 'datanode1', kind: 'session', id: '1' }],
+      ['stopActivityAction', { node: 'datanode1', kind: 'session', id: '1' }],
       ['createAccountAction', { name: 'eve', password: 'Pw-123456', isAdmin: false, groups: [] }],
       ['disableAccountAction', { name: 'eve' }],
       ['resetAccountPasswordAction', { name: 'eve', password: 'Pw-123456' }],

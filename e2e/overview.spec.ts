@@ -125,10 +125,10 @@ test('the node table supports sorting, filters, column choice and keyboard use, 
     await page.reload();
     await expect(page.getByText(/form one Raft group/)).toBeVisible();
     await expect(page.getByText('leader', { exact: true })).toHaveCount(1);
-    const agentInPicture = page.getByRole('figure').getByText('agent1');
-    await expect(agentInPicture).toHaveCount(0);
+    const agentInDiagram = page.getByRole('figure').getByText('agent1');
+    await expect(agentInDiagram).toHaveCount(0);
     await page.getByRole('button', { name: /^Agent/ }).click();
-    await expect(agentInPicture).toBeVisible();
+    await expect(agentInDiagram).toBeVisible();
     await page.getByRole('button', { name: /^Agent/ }).click();
   });
 

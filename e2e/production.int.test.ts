@@ -36,7 +36,7 @@ import { ended } from '@/lib/testing/runs/plans';
 import { admin, beginAccepting, logOf, withWorld } from '@/lib/testing/world';
 import { accountsOf, createAccount, disableAccount } from '@/lib/workspace/accounts/accounts';
 import { dataOf } from '@/lib/workspace/data/data';
-import { workOf } from '@/lib/workspace/jobs/activity';
+import { activityOf } from '@/lib/workspace/jobs/activity';
 import { clusterDatabases } from '@/lib/workspace/query/shell';
 import { once } from './support/client.ts';
 import { hosts } from './support/hosts.ts';
@@ -124,7 +124,7 @@ describe(`a hardened cluster of ${version} under continuous writes`, () => {
 
   test('provides the data for every tab', async () => {
     const cluster = await resolveCluster(clusterId);
-    const work = await workOf(clusterId);
+    const work = await activityOf(clusterId);
     expect(work.missed).toEqual([]);
     // A restart clears the job history.
     if (!enablesHttps) expect(work.jobs.length).toBeGreaterThanOrEqual(200);

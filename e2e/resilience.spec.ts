@@ -1,7 +1,14 @@
 import type { Page } from '@playwright/test';
 import { wholeCluster } from './faults/cluster.ts';
-import { cutOff, resume, type Stage, stageRuns, viewOf } from './faults/runs.ts';
-import { clashes, eachStartedOnce, halfFiles, starts, strangers, writings } from './faults/side-effects.ts';
+import { interruptedStages, resume, type Stage, stageRuns, viewOf } from './faults/runs.ts';
+import {
+  clashes,
+  eachStartedOnce,
+  partialFiles,
+  starts,
+  strangers,
+  writings,
+} from './faults/side-effects.ts';
 import { readyDraft } from './support/arrange.ts';
 import { fault, hosts, onEveryHost, onHost } from './support/hosts.ts';
 import { runEnds, signIn, startRun } from './support/pages.ts';
@@ -121,7 +128,7 @@ async function expectWholeAndOnce(): Promise<void> {
   expect({ online, leaders: leaders.length }).toEqual({ online: 12, leaders: 1 });
   expect(await starts()).toEqual(eachStartedOnce());
   expect(await clashes()).toEqual([]);
-  expect(await halfFiles()).toEqual([]);
+  expect(await partialFiles()).toEqual([]);
   await nothingRunsOnTheHosts();
 }
 
@@ -155,7 +162,7 @@ async function end({ page, deck }: NodeLocation, { politely, pageStays }: Cut): 
   if (politely) expect(await deck.stop()).toBe(0);
   else await deck.kill9();
   await nothingRunsOnTheHosts();
-  if (politely) expect(await halfFiles()).toEqual([]);
+  if (politely) expect(await partialFiles()).toEqual([]);
   if (pageStays) await expect(lost(page)).toBeVisible();
 }
 
@@ -185,7 +192,7 @@ async function findsInterrupted({ page, deck, runId }: NodeLocation, cut: Cut): 
   if (!cut.pageStays) await page.reload();
   await expect(page.getByRole('heading', { level: 1 })).toContainText('interrupted');
   const view = await viewOf(page, runId);
-  expect(cutOff(view)).toEqual([cut.stage]);
+  expect(interruptedStages(view)).toEqual([cut.stage]);
   // A graceful shutdown records the interruption itself. After a kill, the next server process detects it.
   expect(view.error?.code).toBe(cut.politely ? undefined : 'RUN-INTERRUPTED');
   if (!cut.politely)
@@ -210,7 +217,7 @@ async function killInEach(
   }
   await runEnds(page);
   await expectWrittenOnce(written, cuts.at(-1)?.stage as string);
-  expect(await halfFiles()).toEqual([]);
+  expect(await partialFiles()).toEqual([]);
   return location.runId;
 }
 

@@ -10,7 +10,7 @@ const CODE = /^[A-Z][A-Z0-9]*(-[A-Z0-9]+)+$/;
 const NOT_A_CODE = /^(UTF|SHA|ISO|AES|DES|X|RSA|EC|SSH2|UNSIGNED)-/;
 const CODE_KEYS = new Set(['code', 'rule']);
 const MESSAGE_KEYS = ['message', 'text', 'cause'];
-const MOST_HELPERS = 4;
+const MAX_HELPERS = 4;
 
 const isCode = (node) =>
   typeof node.value === 'string' && CODE.test(node.value) && !NOT_A_CODE.test(node.value);
@@ -58,7 +58,7 @@ function variantsAt(ref, code, trail = []) {
   const passed = [...trail, ref];
   if (isWrapper(parent) || (parent.type === 'ConditionalExpression' && parent.test !== node))
     return variantsAt({ node: parent, args }, code, passed);
-  const next = new Set(passed.map((each) => each.args)).size > MOST_HELPERS ? [] : onward(ref, parent);
+  const next = new Set(passed.map((each) => each.args)).size > MAX_HELPERS ? [] : onward(ref, parent);
   const further = next.flatMap((each) => variantsAt(each, code, passed));
   const refs = around(node, parent).map((each) => ({ node: each, args }));
   const read = (facts) =>

@@ -91,14 +91,14 @@ function upwards(from, to) {
 }
 
 /** Returns one import cycle that leads back to `file`, if there is one. */
-function circle(file, imports) {
+function findCycle(file, imports) {
   const before = new Map([[file, undefined]]);
   for (const name of before.keys()) {
     for (const next of imports[name]) {
       if (next === file) {
-        const way = [file];
-        for (let at = name; at !== undefined; at = before.get(at)) way.unshift(at);
-        return way;
+        const chain = [file];
+        for (let at = name; at !== undefined; at = before.get(at)) chain.unshift(at);
+        return chain;
       }
       if (!before.has(next)) before.set(next, name);
     }
@@ -112,17 +112,17 @@ export function orderFaults(imports) {
   const up = pairs
     .filter(([from, to]) => upwards(from, to))
     .map(([from, to]) => `${from}: ${to} is above it (scripts/import-order.mjs)`);
-  const homeless = Object.keys(imports).filter((file) => file.split('/')[0] in ORDER && levelOf(file) < 0);
-  const unplaced = [...new Set(homeless.map((file) => path.dirname(file)))].map(
-    (folder) => `${folder} has no place in scripts/import-order.mjs`,
+  const unlisted = Object.keys(imports).filter((file) => file.split('/')[0] in ORDER && levelOf(file) < 0);
+  const unlistedFolders = [...new Set(unlisted.map((file) => path.dirname(file)))].map(
+    (folder) => `${folder} is not listed in scripts/import-order.mjs`,
   );
   const seen = new Set();
-  const circles = Object.keys(imports).flatMap((file) => {
-    const way = seen.has(file) ? undefined : circle(file, imports);
-    for (const name of way ?? []) seen.add(name);
-    return way ? [`in a circle: ${way.join(' → ')}`] : [];
+  const cycles = Object.keys(imports).flatMap((file) => {
+    const chain = seen.has(file) ? undefined : findCycle(file, imports);
+    for (const name of chain ?? []) seen.add(name);
+    return chain ? [`import cycle: ${chain.join(' → ')}`] : [];
   });
-  return [...up, ...unplaced, ...circles];
+  return [...up, ...unlistedFolders, ...cycles];
 }
 
 /** Returns the import violations in these files. Tests may import anything. */

@@ -37,11 +37,11 @@ describe('imports', () => {
         'lib/platform/db/c.ts': "import './a';",
       }),
     ).toEqual([
-      'in a circle: lib/platform/db/a.ts → lib/platform/db/b.ts → lib/platform/db/c.ts → lib/platform/db/a.ts',
+      'import cycle: lib/platform/db/a.ts → lib/platform/db/b.ts → lib/platform/db/c.ts → lib/platform/db/a.ts',
     ]);
   });
 
   test('fail the check if a folder is missing from the layer order', () => {
-    expect(faults({ 'lib/new/a.ts': '' })).toEqual(['lib/new has no place in scripts/import-order.mjs']);
+    expect(faults({ 'lib/new/a.ts': '' })).toEqual(['lib/new is not listed in scripts/import-order.mjs']);
   });
 });

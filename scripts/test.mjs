@@ -14,7 +14,7 @@ const PARTS = ['verify', 'unit', 'integration', 'e2e'];
 /** Tests wait for hosts and browsers half of the time. */
 const WORKERS = availableParallelism() + 1;
 /** If more files than this fail, it is not flakiness. */
-const MOST_REPEATED = 12;
+const MAX_REPEATED = 12;
 const SLOWEST_SHOWN = 15;
 const NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --require ${JSON.stringify(path.join(root, 'scripts/short-lived.cjs'))}`;
 
@@ -95,7 +95,7 @@ async function work(waiting, running) {
 
 /** Reruns a failed file alone, unless too many failed for load to be the cause. */
 async function runAgain({ phase, ...before }) {
-  const again = doubtful.length <= MOST_REPEATED && !interrupted;
+  const again = doubtful.length <= MAX_REPEATED && !interrupted;
   const evaluated = again
     ? await run(phase, [before.file], `${before.file} alone, from ${phase.name}`)
     : { doubtful: [before] };

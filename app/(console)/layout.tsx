@@ -24,11 +24,11 @@ export default async function ConsoleLayout({ children }: { children: ReactNode 
   const user = await currentUser();
   if (!user) redirect((await needsFirstUser()) ? '/setup' : '/sign-in');
   const t = await getT();
-  const { glances, alerts } = liveNow(undefined, user.access);
+  const { glances: summaries, alerts } = liveNow(undefined, user.access);
   const held = await heldItems(await restoreHold());
   const role = user.access.deck ? roleNames[user.role] : { en: 'Roles per cluster', zh: '按集群授权' };
   return (
-    <LiveProvider first={{ glances, alerts }}>
+    <LiveProvider first={{ summaries, alerts }}>
       <div className="grid min-h-screen grid-cols-[13rem_minmax(0,1fr)]">
         <a
           href="#main"

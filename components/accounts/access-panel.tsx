@@ -6,7 +6,7 @@ import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import { useT } from '@/lib/core/i18n/client';
 import { rights } from '@/lib/workspace/accounts/rights';
-import { deeds, tableAccess } from '@/lib/workspace/accounts/table-access';
+import { tableAccess, tableOperations } from '@/lib/workspace/accounts/table-access';
 import type { ClusterAccounts } from '@/lib/workspace/accounts/types';
 import { useObjects, Verdict } from './rights-of';
 
@@ -21,7 +21,10 @@ export function AccessPanel({
   const list = useId();
   const tables = useObjects(clusterId).table;
   const [table, setTable] = useState('');
-  const heads = [{ en: 'Account', zh: '账户' }, ...deeds.map((deed) => rights[`TABLE_${deed}`].text)];
+  const heads = [
+    { en: 'Account', zh: '账户' },
+    ...tableOperations.map((operation) => rights[`TABLE_${operation}`].text),
+  ];
   const title = t({ en: 'Access by table', zh: '按数据表查看权限' });
   return (
     <Panel title={title}>
@@ -48,16 +51,16 @@ export function AccessPanel({
           {accounts.map((account) => (
             <tr key={account.name}>
               <Td>{account.name}</Td>
-              {deeds.map((deed) => {
-                const found = tableAccess(account, { groups, schemas }, deed, table);
+              {tableOperations.map((operation) => {
+                const found = tableAccess(account, { groups, schemas }, operation, table);
                 if (found === 'unknown')
                   return (
-                    <Td key={deed} className="text-muted">
+                    <Td key={operation} className="text-muted">
                       {t({ en: 'depends on catalog permissions', zh: '取决于 catalog 权限' })}
                     </Td>
                   );
                 return (
-                  <Td key={deed} className="text-muted">
+                  <Td key={operation} className="text-muted">
                     {found ? <Verdict allowed={found.allowed} /> : t({ en: 'not granted', zh: '未授权' })}
                     {found && found.from !== account.name
                       ? t({ en: ` via ${found.from}`, zh: ` 来自 ${found.from}` })

@@ -22,7 +22,7 @@ import type {
 import { AccessPanel } from './access-panel';
 import { AddAccount, ResetPassword } from './account-forms';
 import { type GroupActions, GroupsPanel } from './groups-panel';
-import { EndAccount, type Ending } from './revoke-account-dialog';
+import { type Ending, RevokeAccountDialog } from './revoke-account-dialog';
 import { ChangeRights, Rights } from './rights-of';
 
 interface Props {
@@ -38,14 +38,20 @@ interface Props {
   groupActions: GroupActions;
 }
 
-interface Deeds {
+interface AccountHandlers {
   mayChange: boolean;
   onRights: (name: string) => void;
   onReset: (name: string) => void;
   onEnd: (ending: Ending) => void;
 }
 
-function AccountLine({ account, mayChange, onRights, onReset, onEnd }: Deeds & { account: ClusterAccount }) {
+function AccountLine({
+  account,
+  mayChange,
+  onRights,
+  onReset,
+  onEnd,
+}: AccountHandlers & { account: ClusterAccount }) {
   const t = useT();
   const { name, isAdmin, groups, rights, own, disabled } = account;
   return (
@@ -106,7 +112,7 @@ function AccountLine({ account, mayChange, onRights, onReset, onEnd }: Deeds & {
   );
 }
 
-function AccountsTable(props: Deeds & { accounts: ClusterAccount[]; onAdd: () => void }) {
+function AccountsTable(props: AccountHandlers & { accounts: ClusterAccount[]; onAdd: () => void }) {
   const { accounts, mayChange, onAdd } = props;
   const t = useT();
   const heads = [
@@ -208,7 +214,9 @@ export function AccountsView(props: Props) {
           <ResetPassword clusterId={clusterId} name={resetting} reset={resetPassword} done={close} />
         ) : null}
       </Dialog>
-      {ending ? <EndAccount {...{ clusterId, ...ending }} act={props[ending.how]} onClose={close} /> : null}
+      {ending ? (
+        <RevokeAccountDialog {...{ clusterId, ...ending }} act={props[ending.how]} onClose={close} />
+      ) : null}
     </div>
   );
 }

@@ -32,7 +32,7 @@ export interface Ending {
 type Props = Ending & { clusterId: string; act: Action<AccountRef, void>; onClose: () => void };
 
 /** Confirms disabling or deleting an account. Mount it to open it. */
-export function EndAccount({ clusterId, how, name, act, onClose }: Props) {
+export function RevokeAccountDialog({ clusterId, how, name, act, onClose }: Props) {
   const t = useT();
   const { action, success, about } = words[how];
   return (

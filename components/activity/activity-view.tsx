@@ -11,14 +11,14 @@ import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { EmptyState } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
-import type { EndWorkInput, Work } from '@/lib/workspace/jobs/types';
-import { type Ending, EndWork } from './stop-dialog';
+import type { Activity, StopActivityInput } from '@/lib/workspace/jobs/types';
+import { type Ending, StopDialog } from './stop-dialog';
 import { JobsTable, RunningTable, ScheduledTable, SessionsTable, SlowTable } from './tables';
 import { endWords } from './words';
 
 interface Props {
   clusterId: string;
-  end: Action<EndWorkInput, void>;
+  end: Action<StopActivityInput, void>;
   mayEnd: boolean;
 }
 
@@ -36,12 +36,12 @@ function having<R extends object>(rows: R[], text: string): R[] {
 }
 
 /** A cluster's running work by user, the results of its background jobs, and its connected sessions. */
-export function WorkView({ clusterId, end, mayEnd }: Props) {
+export function ActivityView({ clusterId, end, mayEnd }: Props) {
   const t = useT();
   const [text, setText] = useState('');
   const [asked, setAsked] = useState<Ending>();
   const [ended, setEnded] = useState<ReadonlySet<string>>(new Set());
-  const { data, error, refetch } = useRead<Work>(['work', clusterId], `/api/clusters/${clusterId}/work`, {
+  const { data, error, refetch } = useRead<Activity>(['work', clusterId], `/api/clusters/${clusterId}/work`, {
     refetchInterval: renewMs,
   });
   if (!data) return <Pending error={error} label={{ en: 'loading…', zh: '正在查询各节点…' }} />;
@@ -97,7 +97,7 @@ export function WorkView({ clusterId, end, mayEnd }: Props) {
       <JobsTable jobs={having(data.jobs, text)} now={now} />
       <SessionsTable sessions={having(data.sessions, text)} now={now} button={button} />
       {asked ? (
-        <EndWork
+        <StopDialog
           clusterId={clusterId}
           ending={asked}
           end={end}

@@ -19,7 +19,7 @@ interface Props<R> {
 }
 
 /** A titled table that initially shows twenty rows. */
-export function WorkTable<R>({ title, heads, rows, none, children }: Props<R>) {
+export function ActivityTable<R>({ title, heads, rows, none, children }: Props<R>) {
   const t = useT();
   const [all, setAll] = useState(false);
   return (

@@ -4,11 +4,11 @@ import { type Action, useAction } from '@/components/form/use-action';
 import { ConfirmDialog } from '@/components/ui/confirm-dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { useT } from '@/lib/core/i18n/client';
-import type { EndWorkInput } from '@/lib/workspace/jobs/types';
+import type { StopActivityInput } from '@/lib/workspace/jobs/types';
 import { endWords } from './words';
 
 /** The query, job or session to stop, with its description. */
-export interface Ending extends Omit<EndWorkInput, 'clusterId'> {
+export interface Ending extends Omit<StopActivityInput, 'clusterId'> {
   user: string;
   about: string;
 }
@@ -16,13 +16,13 @@ export interface Ending extends Omit<EndWorkInput, 'clusterId'> {
 interface Props {
   clusterId: string;
   ending: Ending;
-  end: Action<EndWorkInput, void>;
+  end: Action<StopActivityInput, void>;
   onEnded: () => void;
   onClose: () => void;
 }
 
 /** Confirms stopping a query, job or session. Opens on mount. */
-export function EndWork({ clusterId, ending, end, onEnded, onClose }: Props) {
+export function StopDialog({ clusterId, ending, end, onEnded, onClose }: Props) {
   const t = useT();
   const { kind, node, id, user, about } = ending;
   const { run, busy, error } = useAction(end, {

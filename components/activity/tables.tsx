@@ -14,7 +14,7 @@ import type {
   ServerSession,
   SlowQuery,
 } from '@/lib/workspace/jobs/types';
-import { LongText, WorkTable } from './cells';
+import { ActivityTable, LongText } from './cells';
 import type { Ending } from './stop-dialog';
 import { jobStates, scheduleWords } from './words';
 
@@ -68,7 +68,7 @@ export function RunningTable(props: {
   const rows = [...running.map((query): Row => ({ ...query, kind: 'query' })), ...active.map(asRow)];
   rows.sort((a, b) => a.startedAt - b.startedAt);
   return (
-    <WorkTable
+    <ActivityTable
       title={{ en: 'Running now', zh: '正在运行' }}
       heads={[{ en: 'Duration', zh: '已运行' }, user, what, node, { en: 'Progress', zh: '进度' }, from, none]}
       rows={rows}
@@ -98,14 +98,14 @@ export function RunningTable(props: {
           </Td>
         </tr>
       )}
-    </WorkTable>
+    </ActivityTable>
   );
 }
 
 /** Finished queries, slowest first. */
 export function SlowTable({ queries }: { queries: SlowQuery[] }) {
   return (
-    <WorkTable
+    <ActivityTable
       title={{ en: 'Slowest queries, last 24 hours', zh: '最近 24 小时的慢查询' }}
       heads={[
         { en: 'Duration', zh: '耗时' },
@@ -142,7 +142,7 @@ export function SlowTable({ queries }: { queries: SlowQuery[] }) {
           <Td className={figure}>{query.from}</Td>
         </tr>
       )}
-    </WorkTable>
+    </ActivityTable>
   );
 }
 
@@ -166,7 +166,7 @@ function Outcome({ job, now }: { job: BatchJob; now: number }) {
 export function ScheduledTable({ jobs, now }: { jobs: ScheduledJob[]; now: number }) {
   const t = useT();
   return (
-    <WorkTable
+    <ActivityTable
       title={{ en: 'Scheduled jobs', zh: '定时作业' }}
       heads={[
         { en: 'Job', zh: '作业' },
@@ -199,7 +199,7 @@ export function ScheduledTable({ jobs, now }: { jobs: ScheduledJob[]; now: numbe
           </Td>
         </tr>
       )}
-    </WorkTable>
+    </ActivityTable>
   );
 }
 
@@ -207,7 +207,7 @@ export function ScheduledTable({ jobs, now }: { jobs: ScheduledJob[]; now: numbe
 export function JobsTable({ jobs, now }: { jobs: BatchJob[]; now: number }) {
   const t = useT();
   return (
-    <WorkTable
+    <ActivityTable
       title={{ en: 'Finished jobs', zh: '已结束的作业' }}
       heads={[{ en: 'Job', zh: '作业' }, user, node, { en: 'Duration', zh: '耗时' }, outcome]}
       rows={jobs.filter(({ state }) => state === 'done' || state === 'failed')}
@@ -233,7 +233,7 @@ export function JobsTable({ jobs, now }: { jobs: BatchJob[]; now: number }) {
           </Td>
         </tr>
       )}
-    </WorkTable>
+    </ActivityTable>
   );
 }
 
@@ -242,7 +242,7 @@ export function SessionsTable(props: { sessions: ServerSession[]; now: number; b
   const { sessions, now, button } = props;
   const t = useT();
   return (
-    <WorkTable
+    <ActivityTable
       title={{ en: 'Sessions', zh: '会话' }}
       heads={[user, { en: 'Memory', zh: '内存' }, { en: 'Last active', zh: '最近活动' }, from, node, none]}
       rows={sessions.filter(({ own }) => !own)}
@@ -275,6 +275,6 @@ export function SessionsTable(props: { sessions: ServerSession[]; now: number; b
           </tr>
         );
       }}
-    </WorkTable>
+    </ActivityTable>
   );
 }

@@ -1,6 +1,6 @@
 import type { Tone } from '@/components/ui/badge';
 import type { Text } from '@/lib/core/text';
-import type { BatchJob, EndWorkInput, ScheduledJob } from '@/lib/workspace/jobs/types';
+import type { BatchJob, ScheduledJob, StopActivityInput } from '@/lib/workspace/jobs/types';
 
 export const jobStates: Record<BatchJob['state'], { text: Text; tone: Tone }> = {
   queued: { text: { en: 'queued', zh: '排队中' }, tone: 'plain' },
@@ -29,7 +29,7 @@ export function scheduleWords({ frequency, time, days }: ScheduledJob): Text {
 }
 
 /** Labels and explanations for stopping a query, job or session. */
-export const endWords: Record<EndWorkInput['kind'], { verb: Text; title: Text; means: Text }> = {
+export const endWords: Record<StopActivityInput['kind'], { verb: Text; title: Text; means: Text }> = {
   query: {
     verb: { en: 'Stop query', zh: '终止查询' },
     title: { en: 'Stop this query?', zh: '终止该查询？' },

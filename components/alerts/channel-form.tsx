@@ -12,7 +12,7 @@ import { useLocale, useT } from '@/lib/core/i18n/client';
 import { type ChannelDraft, draftOf, inputOf } from './channel-draft';
 import { EmailFields } from './email-fields';
 import { WebhookFields } from './webhook-fields';
-import { languageNames, leastNames } from './words';
+import { languageNames, minSeverityNames } from './words';
 
 interface Props<T> {
   row?: ChannelRow;
@@ -51,7 +51,7 @@ export function ChannelForm<T>({ row, submit, done }: Props<T>) {
       )}
       <div className="grid grid-cols-2 gap-3">
         <SelectField label={t({ en: 'Send', zh: '发送级别' })} {...field('severity')}>
-          <WordOptions words={leastNames} of={severities} />
+          <WordOptions words={minSeverityNames} of={severities} />
         </SelectField>
         <SelectField label={t({ en: 'Language', zh: '语言' })} {...field('language')}>
           <WordOptions words={languageNames} />

@@ -9,7 +9,7 @@ import type { Severity } from '@/lib/alerts/types';
 import { useT } from '@/lib/core/i18n/client';
 import { EnabledBadge } from './alert-cells';
 import { ChannelAdvice } from './channel-advice';
-import { languageNames, leastNames, presetNames } from './words';
+import { languageNames, minSeverityNames, presetNames } from './words';
 
 interface Actions {
   edit: (row: ChannelRow) => void;
@@ -43,7 +43,7 @@ export function ChannelTable({ rows, actions }: { rows: ChannelRow[]; actions?: 
           <Td className="max-w-56 break-all font-mono text-[13px]">
             {row.kind === 'email' ? row.config.to.join(', ') : `${row.config.origin}/…`}
           </Td>
-          <Td>{t(leastNames[row.severity as Severity])}</Td>
+          <Td>{t(minSeverityNames[row.severity as Severity])}</Td>
           <Td>{t(languageNames[row.language as 'en' | 'zh'])}</Td>
           <Td className="max-w-64">
             <ChannelState row={row} />

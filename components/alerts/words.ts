@@ -9,7 +9,7 @@ export const severityTones: Record<Severity, Tone> = {
   info: 'plain',
 };
 
-export const leastNames: Record<Severity, Text> = {
+export const minSeverityNames: Record<Severity, Text> = {
   critical: { en: 'critical only', zh: '仅严重' },
   warning: { en: 'warning and above', zh: '警告及以上' },
   info: { en: 'everything', zh: '全部' },

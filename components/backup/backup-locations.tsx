@@ -9,25 +9,25 @@ import type { BackupLocation, Verification } from '@/lib/operations/metadata-bac
 
 /** A backup's location and contents on each host, with any verification failures. */
 export function BackupLocations({
-  places,
+  locations,
   wrong,
 }: {
-  places: BackupLocation[];
+  locations: BackupLocation[];
   wrong: Verification['places'];
 }) {
   const t = useT();
   const found = (position: BackupLocation) =>
     wrong.find(({ path, address }) => path === position.path && address === position.address)?.wrong ?? [];
   return (
-    <details className="mt-1 text-[13px]" open={places.some((position) => found(position).length > 0)}>
+    <details className="mt-1 text-[13px]" open={locations.some((position) => found(position).length > 0)}>
       <summary className="cursor-pointer text-muted">
         {t({
-          en: `${counted(places.length, 'location')} on the hosts`,
-          zh: `主机上的 ${places.length} 个位置`,
+          en: `${counted(locations.length, 'location')} on the hosts`,
+          zh: `主机上的 ${locations.length} 个位置`,
         })}
       </summary>
       <ul className="mt-1 flex flex-col gap-1.5">
-        {places.map((position) => (
+        {locations.map((position) => (
           <li key={`${position.address} ${position.path}`}>
             <div className="flex flex-wrap items-center gap-x-2">
               <span className="font-mono">

@@ -76,7 +76,7 @@ export function BackupsTable({ clusterId, backups, mayOperate }: Props) {
           <Td className="w-full min-w-56 [overflow-wrap:anywhere]">
             {t(holds(kindsIn(backup)))}
             {backup.note ? <div className="text-muted">{backup.note}</div> : null}
-            <BackupLocations places={backup.places} wrong={backup.verification?.places ?? []} />
+            <BackupLocations locations={backup.places} wrong={backup.verification?.places ?? []} />
           </Td>
           <Td className="whitespace-nowrap tabular-nums">
             <span title={`${backup.sizeBytes} B`}>{formatBytes(backup.sizeBytes)}</span>

@@ -2,8 +2,8 @@
 
 import { Crown } from 'lucide-react';
 import { type ReactNode, useCallback, useEffect, useState } from 'react';
-import { PictureAge } from '@/components/live/status-age';
-import { useLiveCluster, useLiveGlance, useRunNudge } from '@/components/live/use-live';
+import { StatusAge } from '@/components/live/status-age';
+import { useLiveCluster, useLiveSummary, useRunNudge } from '@/components/live/use-live';
 import { ConsoleLink } from '@/components/node/node-links';
 import { Badge } from '@/components/ui/badge';
 import { Link } from '@/components/ui/link';
@@ -167,7 +167,7 @@ function isWell(status: ClusterStatus, { findings, drift, upgrade }: ClusterAtte
 /** The count of running nodes: red if one is down, green only if nothing needs attention. */
 function NodesBadge({ clusterId, status, attention }: Seen & { attention: ClusterAttention }) {
   const t = useT();
-  const { openAlerts: alerts = 0, activeRun } = useLiveGlance(clusterId) ?? {};
+  const { openAlerts: alerts = 0, activeRun } = useLiveSummary(clusterId) ?? {};
   const { running, state } = nodesState(status);
   const total = status.nodes.length;
   if (total === 0) return null;
@@ -188,7 +188,7 @@ function NodesBadge({ clusterId, status, attention }: Seen & { attention: Cluste
 export function ClusterHeader({ clusterId, name, installDir, https, attention: first, actions }: Props) {
   const t = useT();
   const status = useLiveCluster(clusterId);
-  const run = useLiveGlance(clusterId)?.activeRun;
+  const run = useLiveSummary(clusterId)?.activeRun;
   const attention = useAttention(clusterId, first);
   // A stopped cluster is expected to have no leader.
   const isResting =
@@ -201,7 +201,7 @@ export function ClusterHeader({ clusterId, name, installDir, https, attention: f
           <h1 className="font-semibold text-xl">{name}</h1>
           {status ? <NodesBadge {...{ clusterId, status, attention }} /> : null}
           <span className="font-mono text-[12px] text-muted">{installDir}</span>
-          <PictureAge clusterId={clusterId} />
+          <StatusAge clusterId={clusterId} />
         </div>
         <div className="flex shrink-0 flex-wrap items-center justify-end gap-2">{actions}</div>
       </div>

@@ -1,7 +1,7 @@
 'use client';
 
 import { memo, useState } from 'react';
-import { useAlertCounts, useLiveGlances } from '@/components/live/use-live';
+import { useAlertCounts, useLiveSummaries } from '@/components/live/use-live';
 import { nodeRoleWords } from '@/components/node/words';
 import { VerdictBadge } from '@/components/table-backup/verdict-badge';
 import { Badge, type Tone } from '@/components/ui/badge';
@@ -12,7 +12,7 @@ import type { ClusterSummary } from '@/lib/cluster/records/schemas';
 import { useT } from '@/lib/core/i18n/client';
 import { counted, type Text } from '@/lib/core/text';
 import { arrangeFleet, type ClusterCondition, conditionOf } from '@/lib/monitoring/overview/fleet';
-import type { ClusterGlance, DdbRole } from '@/lib/monitoring/status/types';
+import type { DdbRole, StatusSummary } from '@/lib/monitoring/status/types';
 import type { Verdict } from '@/lib/table-backups/policies/verdict';
 import { LicenceBadge, QuorumBadge } from './badges';
 
@@ -33,12 +33,12 @@ function stateOf({ state, down }: ClusterCondition): { tone: Tone; text: Text } 
   return states[state];
 }
 
-function Counts({ glance }: { glance: ClusterGlance }) {
+function Counts({ summary }: { summary: StatusSummary }) {
   const t = useT();
   return (
     <ul className="flex flex-wrap gap-x-3 text-[13px]">
       {roles.map((role) => {
-        const count = glance.counts[role];
+        const count = summary.counts[role];
         if (!count) return null;
         const complete = count.running === count.total;
         return (
@@ -56,14 +56,14 @@ function Counts({ glance }: { glance: ClusterGlance }) {
 
 interface RowProps {
   cluster: ClusterSummary;
-  glance?: ClusterGlance | undefined;
+  summary?: StatusSummary | undefined;
   alerts: number;
   backups: Verdict | undefined;
 }
 
-const GlanceRow = memo(function GlanceRow({ cluster, glance, alerts, backups }: RowProps) {
+const ClusterRow = memo(function ClusterRow({ cluster, summary, alerts, backups }: RowProps) {
   const t = useT();
-  const state = stateOf(conditionOf(glance));
+  const state = stateOf(conditionOf(summary));
   return (
     <tr>
       <Td>
@@ -77,14 +77,14 @@ const GlanceRow = memo(function GlanceRow({ cluster, glance, alerts, backups }: 
       <Td>
         <Badge tone={state.tone}>{t(state.text)}</Badge>
       </Td>
-      <Td>{glance?.leader ?? '—'}</Td>
+      <Td>{summary?.leader ?? '—'}</Td>
       <Td>
-        {glance?.quorum && state.tone !== 'stopped' ? <QuorumBadge quorum={glance.quorum} short /> : '—'}
+        {summary?.quorum && state.tone !== 'stopped' ? <QuorumBadge quorum={summary.quorum} short /> : '—'}
       </Td>
-      <Td>{glance ? <Counts glance={glance} /> : cluster.nodes}</Td>
-      <Td>{glance?.version ?? cluster.version ?? '—'}</Td>
+      <Td>{summary ? <Counts summary={summary} /> : cluster.nodes}</Td>
+      <Td>{summary?.version ?? cluster.version ?? '—'}</Td>
       <Td>
-        {glance?.licenceExpires ? <LicenceBadge expires={glance.licenceExpires} at={glance.at} /> : '—'}
+        {summary?.licenceExpires ? <LicenceBadge expires={summary.licenceExpires} at={summary.at} /> : '—'}
       </Td>
       <Td>
         {backups ? (
@@ -105,9 +105,9 @@ const GlanceRow = memo(function GlanceRow({ cluster, glance, alerts, backups }: 
         )}
       </Td>
       <Td>
-        {glance?.activeRun ? (
-          <Link href={`/runs/${glance.activeRun.id}`}>
-            <Badge tone="starting">{t(glance.activeRun.title)}</Badge>
+        {summary?.activeRun ? (
+          <Link href={`/runs/${summary.activeRun.id}`}>
+            <Badge tone="starting">{t(summary.activeRun.title)}</Badge>
           </Link>
         ) : (
           '—'
@@ -118,7 +118,7 @@ const GlanceRow = memo(function GlanceRow({ cluster, glance, alerts, backups }: 
 });
 
 /** All deployed clusters, worst first, live. */
-export function GlanceTable({
+export function ClusterTable({
   clusters,
   backups,
 }: {
@@ -126,15 +126,15 @@ export function GlanceTable({
   backups: Record<string, Verdict | undefined>;
 }) {
   const t = useT();
-  const glances = new Map(useLiveGlances().map((glance) => [glance.clusterId, glance]));
+  const summaries = new Map(useLiveSummaries().map((summary) => [summary.clusterId, summary]));
   const { byCluster } = useAlertCounts();
   const [text, setText] = useState('');
   const [onlyProblems, setOnlyProblems] = useState(false);
   const all = clusters.map((cluster) => {
-    const glance = glances.get(cluster.id);
-    const alerts = byCluster[cluster.id] ?? glance?.openAlerts ?? 0;
-    const version = glance?.version ?? cluster.version ?? '';
-    return { cluster, glance, alerts, version, name: cluster.name, ...conditionOf(glance) };
+    const summary = summaries.get(cluster.id);
+    const alerts = byCluster[cluster.id] ?? summary?.openAlerts ?? 0;
+    const version = summary?.version ?? cluster.version ?? '';
+    return { cluster, summary, alerts, version, name: cluster.name, ...conditionOf(summary) };
   });
   const rows = arrangeFleet(all, text, onlyProblems);
   const filterLabel = t({ en: 'Filter by name or version', zh: '按名称或版本筛选' });
@@ -181,11 +181,11 @@ export function GlanceTable({
         </div>
       ) : null}
       <Table label={t({ en: 'Clusters', zh: '集群' })} heads={heads.map(t)}>
-        {rows.map(({ cluster, glance, alerts }) => (
-          <GlanceRow
+        {rows.map(({ cluster, summary, alerts }) => (
+          <ClusterRow
             key={cluster.id}
             cluster={cluster}
-            glance={glance}
+            summary={summary}
             alerts={alerts}
             backups={backups[cluster.id]}
           />

@@ -1,7 +1,7 @@
 'use client';
 
 import { useEffect, useRef, useState } from 'react';
-import { useLiveCluster, useLiveGlance } from '@/components/live/use-live';
+import { useLiveCluster, useLiveSummary } from '@/components/live/use-live';
 import { CloseButton } from '@/components/ui/close-button';
 import { Notice } from '@/components/ui/notice';
 import { useWhen } from '@/components/ui/time';
@@ -74,7 +74,7 @@ export function LiveNotices({ clusterId }: { clusterId: string }) {
   const t = useT();
   const { moment } = useWhen();
   const status = useLiveCluster(clusterId);
-  const run = useLiveGlance(clusterId)?.activeRun;
+  const run = useLiveSummary(clusterId)?.activeRun;
   const [change, dismiss] = useLeaderChange(status);
   if (!status) return null;
   const when = change && moment(change.at, Date.now());

@@ -8,7 +8,7 @@ import type { CredentialChoice } from '@/lib/inventory/hosts/credential-schemas'
 import type { HostActions } from './actions';
 import { CredentialField, useCredential } from './credential-field';
 import { previewHosts } from './preview-hosts';
-import { directWay, RouteFields } from './route-fields';
+import { directRoute, RouteFields } from './route-fields';
 
 interface Props {
   credentials: CredentialChoice[];
@@ -23,7 +23,7 @@ export function AddHosts({ credentials, actions, jumps, done }: Props) {
   const t = useT();
   const credential = useCredential(credentials, actions.createCredential);
   const [input, setInput] = useState({ addresses: '', port: '22' });
-  const [way, setWay] = useState(directWay);
+  const [way, setWay] = useState(directRoute);
   const port = Number(input.port);
   const hosts = previewHosts(input.addresses, port);
   const shown = (hosts.length > 6 ? [...hosts.slice(0, 4), '…', hosts.at(-1)] : hosts).join(', ');

@@ -20,7 +20,7 @@ interface Props {
 }
 
 /** Checks between hosts: clocks, and whether each port is reachable from all other hosts. */
-export function BetweenPanel({ hosts, check }: Props) {
+export function ConnectivityPanel({ hosts, check }: Props) {
   const t = useT();
   const [ports, setPorts] = useState('8800-8803');
   const [report, setReport] = useState<BetweenReport>();

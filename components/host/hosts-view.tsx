@@ -12,7 +12,7 @@ import { useT } from '@/lib/core/i18n/client';
 import type { CredentialChoice } from '@/lib/inventory/hosts/credential-schemas';
 import type { HostRow } from '@/lib/inventory/hosts/schemas';
 import type { HostActions } from './actions';
-import { BetweenPanel } from './connectivity-panel';
+import { ConnectivityPanel } from './connectivity-panel';
 import { type Asking, HostDialogs } from './host-dialogs';
 import { PagedHosts } from './paged-hosts';
 import { hostsQuery, hostsRenewMs } from './queries';
@@ -90,7 +90,7 @@ export function HostsView({ initial, credentials, mayOperate, mayRoute, actions 
       </Panel>
       {mayOperate && reachable.length > 1 ? (
         <div className="mt-4">
-          <BetweenPanel hosts={reachable} check={actions.between} />
+          <ConnectivityPanel hosts={reachable} check={actions.between} />
         </div>
       ) : null}
       <HostDialogs

@@ -2,14 +2,14 @@
 
 import { NamedOptions, SelectField } from '@/components/ui/field';
 import { useT } from '@/lib/core/i18n/client';
-import type { Way } from '@/lib/inventory/hosts/schemas';
+import type { HostRoute } from '@/lib/inventory/hosts/schemas';
 
 /** The route to a host that Deck reaches directly. */
-export const directWay: Way = { viaId: null, nodePorts: 'direct' };
+export const directRoute: HostRoute = { viaId: null, nodePorts: 'direct' };
 
 interface Props {
-  way: Way;
-  onChange: (way: Way) => void;
+  way: HostRoute;
+  onChange: (way: HostRoute) => void;
   /** Possible jump hosts. */
   hosts: { id: string; name: string }[];
 }
@@ -43,7 +43,7 @@ export function RouteFields({ way, onChange, hosts }: Props) {
           zh: '选择 Deck 连接该主机上节点的方式。若 Deck 无法解析节点的主机名，请选择“连接 SSH 地址”；若防火墙拦截了节点端口，请选择“经 SSH 转发”。',
         })}
         value={way.nodePorts}
-        onChange={(e) => onChange({ ...way, nodePorts: e.target.value as Way['nodePorts'] })}
+        onChange={(e) => onChange({ ...way, nodePorts: e.target.value as HostRoute['nodePorts'] })}
       >
         <option value="direct">{t({ en: 'direct', zh: '直接连接' })}</option>
         <option value="ssh-address">{t({ en: 'at the SSH address', zh: '连接 SSH 地址' })}</option>

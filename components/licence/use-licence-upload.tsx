@@ -7,7 +7,7 @@ import { Button } from '@/components/ui/button';
 import { useT } from '@/lib/core/i18n/client';
 
 /** Larger than any licence. A larger file is truncated, and the server reports it as invalid. */
-const MOST_BYTES = 120_000;
+const MAX_BYTES = 120_000;
 
 export type AddLicence = Action<{ fileName: string; base64: string }, string>;
 
@@ -27,7 +27,7 @@ export function useLicenceUpload(add: AddLicence, done: (licenceId: string) => v
   const read = async (file: File) =>
     run({
       fileName: file.name,
-      base64: toBase64(new Uint8Array(await file.slice(0, MOST_BYTES).arrayBuffer())),
+      base64: toBase64(new Uint8Array(await file.slice(0, MAX_BYTES).arrayBuffer())),
     });
   return {
     error,

@@ -1,6 +1,6 @@
 import type { Tone } from '@/components/ui/badge';
 import type { Text } from '@/lib/core/text';
-import type { LicenceWay } from '@/lib/operations/licence/predict';
+import type { LicenceEffect } from '@/lib/operations/licence/predict';
 
 /** Licence types as DolphinDB's console names them; other types are shown verbatim. */
 export const kindWords: Record<string, Text> = {
@@ -12,7 +12,7 @@ export const kindWords: Record<string, Text> = {
   site: { en: 'site', zh: '站点授权' },
 };
 
-export const wayWords: Record<LicenceWay, { tone: Tone; text: Text }> = {
+export const wayWords: Record<LicenceEffect, { tone: Tone; text: Text }> = {
   loaded: { tone: 'running', text: { en: 'already loaded', zh: '已使用' } },
   online: { tone: 'running', text: { en: 'online', zh: '在线更新' } },
   restart: { tone: 'attention', text: { en: 'needs a restart', zh: '需要重启' } },

@@ -17,9 +17,9 @@ function handlersOf(store: LiveStore, again: () => void): Handlers {
     glances: ({ changed, gone = [] }) => {
       const out = new Set([...gone, ...changed.map(({ clusterId }) => clusterId)]);
       // A stream's first event lists all clusters. A cluster may have been removed while Deck was unreachable.
-      const before = complete ? store.state.glances.filter(({ clusterId }) => !out.has(clusterId)) : [];
+      const before = complete ? store.state.summaries.filter(({ clusterId }) => !out.has(clusterId)) : [];
       complete = true;
-      store.set({ glances: [...before, ...changed] });
+      store.set({ summaries: [...before, ...changed] });
     },
     snapshot: (data) => {
       store.clock.at = data.at;

@@ -4,7 +4,7 @@ import { usePathname } from 'next/navigation';
 import { createContext, type ReactNode, useContext, useEffect, useState, useSyncExternalStore } from 'react';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
 import { connect } from './connect';
-import { askNow } from './poll-status';
+import { pollStatus } from './poll-status';
 import { type LiveState, LiveStore } from './store';
 
 const StoreContext = createContext<LiveStore | undefined>(undefined);
@@ -16,7 +16,7 @@ function clusterOf(path: string): string | undefined {
 }
 
 interface LiveProviderProps {
-  first: Pick<LiveState, 'glances' | 'alerts'>;
+  first: Pick<LiveState, 'summaries' | 'alerts'>;
   children: ReactNode;
 }
 
@@ -32,22 +32,22 @@ export function LiveProvider({ first, children }: LiveProviderProps) {
   useEffect(() => {
     // A component may have registered its own stream since this one rendered.
     if (shared !== (store.state.ownStreams === 0)) return;
-    return shared ? connect(store, clusterId) : askNow(store, clusterId);
+    return shared ? connect(store, clusterId) : pollStatus(store, clusterId);
   }, [store, clusterId, shared]);
   return <StoreContext value={store}>{children}</StoreContext>;
 }
 
-interface FirstPictureProps {
+interface InitialStatusProps {
   status: ClusterStatus | undefined;
   children: ReactNode;
 }
 
 /** Supplies the server-rendered status, so that the first paint has metrics. */
-export function FirstPicture({ status, children }: FirstPictureProps) {
+export function InitialStatus({ status, children }: InitialStatusProps) {
   return <FirstContext value={status}>{children}</FirstContext>;
 }
 
-export function useFirstPicture(): ClusterStatus | undefined {
+export function useInitialStatus(): ClusterStatus | undefined {
   return useContext(FirstContext);
 }
 

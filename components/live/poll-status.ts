@@ -6,8 +6,11 @@ import type { LiveStore } from './store';
 
 const everyMs = 10_000;
 
-function take(store: LiveStore, { now, glances, alerts, status, diskFull = false }: LiveNow): void {
-  store.set({ link: 'live', glances, alerts, diskFull, ...(status && { cluster: status }) });
+function take(
+  store: LiveStore,
+  { now, glances: summaries, alerts, status, diskFull = false }: LiveNow,
+): void {
+  store.set({ link: 'live', summaries, alerts, diskFull, ...(status && { cluster: status }) });
   store.clock = {
     aheadMs: Date.now() - now,
     // The status ages between two requests, however often the server polls.
@@ -16,7 +19,7 @@ function take(store: LiveStore, { now, glances, alerts, status, diskFull = false
 }
 
 /** Polls for the data of the live stream. Returns a function that stops polling. */
-export function askNow(store: LiveStore, clusterId: string | undefined): () => void {
+export function pollStatus(store: LiveStore, clusterId: string | undefined): () => void {
   const left = new AbortController();
   const ask = async () => {
     const address = `/api/live/now${clusterId ? `?cluster=${encodeURIComponent(clusterId)}` : ''}`;

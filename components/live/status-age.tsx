@@ -11,7 +11,7 @@ import { useLiveCluster, useLiveLink } from './use-live';
 /** Returns the status's age in ms and whether it is stale, updated every second. Undefined before hydration. */
 function useAge(clusterId: string): { ms: number; stale: boolean } | undefined {
   const store = useLiveStore();
-  const picture = useLiveCluster(clusterId);
+  const status = useLiveCluster(clusterId);
   const [now, setNow] = useState<number>();
   useEffect(() => {
     const refresh = () => setNow(store.serverNow());
@@ -19,14 +19,14 @@ function useAge(clusterId: string): { ms: number; stale: boolean } | undefined {
     const timer = setInterval(refresh, 1000);
     return () => clearInterval(timer);
   }, [store]);
-  if (now === undefined || !picture) return undefined;
-  const at = Math.max(store.clock.at ?? 0, picture.at);
-  const intervalMs = store.clock.intervalMs ?? picture.intervalMs;
+  if (now === undefined || !status) return undefined;
+  const at = Math.max(store.clock.at ?? 0, status.at);
+  const intervalMs = store.clock.intervalMs ?? status.intervalMs;
   return { ms: now - at, stale: isStale({ at, intervalMs }, now) };
 }
 
 /** The status's age, and whether it is live, stale or disconnected. */
-export function PictureAge({ clusterId }: { clusterId: string }) {
+export function StatusAge({ clusterId }: { clusterId: string }) {
   const t = useT();
   const link = useLiveLink();
   const age = useAge(clusterId);

@@ -1,4 +1,4 @@
-import type { ClusterGlance, ClusterStatus } from '@/lib/monitoring/status/types';
+import type { ClusterStatus, StatusSummary } from '@/lib/monitoring/status/types';
 
 /** `connecting` until the first event of a stream, `lost` while Deck cannot be reached. */
 export type LiveLink = 'connecting' | 'live' | 'lost';
@@ -12,7 +12,7 @@ export interface LiveState {
   link: LiveLink;
   /** The status of the open cluster. */
   cluster?: ClusterStatus;
-  glances: ClusterGlance[];
+  summaries: StatusSummary[];
   alerts: AlertCounts;
   /** Deck's own disk is full. */
   diskFull?: boolean;
@@ -41,7 +41,7 @@ export class LiveStore {
   readonly onScreen = new Map<string, string[]>();
   readonly #listeners = new Set<() => void>();
 
-  constructor(first: Pick<LiveState, 'glances' | 'alerts'>) {
+  constructor(first: Pick<LiveState, 'summaries' | 'alerts'>) {
     this.first = { link: 'connecting', ownStreams: 0, ...first };
     this.state = this.first;
   }

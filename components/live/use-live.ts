@@ -1,8 +1,8 @@
 'use client';
 
 import { useEffect, useSyncExternalStore } from 'react';
-import type { ClusterGlance, ClusterStatus } from '@/lib/monitoring/status/types';
-import { useFirstPicture, useLiveStore } from './live-provider';
+import type { ClusterStatus, StatusSummary } from '@/lib/monitoring/status/types';
+import { useInitialStatus, useLiveStore } from './live-provider';
 import type { AlertCounts, LiveLink, LiveState } from './store';
 
 export function useLive<T>(pick: (state: LiveState) => T): T {
@@ -17,18 +17,18 @@ export function useLive<T>(pick: (state: LiveState) => T): T {
 
 /** Returns a cluster's live status, or the server-rendered one until the stream delivers. */
 export function useLiveCluster(id: string): ClusterStatus | undefined {
-  const first = useFirstPicture();
+  const first = useInitialStatus();
   const live = useLive(({ cluster }) => (cluster?.clusterId === id ? cluster : undefined));
   return live ?? (first?.clusterId === id ? first : undefined);
 }
 
 /** Returns a summary of each deployed cluster. */
-export function useLiveGlances(): ClusterGlance[] {
-  return useLive(({ glances }) => glances);
+export function useLiveSummaries(): StatusSummary[] {
+  return useLive(({ summaries }) => summaries);
 }
 
-export function useLiveGlance(id: string): ClusterGlance | undefined {
-  return useLive(({ glances }) => glances.find(({ clusterId }) => clusterId === id));
+export function useLiveSummary(id: string): StatusSummary | undefined {
+  return useLive(({ summaries }) => summaries.find(({ clusterId }) => clusterId === id));
 }
 
 export function useAlertCounts(): AlertCounts {

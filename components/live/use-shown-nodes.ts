@@ -8,7 +8,7 @@ import { useLive } from './use-live';
 const debounceMs = 300;
 /** The number of a cluster's nodes for which the stream sends every metric exactly. */
 const sentInFull = 64;
-const mostNamed = 200;
+const maxNamed = 200;
 
 /** Reports the visible nodes, whose metrics are then sent first and exact. Not needed for clusters sent in full. */
 export function useShownNodes(part: string, aliases: string[], all: number): void {
@@ -19,7 +19,7 @@ export function useShownNodes(part: string, aliases: string[], all: number): voi
     if (all <= sentInFull || !stream || key === '') return;
     store.onScreen.set(part, key.split('\n'));
     const timer = setTimeout(() => {
-      const named = [...new Set([...store.onScreen.values()].flat())].slice(0, mostNamed);
+      const named = [...new Set([...store.onScreen.values()].flat())].slice(0, maxNamed);
       // If the stream has just closed, the rows are reported again on the next one.
       fetchJson('/api/live/view', { body: { stream, aliases: named } }).catch(() => undefined);
     }, debounceMs);

@@ -6,17 +6,17 @@ import {
   type LogKind,
   type LogLevel,
   type LogNode,
-  type LogWay,
+  type LogTransport,
   logKinds,
   logLevels,
-  logWays,
+  logTransports,
 } from '@/lib/monitoring/logs/types';
 
 /** The page's view state, all of which is kept in the URL. */
 export interface LogQuery {
   nodes: string[];
   kind: LogKind;
-  via: LogWay;
+  via: LogTransport;
   levels: LogLevel[];
   text: string;
   matchCase: boolean;
@@ -26,7 +26,7 @@ export interface LogQuery {
 }
 
 /** The maximum number of nodes that the server reads at once. */
-export const mostNodes = 12;
+export const maxNodes = 12;
 
 const listOf = (value: string | null) => (value ?? '').split(',').filter(Boolean);
 const oneOf = <T extends string>(values: readonly T[], value: string | null): T =>
@@ -36,9 +36,9 @@ const oneOf = <T extends string>(values: readonly T[], value: string | null): T 
 export function readQuery(params: Pick<URLSearchParams, 'get'>, nodes: LogNode[]): LogQuery {
   const at = params.get('at') ?? '';
   return {
-    nodes: selectedNodes(params, nodes, mostNodes),
+    nodes: selectedNodes(params, nodes, maxNodes),
     kind: oneOf(logKinds, params.get('kind')),
-    via: oneOf(logWays, params.get('via')),
+    via: oneOf(logTransports, params.get('via')),
     levels: listOf(params.get('levels')).filter((level): level is LogLevel =>
       (logLevels as readonly string[]).includes(level),
     ),

@@ -13,10 +13,10 @@ import {
   type LogKind,
   type LogLevel,
   type LogNode,
-  type LogWay,
+  type LogTransport,
   logKinds,
   logLevels,
-  logWays,
+  logTransports,
 } from '@/lib/monitoring/logs/types';
 import { DownloadMenu } from './download-menu';
 import type { LogQuery } from './log-query';
@@ -53,9 +53,9 @@ export function LogToolbar({ clusterId, nodes, query, busy, onChange, onRefresh 
             className={controlClass}
             aria-label={t({ en: 'Source', zh: '读取方式' })}
             value={query.via}
-            onChange={(event) => onChange({ via: event.target.value as LogWay })}
+            onChange={(event) => onChange({ via: event.target.value as LogTransport })}
           >
-            <WordOptions words={wayWords} of={logWays} />
+            <WordOptions words={wayWords} of={logTransports} />
           </select>
         </div>
         <fieldset className="flex">

@@ -12,7 +12,7 @@ import { mergeLoaded } from '@/lib/monitoring/logs/merge';
 import type { LogNode } from '@/lib/monitoring/logs/types';
 import type { KnownStop } from '@/lib/monitoring/outages/types';
 import { LogList } from './log-list';
-import { type LogQuery, mostNodes, readQuery, writeQuery } from './log-query';
+import { type LogQuery, maxNodes, readQuery, writeQuery } from './log-query';
 import { LogSources } from './log-sources';
 import type { NodeLog, ShownEntry } from './log-state';
 import { LogToolbar } from './log-toolbar';
@@ -157,14 +157,14 @@ function Start({ nodes, onChoose }: { nodes: LogNode[]; onChoose: (aliases: stri
       title={t({ en: 'Select nodes to see their logs', zh: '请选择要查看日志的节点' })}
       action={
         <div className="flex flex-wrap justify-center gap-2">
-          {nodes.length <= mostNodes ? (
+          {nodes.length <= maxNodes ? (
             <Button kind="primary" onClick={() => onChoose(nodes.map(({ alias }) => alias))}>
               {t({ en: 'All nodes', zh: '全部节点' })} ({nodes.length})
             </Button>
           ) : null}
           {roles.map((role) => (
-            <Button key={role} onClick={() => onChoose(of(role).slice(0, mostNodes))}>
-              {t(roleWords[role])} ({Math.min(of(role).length, mostNodes)})
+            <Button key={role} onClick={() => onChoose(of(role).slice(0, maxNodes))}>
+              {t(roleWords[role])} ({Math.min(of(role).length, maxNodes)})
             </Button>
           ))}
         </div>

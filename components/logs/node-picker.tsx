@@ -9,7 +9,7 @@ import { toggled } from '@/components/ui/toggled';
 import { useT } from '@/lib/core/i18n/client';
 import { counted } from '@/lib/core/text';
 import type { LogNode } from '@/lib/monitoring/logs/types';
-import { mostNodes } from './log-query';
+import { maxNodes } from './log-query';
 import { roleWords } from './words';
 
 interface Props {
@@ -103,7 +103,7 @@ function Choice({ nodes, chosen, onChoose }: Props) {
               <input
                 type="checkbox"
                 checked={chosen.includes(alias)}
-                disabled={!chosen.includes(alias) && chosen.length >= mostNodes}
+                disabled={!chosen.includes(alias) && chosen.length >= maxNodes}
                 onChange={() => onChoose(toggled(chosen, alias))}
               />
               <span className="font-mono text-[13px]">{alias}</span>
@@ -115,14 +115,14 @@ function Choice({ nodes, chosen, onChoose }: Props) {
         ))}
       </ul>
       <div className="flex items-center gap-2">
-        <Button small onClick={() => onChoose(fits.slice(0, mostNodes).map(({ alias }) => alias))}>
+        <Button small onClick={() => onChoose(fits.slice(0, maxNodes).map(({ alias }) => alias))}>
           {t({ en: 'Select all shown', zh: '选择列出的节点' })}
         </Button>
         <Button small kind="quiet" onClick={() => onChoose([])}>
           {t({ en: 'None', zh: '清空' })}
         </Button>
         <span className="ml-auto text-[13px] text-muted">
-          {t({ en: `at most ${mostNodes}`, zh: `最多 ${mostNodes} 个` })}
+          {t({ en: `at most ${maxNodes}`, zh: `最多 ${maxNodes} 个` })}
         </span>
       </div>
     </fieldset>

@@ -1,5 +1,5 @@
 import type { Text } from '@/lib/core/text';
-import type { LogKind, LogLevel, LogNode, LogWay } from '@/lib/monitoring/logs/types';
+import type { LogKind, LogLevel, LogNode, LogTransport } from '@/lib/monitoring/logs/types';
 
 /** Level names are not translated, because they appear in the log. */
 export const levelStyles: Record<LogLevel, string> = {
@@ -16,7 +16,7 @@ export const kindWords: Record<LogKind, Text> = {
   job: { en: 'Job log', zh: '作业日志' },
 };
 
-export const wayWords: Record<LogWay, Text> = {
+export const wayWords: Record<LogTransport, Text> = {
   auto: { en: 'Source: automatic', zh: '读取方式：自动' },
   server: { en: 'Source: server', zh: '读取方式：服务器' },
   ssh: { en: 'Source: host (SSH)', zh: '读取方式：主机 SSH' },

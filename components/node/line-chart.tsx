@@ -81,12 +81,12 @@ export function LineChart(props: Props) {
     const known = values.filter((value) => value !== null);
     const [last, highest] = [known.at(-1), Math.max(...known)];
     const now = last === undefined ? '—' : words(last);
-    const most = known.length === 0 ? '—' : words(highest);
-    return { name, now, most };
+    const max = known.length === 0 ? '—' : words(highest);
+    return { name, now, max };
   });
   const spoken = inWords
-    .map(({ name, now, most }) =>
-      t({ en: `${name} now ${now}, peak ${most}`, zh: `${name}当前 ${now}，最高 ${most}` }),
+    .map(({ name, now, max }) =>
+      t({ en: `${name} now ${now}, peak ${max}`, zh: `${name}当前 ${now}，最高 ${max}` }),
     )
     .join('; ');
   return (

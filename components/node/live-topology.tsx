@@ -7,7 +7,7 @@ import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { shownNodes } from '@/lib/monitoring/overview/rows';
 import type { DdbRole, NodeStatus } from '@/lib/monitoring/status/types';
 import { NodeState } from './node-state';
-import { TopologyPicture } from './topology-diagram';
+import { TopologyDiagram } from './topology-diagram';
 
 interface Props {
   spec: Pick<ClusterSpec, 'ha' | 'hosts' | 'nodes'>;
@@ -25,7 +25,7 @@ export default function LiveTopology({ spec, nodes, rows, roles, onOpen }: Props
   const byAlias = new Map(nodes.map((node) => [node.alias, node]));
   return (
     <>
-      <TopologyPicture
+      <TopologyDiagram
         spec={spec}
         shown={shownNodes(spec.nodes, nodes, rows, roles)}
         mark={({ alias }) => {

@@ -2,7 +2,7 @@
 
 import { RotateCw } from 'lucide-react';
 import { useParams } from 'next/navigation';
-import { useLiveGlance } from '@/components/live/use-live';
+import { useLiveSummary } from '@/components/live/use-live';
 import { Badge } from '@/components/ui/badge';
 import { useWhen } from '@/components/ui/time';
 import { useT } from '@/lib/core/i18n/client';
@@ -14,7 +14,7 @@ import { healthWords } from './words';
 export function NodeState({ node }: { node: NodeStatus }) {
   const t = useT();
   const when = useWhen();
-  const run = useLiveGlance(useParams<{ clusterId: string }>().clusterId)?.activeRun;
+  const run = useLiveSummary(useParams<{ clusterId: string }>().clusterId)?.activeRun;
   const { text, tone } = healthWords[node.health];
   const since = when.moment(node.since, 0);
   const title = [

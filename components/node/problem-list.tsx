@@ -2,7 +2,7 @@
 
 import { AlertTriangle, Play, XCircle } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import { useLiveGlance } from '@/components/live/use-live';
+import { useLiveSummary } from '@/components/live/use-live';
 import { useStartBlocker } from '@/components/live/use-start-blocker';
 import { OperateDialog } from '@/components/operate/operate-dialog';
 import { Button, buttonClass } from '@/components/ui/button';
@@ -188,7 +188,7 @@ function Raised({ alert }: { alert: AlertRow }) {
 export default function ProblemList({ clusterId, nodes, problems, hostIds, mayOperate }: Props) {
   const t = useT();
   const { outages, alerts, failed } = problems;
-  const run = useLiveGlance(clusterId)?.activeRun;
+  const run = useLiveSummary(clusterId)?.activeRun;
   const away = isPlanned(nodes, run) ? [] : problemsOf(nodes, outages);
   const raised = alerts.filter(
     ({ rule, acknowledgedAt }) => !toldElsewhere.includes(rule) && !acknowledgedAt,

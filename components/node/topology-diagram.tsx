@@ -22,7 +22,7 @@ interface Props {
 }
 
 /** Draws hosts as boxes that contain their nodes. The caption states how many controllers may fail. */
-export function TopologyPicture({ spec, shown = spec.nodes, mark }: Props) {
+export function TopologyDiagram({ spec, shown = spec.nodes, mark }: Props) {
   const t = useT();
   const controllers = spec.nodes.filter((n) => n.role === 'controller').length;
   return (

@@ -1,11 +1,11 @@
 'use client';
 
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { useLiveGlance, useRunNudge } from '@/components/live/use-live';
+import { useLiveSummary, useRunNudge } from '@/components/live/use-live';
 import type { AlertRow } from '@/lib/alerts/view';
 import { fetchJson } from '@/lib/core/http/fetch-json';
 import type { Outage } from '@/lib/monitoring/outages/types';
-import { isAway } from '@/lib/monitoring/overview/rows';
+import { isUnavailable } from '@/lib/monitoring/overview/rows';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
 
 export interface Problems {
@@ -20,8 +20,8 @@ const renewMs = 15_000;
 /** Fetches outage causes and alerts when a node goes down or an alert is raised, then periodically. */
 export function useProblems(clusterId: string, nodes: NodeStatus[]): Problems {
   const [known, setKnown] = useState<Problems>({ outages: [], alerts: [] });
-  const alerts = useLiveGlance(clusterId)?.openAlerts ?? 0;
-  const away = nodes.filter(isAway).map(({ alias, since, health }) => `${alias} ${since} ${health}`);
+  const alerts = useLiveSummary(clusterId)?.openAlerts ?? 0;
+  const away = nodes.filter(isUnavailable).map(({ alias, since, health }) => `${alias} ${since} ${health}`);
   const key = [...away, alerts].join();
   const any = away.length > 0 || alerts > 0;
   const asked = useRef(0);

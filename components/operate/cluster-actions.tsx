@@ -3,7 +3,7 @@
 import { ChevronDown, Layers, Play, RotateCw, Square, Trash2 } from 'lucide-react';
 import { usePathname } from 'next/navigation';
 import { type ComponentProps, useState } from 'react';
-import { useLiveCluster, useLiveGlance } from '@/components/live/use-live';
+import { useLiveCluster, useLiveSummary } from '@/components/live/use-live';
 import { useStartBlocker } from '@/components/live/use-start-blocker';
 import { useBegin } from '@/components/operation/operations-provider';
 import { Button } from '@/components/ui/button';
@@ -36,7 +36,7 @@ export function ClusterActions({
   const t = useT();
   const starting = useBegin();
   const status = useLiveCluster(id);
-  const run = useLiveGlance(id)?.activeRun;
+  const run = useLiveSummary(id)?.activeRun;
   const isBusy = run !== undefined && !run.background;
   const [choice, setChoice] = useState<(typeof choices)[number]['choice']>();
   const close = () => setChoice(undefined);

@@ -6,12 +6,12 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';
 import { counted } from '@/lib/core/text';
-import type { BackupsAtStake } from '@/lib/operations/dependent-backups';
+import type { DependentBackups } from '@/lib/operations/dependent-backups';
 
 function Losses({ clusterId }: { clusterId: string }) {
   const t = useT();
   const address = `/api/clusters/${clusterId}/backups-at-stake`;
-  const { data, error } = useRead<BackupsAtStake>(['backups-at-stake', clusterId], address, { gcTime: 0 });
+  const { data, error } = useRead<DependentBackups>(['backups-at-stake', clusterId], address, { gcTime: 0 });
   if (error) return <ErrorNotice error={shownError(error)} />;
   if (!data || data.policies.length + data.locations.length === 0) return null;
   const { policies, locations } = data;

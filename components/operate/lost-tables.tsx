@@ -10,7 +10,7 @@ import { counted } from '@/lib/core/text';
 import { tablePath } from '@/lib/workspace/data/address';
 import type { OnlyThere } from '@/lib/workspace/data/types';
 
-const most = 50;
+const max = 50;
 
 interface Props {
   clusterId: string;
@@ -56,7 +56,7 @@ function Lost({ clusterId, nodes, reassures }: Props) {
       })}
     >
       <ul>
-        {hit.slice(0, most).map(({ label, table, partitions }) => (
+        {hit.slice(0, max).map(({ label, table, partitions }) => (
           <li key={label} className="wrap-anywhere">
             {table ? (
               <Link className="text-accent underline" href={tablePath(clusterId, table)}>
@@ -73,7 +73,7 @@ function Lost({ clusterId, nodes, reassures }: Props) {
                 })}
           </li>
         ))}
-        {hit.length > most ? <li>…</li> : null}
+        {hit.length > max ? <li>…</li> : null}
       </ul>
     </Notice>
   );

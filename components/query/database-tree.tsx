@@ -23,7 +23,7 @@ export function useDatabases(clusterId: string, alias: string, again?: number) {
   );
 }
 
-const most = 200;
+const max = 200;
 
 /** Databases with their tables; with `onPick` a table is a button. */
 export function DatabaseTree(props: {
@@ -40,14 +40,14 @@ export function DatabaseTree(props: {
         {tree.isError ? (
           <li className={muted}>{t({ en: 'Not available at the moment.', zh: '暂时无法获取。' })}</li>
         ) : null}
-        {tree.data?.slice(0, most).map(({ path, tables }) => (
+        {tree.data?.slice(0, max).map(({ path, tables }) => (
           <li key={path}>
             <span className="flex items-center gap-1.5 font-mono">
               <Database aria-hidden className="size-3.5 shrink-0 text-muted" />
               {path}
             </span>
             <ul className="pl-5">
-              {tables.slice(0, most).map((table) => (
+              {tables.slice(0, max).map((table) => (
                 <li key={table} className="flex items-center gap-1.5 font-mono">
                   <Table2 aria-hidden className="size-3.5 shrink-0 text-muted" />
                   {onPick ? (
@@ -66,7 +66,7 @@ export function DatabaseTree(props: {
             </ul>
           </li>
         ))}
-        {(tree.data?.length ?? 0) > most ? <li className={muted}>…</li> : null}
+        {(tree.data?.length ?? 0) > max ? <li className={muted}>…</li> : null}
       </ul>
     </Panel>
   );

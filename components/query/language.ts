@@ -84,12 +84,12 @@ export function completing(words: () => Word[]): Source {
   return (context) => offer(context, [...own, ...words()]);
 }
 
-const mostTables = 5;
+const maxTables = 5;
 
 /** Completes the word before the cursor from the columns of the tables that the script loads. */
 export function completingColumns(columnsOf: (table: NamedTable) => Promise<Word[]>): Source {
   return async (context) => {
-    const tables = namedTables(context.state.doc.toString()).slice(0, mostTables);
+    const tables = namedTables(context.state.doc.toString()).slice(0, maxTables);
     // A partly typed table name does not exist yet.
     const found = await Promise.all(tables.map((table) => columnsOf(table).catch(() => [])));
     const columns = new Map(found.flat().map((word) => [word.label, { ...word, boost: 2 }]));

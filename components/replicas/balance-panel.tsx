@@ -13,13 +13,13 @@ import { BALANCED, imbalance } from '@/lib/operations/replicas/health/summary';
 import type { NodeShare } from '@/lib/operations/replicas/health/types';
 
 /** A size with a bar that compares it with the largest one. */
-export function SizeBar({ label, bytes, most }: { label: string; bytes: number | undefined; most: number }) {
+export function SizeBar({ label, bytes, max }: { label: string; bytes: number | undefined; max: number }) {
   if (bytes === undefined) return <Td className="text-muted">—</Td>;
   return (
     <Td title={`${grouped(bytes)} B`}>
       <div className="flex items-center gap-3">
         <span className="w-20 shrink-0 text-right tabular-nums">{formatBytes(bytes)}</span>
-        <Progress label={label} value={bytes} max={most} />
+        <Progress label={label} value={bytes} max={max} />
       </div>
     </Td>
   );
@@ -37,7 +37,7 @@ export function BalancePanel({ nodes, measuredAt, onRebalance }: Props) {
   const t = useT();
   const title = t({ en: 'Data on each node', zh: '各节点的数据量' });
   const ratio = imbalance(nodes);
-  const most = Math.max(0, ...nodes.map(({ bytes }) => bytes ?? 0));
+  const max = Math.max(0, ...nodes.map(({ bytes }) => bytes ?? 0));
   const uneven = Number.isFinite(ratio)
     ? {
         en: `The fullest data node holds ${ratio.toFixed(2)} times as much data as the emptiest.`,
@@ -79,7 +79,7 @@ export function BalancePanel({ nodes, measuredAt, onRebalance }: Props) {
               {alias} {zone ? <span className="text-muted">{zone}</span> : null}
             </Td>
             <Td className="w-32 tabular-nums">{chunks === undefined ? '—' : grouped(chunks)}</Td>
-            <SizeBar label={alias} bytes={bytes} most={most} />
+            <SizeBar label={alias} bytes={bytes} max={max} />
           </tr>
         ))}
       </Table>

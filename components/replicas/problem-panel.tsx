@@ -7,7 +7,7 @@ import { grouped } from '@/lib/core/format/exact';
 import { useT } from '@/lib/core/i18n/client';
 import { isRecovering, repairsOf } from '@/lib/operations/replicas/health/diagnose';
 import { isDestructive, problemTexts, repairTexts } from '@/lib/operations/replicas/health/texts';
-import { type ProblemKind, repairKinds, type Sighting } from '@/lib/operations/replicas/health/types';
+import { type ObservedProblem, type ProblemKind, repairKinds } from '@/lib/operations/replicas/health/types';
 import { ProblemTable } from './problem-table';
 import type { RepairChoice } from './repair-dialog';
 
@@ -15,7 +15,7 @@ interface Props {
   kind: ProblemKind;
   /** How many chunks have this problem. `problems` may list fewer. */
   total: number;
-  problems: Sighting[];
+  problems: ObservedProblem[];
   checkedAt: number;
   /** Absent for viewers. */
   onRepair: ((choice: RepairChoice) => void) | undefined;

@@ -15,7 +15,7 @@ const verb = { en: 'Rebalance', zh: '再平衡' };
 
 function RebalancePlan({ nodes, routes, batches }: RebalanceShown) {
   const t = useT();
-  const most = Math.max(...nodes.flatMap(({ before, after }) => [before, after]));
+  const max = Math.max(...nodes.flatMap(({ before, after }) => [before, after]));
   const total = (of: 'chunks' | 'bytes') => routes.reduce((sum, route) => sum + route[of], 0);
   const [count, size] = [total('chunks'), formatBytes(total('bytes'))];
   const nodeHeads = [
@@ -38,8 +38,8 @@ function RebalancePlan({ nodes, routes, batches }: RebalanceShown) {
           .map(({ alias, before, after }) => (
             <tr key={alias}>
               <Td className="w-1/5">{alias}</Td>
-              <SizeBar label={alias} bytes={before} most={most} />
-              <SizeBar label={alias} bytes={after} most={most} />
+              <SizeBar label={alias} bytes={before} max={max} />
+              <SizeBar label={alias} bytes={after} max={max} />
             </tr>
           ))}
       </Table>

@@ -17,7 +17,7 @@ const pages: Record<string, { path: string; text: Text }> = {
 };
 
 /** Shows the next steps for a cluster whose run was interrupted. */
-export function CutOff({
+export function InterruptedNotice({
   run: { clusterId, kind, canResume },
   mayOperate,
 }: {

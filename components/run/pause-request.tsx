@@ -8,18 +8,18 @@ import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import type { RunView } from '@/lib/runs/view';
 import { pauseWords } from './pause-words';
-import type { RunDeeds } from './types';
+import type { RunHandlers } from './types';
 
 interface Props {
   run: RunView;
   mayOperate: boolean;
-  deeds: RunDeeds;
+  handlers: RunHandlers;
 }
 
 /** Shows that a run is paused, or that a pause or cancel was requested. */
-export function PauseRequestNotice({ run, mayOperate, deeds }: Props) {
+export function PauseRequestNotice({ run, mayOperate, handlers }: Props) {
   const t = useT();
-  const pausing = useAction(deeds.wish);
+  const pausing = useAction(handlers.requestPause);
   const words = pauseWords(run.kind);
   const by = run.wish?.by ?? '';
   const requested = ({ en, zh }: Text) => t({ en: `Requested by ${by}. ${en}`, zh: `由 ${by} 发起。${zh}` });
@@ -36,7 +36,7 @@ export function PauseRequestNotice({ run, mayOperate, deeds }: Props) {
       title={t(pause ? words.pausing : words.cancelling)}
       action={
         mayOperate ? (
-          <Button small busy={pausing.busy} onClick={() => pausing.run({ runId: run.id, wish: null })}>
+          <Button small busy={pausing.busy} onClick={() => pausing.run({ runId: run.id, request: null })}>
             {pause ? t({ en: 'Do not pause', zh: '不暂停' }) : t({ en: 'Do not cancel', zh: '不取消' })}
           </Button>
         ) : undefined

@@ -9,20 +9,20 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { useT } from '@/lib/core/i18n/client';
 import type { RunView } from '@/lib/runs/view';
 import { pauseWords } from './pause-words';
-import type { RunDeeds } from './types';
+import type { RunHandlers } from './types';
 
 interface Props {
   run: RunView;
   mayOperate: boolean;
-  deeds: RunDeeds;
+  handlers: RunHandlers;
 }
 
 /** The buttons of a run: script, pause, resume, cancel. */
-export function RunActions({ run, mayOperate, deeds }: Props) {
+export function RunActions({ run, mayOperate, handlers }: Props) {
   const t = useT();
   const [asking, setAsking] = useState(false);
-  const resuming = useStart(deeds.resume);
-  const pausing = useAction(deeds.wish);
+  const resuming = useStart(handlers.resume);
+  const pausing = useAction(handlers.requestPause);
   if (!mayOperate) return null;
   const error = resuming.error ?? pausing.error;
   return (
@@ -32,7 +32,7 @@ export function RunActions({ run, mayOperate, deeds }: Props) {
         {t({ en: 'Download as shell script', zh: '导出为脚本' })}
       </a>
       {run.canWish && !run.wish ? (
-        <Button busy={pausing.busy} onClick={() => pausing.run({ runId: run.id, wish: 'pause' })}>
+        <Button busy={pausing.busy} onClick={() => pausing.run({ runId: run.id, request: 'pause' })}>
           {t(pauseWords(run.kind).pause)}
         </Button>
       ) : null}
@@ -47,15 +47,15 @@ export function RunActions({ run, mayOperate, deeds }: Props) {
         </Button>
       ) : null}
       {resuming.dialog}
-      {asking ? <CancelDialog run={run} deeds={deeds} onClose={() => setAsking(false)} /> : null}
+      {asking ? <CancelDialog run={run} handlers={handlers} onClose={() => setAsking(false)} /> : null}
     </>
   );
 }
 
-function CancelDialog({ run, deeds, onClose }: Omit<Props, 'mayOperate'> & { onClose: () => void }) {
+function CancelDialog({ run, handlers, onClose }: Omit<Props, 'mayOperate'> & { onClose: () => void }) {
   const t = useT();
-  const cancelling = useAction(deeds.cancel, { done: onClose });
-  const pausing = useAction(deeds.wish, { done: onClose });
+  const cancelling = useAction(handlers.cancel, { done: onClose });
+  const pausing = useAction(handlers.requestPause, { done: onClose });
   const error = cancelling.error ?? pausing.error;
   return (
     <ConfirmDialog
@@ -80,7 +80,7 @@ function CancelDialog({ run, deeds, onClose }: Omit<Props, 'mayOperate'> & { onC
       {run.canWish ? (
         <div className="mt-3 flex flex-col items-start gap-2">
           <p>{t(pauseWords(run.kind).safer)}</p>
-          <Button busy={pausing.busy} onClick={() => pausing.run({ runId: run.id, wish: 'cancel' })}>
+          <Button busy={pausing.busy} onClick={() => pausing.run({ runId: run.id, request: 'cancel' })}>
             {t(pauseWords(run.kind).cancel)}
           </Button>
         </div>

@@ -13,12 +13,12 @@ import { actorName } from '@/lib/core/format/actor-name';
 import { formatDuration } from '@/lib/core/format/units';
 import { useT } from '@/lib/core/i18n/client';
 import type { RunView } from '@/lib/runs/view';
-import { CutOff } from './interrupted-notice';
+import { InterruptedNotice } from './interrupted-notice';
 import { PauseRequestNotice } from './pause-request';
 import { RunActions } from './run-actions';
 import { RunGrid } from './run-grid';
 import { RunLog } from './run-log';
-import type { RunDeeds } from './types';
+import type { RunHandlers } from './types';
 import { useNow } from './use-now';
 import { useRunStream } from './use-run-stream';
 import { activeStatuses, runWords } from './words';
@@ -26,14 +26,14 @@ import { activeStatuses, runWords } from './words';
 interface Props {
   initial: RunView;
   mayOperate: boolean;
-  deeds: RunDeeds;
+  handlers: RunHandlers;
   /** Link shown after success, to the wizard's next step. */
   next?: ReactNode;
   /** Shown instead when the run has ended early. */
   otherwise?: ReactNode;
 }
 
-export function RunPage({ initial, mayOperate, deeds, next, otherwise }: Props) {
+export function RunPage({ initial, mayOperate, handlers, next, otherwise }: Props) {
   const t = useT();
   const { run, lines, link, clockSkewMs } = useRunStream(initial);
   const active = activeStatuses.includes(run.status);
@@ -63,7 +63,7 @@ export function RunPage({ initial, mayOperate, deeds, next, otherwise }: Props) 
             {run.attempt > 1 ? ` · ${t({ en: `attempt ${run.attempt}`, zh: `第 ${run.attempt} 次` })}` : ''}
           </>
         }
-        actions={<RunActions run={run} mayOperate={mayOperate} deeds={deeds} />}
+        actions={<RunActions run={run} mayOperate={mayOperate} handlers={handlers} />}
       />
       <div className="flex flex-col gap-4">
         <Progress value={run.done} max={run.total} label={t({ en: 'Steps done', zh: '已完成步骤' })} />
@@ -89,13 +89,13 @@ export function RunPage({ initial, mayOperate, deeds, next, otherwise }: Props) 
             })}
           </Notice>
         ) : null}
-        <PauseRequestNotice run={run} mayOperate={mayOperate} deeds={deeds} />
+        <PauseRequestNotice run={run} mayOperate={mayOperate} handlers={handlers} />
         {errorShown ? <ErrorNotice error={run.error} /> : null}
         {run.status === 'succeeded'
           ? next
           : active
             ? null
-            : (otherwise ?? <CutOff run={run} mayOperate={mayOperate} />)}
+            : (otherwise ?? <InterruptedNotice run={run} mayOperate={mayOperate} />)}
         <RunGrid run={run} now={now} chosen={stepKey} onChoose={setStepKey} />
         <Panel
           title={t({ en: 'Log', zh: '日志' })}

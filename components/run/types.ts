@@ -3,9 +3,9 @@ import type { StartAction } from '@/components/operation/use-start';
 import type { PauseRequest } from '@/lib/runs/view';
 
 /** The actions available for a run. */
-export interface RunDeeds {
+export interface RunHandlers {
   cancel: Action<{ runId: string }, void>;
   resume: StartAction<{ runId: string }>;
   /** Requests a pause or cancellation at the next point that the plan allows. Null withdraws the request. */
-  wish: Action<{ runId: string; wish: PauseRequest | null }, void>;
+  requestPause: Action<{ runId: string; request: PauseRequest | null }, void>;
 }

@@ -16,7 +16,7 @@ import { NodeChangeDialog, type NodeChangeProps } from './node-change-dialog';
 import { NodeRows } from './node-rows';
 
 const roles: Role[] = ['datanode', 'computenode', 'agent', 'controller'];
-const MOST_EACH = 20;
+const MAX_EACH = 20;
 
 interface Choice {
   role: Role;
@@ -79,10 +79,10 @@ export default function AddNodesDialog({ view, nodeChange, onClose, onChange }: 
           className="w-48"
           type="number"
           min={1}
-          max={MOST_EACH}
+          max={MAX_EACH}
           value={choice.each}
           onChange={(e) =>
-            choose({ each: Math.min(MOST_EACH, Math.max(1, Math.trunc(Number(e.target.value)) || 1)) })
+            choose({ each: Math.min(MAX_EACH, Math.max(1, Math.trunc(Number(e.target.value)) || 1)) })
           }
         />
         {choice.role === 'computenode' ? (

@@ -1,6 +1,6 @@
 'use client';
 
-import { TopologyPicture } from '@/components/node/topology-diagram';
+import { TopologyDiagram } from '@/components/node/topology-diagram';
 import { Badge, type Tone } from '@/components/ui/badge';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
@@ -29,9 +29,9 @@ export function HowBadge({ how }: { how: How }) {
 }
 
 /** Current and planned topology in one diagram; the caption describes the planned one. */
-export function ChangePicture({ spec, nodeChange }: { spec: ClusterSpec; nodeChange: NodeChange }) {
+export function ChangeDiagram({ spec, nodeChange }: { spec: ClusterSpec; nodeChange: NodeChange }) {
   return (
-    <TopologyPicture
+    <TopologyDiagram
       spec={{ ...changedSpec(spec, nodeChange), hosts: [...spec.hosts, ...nodeChange.hosts] }}
       shown={[...spec.nodes, ...nodeChange.add]}
       mark={(node) => {

@@ -11,11 +11,11 @@ import { revertNote } from '@/lib/cluster/revisions/notes';
 import { useT } from '@/lib/core/i18n/client';
 import type { RoleName } from '@/lib/core/roles';
 import type { Text } from '@/lib/core/text';
-import { type ChangeWay, changeWay, type NodeChange } from '@/lib/core/topology/change-nodes';
+import { type ChangeMethod, changeMethod, type NodeChange } from '@/lib/core/topology/change-nodes';
 import { isWorker, nodesOf } from '@/lib/core/topology/nodes';
 import type { SetupView } from '@/lib/operations/nodes/schemas';
 import type { InputOf, ShownOf } from '@/lib/registry/kinds';
-import { BroughtBack } from './restored-parts';
+import { RestoredParts } from './restored-parts';
 
 /** What to revert to: an earlier revision, or the nodes before an interrupted change. */
 export type Back = Pick<InputOf<'setup'>, 'revertOf' | 'undoes'>;
@@ -30,7 +30,7 @@ interface Props extends Back {
   onClose: () => void;
 }
 
-const ways: Record<ChangeWay, { tone: Tone; text: Text }> = {
+const ways: Record<ChangeMethod, { tone: Tone; text: Text }> = {
   online: { tone: 'running', text: { en: 'online, no downtime', zh: '在线执行，不中断服务' } },
   restart: {
     tone: 'attention',
@@ -82,7 +82,7 @@ export default function ChangeDialog(props: Props) {
             </CheckboxField>
           ) : null}
           {leaving.length > 0 ? <LostTables clusterId={clusterId} nodes={leaving} /> : null}
-          {add.some(isWorker) && changeWay(view.spec, nodeChange).way !== 'full-stop' ? (
+          {add.some(isWorker) && changeMethod(view.spec, nodeChange).way !== 'full-stop' ? (
             <CheckboxField checked={start} onChange={setStart}>
               {t({ en: 'Start the new data and compute nodes', zh: '启动新的数据节点和计算节点' })}
             </CheckboxField>
@@ -102,7 +102,7 @@ export default function ChangeDialog(props: Props) {
             <Badge tone={ways[shown.way].tone}>{t(ways[shown.way].text)}</Badge>
           </div>
           {shown.left && revertOf ? (
-            <BroughtBack revision={revertOf} nodeChange={nodeChange} left={shown.left} />
+            <RestoredParts revision={revertOf} nodeChange={nodeChange} left={shown.left} />
           ) : null}
           <Meaning {...shown} />
           {shown.diffs.length > 0 ? (

@@ -7,7 +7,7 @@ import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import { changeFindings, forbidsPart } from '@/lib/core/topology/change-nodes-findings';
-import { ChangePicture } from './change-diagram';
+import { ChangeDiagram } from './change-diagram';
 import type { Migration } from './migrations';
 import { locationsOf, targetsOf } from './node-addresses';
 import { NodeChangeDialog, type NodeChangeProps } from './node-change-dialog';
@@ -77,7 +77,7 @@ export default function MigrationDialog({ view, nodeChange, migration, onClose, 
         ))}
       </fieldset>
       {hosts.filter(({ problem }) => !problem).length < (counts?.[0] ?? 2) ? <TooFewHosts /> : null}
-      {changes ? <ChangePicture spec={view.spec} nodeChange={requested} /> : null}
+      {changes ? <ChangeDiagram spec={view.spec} nodeChange={requested} /> : null}
     </NodeChangeDialog>
   );
 }

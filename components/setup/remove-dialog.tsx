@@ -5,7 +5,7 @@ import { Dialog } from '@/components/ui/dialog';
 import { DialogFooter } from '@/components/ui/dialog-footer';
 import { FindingList } from '@/components/ui/finding-list';
 import { useT } from '@/lib/core/i18n/client';
-import { changeWay, ledBy } from '@/lib/core/topology/change-nodes';
+import { changeMethod, ledBy } from '@/lib/core/topology/change-nodes';
 import { changeFindings, forbidsPart } from '@/lib/core/topology/change-nodes-findings';
 import { consequencesOf } from '@/lib/operations/nodes/consequences';
 import type { NodeChangeProps } from './node-change-dialog';
@@ -20,7 +20,7 @@ export default function RemoveDialog({ view, nodeChange, selected, onClose, onCh
   const aliases = [...new Set([...selected, ...led])];
   const requested = { ...nodeChange, remove: [...new Set([...nodeChange.remove, ...aliases])] };
   const alone = { hosts: [], add: [], remove: aliases };
-  const { reasons } = changeWay(view.spec, alone);
+  const { reasons } = changeMethod(view.spec, alone);
   const findings = changeFindings(view.spec, requested, { remedies: view.remedies });
   const blocking = forbidsPart(findings);
   const messages = [...reasons, ...consequencesOf(view.spec, alone)];

@@ -3,16 +3,16 @@
 import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
-import type { NodesBack } from '@/lib/core/topology/change-nodes-restore';
+import type { NodesRestore } from '@/lib/core/topology/change-nodes-restore';
 
 interface Props {
   revision: number;
   nodeChange: NodeChange;
-  left: NodesBack['left'];
+  left: NodesRestore['left'];
 }
 
 /** Shows which parts of the revision are restored and which are not. */
-export function BroughtBack({ revision, nodeChange, left }: Props) {
+export function RestoredParts({ revision, nodeChange, left }: Props) {
   const t = useT();
   const added = nodeChange.add.map(({ alias }) => alias);
   return (

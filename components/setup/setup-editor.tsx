@@ -14,12 +14,12 @@ import { counted, type Text } from '@/lib/core/text';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
 import { changeFindings } from '@/lib/core/topology/change-nodes-findings';
 import type { SetupView } from '@/lib/operations/nodes/schemas';
-import { ChangePicture } from './change-diagram';
+import { ChangeDiagram } from './change-diagram';
 import type { Back } from './change-dialog';
 import { ChangePanel } from './change-panel';
 import { type Migration, migrationsOf, moveOf } from './migrations';
 import { SetupTable } from './setup-table';
-import { UnfinishedNotice, WayBackNotice } from './unfinished-notice';
+import { RevertNotice, UnfinishedNotice } from './unfinished-notice';
 import { useNodeChange } from './use-node-change';
 
 const AddNodesDialog = dynamic(() => import('./add-nodes-dialog'));
@@ -85,7 +85,7 @@ export function SetupEditor({ view, role, back }: Props) {
         />
       )}
       <Panel title={t({ en: 'Topology', zh: '拓扑' })} actions={mayEdit && <MigrationButtons {...editing} />}>
-        <ChangePicture spec={spec} nodeChange={nodeChange} />
+        <ChangeDiagram spec={spec} nodeChange={nodeChange} />
       </Panel>
       <Panel
         title={t({ en: counted(spec.nodes.length, 'node'), zh: `${spec.nodes.length} 个节点` })}
@@ -169,7 +169,7 @@ function NodeButtons({ view, change, onOpen, selected }: Editing & { selected: s
 /** Notices about earlier changes that are not finished. */
 function Notices({ view, change, onOpen, mayEdit }: Editing & { mayEdit: boolean }) {
   const t = useT();
-  const { clusterId, activeRun, half, wayBack, oldCopies } = view;
+  const { clusterId, activeRun, half, revertible, oldCopies } = view;
   if (activeRun)
     return (
       <Notice
@@ -192,7 +192,7 @@ function Notices({ view, change, onOpen, mayEdit }: Editing & { mayEdit: boolean
   if (!mayEdit) return null;
   return (
     <>
-      {wayBack ? <WayBackNotice clusterId={clusterId} origin={wayBack.origin} /> : null}
+      {revertible ? <RevertNotice clusterId={clusterId} origin={revertible.origin} /> : null}
       {oldCopies.length > 0 ? (
         <Notice
           action={<Button onClick={() => onOpen('move-finalize')}>{`${t(upkeep['move-finalize'])}…`}</Button>}

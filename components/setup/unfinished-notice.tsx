@@ -102,7 +102,7 @@ function BackLink({ clusterId, origin }: { clusterId: string; origin: string }) 
 }
 
 /** Shows that the cluster can still return to its original single controller. */
-export function WayBackNotice({ clusterId, origin }: { clusterId: string; origin: string }) {
+export function RevertNotice({ clusterId, origin }: { clusterId: string; origin: string }) {
   const t = useT();
   return (
     <Notice action={<BackLink clusterId={clusterId} origin={origin} />}>

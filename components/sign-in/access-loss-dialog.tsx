@@ -13,7 +13,7 @@ interface Props {
 }
 
 /** Asks for confirmation before saving settings that revoke users' access. */
-export function LosingDialog({ losing, graceDays, ...rest }: Props) {
+export function AccessLossDialog({ losing, graceDays, ...rest }: Props) {
   const t = useT();
   return (
     <ConfirmDialog

@@ -14,7 +14,7 @@ import { type Limits, limitsOf } from '@/lib/identity/sign-in/limits';
 import type { ProviderView } from '@/lib/identity/sign-in/providers';
 import type { TestReport } from '@/lib/identity/sign-in/report';
 import type { Mapping, ProviderInput } from '@/lib/identity/sign-in/schemas';
-import { LosingDialog } from './access-loss-dialog';
+import { AccessLossDialog } from './access-loss-dialog';
 import { LimitsPanel } from './limits-panel';
 import { MappingPanel, newMapping } from './mapping-panel';
 import { TestResult } from './test-result';
@@ -168,7 +168,7 @@ export function ProviderForm<Config extends { ca: string; mappings: Mapping[] } 
           ) : null}
         </div>
       </Form>
-      <LosingDialog
+      <AccessLossDialog
         losing={losing}
         graceDays={limitsOf(config).revokeAfterDays}
         busy={save.busy}

@@ -55,18 +55,18 @@ const inContainers: Way[] = [
 interface Props {
   value: UpgradeMethod;
   /** upgrade.sh does not support containers. */
-  contained: boolean;
+  containerized: boolean;
   disabled: boolean;
   onChange: (value: UpgradeMethod) => void;
 }
 
 /** The upgrade methods with their trade-offs. */
-export function MethodField({ value, contained, disabled, onChange }: Props) {
+export function MethodField({ value, containerized, disabled, onChange }: Props) {
   const t = useT();
   return (
     <fieldset className="flex w-full flex-col gap-2">
       <legend className="mb-1 font-medium">{t({ en: 'Method', zh: '升级方式' })}</legend>
-      {(contained ? inContainers : ways).map(({ id, about }) => (
+      {(containerized ? inContainers : ways).map(({ id, about }) => (
         <label key={id} className="flex items-start gap-2">
           <input
             type="radio"

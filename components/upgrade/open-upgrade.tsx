@@ -14,7 +14,7 @@ import { EndHosts } from './end-hosts';
 import { HostTable } from './host-table';
 import { MixedNotice } from './mixed-notice';
 import { RollbackDialog } from './rollback-dialog';
-import { Begun, Checked } from './start-details';
+import { Checked, StartDetails } from './start-details';
 import { stateWords } from './words';
 
 interface Props {
@@ -49,7 +49,7 @@ export function OpenUpgrade({ view, upgrade, mayOperate, mayAdminister, resume }
       >
         <div className="flex flex-col gap-3 p-4">
           <p className="max-w-3xl">{t(words.lead)}</p>
-          <Begun upgrade={upgrade} />
+          <StartDetails upgrade={upgrade} />
           <p className="flex flex-wrap gap-4">
             <Link className="text-accent underline" href={`/runs/${upgrade.runId}`}>
               {t({ en: 'Upgrade run', zh: '升级任务' })}

@@ -8,7 +8,7 @@ import type { UpgradeView } from '@/lib/operations/upgrade/view';
 import { methodNames } from './words';
 
 /** How, when and by whom an upgrade was started. */
-export function Begun({ upgrade }: { upgrade: UpgradeView }) {
+export function StartDetails({ upgrade }: { upgrade: UpgradeView }) {
   const t = useT();
   const { createdBy } = upgrade;
   const when = useWhen();

@@ -79,7 +79,7 @@ export function StartUpgrade({ view, mayOperate }: Props) {
             </SelectField>
             <MethodField
               value={method}
-              contained={view.contained}
+              containerized={view.containerized}
               disabled={!mayOperate}
               onChange={(way) => {
                 setMethod(way);

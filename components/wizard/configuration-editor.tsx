@@ -4,7 +4,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useRouter } from 'next/navigation';
 import { useDeferredValue, useMemo } from 'react';
 import { useAction } from '@/components/form/use-action';
-import { TopologyPicture } from '@/components/node/topology-diagram';
+import { TopologyDiagram } from '@/components/node/topology-diagram';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -30,7 +30,7 @@ import { useDraftPart } from './wizard-edits';
 // Loaded on demand, to keep the page within its size limit.
 const FilePreview = lazily(async () => ({ default: (await import('./file-preview')).FilePreview }));
 const OvertakenNotice = lazily(async () => ({
-  default: (await import('./stale-draft-notice')).OvertakenNotice,
+  default: (await import('./stale-draft-notice')).StaleDraftNotice,
 }));
 
 interface Props {
@@ -75,7 +75,7 @@ export function ConfigurationEditor({ cluster, initialCheck, save }: Props) {
       <div className="flex min-w-0 flex-col gap-4">
         {draft.isOvertaken ? <OvertakenNotice keep={draft.keep} discard={draft.discard} /> : null}
         <Panel title={t({ en: 'Topology', zh: '拓扑' })}>
-          <TopologyPicture spec={spec} />
+          <TopologyDiagram spec={spec} />
           <fieldset disabled={cluster.deployed} title={cluster.deployed ? t(alreadyDeployed) : undefined}>
             <TopologyEditor
               spec={spec}

@@ -19,7 +19,7 @@ import type { PackageRow } from '@/lib/inventory/packages/schemas';
 import { type DownloadChoice, type Stored, withProposed } from '@/lib/operations/deploy/wizard-edits';
 import { type ForPackages, PackagePanel } from './package-panel';
 import type { Save } from './save';
-import { OvertakenNotice } from './stale-draft-notice';
+import { StaleDraftNotice } from './stale-draft-notice';
 import { whyNotSave } from './why-not-save';
 import { useDraftPart } from './wizard-edits';
 
@@ -91,7 +91,7 @@ export function DownloadForm({ cluster, packages, hosts, save, ...forPackages }:
   const why = whyNotSave(cluster, draft, badDir || hostIds.length === 0 || (inContainers && !packageId));
   return (
     <>
-      {draft.isOvertaken ? <OvertakenNotice keep={draft.keep} discard={draft.discard} /> : null}
+      {draft.isOvertaken ? <StaleDraftNotice keep={draft.keep} discard={draft.discard} /> : null}
       <PackagePanel
         {...forPackages}
         isFixed={cluster.deployed}

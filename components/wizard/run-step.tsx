@@ -11,7 +11,7 @@ import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import { type WizardSlug, wizardSteps } from '@/lib/operations/deploy/wizard-steps';
 import type { InputOf } from '@/lib/registry/kinds';
-import { WayOn } from './step-footer';
+import { StepFooter } from './step-footer';
 import { StepLinks, UnsavedNotice } from './unsaved';
 import { useWizardEdits } from './wizard-edits';
 
@@ -100,7 +100,7 @@ export function RunStep(props: Props) {
   const isLast = until === 'start';
   const mayDeploy = neededFor('start').every((slug) => settled.includes(slug));
   return (
-    <WayOn
+    <StepFooter
       about={
         <>
           {done ? <Badge tone="running">{t({ en: 'done', zh: '已完成' })}</Badge> : null} {t(about)}
@@ -157,7 +157,7 @@ export function RunStep(props: Props) {
           onClose={() => setAsking(undefined)}
         />
       ) : null}
-    </WayOn>
+    </StepFooter>
   );
 }
 

@@ -5,7 +5,7 @@ import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';
 
 /** Asks whether to keep edits that were made on an older draft. */
-export function OvertakenNotice({ keep, discard }: { keep: () => void; discard: () => void }) {
+export function StaleDraftNotice({ keep, discard }: { keep: () => void; discard: () => void }) {
   const t = useT();
   return (
     <Notice

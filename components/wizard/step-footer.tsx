@@ -7,7 +7,7 @@ interface Props {
 }
 
 /** The sticky bar below a wizard step: blockers, the next action and its buttons. */
-export function WayOn({ about, notices, children }: Props) {
+export function StepFooter({ about, notices, children }: Props) {
   return (
     <div className="way-on sticky bottom-0 z-10 -mb-5 flex flex-col gap-2 border border-line bg-panel px-4 py-3">
       {notices}

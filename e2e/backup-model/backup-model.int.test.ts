@@ -10,7 +10,7 @@ import { deployCluster, withWorld } from '@/lib/testing/world';
 import { picker } from '../hand-built/random';
 import { Model, PARTITIONS, sorted, split, TABLES } from './model';
 import { ask, corrupt, DIRECTORY, rowsOf, VAULT, write } from './scene';
-import { attempt, proveGood, steps, type World } from './steps';
+import { attempt, steps, verifyGoodPoints, type World } from './steps';
 
 type Step = keyof typeof steps;
 
@@ -76,7 +76,7 @@ test(`whatever Deck shows as good restores to the model's rows, and no row is lo
   for (let round = 0; round < rounds; round++) {
     const left = [...(Object.keys(steps) as Step[]), ...OFTEN];
     while (left.length > 0) await take(left.splice(left.indexOf(pick(left)), 1)[0] as Step);
-    proven += await proveGood(world);
+    proven += await verifyGoodPoints(world);
   }
   console.log(`${done.length} steps, ${proven} databases restored and compared`);
   expect(proven).toBeGreaterThan(0);

@@ -116,7 +116,7 @@ function goodDatabases(
 }
 
 /** Scrubs, and then restores everything that Deck shows as good. Returns how many databases that was. */
-export async function proveGood(world: World): Promise<number> {
+export async function verifyGoodPoints(world: World): Promise<number> {
   const { clusterId, model } = world;
   await passDays(3);
   model.day += 3;

@@ -54,7 +54,7 @@ export async function stageRuns(
 }
 
 /** Returns the stages in which a run was interrupted. */
-export const cutOff = (view: View): string[] =>
+export const interruptedStages = (view: View): string[] =>
   view.stages
     .filter((stage) => stage.steps.some((step) => step.status === 'interrupted'))
     .map((stage) => stage.key);

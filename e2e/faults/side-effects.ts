@@ -72,7 +72,7 @@ export async function writings(): Promise<Map<string, string>> {
 }
 
 /** Returns the files left by an unfinished transfer or extraction. */
-export async function halfFiles(): Promise<string[]> {
+export async function partialFiles(): Promise<string[]> {
   const locations = '/opt /tmp /var/tmp /root /home /etc';
   // With PostgreSQL, Deck keeps one directory per user on each host to tell its commands from another Deck's.
   const notFence = `! -path '/tmp/.deck-${'[0-9a-f]'.repeat(12)}-[0-9]*'`;

@@ -20,14 +20,14 @@ const startController = (alias) =>
   onHost(hostOf(alias), `cd ${demo} && setsid sh startController.sh </dev/null >/dev/null 2>&1 & sleep 0.2`);
 
 /** Fetches Deck's status snapshot with the page's session. */
-async function pictureOf({ page }, clusterId) {
+async function statusOf({ page }, clusterId) {
   return (await page.request.get(`${base}/api/clusters/${clusterId}/status`)).json();
 }
 
 async function until(studio, clusterId, what, check) {
   for (let i = 0; i < 400; i += 1) {
-    const picture = await pictureOf(studio, clusterId);
-    if (check(picture)) return picture;
+    const screenshot = await statusOf(studio, clusterId);
+    if (check(screenshot)) return screenshot;
     await new Promise((resolve) => setTimeout(resolve, 200));
   }
   throw new Error(`not seen: ${what}`);
@@ -41,19 +41,19 @@ const shows = (alias, words) => async (page) => {
 
 const kinds = [
   {
-    picture: 'fault-node-killed',
+    screenshot: 'fault-node-killed',
     cause: () => signal('datanode2', 'KILL'),
     shown: shows('datanode2', /stopped|已停止/),
     mend: (leader) => once(`${hostOf(leader)}:8800`, 'startDataNode', ['datanode2'], clusterPassword),
   },
   {
-    picture: 'fault-node-frozen',
+    screenshot: 'fault-node-frozen',
     cause: () => signal('datanode3', 'STOP'),
     shown: shows('datanode3', /not responding|无响应/),
     mend: () => signal('datanode3', 'CONT'),
   },
   {
-    picture: 'fault-network-pulled',
+    screenshot: 'fault-network-pulled',
     cause: (leader) => fault(hostOf(other(leader)), 'linkdown'),
     shown: async (page) => {
       const cells = page.locator('[data-column=state]').filter({ hasText: /host unreachable|主机不可达/ });
@@ -62,7 +62,7 @@ const kinds = [
     mend: (leader) => fault(hostOf(other(leader)), 'linkup'),
   },
   {
-    picture: 'fault-leader-killed',
+    screenshot: 'fault-leader-killed',
     cause: (leader) => signal(leader, 'KILL'),
     shown: async (page) => {
       await page
@@ -72,7 +72,7 @@ const kinds = [
     mend: startController,
   },
   {
-    picture: 'fault-majority-killed',
+    screenshot: 'fault-majority-killed',
     cause: async (leader) => {
       await signal(other(leader), 'KILL');
       await signal(leader, 'KILL');
@@ -104,14 +104,14 @@ async function addChannel({ page }) {
 export async function faults(studio, clusterId) {
   await addChannel(studio);
   const healthy = ({ leader, nodes }) => leader && nodes.every(({ health }) => health === 'running');
-  for (const { picture, cause, shown, mend } of kinds) {
+  for (const { screenshot, cause, shown, mend } of kinds) {
     const { leader } = await until(studio, clusterId, 'everything runs', healthy);
     const eyes = await studio.eyes(`${base}/clusters/${clusterId}`);
     await Promise.all(eyes.map(({ page }) => wholeTable(page)));
     await cause(leader.alias);
     await Promise.all(eyes.map(({ page }) => shown(page)));
-    for (const eye of eyes) await eye.take(picture);
-    if (picture === 'fault-majority-killed') await alerts(studio);
+    for (const eye of eyes) await eye.take(screenshot);
+    if (screenshot === 'fault-majority-killed') await alerts(studio);
     await Promise.all(eyes.map(({ page }) => page.context().close()));
     await mend(leader.alias);
   }

@@ -1,4 +1,4 @@
-// Retakes the pictures in docs/screenshots: English in the light theme, Chinese in the dark one.
+// Retakes the screenshots in docs/screenshots: English in the light theme, Chinese in the dark one.
 // usage: npm run sandbox -- with 4 -- node e2e/screenshots/main.mjs
 import { backups } from './backup.mjs';
 import { containers } from './containers.mjs';

@@ -69,9 +69,9 @@ const cookies = ({ locale, theme }) => [
 ];
 
 /** Captures the viewport, and reduces its colours if `pngquant` is installed. */
-async function take(page, picture, { locale }) {
-  if (!documents.includes(`screenshots/${picture}.`)) return;
-  const file = path.join(target, `${picture}.${locale}.png`);
+async function take(page, screenshot, { locale }) {
+  if (!documents.includes(`screenshots/${screenshot}.`)) return;
+  const file = path.join(target, `${screenshot}.${locale}.png`);
   await page.waitForTimeout(700);
   await page.screenshot({ path: file });
   spawnSync('pngquant', ['--force', '--ext', '.png', '--strip', file]);
@@ -97,7 +97,7 @@ export async function openStudio() {
      * Captures an address in both language and theme variants. `ready` prepares the page and waits until it is
      * complete.
      */
-    async both(picture, address, ready = async () => {}) {
+    async both(screenshot, address, ready = async () => {}) {
       for (const variant of variants) {
         await prefer(variant);
         await page.goto(address ?? page.url());
@@ -105,10 +105,10 @@ export async function openStudio() {
         await page.locator('main span.animate-spin').first().waitFor({ state: 'hidden' });
         try {
           await ready(variant);
-          await take(page, picture, variant);
+          await take(page, screenshot, variant);
         } catch (error) {
           // Continue: it took minutes to get here, and the other screenshots are still useful.
-          console.error(`${picture}.${variant.locale} was not taken:`, error);
+          console.error(`${screenshot}.${variant.locale} was not taken:`, error);
           process.exitCode = 1;
         }
       }
@@ -121,7 +121,7 @@ export async function openStudio() {
         await own.addCookies(cookies(variant));
         const eye = await own.newPage();
         await eye.goto(address);
-        return { page: eye, variant, take: (picture) => take(eye, picture, variant) };
+        return { page: eye, variant, take: (screenshot) => take(eye, screenshot, variant) };
       };
       return Promise.all(variants.map(each));
     },

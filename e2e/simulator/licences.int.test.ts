@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { parseLicence } from '@/lib/inventory/licences/parse';
 import { candidateTerms, type LicenceTerms, sameLicence } from '@/lib/inventory/licences/terms';
-import { type LicenceWay, type PredictedNode, predictLicence } from '@/lib/operations/licence/predict';
+import { type LicenceEffect, type PredictedNode, predictLicence } from '@/lib/operations/licence/predict';
 import { loadedLicence } from '@/lib/protocols/dolphindb/licence';
 import { openSession } from '@/lib/protocols/dolphindb/session';
 import { once } from './testing/client.ts';
@@ -25,7 +25,7 @@ async function loaded(): Promise<LicenceTerms> {
 }
 
 /** Returns Deck's prediction for the controller, or `garbage` if Deck does not recognize the file as a licence. */
-function predicted(text: string, running: LicenceTerms): LicenceWay | 'garbage' {
+function predicted(text: string, running: LicenceTerms): LicenceEffect | 'garbage' {
   let candidate: LicenceTerms;
   try {
     candidate = candidateTerms(parseLicence(Buffer.from(text)), [running]);
@@ -63,7 +63,7 @@ describe('Deck’s licence predictions match node behaviour, checked with the of
     await until('the controller has ended', () => sandbox.pids(/-mode controller/).length === 0);
   }
 
-  it.each<[string, string, string, LicenceWay | 'garbage']>([
+  it.each<[string, string, string, LicenceEffect | 'garbage']>([
     ['better', ENTERPRISE, '2044.06.30,1024,128,200,Example Bank,0,13,,1', 'online'],
     ['longer, of the free kind', FREE, '2043.01.01,8,2,3,Community Users,0,-1,,1', 'online'],
     ['for this line of servers', ENTERPRISE, '2044.06.30,512,64,100,Example Bank,0,13,2.00,1', 'online'],

@@ -1,7 +1,7 @@
 import { ServerError } from './errors.ts';
 import type { GroupState } from './group.ts';
 
-const PATIENCE_MS = 6000;
+const TIMEOUT_MS = 6000;
 
 export interface Proposal {
   change(state: GroupState): void;
@@ -27,7 +27,7 @@ export class Proposals {
   await(proposal: Proposal, index: number): void {
     const timer = setTimeout(
       () => this.failAll(new ServerError('<UnknownLeader>No majority of controllers answered.')),
-      PATIENCE_MS,
+      TIMEOUT_MS,
     );
     this.pending = { ...proposal, index, timer };
   }

@@ -5,7 +5,7 @@ import { ServerError } from './errors.ts';
 const LOGIN_RECORD = '/run/simulator-logins';
 
 const MINUTE_MS = 60_000;
-const MOST_FAILURES = 5;
+const MAX_FAILURES = 5;
 
 /** Appends `alias function tls|plain ok|rejected|error user` to the record, if there is one. */
 export function recordPassword(words: string[]): void {
@@ -35,7 +35,7 @@ export class Security {
     if (isRight) return;
     const recent = [...(this.failures.get(key) ?? []).filter((at) => now - at < 10 * MINUTE_MS), now];
     this.failures.set(key, recent);
-    if (recent.length >= MOST_FAILURES)
+    if (recent.length >= MAX_FAILURES)
       this.lockedUntil.set(key, now + this.number('failedLoginLockTime', 10) * MINUTE_MS);
   }
 

@@ -13,7 +13,7 @@ function Late() {
 }
 
 test('a component that hydrates late starts from the server-rendered state, even after a stream update', () => {
-  const first = { glances: [], alerts: { open: 2, byCluster: {} } };
+  const first = { summaries: [], alerts: { open: 2, byCluster: {} } };
   const props = { first } as unknown as ComponentProps<typeof LiveProvider>;
   expect(renderToString(createElement(LiveProvider, props, createElement(Late)))).toBe('2 alerts');
 });

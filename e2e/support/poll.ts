@@ -3,13 +3,13 @@ const intervalMs = 100;
 const pauseAfter = (tookMs: number, waitedMs: number) =>
   Math.max(intervalMs, 2 * tookMs, Math.min(waitedMs / 8, 1000));
 /** Only catches hangs. No test should hit this timeout, however busy the machine is. */
-const PATIENCE_MS = 12 * 60_000;
+const TIMEOUT_MS = 12 * 60_000;
 
 /** Polls until `ask` returns something other than undefined or false. Throws with the last failure on timeout. */
 export async function until<T>(
   what: string,
   ask: () => T | undefined | false | Promise<T | undefined | false>,
-  withinMs = PATIENCE_MS,
+  withinMs = TIMEOUT_MS,
 ): Promise<T> {
   const began = Date.now();
   let last: unknown;

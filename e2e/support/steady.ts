@@ -12,7 +12,7 @@ const restMs = 100;
 /** The client has no timeout of its own. */
 const callMs = 20_000;
 /** A client that finds no node for this long has lost its cluster. */
-const patienceMs = 60_000;
+const timeoutMs = 60_000;
 
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
@@ -32,7 +32,7 @@ class Application {
 
   /** Runs `work`, retrying on another connection if it fails. Rejects if it keeps failing for too long. */
   async call<A>(work: (client: Client) => Promise<A>): Promise<A> {
-    const end = Date.now() + patienceMs;
+    const end = Date.now() + timeoutMs;
     for (;;) {
       try {
         this.client ??= await Client.connect(this.sites[this.at % this.sites.length] as string);

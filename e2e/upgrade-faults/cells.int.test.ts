@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { cleanHosts } from '../support/hosts.ts';
 import type { Cell, Outcome } from './cells.ts';
 import { Chain, endOf } from './chain.ts';
-import { prove } from './verify.ts';
+import { verifyUpgraded } from './verify.ts';
 import { World } from './world.ts';
 
 const cell = (stage: string, kind: Cell['fault']): Cell => ({
@@ -43,5 +43,5 @@ test('an upgrade finishes with every row despite a full disk, a Deck crash and a
   expect(outcomes[1]?.code).toBe('RUN-INTERRUPTED');
   if (deck.heldAt) await deck.go();
   expect((await endOf(deck))?.status).toBe('succeeded');
-  await prove(deck, world.next ?? '');
+  await verifyUpgraded(deck, world.next ?? '');
 });

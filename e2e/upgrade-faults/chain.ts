@@ -1,10 +1,10 @@
 import type { Role } from '@/lib/core/topology/spec';
 import { type Cell, isLasting, type Outcome } from './cells.ts';
-import type { Deck, Picture, RunPicture } from './deck.ts';
+import type { Deck, RunSnapshot, UpgradeSnapshot } from './deck.ts';
 import { type Injected, inject, locationOf, startNodesOf } from './injections.ts';
 
 /** How long the simulated administrator leaves a fault in place while the run neither progresses nor stops. */
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 const REST_MS = 30_000;
 /** Longer than any stage takes on a busy machine. */
 const SETTLE_MS = 240_000;
@@ -33,7 +33,7 @@ const stopOf = ({ stage, moment, fault }: Cell) => {
 };
 
 /** Waits until a run is held or has finished, and returns it if finished. Throws on timeout. */
-export async function endOf(deck: Deck, runId?: string): Promise<RunPicture | undefined> {
+export async function endOf(deck: Deck, runId?: string): Promise<RunSnapshot | undefined> {
   const end = await deck.settled(SETTLE_MS, runId);
   if (end === 'waits') throw new Error(`the run has not ended after ${SETTLE_MS} ms`);
   return end;
@@ -54,12 +54,12 @@ export class Chain {
   }
 
   /** Waits for that breakpoint. Returns the run if it finishes first. */
-  reached(): Promise<RunPicture | undefined> {
+  reached(): Promise<RunSnapshot | undefined> {
     return endOf(this.deck);
   }
 
   /** Recovers from the delayed effect of an earlier cell's fault: the run failed before the next breakpoint. */
-  async aftermath(cell: Cell, { seconds }: Outcome, run: RunPicture): Promise<Outcome> {
+  async aftermath(cell: Cell, { seconds }: Outcome, run: RunSnapshot): Promise<Outcome> {
     const began = Date.now();
     const way = await this.recovered(cell, run);
     return { ...way, seconds: seconds + Math.round((Date.now() - began) / 1000) };
@@ -67,7 +67,7 @@ export class Chain {
 
   /** Injects the fault of a reached cell and reports how the upgrade gets past the stage. */
   async suffer(cell: Cell): Promise<Outcome> {
-    this.stages = (await this.deck.ask<Picture>('picture')).run.stages.map(({ key }) => key);
+    this.stages = (await this.deck.ask<UpgradeSnapshot>('snapshot')).run.stages.map(({ key }) => key);
     const began = Date.now();
     const injected = await inject(cell.fault, this.deck);
     const way: Way = injected ? await this.passed(cell, injected) : { way: 'none' };
@@ -102,7 +102,7 @@ export class Chain {
     if (isLasting(this.stages, cell)) await deck.arm([]);
     else await this.holdNext(cell);
     await deck.go();
-    const end = await deck.settled(PATIENCE_MS);
+    const end = await deck.settled(TIMEOUT_MS);
     await injected.undo();
     if (end === undefined) return { way: 'untouched' };
     if (end === 'waits') return this.waited(cell);
@@ -121,13 +121,13 @@ export class Chain {
   }
 
   /** Tries the upgrade page's recovery options in turn until the upgrade is past the stage. */
-  private async recovered(cell: Cell, end?: RunPicture): Promise<Way> {
-    const before = await this.deck.ask<Picture>('picture');
+  private async recovered(cell: Cell, end?: RunSnapshot): Promise<Way> {
+    const before = await this.deck.ask<UpgradeSnapshot>('snapshot');
     const { code = '', failedIn } = end ?? before.run;
     const stopped = { code, ...(failedIn && failedIn !== cell.stage && { at: failedIn }) };
     const notes: string[] = [];
     for (let tries = 0; tries < 3; tries++) {
-      const { state, offers } = await this.deck.ask<Picture>('picture');
+      const { state, offers } = await this.deck.ask<UpgradeSnapshot>('snapshot');
       if (state === (cell.goal === 'back' ? 'rolled-back' : 'verify-needed'))
         return { way: 'untouched', ...stopped };
       const choice = this.choose(cell, offers, tries);

@@ -30,7 +30,7 @@ import { resumeRun } from '@/lib/runs/resume';
 import { json } from '@/lib/runs/store';
 import { beginAccepting } from '@/lib/testing/case';
 import { Breakpoints, type RunStages, type Stop } from './breakpoints.ts';
-import type { Picture, RunPicture } from './deck.ts';
+import type { RunSnapshot, UpgradeSnapshot } from './deck.ts';
 
 const [clusterId = '', calls = '{}'] = process.argv.slice(2);
 const anna = { userName: 'admin' };
@@ -60,7 +60,7 @@ const newest = { where: { clusterId }, orderBy: { createdAt: 'desc' } } as const
 const newestRun = async () => (await db().run.findFirstOrThrow(newest)).id;
 const which = async () => ({ clusterId, upgradeId: (await db().upgrade.findFirstOrThrow(newest)).id });
 
-async function runPicture(runId: string): Promise<RunPicture> {
+async function runSnapshot(runId: string): Promise<RunSnapshot> {
   const { id, status, error, stages } = await getRunView(runId);
   const failed = stages.find(({ steps }) => steps.some((step) => step.status === 'failed'));
   return {
@@ -80,13 +80,13 @@ async function runPicture(runId: string): Promise<RunPicture> {
   };
 }
 
-async function picture(): Promise<Picture> {
+async function snapshot(): Promise<UpgradeSnapshot> {
   const { view } = await getUpgrade(await which());
   return {
     state: view.state,
     offers: view.offers,
     backupId: view.backupId,
-    run: await runPicture(await newestRun()),
+    run: await runSnapshot(await newestRun()),
   };
 }
 
@@ -106,8 +106,8 @@ async function nodesNow(): Promise<NodeSpec[]> {
 
 const methods: Record<string, (argument: string) => Promise<unknown>> = {
   deploy: deployed,
-  run: runPicture,
-  picture,
+  run: runSnapshot,
+  snapshot,
   async addPackage(file) {
     const body = Readable.toWeb(createReadStream(file)) as ReadableStream<Uint8Array>;
     return acceptUpload(await receiveFile(body, undefined), path.basename(file), anna);

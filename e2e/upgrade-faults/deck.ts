@@ -5,7 +5,7 @@ import { bundled } from '../support/bundle.ts';
 import { until } from '../support/poll.ts';
 import type { Stop } from './breakpoints.ts';
 
-export interface RunPicture {
+export interface RunSnapshot {
   id: string;
   status: string;
   code?: string;
@@ -14,17 +14,17 @@ export interface RunPicture {
   stages: { key: string; steps: { key: string; host?: string; startedAt?: string; endedAt?: string }[] }[];
 }
 
-export interface Picture {
+export interface UpgradeSnapshot {
   state: string;
   offers: string[];
   backupId: string;
-  run: RunPicture;
+  run: RunSnapshot;
 }
 
 type Method =
   | 'deploy'
   | 'run'
-  | 'picture'
+  | 'snapshot'
   | 'addPackage'
   | 'begin'
   | 'beginRolling'
@@ -141,11 +141,13 @@ export class Deck {
   }
 
   /** Waits until a run (by default the upgrade's) is held or has finished. Returns undefined if it is held, and `waits` on timeout. */
-  async settled(withinMs: number, runId?: string): Promise<RunPicture | 'waits' | undefined> {
+  async settled(withinMs: number, runId?: string): Promise<RunSnapshot | 'waits' | undefined> {
     const end = Date.now() + withinMs;
     for (;;) {
       if (this.heldAt) return undefined;
-      const run = runId ? await this.ask<RunPicture>('run', runId) : (await this.ask<Picture>('picture')).run;
+      const run = runId
+        ? await this.ask<RunSnapshot>('run', runId)
+        : (await this.ask<UpgradeSnapshot>('snapshot')).run;
       if (!ACTIVE.has(run.status)) return run;
       if (Date.now() > end) return 'waits';
       await new Promise((resolve) => setTimeout(resolve, 500));

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import type { NodeSpec } from '@/lib/core/topology/spec';
 import { fault } from '../support/hosts.ts';
 import { endOf } from './chain.ts';
-import type { Picture } from './deck.ts';
-import { prove } from './verify.ts';
+import type { UpgradeSnapshot } from './deck.ts';
+import { verifyUpgraded } from './verify.ts';
 import { World } from './world.ts';
 
 const report = (...words: unknown[]) => console.log(new Date().toISOString().slice(11, 19), ...words);
@@ -16,7 +16,7 @@ async function press(what: 'retry' | 'continue' | 'rollBackAccepting' | 'end' | 
   const began = await deck.ask<string | null>(what, host).catch((error: Error) => error);
   const run = began instanceof Error ? undefined : await endOf(deck, began ?? undefined);
   const outcome = began instanceof Error ? began.message : [run?.status, run?.code, run?.failedIn].join(' ');
-  const { state, offers } = await deck.ask<Picture>('picture');
+  const { state, offers } = await deck.ask<UpgradeSnapshot>('snapshot');
   report(what, outcome, run?.seen ?? '', '| upgrade:', state, offers.join(' '));
   return outcome.trim();
 }
@@ -25,7 +25,7 @@ try {
   await deck.arm([{ stage: 'note-before', moment: 'before' }]);
   await world.begin('beginRolling');
   await endOf(deck);
-  const { run } = await deck.ask<Picture>('picture');
+  const { run } = await deck.ask<UpgradeSnapshot>('snapshot');
   const order = run.stages.flatMap(({ key }) => (key.startsWith('gate@') ? [key.slice(5)] : []));
   const nodes = await deck.ask<NodeSpec[]>('nodes');
   const hasController = (host: string) =>
@@ -46,7 +46,7 @@ try {
   await world.begin();
   const again = await endOf(deck);
   report('upgraded again:', again?.status, again?.code, again?.failedIn, again?.seen ?? '');
-  await prove(deck, world.next ?? '');
+  await verifyUpgraded(deck, world.next ?? '');
   report(`every node that is left runs ${world.next}, every row is there`);
 } finally {
   await deck.remove();

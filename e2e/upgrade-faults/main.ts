@@ -4,10 +4,10 @@ import path from 'node:path';
 import { hosts } from '../support/hosts.ts';
 import { type Cell, faults, missing, moments, type Outcome } from './cells.ts';
 import { Chain, endOf } from './chain.ts';
-import type { Deck, Picture } from './deck.ts';
+import type { Deck, UpgradeSnapshot } from './deck.ts';
 import { Store } from './results.ts';
 import { reportOf } from './table.ts';
-import { prove, proveMetadata } from './verify.ts';
+import { verifyMetadata, verifyUpgraded } from './verify.ts';
 import { World } from './world.ts';
 
 const WORK = process.env.FAULTS_WORK ?? path.resolve('node_modules/.cache/upgrade-faults');
@@ -36,9 +36,9 @@ async function toTheEnd(deck: Deck, runId?: string): Promise<void> {
 
 /** A fault at the very end may have left nodes down. If so, starts the cluster before verifying it. */
 async function proveStarted(deck: Deck, version: string): Promise<void> {
-  await prove(deck, version, 20_000).catch(async () => {
+  await verifyUpgraded(deck, version, 20_000).catch(async () => {
     await toTheEnd(deck, await deck.ask<string>('start'));
-    await prove(deck, version);
+    await verifyUpgraded(deck, version);
   });
 }
 
@@ -57,7 +57,7 @@ async function plain(world: World): Promise<void> {
   kept.hosts = hosts.length;
   await world.begin();
   await toTheEnd(deck);
-  kept.stages = (await deck.ask<Picture>('picture')).run.stages.map(({ key }) => key);
+  kept.stages = (await deck.ask<UpgradeSnapshot>('snapshot')).run.stages.map(({ key }) => key);
   kept.calls = await deck.ask('calls');
   await finished(world);
   store.save();
@@ -76,9 +76,9 @@ async function plainBack(world: World): Promise<void> {
   await upgraded(world);
   await rollBack(deck);
   await toTheEnd(deck);
-  kept.backStages = (await deck.ask<Picture>('picture')).run.stages.map(({ key }) => key);
+  kept.backStages = (await deck.ask<UpgradeSnapshot>('snapshot')).run.stages.map(({ key }) => key);
   kept.calls = await deck.ask('calls');
-  await prove(deck, world.version);
+  await verifyUpgraded(deck, world.version);
   store.save();
   report(`a rollback without a fault: ${kept.backStages.join(' ')}`);
 }
@@ -116,7 +116,7 @@ async function chain(world: World, cells: Cell[]): Promise<void> {
     done.push([cell, outcome]);
     if (outcome.way === 'no-way-on' || outcome.way === 'rolled-back') break;
   }
-  const { state } = await deck.ask<Picture>('picture');
+  const { state } = await deck.ask<UpgradeSnapshot>('snapshot');
   if (done.at(-1)?.[1].way === 'no-way-on') {
     for (const each of done) store.note(...each);
     throw new Error(`no way on, the upgrade is ${state}`);
@@ -157,15 +157,17 @@ async function rolledBack(world: World, cell: Cell): Promise<void> {
   const began = Date.now();
   await deck.kill9();
   await deck.start();
-  const { backupId } = await deck.ask<Picture>('picture');
+  const { backupId } = await deck.ask<UpgradeSnapshot>('snapshot');
   await deck.arm([{ stage: 'controllers', moment: 'before' }]);
   const refused = await rollBack(deck);
   const held = (await endOf(deck)) === undefined;
-  const restores = (await deck.ask<Picture>('picture')).run.stages.some(({ key }) => key === 'restore');
+  const restores = (await deck.ask<UpgradeSnapshot>('snapshot')).run.stages.some(
+    ({ key }) => key === 'restore',
+  );
   if (restores && !held) throw new Error('the rollback was over before its first start');
-  if (restores) await proveMetadata(backupId);
+  if (restores) await verifyMetadata(backupId);
   await toTheEnd(deck);
-  await prove(deck, world.version);
+  await verifyUpgraded(deck, world.version);
   const seconds = Math.round((Date.now() - began) / 100) / 10;
   const outcome: Outcome = {
     way: 'rolled-back',

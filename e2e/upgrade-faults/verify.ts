@@ -38,7 +38,7 @@ async function programsOf(host: string, wanted: string): Promise<string> {
 }
 
 /** Throws unless every node runs this version, the cluster's hosts agree and the rows are present. */
-export async function prove(deck: Deck, wanted: string, withinMs = 60_000): Promise<void> {
+export async function verifyUpgraded(deck: Deck, wanted: string, withinMs = 60_000): Promise<void> {
   const nodes = await deck.ask<Node[]>('nodes');
   const hosts = [...new Set(nodes.map(({ host }) => host))];
   await until(
@@ -58,7 +58,7 @@ export async function prove(deck: Deck, wanted: string, withinMs = 60_000): Prom
 }
 
 /** Throws if a host's metadata differs from the backup's manifest. Call it while no node is running. */
-export async function proveMetadata(backupId: string): Promise<void> {
+export async function verifyMetadata(backupId: string): Promise<void> {
   for (const host of all) {
     const location = `${INSTALLED}/.deck/backups/${backupId}`;
     const manifest = parseManifest(await onHost(host, `cat ${location}/manifest.json`));

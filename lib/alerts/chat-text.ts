@@ -11,12 +11,12 @@ const textBytes: Record<ChatService, number> = {
   slack: 12_000,
 };
 
-/** Cuts a text to at most `most` bytes of UTF-8, never inside a character. */
-export function cutText(text: string, most: number): string {
+/** Cuts a text to at most `max` bytes of UTF-8, never inside a character. */
+export function cutText(text: string, max: number): string {
   const bytes = Buffer.from(text);
-  if (bytes.length <= most) return text;
+  if (bytes.length <= max) return text;
   const end = '…';
-  const kept = new TextDecoder().decode(bytes.subarray(0, Math.max(0, most - Buffer.byteLength(end))));
+  const kept = new TextDecoder().decode(bytes.subarray(0, Math.max(0, max - Buffer.byteLength(end))));
   return kept.replace(/\uFFFD+$/, '') + end;
 }
 
@@ -38,8 +38,8 @@ const TITLE_BYTES = 300;
 
 /** Returns the text for a chat service. To fit its limit, whole alerts are left out and counted; the title and the link stay. */
 export function chatText(service: ChatService, { text, outline }: Notice): string {
-  const most = textBytes[service];
-  if (!outline) return cutText(escaped(service, text), most);
+  const max = textBytes[service];
+  if (!outline) return cutText(escaped(service, text), max);
   const { total, locale } = outline;
   const title = cutText(escaped(service, outline.title), TITLE_BYTES);
   const link = escaped(service, outline.link);
@@ -48,7 +48,7 @@ export function chatText(service: ChatService, { text, outline }: Notice): strin
   const paragraphs = outline.paragraphs.map((paragraph) => escaped(service, paragraph));
   for (let count = paragraphs.length; count > 0; count--) {
     const whole = message(paragraphs.slice(0, count));
-    if (Buffer.byteLength(whole) <= most) return whole;
+    if (Buffer.byteLength(whole) <= max) return whole;
   }
-  return message([cutText(paragraphs[0] ?? '', most - Buffer.byteLength(message([''])))]);
+  return message([cutText(paragraphs[0] ?? '', max - Buffer.byteLength(message([''])))]);
 }

@@ -1,15 +1,19 @@
 import { expect, test, vi } from 'vitest';
 import { sampleFailedJobs } from './failed-jobs';
 
-const { warn, onLeader, workOf } = vi.hoisted(() => ({ warn: vi.fn(), onLeader: vi.fn(), workOf: vi.fn() }));
+const { warn, onLeader, activityOf } = vi.hoisted(() => ({
+  warn: vi.fn(),
+  onLeader: vi.fn(),
+  activityOf: vi.fn(),
+}));
 vi.mock('@/lib/core/logger', () => ({ logger: () => ({ warn }) }));
 vi.mock('@/lib/cluster/installations/sessions/on-leader', () => ({ onLeader }));
-vi.mock('@/lib/workspace/jobs/activity', () => ({ workOf }));
+vi.mock('@/lib/workspace/jobs/activity', () => ({ activityOf }));
 vi.mock('./rules', () => ({ currentRules: async () => [{ kind: 'job-failed', enabled: true }] }));
 
 test('failing to read jobs logs one warning per outage', async () => {
   const warningsAfter = async (missed: object[]) => {
-    workOf.mockResolvedValue({ jobs: [], missed });
+    activityOf.mockResolvedValue({ jobs: [], missed });
     await sampleFailedJobs(['c']);
     await sampleFailedJobs(['c']);
     return warn.mock.calls.length;

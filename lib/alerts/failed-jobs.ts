@@ -4,7 +4,7 @@ import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { singleton } from '@/lib/core/singleton';
 import { isDeckJob } from '@/lib/protocols/dolphindb/server-jobs';
-import { workOf } from '@/lib/workspace/jobs/activity';
+import { activityOf } from '@/lib/workspace/jobs/activity';
 import { currentRules } from './rules';
 import type { FailedJob } from './types';
 
@@ -32,7 +32,7 @@ function warnOnce(clusterId: string, details: object): void {
 
 async function inspect(clusterId: string): Promise<void> {
   await requireAccount(clusterId);
-  const { jobs, missed } = await workOf(clusterId);
+  const { jobs, missed } = await activityOf(clusterId);
   if (missed.length > 0) warnOnce(clusterId, { missed });
   else failing().delete(clusterId);
   const silent = new Set(missed.map(({ node }) => node));

@@ -36,7 +36,7 @@ type State = z.infer<typeof State>;
 const LINE_CHARS = 4000;
 const SHOWN_CHARS = 500;
 /** The maximum number of reads per log and round. The rest is read in the next round. */
-const MOST_STEPS = 16;
+const MAX_STEPS = 16;
 
 const known = () =>
   singleton('alert-log-lines', () => ({
@@ -72,7 +72,7 @@ export async function linesSince(
     ignoreCase: true,
   });
   const lines: string[] = [];
-  for (let step = 0; step < MOST_STEPS; step++) {
+  for (let step = 0; step < MAX_STEPS; step++) {
     const { entries, more } = await follower.step();
     lines.push(...entries.map(({ text }) => text.slice(0, LINE_CHARS)));
     if (!more) break;

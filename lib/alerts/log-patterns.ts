@@ -7,7 +7,7 @@ import { db } from '@/lib/platform/db/client';
 import { firstMatch } from './log-match';
 import { type Severity, severities } from './types';
 
-const MOST = 100;
+const MAX_COUNT = 100;
 
 export const PatternInput = z.object({
   /** Absent for a new one. */
@@ -76,10 +76,10 @@ export async function savePattern(input: PatternInput, actor: Actor): Promise<vo
   const own = id && [names[id]?.en, names[id]?.zh].includes(values.name) ? '' : values.name;
   const data = { ...values, name: own, nodes: nodes.join(','), updatedBy: actor.userName };
   await db().$transaction(async (tx) => {
-    if (!id && (await tx.logPattern.count()) >= MOST)
+    if (!id && (await tx.logPattern.count()) >= MAX_COUNT)
       throw new AppError('ALERT-PATTERNS', {
-        en: `You can have at most ${MOST} log patterns.`,
-        zh: `日志监控内容最多 ${MOST} 条。`,
+        en: `You can have at most ${MAX_COUNT} log patterns.`,
+        zh: `日志监控内容最多 ${MAX_COUNT} 条。`,
       });
     const row = id
       ? await tx.logPattern.update({ where: { id }, data })

@@ -77,9 +77,9 @@ export function* observeMemory(scene: Scene, { threshold }: Rule): Iterable<Obse
   const limit = threshold ?? 100;
   for (const node of nodesOf(scene)) {
     const used = number(node.figures.memoryUsed);
-    const most = memoryLimit(node, scene);
-    if (node.health !== 'running' || used === undefined || !most) continue;
-    const share = (used / most.bytes) * 100;
+    const max = memoryLimit(node, scene);
+    if (node.health !== 'running' || used === undefined || !max) continue;
+    const share = (used / max.bytes) * 100;
     const state = share >= limit ? 'bad' : share < limit - BAND ? 'good' : 'between';
     if (state !== 'bad' && isIgnored(scene, node.alias)) continue;
     const percent = share.toFixed(0);
@@ -87,7 +87,7 @@ export function* observeMemory(scene: Scene, { threshold }: Rule): Iterable<Obse
       en: `${node.alias} is using ${percent}% of its memory limit.`,
       zh: `${node.alias} 已使用其内存上限的 ${percent}%。`,
     };
-    const seen = `memoryUsed ${gb(used)}, ${most.name} ${gb(most.bytes)}`;
+    const seen = `memoryUsed ${gb(used)}, ${max.name} ${gb(max.bytes)}`;
     yield { subject: node.alias, state, message, seen };
   }
 }

@@ -8,11 +8,11 @@ const NEWS_MS = 10 * 60_000;
 export function observeFailedRun({ facts: { lastRun } }: Scene): Observed[] {
   if (!lastRun) return [];
   const { title, status, at, why } = lastRun;
-  const cutOff = status === 'interrupted';
-  const bad = status === 'failed' || cutOff;
+  const interrupted = status === 'interrupted';
+  const bad = status === 'failed' || interrupted;
   const message = {
-    en: `${title.en}: ${cutOff ? 'interrupted' : 'failed'}. ${why?.en ?? ''}`.trim(),
-    zh: `${title.zh}：${cutOff ? '已中断' : '失败'}。${why?.zh ?? ''}`,
+    en: `${title.en}: ${interrupted ? 'interrupted' : 'failed'}. ${why?.en ?? ''}`.trim(),
+    zh: `${title.zh}：${interrupted ? '已中断' : '失败'}。${why?.zh ?? ''}`,
   };
   return [{ state: bad ? 'bad' : 'good', message, seen: minuteOf(at) }];
 }

@@ -161,15 +161,17 @@ test('reports a status snapshot as stale once it exceeds the age limit, allowing
 });
 
 test('reports config drift and pending restarts once the data is available', () => {
-  const picture = status([node('d1'), node('d2')]);
-  expect(reports('config-drift', scene(picture))).toEqual([]);
-  expect(reports('config-drift', scene(picture, {}, { drift: [] }))).toEqual([' good']);
-  expect(reports('config-drift', scene(picture, {}, { drift: ['cluster.cfg workerNum'] }))).toEqual([' bad']);
+  const snapshot = status([node('d1'), node('d2')]);
+  expect(reports('config-drift', scene(snapshot))).toEqual([]);
+  expect(reports('config-drift', scene(snapshot, {}, { drift: [] }))).toEqual([' good']);
+  expect(reports('config-drift', scene(snapshot, {}, { drift: ['cluster.cfg workerNum'] }))).toEqual([
+    ' bad',
+  ]);
   const restartMarks = [
     { alias: 'd1', since: now - 25 * 3_600_000 },
     { alias: 'd2', since: now - 3_600_000 },
   ];
-  expect(reports('restart-pending', scene(picture, {}, { restartMarks }))).toEqual(['d1 bad', 'd2 good']);
+  expect(reports('restart-pending', scene(snapshot, {}, { restartMarks }))).toEqual(['d1 bad', 'd2 good']);
 });
 
 describe('scheduled backups', () => {
@@ -239,7 +241,7 @@ test('a log match alerts with its pattern’s severity, and clears after a day w
   expect(events).toMatchObject([
     { type: 'raise', severity: 'critical', seen: expect.stringContaining('08:00') },
   ]);
-  const over = (picture: Scene) => observeGone(picture, [{ kind: 'log-line', subject: 'dn1 old' }]).length;
+  const over = (status: Scene) => observeGone(status, [{ kind: 'log-line', subject: 'dn1 old' }]).length;
   expect([over(inspect), over(scene(status([node('dn1')])))]).toEqual([1, 0]);
 });
 
@@ -250,8 +252,8 @@ test('a failed run alerts until a later run succeeds, and a successful run is re
       {},
       { lastRun: { title: { en: 'Upgrade', zh: '升级' }, status: state, at: now - minutes * 60_000 } },
     );
-  const ended = (picture: Scene) =>
-    observe(picture, [{ ...standardRule('run-ended'), enabled: true }])[0]?.state;
+  const ended = (status: Scene) =>
+    observe(status, [{ ...standardRule('run-ended'), enabled: true }])[0]?.state;
   expect(reports('run-failed', inspect('failed', 600))).toEqual([' bad']);
   expect(reports('run-failed', inspect('interrupted'))).toEqual([' bad']);
   expect(reports('run-failed', inspect('succeeded'))).toEqual([' good']);
@@ -277,7 +279,7 @@ test('a failed job raises one alert per job name, which clears after a day witho
   ];
   const inspect = scene(status([node('d1')]), {}, { failedJobs });
   expect(reports('job-failed', inspect)).toEqual(['nightly bad', 'import bad']);
-  const over = (picture: Scene) => observeGone(picture, [{ kind: 'job-failed', subject: 'old' }]).length;
+  const over = (status: Scene) => observeGone(status, [{ kind: 'job-failed', subject: 'old' }]).length;
   expect(over(inspect)).toBe(1);
   expect(over(scene(status([node('d1')])))).toBe(0);
 });

@@ -60,9 +60,9 @@ test('an error body with HTTP 200 counts as a failure', () => {
 
 test('truncates text to a byte limit without splitting a character', () => {
   expect(cutText('短', 10)).toBe('短');
-  for (let most = 10; most < 40; most++) {
-    const cut = cutText('告警'.repeat(20), most);
-    expect(Buffer.byteLength(cut)).toBeLessThanOrEqual(most);
+  for (let max = 10; max < 40; max++) {
+    const cut = cutText('告警'.repeat(20), max);
+    expect(Buffer.byteLength(cut)).toBeLessThanOrEqual(max);
     expect(cut).toMatch(/^[告警]+…$/);
   }
 });

@@ -49,7 +49,7 @@ async function rowsOf(alerts: Stored[]): Promise<AlertRow[]> {
   });
 }
 
-const mostOpen = 500;
+const maxOpen = 500;
 
 /** Returns the open alerts of all clusters or of one, most severe first, then newest first. */
 export async function openAlerts(clusterId?: string | { in: string[] }): Promise<OpenAlerts> {
@@ -57,7 +57,7 @@ export async function openAlerts(clusterId?: string | { in: string[] }): Promise
     where: { clearedAt: null, ...(clusterId !== undefined && { clusterId }) },
     include,
     orderBy: [{ raisedAt: 'desc' }, { id: 'desc' }],
-    take: mostOpen,
+    take: maxOpen,
   });
   const alerts = await rowsOf(found);
   const rank = ({ severity }: AlertRow) => severities.indexOf(severity);

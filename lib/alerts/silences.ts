@@ -8,7 +8,7 @@ import type { AlertSilence } from '@/lib/platform/db/generated/client';
 import { emitAlertsChange } from './events';
 import { type AlertKind, alertKinds } from './types';
 
-const LONGEST_DAYS = 90;
+const MAX_DAYS = 90;
 
 /** An omitted part of the scope matches everything. */
 export const SilenceInput = z.object({
@@ -71,10 +71,10 @@ const auditDetails = ({ rule, subject, reason }: AlertSilence) => ({
 /** Starts a silence and returns its id. Throws ALERT-SILENCE-END and NOT-FOUND. */
 export async function createSilence(input: SilenceInput, actor: Actor, now = new Date()): Promise<string> {
   const endsAt = new Date(input.endsAt);
-  if (endsAt <= now || endsAt.getTime() - now.getTime() > LONGEST_DAYS * 86_400_000)
+  if (endsAt <= now || endsAt.getTime() - now.getTime() > MAX_DAYS * 86_400_000)
     throw new AppError('ALERT-SILENCE-END', {
-      en: `Choose an end time in the next ${LONGEST_DAYS} days.`,
-      zh: `请选择未来 ${LONGEST_DAYS} 天内的结束时间。`,
+      en: `Choose an end time in the next ${MAX_DAYS} days.`,
+      zh: `请选择未来 ${MAX_DAYS} 天内的结束时间。`,
     });
   const scope = {
     clusterId: input.clusterId ?? null,

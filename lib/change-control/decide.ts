@@ -32,7 +32,7 @@ const findRequest = ({ clusterId, id }: RequestRef) =>
 
 type FoundRequest = Awaited<ReturnType<typeof findRequest>>;
 
-/** Returns whether planning failed for good. An object that is only hidden from the approver still exists. */
+/** Returns whether planning failed permanently. An object that is only hidden from the approver still exists. */
 const isOutdated = (error: unknown) =>
   isAppError(error) && ['CHANGE-PLAN-CHANGED', 'NOT-FOUND'].includes(error.code) && !isNotVisible(error);
 

@@ -31,7 +31,7 @@ export interface RejectionStore {
 }
 
 /** The exclusive right to send a secret to a cluster or host. */
-export interface LoginTurn {
+export interface LoginSlot {
   /** Lets the next login start. Safe to call more than once. */
   end(): void;
   /** Records the rejection and ends the turn; resolves when it is stored, and never throws. */
@@ -39,7 +39,7 @@ export interface LoginTurn {
 }
 
 /** A peer that never responds must not block every other login. */
-const LONGEST_TURN_MS = 30_000;
+const MAX_SLOT_MS = 30_000;
 
 export const pausedRemedy: Text = {
   en: 'To avoid locking the account, Deck has stopped using the rejected credential. On the Connections page, enter the new password or retry the login.',
@@ -96,7 +96,7 @@ async function record(login: Login, seen: string): Promise<void> {
 }
 
 /** Waits until no other login of this kind is in progress on the cluster or host, so that concurrent callers cause at most one failed login. Check `rejectionOf` once the turn has started. Throws the signal's reason. */
-export async function takeLoginTurn(login: Login, signal?: AbortSignal): Promise<LoginTurn> {
+export async function takeLoginSlot(login: Login, signal?: AbortSignal): Promise<LoginSlot> {
   const { queues } = state();
   const key = `${login.kind} ${login.scope}`;
   const before = queues.get(key) ?? Promise.resolve();
@@ -113,7 +113,7 @@ export async function takeLoginTurn(login: Login, signal?: AbortSignal): Promise
     release();
     throw error;
   }
-  const timer = setTimeout(release, LONGEST_TURN_MS).unref();
+  const timer = setTimeout(release, MAX_SLOT_MS).unref();
   const end = () => {
     clearTimeout(timer);
     release();

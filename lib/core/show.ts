@@ -1,8 +1,9 @@
-const LONGEST = 120;
+const MAX_LENGTH = 120;
 
 /** Returns a value for a message: at most 120 characters, with control and direction characters made visible. */
 export function show(value: string): string {
-  const cut = value.length > LONGEST ? `${value.slice(0, LONGEST)}… (${value.length} characters)` : value;
+  const cut =
+    value.length > MAX_LENGTH ? `${value.slice(0, MAX_LENGTH)}… (${value.length} characters)` : value;
   return visible(cut);
 }
 

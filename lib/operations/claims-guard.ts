@@ -9,7 +9,7 @@ import type { RunGuard } from '@/lib/runs/guards';
 import type { Plan } from '@/lib/runs/plan';
 import { checkHost } from './deploy/check-host';
 
-const MOST_NAMED = 8;
+const MAX_NAMED = 8;
 
 /** Only the arguments that are read here, which the host checks of every version have. */
 const hostCheck = {
@@ -50,7 +50,7 @@ async function requireUnclaimed(
   throw new AppError('RUN-CLAIMED', {
     en: `${en}.`,
     zh: `${zh}。`,
-    seen: seen.slice(0, MOST_NAMED).join('\n'),
+    seen: seen.slice(0, MAX_NAMED).join('\n'),
     ...(first.remedy && { remedy: first.remedy }),
   });
 }

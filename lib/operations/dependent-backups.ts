@@ -12,14 +12,14 @@ export interface PointLocation {
 }
 
 /** The table backups that depend on a cluster or on some of its nodes. */
-export interface BackupsAtStake {
+export interface DependentBackups {
   /** The names of the policies. */
   policies: string[];
   locations: PointLocation[];
 }
 
 /** Returns the table backups of a cluster, or only those taken by the nodes with these aliases. */
-export async function backupsAtStake(clusterId: string, aliases?: string[]): Promise<BackupsAtStake> {
+export async function dependentBackups(clusterId: string, aliases?: string[]): Promise<DependentBackups> {
   const where = { clusterId, ...(aliases && { nodeAlias: { in: aliases } }) };
   const [policies, points, hosts] = await Promise.all([
     db().backupPolicy.findMany({ where, select: { name: true }, orderBy: { name: 'asc' } }),
@@ -30,11 +30,11 @@ export async function backupsAtStake(clusterId: string, aliases?: string[]): Pro
     }),
     db().host.findMany({ select: { id: true, address: true }, orderBy: { id: 'asc' } }),
   ]);
-  const places = points.map(({ hostId, nodeAlias, path }) => ({
+  const directories = points.map(({ hostId, nodeAlias, path }) => ({
     address: hosts.find(({ id }) => id === hostId)?.address ?? nodeAlias,
     directory: posix.resolve(path, '../../..'),
   }));
-  const locations = [...groupBy(places, ({ address, directory }) => `${address}:${directory}`).values()];
+  const locations = [...groupBy(directories, ({ address, directory }) => `${address}:${directory}`).values()];
   return {
     policies: policies.map(({ name }) => name),
     locations: locations.flatMap((same) => (same[0] ? [{ ...same[0], points: same.length }] : [])),

@@ -64,7 +64,7 @@ export interface Operation<I extends Asked, F, S = undefined> {
   /** Returns what must be settled before a plan that is not empty, such as the rehearsal of backups. Read-only. */
   prerequisites?(it: Case<I, F>): Promise<Prerequisites> | undefined;
   /** Also supports clusters in containers. Without this flag, the operation is rejected for them. */
-  contained?: true;
+  supportsContainers?: true;
   /** Its input runs as shell commands on hosts, so it needs the Deck-wide role that adding a host needs. */
   shellAccess?: true;
   /** Returns whether the run turns a draft into a deployed cluster. Pure. */
@@ -138,8 +138,8 @@ export function decide<I extends Asked, F, S>(
 }
 
 /** Throws CONTAINER-NOT-YET for what Deck cannot do in containers. */
-function requireRuntime(operation: { contained?: true }, cluster: ResolvedCluster): void {
-  if (operation.contained || !cluster.contained) return;
+function requireRuntime(operation: { supportsContainers?: true }, cluster: ResolvedCluster): void {
+  if (operation.supportsContainers || !cluster.containerized) return;
   const text = {
     en: 'Deck does not support this operation for clusters in containers yet.',
     zh: 'Deck 暂不支持对容器中的集群执行此操作。',

@@ -9,7 +9,7 @@ import { startNodesAction } from '@/lib/cluster/rollout/start-nodes';
 import { startAgent, startController } from '@/lib/cluster/rollout/start-process';
 import { stopNodesAction } from '@/lib/cluster/rollout/stop-nodes';
 import { stopAgent, stopController } from '@/lib/cluster/rollout/stop-process';
-import { proveNodes } from '@/lib/cluster/rollout/verify-nodes';
+import { verifyNodes } from '@/lib/cluster/rollout/verify-nodes';
 import { keepingComments } from '@/lib/operations/configure/keep-comments';
 import { readBack } from '@/lib/operations/configure/read-back';
 import { recordRevision } from '@/lib/operations/configure/record-revision';
@@ -101,7 +101,7 @@ export const allActions: readonly Action<unknown>[] = [
   startAgent,
   awaitAgents,
   startNodesAction,
-  proveNodes,
+  verifyNodes,
   setPassword,
   verifyCluster,
   stopNodesAction,

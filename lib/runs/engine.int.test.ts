@@ -81,12 +81,12 @@ describe('a plan', () => {
   });
 
   test('starts a stage only after the previous one has finished, and respects the parallelism limit', async () => {
-    let [now, most] = [0, 0];
+    let [now, max] = [0, 0];
     const keys = ['a', 'b', 'c', 'd', 'e'];
     for (const key of keys) {
       world.behaviours.set(key, async () => {
-        most = Math.max(most, ++now);
-        await expect.poll(() => most).toBeGreaterThan(1);
+        max = Math.max(max, ++now);
+        await expect.poll(() => max).toBeGreaterThan(1);
         // Leave time for a third to start, which must not happen.
         await new Promise((resolve) => setTimeout(resolve, 20));
         now--;
@@ -98,7 +98,7 @@ describe('a plan', () => {
         planOf({ parallelism: 2, steps: keys.map((key) => ({ key })) }, { steps: [{ key: 'last' }] }),
       ),
     );
-    expect([view.status, most]).toEqual(['succeeded', 2]);
+    expect([view.status, max]).toEqual(['succeeded', 2]);
   });
 
   test('with an unknown action, invalid arguments or a duplicate key is rejected before it is stored', async () => {

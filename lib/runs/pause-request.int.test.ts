@@ -41,7 +41,7 @@ function rolling(): Plan {
 
 const create = () => createRun({ clusterId, kind: 'deploy', plan: rolling(), actor: anna });
 const request = (runId: string, what: PauseRequest | null) =>
-  requestPause({ runId, wish: what, actor: anna });
+  requestPause({ runId, request: what, actor: anna });
 
 /** Starts a run and holds it in the first host's first step. */
 async function held(): Promise<{ runId: string; open: () => void }> {

@@ -10,18 +10,18 @@ import type { PauseRequest } from './view';
 interface PauseRequestInput {
   runId: string;
   /** null withdraws an earlier request. */
-  wish: PauseRequest | null;
+  request: PauseRequest | null;
   actor: Actor;
 }
 
 /** Requests or withdraws a pause or cancel at the run's next boundary, without interrupting any step. Throws RUN-NO-PAUSE if no boundary is ahead, NOT-FOUND. */
-export async function requestPause({ runId, wish, actor }: PauseRequestInput): Promise<void> {
+export async function requestPause({ runId, request, actor }: PauseRequestInput): Promise<void> {
   if (!(await getRunView(runId)).canWish) throw noPausePoint();
-  const data = { wish, wishBy: wish && actor.userName };
+  const data = { wish: request, wishBy: request && actor.userName };
   const noted = await db().$transaction(async (tx) => {
     const where = { id: runId, status: { in: ['queued', 'running'] } };
     if ((await tx.run.updateMany({ where, data })).count === 0) return false;
-    await auditRun(tx, runId, { action: wish ? `run.ask-${wish}` : 'run.ask-nothing' }, actor);
+    await auditRun(tx, runId, { action: request ? `run.ask-${request}` : 'run.ask-nothing' }, actor);
     return true;
   });
   if (!noted) throw noPausePoint();

@@ -1,6 +1,6 @@
 import 'server-only';
 import { setMaxListeners } from 'node:events';
-import { turns } from '@/lib/core/async/keyed-mutex';
+import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { isAppError } from '@/lib/core/errors';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { ActionContext, StepPreview } from './action';
@@ -35,10 +35,10 @@ export async function previewPlan({ clusterId, plan, onStep, deps }: PreviewInpu
   const hosts = new PreviewHosts(all, signal);
   const clusterRedact = runRedactor([], await all.clusterSecrets(clusterId), plan);
   const staged = parsePlan(plan).stages.flatMap((stage) => stage.steps.map((step) => ({ stage, step })));
-  const inTurn = turns();
+  const withLock = keyedMutex();
   try {
     const steps = staged.map(({ stage, step }) =>
-      inTurn(step.hostId ?? '', async () => {
+      withLock(step.hostId ?? '', async () => {
         const dryRun = await dryRunStep({ clusterId, stage, step, hosts, signal, clusterRedact });
         onStep?.(dryRun);
         return dryRun;

@@ -2,7 +2,7 @@ import 'server-only';
 import { isDatabaseUnreachable, isDiskFull } from '@/lib/core/errors';
 
 const TRIES = 5;
-const LONGEST_WAIT_MS = 2000;
+const MAX_WAIT_MS = 2000;
 
 /** Writes a run's progress. Retries a few times while the database is busy, and waits while it is full or unreachable, because a run with no stored end blocks its cluster. */
 export async function stored<T>(write: () => Promise<T>): Promise<T> {
@@ -11,7 +11,7 @@ export async function stored<T>(write: () => Promise<T>): Promise<T> {
       return await write();
     } catch (error) {
       if (attempt >= TRIES && !isDiskFull(error) && !isDatabaseUnreachable(error)) throw error;
-      await new Promise((resolve) => setTimeout(resolve, Math.min(100 * 2 ** attempt, LONGEST_WAIT_MS)));
+      await new Promise((resolve) => setTimeout(resolve, Math.min(100 * 2 ** attempt, MAX_WAIT_MS)));
     }
   }
 }

@@ -35,7 +35,7 @@ const sentences = {
 };
 
 /** Longest delay that setTimeout accepts. */
-const LONGEST_MS = 2 ** 31 - 1;
+const MAX_MS = 2 ** 31 - 1;
 
 /** Returns a signal that follows `parent` and aborts by itself after `timeoutMs`; call `end` when the work is over. */
 export function stopScope(parent: AbortSignal, timeoutMs: number) {
@@ -44,7 +44,7 @@ export function stopScope(parent: AbortSignal, timeoutMs: number) {
   const follow = () => own.abort(parent.reason);
   const timer = setTimeout(
     () => own.abort(new StopError('deadline', `${timeoutMs} ms`)),
-    Math.min(timeoutMs, LONGEST_MS),
+    Math.min(timeoutMs, MAX_MS),
   );
   if (parent.aborted) follow();
   else parent.addEventListener('abort', follow, { once: true });

@@ -116,7 +116,7 @@ export function requesterOf(run: { requestedBy: string; requestedById: string | 
 }
 
 /** Adds the audit row of what a run has done to its cluster, in the name of its requester. */
-export async function auditWork(
+export async function auditRunEffect(
   tx: Tx,
   runId: string,
   action: AuditRecord['action'],

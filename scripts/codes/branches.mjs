@@ -1,6 +1,6 @@
 // Runs a reading of the source once for each combination of the conditions that it meets.
 
-const MOST_RUNS = 5000;
+const MAX_RUNS = 5000;
 
 class Fork {
   constructor(options) {
@@ -17,7 +17,7 @@ export function fork(options) {
 export function everyBranch(read, name) {
   let runs = 0;
   const run = (facts) => {
-    if (++runs > MOST_RUNS) throw new Error(`${name} has too many variants to list: simplify its message.`);
+    if (++runs > MAX_RUNS) throw new Error(`${name} has too many variants to list: simplify its message.`);
     try {
       return [read(new Map(facts))];
     } catch (thrown) {

@@ -17,7 +17,7 @@ export interface Call {
 
 /** The DolphinDB functions and columns that one source file uses. */
 export interface Usage {
-  /** `session.call(…)` and `askInTurn(…)`. */
+  /** `session.call(…)` and `sharedCall(…)`. */
   calls: Call[];
   scriptCalls: Call[];
   /** Result columns that scripts name or that code reads from rows. */
@@ -138,7 +138,7 @@ export function scan(source: string): Usage {
       const [first] = node.arguments;
       const named = first && !/^(ThisExpression|ArrowFunctionExpression)$/.test(first.type);
       if (node.callee.property?.name === 'call' && named) sites.push(node.arguments);
-      if (node.callee.name === 'askInTurn') sites.push(node.arguments.slice(1));
+      if (node.callee.name === 'sharedCall') sites.push(node.arguments.slice(1));
     }
     // Previews, log lines and messages quote calls without making them.
     const prose =

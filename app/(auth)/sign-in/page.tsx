@@ -7,7 +7,7 @@ import { env } from '@/lib/core/env';
 import { getT } from '@/lib/core/i18n/locale';
 import { withRemedies } from '@/lib/core/remedies/remedies';
 import { needsFirstUser } from '@/lib/identity/auth/create-user';
-import { wayBack } from '@/lib/identity/auth/return-url';
+import { returnUrl } from '@/lib/identity/auth/return-url';
 import { currentUser } from '@/lib/identity/auth/session';
 import { oidcFailure } from '@/lib/identity/sign-in/oidc/flow';
 import { providerView } from '@/lib/identity/sign-in/providers';
@@ -25,7 +25,7 @@ export default async function SignInPage(props: {
 }) {
   if (await needsFirstUser()) redirect('/setup');
   const query = await props.searchParams;
-  const back = wayBack(query.back);
+  const back = returnUrl(query.back);
   if (await currentUser()) redirect(back);
   const [t, ldap, oidc] = await Promise.all([getT(), providerView('ldap'), providerView('oidc')]);
   const label = oidc?.config.label;

@@ -1,6 +1,6 @@
 import { Plus } from 'lucide-react';
 import type { Metadata } from 'next';
-import { GlanceTable } from '@/components/cluster/cluster-table';
+import { ClusterTable } from '@/components/cluster/cluster-table';
 import { DraftTable } from '@/components/cluster/draft-table';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
@@ -56,7 +56,7 @@ export default async function ClustersPage() {
         <div className="flex flex-col gap-4">
           {deployed.length > 0 ? (
             <Panel>
-              <GlanceTable clusters={deployed} backups={await verdictsOf(deployed.map(({ id }) => id))} />
+              <ClusterTable clusters={deployed} backups={await verdictsOf(deployed.map(({ id }) => id))} />
             </Panel>
           ) : null}
           {drafts.length > 0 ? (

@@ -8,7 +8,7 @@ import { cancelRun } from '@/lib/runs/cancel';
 import { requestPause } from '@/lib/runs/pause-request';
 
 const Which = z.object({ runId: z.string() });
-const Options = Which.extend({ wish: z.enum(['pause', 'cancel']).nullable() });
+const Options = Which.extend({ request: z.enum(['pause', 'cancel']).nullable() });
 
 export const cancelRunAction = defineAction(
   'operator',
@@ -28,6 +28,6 @@ export const resumeRunAction = defineAction(
 export const requestPauseAction = defineAction(
   'operator',
   Options,
-  ({ runId, wish }, { actor }) => requestPause({ runId, wish, actor }),
+  ({ runId, request }, { actor }) => requestPause({ runId, request, actor }),
   { exempt: 'first-aid' },
 );

@@ -64,9 +64,8 @@ function put(call: Call, name: string, value: string | undefined): void {
     refuse(`The value of ${name} must be a non-negative number.`);
   if (name === 'logLevel' && !LEVELS.includes(value))
     refuse(`The value of logLevel must be one of ${LEVELS.join(', ')}.`);
-  const most = limitOf(licence.maxMemoryPerNode);
-  if (name === 'maxMemSize' && Number(value) > most)
-    refuse(`The license allows at most ${most} GB of memory.`);
+  const max = limitOf(licence.maxMemoryPerNode);
+  if (name === 'maxMemSize' && Number(value) > max) refuse(`The license allows at most ${max} GB of memory.`);
   // Documented: a lower limit does not take effect.
   if (name === 'maxConnections' && Number(value) < Number(config.get(name) ?? 0)) return;
   (name in WITH_GETTER ? changed : config).set(name, value);

@@ -14,7 +14,7 @@ import { exclusively } from './store/lock.ts';
 import { pack, unpack } from './store/wire.ts';
 
 /** Serializes appends to the same folder. */
-class Turns {
+class KeyedMutex {
   private readonly last = new Map<string, Promise<unknown>>();
 
   take<R>(key: string, work: () => Promise<R>): Promise<R> {
@@ -71,14 +71,14 @@ async function copy(host: NodeHost, { url, ids, source, deleteSource }: ChunkCop
 
 /** Registers a data node's handlers to append to, query, drop and recover its replicas. */
 export function registerStorage(host: NodeHost): void {
-  const turns = new Turns();
+  const mutex = new KeyedMutex();
   const engine = new Engine(host, { print: () => undefined, call: () => undefined });
   host.onRpc('chunk.append', async (body) => {
     const { request, values } = unpack<ChunkAppend>(body);
     const [rows] = values;
     if (rows?.form !== 'table') throw new Error('chunk.append needs a table');
     const folder = chunkFolder(request.url, request.partition, request.table);
-    const total = await turns.take(folder, () =>
+    const total = await mutex.take(folder, () =>
       appendRows(join(host.storageDir, folder), rows, request.base),
     );
     await log(host, { chunk: request.chunk, path: folder, rows: total });
@@ -119,7 +119,7 @@ export function registerStorage(host: NodeHost): void {
   });
   host.onRpc('domain.keep', async (body) => {
     const meta = JSON.parse(body.toString('utf8')) as DatabaseMeta;
-    await turns.take(meta.url, () => keepDomain(host, meta));
+    await mutex.take(meta.url, () => keepDomain(host, meta));
     return pack({});
   });
   host.onRpc('domain.list', async () => Buffer.from(JSON.stringify(await keptDomains(host))));

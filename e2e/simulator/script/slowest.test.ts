@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'vitest';
-import { nodeWork } from '@/lib/protocols/dolphindb/activity';
+import { nodeActivity } from '@/lib/protocols/dolphindb/activity';
 import { parseObject } from '@/lib/protocols/dolphindb/client';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { toValue } from '@/lib/protocols/dolphindb/values';
@@ -24,6 +24,6 @@ test('Deck’s slow-query script returns the last day’s queries, slowest first
   });
   const run = async (source: string) => toValue(parseObject(encode(await script.run(source)), true));
   const session = { run, call: (name: string) => run(name === 'now' ? 'now()' : 'table(1..1 as x)') };
-  const { slow } = await nodeWork(session as unknown as DdbSession, 1);
+  const { slow } = await nodeActivity(session as unknown as DdbSession, 1);
   expect(slow?.map(({ jobDesc }) => jobDesc)).toEqual(['slow', 'fast']);
 });

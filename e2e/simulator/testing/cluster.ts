@@ -17,7 +17,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /** Only catches hangs. No test should hit this timeout, however busy the machine is. */
-const PATIENCE_MS = 5 * 60_000;
+const TIMEOUT_MS = 5 * 60_000;
 
 /** Installations of the simulator in a temporary directory, laid out like DolphinDB's package. */
 
@@ -106,8 +106,8 @@ export class Sandbox {
     return new Promise((resolve, reject) => {
       const timer = setTimeout(() => {
         child.kill('SIGKILL');
-        reject(new Error(`still running after ${PATIENCE_MS} ms:\n${output}`));
-      }, PATIENCE_MS);
+        reject(new Error(`still running after ${TIMEOUT_MS} ms:\n${output}`));
+      }, TIMEOUT_MS);
       child.on('exit', (code) => {
         clearTimeout(timer);
         resolve({ code, output });
@@ -150,13 +150,13 @@ export function logOf(installation: Installation, name: string): string {
 
 /** Polls until `check` returns a truthy value. Throws with `what` on timeout. */
 export async function until<A>(what: string, check: () => Promise<A> | A): Promise<NonNullable<A>> {
-  const end = Date.now() + PATIENCE_MS;
+  const end = Date.now() + TIMEOUT_MS;
   for (;;) {
     const found = await Promise.resolve()
       .then(check)
       .catch(() => undefined);
     if (found) return found as NonNullable<A>;
-    if (Date.now() > end) throw new Error(`not within ${PATIENCE_MS} ms: ${what}`);
+    if (Date.now() > end) throw new Error(`not within ${TIMEOUT_MS} ms: ${what}`);
     await new Promise((resolve) => setTimeout(resolve, 100));
   }
 }

@@ -4,7 +4,7 @@ import { onNode } from '@/lib/cluster/installations/sessions/login-session';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { controllersOf, nodesIn } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { turns } from '@/lib/core/async/keyed-mutex';
+import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { isAppError, refusalOf } from '@/lib/core/errors';
 import { type Finding, forbids } from '@/lib/core/finding';
 import { singleton } from '@/lib/core/singleton';
@@ -22,7 +22,7 @@ const ASK_MS = 5000;
 /** How many data nodes are tried before their functions stay unchecked. */
 const DATA_NODES = 8;
 
-const inTurn = singleton('compatibility-turns', turns);
+const withLock = singleton('compatibility-turns', keyedMutex);
 
 async function inspect(clusterId: string): Promise<CompatibilityReport> {
   const checkedAt = new Date().toISOString();
@@ -65,7 +65,7 @@ async function store(clusterId: string, found: CompatibilityReport): Promise<Com
 
 /** Checks the leader and one data node, read-only, and stores the report. Throws if no leader responds, and keeps the last report. */
 export function checkCompatibility(clusterId: string): Promise<CompatibilityReport> {
-  return inTurn(clusterId, async () => {
+  return withLock(clusterId, async () => {
     const found = await inspect(clusterId);
     const rehearsal = await storedRehearsal(clusterId);
     return store(clusterId, { ...found, ...(rehearsal && { rehearsal }) });
@@ -77,7 +77,7 @@ export const storedRehearsal = async (clusterId: string): Promise<Rehearsal | un
 
 /** Changes fields of the rehearsal's part of the report. */
 export async function updateRehearsal(clusterId: string, change: Rehearsal): Promise<void> {
-  await inTurn(clusterId, async () => {
+  await withLock(clusterId, async () => {
     const empty: CompatibilityReport = { checkedAt: new Date().toISOString(), nodes: [], functions: [] };
     const report = (await storedRow(clusterId)) ?? empty;
     await store(clusterId, { ...report, rehearsal: { ...report.rehearsal, ...change } });

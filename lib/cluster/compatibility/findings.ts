@@ -47,14 +47,14 @@ export function oldVersionFindings(versions: Iterable<string>): Finding[] {
 
 /** Compute groups and zones are the sixth and seventh arguments of `addNode`. */
 function newerArgumentFindings(report: CompatibilityReport | undefined, plan: Plan): Finding[] {
-  const most = report?.functions.find(({ name }) => name === 'addNode')?.maxArguments ?? 7;
+  const max = report?.functions.find(({ name }) => name === 'addNode')?.maxArguments ?? 7;
   return stepsOf(plan, knownSteps.addNodes)
     .flatMap(({ args }) => args.nodes)
-    .filter(({ computeGroup, zone }) => (zone ? 7 : computeGroup ? 6 : 0) > most)
+    .filter(({ computeGroup, zone }) => (zone ? 7 : computeGroup ? 6 : 0) > max)
     .map(({ alias, zone }) =>
       finding.error('COMPAT-DISABLED', {
-        en: `This DolphinDB version cannot add ${alias} to a ${zone ? 'zone' : 'compute group'}, because its addNode function accepts only ${most} arguments.`,
-        zh: `当前 DolphinDB 版本无法将 ${alias} 加入${zone ? '区域' : '计算组'}：其 addNode 函数最多接受 ${most} 个参数。`,
+        en: `This DolphinDB version cannot add ${alias} to a ${zone ? 'zone' : 'compute group'}, because its addNode function accepts only ${max} arguments.`,
+        zh: `当前 DolphinDB 版本无法将 ${alias} 加入${zone ? '区域' : '计算组'}：其 addNode 函数最多接受 ${max} 个参数。`,
         alias,
         remedy: {
           en: 'Add the node without a zone or compute group, or upgrade the cluster first.',

@@ -1,6 +1,6 @@
 import type { ServerFunctionName } from '@/lib/protocols/dolphindb/capabilities';
 import type { CallOptions, DdbSession } from '@/lib/protocols/dolphindb/session';
-import { askInTurn } from '@/lib/protocols/dolphindb/shared-calls';
+import { sharedCall } from '@/lib/protocols/dolphindb/shared-calls';
 import type { DdbColumn, DdbValue } from '@/lib/protocols/dolphindb/value';
 import { texts } from '@/lib/protocols/dolphindb/values';
 
@@ -9,7 +9,7 @@ type Probe = (session: DdbSession, options: CallOptions) => Promise<DdbValue | u
 
 /** The only calls that the check makes besides `version`, `defs` and `funcByName`. Results that can be large are cut on the server. */
 export const probes: Partial<Record<ServerFunctionName, Probe>> = {
-  getClusterPerf: (session, options) => askInTurn(session, 'getClusterPerf', [true], options),
+  getClusterPerf: (session, options) => sharedCall(session, 'getClusterPerf', [true], options),
   defs: (session, options) => session.run('select top 1 * from defs()', options),
   getClusterChunksStatus: (session, options) =>
     session.run('select top 1 * from getClusterChunksStatus()', options),

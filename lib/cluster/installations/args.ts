@@ -125,8 +125,8 @@ export const LedNodesArgs = ControllersArgs.extend({
 });
 export type LedNodesArgs = z.infer<typeof LedNodesArgs>;
 
-export const ProveNodesArgs = z.object({ nodes: z.array(NodeArgs).min(1) });
-export type ProveNodesArgs = z.infer<typeof ProveNodesArgs>;
+export const VerifyNodesArgs = z.object({ nodes: z.array(NodeArgs).min(1) });
+export type VerifyNodesArgs = z.infer<typeof VerifyNodesArgs>;
 
 export const VerifyArgs = LedNodesArgs.extend({
   version: z.string(),

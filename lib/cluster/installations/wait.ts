@@ -8,7 +8,7 @@ import type { ActionContext } from '@/lib/runs/action';
 const RESERVE_MS = 10_000;
 
 /** Returns the deadline for an action's wait, in `performance.now()` ms, which clock changes do not affect. */
-export function patienceOf(ctx: ActionContext): number {
+export function deadlineOf(ctx: ActionContext): number {
   const { timeoutMs } = ctx.step;
   return performance.now() + Math.max(timeoutMs / 2, timeoutMs - RESERVE_MS);
 }

@@ -1,6 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
-import { turns } from '@/lib/core/async/keyed-mutex';
+import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { AppError } from '@/lib/core/errors';
 import { singleton } from '@/lib/core/singleton';
 import { ClusterSpec } from '@/lib/core/topology/spec';
@@ -28,7 +28,7 @@ export interface ConnectedNode
   extends Pick<CertificateRow, 'clusterId' | 'clusterName' | 'alias' | 'site'>,
     Pick<Expectation, 'configured' | 'awaitsRestart'> {}
 
-const inTurn = () => singleton('certificate-turns', turns);
+const withLock = () => singleton('certificate-turns', keyedMutex);
 const transportIn = (value: unknown) => (value ?? undefined) as Transport | undefined;
 const keyOf = ({ clusterId, site }: { clusterId: string; site: string }) => ({
   clusterId_site: { clusterId, site },
@@ -76,7 +76,7 @@ async function note(node: ConnectedNode, row: NodeCertificate | null, offered?: 
 
 /** Compares a node's transport with the pinned one and records the outcome. Returns an error if no password may be sent to it. */
 export function checkTransport(node: ConnectedNode, seen: Transport): Promise<DdbError | undefined> {
-  return inTurn()(`${node.clusterId} ${node.site}`, async () => {
+  return withLock()(`${node.clusterId} ${node.site}`, async () => {
     const row = await stored(node);
     const known = { trusted: transportIn(row?.trusted), wasConfigured: row?.configured ?? false };
     const verdict = trustOf({ ...node, ...known }, seen);
@@ -134,6 +134,6 @@ export async function acceptCertificate(input: AcceptCertificateInput, actor: Ac
         zh: `${site} 当前提供的证书与页面所示不一致。`,
         remedy: { en: 'Reload the page and check again.', zh: '请刷新页面后重新核对。' },
       });
-    await inTurn()(`${row.clusterId} ${site}`, () => trust({ ...row, configured: false }, offered, actor));
+    await withLock()(`${row.clusterId} ${site}`, () => trust({ ...row, configured: false }, offered, actor));
   }
 }

@@ -83,7 +83,8 @@ const projectOf = ({ start }: Pick<StoredInstallation, 'start'>) =>
   start?.controller?.project ?? start?.agent?.project;
 
 /** Returns whether an installation runs in containers. */
-export const isContained = (at: Pick<StoredInstallation, 'start'>): boolean => projectOf(at) !== undefined;
+export const isContainerized = (at: Pick<StoredInstallation, 'start'>): boolean =>
+  projectOf(at) !== undefined;
 
 /** Each container installation is its own Compose project. An existing one keeps its services. */
 function inContainers(at: StoredInstallation): StoredInstallation {
@@ -96,7 +97,7 @@ function inContainers(at: StoredInstallation): StoredInstallation {
 
 /** A manually laid out installation has no start script for its first controller or agent. */
 function seated(at: StoredInstallation, role: 'controller' | 'agent', alias?: string): StoredInstallation {
-  const isFirst = alias && !at[role] && !at.start?.[role] && !isContained(at);
+  const isFirst = alias && !at[role] && !at.start?.[role] && !isContainerized(at);
   const start = isFirst && at.places && { ...at.start, [role]: startAmong(at.places, role) };
   return { ...at, [role]: alias, ...(start && { start }) };
 }
@@ -180,7 +181,11 @@ export function carried(
 
 /** Assigns installations to controllers and agents that have none; existing ones are kept. Skips nodes on hosts outside the cluster. */
 export function layOut(
-  { installDir, spec, contained }: { installDir: string; spec: ClusterSpec; contained?: boolean | undefined },
+  {
+    installDir,
+    spec,
+    containerized,
+  }: { installDir: string; spec: ClusterSpec; containerized?: boolean | undefined },
   hosts: { id: string; address: string }[],
   known: StoredInstallation[] = [],
 ): StoredInstallation[] {
@@ -188,7 +193,7 @@ export function layOut(
   return hosts.flatMap(({ id: hostId, address }) => {
     const here = known.filter((each) => each.hostId === hostId);
     const all = layOutHost(nodesOn(spec, address), here, { hostId, base });
-    return contained ? all.map(inContainers) : all;
+    return containerized ? all.map(inContainers) : all;
   });
 }
 

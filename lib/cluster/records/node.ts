@@ -48,24 +48,15 @@ export const Start = z.object({
 export type Start = z.infer<typeof Start>;
 
 /** Returns how a controller or agent starts from paths that the package's scripts do not use. */
-export function startAmong(places: InstallPaths, role: 'controller' | 'agent'): Start {
+export function startAmong(paths: InstallPaths, role: 'controller' | 'agent'): Start {
   const files = {
     '-config': `${role}.cfg`,
     '-logFile': `${role}.log`,
     ...(role === 'controller' && { '-nodesFile': 'cluster.nodes', '-clusterConfig': 'cluster.cfg' }),
   };
-  const options = Object.entries(files).flatMap(([option, name]) => [option, fileAmong(places, name)]);
+  const options = Object.entries(files).flatMap(([option, name]) => [option, fileAmong(paths, name)]);
   return {
-    command: [
-      `${places.programs}/dolphindb`,
-      '-console',
-      '0',
-      '-mode',
-      role,
-      '-home',
-      places.data,
-      ...options,
-    ],
+    command: [`${paths.programs}/dolphindb`, '-console', '0', '-mode', role, '-home', paths.data, ...options],
   };
 }
 

@@ -9,7 +9,7 @@ import {
   type ClusterContext,
   carried,
   installDirectory,
-  isContained,
+  isContainerized,
   layOut,
   type ResolvedInstallation,
   resolveInstallations,
@@ -27,7 +27,7 @@ export interface ResolvedCluster {
   hosts: { id: string; address: string }[];
   installations: ResolvedInstallation[];
   /** It runs in containers, and so will new installations. */
-  contained?: boolean;
+  containerized?: boolean;
   /** Absent if there are none. */
   decisions?: StoredDecision[];
 }
@@ -83,7 +83,7 @@ export async function resolveCluster(clusterId: string): Promise<ResolvedCluster
     installations,
     ...(decisions.length > 0 && { decisions }),
   };
-  return rows.some(isContained) ? { ...known, contained: true } : known;
+  return rows.some(isContainerized) ? { ...known, containerized: true } : known;
 }
 
 /**
@@ -109,8 +109,8 @@ export async function storeLayout(tx: Tx, clusterId: string, known?: ResolvedIns
   const { installDir, deployedAt } = cluster;
   const spec = ClusterSpec.parse(cluster.spec);
   const there = known?.map(storedOf) ?? (deployedAt ? rowsOf(cluster) : []);
-  const contained = deployedAt ? there.some(isContained) : cluster.package?.image;
-  const stored = layOut({ installDir, spec, contained }, hostsOf(cluster), there);
+  const containerized = deployedAt ? there.some(isContainerized) : cluster.package?.image;
+  const stored = layOut({ installDir, spec, containerized }, hostsOf(cluster), there);
   await tx.installation.deleteMany({ where: { clusterId } });
   await storeInstallations(tx, clusterId, stored);
 }

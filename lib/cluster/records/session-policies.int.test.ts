@@ -44,14 +44,14 @@ async function fakeNode() {
     reports: true,
     refusal: '',
     logins: [] as string[],
-    mostAtOnce: 0,
+    maxAtOnce: 0,
   };
   let atOnce = 0;
   const behind = (transport: string) =>
     testPeer(async ({ text }) => {
       if (text === 'getConfig') return ok(encode(string(state.reports ? String(Boolean(state.keys)) : '')));
       state.logins.push(transport);
-      state.mostAtOnce = Math.max(state.mostAtOnce, ++atOnce);
+      state.maxAtOnce = Math.max(state.maxAtOnce, ++atOnce);
       for (let turn = 0; turn < 20; turn++) await tick();
       atOnce--;
       return state.refusal ? { error: state.refusal } : ok();
@@ -186,7 +186,7 @@ test.each(['The user name or password is incorrect.', 'The user admin is locked.
     const node = await fakeNode();
     await node.store(false);
     const many = async () => new Set(await Promise.all(Array.from({ length: 8 }, () => node.login())));
-    expect([await many(), node.mostAtOnce]).toEqual([new Set(['ok']), 1]);
+    expect([await many(), node.maxAtOnce]).toEqual([new Set(['ok']), 1]);
     Object.assign(node, { refusal, logins: [] });
     expect(await many()).toEqual(new Set(['DDB-AUTH']));
     await restart();

@@ -1,7 +1,7 @@
 import 'server-only';
 import { knownSteps } from '@/lib/cluster/records/known-steps';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { turns } from '@/lib/core/async/keyed-mutex';
+import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import type { ConfigDocument } from '@/lib/core/config/document';
 import { isAppError, toAppError, wholeText } from '@/lib/core/errors';
 import { singleton } from '@/lib/core/singleton';
@@ -51,13 +51,13 @@ interface Compared {
   unread: Set<string>;
 }
 
-const MOST_LINES_NAMED = 10;
+const MAX_LINES_NAMED = 10;
 
 /** Returns what keeps a file from being compared in full: it cannot be read, or some of its lines cannot be parsed. */
 function problemsIn({ key, host, path, text = '', problem }: FileContent): Text[] {
   if (problem) return [problem];
   return unparsedLines(key === 'cluster.nodes' ? 'nodes' : 'cluster', text)
-    .slice(0, MOST_LINES_NAMED)
+    .slice(0, MAX_LINES_NAMED)
     .map(({ line, reason }) => ({
       en: `Cannot parse line ${line} of ${path} on ${host}: ${reason.en}.`,
       zh: `无法解析 ${host} 上 ${path} 的第 ${line} 行：${reason.zh}。`,
@@ -143,7 +143,7 @@ async function settleHeld(
  * `lastApplied`.
  */
 export function checkDrift(clusterId: string): Promise<DriftReport> {
-  return singleton('drift-checks', turns)(clusterId, () => check(clusterId));
+  return singleton('drift-checks', keyedMutex)(clusterId, () => check(clusterId));
 }
 
 async function check(clusterId: string): Promise<DriftReport> {

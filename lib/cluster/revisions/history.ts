@@ -10,7 +10,7 @@ import { newestRevisions, revisionOf, type StoredRevision, settleRevisions } fro
 import type { RevisionSummary, RevisionView } from './types';
 import { configView } from './view';
 
-const MOST_LISTED = 500;
+const MAX_LISTED = 500;
 
 function summary(revision: StoredRevision): RevisionSummary {
   const { number, kind, status, note, author, createdAt, appliedAt, revertOf, runId, changes, restart } =
@@ -33,7 +33,7 @@ function summary(revision: StoredRevision): RevisionSummary {
 /** Returns the last 500 revisions of a cluster, newest first. */
 export async function listRevisions(clusterId: string): Promise<RevisionSummary[]> {
   await settleRevisions(clusterId);
-  return (await newestRevisions(clusterId, MOST_LISTED)).map(summary);
+  return (await newestRevisions(clusterId, MAX_LISTED)).map(summary);
 }
 
 async function stored(clusterId: string, number: number): Promise<StoredRevision> {

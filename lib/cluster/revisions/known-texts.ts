@@ -4,7 +4,7 @@ import { singleton } from '@/lib/core/singleton';
 import { newestRevisions } from './store';
 
 /** Texts shown to users are cached, so that a later edit can be merged even if no revision has its base text. */
-const MOST_SHOWN = 400;
+const MAX_SHOWN = 400;
 const REVISIONS_SEARCHED = 200;
 
 const shown = () => singleton('config-shown-texts', () => new Map<string, string>());
@@ -16,7 +16,7 @@ export function rememberText(text: string): string {
   texts.delete(hash);
   texts.set(hash, text);
   for (const oldest of texts.keys()) {
-    if (texts.size <= MOST_SHOWN) break;
+    if (texts.size <= MAX_SHOWN) break;
     texts.delete(oldest);
   }
   return hash;

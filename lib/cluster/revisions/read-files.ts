@@ -12,7 +12,7 @@ import type { FileLocation } from './file-locations';
 
 const READ_MS = 6000;
 /** A larger file cannot be a config file. */
-const MOST_BYTES = 2 ** 20;
+const MAX_BYTES = 2 ** 20;
 
 /** Deck reads the files only occasionally. An SSH session left open in between would raise questions for the hosts' administrators. */
 const pool = () => singleton('config-ssh-pool', () => new SshPool({ idleMs: 3_000 }));
@@ -26,7 +26,7 @@ export interface FileContent extends FileLocation {
 
 async function readOne(conn: HostConnection, location: FileLocation): Promise<FileContent> {
   try {
-    const bytes = await conn.readFile(location.path, { timeoutMs: READ_MS, maxBytes: MOST_BYTES });
+    const bytes = await conn.readFile(location.path, { timeoutMs: READ_MS, maxBytes: MAX_BYTES });
     if (bytes) {
       const { text, encoding } = decodeConfig(bytes);
       return { ...location, text, encoding };

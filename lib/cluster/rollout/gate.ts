@@ -184,7 +184,7 @@ function loneError({ leaving }: GateArgs, seen: Text): AppError {
 }
 
 /** Throws when waiting cannot help: the controllers' majority stays down, no leader appears during a wait for data, or the data has no other replica. */
-class Patience {
+class GateTimer {
   private ledAt = performance.now();
   private majorityAt = performance.now();
   private hopefulAt = performance.now();
@@ -212,7 +212,7 @@ export async function awaitGate(
   let steady = 0;
   let told = { seen: { en: '', zh: '' }, at: 0 };
   let stalled: string[] = [];
-  const patience = new Patience(args);
+  const timer = new GateTimer(args);
   const open = await poll(
     ctx,
     until,
@@ -229,7 +229,7 @@ export async function awaitGate(
         told = { seen: observed.seen, at: performance.now() };
         ctx.log(observed.seen);
       }
-      patience.record(observed);
+      timer.record(observed);
       return steady >= checks && stalled.length === 0 ? true : undefined;
     },
     POLL_EVERY_MS,

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { registerOperations } from '@/lib/registry/register';
 import type { Plan, PlanStep } from '@/lib/runs/plan';
 import { ledArgs, nodeArgs } from '@/lib/testing/step-args';
-import { heldAway, lastSteps, plannedNodes } from './plan-effects';
+import { lastSteps, nodesHeldDown, plannedNodes } from './plan-effects';
 
 registerOperations();
 
@@ -68,6 +68,6 @@ test('the last started step determines whether a run stopped a node or was start
 test('a run accounts for a node’s downtime from when its stop step starts until its start step finishes', () => {
   const steps = [stop('d1'), step('start-nodes', ledArgs('d1')), stop('d2')];
   const after = (...done: boolean[]) =>
-    heldAway(plan(...steps), new Map(done.map((is, at) => [steps[at]?.key ?? '', is])));
+    nodesHeldDown(plan(...steps), new Map(done.map((is, at) => [steps[at]?.key ?? '', is])));
   expect([after(), after(false), after(true, false), after(true, true)]).toEqual([[], ['d1'], ['d1'], []]);
 });

@@ -60,7 +60,7 @@ export function stoppingSteps(plan: Plan): { key: string; aliases: string[] }[] 
 }
 
 /** Returns the nodes that a run has stopped or is starting and that are not back yet. `steps` maps each started step to whether it is done. */
-export function heldAway(plan: Plan, steps: Map<string, boolean>): string[] {
+export function nodesHeldDown(plan: Plan, steps: Map<string, boolean>): string[] {
   const last = [...lastSteps(plan, (key) => steps.has(key))];
   return last.filter(([, { key, starts }]) => !starts || !steps.get(key)).map(([alias]) => alias);
 }

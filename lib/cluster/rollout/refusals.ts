@@ -48,7 +48,7 @@ export function loneRefusal(away: { alias: string }[], lone: { count: number; ex
 }
 
 /** Returns the confirmation for stopping the whole cluster. */
-export function wholeRefusal(clusterName: string): Finding {
+export function fullStopRefusal(clusterName: string): Finding {
   return finding.warning('OPERATE-CONFIRM', {
     en: 'Deck safely shuts down the data and compute nodes, then the agents, then the controllers. This can take several minutes. Clients cannot read or write until you start the cluster again.',
     zh: 'Deck 会先安全关闭数据节点和计算节点，再关闭代理节点，最后关闭控制节点，可能需要数分钟。再次启动集群之前，客户端无法读写数据。',

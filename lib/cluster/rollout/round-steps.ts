@@ -3,7 +3,7 @@ import { collectEvidence, startError } from '@/lib/cluster/installations/process
 import { hostOf } from '@/lib/cluster/installations/remote';
 import { askControllers } from '@/lib/cluster/installations/sessions/controllers';
 import { requireVersion, versionOf } from '@/lib/cluster/installations/sessions/version';
-import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
@@ -63,7 +63,7 @@ async function awaitOpen(
 
 /** Repeats the gate right before a stop. Does nothing without a round. */
 export async function stillOpen(ctx: ActionContext, round: RoundArgs | undefined): Promise<void> {
-  if (round) await awaitOpen(ctx, round, Math.min(patienceOf(ctx), performance.now() + STILL_OPEN_MS), 1);
+  if (round) await awaitOpen(ctx, round, Math.min(deadlineOf(ctx), performance.now() + STILL_OPEN_MS), 1);
 }
 
 /** The dry-run line for repeating the gate. */
@@ -94,7 +94,7 @@ export const gate: Action<RoundArgs> = {
     return (await dueOf(ctx, round.nodes, round)).length === 0 ? 'done' : 'needed';
   },
   async apply(ctx, round) {
-    await awaitOpen(ctx, round, patienceOf(ctx));
+    await awaitOpen(ctx, round, deadlineOf(ctx));
     const names = namesOf(round.nodes);
     ctx.log({ en: `safe to stop ${names}`, zh: `现在可以停止 ${names}` });
   },
@@ -112,7 +112,7 @@ export const ready: Action<ReadyArgs> = {
     ],
   }),
   async apply(ctx, { controllers, nodes, version }) {
-    const back = await poll(ctx, patienceOf(ctx), async () =>
+    const back = await poll(ctx, deadlineOf(ctx), async () =>
       (await inService({ clusterId: ctx.clusterId, controllers }, nodes)) ? true : undefined,
     );
     const [missing] = back ? [] : [...offline(await askControllers(controllers), nodes), ...nodes];
@@ -131,5 +131,5 @@ export const settle: Action<ControllersArgs> = {
   impact: 'routine',
   args: ControllersArgs,
   describe: () => ({ commands: [complete] }),
-  apply: (ctx, args) => awaitGate(ctx, { ...args, leaving: [], confirmed: true }, patienceOf(ctx)),
+  apply: (ctx, args) => awaitGate(ctx, { ...args, leaving: [], confirmed: true }, deadlineOf(ctx)),
 };

@@ -19,7 +19,7 @@ import {
   startError,
 } from '@/lib/cluster/installations/process/start-failure';
 import { hostOf } from '@/lib/cluster/installations/remote';
-import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { shell } from '@/lib/core/commands/quote';
 import type { Action, HostContext } from '@/lib/runs/action';
@@ -67,7 +67,7 @@ async function waitUntilProven(
   ownOutput: () => Promise<string>,
 ): Promise<number> {
   let misses = 0;
-  const outcome = await poll(ctx, patienceOf(ctx), async () => {
+  const outcome = await poll(ctx, deadlineOf(ctx), async () => {
     const observed = await inspectNode(ctx, node);
     misses = observed.state === 'gone' ? misses + 1 : 0;
     return observed.state === 'proven' || misses >= MISSES ? observed : undefined;

@@ -14,7 +14,7 @@ import { awaitLeader } from './await-leader';
 import { startNodesAction } from './start-nodes';
 import { startAgent, startController } from './start-process';
 import { allNodes, knownOf, stepTitle } from './steps';
-import { proveNodes } from './verify-nodes';
+import { verifyNodes } from './verify-nodes';
 
 /** Returns the step that starts an installation's controller or agent. With `since`, only a newer process counts as started. */
 function startStep(at: ResolvedInstallation, node: NodeArgs, since?: string): PlanStep {
@@ -25,9 +25,9 @@ function startStep(at: ResolvedInstallation, node: NodeArgs, since?: string): Pl
 
 /** Returns the step that verifies an installation's data and compute nodes against the host's processes. */
 function proofStep(at: ResolvedInstallation): PlanStep {
-  const args: Args.ProveNodesArgs = { nodes: at.nodes };
+  const args: Args.VerifyNodesArgs = { nodes: at.nodes };
   const title = { en: `Check the nodes on ${at.address}`, zh: `确认 ${at.address} 上的节点` };
-  return stepOn(at, proveNodes, title, args, 3 * MINUTE);
+  return stepOn(at, verifyNodes, title, args, 3 * MINUTE);
 }
 
 /** Returns the stages that start these nodes, or the whole cluster, in DolphinDB's order: controllers, agents, then data and compute nodes through the leader. With `since`, only newer processes count as started. */

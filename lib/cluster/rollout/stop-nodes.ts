@@ -3,7 +3,7 @@ import { collectEvidence } from '@/lib/cluster/installations/process/start-failu
 import { stillRunning, terminate } from '@/lib/cluster/installations/process/terminate';
 import { hostOf } from '@/lib/cluster/installations/remote';
 import { askControllers, onLeader } from '@/lib/cluster/installations/sessions/controllers';
-import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import { shell } from '@/lib/core/commands/quote';
 import { toAppError } from '@/lib/core/errors';
 import { namesOf } from '@/lib/core/topology/nodes';
@@ -103,7 +103,7 @@ export const stopNodesAction: Action<StopNodesArgs> = {
   },
   async apply(ctx, args) {
     if (!args.again) await stillOpen(ctx, args.round);
-    const until = patienceOf(ctx);
+    const until = deadlineOf(ctx);
     const running = await runningOf(ctx, args.nodes);
     const asked = await askLeader(ctx, args, running);
     const after = asked

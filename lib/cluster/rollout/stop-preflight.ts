@@ -53,10 +53,10 @@ async function clusterTimeZones(ctx: PreflightContext): Promise<Finding[]> {
     return running.map(({ node, process }) => ({ alias: node.alias, offset: offsets[process.pid] }));
   };
   // A review must not wait for a dead host that the plan does not need.
-  const patience = (hostId: string) =>
+  const timeLimit = (hostId: string) =>
     new Promise<[]>((resolve) => setTimeout(resolve, touched.has(hostId) ? 10_000 : 3000, []).unref());
   const zones = await Promise.all(
-    hosts.map(([id, own]) => Promise.race([read(id, own).catch(() => []), patience(id)])),
+    hosts.map(([id, own]) => Promise.race([read(id, own).catch(() => []), timeLimit(id)])),
   );
   return timeZoneFindings(zones.flat());
 }

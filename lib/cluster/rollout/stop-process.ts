@@ -5,7 +5,7 @@ import { serviceOf, stopService } from '@/lib/cluster/installations/process/comp
 import { collectEvidence } from '@/lib/cluster/installations/process/start-failure';
 import { stillRunning } from '@/lib/cluster/installations/process/terminate';
 import { hostOf } from '@/lib/cluster/installations/remote';
-import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ServerProcess } from '@/lib/core/commands/processes';
 import { shell } from '@/lib/core/commands/quote';
@@ -19,7 +19,7 @@ import { stopProcessPreflight } from './stop-preflight';
 async function stopContainer(ctx: HostContext, node: NodeArgs, process: ServerProcess): Promise<boolean> {
   await stopService(ctx, node, process);
   const gone = async () => ((await runningOf(ctx, [node])).length === 0 ? true : undefined);
-  return (await poll(ctx, patienceOf(ctx), gone)) === true;
+  return (await poll(ctx, deadlineOf(ctx), gone)) === true;
 }
 
 function stopAction(role: 'controller' | 'agent'): Action<StopArgs> {

@@ -1,9 +1,9 @@
-import { ProveNodesArgs } from '@/lib/cluster/installations/args';
+import { VerifyNodesArgs } from '@/lib/cluster/installations/args';
 import { logOf } from '@/lib/cluster/installations/paths';
 import { inspectNode } from '@/lib/cluster/installations/process/node-watch';
 import { collectEvidence, startError } from '@/lib/cluster/installations/process/start-failure';
 import { hostAction } from '@/lib/cluster/installations/remote';
-import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { shell } from '@/lib/core/commands/quote';
 import type { HostContext } from '@/lib/runs/action';
@@ -27,10 +27,10 @@ async function prove(ctx: HostContext, node: NodeArgs, until: number): Promise<v
  * Verifies on one host what the leader reported: this installation's process, the port and the start marker.
  * Changes nothing, so it always runs.
  */
-export const proveNodes = hostAction<ProveNodesArgs>({
+export const verifyNodes = hostAction<VerifyNodesArgs>({
   name: 'prove-nodes',
   impact: 'routine',
-  args: ProveNodesArgs,
+  args: VerifyNodesArgs,
   describe: ({ nodes }) => ({
     commands: nodes.map(
       (node) =>
@@ -38,7 +38,7 @@ export const proveNodes = hostAction<ProveNodesArgs>({
     ),
   }),
   async apply(ctx, { nodes }) {
-    const until = patienceOf(ctx);
+    const until = deadlineOf(ctx);
     let done = 0;
     for (const node of nodes) {
       await prove(ctx, node, until);

@@ -180,7 +180,7 @@ test('keeps the audit entries of both databases when their histories have parted
   ]);
 });
 
-test('names the way back in when every administrator of the backup has lost that role', async () => {
+test('says how to regain access when every administrator of the backup has lost that role', async () => {
   const file = await backUp();
   await createUser({ username: 'nina', password: 'correct-horse-9', role: 'administrator' }, await admin());
   for (const name of ['ada', 'admin'])

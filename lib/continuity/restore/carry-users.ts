@@ -13,7 +13,7 @@ function rankOn({ ClusterGrant = [] }: Tables, user: Row, clusterId: unknown): n
   return Math.max(rankOf(user.role), rankOf(grant?.role));
 }
 
-/** Gives the user the lower of the two roles, on Deck and on each cluster. */
+/** Sets the user's role to the lower of the two, on Deck and on each cluster. */
 async function carryRoles(merge: Merge, user: Row, later: Row): Promise<void> {
   const { sql, restored, replaced } = merge;
   const deck = Math.min(rankOf(user.role), rankOf(later.role));

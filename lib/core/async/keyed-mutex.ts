@@ -1,5 +1,5 @@
 /** Returns a function that runs tasks with the same key one at a time, in call order. It passes on each task's result or error. */
-export function turns(): <T>(key: string, work: () => Promise<T>) => Promise<T> {
+export function keyedMutex(): <T>(key: string, work: () => Promise<T>) => Promise<T> {
   const last = new Map<string, Promise<unknown>>();
   return async (key, work) => {
     const before = last.get(key);

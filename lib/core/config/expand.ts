@@ -23,7 +23,7 @@ export interface Effective {
  * The longest qualifier or alias that is matched. Longer ones never match, so a malicious file cannot slow matching
  * down.
  */
-export const LONGEST_ALIAS = 256;
+export const MAX_ALIAS_LENGTH = 256;
 const MACRO = '<ALIAS>';
 
 /** `%` matches any number of characters and `?` exactly one. */
@@ -33,7 +33,7 @@ export function hasWildcard(qualifier: string): boolean {
 
 /** Matches a cluster.cfg qualifier against an alias, case-sensitively. */
 export function matchesAlias(qualifier: string, alias: string): boolean {
-  if (qualifier.length > LONGEST_ALIAS || alias.length > LONGEST_ALIAS) return false;
+  if (qualifier.length > MAX_ALIAS_LENGTH || alias.length > MAX_ALIAS_LENGTH) return false;
   let q = 0;
   let a = 0;
   let star = -1;

@@ -1,7 +1,7 @@
 import { distance } from 'fastest-levenshtein';
 import { knownNames, parameter, UNLISTED_NAMES } from './catalogue';
 
-const LONGEST = 64;
+const MAX_LENGTH = 64;
 
 /** Removes what is no typo: case, width, spaces, quotes, and the separators of other naming styles. */
 const bare = (name: string): string =>
@@ -14,7 +14,7 @@ const NAMES = [...knownNames(), ...UNLISTED_NAMES].map((name) => ({ name, lower:
 
 /** Returns the parameter that a misspelled name most likely means. Allows one to three typos, depending on the name's length. */
 export function nearestName(name: string): string | undefined {
-  if (name.length > LONGEST) return undefined;
+  if (name.length > MAX_LENGTH) return undefined;
   const lower = bare(name);
   if (lower.length < 3) return undefined;
   const allowed = lower.length >= 12 ? 3 : lower.length >= 6 ? 2 : 1;

@@ -91,6 +91,6 @@ export function controllerCopies(tree: readonly ConfigFile[], kind: 'nodes' | 'c
 export function referenceCopy(copies: readonly ConfigFile[]): ConfigFile | undefined {
   const counts = new Map<string, number>();
   for (const { text } of copies) counts.set(text, (counts.get(text) ?? 0) + 1);
-  const most = Math.max(0, ...counts.values());
-  return copies.find(({ text }) => counts.get(text) === most);
+  const max = Math.max(0, ...counts.values());
+  return copies.find(({ text }) => counts.get(text) === max);
 }

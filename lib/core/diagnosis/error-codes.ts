@@ -14,14 +14,14 @@ const SCRIPT_ERRORS = [
   .map((range) => range.split('-').map(Number));
 
 /** Errors wrap one another only a few levels deep. */
-const MOST_CODES = 8;
+const MAX_CODES = 8;
 
 /** Returns the error codes in a message, in order. The server spells them `RefId: S00002`, `RefId:S00002` and `RefId: 00020`. */
 export function refIdsIn(message: string): string[] {
   const found: string[] = [];
   if (!/RefId/i.test(message)) return found;
   for (const [, digits] of message.matchAll(/RefId\s{0,8}[:：]\s{0,8}S?(\d{5})\b/gi))
-    if (found.push(`S${digits}`) === MOST_CODES) break;
+    if (found.push(`S${digits}`) === MAX_CODES) break;
   return found;
 }
 

@@ -1,22 +1,22 @@
 import { AppError } from '@/lib/core/errors';
 
 /** Enough for a spec with thousands of nodes, or for all config files of a cluster. */
-const MOST_JSON_BYTES = 4_000_000;
+const MAX_JSON_BYTES = 4_000_000;
 
-const tooLarge = (most: number) =>
+const tooLarge = (max: number) =>
   new AppError('TOO-LARGE', {
     en: 'The request is too large.',
     zh: '请求内容过大。',
-    seen: `> ${most} bytes`,
+    seen: `> ${max} bytes`,
   });
 
-/** Streams a body and throws TOO-LARGE once it exceeds `most` bytes. The sender may not have declared a length. */
-export function limited(body: ReadableStream<Uint8Array>, most: number): ReadableStream<Uint8Array> {
+/** Streams a body and throws TOO-LARGE once it exceeds `max` bytes. The sender may not have declared a length. */
+export function limited(body: ReadableStream<Uint8Array>, max: number): ReadableStream<Uint8Array> {
   let bytes = 0;
   const meter = new TransformStream<Uint8Array, Uint8Array>({
     transform(chunk, controller) {
       bytes += chunk.length;
-      if (bytes > most) throw tooLarge(most);
+      if (bytes > max) throw tooLarge(max);
       controller.enqueue(chunk);
     },
   });
@@ -26,8 +26,8 @@ export function limited(body: ReadableStream<Uint8Array>, most: number): Readabl
 /** Returns the request's JSON object, or `{}` for an empty body. Throws TOO-LARGE before buffering it, and INVALID for anything but an object. */
 export async function readJson(request: Request): Promise<object> {
   if (!request.body) return {};
-  if (Number(request.headers.get('content-length')) > MOST_JSON_BYTES) throw tooLarge(MOST_JSON_BYTES);
-  const text = await new Response(limited(request.body, MOST_JSON_BYTES)).text();
+  if (Number(request.headers.get('content-length')) > MAX_JSON_BYTES) throw tooLarge(MAX_JSON_BYTES);
+  const text = await new Response(limited(request.body, MAX_JSON_BYTES)).text();
   try {
     const value: unknown = text === '' ? {} : JSON.parse(text);
     if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value;

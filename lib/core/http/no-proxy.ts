@@ -3,9 +3,9 @@ import { BlockList, isIP } from 'node:net';
 const familyOf = (address: string) => (isIP(address) === 6 ? 'ipv6' : 'ipv4');
 
 function isInRange(host: string, address: string, bits: string | undefined): boolean {
-  const most = isIP(address) === 6 ? 128 : 32;
-  const length = bits === undefined ? most : Number(/^\d+$/.exec(bits)?.[0]);
-  if (isIP(host) !== isIP(address) || !(length <= most)) return false;
+  const max = isIP(address) === 6 ? 128 : 32;
+  const length = bits === undefined ? max : Number(/^\d+$/.exec(bits)?.[0]);
+  if (isIP(host) !== isIP(address) || !(length <= max)) return false;
   const range = new BlockList();
   range.addSubnet(address, length, familyOf(address));
   return range.check(host, familyOf(host));

@@ -9,7 +9,7 @@ import { locationOf, type Model, type OwnCfg, type Process } from './model';
 type AgentRows = Map<string, Process>;
 
 /** Maximum number of entries checked in one `sites` value. */
-const MOST_SITES = 1000;
+const MAX_SITES = 1000;
 
 /** Checks every agent.cfg against the controllers and cluster.nodes: V-AGT-01 to 07. */
 export function* agentRules(model: Model): Iterable<Finding> {
@@ -76,7 +76,7 @@ function* sitesFindings(agent: OwnCfg, controllers: readonly Site[], ha: boolean
     });
     return;
   }
-  const [first = '', ...rest] = entry.value.split(',', MOST_SITES).map((part) => part.trim());
+  const [first = '', ...rest] = entry.value.split(',', MAX_SITES).map((part) => part.trim());
   const own = agent.site ? `${siteOf(agent.site)}:agent` : undefined;
   const startsRight = own === undefined || first === own;
   if (!startsRight) {
@@ -141,7 +141,7 @@ function* rowFindings(agent: OwnCfg, rows: AgentRows): Iterable<Finding> {
 function* outdated({ controllers, agents }: Model): Iterable<Finding> {
   const named = agents.flatMap(({ entries }) => {
     const sites = (entries.get('sites')?.value ?? '')
-      .split(',', MOST_SITES)
+      .split(',', MAX_SITES)
       .filter((part) => part.trim().endsWith(':controller'));
     return [entries.get('controllerSite')?.value ?? '', ...sites].flatMap((part) => parseSite(part) ?? []);
   });

@@ -2,7 +2,7 @@ import type { ConfigFile } from '@/lib/core/config/tree';
 import type { Copies, Model } from './model';
 
 /** Maximum number of deviating pairs that are checked individually. */
-const MOST = 8;
+const MAX_COUNT = 8;
 
 export interface Deviation {
   copies: Copies;
@@ -26,7 +26,7 @@ export function differingCopies(model: Model): Deviation[] {
     const nodes = nodesIn.get(dir) ?? nodesFile;
     const cluster = clusterIn.get(dir) ?? clusterFile;
     const key = keyOf(nodes, cluster);
-    if (told.has(key) || deviations.length >= MOST) continue;
+    if (told.has(key) || deviations.length >= MAX_COUNT) continue;
     told.add(key);
     const here = pathsOf.get(dir);
     deviations.push({

@@ -24,7 +24,7 @@ const OWN_RANGE = new Set([
   'maxLogSize',
   'mode',
 ]);
-const MOST_SUGGESTIONS = 100;
+const MAX_SUGGESTIONS = 100;
 
 /**
  * Checks the names and values in every .cfg file: V-FIL-07 to 09 and 12, V-VAL-01, V-RES-19. Identical copies of
@@ -58,7 +58,7 @@ function* notAnEntry(file: ConfigFile, line: CfgLine): Iterable<Finding> {
 
 /** Finding the closest known name is slow, so only the first few unknown names in a file get a suggestion. */
 function* withSuggestions(file: ConfigFile, entries: readonly CfgEntry[]): Iterable<Finding> {
-  let left = MOST_SUGGESTIONS;
+  let left = MAX_SUGGESTIONS;
   for (const entry of entries) {
     if (isKnownName(entry.name)) yield* entryFindings(file, entry);
     else yield unknown(file, entry, left-- > 0 ? nearestName(entry.name) : undefined);

@@ -42,15 +42,15 @@ function* expiry({ expiration: date }: LicenceFacts, now: Date): Iterable<Findin
   });
 }
 
-function* memory(model: Model, node: Process, { maxMemoryPerNodeGb: most }: LicenceFacts): Iterable<Finding> {
-  if (most === undefined || most <= 0) return;
+function* memory(model: Model, node: Process, { maxMemoryPerNodeGb: max }: LicenceFacts): Iterable<Finding> {
+  if (max === undefined || max <= 0) return;
   const given = model.given(node, 'maxMemSize');
   const gb = numberOf(given);
-  if (!given || gb === undefined || gb <= most) return;
+  if (!given || gb === undefined || gb <= max) return;
   yield finding.error('V-RES-01', {
     ...locationIn(given),
-    en: `maxMemSize is ${gb} GB, but the licence allows only ${most} GB per node`,
-    zh: `maxMemSize=${gb} 超过授权许可允许的每节点 ${most} GB`,
+    en: `maxMemSize is ${gb} GB, but the licence allows only ${max} GB per node`,
+    zh: `maxMemSize=${gb} 超过授权许可允许的每节点 ${max} GB`,
   });
 }
 
@@ -59,10 +59,10 @@ function* threads(model: Model, node: Process, licence: LicenceFacts | undefined
   const workers = numberOf(given);
   const cores = model.facts.get(node.host)?.cores;
   const allowed = licence?.maxCoresPerNode || undefined;
-  const most = Math.min(cores ?? Number.POSITIVE_INFINITY, allowed ?? Number.POSITIVE_INFINITY);
-  if (!given || workers === undefined || workers <= most) return;
+  const max = Math.min(cores ?? Number.POSITIVE_INFINITY, allowed ?? Number.POSITIVE_INFINITY);
+  if (!given || workers === undefined || workers <= max) return;
   const by =
-    most === cores
+    max === cores
       ? { en: `the host's ${cores} cores`, zh: `主机的 ${cores} 核` }
       : { en: `the licence's ${allowed} cores`, zh: `授权许可的 ${allowed} 核` };
   yield finding.warning('V-RES-05', {
@@ -73,11 +73,11 @@ function* threads(model: Model, node: Process, licence: LicenceFacts | undefined
 }
 
 /** DolphinDB does not document what counts as a node, so the smallest count gives an error and the largest a warning. */
-function nodeCount({ processes, workers }: Model, { maxNodes: most }: LicenceFacts): Finding[] {
-  if (most === undefined || most <= 0 || processes.length <= most) return [];
+function nodeCount({ processes, workers }: Model, { maxNodes: max }: LicenceFacts): Finding[] {
+  if (max === undefined || max <= 0 || processes.length <= max) return [];
   const location = workers[0] ? { file: workers[0].file ?? '' } : undefined;
-  const certain = workers.length > most;
-  const en = `The licence allows ${most} nodes. The cluster has ${workers.length} data and compute nodes. If the licence also counts controllers and agents, the total is ${processes.length} nodes`;
-  const zh = `授权许可允许 ${most} 个节点，集群有数据节点和计算节点 ${workers.length} 个，全部进程 ${processes.length} 个`;
+  const certain = workers.length > max;
+  const en = `The licence allows ${max} nodes. The cluster has ${workers.length} data and compute nodes. If the licence also counts controllers and agents, the total is ${processes.length} nodes`;
+  const zh = `授权许可允许 ${max} 个节点，集群有数据节点和计算节点 ${workers.length} 个，全部进程 ${processes.length} 个`;
   return [finding[certain ? 'error' : 'warning']('V-RES-06', { ...locationIn(location), en, zh })];
 }

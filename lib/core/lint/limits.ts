@@ -6,9 +6,9 @@ import type { Text } from '@/lib/core/text';
 /** The largest input that is checked; docs/configuration.md lists the same numbers. */
 export const LIMITS = { nodes: 20_000, lines: 100_000, lineLength: 65_536, wildcards: 500 };
 
-const tooMany = (most: number, en: string, zh: string): Text => ({
-  en: `The file is too large to check: it has more than ${most} ${en}`,
-  zh: `文件过大，无法检查：${zh}超过 ${most}`,
+const tooMany = (max: number, en: string, zh: string): Text => ({
+  en: `The file is too large to check: it has more than ${max} ${en}`,
+  zh: `文件过大，无法检查：${zh}超过 ${max}`,
 });
 
 /** Stops at the first exceeded limit, and keeps no lines in memory. */

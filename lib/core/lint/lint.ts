@@ -18,7 +18,7 @@ import { oversized } from './limits';
 import { hostResourceRules, memoryRules } from './memory-rules';
 import { type Model, modelOf, standaloneModels } from './model';
 import { networkRules } from './network-rules';
-import { rowRules } from './node-row-rules';
+import { nodeRowRules } from './node-row-rules';
 import { pathRules } from './path-rules';
 import { replicationRules } from './replication-rules';
 import { resourceRules } from './resource-rules';
@@ -30,7 +30,7 @@ import { topologyRules } from './topology-rules';
 type Rules = (model: Model) => Iterable<Finding>;
 
 /** Rules that check each file and copy separately. */
-const FILE_RULES: Rules[] = [textRules, formRules, keyRules, copyRules, rowRules, composeRules];
+const FILE_RULES: Rules[] = [textRules, formRules, keyRules, copyRules, nodeRowRules, composeRules];
 /** Rules that check the cluster described by one pair of cluster.nodes and cluster.cfg. */
 const CLUSTER_RULES: Rules[] = [
   clashRules,
@@ -52,7 +52,7 @@ const CLUSTER_RULES: Rules[] = [
 const STANDALONE_RULES: Rules[] = [clashRules, memoryRules, resourceRules];
 
 /** Maximum findings per rule and file. The rest are only counted. */
-const MOST_ALIKE = 50;
+const MAX_ALIKE = 50;
 
 /** Returns the findings for files or a spec, ordered by file, line and rule (see docs/checks.md). Rules that need the licence, version or host facts are skipped without them. Never throws. */
 export function lintCluster(input: LintInput): Finding[] {
@@ -117,12 +117,12 @@ function compare(a: string, b: string): number {
 function* limited(findings: readonly Finding[]): Iterable<Finding> {
   const key = ({ rule, file }: Finding) => `${rule}\n${file}`;
   const groups = groupBy(findings, key);
-  const shown = new Set([...groups.values()].flatMap((alike) => alike.slice(0, MOST_ALIKE)));
+  const shown = new Set([...groups.values()].flatMap((alike) => alike.slice(0, MAX_ALIKE)));
   for (const result of findings) {
     if (shown.has(result)) yield result;
     const alike = groups.get(key(result));
-    if (alike?.[MOST_ALIKE] !== result) continue;
-    const rest = alike.length - MOST_ALIKE;
+    if (alike?.[MAX_ALIKE] !== result) continue;
+    const rest = alike.length - MAX_ALIKE;
     const text = {
       en: `Similar problems in this file that are not shown: ${rest}`,
       zh: `此文件中另有 ${rest} 个同类问题未显示`,

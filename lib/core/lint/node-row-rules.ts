@@ -15,7 +15,7 @@ import { locationOf, type Model, type OwnCfg, type Process, rowsOf } from './mod
 const HEADERS = ['localSite,mode', 'localSite,mode,computeGroup', 'localSite,mode,computeGroup,zone'];
 
 /** Checks each row of cluster.nodes and each localSite separately: V-TOP-01 to 07 and 19 to 21. Identical copies are checked once. */
-export function* rowRules({ nodesCopies, controllers, agents }: Model): Iterable<Finding> {
+export function* nodeRowRules({ nodesCopies, controllers, agents }: Model): Iterable<Finding> {
   const distinct = [
     ...new Map(nodesCopies.toReversed().map((file) => [file.text, file])).values(),
   ].toReversed();

@@ -8,7 +8,7 @@ import { locationOf, type Model, numberOf, type Process } from './model';
 import { below } from './version';
 
 const GROUPS = ['streamingRaftGroups', 'mvccTableRaftGroups'];
-const MOST_GROUPS = 1000;
+const MAX_GROUPS = 1000;
 
 /** Checks streaming and its Raft groups: V-STR-01 to 04 and 07. */
 export function streamingRules(model: Model): Finding[] {
@@ -26,7 +26,7 @@ function* raftGroups(model: Model): Iterable<Finding> {
     if (!GROUPS.includes(name) || qualifier !== undefined) continue;
     const location = inFile(model.clusterFile, line);
     const groups = value
-      .split(',', MOST_GROUPS)
+      .split(',', MAX_GROUPS)
       .map((part) => part.trim())
       .filter(Boolean);
     for (const group of groups) {

@@ -68,7 +68,7 @@ const HANGS_AFTER_MS = 15 * 60_000;
 const BRIEF_MS = 1000;
 const FAILING_FROM = 3;
 /** A daily job must not wait a day for its next attempt. */
-const LONGEST_RETRY_MS = 15 * 60_000;
+const MAX_RETRY_MS = 15 * 60_000;
 
 const hanging = (): AppError =>
   new AppError('BACKGROUND-JOB-HANGS', {
@@ -166,7 +166,7 @@ class ScheduledJob implements Job {
       const isUsed = (await this.spec.isUsed?.()) ?? true;
       if (this.hung.size === 0) this.endRound(isUsed, isSkipped, stored);
     } catch (error) {
-      pauseMs ??= Math.min(everyMs, LONGEST_RETRY_MS);
+      pauseMs ??= Math.min(everyMs, MAX_RETRY_MS);
       this.fail(error, false);
     }
     this.isRunning = false;

@@ -1,6 +1,6 @@
 import type { Text } from '@/lib/core/text';
 
-const LONGEST = 253;
+const MAX_LENGTH = 253;
 const LABEL = /^\w([\w-]{0,61}\w)?$/;
 const isNumber = (part: string): boolean => /^\d+$/.test(part);
 
@@ -71,8 +71,8 @@ function ipv4Problem(parts: string[]): Text | undefined {
  */
 export function addressProblem(text: string): Text | undefined {
   if (text === '') return { en: 'it is empty', zh: '内容为空' };
-  if (text.length > LONGEST)
-    return { en: `it is longer than ${LONGEST} characters`, zh: `长度超过 ${LONGEST} 个字符` };
+  if (text.length > MAX_LENGTH)
+    return { en: `it is longer than ${MAX_LENGTH} characters`, zh: `长度超过 ${MAX_LENGTH} 个字符` };
   const character = characterProblem(text);
   if (character) return character;
   const parts = text.split('.');

@@ -1,5 +1,5 @@
 import type { Finding } from '@/lib/core/finding';
-import { changedSpec, changeWay, type NodeChange, removedNodes } from './change-nodes';
+import { changedSpec, changeMethod, type NodeChange, removedNodes } from './change-nodes';
 import { nodesOn } from './nodes';
 import type { ClusterSpec } from './spec';
 
@@ -16,7 +16,7 @@ export function goneFindings(
   { silent, online, returns }: { silent: string[]; online?: string[]; returns?: boolean },
 ): Finding[] {
   const after = changedSpec(spec, nodeChange);
-  const stopped = changeWay(spec, nodeChange).way === 'full-stop';
+  const stopped = changeMethod(spec, nodeChange).way === 'full-stop';
   return silent.flatMap((host) => {
     const removed = removedNodes(spec, nodeChange).filter((node) => node.host === host);
     const names = list(removed.map(({ alias }) => alias));

@@ -17,11 +17,11 @@ export function withMoves(
     ...nodeChange,
     hosts: [...nodeChange.hosts, ...hosts.filter(({ address }) => !known.has(address))],
   };
-  const turns = new Map<string, number>();
+  const taken = new Map<string, number>();
   for (const { settings: _, ...node } of spec.nodes.filter(({ alias }) => aliases.includes(alias))) {
-    const turn = turns.get(node.role) ?? 0;
+    const turn = taken.get(node.role) ?? 0;
     const host = hosts[turn % hosts.length]?.address;
-    turns.set(node.role, turn + 1);
+    taken.set(node.role, turn + 1);
     if (host === undefined || host === node.host) continue;
     next.remove = [...next.remove.filter((alias) => alias !== node.alias), node.alias];
     const add = next.add.filter(({ alias }) => alias !== node.alias);

@@ -6,7 +6,7 @@ import { hosts } from '@/lib/testing/hosts';
 import { changedSpec, type NodeChange } from './change-nodes';
 import { suggestHostNodes, suggestNode } from './change-nodes-defaults';
 import { changedDocuments } from './change-nodes-files';
-import { nodesBack, otherNodes } from './change-nodes-restore';
+import { otherNodes, planNodesRestore } from './change-nodes-restore';
 import { defaultHaSpec } from './defaults';
 import type { ClusterSpec } from './spec';
 
@@ -39,7 +39,7 @@ const sides = (
 
 describe('reverting to the nodes of an earlier revision', () => {
   it('removes nodes added since then, and restores cluster.nodes byte for byte', () => {
-    const { nodeChange, left } = nodesBack(sides(first, grown));
+    const { nodeChange, left } = planNodesRestore(sides(first, grown));
     expect(nodeChange).toEqual({ hosts: [], add: [], remove: ['datanode4'] });
     expect(left).toEqual([]);
     const back = made(grown.spec, grown.documents, nodeChange);
@@ -52,7 +52,7 @@ describe('reverting to the nodes of an earlier revision', () => {
     const lines = [...ha.nodeSettings, { qualifier: 'datanode3', name: 'volumes', value: '/data/three' }];
     const shrunk = made({ ...ha, nodeSettings: lines }, before, { remove: ['datanode3'] });
     expect(textOf(shrunk.documents, 'cluster.cfg')).not.toContain('/data/three');
-    const { nodeChange, left } = nodesBack(sides(before, shrunk));
+    const { nodeChange, left } = planNodesRestore(sides(before, shrunk));
     expect(nodeChange.remove).toEqual([]);
     expect(nodeChange.add).toEqual([ha.nodes.find(({ alias }) => alias === 'datanode3')]);
     expect(left).toEqual([]);
@@ -69,7 +69,7 @@ describe('reverting to the nodes of an earlier revision', () => {
       'workerNum',
       '7',
     );
-    const { nodeChange, left } = nodesBack(sides(first, { ...grown, documents: changed }));
+    const { nodeChange, left } = planNodesRestore(sides(first, { ...grown, documents: changed }));
     expect(left).toEqual([
       { key: 'cluster.cfg', names: ['maxConnections'] },
       { key: 'controller.cfg:controller2', names: ['workerNum'] },
@@ -84,7 +84,7 @@ describe('reverting to the nodes of an earlier revision', () => {
     const wide = made(ha, first, { hosts: [host], add });
     const narrow = made(wide.spec, wide.documents, { remove: add.map(({ alias }) => alias) });
     expect(narrow.spec).toEqual(ha);
-    const { nodeChange } = nodesBack(sides(wide.documents, narrow));
+    const { nodeChange } = planNodesRestore(sides(wide.documents, narrow));
     expect(nodeChange).toEqual({ hosts: [host], add, remove: [] });
     expect(made(narrow.spec, narrow.documents, nodeChange).spec).toEqual(wide.spec);
   });
@@ -93,7 +93,7 @@ describe('reverting to the nodes of an earlier revision', () => {
     const add = suggestHostNodes(ha, far, { controller: 0, datanode: 1, computenode: 0 });
     const wide = made(ha, first, { hosts: [{ name: 'P4', address: far }], add });
     const narrow = made(wide.spec, wide.documents, { remove: add.map(({ alias }) => alias) });
-    expect(() => nodesBack(sides(wide.documents, narrow, []))).toThrow(
+    expect(() => planNodesRestore(sides(wide.documents, narrow, []))).toThrow(
       expect.objectContaining({
         code: 'SETUP-BACK-HOST',
         detail: { remedy: expect.objectContaining({ en: expect.stringContaining('On the Hosts page') }) },
@@ -104,7 +104,7 @@ describe('reverting to the nodes of an earlier revision', () => {
   it('is rejected when a node’s address has changed since then', () => {
     const nodes = ha.nodes.map((node) => (node.alias === 'datanode3' ? { ...node, port: 8999 } : node));
     const moved = { spec: { ...ha, nodes }, documents: documentsOfSpec({ ...ha, nodes }) };
-    expect(() => nodesBack(sides(first, moved))).toThrow(
+    expect(() => planNodesRestore(sides(first, moved))).toThrow(
       expect.objectContaining({
         code: 'SETUP-BACK-MOVED',
         detail: expect.objectContaining({ seen: expect.stringContaining('10.0.0.82:8999:datanode3') }),
@@ -113,7 +113,7 @@ describe('reverting to the nodes of an earlier revision', () => {
   });
 
   it('is rejected when only the leader’s node list differs from the revision, and Deck’s does not', () => {
-    expect(() => nodesBack(sides(first, { spec: ha, documents: grown.documents }))).toThrow(
+    expect(() => planNodesRestore(sides(first, { spec: ha, documents: grown.documents }))).toThrow(
       'CONFIG-OTHER-NODES',
     );
   });
@@ -126,6 +126,6 @@ describe('reverting to the nodes of an earlier revision', () => {
         : document,
     );
     const larger = made(plain, unnamed, { add: [suggestNode(plain, 'computenode', '10.0.0.80')] });
-    expect(nodesBack(sides(unnamed, larger)).nodeChange.remove).toEqual(['computenode3']);
+    expect(planNodesRestore(sides(unnamed, larger)).nodeChange.remove).toEqual(['computenode3']);
   });
 });

@@ -11,7 +11,7 @@ import { rowNode } from './parse';
 import type { ClusterSpec, HostSpec, NodeSetting } from './spec';
 
 /** The change that restores an earlier revision's nodes, and the parts of that revision that it does not restore. */
-export interface NodesBack {
+export interface NodesRestore {
   nodeChange: NodeChange;
   /** Settings that will still differ from the revision, by config file. */
   left: { key: string; names: string[] }[];
@@ -67,7 +67,7 @@ function joining(spec: ClusterSpec, add: NewNode[], lines: ReturnType<typeof own
   return hosts;
 }
 
-function leftOf({ earlier, present, spec }: Sides, nodeChange: NodeChange): NodesBack['left'] {
+function leftOf({ earlier, present, spec }: Sides, nodeChange: NodeChange): NodesRestore['left'] {
   const after = changedDocuments([...present], spec, nodeChange);
   return earlier.flatMap(({ key, kind, text }) => {
     const now = textOf(after, key);
@@ -84,7 +84,7 @@ function leftOf({ earlier, present, spec }: Sides, nodeChange: NodeChange): Node
  * - SETUP-BACK-MOVED if a node has moved since.
  * - SETUP-BACK-HOST if a host is no longer in the inventory.
  */
-export function nodesBack(sides: Sides): NodesBack {
+export function planNodesRestore(sides: Sides): NodesRestore {
   const { earlier, spec, inventory } = sides;
   const then = nodesThen(textOf(earlier, 'cluster.nodes') ?? '', spec);
   const now = new Map(spec.nodes.map((node) => [node.alias, node]));

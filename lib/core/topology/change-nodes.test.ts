@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { documentsOfSpec } from '@/lib/cluster/revisions/documents';
 import type { ConfigDocument } from '@/lib/core/config/document';
 import { hosts } from '@/lib/testing/hosts';
-import { changedSpec, changeWay, controllersToRestart, type NodeChange } from './change-nodes';
+import { changedSpec, changeMethod, controllersToRestart, type NodeChange } from './change-nodes';
 import { nextAlias, nextHostName, suggestHostNodes, suggestNode } from './change-nodes-defaults';
 import { driftOfRows } from './change-nodes-drift';
 import { changedDocuments } from './change-nodes-files';
@@ -52,7 +52,7 @@ describe('defaults', () => {
 });
 
 describe('the change method', () => {
-  const way = (nodeChange: Partial<NodeChange>) => changeWay(ha, { ...nothing, ...nodeChange }).way;
+  const way = (nodeChange: Partial<NodeChange>) => changeMethod(ha, { ...nothing, ...nodeChange }).way;
 
   it('is online for adding a data or compute node, or removing a compute node', () => {
     expect(way({ add: [suggestNode(ha, 'computenode', '10.0.0.80')] })).toBe('online');

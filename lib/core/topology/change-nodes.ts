@@ -23,7 +23,7 @@ export interface NodeChange {
  * How a change takes effect: `online` at once through the leader; `restart` when the controllers next start;
  * `full-stop` with the whole cluster stopped.
  */
-export type ChangeWay = 'online' | 'restart' | 'full-stop';
+export type ChangeMethod = 'online' | 'restart' | 'full-stop';
 
 /** Returns the nodes that a change removes, including moved ones. */
 export function removedNodes(spec: ClusterSpec, nodeChange: NodeChange): NodeSpec[] {
@@ -82,7 +82,10 @@ export function ledBy(spec: ClusterSpec, agent: NodeSpec): string[] {
 }
 
 /** Returns how the change takes effect, with the reasons. */
-export function changeWay(spec: ClusterSpec, nodeChange: NodeChange): { way: ChangeWay; reasons: Text[] } {
+export function changeMethod(
+  spec: ClusterSpec,
+  nodeChange: NodeChange,
+): { way: ChangeMethod; reasons: Text[] } {
   const removed = removedNodes(spec, nodeChange);
   const of = (nodes: readonly NodeSpec[], ...roles: string[]) =>
     nodes.filter(({ role }) => roles.includes(role));
@@ -141,6 +144,6 @@ function fullStopReason(controllers: { alias: string }[]): Text {
 
 /** Returns the controllers that must restart before a `restart` change takes effect. */
 export function controllersToRestart(spec: ClusterSpec, nodeChange: NodeChange): string[] {
-  if (changeWay(spec, nodeChange).way !== 'restart') return [];
+  if (changeMethod(spec, nodeChange).way !== 'restart') return [];
   return nodesOf(changedSpec(spec, nodeChange), 'controller').map(({ alias }) => alias);
 }

@@ -115,8 +115,8 @@ export function freeShift(
 ): number {
   const ownerOf = portOwners(claims);
   const own = new Set(staying.map(({ host, port }) => `${host}:${port}`));
-  const most = Math.max(...moving.map(({ port }) => port));
-  for (let shift = 0; most + shift <= HIGHEST; shift += STEP) {
+  const max = Math.max(...moving.map(({ port }) => port));
+  for (let shift = 0; max + shift <= HIGHEST; shift += STEP) {
     const moved = moving.map(({ host, port }) => ({ host, port: port + shift }));
     if (!moved.some((location) => own.has(`${location.host}:${location.port}`) || ownerOf(location)))
       return shift;

@@ -28,6 +28,6 @@ export function splitCommon(files: readonly OwnFile[]): Record<string, string> {
 export function mostFrequent<T>(values: readonly T[]): T | undefined {
   const counts = new Map<T, number>();
   for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);
-  const most = Math.max(...counts.values());
-  return values.find((value) => counts.get(value) === most);
+  const max = Math.max(...counts.values());
+  return values.find((value) => counts.get(value) === max);
 }

@@ -28,7 +28,7 @@ export const isImage = (text: string): boolean => REFERENCE.test(text);
 type Named = { alias: string; port: number };
 
 /** An installation run in containers: one for its controller, and one for its agent and the nodes that the agent starts. */
-export interface Contained {
+export interface ContainerInstallation {
   /**
    * Contains `config`, `data`, `log` and optionally `dolphindb.lic`. The path is the same on the host and in the
    * containers.
@@ -67,7 +67,12 @@ const agentScript = (dir: string) => [
 /** Compose interpolates whatever follows a single `$`. */
 const literal = (text: string) => text.replaceAll('$', '$$$$');
 
-function service(at: Contained, role: 'controller' | 'agent', locations: string[], after?: string) {
+function service(
+  at: ContainerInstallation,
+  role: 'controller' | 'agent',
+  locations: string[],
+  after?: string,
+) {
   const { dir, [role]: node } = at;
   const script = [...prepare(dir), ...(role === 'agent' ? agentScript(dir) : ['exec ./dolphindb "$@"'])];
   const options = ['-console', '0', '-mode', role, '-home', `${dir}/data`, '-script', 'dolphindb.dos'];
@@ -100,7 +105,7 @@ function service(at: Contained, role: 'controller' | 'agent', locations: string[
 
 /** Returns the directories outside the installation that its nodes are configured to write to. */
 export function addressesOutside(
-  { dir, controller, agent, nodes, files }: Contained,
+  { dir, controller, agent, nodes, files }: ContainerInstallation,
   clusterCfg: string,
 ): string[] {
   const own = (node: Named | undefined, file: string) =>
@@ -135,7 +140,7 @@ const ABOUT = ` Start: docker compose up -d    Stop: docker compose down
  */
 export function composeProject(
   { dir, image, clusterCfg }: { dir: string; image: string; clusterCfg: string },
-  installations: readonly Contained[],
+  installations: readonly ContainerInstallation[],
 ): { 'compose.yaml': string; '.env': string } {
   const services = installations.flatMap((at, index) => {
     const name = (role: string) => (installations.length > 1 ? `${role}-${index + 1}` : role);
@@ -158,11 +163,11 @@ export function composeProject(
 }
 
 /** Returns a host's installations in container form, each in the directory that `dirOf` returns for its number. */
-const containedOn = (
+const containersOn = (
   spec: ClusterSpec,
   { host, installations }: HostInstallations,
   dirOf: (number: number) => string,
-): Contained[] =>
+): ContainerInstallation[] =>
   installations.map((at) => ({
     ...{ ...at, dir: dirOf(at.number) },
     nodes: at.agent ? nodesOn(spec, host.address).filter(isWorker) : [],
@@ -180,7 +185,7 @@ export function projectsOn(
 ): Map<number, ReturnType<typeof composeProject>> {
   const clusterCfg = clusterCfgOf(all);
   const dirOf = (number: number) => installationDir(installDir, number, on.installations.length);
-  const projects = containedOn(spec, on, dirOf).map((at, index) => {
+  const projects = containersOn(spec, on, dirOf).map((at, index) => {
     const number = on.installations[index]?.number ?? 1;
     return [number, composeProject({ dir: at.dir, image, clusterCfg }, [at])] as const;
   });
@@ -200,8 +205,8 @@ export function renderContainers(
   const files = all.flatMap((on) => {
     const { host, installations } = on;
     const folder = (number: number) => (installations.length > 1 ? `/${number}` : '');
-    const contained = containedOn(spec, on, (number) => `${dir}${folder(number)}`);
-    const project = installations.length > 0 ? composeProject({ dir, image, clusterCfg }, contained) : {};
+    const containerized = containersOn(spec, on, (number) => `${dir}${folder(number)}`);
+    const project = installations.length > 0 ? composeProject({ dir, image, clusterCfg }, containerized) : {};
     return [
       ...Object.entries(project).map(([name, text]) => [`${host.name}/${name}`, text]),
       ...installations.flatMap(({ number, files }) =>

@@ -18,7 +18,7 @@ const Full = z.strictObject({
   nodeSettings: z.array(NodeSetting.extend({ value: Value }).strict()).default([]),
 });
 
-const count = (most: number) => z.number().int().min(0).max(most).optional();
+const count = (max: number) => z.number().int().min(0).max(max).optional();
 const Short = z.strictObject({
   hosts: z.array(HostSpec.strict()).min(1).max(500),
   ha: z.boolean().optional(),

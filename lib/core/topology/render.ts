@@ -21,7 +21,7 @@ export interface HostInstallations {
   installations: Installation[];
 }
 
-const MOST_NAMED = 8;
+const MAX_NAMED = 8;
 
 /** Thrown for a spec with values that would break out of their line or path. */
 export class SpecError extends AppError {
@@ -30,7 +30,7 @@ export class SpecError extends AppError {
       en: 'Deck cannot generate the config files, because some of the cluster’s settings are not valid.',
       zh: '集群的部分设置不合法，Deck 无法生成配置文件。',
       seen: problems
-        .slice(0, MOST_NAMED)
+        .slice(0, MAX_NAMED)
         .map(({ path, text }) => `${path}: ${text.en}`)
         .join('\n'),
       remedy: { en: 'Correct the problems listed.', zh: '请更正所列问题。' },

@@ -1,7 +1,7 @@
 import 'server-only';
 import { createHmac } from 'node:crypto';
 import type { Started } from '@/lib/change-control/schemas';
-import { turns } from '@/lib/core/async/keyed-mutex';
+import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { AppError } from '@/lib/core/errors';
 import { singleton } from '@/lib/core/singleton';
 import { db, type Tx } from '@/lib/platform/db/client';
@@ -48,7 +48,7 @@ export function onceFor({ key, path, tokenId, secret, onReplay }: Keyed): Once {
       .update(JSON.stringify([path, request], sortedKeys))
       .digest('hex');
     // A retry waits for the first attempt. The primary key is the guarantee, also between processes.
-    return singleton('api-idempotency', turns)(`${tokenId} ${key}`, async () => {
+    return singleton('api-idempotency', keyedMutex)(`${tokenId} ${key}`, async () => {
       const earlier = await db().idempotencyKey.findUnique({ where: { tokenId_key: { tokenId, key } } });
       if (earlier) {
         if (earlier.fingerprint !== fingerprint) throw reused();

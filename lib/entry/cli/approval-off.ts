@@ -6,7 +6,7 @@ import { existingDataDirectory, keepOwner } from './data-directory';
 import type { Invocation } from './invocation';
 import { UsageError } from './usage-error';
 
-const MOST_CHARACTERS = 500;
+const MAX_CHARACTERS = 500;
 
 /** A container may run under an id that has no name. */
 function systemUser(): string {
@@ -21,8 +21,8 @@ function systemUser(): string {
 export async function approvalOff({ argument: name, flags, locale }: Invocation): Promise<number> {
   const reason = flags.reason?.trim();
   if (name === undefined || !reason) throw new UsageError('usage: deck approval-off CLUSTER --reason TEXT');
-  if (reason.length > MOST_CHARACTERS)
-    throw new UsageError(`--reason takes at most ${MOST_CHARACTERS} characters`);
+  if (reason.length > MAX_CHARACTERS)
+    throw new UsageError(`--reason takes at most ${MAX_CHARACTERS} characters`);
   const dataDir = existingDataDirectory(flags);
   keepOwner(dataDir);
   process.env.DECK_DATA = dataDir;

@@ -39,7 +39,7 @@ export function asText(findings: readonly Finding[], locale: Locale): string {
     remedy: remedy && pick(remedy, locale),
   }));
   const width = (key: 'severity' | 'rule' | 'place') =>
-    rows.reduce((most, row) => Math.max(most, row[key].length), 0);
+    rows.reduce((max, row) => Math.max(max, row[key].length), 0);
   const [severity, rule, location] = [width('severity'), width('rule'), Math.min(width('place'), 60)];
   const printed = new Set<string>();
   const lines = rows.flatMap((row) => {

@@ -7,8 +7,8 @@ const escapeHtml = (text: string): string => text.replace(/[&<>"]/g, (sign) => `
 /** Returns a link's URL inside Deck, or undefined for files that Deck does not serve, such as developer docs. */
 function addressOf(href: string): string | undefined {
   if (/^(https?:|#)/.test(href)) return href;
-  const [, picture] = /^screenshots\/([\w.-]+)$/.exec(href) ?? [];
-  if (picture) return `/api/manual/screenshots/${picture}`;
+  const [, screenshot] = /^screenshots\/([\w.-]+)$/.exec(href) ?? [];
+  if (screenshot) return `/api/manual/screenshots/${screenshot}`;
   const [, page = '', anchor = ''] = /^([\w-]+)(?:\.zh)?\.md(#.*)?$/.exec(href) ?? [];
   if (page === 'README') return '/manual';
   return pages.includes(page) ? `/manual/${page}${anchor}` : undefined;

@@ -7,7 +7,7 @@ import { hashPassword, verifyPassword } from 'better-auth/crypto';
 import { nextCookies } from 'better-auth/next-js';
 import { username } from 'better-auth/plugins/username';
 import { z } from 'zod';
-import { turns } from '@/lib/core/async/keyed-mutex';
+import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { env } from '@/lib/core/env';
 import { singleton } from '@/lib/core/singleton';
 import { databaseProvider, db } from '@/lib/platform/db/client';
@@ -35,7 +35,7 @@ const beginSession = createAuthEndpoint(
 
 function build() {
   // A hash takes a tenth of a second of CPU time. Many at once would slow down signed-in users.
-  const inTurn = turns();
+  const withLock = keyedMutex();
   return betterAuth({
     appName: 'DolphinDB Deck',
     baseURL: env().DECK_URL,
@@ -47,8 +47,8 @@ function build() {
       minPasswordLength: passwordRules.min,
       maxPasswordLength: passwordRules.max,
       password: {
-        hash: (password) => inTurn('hash', () => hashPassword(password)),
-        verify: (given) => inTurn('hash', () => verifyPassword(given)),
+        hash: (password) => withLock('hash', () => hashPassword(password)),
+        verify: (given) => withLock('hash', () => verifyPassword(given)),
       },
     },
     session: { expiresIn: env().DECK_SESSION_HOURS * 3600, updateAge: 15 * 60 },

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { wayBack } from './return-url';
+import { returnUrl } from './return-url';
 
 test('accepts a Deck page as the return URL after sign-in', () => {
   for (const page of ['/runs/r1', '/clusters/c1/logs?nodes=a,b&follow=1', '/clusters?a=//b'])
-    expect(wayBack(page)).toBe(page);
-  expect(wayBack('/clusters\n')).toBe('/clusters');
+    expect(returnUrl(page)).toBe(page);
+  expect(returnUrl('/clusters\n')).toBe('/clusters');
 });
 
 test('falls back to /clusters for an external, malformed or sign-in return URL', () => {
@@ -25,7 +25,7 @@ test('falls back to /clusters for an external, malformed or sign-in return URL',
     `/${'x'.repeat(3000)}`,
   ];
   for (const wanted of others) {
-    expect(wayBack(wanted)).toBe('/clusters');
-    expect(new URL(wayBack(wanted), 'http://deck.example').host).toBe('deck.example');
+    expect(returnUrl(wanted)).toBe('/clusters');
+    expect(new URL(returnUrl(wanted), 'http://deck.example').host).toBe('deck.example');
   }
 });

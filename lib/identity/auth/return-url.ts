@@ -5,7 +5,7 @@ const start = '/clusters';
 const BASE = 'http://deck';
 
 /** Returns the Deck page to open after sign-in. A missing or external URL yields the default page. */
-export function wayBack(wanted: unknown): string {
+export function returnUrl(wanted: unknown): string {
   if (typeof wanted !== 'string' || wanted.length > 2000 || !wanted.startsWith('/')) return start;
   if (!URL.canParse(wanted, BASE)) return start;
   // Parse it as a browser would: a backslash is a slash, control characters are dropped and `..` is resolved. Each

@@ -8,11 +8,11 @@ import { createFirstAdministrator, createUser } from './create-user';
 import { currentUser } from './session';
 import { deleteUser, updateUser } from './update-user';
 
-const hashing = vi.hoisted(() => ({ now: 0, most: 0, verified: 0 }));
+const hashing = vi.hoisted(() => ({ now: 0, max: 0, verified: 0 }));
 vi.mock('better-auth/crypto', async (original) => {
   // Real hashing would make this the slowest test, and only the timing of the calls matters here.
   const hashed = async (password: string) => {
-    hashing.most = Math.max(hashing.most, ++hashing.now);
+    hashing.max = Math.max(hashing.max, ++hashing.now);
     await new Promise(setImmediate);
     hashing.now--;
     return `hash of ${password}`;
@@ -39,7 +39,7 @@ beforeAll(async () => {
 });
 beforeEach(() => {
   request.headers = new Headers({ 'x-forwarded-for': '10.1.1.1' });
-  Object.assign(hashing, { now: 0, most: 0, verified: 0 });
+  Object.assign(hashing, { now: 0, max: 0, verified: 0 });
 });
 afterEach(async () => {
   await db().signInThrottle.deleteMany();
@@ -117,7 +117,7 @@ test('checks only five of thirty concurrent sign-ins from one address, one at a 
   const told = await Promise.all(['otto', 'deck-admin', ...guesses].map((name) => code(name, 'a-wrong-one')));
   expect(told.filter((each) => each === 'SIGN-IN-REFUSED')).toHaveLength(5);
   expect(told.filter((each) => each === 'SIGN-IN-WAIT')).toHaveLength(25);
-  expect(hashing.most).toBe(1);
+  expect(hashing.max).toBe(1);
 });
 
 test('a password reset by an administrator lifts the lockout after failed sign-ins', async () => {

@@ -1,5 +1,5 @@
 import 'server-only';
-import { turns } from '@/lib/core/async/keyed-mutex';
+import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { AppError } from '@/lib/core/errors';
 import { singleton } from '@/lib/core/singleton';
 import { db, type Tx } from '@/lib/platform/db/client';
@@ -38,7 +38,7 @@ async function count(key: string, now: Date): Promise<void> {
 
 /** Counts an attempt for each key (user name, address) as failed before the password is checked, so that concurrent attempts count too. `forgetTries` resets the count on success. Throws SIGN-IN-WAIT while a key is throttled. */
 export function countTry(keys: string[], now = new Date()): Promise<void> {
-  return singleton('sign-in-tries', turns)('count', async () => {
+  return singleton('sign-in-tries', keyedMutex)('count', async () => {
     await refuseWaiting(keys, now);
     for (const key of keys) await count(key, now);
   });

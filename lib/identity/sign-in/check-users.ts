@@ -1,5 +1,5 @@
 import 'server-only';
-import { turns } from '@/lib/core/async/keyed-mutex';
+import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { AppError } from '@/lib/core/errors';
 import { type PublicError, publicError } from '@/lib/core/http/http';
 import { logger } from '@/lib/core/logger';
@@ -21,11 +21,11 @@ const TICK_MS = 15_000;
 const EVERY_MS: Record<ProviderId, number> = { ldap: 45_000, oidc: 285_000 };
 /** Frequent binds with a wrong password would lock the bind account. */
 const AFTER_REJECTED_BIND_MS = 15 * 60_000;
-const MOST_NAMES = 20;
+const MAX_NAMES = 20;
 
 /** Serializes a provider's checks and settings changes. A refresh token must also never be sent twice. */
-export const inTurn = <T>(id: ProviderId, work: () => Promise<T>): Promise<T> =>
-  singleton('sign-in-checks', turns)(id, work);
+export const withLock = <T>(id: ProviderId, work: () => Promise<T>): Promise<T> =>
+  singleton('sign-in-checks', keyedMutex)(id, work);
 
 async function check(id: ProviderId): Promise<void> {
   const users = await knownUsers(id);
@@ -67,7 +67,7 @@ async function announcePauses(id: ProviderId, since: Date): Promise<void> {
   });
   const owners = [...new Set(tokens.map(({ tokenOwner }) => tokenOwner.name))].sort();
   if (owners.length === 0) return;
-  const names = owners.slice(0, MOST_NAMES).join(', ') + (owners.length > MOST_NAMES ? ', …' : '');
+  const names = owners.slice(0, MAX_NAMES).join(', ') + (owners.length > MAX_NAMES ? ', …' : '');
   await announce(db(), {
     event: 'sign-in.tokens-paused',
     title: { en: 'API tokens paused', zh: 'API 令牌已暂停' },
@@ -80,7 +80,7 @@ async function announcePauses(id: ProviderId, since: Date): Promise<void> {
 }
 
 function checkAndRecord(id: ProviderId): Promise<PublicError | undefined> {
-  return inTurn(id, async () => {
+  return withLock(id, async () => {
     const startedAt = new Date();
     const error = await check(id).then(() => undefined, publicError);
     if (error) {

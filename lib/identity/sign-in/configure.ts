@@ -4,7 +4,7 @@ import { finding } from '@/lib/core/make-finding';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { Prisma } from '@/lib/platform/db/generated/client';
-import { inTurn } from './check-users';
+import { withLock } from './check-users';
 import { applyCheck, type Checked, cleanName, knownUsers } from './identities';
 import { checkInDirectory } from './ldap/check';
 import { diagnoseLdap } from './ldap/diagnose';
@@ -106,7 +106,7 @@ export function saveProvider<Id extends ProviderId>(
   input: ProviderInput<Configs[Id]>,
   actor: Actor,
 ): Promise<{ losing: string[] }> {
-  return inTurn(id, async () => {
+  return withLock(id, async () => {
     const { enabled, config } = input;
     const settings = await validSettings(id, input);
     const before = (await providerView(id))?.config;

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { AppError, isAppError } from '@/lib/core/errors';
 import { logger } from '@/lib/core/logger';
 import { auth } from '@/lib/identity/auth/auth';
-import { wayBack } from '@/lib/identity/auth/return-url';
+import { returnUrl } from '@/lib/identity/auth/return-url';
 import { requestAddress } from '@/lib/identity/auth/session';
 import { countTry, forgetTries, refundTry, triesOf } from '@/lib/identity/auth/throttle';
 import { db } from '@/lib/platform/db/client';
@@ -99,5 +99,5 @@ export async function signIn(input: SignInInput, back?: unknown): Promise<string
     throw error;
   }
   await forgetTries(keys);
-  return afterFirstStep(userId, wayBack(back));
+  return afterFirstStep(userId, returnUrl(back));
 }

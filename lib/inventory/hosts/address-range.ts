@@ -3,7 +3,7 @@ import { show } from '@/lib/core/show';
 import { addressProblem, isIpv6 } from '@/lib/core/topology/address';
 
 /** Maximum number of hosts that can be added at once. */
-export const MOST_HOSTS = 256;
+export const MAX_HOSTS = 256;
 
 /** A host's SSH service. */
 export interface Endpoint {
@@ -20,8 +20,8 @@ const bad = (part: string, en: string, zh: string) =>
 /** Returns HOST-ADDRESS for a list above the limit. */
 export const tooManyHosts = (): AppError =>
   new AppError('HOST-ADDRESS', {
-    en: `You can add at most ${MOST_HOSTS} hosts at once.`,
-    zh: `一次最多添加 ${MOST_HOSTS} 台主机。`,
+    en: `You can add at most ${MAX_HOSTS} hosts at once.`,
+    zh: `一次最多添加 ${MAX_HOSTS} 台主机。`,
   });
 
 /** Writes each range of IPv4 addresses with a plain hyphen and no spaces, so that it is one word. */
@@ -45,11 +45,11 @@ function expandOne(part: string): string[] {
   if (!match) return [part];
   const [, before = '', from = '', to = '', after = ''] = match;
   const [first, last] = [Number(from), Number(to)];
-  if (last < first || last - first >= MOST_HOSTS)
+  if (last < first || last - first >= MAX_HOSTS)
     throw bad(
       part,
-      `an address range must go from low to high and contain at most ${MOST_HOSTS} addresses.`,
-      `范围须递增，且不超过 ${MOST_HOSTS} 个地址。`,
+      `an address range must go from low to high and contain at most ${MAX_HOSTS} addresses.`,
+      `范围须递增，且不超过 ${MAX_HOSTS} 个地址。`,
     );
   const width = from.length > 1 && from.startsWith('0') ? from.length : 0;
   return Array.from(

@@ -84,11 +84,11 @@ export async function saveAddresses(raw: SaveAddressesInput, actor: Actor): Prom
       where: { id: input.id },
       include: { hosts: { orderBy: { createdAt: 'asc' } } },
     });
-    const cutOff = outside(addresses, credential.hosts.map(locationOf));
-    if (cutOff.length > 0) {
+    const excluded = outside(addresses, credential.hosts.map(locationOf));
+    if (excluded.length > 0) {
       throw new AppError('CREDENTIAL-IN-USE', {
-        en: `Hosts still use this credential: ${cutOff.join(', ')}.`,
-        zh: `仍有主机在使用此凭据：${cutOff.join('、')}。`,
+        en: `Hosts still use this credential: ${excluded.join(', ')}.`,
+        zh: `仍有主机在使用此凭据：${excluded.join('、')}。`,
         remedy: {
           en: 'Keep these hosts in the credential’s list of allowed addresses, or switch the hosts to another credential first.',
           zh: '请在“允许的地址”中保留这些主机，或先为它们更换凭据。',

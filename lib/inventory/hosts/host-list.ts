@@ -1,13 +1,6 @@
 import { AppError } from '@/lib/core/errors';
 import { isIp } from '@/lib/core/lint/addresses';
-import {
-  type Endpoint,
-  expandEndpoint,
-  MOST_HOSTS,
-  portOf,
-  tightRanges,
-  tooManyHosts,
-} from './address-range';
+import { type Endpoint, expandEndpoint, MAX_HOSTS, portOf, tightRanges, tooManyHosts } from './address-range';
 
 /** Titles of a spreadsheet's columns. An address column is preferred to one with host names. */
 const ADDRESS =
@@ -101,7 +94,7 @@ export function parseHostList(text: string, port: number): Endpoint[] {
       ? tableRow(line, index + 1, columns, port)
       : plainRow(line, index + 1, isTable, port);
     for (const host of row) hosts.set(`${host.address.toLowerCase()} ${host.port}`, host);
-    if (hosts.size > MOST_HOSTS) throw tooManyHosts();
+    if (hosts.size > MAX_HOSTS) throw tooManyHosts();
   }
   if (hosts.size > 0) return [...hosts.values()];
   throw new AppError('HOST-ADDRESS', { en: 'Enter at least one address.', zh: '请至少填写一个地址。' });

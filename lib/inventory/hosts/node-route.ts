@@ -4,7 +4,7 @@ import type { Host } from '@/lib/platform/db/generated/client';
 import { openThrough } from '@/lib/protocols/ssh/dial';
 import { openSocket } from '@/lib/protocols/ssh/open-socket';
 import { forNodes, isThroughSsh } from './node-address';
-import type { Way } from './schemas';
+import type { HostRoute } from './schemas';
 import { targetFor } from './target';
 
 const CONNECT_MS = 3000;
@@ -29,8 +29,16 @@ export async function nodePortProblem(host: Routed, port: number): Promise<strin
 }
 
 /** Returns the first route by which Deck reaches one of these ports: the host's current one, else direct ones before a tunnel. */
-export async function workingRoute(host: Routed, ports: number[]): Promise<Way['nodePorts'] | undefined> {
-  for (const nodePorts of new Set([host.nodePorts, 'direct', 'ssh-address', 'ssh'] as Way['nodePorts'][])) {
+export async function workingRoute(
+  host: Routed,
+  ports: number[],
+): Promise<HostRoute['nodePorts'] | undefined> {
+  for (const nodePorts of new Set([
+    host.nodePorts,
+    'direct',
+    'ssh-address',
+    'ssh',
+  ] as HostRoute['nodePorts'][])) {
     const problems = await Promise.all(ports.map((port) => nodePortProblem({ ...host, nodePorts }, port)));
     if (problems.includes(undefined)) return nodePorts;
   }

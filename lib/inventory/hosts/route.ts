@@ -3,9 +3,9 @@ import { AppError } from '@/lib/core/errors';
 import type { Actor } from '@/lib/platform/audit/write';
 import type { Tx } from '@/lib/platform/db/client';
 import type { Host } from '@/lib/platform/db/generated/client';
-import type { Way } from './schemas';
+import type { HostRoute } from './schemas';
 
-const direct: Way = { viaId: null, nodePorts: 'direct' };
+const direct: HostRoute = { viaId: null, nodePorts: 'direct' };
 
 /** Returns the host followed by its jump hosts. The last one is reached directly. */
 export async function routeTo(tx: Pick<Tx, 'host'>, id: string): Promise<Host[]> {
@@ -33,7 +33,7 @@ export function requireAdministrator({ role }: Pick<Actor, 'role'>): void {
 /** Returns the change to a host's route for the audit log, if any. Throws HOST-WAY for a loop or a non-administrator. */
 export async function changedRoute(
   tx: Tx,
-  requested: Way,
+  requested: HostRoute,
   actor: Pick<Actor, 'role'>,
   host: { id?: string; name?: string; viaId: string | null; nodePorts: string } = direct,
 ): Promise<Record<string, string | null> | undefined> {

@@ -4,17 +4,17 @@ import type { Text } from '@/lib/core/text';
 import type { HostFacts } from './probe/facts-schema';
 
 /** The route to a host: its jump host, and whether node ports are reached at the nodes' address, at the host's SSH address or through SSH. */
-export const Way = z.object({
+export const HostRoute = z.object({
   viaId: z.string().min(1).nullable(),
   nodePorts: z.enum(['direct', 'ssh-address', 'ssh']),
 });
-export type Way = z.infer<typeof Way>;
+export type HostRoute = z.infer<typeof HostRoute>;
 
 export const AddHostsInput = z.object({
   addresses: z.string().min(1).max(50_000),
   port: z.coerce.number().int().min(1).max(65_535).default(22),
   credentialId: z.string().min(1),
-  way: Way.default({ viaId: null, nodePorts: 'direct' }),
+  way: HostRoute.default({ viaId: null, nodePorts: 'direct' }),
 });
 export type AddHostsInput = z.input<typeof AddHostsInput>;
 
@@ -23,11 +23,11 @@ export const UpdateHostInput = z.object({
   name: z.string().trim().min(1).max(60),
   credentialId: z.string(),
   nodeAddress: z.string().max(253).optional(),
-  way: Way.optional(),
+  way: HostRoute.optional(),
 });
 export type UpdateHostInput = z.infer<typeof UpdateHostInput>;
 
-export interface HostRow extends Way {
+export interface HostRow extends HostRoute {
   id: string;
   name: string;
   /** For SSH. */

@@ -5,7 +5,7 @@ import { outcome } from '@/lib/testing/outcome';
 import { layout, zipBytes } from '@/lib/testing/packages/zip';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { acceptUpload, deletePackage } from './packages';
-import { clearHalfUploads, packagePath, receiveFile } from './receive';
+import { clearPartialUploads, packagePath, receiveFile } from './receive';
 
 const disk = vi.hoisted(() => ({ free: 1e9 }));
 vi.mock('node:fs/promises', async (original) => ({
@@ -50,7 +50,7 @@ test('startup cleanup removes partial uploads and keeps stored packages', async 
   await upload('DolphinDB_Linux64_V3.00.4.zip');
   const kept = readdirSync(packagePath());
   writeFileSync(packagePath('upload-1.part'), 'PK');
-  await clearHalfUploads();
+  await clearPartialUploads();
   expect(readdirSync(packagePath())).toEqual(kept);
 });
 

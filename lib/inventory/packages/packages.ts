@@ -2,7 +2,7 @@ import 'server-only';
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { type Access, fullAccess, visibleClusters } from '@/lib/core/access';
-import { turns } from '@/lib/core/async/keyed-mutex';
+import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { AppError } from '@/lib/core/errors';
 import { singleton } from '@/lib/core/singleton';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
@@ -31,7 +31,7 @@ const taken = (name: string) =>
   });
 
 /** Packages with the same contents share one file, which is created and deleted with their rows, so changes are serialized. */
-const inTurn = singleton('package-files', turns);
+const withLock = singleton('package-files', keyedMutex);
 
 async function dropUnusedFile(sha256: string): Promise<void> {
   if (await db().package.findFirst({ where: { sha256, source: 'upload' }, select: { id: true } })) return;
@@ -73,13 +73,13 @@ export async function acceptUpload(received: Received, givenName: string, actor:
       where: { sha256, source: 'upload', fileName: row.fileName },
     });
     if (lost && !existsSync(await uploadedFile(sha256))) {
-      await inTurn(sha256, () => keepFile(received));
+      await withLock(sha256, () => keepFile(received));
       const record = { ...about('package', lost.id, row.fileName), details: { sha256 } };
       await writeAudit(db(), actor, { action: 'package.upload', ...record });
       return lost.id;
     }
     await refuseDuplicate(row);
-    return await inTurn(sha256, async () => {
+    return await withLock(sha256, async () => {
       await keepFile(received);
       return store(row, actor, 'package.upload').catch(async (error: unknown) => {
         await dropUnusedFile(sha256);
@@ -156,7 +156,7 @@ export async function registerImage(raw: RegisterImageInput, actor: Actor): Prom
 /** Removes a package, and its file unless another one has the same contents; throws PACKAGE-IN-USE while a cluster or an open upgrade refers to it. */
 export async function deletePackage(id: string, actor: Actor): Promise<void> {
   const sha256 = await deleteRow(id, actor);
-  if (sha256) await inTurn(sha256, () => dropUnusedFile(sha256));
+  if (sha256) await withLock(sha256, () => dropUnusedFile(sha256));
 }
 
 function deleteRow(id: string, actor: Actor): Promise<string | null> {

@@ -21,13 +21,13 @@ export function packagePath(...parts: string[]): string {
 }
 
 /** About ten times the size of DolphinDB's packages. */
-const MOST_BYTES = 16e9;
+const MAX_BYTES = 16e9;
 
 /** Returns the maximum upload size in bytes, even if the sender does not declare a size. */
 async function roomFor(expectedBytes = 0): Promise<number> {
   const { bavail, bsize } = await statfs(packagePath());
   const free = bavail * bsize;
-  if (free > expectedBytes * 1.05) return Math.min(free / 1.05, MOST_BYTES);
+  if (free > expectedBytes * 1.05) return Math.min(free / 1.05, MAX_BYTES);
   throw new AppError('PACKAGE-NO-SPACE', {
     en: 'Deck’s data directory has too little space for this package.',
     zh: 'Deck 数据目录的剩余空间不足以保存该安装包。',
@@ -73,7 +73,7 @@ export async function receiveFile(
 }
 
 /** Removes partial uploads left by an earlier process. Run once at startup. */
-export async function clearHalfUploads(): Promise<void> {
+export async function clearPartialUploads(): Promise<void> {
   const names = await readdir(packagePath()).catch(() => []);
   const half = names.filter((name) => /^upload-.*\.part$/.test(name));
   await Promise.all(half.map((name) => rm(packagePath(name), { force: true })));

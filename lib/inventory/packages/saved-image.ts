@@ -10,7 +10,7 @@ import type { PackageArch } from './name';
 const BLOCK = 512;
 /** An image's manifests and config take a few kilobytes; its layers are larger than this. */
 const SMALL = 1_000_000;
-const MOST_FILES = 2000;
+const MAX_FILES = 2000;
 
 const Manifest = z.array(z.object({ Config: z.string(), RepoTags: z.array(z.string()).nullish() })).min(1);
 const Config = z.object({ architecture: z.string() });
@@ -50,7 +50,7 @@ async function smallFiles(path: string): Promise<Map<string, Buffer>> {
       const end = BLOCK + Math.ceil(size / BLOCK) * BLOCK;
       if (size <= SMALL && rest.length < end) break;
       if (size <= SMALL && isFile) found.set(name, Buffer.from(rest.subarray(BLOCK, BLOCK + size)));
-      if (found.size > MOST_FILES) throw new Error('too many files for an image');
+      if (found.size > MAX_FILES) throw new Error('too many files for an image');
       toPass = Math.max(0, end - rest.length);
       rest = rest.subarray(end);
     }

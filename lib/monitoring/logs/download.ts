@@ -10,7 +10,7 @@ import type { DownloadQuery } from './request';
 
 const CHUNK_BYTES = 1024 * 1024;
 /** A longer log is truncated to its newest part. maxLogSize is 1 GiB by default. */
-const MOST_BYTES = 1024 * CHUNK_BYTES;
+const MAX_BYTES = 1024 * CHUNK_BYTES;
 const GZIP_FROM_BYTES = 4 * CHUNK_BYTES;
 /** Longer lines are masked in pieces. */
 const LINE_BYTES = 4 * CHUNK_BYTES;
@@ -75,7 +75,7 @@ export async function logDownload(
   const { reader } = await openLog(node as NonNullable<typeof node>, options);
   return closeOnError(reader, async () => {
     const { size, file } = await reader.read(0, 0, '');
-    const from = Math.max(0, size - MOST_BYTES);
+    const from = Math.max(0, size - MAX_BYTES);
     const lines = Readable.from(closing(reader, cleanedLines(reader, file, from, size, clean)));
     const gzip = size - from > GZIP_FROM_BYTES;
     const body = gzip ? compressed(lines) : lines;

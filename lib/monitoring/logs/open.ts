@@ -13,7 +13,7 @@ import { HostLogReader } from './host-reader';
 import { logPath } from './log-path';
 import type { LogReader } from './reader';
 import { ServerLogReader } from './server-reader';
-import type { LogKind, LogSource, LogWay } from './types';
+import type { LogKind, LogSource, LogTransport } from './types';
 
 const SERVER_MS = 2500;
 const SSH_MS = 8000;
@@ -23,7 +23,7 @@ const pool = () => singleton('log-ssh', () => new SshPool({ idleMs: 60_000 }));
 export interface OpenLogOptions {
   clusterId: string;
   kind: LogKind;
-  way: LogWay;
+  way: LogTransport;
   /** The log will be searched, which works best on the host. */
   searching: boolean;
   signal?: AbortSignal;

@@ -2,16 +2,16 @@ import { z } from 'zod';
 import { AppError } from '@/lib/core/errors';
 import { readCursors } from './cursors';
 import { readMoment } from './format';
-import { type LogFilter, logKinds, logLevels, logWays } from './types';
+import { type LogFilter, logKinds, logLevels, logTransports } from './types';
 
 /** More nodes would fetch more lines than a user can read at once. */
-export const MOST_NODES = 12;
+export const MAX_NODES = 12;
 
 const list = z.string().transform((text) => text.split(',').filter(Boolean));
-const nodes = list.pipe(z.array(z.string().max(200)).min(1).max(MOST_NODES));
+const nodes = list.pipe(z.array(z.string().max(200)).min(1).max(MAX_NODES));
 const flag = z.enum(['0', '1']).transform((value) => value === '1');
 
-const whichLog = { kind: z.enum(logKinds).default('log'), via: z.enum(logWays).default('auto') };
+const whichLog = { kind: z.enum(logKinds).default('log'), via: z.enum(logTransports).default('auto') };
 
 /** The query for following logs. */
 export const FollowQuery = z.object({

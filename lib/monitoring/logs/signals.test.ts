@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { followLogs } from './follow';
 import { logPage } from './page';
 import type { LogReader } from './reader';
-import { MOST_NODES } from './request';
+import { MAX_NODES } from './request';
 
 const reads = vi.hoisted(() => ({ of: new Map<string, number>() }));
 
@@ -28,7 +28,7 @@ vi.mock('./open', () => ({
   },
 }));
 
-const nodes = Array.from({ length: MOST_NODES }, (_, at) => `node${at}`);
+const nodes = Array.from({ length: MAX_NODES }, (_, at) => `node${at}`);
 const query = { nodes, kind: 'log', via: 'auto', levels: [], text: '', case: false } as const;
 
 test('reading logs from the maximum number of nodes leaks no abort listeners and stops on abort', async () => {
@@ -46,15 +46,15 @@ test('reading logs from the maximum number of nodes leaks no abort listeners and
     ready: async () => {},
   };
   const followed = followLogs({ ...options, signal: reader.signal });
-  const most = { listeners: 0 };
+  const max = { listeners: 0 };
   for (let n = 0; n < 20; n++) {
     const page = logPage('c1', { ...query, nodes, levels: [], to: 'newest' } as never, reader.signal);
     await new Promise(setImmediate);
-    most.listeners = Math.max(most.listeners, listeners());
-    expect((await page).parts).toHaveLength(MOST_NODES);
+    max.listeners = Math.max(max.listeners, listeners());
+    expect((await page).parts).toHaveLength(MAX_NODES);
   }
   await vi.waitUntil(() => nodes.every((alias) => (reads.of.get(alias) ?? 0) > 3), { timeout: 60_000 });
-  expect(Math.max(most.listeners, listeners())).toBeLessThan(3);
+  expect(Math.max(max.listeners, listeners())).toBeLessThan(3);
   reader.abort();
   await followed;
   process.off('warning', note);

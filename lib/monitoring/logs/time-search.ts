@@ -6,7 +6,7 @@ const PROBE_BYTES = 8 * 1024;
 /** Below this size, reading everything is faster than bisecting further. */
 const BLOCK_BYTES = 64 * 1024;
 /** The search gives up after this many bytes without a timestamp. */
-const MOST_PROBE_BYTES = 2 * 1024 * 1024;
+const MAX_PROBE_BYTES = 2 * 1024 * 1024;
 
 interface Head {
   at: number;
@@ -36,7 +36,7 @@ async function headAfter(
     if (head) return head.at < to ? head : undefined;
     // The NUL bytes that `copytruncate` leaves are older than any entry.
     if (chunk.bytes.length > 0 && chunk.bytes.every((byte) => byte === 0)) return { at: from, stamp: '' };
-    if (length >= Math.min(to - from, MOST_PROBE_BYTES)) return undefined;
+    if (length >= Math.min(to - from, MAX_PROBE_BYTES)) return undefined;
   }
 }
 

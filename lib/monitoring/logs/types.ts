@@ -8,8 +8,8 @@ export const logKinds = ['log', 'output', 'errors', 'job'] as const;
 export type LogKind = (typeof logKinds)[number];
 
 /** Through the server's own functions or from the file over SSH; `auto` takes the first that works. */
-export const logWays = ['auto', 'server', 'ssh'] as const;
-export type LogWay = (typeof logWays)[number];
+export const logTransports = ['auto', 'server', 'ssh'] as const;
+export type LogTransport = (typeof logTransports)[number];
 
 /** A position in a log file. `file` identifies the file across rotations, and is empty for reads through the server. */
 export interface LogCursor {

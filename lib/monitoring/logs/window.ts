@@ -19,7 +19,7 @@ export interface WindowOptions {
 }
 
 const PAGE_BYTES = 96 * 1024;
-const MOST_BYTES = 768 * 1024;
+const MAX_BYTES = 768 * 1024;
 
 /** Returns a window over these lines of a log. */
 export function windowOf(
@@ -79,7 +79,7 @@ export async function readOlder(
     return windowOf(chunk, entriesOf(linesOf(chunk.bytes, chunk.from), kind), 0, end);
   if (first) return windowOf(chunk, entriesOf(lines, kind), first.at, end);
   if (chunk.bytes.length === 0) return windowOf(chunk, [], before?.offset ?? end, end);
-  if (bytes < MOST_BYTES) return readOlder(reader, before, { kind, bytes: Math.min(MOST_BYTES, bytes * 4) });
+  if (bytes < MAX_BYTES) return readOlder(reader, before, { kind, bytes: Math.min(MAX_BYTES, bytes * 4) });
   const rest = asTheyAre(chunk);
   return windowOf(chunk, entriesOf(rest, kind), rest[0]?.at ?? chunk.from, end);
 }
@@ -103,8 +103,8 @@ export async function readNewer(
   const chunk = await reader.read(after.offset, bytes, after.file);
   const lines = completeLines(chunk, kind);
   const unfinished = lines.length === 1 && !lines[0]?.whole;
-  if (unfinished && chunk.from + chunk.bytes.length < chunk.size && bytes < MOST_BYTES)
-    return readNewer(reader, after, { kind, bytes: Math.min(MOST_BYTES, bytes * 4) });
+  if (unfinished && chunk.from + chunk.bytes.length < chunk.size && bytes < MAX_BYTES)
+    return readNewer(reader, after, { kind, bytes: Math.min(MAX_BYTES, bytes * 4) });
   const end = lines.at(-1)?.end ?? chunk.from;
   return windowOf(chunk, entriesOf(lines, kind), chunk.from, end);
 }

@@ -1,5 +1,5 @@
 import type { ClusterStatus, NodeStatus } from '@/lib/monitoring/status/types';
-import { isAway } from './rows';
+import { isUnavailable } from './rows';
 
 /** A status is stale after this many polling intervals. */
 const staleIntervals = 3;
@@ -62,7 +62,7 @@ export function nodesState({ nodes }: Pick<ClusterStatus, 'nodes'>): {
   state: 'complete' | 'moving' | 'missing';
 } {
   const running = nodes.filter(({ health }) => health === 'running').length;
-  const state = running === nodes.length ? 'complete' : nodes.some(isAway) ? 'missing' : 'moving';
+  const state = running === nodes.length ? 'complete' : nodes.some(isUnavailable) ? 'missing' : 'moving';
   return { running, state };
 }
 
@@ -72,11 +72,11 @@ export const isStopped = (nodes: NodeStatus[]): boolean =>
 
 /** Whether the active run has stopped this node on purpose. An unreachable host is never planned. */
 export const isHeld = (node: NodeStatus, run?: { away: string[] }): boolean =>
-  isAway(node) && node.health !== 'unreachable' && run?.away.includes(node.alias) === true;
+  isUnavailable(node) && node.health !== 'unreachable' && run?.away.includes(node.alias) === true;
 
 /** Whether some nodes are down, all of them on purpose. */
 export function isPlanned(nodes: NodeStatus[], run?: { away: string[] }): boolean {
-  const away = nodes.filter(isAway);
+  const away = nodes.filter(isUnavailable);
   return away.length > 0 && away.every((node) => isHeld(node, run));
 }
 

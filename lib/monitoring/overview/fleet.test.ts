@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { arrangeFleet, conditionOf } from './fleet';
 
 const row = (name: string, running: number | undefined, more = {}, alerts = 0) => {
-  const glance = { source: 'leader', leader: 'c1', counts: { datanode: { running, total: 6 } }, ...more };
+  const summary = { source: 'leader', leader: 'c1', counts: { datanode: { running, total: 6 } }, ...more };
   return {
     name,
     version: name === 'tick' ? '3.00.2' : '2.00.11',
     alerts,
-    ...conditionOf(running === undefined ? undefined : glance),
+    ...conditionOf(running === undefined ? undefined : summary),
   };
 };
 const rows = [

@@ -1,4 +1,4 @@
-import type { ClusterGlance } from '@/lib/monitoring/status/types';
+import type { StatusSummary } from '@/lib/monitoring/status/types';
 import { leadership } from './cluster-state';
 
 /** From worst to best. */
@@ -10,14 +10,14 @@ export interface ClusterCondition {
   down: number;
 }
 
-export function conditionOf(glance: ClusterGlance | undefined): ClusterCondition {
-  if (!glance || glance.source === 'none') return { state: 'unseen', down: 0 };
-  const counts = Object.values(glance.counts);
+export function conditionOf(summary: StatusSummary | undefined): ClusterCondition {
+  if (!summary || summary.source === 'none') return { state: 'unseen', down: 0 };
+  const counts = Object.values(summary.counts);
   const running = counts.reduce((sum, count) => sum + count.running, 0);
   const down = counts.reduce((sum, count) => sum + count.total, 0) - running;
   if (running === 0) return { state: 'stopped', down };
-  const leader = glance.leader === null ? null : { alias: glance.leader, host: '', port: 0 };
-  const led = leadership({ ...glance, leader } as never);
+  const leader = summary.leader === null ? null : { alias: summary.leader, host: '', port: 0 };
+  const led = leadership({ ...summary, leader } as never);
   if (led === 'election' || led === 'no-quorum') return { state: led, down };
   return { state: down > 0 ? 'nodes-down' : 'running', down };
 }

@@ -5,7 +5,7 @@ import { sortNodes } from './rows';
 const withFigures = 60;
 
 /** Returns the status embedded in the page. Metrics beyond the first rows follow in the stream. */
-export function firstPicture(status: ClusterStatus | undefined): ClusterStatus | undefined {
+export function initialStatus(status: ClusterStatus | undefined): ClusterStatus | undefined {
   if (!status || status.nodes.length <= withFigures) return status;
   const early = new Set(sortNodes(status.nodes).slice(0, withFigures));
   const nodes = status.nodes.map((node) => (early.has(node) ? node : { ...node, figures: {} }));

@@ -1,6 +1,6 @@
 import type { Outage } from '@/lib/monitoring/outages/types';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
-import { isAway, sortNodes } from './rows';
+import { isUnavailable, sortNodes } from './rows';
 
 /** Nodes that are down for the same reason. */
 export interface Problem {
@@ -27,7 +27,7 @@ function isSameEvent(a: Outage | undefined, b: Outage | undefined): boolean {
 export function problemsOf(nodes: NodeStatus[], outages: Outage[]): Problem[] {
   const known = new Map(outages.map((outage) => [outage.alias, outage]));
   const byReason = new Map<string, Problem[]>();
-  for (const node of sortNodes(nodes.filter(isAway))) {
+  for (const node of sortNodes(nodes.filter(isUnavailable))) {
     const outage = node.health === 'unreachable' ? undefined : known.get(node.alias);
     const reason = reasonOf(node, outage);
     const groups = byReason.get(reason) ?? [];

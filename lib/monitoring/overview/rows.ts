@@ -22,11 +22,11 @@ const order: DdbRole[] = ['controller', 'single', 'datanode', 'computenode', 'ag
 const names = new Intl.Collator('en', { numeric: true });
 
 /** Returns whether a node is unavailable and not about to become available. */
-export const isAway = ({ health }: NodeStatus) =>
+export const isUnavailable = ({ health }: NodeStatus) =>
   health === 'stopped' || health === 'unreachable' || health === 'unresponsive';
 
 function inPlace(a: NodeStatus, b: NodeStatus): number {
-  return Number(isAway(b)) - Number(isAway(a)) || inOrder(a, b);
+  return Number(isUnavailable(b)) - Number(isUnavailable(a)) || inOrder(a, b);
 }
 
 function inOrder(a: NodeStatus, b: NodeStatus): number {

@@ -13,11 +13,11 @@ const SILENT_AGAIN_MS = 2000;
 const AGAIN_MS = 5000;
 const VALID_MS = 12_000;
 /** How many non-suspect nodes are called per round, in rotation. */
-const IN_TURNS = 2;
+const ROTATION_SIZE = 2;
 /** DolphinDB logs every new connection, so a non-suspect node is called no more often than this. */
 const TURN_MS = 30_000;
 /** In a larger cluster, a call to every node in every round would cost too much. */
-const MOST_HELD = 64;
+const MAX_HELD = 64;
 
 /** The result of one call. */
 export type Answer = Pick<CallSeen, 'result' | 'who'>;
@@ -85,16 +85,16 @@ export class CallWatch {
     changed: () => void,
     watched: boolean,
   ): Promise<void> {
-    this.held.keepFor(watched && !this.closed && nodes.length <= MOST_HELD ? nodes : []);
+    this.held.keepFor(watched && !this.closed && nodes.length <= MAX_HELD ? nodes : []);
     const others = nodes.filter(({ alias }) => !this.held.has(alias));
     const pings = this.held.ping(CALL_MS, (alias, answered) => {
       this.note(alias, answered ? ANSWERS : { result: 'silent' });
       if (!answered) changed();
     });
-    await Promise.all([pings, this.askInTurns(others, suspect, changed)]);
+    await Promise.all([pings, this.askInRotation(others, suspect, changed)]);
   }
 
-  private async askInTurns(
+  private async askInRotation(
     nodes: NamedAddress[],
     suspect: (alias: string) => boolean,
     changed: () => void,
@@ -126,13 +126,13 @@ export class CallWatch {
       return suspect(alias) && (!seen || now - seen.at >= AGAIN_MS);
     });
     const [urgent, latest] = [new Set(first), performance.now() - TURN_MS];
-    const turns = nodes
+    const due = nodes
       .map((node) => ({ node, at: this.turnAt.get(node.alias) ?? -TURN_MS }))
       .filter(({ node, at }) => at <= latest && !urgent.has(node))
       .sort((a, b) => a.at - b.at)
-      .slice(0, IN_TURNS)
+      .slice(0, ROTATION_SIZE)
       .map(({ node }) => node);
-    for (const { alias } of turns) this.turnAt.set(alias, performance.now());
-    return [...first.slice(0, 4 * PARALLEL), ...turns];
+    for (const { alias } of due) this.turnAt.set(alias, performance.now());
+    return [...first.slice(0, 4 * PARALLEL), ...due];
   }
 }

@@ -16,7 +16,7 @@ const ways: Partial<Record<NodeMetric, (values: number[]) => number>> = {
 const working: DdbRole[] = ['datanode', 'computenode', 'single'];
 
 /** Returns the cluster's totals, from its data and compute nodes. Unreported metrics are absent. */
-export function wholeOf(nodes: NodeStatus[]): Pick<NodeStatus, 'alias' | 'figures'> {
+export function clusterTotals(nodes: NodeStatus[]): Pick<NodeStatus, 'alias' | 'figures'> {
   const figures: NodeStatus['figures'] = {};
   for (const [metric, way] of Object.entries(ways) as [NodeMetric, (values: number[]) => number][]) {
     const values = nodes.flatMap(({ role, figures: own }) => {

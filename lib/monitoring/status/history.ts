@@ -7,7 +7,7 @@ import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
 import { insertSamples } from '@/lib/platform/db/insert-samples';
 import { statusSettings } from '@/lib/platform/settings/status';
-import { wholeOf } from './cluster-totals';
+import { clusterTotals } from './cluster-totals';
 import { onHub } from './hub';
 import { MinuteMeans } from './minute-means';
 import { RECENT_S, RecentFigures } from './recent';
@@ -22,9 +22,9 @@ const NODES_AT_ONCE = 200;
 const PAUSE_FROM = 8;
 const PAUSE_MS = 200;
 const SPREAD_MS = 20_000;
-const MOST_POINTS = 400;
+const MAX_POINTS = 400;
 /** Maximum slots downsampled per pass, so that catching up after downtime does not block the database for long. */
-const MOST_SLOTS = 288;
+const MAX_SLOTS = 288;
 
 const memory = () =>
   singleton('status-history', () => ({ recent: new Map<string, RecentFigures>(), means: new MinuteMeans() }));
@@ -37,7 +37,7 @@ const sampleOf = ({ at, figures }: { at: bigint; figures: unknown }): Sample => 
 const nowS = () => Date.now() / 1000;
 
 /** Works cluster by cluster with pauses, so that a fleet's writes do not delay pages and polls. */
-async function inTurn<T>(clusters: T[], work: (cluster: T) => Promise<void>): Promise<void> {
+async function forEachCluster<T>(clusters: T[], work: (cluster: T) => Promise<void>): Promise<void> {
   for (const cluster of clusters) {
     await work(cluster);
     await (clusters.length >= PAUSE_FROM
@@ -49,7 +49,7 @@ async function inTurn<T>(clusters: T[], work: (cluster: T) => Promise<void>): Pr
 /** Stores the means of every completed minute. */
 export async function keepMinutes(): Promise<void> {
   const { means } = memory();
-  await inTurn(means.clusterIds(), async (clusterId) => {
+  await forEachCluster(means.clusterIds(), async (clusterId) => {
     const rows = means.take(clusterId, nowS()).map((mean) => ({ ...mean, resolutionS: MINUTE_S }));
     if (rows.length === 0) return;
     await db().$transaction(async (tx) => {
@@ -83,7 +83,7 @@ async function thinSlot(at: number): Promise<void> {
     where: { resolutionS: MINUTE_S, at },
     select: { clusterId: true, alias: true },
   });
-  await inTurn([...groupBy(nodes, (node) => node.clusterId)], async ([clusterId, own]) => {
+  await forEachCluster([...groupBy(nodes, (node) => node.clusterId)], async ([clusterId, own]) => {
     for (let from = 0; from < own.length; from += NODES_AT_ONCE) {
       const aliases = own.slice(from, from + NODES_AT_ONCE).map(({ alias }) => alias);
       await thinNodes(clusterId, aliases, Math.floor(at / COARSE_S) * COARSE_S);
@@ -118,7 +118,7 @@ export async function thinHistory(now = nowS()): Promise<void> {
   const cutoff = Math.floor((now - minutesH * 3600) / COARSE_S) * COARSE_S;
   const oldest = Math.floor(now - historyD * 86_400);
   await deleteBefore(oldest);
-  for (let slot = 0; slot < MOST_SLOTS; slot++) {
+  for (let slot = 0; slot < MAX_SLOTS; slot++) {
     const first = await firstBefore(MINUTE_S, cutoff);
     if (!first) return;
     await thinSlot(Number(first.at));
@@ -128,14 +128,14 @@ export async function thinHistory(now = nowS()): Promise<void> {
 /** Starts recording the metrics of every poll. Returns a function that stops it. */
 export function startHistory(): () => void {
   const { recent, means } = memory();
-  const forget = onHub('glances', (_, gone) => {
+  const forget = onHub('summaries', (_, gone) => {
     for (const id of gone) recent.delete(id);
   });
   const end = onHub('confirmed', ({ clusterId, nodes, source, at }) => {
     if (source !== 'leader') return;
     const own = recent.get(clusterId) ?? new RecentFigures();
     recent.set(clusterId, own);
-    const all = [...nodes, wholeOf(nodes)];
+    const all = [...nodes, clusterTotals(nodes)];
     own.add(all, at / 1000);
     means.add(clusterId, all, at / 1000);
   });
@@ -193,5 +193,5 @@ export async function history({ clusterId, alias, metrics, from, to }: HistoryQu
   const stored = rows
     .map((row) => ({ at: Number(row.at) + row.resolutionS / 2, figures: row.figures as Sample['figures'] }))
     .filter(({ at }) => at >= start && at < before);
-  return seriesOf([...stored, ...recent], metrics, MOST_POINTS);
+  return seriesOf([...stored, ...recent], metrics, MAX_POINTS);
 }

@@ -2,7 +2,7 @@ import 'server-only';
 import { EventEmitter } from 'node:events';
 import { singleton } from '@/lib/core/singleton';
 import type { ClusterPoller } from './poller';
-import type { ClusterGlance, ClusterStatus } from './types';
+import type { ClusterStatus, StatusSummary } from './types';
 import type { LiveEvents } from './wire';
 
 export type AlertCounts = LiveEvents['alerts'];
@@ -12,7 +12,7 @@ interface HubEvents {
   status: [status: ClusterStatus, before: ClusterStatus | undefined];
   /** A controller responded, whether or not anything changed. */
   confirmed: [status: ClusterStatus];
-  glances: [changed: ClusterGlance[], gone: string[]];
+  summaries: [changed: StatusSummary[], gone: string[]];
   alerts: [counts: AlertCounts];
   run: [nudge: LiveEvents['run']];
 }
@@ -20,9 +20,9 @@ interface HubEvents {
 /** Holds the live state of all clusters. There is one per process. */
 export interface StatusHub {
   pollers: Map<string, ClusterPoller>;
-  glances: Map<string, ClusterGlance>;
+  summaries: Map<string, StatusSummary>;
   alerts: AlertCounts;
-  activeRuns: Map<string, NonNullable<ClusterGlance['activeRun']>>;
+  activeRuns: Map<string, NonNullable<StatusSummary['activeRun']>>;
   /** The pollers are running. */
   started: boolean;
   /** Number of open live streams. */
@@ -33,7 +33,7 @@ export interface StatusHub {
 export function statusHub(): StatusHub {
   return singleton<StatusHub>('status-hub', () => ({
     pollers: new Map(),
-    glances: new Map(),
+    summaries: new Map(),
     alerts: { open: 0, byCluster: {} },
     activeRuns: new Map(),
     started: false,

@@ -15,12 +15,12 @@ export interface WatchedCluster {
   /** Controllers form a Raft group. */
   ha: boolean;
   /** Each node and its installation, by alias. Used to verify a node's identity before trusting it. */
-  places: Map<string, NodeArgs>;
+  nodeArgs: Map<string, NodeArgs>;
   /** Configuration revision that a node still has to be restarted for, by alias. */
   restartFor: Map<string, number>;
 }
 
-function locationsOf(...cluster: Parameters<typeof locate>): WatchedCluster['places'] {
+function locationsOf(...cluster: Parameters<typeof locate>): WatchedCluster['nodeArgs'] {
   try {
     return new Map(
       locate(...cluster)
@@ -55,7 +55,7 @@ async function readCluster(id: string): Promise<WatchedCluster | undefined> {
     name: cluster.name,
     nodes,
     ha: ha || nodes.filter(({ role }) => role === 'controller').length > 1,
-    places: locationsOf(rowsOf(cluster), spec.data, hostsOf(cluster)),
+    nodeArgs: locationsOf(rowsOf(cluster), spec.data, hostsOf(cluster)),
     restartFor: new Map(cluster.restartMarks.map(({ alias, revision }) => [alias, revision])),
   };
 }

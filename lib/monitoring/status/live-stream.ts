@@ -6,7 +6,7 @@ import { type EventWriter, eventStream } from '@/lib/core/http/sse';
 import { singleton } from '@/lib/core/singleton';
 import { hasDiskSpace } from '@/lib/platform/db/disk-space';
 import { onHub, statusHub } from './hub';
-import { glances, statusOf, watchStatus } from './status';
+import { statusOf, statusSummaries, watchStatus } from './status';
 import { visibleCounts } from './visible';
 import type { LiveEvents } from './wire';
 import { WireSender } from './wire-sender';
@@ -81,7 +81,7 @@ class LiveStream {
     const sees = (clusterId: string) => can(access, 'viewer', clusterId);
     const ends = [
       onHub('status', ({ clusterId }) => this.push(clusterId)),
-      onHub('glances', (allChanged, allGone) => {
+      onHub('summaries', (allChanged, allGone) => {
         const [changed, gone] = [allChanged.filter(({ clusterId }) => sees(clusterId)), allGone.filter(sees)];
         if (changed.length + gone.length > 0)
           this.send('glances', { changed, ...(gone.length > 0 ? { gone } : {}) });
@@ -99,7 +99,7 @@ class LiveStream {
       statusHub().streams--;
     });
     this.send('hello', { stream: this.id });
-    this.send('glances', { changed: glances(access) });
+    this.send('glances', { changed: statusSummaries(access) });
     this.send('alerts', visibleCounts(statusHub().alerts, access));
     this.beat();
   }
@@ -122,8 +122,8 @@ class LiveStream {
     }
     if (clusterId) this.push(clusterId);
     const status = clusterId ? statusOf(clusterId) : undefined;
-    const picture = status ? { at: status.at, intervalMs: status.intervalMs } : {};
-    this.send('beat', { now: Date.now(), ...picture, ...(!hasDiskSpace() && { diskFull: true }) });
+    const snapshot = status ? { at: status.at, intervalMs: status.intervalMs } : {};
+    this.send('beat', { now: Date.now(), ...snapshot, ...(!hasDiskSpace() && { diskFull: true }) });
   }
 
   /** Sends what changed. A client that falls behind gets the accumulated changes later. */

@@ -20,7 +20,7 @@ const controllers = new FakeControllers(true);
 /** Reads the stream the way a browser page does. */
 class Reader {
   events: [name: string, data: unknown][] = [];
-  picture: ClusterStatus | undefined;
+  status: ClusterStatus | undefined;
   ended = false;
   readonly stop = new AbortController();
 
@@ -52,8 +52,8 @@ class Reader {
     const [, name = ''] = /^event: (.*)$/m.exec(block) ?? [];
     const data = JSON.parse(/^data: (.*)$/m.exec(block)?.[1] ?? 'null') as never;
     this.events.push([name, data]);
-    if (name === 'snapshot') this.picture = readSnapshot(data);
-    if (name === 'delta' && this.picture) this.picture = applyDelta(this.picture, data);
+    if (name === 'snapshot') this.status = readSnapshot(data);
+    if (name === 'delta' && this.status) this.status = applyDelta(this.status, data);
   }
 }
 
@@ -79,14 +79,14 @@ afterAll(async () => {
 test('the stream starts with its ID, the cluster summaries and a status snapshot, then sends only changes', async () => {
   const began = Date.now();
   const reader = new Reader(clusterId);
-  await expect.poll(() => reader.picture?.leader?.alias).toBe('c1');
+  await expect.poll(() => reader.status?.leader?.alias).toBe('c1');
   expect(reader.of('hello')).toHaveLength(1);
   expect(reader.of('glances')[0]?.changed.length).toBeLessThanOrEqual(1);
-  expect(reader.picture?.nodes.map(({ health }) => health)).toEqual(['running', 'paused', 'running']);
+  expect(reader.status?.nodes.map(({ health }) => health)).toEqual(['running', 'paused', 'running']);
   controllers.leader = 3;
-  await expect.poll(() => reader.picture?.leader?.alias).toBe('c3');
+  await expect.poll(() => reader.status?.leader?.alias).toBe('c3');
   expect(reader.of('snapshot')).toHaveLength(1);
-  expect(reader.picture?.nodes.map(({ isLeader }) => isLeader)).toEqual([false, false, true]);
+  expect(reader.status?.nodes.map(({ isLeader }) => isLeader)).toEqual([false, false, true]);
   await expect.poll(() => reader.of('glances').at(-1)?.changed[0]?.leader).toBe('c3');
   await expect.poll(() => reader.of('beat').at(-1)?.intervalMs).toBe(1000);
   const beat = reader.of('beat').at(-1);

@@ -1,7 +1,7 @@
 import 'server-only';
 import { dequal } from 'dequal/lite';
 import { onOwnChange } from '@/lib/cluster/records/changes';
-import { heldAway } from '@/lib/cluster/rollout/plan-effects';
+import { nodesHeldDown } from '@/lib/cluster/rollout/plan-effects';
 import { onShutdown } from '@/lib/core/async/shutdown';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
@@ -17,7 +17,7 @@ import { type WatchedCluster, watchedClusters } from './inventory';
 import { whenIdle } from './pace';
 import { ClusterPoller } from './poller';
 import { closeProcessConnections } from './process-facts';
-import { glanceOf, isNews } from './summary';
+import { isNews, summarizeStatus } from './summary';
 
 /** Picks up changes that raised no event, such as those of another process. */
 const REFRESH_MS = 10_000;
@@ -29,14 +29,14 @@ const CLUSTERS_PER_REFRESH = 20;
 
 const hub = () => statusHub();
 
-function glance(clusterId: string): void {
-  const { pollers, glances, alerts, activeRuns, events } = hub();
+function publishSummary(clusterId: string): void {
+  const { pollers, summaries, alerts, activeRuns, events } = hub();
   const status = pollers.get(clusterId)?.status;
   if (!status) return;
-  const after = glanceOf(status, alerts.byCluster[clusterId] ?? 0, activeRuns.get(clusterId));
-  if (!isNews(glances.get(clusterId), after)) return;
-  glances.set(clusterId, after);
-  events.emit('glances', [after], []);
+  const after = summarizeStatus(status, alerts.byCluster[clusterId] ?? 0, activeRuns.get(clusterId));
+  if (!isNews(summaries.get(clusterId), after)) return;
+  summaries.set(clusterId, after);
+  events.emit('summaries', [after], []);
 }
 
 function newPoller(cluster: WatchedCluster): ClusterPoller {
@@ -45,18 +45,18 @@ function newPoller(cluster: WatchedCluster): ClusterPoller {
     nextTurn: () => (hub().pollers.size >= FLEET ? whenIdle() : undefined),
     changed: (status, before) => {
       hub().events.emit('status', status, before);
-      glance(status.clusterId);
+      publishSummary(status.clusterId);
     },
     confirmed: (status) => {
       hub().events.emit('confirmed', status);
-      glance(status.clusterId);
+      publishSummary(status.clusterId);
     },
   });
 }
 
 async function readClusters(): Promise<void> {
   const clusters = await watchedClusters();
-  const { pollers, glances, events } = hub();
+  const { pollers, summaries, events } = hub();
   for (const cluster of clusters) {
     const known = pollers.get(cluster.id);
     if (known) known.update(cluster);
@@ -67,9 +67,9 @@ async function readClusters(): Promise<void> {
   for (const id of gone) {
     pollers.get(id)?.stop();
     pollers.delete(id);
-    glances.delete(id);
+    summaries.delete(id);
   }
-  if (gone.length > 0) events.emit('glances', [], gone);
+  if (gone.length > 0) events.emit('summaries', [], gone);
 }
 
 async function readRuns(): Promise<void> {
@@ -90,7 +90,7 @@ async function readRuns(): Promise<void> {
   hub().activeRuns = new Map(
     runs.map(({ id, clusterId, requestedBy: by, steps, ...run }) => {
       const plan = storedPlan(run);
-      const away = heldAway(plan, new Map(steps.map(({ key, status }) => [key, isDone(status)])));
+      const away = nodesHeldDown(plan, new Map(steps.map(({ key, status }) => [key, isDone(status)])));
       return [
         clusterId,
         {
@@ -106,7 +106,7 @@ async function readRuns(): Promise<void> {
   for (const [id, poller] of hub().pollers) {
     const [was, is] = [before, hub().activeRuns].map((active) => [active.get(id)?.id, active.get(id)?.away]);
     if (!dequal(was, is)) poller.nodesChanged();
-    glance(id);
+    publishSummary(id);
   }
 }
 
@@ -115,7 +115,7 @@ export function showAlerts(counts: AlertCounts): void {
   if (dequal(hub().alerts, counts)) return;
   hub().alerts = counts;
   hub().events.emit('alerts', counts);
-  for (const id of hub().pollers.keys()) glance(id);
+  for (const id of hub().pollers.keys()) publishSummary(id);
 }
 
 /** Logs errors from a database read instead of throwing, because the next read follows soon. */

@@ -60,16 +60,16 @@ const refused = { result: 'refuses' as const, at: now, since: now, times: 1, acc
 
 describe('the status snapshot of a cluster', () => {
   it('includes the leader, quorum, agents and metrics, with large numbers at full precision', () => {
-    const picture = mergeStatus(observed());
-    expect(picture).toMatchObject({
+    const status = mergeStatus(observed());
+    expect(status).toMatchObject({
       source: 'leader',
       leader: { alias: 'c1', host: 'a', port: 8800 },
       leaderSince: now,
       quorum: { alive: 2, total: 2 },
       problems: [],
     });
-    expect(picture.nodes.map(({ isLeader }) => isLeader)).toEqual([true, false, null]);
-    expect(picture.nodes[2]).toMatchObject({ agent: 'a1', figures: { memoryUsed: '9007199254740993' } });
+    expect(status.nodes.map(({ isLeader }) => isLeader)).toEqual([true, false, null]);
+    expect(status.nodes[2]).toMatchObject({ agent: 'a1', figures: { memoryUsed: '9007199254740993' } });
   });
 
   it('keeps its sequence number and node list when nothing has changed', () => {
@@ -122,9 +122,9 @@ describe('the status snapshot of a cluster', () => {
   it('includes nodes known only to Deck or only to the leader, and reports the mismatch', () => {
     const foreign = [...rows.slice(0, 2), row('x9', 'computenode')];
     const table = { at: now, from: 'leader' as const, rows: foreign, leader: null };
-    const picture = mergeStatus(observed({ table }));
-    expect(picture.nodes.map(({ alias }) => alias)).toEqual(['c1', 'c2', 'd1', 'x9']);
-    expect(picture.problems.map(({ en }) => en).join()).toMatch(
+    const status = mergeStatus(observed({ table }));
+    expect(status.nodes.map(({ alias }) => alias)).toEqual(['c1', 'c2', 'd1', 'x9']);
+    expect(status.problems.map(({ en }) => en).join()).toMatch(
       /not registered in Deck: x9.*does not list these nodes: d1/,
     );
   });
@@ -153,20 +153,20 @@ describe('the status snapshot of a cluster', () => {
   it('marks no leader during an election, and keeps the previous leader’s start time', () => {
     const before = mergeStatus(observed());
     const table = { at: now, from: 'controller' as const, rows, leader: null };
-    const picture = mergeStatus(observed({ table, now: now + 500 }), before);
-    expect(picture).toMatchObject({ source: 'controller', leader: null, leaderSince: now });
-    expect(picture.nodes.every(({ isLeader }) => isLeader === null)).toBe(true);
+    const status = mergeStatus(observed({ table, now: now + 500 }), before);
+    expect(status).toMatchObject({ source: 'controller', leader: null, leaderSince: now });
+    expect(status.nodes.every(({ isLeader }) => isLeader === null)).toBe(true);
   });
 
   it('has no quorum and no isLeader flag without a Raft group', () => {
-    const picture = mergeStatus(observed({ ha: false }));
-    expect(picture.quorum).toBeUndefined();
-    expect(picture.nodes[0]?.isLeader).toBeNull();
-    expect(picture.leader?.alias).toBe('c1');
+    const status = mergeStatus(observed({ ha: false }));
+    expect(status.quorum).toBeUndefined();
+    expect(status.nodes[0]?.isLeader).toBeNull();
+    expect(status.leader?.alias).toBe('c1');
   });
 
   it('includes the revision for which a node needs a restart', () => {
-    const picture = mergeStatus(observed({ restartFor: new Map([['d1', 4]]) }));
-    expect(picture.nodes[2]?.restartFor).toBe(4);
+    const status = mergeStatus(observed({ restartFor: new Map([['d1', 4]]) }));
+    expect(status.nodes[2]?.restartFor).toBe(4);
   });
 });

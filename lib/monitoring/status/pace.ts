@@ -5,7 +5,7 @@ const TICK_MS = 20;
 /** Share of the time in which the event loop may be busy. */
 const BUSY = 0.6;
 /** However busy Deck is, one poll starts this often. */
-const LONGEST_GAP_MS = 500;
+const MAX_GAP_MS = 500;
 
 const state = () => singleton('poll-pace', () => ({ waiting: [] as (() => void)[], isTicking: false }));
 
@@ -16,7 +16,7 @@ async function release(): Promise<void> {
     const before = performance.eventLoopUtilization();
     await new Promise((resolve) => setTimeout(resolve, TICK_MS).unref());
     const isBusy = performance.eventLoopUtilization(before).utilization > BUSY;
-    if (isBusy && performance.now() - last < LONGEST_GAP_MS) continue;
+    if (isBusy && performance.now() - last < MAX_GAP_MS) continue;
     last = performance.now();
     own.waiting.shift()?.();
   }

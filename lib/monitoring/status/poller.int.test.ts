@@ -12,13 +12,13 @@ function watched(cluster: HaCluster): WatchedCluster {
   const nodes = HOSTS.flatMap((host, i) =>
     roles.map((role, at) => ({ alias: `${role}${i + 1}`, role, host, port: 8800 + at })),
   );
-  const places = new Map(
+  const nodeArgs = new Map(
     nodes.map((node) => {
       const dir = dirname(cluster.hosts[HOSTS.indexOf(node.host)]?.server ?? '');
       return [node.alias, { ...node, address: node.host, hostId: node.host, dir }];
     }),
   );
-  return { id: 'c', name: 'c', nodes, ha: true, places, restartFor: new Map() };
+  return { id: 'c', name: 'c', nodes, ha: true, nodeArgs, restartFor: new Map() };
 }
 
 const workers = [1, 2, 3].flatMap((n) => [`datanode${n}`, `computenode${n}`]);

@@ -24,15 +24,15 @@ export interface PollerHooks {
 const FACTS_EVERY_MS = 10 * 60_000;
 const GUARD_MS = 100;
 
-const controllersOf = ({ places }: WatchedCluster): NodeArgs[] =>
-  [...places.values()].filter(({ role }) => role === 'controller');
+const controllersOf = ({ nodeArgs }: WatchedCluster): NodeArgs[] =>
+  [...nodeArgs.values()].filter(({ role }) => role === 'controller');
 
 /** Keeps one cluster's status current from three independent sources: the leader, port probes and, when no controller responds, SSH. */
 export class ClusterPoller {
   status: ClusterStatus | undefined;
   private readonly ports = new PortWatch();
   private readonly calls = new CallWatch((site, timeoutMs) =>
-    opener([...this.cluster.places.values()])(site, timeoutMs),
+    opener([...this.cluster.nodeArgs.values()])(site, timeoutMs),
   );
   private readonly processes = new ProcessWatch();
   private link: LeaderLink;
@@ -149,7 +149,7 @@ export class ClusterPoller {
     if (isFirst) this.loops[1]?.wake();
     this.processes.expire(inspection.source !== 'none');
     if (inspection.source === 'none')
-      void this.processes.round(this.cluster.nodes, this.cluster.places, () => this.soon());
+      void this.processes.round(this.cluster.nodes, this.cluster.nodeArgs, () => this.soon());
     if (this.status) this.hooks.confirmed(this.status);
     if (inspection.source === 'leader' && inspection.leader) void this.askFacts(siteKey(inspection.leader));
   }

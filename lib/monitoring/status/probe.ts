@@ -1,7 +1,7 @@
 import { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { toAppError, wholeText } from '@/lib/core/errors';
-import { detour } from '@/lib/protocols/dolphindb/tunnel-hook';
+import { openNodeTunnel } from '@/lib/protocols/dolphindb/tunnel-hook';
 import type { PortSeen } from './decide';
 
 export interface Address {
@@ -29,7 +29,7 @@ export async function probePort(
   keep: (open: Duplex) => void,
 ): Promise<Inspection> {
   try {
-    const stream = await detour(address, DETOUR_MS);
+    const stream = await openNodeTunnel(address, DETOUR_MS);
     if (stream) keep(stream);
     return stream
       ? { result: 'accepts', throughSsh: true }

@@ -5,24 +5,24 @@ import type { NodeStatus } from './types';
 /** How long raw samples are kept, in seconds. */
 export const RECENT_S = 600;
 /** Memory limit for one cluster's raw samples, in bytes. */
-const MOST_BYTES = 24 * 2 ** 20;
+const MAX_BYTES = 24 * 2 ** 20;
 const WIDTH = metricNames.length;
-const LEAST_POINTS = 60;
+const MIN_POINTS = 60;
 
-/** A ring buffer of a node's recent metrics. Single precision is enough for charts. It grows to `most` points only while polls come that often. */
+/** A ring buffer of a node's recent metrics. Single precision is enough for charts. It grows to `max` points only while polls come that often. */
 class Ring {
-  private times = new Float64Array(LEAST_POINTS + 2);
+  private times = new Float64Array(MIN_POINTS + 2);
   private values = new Float32Array(this.points * WIDTH);
   private written = 0;
 
-  constructor(readonly most: number) {}
+  constructor(readonly max: number) {}
 
   private get points(): number {
     return this.times.length;
   }
 
   private grow(): void {
-    const points = Math.min(this.most, 2 * this.points);
+    const points = Math.min(this.max, 2 * this.points);
     const [times, values] = [new Float64Array(points), new Float32Array(points * WIDTH)];
     for (let n = 0; n < this.points; n++) {
       const slot = (this.written + n) % this.points;
@@ -35,7 +35,7 @@ class Ring {
 
   add(at: number, figures: NodeStatus['figures']): void {
     const oldest = this.times[this.written % this.points] ?? 0;
-    if (this.written >= this.points && this.points < this.most && at - oldest < RECENT_S) this.grow();
+    if (this.written >= this.points && this.points < this.max && at - oldest < RECENT_S) this.grow();
     const slot = this.written++ % this.points;
     this.times[slot] = at;
     metricNames.forEach((name, column) => {
@@ -74,15 +74,15 @@ export class RecentFigures {
 
   /** Adds one poll's metrics. `at` is in epoch seconds. */
   add(nodes: Pick<NodeStatus, 'alias' | 'figures'>[], at: number): void {
-    const fit = Math.floor(MOST_BYTES / (Math.max(1, nodes.length) * WIDTH * 4));
-    const points = Math.min(RECENT_S, Math.max(LEAST_POINTS, fit));
+    const fit = Math.floor(MAX_BYTES / (Math.max(1, nodes.length) * WIDTH * 4));
+    const points = Math.min(RECENT_S, Math.max(MIN_POINTS, fit));
     const present = new Set(nodes.map(({ alias }) => alias));
     for (const alias of this.rings.keys()) if (!present.has(alias)) this.rings.delete(alias);
     for (const { alias, figures } of nodes) {
       const known = this.rings.get(alias);
-      const ring = known && known.most >= points ? known : new Ring(points);
+      const ring = known && known.max >= points ? known : new Ring(points);
       if (ring !== known) this.rings.set(alias, ring);
-      if (at - ring.last >= (RECENT_S / ring.most) * 0.9) ring.add(at, figures);
+      if (at - ring.last >= (RECENT_S / ring.max) * 0.9) ring.add(at, figures);
     }
   }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest';
-import { WHOLE, wholeOf } from './cluster-totals';
+import { clusterTotals, WHOLE } from './cluster-totals';
 import { MinuteMeans } from './minute-means';
 import { RecentFigures } from './recent';
 import { meanOf, type Sample, seriesOf, thinned } from './series';
@@ -88,7 +88,7 @@ test('cluster metrics are aggregated from the data and compute nodes that report
     own('computenode', { cpuUsage: 30, memoryUsed: 2, diskCapacity: 0, diskFreeSpaceRatio: 0 }),
   ];
   const figures = { cpuUsage: 20, memoryUsed: 7, diskFreeSpaceRatio: 0.5 };
-  expect(wholeOf(nodes)).toEqual({ alias: WHOLE, figures });
+  expect(clusterTotals(nodes)).toEqual({ alias: WHOLE, figures });
 });
 
 describe('per-minute averages', () => {

@@ -44,11 +44,11 @@ function usualDistance(samples: Sample[], at: number): number {
   return distances.sort((a, b) => a - b)[distances.length >> 1] ?? 0;
 }
 
-/** Returns at most `most` points from samples sorted by time. Each gap gets a null point, so that a chart does not draw a line across it. */
-export function seriesOf(samples: Sample[], metrics: NodeMetric[], most: number): Series {
+/** Returns at most `max` points from samples sorted by time. Each gap gets a null point, so that a chart does not draw a line across it. */
+export function seriesOf(samples: Sample[], metrics: NodeMetric[], max: number): Series {
   const first = samples[0]?.at ?? 0;
   const span = (samples.at(-1)?.at ?? 0) - first;
-  const wanted = Math.floor(most * 0.75);
+  const wanted = Math.floor(max * 0.75);
   const points = samples.length > wanted ? thinned(samples, Math.max(1, Math.ceil(span / wanted))) : samples;
   const series: Series = { at: [], values: Object.fromEntries(metrics.map((name) => [name, []])) };
   const add = (at: number, figures: Sample['figures']) => {
@@ -57,7 +57,7 @@ export function seriesOf(samples: Sample[], metrics: NodeMetric[], most: number)
   };
   points.forEach((point, i) => {
     const before = points[i - 1];
-    const room = series.at.length + points.length - i < most;
+    const room = series.at.length + points.length - i < max;
     if (before && room && point.at - before.at > GAP * Math.max(1, usualDistance(points, i))) {
       add((before.at + point.at) / 2, {});
     }

@@ -2,7 +2,7 @@ import 'server-only';
 import { type Access, can, fullAccess } from '@/lib/core/access';
 import { hasDiskSpace } from '@/lib/platform/db/disk-space';
 import { onHub, statusHub } from './hub';
-import type { ClusterGlance, ClusterStatus } from './types';
+import type { ClusterStatus, StatusSummary } from './types';
 import { visibleCounts } from './visible';
 import type { LiveNow } from './wire';
 
@@ -15,8 +15,8 @@ export function statusOf(clusterId: string): ClusterStatus | undefined {
 }
 
 /** Returns the summary of every deployed cluster for the clusters page. */
-export function glances(access: Access = fullAccess): ClusterGlance[] {
-  return [...statusHub().glances].flatMap(([id, glance]) => (can(access, 'viewer', id) ? [glance] : []));
+export function statusSummaries(access: Access = fullAccess): StatusSummary[] {
+  return [...statusHub().summaries].flatMap(([id, summary]) => (can(access, 'viewer', id) ? [summary] : []));
 }
 
 /** Calls `listener` on each status change. Returns a function that unsubscribes. */
@@ -44,7 +44,7 @@ export function liveNow(wanted: string | undefined, access: Access = fullAccess)
   }
   return {
     now: Date.now(),
-    glances: glances(access),
+    glances: statusSummaries(access),
     alerts: visibleCounts(statusHub().alerts, access),
     ...(status && { status }),
     ...(!hasDiskSpace() && { diskFull: true }),

@@ -1,16 +1,16 @@
 import { dequal } from 'dequal/lite';
-import type { ClusterGlance, ClusterStatus } from './types';
+import type { ClusterStatus, StatusSummary } from './types';
 
 /** An otherwise unchanged summary is sent again once its timestamp is this old, in ms. */
 const AGE_MS = 10_000;
 
 /** Returns a cluster's summary for the clusters page. */
-export function glanceOf(
+export function summarizeStatus(
   status: ClusterStatus,
   openAlerts: number,
-  activeRun: ClusterGlance['activeRun'],
-): ClusterGlance {
-  const counts: ClusterGlance['counts'] = {};
+  activeRun: StatusSummary['activeRun'],
+): StatusSummary {
+  const counts: StatusSummary['counts'] = {};
   for (const { role, health } of status.nodes) {
     const count = counts[role] ?? { running: 0, total: 0 };
     counts[role] = { running: count.running + (health === 'running' ? 1 : 0), total: count.total + 1 };
@@ -31,7 +31,7 @@ export function glanceOf(
 }
 
 /** Whether a summary has changed enough to be sent. */
-export function isNews(before: ClusterGlance | undefined, after: ClusterGlance): boolean {
+export function isNews(before: StatusSummary | undefined, after: StatusSummary): boolean {
   if (!before || after.at - before.at >= AGE_MS) return true;
   return !dequal({ ...before, at: 0 }, { ...after, at: 0 });
 }

@@ -76,7 +76,7 @@ export interface ClusterStatus {
 }
 
 /** One row of the clusters page. */
-export interface ClusterGlance {
+export interface StatusSummary {
   clusterId: string;
   at: number;
   source: StatusSource;

@@ -49,7 +49,7 @@ function difference<T extends object>(before: T, after: T, keys: (keyof T)[]): o
  * effects.
  */
 export class WireSender {
-  private picture: ClusterStatus | undefined;
+  private lastSent: ClusterStatus | undefined;
   private nodes: SentNode[] = [];
   private turn = 0;
   /** Some metrics are waiting for their turn or for their row to become visible. */
@@ -67,24 +67,24 @@ export class WireSender {
   ): Sent | undefined {
     const exact: Observation = (node) =>
       status.nodes.length <= EXACT_NODES || visible?.has(node.alias) === true;
-    const { picture } = this;
-    if (!picture || !this.fits(status)) return this.snapshot(status, exact);
-    if (picture.seq === status.seq && !this.behind) return undefined;
-    const head = difference(picture, status, headKeys);
+    const { lastSent } = this;
+    if (!lastSent || !this.fits(status)) return this.snapshot(status, exact);
+    if (lastSent.seq === status.seq && !this.behind) return undefined;
+    const head = difference(lastSent, status, headKeys);
     const changes = this.plainChanges(status);
     const figures = this.figureRows(status, exact, maxBytes);
     this.nodes.forEach((sent, at) => {
       sent.node = status.nodes[at] ?? sent.node;
     });
-    this.picture = status;
+    this.lastSent = status;
     if (!head && changes.length === 0 && figures.length === 0) {
       // Nothing was sent, so the next delta must refer to the `seq` that the browser has.
-      this.picture = { ...status, seq: picture.seq };
+      this.lastSent = { ...status, seq: lastSent.seq };
       return undefined;
     }
     const data: StatusDelta = {
       clusterId: status.clusterId,
-      base: picture.seq,
+      base: lastSent.seq,
       seq: status.seq,
       at: status.at,
       ...(head ? { head } : {}),
@@ -97,7 +97,7 @@ export class WireSender {
   /** A delta identifies nodes by position and cannot add or remove columns. */
   private fits(status: ClusterStatus): boolean {
     return (
-      this.picture?.clusterId === status.clusterId &&
+      this.lastSent?.clusterId === status.clusterId &&
       this.nodes.length === status.nodes.length &&
       status.nodes.every((node, at) => {
         const sent = this.nodes[at];
@@ -113,7 +113,7 @@ export class WireSender {
   }
 
   private snapshot(status: ClusterStatus, exact: Observation): Sent {
-    this.picture = status;
+    this.lastSent = status;
     this.turn = 0;
     this.behind = false;
     this.nodes = status.nodes.map((node) => ({ node, values: valuesOf(node, exact(node)) }));

@@ -44,7 +44,7 @@ const newNode = (at: number): NodeStatus => ({
   figures: Object.fromEntries(columns.map((name) => [name, null])),
 });
 
-const newPicture = (nodes: number): ClusterStatus => ({
+const newStatus = (nodes: number): ClusterStatus => ({
   clusterId: 'c',
   seq: 1,
   at: 1,
@@ -55,10 +55,10 @@ const newPicture = (nodes: number): ClusterStatus => ({
   problems: [],
 });
 
-function step(picture: ClusterStatus, change: Change): ClusterStatus {
-  const { evidence: _, throughSsh: ___, ...was } = picture.nodes[change.node % picture.nodes.length]!;
-  const { version: __, ...head } = picture;
-  const nodes = [...picture.nodes];
+function step(status: ClusterStatus, change: Change): ClusterStatus {
+  const { evidence: _, throughSsh: ___, ...was } = status.nodes[change.node % status.nodes.length]!;
+  const { version: __, ...head } = status;
+  const nodes = [...status.nodes];
   nodes[change.node % nodes.length] = {
     ...was,
     health: change.health ?? was.health,
@@ -71,8 +71,8 @@ function step(picture: ClusterStatus, change: Change): ClusterStatus {
   const leader = change.leader ? { alias: change.leader, host: 'h', port: 1 } : null;
   return {
     ...head,
-    seq: picture.seq + 1,
-    at: picture.at + 1,
+    seq: status.seq + 1,
+    at: status.at + 1,
     leader,
     ...(change.version ? { version: change.version } : {}),
     nodes,
@@ -80,12 +80,12 @@ function step(picture: ClusterStatus, change: Change): ClusterStatus {
 }
 
 /** Handles an event as the browser does, including the JSON round trip. */
-function receive(picture: ClusterStatus | undefined, sent: Sent | undefined): ClusterStatus | undefined {
-  if (!sent) return picture;
+function receive(status: ClusterStatus | undefined, sent: Sent | undefined): ClusterStatus | undefined {
+  if (!sent) return status;
   const event = JSON.parse(JSON.stringify(sent)) as Sent;
   if (event.event === 'snapshot') return readSnapshot(event.data);
-  expect(picture).toBeDefined();
-  const after = applyDelta(picture!, event.data);
+  expect(status).toBeDefined();
+  const after = applyDelta(status!, event.data);
   expect(after).toBeDefined();
   return after;
 }
@@ -123,7 +123,7 @@ describe('the status wire format', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 12 }), fc.array(Change, { maxLength: 40 }), (nodes, changes) => {
         const sender = new WireSender();
-        let real = newPicture(nodes);
+        let real = newStatus(nodes);
         let shown = receive(undefined, sender.next(real));
         for (const change of changes) {
           real = step(real, change);
@@ -139,7 +139,7 @@ describe('the status wire format', () => {
     fc.assert(
       fc.property(fc.array(Change, { minLength: 1, maxLength: 25 }), (changes) => {
         const sender = new WireSender();
-        let real = newPicture(EXACT_NODES + 3);
+        let real = newStatus(EXACT_NODES + 3);
         let shown = receive(undefined, sender.next(real));
         for (const change of changes) {
           const visible = new Set([`n${change.visible % 70}`, `n${change.node % 70}`]);
@@ -155,7 +155,7 @@ describe('the status wire format', () => {
 
   it('defers metrics over the byte budget until every node has caught up, but never defers health', () => {
     const sender = new WireSender();
-    let real = newPicture(1000);
+    let real = newStatus(1000);
     let shown = receive(undefined, sender.next(real));
     const touch = (round: number) =>
       real.nodes.map((node, at) => ({
@@ -177,7 +177,7 @@ describe('the status wire format', () => {
 
   it('keeps the objects of nodes that did not change', () => {
     const sender = new WireSender();
-    const real = newPicture(3);
+    const real = newStatus(3);
     const shown = receive(undefined, sender.next(real))!;
     const after = {
       ...real,
@@ -190,9 +190,9 @@ describe('the status wire format', () => {
   });
 
   it('rejects a delta for a different cluster or base snapshot', () => {
-    const picture = newPicture(1);
-    expect(applyDelta(picture, { clusterId: 'c', base: 7, seq: 8, at: 1 })).toBeUndefined();
-    expect(applyDelta(picture, { clusterId: 'd', base: 1, seq: 2, at: 1 })).toBeUndefined();
+    const status = newStatus(1);
+    expect(applyDelta(status, { clusterId: 'c', base: 7, seq: 8, at: 1 })).toBeUndefined();
+    expect(applyDelta(status, { clusterId: 'd', base: 1, seq: 2, at: 1 })).toBeUndefined();
   });
 
   it('rounds metrics to three significant digits, but leaves counts exact', () => {

@@ -1,6 +1,6 @@
 import { metricNames, type NodeMetric } from '@/lib/core/perf-columns';
 import { significant } from './significant';
-import type { ClusterGlance, ClusterStatus, Figure, NodeStatus } from './types';
+import type { ClusterStatus, Figure, NodeStatus, StatusSummary } from './types';
 
 export { metricNames };
 
@@ -9,7 +9,7 @@ export interface LiveEvents {
   /** First event: the name of this stream, for `POST /api/live/view`. */
   hello: { stream: string };
   /** Every cluster at first, later those that changed; `gone` has the ids of clusters that are no longer there. */
-  glances: { changed: ClusterGlance[]; gone?: string[] };
+  glances: { changed: StatusSummary[]; gone?: string[] };
   /** The cluster's full status. Sent again when a delta cannot express a change. */
   snapshot: WireSnapshot;
   delta: StatusDelta;
@@ -25,7 +25,7 @@ export interface LiveEvents {
 export interface LiveNow {
   /** The server's clock. */
   now: number;
-  glances: ClusterGlance[];
+  glances: StatusSummary[];
   alerts: LiveEvents['alerts'];
   diskFull?: boolean;
   /** The requested cluster's status. */
@@ -133,10 +133,10 @@ function changed<T extends object>(before: T, change: object): T {
 }
 
 /** Applies a `delta`, keeping unchanged node objects. Undefined if the delta does not match this status: reopen the stream. */
-export function applyDelta(picture: ClusterStatus, delta: StatusDelta): ClusterStatus | undefined {
-  if (delta.clusterId !== picture.clusterId || delta.base !== picture.seq) return undefined;
-  const after = delta.head ? changed(picture, delta.head) : { ...picture };
-  const nodes = delta.nodes || delta.figures ? [...picture.nodes] : picture.nodes;
+export function applyDelta(status: ClusterStatus, delta: StatusDelta): ClusterStatus | undefined {
+  if (delta.clusterId !== status.clusterId || delta.base !== status.seq) return undefined;
+  const after = delta.head ? changed(status, delta.head) : { ...status };
+  const nodes = delta.nodes || delta.figures ? [...status.nodes] : status.nodes;
   for (const [at, change] of delta.nodes ?? []) {
     const node = nodes[at];
     if (node) nodes[at] = changed(node, change);

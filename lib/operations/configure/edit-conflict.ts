@@ -3,7 +3,7 @@ import { entryChanges } from '@/lib/core/config/merge';
 import { shownValue } from '@/lib/core/config/secret-values';
 import { AppError } from '@/lib/core/errors';
 
-const MOST_NAMED = 10;
+const MAX_NAMED = 10;
 
 const shown = (name: string, value: string | undefined) =>
   value === undefined ? '(none)' : shownValue(name, value);
@@ -23,7 +23,7 @@ export async function editConflict(
   const by = await whoWrote(clusterId, key, now);
   const differences = entryChanges(documentOf(key, '').kind, now, wanted);
   const seen = differences
-    .slice(0, MOST_NAMED)
+    .slice(0, MAX_NAMED)
     .map(({ name, before, after }) => `${name}: now ${shown(name, before)}, wanted ${shown(name, after)}`);
   const text = by
     ? {

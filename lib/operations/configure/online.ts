@@ -61,7 +61,7 @@ function titleOf(it: It): Text {
 export const setOnline: Operation<z.infer<typeof Input>, undefined> = {
   kind: 'set-online',
   policy: { effect: 'change', resumeAfter: ['none'], allowedDuring: ['open-upgrade'] },
-  contained: true,
+  supportsContainers: true,
   input: Input,
   title: titleOf,
   gatherFacts: async () => undefined,

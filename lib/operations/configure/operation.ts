@@ -222,7 +222,7 @@ function plan({ facts, ...it }: It) {
 export const configure: Operation<ConfigChange, Facts, ConfigReview> = {
   kind: 'configure',
   policy: { effect: 'change', resumeAfter: ['none', 'start-stop'], allowedDuring: ['open-upgrade'] },
-  contained: true,
+  supportsContainers: true,
   input: ChangeInput,
   title: ({ cluster: { name }, facts: { number } }) => ({
     en: `Configure ${name}: revision ${number}`,

@@ -72,8 +72,8 @@ test('a draft switches to a container layout when an image is chosen, and back w
   const chosen = async (packageId: string) => {
     const { revision } = await getCluster(id);
     await updateDraft({ id, revision, packageId }, actor);
-    const { contained, installations } = await resolveCluster(id);
-    return [contained, installations[0]?.agent?.start?.service];
+    const { containerized, installations } = await resolveCluster(id);
+    return [containerized, installations[0]?.agent?.start?.service];
   };
   expect(await chosen(await registerImage({ image: 'v3.00.5' }, actor))).toEqual([true, 'agent']);
   expect(await chosen(await registerDownload({ version: '3.00.5' }, actor))).toEqual([undefined, undefined]);

@@ -71,7 +71,7 @@ async function findingsOf({ id, spec }: ResolvedCluster, until: Input['until']):
 export const deploy: Operation<Input, Facts, Pick<Facts, 'renewed'>> = {
   kind: 'deploy',
   policy: { effect: 'change', resumeAfter: ['none'], allowedDuring: [] },
-  contained: true,
+  supportsContainers: true,
   input: Input,
   title: ({ cluster: { name } }) => ({ en: `Deploy ${name}`, zh: `部署 ${name}` }),
   async gatherFacts(cluster, { until, password }) {

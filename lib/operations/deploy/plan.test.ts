@@ -172,10 +172,10 @@ describe('variants', () => {
 
 describe('in containers', () => {
   const image = pulledImage.fileName;
-  const contained = (change: Partial<DeployInput> = {}) => inContainers(input(change));
+  const containerized = (change: Partial<DeployInput> = {}) => inContainers(input(change));
 
   test('every host pulls the image and gets one Compose project per installation, which starts its services', () => {
-    const plan = planDeploy(contained());
+    const plan = planDeploy(containerized());
     expect(plan.stages.slice(0, 5).map(({ key, steps }) => [key, steps.length])).toEqual([
       ['check', 6],
       ['distribute', 3],
@@ -196,9 +196,9 @@ describe('in containers', () => {
 
   test('every step has valid arguments, even with an uploaded image and no licence', () => {
     const known = new Map(allActions.map((action) => [action.name, action]));
-    const uploaded = contained({ licence: { id: '', sha256: '' } });
+    const uploaded = containerized({ licence: { id: '', sha256: '' } });
     const given = { ...uploaded, package: { ...uploaded.package, source: 'upload' as const } };
-    const steps = [...stepsOf(contained()), ...stepsOf(given)];
+    const steps = [...stepsOf(containerized()), ...stepsOf(given)];
     for (const { action, args } of steps) expect(known.get(action)?.args.parse(args)).toEqual(args);
     expect(stepsOf(given).map(({ action }) => action)).toContain('load-image');
     expect(stepsOf(given).map(({ action }) => action)).not.toContain('place-licence');
@@ -206,7 +206,7 @@ describe('in containers', () => {
 
   test('installations on the same host get separate Compose projects', () => {
     const spec = defaultHaSpec(hosts(1), { ha: true });
-    const steps = stepsOf(contained({ cluster: { ...input().cluster, spec } }));
+    const steps = stepsOf(containerized({ cluster: { ...input().cluster, spec } }));
     const projects = steps.filter(({ action }) => action === 'write-project');
     expect(projects.map(({ args }) => args.project)).toEqual([
       ...['/opt/dolphindb_1', '/opt/dolphindb_2', '/opt/dolphindb_3'],

@@ -4,7 +4,7 @@ import { pathsOf } from '@/lib/cluster/installations/paths';
 import { hostOf } from '@/lib/cluster/installations/remote';
 import { askControllers, ControllerGuard, onLeader } from '@/lib/cluster/installations/sessions/controllers';
 import { requireVersion } from '@/lib/cluster/installations/sessions/version';
-import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import { offline } from '@/lib/cluster/rollout/await-agents';
 import { shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
@@ -24,7 +24,7 @@ export async function requireOnline(
   const all = [...controllers, ...nodes];
   let missing = all;
   let leaders: string[] = [];
-  const view = await poll(ctx, Math.min(patienceOf(ctx), performance.now() + 30_000), async () => {
+  const view = await poll(ctx, Math.min(deadlineOf(ctx), performance.now() + 30_000), async () => {
     const now = await askControllers(controllers);
     await guard.check(now);
     missing = offline(now, all);

@@ -21,14 +21,14 @@ export interface LicenceAnswer {
 
 const sentence = (error: unknown) => (isAppError(error) ? error.text.en : String(error));
 
-/** Maps items in order, with at most `most` running concurrently. */
-export async function mapSome<T, R>(items: T[], most: number, work: (item: T) => Promise<R>): Promise<R[]> {
+/** Maps items in order, with at most `max` running concurrently. */
+export async function mapSome<T, R>(items: T[], max: number, work: (item: T) => Promise<R>): Promise<R[]> {
   const results: R[] = [];
   const queue = [...items.entries()];
   const worker = async () => {
     for (let next = queue.shift(); next; next = queue.shift()) results[next[0]] = await work(next[1]);
   };
-  await Promise.all(Array.from({ length: Math.min(most, items.length) }, worker));
+  await Promise.all(Array.from({ length: Math.min(max, items.length) }, worker));
   return results;
 }
 

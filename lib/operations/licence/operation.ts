@@ -65,7 +65,7 @@ async function gatherFacts(cluster: ResolvedCluster, asked: Input): Promise<Fact
   const loaded = seen.nodes.flatMap((node) => node.loaded ?? []);
   const candidate = candidateTerms(file, loaded);
   const usual = predictLicence(await withVersions(cluster.id, seen.nodes), candidate, new Date());
-  const prediction = cluster.contained ? inContainers(usual, seen) : usual;
+  const prediction = cluster.containerized ? inContainers(usual, seen) : usual;
   const aliases = waiting(prediction);
   const { operation, input } = restartBy(asked, aliases);
   return {
@@ -111,14 +111,14 @@ function plan({ facts, ...it }: It) {
 export const licence: Operation<Input, Facts, Shown> = {
   kind: 'licence',
   policy: { effect: 'change', resumeAfter: ['none'], allowedDuring: ['open-upgrade'] },
-  contained: true,
+  supportsContainers: true,
   input: Input,
   title: ({ cluster: { name } }) => ({ en: `Replace the licence of ${name}`, zh: `更换 ${name} 的授权许可` }),
   gatherFacts,
   validate: (it) => [
     ...it.facts.prediction.findings,
     ...unreachableFindings(it.facts.seen.hosts, it.facts.seen.nodes, it.facts.prediction),
-    ...(it.cluster.contained && it.input.restart === 'rolling'
+    ...(it.cluster.containerized && it.input.restart === 'rolling'
       ? oneByOneFindings(it.facts.prediction, it.facts.seen)
       : []),
     ...restartFindings(it),

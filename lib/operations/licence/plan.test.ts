@@ -5,14 +5,14 @@ import { clusterContext } from '@/lib/testing/case';
 import { knownCluster, terms } from '@/lib/testing/operations/known';
 import type { UpdateLicenceArgs, VerifyLicenceArgs } from './args';
 import { keptName, licenceStages } from './plan';
-import type { LicenceWay } from './predict';
+import type { LicenceEffect } from './predict';
 
 const addresses = ['10.0.0.80', '10.0.0.81', '10.0.0.82'];
 const context = clusterContext(knownCluster());
 const title = { en: 'x', zh: 'x' };
 const stageOf = (key: string): PlanStage => ({ key, title, parallelism: 1, steps: [] });
 
-function plan(way: LicenceWay, change: Record<string, LicenceWay> = {}, restart: PlanStage[] = []) {
+function plan(way: LicenceEffect, change: Record<string, LicenceEffect> = {}, restart: PlanStage[] = []) {
   const ways = new Map(allNodes(context).map(({ alias }) => [alias, change[alias] ?? way]));
   const licence = { id: 'l', sha256: 'a'.repeat(64) };
   return licenceStages({ context, licence, terms, ways, at: '2026-01-02T03:04:05.678Z', restart });

@@ -9,7 +9,7 @@ import type { PlanStage } from '@/lib/runs/plan';
 import { clusterStage, MINUTE, stage, stageOf, stepOn } from '@/lib/runs/steps';
 import type * as Args from './args';
 import { inspectLicence } from './inspect-licence';
-import type { LicenceWay } from './predict';
+import type { LicenceEffect } from './predict';
 import { recordLicence, replaceLicence } from './replace-licence';
 import { updateLicences } from './update-licences';
 import { verifyLicences } from './verify-licences';
@@ -19,7 +19,7 @@ export interface LicencePlanInput {
   licence: { id: string; sha256: string };
   terms: LicenceTerms;
   /** How the licence takes effect on each node, by alias. */
-  ways: Map<string, LicenceWay>;
+  ways: Map<string, LicenceEffect>;
   /** ISO time of the plan; names the kept files. */
   at: string;
   /** Stages that restart the nodes which need it; empty when none does. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { commonTerms, type LicenceTerms, sameLicence, sameTerms } from '@/lib/inventory/licences/terms';
-import { type LicencePrediction, type LicenceWay, type PredictedNode, predictLicence } from './predict';
+import { type LicenceEffect, type LicencePrediction, type PredictedNode, predictLicence } from './predict';
 
 const now = new Date(2026, 0, 15, 12);
 const running: LicenceTerms = {
@@ -29,7 +29,7 @@ const wayOf = (candidate: Partial<LicenceTerms>, change: Partial<PredictedNode> 
   ask(candidate, change).nodes[0]?.way;
 
 describe('applying a new licence to a running node', () => {
-  test.each<[string, Partial<LicenceTerms>, LicenceWay]>([
+  test.each<[string, Partial<LicenceTerms>, LicenceEffect]>([
     ['longer', {}, 'online'],
     ['larger', { maxNodes: 20, maxMemoryPerNodeGb: 128, maxCoresPerNode: 32 }, 'online'],
     ['without limits', { maxNodes: 0, maxMemoryPerNodeGb: 0, maxCoresPerNode: 0 }, 'online'],

@@ -21,11 +21,11 @@ export interface PredictedNode {
 }
 
 /** How the licence takes effect on a node: already `loaded`, `online`, after a `restart`, at its next `start`, or not at all (`refused`). */
-export type LicenceWay = 'loaded' | 'online' | 'restart' | 'start' | 'refused';
+export type LicenceEffect = 'loaded' | 'online' | 'restart' | 'start' | 'refused';
 
 export interface NodePrediction {
   alias: string;
-  way: LicenceWay;
+  way: LicenceEffect;
   /** Why the licence cannot be loaded online, or at all. */
   reasons: Text[];
 }

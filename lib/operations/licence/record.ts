@@ -1,7 +1,7 @@
 import 'server-only';
 import { clusterFactsChanged } from '@/lib/cluster/records/changes';
 import { db } from '@/lib/platform/db/client';
-import { auditWork } from '@/lib/runs/store';
+import { auditRunEffect } from '@/lib/runs/store';
 import type { RecordLicenceArgs } from './args';
 
 /** Makes a licence the cluster's current one and writes the audit row, in one transaction. Does nothing if it is already recorded. */
@@ -19,7 +19,7 @@ export async function recordReplaced(
       select: { client: true, expiration: true, sha256: true },
     });
     await tx.cluster.update({ where: { id: clusterId }, data: { licenceId } });
-    await auditWork(tx, runId, 'licence.replace', { ...licence, before: cluster.licenceId });
+    await auditRunEffect(tx, runId, 'licence.replace', { ...licence, before: cluster.licenceId });
   });
   clusterFactsChanged(clusterId);
 }

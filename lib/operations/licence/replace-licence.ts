@@ -4,7 +4,7 @@ import { clearForWriting } from '@/lib/cluster/installations/leftovers';
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import { CHECK_MS, hostOf } from '@/lib/cluster/installations/remote';
 import { licenceBytes } from '@/lib/cluster/records/licence-bytes';
-import { turns } from '@/lib/core/async/keyed-mutex';
+import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import { finding } from '@/lib/core/make-finding';
@@ -36,7 +36,7 @@ function notThere(path: string, seen: string | undefined): AppError {
 }
 
 /** The installations of a host may link to the same licence. */
-const inTurn = turns();
+const withLock = keyedMutex();
 
 /** Returns the file to write, so that a licence that is a symbolic link stays one. */
 async function targetOf(remote: HostContext, args: ReplaceLicenceArgs): Promise<string | undefined> {
@@ -91,7 +91,7 @@ export const replaceLicence: Action<ReplaceLicenceArgs> = {
     const remote = await hostOf(ctx);
     const path = pathsOf(args).licence;
     const content = await licenceBytes(args);
-    await inTurn(`${ctx.runId} ${remote.conn.address}`, () => write(remote, args, content));
+    await withLock(`${ctx.runId} ${remote.conn.address}`, () => write(remote, args, content));
     const found = await hashOf(remote, path);
     if (found !== args.sha256) throw notThere(path, found);
     ctx.log({

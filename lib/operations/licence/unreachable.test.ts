@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { nodeOf } from '@/lib/testing/operations/known';
-import type { LicenceWay } from './predict';
+import type { LicenceEffect } from './predict';
 import { reachable, unreachableFindings } from './unreachable';
 import type { HostLicence, NodeLicence } from './view';
 
@@ -17,7 +17,7 @@ const node = (hostId: string, runs: boolean): NodeLicence => ({
   hostId,
   ...(runs && { loaded: { moduleNames: [] } as unknown as NonNullable<NodeLicence['loaded']> }),
 });
-const predicted = (...ways: LicenceWay[]) => ({
+const predicted = (...ways: LicenceEffect[]) => ({
   findings: [],
   nodes: ways.map((way, n) => ({ alias: `n${n}`, way, reasons: [] })),
 });

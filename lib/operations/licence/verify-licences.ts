@@ -1,7 +1,7 @@
 import { hashOf } from '@/lib/cluster/installations/hash';
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import { hostOf } from '@/lib/cluster/installations/remote';
-import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import { shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import { counted } from '@/lib/core/text';
@@ -27,7 +27,7 @@ async function oddFiles(ctx: ActionContext, { installations, sha256 }: VerifyLic
 async function oddNodes(ctx: ActionContext, args: VerifyLicenceArgs): Promise<LicenceAnswer[]> {
   const asleep = new Set(args.asleep);
   let odd: LicenceAnswer[] = [];
-  await poll(ctx, Math.min(patienceOf(ctx), performance.now() + SETTLE_MS), async () => {
+  await poll(ctx, Math.min(deadlineOf(ctx), performance.now() + SETTLE_MS), async () => {
     const answers = await askLicences(ctx, args.nodes);
     odd = answers.filter(
       (answer) => !hasLicence(answer, args.terms) && !(asleep.has(answer.node.alias) && !answer.loaded),

@@ -2,7 +2,7 @@ import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { records } from '@/lib/protocols/dolphindb/values';
 
 /** Maximum number of databases read from the result. Far more than any cluster has. */
-const MOST_DATABASES = 1_000_000;
+const MAX_DATABASES = 1_000_000;
 
 /**
  * The first part of a chunk's path names its database: `/prices/20240101/2gQ`. The server aggregates, because a
@@ -35,7 +35,7 @@ export interface NewData {
 
 /** Queries the leader for each database's chunk count and the sum of its chunk versions. Needs an administrator. Throws like `session.run`. */
 export async function readDataState(session: DdbSession): Promise<DataState> {
-  const rows = records(await session.run(QUERY, { urgent: true, page: { limit: MOST_DATABASES } }));
+  const rows = records(await session.run(QUERY, { urgent: true, page: { limit: MAX_DATABASES } }));
   const databases = rows.map(({ name, chunks, versions, identity }) => ({
     database: `dfs://${String(name ?? '')}`,
     chunks: Number(chunks ?? 0),

@@ -3,7 +3,7 @@ import { join } from 'node:path/posix';
 import { z } from 'zod';
 import { contextOf, type ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { typeName } from '@/lib/cluster/records/typed-name';
-import { wholeRefusal } from '@/lib/cluster/rollout/refusals';
+import { fullStopRefusal } from '@/lib/cluster/rollout/refusals';
 import { startStages } from '@/lib/cluster/rollout/start-stages';
 import { stillStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
 import type { Finding } from '@/lib/core/finding';
@@ -94,12 +94,12 @@ export const backup = (kind: 'manual' | 'scheduled'): Operation<TakeRequest, Tak
     resumeAfter: [],
     allowedDuring: ['open-upgrade'],
   },
-  contained: true,
+  supportsContainers: true,
   input: TakeRequest,
   title: ({ cluster: { name } }) => ({ en: `Back up ${name}`, zh: `备份 ${name}` }),
   gatherFacts: (cluster) => gatherBackupFacts(cluster, kind),
   validate: ({ cluster, input, facts }) => [
-    ...(input.mode === 'stop' ? [wholeRefusal(cluster.name)] : []),
+    ...(input.mode === 'stop' ? [fullStopRefusal(cluster.name)] : []),
     ...(facts.copyTo === null ? [noCopy] : []),
     ...(facts.settings.isOutdated ? [outdated] : []),
   ],
@@ -122,7 +122,7 @@ export const verify: Operation<Verify, ListedBackup> = {
     resumeAfter: [],
     allowedDuring: ['open-upgrade', 'unfinished-upgrade', 'unfinished-node-change'],
   },
-  contained: true,
+  supportsContainers: true,
   input: Verify,
   title: verifyTitle,
   gatherFacts: ({ id }, input) => getBackup(id, input.id),
@@ -142,7 +142,7 @@ const goesFor = (name: string) =>
 export const remove: Operation<One, { backup: ListedBackup; needed: Finding[] }> = {
   kind: 'delete-backup',
   policy: { effect: 'none', resumeAfter: [], allowedDuring: ['open-upgrade', 'unfinished-upgrade'] },
-  contained: true,
+  supportsContainers: true,
   input: One,
   title: ({ cluster: { name } }) => ({ en: `Delete a backup of ${name}`, zh: `删除 ${name} 的备份` }),
   gatherFacts: async ({ id }, input) => ({

@@ -101,9 +101,9 @@ test('config files that share a directory with other files are backed up by name
   const [at] = clusterContext(input()).installations;
   if (!at) throw new Error('no installation');
   const home = '/srv/ddb';
-  const places = { programs: home, work: home, config: home, data: `${home}/data`, log: home };
+  const locations = { programs: home, work: home, config: home, data: `${home}/data`, log: home };
   const files = { 'agent.cfg': '/etc/ddb-agent.cfg' };
-  const moved = { ...at, dir: home, places: { ...places, files } };
+  const moved = { ...at, dir: home, places: { ...locations, files } };
   const items = backupItems(moved, { ha: true, documents: [] }, '', false);
   expect(items.flatMap(({ kind, path, only }) => (kind === 'configuration' ? [[path, only]] : []))).toEqual([
     [home, ['controller.cfg']],
@@ -122,8 +122,8 @@ test('a container backup includes the Compose project but not the image’s bina
   const places = containerPaths(dir);
   const by = (service: string) => ({ service, project: dir });
   const start = { controller: by('controller'), agent: by('agent') };
-  const contained = installations.map((at) => ({ ...storedOf(at), places, start }));
-  const cluster = { ...it.cluster, installations: resolveInstallations(contained, spec, hosts) };
+  const containerized = installations.map((at) => ({ ...storedOf(at), places, start }));
+  const cluster = { ...it.cluster, installations: resolveInstallations(containerized, spec, hosts) };
   const { plan } = decide(backup('manual'), { ...it, cluster });
   const items = TakeSchema.parse(plan.stages[0]?.steps[0]?.args).items;
   expect(items.filter(({ kind }) => kind === 'programs')).toEqual([]);

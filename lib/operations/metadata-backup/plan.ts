@@ -22,9 +22,11 @@ export interface ListedBackup {
 }
 
 /** Numbers the installations that share a host. */
-function numbered(places: ListedBackup['places']): (ListedBackup['places'][number] & { number: number })[] {
+function numbered(
+  locations: ListedBackup['places'],
+): (ListedBackup['places'][number] & { number: number })[] {
   const seen = new Map<string, number>();
-  return places.map((place) => {
+  return locations.map((place) => {
     const number = (seen.get(place.hostId) ?? 0) + 1;
     seen.set(place.hostId, number);
     return { ...place, number };
@@ -66,10 +68,10 @@ export function verifyStage(
 /** Returns the stage that copies every part of a backup to one host, below `dir`. */
 export function copyStage(
   id: string,
-  places: BackupLocationArgs[],
+  locations: BackupLocationArgs[],
   host: Omit<BackupLocationArgs, 'path'>,
 ): PlanStage {
-  const steps = numbered(places).map(({ number, ...from }, at) => {
+  const steps = numbered(locations).map(({ number, ...from }, at) => {
     const args: CopyBackupArgs = {
       id,
       from,

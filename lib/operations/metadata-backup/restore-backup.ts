@@ -1,6 +1,6 @@
 import { ownPathsOf } from '@/lib/cluster/installations/paths';
 import { hostAction, hostOf } from '@/lib/cluster/installations/remote';
-import { turns } from '@/lib/core/async/keyed-mutex';
+import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { AppError, findingOf } from '@/lib/core/errors';
 import { runLong } from '@/lib/operations/on-host';
@@ -24,7 +24,7 @@ import { restoreNeeds } from './preflight';
 import { changedRoutes, targetFindings } from './restore-links';
 
 /** The installations of a host may link to the same files. */
-const inTurn = turns();
+const withLock = keyedMutex();
 
 /** Newer state stays on its file system, so that moving it is a rename. Deck leaves nothing beside a link's target. */
 function asideOf({ dir, stamp }: RestoreBackupArgs, { key, path, linkOf }: LinkedItem): string {
@@ -139,6 +139,6 @@ export const restoreBackup = hostAction<RestoreBackupArgs>({
     await requireStopped(ctx, args);
     const changed = await changedRoutes(ctx, items);
     if (changed) throw changed;
-    await inTurn(`${ctx.runId} ${ctx.conn.address}`, () => putAllBack(ctx, args, items));
+    await withLock(`${ctx.runId} ${ctx.conn.address}`, () => putAllBack(ctx, args, items));
   },
 });

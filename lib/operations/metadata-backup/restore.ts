@@ -169,7 +169,7 @@ function plan({ id, at, cluster, input, facts: { backup, settings, version } }: 
 export const restore: Operation<Input, Facts> = {
   kind: 'restore',
   policy: { effect: 'change', resumeAfter: ['none'], allowedDuring: [] },
-  contained: true,
+  supportsContainers: true,
   input: Input,
   title: ({ cluster: { name } }) => ({ en: `Restore ${name} from a backup`, zh: `从备份恢复 ${name}` }),
   async gatherFacts({ id }: ResolvedCluster, input) {

@@ -2,7 +2,7 @@ import 'server-only';
 import { AppError } from '@/lib/core/errors';
 import { db } from '@/lib/platform/db/client';
 import type { Backup } from '@/lib/platform/db/generated/client';
-import { auditWork, json } from '@/lib/runs/store';
+import { auditRunEffect, json } from '@/lib/runs/store';
 import type { CopyBackupArgs } from './args';
 import type { BackupStore } from './backup-store';
 import type { BackupView, Verification } from './types';
@@ -52,7 +52,7 @@ const record: BackupStore['record'] = async (backup) => {
       ...(at && { createdAt: new Date(at) }),
     };
     await tx.backup.upsert({ where: { id }, create: { id, ...data, ...who }, update: {} });
-    await auditWork(tx, runId, 'backup.take', { backup: id, kind, consistency, sizeBytes });
+    await auditRunEffect(tx, runId, 'backup.take', { backup: id, kind, consistency, sizeBytes });
   });
 };
 
@@ -75,25 +75,25 @@ const noteVerification: BackupStore['noteVerification'] = async (id, runId, foun
     };
     await tx.backup.update({ where: { id }, data: { verification: json(verification) } });
     const { address, ok } = found;
-    await auditWork(tx, runId, 'backup.verify', { backup: id, how, address, ok });
+    await auditRunEffect(tx, runId, 'backup.verify', { backup: id, how, address, ok });
   });
 };
 
 /** Records where a part of a recorded backup was copied to. */
 export async function noteCopy({ id, from, to }: CopyBackupArgs, runId: string): Promise<void> {
   await db().$transaction(async (tx) => {
-    const places = backupOf(await tx.backup.findUniqueOrThrow({ where: { id } })).places.map((location) =>
+    const locations = backupOf(await tx.backup.findUniqueOrThrow({ where: { id } })).places.map((location) =>
       location.hostId === from.hostId && location.path === from.path ? { ...location, copy: to } : location,
     );
-    await tx.backup.update({ where: { id }, data: { places: json(places) } });
-    await auditWork(tx, runId, 'backup.copy', { backup: id, from: from.address, address: to.address });
+    await tx.backup.update({ where: { id }, data: { places: json(locations) } });
+    await auditRunEffect(tx, runId, 'backup.copy', { backup: id, from: from.address, address: to.address });
   });
 }
 
 const forget: BackupStore['forget'] = async (id, runId) => {
   await db().$transaction(async (tx) => {
     const { count } = await tx.backup.deleteMany({ where: { id } });
-    if (count > 0) await auditWork(tx, runId, 'backup.delete', { backup: id });
+    if (count > 0) await auditRunEffect(tx, runId, 'backup.delete', { backup: id });
   });
 };
 

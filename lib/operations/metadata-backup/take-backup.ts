@@ -61,7 +61,7 @@ const named = ({ key }: BackupItem, wrong: string[]) =>
     .join('\n');
 
 /** The most files to check for appends. Only logs grow, and a part has few. */
-const MOST = 100;
+const MAX_COUNT = 100;
 
 /** Returns the hash of the first `bytes` of each file, or of its current content if `bytes` is absent. */
 async function beginningsOf(
@@ -69,7 +69,7 @@ async function beginningsOf(
   dir: string,
   files: readonly { path: string; bytes?: number }[],
 ): Promise<Map<string, Beginning>> {
-  if (files.length === 0 || files.length > MOST) return new Map();
+  if (files.length === 0 || files.length > MAX_COUNT) return new Map();
   const printed = await runLong(ctx, hashBeginnings(dir, files), `check for appended data in ${dir}`);
   return parseBeginnings(printed, files);
 }

@@ -1,7 +1,7 @@
 import { inspectNode } from '@/lib/cluster/installations/process/node-watch';
 import { collectEvidence, markOutputs, startError } from '@/lib/cluster/installations/process/start-failure';
 import { hostOf } from '@/lib/cluster/installations/remote';
-import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { startPreflight } from '@/lib/cluster/rollout/start-preflight';
 import { startCommand, startUnlessRunning } from '@/lib/cluster/rollout/start-process';
@@ -30,7 +30,7 @@ async function startAndAnswer(ctx: HostContext, node: NodeArgs): Promise<void> {
   const before = await markOutputs(ctx, [node]);
   await startUnlessRunning(ctx, node, 'agent');
   let misses = 0;
-  const observed = await poll(ctx, patienceOf(ctx), async () => {
+  const observed = await poll(ctx, deadlineOf(ctx), async () => {
     const now = await inspectNode(ctx, node);
     misses = now.state === 'gone' ? misses + 1 : 0;
     return now.state === 'starting' || now.state === 'proven' || misses >= MISSES ? now : undefined;
@@ -79,7 +79,7 @@ export const addAgent: Action<AddAgentArgs> = {
     await awaitEveryController(ctx, args);
     await startAndAnswer(remote, node);
     await takeIn(ctx, args);
-    const online = await poll(ctx, patienceOf(ctx), async () => ((await isIn(ctx, args)) ? true : undefined));
+    const online = await poll(ctx, deadlineOf(ctx), async () => ((await isIn(ctx, args)) ? true : undefined));
     if (!online) throw startError(node, 'silent', await collectEvidence(remote, node));
     ctx.log({ en: `the leader controller sees ${node.alias} online`, zh: `leader 确认 ${node.alias} 在线` });
   },

@@ -1,5 +1,5 @@
 import { askControllers } from '@/lib/cluster/installations/sessions/controllers';
-import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { AppError, toAppError } from '@/lib/core/errors';
 import { asGuest } from '@/lib/operations/sessions';
@@ -23,7 +23,7 @@ const taking = ({ controllers, absent = [] }: ChangingArgs) =>
 export async function awaitEveryController(ctx: ActionContext, args: ChangingArgs): Promise<void> {
   let down: NodeArgs[] = [];
   let told = '';
-  const complete = await poll(ctx, patienceOf(ctx), async () => {
+  const complete = await poll(ctx, deadlineOf(ctx), async () => {
     const { controllers } = await askControllers(taking(args));
     down = taking(args).filter((_, at) => !controllers[at]?.reachable);
     if (down.length === 0) return true;
@@ -59,7 +59,7 @@ export async function behindWith(
   aliases: readonly string[],
 ): Promise<string[]> {
   let behind: { alias: string; missing: readonly string[]; failure?: string }[] = [];
-  await poll(ctx, Math.min(patienceOf(ctx), performance.now() + KNOWN_MS), async () => {
+  await poll(ctx, Math.min(deadlineOf(ctx), performance.now() + KNOWN_MS), async () => {
     const answers = await Promise.all(
       taking(args).map((node) =>
         unknownTo(node, aliases).then(

@@ -4,7 +4,7 @@ import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { counted } from '@/lib/core/text';
 import { movedNodes, type NodeChange, removedNodes } from '@/lib/core/topology/change-nodes';
-import { backupsAtStake } from '@/lib/operations/dependent-backups';
+import { dependentBackups } from '@/lib/operations/dependent-backups';
 
 /** Names the backup policies and restore points of the data nodes that a change removes or moves. */
 export async function tableBackupFindings(
@@ -13,7 +13,7 @@ export async function tableBackupFindings(
 ): Promise<Finding[]> {
   const findings: Finding[] = [];
   for (const { alias } of removedNodes(spec, nodeChange).filter(({ role }) => role === 'datanode')) {
-    const { policies, locations } = await backupsAtStake(id, [alias]);
+    const { policies, locations } = await dependentBackups(id, [alias]);
     const host = movedNodes(spec, nodeChange).find(({ to }) => to.alias === alias)?.to.host;
     const [en, zh] = [policies.join(', '), policies.join('、')];
     if (policies.length > 0 && host)
@@ -41,12 +41,12 @@ export async function tableBackupFindings(
         }),
       );
     const count = locations.reduce((sum, { points }) => sum + points, 0);
-    const places = locations.map(({ address, directory }) => `${address}:${directory}`);
+    const directories = locations.map(({ address, directory }) => `${address}:${directory}`);
     if (count > 0)
       findings.push(
         finding.warning('SETUP-RESTORE-POINTS', {
-          en: `${alias} has stored ${counted(count, 'restore point')} in ${places.join(', ')}. Deck neither moves nor deletes restore points with a node.`,
-          zh: `${alias} 在 ${places.join('、')} 存放了 ${count} 个恢复点。Deck 不会随节点迁移或删除恢复点。`,
+          en: `${alias} has stored ${counted(count, 'restore point')} in ${directories.join(', ')}. Deck neither moves nor deletes restore points with a node.`,
+          zh: `${alias} 在 ${directories.join('、')} 存放了 ${count} 个恢复点。Deck 不会随节点迁移或删除恢复点。`,
           alias,
           remedy: {
             en: 'Keep that host running and listed on the Hosts page for as long as you may need to restore from it.',

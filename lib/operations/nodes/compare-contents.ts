@@ -1,6 +1,6 @@
 import { CHECK_MS } from '@/lib/cluster/installations/remote';
 import { askControllers, onLeader } from '@/lib/cluster/installations/sessions/controllers';
-import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { AppError, toAppError } from '@/lib/core/errors';
 import { counted } from '@/lib/core/text';
@@ -97,7 +97,7 @@ export const compareContents: Action<CompareContentsArgs> = {
         zh: '没有变更前的数据库、表、行数和用户统计可供比对，已跳过数据缺失核对',
       });
     let missing: string[] = [];
-    const now = await poll(ctx, patienceOf(ctx), async () => {
+    const now = await poll(ctx, deadlineOf(ctx), async () => {
       try {
         const seen = await contentsNow(ctx, args);
         missing = missingOf(before, seen);

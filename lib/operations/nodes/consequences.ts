@@ -1,7 +1,7 @@
 import type { Text } from '@/lib/core/text';
 import {
   changedSpec,
-  changeWay,
+  changeMethod,
   leavingNodes,
   movedNodes,
   type NodeChange,
@@ -116,7 +116,7 @@ export const passwordConsequence = ({ user, addresses }: { user: string; address
 
 /** Returns the impact of a change: downtime, leftovers and manual follow-up. */
 export function consequencesOf(spec: ClusterSpec, nodeChange: NodeChange): Text[] {
-  const { way } = changeWay(spec, nodeChange);
+  const { way } = changeMethod(spec, nodeChange);
   const moved = new Set(movedNodes(spec, nodeChange).map(({ to }) => to.alias));
   const data = nodeChange.add.some(({ alias, role }) => role === 'datanode' && !moved.has(alias));
   return [

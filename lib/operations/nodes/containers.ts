@@ -43,7 +43,7 @@ const shared = ({ address, project = '' }: ResolvedInstallation) =>
 /** Returns the findings specific to containers. Pure. */
 export function containerFindings(facts: SetupFacts): Finding[] {
   const { cluster, nodeChange, documents, joining, earlier, findings } = facts;
-  if (!cluster.contained || findings.some(forbids)) return [];
+  if (!cluster.containerized || findings.some(forbids)) return [];
   const after = changedCluster(cluster, nodeChange, [...cluster.hosts, ...joining], earlier);
   const changed = changedDocuments(documents, cluster.spec, nodeChange);
   return [

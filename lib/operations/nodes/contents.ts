@@ -11,7 +11,7 @@ import type { NoteContentsArgs } from './args';
 
 const COUNT_MS = 30_000;
 /** Maximum number of tables whose rows are counted. For the rest, only chunks are counted. */
-const MOST_TABLES = 200;
+const MAX_TABLES = 200;
 
 /** Counts of a cluster's contents, which must match after a change. */
 export interface Contents extends DataState {
@@ -25,7 +25,7 @@ async function count(ctx: ActionContext, session: DdbSession): Promise<Contents[
   for (const table of await tablesNow(session, '')) {
     const name = fullName(table);
     const script = `exec count(*) from loadTable(${JSON.stringify(table.path)}, ${JSON.stringify(table.name)})`;
-    const asked = session.open && tables.length < MOST_TABLES;
+    const asked = session.open && tables.length < MAX_TABLES;
     const rows = asked
       ? await session.run(script, { timeoutMs: COUNT_MS }).then(
           (value) => Number(scalar(value)),

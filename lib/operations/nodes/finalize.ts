@@ -116,7 +116,7 @@ const incomplete = (count: number) =>
 export const finalizeMoves: Operation<{ clusterId: string }, Facts> = {
   kind: KIND,
   policy: { effect: 'none', resumeAfter: [], allowedDuring: ['open-upgrade'] },
-  contained: true,
+  supportsContainers: true,
   input: z.object({ clusterId: z.string().max(64) }),
   title: ({ cluster: { name } }) => ({ en: `Finalize the move of ${name}`, zh: `确认完成 ${name} 的迁移` }),
   async gatherFacts(cluster) {

@@ -14,7 +14,7 @@ import { type Finding, forbids } from '@/lib/core/finding';
 import { movedNodes, type NodeChange, removedNodes } from '@/lib/core/topology/change-nodes';
 import { changeFindings } from '@/lib/core/topology/change-nodes-findings';
 import { goneFindings } from '@/lib/core/topology/change-nodes-gone';
-import type { NodesBack } from '@/lib/core/topology/change-nodes-restore';
+import type { NodesRestore } from '@/lib/core/topology/change-nodes-restore';
 import type { Role } from '@/lib/core/topology/spec';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { type PlannedPackage, plannedPackage } from '@/lib/inventory/packages/to-plan-package';
@@ -27,7 +27,7 @@ import { type HaFacts, haFacts, offlineFindings } from './high-availability';
 import { hostFindings, joiningHosts } from './joining';
 import { replicaFindings } from './replicas';
 import { backOf } from './restore-revision';
-import { revertMoveFindings, type WayHome } from './revert-move';
+import { revertMoveFindings, type StartedMove } from './revert-move';
 import type { SetupInput } from './schemas';
 import { planRevert } from './unfinished-change';
 
@@ -57,11 +57,11 @@ export interface SetupFacts {
   /** Plugins, modules and scripts for the installations that receive nodes. */
   customFiles?: Survey[];
   /** Set if moved nodes return to their old hosts. */
-  home?: WayHome | undefined;
+  home?: StartedMove | undefined;
   /** Where backups go. */
   baseDir?: string;
   /** When restoring a revision's nodes: the parts of that revision that are not restored. */
-  left?: NodesBack['left'];
+  left?: NodesRestore['left'];
   account?: JoiningAccount;
   /** Set if all controllers are being replaced. */
   ha?: HaFacts;

@@ -10,7 +10,7 @@ withDatabase();
 registerOperations();
 
 /** A move that was interrupted in this stage. */
-async function cutOffIn(stage: string): Promise<string> {
+async function interruptedIn(stage: string): Promise<string> {
   const clusterId = await newCluster();
   const plan = json({ version: 1, kind: 'setup', title: {}, stages: [] });
   const data = { clusterId, kind: 'setup', status: 'failed', plan, requestedBy: 'anna' };
@@ -25,8 +25,8 @@ async function cutOffIn(stage: string): Promise<string> {
 }
 
 test('starting the cluster is blocked once a move has saved the new node addresses, until the move is recorded', async () => {
-  await expect(requireOwnFiles(await cutOffIn('before-backup'), 'start')).resolves.toBeUndefined();
-  const clusterId = await cutOffIn('save');
+  await expect(requireOwnFiles(await interruptedIn('before-backup'), 'start')).resolves.toBeUndefined();
+  const clusterId = await interruptedIn('save');
   for (const kind of ['start', 'delete-backup'] as const)
     await expect(requireOwnFiles(clusterId, kind)).rejects.toMatchObject({ code: 'SETUP-SWITCHED' });
   await expect(requireOwnFiles(clusterId, 'stop')).resolves.toBeUndefined();

@@ -92,10 +92,10 @@ test('enabling HA keeps the data and survives losing the leader, and reverting k
   await expect.poll(async () => (await leaders())?.alias).not.toBe(leader?.alias);
   expect(await ask(8802, sum)).toBe(36);
 
-  const { wayBack } = await setupView(id);
+  const { revertible } = await setupView(id);
   const input = { clusterId: id, hosts: [], add: [], remove: [], start: true, restart: 'later' as const };
   const back = await ended(
-    await beginAccepting(nodes, { ...input, note: '', undoes: wayBack?.origin ?? '' }, admin),
+    await beginAccepting(nodes, { ...input, note: '', undoes: revertible?.origin ?? '' }, admin),
   );
   expect(back.error).toBeUndefined();
   expect(await aliasForAnn()).toBe('controller1');

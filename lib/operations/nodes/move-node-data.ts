@@ -10,7 +10,15 @@ import { pipeHostToHost, WORTH_BYTES } from '@/lib/protocols/ssh/host-to-host-co
 import { pipe } from '@/lib/protocols/ssh/pipe';
 import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
 import { CarryNodeArgs, ReturnNodeArgs } from './args';
-import { asideOf, enter, type Handed, handedOf, leave, settled, sight } from './transfer-directories';
+import {
+  asideOf,
+  enter,
+  type Handed,
+  handedOf,
+  leave,
+  observeDirectory,
+  settled,
+} from './transfer-directories';
 
 interface Ends {
   source: HostContext;
@@ -107,7 +115,7 @@ export const moveNodeData: Action<CarryNodeArgs> = {
   async check(ctx, args) {
     const [source, target] = [await hostOf(ctx, args.from.hostId), await hostOf(ctx)];
     for (const each of handedOf(args)) {
-      const [there, here] = [await sight(source, each), await sight(target, each)];
+      const [there, here] = [await observeDirectory(source, each), await observeDirectory(target, each)];
       if (there.here || there.unsettled || here.unsettled || (!here.here && here.half)) return 'needed';
     }
     return 'done';
@@ -131,7 +139,7 @@ export const returnNode: Action<ReturnNodeArgs> = {
   async check(ctx, args) {
     const home = await hostOf(ctx);
     for (const each of handedOf(args)) {
-      const { here, moved, unsettled } = await sight(home, each);
+      const { here, moved, unsettled } = await observeDirectory(home, each);
       if (unsettled || (!here && moved)) return 'needed';
     }
     return 'done';

@@ -12,7 +12,7 @@ import { knownCluster } from '@/lib/testing/operations/known';
 import type { CarryNodeArgs, ReturnNodeArgs } from './args';
 import { finalizeMoves } from './finalize';
 import { closedDirectory, type Move } from './moves';
-import type { WayHome } from './revert-move';
+import type { StartedMove } from './revert-move';
 
 const [first, ...others] = hosts(3);
 const spec = defaultHaSpec(hosts(1), { controllers: 3 });
@@ -144,7 +144,7 @@ test('a revert restores the nodes’ directories and metadata without contacting
     ...{ cluster: before, carried: of('carry-node'), backups: of('take-backup'), services: [] },
     started: false,
   };
-  const planWith = (more: Partial<WayHome>) => {
+  const planWith = (more: Partial<StartedMove>) => {
     const facts = { silent: ['10.0.0.81'], home: { ...home, ...more } };
     return decideNodes({ ...known, cluster }, back, { facts, input: { undoes: 'r0' } }).plan;
   };

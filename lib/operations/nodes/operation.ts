@@ -8,13 +8,13 @@ import { type Finding, forbids } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
 import {
-  type ChangeWay,
-  changeWay,
+  type ChangeMethod,
+  changeMethod,
   controllersToRestart,
   movedNodes,
 } from '@/lib/core/topology/change-nodes';
 import { changedDocuments } from '@/lib/core/topology/change-nodes-files';
-import type { NodesBack } from '@/lib/core/topology/change-nodes-restore';
+import type { NodesRestore } from '@/lib/core/topology/change-nodes-restore';
 import type { Case, Operation } from '../operation';
 import {
   consequencesOf,
@@ -35,21 +35,21 @@ type It = Case<SetupInput, SetupFacts>;
 
 /** What the dialog shows for a node change. */
 interface Shown {
-  way: ChangeWay;
+  way: ChangeMethod;
   /** The impact: downtime and leftovers. */
   meaning: Text[];
   /** Nodes that need a restart afterwards. */
   restart: string[];
   /** Empty while the change is blocked. */
   diffs: DocumentDiff[];
-  left?: NodesBack['left'];
+  left?: NodesRestore['left'];
   /** Name of the cluster's account when its password goes to new addresses. */
   account?: string;
 }
 
 /** Requires confirmation for changes that must not happen by accident. */
 function confirmations({ cluster: { spec, name }, nodeChange }: SetupFacts): Finding[] {
-  const stopped = changeWay(spec, nodeChange).way === 'full-stop';
+  const stopped = changeMethod(spec, nodeChange).way === 'full-stop';
   if (!stopped && nodeChange.remove.length === 0) return [];
   const message = stopped
     ? { en: 'This change will stop the whole cluster.', zh: '该变更需停止整个集群。' }
@@ -75,7 +75,7 @@ function validate({ facts, input }: It): Finding[] {
       [...cluster.hosts, ...facts.joining],
       facts.earlier,
     ).installations.some((at) => isNew(facts, at) || needsService(cluster, at));
-  const fits = pkg && licence && Boolean(pkg.image) === Boolean(cluster.contained);
+  const fits = pkg && licence && Boolean(pkg.image) === Boolean(cluster.containerized);
   const bare = !fits && !findings.some(forbids) && fresh();
   const moved = new Set(movedNodes(cluster.spec, nodeChange).map(({ to }) => to.alias));
   const also = home || moved.size === 0 ? [] : nodeChange.remove.filter((alias) => !moved.has(alias));
@@ -139,7 +139,7 @@ function show(it: It): Shown {
   const { cluster, nodeChange, documents, joining, left, account, earlier, moves, home } = it.facts;
   if (home?.untouched) return { way: 'online', meaning: [untouchedConsequence], restart: [], diffs: [] };
   const { spec } = cluster;
-  const { way, reasons } = changeWay(spec, nodeChange);
+  const { way, reasons } = changeMethod(spec, nodeChange);
   const isProven = way === 'full-stop' && nodeChange.ha === undefined && it.input.undoes === undefined;
   const refused = validate(it).some(forbids);
   const after = () => changedCluster(cluster, nodeChange, [...cluster.hosts, ...joining], earlier);
@@ -169,7 +169,7 @@ function show(it: It): Shown {
 export const nodes: Operation<SetupInput, SetupFacts, Shown> = {
   kind: 'setup',
   policy: { effect: 'change', resumeAfter: ['none', 'start-stop'], allowedDuring: [] },
-  contained: true,
+  supportsContainers: true,
   input: SetupInput,
   title: titleOf,
   gatherFacts,

@@ -1,5 +1,5 @@
 import type { ControllersArgs } from '@/lib/cluster/installations/args';
-import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import { contextOf, type ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { knownOf } from '@/lib/cluster/rollout/steps';
 import { shell } from '@/lib/core/commands/quote';
@@ -21,7 +21,7 @@ import { ifAsked, onLeaderAgain } from './membership';
  * The step fails after this many polls in which no replica can be sent. A node that has just started is not listed
  * immediately.
  */
-const MOST_TRIES = 5;
+const MAX_TRIES = 5;
 /** The server rejects the move of a chunk that is being written, so moves that fail are repeated for this long. */
 const RETRY_MS = 10 * MINUTE;
 /** A data node gets no replicas when both its share and its bytes of free disk are below these. */
@@ -121,13 +121,13 @@ export async function runMover(
     ctx.progress(total - count, total, 'chunks');
     const now = `${count} ${state}`;
     if (now !== before) [tries, before, changedAt] = [0, now, performance.now()];
-    if (tries >= MOST_TRIES || performance.now() - changedAt > RETRY_MS)
+    if (tries >= MAX_TRIES || performance.now() - changedAt > RETRY_MS)
       throw stuck([...obstacles, ...(await recoveryFailures(session))]);
     await send(ctx, session, args.verb, orders);
     tries = orders.length > 0 ? 0 : tries + 1;
     return undefined;
   };
-  if (!(await poll(ctx, patienceOf(ctx), () => onLeaderAgain(ctx, args, round), 1000))) throw stuck([]);
+  if (!(await poll(ctx, deadlineOf(ctx), () => onLeaderAgain(ctx, args, round), 1000))) throw stuck([]);
 }
 
 /** Makes the leader move or copy replicas until it lists every chunk as planned. Throws SETUP-REPLICAS-STUCK. */

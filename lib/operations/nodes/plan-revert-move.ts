@@ -12,7 +12,7 @@ import type { PlanStage, PlanStep } from '@/lib/runs/plan';
 import { clusterStep, type Plannable, stage, stageOf } from '@/lib/runs/steps';
 import type { ReturnNodeArgs } from './args';
 import { moveNodeData, returnNode } from './move-node-data';
-import type { WayHome } from './revert-move';
+import type { StartedMove } from './revert-move';
 import { type Change, keyed, living } from './steps';
 
 /** Returns a step of another action in the same place. */
@@ -45,7 +45,7 @@ function returnStep(step: PlanStep, silent: readonly string[]): PlanStep {
  * Plans the return of moved nodes to their old hosts and directories, with the previous metadata and configuration.
  * The new hosts are not needed. Pure.
  */
-export function revertMoveStages(change: Change, home: WayHome): PlanStage[] {
+export function revertMoveStages(change: Change, home: StartedMove): PlanStage[] {
   const { id, at: since, silent } = change;
   if (home.untouched) return [];
   const isThere = ({ host = '' }: PlanStep) => !silent.includes(host);

@@ -4,7 +4,12 @@ import { contextOf } from '@/lib/cluster/records/resolve-cluster';
 import { rollingRestartStages } from '@/lib/cluster/rollout/rounds';
 import { startStages } from '@/lib/cluster/rollout/start-stages';
 import { stillStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
-import { changeWay, controllersToRestart, leavingNodes, movedNodes } from '@/lib/core/topology/change-nodes';
+import {
+  changeMethod,
+  controllersToRestart,
+  leavingNodes,
+  movedNodes,
+} from '@/lib/core/topology/change-nodes';
 import { changedDocuments } from '@/lib/core/topology/change-nodes-files';
 import { isWorker } from '@/lib/core/topology/nodes';
 import { filesWith, projectStep } from '@/lib/operations/deploy/deploy-steps';
@@ -259,7 +264,7 @@ export function setupStages(it: Case<SetupInput, SetupFacts>): PlanStage[] {
       recordStage(change),
     ];
   if (nodeChange.ha === false) return [...singleControllerStages(change), recordStage(change)];
-  return changeWay(cluster.spec, nodeChange).way === 'full-stop'
+  return changeMethod(cluster.spec, nodeChange).way === 'full-stop'
     ? stoppedStages(change)
     : runningStages(change);
 }

@@ -2,7 +2,7 @@ import { pathsOf } from '@/lib/cluster/installations/paths';
 import { CHECK_MS } from '@/lib/cluster/installations/remote';
 import { onLeader } from '@/lib/cluster/installations/sessions/controllers';
 import { onProvenLeader } from '@/lib/cluster/installations/sessions/leader';
-import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { FIRST_ACCOUNT } from '@/lib/cluster/records/password';
 import { sources } from '@/lib/cluster/records/sources';
@@ -102,7 +102,7 @@ export const rebuildMetadata: Action<RebuildMetadataArgs> = {
       return ctx.log({ en: 'the cluster holds no data', zh: '从未写入数据' });
     const outcome = await poll(
       ctx,
-      patienceOf(ctx),
+      deadlineOf(ctx),
       async () => {
         const now = await onLeader(ctx, clusterId, controllers, (session) => restoreMetadata(session));
         return now === 'early' ? undefined : now;

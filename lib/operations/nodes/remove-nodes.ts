@@ -1,4 +1,4 @@
-import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
@@ -53,7 +53,7 @@ async function onlineOf(session: DdbSession, nodes: NodeArgs[]): Promise<string[
 /** The leader notices that a node has stopped only after its heartbeat times out. */
 async function waitUntilOffline(ctx: ActionContext, args: RemoveNodesArgs): Promise<void> {
   let left: string[] = [];
-  const gone = await poll(ctx, patienceOf(ctx), async () => {
+  const gone = await poll(ctx, deadlineOf(ctx), async () => {
     left = await onLeaderAgain(ctx, args, (session) => onlineOf(session, args.nodes));
     ctx.progress(args.nodes.length - left.length, args.nodes.length, 'nodes');
     return left.length === 0 ? true : undefined;
@@ -125,7 +125,7 @@ export const removeNodes: Action<RemoveNodesArgs> = {
       else ctx.log(stillListed(compute));
       await saveRows(ctx, session, { add: [], remove: aliasesOf(args.nodes), settings: args.settings });
     });
-    const out = await poll(ctx, patienceOf(ctx), async () =>
+    const out = await poll(ctx, deadlineOf(ctx), async () =>
       (await onLeaderAgain(ctx, args, (session) => isOut(session, args))) ? true : undefined,
     );
     if (!out)

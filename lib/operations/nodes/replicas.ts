@@ -111,7 +111,7 @@ export async function replicaFindings(
 export const restoreReplicas: Operation<{ clusterId: string }, Finding[]> = {
   kind: 'restore-replicas',
   policy: { effect: 'none', resumeAfter: ['none', 'start-stop'], allowedDuring: ['open-upgrade'] },
-  contained: true,
+  supportsContainers: true,
   input: z.object({ clusterId: z.string().max(64) }),
   title: ({ cluster: { name } }) => ({
     en: `Restore missing replicas of ${name}`,

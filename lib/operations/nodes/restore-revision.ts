@@ -5,7 +5,7 @@ import { configView } from '@/lib/cluster/revisions/view';
 import type { ConfigDocument } from '@/lib/core/config/document';
 import { AppError } from '@/lib/core/errors';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
-import { type NodesBack, nodesBack } from '@/lib/core/topology/change-nodes-restore';
+import { type NodesRestore, planNodesRestore } from '@/lib/core/topology/change-nodes-restore';
 import { joiningHosts } from './joining';
 import type { SetupInput } from './schemas';
 
@@ -27,9 +27,13 @@ async function known(clusterId: string): Promise<Known> {
 
 /**
  * Returns the node change that reverts to a revision. Throws NOT-FOUND, CONFIG-NOT-APPLIED if the revision was
- * never applied, and the errors of `nodesBack`.
+ * never applied, and the errors of `planNodesRestore`.
  */
-export async function nodesOfRevision(clusterId: string, number: number, about?: Known): Promise<NodesBack> {
+export async function nodesOfRevision(
+  clusterId: string,
+  number: number,
+  about?: Known,
+): Promise<NodesRestore> {
   const { documents: earlier, status } = await getRevision(clusterId, number);
   if (status !== 'applied')
     throw new AppError('CONFIG-NOT-APPLIED', {
@@ -38,7 +42,7 @@ export async function nodesOfRevision(clusterId: string, number: number, about?:
     });
   const { cluster, documents, candidates } = about ?? (await known(clusterId));
   const inventory = candidates.map(({ address }) => address);
-  return nodesBack({ earlier, present: documents, spec: cluster.spec, inventory });
+  return planNodesRestore({ earlier, present: documents, spec: cluster.spec, inventory });
 }
 
 const names = ({ hosts, add, remove }: NodeChange) =>
@@ -49,7 +53,7 @@ const names = ({ hosts, add, remove }: NodeChange) =>
   ]);
 
 /** Returns the change that reverts to the revision. Throws SETUP-BACK-CHANGED if the nodes have changed since the review. */
-export async function backOf(input: SetupInput, about: Known): Promise<NodesBack | undefined> {
+export async function backOf(input: SetupInput, about: Known): Promise<NodesRestore | undefined> {
   if (input.revertOf === undefined) return undefined;
   const back = await nodesOfRevision(input.clusterId, input.revertOf, about);
   if (names(back.nodeChange) === names(input)) return back;

@@ -5,7 +5,7 @@ import type { Text } from '@/lib/core/text';
 import type { PlanStep } from '@/lib/runs/plan';
 
 /** The steps of a started node move that are needed to revert it. */
-export interface WayHome {
+export interface StartedMove {
   /** The cluster before the move, which is also what Deck has stored. */
   cluster: ResolvedCluster;
   /** Only hosts were prepared, so the cluster is unaffected. */
@@ -20,7 +20,7 @@ export interface WayHome {
 }
 
 /** Returns the warning about data that a revert loses. */
-export function revertMoveFindings({ started }: WayHome): Finding[] {
+export function revertMoveFindings({ started }: StartedMove): Finding[] {
   if (!started) return [];
   return [
     finding.error('SETUP-MOVE-STARTED', {

@@ -5,7 +5,7 @@ import type { ChangeFacts } from '@/lib/core/topology/change-nodes-findings';
 import type { Claims } from '@/lib/core/topology/claims';
 import { type ClusterSpec, HostSpec, NodeSpec } from '@/lib/core/topology/spec';
 
-const MOST = 500;
+const MAX_COUNT = 500;
 
 /** A requested change to the nodes of a deployed cluster. */
 export const SetupInput = z.object({
@@ -13,8 +13,8 @@ export const SetupInput = z.object({
   hosts: z
     .array(HostSpec.extend({ name: z.string().min(1).max(64), address: z.string().min(1).max(253) }))
     .max(50),
-  add: z.array(NodeSpec.omit({ settings: true })).max(MOST),
-  remove: z.array(z.string().max(128)).max(MOST),
+  add: z.array(NodeSpec.omit({ settings: true })).max(MAX_COUNT),
+  remove: z.array(z.string().max(128)).max(MAX_COUNT),
   /** Start the new data and compute nodes as well. */
   start: z.boolean(),
   /** `rolling`: restart the controllers one by one if the change requires it. */
@@ -56,7 +56,7 @@ export interface UnfinishedChange {
 }
 
 /** A change that can be reverted to restore the previous controllers. */
-export interface WayBack {
+export interface RevertibleChange {
   /** The run that made the change. */
   origin: string;
   nodeChange: NodeChange;
@@ -83,5 +83,5 @@ export interface SetupView {
   activeRun?: string;
   half?: UnfinishedChange;
   /** A switch to high availability with no later change, which can still be reverted to the single controller. */
-  wayBack?: WayBack;
+  revertible?: RevertibleChange;
 }

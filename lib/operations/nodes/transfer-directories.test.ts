@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { HostContext } from '@/lib/runs/action';
 import { dirForTest } from '@/lib/testing/temp-dir';
-import { enter, handedOf, leave, settled, sight } from './transfer-directories';
+import { enter, handedOf, leave, observeDirectory, settled } from './transfer-directories';
 
 const run = promisify(execFile);
 const conn = {
@@ -29,7 +29,7 @@ test('a directory is moved aside and back by renaming, without overwriting an ol
   if (!handed) throw new Error('nothing is handed over');
   await mkdir(`${path}.deck-moved`);
   await leave(ctx, handed, 'moved');
-  expect(await sight(ctx, handed)).toMatchObject({ here: false, moved: true });
+  expect(await observeDirectory(ctx, handed)).toMatchObject({ here: false, moved: true });
   expect(await namesIn(above)).toEqual(['jobs', 'storage.deck-moved', 'storage.deck-moved.2']);
   await enter(ctx, handed, 'moved');
   expect(await namesIn(path)).toEqual(['.hidden', 'chunk', 'lost+found']);
@@ -47,7 +47,7 @@ test('a mount point stays in place and only its contents move, even after an int
   if (!disk) throw new Error('the mount point does not change hands by itself');
   await rename(`${path}/storage/.deck-moved`, `${path}/storage/.deck-in`);
   await rename(`${path}/storage/.deck-in/chunk`, `${path}/storage/chunk`);
-  expect(await sight(ctx, disk)).toMatchObject({ unsettled: true });
+  expect(await observeDirectory(ctx, disk)).toMatchObject({ unsettled: true });
   expect(await settled(ctx, disk)).toEqual({ here: true, half: false, moved: false, unsettled: false });
   expect(await namesIn(`${path}/storage`)).toEqual(['.hidden', 'chunk', 'lost+found']);
 });

@@ -80,7 +80,7 @@ export interface Observation {
 }
 
 /** Returns the state of a directory on a host. Read-only. */
-export async function sight(ctx: HostContext, handed: Handed): Promise<Observation> {
+export async function observeDirectory(ctx: HostContext, handed: Handed): Promise<Observation> {
   const inspect = [
     '! here || echo here',
     'for w in half moved; do [ ! -e "$a$w" ] || echo $w; done',
@@ -93,10 +93,10 @@ export async function sight(ctx: HostContext, handed: Handed): Promise<Observati
 
 /** Finishes an interrupted handover and returns the host's state. */
 export async function settled(ctx: HostContext, handed: Handed): Promise<Observation> {
-  const seen = await sight(ctx, handed);
+  const seen = await observeDirectory(ctx, handed);
   if (!seen.unsettled) return seen;
   await call(ctx, handed, 'settle && sync');
-  return sight(ctx, handed);
+  return observeDirectory(ctx, handed);
 }
 
 /** Takes a directory out of use on a host. */

@@ -16,8 +16,8 @@ import type { RecordSetupArgs } from './args';
 import { isSwitched } from './guard';
 import { moveNodeData } from './move-node-data';
 import { recordSetup } from './record-setup';
-import type { WayHome } from './revert-move';
-import type { UnfinishedChange, WayBack } from './schemas';
+import type { StartedMove } from './revert-move';
+import type { RevertibleChange, UnfinishedChange } from './schemas';
 
 const ENDED = ['failed', 'cancelled', 'interrupted', 'paused'];
 
@@ -42,7 +42,7 @@ async function originOf(
 }
 
 /** A change, with the data needed to revert it. */
-interface Made extends WayBack, Pick<RecordSetupArgs, 'hosts' | 'replaced'> {}
+interface Made extends RevertibleChange, Pick<RecordSetupArgs, 'hosts' | 'replaced'> {}
 
 const madeBy = (origin: string, { wish: nodeChange, hosts, replaced }: RecordSetupArgs): Made => {
   const { hosts: joined, add, remove, ha } = nodeChange;
@@ -72,7 +72,7 @@ export async function findUnfinishedChange(
  * Returns the switch to high availability if it can still be reverted to the single controller: nodes and
  * configuration have not changed since.
  */
-export async function wayBack(clusterId: string): Promise<Made | undefined> {
+export async function findRevertibleChange(clusterId: string): Promise<Made | undefined> {
   const last = await lastSetup(clusterId);
   const args = last?.status === 'succeeded' ? recordIn(last)?.args : undefined;
   if (!last || !args?.wish.ha || args.rehearsal) return undefined;
@@ -105,7 +105,7 @@ async function isUntouched(clusterId: string): Promise<boolean> {
 }
 
 /** Returns the data needed to revert a change that moves nodes or has not touched the cluster; undefined for other changes. */
-async function wayHome(cluster: ResolvedCluster, runId: string): Promise<WayHome | undefined> {
+async function wayHome(cluster: ResolvedCluster, runId: string): Promise<StartedMove | undefined> {
   const { plan, steps } = await db().run.findUniqueOrThrow({
     where: { id: runId },
     include: { steps: true },
@@ -136,8 +136,8 @@ async function wayHome(cluster: ResolvedCluster, runId: string): Promise<WayHome
 export async function planRevert(
   cluster: ResolvedCluster,
   origin: string,
-): Promise<{ cluster: ResolvedCluster; nodeChange: NodeChange; home?: WayHome | undefined }> {
-  const [half, made] = [await findUnfinishedChange(cluster.id), await wayBack(cluster.id)];
+): Promise<{ cluster: ResolvedCluster; nodeChange: NodeChange; home?: StartedMove | undefined }> {
+  const [half, made] = [await findUnfinishedChange(cluster.id), await findRevertibleChange(cluster.id)];
   const found = [half, made].find((each) => each?.origin === origin);
   if (!found) throw notHalf();
   const { nodeChange, hosts, replaced } = found;

@@ -8,8 +8,8 @@ import { blockingRuns } from '@/lib/runs/transitions';
 import { openMoves } from './finalize';
 import { ASK_MS } from './findings';
 import { joiningHosts } from './joining';
-import type { SetupView, UnfinishedChange, WayBack } from './schemas';
-import { findUnfinishedChange, wayBack } from './unfinished-change';
+import type { RevertibleChange, SetupView, UnfinishedChange } from './schemas';
+import { findRevertibleChange, findUnfinishedChange } from './unfinished-change';
 
 /**
  * Returns the Nodes Setup page's initial data: the nodes, their states according to the leader, and the hosts that
@@ -25,7 +25,7 @@ export async function setupView(clusterId: string): Promise<SetupView> {
     db().restartMark.findMany({ where: { clusterId }, select: { alias: true } }),
     db().run.findFirst({ where: { clusterId, ...blockingRuns }, select: { id: true } }),
     findUnfinishedChange(clusterId),
-    wayBack(clusterId),
+    findRevertibleChange(clusterId),
     openMoves(clusterId),
   ]);
   return {
@@ -41,11 +41,11 @@ export async function setupView(clusterId: string): Promise<SetupView> {
     ...(live.leader?.alias && { leader: live.leader.alias }),
     ...(run && { activeRun: run.id }),
     ...(half && { half: shownHalf(half) }),
-    ...(back && { wayBack: shownBack(back) }),
+    ...(back && { revertible: shownBack(back) }),
   };
 }
 
-const shownBack = ({ origin, nodeChange }: WayBack): WayBack => ({ origin, nodeChange });
+const shownBack = ({ origin, nodeChange }: RevertibleChange): RevertibleChange => ({ origin, nodeChange });
 
 const shownHalf = ({
   runId,

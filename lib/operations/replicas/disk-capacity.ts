@@ -14,7 +14,7 @@ export function thresholdOf(spec: ClusterSpec, alias: string): number {
 }
 
 /** Returns how many bytes of replicas a data node can take. A node that does not report its disk takes none. */
-export function roomOn(node: ClusterNode | undefined, threshold: number): number {
+export function capacityOf(node: ClusterNode | undefined, threshold: number): number {
   const reserve = Number(node?.diskCapacity ?? 0) * (1 - threshold + MARGIN);
   return Math.max(0, Number(node?.diskFreeSpace ?? 0) - reserve);
 }

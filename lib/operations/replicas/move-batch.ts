@@ -10,7 +10,7 @@ import { type ListedChunk, listChunks } from '@/lib/protocols/dolphindb/replicas
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import type { Action } from '@/lib/runs/action';
 import { type Order, type Remaining, runMover, unavailable } from '../nodes/place-replicas';
-import { roomOn } from './disk-capacity';
+import { capacityOf } from './disk-capacity';
 import { isBeingWritten, untilHealthy } from './verify';
 
 export const MoveBatchArgs = Storage.extend({
@@ -90,7 +90,9 @@ async function remainingOf(session: DdbSession, args: MoveBatchArgs, moves: Move
     moves.flatMap(({ ids }) => ids),
   );
   const chunks = new Map(listed.map((chunk) => [chunk.id, chunk]));
-  const room = new Map(online.map((node) => [node.alias, roomOn(node, args.thresholds[node.alias] ?? 1)]));
+  const room = new Map(
+    online.map((node) => [node.alias, capacityOf(node, args.thresholds[node.alias] ?? 1)]),
+  );
   const orders: Order[] = [];
   const obstacles = new Set<string>();
   let count = 0;

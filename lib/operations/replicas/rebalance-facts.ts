@@ -8,7 +8,7 @@ import { type Balance, type BalanceNode, planBalance } from '@/lib/operations/re
 import { listedDataNodes } from '@/lib/operations/replicas/health/data-nodes';
 import { type Partition, partitionsOf } from '@/lib/operations/replicas/health/partitions';
 import {
-  MOST_CHUNKS,
+  MAX_CHUNKS,
   onDataNodes,
   onStorageLeader,
   storageOf,
@@ -25,7 +25,7 @@ import {
   type Tablets,
 } from '@/lib/protocols/dolphindb/replicas';
 import { mustRun } from '../nodes/replicas';
-import { roomOn, thresholdOf } from './disk-capacity';
+import { capacityOf, thresholdOf } from './disk-capacity';
 
 /** The responses of the leader and the data nodes. */
 export interface Inventory {
@@ -54,7 +54,7 @@ export function planInventory(spec: ClusterSpec, { perf, chunks, tablets, ...res
   const nodes = placements.flatMap(({ groups, zone: pool = '' }) =>
     groups.flat().map((node): BalanceNode => {
       const figures = perf.find(({ alias }) => alias === node.alias);
-      const room = roomOn(figures, thresholdOf(spec, node.alias));
+      const room = capacityOf(figures, thresholdOf(spec, node.alias));
       return { ...node, pool, room, disk: `${node.host} ${figures?.diskCapacity}` };
     }),
   );
@@ -74,8 +74,8 @@ export function planInventory(spec: ClusterSpec, { perf, chunks, tablets, ...res
 
 const tooLarge = (count: number) =>
   finding.error('REBALANCE-TOO-LARGE', {
-    en: `The cluster has ${count} chunks (table partitions). Deck can plan a rebalance for at most ${MOST_CHUNKS} chunks`,
-    zh: `集群共有 ${count} 个 chunk，Deck 最多支持为 ${MOST_CHUNKS} 个 chunk 规划再平衡`,
+    en: `The cluster has ${count} chunks (table partitions). Deck can plan a rebalance for at most ${MAX_CHUNKS} chunks`,
+    zh: `集群共有 ${count} 个 chunk，Deck 最多支持为 ${MAX_CHUNKS} 个 chunk 规划再平衡`,
     remedy: {
       en: 'Run rebalanceChunksAmongDataNodes on the leader controller instead.',
       zh: '请改为在 leader 上执行 rebalanceChunksAmongDataNodes。',
@@ -98,7 +98,7 @@ async function gather(cluster: ResolvedCluster): Promise<RebalanceFacts> {
     storage.dataNodes.flatMap(({ alias }) => (runs(alias) ? [] : [mustRun(alias)]));
   const stopped = without((alias) => perf.some((node) => node.online && node.alias === alias));
   if (stopped.length > 0) return { blockers: stopped };
-  if (count > MOST_CHUNKS) return { blockers: [tooLarge(count)] };
+  if (count > MAX_CHUNKS) return { blockers: [tooLarge(count)] };
   const [leader, tablets] = await Promise.all([
     onStorageLeader(storage, async (session) => ({
       version: (await version(session)).number,

@@ -31,13 +31,13 @@ export interface RebalanceShown {
 }
 
 /** Each batch is a stage of the run, so larger plans get larger batches. */
-const MOST_BATCHES = 50;
+const MAX_BATCHES = 50;
 const PATHS_FIXED = '2.00.9.4';
 
 function batchesOf({ facts, input }: Case<Input, RebalanceFacts>): Move[][] {
   if ('blockers' in facts) return [];
   const chunks = facts.moves.reduce((sum, { ids }) => sum + ids.length, 0);
-  return inGroups(facts.moves, Math.max(input.batchSize ?? CHUNKS_AT_ONCE, Math.ceil(chunks / MOST_BATCHES)));
+  return inGroups(facts.moves, Math.max(input.batchSize ?? CHUNKS_AT_ONCE, Math.ceil(chunks / MAX_BATCHES)));
 }
 
 const ratioOf = ({ nodes }: Planned, bytes: number[]): number =>
@@ -124,7 +124,7 @@ function serverFindings({ version, tasks }: Planned, ha: boolean): Finding[] {
 export const rebalance: Operation<Input, RebalanceFacts, RebalanceShown | undefined> = {
   kind: 'rebalance',
   policy: { effect: 'none', resumeAfter: ['none', 'start-stop'], allowedDuring: [], lane: 'background' },
-  contained: true,
+  supportsContainers: true,
   input: Input,
   title: ({ cluster: { name } }) => ({
     en: `Rebalance the data nodes of ${name}`,

@@ -1,4 +1,4 @@
-import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import { shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import { groupBy } from '@/lib/core/group-by';
@@ -96,7 +96,7 @@ export const deleteBadReplicas: Action<RepairArgs> = {
         chunks.get(id)?.replicas.some((each) => each.alias === alias);
       return replicas.some(isListed) ? undefined : true;
     };
-    if (await poll(ctx, patienceOf(ctx), () => onStorageLeader(args, areGone), 1000)) return;
+    if (await poll(ctx, deadlineOf(ctx), () => onStorageLeader(args, areGone), 1000)) return;
     throw new AppError('REPAIR-NOT-DELETED', {
       en: 'Deck asked the leader controller to delete replicas, but some of them are still in the controller’s replica list.',
       zh: '已请求删除的副本仍在 leader 的列表中。',

@@ -12,7 +12,7 @@ import {
   takeSnapshot,
 } from '@/lib/operations/replicas/health/snapshot';
 import { isDestructive } from '@/lib/operations/replicas/health/texts';
-import { MOST_REPAIRED, type Problem, repairKinds } from '@/lib/operations/replicas/health/types';
+import { MAX_REPAIRED, type Problem, repairKinds } from '@/lib/operations/replicas/health/types';
 import { unseenNodeFindings, unseenNodes } from '@/lib/operations/replicas/health/unseen-nodes';
 import { CHUNK_ID, localTablets } from '@/lib/protocols/dolphindb/replicas';
 import { unavailable } from '../nodes/place-replicas';
@@ -21,7 +21,7 @@ import { mustRun } from '../nodes/replicas';
 export const RepairInput = z.object({
   clusterId: z.string().max(64),
   repair: z.enum(repairKinds),
-  chunkIds: z.array(z.string().regex(CHUNK_ID)).min(1).max(MOST_REPAIRED),
+  chunkIds: z.array(z.string().regex(CHUNK_ID)).min(1).max(MAX_REPAIRED),
   /** The data node whose replica stays, where row counts differ. */
   keep: z.string().max(200).optional(),
 });

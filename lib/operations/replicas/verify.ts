@@ -1,4 +1,4 @@
-import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import { AppError } from '@/lib/core/errors';
 import { counted } from '@/lib/core/text';
 import {
@@ -43,7 +43,7 @@ export async function untilHealthy(
     idle = (await onStorageLeader(storage, (session) => recoveryTasks(session))) > 0 ? 0 : idle + 1;
     return idle < IDLE_POLLS ? undefined : false;
   };
-  if (await poll(ctx, patienceOf(ctx), round, 1000)) return;
+  if (await poll(ctx, deadlineOf(ctx), round, 1000)) return;
   throw new AppError('REPLICAS-UNVERIFIED', {
     en: `Deck could not confirm healthy replicas for ${counted(open.length, 'chunk')}.`,
     zh: `无法确认 ${open.length} 个 chunk 的副本状态正常。`,

@@ -8,12 +8,12 @@ import { operateNotices } from '@/lib/cluster/rollout/notices';
 import type { OperateFacts, Operation as Verb } from '@/lib/cluster/rollout/operate-facts';
 import {
   agentRefusal,
+  fullStopRefusal,
   goneRefusal,
   leaderRefusal,
   loneRefusal,
   majorityRefusal,
   rollingRefusal,
-  wholeRefusal,
 } from '@/lib/cluster/rollout/refusals';
 import { rollingRestartStages } from '@/lib/cluster/rollout/rounds';
 import { startStages } from '@/lib/cluster/rollout/start-stages';
@@ -120,7 +120,7 @@ function validate(verb: Verb, it: It): Finding[] {
   const known = new Set(nodes.map(({ alias }) => alias));
   const missing = it.input.aliases?.filter((alias) => !known.has(alias)) ?? [];
   if (missing.length > 0 || nodes.length === 0) return [goneRefusal(missing)];
-  if (isWhole(verb, it.input)) return verb === 'start' ? [] : [wholeRefusal(it.cluster.name)];
+  if (isWhole(verb, it.input)) return verb === 'start' ? [] : [fullStopRefusal(it.cluster.name)];
   const lone = loneOf(scope);
   const noQuorum = quorumRefusals(scope);
   // Without a majority there is no election to announce.
@@ -216,7 +216,7 @@ function titleOf(verb: Verb, { cluster: { name }, input: { aliases } }: It): Tex
 export const operate = (verb: Verb): Operation<Input, OperateFacts> => ({
   kind: verb,
   policy: policies[verb],
-  contained: true,
+  supportsContainers: true,
   input: Input,
   title: (it) => titleOf(verb, it),
   async gatherFacts(cluster, input) {

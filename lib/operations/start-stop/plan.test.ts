@@ -59,13 +59,13 @@ describe('stage order', () => {
   });
 
   test('a full start waits for all controllers, and a start of selected nodes waits only for a majority', () => {
-    const patience = (aliases?: string[]) =>
+    const waitingActions = (aliases?: string[]) =>
       plan({ operation: 'start', ...(aliases && { aliases }) })
         .plan.stages.flatMap(({ steps }) => steps)
         .filter(({ action }) => ['await-leader', 'await-agents', 'start-nodes'].includes(action))
         .map(({ action, args }) => `${action}${args.quorum ? ' by majority' : ''}`);
-    expect(patience()).toEqual(['await-leader', 'await-agents', 'start-nodes']);
-    expect(patience(['controller1', 'agent1', 'datanode1'])).toEqual([
+    expect(waitingActions()).toEqual(['await-leader', 'await-agents', 'start-nodes']);
+    expect(waitingActions(['controller1', 'agent1', 'datanode1'])).toEqual([
       'await-agents by majority',
       'start-nodes by majority',
     ]);

@@ -8,7 +8,7 @@ import { projectFilesOf } from './container-files';
 import { ownDirectory } from './paths';
 import { markerOf } from './to-installations';
 
-const MOST_LINES = 20;
+const MAX_LINES = 20;
 
 function unreadable(
   { name, user, address, unread = {} }: SeenHost,
@@ -58,8 +58,8 @@ export function checkFile(host: SeenHost, kind: FileKind, path: string, blocks: 
       }),
     ];
   const lines = unparsedLines(kind, text);
-  return lines.slice(0, MOST_LINES).map(({ line, reason }, index) => {
-    const more = index === MOST_LINES - 1 ? lines.length - MOST_LINES : 0;
+  return lines.slice(0, MAX_LINES).map(({ line, reason }, index) => {
+    const more = index === MAX_LINES - 1 ? lines.length - MAX_LINES : 0;
     return finding.warning('TAKE-LINE', {
       en: `Line ${line} of ${path} cannot be parsed: ${reason.en}.${more ? ` ${more} more ${more === 1 ? 'line' : 'lines'} cannot be parsed.` : ''}`,
       zh: `${path} 第 ${line} 行无法解析：${reason.zh}。${more ? `其后还有 ${more} 行无法解析。` : ''}`,

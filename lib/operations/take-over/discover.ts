@@ -48,7 +48,7 @@ export async function seeHost(conn: HostConnection, { id, name, address }: HostA
   const processes = withApart(dolphindb, await inspect(apartCommand(dolphindb), 'inspect containers'));
   const installations = installationsIn(processes);
   const own = installations.flatMap((at) => [markerOf(at), holdPath(ownDirectory(at)), ...scriptsOf(at)]);
-  const onHost = installations.flatMap(({ programs, contained }) => (contained ? [] : [programs]));
+  const onHost = installations.flatMap(({ programs, containerized }) => (containerized ? [] : [programs]));
   const [read, observed, more] = await Promise.all([
     readTexts(conn, [...configFilesOf(installations), ...own]),
     inspect(hostFactsCommand(installations), 'inspect systemd units'),

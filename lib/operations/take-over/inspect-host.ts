@@ -31,9 +31,9 @@ const closedLine = (at: FoundInstallation) => {
 
 /** Returns a read-only command that reports what launches the controllers and agents, and which directories Deck cannot write to. */
 export function hostFactsCommand(installations: readonly FoundInstallation[]): string {
-  const lines = installations.flatMap(({ started, spare = [], contained }) =>
+  const lines = installations.flatMap(({ started, spare = [], containerized }) =>
     [...started, ...spare].map(({ pid }) =>
-      contained ? serviceLine(pid) : `${unitLine(pid)}\n${offsetCommand(pid)}`,
+      containerized ? serviceLine(pid) : `${unitLine(pid)}\n${offsetCommand(pid)}`,
     ),
   );
   return [...lines, ...installations.map(closedLine), 'true'].join('\n');

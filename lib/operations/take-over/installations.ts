@@ -20,7 +20,7 @@ export interface Started {
 export interface FoundInstallation {
   /** The executable's directory. For containers, the directory that the host shares or will share with them. */
   programs: string;
-  contained?: true;
+  containerized?: true;
   /** Set to the directory inside the containers if their paths differ from the host's. Such containers must be recreated. */
   apart?: string;
   /** Agents that become redundant once all nodes of the host share one address. */
@@ -95,8 +95,8 @@ export function installationsIn(processes: readonly SeenProcess[]): FoundInstall
     const inside = directoryInside(process);
     const cwd = inside ?? process.cwd;
     const programs = inside ?? path.dirname(executableOf(process) ?? '');
-    const contained = inside && { contained: true as const, ...(process.apart && { apart: inside }) };
-    const at = found.get(programs) ?? { programs, work: cwd, started: [], workers: [], ...contained };
+    const containerized = inside && { containerized: true as const, ...(process.apart && { apart: inside }) };
+    const at = found.get(programs) ?? { programs, work: cwd, started: [], workers: [], ...containerized };
     if (mode === 'controller' || mode === 'agent') {
       at.started.push(startedOf(process, mode, programs));
       at.work = cwd;

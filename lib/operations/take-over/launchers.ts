@@ -36,7 +36,7 @@ export async function launchersOn(
   host: SeenHost,
 ): Promise<Record<number, SeenLauncher>> {
   const launchers: Record<number, SeenLauncher> = {};
-  for (const member of membersOf([host]).filter(({ at }) => !at.contained))
+  for (const member of membersOf([host]).filter(({ at }) => !at.containerized))
     launchers[member.started.pid] = await inspectLauncher(conn, member).catch((error: unknown) => {
       // For example another user's unit. Other findings report the missing access.
       if (isAppError(error)) return { by: 'unknown', unknown: [] };

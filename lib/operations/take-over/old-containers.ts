@@ -7,7 +7,7 @@ import { terminate } from '@/lib/cluster/installations/process/terminate';
 import { CHECK_MS, hostAction, hostOf } from '@/lib/cluster/installations/remote';
 import { requireStopped } from '@/lib/cluster/installations/replacement-state';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
-import { patienceOf, poll } from '@/lib/cluster/installations/wait';
+import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import { InstalledAt } from '@/lib/cluster/records/node';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
@@ -134,7 +134,7 @@ export const endContainers = hostAction<EndContainersArgs>({
     // A container's first process may be a shell that does not forward signals.
     await terminate(ctx, await running(ctx, args));
     let left: ScannedProcess[] = [];
-    const gone = await poll(ctx, patienceOf(ctx), async () => {
+    const gone = await poll(ctx, deadlineOf(ctx), async () => {
       left = await running(ctx, args);
       return left.length === 0 ? true : undefined;
     });

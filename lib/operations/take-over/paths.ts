@@ -30,10 +30,10 @@ const filesOf = ({ role, config, log, nodesFile, clusterConfig }: Started): [str
 /** Returns the directory for Deck's own files: the package's directory, if nothing else can be in it. */
 export function ownDirectory({
   programs,
-  contained,
-}: Pick<FoundInstallation, 'programs' | 'contained'>): string {
+  containerized,
+}: Pick<FoundInstallation, 'programs' | 'containerized'>): string {
   const above = path.dirname(programs);
-  return !contained && path.basename(programs) === 'server' && canBeOwn(above) ? above : programs;
+  return !containerized && path.basename(programs) === 'server' && canBeOwn(above) ? above : programs;
 }
 
 /** Returns the paths of an installation's parts. It must have no `misfits`. */

@@ -30,7 +30,7 @@ async function versionNow(node: NodeArgs): Promise<{ alias: string; full?: strin
 }
 
 /** What a cluster's nodes report about themselves. */
-export interface Told {
+export interface ClusterReport {
   /** The Raft group's config files; absent if the files on disk are authoritative. */
   group?: Record<GroupKey, string>;
   /** The result of `version()`, by alias. Nodes that did not respond are absent. */
@@ -43,7 +43,7 @@ export interface Told {
 export async function askFound(
   cluster: FoundCluster,
   account: { user: string; password: string },
-): Promise<Told> {
+): Promise<ClusterReport> {
   const installations = locatedIn(cluster);
   const controllers = controllersOf({ installations: installations as ResolvedInstallation[] });
   const [group, versions] = await Promise.all([
@@ -69,7 +69,7 @@ export function versionIn(full: string): { version: string; variant: string } {
 }
 
 /** Reports running nodes that did not return their version. Pure. */
-export function unansweredVersions(cluster: FoundCluster, { versions, errors }: Told): Finding[] {
+export function unansweredVersions(cluster: FoundCluster, { versions, errors }: ClusterReport): Finding[] {
   const running = [
     ...allMembers(cluster).map(({ site }) => site.alias),
     ...cluster.installations.flatMap(({ at }) => (at.apart ? [] : at.workers)),
@@ -90,7 +90,7 @@ export function unansweredVersions(cluster: FoundCluster, { versions, errors }: 
 }
 
 /** Reports nodes that run different versions, which indicates an unfinished upgrade. Pure. */
-export function mixedVersions({ versions }: Told): Finding[] {
+export function mixedVersions({ versions }: ClusterReport): Finding[] {
   const numbers = new Map([...versions].map(([alias, full]) => [alias, versionIn(full).version]));
   if (new Set(numbers.values()).size < 2) return [];
   return [

@@ -5,7 +5,7 @@ import { addressProblem } from '@/lib/core/topology/address';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { allMembers, type FoundCluster, type HostAt } from './clusters';
 
-const MOST_NAMES = 200;
+const MAX_NAMES = 200;
 
 /** Returns the inventory hosts behind the host names that no running controller or agent explains, as the cluster's first server resolves them. */
 export async function resolveNames(
@@ -20,7 +20,7 @@ export async function resolveNames(
   const names = cluster.spec.hosts
     .map(({ address }) => address)
     .filter((name) => !known.has(name) && !isIp(name) && !addressProblem(name))
-    .slice(0, MOST_NAMES);
+    .slice(0, MAX_NAMES);
   if (names.length === 0 || !members[0]) return {};
   // In parallel and with a limit: on a server without DNS each unknown name takes seconds.
   const command = `for n in ${names.map(quote).join(' ')}; do

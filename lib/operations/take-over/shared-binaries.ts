@@ -56,7 +56,7 @@ function separation({ host, at }: NamedInstallation, intruders: Started[]): Reco
 
 function remedyFor(installation: NamedInstallation, intruders: Started[], names: string[]): Text {
   const { host, at } = installation;
-  if (at.contained)
+  if (at.containerized)
     return {
       en: `Move ${names.join(', ')} to a Docker Compose project with its own directory, then scan again.`,
       zh: `请将 ${names.join('、')} 移到使用独立目录的 Docker Compose 项目中，然后重新扫描。`,

@@ -18,7 +18,7 @@ export const scriptsOf = (at: FoundInstallation): string[] => [
 ];
 
 /** Returns the path of Deck's marker, which exists if Deck knows the installation. */
-export const markerOf = (at: Pick<FoundInstallation, 'programs' | 'contained'>): string =>
+export const markerOf = (at: Pick<FoundInstallation, 'programs' | 'containerized'>): string =>
   ownPathsOf(ownDirectory(at)).marker;
 
 const inOneLine = (text: string) => text.replaceAll(/\s+/g, ' ');

@@ -120,7 +120,7 @@ function absent(cluster: FoundCluster, host: SeenHost, node: NodeSpec): Finding[
  */
 function wrongProject({ host, at, started, site }: Member): Finding[] {
   const project = host.services[started.pid]?.project;
-  if (!at.contained || at.apart || project === at.programs || project === path.dirname(at.programs))
+  if (!at.containerized || at.apart || project === at.programs || project === path.dirname(at.programs))
     return [];
   const message = {
     en: `The container of ${site.alias} was started from a Docker Compose project in ${project ?? 'an unknown location'}, but Deck needs that project’s files to be in the host directory ${at.programs}.`,

@@ -43,8 +43,8 @@ test('a container rollback stops the controllers, restores the backup and the ol
 });
 
 test('containers require an image and cannot use upgrade.sh, and other clusters cannot use an image', () => {
-  const rules = (contained: boolean, isImage: boolean, method: UpgradeMethod = 'own') =>
-    runtimeChecks({ contained, image: isImage, method }).length;
+  const rules = (containerized: boolean, isImage: boolean, method: UpgradeMethod = 'own') =>
+    runtimeChecks({ containerized, image: isImage, method }).length;
   expect([rules(true, true), rules(false, false), rules(false, false, 'script-online')]).toEqual([0, 0, 0]);
   expect([rules(true, false), rules(false, true), rules(true, true, 'script-online')]).toEqual([1, 1, 1]);
 });

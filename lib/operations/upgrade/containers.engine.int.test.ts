@@ -45,7 +45,7 @@ it('a container cluster is deployed, upgraded by image and rolled back, with a c
     return test.skip('the hosts have no engine');
   }
   const { hosts, licence, ...input } = deployInput();
-  const cluster = { ...input.cluster, contained: true };
+  const cluster = { ...input.cluster, containerized: true };
   const old = imageOf(sandboxVersion);
   const deployment = planDeploy({ hosts, licence, cluster, package: old });
   await run(deployment);

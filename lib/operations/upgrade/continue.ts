@@ -104,7 +104,7 @@ const backupOf = ({ id, facts: { fresh, upgrade } }: Case<OfUpgrade, Rest>) =>
 export const continueUpgrade: Operation<OfUpgrade, Rest> = {
   kind: 'upgrade',
   policy: upgradePolicy,
-  contained: true,
+  supportsContainers: true,
   input: OfUpgrade,
   title: ({ cluster, facts: { method, seen } }) => titleOf(cluster, method, seen),
   gatherFacts: gatherFacts,

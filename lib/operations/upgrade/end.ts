@@ -96,7 +96,7 @@ function packageNow({ upgrade: { fromPackageId, toPackageId }, hosts }: Facts): 
 export const end: Operation<OfUpgrade, Facts, EndHost[]> = {
   kind: 'upgrade-end',
   policy: { effect: 'none', resumeAfter: [], allowedDuring: ['open-upgrade', 'unfinished-upgrade'] },
-  contained: true,
+  supportsContainers: true,
   input: OfUpgrade,
   title: ({ cluster: { name }, facts: { view } }) =>
     view.untouched

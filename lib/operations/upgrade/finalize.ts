@@ -10,7 +10,7 @@ import { recordStage } from './steps';
 export const finalize: Operation<OfUpgrade, Awaited<ReturnType<typeof getUpgrade>>> = {
   kind: 'upgrade-finalize',
   policy: { effect: 'none', resumeAfter: [], allowedDuring: ['open-upgrade', 'unfinished-upgrade'] },
-  contained: true,
+  supportsContainers: true,
   input: OfUpgrade,
   title: ({ cluster: { name }, facts: { view } }) => ({
     en: `Finalize the upgrade of ${name} to ${view.to}`,

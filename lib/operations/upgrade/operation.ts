@@ -83,9 +83,9 @@ async function gatherFacts(
 }
 
 function validate({ cluster, input: { method }, facts }: It): Finding[] {
-  const { name, contained = false } = cluster;
+  const { name, containerized = false } = cluster;
   const { seen, rolling } = facts;
-  const runtime = runtimeChecks({ contained, image: facts.package.image ?? false, method });
+  const runtime = runtimeChecks({ containerized, image: facts.package.image ?? false, method });
   const files = [...editFindings(facts.edits), ...outsideFindings(cluster.installations, facts.settings)];
   if (rolling)
     return [
@@ -112,7 +112,7 @@ function validate({ cluster, input: { method }, facts }: It): Finding[] {
 export const upgrade: Operation<Input, Facts> = {
   kind: 'upgrade',
   policy: upgradePolicy,
-  contained: true,
+  supportsContainers: true,
   input: Input,
   title: ({ cluster, input: { method }, facts: { seen } }) => titleOf(cluster, method, seen),
   gatherFacts,

@@ -64,7 +64,10 @@ export async function stagesOf({ clusterId, createdAt }: Upgrade): Promise<Stage
 }
 
 /** Returns whether a run of this upgrade has started a step with this action on any host. */
-export async function hasBegun({ clusterId, createdAt }: Upgrade, action: Action<unknown>): Promise<boolean> {
+export async function hasStartedAction(
+  { clusterId, createdAt }: Upgrade,
+  action: Action<unknown>,
+): Promise<boolean> {
   const run = { clusterId, kind: { in: ['upgrade', 'upgrade-rollback'] }, createdAt: { gte: createdAt } };
   const where = { run, key: { startsWith: `${action.name}@` }, attempt: { gt: 0 } };
   return (await db().runStep.count({ where })) > 0;
@@ -86,8 +89,8 @@ async function viewOf(upgrade: Upgrade): Promise<UpgradeView> {
     rolling: upgrade.method === 'rolling',
     // Services are held before a host's first node is stopped. Until then, a run has only done checks and staged
     // the package.
-    untouched: open && !(await hasBegun(upgrade, holdServices)),
-    replaced: open && (await hasBegun(upgrade, replacePrograms)),
+    untouched: open && !(await hasStartedAction(upgrade, holdServices)),
+    replaced: open && (await hasStartedAction(upgrade, replacePrograms)),
     from: versionName({ version: upgrade.fromVersion, variant: upgrade.fromVariant }),
     to: newVersionOf(upgrade),
     runId,
@@ -135,14 +138,14 @@ export async function requireNoneOpen(clusterId: string, tx: Pick<Tx, 'upgrade'>
 
 async function packageChoices(
   { version, variant }: { version: string; variant: string },
-  contained: boolean,
+  containerized: boolean,
 ): Promise<PackageChoice[]> {
-  const rows = await db().package.findMany({ where: { image: contained } });
+  const rows = await db().package.findMany({ where: { image: containerized } });
   return rows
     .sort((a, b) => compareVersions(b.version, a.version))
     .map((row) => ({
       id: row.id,
-      label: contained ? row.fileName : versionName(row),
+      label: containerized ? row.fileName : versionName(row),
       source: row.source as 'upload' | 'download',
       fits: buildFits(variant, row) && compareVersions(row.version, version) > 0,
     }));
@@ -160,13 +163,13 @@ export async function upgradePage(clusterId: string): Promise<UpgradePage> {
   const views = await Promise.all(rows.map(viewOf));
   const open = views.find(({ state }) => isOpen(state));
   const { version = '', variant = '' } = cluster.package ?? {};
-  const { contained = false } = await resolveCluster(clusterId);
+  const { containerized = false } = await resolveCluster(clusterId);
   return {
     clusterId,
     clusterName: cluster.name,
     current: versionName({ version, variant }),
-    contained,
-    packages: await packageChoices({ version, variant }, contained),
+    containerized,
+    packages: await packageChoices({ version, variant }, containerized),
     ...(open && { open }),
     past: views.filter(({ id }) => id !== open?.id),
   };

@@ -5,7 +5,7 @@ import type { DataState } from '@/lib/operations/metadata-backup/data-state';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { Prisma, Upgrade } from '@/lib/platform/db/generated/client';
 import { overStates } from '@/lib/platform/db/upgrade-states';
-import { auditWork, json } from '@/lib/runs/store';
+import { auditRunEffect, json } from '@/lib/runs/store';
 import type { RecordUpgradeArgs } from './args';
 import { requireNoneOpen } from './queries';
 
@@ -87,7 +87,7 @@ export async function recordState(
       data: { ...(now !== undefined && { packageId: now }), revision: { increment: 1 } },
     });
     const verb = state === 'verify-needed' ? 'verified' : state;
-    await auditWork(tx, runId, `upgrade.${verb}`, { upgradeId, from, to });
+    await auditRunEffect(tx, runId, `upgrade.${verb}`, { upgradeId, from, to });
     return upgrade.clusterId;
   });
   clusterFactsChanged(clusterId);

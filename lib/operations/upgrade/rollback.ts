@@ -25,7 +25,7 @@ import type { Case, Operation } from '../operation';
 import { replacePrograms } from './actions/replace-programs';
 import { upgradePolicy } from './guard';
 import { type RollbackInput, rollbackStages } from './plan-rollback';
-import { getUpgrade, hasBegun, stagesOf } from './queries';
+import { getUpgrade, hasStartedAction, stagesOf } from './queries';
 import { changeUpgrade } from './record';
 import { linesOf } from './rollback-refusals';
 import { OfUpgrade } from './schemas';
@@ -107,8 +107,8 @@ async function evidenceOf(
   return { evidence: written.length > 0 ? 'written' : 'none', written };
 }
 
-async function oldImage({ contained }: ResolvedCluster, { fromPackageId: id }: Upgrade) {
-  const found = contained && id ? await db().package.findUnique({ where: { id } }) : null;
+async function oldImage({ containerized }: ResolvedCluster, { fromPackageId: id }: Upgrade) {
+  const found = containerized && id ? await db().package.findUnique({ where: { id } }) : null;
   return found?.image ? { image: plannedPackage(found) } : {};
 }
 
@@ -133,7 +133,7 @@ export async function rollbackSource(
   const settings = upgrade.settings as unknown as BackupPaths;
   const id = upgrade.backupId;
   if (upgrade.method === 'rolling')
-    return (await hasBegun(upgrade, replacePrograms))
+    return (await hasStartedAction(upgrade, replacePrograms))
       ? { id, settings, byHost: true, keepMetadata }
       : undefined;
   return (await db().backup.findUnique({ where: { id } })) ? { id, settings } : undefined;
@@ -209,7 +209,7 @@ function imageStages(cluster: ResolvedCluster, image: PlannedPackage) {
 export const rollback: Operation<Input, Facts> = {
   kind: 'upgrade-rollback',
   policy: upgradePolicy,
-  contained: true,
+  supportsContainers: true,
   input: Input,
   title({ cluster: { name }, facts: { upgrade } }) {
     const version = versionName({ version: upgrade.fromVersion, variant: upgrade.fromVariant });

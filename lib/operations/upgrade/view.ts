@@ -64,7 +64,7 @@ export interface UpgradePage {
   clusterName: string;
   current: string;
   /** The cluster runs in containers, which are upgraded with images. */
-  contained: boolean;
+  containerized: boolean;
   packages: PackageChoice[];
   /** The upgrade that holds the cluster. */
   open?: UpgradeView;

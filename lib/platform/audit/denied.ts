@@ -6,9 +6,9 @@ import { type Actor, type AuditRecord, writeAudit } from './write';
 
 const WINDOW_MS = 10 * 60_000;
 /** Entries per user or token in one window. */
-const MOST = 30;
+const MAX_COUNT = 30;
 /** A script that repeats one request must not use up the entries of other attempts. */
-const MOST_ALIKE = 3;
+const MAX_ALIKE = 3;
 
 interface Tally {
   since: number;
@@ -28,7 +28,7 @@ function admit(key: string, attempt: string): number | undefined {
     tally.written = [];
   }
   const { written, skipped } = tally;
-  if (written.length >= MOST || written.filter((each) => each === attempt).length >= MOST_ALIKE) {
+  if (written.length >= MAX_COUNT || written.filter((each) => each === attempt).length >= MAX_ALIKE) {
     tally.skipped += 1;
     return undefined;
   }

@@ -7,10 +7,9 @@ const NOTICE = 5;
 const WARNING = 4;
 
 /** rsyslog cuts messages at 8 KiB by default, which would leave invalid JSON. */
-const MOST_JSON_BYTES = 7500;
+const MAX_JSON_BYTES = 7500;
 
-const headerField = (text: string, most: number): string =>
-  text.replace(/[^!-~]/g, '_').slice(0, most) || '-';
+const headerField = (text: string, max: number): string => text.replace(/[^!-~]/g, '_').slice(0, max) || '-';
 
 /** RFC 5424 requires a byte order mark before UTF-8, and JSON parsers reject one. ASCII satisfies both. */
 const asciiJson = (value: unknown): string =>
@@ -20,12 +19,12 @@ const asciiJson = (value: unknown): string =>
   );
 
 /** Shortens long strings and lists, at any depth. */
-function shortened(value: unknown, most: number): unknown {
-  if (typeof value === 'string') return value.length > most ? `${value.slice(0, most)}...` : value;
-  if (Array.isArray(value)) return value.slice(0, most).map((item) => shortened(item, most));
+function shortened(value: unknown, max: number): unknown {
+  if (typeof value === 'string') return value.length > max ? `${value.slice(0, max)}...` : value;
+  if (Array.isArray(value)) return value.slice(0, max).map((item) => shortened(item, max));
   if (value === null || typeof value !== 'object') return value;
-  const entries = Object.entries(value).slice(0, most);
-  return Object.fromEntries(entries.map(([key, item]) => [key, shortened(item, most)]));
+  const entries = Object.entries(value).slice(0, max);
+  return Object.fromEntries(entries.map(([key, item]) => [key, shortened(item, max)]));
 }
 
 function bodyOf({ at, details, ...entry }: AuditEntry): string {
@@ -36,11 +35,11 @@ function bodyOf({ at, details, ...entry }: AuditEntry): string {
   };
   const fields = { ...entry, at: at.toISOString(), summary: auditSentence(happened, 'en') };
   const whole = asciiJson({ ...fields, details });
-  if (whole.length <= MOST_JSON_BYTES) return whole;
+  if (whole.length <= MAX_JSON_BYTES) return whole;
   const cut = { ...(shortened(fields, 150) as object), truncated: true };
-  for (let most = 6400; most >= 25; most /= 2) {
-    const body = asciiJson({ ...cut, details: shortened(details, most) });
-    if (body.length <= MOST_JSON_BYTES) return body;
+  for (let max = 6400; max >= 25; max /= 2) {
+    const body = asciiJson({ ...cut, details: shortened(details, max) });
+    if (body.length <= MAX_JSON_BYTES) return body;
   }
   return asciiJson(cut);
 }

@@ -6,7 +6,7 @@ import { records, scalar } from './values';
 type Row = Record<string, Cell>;
 
 /** A node's queries, jobs and sessions, as the server's own tables. */
-export interface NodeWork {
+export interface NodeActivity {
   /** The node's wall-clock time, in the same format as the times in the tables: `2024.01.31 09:30:00.000`. */
   now: string;
   console: Row[];
@@ -37,7 +37,7 @@ async function backgroundJobs(session: DdbSession, options: CallOptions): Promis
 }
 
 /** Returns a node's running and slowest queries, background jobs and sessions. Needs a signed-in session. `timeoutMs` applies to each request. */
-export async function nodeWork(session: DdbSession, timeoutMs: number): Promise<NodeWork> {
+export async function nodeActivity(session: DdbSession, timeoutMs: number): Promise<NodeActivity> {
   const options = { urgent: true, timeoutMs };
   return {
     now: String(scalar(await session.call('now', [], options)) ?? ''),

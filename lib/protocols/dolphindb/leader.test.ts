@@ -197,13 +197,13 @@ describe('withLeader', () => {
 describe('controllers of one cluster', () => {
   it('never receive concurrent getClusterPerf calls, and an unresponsive one does not block finding the leader', async () => {
     const peers: { host: string; port: number }[] = [];
-    const calls = { now: 0, most: 0 };
+    const calls = { now: 0, max: 0 };
     let silent = -1;
     for (let i = 0; i < 3; i++) {
       peers.push(
         await testPeer(async () => {
           if (i === silent) return undefined;
-          calls.most = Math.max(calls.most, ++calls.now);
+          calls.max = Math.max(calls.max, ++calls.now);
           // Wait for concurrent calls to arrive.
           await new Promise((resolve) => setTimeout(resolve, 20));
           calls.now--;
@@ -212,7 +212,7 @@ describe('controllers of one cluster', () => {
       );
     }
     await Promise.all([findLeader(peers), findLeader(peers.toReversed()), findLeader(peers.slice(1))]);
-    expect(calls.most).toBe(1);
+    expect(calls.max).toBe(1);
     silent = 0;
     expect(await findLeader(peers, { timeoutMs: 1500 })).toMatchObject({
       leader: { alias: 'controller3' },

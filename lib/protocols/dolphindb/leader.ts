@@ -3,7 +3,7 @@ import { type DdbError, isDdbError, type Site } from './errors';
 import { type ControllerAnswer, decideLeader, isSelf } from './leader-decide';
 import { type ClusterNode, perfTable } from './perf';
 import { type DdbSession, openSession } from './session';
-import { shareTurns } from './shared-calls';
+import { shareCalls } from './shared-calls';
 import { scalar } from './values';
 
 export interface FindLeaderOptions {
@@ -99,7 +99,7 @@ function nodesOf(chosen: ControllerAnswer | undefined, all: Asked[]): ClusterNod
 /** Queries all controllers for the leader, as guest. A leader outside the list is queried too. Never throws on network errors. */
 export async function findLeader(controllers: Site[], options: FindLeaderOptions = {}): Promise<LeaderView> {
   const ask = async (sites: Site[]): Promise<Asked[]> => {
-    shareTurns([...controllers, ...sites]);
+    shareCalls([...controllers, ...sites]);
     const answers = await Promise.all(sites.map((site) => askController(site, options)));
     return answers.map((answer) => withNamedLeader(answer, answers));
   };

@@ -6,7 +6,7 @@ import {
   type NodeMetric,
 } from '@/lib/core/perf-columns';
 import type { DdbSession } from './session';
-import { askInTurn } from './shared-calls';
+import { sharedCall } from './shared-calls';
 import type { Cell } from './value';
 
 export type { DdbRole, Figure, NodeMetric } from '@/lib/core/perf-columns';
@@ -105,7 +105,7 @@ export async function perfTable(
   session: DdbSession,
   options: { timeoutMs?: number } = {},
 ): Promise<{ nodes: ClusterNode[]; marksLeader: boolean }> {
-  const table = await askInTurn(session, 'getClusterPerf', [true], options);
+  const table = await sharedCall(session, 'getClusterPerf', [true], options);
   if (table.form !== 'table' || table.rows.length === 0) return { nodes: [], marksLeader: false };
   const names = table.columns.map(({ name }) => name);
   return { nodes: table.rows.map(nodeReader(names)), marksLeader: names.includes('isLeader') };

@@ -13,13 +13,13 @@ function hideSecret(text: string, secret: string): string {
 }
 
 /**
- * Returns a server message without credentials, at most `most` characters long. Masks this session's passwords and
+ * Returns a server message without credentials, at most `max` characters long. Masks this session's passwords and
  * the arguments of login and similar functions, which servers echo in their messages.
  */
-export function redact(text: string, secrets: Iterable<string> = [], most = MAX_TEXT): string {
+export function redact(text: string, secrets: Iterable<string> = [], max = MAX_TEXT): string {
   let clean = text;
   for (const secret of [...secrets].sort((a, b) => b.length - a.length))
     if (secret) clean = hideSecret(clean, secret);
   clean = clean.replace(credentialCall, '$1(***)').replace(cutCredentialCall, '$1(***)');
-  return clean.length > most ? `${clean.slice(0, most)}…` : clean;
+  return clean.length > max ? `${clean.slice(0, max)}…` : clean;
 }

@@ -106,15 +106,15 @@ from getClusterChunksStatus()${clauses}`;
 }
 
 /**
- * Returns the ids of at most `most` chunks that are incomplete, have a bad replica on one of the nodes, or lack a
+ * Returns the ids of at most `max` chunks that are incomplete, have a bad replica on one of the nodes, or lack a
  * replica. Filters on the leader.
  */
 export async function suspectChunks(
   session: DdbSession,
   placements: Placement[],
-  most: number,
+  max: number,
 ): Promise<string[]> {
-  const script = `select top ${most} string(chunkId) as id from getClusterChunksStatus() where ${isSuspect(placements)}`;
+  const script = `select top ${max} string(chunkId) as id from getClusterChunksStatus() where ${isSuspect(placements)}`;
   return (await rowsOf(session, script)).map(([id]) => String(id));
 }
 
@@ -130,9 +130,9 @@ export async function localChunks(
   return chunks;
 }
 
-/** Returns the ids of at most `most` replicas that a data node reports in a non-final state. */
-export async function unsettledChunks(session: DdbSession, most: number): Promise<string[]> {
-  const script = `select top ${most} string(chunkId) as id from getChunksMeta(top=-1) where state != 0`;
+/** Returns the ids of at most `max` replicas that a data node reports in a non-final state. */
+export async function unsettledChunks(session: DdbSession, max: number): Promise<string[]> {
+  const script = `select top ${max} string(chunkId) as id from getChunksMeta(top=-1) where state != 0`;
   return (await rowsOf(session, script)).map(([id]) => String(id));
 }
 

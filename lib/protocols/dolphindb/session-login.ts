@@ -1,4 +1,4 @@
-import { type Login, pausedRemedy, rejectionOf, takeLoginTurn } from '@/lib/core/login-guard';
+import { type Login, pausedRemedy, rejectionOf, takeLoginSlot } from '@/lib/core/login-guard';
 import { DdbError, isDdbError } from './errors';
 import { callTimeout } from './transport-errors';
 
@@ -38,7 +38,7 @@ export async function guardedLogin(
   const login: Login = { kind: 'dolphindb', scope: clusterId ?? site, user, secret: password };
   // The previous login in the queue may take its full timeout.
   const waitMs = Math.ceil(2 * timeoutMs);
-  const turn = await takeLoginTurn(login, AbortSignal.timeout(waitMs)).catch(() => {
+  const slot = await takeLoginSlot(login, AbortSignal.timeout(waitMs)).catch(() => {
     throw callTimeout(site, 'login', waitMs, false);
   });
   try {
@@ -47,10 +47,10 @@ export async function guardedLogin(
     await send().catch(async (error: unknown) => {
       const seen = rejectionIn(error);
       if (seen === undefined) throw error;
-      if (clusterId) await turn.reject(seen);
+      if (clusterId) await slot.reject(seen);
       throw rejected(user, seen, clusterId !== undefined);
     });
   } finally {
-    turn.end();
+    slot.end();
   }
 }

@@ -27,7 +27,7 @@ import {
   unreachable,
   unreadableAnswer,
 } from './transport-errors';
-import { detour } from './tunnel-hook';
+import { openNodeTunnel } from './tunnel-hook';
 import type { DdbValue } from './value';
 import { type Page, toValue } from './values';
 
@@ -242,7 +242,7 @@ async function connect(node: NodeAddress, timeoutMs: number, tls?: NodePolicy): 
     return done;
   };
   try {
-    dial.stream = await detour({ host, port }, timeoutMs);
+    dial.stream = await openNodeTunnel({ host, port }, timeoutMs);
     dial.connected = dial.stream !== undefined;
     const certificate = tls && (await inTime(startTls(dial, node, tls.publicNames)));
     // With TLS the client speaks plain WebSocket inside `dial.stream`.

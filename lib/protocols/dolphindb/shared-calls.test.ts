@@ -7,16 +7,16 @@ import { openSession } from './session';
 const answer = tableAnswer([['site', T.STRING, ['10.0.0.80:8800:c1']]]);
 
 /**
- * A mock controller that responds only when released. `calls` counts the calls received; `most` is the peak number
+ * A mock controller that responds only when released. `calls` counts the calls received; `max` is the peak number
  * of concurrent calls.
  */
 async function controller() {
-  const seen = { calls: 0, now: 0, most: 0 };
+  const seen = { calls: 0, now: 0, max: 0 };
   let arrived = () => {};
   const waiting: (() => void)[] = [];
   const peer = await testPeer(async () => {
     seen.calls++;
-    seen.most = Math.max(seen.most, ++seen.now);
+    seen.max = Math.max(seen.max, ++seen.now);
     await new Promise<void>((resolve) => {
       waiting.push(resolve);
       arrived();
@@ -54,7 +54,7 @@ test('requests made during a call wait for it, then share a new call to get fres
   await early;
   (await peer.call())();
   await late;
-  expect(peer.seen).toMatchObject({ calls: 2, most: 1 });
+  expect(peer.seen).toMatchObject({ calls: 2, max: 1 });
 });
 
 test('another session retries when the session making the shared call is closed', async () => {

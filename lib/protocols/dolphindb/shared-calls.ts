@@ -5,13 +5,13 @@ import { type DdbArg, type DdbSession, DEFAULT_TIMEOUT_MS } from './session';
 import { callTimeout } from './transport-errors';
 import type { DdbValue } from './value';
 
-interface Turn {
+interface SharedCall {
   begun: boolean;
   answer: Promise<DdbValue>;
 }
 
 /** The latest turn for each node and function, shared by the whole process. */
-const turns = singleton('dolphindb-turns', () => new Map<string, Turn>());
+const calls = singleton('dolphindb-turns', () => new Map<string, SharedCall>());
 
 /** The calls of one cluster's controllers, in order. */
 interface Queue {
@@ -26,7 +26,7 @@ const queues = singleton('dolphindb-turn-queues', () => new Map<string, Queue>()
  * before 2.00.9, and many can hang one before 3.00.4.1. This applies to every version, because a cluster runs two
  * during an upgrade.
  */
-export function shareTurns(controllers: Site[]): void {
+export function shareCalls(controllers: Site[]): void {
   const keys = controllers.map(({ host, port }) => `${host}:${port}`);
   const queue = keys.map((key) => queues.get(key)).find(Boolean) ?? { last: Promise.resolve() };
   for (const key of keys) queues.set(key, queue);
@@ -51,7 +51,7 @@ const ofSession = (error: unknown) =>
  * Calls a function with at most one call in flight per node, across all sessions. Callers that arrive during a call
  * share the next one, so no response is older than its request. Throws like `DdbSession.call`.
  */
-export async function askInTurn(
+export async function sharedCall(
   session: DdbSession,
   name: string,
   args: DdbArg[],
@@ -68,30 +68,30 @@ export async function askInTurn(
     return afterPeers(session.site, () => session.call(name, args, { urgent: true, timeoutMs: leftMs }));
   };
   for (;;) {
-    const last = turns.get(key);
+    const last = calls.get(key);
     const shared = last && !last.begun ? last : undefined;
-    const turn = shared ?? takeTurn(key, last, ask);
+    const call = shared ?? queueCall(key, last, ask);
     try {
-      const answer = await within(turn.answer, deadline - performance.now());
+      const answer = await within(call.answer, deadline - performance.now());
       if (answer !== EXPIRED) return answer;
-      if (shared || !turn.begun) throw late();
-      return await turn.answer;
+      if (shared || !call.begun) throw late();
+      return await call.answer;
     } catch (error) {
       if (!shared || !ofSession(error) || performance.now() >= deadline) throw error;
     }
   }
 }
 
-function takeTurn(key: string, before: Turn | undefined, ask: () => Promise<DdbValue>): Turn {
+function queueCall(key: string, before: SharedCall | undefined, ask: () => Promise<DdbValue>): SharedCall {
   const begin = async () => {
     await before?.answer.catch(() => {});
-    turn.begun = true;
+    call.begun = true;
     return ask();
   };
   const end = () => {
-    if (turns.get(key) === turn) turns.delete(key);
+    if (calls.get(key) === call) calls.delete(key);
   };
-  const turn: Turn = { begun: false, answer: Promise.resolve().then(begin).finally(end) };
-  turns.set(key, turn);
-  return turn;
+  const call: SharedCall = { begun: false, answer: Promise.resolve().then(begin).finally(end) };
+  calls.set(key, call);
+  return call;
 }

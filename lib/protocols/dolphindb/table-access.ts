@@ -1,8 +1,8 @@
 import type { AccountRight, CatalogSchema, ServerAccount, ServerGroup } from './accounts';
 
 /** The operations on a table's rows. */
-export const deeds = ['READ', 'INSERT', 'UPDATE', 'DELETE'] as const;
-type Deed = (typeof deeds)[number];
+export const tableOperations = ['READ', 'INSERT', 'UPDATE', 'DELETE'] as const;
+type TableOperation = (typeof tableOperations)[number];
 
 /**
  * Returns whether a permission covers an operation on a table. Undefined for a catalog permission if the catalogs
@@ -10,12 +10,12 @@ type Deed = (typeof deeds)[number];
  */
 function concerns(
   { right, objects }: AccountRight,
-  deed: Deed,
+  operation: TableOperation,
   table: string,
   schemas: CatalogSchema[] | undefined,
 ): boolean | undefined {
   const [, scope, what] = /^(ACCESS|TABLE|DB|CATALOG|SCHEMA)_([A-Z]+)$/.exec(right) ?? [];
-  if (what !== deed && !(what === 'WRITE' && deed !== 'READ')) return false;
+  if (what !== operation && !(what === 'WRITE' && operation !== 'READ')) return false;
   const covers = (name: string) => objects.length === 0 || objects.includes('*') || objects.includes(name);
   const database = table.slice(0, table.lastIndexOf('/'));
   if (scope !== 'CATALOG' && scope !== 'SCHEMA') return covers(scope === 'DB' ? database : table);
@@ -32,7 +32,7 @@ function concerns(
 export function tableAccess(
   account: ServerAccount,
   { groups, schemas }: { groups: ServerGroup[]; schemas?: CatalogSchema[] | undefined },
-  deed: Deed,
+  operation: TableOperation,
   table: string,
 ): { allowed: boolean; from: string } | 'unknown' | undefined {
   const holders = [account, ...groups.filter(({ name }) => account.groups.includes(name))];
@@ -40,7 +40,7 @@ export function tableAccess(
     rights.map((right) => ({
       allowed: right.allowed,
       from: name,
-      applies: concerns(right, deed, table, schemas),
+      applies: concerns(right, operation, table, schemas),
     })),
   );
   for (const allowed of [false, true]) {

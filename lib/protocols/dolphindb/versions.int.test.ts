@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Sandbox, until } from '@/e2e/simulator/testing/cluster';
 import { HOSTS, haFiles } from '@/e2e/simulator/testing/ha-cluster';
 import { SMALL_HOST, smallFiles } from '@/e2e/simulator/testing/small-cluster';
-import { nodeWork, unfinishedJobs } from './activity';
+import { nodeActivity, unfinishedJobs } from './activity';
 import { restartInterval, runningValue, setterFor } from './dynamic-config';
 import { findLeader } from './leader';
 import { removeComputeNodes } from './membership';
@@ -88,7 +88,7 @@ describe.each([
     await dataNode.run(
       'submitJob("long", "long", sleep, 600000)\nfor (i in 1..250) { submitJob("short", "short", sleep, 0) }',
     );
-    const { recent } = await nodeWork(dataNode, 60_000);
+    const { recent } = await nodeActivity(dataNode, 60_000);
     expect(recent.filter(({ jobId }) => jobId === 'long')).toMatchObject([{ endTime: null }]);
     await expect
       .poll(async () => (await unfinishedJobs(dataNode, {})).map(({ jobId }) => jobId))

@@ -7,7 +7,7 @@ import type { Ending, ExecChannel } from './exec-channel';
 import { endRemote } from './kill';
 import type { Link } from './link';
 import type { FeedOptions, RemoteRun } from './remote-run';
-import { notBegun } from './session-errors';
+import { commandNotStarted } from './session-errors';
 import { awaitSudo, startRun } from './start-run';
 import { Stop } from './stop';
 import type { ExecResult } from './types';
@@ -127,7 +127,7 @@ function notStarted(
   const [before = '', after] = Buffer.from(run.noise, 'latin1').toString().split(shellMark(nonce));
   const tail = (text: string) => link.redact(text.trim()).slice(-TAIL_CHARS);
   if (after === undefined)
-    return notBegun(link.target, label, result.exitCode, tail(`${before}\n${run.refusal}`));
+    return commandNotStarted(link.target, label, result.exitCode, tail(`${before}\n${run.refusal}`));
   const words = tail(run.refusal || after);
   if (as === 'plain') return commandFailed(address, label, `exit ${result.exitCode}`, result.exitCode, words);
   if (run.isSudoRejected) return sudoPassword(address, username);

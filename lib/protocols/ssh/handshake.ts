@@ -1,7 +1,7 @@
 import type { Duplex } from 'node:stream';
 import ssh2, { type Client } from 'ssh2';
 import type { AppError } from '@/lib/core/errors';
-import type { LoginTurn } from '@/lib/core/login-guard';
+import type { LoginSlot } from '@/lib/core/login-guard';
 import { makeAuthChooser } from './auth';
 import { badKey, cancelled, handshakeTimeout, unreachable } from './errors';
 import type { KeyCheck } from './fingerprint';
@@ -14,7 +14,7 @@ import {
   noAlgorithm,
   notSsh,
 } from './handshake-errors';
-import { takeHostTurn, VERDICT_MS } from './logins';
+import { takeHostSlot, VERDICT_MS } from './logins';
 import { makeRedactor } from './redact';
 import type { ConnectOptions, SshTarget } from './types';
 
@@ -61,7 +61,7 @@ export function shake(
       if (received.length < GREETING_BYTES) received += chunk.toString('latin1');
     };
     /** Held from sending the secret until the host has responded. */
-    let turn: LoginTurn | undefined;
+    let slot: LoginSlot | undefined;
     let abandoned = false;
     const settled = new AbortController();
     const fail = (error: Error) => {
@@ -72,7 +72,7 @@ export function shake(
       reject(error);
     };
     const giveUp = (error: Error) => {
-      if (!turn) return fail(error);
+      if (!slot) return fail(error);
       // The caller gives up now, but a rejection must still be observed, or the next poll would repeat it.
       abandoned = true;
       clearTimeout(timer);
@@ -85,7 +85,7 @@ export function shake(
     const settle = () => {
       clearTimeout(timer);
       settled.abort();
-      turn?.end();
+      slot?.end();
       signal?.removeEventListener('abort', onAbort);
       socket.off('data', onData);
       client.removeAllListeners();
@@ -104,18 +104,18 @@ export function shake(
       if (keyError) return fail(keyError);
       if (!greeted) return fail(earlyError(target, received, error));
       const { seen, isRejected } = readFailure(target, trace, error);
-      if (isRejected) void turn?.reject(seen);
+      if (isRejected) void slot?.reject(seen);
       fail(loginFailed(target, trace, { seen, cause: error }));
     };
     client.on('error', ended);
     client.on('close', () => ended());
     const choose = makeAuthChooser(username, target, trace);
     const authHandler: typeof choose = (...asked) => {
-      if (turn) return choose(...asked);
-      takeHostTurn('ssh', target, settled.signal)
+      if (slot) return choose(...asked);
+      takeHostSlot('ssh', target, settled.signal)
         .then((taken) => {
           if (settled.signal.aborted) return taken.end();
-          turn = taken;
+          slot = taken;
           choose(...asked);
         })
         .catch(fail);

@@ -1,5 +1,5 @@
 import { AppError } from '@/lib/core/errors';
-import { type Login, type LoginTurn, pausedRemedy, rejectionOf, takeLoginTurn } from '@/lib/core/login-guard';
+import { type Login, type LoginSlot, pausedRemedy, rejectionOf, takeLoginSlot } from '@/lib/core/login-guard';
 import { authFailed, sudoPassword } from './errors';
 import type { SshTarget } from './types';
 
@@ -28,14 +28,14 @@ export function pausedError(kind: 'ssh' | 'sudo', target: SshTarget): AppError |
 }
 
 /** Waits for the turn to send this secret; throws `pausedError` or the signal's reason. */
-export async function takeHostTurn(
+export async function takeHostSlot(
   kind: 'ssh' | 'sudo',
   target: SshTarget,
   signal?: AbortSignal,
-): Promise<LoginTurn> {
-  const turn = await takeLoginTurn(hostLogin(kind, target), signal);
+): Promise<LoginSlot> {
+  const slot = await takeLoginSlot(hostLogin(kind, target), signal);
   const paused = pausedError(kind, target);
-  if (!paused) return turn;
-  turn.end();
+  if (!paused) return slot;
+  slot.end();
   throw paused;
 }

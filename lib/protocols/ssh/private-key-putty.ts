@@ -10,8 +10,8 @@ const ARGON2 = new Map([
   ['Argon2id', argon2idAsync],
 ]);
 /** PuTTYgen's default is 8 MiB and a few dozen passes. */
-const MOST_KIB = 128 * 1024;
-const MOST_KIB_PASSES = 2 ** 21;
+const MAX_KIB = 128 * 1024;
+const MAX_KIB_PASSES = 2 ** 21;
 
 type Field = (name: string) => string;
 interface Keys {
@@ -37,7 +37,7 @@ async function keysOfVersion3(field: Field, passphrase: string): Promise<Keys> {
       Number(field(`Argon2-${name}`)),
     );
     if (!derive) throw keyError('damaged');
-    if (m > MOST_KIB || m * t > MOST_KIB_PASSES) throw keyError('costly');
+    if (m > MAX_KIB || m * t > MAX_KIB_PASSES) throw keyError('costly');
     bytes = Buffer.from(
       await derive(passphrase, Buffer.from(field('Argon2-Salt'), 'hex'), { m, t, p, dkLen: 80 }),
     );

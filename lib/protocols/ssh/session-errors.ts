@@ -43,7 +43,7 @@ export const PASSWORD_EXPIRED =
   /password (has )?expired|password change required|required to change your password|必须立即更改密码|密码已?过期/i;
 
 /** Returns SSH-COMMAND for a command that the user's login shell never started, with what the host printed instead. */
-export function notBegun(
+export function commandNotStarted(
   { address, username }: SshTarget,
   label: string,
   exitCode: number | null,

@@ -2,7 +2,7 @@ import type { Client } from 'ssh2';
 import { noSession } from './session-errors';
 
 /** Enough for the eight commands that may run at once, and for those that kill them. */
-const MOST_CONNECTIONS = 12;
+const MAX_CONNECTIONS = 12;
 /** After a host has refused another connection, sessions take turns for this long. */
 const REDIAL_MS = 5000;
 
@@ -110,7 +110,7 @@ export class Sessions {
     const isInUse = this.connections.some(({ sessions }) => sessions > 0);
     const failure = this.dialFailure;
     const hasFailed = failure !== undefined && performance.now() - failure.at < REDIAL_MS;
-    const canDial = !hasFailed && this.connections.length < MOST_CONNECTIONS;
+    const canDial = !hasFailed && this.connections.length < MAX_CONNECTIONS;
     if (!canDial && !isInUse) throw hasFailed ? failure.error : noSession(this.host.address);
     const isFreeSoon = this.connections.some(({ closing }) => closing > 0);
     if (canDial && this.hasOpened && !isFreeSoon && !this.isDialling) void this.dial();

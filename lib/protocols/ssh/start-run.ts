@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ExecChannel } from './exec-channel';
 import type { Link } from './link';
-import { takeHostTurn, VERDICT_MS } from './logins';
+import { takeHostSlot, VERDICT_MS } from './logins';
 import { type FeedOptions, RemoteRun } from './remote-run';
 import type { WrapOptions } from './wrap';
 
@@ -16,16 +16,16 @@ export async function startRun(
   options: FeedOptions,
   signal?: AbortSignal,
 ): Promise<RemoteRun> {
-  const turn = as === 'sudo-password' ? await takeHostTurn('sudo', link.target, signal) : undefined;
+  const slot = as === 'sudo-password' ? await takeHostSlot('sudo', link.target, signal) : undefined;
   try {
     const run = new RemoteRun(link, await open(), nonce, as, options);
-    if (turn)
+    if (slot)
       void run.sudoAnswered.then(() =>
-        run.isSudoRejected ? turn.reject('sudo: incorrect password') : turn.end(),
+        run.isSudoRejected ? slot.reject('sudo: incorrect password') : slot.end(),
       );
     return run;
   } catch (error) {
-    turn?.end();
+    slot?.end();
     throw error;
   }
 }

@@ -4,7 +4,7 @@ import type { ConnectOptions, SshTarget } from './types';
 /** How long an idle connection is kept. */
 const IDLE_MS = 30_000;
 /** Minimum login timeout, however short the first caller's own timeout is. */
-const LEAST_MS = 15_000;
+const MIN_MS = 15_000;
 
 /** sshd reads its forwarding rules at login, so a denial is rechecked on a new connection at this interval. */
 const BANNED_MS = 15_000;
@@ -43,7 +43,7 @@ export class Carriers {
   }
 
   private start(key: string, host: SshTarget, timeoutMs: number): Carrier {
-    const client = this.open(host, { timeoutMs: Math.max(timeoutMs, LEAST_MS) });
+    const client = this.open(host, { timeoutMs: Math.max(timeoutMs, MIN_MS) });
     const carrier: Carrier = { since: performance.now(), client, users: 0 };
     this.all.set(key, carrier);
     client.then(

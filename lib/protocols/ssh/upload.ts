@@ -63,8 +63,8 @@ async function sendFile(
   const pieces = [0, 1].map(() => ({ buffer: Buffer.allocUnsafe(CHUNK_BYTES), sent: Promise.resolve() }));
   try {
     let sentBytes = 0;
-    for (let turn = 0; !signal?.aborted && stdin.writable; turn ^= 1) {
-      const piece = pieces[turn] as (typeof pieces)[number];
+    for (let slot = 0; !signal?.aborted && stdin.writable; slot ^= 1) {
+      const piece = pieces[slot] as (typeof pieces)[number];
       await Promise.race([piece.sent, closed]);
       const { bytesRead } = await file.read(piece.buffer, 0, CHUNK_BYTES);
       if (bytesRead === 0) break;

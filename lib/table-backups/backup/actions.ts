@@ -1,5 +1,5 @@
 import { checkDatabase } from './check';
-import { sealPoint } from './complete-point';
+import { completePointAction } from './complete-point';
 import { copyDatabase } from './copy';
 import { applyRetention, deletePointAction } from './delete';
 import { requireComplete } from './left-out';
@@ -11,7 +11,7 @@ export const tableBackupActions = [
   copyDatabase,
   saveSettings,
   checkDatabase,
-  sealPoint,
+  completePointAction,
   requireComplete,
   applyRetention,
   deletePointAction,

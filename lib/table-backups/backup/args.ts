@@ -29,11 +29,11 @@ export type DatabaseArgs = z.infer<typeof DatabaseArgs>;
 export const SettingsArgs = Target.extend({ controllers: z.array(NodeArgs) });
 export type SettingsArgs = z.infer<typeof SettingsArgs>;
 
-export const SealArgs = Target.extend({
+export const CompletePointArgs = Target.extend({
   databases: z.array(z.string()),
   policy: z.object({ id: z.string(), name: z.string() }),
 });
-export type SealArgs = z.infer<typeof SealArgs>;
+export type CompletePointArgs = z.infer<typeof CompletePointArgs>;
 
 /** Where a restore point is assembled. It gets its final name when it is complete. */
 export const stagingDir = ({ root, pointId }: Target): string => `${pointDir(root, pointId)}.part`;

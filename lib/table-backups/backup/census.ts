@@ -23,7 +23,7 @@ const REPORT_MS = 2 * MINUTE;
 /** Longer than a commit takes to reach the leader and every replica. */
 const RECHECK_MS = 3000;
 /** With more chunks than this, one script cannot name them all. */
-const MOST_NAMED = 2000;
+const MAX_NAMED = 2000;
 
 async function ownershipOf(session: DdbSession, database: string): Promise<Ownership> {
   const options = { timeoutMs: MINUTE };
@@ -105,7 +105,7 @@ export async function takeCensus(
   });
   // Data nodes report no tablet for a chunk without rows, but they do have the chunk.
   const silent = listed.filter(({ id }) => !chunks.has(id));
-  const ids = silent.length > MOST_NAMED ? undefined : silent.map(({ id }) => id);
+  const ids = silent.length > MAX_NAMED ? undefined : silent.map(({ id }) => id);
   const held =
     silent.length > 0 ? await onEveryDataNode(ctx, link, args, (session) => localChunks(session, ids)) : [];
   return {

@@ -25,7 +25,7 @@ import { DatabaseCopy } from './copy';
 import { writeOnBackupHost } from './disk';
 import { incomplete, superseded } from './errors';
 import { orLeaveOut } from './left-out';
-import { freeze, freezeCommands, partsOf, removeLocks } from './stage-files';
+import { partsOf, removeLocks, stageFiles, stageFilesCommands } from './stage-files';
 import { readWorkState, type WorkState, writeWorkState } from './work-state';
 
 const NO_ACCESS = /S01068|permission denied/i;
@@ -57,10 +57,10 @@ export function missingChunks({ tables, chunks }: Final, listed: BackedUpChunk[]
   });
 }
 
-async function freezeAndVerify(ctx: ActionContext, link: NodeLink, args: DatabaseArgs, final: Final) {
+async function stageAndVerify(ctx: ActionContext, link: NodeLink, args: DatabaseArgs, final: Final) {
   const { database: path } = args;
   const dir = backupDirOf(stagingDir(args), path);
-  const { newBytes, chunkBytes } = await freeze(ctx, args);
+  const { newBytes, chunkBytes } = await stageFiles(ctx, args);
   const tables: ManifestDatabase['tables'] = [];
   for (const table of final.tables) {
     const listed = await link
@@ -145,7 +145,7 @@ async function verified(ctx: ActionContext, link: NodeLink, args: DatabaseArgs):
       });
       return { database: null, newBytes: 0 };
     }
-    const { problems, checked, partitions } = await freezeAndVerify(ctx, link, args, final);
+    const { problems, checked, partitions } = await stageAndVerify(ctx, link, args, final);
     if (problems.length === 0) {
       ctx.log({
         en: `Verified ${counted(partitions, 'partition')}. This backup added ${formatBytes(checked.newBytes)} to the disk space in use.`,
@@ -173,7 +173,7 @@ export const checkDatabase: Action<DatabaseArgs> = {
   args: DatabaseArgs,
   describe: (args) => ({
     commands: [
-      ...freezeCommands(args),
+      ...stageFilesCommands(args),
       `# ${oneLine(`on ${args.node.alias}: ${checkBackupCall(backupDirOf(stagingDir(args), args.database), args.database)}`)}`,
     ],
   }),

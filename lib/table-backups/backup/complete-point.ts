@@ -12,7 +12,7 @@ import { readWhole } from '@/lib/table-backups/restore-points/files';
 import { FILE_LIST, MANIFEST_FILE, pointDir, SETTINGS_FILE } from '@/lib/table-backups/restore-points/layout';
 import { type LeftOut, Manifest } from '@/lib/table-backups/restore-points/manifest';
 import { NodeLink } from '@/lib/table-backups/restore-points/node-job';
-import { SealArgs, stagingDir } from './args';
+import { CompletePointArgs, stagingDir } from './args';
 import type { CheckedDatabase } from './check';
 import { onBackupHost, writeOnBackupHost } from './disk';
 import { nothingLeft, superseded } from './errors';
@@ -22,17 +22,21 @@ import { partsOf } from './stage-files';
 
 /** Prints the hash of the file list, its number of files, their bytes, and 1 if it has the settings. */
 const listScript = (
-  args: SealArgs,
+  args: CompletePointArgs,
 ) => shell`cd ${stagingDir(args)}; cat parts/*.tsv > ${FILE_LIST}; settings=0
 if [ -f ${SETTINGS_FILE} ]; then settings=1; printf '%s\\t%s\\t%s\\n' "$(sha256sum ${SETTINGS_FILE} | cut -c1-64)" "$(stat -c %s ${SETTINGS_FILE})" ${SETTINGS_FILE} >> ${FILE_LIST}; fi
 echo "$(sha256sum ${FILE_LIST} | cut -c1-64) $(awk -F '\\t' '{ bytes += $2 } END { printf "%d %.0f", NR, bytes }' ${FILE_LIST}) $settings"`;
 
 /** The files are flushed to disk before the rename, so a power failure cannot leave a restore point that only looks complete. */
-const renameScript = (args: SealArgs) => shell`flush() { sync -f ${args.root} 2>/dev/null || sync; }
+const renameScript = (args: CompletePointArgs) => shell`flush() { sync -f ${args.root} 2>/dev/null || sync; }
 cd ${stagingDir(args)}; chmod a-w ${[MANIFEST_FILE, FILE_LIST]}; flush
 mv -T ${stagingDir(args)} ${pointDir(args.root, args.pointId)}; flush`;
 
-async function read(ctx: ActionContext, { node }: SealArgs, path: string): Promise<string | undefined> {
+async function read(
+  ctx: ActionContext,
+  { node }: CompletePointArgs,
+  path: string,
+): Promise<string | undefined> {
   try {
     const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal };
     return (await readWhole(await ctx.connect(node.hostId), path, options)).toString('utf8');
@@ -49,7 +53,7 @@ const runOf = ({ runId }: ActionContext) =>
   });
 
 /** Writes the manifest, gives the restore point its name, and returns the manifest's text. */
-export async function completePoint(ctx: ActionContext, args: SealArgs): Promise<string> {
+export async function completePoint(ctx: ActionContext, args: CompletePointArgs): Promise<string> {
   const parts: CheckedDatabase[] = [];
   const leftOut: LeftOut[] = [];
   for (const database of args.databases) {
@@ -94,7 +98,7 @@ export async function completePoint(ctx: ActionContext, args: SealArgs): Promise
   return text;
 }
 
-async function record(ctx: ActionContext, args: SealArgs, text: string): Promise<void> {
+async function record(ctx: ActionContext, args: CompletePointArgs, text: string): Promise<void> {
   const columns = columnsFrom(text);
   const { sizeBytes: bytes, newBytes } = columns;
   const { cluster, requestedBy, requestedById } = await runOf(ctx);
@@ -128,10 +132,10 @@ async function record(ctx: ActionContext, args: SealArgs, text: string): Promise
   });
 }
 
-export const sealPoint: Action<SealArgs> = {
+export const completePointAction: Action<CompletePointArgs> = {
   name: 'table-backup-seal',
   impact: 'routine',
-  args: SealArgs,
+  args: CompletePointArgs,
   describe: (args) => ({
     commands: [listScript(args), `# Deck writes ${MANIFEST_FILE}`, renameScript(args)],
   }),

@@ -10,7 +10,7 @@ import { databaseFolder, pointId, policyRoot } from '@/lib/table-backups/restore
 import { rehearsalGate } from '../rehearsal/gate';
 import type { DatabaseArgs } from './args';
 import { checkDatabase } from './check';
-import { sealPoint } from './complete-point';
+import { completePointAction } from './complete-point';
 import { copyDatabase } from './copy';
 import { applyRetention } from './delete';
 import { type DatabaseEstimate, estimate, neededBytes } from './estimate';
@@ -71,7 +71,7 @@ function plan({ id, at, cluster, facts: { policy, node, server, hostIds } }: It)
       zh: `保存并校验 ${name}`,
     })),
     one(
-      sealPoint,
+      completePointAction,
       { en: 'Create the restore point', zh: '生成恢复点' },
       { ...target, databases, policy: { id: policy.id, name: policy.name } },
       2 * HOUR,

@@ -56,7 +56,7 @@ grep -Ev '/(domain|_meta[Dd]ata)[^/]*$' "$t.new" | each chmod a-w --
 sed 's/^\\\\//' "$t.sums" | cut -c1-64 | paste - "$t.sizes" >> "$t.tsv"
 awk -F '\\t' ${quote(BY_CHUNK)} "$t.tsv" > "$t.chunks"`;
 
-export const freezeCommands = (args: DatabaseArgs): string[] => [
+export const stageFilesCommands = (args: DatabaseArgs): string[] => [
   variables(args, '<previous restore point>'),
   compareScript,
   copyScript,
@@ -79,7 +79,7 @@ async function linkBase(
 }
 
 /** Copies the working copy of a database into the unfinished restore point, linking unchanged files. Returns the bytes copied and the size of each chunk. */
-export async function freeze(
+export async function stageFiles(
   ctx: ActionContext,
   args: DatabaseArgs,
 ): Promise<{ newBytes: number; chunkBytes: Map<string, number> }> {

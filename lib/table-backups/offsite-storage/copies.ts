@@ -67,7 +67,7 @@ export interface ScanResult {
 }
 
 const SCAN_MS = 120_000;
-const MOST_UNREADABLE = 20;
+const MAX_UNREADABLE = 20;
 const NEEDS_KEY: Text = {
   en: 'This storage holds encrypted copies. Edit the target, enter their encryption key, and scan again.',
   zh: '该存储中有加密的副本。请编辑目标，填入其加密密钥后重新扫描。',
@@ -140,6 +140,6 @@ export async function scanTarget({ id: targetId }: { id: string }, actor: Actor)
   });
   return {
     found: await db().offsiteCopy.count({ where: { targetId } }),
-    unreadable: unreadable.slice(0, MOST_UNREADABLE),
+    unreadable: unreadable.slice(0, MAX_UNREADABLE),
   };
 }

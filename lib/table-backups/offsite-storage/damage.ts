@@ -1,5 +1,5 @@
 import 'server-only';
-import { turns } from '@/lib/core/async/keyed-mutex';
+import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
 import { type OffsiteCopy, Prisma } from '@/lib/platform/db/generated/client';
@@ -105,7 +105,7 @@ async function saveBadFiles(
  * read and found good. Reads nothing from the target while no damage is known or seen.
  */
 export function recordReading(store: Store, folder: Folder, reading: Reading): Promise<void> {
-  return singleton('offsite-damage-turns', turns)(cursorOf(folder).place, async () => {
+  return singleton('offsite-damage-turns', keyedMutex)(cursorOf(folder).place, async () => {
     const known = await badFilesOf(folder);
     const bad = new Map([...[...known].filter(([sha256]) => !reading.good.has(sha256)), ...reading.bad]);
     // First, so that the next call marks the copies if the target fails during this one.

@@ -11,7 +11,7 @@ import { type CopyKey, fileListPath, isPolicyId, manifestPath } from './layout';
 import { type Listing, readWhole, type Store, totalBytes } from './store';
 
 /** Anyone who can write to a target can put anything there, so sizes are limited and everything is checked. */
-const MOST_BYTES = 256 * 1024 * 1024;
+const MAX_BYTES = 256 * 1024 * 1024;
 
 export interface Described {
   manifest: Manifest;
@@ -27,7 +27,7 @@ export interface Point extends Described {
 export async function readLimited(store: Store, listing: Listing, path: string): Promise<Buffer> {
   const bytes = listing.get(path);
   if (bytes === undefined) throw damagedPoint(`${path}: missing`);
-  if (!(bytes <= MOST_BYTES)) throw damagedPoint(`${path}: larger than ${MOST_BYTES} bytes`);
+  if (!(bytes <= MAX_BYTES)) throw damagedPoint(`${path}: larger than ${MAX_BYTES} bytes`);
   return readWhole(store, path, bytes);
 }
 

@@ -42,7 +42,7 @@ interface S3Response {
   headers: Dispatcher.ResponseData['headers'];
 }
 
-export const MOST_REQUESTS = 16;
+export const MAX_REQUESTS = 16;
 const RETRY_MS = [500, 2000, 8000];
 /** A request has no total deadline, because its share of a slow link is unknown. The caller's signal bounds it. */
 const SILENCE_MS = 120_000;
@@ -57,7 +57,7 @@ const NO_SPACE = [
   'XMinioStorageFull',
   'XMinioAdminBucketQuotaExceeded',
 ];
-const MOST_XML_BYTES = 8 * 1024 * 1024;
+const MAX_XML_BYTES = 8 * 1024 * 1024;
 const ENTITIES: Record<string, string> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" };
 
 /** Returns the content of every element with this name. S3's responses are too simple to need a parser. */
@@ -78,7 +78,7 @@ export const textOf = (xml: string, name: string): string =>
 export class S3Client {
   private readonly dispatcher: Dispatcher = proxyDispatcher();
   private readonly signingKeys = new Map<string, ArrayBuffer>();
-  private readonly window = new RequestWindow(MOST_REQUESTS);
+  private readonly window = new RequestWindow(MAX_REQUESTS);
 
   constructor(
     private readonly location: S3Location,
@@ -97,7 +97,7 @@ export class S3Client {
   /** Retries network and server errors for seconds, and overload for minutes. Throws the errors of `./errors` and RESTORE-POINT-DAMAGED. */
   async send(call: S3Request): Promise<S3Response> {
     const delays = [...this.retryMs];
-    const patience = [...delays, ...delays.slice(-1).flatMap((last) => Array<number>(10).fill(4 * last))];
+    const busyDelays = [...delays, ...delays.slice(-1).flatMap((last) => Array<number>(10).fill(4 * last))];
     for (let isRepeat = false; ; isRepeat = true) {
       try {
         return await this.window.run(() => this.attempt(call, isRepeat));
@@ -106,7 +106,7 @@ export class S3Client {
         const isBusy: boolean = hasCode(error, 'OFFSITE-BUSY');
         if (isBusy) this.window.narrow();
         else if (isAppError(error)) throw error;
-        const delay = (isBusy ? patience : delays).shift();
+        const delay = (isBusy ? busyDelays : delays).shift();
         if (delay === undefined) throw isBusy ? error : this.noResponse(error);
         await sleep(delay * (0.5 + Math.random()), undefined, { signal: this.signal });
       }
@@ -169,7 +169,7 @@ export class S3Client {
     let bytes = 0;
     for await (const part of response.body) {
       bytes += part.length;
-      if (bytes > Math.max(range?.bytes ?? 0, MOST_XML_BYTES))
+      if (bytes > Math.max(range?.bytes ?? 0, MAX_XML_BYTES))
         throw rejected(`HTTP ${status}: the response is too long`);
       parts.push(part);
       await limit.take(part.length, signal);

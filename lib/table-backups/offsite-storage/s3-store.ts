@@ -2,7 +2,7 @@ import pMap, { pMapIterable } from 'p-map';
 import type { PointFile } from '@/lib/table-backups/restore-points/manifest';
 import { hasCode, isProtected, isUnreadable, rejected } from './errors';
 import { findDamagedByReading } from './find-damaged';
-import { elements, MOST_REQUESTS, type S3Client, textOf } from './s3-client';
+import { elements, MAX_REQUESTS, type S3Client, textOf } from './s3-client';
 import {
   type Content,
   type Listing,
@@ -14,7 +14,7 @@ import {
 } from './store';
 
 const PART_BYTES = 8 * 1024 * 1024;
-const MOST_PARTS = 10_000;
+const MAX_PARTS = 10_000;
 const BUFFERED_BYTES = 3 * PART_BYTES;
 /** The storage classes of AWS, OSS, COS and OBS that must be restored before reading. GLACIER_IR needs no restore. */
 const COLD = /^GLACIER$|ARCHIVE|COLD$/i;
@@ -22,12 +22,12 @@ const COLD = /^GLACIER$|ARCHIVE|COLD$/i;
 /** Deck writes no other names, and others might not survive being put into a URL. */
 const isOwnName = (path: string): boolean => path.split('/').every((name) => /^[\w-][\w.-]*$/.test(name));
 
-const partBytes = ({ bytes }: NewFile): number => Math.max(PART_BYTES, Math.ceil(bytes / MOST_PARTS));
+const partBytes = ({ bytes }: NewFile): number => Math.max(PART_BYTES, Math.ceil(bytes / MAX_PARTS));
 
 /** Small files need many requests at once to hide the latency. Large ones would use too much memory. */
 function concurrencyFor(files: NewFile[]): number {
-  const largest = files.reduce((most, { bytes }) => Math.max(most, Math.min(bytes, PART_BYTES)), 1);
-  return Math.min(MOST_REQUESTS, Math.floor(BUFFERED_BYTES / largest));
+  const largest = files.reduce((max, { bytes }) => Math.max(max, Math.min(bytes, PART_BYTES)), 1);
+  return Math.min(MAX_REQUESTS, Math.floor(BUFFERED_BYTES / largest));
 }
 
 interface Upload {
@@ -188,7 +188,7 @@ export class S3Store implements Store {
         removal.refused.push(path);
       }
     };
-    await pMap(paths, removeOne, { concurrency: MOST_REQUESTS });
+    await pMap(paths, removeOne, { concurrency: MAX_REQUESTS });
     return removal;
   }
 }

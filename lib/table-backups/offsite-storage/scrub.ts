@@ -22,7 +22,7 @@ import { batchesOf, type Store, totalBytes } from './store';
 import { targetById } from './targets';
 import type { Transfer } from './transfer';
 
-const LONGEST_MS = 24 * 3_600_000;
+const MAX_MS = 24 * 3_600_000;
 /** A file can wait for two passes, which must be less than `VERIFIED_DAYS`. */
 const SCRUBS_PER_PASS = 10;
 
@@ -116,7 +116,7 @@ async function scrub(folder: Folder, now: Date, budget: Budget, signal: AbortSig
 /** Rereads the next part of a folder, records what is bad, and repairs it. Gives way to a run that needs the folder. Throws the errors of the target. */
 export function scrubFolder(folder: Folder, now: Date, budget = dailyBudget): Promise<void> {
   return whileIdle(folder, async (stop) => {
-    const timer = setTimeout(() => stop.abort(), LONGEST_MS).unref();
+    const timer = setTimeout(() => stop.abort(), MAX_MS).unref();
     const forget = onShutdown(() => stop.abort());
     try {
       await scrub(folder, now, budget, stop.signal);

@@ -7,7 +7,7 @@ import type { DatabaseSummary } from '@/lib/table-backups/restore-points/manifes
 import { evidenceOf } from './damage';
 import { listTargetNames } from './targets';
 
-const MOST_COPIES = 500;
+const MAX_COPIES = 500;
 
 /** An off-site copy as pages show it. */
 export interface CopyRow {
@@ -64,7 +64,7 @@ export async function offsiteView(
     where: { targetId, sourceClusterId: sourceId },
     include: { target: { select: { id: true, name: true } } },
     orderBy: [{ takenAt: 'desc' }, { id: 'asc' }],
-    take: MOST_COPIES,
+    take: MAX_COPIES,
   });
   const points = await db().restorePoint.findMany({
     where: { clusterId, status: 'verified', policyId: { not: null } },

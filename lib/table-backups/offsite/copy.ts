@@ -46,7 +46,7 @@ export const offsiteCopy: Operation<Input, Facts> = {
   kind: 'offsite-copy',
   policy: { ...inBackground, lane: 'auxiliary' },
   input: Input,
-  contained: true,
+  supportsContainers: true,
   title: ({ input: { pointId }, facts: { target } }) => ({
     en: `Copy restore point ${pointId} to ${target.name}`,
     zh: `将恢复点 ${pointId} 复制到 ${target.name}`,

@@ -98,7 +98,7 @@ export const offsiteFetch: Operation<z.infer<typeof Input>, Facts> = {
   kind: 'offsite-fetch',
   policy: inBackground,
   input: Input,
-  contained: true,
+  supportsContainers: true,
   title: ({ facts: { copy, target } }) => ({
     en: `Fetch restore point ${copy.pointId} from ${target.name}`,
     zh: `从 ${target.name} 取回恢复点 ${copy.pointId}`,
@@ -132,7 +132,7 @@ export const offsiteFetch: Operation<z.infer<typeof Input>, Facts> = {
       en: 'The node runs in a container. To restore from this directory, mount the directory in the container, using the same path as on the host.',
       zh: '该节点运行在容器中。只有该目录以相同路径挂载到容器内，才能从中恢复。',
     });
-    return [...selectionFindings(copy, input.databases), ...(cluster.contained ? [mount] : [])];
+    return [...selectionFindings(copy, input.databases), ...(cluster.containerized ? [mount] : [])];
   },
   plan({ id, input, facts: { copy, target, node } }) {
     if (!node) return [];

@@ -6,7 +6,7 @@ import { startDueCopies } from './offsite';
  * The scheduler's tasks, run every few seconds in order of priority, because a cluster allows one background run at
  * a time.
  */
-export const duties: ((now: Date) => Promise<void>)[] = [
+export const scheduledTasks: ((now: Date) => Promise<void>)[] = [
   resumeInterruptedBackups,
   startDueBackups,
   startDueCopies,

@@ -7,7 +7,7 @@ import { removeLeftScratch } from '@/lib/table-backups/rehearsal/clean-up';
 import { refreshDatabases } from './known-databases';
 import { hasMetadataSchedule, takeDueBackups } from './metadata-backups';
 import { scrubDueCopies } from './offsite-scrub';
-import { duties } from './scheduled-tasks';
+import { scheduledTasks } from './scheduled-tasks';
 import { scrubRestorePoints } from './scrub';
 
 const HOUR_MS = 3_600_000;
@@ -18,9 +18,9 @@ const REFRESH_MS = 10 * 60_000;
 /** Clusters without a policy are listed less often, and only for the metrics. */
 const IDLE_REFRESH_MS = 60 * 60_000;
 
-async function runDuties(): Promise<void> {
-  for (const duty of duties)
-    await duty(new Date()).catch((err: unknown) => {
+async function runScheduledTasks(): Promise<void> {
+  for (const task of scheduledTasks)
+    await task(new Date()).catch((err: unknown) => {
       noteFault(err);
       logger().warn({ err }, 'a scheduled backup task failed');
     });
@@ -61,7 +61,7 @@ export function startProtection(): void {
     firstMs: 3000,
     everyMs: TICK_MS,
     hangsAfterMs: HOUR_MS,
-    run: runDuties,
+    run: runScheduledTasks,
     isUsed: async () => (await db().backupPolicy.count()) + (await db().restorePoint.count()) > 0,
   });
   startJob({

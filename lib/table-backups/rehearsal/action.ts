@@ -26,7 +26,7 @@ import { MINUTE } from '@/lib/runs/steps';
 import { onRestoreNode } from '@/lib/table-backups/restore/source';
 import { RehearseArgs } from './args';
 import { Checklist } from './checklist';
-import { inTurn, removeScratch, scratchDirIn } from './clean-up';
+import { removeScratch, scratchDirIn, withLock } from './clean-up';
 import { checkEngine } from './engine-checks';
 import { couldNotRun, failedFinding, reasonOf, tooSlow } from './errors';
 import { checkOddValues } from './odd-values';
@@ -110,7 +110,7 @@ export const rehearseAction: Action<RehearseArgs> = {
     return isCurrent && failuresFor(rehearsal, args.restores).length === 0 ? 'done' : 'needed';
   },
   async apply(ctx, args) {
-    const obstacle = await inTurn(ctx.clusterId, () => rehearseNow(ctx, args));
+    const obstacle = await withLock(ctx.clusterId, () => rehearseNow(ctx, args));
     const rehearsal = await storedRehearsal(ctx.clusterId);
     if (obstacle) {
       const error = couldNotRun(obstacle);

@@ -1,7 +1,7 @@
 import 'server-only';
 import { storedRehearsal, updateRehearsal } from '@/lib/cluster/compatibility/check';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { turns } from '@/lib/core/async/keyed-mutex';
+import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { shell } from '@/lib/core/commands/quote';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
@@ -20,7 +20,7 @@ import { onRestoreNode } from '@/lib/table-backups/restore/source';
 import { isScratchDatabase } from '@/lib/table-backups/restore-points/selection';
 
 /** Keeps the periodic clean-up away from a rehearsal that is running. */
-export const inTurn = singleton('rehearsal-turns', turns);
+export const withLock = singleton('rehearsal-turns', keyedMutex);
 
 /** Deck deletes only directories with this name. */
 const SCRATCH_DIR = /^\/(?:[^\n]*\/)?deck-rehearsal-[0-9a-f]{8}$/;
@@ -28,7 +28,7 @@ const SCRATCH_DIR = /^\/(?:[^\n]*\/)?deck-rehearsal-[0-9a-f]{8}$/;
 export const scratchDirIn = (directory: string, clusterId: string): string =>
   `${directory.replace(/\/+$/, '')}/deck-rehearsal-${sha256(clusterId).slice(0, 8)}`;
 
-/** Removes the databases and files of the last rehearsal, if any are left. Call it in turn. Throws as `requireAllDataNodes`. */
+/** Removes the databases and files of the last rehearsal, if any are left. Call it inside `withLock`. Throws as `requireAllDataNodes`. */
 export async function removeScratch(clusterId: string): Promise<void> {
   const scratch = (await storedRehearsal(clusterId))?.scratch;
   if (!scratch) return;
@@ -55,7 +55,7 @@ export async function removeLeftScratch(): Promise<void> {
   });
   for (const { id: clusterId } of idle)
     if (!(await isHeld('clean-up', clusterId)))
-      await inTurn(clusterId, () => removeScratch(clusterId)).catch((err: unknown) => {
+      await withLock(clusterId, () => removeScratch(clusterId)).catch((err: unknown) => {
         noteFault(err);
         logger().debug({ err, clusterId }, 'cannot remove the scratch data of a rehearsal');
       });

@@ -1,6 +1,6 @@
 import 'server-only';
 import { posix } from 'node:path';
-import { turns } from '@/lib/core/async/keyed-mutex';
+import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { isAppError } from '@/lib/core/errors';
 import { singleton } from '@/lib/core/singleton';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
@@ -84,7 +84,7 @@ export async function examine(
   reading: Reading,
   options: ConnectOptions,
 ): Promise<Inspection> {
-  const work = singleton('examine-turns', turns)(placeKey(place), async () => {
+  const work = singleton('examine-turns', keyedMutex)(placeKey(place), async () => {
     const points = await pointsAt(place);
     const names = [...new Set([...(reading.names ?? []), ...points.flatMap(suspects)])];
     const found = await inspectFiles(conn, place.dir, points, { ...reading, names }, options);

@@ -12,7 +12,7 @@ import type { DdbValue } from '@/lib/protocols/dolphindb/value';
 import type { ActionContext } from '@/lib/runs/action';
 
 /** How long a step waits for a node that is down, and for a partition that is locked. */
-const PATIENCE_MS = 15 * 60_000;
+const TIMEOUT_MS = 15 * 60_000;
 const CALL_MS = 30_000;
 /** A job that keeps disappearing may be what crashes the node. */
 const MAX_LOST = 3;
@@ -56,7 +56,7 @@ export class NodeLink {
   constructor(
     private readonly ctx: Context,
     private readonly node: NodeArgs,
-    private readonly patienceMs = PATIENCE_MS,
+    private readonly timeoutMs = TIMEOUT_MS,
   ) {}
 
   close(): void {
@@ -83,7 +83,7 @@ export class NodeLink {
           });
         }
         since ??= performance.now();
-        if (performance.now() - since > this.patienceMs) throw this.stillDown(error);
+        if (performance.now() - since > this.timeoutMs) throw this.stillDown(error);
         await delay(1000, undefined, { signal: ctx.signal });
       }
     }
@@ -114,7 +114,7 @@ export class NodeLink {
       if (blockedSince === undefined)
         this.ctx.log({ en: `Deck will retry the job: ${error}`, zh: `Deck 将重试该作业：${error}` });
       blockedSince ??= performance.now();
-      if (performance.now() - blockedSince > this.patienceMs) throw jobFailed(alias, error);
+      if (performance.now() - blockedSince > this.timeoutMs) throw jobFailed(alias, error);
       const pause = Math.min(100 * 2 ** attempt, LOCKED.test(error) ? 2000 : 5000);
       // Random, so that retries do not fall into step with a periodic writer.
       await delay(pause * (0.5 + Math.random()), undefined, { signal: this.ctx.signal });

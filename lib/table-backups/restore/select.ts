@@ -60,7 +60,7 @@ export const total = (partitions: Partition[], what: 'rows' | 'bytes'): number =
 
 export const loadOf = (partitions: Partition[]): Load => ({
   bytes: total(partitions, 'bytes'),
-  largestBytes: partitions.reduce((most, { bytes }) => Math.max(most, bytes), 0),
+  largestBytes: partitions.reduce((max, { bytes }) => Math.max(max, bytes), 0),
 });
 
 /** Returns the files that a part needs. It leaves out only the directories of other chunks, so it keeps files that Deck does not know. */

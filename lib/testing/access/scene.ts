@@ -3,7 +3,7 @@ import { auth } from '@/lib/identity/auth/auth';
 import { createUser } from '@/lib/identity/auth/create-user';
 import type { CreateUserInput } from '@/lib/identity/auth/schemas';
 import { statusHub } from '@/lib/monitoring/status/hub';
-import type { ClusterGlance } from '@/lib/monitoring/status/types';
+import type { StatusSummary } from '@/lib/monitoring/status/types';
 import { db } from '@/lib/platform/db/client';
 import { json } from '@/lib/runs/store';
 import { enforceChangeControl } from '../change-control';
@@ -68,7 +68,7 @@ export async function storeTarget(name: string, subnet: number): Promise<Target>
   const file = { fileName: name, content: Buffer.from(name), sha256: name, client: name, createdBy: 'anna' };
   await db().licence.create({ data: { ...terms, ...file, clusters: { connect: { id: clusterId } } } });
   const hub = statusHub();
-  hub.glances.set(clusterId, { clusterId, name } as unknown as ClusterGlance);
+  hub.summaries.set(clusterId, { clusterId, name } as unknown as StatusSummary);
   hub.alerts = { open: hub.alerts.open + 1, byCluster: { ...hub.alerts.byCluster, [clusterId]: 1 } };
   return { name, clusterId, runId: run.id, alertId: alert.id, hostId: hostIds[0] ?? '' };
 }

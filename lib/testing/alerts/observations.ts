@@ -16,11 +16,11 @@ export const status = (nodes: NodeStatus[], more: Partial<ClusterStatus> = {}): 
 
 export const none = new Set<string>();
 export const scene = (
-  picture: ClusterStatus,
+  status: ClusterStatus,
   more: Partial<Scene> = {},
   facts: Partial<Facts> = {},
 ): Scene => ({
-  ...{ status: picture, busy: none, stopped: none, now },
+  ...{ status, busy: none, stopped: none, now },
   facts: { hostMemory: {}, clocks: {}, backups: { on: false }, ...facts },
   ...more,
 });

@@ -40,7 +40,7 @@ export const knownCluster = (
 /** Returns the same cluster in containers. */
 export const inContainers = <T extends { cluster: object }>(known: T) => ({
   ...known,
-  cluster: { ...known.cluster, contained: true },
+  cluster: { ...known.cluster, containerized: true },
   package: pulledImage,
 });
 

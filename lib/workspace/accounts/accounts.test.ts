@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { readRights, serverGroups } from '@/lib/protocols/dolphindb/accounts';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { objectOf } from './right-object';
-import { deeds, tableAccess } from './table-access';
+import { tableAccess, tableOperations } from './table-access';
 
 test('permissions are read from whichever columns a version has, omitting those neither allowed nor denied', () => {
   const row = {
@@ -47,7 +47,8 @@ test('table access combines an account’s own permissions with those of its gro
     { name: 'staff', members: ['eve'], rights: readRights({ TABLE_DELETE_denied: 'dfs://a/t' }) },
     { name: 'guests', members: [], rights: readRights({ ACCESS_READ: 'deny' }) },
   ];
-  const on = (table: string) => deeds.map((deed) => tableAccess(eve, { groups }, deed, table));
+  const on = (table: string) =>
+    tableOperations.map((operation) => tableAccess(eve, { groups }, operation, table));
   const own = { allowed: true, from: 'eve' };
   expect(on('dfs://a/t')).toEqual([own, own, own, { allowed: false, from: 'staff' }]);
   expect(on('dfs://ab/t')).toEqual([own, undefined, undefined, undefined]);
@@ -79,7 +80,8 @@ test('catalog and schema permissions apply to their databases, and are not guess
   });
   const eve = { name: 'eve', isAdmin: false, groups: [], rights };
   const schemas = [{ catalog: 'market', schema: 'ticks', database: 'dfs://a' }];
-  const on = (table: string) => deeds.map((deed) => tableAccess(eve, { groups: [], schemas }, deed, table));
+  const on = (table: string) =>
+    tableOperations.map((operation) => tableAccess(eve, { groups: [], schemas }, operation, table));
   expect(on('dfs://a/t')).toMatchObject([true, true, true, false].map((allowed) => ({ allowed })));
   expect(on('dfs://b/t')).toEqual(Array(4).fill(undefined));
   expect(tableAccess(eve, { groups: [] }, 'READ', 'dfs://a/t')).toBe('unknown');

@@ -1,2 +1,2 @@
 // Components may not import the protocol's folder.
-export { deeds, tableAccess } from '@/lib/protocols/dolphindb/table-access';
+export { tableAccess, tableOperations } from '@/lib/protocols/dolphindb/table-access';

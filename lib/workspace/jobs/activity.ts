@@ -12,19 +12,19 @@ import { heldSessionIds } from '@/lib/monitoring/status/held-sessions';
 import { workingNodes } from '@/lib/monitoring/status/working-nodes';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
-import { cancelJob, cancelQuery, closeSession, nodeWork } from '@/lib/protocols/dolphindb/activity';
+import { cancelJob, cancelQuery, closeSession, nodeActivity } from '@/lib/protocols/dolphindb/activity';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import type { DdbCredentials } from '@/lib/protocols/dolphindb/with-leader';
 import { withoutSecrets } from '@/lib/workspace/query/clean-script';
 import { noteStoppedOn, usersOnNode } from '@/lib/workspace/query/shell';
-import { readWork } from './read';
-import type { EndWorkInput, Work } from './types';
+import { readActivity } from './read';
+import type { Activity, StopActivityInput } from './types';
 
 const ASK_MS = 5000;
 const PARALLEL = 16;
 
 async function ask(clusterId: string, alias: string, session: DdbSession, clean: Clean) {
-  const all = await nodeWork(session, ASK_MS);
+  const all = await nodeActivity(session, ASK_MS);
   // Deck's own monitoring sessions are not listed.
   const held = heldSessionIds(session.site);
   const told = {
@@ -32,7 +32,7 @@ async function ask(clusterId: string, alias: string, session: DdbSession, clean:
     sessions: all.sessions.filter(({ sessionId }) => !held.includes(String(sessionId))),
   };
   const users = await usersOnNode(clusterId, alias);
-  return readWork(alias, told, { now: Date.now(), clean, ownSession: session.id, users });
+  return readActivity(alias, told, { now: Date.now(), clean, ownSession: session.id, users });
 }
 
 async function workOn(
@@ -40,7 +40,7 @@ async function workOn(
   node: NodeArgs,
   account: DdbCredentials,
   clean: Clean,
-): Promise<Omit<Work, 'now' | 'nodes'>> {
+): Promise<Omit<Activity, 'now' | 'nodes'>> {
   try {
     return await onNode(node, account, ASK_MS, async (session) => ({
       ...(await ask(clusterId, node.alias, session, clean)),
@@ -56,7 +56,7 @@ async function workOn(
  * Returns the work on a cluster's running nodes, with the longest query, newest job and largest session first.
  * Throws NOT-FOUND and the errors of `consoleAccount`.
  */
-export async function workOf(clusterId: string): Promise<Work> {
+export async function activityOf(clusterId: string): Promise<Activity> {
   const asked = await workingNodes(clusterId);
   const account = await consoleAccount(clusterId, asked);
   const clean = await lineCleaner(clusterId);
@@ -85,8 +85,8 @@ const keptChars = 200;
  * Cancels a query or job, or closes a session, on its node. The audit log records the owner and the outcome, even
  * on failure. Throws NOT-FOUND, the errors of `consoleAccount`, and the node's errors.
  */
-export async function endWork(
-  { clusterId, node: alias, kind, id }: EndWorkInput,
+export async function stopActivity(
+  { clusterId, node: alias, kind, id }: StopActivityInput,
   actor: Actor,
 ): Promise<void> {
   const { name } = await resolveCluster(clusterId);

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { NodeWork } from '@/lib/protocols/dolphindb/activity';
-import { readWork } from './read';
+import type { NodeActivity } from '@/lib/protocols/dolphindb/activity';
+import { readActivity } from './read';
 
-const told: NodeWork = {
+const told: NodeActivity = {
   now: '2026.12.20 12:00:00.000',
   console: [
     {
@@ -88,7 +88,7 @@ const told: NodeWork = {
 test('a node’s workload is parsed with clock correction and Deck user names, without secrets or Deck’s own query', () => {
   const now = 1_000_000_000;
   const clean = (text: string) => text.replace("'b'", '***');
-  const work = readWork('d1', told, { now, clean, ownSession: '9', users: new Map([['7', 'anna']]) });
+  const work = readActivity('d1', told, { now, clean, ownSession: '9', users: new Map([['7', 'anna']]) });
   expect(work.running).toEqual([
     {
       node: 'd1',

@@ -1,7 +1,7 @@
-import type { NodeWork } from '@/lib/protocols/dolphindb/activity';
-import type { BatchJob, RunningQuery, ScheduledJob, ServerSession, SlowQuery, Work } from './types';
+import type { NodeActivity } from '@/lib/protocols/dolphindb/activity';
+import type { Activity, BatchJob, RunningQuery, ScheduledJob, ServerSession, SlowQuery } from './types';
 
-type Row = NodeWork['console'][number];
+type Row = NodeActivity['console'][number];
 
 const text = (cell: Row[string] | undefined) => (cell === null || cell === undefined ? '' : String(cell));
 
@@ -65,11 +65,11 @@ function scheduledJob(node: string, row: Row, jobs: BatchJob[], clean: Reader['c
 }
 
 /** Parses one node's response. */
-export function readWork(
+export function readActivity(
   node: string,
-  told: NodeWork,
+  told: NodeActivity,
   { now, clean, ownSession, users }: Reader,
-): Omit<Work, 'missed' | 'now' | 'nodes'> {
+): Omit<Activity, 'missed' | 'now' | 'nodes'> {
   const there = wallClock(told.now) ?? now;
   const time = (cell: Row[string] | undefined) => {
     const at = wallClock(text(cell));

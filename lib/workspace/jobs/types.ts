@@ -65,7 +65,7 @@ export interface ServerSession {
 }
 
 /** A cluster's queries, jobs and sessions. */
-export interface Work {
+export interface Activity {
   /** The server's clock in ms. Ages are relative to it. */
   now: number;
   /** How many nodes were queried. Only running nodes are. */
@@ -82,10 +82,10 @@ export interface Work {
 }
 
 /** A request to cancel a query or background job on a node, or to close a session with everything it holds. */
-export const EndWorkInput = z.object({
+export const StopActivityInput = z.object({
   clusterId: z.string().max(100),
   node: z.string().min(1).max(200),
   kind: z.enum(['query', 'job', 'session']),
   id: z.string().min(1).max(300),
 });
-export type EndWorkInput = z.infer<typeof EndWorkInput>;
+export type StopActivityInput = z.infer<typeof StopActivityInput>;

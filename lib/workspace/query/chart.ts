@@ -32,20 +32,20 @@ export interface Points {
   step: number;
 }
 
-const mostCells = 200_000;
-const mostPoints = 5000;
-const mostLines = 8;
+const maxCells = 200_000;
+const maxPoints = 5000;
+const maxLines = 8;
 
 /** Returns evenly spaced rows of a result, as many as a chart can show. `page` returns the rows from an offset. */
 export function pointsOf(page: (offset: number, limit: number) => DdbTable | undefined): Points | undefined {
   const first = page(0, 1);
   if (!first) return undefined;
   const { columns, total } = first;
-  const most = Math.min(mostPoints, Math.ceil(mostCells / columns.length));
-  const step = Math.max(1, Math.ceil(total / most));
+  const max = Math.min(maxPoints, Math.ceil(maxCells / columns.length));
+  const step = Math.max(1, Math.ceil(total / max));
   const rows =
     step === 1
-      ? (page(0, most)?.rows ?? [])
+      ? (page(0, max)?.rows ?? [])
       : Array.from({ length: Math.ceil(total / step) }, (_, i) => page(i * step, 1)?.rows[0] ?? []);
   return { table: { ...first, rows }, step };
 }
@@ -132,7 +132,7 @@ const farApart = 20;
  */
 function apart(lines: Chart['lines']): boolean[] {
   const sizes = lines.map(({ values }) =>
-    values.reduce<number>((most, value) => Math.max(most, Math.abs(value ?? 0)), 0),
+    values.reduce<number>((max, value) => Math.max(max, Math.abs(value ?? 0)), 0),
   );
   const sorted = sizes.filter((size) => size > 0).sort((a, b) => a - b);
   const gaps = sorted.slice(1).map((size, i) => ({ size, ratio: size / (sorted[i] ?? size) }));
@@ -155,7 +155,7 @@ export function chartOf(points: Points, request: ChartOptions): Chart | undefine
   const slots = new Map([...locations.keys()].map((key, slot) => [key, slot]));
   const groups = [...new Set(all.map(({ group }) => group))];
   const lines = values.flatMap((value) => groups.map((group) => ({ value, group })));
-  const drawn = lines.slice(0, mostLines).map(({ value, group }) => {
+  const drawn = lines.slice(0, maxLines).map(({ value, group }) => {
     const cells: (number | null | undefined)[] = Array(slots.size).fill(undefined);
     for (const point of all)
       if (point.group === group) cells[slots.get(slotKey(point)) ?? 0] = numberOf(point.row[columnOf(value)]);

@@ -8,10 +8,10 @@ const named = new RegExp(
   'gi',
 );
 
-/** Returns a script with its passwords removed, so that it can be stored. At most `most` characters. */
-export function withoutSecrets(script: string, mask: (text: string) => string, most: number): string {
+/** Returns a script with its passwords removed, so that it can be stored. At most `max` characters. */
+export function withoutSecrets(script: string, mask: (text: string) => string, max: number): string {
   const clean = redact(mask(script), [], Number.POSITIVE_INFINITY)
     .replace(connecting, '$1(***)')
     .replace(named, '$1***');
-  return clean.length > most ? `${clean.slice(0, most)}…` : clean;
+  return clean.length > max ? `${clean.slice(0, max)}…` : clean;
 }

@@ -11,7 +11,7 @@ export interface PastQuery {
 }
 
 const checked = 300;
-const most = 100;
+const max = 100;
 const Kept = z.object({ node: z.string(), script: z.string() });
 
 /** Returns a user's distinct scripts, newest first. They come from the audit log, so they contain no passwords. */
@@ -38,5 +38,5 @@ export async function historyOf(clusterId: string, userId: string): Promise<Past
         },
       ];
     })
-    .slice(0, most);
+    .slice(0, max);
 }

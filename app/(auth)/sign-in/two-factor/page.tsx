@@ -2,7 +2,7 @@ import type { Metadata } from 'next';
 import { headers } from 'next/headers';
 import { redirect } from 'next/navigation';
 import { SecondStep } from '@/components/sign-in/second-step';
-import { wayBack } from '@/lib/identity/auth/return-url';
+import { returnUrl } from '@/lib/identity/auth/return-url';
 import { currentUser } from '@/lib/identity/auth/session';
 import { waitingUser } from '@/lib/identity/sign-in/steps';
 import { offerAuthenticator } from '@/lib/identity/sign-in/two-factor/enrol';
@@ -15,7 +15,7 @@ export default async function SecondStepPage({
 }: {
   searchParams: Promise<{ back?: unknown }>;
 }) {
-  const back = wayBack((await searchParams).back);
+  const back = returnUrl((await searchParams).back);
   const user = await waitingUser();
   // The page must stay open to show the recovery codes. Next re-renders it during the action that starts the
   // session, and that request has no session cookie yet.

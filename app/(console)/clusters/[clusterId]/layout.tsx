@@ -4,7 +4,7 @@ import { ClusterHeader } from '@/components/cluster/cluster-header';
 import { ClusterTabs } from '@/components/cluster/cluster-tabs';
 import { LiveNotices } from '@/components/cluster/live-notices';
 import { ScheduleNotice } from '@/components/cluster/schedule-notice';
-import { FirstPicture } from '@/components/live/live-provider';
+import { InitialStatus } from '@/components/live/live-provider';
 import { ClusterActions } from '@/components/operate/cluster-actions';
 import { PageHeader } from '@/components/ui/panel';
 import { NewPassword } from '@/components/wizard/new-password';
@@ -14,7 +14,7 @@ import { passwordRules } from '@/lib/cluster/records/password';
 import { can } from '@/lib/core/access';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
-import { firstPicture } from '@/lib/monitoring/overview/initial-status';
+import { initialStatus } from '@/lib/monitoring/overview/initial-status';
 import { clusterAttention } from '@/lib/monitoring/status/cluster-notices';
 import { statusOf } from '@/lib/monitoring/status/status';
 import type { ClusterLayoutProps } from '../../page-props';
@@ -38,7 +38,7 @@ export default async function ClusterLayout({ children, params }: ClusterLayoutP
     );
   }
   return (
-    <FirstPicture status={firstPicture(statusOf(clusterId))}>
+    <InitialStatus status={initialStatus(statusOf(clusterId))}>
       <div className="flex flex-col gap-3">
         <ClusterHeader
           clusterId={clusterId}
@@ -72,6 +72,6 @@ export default async function ClusterLayout({ children, params }: ClusterLayoutP
         <ClusterTabs clusterId={clusterId} mayOperate={mayOperate} />
         {children}
       </div>
-    </FirstPicture>
+    </InitialStatus>
   );
 }

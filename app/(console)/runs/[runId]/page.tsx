@@ -97,7 +97,7 @@ export default async function RunRoute({ params }: { params: Promise<{ runId: st
     <RunPage
       initial={run}
       mayOperate={hasRole(user.role, 'operator')}
-      deeds={{ cancel: cancelRunAction, resume: resumeRunAction, wish: requestPauseAction }}
+      handlers={{ cancel: cancelRunAction, resume: resumeRunAction, requestPause: requestPauseAction }}
       next={
         <>
           {next ?? setup ?? about}

@@ -136,8 +136,8 @@ export function limitsAbove(wanted: Limits, allowed: Limits): string[] {
 /** Returns the wanted limits, lowered to what a login is allowed. */
 export function limitsWithin(wanted: Limits, allowed: Limits): Limits {
   const lowered = Object.entries(wanted).map(([name, values]) => {
-    const most = allowed[name]?.[1] ?? 'unlimited';
-    return [name, values.map((value) => (amount(value) > amount(most) ? most : value))];
+    const max = allowed[name]?.[1] ?? 'unlimited';
+    return [name, values.map((value) => (amount(value) > amount(max) ? max : value))];
   });
   return Object.fromEntries(lowered);
 }

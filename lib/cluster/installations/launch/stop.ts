@@ -5,7 +5,7 @@ import { AppError, refusalOf } from '@/lib/core/errors';
 import type { HostContext } from '@/lib/runs/action';
 import { processOf } from '../process/processes';
 import { terminate } from '../process/terminate';
-import { patienceOf, poll } from '../wait';
+import { deadlineOf, poll } from '../wait';
 import { oneAtATime } from './host-mutex';
 import { type Inspection, inspectProcess, viewHost } from './inspect';
 import { commandFailed, runOwnCommand } from './own-commands';
@@ -30,7 +30,7 @@ async function waitForExit(
   ctx: HostContext,
   node: NodeArgs,
   process: ServerProcess,
-  until = patienceOf(ctx),
+  until = deadlineOf(ctx),
 ): Promise<boolean> {
   const gone = await poll(ctx, until, async () => {
     const now = await processOf(ctx, node);

@@ -169,7 +169,7 @@ export const runRoutes: ApiRoute[] = [
     summary: 'Pause a run at the next point where pausing is safe',
     response: Run,
     async handle({ params: { runId }, actor }) {
-      await requestPause({ runId, wish: 'pause', actor });
+      await requestPause({ runId, request: 'pause', actor });
       return runView(runId);
     },
   }),
@@ -190,7 +190,7 @@ export const runRoutes: ApiRoute[] = [
     async handle({ params: { runId }, body, actor }) {
       await (body.when === 'now'
         ? cancelRun({ runId, actor })
-        : requestPause({ runId, wish: 'cancel', actor }));
+        : requestPause({ runId, request: 'cancel', actor }));
       return runView(runId);
     },
   }),

@@ -4,7 +4,7 @@ import { type Connection, readEntry, search, valuesOf } from './connect';
 import { normalDn } from './dn';
 import { equals, type Person } from './people';
 
-const MOST_LEVELS = 20;
+const MAX_LEVELS = 20;
 export const MEMBER_ATTRIBUTES = ['member', 'uniqueMember'];
 
 /** Matches the groups that list a DN, or a user's name, as a member. */
@@ -40,7 +40,7 @@ export function groupReader(connection: Connection): (person: Person) => Promise
   return async (person) => {
     const groups = new Map<string, string>();
     let level = groupBase ? await searchGroups(person.dn, person.name) : person.memberOf;
-    for (let depth = 0; depth < MOST_LEVELS && level.length > 0; depth++) {
+    for (let depth = 0; depth < MAX_LEVELS && level.length > 0; depth++) {
       const unseen = [...new Set(level)].filter((dn) => !groups.has(normalDn(dn)));
       for (const dn of unseen) groups.set(normalDn(dn), dn);
       level = (await pMap(unseen, parentsOf, { concurrency: 8 })).flat();

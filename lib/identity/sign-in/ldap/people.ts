@@ -17,7 +17,7 @@ const STATE = [
 /** Active Directory's `DOMAIN\name`. */
 const PRINCIPAL = 'msDS-PrincipalName';
 /** Enough to find one name in each domain of a forest. */
-const MOST_FOUND = 20;
+const MAX_FOUND = 20;
 /** Milliseconds from 1601, where Active Directory's times start, to 1970. */
 const EPOCH_1601_MS = 11_644_473_600_000;
 
@@ -74,7 +74,7 @@ export async function findPeople(connection: Connection, filter?: Filter): Promi
     filter: new AndFilter({ filters: [parseFilter(userFilter), ...(filter ? [filter] : [])] }),
     ...ID_REQUEST,
     attributes: [nameAttribute, 'memberOf', PRINCIPAL, ...IDS, ...STATE],
-    sizeLimit: MOST_FOUND,
+    sizeLimit: MAX_FOUND,
   });
   return entries.map((entry) => ({
     dn: entry.dn,

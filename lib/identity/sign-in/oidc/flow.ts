@@ -1,7 +1,7 @@
 import 'server-only';
 import { AppError, isAppError } from '@/lib/core/errors';
 import { type PublicError, publicError } from '@/lib/core/http/http';
-import { wayBack } from '@/lib/identity/auth/return-url';
+import { returnUrl } from '@/lib/identity/auth/return-url';
 import { auditRefusal } from '../audit';
 import { signInCookie } from '../cookies';
 import { admit } from '../identities';
@@ -36,7 +36,7 @@ async function failurePage(error: unknown, back: string): Promise<string> {
 
 /** Starts a sign-in at the provider. Returns where the browser goes next. */
 export async function startOidc(wanted: unknown): Promise<string> {
-  const back = wayBack(wanted);
+  const back = returnUrl(wanted);
   try {
     const challenge = newChallenge();
     const url = await authorizationUrl(await currentProvider(), challenge);
@@ -75,7 +75,7 @@ async function userOf(query: URLSearchParams, challenge: Challenge): Promise<str
 /** Handles the provider's redirect. Returns where the browser goes next. */
 export async function finishOidc(query: URLSearchParams): Promise<string> {
   const challenge = await started.read();
-  const back = wayBack(challenge?.back);
+  const back = returnUrl(challenge?.back);
   try {
     if (!challenge || challenge.state !== query.get('state')) throw signInExpired();
     await started.clear();

@@ -31,10 +31,10 @@ export interface Balance {
 
 /** Planning stops when the fullest node holds at most this many times the bytes of the emptiest. */
 const GOAL = 1.05;
-const MOST_PASSES = 12;
+const MAX_PASSES = 12;
 /** Exchanges compare all pairs of pieces, and only matter when there are few. */
-const MOST_EXCHANGED = 3000;
-const MOST_EXCHANGES = 200;
+const MAX_EXCHANGED = 3000;
+const MAX_EXCHANGES = 200;
 
 interface Bin extends BalanceNode {
   load: number;
@@ -152,11 +152,11 @@ function balancePool(pieces: Piece[], bins: Bin[]): void {
   // The mean can be out of reach, because of placement, disk space or very large partitions. Then any move that narrows a gap helps.
   const narrows = ({ at, bytes }: Piece, to: Bin) => at.load - to.load > Math.max(bytes, 2 * slack);
   const settle = () => {
-    for (let round = 0; round < MOST_PASSES && !isEven() && pass(ordered, bins, narrows); round++);
+    for (let round = 0; round < MAX_PASSES && !isEven() && pass(ordered, bins, narrows); round++);
   };
   settle();
-  if (pieces.length > MOST_EXCHANGED) return;
-  for (let round = 0; round < MOST_EXCHANGES && !isEven(); round++) {
+  if (pieces.length > MAX_EXCHANGED) return;
+  for (let round = 0; round < MAX_EXCHANGES && !isEven(); round++) {
     const sorted = byLoad();
     const [fullest, emptiest] = [sorted[0] as Bin, sorted.at(-1) as Bin];
     const pairs = [

@@ -2,7 +2,7 @@ import 'server-only';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { requireFeature } from '@/lib/cluster/compatibility/check';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { turns } from '@/lib/core/async/keyed-mutex';
+import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { toAppError } from '@/lib/core/errors';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
@@ -11,7 +11,7 @@ import { tabletSums } from '@/lib/protocols/dolphindb/tables';
 import { json } from '@/lib/runs/store';
 import { listedDataNodes } from './data-nodes';
 import {
-  MOST_CHUNKS,
+  MAX_CHUNKS,
   onDataNodes,
   onStorageLeader,
   problemsIn,
@@ -28,7 +28,7 @@ const COMPARE_EVERY_MS = 24 * 60 * MINUTE;
 /** Longer than a commit takes to reach the leader and every replica. */
 const RECHECK_MS = 3000;
 /** With more suspects than this, one script cannot name them all, and every chunk is read. */
-const MOST_SUSPECTS = 2000;
+const MAX_SUSPECTS = 2000;
 
 const unchecked: ReplicaReport = {
   chunks: 0,
@@ -63,9 +63,9 @@ async function inspect(storage: Storage, before: ReplicaReport, full: boolean): 
   const { chunks, stopped, unknown, listed } = await onStorageLeader(storage, async (session) => ({
     chunks: await countChunks(session),
     ...(await listedDataNodes(session, storage)),
-    listed: await suspectChunks(session, storage.placements, MOST_SUSPECTS + 1),
+    listed: await suspectChunks(session, storage.placements, MAX_SUSPECTS + 1),
   }));
-  const local = await onDataNodes(storage, stopped, (session) => unsettledChunks(session, MOST_SUSPECTS + 1));
+  const local = await onDataNodes(storage, stopped, (session) => unsettledChunks(session, MAX_SUSPECTS + 1));
   const aliases = storage.dataNodes.map(({ alias }) => alias);
   const offline = aliases.filter((alias) => !local.has(alias));
   const isBack =
@@ -80,11 +80,9 @@ async function inspect(storage: Storage, before: ReplicaReport, full: boolean): 
   const earlier = [...before.problems, ...before.watched];
   const suspects = new Set([...earlier.map(({ id }) => id), ...listed, ...[...local.values()].flat()]);
   const read = async (ids: string[], all: boolean) => {
-    if (chunks <= MOST_CHUNKS && (all || ids.length > MOST_SUSPECTS))
+    if (chunks <= MAX_CHUNKS && (all || ids.length > MAX_SUSPECTS))
       return problemsIn(storage, await takeSnapshot(storage));
-    return ids.length > 0
-      ? problemsIn(storage, await takeSnapshot(storage, ids.slice(0, MOST_SUSPECTS)))
-      : [];
+    return ids.length > 0 ? problemsIn(storage, await takeSnapshot(storage, ids.slice(0, MAX_SUSPECTS))) : [];
   };
   // Problems that the last report could not list may be visible only to a full comparison.
   const first = await read([...suspects], compare || problemCount(before) > before.problems.length);
@@ -121,7 +119,7 @@ async function checkAndStore(clusterId: string, full: boolean): Promise<ReplicaR
 }
 
 const checks = () =>
-  singleton('replica-checks', () => ({ inTurn: turns(), pending: new Map<string, number>() }));
+  singleton('replica-checks', () => ({ withLock: keyedMutex(), pending: new Map<string, number>() }));
 
 /**
  * Checks a cluster's replicas and stores the report. Checks of one cluster run one at a time. A `full` check
@@ -129,10 +127,10 @@ const checks = () =>
  * changed or much was loaded or dropped. If the cluster does not respond, the report has `failure`. Throws NOT-FOUND.
  */
 export async function checkReplicas(clusterId: string, { full }: { full: boolean }): Promise<ReplicaReport> {
-  const { inTurn, pending } = checks();
+  const { withLock, pending } = checks();
   pending.set(clusterId, (pending.get(clusterId) ?? 0) + 1);
   try {
-    return await inTurn(clusterId, () => checkAndStore(clusterId, full));
+    return await withLock(clusterId, () => checkAndStore(clusterId, full));
   } finally {
     pending.set(clusterId, (pending.get(clusterId) ?? 1) - 1);
   }

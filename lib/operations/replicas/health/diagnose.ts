@@ -1,6 +1,6 @@
 import type { Placement } from '@/lib/core/topology/replicas';
 import type { ListedChunk, LocalChunk, Tablets } from '@/lib/protocols/dolphindb/replicas';
-import type { Problem, ProblemKind, RepairKind, Replica, Sighting } from './types';
+import type { ObservedProblem, Problem, ProblemKind, RepairKind, Replica } from './types';
 
 /** What a data node reports of its replicas, by chunk id. */
 export interface NodeChunks {
@@ -118,13 +118,13 @@ export function fingerprint({ id, kind, version, replicas }: Problem): string {
 }
 
 /** Returns whether a chunk that looks stuck may still be in an ordinary transaction or recovery. */
-export function isPassing({ kind, state, replicas, since }: Sighting, now: number): boolean {
+export function isPassing({ kind, state, replicas, since }: ObservedProblem, now: number): boolean {
   const isForgotten = state === 'COMPLETE' && replicas.some((replica) => replica.state === 'waiting');
   return kind === 'stuck' && !isForgotten && now - since < STUCK_MS;
 }
 
 /** Returns whether DolphinDB is recovering a chunk, and can be expected to succeed. */
-export function isRecovering({ kind, state, replicas, since }: Sighting, now: number): boolean {
+export function isRecovering({ kind, state, replicas, since }: ObservedProblem, now: number): boolean {
   const hasSource = replicas.some((replica) => isGood(replica) || replica.state === 'unlisted');
   return state === 'RECOVERING' && kind !== 'ahead' && hasSource && now - since < STUCK_MS;
 }

@@ -26,7 +26,7 @@ export const Storage = ControllersArgs.extend({
 export type Storage = z.infer<typeof Storage>;
 
 /** Deck reads all chunks of a cluster only up to this number, which keeps each response below a session's size limit. */
-export const MOST_CHUNKS = 200_000;
+export const MAX_CHUNKS = 200_000;
 
 const ASK_MS = 10_000;
 const PARALLEL = 8;

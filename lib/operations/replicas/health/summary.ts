@@ -1,9 +1,15 @@
 import { groupBy } from '@/lib/core/group-by';
 import { fingerprint, isPassing, isRecovering } from './diagnose';
-import { type NodeShare, type Problem, problemKinds, type ReplicaReport, type Sighting } from './types';
+import {
+  type NodeShare,
+  type ObservedProblem,
+  type Problem,
+  problemKinds,
+  type ReplicaReport,
+} from './types';
 
 /** Maximum number of problems of one kind that a report lists. It still counts all of them. */
-const MOST_LISTED = 200;
+const MAX_LISTED = 200;
 
 /** Nodes count as balanced while the fullest holds at most this many times the bytes of the emptiest. */
 export const BALANCED = 1.2;
@@ -11,10 +17,15 @@ export const BALANCED = 1.2;
 type Findings = Pick<ReplicaReport, 'counts' | 'recovering' | 'problems' | 'watched'>;
 
 /** Keeps the problems that are the same in both snapshots. `earlier` has those of the previous check, which keep their age. */
-export function confirm(first: Problem[], second: Problem[], earlier: Sighting[], now: number): Findings {
+export function confirm(
+  first: Problem[],
+  second: Problem[],
+  earlier: ObservedProblem[],
+  now: number,
+): Findings {
   const seen = new Set(first.map(fingerprint));
   const ages = new Map(earlier.map((each) => [fingerprint(each), each.since]));
-  const sightings: Sighting[] = [];
+  const sightings: ObservedProblem[] = [];
   for (const problem of second) {
     const key = fingerprint(problem);
     if (seen.has(key)) sightings.push({ ...problem, since: ages.get(key) ?? now });
@@ -23,16 +34,16 @@ export function confirm(first: Problem[], second: Problem[], earlier: Sighting[]
   const counted = sightings.filter((each) => !isPassing(each, now));
   const byKind = groupBy(counted, ({ kind }) => kind);
   // Chunks beyond the listed ones have no stored age. They would count as recovering for ever, so they take the age of their kind.
-  const hasOld = (each: Sighting[]) =>
-    each.length > MOST_LISTED && !each.slice(0, MOST_LISTED).some((one) => isRecovering(one, now));
+  const hasOld = (each: ObservedProblem[]) =>
+    each.length > MAX_LISTED && !each.slice(0, MAX_LISTED).some((one) => isRecovering(one, now));
   const recovering = [...byKind.values()].flatMap((each) =>
     hasOld(each) ? [] : each.filter((one) => isRecovering(one, now)),
   );
   return {
     counts: Object.fromEntries([...byKind].map(([kind, each]) => [kind, each.length])),
     recovering: recovering.length,
-    problems: problemKinds.flatMap((kind) => byKind.get(kind)?.slice(0, MOST_LISTED) ?? []),
-    watched: sightings.filter((each) => isPassing(each, now)).slice(0, MOST_LISTED),
+    problems: problemKinds.flatMap((kind) => byKind.get(kind)?.slice(0, MAX_LISTED) ?? []),
+    watched: sightings.filter((each) => isPassing(each, now)).slice(0, MAX_LISTED),
   };
 }
 

@@ -18,7 +18,7 @@ export const repairKinds = ['report', 'copy', 'recopy', 'adopt', 'lower-version'
 export type RepairKind = (typeof repairKinds)[number];
 
 /** Maximum number of chunks in one repair. */
-export const MOST_REPAIRED = 200;
+export const MAX_REPAIRED = 200;
 
 /** One replica of a chunk, as the leader and its data node see it together. */
 export interface Replica {
@@ -51,7 +51,7 @@ export interface Problem {
 }
 
 /** A problem with the time at which Deck first saw it unchanged, in ms since 1970. */
-export type Sighting = Problem & { since: number };
+export type ObservedProblem = Problem & { since: number };
 
 export interface NodeShare {
   alias: string;
@@ -82,9 +82,9 @@ export interface ReplicaReport {
   /** How many of the counted chunks DolphinDB is still recovering by itself. */
   recovering: number;
   /** The most serious of the counted problems. */
-  problems: Sighting[];
+  problems: ObservedProblem[];
   /** Chunks in a transaction or a recovery. They are stuck if they stay in that state. */
-  watched: Sighting[];
+  watched: ObservedProblem[];
 }
 
 export type ReplicaView = Omit<ReplicaReport, 'watched'> & { checking: boolean };

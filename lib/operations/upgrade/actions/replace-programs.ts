@@ -10,7 +10,7 @@ import {
   requireStopped,
 } from '@/lib/cluster/installations/replacement-state';
 import type { InstalledAt } from '@/lib/cluster/records/node';
-import { turns } from '@/lib/core/async/keyed-mutex';
+import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { applyEdits } from '@/lib/operations/custom-files/keep-edits';
 import { ownMarkerIn, run, tryLong } from '@/lib/operations/on-host';
@@ -39,7 +39,7 @@ const describeFiles = (args: NewProgramsArgs): string[] => [
 ];
 
 /** The installations of a host may link to the same files. */
-const inTurn = turns();
+const withLock = keyedMutex();
 
 async function replaceFiles(ctx: HostContext, args: NewProgramsArgs): Promise<void> {
   const { dir } = args;
@@ -82,6 +82,6 @@ export const replacePrograms = hostAction<NewProgramsArgs>({
   async apply(ctx, args) {
     const { project } = args;
     if (project) return replaceImage(ctx, args, project);
-    await inTurn(`${ctx.runId} ${ctx.conn.address}`, () => replaceFiles(ctx, args));
+    await withLock(`${ctx.runId} ${ctx.conn.address}`, () => replaceFiles(ctx, args));
   },
 });

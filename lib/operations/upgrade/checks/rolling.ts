@@ -95,12 +95,12 @@ function online({ nodes }: UpgradeFacts): Finding[] {
 
 function factor({ hosts, replicationFactor }: RollingFacts): Finding[] {
   const all = hosts.reduce((sum, { dataNodes }) => sum + dataNodes, 0);
-  const most = Math.max(0, ...hosts.map(({ dataNodes }) => dataNodes));
-  if (replicationFactor === undefined || all === 0 || all - most >= replicationFactor) return [];
+  const max = Math.max(0, ...hosts.map(({ dataNodes }) => dataNodes));
+  if (replicationFactor === undefined || all === 0 || all - max >= replicationFactor) return [];
   return [
     finding.warning('V-REP-06', {
-      en: `Writes can fail while a host is being upgraded. Each write needs ${counted(replicationFactor, 'replica')}, but only ${counted(all - most, 'data node')} will be running`,
-      zh: `升级某台主机期间写入可能失败：写入需要 ${replicationFactor} 个副本，而届时仅剩 ${all - most} 个数据节点`,
+      en: `Writes can fail while a host is being upgraded. Each write needs ${counted(replicationFactor, 'replica')}, but only ${counted(all - max, 'data node')} will be running`,
+      zh: `升级某台主机期间写入可能失败：写入需要 ${replicationFactor} 个副本，而届时仅剩 ${all - max} 个数据节点`,
     }),
   ];
 }

@@ -5,17 +5,17 @@ import { scriptModeOf } from '../vendor-script/check-script';
 
 interface Runtime {
   /** The cluster runs in containers. */
-  contained: boolean;
+  containerized: boolean;
   /** The upgrade target is an image. */
   image: boolean;
   method: UpgradeMethod;
 }
 
 /** Checks that the target fits the cluster: an image for containers, a package otherwise. */
-export function runtimeChecks({ contained, image, method }: Runtime): Finding[] {
-  if (contained !== image)
+export function runtimeChecks({ containerized, image, method }: Runtime): Finding[] {
+  if (containerized !== image)
     return [
-      contained
+      containerized
         ? finding.error('UPGRADE-RUNTIME', {
             en: 'The cluster runs in containers, so the upgrade needs a container image, not an installation package',
             zh: '该集群在容器中运行，需要镜像而不是安装包',
@@ -25,7 +25,7 @@ export function runtimeChecks({ contained, image, method }: Runtime): Finding[] 
             zh: '该集群直接在主机上运行，升级需要安装包而不是镜像',
           }),
     ];
-  if (!contained || !scriptModeOf(method)) return [];
+  if (!containerized || !scriptModeOf(method)) return [];
   return [
     finding.error('UPGRADE-RUNTIME', {
       en: 'upgrade.sh does not support containers',

@@ -16,7 +16,7 @@ export default {
       'checkCompatibilityAction',
       'discardAction',
       'dryRunOperationAction',
-      'endWorkAction',
+      'stopActivityAction',
       'enterClusterPasswordAction',
       'ignoreDriftAction',
       'letComeBackAction',

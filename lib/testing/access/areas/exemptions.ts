@@ -18,7 +18,7 @@ export default {
       'setMembersAction',
       'setOwnAccountsAction',
     ],
-    'checks-itself': ['POST /api/clusters/[clusterId]/shell', 'endWorkAction'],
+    'checks-itself': ['POST /api/clusters/[clusterId]/shell', 'stopActivityAction'],
     request: [
       'API POST /clusters/{clusterId}/operations/*/start',
       'API POST /clusters/{clusterId}/requests/{requestId}/approve',

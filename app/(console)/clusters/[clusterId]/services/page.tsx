@@ -17,7 +17,7 @@ export default async function ServicesPage({ params }: { params: Promise<{ clust
   const user = await pageUser('viewer', params);
   const { clusterId } = await params;
   const props = { clusterId, mayOperate: hasRole(user.role, 'operator'), letComeBack: letComeBackAction };
-  if ((await or404(resolveCluster(clusterId))).contained) {
+  if ((await or404(resolveCluster(clusterId))).containerized) {
     const seconds = await comeBackAfter(clusterId).catch(() => undefined);
     const toRestart = seconds === undefined ? [] : await controllersToRestart(clusterId, seconds);
     return <ContainerServices {...props} seconds={seconds} toRestart={toRestart} />;

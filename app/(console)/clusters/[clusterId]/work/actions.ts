@@ -2,15 +2,15 @@
 
 import { requireFeature } from '@/lib/cluster/compatibility/check';
 import { defineAction } from '@/lib/identity/auth/action';
-import { endWork } from '@/lib/workspace/jobs/activity';
-import { EndWorkInput } from '@/lib/workspace/jobs/types';
+import { stopActivity } from '@/lib/workspace/jobs/activity';
+import { StopActivityInput } from '@/lib/workspace/jobs/types';
 
-export const endWorkAction = defineAction(
+export const stopActivityAction = defineAction(
   'operator',
-  EndWorkInput,
+  StopActivityInput,
   async (input, { actor }) => {
     await requireFeature(input.clusterId, 'endWork');
-    return endWork(input, actor);
+    return stopActivity(input, actor);
   },
   { exempt: 'checks-itself' },
 );

@@ -1,11 +1,11 @@
 import type { Metadata } from 'next';
-import { WorkView } from '@/components/activity/activity-view';
+import { ActivityView } from '@/components/activity/activity-view';
 import { QueriesProvider } from '@/components/form/queries-provider';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { clusterOr404 } from '../cluster';
 import { FeatureGate, isEnabled } from '../feature-gate';
-import { endWorkAction } from './actions';
+import { stopActivityAction } from './actions';
 
 export const metadata: Metadata = { title: 'Jobs & sessions · 作业与会话' };
 
@@ -17,7 +17,7 @@ export default async function WorkPage({ params }: { params: Promise<{ clusterId
     <FeatureGate clusterId={id} feature="work">
       <FeatureGate clusterId={id} feature="endWork" />
       <QueriesProvider>
-        <WorkView clusterId={id} end={endWorkAction} mayEnd={mayEnd} />
+        <ActivityView clusterId={id} end={stopActivityAction} mayEnd={mayEnd} />
       </QueriesProvider>
     </FeatureGate>
   );

@@ -1,6 +1,6 @@
 import { OfCluster } from '@/lib/cluster/records/schemas';
 import { defineRoute } from '@/lib/identity/auth/route';
-import { workOf } from '@/lib/workspace/jobs/activity';
+import { activityOf } from '@/lib/workspace/jobs/activity';
 
 /** Running queries, background and scheduled jobs, and sessions of a cluster's nodes. */
-export const GET = defineRoute('viewer', OfCluster, ({ clusterId }) => workOf(clusterId));
+export const GET = defineRoute('viewer', OfCluster, ({ clusterId }) => activityOf(clusterId));

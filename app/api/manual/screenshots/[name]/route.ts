@@ -6,8 +6,8 @@ export const GET = defineRoute(
   'viewer',
   z.object({ name: z.string().max(100) }),
   async ({ name }) => {
-    const picture = new Uint8Array(await readScreenshot(name));
-    return new Response(picture, { headers: { 'Content-Type': 'image/png' } });
+    const screenshot = new Uint8Array(await readScreenshot(name));
+    return new Response(screenshot, { headers: { 'Content-Type': 'image/png' } });
   },
   { on: 'any' },
 );

@@ -37,7 +37,7 @@ export default async function SetupPage({ params, searchParams }: Props) {
     return <SetupEditor view={await loadView()} role={role} back={{ revertOf, nodeChange }} />;
   }
   const view = await loadView();
-  const made = [view.half, view.wayBack].find((each) => each && each.origin === undo);
+  const made = [view.half, view.revertible].find((each) => each && each.origin === undo);
   if (!mayEdit || !made) return <SetupEditor view={view} role={role} />;
   const nodeChange = {
     hosts: [],

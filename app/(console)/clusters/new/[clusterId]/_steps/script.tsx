@@ -3,7 +3,7 @@ import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { ScriptConsole } from '@/components/wizard/script-console';
-import { WayOn } from '@/components/wizard/step-footer';
+import { StepFooter } from '@/components/wizard/step-footer';
 import { getT } from '@/lib/core/i18n/locale';
 import { nodesOf } from '@/lib/core/topology/nodes';
 import { AccountGate } from '../../../[clusterId]/query/account-gate';
@@ -49,7 +49,7 @@ export async function ScriptStep({ cluster, done, step, on, scripts, children }:
         />
       </AccountGate>
       {children}
-      <WayOn
+      <StepFooter
         about={t({
           en: 'These scripts are examples. You can run your own scripts in the query workspace.',
           zh: '以上脚本仅为示例，您可在查询工作区执行自己的脚本。',
@@ -65,7 +65,7 @@ export async function ScriptStep({ cluster, done, step, on, scripts, children }:
             {t({ en: 'Next step', zh: '下一步' })}
           </Link>
         )}
-      </WayOn>
+      </StepFooter>
     </>
   );
 }
