@@ -131,7 +131,8 @@ test('signing out closes the session’s live streams in every tab, but not thos
   as('operator');
   const elsewhere = await reads();
   request.headers = new Headers({ cookie: await signIn('operator') });
-  const [tab, other] = [await reads(), await reads()];
+  const tab = await reads();
+  const other = await reads();
   await signOut();
   await Promise.all([tab(), other()]);
   const ended = vi.fn();
@@ -149,7 +150,8 @@ test('disabling an account closes its live stream', async () => {
 });
 
 test('a live stream carries only the reader’s clusters, and ends when their roles change', async () => {
-  const [own, other] = [await storeTarget('equities', 1), await storeTarget('derivatives', 2)];
+  const own = await storeTarget('equities', 1);
+  const other = await storeTarget('derivatives', 2);
   const { id, cookie } = await addUser({
     username: 'desk',
     role: 'none',

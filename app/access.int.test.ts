@@ -98,7 +98,8 @@ async function ask(
   const more = areas.find(({ inputs }) => inputs?.[name])?.inputs?.[name]?.(target);
   const input = { clusterId, runId, hostId, ...more };
   if (apiRoute) return callApi(apiRoute, person.token, input);
-  const [route, action] = [surface.routes.get(name), surface.actions.get(name)];
+  const route = surface.routes.get(name);
+  const action = surface.actions.get(name);
   if (action) {
     const result = await action(input);
     return { code: result.error?.code, text: JSON.stringify(result) };
@@ -203,7 +204,8 @@ test('a forbidden cluster is indistinguishable from one that does not exist', as
   probing.on = true;
   for (const [name] of closed().filter(([, rule]) => rule.endsWith('cluster')))
     for (const person of limited.filter(({ own }) => own === 'administrator' || own === 'viewer')) {
-      const [one, other] = [await ask(name, person, forbidden), await ask(name, person, missing)];
+      const one = await ask(name, person, forbidden);
+      const other = await ask(name, person, missing);
       expect.soft([one.code, one.text], `${name} as ${person.name}`).toEqual([other.code, other.text]);
     }
 });

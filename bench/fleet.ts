@@ -30,7 +30,8 @@ function printTimes(what: string, times: number[]): void {
 }
 
 async function measureLoad(what: string, pid: number): Promise<void> {
-  const [cpu, from] = [cpuSeconds(pid), performance.now()];
+  const cpu = cpuSeconds(pid);
+  const from = performance.now();
   let peak = 0;
   for (let second = 0; second < SECONDS; second++, await wait(1000)) peak = Math.max(peak, rssMegabytes(pid));
   const percent = ((cpuSeconds(pid) - cpu) / (performance.now() - from)) * 100_000;

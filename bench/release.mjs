@@ -45,7 +45,8 @@ async function timeFirstPage(data) {
 }
 
 const hosts = [1, 2, 3].map((n) => ({ name: `P${n}`, address: `10.0.0.${n}` }));
-const [spec, files] = [path.join(work, 'spec.json'), path.join(work, 'files')];
+const spec = path.join(work, 'spec.json');
+const files = path.join(work, 'files');
 writeFileSync(spec, JSON.stringify({ hosts }));
 execFileSync(deck, ['render', spec, '--out', files]);
 await report('deck lint, archive', () => timeCommand([deck, 'lint', files]));

@@ -20,7 +20,8 @@ const POINTS = 60;
 /** 20 databases of 10 tables of 500 partitions. */
 const PARTITIONS = 500;
 const names = (count: number, prefix: string) => Array.from({ length: count }, (_, at) => `${prefix}${at}`);
-const [databases, tables] = [names(20, 'dfs://db'), names(10, 't')];
+const databases = names(20, 'dfs://db');
+const tables = names(10, 't');
 
 const sums = (partitions: number) => {
   const each = (value: number) => longVector(tables.map(() => value));
@@ -72,9 +73,19 @@ async function storeLargeCluster() {
     const takenAt = new Date(Date.now() - day * 86_400_000);
     await db().restorePoint.create({
       data: {
-        ...{ id: pointId(takenAt.toISOString(), ''), clusterId, policyId, takenAt, createdBy: 'bench' },
-        ...{ hostId: hosts[0]?.id ?? '', nodeAlias: 'datanode1', path: '/none', serverVersion: '2.00.11.3' },
-        ...{ hasSettings: false, manifestSha256: '', sizeBytes: 2e7, newBytes: 2e5 },
+        id: pointId(takenAt.toISOString(), ''),
+        clusterId,
+        policyId,
+        takenAt,
+        createdBy: 'bench',
+        hostId: hosts[0]?.id ?? '',
+        nodeAlias: 'datanode1',
+        path: '/none',
+        serverVersion: '2.00.11.3',
+        hasSettings: false,
+        manifestSha256: '',
+        sizeBytes: 2e7,
+        newBytes: 2e5,
         databases: databases.map((path) => ({ path, whole: true, tables: summary })),
       },
     });
@@ -99,8 +110,12 @@ async function rounds(
 /** Times how a run processes the nodes' lists before it copies, for one database with all the chunks. */
 function batching(): Promise<number> {
   const chunks = Array.from({ length: 100_000 }, (_, at) => ({
-    ...{ chunkId: randomUUID(), dfsPath: `/db/${(at * 7919) % 100_003}/2`, table: 't' },
-    ...{ version: 1, rows: 1, bytes: 1e7 },
+    chunkId: randomUUID(),
+    dfsPath: `/db/${(at * 7919) % 100_003}/2`,
+    table: 't',
+    version: 1,
+    rows: 1,
+    bytes: 1e7,
   }));
   const shape = {
     name: 't',

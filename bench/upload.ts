@@ -104,7 +104,9 @@ async function distribute(hosts: SshTarget[], { sha256 }: LocalFile): Promise<vo
   const cluster = { id: 'bench', name: 'bench', installDir: '/opt/dolphindb', spec };
   const named = { id: 'package', fileName: 'package.zip', version: '3.00.2', variant: '' };
   const input = {
-    ...{ cluster, hosts: known, licence: { id: '', sha256: '' } },
+    cluster,
+    hosts: known,
+    licence: { id: '', sha256: '' },
     package: { ...named, source: 'upload' as const, sha256, sizeBytes: SIZE_BYTES },
   };
   const connections = new Map<string, HostConnection>();

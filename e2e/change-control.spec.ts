@@ -118,7 +118,8 @@ test('a directory user requests an upgrade during a freeze, a second user approv
     .trim()
     .split('\n')
     .at(-1);
-  const [directory, syslog] = [await startDirectory(), await rsyslog()];
+  const directory = await startDirectory();
+  const syslog = await rsyslog();
   const signedIn = async (account: typeof dana) => {
     const own = await (
       await browser.newContext({ baseURL: deck.url, timezoneId: 'Europe/London' })

@@ -25,7 +25,8 @@ test.use({ scenario: runningCluster });
 async function readAll(page: Page, clusterId: string): Promise<{ url: string; body: Buffer }[]> {
   const { runs } = await (await page.request.get(`/api/runs?cluster=${clusterId}`)).json();
   const numbers = (await revisions(page, clusterId)).map(({ number }) => number);
-  const [runId, hostId] = [runs[0].id as string, 'none'];
+  const runId = runs[0].id as string;
+  const hostId = 'none';
   const routes = apiRoutes()
     .filter(({ method, address }) => method === 'GET' && !/\/(events|live|follow|download)$/.test(address))
     .map(({ address }) => address.replace('clusters/x', `clusters/${clusterId}`));

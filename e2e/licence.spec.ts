@@ -85,7 +85,8 @@ test('a larger licence loads online, a smaller one needs a restart, and an expir
   const { dialog, prediction, loaded, onHosts, go, upload } = parts(page);
   await signIn(page);
   const id = arranged.clusterId as string;
-  const [before, old] = [await processes(), await files()];
+  const before = await processes();
+  const old = await files();
 
   await test.step('the page shows every node and host', async () => {
     await page.goto(`/clusters/${id}`);

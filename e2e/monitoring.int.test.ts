@@ -34,8 +34,13 @@ async function neglectBackups() {
   await db().backupPolicy.create({
     data: {
       ...policyInput({ cron: '0 1 * * *', drillCron: '0 2 * * *', offsiteTargetId: 'vault' }),
-      ...{ id: 'p', clusterId, createdBy: 'anna', createdAt: long, scheduledSince: long },
-      ...{ selection: [{ database: 'dfs://a' }], startError: { code: 'SSH-TIMEOUT' } },
+      id: 'p',
+      clusterId,
+      createdBy: 'anna',
+      createdAt: long,
+      scheduledSince: long,
+      selection: [{ database: 'dfs://a' }],
+      startError: { code: 'SSH-TIMEOUT' },
     },
   });
   await newPoint(clusterId, 'p', long);

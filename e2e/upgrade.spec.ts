@@ -12,7 +12,8 @@ import { expect, test } from './support/test.ts';
 
 test.use({ scenario: runningCluster });
 
-const [newer, broken] = ['2.00.12.1', '2.00.13.1'];
+const newer = '2.00.12.1';
+const broken = '2.00.13.1';
 const server = '/opt/dolphindb/server';
 let zip = '';
 

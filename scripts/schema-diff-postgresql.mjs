@@ -41,7 +41,8 @@ const wanted = generated + [...partial.values()].join('');
 if (process.argv.includes('--from-empty')) process.stdout.write(wanted, () => process.exit(0));
 else {
   const migrations = migrationsIn('prisma/postgresql');
-  const [have, want] = [await shapeOf(migrations.map(({ sql }) => sql).join('\n')), await shapeOf(wanted)];
+  const have = await shapeOf(migrations.map(({ sql }) => sql).join('\n'));
+  const want = await shapeOf(wanted);
   const twins = migrationsIn('prisma/migrations')
     .map(({ name }) => name)
     .filter((name) => name >= migrations[0].name);

@@ -11,7 +11,8 @@ import { serverSettings, startMessage } from './start.mjs';
 import { serveTls } from './tls.mjs';
 
 const dir = dirForFile('deck-tls-');
-const [first, second] = [selfSigned(dir, 'first', 365), selfSigned(dir, 'second', 10)];
+const first = selfSigned(dir, 'first', 365);
+const second = selfSigned(dir, 'second', 10);
 
 async function serving() {
   const files = { cert: `${dir}/used.crt`, key: `${dir}/used.key` };
@@ -36,7 +37,11 @@ async function serving() {
     return { status: response.statusCode, location: response.headers.location, body: await text(response) };
   };
   return {
-    ...{ files, use, reload, port, logged: () => log.mock.calls.join('\n') },
+    files,
+    use,
+    reload,
+    port,
+    logged: () => log.mock.calls.join('\n'),
     secure: ({ cert }: typeof files) => ask(https, { ca: readFileSync(cert) }),
     plain: (headers = {}) => ask(http, { headers }),
   };

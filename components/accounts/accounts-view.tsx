@@ -182,7 +182,9 @@ export function AccountsView(props: Props) {
         onEnd={setEnding}
       />
       <GroupsPanel
-        {...{ clusterId, mayChange, ...data }}
+        clusterId={clusterId}
+        mayChange={mayChange}
+        {...data}
         actions={groupActions}
         onRights={setEntitling}
         changed={() => void refetch()}
@@ -202,7 +204,12 @@ export function AccountsView(props: Props) {
         title={t({ en: `Permissions of ${entitling}`, zh: `${entitling} 的权限` })}
       >
         {entitled ? (
-          <ChangeRights {...{ clusterId, ...entitled }} change={changeRight} changed={() => void refetch()} />
+          <ChangeRights
+            clusterId={clusterId}
+            {...entitled}
+            change={changeRight}
+            changed={() => void refetch()}
+          />
         ) : null}
       </Dialog>
       <Dialog
@@ -215,7 +222,7 @@ export function AccountsView(props: Props) {
         ) : null}
       </Dialog>
       {ending ? (
-        <RevokeAccountDialog {...{ clusterId, ...ending }} act={props[ending.how]} onClose={close} />
+        <RevokeAccountDialog clusterId={clusterId} {...ending} act={props[ending.how]} onClose={close} />
       ) : null}
     </div>
   );

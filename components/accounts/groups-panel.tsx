@@ -92,7 +92,8 @@ export function GroupsPanel({ clusterId, accounts, groups, mayChange, actions, o
       >
         {editing ? (
           <GroupForm
-            {...{ clusterId, accounts }}
+            clusterId={clusterId}
+            accounts={accounts}
             {...(known && { group: known })}
             save={known ? actions.setMembers : actions.create}
             done={() => {

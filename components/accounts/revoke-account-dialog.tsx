@@ -40,7 +40,9 @@ export function RevokeAccountDialog({ clusterId, how, name, act, onClose }: Prop
       row={{ id: name }}
       remove={() => act({ clusterId, name })}
       title={{ en: `${action.en} ${name}?`, zh: `${action.zh} ${name}？` }}
-      {...{ action, success, onClose }}
+      action={action}
+      success={success}
+      onClose={onClose}
     >
       <p>{t(about)}</p>
     </RemoveDialog>

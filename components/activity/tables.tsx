@@ -36,7 +36,12 @@ interface Row extends Omit<RunningQuery, 'tasks' | 'session'> {
 }
 
 const asRow = ({ node, id, user, text, state, startedAt, receivedAt }: BatchJob): Row => ({
-  ...{ kind: 'job', node, id, user, from: '', startedAt: startedAt ?? receivedAt },
+  kind: 'job',
+  node,
+  id,
+  user,
+  from: '',
+  startedAt: startedAt ?? receivedAt,
   text: text || id,
   queued: state === 'queued',
 });

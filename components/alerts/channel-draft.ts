@@ -22,9 +22,22 @@ export interface ChannelDraft
 }
 
 const empty: ChannelDraft = {
-  ...{ kind: 'webhook', name: '', enabled: true, severity: 'warning', language: 'en' },
-  ...{ preset: 'json', url: '', secret: '', dropSecret: false },
-  ...{ host: '', port: 587, tls: 'starttls', user: '', password: '', from: '', to: '' },
+  kind: 'webhook',
+  name: '',
+  enabled: true,
+  severity: 'warning',
+  language: 'en',
+  preset: 'json',
+  url: '',
+  secret: '',
+  dropSecret: false,
+  host: '',
+  port: 587,
+  tls: 'starttls',
+  user: '',
+  password: '',
+  from: '',
+  to: '',
 };
 
 /** Returns the form values for a new channel, or for a stored one without its secrets. */
@@ -55,7 +68,9 @@ export function inputOf(draft: ChannelDraft): ChannelInput {
     const { preset, url, secret } = draft;
     const typed = secretOf(secret, dropSecret);
     return {
-      ...{ ...common, kind: 'webhook', preset },
+      ...common,
+      kind: 'webhook',
+      preset,
       ...(url ? { url } : {}),
       ...(typed === undefined ? {} : { secret: typed }),
     };
@@ -63,7 +78,13 @@ export function inputOf(draft: ChannelDraft): ChannelInput {
   const { host, port, tls, user, from, to, password } = draft;
   const typed = secretOf(password, dropSecret || user === '');
   return {
-    ...{ ...common, kind: 'email', host, port, tls, user, from },
+    ...common,
+    kind: 'email',
+    host,
+    port,
+    tls,
+    user,
+    from,
     to: to.split(/[\s,;，；]+/).filter(Boolean),
     ...(typed === undefined ? {} : { password: typed }),
   };

@@ -79,7 +79,12 @@ export function RulesPanel({ rules, mayEdit, save, reset }: Props) {
 }
 
 const ruleOf = ({ kind, enabled, severity, threshold, forS, clearS }: RuleRow) => ({
-  ...{ kind, enabled, severity, threshold, forS, clearS },
+  kind,
+  enabled,
+  severity,
+  threshold,
+  forS,
+  clearS,
 });
 
 function RuleCells({ rule }: { rule: RuleRow }) {

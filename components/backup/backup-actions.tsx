@@ -47,7 +47,7 @@ export function BackupActions({ clusterId, id }: { clusterId: string; id: string
         </Button>
       </div>
       <ErrorNotice error={error} />
-      {restoring ? <RestoreDialog {...{ clusterId, id }} onClose={() => setRestoring(false)} /> : null}
+      {restoring ? <RestoreDialog clusterId={clusterId} id={id} onClose={() => setRestoring(false)} /> : null}
       {asking ? (
         <OperationDialog
           kind="delete-backup"

@@ -36,7 +36,8 @@ function nextAt(clock: string): string {
 /** Backup schedule, retention and location. */
 export function SchedulePanel({ clusterId, value, next, hosts, mayEdit, save }: Props) {
   const t = useT();
-  const [zone, when] = [useZone(), useWhen()];
+  const zone = useZone();
+  const when = useWhen();
   const due = next && when.time(new Date(next));
   const [enabled, setEnabled] = useState(value.enabled);
   const [everyHours, setEvery] = useState(String(value.everyHours));
@@ -112,7 +113,7 @@ export function SchedulePanel({ clusterId, value, next, hosts, mayEdit, save }: 
           value={baseDir}
           onChange={(event) => setBaseDir(event.target.value)}
         />
-        <CopyFields {...{ hosts, copyTo, mayEdit }} onChange={setCopyTo} />
+        <CopyFields hosts={hosts} copyTo={copyTo} mayEdit={mayEdit} onChange={setCopyTo} />
       </div>
     </SettingsForm>
   );

@@ -199,7 +199,7 @@ export function ClusterHeader({ clusterId, name, installDir, https, attention: f
       <div className="flex items-start justify-between gap-4">
         <div className="flex flex-wrap items-baseline gap-x-3">
           <h1 className="font-semibold text-xl">{name}</h1>
-          {status ? <NodesBadge {...{ clusterId, status, attention }} /> : null}
+          {status ? <NodesBadge clusterId={clusterId} status={status} attention={attention} /> : null}
           <span className="font-mono text-[12px] text-muted">{installDir}</span>
           <StatusAge clusterId={clusterId} />
         </div>

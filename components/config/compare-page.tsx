@@ -32,7 +32,8 @@ export function ComparePage({ from, to }: { from: number; to: number }) {
   const router = useRouter();
   const { clusterId } = useConfig();
   const all = useRevisions(clusterId);
-  const [a, b] = [useRevision(clusterId, from), useRevision(clusterId, to)];
+  const a = useRevision(clusterId, from);
+  const b = useRevision(clusterId, to);
   const error = a.error ?? b.error;
   const go = (left: number, right: number) =>
     router.replace(`/clusters/${clusterId}/config/revisions/compare?from=${left}&to=${right}`);

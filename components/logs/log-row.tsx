@@ -38,7 +38,8 @@ function shorten(text: string): string {
 /** Highlights every occurrence of the search text. */
 function Highlighted({ text, find }: { text: string; find: string }): ReactNode {
   if (!find) return text;
-  const [low, needle] = [text.toLowerCase(), find.toLowerCase()];
+  const low = text.toLowerCase();
+  const needle = find.toLowerCase();
   const parts: ReactNode[] = [];
   let from = 0;
   for (let at = low.indexOf(needle); at >= 0; at = low.indexOf(needle, from)) {

@@ -69,7 +69,9 @@ export default function ClusterCharts({ clusterId, nodes, onOpen }: Props) {
         </div>
       </div>
       <HistoryCharts
-        {...{ clusterId, kinds, hours }}
+        clusterId={clusterId}
+        kinds={kinds}
+        hours={hours}
         className="grid grid-cols-2 gap-3 lg:grid-cols-4"
         none={{
           en: 'No data yet. Metrics appear while the cluster runs.',

@@ -13,7 +13,9 @@ type Opening = { onOpen: (alias: string) => void };
 
 function NodeCard({ node, onOpen }: Opening & { node: NodeStatus }) {
   const t = useT();
-  const [cpu, memory, disk] = [cpuUsage(node), memoryUsage(node), diskUsage(node)];
+  const cpu = cpuUsage(node);
+  const memory = memoryUsage(node);
+  const disk = diskUsage(node);
   const bars = [
     { label: 'CPU', usage: cpu },
     { label: t({ en: 'Memory', zh: '内存' }), usage: memory },

@@ -79,7 +79,8 @@ export function LineChart(props: Props) {
   const data = useMemo((): uPlot.AlignedData => [at, ...lines.map(({ values }) => values)], [at, lines]);
   const inWords = lines.map(({ name, values }) => {
     const known = values.filter((value) => value !== null);
-    const [last, highest] = [known.at(-1), Math.max(...known)];
+    const last = known.at(-1);
+    const highest = Math.max(...known);
     const now = last === undefined ? '—' : words(last);
     const max = known.length === 0 ? '—' : words(highest);
     return { name, now, max };

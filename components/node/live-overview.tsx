@@ -100,7 +100,13 @@ export function LiveOverview({ clusterId, spec, hostIds, https, mayOperate }: Pr
     );
   return (
     <div className="flex flex-col gap-3">
-      <ProblemList {...{ clusterId, nodes, problems, hostIds, mayOperate }} />
+      <ProblemList
+        clusterId={clusterId}
+        nodes={nodes}
+        problems={problems}
+        hostIds={hostIds}
+        mayOperate={mayOperate}
+      />
       {agents.length > 0 ? <AgentsPanel agents={agents} onOpen={open} /> : null}
       <ClusterCharts clusterId={clusterId} nodes={nodes} onOpen={open} />
       <section aria-label={t({ en: 'Nodes', zh: '节点' })} className="rounded border border-line bg-panel">

@@ -46,7 +46,9 @@ export default function NodeCharts({ clusterId, alias, role }: Props) {
     );
   return (
     <HistoryCharts
-      {...{ clusterId, alias, kinds }}
+      clusterId={clusterId}
+      alias={alias}
+      kinds={kinds}
       hours={1}
       className="grid grid-cols-2 gap-3"
       none={{

@@ -220,7 +220,14 @@ export default function ProblemList({ clusterId, nodes, problems, hostIds, mayOp
           </Line>
         ) : null}
         {away.map((problem) => (
-          <Away key={problem.nodes[0]?.alias} {...{ problem, clusterId, hostIds, mayOperate, blocker }} />
+          <Away
+            key={problem.nodes[0]?.alias}
+            problem={problem}
+            clusterId={clusterId}
+            hostIds={hostIds}
+            mayOperate={mayOperate}
+            blocker={blocker}
+          />
         ))}
         {raised.map((alert) => (
           <Raised key={alert.id} alert={alert} />

@@ -129,7 +129,9 @@ export function CopiesPanel({ clusterId, view, targets, mayOperate }: Props) {
       )}
       {copying ? (
         <CopyDialog
-          {...{ clusterId, points, targets }}
+          clusterId={clusterId}
+          points={points}
+          targets={targets}
           initial={copying}
           onClose={() => setCopying(undefined)}
         />

@@ -6,8 +6,16 @@ import { NewPasswordField } from '@/components/ui/new-password-field';
 import { useT } from '@/lib/core/i18n/client';
 
 export const blankLocation = {
-  ...{ kind: 's3' as 's3' | 'host', endpoint: '', region: '', bucket: '', prefix: '', pathStyle: true },
-  ...{ accessKey: '', secretKey: '', hostId: '', directory: '' },
+  kind: 's3' as 's3' | 'host',
+  endpoint: '',
+  region: '',
+  bucket: '',
+  prefix: '',
+  pathStyle: true,
+  accessKey: '',
+  secretKey: '',
+  hostId: '',
+  directory: '',
 };
 
 type Draft = typeof blankLocation;

@@ -57,14 +57,12 @@ export function TargetForm({
   const [notes, setNotes] = useState<Text[]>();
   const { name, secretKey, rateLimit, ...location } = draft;
   const input: TargetInput = {
-    ...{
-      id: row?.id,
-      name: name || '?',
-      secretKey,
-      clusterIds,
-      location,
-      rateLimit: rateLimit ? Number(rateLimit) : null,
-    },
+    id: row?.id,
+    name: name || '?',
+    secretKey,
+    clusterIds,
+    location,
+    rateLimit: rateLimit ? Number(rateLimit) : null,
     ...(encryption.mode !== 'saved' && { encryptionKey: encryption.mode === 'off' ? null : encryption.key }),
   };
   const saving = useAction(save, { done, success: { en: 'Target saved.', zh: '目标已保存。' } });
@@ -112,7 +110,7 @@ export function TargetForm({
           <option value="host">{t({ en: 'Another host', zh: '其他主机' })}</option>
         </SelectField>
       </div>
-      <LocationFields {...{ draft, hosts, set }} hasSavedSecret={row?.location.kind === 's3'} />
+      <LocationFields draft={draft} hosts={hosts} set={set} hasSavedSecret={row?.location.kind === 's3'} />
       <TextField
         label={t({ en: 'Rate limit in MB/s (optional)', zh: '限速（MB/s，可选）' })}
         type="number"

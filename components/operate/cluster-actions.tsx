@@ -78,7 +78,9 @@ export function ClusterActions({
             </Button>
           ))}
       </Menu>
-      {choice === 'remove' ? <DeleteClusterDialog {...{ id, name, remove }} onClose={close} /> : null}
+      {choice === 'remove' ? (
+        <DeleteClusterDialog id={id} name={name} remove={remove} onClose={close} />
+      ) : null}
       {choice && choice !== 'remove' ? (
         <OperateDialog clusterId={id} operation={choice} onClose={close} />
       ) : null}

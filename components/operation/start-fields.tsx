@@ -49,7 +49,8 @@ function FrozenNotice({ freeze: { to }, onPostpone }: { freeze: Freeze; onPostpo
 
 function AheadNotice({ freeze, estimateMs }: { freeze: Freeze; estimateMs: number }) {
   const t = useT();
-  const [length, begins] = [t(span(estimateMs)), useWhen().time(new Date(freeze.from))];
+  const length = t(span(estimateMs));
+  const begins = useWhen().time(new Date(freeze.from));
   return (
     <Notice kind="warning">
       {t({

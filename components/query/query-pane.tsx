@@ -73,7 +73,10 @@ function useSession(
       if (shell)
         cancelScript(clusterId, shell.id).catch((error) => toast('error', t(shownError(error).text)));
     },
-    ...{ ran, running, shell, renewed },
+    ran,
+    running,
+    shell,
+    renewed,
   };
 }
 
@@ -161,7 +164,9 @@ export function QueryPane({ clusterId, tab, nodes, words, isLocked, onChange }: 
       ) : null}
       {ran ? (
         <ResultView
-          {...{ clusterId, ran, rows }}
+          clusterId={clusterId}
+          ran={ran}
+          rows={rows}
           chart={tab.chart}
           onChart={(chart) => onChange({ chart })}
         />

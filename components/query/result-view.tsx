@@ -78,7 +78,13 @@ function Result({ clusterId, ran, rows, chart, onChart, initial }: Props & { ini
         </Button>
       ) : null}
       {drawable && chart ? (
-        <ResultChart {...{ clusterId, shellId }} ranAt={ran.ranAt} settings={chart} onChange={onChart} />
+        <ResultChart
+          clusterId={clusterId}
+          shellId={shellId}
+          ranAt={ran.ranAt}
+          settings={chart}
+          onChange={onChart}
+        />
       ) : null}
       <div className="max-h-[32rem] overflow-y-auto">
         <ResultTable table={table} />

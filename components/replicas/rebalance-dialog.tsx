@@ -17,7 +17,8 @@ function RebalancePlan({ nodes, routes, batches }: RebalanceShown) {
   const t = useT();
   const max = Math.max(...nodes.flatMap(({ before, after }) => [before, after]));
   const total = (of: 'chunks' | 'bytes') => routes.reduce((sum, route) => sum + route[of], 0);
-  const [count, size] = [total('chunks'), formatBytes(total('bytes'))];
+  const count = total('chunks');
+  const size = formatBytes(total('bytes'));
   const nodeHeads = [
     { en: 'Data node', zh: '数据节点' },
     { en: 'Now', zh: '当前' },

@@ -69,7 +69,9 @@ export default function AddHostDialog({ view, nodeChange, onClose, onChange }: N
   return (
     <NodeChangeDialog
       title={{ en: 'Add a host', zh: '添加主机' }}
-      {...{ findings, why, onClose }}
+      findings={findings}
+      why={why}
+      onClose={onClose}
       onAdd={() => onChange(requested)}
     >
       {free.length === 0 ? (

@@ -62,7 +62,9 @@ export default function AddNodesDialog({ view, nodeChange, onClose, onChange }: 
   return (
     <NodeChangeDialog
       title={{ en: 'Add nodes', zh: '添加节点' }}
-      {...{ findings, why, onClose }}
+      findings={findings}
+      why={why}
+      onClose={onClose}
       onAdd={() => onChange(requested)}
     >
       <div className="flex flex-wrap gap-4">

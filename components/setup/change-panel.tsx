@@ -18,7 +18,8 @@ interface Props {
 export function ChangePanel({ nodeChange, findings, onDiscard, onReview }: Props) {
   const t = useT();
   const moves = nodeChange.add.filter(({ alias }) => nodeChange.remove.includes(alias)).length;
-  const [added, removed] = [nodeChange.add.length - moves, nodeChange.remove.length - moves];
+  const added = nodeChange.add.length - moves;
+  const removed = nodeChange.remove.length - moves;
   return (
     <Panel
       // Stays visible even at the end of a long table.

@@ -45,7 +45,9 @@ export default function MigrationDialog({ view, nodeChange, migration, onClose, 
   return (
     <NodeChangeDialog
       title={migration.title}
-      {...{ findings, why, onClose }}
+      findings={findings}
+      why={why}
+      onClose={onClose}
       onAdd={() => onChange(requested)}
     >
       <p>{t(migration.about)}</p>

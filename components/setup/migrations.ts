@@ -28,7 +28,8 @@ export interface Migration {
 
 function ofControllers({ spec, claims }: SetupView): Migration {
   const except = nodesOf(spec, 'controller').map(({ host }) => host);
-  const [count, crowded] = [except.length, crowdedControllers(spec).length];
+  const count = except.length;
+  const crowded = crowdedControllers(spec).length;
   if (!spec.ha)
     return {
       title: { en: 'Enable high availability', zh: '启用高可用' },

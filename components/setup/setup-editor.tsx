@@ -92,7 +92,10 @@ export function SetupEditor({ view, role, back }: Props) {
         actions={mayEdit && <NodeButtons {...editing} selected={selected} />}
       >
         <SetupTable
-          {...{ view, nodeChange, mayEdit, selected }}
+          view={view}
+          nodeChange={nodeChange}
+          mayEdit={mayEdit}
+          selected={selected}
           onSelect={setSelected}
           onKeep={change.keep}
         />
@@ -102,7 +105,13 @@ export function SetupEditor({ view, role, back }: Props) {
       {open === 'remove' ? <RemoveDialog {...dialog} selected={selected} /> : null}
       {typeof open === 'object' ? <MigrationDialog {...dialog} migration={open} /> : null}
       {open === 'review' ? (
-        <ChangeDialog {...{ view, role, nodeChange, onClose }} onBegun={change.clear} />
+        <ChangeDialog
+          view={view}
+          role={role}
+          nodeChange={nodeChange}
+          onClose={onClose}
+          onBegun={change.clear}
+        />
       ) : null}
       {open === 'restore-replicas' || open === 'move-finalize' ? (
         <OperationDialog
@@ -116,7 +125,9 @@ export function SetupEditor({ view, role, back }: Props) {
       ) : null}
       {back ? (
         <ChangeDialog
-          {...{ view, role, ...back }}
+          view={view}
+          role={role}
+          {...back}
           onClose={() => router.push(`/clusters/${clusterId}/config/setup`)}
         />
       ) : null}
@@ -187,7 +198,12 @@ function Notices({ view, change, onOpen, mayEdit }: Editing & { mayEdit: boolean
     );
   if (half)
     return (
-      <UnfinishedNotice {...{ clusterId, half, mayEdit }} onAgain={() => change.replace(half.nodeChange)} />
+      <UnfinishedNotice
+        clusterId={clusterId}
+        half={half}
+        mayEdit={mayEdit}
+        onAgain={() => change.replace(half.nodeChange)}
+      />
     );
   if (!mayEdit) return null;
   return (

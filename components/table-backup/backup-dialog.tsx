@@ -9,7 +9,8 @@ import type { BackupReview } from '@/lib/table-backups/backup/operation';
 function Estimate({ databases, destination, neededBytes, freeBytes }: BackupReview) {
   const t = useT();
   if (databases.length === 0) return null;
-  const [needed, free] = [formatBytes(neededBytes), formatBytes(freeBytes)];
+  const needed = formatBytes(neededBytes);
+  const free = formatBytes(freeBytes);
   return (
     <div className="flex flex-col gap-2">
       <Table
@@ -26,7 +27,8 @@ function Estimate({ databases, destination, neededBytes, freeBytes }: BackupRevi
       >
         {databases.map(
           ({ path, tables, partitions, bytes, copyBytes, batchLockMs, finalLockMs, measured }) => {
-            const [batch, final] = [formatDuration(batchLockMs), formatDuration(finalLockMs)];
+            const batch = formatDuration(batchLockMs);
+            const final = formatDuration(finalLockMs);
             return (
               <tr key={path}>
                 <Td className="font-mono text-[13px]">{path}</Td>

@@ -34,8 +34,8 @@ export function PointActions({
       <div className="flex flex-wrap gap-1">
         {status === 'deleting' ? null : (
           <>
-            <RestoreButton {...{ clusterId, pointId }} />
-            <DrillButton {...{ clusterId, pointId }} />
+            <RestoreButton clusterId={clusterId} pointId={pointId} />
+            <DrillButton clusterId={clusterId} pointId={pointId} />
             <Button small onClick={() => setVerifying(true)}>
               {t({ en: 'Verify…', zh: '校验…' })}
             </Button>
@@ -61,8 +61,12 @@ export function PointActions({
         </Button>
       </div>
       <ErrorNotice error={pinning.error} />
-      {verifying ? <VerifyDialog {...{ clusterId, pointId }} onClose={() => setVerifying(false)} /> : null}
-      {deleting ? <DeleteDialog {...{ clusterId, pointId }} onClose={() => setDeleting(false)} /> : null}
+      {verifying ? (
+        <VerifyDialog clusterId={clusterId} pointId={pointId} onClose={() => setVerifying(false)} />
+      ) : null}
+      {deleting ? (
+        <DeleteDialog clusterId={clusterId} pointId={pointId} onClose={() => setDeleting(false)} />
+      ) : null}
     </div>
   );
 }

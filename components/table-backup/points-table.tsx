@@ -157,7 +157,7 @@ export function PointsTable({ clusterId, points, mayOperate, pin }: Props) {
           <Td className="max-w-56 text-[13px]">{t(keptText(point))}</Td>
           {mayOperate ? (
             <Td>
-              <PointActions {...{ clusterId, point, pin }} />
+              <PointActions clusterId={clusterId} point={point} pin={pin} />
             </Td>
           ) : null}
         </tr>

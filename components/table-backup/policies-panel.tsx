@@ -184,7 +184,7 @@ export function PoliciesPanel({ clusterId, policies, choices, mayOperate, save, 
         </Table>
       )}
       {open?.dialog === 'edit' && choices ? (
-        <PolicyDialog {...{ clusterId, choices, save }} row={open.row} onClose={close} />
+        <PolicyDialog clusterId={clusterId} choices={choices} save={save} row={open.row} onClose={close} />
       ) : null}
       {open?.dialog === 'backup' && open.row ? (
         <BackupDialog

@@ -39,7 +39,9 @@ export function TakeOver({ actions, ...forHosts }: ForHosts & { actions: TakeOve
   // A repair of several hosts may have changed some before it failed.
   const repairing = useAction(actions.repair, { done: () => rescan(), failed: () => rescan() });
   const repairs = {
-    ...{ hosts, credentials: forHosts.credentials, createCredential: forHosts.hostActions.createCredential },
+    hosts,
+    credentials: forHosts.credentials,
+    createCredential: forHosts.hostActions.createCredential,
     busy: repairing.busy || checking.busy,
     repair: repairing.run,
     save: actions.repair,

@@ -44,7 +44,8 @@ export function Time({ at, exact = false }: { at: string | number; exact?: boole
 
 /** Returns formatters for the user's time zone: `time` is the full form, and `moment` omits the date when it is not needed. */
 export function useWhen() {
-  const [locale, zone] = [useLocale(), useZone()];
+  const locale = useLocale();
+  const zone = useZone();
   return {
     time: (at: string | Date) => formatTime(at, locale, zone),
     moment: (at: number, now: number) => moment(at, now, locale, zone),

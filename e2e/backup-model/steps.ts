@@ -160,7 +160,8 @@ async function onLiveTable(
 
 export const steps = {
   async write({ model, pick }) {
-    const [table, rows] = [pick(TABLES), model.newRows(pick([1, 2, 9]))];
+    const table = pick(TABLES);
+    const rows = model.newRows(pick([1, 2, 9]));
     await write(table, rows);
     model.write(table, rows);
   },

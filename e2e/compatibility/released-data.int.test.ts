@@ -164,7 +164,8 @@ describe.each(cases)('the data directory of %s on %s', (commit, database) => {
   test('has the same secrets after the key is rotated', async () => {
     const launch = { alias: 'agent1', hostId: (await db().host.findFirstOrThrow()).id };
     await launchStore().save((await cluster()).id, launch);
-    const [before, key] = [await secrets(), readFileSync(path.join(dir, 'key'), 'utf8')];
+    const before = await secrets();
+    const key = readFileSync(path.join(dir, 'key'), 'utf8');
     await restart(dir);
     expect(await rotateKey(dir)).toMatchObject({ unreadable: [] });
     expect(readFileSync(path.join(dir, 'key'), 'utf8')).not.toBe(key);

@@ -129,13 +129,16 @@ async function metrics(): Promise<string[]> {
 
 function webhook(): string[] {
   const raised: NoticeItem = {
-    ...{ event: 'raised', id: 'a', rule: 'node-down', severity: 'critical', subject: 'n', seen: 's' },
-    ...{
-      cluster: { id: 'c', name: 'c' },
-      message: { en: 'm', zh: 'm' },
-      raisedAt: '2030-01-15T10:00:00Z',
-      clearedAt: null,
-    },
+    event: 'raised',
+    id: 'a',
+    rule: 'node-down',
+    severity: 'critical',
+    subject: 'n',
+    seen: 's',
+    cluster: { id: 'c', name: 'c' },
+    message: { en: 'm', zh: 'm' },
+    raisedAt: '2030-01-15T10:00:00Z',
+    clearedAt: null,
   };
   const items = [raised, { ...raised, event: 'cleared' as const, clearedAt: raised.raisedAt }];
   const notice = composeNotice(items, 'en', 'https://deck.example', new Date());

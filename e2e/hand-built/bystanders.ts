@@ -29,7 +29,8 @@ function otherCluster(cluster: BuiltCluster, sameBinaries: boolean, { base }: Na
     lines: typed(user, `cd ${work}; sh ${role === 'agent' ? 'startAgent.sh' : 'startController.sh'}`),
   });
   return {
-    ...{ nodes, sameBinaries },
+    nodes,
+    sameBinaries,
     install: [started.map(({ host }) => ({ host, lines: install(host).join('\n') }))],
     start: { rounds: [started.map(start)], ...membersOf(nodes), directories: [] },
   };

@@ -112,7 +112,12 @@ export function buildCluster(combination: Combination, available: string[], name
   const rolesOf = (host: string): Role[] =>
     nodesOf(host).flatMap(({ role }) => (role === 'datanode' ? [] : role));
   return {
-    ...{ hosts, nodes, dir, login: combination.login, package: combination.package, ...membersOf(nodes) },
+    hosts,
+    nodes,
+    dir,
+    login: combination.login,
+    package: combination.package,
+    ...membersOf(nodes),
     spare: { host: spare, replaces: nameOf(hosts[1] ?? '') },
     ownFiles: Object.fromEntries([
       ...Object.entries(ownFiles).map(([path, text]) => [`cat ${path}`, text]),

@@ -24,19 +24,27 @@ import { processesOn } from './processes';
 import { NEW_VERSION } from './walk';
 
 const combination: Combination = {
-  ...{
-    launcher: 'wrapper',
-    login: 'no-sudo',
-    addressing: 'addresses',
-    directory: 'plain',
-    environment: 'inherited',
-  },
-  ...{ options: 'usual', plugins: 'packaged', package: 'downloaded', controllers: 'single' },
-  ...{ logout: 'keeps', scheduling: 'unpinned', config: 'config-files', storage: 'one-disk' },
+  launcher: 'wrapper',
+  login: 'no-sudo',
+  addressing: 'addresses',
+  directory: 'plain',
+  environment: 'inherited',
+  options: 'usual',
+  plugins: 'packaged',
+  package: 'downloaded',
+  controllers: 'single',
+  logout: 'keeps',
+  scheduling: 'unpinned',
+  config: 'config-files',
+  storage: 'one-disk',
   bystanders: 'own-binaries',
 };
 const cluster = buildCluster(combination, hosts, {
-  ...{ base: '/srv/market', install: 'ddb', service: 'market', script: 'start', extension: '.sh' },
+  base: '/srv/market',
+  install: 'ddb',
+  service: 'market',
+  script: 'start',
+  extension: '.sh',
   aliases: { controller: 'ctl', agent: 'agent', datanode: 'data' },
 });
 const [, second] = cluster.hosts;

@@ -49,7 +49,11 @@ export async function processesOn(
         line.split(' ');
       const node = nodes.find((each) => each.host === host && each.port === Number(port));
       found[node?.alias ?? `${host} ${pid}`] = {
-        ...{ host, pid: Number(pid), instance: `${host} ${pid} ${started}`, user, umask },
+        host,
+        pid: Number(pid),
+        instance: `${host} ${pid} ${started}`,
+        user,
+        umask,
         command: decode(cmdline).replaceAll('\0', ' ').trim(),
         scheduling: `CPUs ${cpus}, nice ${nice}, oom_score_adj ${oom}`,
         environment: decode(environ)

@@ -131,7 +131,8 @@ const pseudo = { layout: 'Several controllers on few servers', byHand: pseudoHig
 
 const ways: Record<string, Way> = {
   'one server to three': {
-    ...{ ...pseudo, on: [h1] },
+    ...pseudo,
+    on: [h1],
     async go(walk, controller) {
       await migrate(walk, 'Spread over 3 servers', [h2, h3]);
       await upkeep(walk.page, walk.setup, 'Finalize the move');
@@ -140,7 +141,8 @@ const ways: Record<string, Way> = {
     },
   },
   'two servers to three, then five controllers': {
-    ...{ ...pseudo, on: [h1, h2] },
+    ...pseudo,
+    on: [h1, h2],
     async go(walk, controller) {
       await migrate(walk, 'Spread over 3 servers', [h3]);
       await expectContents(controller, 2);
@@ -151,7 +153,9 @@ const ways: Record<string, Way> = {
     },
   },
   'a server retired, then another lost': {
-    ...{ on: [h1, h2, h3], layout: 'High availability', port: 8800 },
+    on: [h1, h2, h3],
+    layout: 'High availability',
+    port: 8800,
     byHand: (on, options) => highAvailability(on, { ...options, units: true }),
     async go(walk, controller) {
       await migrate(walk, 'Retire a server', [h4], h3);
@@ -164,7 +168,11 @@ const ways: Record<string, Way> = {
     },
   },
   'a single controller to high availability': {
-    ...{ on: hosts, layout: 'Controller on its own server', byHand: severalServers, port: 8800, memory: 2 },
+    on: hosts,
+    layout: 'Controller on its own server',
+    byHand: severalServers,
+    port: 8800,
+    memory: 2,
     async go(walk, controller) {
       const [single = '', port] = controller.split(':');
       await migrate(walk, 'Enable high availability', [h2, h5]);

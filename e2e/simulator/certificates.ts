@@ -7,8 +7,10 @@ export function makeCertificate(
 ): { cert: string; key: string; ca: string } {
   // Loaded here: most nodes never need it, and every start would pay for it.
   const sshpk: typeof import('sshpk') = require('sshpk');
-  const [key, caKey] = [sshpk.generatePrivateKey('ecdsa'), sshpk.generatePrivateKey('ecdsa')];
-  const [subject, issuer] = [sshpk.identityForHost(name), sshpk.identityFromDN('CN=Test authority')];
+  const key = sshpk.generatePrivateKey('ecdsa');
+  const caKey = sshpk.generatePrivateKey('ecdsa');
+  const subject = sshpk.identityForHost(name);
+  const issuer = sshpk.identityFromDN('CN=Test authority');
   const ca = sshpk.createSelfSignedCertificate(issuer, caKey, { lifetime });
   const cert = signed
     ? sshpk.createCertificate(subject, key, issuer, caKey, { lifetime })

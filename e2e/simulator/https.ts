@@ -14,7 +14,8 @@ const TLS_HANDSHAKE = 0x16;
  */
 export function keysOf(node: Node): { cert: Buffer; key: Buffer } {
   const dir = node.config.get('keyPath') ?? join(node.home, 'keys');
-  const [cert, key] = [join(dir, 'server.crt'), join(dir, 'serverPrivate.key')];
+  const cert = join(dir, 'server.crt');
+  const key = join(dir, 'serverPrivate.key');
   if (!existsSync(key) || !existsSync(cert) || !readFileSync(cert, 'utf8').includes('BEGIN CERTIFICATE')) {
     const made = makeCertificate(node.config.get('publicName')?.split(';')[0] ?? node.self.host);
     mkdirSync(dir, { recursive: true });

@@ -61,7 +61,8 @@ const release = (version: string): number[] => version.split('.').map(Number);
 
 /** Compares only as many version parts as the limit has: `3.00` covers 3.00.2. */
 function newerThan(version: string, limit: string): boolean {
-  const [a, b] = [release(version), release(limit)];
+  const a = release(version);
+  const b = release(limit);
   const at = b.findIndex((part, i) => part !== (a[i] ?? 0));
   return at >= 0 && (a[at] ?? 0) > (b[at] ?? 0);
 }

@@ -51,7 +51,8 @@ export function unlist(chunk: Chunk, alias: string): void {
 /** Makes one replica's version and rows authoritative for the chunk. Replicas that differ from it are recovered from scratch. */
 export function follow(chunk: Chunk, alias: string): void {
   const rowsOn = (node: string) => chunk.behind?.[node]?.rows ?? chunk.rows;
-  const [version, rows] = [versionOn(chunk, alias), rowsOn(alias)];
+  const version = versionOn(chunk, alias);
+  const rows = rowsOn(alias);
   const others = chunk.replicas.filter(
     (node) =>
       versionOn(chunk, node) !== version || rowsOn(node) !== rows || faultOf(chunk, node) === 'corrupted',

@@ -30,7 +30,8 @@ export class Security {
   /** Counts a login attempt. Throws while the user is locked, even with the right password. The error text is not documented. */
   attempt(user: string, ip: string, isRight: boolean): void {
     if (!this.isOn) return;
-    const [key, now] = [`${user} ${ip}`, Date.now()];
+    const key = `${user} ${ip}`;
+    const now = Date.now();
     if ((this.lockedUntil.get(key) ?? 0) > now) throw new ServerError(`The user ${user} is locked.`);
     if (isRight) return;
     const recent = [...(this.failures.get(key) ?? []).filter((at) => now - at < 10 * MINUTE_MS), now];

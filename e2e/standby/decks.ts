@@ -67,7 +67,12 @@ export async function startInstance({
   const signal = (which: NodeJS.Signals) => void process.kill(-(child.pid as number), which);
   start();
   return {
-    ...{ name, url, address, state, signal, start },
+    name,
+    url,
+    address,
+    state,
+    signal,
+    start,
     log: () => text,
     becomes: async (wanted) =>
       void (await until(`${name} is ${wanted}`, async () => (await state()) === wanted)),

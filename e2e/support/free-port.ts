@@ -1,7 +1,8 @@
 import { createServer } from 'node:net';
 
 /** Below the kernel's ephemeral port range, so that no outgoing connection can take the port before it is used. */
-const [FIRST, COUNT] = [20_000, 12_000];
+const FIRST = 20_000;
+const COUNT = 12_000;
 const given = new Set<number>();
 
 const canListen = (port: number) =>

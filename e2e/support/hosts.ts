@@ -93,7 +93,10 @@ export async function processesOf(address: string, installDir = '/opt/dolphindb'
   return parseProcesses(await onHost(address, listProcesses()))
     .filter(({ exe }) => exe === `${installDir}/server/dolphindb`)
     .map(({ pid, exe, startedAt: started, args }) => ({
-      ...{ pid, exe, started, command: args.join(' ') },
+      pid,
+      exe,
+      started,
+      command: args.join(' '),
       instance: `${address} ${pid} ${started}`,
     }))
     .sort((a, b) => a.pid - b.pid);

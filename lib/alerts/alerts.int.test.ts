@@ -30,18 +30,36 @@ afterEach(async () => {
 });
 
 const webhook = (more: Partial<Extract<ChannelInput, { kind: 'webhook' }>> = {}): ChannelInput => ({
-  ...{ kind: 'webhook', name: 'ops', enabled: true, severity: 'info', language: 'en', preset: 'json' },
+  kind: 'webhook',
+  name: 'ops',
+  enabled: true,
+  severity: 'info',
+  language: 'en',
+  preset: 'json',
   url: sink.url,
   ...more,
 });
 
 const mail: Extract<ChannelInput, { kind: 'email' }> = {
-  ...{ kind: 'email', name: 'mail', enabled: true, severity: 'info', language: 'en' },
-  ...{ host: 'mx', port: 25, tls: 'none', user: 'u', from: 'a@b.example', to: ['c@d.example'] },
+  kind: 'email',
+  name: 'mail',
+  enabled: true,
+  severity: 'info',
+  language: 'en',
+  host: 'mx',
+  port: 25,
+  tls: 'none',
+  user: 'u',
+  from: 'a@b.example',
+  to: ['c@d.example'],
 };
 
 const raise = (subject: string, severity: 'critical' | 'warning' | 'info' = 'critical'): AlertEvent => ({
-  ...{ type: 'raise', kind: 'node-down', subject, severity, seen: 'stopped' },
+  type: 'raise',
+  kind: 'node-down',
+  subject,
+  severity,
+  seen: 'stopped',
   message: { en: `${subject} is not running.`, zh: `${subject} 未在运行。` },
 });
 const clear = (subject: string): AlertEvent => ({ type: 'clear', kind: 'node-down', subject });

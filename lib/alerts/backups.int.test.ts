@@ -41,8 +41,13 @@ async function backup(status: string): Promise<string> {
   };
   const { id } = await db().run.create({
     data: {
-      ...{ clusterId, kind: 'scheduled-backup', plan, status, requestedBy: 'schedule' },
-      ...{ createdAt: new Date(now - 60_000), endedAt: new Date(now) },
+      clusterId,
+      kind: 'scheduled-backup',
+      plan,
+      status,
+      requestedBy: 'schedule',
+      createdAt: new Date(now - 60_000),
+      endedAt: new Date(now),
       ...(status === 'failed' && { error }),
     },
   });

@@ -5,17 +5,16 @@ import { composeNotice, type NoticeItem, testNotice } from './compose';
 import { hide } from './hide';
 
 const item = (more: Partial<NoticeItem> = {}): NoticeItem => ({
-  ...{
-    event: 'raised',
-    id: 'a1',
-    rule: 'node-down',
-    severity: 'critical',
-    subject: 'dnode1',
-    seen: 'stopped',
-  },
+  event: 'raised',
+  id: 'a1',
+  rule: 'node-down',
+  severity: 'critical',
+  subject: 'dnode1',
+  seen: 'stopped',
   cluster: { id: 'c1', name: 'market-data' },
   message: { en: 'dnode1 is not running.', zh: 'dnode1 未在运行。' },
-  ...{ raisedAt: '2030-01-15T10:00:00.000Z', clearedAt: null },
+  raisedAt: '2030-01-15T10:00:00.000Z',
+  clearedAt: null,
   ...more,
 });
 const at = new Date('2030-01-15T10:00:02Z');

@@ -95,7 +95,11 @@ describe('evaluation', () => {
     const plan = json({ ...planOf({ steps: [step] }), kind: 'stop' });
     const run = await db().run.create({
       data: {
-        ...{ clusterId, kind: 'stop', plan, status, requestedBy: 'anna' },
+        clusterId,
+        kind: 'stop',
+        plan,
+        status,
+        requestedBy: 'anna',
         steps: { create: { key: 's1', stageKey: 'stage-1', position: 0, status: stepStatus } },
       },
     });

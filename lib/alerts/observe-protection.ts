@@ -10,7 +10,8 @@ const good: Observed = { state: 'good', message: fine, seen: '' };
 /** One alert names all that is affected, so that one fault sends one message. */
 export function aboutAll(names: string[], sentence: (names: Text) => Text): Observed[] {
   if (names.length === 0) return [good];
-  const [first, rest] = [names.slice(0, NAMED), names.length - NAMED];
+  const first = names.slice(0, NAMED);
+  const rest = names.length - NAMED;
   const list = {
     en: `${first.join(', ')}${rest > 0 ? ` and ${rest} more` : ''}`,
     zh: `${first.join('、')}${rest > 0 ? ` 等 ${names.length} 个` : ''}`,

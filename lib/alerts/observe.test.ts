@@ -177,7 +177,10 @@ test('reports config drift and pending restarts once the data is available', () 
 describe('scheduled backups', () => {
   const hour = 3_600_000;
   const backups = (more: Partial<Extract<Facts['backups'], { on: true }>>): Facts['backups'] => ({
-    ...{ on: true, everyHours: 6, setAt: now - 100 * hour, active: false },
+    on: true,
+    everyHours: 6,
+    setAt: now - 100 * hour,
+    active: false,
     ...more,
   });
   const report = (facts: Facts['backups']) =>
@@ -227,8 +230,12 @@ test('an open alert clears when its node leaves the cluster, and other alerts st
 
 test('a log match alerts with its pattern’s severity, and clears after a day without another match', () => {
   const hit = (pattern: string, hoursAgo: number): LogHit => ({
-    ...{ alias: 'dn1', pattern, name: { en: 'Disk full', zh: '磁盘已满' }, severity: 'critical' },
-    ...{ line: `2030-01-15 08:00:00.1 <ERROR> :${pattern}`, at: now - hoursAgo * 3_600_000 },
+    alias: 'dn1',
+    pattern,
+    name: { en: 'Disk full', zh: '磁盘已满' },
+    severity: 'critical',
+    line: `2030-01-15 08:00:00.1 <ERROR> :${pattern}`,
+    at: now - hoursAgo * 3_600_000,
   });
   const inspect = scene(status([node('dn1')]), {}, { logHits: [hit('No space left', 2), hit('old', 25)] });
   expect(reports('log-line', inspect)).toEqual(['dn1 No space left bad']);
@@ -268,8 +275,11 @@ test('a failed run alerts until a later run succeeds, and a successful run is re
 test('a failed job raises one alert per job name, which clears after a day without another failure', () => {
   const hour = 3_600_000;
   const job = (id: string, hoursAgo: number) => ({
-    ...{ node: 'd1', text: '', error: 'no such table' },
-    ...{ id, at: now - hoursAgo * hour },
+    node: 'd1',
+    text: '',
+    error: 'no such table',
+    id,
+    at: now - hoursAgo * hour,
   });
   const failedJobs = [
     job('nightly20300114', 30),

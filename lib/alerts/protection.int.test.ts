@@ -43,23 +43,19 @@ async function policy(change = {}): Promise<string> {
 const point = (policyId: string, paths: string[], counts: Record<string, number> = { t: 1, u: 1 }) =>
   db().restorePoint.create({
     data: {
-      ...{
-        id: `p${now}`,
-        clusterId,
-        policyId,
-        hostId: 'h',
-        nodeAlias: 'n',
-        path: '/p',
-        serverVersion: '3.00.2',
-      },
-      ...{
-        hasSettings: false,
-        manifestSha256: '',
-        sizeBytes: 1,
-        newBytes: 1,
-        takenAt: new Date(now),
-        createdBy: 'anna',
-      },
+      id: `p${now}`,
+      clusterId,
+      policyId,
+      hostId: 'h',
+      nodeAlias: 'n',
+      path: '/p',
+      serverVersion: '3.00.2',
+      hasSettings: false,
+      manifestSha256: '',
+      sizeBytes: 1,
+      newBytes: 1,
+      takenAt: new Date(now),
+      createdBy: 'anna',
       databases: paths.map((path) => ({
         path,
         whole: true,

@@ -35,7 +35,10 @@ async function rowsOf(alerts: Stored[]): Promise<AlertRow[]> {
     const { id, cluster, subject, seen, clearedAt, acknowledgedAt, acknowledgedBy } = alert;
     const hostId = hostIds.get(subject);
     return {
-      ...{ id, cluster, subject, seen },
+      id,
+      cluster,
+      subject,
+      seen,
       rule: alert.rule as AlertKind,
       severity: alert.severity as Severity,
       message: alert.message as unknown as Text,

@@ -92,7 +92,11 @@ test('a webhook uses the proxy set in the environment, unless NO_PROXY exempts i
 });
 
 const config = (more: Partial<EmailConfig> = {}): EmailConfig => ({
-  ...{ host: '127.0.0.1', port: smtp.port, tls: 'none', user: '', from: 'deck@bank.example' },
+  host: '127.0.0.1',
+  port: smtp.port,
+  tls: 'none',
+  user: '',
+  from: 'deck@bank.example',
   to: ['ops@bank.example', 'dba@bank.example'],
   ...more,
 });

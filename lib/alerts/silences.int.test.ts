@@ -36,7 +36,11 @@ afterEach(async () => {
 });
 
 const raise = (subject: string): AlertEvent => ({
-  ...{ type: 'raise', kind: 'node-down', subject, severity: 'critical', seen: '' },
+  type: 'raise',
+  kind: 'node-down',
+  subject,
+  severity: 'critical',
+  seen: '',
   message: { en: 'down', zh: '停止' },
 });
 const clear = (subject: string): AlertEvent => ({ type: 'clear', kind: 'node-down', subject });

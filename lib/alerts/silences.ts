@@ -124,7 +124,11 @@ export async function listSilences(access: Access, now = new Date()): Promise<Si
     orderBy: [{ endsAt: 'desc' }, { id: 'asc' }],
   });
   return rows.map(({ id, cluster, rule, subject, reason, createdBy, endsAt }) => ({
-    ...{ id, cluster, subject, reason, createdBy },
+    id,
+    cluster,
+    subject,
+    reason,
+    createdBy,
     rule: rule as AlertKind | null,
     endsAt: endsAt.toISOString(),
     active: endsAt > now,

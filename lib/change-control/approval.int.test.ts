@@ -190,11 +190,9 @@ test('turning approval on sends scheduled runs back for approval, and keeps thei
 
 test('the approver is told when the request cannot run', async () => {
   await setRules({ approval: true });
-  const [now, later, warned] = [
-    await request(scene.olga),
-    await request(scene.olga),
-    await request(scene.ada),
-  ];
+  const now = await request(scene.olga);
+  const later = await request(scene.olga);
+  const warned = await request(scene.ada);
   await db().user.update({ where: { id: scene.olga.userId }, data: { disabledAt: new Date() } });
   expect(await outcome(approveRequest(now, scene.otto))).toBe('CHANGE-RIGHTS-LOST');
   expect(await outcome(approveRequest({ ...later, startAt: monday('16:00') }, scene.otto))).toBe(

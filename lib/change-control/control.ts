@@ -52,7 +52,8 @@ function freezeFindings(control: Control, at: number, zone: string): Finding[] {
   if (!freeze) return [];
   if (freeze.from <= at)
     return [finding.warning('CHANGE-FROZEN', { ...frozenText(freeze, zone), remedy: frozenRemedy })];
-  const [length, begins] = [span(control.estimateMs), zoned(freeze.from, zone)];
+  const length = span(control.estimateMs);
+  const begins = zoned(freeze.from, zone);
   return [
     finding.warning('CHANGE-FREEZE-AHEAD', {
       en: `This run may take ${length.en}, and a change freeze begins at ${begins}. The freeze will not stop a run that has started.`,

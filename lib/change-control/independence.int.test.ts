@@ -65,11 +65,13 @@ test('an account made through a chain of accounts does not count, even if the li
 
 test('once approval is on, an administrator cannot supply the requester or both users', async () => {
   const { ada, otto } = scene;
-  const [first, second] = [await created(ada), await created(ada)];
+  const first = await created(ada);
+  const second = await created(ada);
   await setRules({ approval: true });
   expect(await approval(first, second)).toBe('done');
   expect(await approval(first, ada)).toBe('done');
-  const [third, fourth] = [await created(ada), await created(ada)];
+  const third = await created(ada);
+  const fourth = await created(ada);
   expect(await approval(third, fourth)).toBe(DEPENDENT);
   expect(await approval(third, ada)).toBe(DEPENDENT);
   expect(await approval(third, otto)).toBe('done');

@@ -65,7 +65,8 @@ test('real operations have the expected impact, and the same fingerprint when pl
   ];
   for (const [kind, input, impact] of cases) {
     const examine = () => examineIntent({ kind, input: { clusterId: id, ...input } }, olga);
-    const [first, second] = [await examine(), await examine()];
+    const first = await examine();
+    const second = await examine();
     expect.soft([kind, impactOf(first.plan)]).toEqual([kind, impact]);
     expect.soft(fingerprintOf(first), kind).toBe(fingerprintOf(second));
   }

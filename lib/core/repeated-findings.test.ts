@@ -3,7 +3,10 @@ import type { Finding } from './finding';
 import { mergeRepeats } from './repeated-findings';
 
 const note = (n: number, seconds = 300, more: Partial<Finding> = {}): Finding => ({
-  ...{ rule: 'X', severity: 'info', alias: `ctl${n}`, host: `h8${n}` },
+  rule: 'X',
+  severity: 'info',
+  alias: `ctl${n}`,
+  host: `h8${n}`,
   message: { en: `ctl${n} on h8${n} is killed after ${seconds} s`, zh: '' },
   ...more,
 });

@@ -61,7 +61,8 @@ async function claim(id: string, port: number): Promise<void> {
 }
 
 test('clusters on one host get separate ports and directories, and a run that would use another’s port is rejected', async () => {
-  const [first, second] = [await draft('first'), await draft('second')];
+  const first = await draft('first');
+  const second = await draft('second');
   const locations = await Promise.all([first, second].map(planned));
   expect(locations.map(({ cluster }) => [cluster.installDir, cluster.spec.nodes[0]?.port])).toEqual([
     ['/opt/dolphindb', 8800],
@@ -91,7 +92,8 @@ test('clusters on one host get separate ports and directories, and a run that wo
 });
 
 test('the port of a node is reserved while the node is being added to a cluster', async () => {
-  const [grows, waits] = [await draft('grows'), await draft('waits')];
+  const grows = await draft('grows');
+  const waits = await draft('waits');
   const before = await planned(grows);
   const node = { ...suggestNode(before.cluster.spec, 'datanode', address), port: 9400 };
   const { plan } = decideNodes(before, { add: [node] });

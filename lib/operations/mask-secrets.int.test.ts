@@ -22,7 +22,12 @@ beforeAll(async () => {
   id = (await storeCluster(spec)).clusterId;
   const text = `s3SecretAccessKey=${secret}\n`;
   const revision = {
-    ...{ clusterId: id, number: 1, kind: 'first', status: 'applied', author: 'anna', restart: [] },
+    clusterId: id,
+    number: 1,
+    kind: 'first',
+    status: 'applied',
+    author: 'anna',
+    restart: [],
     documents: [{ key: 'cluster.cfg', kind: 'cluster.cfg', text }],
     changes: [{ key: 'cluster.cfg', places: [], lines: [{ op: 'add', text }] }],
   };

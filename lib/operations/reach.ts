@@ -37,7 +37,8 @@ async function readClusters(ids: string[]) {
   const clusters = await db().cluster.findMany({
     where: { id: { in: ids } },
     select: {
-      ...{ id: true, spec: true },
+      id: true,
+      spec: true,
       installations: { select: { dir: true, places: true } },
       backupPolicies: { select: { directory: true } },
     },

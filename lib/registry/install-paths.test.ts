@@ -91,14 +91,21 @@ const plans: Record<string, PlanStage[]> = {
     at,
   }),
   licence: licenceStages({
-    ...{ context, licence: { id: 'l', sha256 }, terms, at, restart: [] },
+    context,
+    licence: { id: 'l', sha256 },
+    terms,
+    at,
+    restart: [],
     ways: new Map(nodes.map(({ alias }) => [alias, 'online'])),
   }),
   'upgrade by Deck': upgrade('own'),
   'upgrade by script': upgrade('script-offline'),
   'rolling upgrade': upgrade('rolling'),
   rollback: rollbackStages(context, {
-    ...{ upgradeId: 'u', from: { version: '2.00.11.3', variant: '' }, stamp: 's', compare: true },
+    upgradeId: 'u',
+    from: { version: '2.00.11.3', variant: '' },
+    stamp: 's',
+    compare: true,
   }),
 };
 

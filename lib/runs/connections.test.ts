@@ -47,7 +47,8 @@ test('an aborted step stops waiting for the connection, and other steps still ge
   const { open: finish, opened: slow } = gate();
   const run = connections(() => slow.then(dial));
   const stopped = new AbortController();
-  const [first, second] = [run.get('h', stopped.signal), run.get('h', never)];
+  const first = run.get('h', stopped.signal);
+  const second = run.get('h', never);
   stopped.abort(new Error('stopped'));
   await expect(first).rejects.toThrow('stopped');
   finish();

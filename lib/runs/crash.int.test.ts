@@ -30,7 +30,8 @@ function deck(mode: 'create' | 'resume', haltAt?: number) {
     env: { ...process.env, ...database },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
-  let [out, err] = ['', ''];
+  let out = '';
+  let err = '';
   child.stdout.on('data', (chunk) => {
     out += chunk;
   });

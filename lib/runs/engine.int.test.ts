@@ -52,7 +52,8 @@ describe('one active run per cluster', () => {
   });
 
   test('runs on two clusters execute concurrently', async () => {
-    const [both, other] = [gate(), await newCluster()];
+    const both = gate();
+    const other = await newCluster();
     let running = 0;
     world.behaviours.set('a', async () => {
       if (++running === 2) both.open();
@@ -81,7 +82,8 @@ describe('a plan', () => {
   });
 
   test('starts a stage only after the previous one has finished, and respects the parallelism limit', async () => {
-    let [now, max] = [0, 0];
+    let now = 0;
+    let max = 0;
     const keys = ['a', 'b', 'c', 'd', 'e'];
     for (const key of keys) {
       world.behaviours.set(key, async () => {

@@ -21,7 +21,8 @@ export function liveStep(runId: string, stepKey: string): Readonly<LiveStep> | u
 
 /** A step that copies several things counts each from the beginning. */
 function withRate(progress: StepProgress, known?: LiveStep): Pick<LiveStep, 'progress' | 'began'> {
-  const [{ done, total }, at] = [progress, performance.now()];
+  const { done, total } = progress;
+  const at = performance.now();
   const goesOn = known?.progress?.total === total && known.progress.done <= done;
   const began = (goesOn && known.began) || { done, at };
   const seconds = (at - began.at) / 1000;

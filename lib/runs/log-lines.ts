@@ -13,7 +13,8 @@ const CONTROL = /[\u0000-\u0008\u000b-\u001f\u007f]/g;
  */
 export function logLines(text: string | Text, redact: Redact): { text: string; zh?: string }[] {
   if (typeof text === 'string') return linesOf(text, redact).map((line) => ({ text: line }));
-  const [en, zh] = [linesOf(text.en, redact), linesOf(text.zh, redact)];
+  const en = linesOf(text.en, redact);
+  const zh = linesOf(text.zh, redact);
   return en.map((line, at) => ({ text: line, ...(zh[at] !== line && { zh: zh[at] ?? '' }) }));
 }
 

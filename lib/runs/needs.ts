@@ -107,7 +107,9 @@ export async function unmetNeeds(
   const rows = (kind: string): string[][] =>
     lines.filter((line) => line.startsWith(`${kind}\t`)).map((line) => line.split('\t').slice(1));
   const values = (kind: string): string[] => unique(rows(kind).map(([value = '']) => value));
-  const [programs, closed, [user = '']] = [values('program'), values('closed'), values('user')];
+  const programs = values('program');
+  const closed = values('closed');
+  const [user = ''] = values('user');
   return [
     ...(all.some(({ root }) => root) ? await rootFindings(conn, signal) : []),
     ...(programs.length > 0 ? [missingPrograms(conn.address, programs)] : []),

@@ -96,7 +96,9 @@ export async function preflightPlan(
   setMaxListeners(0, signal);
   const hosts = new PreviewHosts(deps, signal);
   const ctx: Context = {
-    ...{ runId: '', clusterId, signal },
+    runId: '',
+    clusterId,
+    signal,
     log: () => undefined,
     progress: () => undefined,
     connect: (hostId) => hosts.get(hostId, signal),

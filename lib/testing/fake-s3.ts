@@ -79,11 +79,9 @@ export async function fakeS3() {
   }
 
   async function respond(request: IncomingMessage): Promise<Reply | undefined> {
-    const [{ method = '' }, url, body] = [
-      request,
-      new URL(request.url ?? '', 'http://s3'),
-      await buffer(request),
-    ];
+    const { method = '' } = request;
+    const url = new URL(request.url ?? '', 'http://s3');
+    const body = await buffer(request);
     const key = url.pathname.replace('/backups/', '');
     const intercepted = quirks.intercept?.(method, url);
     if (intercepted) return intercepted;

@@ -20,7 +20,9 @@ interface Container {
 function service({ role, number, address, ports, licence, folder }: Container): string {
   const name = `${role}${number}`;
   const own = `./cluster/${folder ?? name}`;
-  const [config, data, log] = [`${DEMO}/config`, `${DEMO}/data`, `${DEMO}/log`];
+  const config = `${DEMO}/config`;
+  const data = `${DEMO}/data`;
+  const log = `${DEMO}/log`;
   const lists = `-nodesFile ${config}/cluster.nodes -clusterConfig ${config}/cluster.cfg`;
   const shared = role === 'controller' ? ['cluster.cfg', 'cluster.nodes'] : [];
   const volumes = [
@@ -53,7 +55,9 @@ export function quickProject(image: string): Record<string, string> {
     'docker-compose.yml': project([
       { role: 'controller', number: '', address: '10.5.0.5', ports: ['8900:8900'] },
       {
-        ...{ role: 'agent', number: '1', address: '10.5.0.2' },
+        role: 'agent',
+        number: '1',
+        address: '10.5.0.2',
         ports: ['8710:8710', '8711:8711', '8712:8712'],
       },
     ]),
@@ -118,8 +122,11 @@ export function localHaProject(image: string): Record<string, string> {
  * from the project directory.
  */
 export function haProject(image: string, addresses: string[], at: number): Record<string, string> {
-  const [own = '', number] = [addresses[at], `${at + 1}`];
-  const [controller, agent, node] = [8901 + at, 8904 + 2 * at, 8905 + 2 * at];
+  const own = addresses[at] ?? '';
+  const number = `${at + 1}`;
+  const controller = 8901 + at;
+  const agent = 8904 + 2 * at;
+  const node = 8905 + 2 * at;
   const rows = SERVERS.map(
     (n) =>
       `${addresses[n]}:${8901 + n}:controller${n + 1},controller\n${addresses[n]}:${8904 + 2 * n}:agent${n + 1},agent\n${addresses[n]}:${8905 + 2 * n}:P${n + 1}-node1,datanode\n`,
@@ -128,12 +135,17 @@ export function haProject(image: string, addresses: string[], at: number): Recor
   return {
     'docker-compose.yml': project([
       {
-        ...{ role: 'controller', number, licence: true },
+        role: 'controller',
+        number,
+        licence: true,
         address: '10.5.0.5',
         ports: [`${controller}:${controller}`],
       },
       {
-        ...{ role: 'agent', number, licence: true, address: '10.5.0.2' },
+        role: 'agent',
+        number,
+        licence: true,
+        address: '10.5.0.2',
         // Nothing listens on 8910, so the third server's agent is unreachable.
         ports: [at === 2 ? '8908:8910' : `${agent}:${agent}`, `${node}:${node}`],
       },

@@ -37,7 +37,8 @@ export function savedImageOf(version: string): PlannedPackage & { path: string }
     readFileSync(join(images, 'tags', `v${version}`), 'utf8'),
   );
   const nameOf = ({ digest }: Blob) => digest.replace('sha256:', '');
-  const [config, layers] = [nameOf(stored.config), stored.layers.map(nameOf)];
+  const config = nameOf(stored.config);
+  const layers = stored.layers.map(nameOf);
   const folder = mkdtempSync(join(tmpdir(), 'deck-image-'));
   const manifest = [{ Config: config, RepoTags: [pulled.fileName], Layers: layers }];
   writeFileSync(join(folder, 'manifest.json'), JSON.stringify(manifest));

@@ -8,7 +8,8 @@ import type { HostContext } from '@/lib/runs/action';
 
 /** Returns the bounded output that a connection would keep, and passes each line to `onLine`. */
 function kept(output: Buffer, onLine: (line: string) => void): string {
-  const [bounded, lines] = [new BoundedOutput(), new LineSplitter(onLine)];
+  const bounded = new BoundedOutput();
+  const lines = new LineSplitter(onLine);
   for (let at = 0; at < output.length; at += 32_768) {
     const chunk = output.subarray(at, at + 32_768);
     bounded.push(chunk);

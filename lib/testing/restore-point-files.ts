@@ -21,7 +21,10 @@ export function writePoint(
   const list = files.map(({ name, data }) => `${sha256(data)}\t${data.length}\t${name}\n`).join('');
   const dd = String(day).padStart(2, '0');
   const manifest: Manifest = {
-    ...{ format: 'dolphindb-deck-restore-point', version: 1, createdBy: 'anna', serverVersion: '3.00.2' },
+    format: 'dolphindb-deck-restore-point',
+    version: 1,
+    createdBy: 'anna',
+    serverVersion: '3.00.2',
     id: `202001${dd}T000000Z-0000abcd`,
     takenAt: `2020-01-${dd}T00:00:00.000Z`,
     cluster: { id: 'lost-cluster', name: 'prod' },
@@ -53,15 +56,20 @@ export async function newPoint(clusterId: string, policyId: string, takenAt: Dat
   ];
   const { id } = await db().restorePoint.create({
     data: {
-      ...{ id: pointId(takenAt.toISOString(), policyId), clusterId, policyId, takenAt, databases },
-      ...{
-        hostId: 'none',
-        nodeAlias: 'datanode1',
-        path: '/none',
-        serverVersion: '3.00.2',
-        createdBy: 'anna',
-      },
-      ...{ hasSettings: false, manifestSha256: '', sizeBytes: 1, newBytes: 1 },
+      id: pointId(takenAt.toISOString(), policyId),
+      clusterId,
+      policyId,
+      takenAt,
+      databases,
+      hostId: 'none',
+      nodeAlias: 'datanode1',
+      path: '/none',
+      serverVersion: '3.00.2',
+      createdBy: 'anna',
+      hasSettings: false,
+      manifestSha256: '',
+      sizeBytes: 1,
+      newBytes: 1,
     },
   });
   return id;

@@ -9,7 +9,10 @@ import { untilListening } from './loopback';
 /** Returns a real rsyslog on a loopback port. With `tls` it accepts only clients that present its own certificate. */
 export async function rsyslog({ tls = false, linesOnly = false } = {}) {
   const dir = mkdtempSync(path.join(tmpdir(), 'deck-rsyslog-'));
-  const [config, log, cert, key] = [`${dir}/conf`, `${dir}/log`, `${dir}/cert.pem`, `${dir}/key.pem`];
+  const config = `${dir}/conf`;
+  const log = `${dir}/log`;
+  const cert = `${dir}/cert.pem`;
+  const key = `${dir}/key.pem`;
   const port = await freePort();
   const request =
     'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=syslog -addext subjectAltName=IP:127.0.0.1';
@@ -39,7 +42,11 @@ action(type="omfile" file="${dir}/own")
   };
   await start();
   return {
-    ...{ port, start, kill, cert: readFileSync(cert, 'utf8'), key: readFileSync(key, 'utf8') },
+    port,
+    start,
+    kill,
+    cert: readFileSync(cert, 'utf8'),
+    key: readFileSync(key, 'utf8'),
     /** Stops the process, so that the kernel accepts data that nothing reads. */
     freeze: () => child?.kill('SIGSTOP'),
     /** Returns the messages so far, as rsyslog parsed them. */

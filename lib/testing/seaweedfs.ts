@@ -50,7 +50,8 @@ export async function seaweedFs() {
     if (child.kill('SIGKILL')) await once(child, 'exit');
     rmSync(dir, { recursive: true, force: true });
   };
-  const [endpoint, bucket] = [`http://127.0.0.1:${port}`, 'backups'];
+  const endpoint = `http://127.0.0.1:${port}`;
+  const bucket = 'backups';
   const client = new AwsClient({
     accessKeyId: keys.accessKey,
     secretAccessKey: keys.secretKey,

@@ -50,7 +50,8 @@ function countsOf(node: Node | undefined, constants: Map<string, Node>): number[
     return value && countsOf(value, constants);
   }
   if (node.type === 'ConditionalExpression') {
-    const [a, b] = [countsOf(node.consequent, constants), countsOf(node.alternate, constants)];
+    const a = countsOf(node.consequent, constants);
+    const b = countsOf(node.alternate, constants);
     return a && b && [...a, ...b];
   }
   const plain =
@@ -60,7 +61,8 @@ function countsOf(node: Node | undefined, constants: Map<string, Node>): number[
 
 /** Returns how many arguments follow the `(` at `open`; undefined when the fragment ends first. */
 function argumentCount(script: string, open: number): number | undefined {
-  let [depth, commas] = [0, 0];
+  let depth = 0;
+  let commas = 0;
   for (let at = open; at < script.length; at++) {
     const char = script.charAt(at);
     if ('([{'.includes(char)) depth++;

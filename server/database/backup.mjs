@@ -117,7 +117,8 @@ export async function writeBackup(
   ];
   const scratch = await mkdtemp(path.join(path.dirname(target), PARTIAL));
   try {
-    const [copy, zip] = [path.join(scratch, 'deck.db'), path.join(scratch, 'backup.zip')];
+    const copy = path.join(scratch, 'deck.db');
+    const zip = path.join(scratch, 'backup.zip');
     const url = postgresqlUrl();
     await (url ? exportToSqlite(url, root, copy) : snapshot(inData('deck.db'), copy));
     await inspect?.(copy);

@@ -101,7 +101,8 @@ const setMembers =
   (name: string, isIn: boolean): ServerFunction =>
   async (args, call) => {
     requireAdmin(call, name);
-    const [users, groups] = [texts(args[0], 'userIds'), texts(args[1], 'groupIds')];
+    const users = texts(args[0], 'userIds');
+    const groups = texts(args[1], 'groupIds');
     if (users.length > 1 && groups.length > 1)
       throw new ServerError('userIds and groupIds cannot both be vectors.');
     await call.node.cluster.ask('ctl.setMembers', { users, groups, isIn });
@@ -181,7 +182,8 @@ export const access: Record<string, ServerFunction> = {
   deleteGroupMember: setMembers('deleteGroupMember', false),
   async createUser(args, call) {
     requireAdmin(call, 'createUser');
-    const [user, password] = [needText(args, 0, 'userId'), needText(args, 1, 'password')];
+    const user = needText(args, 0, 'userId');
+    const password = needText(args, 1, 'password');
     await call.node.cluster.ask('ctl.createUser', { user, password, isAdmin: flag(args[3], false) });
     const groups = args[2] && args[2].form !== 'void' ? texts(args[2], 'groupIds') : [];
     if (groups.length > 0)

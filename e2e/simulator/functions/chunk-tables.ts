@@ -28,7 +28,8 @@ function replicasText(
 export function chunkTable(node: Node): Value {
   const { controller } = node;
   const chunks = dfsFiles(node);
-  const [open, conditions] = [openChunks(node.host), chunkConditions()];
+  const open = openChunks(node.host);
+  const conditions = chunkConditions();
   const stateOf = (chunk: ChunkMeta) => {
     if (controller?.recovery.recovering(chunk)) return 'RECOVERING';
     return open.has(chunk.id) ? 'CONSTRUCTING' : 'COMPLETE';

@@ -26,7 +26,8 @@ const copying =
   (name: string, deleteSource: boolean): ServerFunction =>
   (args, call) => {
     requireAdmin(call, name);
-    const [source, dest] = [needText(args, 0, 'srcNode'), needText(args, 1, 'destNode')];
+    const source = needText(args, 0, 'srcNode');
+    const dest = needText(args, 1, 'destNode');
     requireLeader(call, name).recovery.copy(texts(args[2], 'chunkId'), dest, { source, deleteSource });
     return undefined;
   };

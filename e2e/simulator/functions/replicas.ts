@@ -75,7 +75,8 @@ function leading(call: Call, name: string, alias?: string) {
 /** Replica repair functions. As on the real server, none of them protects the last replica or the best one. */
 export const replicas: Record<string, ServerFunction> = {
   async deleteReplicas(args, call) {
-    const [ids, alias] = [texts(args[0], 'chunkId'), needText(args, 1, 'nodeAlias')];
+    const ids = texts(args[0], 'chunkId');
+    const alias = needText(args, 1, 'nodeAlias');
     const { host, chunks } = leading(call, 'deleteReplicas', alias);
     for (const { id } of chunks.filter((chunk) => ids.includes(chunk.id) && chunk.replicas.includes(alias)))
       await changeChunk(host, id, async (chunk, folder) => {
@@ -97,7 +98,8 @@ export const replicas: Record<string, ServerFunction> = {
       });
   },
   async forceCorrectVersionByReplica(args, call) {
-    const [id, alias] = [needText(args, 0, 'chunkId'), needText(args, 1, 'nodeAlias')];
+    const id = needText(args, 0, 'chunkId');
+    const alias = needText(args, 1, 'nodeAlias');
     await changeChunk(leading(call, 'forceCorrectVersionByReplica', alias).host, id, (chunk) => {
       if (!chunk.replicas.includes(alias))
         throw new ServerError(`The node ${alias} has no replica of ${id}.`);
@@ -107,7 +109,8 @@ export const replicas: Record<string, ServerFunction> = {
     });
   },
   async updateChunkVersionOnMaster(args, call) {
-    const [id, version] = [needText(args, 0, 'chunkId'), number(args[1], 0)];
+    const id = needText(args, 0, 'chunkId');
+    const version = number(args[1], 0);
     await changeChunk(leading(call, 'updateChunkVersionOnMaster').host, id, (chunk) => {
       const match = chunk.replicas.find((alias) => versionOn(chunk, alias) === version);
       if (match) return follow(chunk, match);
@@ -126,11 +129,9 @@ export const replicas: Record<string, ServerFunction> = {
   },
   /** For tests only; DolphinDB has no such function. */
   async simulatorDamageReplica(args, call) {
-    const [id, alias, name] = [
-      needText(args, 0, 'chunkId'),
-      needText(args, 1, 'nodeAlias'),
-      needText(args, 2, 'fault'),
-    ];
+    const id = needText(args, 0, 'chunkId');
+    const alias = needText(args, 1, 'nodeAlias');
+    const name = needText(args, 2, 'fault');
     const fault = faults.find((each) => each === name);
     if (!fault) throw new ServerError(`The fault must be one of ${faults.join(', ')}.`);
     await damage(leading(call, 'simulatorDamageReplica', alias).host, id, alias, fault);

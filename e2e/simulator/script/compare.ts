@@ -48,7 +48,8 @@ export function compare(op: string, a: Vector, b: Vector, n: number): Vector {
     return perEntry(a, (text) => fn(text, right));
   }
   const [x, y] = align(a, b);
-  const [xs, ys] = [x.length === 1 ? 0 : 1, y.length === 1 ? 0 : 1];
+  const xs = x.length === 1 ? 0 : 1;
+  const ys = y.length === 1 ? 0 : 1;
   const out = new Int8Array(n);
   for (let i = 0; i < n; i++) out[i] = fn(x[i * xs]!, y[i * ys]!) ? 1 : 0;
   return vector(T.BOOL, out);

@@ -46,7 +46,8 @@ const BIGINT_OPS: Record<string, (x: bigint, y: bigint) => bigint> = {
 
 /** Returns the result length of an operation on two vectors. A one-item vector is applied to every item. */
 function lengthOf(a: Vector, b: Vector): number {
-  const [x, y] = [a.data.length, b.data.length];
+  const x = a.data.length;
+  const y = b.data.length;
   if (x === y || y === 1) return x;
   if (x === 1) return y;
   throw new ScriptError(`Incompatible vector size: ${x} and ${y}`);
@@ -54,16 +55,20 @@ function lengthOf(a: Vector, b: Vector): number {
 
 function numberLoop(op: string, a: Vector, b: Vector, type: number): Vector {
   const n = lengthOf(a, b);
-  const [x, y] = [a.data as unknown as Numbers, b.data as unknown as Numbers];
-  const [xs, ys] = [a.data.length === 1 ? 0 : 1, b.data.length === 1 ? 0 : 1];
-  const [xn, yn] = [nullOf(a.type) as number, nullOf(b.type) as number];
+  const x = a.data as unknown as Numbers;
+  const y = b.data as unknown as Numbers;
+  const xs = a.data.length === 1 ? 0 : 1;
+  const ys = b.data.length === 1 ? 0 : 1;
+  const xn = nullOf(a.type) as number;
+  const yn = nullOf(b.type) as number;
   const out = allocate(type, n) as unknown as Numbers;
   const empty = nullOf(type) as number;
   const fn = NUMBER_OPS[op]!;
   const divides = op === '/' || op === '\\' || op === '%';
   const whole = op === '/' && !isFloating(type);
   for (let i = 0; i < n; i++) {
-    const [p, q] = [x[i * xs]!, y[i * ys]!];
+    const p = x[i * xs]!;
+    const q = y[i * ys]!;
     if (p === xn || q === yn || (divides && q === 0)) out[i] = empty;
     else out[i] = whole ? Math.floor(p / q) : fn(p, q);
   }
@@ -72,14 +77,17 @@ function numberLoop(op: string, a: Vector, b: Vector, type: number): Vector {
 
 function bigintLoop(op: string, a: Vector, b: Vector, type: number): Vector {
   const n = lengthOf(a, b);
-  const [x, y] = [a.data as BigInt64Array, b.data as BigInt64Array];
-  const [xs, ys] = [x.length === 1 ? 0 : 1, y.length === 1 ? 0 : 1];
+  const x = a.data as BigInt64Array;
+  const y = b.data as BigInt64Array;
+  const xs = x.length === 1 ? 0 : 1;
+  const ys = y.length === 1 ? 0 : 1;
   const out = new BigInt64Array(n);
   const empty = nullOf(T.LONG) as bigint;
   const fn = BIGINT_OPS[op]!;
   const divides = op === '/' || op === '%';
   for (let i = 0; i < n; i++) {
-    const [p, q] = [x[i * xs]!, y[i * ys]!];
+    const p = x[i * xs]!;
+    const q = y[i * ys]!;
     out[i] = p === empty || q === empty || (divides && q === 0n) ? empty : fn(p, q);
   }
   return vector(type, out);
@@ -96,7 +104,8 @@ function resultType(op: string, a: number, b: number): number {
 
 function concatTexts(a: Vector, b: Vector): Vector {
   const n = lengthOf(a, b);
-  const [x, y] = [formatVector(a), formatVector(b)];
+  const x = formatVector(a);
+  const y = formatVector(b);
   return vector(
     T.STRING,
     Array.from({ length: n }, (_, i) => x[x.length === 1 ? 0 : i]! + y[y.length === 1 ? 0 : i]!),
@@ -105,7 +114,8 @@ function concatTexts(a: Vector, b: Vector): Vector {
 
 function arithmetic(op: string, a: Vector, b: Vector): Vector {
   if (op === '+' && (isText(a.type) || isText(b.type))) return concatTexts(a, b);
-  const [p, q] = [untyped(a, b.type), untyped(b, a.type)];
+  const p = untyped(a, b.type);
+  const q = untyped(b, a.type);
   const type = resultType(op, p.type, q.type);
   if (type === T.VOID) {
     throw new ScriptError(`The operator ${op} does not support ${typeName(p.type)} and ${typeName(q.type)}`);
@@ -133,11 +143,14 @@ function untyped(v: Vector, other: number): Vector {
 
 function logic(op: string, a: Vector, b: Vector): Vector {
   const n = lengthOf(a, b);
-  const [x, y] = [castVector(a, T.BOOL).data as Int8Array, castVector(b, T.BOOL).data as Int8Array];
-  const [xs, ys] = [x.length === 1 ? 0 : 1, y.length === 1 ? 0 : 1];
+  const x = castVector(a, T.BOOL).data as Int8Array;
+  const y = castVector(b, T.BOOL).data as Int8Array;
+  const xs = x.length === 1 ? 0 : 1;
+  const ys = y.length === 1 ? 0 : 1;
   const out = new Int8Array(n);
   for (let i = 0; i < n; i++) {
-    const [p, q] = [x[i * xs]!, y[i * ys]!];
+    const p = x[i * xs]!;
+    const q = y[i * ys]!;
     out[i] = p === -128 || q === -128 ? -128 : op === '&' ? p & q : op === '|' ? p | q : p ^ q;
   }
   return vector(T.BOOL, out);
@@ -148,7 +161,8 @@ function range(left: Value, right: Value): Vector {
   if (left.form !== 'scalar' || right.form !== 'scalar' || left.value === null || right.value === null) {
     throw new ScriptError('The operands of .. must be scalars');
   }
-  const [from, to] = [Number(left.value), Number(right.value)];
+  const from = Number(left.value);
+  const to = Number(right.value);
   const step = from <= to ? 1 : -1;
   const items = allocate(left.type, Math.abs(to - from) + 1) as unknown as Record<number, unknown>;
   for (let i = 0; i <= Math.abs(to - from); i++) {
@@ -158,9 +172,11 @@ function range(left: Value, right: Value): Vector {
 }
 
 function makePair(left: Value, right: Value): Value {
-  const [a, b] = [asVector(left), asVector(right)];
+  const a = asVector(left);
+  const b = asVector(right);
   const type = commonType(a.type, b.type);
-  const [x, y] = [at(castVector(a, type), 0), at(castVector(b, type), 0)];
+  const x = at(castVector(a, type), 0);
+  const y = at(castVector(b, type), 0);
   if (x.form !== 'scalar' || y.form !== 'scalar') throw new ScriptError('The operands of : must be scalars');
   return pair(type, x.value, y.value);
 }

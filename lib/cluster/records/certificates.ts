@@ -99,7 +99,8 @@ export async function listCertificates(clusterId?: string): Promise<CertificateR
     const aliases = new Map(nodes.map(({ host, port, alias }) => [`${host}:${port}`, alias]));
     return certificates.flatMap(({ site, ...row }) => {
       const alias = aliases.get(site);
-      const [trusted, offered] = [transportIn(row.trusted), transportIn(row.offered)];
+      const trusted = transportIn(row.trusted);
+      const offered = transportIn(row.offered);
       if (!alias || !(trusted || offered)) return [];
       return { clusterId: id, clusterName: name, alias, site, trusted, offered };
     });

@@ -3,10 +3,8 @@ import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { layOut, locate, resolveInstallations, type StoredInstallation } from './layout';
 
-const [one, other] = [
-  { name: 'P1', address: '10.0.0.1' },
-  { name: 'P2', address: '10.0.0.2' },
-] as const;
+const one = { name: 'P1', address: '10.0.0.1' } as const;
+const other = { name: 'P2', address: '10.0.0.2' } as const;
 const hosts = [one, other].map(({ name, address }) => ({ id: name, address }));
 const usual = defaultHaSpec([one, other]);
 const second = { alias: 'controller2', role: 'controller' as const, host: other.address, port: 8800 };

@@ -71,7 +71,9 @@ export interface StoredInstallation
 
 /** Returns an installation as it is stored. */
 export const storedOf = (at: ResolvedInstallation): StoredInstallation => ({
-  ...{ hostId: at.hostId, number: at.number, dir: at.dir },
+  hostId: at.hostId,
+  number: at.number,
+  dir: at.dir,
   ...(at.places && { places: at.places }),
   ...(at.watchedOnly && { watchedOnly: at.watchedOnly }),
   controller: at.controller?.alias,
@@ -118,7 +120,8 @@ function layOutHost(
     );
     return [...kept.map((alias) => alias ?? waiting.shift()), ...waiting];
   };
-  const [controllers, agents] = [seats('controller'), seats('agent')];
+  const controllers = seats('controller');
+  const agents = seats('agent');
   const count = Math.max(controllers.length, agents.length);
   const all = [...known];
   while (all.length < count) all.push(nextOn(all, count, at));
@@ -214,7 +217,11 @@ export function locate(
       const project = projectOf({ start });
       const at = { ...stored, ...(project && { project }) };
       const location = ({ alias, role, port }: NodeSpec): NodeArgs => ({
-        ...{ alias, role, address, port, hostId: at.hostId },
+        alias,
+        role,
+        address,
+        port,
+        hostId: at.hostId,
         ...installedAt(at),
       });
       const own = (role: 'controller' | 'agent', alias?: string) => {

@@ -82,7 +82,11 @@ async function hostsOf(clusterId: string | undefined) {
   const hosts = await db().host.findMany({
     orderBy: { name: 'asc' },
     select: {
-      ...{ id: true, name: true, address: true, port: true, viaId: true },
+      id: true,
+      name: true,
+      address: true,
+      port: true,
+      viaId: true,
       clusters: { select: { clusterId: true } },
       credential: { select: { name: true, kind: true, _count: { select: { hosts: true } } } },
     },

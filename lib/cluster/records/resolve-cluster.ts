@@ -71,7 +71,9 @@ export async function resolveCluster(clusterId: string): Promise<ResolvedCluster
   if (!cluster) throw noSuchCluster();
   const { id, name, installDir, deployedAt } = cluster;
   if (!deployedAt) installDirectory(installDir);
-  const [spec, hosts, rows] = [ClusterSpec.parse(cluster.spec), hostsOf(cluster), rowsOf(cluster)];
+  const spec = ClusterSpec.parse(cluster.spec);
+  const hosts = hostsOf(cluster);
+  const rows = rowsOf(cluster);
   const installations = resolveInstallations(rows, spec, hosts);
   const decisions = cluster.launchDecisions.map(decisionIn);
   const known = {

@@ -56,7 +56,8 @@ async function fakeNode() {
       atOnce--;
       return state.refusal ? { error: state.refusal } : ok();
     });
-  const [plain, secure] = [await behind('plain'), await behind('tls')];
+  const plain = await behind('plain');
+  const secure = await behind('tls');
   const relay = (from: Duplex, port: number) => {
     const to = connect(port, host).on('error', () => from.destroy());
     from
@@ -80,7 +81,10 @@ async function fakeNode() {
   onTestFinished(() => void server.close());
   const { port } = server.address() as AddressInfo;
   const specWith = (enableHTTPS: boolean): ClusterSpec => ({
-    ...{ ha: false, hosts: [], agentSettings: {}, nodeSettings: [] },
+    ha: false,
+    hosts: [],
+    agentSettings: {},
+    nodeSettings: [],
     nodes: [{ alias: 'c1', role: 'controller', host, port }],
     controllerSettings: { enableHTTPS: String(enableHTTPS) },
   });

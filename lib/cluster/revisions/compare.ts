@@ -32,10 +32,8 @@ export function driftOf({ key, stored, group, files, copies, earlier = [] }: Hel
     for (const { name, after } of entryChanges(kind, copies ? truth : stored, text))
       if (!copies || !wasOnce(name, after)) names.add(name);
   }
-  const [inStored, inGroup] = [
-    valuesIn(kind, stored),
-    group === undefined ? undefined : valuesIn(kind, group),
-  ];
+  const inStored = valuesIn(kind, stored);
+  const inGroup = group === undefined ? undefined : valuesIn(kind, group);
   const inFiles = files.map(({ host, text }) => ({ host, values: valuesIn(kind, text) }));
   return [...names].map((name) => {
     const value = inStored.get(name);

@@ -171,7 +171,8 @@ describe('the configuration of a cluster without high availability', () => {
     await onHost(0, `sed -i '1a # \\xb2\\xe2\\xca\\xd4' ${CONFIG}/cluster.nodes ${CONFIG}/cluster.cfg`);
     await adoptDrift({ clusterId: id, note: '' }, anna);
     const bytes = async (name: string) => Buffer.from(await raw(name), 'base64').toString('latin1');
-    const [rows, settings] = [await bytes('cluster.nodes'), await bytes('cluster.cfg')];
+    const rows = await bytes('cluster.nodes');
+    const settings = await bytes('cluster.cfg');
     expect(rows).toContain('# \xb2\xe2\xca\xd4\n');
     const node = { alias: 'extra', role: 'computenode' as const, host: addresses[0] ?? '', port: 8820 };
     const input = nodes.input.parse({

@@ -36,7 +36,8 @@ function rowsOf(texts: Texts) {
 
 /** The values that differ for one data or compute node once wildcards and macros are expanded. */
 function workerChanges(before: Setting[], after: Setting[], alias: string): Changed[] {
-  const [was, is] = [expandForNode(before, alias), expandForNode(after, alias)];
+  const was = expandForNode(before, alias);
+  const is = expandForNode(after, alias);
   return [...new Set([...was.keys(), ...is.keys()])].flatMap((name) => {
     const value = is.get(name)?.value;
     return was.get(name)?.value === value ? [] : [{ name, value }];
@@ -45,9 +46,11 @@ function workerChanges(before: Setting[], after: Setting[], alias: string): Chan
 
 /** Controllers read the rows at startup. A node whose own row changed also needs a restart. */
 function rowChanges(before: Texts, after: Texts): Map<string, Changed[]> {
-  const [was, is] = [rowsOf(before), rowsOf(after)];
+  const was = rowsOf(before);
+  const is = rowsOf(after);
   const lines = (rows: typeof was) => rows.map(({ raw }) => raw.replace(/\s/g, ''));
-  const [old, now] = [new Set(lines(was)), new Set(lines(is))];
+  const old = new Set(lines(was));
+  const now = new Set(lines(is));
   const changed = [...was, ...is].filter(({ raw }) => {
     const line = raw.replace(/\s/g, '');
     return !(old.has(line) && now.has(line));
@@ -81,7 +84,8 @@ function allChanges(before: Texts, after: Texts): Map<string, Changed[]> {
     if (list.length > 0) changes.set(alias, [...(changes.get(alias) ?? []), ...list]);
   };
   for (const [alias, list] of rowChanges(before, after)) add(alias, list);
-  const [was, is] = [settingsOf(before), settingsOf(after)];
+  const was = settingsOf(before);
+  const is = settingsOf(after);
   const rows = rowsOf(before);
   for (const { alias, mode, host } of rows.filter(
     (row) => row.mode === 'datanode' || row.mode === 'computenode',

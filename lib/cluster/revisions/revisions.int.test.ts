@@ -140,10 +140,8 @@ describe('the configuration of a high-availability cluster', () => {
 
   test('reports a conflict to the second of two concurrent editors, and merges non-conflicting changes', async () => {
     const begun = await view();
-    const [first, second] = [
-      changeOf(begun, 'cluster.cfg', 'workerNum', '8'),
-      changeOf(begun, 'cluster.cfg', 'maxConnections', '600'),
-    ];
+    const first = changeOf(begun, 'cluster.cfg', 'workerNum', '8');
+    const second = changeOf(begun, 'cluster.cfg', 'maxConnections', '600');
     expect((await apply(first)).run.status).toBe('succeeded');
     await expect(applyChange(second, bert)).rejects.toMatchObject({ code: 'CONFIG-CONFLICT' });
     const { conflicts } = await reviewChange(second);

@@ -7,10 +7,16 @@ import { lastSteps, nodesHeldDown, plannedNodes } from './plan-effects';
 registerOperations();
 
 const step = (action: string, args: Record<string, unknown>): PlanStep => ({
-  ...{ key: `${action}@${JSON.stringify(args)}`, title: { en: '', zh: '' }, action, args, timeoutMs: 1 },
+  key: `${action}@${JSON.stringify(args)}`,
+  title: { en: '', zh: '' },
+  action,
+  args,
+  timeoutMs: 1,
 });
 const plan = (...steps: PlanStep[]): Plan => ({
-  ...{ version: 1, kind: 'x', title: { en: '', zh: '' } },
+  version: 1,
+  kind: 'x',
+  title: { en: '', zh: '' },
   stages: [{ key: 's', title: { en: '', zh: '' }, parallelism: 1, steps }],
 });
 const stop = (...aliases: string[]) => step('stop-nodes', ledArgs(...aliases));

@@ -142,7 +142,8 @@ export async function restoreBackup(
   mkdirSync(scratch, { mode: 0o700 });
   try {
     const createdAt = await unpackBackup(file, scratch);
-    const [database, key] = [path.join(scratch, 'deck.db'), path.join(scratch, 'key')];
+    const database = path.join(scratch, 'deck.db');
+    const key = path.join(scratch, 'key');
     missingMigrations(database, migrationsIn(path.join(options.root, 'prisma/migrations')));
     const { mark, uploads } = await prepare(database);
     const withKey = needsBackupKey(keyFileOf(dataDir), readKey(key), mark);

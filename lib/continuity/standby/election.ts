@@ -113,7 +113,8 @@ function keepLease(store: LeaseStore, lease: Lease, askedAt: number, onChange: (
 
 /** Serves the standby page until this process is the active Deck, then migrates the database. Throws if waiting cannot help. */
 export async function becomeActive(): Promise<Term> {
-  const [store, self] = [new LeaseStore(process.cwd()), thisInstance()];
+  const store = new LeaseStore(process.cwd());
+  const self = thisInstance();
   showNotice({ state: 'starting' });
   const { lease, askedAt, previous } = await awaitLease(store, self);
   showNotice({ state: 'starting' });

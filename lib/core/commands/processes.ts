@@ -60,7 +60,12 @@ export function parseProcesses(output: string): ServerProcess[] {
     if (!cmdline || numbers.length === 0) return [];
     const [exe = '', cwd = ''] = [links.exe, links.cwd].map((link) => link?.replace(/ \(deleted\)$/, ''));
     const found: ServerProcess = {
-      ...{ pid: Number(pid), user, startedAt: numbers[18] ?? '', exe, cwd, args },
+      pid: Number(pid),
+      user,
+      startedAt: numbers[18] ?? '',
+      exe,
+      cwd,
+      args,
       ...(/^t$/i.test(state) && { halted: true as const }),
       mode: valueAfter(args, '-mode'),
       localSite: valueAfter(args, '-localSite'),

@@ -131,8 +131,10 @@ describe('merging two changes', () => {
   test('includes the changes from both sides, and reports entries that conflict', () => {
     fc.assert(
       fc.property(cases, ([kind, base, left, right]) => {
-        const [mine, theirs] = [left(base), right(base)];
-        const [ours, others] = [asMap(kind, base, mine), asMap(kind, base, theirs)];
+        const mine = left(base);
+        const theirs = right(base);
+        const ours = asMap(kind, base, mine);
+        const others = asMap(kind, base, theirs);
         const both = [...ours]
           .filter(([name, after]) => others.has(name) && others.get(name) !== after)
           .map(([name]) => name);
@@ -162,7 +164,8 @@ describe('merging two changes', () => {
 
   test('resolves a conflict with the chosen side’s value', () => {
     const base = '# k\na=1\nb=2\n';
-    const [mine, theirs] = ['# k\na=5\nb=3\n', '# k\na=6\nb=2\nc=4\n'];
+    const mine = '# k\na=5\nb=3\n';
+    const theirs = '# k\na=6\nb=2\nc=4\n';
     expect(mergeTexts('cluster.cfg', base, mine, theirs)).toEqual({
       entries: [{ name: 'a', base: '1', mine: '5', theirs: '6' }],
     });

@@ -39,9 +39,11 @@ export function valuesIn(kind: DocumentKind, text: string): Map<string, string> 
 
 /** Returns the entries that differ between two versions of a config file: in the order of the first, then those only in the second. */
 export function entryChanges(kind: DocumentKind, before: string, after: string): EntryChange[] {
-  const [a, b] = [valuesIn(kind, before), valuesIn(kind, after)];
+  const a = valuesIn(kind, before);
+  const b = valuesIn(kind, after);
   return [...new Set([...a.keys(), ...b.keys()])].flatMap((name) => {
-    const [was, is] = [a.get(name), b.get(name)];
+    const was = a.get(name);
+    const is = b.get(name);
     if (was === is) return [];
     return [{ name, ...(was !== undefined && { before: was }), ...(is !== undefined && { after: is }) }];
   });
@@ -121,7 +123,8 @@ export function mergeTexts(
   const start = carried ?? (choices[OTHER_LINES] === 'mine' ? mine : theirs);
   const names = new Set([...ours.keys(), ...others.keys()]);
   const merged = [...names].reduce((text, name) => {
-    const [our, other] = [ours.get(name), others.get(name)];
+    const our = ours.get(name);
+    const other = others.get(name);
     const take =
       our && other && our.after !== other.after ? (choices[name] === 'mine' ? our : other) : (our ?? other);
     return put(kind, text, name, take?.after);

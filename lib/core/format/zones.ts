@@ -28,7 +28,8 @@ export function dayBegins(day: string, zone?: string): number {
 /** Formats a time (ms since 1970) for a file, as local time in a zone with its UTC offset: `2026-12-20 22:34:44 +08:00`. */
 export function zoned(at: number, zone?: string): string {
   const minutes = Math.round(ahead(at, zone) / 60_000);
-  const [hours, rest] = [Math.floor(Math.abs(minutes) / 60), Math.abs(minutes) % 60];
+  const hours = Math.floor(Math.abs(minutes) / 60);
+  const rest = Math.abs(minutes) % 60;
   const offset = [hours, rest].map((part) => String(part).padStart(2, '0')).join(':');
   return `${wallClock(at, zone)} ${minutes < 0 ? '-' : '+'}${offset}`;
 }

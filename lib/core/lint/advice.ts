@@ -98,7 +98,8 @@ function memory(
   const value = rounded(Math.min(tightest.share, limit) * SHARE);
   if (value <= 0) return [];
   const { host, count } = tightest;
-  const [gb, taken] = [rounded(tightest.gb), rounded(tightest.taken)];
+  const gb = rounded(tightest.gb);
+  const taken = rounded(tightest.taken);
   const reason =
     limit < tightest.share
       ? {
@@ -139,7 +140,8 @@ function controllerMemory(spec: ClusterSpec, facts: readonly HostFacts[]): Sugge
   });
   const [tightest] = shares.sort((a, b) => a.share - b.share);
   if (!tightest || Number(spec.controllerSettings.maxMemSize ?? 0) <= tightest.share) return [];
-  const [value, gb] = [rounded(tightest.share), rounded(tightest.gb)];
+  const value = rounded(tightest.share);
+  const gb = rounded(tightest.gb);
   const { host, count } = tightest;
   const reason = {
     en: `With the suggested maxMemSize, ${count === 1 ? 'the controller' : `the ${count} controllers`} on ${host} will use a total of at most half of the ${gb} GB of memory available on that host`,

@@ -95,7 +95,8 @@ function* sitesFindings(agent: OwnCfg, controllers: readonly Site[], ha: boolean
   const missing = [...wanted].filter((site) => !listed.has(site));
   const extra = [...listed].filter((site) => !wanted.has(site));
   if (missing.length === 0 && extra.length === 0) return;
-  const [lack, more2] = [some(missing), some(extra)];
+  const lack = some(missing);
+  const more2 = some(extra);
   const en = [
     missing.length > 0 ? `is missing ${lack.en}` : '',
     extra.length > 0 ? `should not have ${more2.en}` : '',

@@ -107,7 +107,13 @@ function serviceOf(
     return typeof each === 'object' ? `${plain(published ?? target)}:${plain(target)}` : text(each);
   });
   return {
-    ...{ name, line, role, raw, words, mounts, grace: seconds(value.stop_grace_period) },
+    name,
+    line,
+    role,
+    raw,
+    words,
+    mounts,
+    grace: seconds(value.stop_grace_period),
     ...(value.network_mode !== 'host' && { ports }),
   };
 }

@@ -64,7 +64,8 @@ function inRow(text: string): Omit<Irregular, 'line'> | undefined {
 
 function inSetting(text: string): Omit<Irregular, 'line'> | undefined {
   const at = text.indexOf('=');
-  const [key, value] = [text.slice(0, at), text.slice(at + 1).split('#', 1)[0] ?? ''];
+  const key = text.slice(0, at);
+  const value = text.slice(at + 1).split('#', 1)[0] ?? '';
   // A password may have any character, and OAuth addresses are documented with quotes.
   const free = isSecret(key) || /oauth/i.test(key);
   const quoted = !free && /^(["']).*\1$/.test(value.trim());

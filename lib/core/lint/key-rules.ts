@@ -149,7 +149,8 @@ function* duplicates(file: ConfigFile, entries: readonly CfgEntry[]): Iterable<F
       continue;
     }
     if (before.value === entry.value) continue;
-    const [a, b] = [shown(name, before.value), shown(name, entry.value)];
+    const a = shown(name, before.value);
+    const b = shown(name, entry.value);
     yield finding.error('V-FIL-09', {
       ...inFile(file, entry.line),
       en: `${show(entry.key)} is set twice with different values: ${a} on line ${before.line}, ${b} here`,

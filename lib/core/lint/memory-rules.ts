@@ -51,7 +51,8 @@ function* shares(model: Model, node: Process): Iterable<Finding> {
     yield* check('V-RES-18', 'error', 'memLimitOfQueryResult', 0.8, true);
     yield* check('V-RES-18', 'error', 'memLimitOfTaskGroupResult', 0.5, true);
   }
-  const [reserved, emergency] = [part('reservedMemSize'), part('emergencyMemSize')];
+  const reserved = part('reservedMemSize');
+  const emergency = part('emergencyMemSize');
   const location = emergency.given ?? reserved.given;
   const sum = (reserved.gb ?? Math.min(limit * 0.05, 1)) + (emergency.gb ?? Math.min(limit * 0.05, 5));
   if (location && sum > limit / 2) {

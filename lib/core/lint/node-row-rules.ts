@@ -79,7 +79,8 @@ function* ownSite(own: OwnCfg): Iterable<Finding> {
     yield* siteFindings(location, site);
     if (behind.length === 0) return;
     const rest = show(`,${behind.join()}`);
-    const [en, zh] = [`Unexpected ${rest} after localSite`, `localSite 后不应有 ${rest}`];
+    const en = `Unexpected ${rest} after localSite`;
+    const zh = `localSite 后不应有 ${rest}`;
     yield finding.warning('V-TOP-05', { ...locationIn(location), en, zh });
     return;
   }

@@ -129,10 +129,8 @@ function* equalOnAll(controllers: readonly OwnCfg[]): Iterable<Finding> {
           ? { en: 'not set', zh: '未设置' }
           : { en: shown(key, text(own, key)), zh: shown(key, text(own, key)) };
       const location = locationOf(own, key);
-      const [en, zh] = [
-        `${key} must be the same on all controllers: ${seen.en} in this file, ${expected === '' ? 'not set' : expected} on other controllers`,
-        `所有控制节点的 ${key} 必须一致：此处为 ${seen.zh}，其他为 ${expected === '' ? '未设置' : expected}`,
-      ];
+      const en = `${key} must be the same on all controllers: ${seen.en} in this file, ${expected === '' ? 'not set' : expected} on other controllers`;
+      const zh = `所有控制节点的 ${key} 必须一致：此处为 ${seen.zh}，其他为 ${expected === '' ? '未设置' : expected}`;
       yield finding.error('V-REP-08', { ...locationIn(location), en, zh });
       if (key === 'raftElectionTick') yield finding.error('V-NET-06', { ...locationIn(location), en, zh });
     }

@@ -223,7 +223,8 @@ function* replicationFindings(spec: ClusterSpec, after: ClusterSpec): Iterable<F
     const zone = key === name ? undefined : key.slice(0, -name.length - 1);
     const count = (of: ClusterSpec) =>
       nodesOf(of, 'datanode').filter((node) => zone === undefined || node.zone === zone).length;
-    const [before, left] = [count(spec), count(after)];
+    const before = count(spec);
+    const left = count(after);
     if (left >= before || (left >= factor && left > 0)) continue;
     yield finding.error('V-REP-01', {
       en: `Only ${counted(left, 'data node')} would remain, but ${key} requires ${counted(factor, 'replica')}. All writes would fail`,

@@ -49,7 +49,8 @@ function ownLines(text: string, nodes: NewNode[]): (NodeSetting & { qualifier: s
   const aliases = new Set(workers.map(({ alias }) => alias));
   return entriesIn('cluster.cfg', text).flatMap(({ key, value }) => {
     const dot = key.indexOf('.');
-    const [qualifier, name] = [key.slice(0, dot), key.slice(dot + 1)];
+    const qualifier = key.slice(0, dot);
+    const name = key.slice(dot + 1);
     return dot > 0 && aliases.has(qualifier) ? [{ qualifier, name, value }] : [];
   });
 }

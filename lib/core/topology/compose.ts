@@ -14,8 +14,11 @@ export const IMAGE_PROGRAMS = '/data/ddb/server';
 
 /** Returns the paths of a container installation, which are the same on the host and in its containers. */
 export const containerPaths = (dir: string) => ({
-  ...{ programs: dir, work: dir },
-  ...{ config: `${dir}/config`, data: `${dir}/data`, log: `${dir}/log` },
+  programs: dir,
+  work: dir,
+  config: `${dir}/config`,
+  data: `${dir}/data`,
+  log: `${dir}/log`,
 });
 
 export const DEFAULT_IMAGE = 'dolphindb/dolphindb:v3.00.5';
@@ -79,7 +82,10 @@ function service(
   const files = ['-config', `${dir}/config/${role}.cfg`, '-logFile', `${dir}/log/${role}.log`];
   const lists = ['-nodesFile', `${dir}/config/cluster.nodes`, '-clusterConfig', `${dir}/config/cluster.cfg`];
   const system = ['/etc/localtime', '/etc/machine-id'].map((file) => ({
-    ...{ type: 'bind', source: file, target: file, read_only: true },
+    type: 'bind',
+    source: file,
+    target: file,
+    read_only: true,
     bind: { create_host_path: false },
   }));
   return {
@@ -97,7 +103,9 @@ function service(
     ulimits: { nofile: 102_400 },
     healthcheck: {
       test: ['CMD', 'wget', '-q', '-O', '/dev/null', `http://127.0.0.1:${node?.port}/`],
-      ...{ interval: '5s', timeout: '5s', retries: 24 },
+      interval: '5s',
+      timeout: '5s',
+      retries: 24,
     },
     logging: { driver: 'json-file', options: { 'max-size': '10m', 'max-file': '3' } },
   };
@@ -169,7 +177,8 @@ const containersOn = (
   dirOf: (number: number) => string,
 ): ContainerInstallation[] =>
   installations.map((at) => ({
-    ...{ ...at, dir: dirOf(at.number) },
+    ...at,
+    dir: dirOf(at.number),
     nodes: at.agent ? nodesOn(spec, host.address).filter(isWorker) : [],
   }));
 

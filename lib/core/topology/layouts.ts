@@ -18,7 +18,9 @@ const usual: Usual[] = [
       en: 'One controller, one data node. The community licence is enough.',
       zh: '一个控制节点、一个数据节点，社区版授权许可即可使用。',
     },
-    ...{ hosts: [1, 1], ha: false, computeNodesPerHost: 0 },
+    hosts: [1, 1],
+    ha: false,
+    computeNodesPerHost: 0,
   },
   {
     title: { en: 'One controller', zh: '单控制节点' },
@@ -26,7 +28,8 @@ const usual: Usual[] = [
       en: 'If the controller’s server fails, the cluster stops.',
       zh: '控制节点所在服务器故障时，集群停止服务。',
     },
-    ...{ hosts: [2, Number.POSITIVE_INFINITY], ha: false },
+    hosts: [2, Number.POSITIVE_INFINITY],
+    ha: false,
   },
   {
     title: { en: 'Controller on its own server', zh: '控制节点独占一台服务器' },
@@ -34,7 +37,10 @@ const usual: Usual[] = [
       en: 'The first server runs the only controller. Each of the others runs an agent and a data node.',
       zh: '第一台服务器只运行唯一的控制节点，其余服务器各运行一个代理节点和一个数据节点。',
     },
-    ...{ hosts: [3, Number.POSITIVE_INFINITY], ha: false, apart: true, computeNodesPerHost: 0 },
+    hosts: [3, Number.POSITIVE_INFINITY],
+    ha: false,
+    apart: true,
+    computeNodesPerHost: 0,
   },
   {
     title: { en: 'Several controllers on few servers', zh: '少量服务器上的多控制节点' },
@@ -42,7 +48,8 @@ const usual: Usual[] = [
       en: 'With this layout, the cluster survives the crash of a controller process, but not the failure of a whole server. This layout needs a licence that allows high availability.',
       zh: '可容忍单个控制节点进程崩溃，但不能容忍整台服务器故障。需要支持高可用的授权许可。',
     },
-    ...{ hosts: [1, 2], ha: true },
+    hosts: [1, 2],
+    ha: true,
   },
   {
     title: { en: 'High availability', zh: '高可用' },
@@ -50,7 +57,8 @@ const usual: Usual[] = [
       en: 'Three controllers on three servers. Survives the failure of any one server. Needs a licence for high availability.',
       zh: '三台服务器上各有一个控制节点，可容忍任意一台故障。需要支持高可用的授权许可。',
     },
-    ...{ hosts: [3, Number.POSITIVE_INFINITY], ha: true },
+    hosts: [3, Number.POSITIVE_INFINITY],
+    ha: true,
   },
 ];
 

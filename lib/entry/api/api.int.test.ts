@@ -70,13 +70,12 @@ test('a token is stored only as a hash, and fails once revoked or expired, or if
 });
 
 test('a token is limited to its own role and clusters, and to its owner’s current permissions', async () => {
-  const [other, runId] = [await newCluster(), await failedRun()];
+  const other = await newCluster();
+  const runId = await failedRun();
   await expect(newToken('administrator')).rejects.toMatchObject({ code: 'AUTH-FORBIDDEN' });
-  const [viewer, elsewhere, all] = [
-    await newToken('viewer', null, 'a'),
-    await newToken('operator', [other], 'b'),
-    await newToken('operator', null, 'c'),
-  ];
+  const viewer = await newToken('viewer', null, 'a');
+  const elsewhere = await newToken('operator', [other], 'b');
+  const all = await newToken('operator', null, 'c');
   const pause = async ({ secret }: { secret: string }) =>
     (await call(secret, `POST /runs/${runId}/pause`)).error.code;
   expect([await pause(viewer), await pause(elsewhere), await pause(all)]).toEqual([
@@ -157,7 +156,8 @@ test('bad requests return errors in a consistent format that names the cause', a
 });
 
 test('an idempotency key starts one run across concurrent retries and a restart, and the audit log names the token', async () => {
-  const [{ secret }, runId] = [await newToken(), await failedRun()];
+  const { secret } = await newToken();
+  const runId = await failedRun();
   const resume = (body = {}) => call(secret, `POST /runs/${runId}/resume`, body, 'key-1');
   const started = { status: 202, state: 'started', runId };
   const answers = await Promise.all([resume(), resume(), resume(), resume()]);
@@ -177,11 +177,9 @@ test('an idempotency key starts one run across concurrent retries and a restart,
 });
 
 test('freezes and approvals apply to tokens, and a rejected request does not consume the idempotency key', async () => {
-  const [{ secret }, second, runId] = [
-    await newToken(),
-    await newToken('operator', null, 'b'),
-    await failedRun(),
-  ];
+  const { secret } = await newToken();
+  const second = await newToken('operator', null, 'b');
+  const runId = await failedRun();
   const resume = (body = {}) => call(secret, `POST /runs/${runId}/resume`, body, 'key-1');
   const open = { approval: false, lockDirect: true, timeZone: 'UTC', windows: [], exceptions: [] };
   const windows = [{ days: [1, 2, 3, 4, 5, 6, 7], from: '00:00', to: '00:00' }];
@@ -233,7 +231,8 @@ test('a token limited to one cluster cannot see the off-site copies of other clu
   };
   for (const id of [clusterId, 'lost'])
     await db().offsiteCopy.create({ data: { ...copy, ...contents, pointId: id, sourceClusterId: id } });
-  const [all, limited] = [await newToken('viewer', null, 'a'), await newToken('viewer', [clusterId], 'b')];
+  const all = await newToken('viewer', null, 'a');
+  const limited = await newToken('viewer', [clusterId], 'b');
   expect((await call(all.secret, 'GET /offsite-copies')).items).toHaveLength(2);
   const { items } = await call(limited.secret, 'GET /offsite-copies');
   expect(items).toMatchObject([{ sourceClusterId: clusterId, sizeBytes: 7e11 }]);

@@ -6,7 +6,13 @@ import type { Options } from './options';
 /** Formats problems as a JSON array, or as two lines each. */
 function report(troubles: readonly Trouble[], json: boolean, locale: Locale): string {
   const rows = troubles.map(({ code, line, file, cause, remedy, seen, refId, impact }) => ({
-    ...{ code, line, file, text: pick(cause, locale), remedy: pick(remedy, locale), seen, refId },
+    code,
+    line,
+    file,
+    text: pick(cause, locale),
+    remedy: pick(remedy, locale),
+    seen,
+    refId,
     severity: impact === 'routine' ? 'info' : 'error',
   }));
   if (json) return `${JSON.stringify(rows, null, 2)}\n`;

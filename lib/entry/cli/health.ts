@@ -10,7 +10,8 @@ const LOOPBACK: Record<string, string> = { '0.0.0.0': '127.0.0.1', '::': '::1' }
 /** Prints /healthz of a running Deck; exits with 1 unless it is healthy. The container image has no curl. */
 export async function health({ flags }: Invocation): Promise<number> {
   const given = flags.host || process.env.HOST || '127.0.0.1';
-  const [host, port] = [LOOPBACK[given] ?? given, flags.port || process.env.PORT || '3000'];
+  const host = LOOPBACK[given] ?? given;
+  const port = flags.port || process.env.PORT || '3000';
   // The certificate names Deck's public address, not this one; the request holds no secret.
   const options = {
     host,

@@ -46,7 +46,9 @@ async function run(argv: string[]): Promise<number> {
   const { runtime, image, dir } = values;
   const forContainers = [runtime, image, dir].some((value) => value !== undefined);
   const options: Options = {
-    ...{ json: values.json ?? false, locale: lang, out: values.out },
+    json: values.json ?? false,
+    locale: lang,
+    out: values.out,
     ...(forContainers && (await import('./render')).containersOf({ runtime, image, dir })),
   };
   if (name === 'explain') return (await import('./explain')).explainFiles(positionals.slice(1), options);

@@ -40,7 +40,9 @@ export function asText(findings: readonly Finding[], locale: Locale): string {
   }));
   const width = (key: 'severity' | 'rule' | 'place') =>
     rows.reduce((max, row) => Math.max(max, row[key].length), 0);
-  const [severity, rule, location] = [width('severity'), width('rule'), Math.min(width('place'), 60)];
+  const severity = width('severity');
+  const rule = width('rule');
+  const location = Math.min(width('place'), 60);
   const printed = new Set<string>();
   const lines = rows.flatMap((row) => {
     const line = `${row.severity.padEnd(severity)}  ${row.rule.padEnd(rule)}  ${row.place.padEnd(location)}  ${row.message}`;
@@ -53,7 +55,9 @@ export function asText(findings: readonly Finding[], locale: Locale): string {
 
 function summary(findings: readonly Finding[], locale: Locale): string {
   const count = (severity: Severity) => findings.filter((finding) => finding.severity === severity).length;
-  const [errors, warnings, infos] = [count('error'), count('warning'), count('info')];
+  const errors = count('error');
+  const warnings = count('warning');
+  const infos = count('info');
   if (locale === 'zh') return `${errors} 个错误，${warnings} 个警告，${infos} 条提示`;
   return `${counted(errors, 'error')}, ${counted(warnings, 'warning')}, ${infos} info`;
 }

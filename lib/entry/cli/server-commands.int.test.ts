@@ -27,7 +27,9 @@ let data: string;
 
 function deck(line: string, { env = {}, input = '' } = {}) {
   const { status, stdout, stderr } = spawnSync(process.execPath, [main, ...line.split(' ')], {
-    ...{ cwd: work, input, encoding: 'utf8' },
+    cwd: work,
+    input,
+    encoding: 'utf8',
     env: { PATH: process.env.PATH, HOME: work, NODE_ENV: 'production', ...env },
   });
   return { status, output: stdout + stderr };

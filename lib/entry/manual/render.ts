@@ -35,7 +35,8 @@ export function renderManual(markdown: string): string {
         return `<h${depth} id="${escapeHtml(slugger.slug(text))}">${this.parser.parseInline(tokens)}</h${depth}>\n`;
       },
       link({ href, tokens }) {
-        const [address, label] = [addressOf(href), this.parser.parseInline(tokens)];
+        const address = addressOf(href);
+        const label = this.parser.parseInline(tokens);
         return address ? `<a href="${escapeHtml(address)}" rel="noreferrer">${label}</a>` : label;
       },
       image: ({ href, text }) =>

@@ -44,7 +44,8 @@ function expandOne(part: string): string[] {
   const match = BRACKET_RANGE.exec(part);
   if (!match) return [part];
   const [, before = '', from = '', to = '', after = ''] = match;
-  const [first, last] = [Number(from), Number(to)];
+  const first = Number(from);
+  const last = Number(to);
   if (last < first || last - first >= MAX_HOSTS)
     throw bad(
       part,

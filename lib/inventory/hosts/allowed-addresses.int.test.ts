@@ -15,8 +15,12 @@ const otto = { userId: 'otto', userName: 'otto', role: 'operator' } as const;
 const olga = { userId: 'olga', userName: 'olga', role: 'operator' } as const;
 
 const typed = (name: string, password: string): CredentialInput => ({
-  ...{ name, username: 'root', kind: 'password', password },
-  ...{ sudo: 'password', sudoPassword: `sudo-${password}` },
+  name,
+  username: 'root',
+  kind: 'password',
+  password,
+  sudo: 'password',
+  sudoPassword: `sudo-${password}`,
 });
 
 let server: ListeningServer;

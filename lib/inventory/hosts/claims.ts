@@ -34,7 +34,8 @@ export function serversOf(hosts: readonly KnownHost[]): Claims['servers'] {
   const names = hosts.map(({ address }) => address.toLowerCase());
   const servers = new Map(names.map((name) => [name, name]));
   const join = (one: string, other: string) => {
-    const [kept, gone] = [servers.get(one), servers.get(other)];
+    const kept = servers.get(one);
+    const gone = servers.get(other);
     if (!kept || kept === gone) return;
     for (const [name, server] of servers) if (server === gone) servers.set(name, kept);
   };

@@ -112,7 +112,13 @@ export async function listCredentials(): Promise<CredentialRow[]> {
   return rows.map(({ id, name, username, kind, sudo, workAs, addresses, ownerId, _count }) => {
     const owner = owners.find((user) => user.id === ownerId);
     return {
-      ...{ id, name, username, kind, sudo, addresses, hosts: _count.hosts },
+      id,
+      name,
+      username,
+      kind,
+      sudo,
+      addresses,
+      hosts: _count.hosts,
       ...(workAs && { workAs }),
       ...(owner && { owner: owner.username ?? owner.name }),
     };

@@ -48,7 +48,8 @@ const unclearColumns = (line: number) =>
 
 function tableRow(line: string, number: number, columns: Columns, port: number): Endpoint[] {
   const cells = cellsOf(line, columns.separator);
-  const [address, own] = [cells[columns.address], cells[columns.port]];
+  const address = cells[columns.address];
+  const own = cells[columns.port];
   if (!address) throw unclearColumns(number);
   return expandEndpoint(address, own ? portOf(own, address) : port);
 }

@@ -23,7 +23,10 @@ export function shownHost(host: HostRow, access: Access): HostRow {
   const isShared = clusters.length < host.clusters.length;
   return {
     ...rest,
-    ...{ clusters, viaId: null, credential: '', credentialId: '' },
+    clusters,
+    viaId: null,
+    credential: '',
+    credentialId: '',
     ...(facts && { facts: isShared ? { ...facts, dolphindb: [], listening: [] } : facts }),
     findings: host.findings.filter(({ rule }) => !isShared || rule !== OTHER_PROCESSES),
   };
@@ -35,7 +38,8 @@ type Stored = Awaited<ReturnType<typeof readHosts>>[number];
 
 /** Returns a predicate for whether two inventory entries are the same machine. When in doubt, it returns true. */
 function sameMachine(hosts: Stored[]): (a: Stored, b: Stored) => boolean {
-  const [bySsh, byNodes] = [serversOf(hosts), serversOf(hosts.map(forNodes))];
+  const bySsh = serversOf(hosts);
+  const byNodes = serversOf(hosts.map(forNodes));
   const sshName = (host: Stored) => bySsh[host.address.toLowerCase()];
   const nodeName = (host: Stored) => byNodes[forNodes(host).address.toLowerCase()];
   return (a, b) =>

@@ -126,7 +126,9 @@ export function parseLicence(bytes: Uint8Array): Licence {
       zh: '这不是 DolphinDB 授权许可：文件开头没有到期日期。',
     });
   }
-  const [memory, cores, nodes] = [limit(head[1]), limit(head[2]), limit(head[3])];
+  const memory = limit(head[1]);
+  const cores = limit(head[2]);
+  const nodes = limit(head[3]);
   if (memory === undefined || cores === undefined || nodes === undefined || !client) {
     throw refuse(
       'FIELDS',

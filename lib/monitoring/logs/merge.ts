@@ -33,7 +33,8 @@ function mergeTwo(one: NodeEntry[], two: NodeEntry[]): NodeEntry[] {
   let i = 0;
   let j = 0;
   while (i < one.length && j < two.length) {
-    const [first, second] = [one[i] as NodeEntry, two[j] as NodeEntry];
+    const first = one[i] as NodeEntry;
+    const second = two[j] as NodeEntry;
     if (first.micros <= second.micros) {
       merged.push(first);
       i++;

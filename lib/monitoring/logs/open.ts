@@ -124,7 +124,8 @@ async function fromHost(
  * resort.
  */
 function neither(node: ResolvedNode, server: unknown, host: unknown): AppError {
-  const [first, second] = [toAppError(server), toAppError(host)];
+  const first = toAppError(server);
+  const second = toAppError(host);
   const text = {
     en: `Cannot read the log of ${node.alias}. SSH error: ${second.text.en}`,
     zh: `无法读取 ${node.alias} 的日志。SSH：${second.text.zh}`,

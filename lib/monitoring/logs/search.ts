@@ -63,7 +63,8 @@ function found(hits: SearchHits, entries: LogEntry[], start: number, end: number
 function rangesAround(offsets: number[]): { from: number; length: number }[] {
   const ranges: { from: number; to: number }[] = [];
   for (const offset of offsets) {
-    const [from, to] = [Math.max(0, offset - BEFORE_BYTES), offset + AFTER_BYTES];
+    const from = Math.max(0, offset - BEFORE_BYTES);
+    const to = offset + AFTER_BYTES;
     const last = ranges.at(-1);
     if (last && from <= last.to) last.to = to;
     else ranges.push({ from, to });

@@ -39,10 +39,8 @@ describe('a node’s log in a running cluster', () => {
   it('is the same whether read through its agent or from the file', async () => {
     const server = await throughServer('127.0.0.80', 8801, 'datanode1');
     const host = new HostLogReader(localHost(), file);
-    const [one, two] = [
-      await readOlder(server, undefined, { kind: 'log' }),
-      await readOlder(host, undefined, { kind: 'log' }),
-    ];
+    const one = await readOlder(server, undefined, { kind: 'log' });
+    const two = await readOlder(host, undefined, { kind: 'log' });
     expect(one.entries).toEqual(two.entries);
     expect(one.entries.length).toBeGreaterThan(10);
     server.close();
@@ -79,10 +77,8 @@ describe('a node’s log in a running cluster', () => {
     );
     const host = new HostLogReader(localHost(), file);
     const filter = { ...none, text: 'line 2998' };
-    const [paged, grepped] = [
-      await searchOlder(server, undefined, { kind: 'log', filter, limit: 50 }),
-      await searchOlder(host, undefined, { kind: 'log', filter, limit: 50 }),
-    ];
+    const paged = await searchOlder(server, undefined, { kind: 'log', filter, limit: 50 });
+    const grepped = await searchOlder(host, undefined, { kind: 'log', filter, limit: 50 });
     expect(paged.entries.map(({ text }) => text)).toEqual(grepped.entries.map(({ text }) => text));
     expect(paged.entries).toHaveLength(11);
     const newest = await readOlder(server, undefined, { kind: 'log' });

@@ -88,7 +88,8 @@ export async function stopsByRuns(clusterId: string): Promise<KnownStop[]> {
     stoppingSteps(plan).flatMap(({ key, aliases }) => {
       const step = byKey.get(key);
       if (!step?.startedAt) return [];
-      const [from, to] = [step.startedAt.getTime(), (step.endedAt ?? new Date()).getTime()];
+      const from = step.startedAt.getTime();
+      const to = (step.endedAt ?? new Date()).getTime();
       return [{ aliases, from, to, by, run: { id, title: plan.title } }];
     }),
   );

@@ -170,7 +170,8 @@ describe('status snapshot', () => {
 });
 
 it('downtime counts as planned only if a run accounts for every node that is down', () => {
-  const [run, stopped] = [{ away: ['d1'] }, node('d1', { health: 'stopped' })];
+  const run = { away: ['d1'] };
+  const stopped = node('d1', { health: 'stopped' });
   expect(isPlanned([stopped, node('d2')], run)).toBe(true);
   expect(isPlanned([stopped])).toBe(false);
   expect(isPlanned([stopped, node('d2', { health: 'stopped' })], run)).toBe(false);

@@ -125,7 +125,8 @@ export class CallWatch {
       if (seen?.result === 'silent') return seen.times < 2 || now - seen.at >= SILENT_AGAIN_MS;
       return suspect(alias) && (!seen || now - seen.at >= AGAIN_MS);
     });
-    const [urgent, latest] = [new Set(first), performance.now() - TURN_MS];
+    const urgent = new Set(first);
+    const latest = performance.now() - TURN_MS;
     const due = nodes
       .map((node) => ({ node, at: this.turnAt.get(node.alias) ?? -TURN_MS }))
       .filter(({ node, at }) => at <= latest && !urgent.has(node))

@@ -69,7 +69,9 @@ async function thinNodes(clusterId: string, aliases: string[], start: number): P
   const rows = await db().nodeSample.findMany({ where, select: { alias: true, at: true, figures: true } });
   const coarse = [...groupBy(rows, ({ alias }) => alias)].map(([alias, own]) => ({
     ...meanOf(own.map(sampleOf), start),
-    ...{ clusterId, alias, resolutionS: COARSE_S },
+    clusterId,
+    alias,
+    resolutionS: COARSE_S,
   }));
   await db().$transaction(async (tx) => {
     await insertSamples(tx, coarse);
@@ -174,7 +176,8 @@ export interface HistoryQuery {
 
 /** Returns at most 400 points for a node or the cluster: polls for the last ten minutes, then means per minute, then per ten minutes. */
 export async function history({ clusterId, alias, metrics, from, to }: HistoryQuery): Promise<Series> {
-  const [start, end] = [from / 1000, to / 1000];
+  const start = from / 1000;
+  const end = to / 1000;
   const polled =
     memory()
       .recent.get(clusterId)

@@ -82,7 +82,8 @@ class LiveStream {
     const ends = [
       onHub('status', ({ clusterId }) => this.push(clusterId)),
       onHub('summaries', (allChanged, allGone) => {
-        const [changed, gone] = [allChanged.filter(({ clusterId }) => sees(clusterId)), allGone.filter(sees)];
+        const changed = allChanged.filter(({ clusterId }) => sees(clusterId));
+        const gone = allGone.filter(sees);
         if (changed.length + gone.length > 0)
           this.send('glances', { changed, ...(gone.length > 0 ? { gone } : {}) });
       }),

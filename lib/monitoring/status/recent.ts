@@ -23,7 +23,8 @@ class Ring {
 
   private grow(): void {
     const points = Math.min(this.max, 2 * this.points);
-    const [times, values] = [new Float64Array(points), new Float32Array(points * WIDTH)];
+    const times = new Float64Array(points);
+    const values = new Float32Array(points * WIDTH);
     for (let n = 0; n < this.points; n++) {
       const slot = (this.written + n) % this.points;
       times[n] = this.times[slot] ?? 0;

@@ -52,7 +52,8 @@ export function restoreRefusal(
   stored: Documents,
   present: Documents,
 ): AppError | undefined {
-  const [wanted, now] = [textOf(stored, 'cluster.nodes'), textOf(present, 'cluster.nodes')];
+  const wanted = textOf(stored, 'cluster.nodes');
+  const now = textOf(present, 'cluster.nodes');
   // A list without rows is damaged, not a deliberate change.
   if (parseNodes(now).rows.length === 0 || !otherNodes(wanted, now)) return undefined;
   const elsewhere = rowsElsewhere(spec, present);

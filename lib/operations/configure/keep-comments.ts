@@ -42,7 +42,8 @@ const savedPath = (copy: Copy, runId: string): string =>
 
 /** Copies a file that has comments. A resumed run finds the copy of its first attempt, whose original may be gone. */
 function saveCommand(copy: Copy, runId: string): string {
-  const [file, saved] = [quote(copy.path), quote(savedPath(copy, runId))];
+  const file = quote(copy.path);
+  const saved = quote(savedPath(copy, runId));
   const comment = `LC_ALL=C grep -aqE '^[^A-Za-z0-9%?]*(#|//)' ${file}`;
   return [
     `if [ ! -e ${saved} ] && ${comment} 2>/dev/null; then`,
@@ -113,7 +114,8 @@ async function restoreAll(ctx: ActionContext, args: ControllersArgs, copies: Cop
       await restore(ctx, copy, (await committed)[copy.key]);
     } catch (error) {
       const { text } = toAppError(error);
-      const [where, saved] = [`${copy.host}:${copy.path}`, savedPath(copy, ctx.runId)];
+      const where = `${copy.host}:${copy.path}`;
+      const saved = savedPath(copy, ctx.runId);
       const en = `${where}: Deck could not restore the comments in this config file. A copy with the comments is in ${saved}. ${text.en}`;
       ctx.log({ en, zh: `${where}：未能恢复注释，可从 ${saved} 找回。${text.zh}` }, 'err');
     }

@@ -105,7 +105,7 @@ describe('saving through the leader', () => {
       { call: 'saveClusterNodesConfigs', when: 'after', error: lost },
       { call: 'loadClusterNodesConfigs', when: 'before', error: lost },
     ];
-    const [, second] = [faults[0], faults[1]!];
+    const second = faults[1]!;
     faults = [faults[0]!];
     vi.mocked(onLeader).mockImplementationOnce(async (_ctx, _id, _controllers, work) => {
       const done = work(session('controller1') as never, { host: 'h', port: 1, alias: 'controller1' });

@@ -4,7 +4,8 @@ import type { ActionContext } from '@/lib/runs/action';
 import { nodeOf } from '@/lib/testing/operations/known';
 import { verifyBase } from './verify-base';
 
-const [base, wanted] = ['workerNum=4\n', 'workerNum=6\n'];
+const base = 'workerNum=4\n';
+const wanted = 'workerNum=6\n';
 
 vi.mock('@/lib/cluster/revisions/known-texts', () => ({
   whoWrote: async () => undefined,
@@ -13,8 +14,12 @@ vi.mock('@/lib/cluster/revisions/known-texts', () => ({
 }));
 
 const file = {
-  ...{ key: 'agent.cfg:agent1', hostId: 'h', host: '10.0.0.80', path: '/d/config/agent.cfg' },
-  ...{ baseHash: sha256(base), textHash: sha256(wanted) },
+  key: 'agent.cfg:agent1',
+  hostId: 'h',
+  host: '10.0.0.80',
+  path: '/d/config/agent.cfg',
+  baseHash: sha256(base),
+  textHash: sha256(wanted),
 };
 const args = {
   clusterId: 'c1',

@@ -52,13 +52,16 @@ function installation(name: string, worker: string): ResolvedInstallation {
 
 /** Reviews and runs the addition of `worker` to the installation `new`; node1 is in `old`. */
 async function arrive(worker: string, { cfg = '', agentCfg = '', fresh = true } = {}) {
-  const [source, target] = [installation('old', 'node1'), installation('new', worker)];
+  const source = installation('old', 'node1');
+  const target = installation('new', worker);
   const documents = [
     { key: 'cluster.cfg', text: cfg },
     { key: 'agent.cfg:agent-new', text: agentCfg },
   ];
   const result = await survey({
-    ...{ target, fresh, arrivals: arrivalsIn(target, new Set([worker, 'agent-new']), [source]) },
+    target,
+    fresh,
+    arrivals: arrivalsIn(target, new Set([worker, 'agent-new']), [source]),
     before: { ha: true, documents, installations: [source] },
     after: { ha: true, documents, installations: [target] },
     shipped: new Map(

@@ -66,7 +66,8 @@ interface Due {
 }
 
 async function compare(ctx: ActionContext, args: CopyFilesArgs, set: FileSet, taken: Set<string>) {
-  const [source, target] = [remoteOf(await hostOf(ctx, set.hostId)), remoteOf(await hostOf(ctx))];
+  const source = remoteOf(await hostOf(ctx, set.hostId));
+  const target = remoteOf(await hostOf(ctx));
   const { entries, cut } = await listSet(source, set);
   if (cut.length > 0) throw failed(set, cut.map((name) => `${pathText(name)}: too many files`).join('\n'));
   const own = entries.filter((entry) => !isProtected(args, set, entry));
@@ -124,7 +125,9 @@ async function transfer(ctx: HostContext, { set, files, directories }: Due, stag
   };
   const into = { conn: ctx.conn, command: shell`tar -C ${staging} --no-same-owner -xpf -` };
   const options = {
-    ...{ timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label: `copy ${set.from}` },
+    timeoutMs: ctx.step.timeoutMs,
+    signal: ctx.signal,
+    label: `copy ${set.from}`,
     onBytes: (sent: number) => ctx.progress(Math.min(sent, total), total, 'bytes'),
   };
   if (total < WORTH_BYTES || !(await pipeHostToHost(from, into, options))) await pipe(from, into, options);

@@ -65,7 +65,9 @@ async function zip(path: string, files: Record<string, string>): Promise<void> {
 }
 
 const args = () => ({
-  ...{ ...owner, dir, zip: at('.deck/new.zip') },
+  ...owner,
+  dir,
+  zip: at('.deck/new.zip'),
   package: { id: 'p2', fileName: 'new.zip', version: '2', variant: '' },
 });
 

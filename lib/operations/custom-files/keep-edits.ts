@@ -145,13 +145,15 @@ export const saveEdits = hostAction<SaveEditsArgs>({
 async function applyOne(ctx: HostContext, at: InstalledAt, saved: Saved, path: string): Promise<void> {
   const { manifest } = newPathsOf(at.dir);
   const file = `${pathsOf(at).programs}/${path}`;
-  const [copy, fresh] = [`${savedDirOf(at.dir, saved.from)}/${path}`, `${unmergedDirOf(at.dir)}/${path}`];
+  const copy = `${savedDirOf(at.dir, saved.from)}/${path}`;
+  const fresh = `${unmergedDirOf(at.dir)}/${path}`;
   // A second attempt must start from the package's file again.
   await run(
     ctx,
     shell`[ -e ${fresh} ] || { install -D ${file} ${fresh}.part && mv ${fresh}.part ${fresh}; }`,
   );
-  const [edited = '', next = ''] = [await bytesAt(ctx, copy), await bytesAt(ctx, fresh)];
+  const edited = (await bytesAt(ctx, copy)) ?? '';
+  const next = (await bytesAt(ctx, fresh)) ?? '';
   const merged = mergeEdit(path, { base: baseOf(saved, path), edited, next });
   const content = merged ?? (saved.compared && path !== INIT_SCRIPT ? edited : undefined);
   if (content === undefined)

@@ -18,7 +18,8 @@ const ended = (text: string) => (text === '' || text.endsWith('\n') ? text : `${
 /** A calendar is a set of dates below a header. */
 function mergeCalendar({ base = '', edited, next }: Versions): string {
   const datesOf = (text: string) => text.split('\n').filter((line) => /^\d/.test(line));
-  const [old, own] = [new Set(datesOf(base)), new Set(datesOf(edited))];
+  const old = new Set(datesOf(base));
+  const own = new Set(datesOf(edited));
   const added = [...own].filter((date) => !old.has(date));
   const dates = new Set([...datesOf(next).filter((date) => own.has(date) || !old.has(date)), ...added]);
   const header = next.split('\n').filter((line) => /^\D/.test(line));
@@ -29,7 +30,8 @@ function mergeScript({ base, edited, next }: Versions): string | undefined {
   if (base === undefined) return undefined;
   const at = base === '' ? -1 : edited.indexOf(base);
   if (at >= 0) {
-    const [head, tail] = [edited.slice(0, at), edited.slice(at + base.length)];
+    const head = edited.slice(0, at);
+    const tail = edited.slice(at + base.length);
     // Installations may share the file through a link, and another one may have merged it.
     return next.startsWith(head) && next.endsWith(tail) ? next : `${head}${next}${tail}`;
   }

@@ -83,9 +83,12 @@ export const CERTIFICATE = 'enableHTTPS';
 
 /** The server reads `keys` below the home directory; running installations have it below the alias. */
 function certificates(target: ResolvedInstallation, { node, model, source }: Arrival) {
-  const [from, to] = [pathsOf(source).data, pathsOf(target).data];
+  const from = pathsOf(source).data;
+  const to = pathsOf(target).data;
   return ['server.crt', 'serverPrivate.key'].map((name) => ({
-    ...{ name: CERTIFICATE, value: name, isDefault: true as const },
+    name: CERTIFICATE,
+    value: name,
+    isDefault: true as const,
     places: [
       { from: `${from}/keys/${name}`, to: `${to}/keys/${name}` },
       { from: `${from}/${model.alias}/keys/${name}`, to: `${to}/${node.alias}/keys/${name}` },
@@ -110,7 +113,9 @@ export function wantedBy(
   });
   const isHttps = settings.some(({ name, value }) => name === CERTIFICATE && YES.test(value));
   return [...named, ...(isHttps && !isWorker(node) ? certificates(target, arrival) : [])].map((each) => ({
-    ...{ ...each, alias: node.alias, source },
+    ...each,
+    alias: node.alias,
+    source,
     places: each.places
       // A container sees only its installation's directories on the host.
       .filter(({ from }) => posix.dirname(from) !== from && (!source.project || isWithin(from, source.dir)))

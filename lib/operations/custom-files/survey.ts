@@ -75,11 +75,15 @@ async function locate(input: SurveyInput, wanted: Wanted[]) {
 async function setsOf(input: SurveyInput) {
   const { target, arrivals, before, after } = input;
   const setFrom = (source: ResolvedInstallation, from: string, to: string): FileSet => ({
-    ...{ hostId: source.hostId, address: source.address, from, to },
+    hostId: source.hostId,
+    address: source.address,
+    from,
+    to,
     skip: before.installations.flatMap((at) => (at.hostId === source.hostId ? ownPaths(at, before) : [])),
   });
   const whole = programSources(target, arrivals).map((source) => ({
-    ...{ source, set: setFrom(source, pathsOf(source).programs, pathsOf(target).programs) },
+    source,
+    set: setFrom(source, pathsOf(source).programs, pathsOf(target).programs),
   }));
   const found = await locate(
     input,
@@ -171,9 +175,15 @@ export async function survey(input: SurveyInput): Promise<Survey> {
   const { target, fresh, after } = input;
   const { sets, ...found } = await setsOf(input);
   const result: Survey = {
-    ...{ ...found, hostId: target.hostId, address: target.address },
+    ...found,
+    hostId: target.hostId,
+    address: target.address,
     args: { dir: target.dir, fresh, protect: ownPaths(target, after), sets: [], bytes: 0 },
-    ...{ copied: [], isUncompared: false, leftOut: [], kept: [], closed: [] },
+    copied: [],
+    isUncompared: false,
+    leftOut: [],
+    kept: [],
+    closed: [],
   };
   for (const { source, set } of sets) await surveySet(input, result, source, set);
   return result;

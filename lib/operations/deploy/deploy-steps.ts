@@ -222,7 +222,10 @@ export function projectStep(context: DeployContext, at: ResolvedInstallation): P
     { ...at, files },
   ]);
   const args: Args.ProjectArgs = {
-    ...{ ...context.owner, ...installedAt(at), project, package: context.package },
+    ...context.owner,
+    ...installedAt(at),
+    project,
+    package: context.package,
     files: [
       { name: 'compose.yaml', content: texts['compose.yaml'] },
       { name: '.env', content: texts['.env'] },

@@ -43,7 +43,8 @@ beforeAll(async () => {
 });
 
 const licence = async (maxMemoryPerNodeGb: number) => {
-  const [sha256, limits] = [String(maxMemoryPerNodeGb), { maxNodes: 99, maxMemoryGb: 1, maxCores: 1 }];
+  const sha256 = String(maxMemoryPerNodeGb);
+  const limits = { maxNodes: 99, maxMemoryGb: 1, maxCores: 1 };
   const details = { maxMemoryPerNodeGb, maxCoresPerNode: 0 };
   const about = { fileName: 'a.lic', client: 'a', expiration: '2099-01-01', createdBy: 'anna', ...limits };
   return db().licence.create({ data: { ...about, sha256, details, content: Buffer.from('x') } });

@@ -185,7 +185,8 @@ describe('in containers', () => {
     ]);
     const project = plan.stages[3]?.steps.find(({ action }) => action === 'write-project')?.args;
     expect(project).toMatchObject({
-      ...{ dir: '/opt/dolphindb', project: '/opt/dolphindb' },
+      dir: '/opt/dolphindb',
+      project: '/opt/dolphindb',
       files: [{ name: 'compose.yaml' }, { name: '.env', content: `IMAGE=${image}\n` }],
     });
     expect(plan.stages[4]?.steps[0]?.args.node).toMatchObject({

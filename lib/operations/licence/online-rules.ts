@@ -33,7 +33,8 @@ export function onlineObstacles(loaded: LicenceTerms, candidate: LicenceTerms): 
       zh: `“${show(candidate.authorization)}”类型的授权许可不支持在线更新`,
     });
   for (const { of, what } of limits) {
-    const [before, after] = [of(loaded), of(candidate)];
+    const before = of(loaded);
+    const after = of(candidate);
     if (limitOf(after) < limitOf(before))
       found.push({
         en: `The new licence lowers the limit on ${what.en} from ${before ?? '∞'} to ${after}`,

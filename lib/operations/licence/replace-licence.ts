@@ -18,7 +18,8 @@ const keptPath = (args: ReplaceLicenceArgs) => `${pathsOf(args).programs}/${args
 
 /** Copies to a temporary name first, so that the kept file is never partial. A resumed run keeps the first copy. */
 function keepCommand(args: ReplaceLicenceArgs): string {
-  const [from, to] = [quote(pathsOf(args).licence), quote(keptPath(args))];
+  const from = quote(pathsOf(args).licence);
+  const to = quote(keptPath(args));
   const half = quote(`${pathsOf(args).programs}/.dolphindb.lic.deck-kept`);
   return `[ ! -e ${from} ] || [ -e ${to} ] || { cp -p ${from} ${half} && mv ${half} ${to}; }`;
 }
@@ -66,7 +67,8 @@ export const replaceLicence: Action<ReplaceLicenceArgs> = {
     const remote = await hostOf(ctx);
     const target = await targetOf(remote, args);
     if (!target) return [];
-    const [host, path] = [remote.conn.address, pathsOf(args).licence];
+    const host = remote.conn.address;
+    const path = pathsOf(args).licence;
     return [
       ...(await unmetNeeds(remote.conn, [{ writable: [dirname(target)] }], ctx.signal)),
       finding.info('LICENCE-LINKED', {

@@ -54,7 +54,8 @@ export const verifyLicences: Action<VerifyLicenceArgs> = {
     const files = await oddFiles(ctx, args);
     const odd = await oddNodes(ctx, args);
     if (files.length + odd.length === 0) {
-      const [nodes, copies] = [args.nodes.length, args.installations.length];
+      const nodes = args.nodes.length;
+      const copies = args.installations.length;
       ctx.log({
         en: `The new licence is loaded on ${nodes} nodes and saved in ${copies} licence files. It is valid until ${args.terms.expiration}`,
         zh: `${nodes} 个节点已加载新的授权许可，${copies} 个授权许可文件已更新，有效期至 ${args.terms.expiration}`,

@@ -109,10 +109,8 @@ test('a backup counts as intact or test-restored only after all of its locations
         places: seen.map(({ address, ok }) => ({ ...at(address), ok, wrong: [] })),
       },
     });
-  const [first, second] = [
-    { address: 'h1', ok: true },
-    { address: 'h2', ok: true },
-  ];
+  const first = { address: 'h1', ok: true };
+  const second = { address: 'h2', ok: true };
   expect(verdict([first])).toBe('partly');
   expect(verdict([first, second])).toBe('intact');
   expect(verdict([first, second], 'proof')).toBe('proven');

@@ -56,9 +56,11 @@ export function newDataSince(before: DataState, now: DataState, except: string[]
   const is = new Map(now.databases.map((state) => [state.database, state]));
   const names = [...new Set([...was.keys(), ...is.keys()])].filter((name) => !except.includes(name)).sort();
   return names.flatMap((database): NewData[] => {
-    const [old, current] = [was.get(database), is.get(database)];
+    const old = was.get(database);
+    const current = is.get(database);
     const writes = Math.max(0, (current?.versions ?? 0) - (old?.versions ?? 0));
-    const [chunksBefore, chunksNow] = [old?.chunks ?? 0, current?.chunks ?? 0];
+    const chunksBefore = old?.chunks ?? 0;
+    const chunksNow = current?.chunks ?? 0;
     if (old && current && isSame(old, current)) return [];
     return [{ database, chunksBefore, chunksNow, writes }];
   });

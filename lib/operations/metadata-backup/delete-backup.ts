@@ -26,7 +26,8 @@ export const deleteBackup = hostAction<DeleteBackupArgs>({
         en: `${place} on ${ctx.conn.address} does not contain the backup that you chose, so nothing was deleted.`,
         zh: `${ctx.conn.address} 上的 ${place} 中没有您选择的备份，因此未删除任何文件。`,
       });
-    const [from, half] = [quote(place), quote(`${place}.part`)];
+    const from = quote(place);
+    const half = quote(`${place}.part`);
     // Rename first, so that a partly deleted directory does not have the name of a backup.
     const command = `[ ! -e ${from} ] || { rm -rf ${half} && mv -T ${from} ${half}; } && rm -rf ${half}`;
     await runLong(ctx, command, `delete ${place}`);

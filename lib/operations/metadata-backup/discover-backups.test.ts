@@ -9,7 +9,10 @@ import { discoverBackups } from './discover-backups';
 test('backups taken before the hosts changed are listed, with their unreachable parts marked as missing', async () => {
   const base = dirForTest('deck-recall-');
   const at = (host: string, name: string) => ({ hostId: host, address: host, dir: join(base, host, name) });
-  const [first, left, added, gone] = [at('a', 'ddb_1'), at('a', 'ddb_2'), at('b', 'ddb_2'), at('c', 'ddb_1')];
+  const first = at('a', 'ddb_1');
+  const left = at('a', 'ddb_2');
+  const added = at('b', 'ddb_2');
+  const gone = at('c', 'ddb_1');
   const backUp = (id: string, all: (typeof first)[], more = {}) => {
     for (const { address: host, dir } of all) {
       const manifest = { form: 1, id, clusterId: 'c1', clusterName: 'demo', host, dir, items: [], ...more };

@@ -66,7 +66,12 @@ export const discoverBackups: Action<RecallBackupsArgs> = {
       );
       const missing = lost.length > 0 && { missing: lost.map(({ host }) => host) };
       await backupStore().record({
-        ...{ id, clusterId, version, note: '', at, runId: ctx.runId },
+        id,
+        clusterId,
+        version,
+        note: '',
+        at,
+        runId: ctx.runId,
         kind: 'manual',
         consistency: found.every((each) => each.consistency === 'stopped') ? 'stopped' : 'quiet',
         places: found.map(({ place }) => ({ ...place, ...missing })),

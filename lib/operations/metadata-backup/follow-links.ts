@@ -79,7 +79,8 @@ export async function followLinks(remote: Remote, request: Request): Promise<Fol
   const [realDir = dir, realPlace = place, ...rest] = await realPaths(remote, [dir, place, ...written]);
   const bounds = { own: [realDir, realPlace], written: rest };
   const all: Located[] = request.items.map((item) => ({ item: { ...item }, real: item.path }));
-  const [skipped, closed]: [string[], string[]] = [[], []];
+  const skipped: string[] = [];
+  const closed: string[] = [];
   for (let done = 0; done < all.length; ) {
     const round = all.slice(done);
     done = all.length;

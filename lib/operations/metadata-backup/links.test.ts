@@ -31,8 +31,15 @@ const items = (): BackupItem[] => [
   { key: 'programs', kind: 'programs', path: `${root}/ddb/server` },
 ];
 const args = (): TakeBackupArgs => ({
-  ...{ id: 'b1', dir: `${root}/ddb`, place: `${root}/backups/b1`, clusterId: 'c1', clusterName: 'demo' },
-  ...{ consistency: 'stopped', version: 'v', items: items(), written: [`${root}/disk/volume`] },
+  id: 'b1',
+  dir: `${root}/ddb`,
+  place: `${root}/backups/b1`,
+  clusterId: 'c1',
+  clusterName: 'demo',
+  consistency: 'stopped',
+  version: 'v',
+  items: items(),
+  written: [`${root}/disk/volume`],
 });
 const restoreArgs = () => ({ ...args(), stamp: 's' });
 const reviewing = () => localContext() as unknown as PreflightContext;

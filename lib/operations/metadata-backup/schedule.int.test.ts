@@ -55,7 +55,8 @@ const removal = (id: string, word: string) =>
   begin(remove, { clusterId, id: idOf(id) }, { accepted: [keyOf({ rule: 'BACKUP-TYPED' })], word }, anna);
 /** The plan of a backup taken now. */
 async function planNow(input: TakeRequest): Promise<Plan> {
-  const [operation, cluster] = [backup('manual'), await resolveCluster(clusterId)];
+  const operation = backup('manual');
+  const cluster = await resolveCluster(clusterId);
   const facts = await operation.gatherFacts(cluster, input);
   return decide(operation, { id: 'next', at: '', cluster, input, facts }).plan;
 }

@@ -48,7 +48,14 @@ const record: BackupStore['record'] = async (backup) => {
     });
     const who = { createdBy: run.requestedBy, createdById: run.requestedById };
     const data = {
-      ...{ clusterId, runId, kind, consistency, version, note, places: json(places), sizeBytes },
+      clusterId,
+      runId,
+      kind,
+      consistency,
+      version,
+      note,
+      places: json(places),
+      sizeBytes,
       ...(at && { createdAt: new Date(at) }),
     };
     await tx.backup.upsert({ where: { id }, create: { id, ...data, ...who }, update: {} });

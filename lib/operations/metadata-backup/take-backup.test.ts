@@ -77,10 +77,8 @@ describe('a backup item with many files', () => {
 });
 
 test('a backup is retaken if the stopped nodes have run since, unless replacing their binaries has started', async () => {
-  const [take, check] = [
-    () => takeBackup.apply(localContext(), args({})),
-    () => takeBackup.check?.(localContext(), args({})),
-  ];
+  const take = () => takeBackup.apply(localContext(), args({}));
+  const check = () => takeBackup.check?.(localContext(), args({}));
   await take();
   writeFileSync(at('part', 'editlog.0'), 'written since');
   expect(await check()).toBe('needed');

@@ -132,7 +132,8 @@ async function clear(ctx: HostContext, place: string): Promise<void> {
 /** Writes the manifest last and then renames the directory, so a backup is either complete or absent. */
 async function finish(ctx: HostContext, args: TakeBackupArgs, items: ManifestItem[]): Promise<void> {
   const { id, clusterId, clusterName, dir, place, consistency, version, peers } = args;
-  const [host, at] = [ctx.conn.address, new Date().toISOString()];
+  const host = ctx.conn.address;
+  const at = new Date().toISOString();
   const manifest = { form: 1, id, clusterId, clusterName, host, dir, at, consistency, version, peers, items };
   // These files are large when the backup has many files.
   const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal };

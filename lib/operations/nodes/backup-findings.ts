@@ -15,7 +15,8 @@ export async function tableBackupFindings(
   for (const { alias } of removedNodes(spec, nodeChange).filter(({ role }) => role === 'datanode')) {
     const { policies, locations } = await dependentBackups(id, [alias]);
     const host = movedNodes(spec, nodeChange).find(({ to }) => to.alias === alias)?.to.host;
-    const [en, zh] = [policies.join(', '), policies.join('、')];
+    const en = policies.join(', ');
+    const zh = policies.join('、');
     if (policies.length > 0 && host)
       findings.push(
         finding.warning('SETUP-BACKUP-MOVES', {

@@ -51,7 +51,8 @@ export const noteContents: Action<NoteContentsArgs> = {
     const { clusterId, controllers, at, contentsOnly } = args;
     const conn = await ctx.connect(at.hostId);
     const contents = await contentsNow(ctx, args);
-    const [file, folder] = [accountsIn(at, ctx.runId), copiesOf(at, ctx.runId)];
+    const file = accountsIn(at, ctx.runId);
+    const folder = copiesOf(at, ctx.runId);
     const options = { timeoutMs: CHECK_MS, signal: ctx.signal };
     await conn.exec(`rm -f ${quote(file)} && mkdir -p ${quote(folder)}`, options);
     if (!contentsOnly) {

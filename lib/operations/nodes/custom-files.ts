@@ -50,7 +50,9 @@ export async function surveyCustomFiles(
   const layouts = {
     before: { ha: cluster.spec.ha, installations: cluster.installations, documents, baseDir },
     after: {
-      ...{ ha: after.spec.ha, installations: after.installations, baseDir },
+      ha: after.spec.ha,
+      installations: after.installations,
+      baseDir,
       documents: changedDocuments(documents, cluster.spec, nodeChange),
     },
   };

@@ -60,7 +60,8 @@ export async function haFacts(
 ): Promise<HaFacts | undefined> {
   if (ha === undefined) return undefined;
   if (ha) {
-    const [{ baseDir }, rehearsed] = [await backupSettings(cluster.id), await isRehearsed(cluster.id)];
+    const { baseDir } = await backupSettings(cluster.id);
+    const rehearsed = await isRehearsed(cluster.id);
     return { rehearsed, ...(baseDir && { baseDir }) };
   }
   const run = await db().run.findUniqueOrThrow({

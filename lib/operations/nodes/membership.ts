@@ -70,7 +70,8 @@ export async function hasRows(
   { add, remove }: Pick<RowsChange, 'add' | 'remove'>,
 ): Promise<boolean> {
   const rows = await getClusterNodesCfg(session);
-  const [has, wanted] = [new Set(rows.map(siteIn)), new Set(add.map(siteIn))];
+  const has = new Set(rows.map(siteIn));
+  const wanted = new Set(add.map(siteIn));
   // A node that moves is removed at one address and added at another.
   const left = rows.filter((row) => remove.includes(aliasIn(row)) && !wanted.has(siteIn(row)));
   return [...wanted].every((site) => has.has(site)) && left.length === 0;

@@ -18,7 +18,8 @@ beforeEach(() => {
 /** The new host is the directory `new`, which it sees under the name `old`. */
 function newHost(): HostConnection {
   const conn = localHost();
-  const [seen, stored] = [`${root}/old`, `${root}/new`];
+  const seen = `${root}/old`;
+  const stored = `${root}/new`;
   const exec: HostConnection['exec'] = (command, options) =>
     conn.exec(command.replaceAll(seen, stored), {
       ...options,
@@ -30,8 +31,13 @@ function newHost(): HostConnection {
 async function follow(): Promise<string[]> {
   const home = `${root}/old/home/n1`;
   const { targets, roots, findings } = await followMoveLinks({
-    ...{ alias: 'n1', home, paths: [home], installations: [`${root}/old/server`] },
-    ...{ others: [`${root}/old/home/n2`], source: { conn: localHost() }, target: { conn: newHost() } },
+    alias: 'n1',
+    home,
+    paths: [home],
+    installations: [`${root}/old/server`],
+    others: [`${root}/old/home/n2`],
+    source: { conn: localHost() },
+    target: { conn: newHost() },
   });
   const found = [...targets.map(({ to }) => to), ...roots.map((path) => `content of ${path}`)];
   return [...found, ...findings.map(({ rule }) => rule)].map((each) => each.replace(`${root}/old/`, ''));
@@ -96,7 +102,10 @@ test.each([
 
 test('two nodes cannot bring the same target to one host', () => {
   const move = (alias: string, address: string) => ({
-    ...{ alias, from: { address: alias }, to: { address }, paths: [`/${alias}`, '/ssd'] },
+    alias,
+    from: { address: alias },
+    to: { address },
+    paths: [`/${alias}`, '/ssd'],
     linked: [{ link: `/${alias}/CHUNKS`, to: '/ssd' }],
   });
   const found = clashes([move('a', 'h1'), move('b', 'h1'), move('c', 'h2')]);

@@ -121,7 +121,8 @@ export async function followMoveLinks(move: LinkedMove): Promise<FollowedMove> {
   const { alias, paths, source, target } = move;
   const reals = await realPaths(source, paths);
   const moving = paths.map((path, at): Moving => ({ path, real: reals[at] ?? path }));
-  const [roots, findings]: [string[], Finding[]] = [[], []];
+  const roots: string[] = [];
+  const findings: Finding[] = [];
   // The loop also visits the directories that it adds.
   for (const { path } of moving) {
     const [{ rootLink, links = [] } = {}] = await listLinks(source, [{ path, except: NOT_OWN }]);
@@ -139,7 +140,8 @@ const MOUNTS = "awk '{print $5}' /proc/self/mountinfo";
 
 /** Returns a host's mount points at or below these directories, under the directories' own names even if links lead there. */
 export async function mountsIn(remote: Remote, paths: readonly string[]): Promise<string[]> {
-  const [reals, mounted] = [await realPaths(remote, paths), (await rowsOf(remote, [MOUNTS])).flat()];
+  const reals = await realPaths(remote, paths);
+  const mounted = (await rowsOf(remote, [MOUNTS])).flat();
   return paths.flatMap((path, at) => {
     const real = reals[at] ?? path;
     return mounted.flatMap((each) => (isWithin(each, real) ? [`${path}${each.slice(real.length)}`] : []));

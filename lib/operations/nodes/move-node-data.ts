@@ -52,7 +52,9 @@ async function copy(ctx: ActionContext, { source, target }: Ends, handed: Handed
   };
   const into = { conn: target.conn, command: `tar -C ${quote(to)} -xpf - && sync` };
   const options = {
-    ...{ timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label: `copy ${path}` },
+    timeoutMs: ctx.step.timeoutMs,
+    signal: ctx.signal,
+    label: `copy ${path}`,
     onBytes: (sent: number) => ctx.progress(Math.min(sent, total), total, 'bytes'),
   };
   const isStraight = total >= WORTH_BYTES && (await pipeHostToHost(from, into, options));
@@ -70,7 +72,8 @@ async function copy(ctx: ActionContext, { source, target }: Ends, handed: Handed
 /** Moves a directory to the new host. The copy under the real name is authoritative, so the old host renames its copy first. */
 async function carry(ctx: ActionContext, { source, target }: Ends, handed: Handed): Promise<void> {
   const { path } = handed;
-  const [there, here] = [await settled(source, handed), await settled(target, handed)];
+  const there = await settled(source, handed);
+  const here = await settled(target, handed);
   if (there.here) {
     const bytes = await copy(ctx, { source, target }, handed);
     await leave(source, handed, 'moved');
@@ -101,7 +104,8 @@ export const moveNodeData: Action<CarryNodeArgs> = {
   ],
   describe: (args) => ({
     commands: handedOf(args).flatMap((each) => {
-      const [half, moved] = [asideOf(each, 'half'), asideOf(each, 'moved')];
+      const half = asideOf(each, 'half');
+      const moved = asideOf(each, 'moved');
       const [all, of] = each.byContent
         ? ['/*', '   # only the contents move, because the directory is a mount point or a link']
         : ['', ''];
@@ -113,9 +117,11 @@ export const moveNodeData: Action<CarryNodeArgs> = {
     }),
   }),
   async check(ctx, args) {
-    const [source, target] = [await hostOf(ctx, args.from.hostId), await hostOf(ctx)];
+    const source = await hostOf(ctx, args.from.hostId);
+    const target = await hostOf(ctx);
     for (const each of handedOf(args)) {
-      const [there, here] = [await observeDirectory(source, each), await observeDirectory(target, each)];
+      const there = await observeDirectory(source, each);
+      const here = await observeDirectory(target, each);
       if (there.here || there.unsettled || here.unsettled || (!here.here && here.half)) return 'needed';
     }
     return 'done';

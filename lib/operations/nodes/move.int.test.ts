@@ -102,7 +102,8 @@ test('a move to three servers handles mount points, a link and an interruption, 
   const mounted = (path: string) => `mkdir -p ${path} && mount --bind ${path} ${path}`;
   await onHost(0, mounted(`${data}/node3/storage`));
   await onHost(1, mounted(`${data}/node2`));
-  const [chunks, disk] = [`${data}/node2/storage/CHUNKS`, '/opt/site/chunks'];
+  const chunks = `${data}/node2/storage/CHUNKS`;
+  const disk = '/opt/site/chunks';
   await onHost(0, `mv ${chunks} ${disk} && ln -s ${disk} ${chunks}`);
   registerAction({
     ...moveNodeData,

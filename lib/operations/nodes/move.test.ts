@@ -141,7 +141,10 @@ test('a revert restores the nodes’ directories and metadata without contacting
   const back = { add: removedNodes(spec, nodeChange), remove: nodeChange.add.map(({ alias }) => alias) };
   const of = (action: string) => steps.filter((step) => step.action === action);
   const home = {
-    ...{ cluster: before, carried: of('carry-node'), backups: of('take-backup'), services: [] },
+    cluster: before,
+    carried: of('carry-node'),
+    backups: of('take-backup'),
+    services: [],
     started: false,
   };
   const planWith = (more: Partial<StartedMove>) => {

@@ -51,7 +51,8 @@ export function movesOf(
   const of = (all: ResolvedInstallation[], alias: string) =>
     all.find((at) => nodesIn(at).some((node) => node.alias === alias));
   return movedNodes(cluster.spec, nodeChange).flatMap(({ to: { alias } }) => {
-    const [from, to] = [of(cluster.installations, alias), of(after.installations, alias)];
+    const from = of(cluster.installations, alias);
+    const to = of(after.installations, alias);
     if (!from || !to) return [];
     const beside = cluster.installations.filter(({ hostId }) => hostId === from.hostId);
     const around = {
@@ -69,7 +70,8 @@ export function movesOf(
 
 /** A node refers to its data by absolute paths, and a directory is handed over by a rename. */
 function pathFindings({ alias, from, to, paths }: Move): Finding[] {
-  const [was, is] = [pathsOf(from), pathsOf(to)];
+  const was = pathsOf(from);
+  const is = pathsOf(to);
   if (was.data !== is.data)
     return [
       finding.error('SETUP-MOVE-PATH', {
@@ -160,7 +162,8 @@ function locate(asked: Move): Promise<{ move: Move; deep: string[]; findings: Fi
   const { alias, from, to, around: { installations = [], others = [] } = {} } = asked;
   return withHost(from.hostId, (here) =>
     withHost(to.hostId, async (there) => {
-      const [source, target] = [{ conn: here }, { conn: there }];
+      const source = { conn: here };
+      const target = { conn: there };
       const node = { alias, home: `${pathsOf(from).data}/${alias}`, paths: asked.paths };
       const { targets, roots, findings } = await followMoveLinks({
         ...node,
@@ -194,7 +197,10 @@ async function weighOne(asked: Move): Promise<Weighed> {
   return {
     move: { ...move, bytes: sizes.reduce((sum, size) => sum + size, 0) },
     disks: rooms.map(([kilobytes, disk = ''], at) => ({
-      ...{ host: to.address, disk, need: sizes[at] ?? 0, free: Number(kilobytes) * 1024 },
+      host: to.address,
+      disk,
+      need: sizes[at] ?? 0,
+      free: Number(kilobytes) * 1024,
     })),
     findings: [
       ...findings,
@@ -237,7 +243,9 @@ export async function weigh(moves: Move[]): Promise<{ moves: Move[]; findings: F
       const findings = pathFindings(move);
       if (findings.length > 0) return { move, findings, disks: [] };
       return weighOne(move).catch((caught: unknown) => ({
-        ...{ move, findings: [{ ...findingOf(caught), alias: move.alias }], disks: [] },
+        move,
+        findings: [{ ...findingOf(caught), alias: move.alias }],
+        disks: [],
       }));
     }),
   );

@@ -112,7 +112,10 @@ export async function runMover(
   args: ControllersArgs & { verb: Verb },
   remaining: (session: DdbSession) => Promise<Remaining>,
 ): Promise<void> {
-  let [total, tries, before, changedAt] = [0, 0, '', performance.now()];
+  let total = 0;
+  let tries = 0;
+  let before = '';
+  let changedAt = performance.now();
   const round = async (session: DdbSession) => {
     if ((await recoveryTasks(session)) > 0) return undefined;
     const { count, state, orders, obstacles } = await remaining(session);

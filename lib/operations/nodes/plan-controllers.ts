@@ -133,8 +133,10 @@ export function highAvailabilityStages(change: Change): PlanStage[] {
     ({ controller }) => controller && change.leaving.has(controller.alias),
   );
   if (!single) throw new Error('the cluster has no single controller');
-  const [before, then] = [contextOf(cluster), contextOf(after)];
-  const [old, now] = [asking(before, single), asking(then, single)];
+  const before = contextOf(cluster);
+  const then = contextOf(after);
+  const old = asking(before, single);
+  const now = asking(then, single);
   const accounts = { clusterId: cluster.id, controllers: now.controllers, at: now.at };
   const rebuild = { en: 'Rebuild the metadata from the data nodes', zh: '从数据节点恢复元数据' };
   const room = { en: 'Move old metadata aside', zh: '移走旧元数据' };

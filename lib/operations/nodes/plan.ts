@@ -197,7 +197,11 @@ function asideStages(change: Change): PlanStage[] {
     ...stopStages(context),
     ...stillStages(context),
     ...backupStages(context, {
-      ...{ id, kind: 'manual', consistency: 'stopped', version: pkg?.version ?? '', programs: false },
+      id,
+      kind: 'manual',
+      consistency: 'stopped',
+      version: pkg?.version ?? '',
+      programs: false,
       settings: { ha: cluster.spec.ha, documents, baseDir },
       note: targets.length > 0 ? `→ ${targets.join(', ')}` : `− ${nodeChange.remove.join(', ')}`,
     }),

@@ -12,7 +12,8 @@ import { renamed } from './transfer-directories';
 /** Saves the previous file in the installation's Deck directory, one folder per run. */
 async function keepCopy(ctx: HostContext, at: InstalledAt, name: string): Promise<void> {
   const copies = copiesOf(at, ctx.runId);
-  const [from, to] = [fileOf(at, name), `${copies}/${name}`];
+  const from = fileOf(at, name);
+  const to = `${copies}/${name}`;
   // A retry must not mistake its own partial work for the original.
   const command = `mkdir -p ${quote(copies)} && { [ ! -e ${quote(from)} ] || [ -e ${quote(to)} ] || cp -p ${quote(from)} ${quote(to)}; }`;
   await run(ctx, command, `keep ${name}`);

@@ -68,7 +68,8 @@ export async function replicaFindings(
 ): Promise<Finding[]> {
   const leaving = leavingNodes(cluster.spec, nodeChange).filter(({ role }) => role === 'datanode');
   if (leaving.length === 0) return [];
-  const [all, away] = [aliasesOf(nodesOf(cluster.spec, 'datanode')), aliasesOf(leaving)];
+  const all = aliasesOf(nodesOf(cluster.spec, 'datanode'));
+  const away = aliasesOf(leaving);
   const dead = aliasesOf(leaving.filter(({ host }) => silent.includes(host)));
   const staying = all.filter((alias) => !away.includes(alias));
   return foundOnLeader(cluster, async (session, runs) => {

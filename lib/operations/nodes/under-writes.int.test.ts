@@ -25,8 +25,13 @@ const conditions = (wanted: object) =>
 const onLeader = async <T>(ask: (session: DdbSession) => Promise<T>) =>
   onLeaderOf(await resolveCluster(id), 10_000, ask);
 const removal = () => ({
-  ...{ clusterId: id, hosts: [], add: [], remove: ['datanode3'] },
-  ...{ start: true, restart: 'later' as const, note: '' },
+  clusterId: id,
+  hosts: [],
+  add: [],
+  remove: ['datanode3'],
+  start: true,
+  restart: 'later' as const,
+  note: '',
 });
 
 withNodesWorld();

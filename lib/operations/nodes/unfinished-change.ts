@@ -137,7 +137,8 @@ export async function planRevert(
   cluster: ResolvedCluster,
   origin: string,
 ): Promise<{ cluster: ResolvedCluster; nodeChange: NodeChange; home?: StartedMove | undefined }> {
-  const [half, made] = [await findUnfinishedChange(cluster.id), await findRevertibleChange(cluster.id)];
+  const half = await findUnfinishedChange(cluster.id);
+  const made = await findRevertibleChange(cluster.id);
   const found = [half, made].find((each) => each?.origin === origin);
   if (!found) throw notHalf();
   const { nodeChange, hosts, replaced } = found;

@@ -141,7 +141,8 @@ export const moveBatch: Action<MoveBatchArgs> = {
       done += bytesOf(group);
     }
     for (const [to, own] of groupBy(moves, (move) => move.to)) {
-      const [count, size] = [own.flatMap(({ ids }) => ids).length, formatBytes(bytesOf(own))];
+      const count = own.flatMap(({ ids }) => ids).length;
+      const size = formatBytes(bytesOf(own));
       ctx.log({
         en: `Verified that ${counted(count, 'chunk')} (${size}) moved to node ${to}.`,
         zh: `已确认 ${count} 个 chunk（${size}）已迁移到节点 ${to}。`,

@@ -16,7 +16,12 @@ const spec = defaultHaSpec(hosts, { dataNodesPerHost: 2, computeNodesPerHost: 0 
 const aliases = [1, 2, 3, 4, 5, 6].map((n) => `datanode${n}`);
 
 const chunkOn = (id: string, ...nodes: number[]): ListedChunk => ({
-  ...{ id, path: `/db/${id}/t`, version: 1, state: 'COMPLETE', readOnly: false, updated: '' },
+  id,
+  path: `/db/${id}/t`,
+  version: 1,
+  state: 'COMPLETE',
+  readOnly: false,
+  updated: '',
   replicas: nodes.map((n) => ({ alias: `datanode${n}`, version: 1, corrupted: false })),
 });
 

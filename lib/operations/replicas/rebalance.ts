@@ -78,7 +78,8 @@ function outcomeFindings(facts: Planned): Finding[] {
       }),
     ];
   const full = facts.nodes.filter(({ room }, at) => {
-    const [before = 0, after = 0] = [facts.before[at], facts.after[at]];
+    const before = facts.before[at] ?? 0;
+    const after = facts.after[at] ?? 0;
     return room - Math.max(0, after - before) < (Math.max(...facts.after) - after) / 2;
   });
   const details = {

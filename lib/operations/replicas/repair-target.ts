@@ -58,7 +58,10 @@ interface Choice {
 export function targetOf(problem: Problem, { repair, keep, placements, full }: Choice): Target | undefined {
   const { id, path, kind, replicas } = problem;
   const target = (kept: string | undefined, nodes: string[], fixed: typeof replicas = []): Target => ({
-    ...{ id, path, kind, nodes },
+    id,
+    path,
+    kind,
+    nodes,
     ...(kept && { keep: kept }),
     versions: Object.fromEntries(fixed.map(({ alias, version }) => [alias, version])),
   });

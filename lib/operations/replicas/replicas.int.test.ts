@@ -50,7 +50,8 @@ async function damage(partition: number, ...faults: string[]): Promise<void> {
 }
 
 const inputOf = async (repair: RepairKind, ...partitions: number[]) => ({
-  ...{ clusterId, repair },
+  clusterId,
+  repair,
   chunkIds: (await Promise.all(partitions.map(chunk))).map(({ id }) => id),
 });
 const run = async (input: Awaited<ReturnType<typeof inputOf>> & { keep?: string }) =>

@@ -28,7 +28,8 @@ export async function untilHealthy(
   ids: string[],
   tolerated: (problem: Problem) => boolean,
 ): Promise<void> {
-  let [open, idle] = [ids, 0];
+  let open = ids;
+  let idle = 0;
   let seen: string[] = [];
   const round = async () => {
     const snapshot = await takeSnapshot(storage, open);

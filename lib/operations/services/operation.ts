@@ -43,7 +43,9 @@ function installArgs(
 ): InstallArgs | undefined {
   if (!state?.owner || (update && state.file === 'not-installed')) return undefined;
   return {
-    ...{ node, unit: unitName(node), content: unitFile(node, state.owner) },
+    node,
+    unit: unitName(node),
+    content: unitFile(node, state.owner),
     ...(node.role === 'agent' && { shutdown: shutdownService(node, nodes) }),
     ...(update && state.file !== 'enabled' && { disabled: true as const }),
   };

@@ -63,7 +63,8 @@ export function atHost<T extends Texts>(host: T): T & Pick<SeenHost, 'original'>
   const started = installations.flatMap((at) => (at.apart ? at.started : []));
   if (started.length === 0) return host;
   const changed = started.flatMap(({ role, config = '', nodesFile = '' }) => {
-    const [own, nodes] = [files[config], files[nodesFile]];
+    const own = files[config];
+    const nodes = files[nodesFile];
     return [
       ...(own === undefined ? [] : [[config, ownFileAtHost(host, `${role}.cfg`, own)]]),
       ...(nodes === undefined ? [] : [[nodesFile, nodesAtHost(host, nodes)]]),

@@ -119,7 +119,8 @@ describe('discovery of manually installed clusters', () => {
 
   test('names another cluster’s nodes that run the same binaries, and does not advise stopping them', () => {
     const [first, second, third] = severalServers() as [SeenHost, SeenHost, SeenHost];
-    const [server, work] = ['/DolphinDB/server', '/DolphinDB/server/test'];
+    const server = '/DolphinDB/server';
+    const work = '/DolphinDB/server/test';
     const other = [run(server, work, agent), run(server, work, worker('10.0.0.1:9902:other-node'))];
     const config = 'localSite=10.0.0.1:9901:other-agent\ncontrollerSite=10.0.0.9:9900:other\n';
     const findingsWith = (own: SeenHost, at: number) => {

@@ -31,7 +31,13 @@ function host(texts: Record<string, string>, more: Partial<SeenHost> = {}): Seen
   );
   const files = Object.entries(texts).map(([name, text]) => [`${project}/${name}`, text]);
   return atHost({
-    ...{ id: 'h1', name: 'P1', address: '10.0.0.80', user: 'root', arch: 'x86_64', units: {}, closed: [] },
+    id: 'h1',
+    name: 'P1',
+    address: '10.0.0.80',
+    user: 'root',
+    arch: 'x86_64',
+    units: {},
+    closed: [],
     processes: seen,
     installations: installationsIn(seen),
     files: Object.fromEntries([...mounted, ...files]),

@@ -73,7 +73,8 @@ function ownInstallations(at: FoundInstallation): FoundInstallation[] {
     at.started
       .filter((each) => each.role === role)
       .sort((a, b) => path.basename(a.config ?? '').localeCompare(path.basename(b.config ?? '')));
-  const [[first, ...others], [agent, ...spare]] = [of('controller'), of('agent')];
+  const [first, ...others] = of('controller');
+  const [agent, ...spare] = of('agent');
   if (!at.apart || others.length + spare.length === 0) return [at];
   const started = [first, agent].filter((each) => each !== undefined);
   return [

@@ -45,10 +45,16 @@ export function locationsOf(at: FoundInstallation): InstallPaths {
   const all = started.flatMap(filesOf).flatMap(([name, file]) => (file ? [{ name, file }] : []));
   const folder = (isLog: boolean) =>
     path.dirname(all.find(({ name }) => name.endsWith('.log') === isLog)?.file ?? '');
-  const [config, log] = [folder(false), folder(true)];
+  const config = folder(false);
+  const log = folder(true);
   const odd = all.filter(({ name, file }) => file !== `${name.endsWith('.log') ? log : config}/${name}`);
   return {
-    ...{ own: ownDirectory(at), programs, work, config, data: started[0]?.home ?? '', log },
+    own: ownDirectory(at),
+    programs,
+    work,
+    config,
+    data: started[0]?.home ?? '',
+    log,
     ...(odd.length > 0 && { files: Object.fromEntries(odd.map(({ name, file }) => [name, file])) }),
   };
 }

@@ -65,7 +65,8 @@ function endStage(pairs: Pair[], role: EndContainersArgs['role'], title: Text): 
  * new containers.
  */
 function copiesOf({ at, old }: Pair, pairs: Pair[], clusterCfg: string): CopyContainersArgs['copies'] {
-  const [now, then] = [containerPaths(old.inside), pathsOf(at)];
+  const now = containerPaths(old.inside);
+  const then = pathsOf(at);
   const all = [
     { from: now.data, to: then.data },
     { from: now.log, to: then.log },

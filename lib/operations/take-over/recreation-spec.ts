@@ -74,7 +74,10 @@ export function recreationOf(cluster: FoundCluster, found: PackageArgs): Remake 
   const { spec, documents, installations } = cluster;
   const group = privateGroup(cluster);
   return {
-    ...{ spec, documents, old, workers: installations.flatMap(({ at }) => at.workers) },
+    spec,
+    documents,
+    old,
+    workers: installations.flatMap(({ at }) => at.workers),
     // The hosts already have the image.
     image: { ...found, fileName, image: true, source: 'download' },
     ...(group && { group }),

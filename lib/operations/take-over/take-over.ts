@@ -134,9 +134,16 @@ async function store(
     if (other) throw taken(other.cluster);
     await tx.cluster.create({
       data: {
-        ...{ id, name, spec: json(spec), installDir: stored[0]?.dir ?? '', deployedAt: now, ...goods },
+        id,
+        name,
+        spec: json(spec),
+        installDir: stored[0]?.dir ?? '',
+        deployedAt: now,
+        ...goods,
         ...typedPassword(id, password, withAddresses('', addresses)),
-        ...{ consoleUser: user, ownAccounts, createdBy: actor.userName },
+        consoleUser: user,
+        ownAccounts,
+        createdBy: actor.userName,
         hosts: { create: hosts.map((hostId, position) => ({ hostId, position })) },
       },
     });

@@ -116,7 +116,9 @@ test('a cluster managed by another Deck keeps its recorded id, and taking it ove
 
 test('a managed cluster is recognised by host and directory, and a copy elsewhere does not reuse its id', () => {
   const here = (hostId: string): Known => ({
-    ...{ id: 'c1', name: 'prod', deployedAt: new Date() },
+    id: 'c1',
+    name: 'prod',
+    deployedAt: new Date(),
     installations: [{ hostId, dir: '/srv/ddb' }],
   });
   expect(ownerOf(marked('c1'), [here('h1')]).here).toEqual({ id: 'c1', name: 'prod' });

@@ -52,7 +52,8 @@ export function storedFrom({
   const seen = installations.map((each, index): StoredInstallation => {
     const { own: dir, ...places } = locationsOf(each.at);
     const member = (role: Started['role']) => each.members.find(({ started }) => started.role === role);
-    const [controller, agent] = [member('controller'), member('agent')];
+    const controller = member('controller');
+    const agent = member('agent');
     const start = {
       ...(controller && { controller: startOf(each, controller.started) }),
       ...(agent && { agent: startOf(each, agent.started) }),

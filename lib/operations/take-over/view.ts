@@ -88,7 +88,9 @@ export function discoveryView(seen: Seen): DiscoveryView {
     const { id, spec } = cluster;
     const { here, name } = ownerOf(cluster, seen.known);
     return {
-      ...{ id, ha: spec.ha, nodes: nodesOf(cluster, seen.hosts) },
+      id,
+      ha: spec.ha,
+      nodes: nodesOf(cluster, seen.hosts),
       ...(here && { here }),
       ...(name && { name }),
       findings: here ? [] : validate(cluster, seen),

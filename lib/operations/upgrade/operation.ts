@@ -40,7 +40,8 @@ type It = Case<Input, Facts>;
 
 /** Returns an upgrade's title. */
 export function titleOf({ name }: ResolvedCluster, method: UpgradeMethod, { from, to }: UpgradeFacts): Text {
-  const [old, next] = [versionName(from), versionName(to)];
+  const old = versionName(from);
+  const next = versionName(to);
   return method === 'rolling'
     ? {
         en: `Rolling upgrade of ${name} from ${old} to ${next}`,

@@ -49,7 +49,8 @@ beforeAll(async () => {
 
 describe('a full upgrade with the built-in method', () => {
   test('resumes after an interruption during replacement, replaces the binaries and keeps the user’s files', async () => {
-    const [before, kept] = [await hashes(), await own()];
+    const before = await hashes();
+    const kept = await own();
     const plan = upgrade(sandboxVersion, '2.00.12.1', 'b1');
     const cut = await run(plan, { beforeStage: (key) => key !== 'replace-programs' });
     expect(cut.errors).toEqual([]);

@@ -38,7 +38,11 @@ export async function announce(
   { event, title, message, severity = 'warning', cluster, path = '/' }: Announcement,
 ): Promise<void> {
   const content = {
-    ...{ id: randomUUID(), at: new Date().toISOString(), event, severity, path },
+    id: randomUUID(),
+    at: new Date().toISOString(),
+    event,
+    severity,
+    path,
     title: { en: title.en, zh: title.zh },
     message: { en: message.en, zh: message.zh },
     cluster: cluster ? { id: cluster.id, name: cluster.name } : null,

@@ -22,7 +22,8 @@ export interface Copied {
 async function sealCopy(file: string, keyFile: string): Promise<void> {
   const sql = beginSqlite(file);
   try {
-    const [mark, key] = [await storedKeyMark(sql), readKey(keyFile)];
+    const mark = await storedKeyMark(sql);
+    const key = readKey(keyFile);
     const isRight = key && (mark === undefined || mark === markOf(key));
     if (!isRight && process.env.DECK_NEW_KEY !== '1' && (await sql.all('SELECT 1 FROM "User"')).length > 0)
       throw new AppError('SECRET-KEY-OTHER', {

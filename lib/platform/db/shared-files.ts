@@ -37,7 +37,8 @@ export async function unshareFile(sha256: string): Promise<void> {
 
 /** Returns the checksum of what was written. */
 async function download(client: Client, sha256: string, file: string): Promise<string> {
-  const [hash, handle] = [createHash('sha256'), await open(file, 'w', 0o600)];
+  const hash = createHash('sha256');
+  const handle = await open(file, 'w', 0o600);
   try {
     for (let position = 0; ; position++) {
       const { rows } = await client.query(

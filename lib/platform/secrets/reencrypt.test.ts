@@ -4,7 +4,8 @@ import { expect, test } from 'vitest';
 import { decrypt, encrypt } from './cipher';
 import { reencrypt } from './reencrypt';
 
-const [from, to] = [randomBytes(32), randomBytes(32)];
+const from = randomBytes(32);
+const to = randomBytes(32);
 
 /** Every encrypted column, with the context that its writer uses for the row `7`. */
 const CONTEXTS = {

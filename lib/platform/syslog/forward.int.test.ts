@@ -19,8 +19,14 @@ afterEach(async () => {
 });
 
 const settings = (tls: boolean) => ({
-  ...{ enabled: true, host: '127.0.0.1', port: server.port, sendHistory: false },
-  ...{ tls, ca: server.cert, clientCert: server.cert, clientKey: server.key },
+  enabled: true,
+  host: '127.0.0.1',
+  port: server.port,
+  sendHistory: false,
+  tls,
+  ca: server.cert,
+  clientCert: server.cert,
+  clientKey: server.key,
 });
 const write = (details = {}, outcome: 'ok' | 'begun' = 'ok') =>
   writeAudit(db(), anna, { action: 'cluster.script', outcome, details });
@@ -45,7 +51,9 @@ test.each([false, true])(
     await expect.poll(ids).toEqual([id - 1, id, id + 1]);
     expect(server.messages().slice(1)).toMatchObject([
       {
-        ...{ priority: 'audit.notice', app: 'dolphindb-deck', msgid: 'cluster.script' },
+        priority: 'audit.notice',
+        app: 'dolphindb-deck',
+        msgid: 'cluster.script',
         data: `[meta sequenceId="${id}"]`,
         entry: { userName: '张三', details: { script } },
       },

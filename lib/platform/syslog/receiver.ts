@@ -121,7 +121,13 @@ export async function forwardingView(): Promise<ForwardingView | null> {
   const where = { id: { gt: row.sentId } };
   const oldest = await db().auditEntry.findFirst({ where, select: { at: true }, orderBy: { id: 'asc' } });
   return {
-    ...{ enabled, host, port, tls, ca, clientCert, lastError },
+    enabled,
+    host,
+    port,
+    tls,
+    ca,
+    clientCert,
+    lastError,
     framing: row.framing === 'line' ? 'line' : 'octet-counting',
     backlog: await db().auditEntry.count({ where }),
     oldestAt: oldest?.at.toISOString() ?? null,

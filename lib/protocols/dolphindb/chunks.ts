@@ -221,7 +221,9 @@ export async function shortChunks(
     const { id, file, replicas, version, state } = row;
     const all = parseReplicas({ replicas: String(replicas), version: Number(version), state: String(state) });
     return {
-      ...{ id: String(id), path: String(file), holders: all.map(({ alias }) => alias) },
+      id: String(id),
+      path: String(file),
+      holders: all.map(({ alias }) => alias),
       current: all.flatMap(({ alias, isCorrupted, isStale }) => (isCorrupted || isStale ? [] : [alias])),
     };
   });

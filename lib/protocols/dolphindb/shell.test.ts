@@ -138,7 +138,8 @@ describe('shells', () => {
         fail = resolve;
       });
     };
-    const [gone, other] = [await shellOn(handler, 'tom'), await shellOn(handler, 'ann')];
+    const gone = await shellOn(handler, 'tom');
+    const other = await shellOn(handler, 'ann');
     const running = runInShell(gone.id, 'tom', 'slow');
     running.catch(() => {});
     await endShellsOf('tom', 'Ann');

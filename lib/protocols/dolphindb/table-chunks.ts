@@ -66,8 +66,10 @@ from getTabletsMeta(chunkPath=${literal(`${prefixOf(filter)}%`)}, diskUsage=fals
 where tableName == ${literal(filter.name)}${byIndex}`;
   return records(await session.run(script, ALL))
     .map(({ id, dfsPath, version, rowNum }) => ({
-      ...{ id: String(id), path: normal(dfsPath) },
-      ...{ version: Number(version), rows: Number(rowNum) },
+      id: String(id),
+      path: normal(dfsPath),
+      version: Number(version),
+      rows: Number(rowNum),
     }))
     .filter(({ path }) => belongs(filter, path));
 }
@@ -83,8 +85,11 @@ export async function listedChunksOf(
     filter.index ? path.endsWith(`/${filter.index}`) : !/\.tbl$|\/domain$/.test(path);
   return records(await session.run(script, ALL))
     .map(({ id, file, version, state, replicas }) => ({
-      ...{ id: String(id), path: normal(file), version: Number(version) },
-      ...{ isWritten: state === 'CONSTRUCTING', hasReplica: Boolean(replicas) },
+      id: String(id),
+      path: normal(file),
+      version: Number(version),
+      isWritten: state === 'CONSTRUCTING',
+      hasReplica: Boolean(replicas),
     }))
     .filter(({ path }) => isOwn(path) && belongs(filter, path));
 }

@@ -138,7 +138,8 @@ async function onePartition(session: DdbSession, table: TableName, options: Call
     .split('/');
   const { partitionedBy, columns } = await tableSchema(session, table, options);
   return partitionedBy.flatMap(({ column, scheme }, level) => {
-    const [type, value] = [columns.find(({ name }) => name === column)?.type, values[level]];
+    const type = columns.find(({ name }) => name === column)?.type;
+    const value = values[level];
     return (scheme === 'VALUE' && type && value && valueCondition(column, type, value)) || [];
   });
 }

@@ -181,7 +181,8 @@ describe('the pool', () => {
   });
 
   test('a caller that cancels while connecting does not abort the connection for another caller', async () => {
-    const [pool, leaving] = [new SshPool(), new AbortController()];
+    const pool = new SshPool();
+    const leaving = new AbortController();
     const first = pool.get(target, { timeoutMs: 60_000, signal: leaving.signal });
     const second = pool.get(target, { timeoutMs: 60_000 });
     leaving.abort();

@@ -199,7 +199,8 @@ describe('root', () => {
     '%s runs commands as the credential’s workAs user, and as root only on request',
     async (login) => {
       const other = await connectAs(0, login, { workAs: 'ops' });
-      const [file, options] = [`/tmp/of-ops-${login}`, { timeoutMs: 60_000 }];
+      const file = `/tmp/of-ops-${login}`;
+      const options = { timeoutMs: 60_000 };
       await other.writeFile(file, 'x', options);
       const command = `id -un; stat -c %U ${file}; pwd; cat`;
       expect((await other.exec(command, { ...options, stdin: 'in' })).stdout).toBe('ops\nops\n/home/ops\nin');

@@ -6,7 +6,8 @@ import type { HostConnection } from './types';
 const SIZE = 3_000_000;
 const keys = '/home/ddb/.ssh/authorized_keys';
 const options = { timeoutMs: 5 * 60_000, onBytes: () => undefined };
-let [from, to]: HostConnection[] = [];
+let from: HostConnection | undefined;
+let to: HostConnection | undefined;
 /** What a copy could leave behind. */
 const traces = () =>
   Promise.all([0, 1].map((host) => onHost(host, `ls -d /tmp/tmp.* 2>/dev/null; cat ${keys}`)));

@@ -53,9 +53,14 @@ interface Way {
 
 const sshOf = (dir: string, [, address = '', port = '', user = '']: string[]) => {
   const settings = {
-    ...{ BatchMode: 'yes', IdentitiesOnly: 'yes', StrictHostKeyChecking: 'yes', HostKeyAlias: 'deck' },
-    ...{ UserKnownHostsFile: `${dir}/known`, GlobalKnownHostsFile: '/dev/null' },
-    ...{ ConnectTimeout: '5', ServerAliveInterval: '15' },
+    BatchMode: 'yes',
+    IdentitiesOnly: 'yes',
+    StrictHostKeyChecking: 'yes',
+    HostKeyAlias: 'deck',
+    UserKnownHostsFile: `${dir}/known`,
+    GlobalKnownHostsFile: '/dev/null',
+    ConnectTimeout: '5',
+    ServerAliveInterval: '15',
   };
   const options = Object.entries(settings).flatMap(([name, value]) => ['-o', `${name}=${value}`]);
   return shell`ssh -F /dev/null -T -i ${`${dir}/key`} ${options} -p ${port} -l ${user} ${address}`;

@@ -62,7 +62,8 @@ export async function decryptPuttyKey(text: string, passphrase: string | undefin
   const block = (name: string) =>
     Buffer.from(lines.slice(indexOf(name) + 1, indexOf(name) + 1 + Number(field(name))).join(''), 'base64');
   const version = indexOf('PuTTY-User-Key-File-3') === -1 ? 2 : 3;
-  const [algorithm, encryption] = [field(`PuTTY-User-Key-File-${version}`), field('Encryption')];
+  const algorithm = field(`PuTTY-User-Key-File-${version}`);
+  const encryption = field('Encryption');
   if (!algorithm || !field('Private-MAC')) throw keyError('damaged');
   if (!/^(ssh-(rsa|dss|ed25519)|ecdsa-sha2-nistp\d+)$/.test(algorithm)) throw keyError('algorithm');
   const isEncrypted = encryption !== 'none';

@@ -5,12 +5,23 @@ import { newestReplicas } from './batches';
 import { type Census, expectedChunks, isReadable, type OwnedChunk, tableOf } from './chunk-census';
 
 const tablet = (chunkId: string, rows: number, version = 1): Tablet => ({
-  ...{ chunkId, rows, version },
-  ...{ table: 't', dfsPath: `/db/${chunkId}/a`, bytes: 0 },
+  chunkId,
+  rows,
+  version,
+  table: 't',
+  dfsPath: `/db/${chunkId}/a`,
+  bytes: 0,
 });
 const listed = (id: string, more: Partial<ListedChunk> = {}): OwnedChunk => ({
-  ...{ id, table: 't', path: `/db/${id}/a`, version: 2, state: 'COMPLETE' },
-  ...{ replicas: [], readOnly: false, updated: '', ...more },
+  id,
+  table: 't',
+  path: `/db/${id}/a`,
+  version: 2,
+  state: 'COMPLETE',
+  replicas: [],
+  readOnly: false,
+  updated: '',
+  ...more,
 });
 const census = (chunks: Tablet[], unseen: string[]): Census => ({
   chunks,

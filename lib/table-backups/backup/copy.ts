@@ -119,7 +119,9 @@ export class DatabaseCopy {
       en: `Copying ${total} of ${counted(all, 'partition')} in ${counted(batches.length, 'batch', 'batches')}. Size to copy: ${formatBytes(totalBytes)}.`,
       zh: `共 ${all} 个分区，分 ${batches.length} 批复制其中 ${total} 个（${formatBytes(totalBytes)}）。`,
     });
-    let [done, doneBytes, saved] = [0, 0, performance.now()];
+    let done = 0;
+    let doneBytes = 0;
+    let saved = performance.now();
     for (const { table, chunks, paths, bytes } of batches) {
       ctx.progress(doneBytes, totalBytes, 'bytes', { done, total });
       await requireSpace(ctx, args, bytes);

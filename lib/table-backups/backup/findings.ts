@@ -81,7 +81,8 @@ function contentFindings({ databases, missing, unsupported, down }: ServerFacts)
 function diskFindings({ policy, node, disk, previous }: BackupFacts, server: ServerFacts): Finding[] {
   if (!disk || !node) return [];
   const needed = neededBytes(estimate(server.databases, previous)) + disk.reserveBytes;
-  const [dir, host] = [policy.directory, node.address];
+  const dir = policy.directory;
+  const host = node.address;
   if (needed > disk.freeBytes) {
     return [
       finding.error('TABLE-BACKUP-SPACE', {

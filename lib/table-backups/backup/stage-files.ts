@@ -30,7 +30,8 @@ const LIST = `find . -type f ! -name ${LOCK_FILE} -printf '%s\\t%T@\\t%P\\n'`;
 function variables(args: DatabaseArgs, base: string | undefined): string {
   const { root, database } = args;
   const prefix = `data/${databaseFolder(database)}/`;
-  const [src, dst] = [workDir(root, database), backupDirOf(stagingDir(args), database)];
+  const src = workDir(root, database);
+  const dst = backupDirOf(stagingDir(args), database);
   return shell`src=${src}; dst=${dst}; t=${partsOf(args, database)}; base=${base ?? ''}; prefix=${prefix}`;
 }
 

@@ -22,7 +22,8 @@ test.each([0, 1, 65_535, 65_536, 65_537, 131_072, 200_000])(
   'age and Deck read each other’s files of %i bytes',
   async (bytes) => {
     const key = bytes % 2 ? newAgeKey() : execFileSync('age-keygen', { encoding: 'utf8', stdio: 'pipe' });
-    const [store, data] = [open(key), randomBytes(bytes)];
+    const store = open(key);
+    const data = randomBytes(bytes);
     writeFileSync(`${dir}/key`, key);
     await writeWhole(store, 'a/file', data);
     expect(sha256(age(['-d', `${dir}/a/file.age`]))).toBe(sha256(data));

@@ -89,11 +89,9 @@ export class AgeIdentity {
 
   /** Returns the first bytes of a new file, and the key for its chunks. */
   startFile(): { start: Buffer; key: Buffer } {
-    const [fileKey, nonce, ephemeral] = [
-      randomBytes(16),
-      randomBytes(NONCE_BYTES),
-      generateKeyPairSync('x25519'),
-    ];
+    const fileKey = randomBytes(16);
+    const nonce = randomBytes(NONCE_BYTES);
+    const ephemeral = generateKeyPairSync('x25519');
     const share = rawOf(ephemeral.publicKey);
     const wrapped = encryptChunk(this.wrapKey(share, ephemeral.privateKey, this.publicKey), fileKey);
     return {

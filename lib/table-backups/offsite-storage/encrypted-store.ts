@@ -61,7 +61,8 @@ export class EncryptedStore implements Store {
 
   async list(directory: string, pageSize?: number): Promise<Listing> {
     const inner = await this.inner.list(directory, pageSize);
-    const [sizes, cold] = [new Map<string, number>(), new Set<string>()];
+    const sizes = new Map<string, number>();
+    const cold = new Set<string>();
     for (const [stored, bytes] of inner) {
       if (!stored.endsWith(ENCRYPTED_SUFFIX)) continue;
       const path = this.plainPath(stored);

@@ -69,7 +69,9 @@ export class HostStore implements Store {
     const stopped = new AbortController();
     const expected = totalBytes(files);
     const ended = this.conn.exec(shell`cd ${this.root} && xargs -0 -r cat --`, {
-      ...{ into, check: false, timeoutMs: this.deadline(expected) },
+      into,
+      check: false,
+      timeoutMs: this.deadline(expected),
       stdin: files.map(({ path }) => `${path}\0`).join(''),
       signal: AbortSignal.any([this.signal, stopped.signal]),
     });

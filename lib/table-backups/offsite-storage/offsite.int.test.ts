@@ -50,8 +50,13 @@ afterAll(async () => {
 });
 
 const location = (prefix: string) => ({
-  ...{ kind: 's3' as const, endpoint: s3.endpoint, bucket: s3.bucket, accessKey: s3.accessKey },
-  ...{ region: 'us-east-1', pathStyle: true, prefix },
+  kind: 's3' as const,
+  endpoint: s3.endpoint,
+  bucket: s3.bucket,
+  accessKey: s3.accessKey,
+  region: 'us-east-1',
+  pathStyle: true,
+  prefix,
 });
 const bucket = (prefix: string) => new S3Store(new S3Client(location(prefix), s3.secretKey, signal), prefix);
 const stores = {
@@ -117,7 +122,8 @@ describe.each(Object.entries(stores))('with %s', (_name, newStore) => {
   });
 
   test('a damaged or missing file in the target is left out of a fetch, and verifying repairs it', async () => {
-    const [store, dir] = [newStore(), newDir()];
+    const store = newStore();
+    const dir = newDir();
     const point = writePoint(newDir(), 1, { 'data/a/1': 'first', 'data/a/2': 'second' });
     await upload(point, store);
     await store.remove([objectPath('p1', sha256('first'))]);
@@ -243,7 +249,11 @@ test.each(['docs/offsite-backups.md', 'docs/offsite-backups.zh.md'])(
     const [rebuild = 'false', decrypt = 'false'] = [
       ...readFileSync(page, 'utf8').matchAll(/```sh\n(set -e[^`]+)```/g),
     ].map(([, script]) => script);
-    const [ENCRYPTED, TARGET, OUT, KEY, key] = [newDir(), newDir(), newDir(), `${newDir()}/key`, newAgeKey()];
+    const ENCRYPTED = newDir();
+    const TARGET = newDir();
+    const OUT = newDir();
+    const KEY = `${newDir()}/key`;
+    const key = newAgeKey();
     const point = writePoint(newDir(), 1, {
       'data/a/bad': 'lost',
       'data/a b/表': 'rows',

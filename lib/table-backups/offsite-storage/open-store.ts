@@ -113,7 +113,9 @@ export async function testTarget(input: TargetInput, actor: Actor): Promise<Text
     return removalNotes({ isProtected: refused.length > 0, isVersioned });
   } finally {
     await writeAudit(db(), actor, {
-      ...{ action: 'offsite-target.test', outcome, details: { address: await addressOf(target.location) } },
+      action: 'offsite-target.test',
+      outcome,
+      details: { address: await addressOf(target.location) },
       ...about('offsite-target', target.id, target.name),
     });
   }

@@ -26,7 +26,9 @@ export async function expiryFor(
     const present = copies
       .filter(({ pointId }) => pointIds.includes(pointId))
       .map(({ pointId: id, takenAt, databases, damage }) => ({
-        ...{ id, takenAt, status: damage ? 'damaged' : 'verified' },
+        id,
+        takenAt,
+        status: damage ? 'damaged' : 'verified',
         damage: (damage as Damage | null) ?? undefined,
         pinned: local.get(id)?.pinned ?? false,
         drilled: local.get(id)?.drilled ?? false,

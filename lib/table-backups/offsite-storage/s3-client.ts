@@ -143,7 +143,11 @@ export class S3Client {
     const { signal, limit, dispatcher } = this;
     const url = this.urlOf(call);
     const signed = await new AwsV4Signer({
-      ...{ method, url, service: 's3', region: this.location.region, cache: this.signingKeys },
+      method,
+      url,
+      service: 's3',
+      region: this.location.region,
+      cache: this.signingKeys,
       accessKeyId: this.location.accessKey,
       secretAccessKey: this.secretKey,
       headers: {
@@ -161,7 +165,11 @@ export class S3Client {
       headers,
       ...response
     } = await request(url, {
-      ...{ method, dispatcher, signal, headersTimeout: SILENCE_MS, bodyTimeout: SILENCE_MS },
+      method,
+      dispatcher,
+      signal,
+      headersTimeout: SILENCE_MS,
+      bodyTimeout: SILENCE_MS,
       headers: { ...Object.fromEntries(signed.headers), ...(body && { 'content-length': `${body.length}` }) },
       body: isLarge ? Readable.from(limit.slices(body, signal), { highWaterMark: 1 }) : body,
     });

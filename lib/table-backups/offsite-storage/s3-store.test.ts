@@ -34,7 +34,8 @@ afterEach(() => {
 async function upload(day: number, files: Record<string, string>, verifyAll = false) {
   const written = writePoint(mkdtempSync(`${scratch}/`), day, files);
   const local = new HostStore(localHost(), written.dir, signal);
-  const [point, reading] = [await readLocalPoint(local, written.manifestSha256), new Reading()];
+  const point = await readLocalPoint(local, written.manifestSha256);
+  const reading = new Reading();
   return {
     ...written,
     reading,
@@ -60,7 +61,8 @@ test('a listing that repeats itself is rejected', async () => {
 
 test('a bucket with a retention policy can be resumed, verified and pruned as far as it allows', async () => {
   s3.quirks.locked = () => true;
-  const [first, second] = [await upload(1, { 'data/a/1': 'one' }), await upload(2, { 'data/a/1': 'two' })];
+  const first = await upload(1, { 'data/a/1': 'one' });
+  const second = await upload(2, { 'data/a/1': 'two' });
   s3.objects.delete(manifestPath(second));
   expect(await upload(2, { 'data/a/1': 'two' })).toMatchObject({ sentBytes: 0 });
   expect(await upload(2, { 'data/a/1': 'two' }, true)).toMatchObject({ sentBytes: 0 });
@@ -131,7 +133,8 @@ test('an upload outlasts a long overload and a lost response to its completion',
 
 test('every byte to and from the storage passes the rate limit, and no request has a total deadline', async () => {
   const limit = new RateLimit(2 ** 30);
-  const [taken, timeout] = [vi.spyOn(limit, 'take'), vi.spyOn(AbortSignal, 'timeout')];
+  const taken = vi.spyOn(limit, 'take');
+  const timeout = vi.spyOn(AbortSignal, 'timeout');
   const limited = new S3Store(new S3Client(s3.location, 'secret', signal, [], limit), '');
   for (const bytes of [1000, 300_000])
     await limited.findDamaged([await writeWhole(limited, 'a', randomBytes(bytes))]);
@@ -140,7 +143,8 @@ test('every byte to and from the storage passes the rate limit, and no request h
 });
 
 test('a rate limit holds a caller back until the bytes of all callers are due', async () => {
-  const [limit, stop] = [new RateLimit(1000), new AbortController()];
+  const limit = new RateLimit(1000);
+  const stop = new AbortController();
   const waits = [limit.take(50, stop.signal), limit.take(3_600_000, stop.signal), limit.take(1, stop.signal)];
   stop.abort();
   expect((await Promise.allSettled(waits)).map(({ status }) => status)).toEqual([

@@ -62,7 +62,8 @@ export class S3Store implements Store {
       }
       if (textOf(xml, 'IsTruncated') !== 'true') return listing;
       // Storage that lacks ListObjectsV2 responds with a page of ListObjects, which has no token.
-      const [token, marker] = [textOf(xml, 'NextContinuationToken'), textOf(xml, 'NextMarker') || key];
+      const token = textOf(xml, 'NextContinuationToken');
+      const marker = textOf(xml, 'NextMarker') || key;
       position = token ? { 'list-type': '2', 'continuation-token': token } : { marker };
       if (visited.has(token || marker)) throw rejected('the storage repeats a page of its listing');
       visited.add(token || marker);

@@ -32,7 +32,8 @@ const dailyBudget: Budget = (bytes) => Math.max(2 ** 30, bytes / SCRUBS_PER_PASS
 
 /** Returns the files of all readable copies in the order of their hashes, and the ids of those copies. */
 async function contentsOf(store: Store, folder: Folder): Promise<{ objects: Transfer[]; ids: string[] }> {
-  const [byHash, ids] = [new Map<string, Transfer>(), [] as string[]];
+  const byHash = new Map<string, Transfer>();
+  const ids = [] as string[];
   for await (const [copy, { files }] of readableCopies(store, folder)) {
     ids.push(copy.id);
     for (const file of objectsOf(
@@ -106,7 +107,8 @@ async function scrub(folder: Folder, now: Date, budget: Budget, signal: AbortSig
   await db().scrubCursor.updateMany({ where: cursorOf(folder), data: { lastAt } });
   for (const point of sources)
     await writeAudit(db(), scheduleActor, {
-      ...{ action: 'offsite-copy.repair', details: { point, target: target.name } },
+      action: 'offsite-copy.repair',
+      details: { point, target: target.name },
       ...about('offsite-target', target.id, target.name),
     });
   const read = { files: reading.good.size, bytes: reading.bytes, badFiles: reading.bad.size };

@@ -197,7 +197,8 @@ export async function listTargets(): Promise<TargetRow[]> {
   return Promise.all(
     rows.map(async ({ id, name, rateLimit, _count, ...row }) => {
       const location = Location.parse(row.location);
-      const [address, isEncrypted] = [await addressOf(location), row.encryptionKeySealed !== null];
+      const address = await addressOf(location);
+      const isEncrypted = row.encryptionKeySealed !== null;
       return {
         id,
         name,

@@ -80,7 +80,13 @@ export async function offsiteView(
     sourceId,
     copies: copies.map(
       ({ id, pointId, sourceClusterId, policyName, target, serverVersion, hasSettings, ...copy }) => ({
-        ...{ id, pointId, sourceClusterId, policyName, target, serverVersion, hasSettings },
+        id,
+        pointId,
+        sourceClusterId,
+        policyName,
+        target,
+        serverVersion,
+        hasSettings,
         takenAt: copy.takenAt.toISOString(),
         databases: (copy.databases as unknown as DatabaseSummary[]).map(({ path }) => path),
         sizeBytes: Number(copy.sizeBytes),

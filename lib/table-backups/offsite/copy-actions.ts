@@ -57,7 +57,8 @@ export const uploadCopy: Action<z.infer<typeof UploadArgs>> = {
     ],
   }),
   async apply(ctx, { target: { id: targetId }, pointId, hostId, verifyAll }) {
-    const [target, row] = [await targetById(targetId, ctx.clusterId), await getPoint(ctx.clusterId, pointId)];
+    const target = await targetById(targetId, ctx.clusterId);
+    const row = await getPoint(ctx.clusterId, pointId);
     const local = new HostStore(await ctx.connect(hostId), row.path, ctx.signal);
     const point = await noticingDamage(pointId, () => readLocalPoint(local, row.manifestSha256));
     const folder = { targetId, policyId: point.manifest.policy.id };

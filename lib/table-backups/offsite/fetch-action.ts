@@ -47,7 +47,8 @@ const incomingDir = ({ root, copy, databases }: Args, clusterId: string): string
 async function download(ctx: ActionContext, { target, copy, databases }: Args, store: Store, local: Store) {
   const folder = { targetId: target.id, policyId: copy.policyId };
   const where = { ...folder, pointId: copy.pointId };
-  const [reading, startedAt] = [new Reading(), new Date()];
+  const reading = new Reading();
+  const startedAt = new Date();
   const listing = await store.list(pointsDir(copy.policyId));
   const whole = await readCopy(store, listing, copy, copy.manifestSha256).catch(async (error: unknown) => {
     const row = await db().offsiteCopy.findFirst({ where });
@@ -93,8 +94,10 @@ export const downloadCopy: Action<Args> = {
   check: async (_ctx, { id }) => ((await db().restorePoint.count({ where: { id } })) > 0 ? 'done' : 'needed'),
   async apply(ctx, args) {
     const { copy, node, root, id } = args;
-    const [incoming, path] = [incomingDir(args, ctx.clusterId), pointDir(root, id)];
-    const [target, conn] = [await targetById(args.target.id, ctx.clusterId), await ctx.connect(node.hostId)];
+    const incoming = incomingDir(args, ctx.clusterId);
+    const path = pointDir(root, id);
+    const target = await targetById(args.target.id, ctx.clusterId);
+    const conn = await ctx.connect(node.hostId);
     await refuseReservedLinks(
       { conn, signal: ctx.signal },
       [incoming, path],
@@ -125,13 +128,16 @@ export const downloadCopy: Action<Args> = {
       const summary = summaryOf(point);
       await tx.restorePoint.create({
         data: {
-          ...{ ...summary, id, path, createdBy, clusterId: ctx.clusterId, runId: ctx.runId },
-          ...{
-            hostId: node.hostId,
-            nodeAlias: node.alias,
-            newBytes: summary.sizeBytes,
-            checkedAt: startedAt,
-          },
+          ...summary,
+          id,
+          path,
+          createdBy,
+          clusterId: ctx.clusterId,
+          runId: ctx.runId,
+          hostId: node.hostId,
+          nodeAlias: node.alias,
+          newBytes: summary.sizeBytes,
+          checkedAt: startedAt,
           ...(damage && { status: 'damaged', damage: json(damage) }),
         },
       });

@@ -36,7 +36,8 @@ const scratch = dirForFile('deck-offsite-');
 const { signal } = new AbortController();
 const hostId = `host-${addresses[0]}`;
 const policyId = 'p1';
-const [A, B] = ['dfs://a', 'dfs://b'];
+const A = 'dfs://a';
+const B = 'dfs://b';
 const fileOf = (database: string) => `data/${databaseFolder(database)}/col`;
 const inDays = (days: number) => new Date(Date.now() + days * 86_400_000);
 let s3: Awaited<ReturnType<typeof fakeS3>>;
@@ -142,7 +143,8 @@ test('a scrub reads within its budget, and dates the copies with the start of a 
   await copy(await backUp(2, 'one', 'six'));
   await db().restorePoint.deleteMany();
   corrupt('six');
-  const [before, start] = [await dates(), inDays(1)];
+  const before = await dates();
+  const start = inDays(1);
   for (const now of [start, inDays(2)]) await scrubFolder({ targetId, policyId }, now, () => 1);
   expect(await dates()).toEqual(before);
   await scrubFolder({ targetId, policyId }, inDays(3), () => 1);
@@ -156,7 +158,8 @@ test('a scrub reads within its budget, and dates the copies with the start of a 
 });
 
 test('the daily scrub repairs files and manifests from a restore point that has them intact', async () => {
-  const [first, second] = [await backUp(1, 'one', 'two'), await backUp(2, 'one', 'six')];
+  const first = await backUp(1, 'one', 'two');
+  const second = await backUp(2, 'one', 'six');
   for (const id of [first, second]) await copy(id);
   corrupt('one');
   s3.objects.delete(objectPath(policyId, sha256('six')));
@@ -174,7 +177,8 @@ test('the daily scrub repairs files and manifests from a restore point that has 
 test.each(['retention', 'a scan'])(
   '%s takes a lost manifest for damage, and the copy keeps its files',
   async (finder) => {
-    const [first, second] = [await backUp(1, 'one', 'two'), await backUp(2, 'six', 'ten')];
+    const first = await backUp(1, 'one', 'two');
+    const second = await backUp(2, 'six', 'ten');
     for (const id of [first, second]) await copy(id);
     const prune = () => apply(pruneTarget, { target: { id: targetId }, policyId, pointId: second });
     const contents = () =>
@@ -226,7 +230,8 @@ test('a fetch names archived files as the cause, and works once they are restore
 });
 
 test('an encrypted target shows no content or hash, and a new Deck reads it with the imported key', async () => {
-  const [encryptionKey, input] = [newAgeKey(), { name: 'vault', location: s3.location, secretKey: 'secret' }];
+  const encryptionKey = newAgeKey();
+  const input = { name: 'vault', location: s3.location, secretKey: 'secret' };
   await saveTarget({ ...input, id: targetId, encryptionKey }, anna);
   await copy(await backUp(1, 'Quartz', 'Basalt'));
   expect([...s3.objects].join()).not.toMatch(new RegExp(`Quartz|nightly|${sha256('Quartz')}`));

@@ -31,15 +31,25 @@ async function recordRefusal(
     });
     const { code, text, detail } = error;
     const report: DrillReport = {
-      ...{ requestedBy: scheduleActor.userName, clusterName, nodeAlias: '', serverVersion: '', results: [] },
+      requestedBy: scheduleActor.userName,
+      clusterName,
+      nodeAlias: '',
+      serverVersion: '',
+      results: [],
       point: { id, takenAt: takenAt.toISOString(), manifestSha256, clusterName, policyName: policy.name },
       startError: { code, text, remedy: detail.remedy },
     };
     const paths = (databases as unknown as DatabaseSummary[]).map(({ path }) => path);
     await tx.restoreDrill.create({
       data: {
-        ...{ clusterId, policyId, restorePointId: id, databases: paths, report: json(report) },
-        ...{ status: 'failed', startedAt: now, endedAt: now },
+        clusterId,
+        policyId,
+        restorePointId: id,
+        databases: paths,
+        report: json(report),
+        status: 'failed',
+        startedAt: now,
+        endedAt: now,
       },
     });
   });

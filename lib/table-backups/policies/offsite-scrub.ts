@@ -21,7 +21,8 @@ export async function scrubDueCopies(now: Date): Promise<void> {
   });
   const { failedAt } = memory();
   for (const [place, group] of groupBy(copies, (copy) => cursorOf(copy).place)) {
-    const [first, evidence] = [group[0], group.map(evidenceOf)];
+    const first = group[0];
+    const evidence = group.map(evidenceOf);
     const cursor = await db().scrubCursor.findUnique({ where: { place } });
     const lastAt = cursor?.lastAt.getTime() ?? Math.min(...evidence.map(({ checkedAt = 0 }) => checkedAt));
     const isDue =

@@ -74,7 +74,11 @@ export async function offsiteStates(clusterId?: string): Promise<OffsiteState[]>
     });
     const pointId = newer[0]?.id;
     states.push({
-      ...{ clusterId: cluster.id, clusterName: cluster.name, policyId, policyName: name, targetId },
+      clusterId: cluster.id,
+      clusterName: cluster.name,
+      policyId,
+      policyName: name,
+      targetId,
       pendingPointId: pointId,
       behindSince: newer.at(-1)?.takenAt.getTime(),
       copiedUpTo: copy?.takenAt.getTime(),

@@ -27,7 +27,8 @@ vi.mock('@/lib/inventory/hosts/check-hosts', () => ({
 }));
 
 const DAY = 86_400_000;
-const [A, B] = ['dfs://a', 'dfs://行情/逐笔'];
+const A = 'dfs://a';
+const B = 'dfs://行情/逐笔';
 const SHARED = `data/${databaseFolder(A)}/t/chunk 1/价\\格.col`;
 const OTHER = `data/${databaseFolder(B)}/t/chunk2/v.col`;
 let clusterId: string;

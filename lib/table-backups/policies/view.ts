@@ -64,8 +64,16 @@ function policyRow(
   return {
     id: policy.id,
     settings: {
-      ...{ name, enabled, selection, includeSettings, nodeAlias, directory, timeZone },
-      ...{ keepDaily, keepWeekly, keepMonthly },
+      name,
+      enabled,
+      selection,
+      includeSettings,
+      nodeAlias,
+      directory,
+      timeZone,
+      keepDaily,
+      keepWeekly,
+      keepMonthly,
       cron: policy.cron ?? '',
       drillCron: policy.drillCron ?? '',
       offsiteTargetId: policy.offsiteTargetId ?? '',

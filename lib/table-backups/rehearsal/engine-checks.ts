@@ -40,10 +40,8 @@ interface Backups {
 /** Every backup starts right after a write, while rows may still be in the cache engine. */
 async function takeBackups(list: Checklist, engine: Engine): Promise<Backups> {
   const database = list.database('live');
-  const [main, other] = [
-    { database, name: 'main' },
-    { database, name: 'other' },
-  ];
+  const main = { database, name: 'main' };
+  const other = { database, name: 'other' };
   const [firstRows, otherRows] = await list.arrange(async (session) => {
     await createByDay(session, database, { engine, buckets: BUCKETS, tables: [main.name, other.name] });
     await appendRows(session, other, [row(101, FIRST_DAY), row(102, SECOND_DAY)]);

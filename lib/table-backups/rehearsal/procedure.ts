@@ -72,7 +72,8 @@ export async function restore(
   const blockers = restoreFindings(it).filter(forbids);
   if (blockers.length > 0) throw refusalOf(blockers);
   for (const step of planRestore(it).flatMap(({ steps }) => steps)) {
-    const [bound, own] = [bindStep(step), { ...ctx, step }];
+    const bound = bindStep(step);
+    const own = { ...ctx, step };
     if ((await bound.check?.(own)) !== 'done') await bound.apply(own);
   }
 }

@@ -66,7 +66,8 @@ function suspects({ damage, databases }: Point): string[] {
 
 function damageFrom(point: Point, { bad, unusable }: Inspection): Damage | undefined {
   const { id, databases, damage: earlier } = point;
-  const [why, files] = [unusable.get(id), bad.get(id)];
+  const why = unusable.get(id);
+  const files = bad.get(id);
   if (why !== undefined) return damageOf(databases, { seen: why }, earlier);
   if (!files) return earlier?.lasting ? earlier : undefined;
   const seen = files.slice(0, 10).map((file) => `${file}: FAILED`);

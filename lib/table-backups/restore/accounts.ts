@@ -66,7 +66,8 @@ async function setRights(ctx: ActionContext, session: DdbSession, rights: TableR
   const present = new Set((await tableRights(session)).map(keyOf));
   const holders = [...(await serverAccounts(session)), ...(await serverGroups(session))];
   for (const { account, right, allowed, object } of rights.filter((each) => !present.has(keyOf(each)))) {
-    const [how, code] = [allowed ? ('grant' as const) : ('deny' as const), CODES[right]];
+    const how = allowed ? ('grant' as const) : ('deny' as const);
+    const code = CODES[right];
     const call = `${how}("${account}", ${right}, "${object}")`;
     const skip = (en: string, zh: string) =>
       ctx.log({ en: `Skipped ${call}: ${en}`, zh: `已跳过 ${call}：${zh}` });

@@ -10,8 +10,10 @@ import { requireRows } from './verify-rows';
 
 const MB = 2 ** 20;
 const disk = (n: number, free: number, host = `h${n}`): NodeDisk => ({
-  ...{ alias: `n${n}`, host },
-  ...{ freeBytes: free * MB, capacityBytes: 1000 * MB },
+  alias: `n${n}`,
+  host,
+  freeBytes: free * MB,
+  capacityBytes: 1000 * MB,
 });
 const tooSmall = (disks: NodeDisk[], copy?: Parameters<typeof spaceFindings>[3]) =>
   spaceFindings(
@@ -68,8 +70,10 @@ const level = (
   entries: PartitionLevel['partitionSchema'],
   partitionColumnType = 4,
 ): PartitionLevel => ({
-  ...{ type, partitionColumnType },
-  ...{ partitionSchema: entries, size: entries.length },
+  type,
+  partitionColumnType,
+  partitionSchema: entries,
+  size: entries.length,
 });
 
 test.each<[PartitionLevel, PartitionLevel | undefined, string | undefined]>([

@@ -92,7 +92,11 @@ export async function listDrills(
     const passed = new Map(report.results.filter(({ error }) => !error).map((each) => [each.database, each]));
     const ms = [...passed.values()].reduce((sum, result) => sum + durationOf(result), 0);
     return {
-      ...{ id, runId, status, report, databases: row.databases as string[] },
+      id,
+      runId,
+      status,
+      report,
+      databases: row.databases as string[],
       startedAt: startedAt.toISOString(),
       durationMs: status === 'passed' ? ms : undefined,
     };

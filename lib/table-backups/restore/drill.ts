@@ -66,8 +66,13 @@ export const restoreDrill: Operation<DrillInput, Source> = {
     return databasesOf(it).map((each, i) => {
       const database = each.path;
       const args: DrillArgs = {
-        ...{ node, point, workspace, database, drillId: it.id },
-        ...{ scratch: drillDatabase(it.id, i), sizeBytes: sizeOf(each) },
+        node,
+        point,
+        workspace,
+        database,
+        drillId: it.id,
+        scratch: drillDatabase(it.id, i),
+        sizeBytes: sizeOf(each),
       };
       const key = `drill:${database}`;
       const title = { en: `Test the restore of ${database}`, zh: `演练恢复 ${database}` };
@@ -84,21 +89,26 @@ export const restoreDrill: Operation<DrillInput, Source> = {
   async record(tx, it, run) {
     const { point, policyId, manifest, node, serverVersion } = it.facts;
     const report: DrillReport = {
-      ...{
-        requestedBy: run.actor.userName,
-        clusterName: it.cluster.name,
-        nodeAlias: node.alias,
-        serverVersion,
-      },
+      requestedBy: run.actor.userName,
+      clusterName: it.cluster.name,
+      nodeAlias: node.alias,
+      serverVersion,
       point: {
-        ...{ id: point.id, takenAt: manifest.takenAt, manifestSha256: point.manifestSha256 },
-        ...{ clusterName: manifest.cluster.name, policyName: manifest.policy.name },
+        id: point.id,
+        takenAt: manifest.takenAt,
+        manifestSha256: point.manifestSha256,
+        clusterName: manifest.cluster.name,
+        policyName: manifest.policy.name,
       },
       results: [],
     };
     await tx.restoreDrill.create({
       data: {
-        ...{ id: it.id, clusterId: it.cluster.id, policyId, restorePointId: point.id, runId: run.id },
+        id: it.id,
+        clusterId: it.cluster.id,
+        policyId,
+        restorePointId: point.id,
+        runId: run.id,
         databases: databasesOf(it).map(({ path }) => path),
         report: json(report),
       },

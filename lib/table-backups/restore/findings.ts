@@ -201,7 +201,9 @@ function serverFindings({ input, facts }: RestoreCase): Finding[] {
     ? []
     : targets.map(({ table }) => ({ isDimension: table.partitionedBy.length === 0 }));
   const uses = [...groupBy(targets, ({ to }) => to.database)].map(([database, all]) => ({
-    ...{ database, owner: databases[database]?.owner, drops: dropsLive || Boolean(part.partitions) },
+    database,
+    owner: databases[database]?.owner,
+    drops: dropsLive || Boolean(part.partitions),
     replaces: all.flatMap(({ to, exists }) => (exists ? to.name : [])),
   }));
   return [

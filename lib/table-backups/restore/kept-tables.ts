@@ -52,7 +52,9 @@ async function gatherFacts(cluster: ResolvedCluster, { database, table: name }: 
     if (!(await tableExists(session, { database, name }))) return { unseen };
     const state = await tableState(cluster.id, { database, name }, 0);
     const found = {
-      ...{ node, state: wholeOf(state), serverVersion: (await version(session)).number },
+      node,
+      state: wholeOf(state),
+      serverVersion: (await version(session)).number,
       replicated: await isReplicated(session, database),
       hasOriginal: await tableExists(session, { database, name: originalName(name) }),
     };
@@ -61,7 +63,8 @@ async function gatherFacts(cluster: ResolvedCluster, { database, table: name }: 
 }
 
 function validate({ input: { database, table }, facts: { unseen, found } }: Case<Input, Facts>): Finding[] {
-  const [object, original] = [`${database}/${table}`, originalName(table)];
+  const object = `${database}/${table}`;
+  const original = originalName(table);
   const blockers = unseenNodeFindings(unseen);
   if (blockers.length > 0) return blockers;
   if (!found)

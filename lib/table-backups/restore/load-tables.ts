@@ -76,7 +76,8 @@ export async function loadTables(
         await link.ask((session) => dropTable(session, to));
       throw error;
     });
-    const [partitions, rows] = [table.partitions.length, total(table.partitions, 'rows')];
+    const partitions = table.partitions.length;
+    const rows = total(table.partitions, 'rows');
     done += partitions;
     ctx.progress(done, all, 'chunks');
     ctx.log(

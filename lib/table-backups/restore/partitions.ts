@@ -30,7 +30,11 @@ async function run(ctx: ActionContext, args: PartitionArgs, work: Work): Promise
     await link.endJobs(args.workspace);
     await link.ask((session) => requireUnreplicated(session, args.target.database));
     await work({
-      ...{ ctx, link, args, table, dir: `${args.workspace}/${database.dir}` },
+      ctx,
+      link,
+      args,
+      table,
+      dir: `${args.workspace}/${database.dir}`,
       levels: table.partitionedBy.length,
       journal: await Journal.open(ctx, args),
       rule: await link.ask((session) => rowRuleOf(session, args.target)),

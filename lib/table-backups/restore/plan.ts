@@ -86,8 +86,12 @@ function partitionStages(
 ): PlanStage[] {
   const args: PartitionArgs = {
     ...workspaceOf(it),
-    ...{ database: from, table: table.name, partitions, target: to },
-    ...{ staging: stagingName(to.name, it.id), replaced: replacedName(to.name, it.at) },
+    database: from,
+    table: table.name,
+    partitions,
+    target: to,
+    staging: stagingName(to.name, it.id),
+    replaced: replacedName(to.name, it.at),
     ...(it.input.discardReplaced && { reviewedState: versions }),
   };
   const stage = { en: 'Restore into a temporary table and verify', zh: '恢复到临时表并校验' };

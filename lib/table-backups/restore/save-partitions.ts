@@ -89,10 +89,8 @@ export async function saveChanged(work: PartitionWork): Promise<void> {
   const name = await freeName(work);
   await journal.add({ filling: name });
   await cloneLive(work, paths, name);
-  const [kept, after] = [
-    await certainState(ctx, { ...target, name }, levels),
-    await certainState(ctx, target, levels),
-  ];
+  const kept = await certainState(ctx, { ...target, name }, levels);
+  const after = await certainState(ctx, target, levels);
   const rows = new Map(paths.map((path) => [path, partitionIn(after, path).rows]));
   const unchanged = paths.filter((path) => partitionIn(after, path).version === saved[path]?.version);
   requireRows({ ...target, name }, rule, rows, kept, unchanged);

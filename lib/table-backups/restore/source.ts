@@ -153,16 +153,14 @@ export async function gatherSource(
   const first = input.directory ?? (isBeside ? posix.join(path, '../../restore') : own);
   const fallbacks = input.directory || first === own ? [] : [await measure(node, own)];
   return {
-    ...{
-      point,
-      manifest,
-      node,
-      unseen,
-      account,
-      policyId: row.policyId,
-      isDamaged: row.status === 'damaged',
-      damagedDatabases: (row.damage as Damage | null | undefined)?.databases ?? [],
-    },
+    point,
+    manifest,
+    node,
+    unseen,
+    account,
+    policyId: row.policyId,
+    isDamaged: row.status === 'damaged',
+    damagedDatabases: (row.damage as Damage | null | undefined)?.databases ?? [],
     directories: [await measure(node, first), ...fallbacks],
     serverVersion: (await onRestoreNode(cluster.id, node, (session) => version(session))).number,
     disks: disksOf(perf),

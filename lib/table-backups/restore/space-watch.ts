@@ -12,7 +12,8 @@ const WATCH_MS = 1000;
 
 function nodeDiskFull(disk: NodeDisk, seen?: string): AppError {
   const { alias, host } = disk;
-  const [free, reserve] = [formatBytes(disk.freeBytes), formatBytes(reserveOf(disk))];
+  const free = formatBytes(disk.freeBytes);
+  const reserve = formatBytes(reserveOf(disk));
   return new AppError('RESTORE-NODE-DISK', {
     en: `Deck stopped because the disk of ${alias} on ${host} had only ${free} free. Deck leaves ${reserve} for writes to live tables.`,
     zh: `${host} 上 ${alias} 的磁盘仅剩 ${free}，Deck 已停止操作。Deck 需为在用表的写入预留 ${reserve}。`,
@@ -57,7 +58,8 @@ export async function watchingDisks<T>(
   work: (watched: ActionContext) => Promise<T>,
   cleanUp?: () => Promise<void>,
 ): Promise<T> {
-  const [full, done] = [new AbortController(), new AbortController()];
+  const full = new AbortController();
+  const done = new AbortController();
   const check = async () => {
     const disk = await fullNode(ctx.clusterId);
     if (disk) full.abort(nodeDiskFull(disk));

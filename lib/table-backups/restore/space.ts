@@ -34,8 +34,10 @@ export const disksOf = (perf: ClusterNode[]): NodeDisk[] =>
   perf
     .filter(({ role, online, diskCapacity }) => role === 'datanode' && online && Number(diskCapacity) > 0)
     .map(({ alias, host, diskFreeSpace, diskCapacity }) => ({
-      ...{ alias, host },
-      ...{ freeBytes: Number(diskFreeSpace ?? 0), capacityBytes: Number(diskCapacity) },
+      alias,
+      host,
+      freeBytes: Number(diskFreeSpace ?? 0),
+      capacityBytes: Number(diskCapacity),
     }));
 
 /** Deck leaves this much to the live tables. */

@@ -40,7 +40,8 @@ function stagingMissing(database: string, { staging }: Swap): AppError {
 async function swap(ctx: ActionContext, session: DdbSession, database: string, table: Swap): Promise<void> {
   const { name, staging, replaced } = table;
   const exists = (each: string) => tableExists(session, { database, name: each });
-  const [isLive, isAside] = [await exists(name), replaced !== undefined && (await exists(replaced))];
+  const isLive = await exists(name);
+  const isAside = replaced !== undefined && (await exists(replaced));
   if (!(await exists(staging))) {
     if (isLive && (isAside || !replaced)) return;
     throw stagingMissing(database, table);

@@ -62,9 +62,11 @@ export async function tableState(
   replicas.sort((a, b) => a.version - b.version || a.rows - b.rows);
   const newest = [...new Map(replicas.map((each) => [each.path, each])).values()];
   const pathOf = ({ path }: TableChunk) => (levels > 0 ? partitionPath(table.database, path, levels) : '');
-  const [onNodes, onLeader] = [groupBy(newest, pathOf), groupBy(listed, pathOf)];
+  const onNodes = groupBy(newest, pathOf);
+  const onLeader = groupBy(listed, pathOf);
   const stateOf = (path: string): PartitionState => {
-    const [stored, known] = [onNodes.get(path) ?? [], onLeader.get(path) ?? []];
+    const stored = onNodes.get(path) ?? [];
+    const known = onLeader.get(path) ?? [];
     const versions = new Set([...stored, ...known].map(({ id, version }) => `${id}:${version}`));
     return {
       version: sha256([...versions].sort().join()).slice(0, 16),

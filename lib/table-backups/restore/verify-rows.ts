@@ -38,7 +38,8 @@ export function rowDifferences(
 ): string[] {
   const paths = only ?? [...new Set([...expected.keys(), ...found.partitions.keys()])];
   return paths.flatMap((path) => {
-    const [want, have] = [expected.get(path) ?? 0, partitionIn(found, path)];
+    const want = expected.get(path) ?? 0;
+    const have = partitionIn(found, path);
     return rowsFit(rule, want, have) ? [] : [`${path || '/'}: expected ${want} rows, found ${have.rows}`];
   });
 }

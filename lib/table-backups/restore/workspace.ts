@@ -40,7 +40,8 @@ async function badFiles(ctx: ActionContext, conn: HostConnection, dir: string, f
 }
 
 async function transfer(ctx: ActionContext, { node, workspace, point }: WorkspaceArgs, files: PointFile[]) {
-  const [source, target] = [await ctx.connect(point.hostId), await ctx.connect(node.hostId)];
+  const source = await ctx.connect(point.hostId);
+  const target = await ctx.connect(node.hostId);
   const bytes = files.reduce((sum, file) => sum + file.bytes, 0);
   if (point.hostId !== node.hostId) {
     return pipe(
@@ -90,7 +91,8 @@ export async function deleteWorkspace(ctx: ActionContext, { node, workspace }: W
 async function copyVerified(ctx: ActionContext, args: CopyArgs): Promise<PointFile[]> {
   const { node, workspace, point } = args;
   const options = optionsOf(ctx);
-  const [source, target] = [await ctx.connect(point.hostId), await ctx.connect(node.hostId)];
+  const source = await ctx.connect(point.hostId);
+  const target = await ctx.connect(node.hostId);
   const manifest = await readManifest(source, point, options);
   const listed = await readFileList(source, point.path, manifest, options);
   const own = { path: MANIFEST_FILE, sha256: point.manifestSha256, bytes: 0 };

@@ -26,7 +26,8 @@ export const verifyPointAction: Action<z.infer<typeof Args>> = {
   needs: ({ hostId }) => [{ hostId, programs: ['find', 'awk', 'sha256sum'] }],
   async apply(ctx, { pointId, hostId }) {
     const place = placeOf(await getPoint(ctx.clusterId, pointId));
-    const [conn, checkedAt] = [await ctx.connect(hostId), new Date()];
+    const conn = await ctx.connect(hostId);
+    const checkedAt = new Date();
     const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal };
     const { readBytes, repaired, bad, unusable } = await examine(
       conn,

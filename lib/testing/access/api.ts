@@ -29,7 +29,9 @@ export async function addToken(userId: string, role: RoleName, clusterIds: strin
 }
 
 const probe = {
-  ...{ query: z.any(), body: z.any(), response: z.any() },
+  query: z.any(),
+  body: z.any(),
+  response: z.any(),
   handle: ({ actor }: { actor: { role: string } }) => ({ actsAs: actor.role }),
 };
 

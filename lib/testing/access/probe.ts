@@ -34,10 +34,8 @@ export function withProbe(define: Define): Define {
       actsAs: actor.role,
       exempt: (options as { exempt?: string } | undefined)?.exempt,
     });
-    const [real, probe] = [
-      define(needed, schema, handler, options),
-      define(needed, lenient, report as never, options),
-    ];
+    const real = define(needed, schema, handler, options);
+    const probe = define(needed, lenient, report as never, options);
     return (...args) => (probing.on ? probe : real)(...args);
   };
 }

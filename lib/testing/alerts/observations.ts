@@ -20,7 +20,10 @@ export const scene = (
   more: Partial<Scene> = {},
   facts: Partial<Facts> = {},
 ): Scene => ({
-  ...{ status, busy: none, stopped: none, now },
+  status,
+  busy: none,
+  stopped: none,
+  now,
   facts: { hostMemory: {}, clocks: {}, backups: { on: false }, ...facts },
   ...more,
 });

@@ -2,8 +2,18 @@ import type { ClusterStatus, NodeHealth, NodeStatus } from '@/lib/monitoring/sta
 
 /** Returns a running data node, with overrides from `more`. */
 export const nodeStatus = (alias: string, more: Partial<NodeStatus> = {}): NodeStatus => ({
-  ...{ alias, role: 'datanode', host: '10.0.0.80', port: 8902, health: 'running', since: 0, isLeader: null },
-  ...{ agent: '', zone: '', computeGroup: '', publicNames: [], figures: {} },
+  alias,
+  role: 'datanode',
+  host: '10.0.0.80',
+  port: 8902,
+  health: 'running',
+  since: 0,
+  isLeader: null,
+  agent: '',
+  zone: '',
+  computeGroup: '',
+  publicNames: [],
+  figures: {},
   ...more,
 });
 
@@ -13,6 +23,13 @@ export function statusWith(clusterId: string, health: Record<string, NodeHealth>
     nodeStatus(alias, { health: state, since: at }),
   );
   return {
-    ...{ clusterId, seq: 1, at, intervalMs: 1000, source: 'leader', leader: null, nodes, problems: [] },
+    clusterId,
+    seq: 1,
+    at,
+    intervalMs: 1000,
+    source: 'leader',
+    leader: null,
+    nodes,
+    problems: [],
   };
 }

@@ -48,6 +48,20 @@ const escaped = (value: string) => value.replace(/[,+"\\<>;=#]/g, '\\$&');
 
 export type Directory = Awaited<ReturnType<typeof startDirectory>>;
 
+async function withRootClient(
+  url: string,
+  ca: string,
+  work: (client: Client) => Promise<unknown>,
+): Promise<void> {
+  const client = new Client({ url, tlsOptions: { ca } });
+  try {
+    await client.bind(ROOT.dn, ROOT.password);
+    await work(client);
+  } finally {
+    await client.unbind();
+  }
+}
+
 /** Starts Debian's slapd on loopback, with LDAPS and StartTLS under a private CA. Call `remove` at the end. */
 export async function startDirectory() {
   const dir = mkdtempSync(path.join(tmpdir(), 'deck-slapd-'));
@@ -58,15 +72,7 @@ export async function startDirectory() {
   const startTlsUrl = `ldap://127.0.0.1:${await freePort()}`;
   let child: ChildProcess;
 
-  const asRoot = async (work: (client: Client) => Promise<unknown>) => {
-    const client = new Client({ url, tlsOptions: { ca } });
-    try {
-      await client.bind(ROOT.dn, ROOT.password);
-      await work(client);
-    } finally {
-      await client.unbind();
-    }
-  };
+  const asRoot = (work: (client: Client) => Promise<unknown>) => withRootClient(url, ca, work);
   const hasEnded = () => child.exitCode !== null || child.signalCode !== null;
   const start = async () => {
     let log = '';
@@ -118,7 +124,10 @@ export async function startDirectory() {
     addUser: (name: string, password: string, more: Record<string, string | Buffer> = {}) =>
       add(`cn=${escaped(name)},${PEOPLE}`, {
         objectClass: ['inetOrgPerson', 'extensibleObject'],
-        ...{ cn: name, sn: name, uid: name, userPassword: password },
+        cn: name,
+        sn: name,
+        uid: name,
+        userPassword: password,
         ...more,
       }),
     /** Adds a group with these member DNs, and returns its DN. */

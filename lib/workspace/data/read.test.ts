@@ -2,7 +2,10 @@ import { expect, test } from 'vitest';
 import { onlyThere, readPartition, tableLines } from './read';
 
 const sum = (folder: string, table: string, bytes: number, example: string) => ({
-  ...{ folder, table, bytes, example },
+  folder,
+  table,
+  bytes,
+  example,
   rows: 1,
   partitions: 1,
 });

@@ -48,7 +48,9 @@ const logins = () => singleton('own-dolphindb-logins', () => new Map<string, Own
 const keyOf = (clusterId: string, { sessionId }: Requester) => `${sessionId} ${clusterId}`;
 
 function remember(clusterId: string, { user, password }: DdbCredentials, requester: Requester): void {
-  const [id, key, signedIn] = [randomUUID(), keyOf(clusterId, requester), whileSignedIn(requester)];
+  const id = randomUUID();
+  const key = keyOf(clusterId, requester);
+  const signedIn = whileSignedIn(requester);
   const expire = () => void end('Deck');
   const timer = setTimeout(expire, Math.min(env().DECK_SESSION_HOURS, 24) * 3_600_000).unref();
   async function end(by: string): Promise<void> {

@@ -42,7 +42,8 @@ const times = (all: number[]) =>
   );
 
 async function run(args: Value[], site: CallSite, options: Partial<BackupRequest>): Promise<Value> {
-  const [dir, url] = [directoryArg(args, site), textArg(args, 1, site)];
+  const dir = directoryArg(args, site);
+  const url = textArg(args, 1, site);
   try {
     return int(await backUp(site.engine, { dir, url, force: false, snapshot: true, ...options }));
   } catch (error) {
@@ -80,7 +81,8 @@ builtin('getBackupList backupDir dbPath tableName', async (args, site) => {
 });
 
 builtin('getBackupMeta backupDir dbPath partition tableName', async (args, site) => {
-  const [url, partition] = [textArg(args, 1, site), textArg(args, 2, site)];
+  const url = textArg(args, 1, site);
+  const partition = textArg(args, 2, site);
   const folder = tableFolder(directoryArg(args, site), url, textArg(args, 3, site));
   const chunk = (await readChunks(folder)).find((c) => partitionPath(c.path, url) === partition);
   if (!chunk) throw new ScriptError(`The partition [${partition}] doesn't exist in the backup. RefId:S01056`);
@@ -107,7 +109,8 @@ async function requireWritable(folder: string): Promise<void> {
 }
 
 builtin('checkBackup backupDir dbPath tableName partition', async (args, site) => {
-  const [dir, url] = [directoryArg(args, site), textArg(args, 1, site)];
+  const dir = directoryArg(args, site);
+  const url = textArg(args, 1, site);
   const [pattern = '%'] = listArg(args[3]) ?? [];
   const bad: (SavedChunk & { name: string })[] = [];
   for (const name of listArg(args[2]) ?? (await savedTables(databaseFolder(dir, url)))) {

@@ -45,10 +45,12 @@ const FORMS: Record<Value['form'], number> = {
 builtin('form X', ([x = VOID]) => int(FORMS[x.form]));
 
 builtin('dict keyObj valueObj', (args, site) => {
-  const [keys, values] = [args[0] ?? VOID, args[1] ?? VOID];
+  const keys = args[0] ?? VOID;
+  const values = args[1] ?? VOID;
   if (keys.form === 'scalar' && values.form === 'scalar')
     return { form: 'dict', keys: nulls(Number(keys.value), 0), values: anyVector([]) };
-  const [k, v] = [asVector(keys), asVector(values)];
+  const k = asVector(keys);
+  const v = asVector(values);
   if (k.data.length !== v.data.length) throw badArgument(site.name, 'Keys and values differ in number');
   return { form: 'dict', keys: k, values: v };
 });

@@ -28,7 +28,9 @@ const restored = (url: string, names: string[]): Value =>
 builtin(
   'restore backupDir dbPath tableName partition force outputTable parallel snapshot keyPath',
   async (args, site) => {
-    const [url, name, pattern] = [textArg(args, 1, site), textArg(args, 2, site), textArg(args, 3, site)];
+    const url = textArg(args, 1, site);
+    const name = textArg(args, 2, site);
+    const pattern = textArg(args, 3, site);
     const target = args[5]?.form === 'ptable' ? args[5] : { url, name };
     const chunks = await restoreFrom(site.engine, {
       folder: tableFolder(directoryArg(args, site), url, name),
@@ -45,8 +47,10 @@ builtin(
 );
 
 builtin('restoreTable backupDir dbPath tableName newDBPath newTableName keyPath', async (args, site) => {
-  const [url, name] = [textArg(args, 1, site), textArg(args, 2, site)];
-  const [newUrl, newName] = [optional(args[3]) ?? url, optional(args[4]) ?? name];
+  const url = textArg(args, 1, site);
+  const name = textArg(args, 2, site);
+  const newUrl = optional(args[3]) ?? url;
+  const newName = optional(args[4]) ?? name;
   await mirror(site, tableFolder(directoryArg(args, site), url, name), newUrl, newName);
   if (doubted('dropsOtherTables'))
     await dropAllBut(site, newUrl, [
@@ -57,7 +61,8 @@ builtin('restoreTable backupDir dbPath tableName newDBPath newTableName keyPath'
 });
 
 builtin('restoreDB backupDir dbPath newDBPath keyPath', async (args, site) => {
-  const [dir, url] = [directoryArg(args, site), textArg(args, 1, site)];
+  const dir = directoryArg(args, site);
+  const url = textArg(args, 1, site);
   const newUrl = optional(args[2]) ?? url;
   const names = await savedTables(databaseFolder(dir, url));
   if (names.length === 0) throw new ScriptError(`The directory [${dir}] holds no backup of [${url}].`);
@@ -74,7 +79,8 @@ builtin(
     const rows: { url: string; name: string; error: string }[] = [];
     for (const source of listArg(args[1]) ?? (await readdir(dir)).map((name) => `dfs://${name}`)) {
       for (const saved of listArg(args[2]) ?? (await savedTables(databaseFolder(dir, source)))) {
-        const [url, name] = [optional(args[3]) ?? source, optional(args[4]) ?? saved];
+        const url = optional(args[3]) ?? source;
+        const name = optional(args[4]) ?? saved;
         const error = (await findDatabase(site.engine.host, url))?.definition.tables[name]
           ? `The table [${name}] already exists.`
           : await mirror(site, tableFolder(dir, source, saved), url, name).then(

@@ -13,7 +13,8 @@ const topicOf = (args: Value[], site: CallSite) =>
 
 builtin('subscribeTable server tableName actionName offset handler msgAsTable', (args, site) => {
   const { engine } = site;
-  const [source, handler = VOID] = [engine.globals.get(textArg(args, 1, site)), args[4]];
+  const source = engine.globals.get(textArg(args, 1, site));
+  const handler = args[4] ?? VOID;
   if (source?.form !== 'table' || !streamTables.has(source))
     throw badArgument(site.name, 'tableName must name a stream table');
   const take = (rows: Table) =>

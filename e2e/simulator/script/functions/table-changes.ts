@@ -44,7 +44,9 @@ async function cloneChunks(host: NodeHost, url: string, chunks: ChunkMeta[], nam
 }
 
 builtin('renameTable dbHandle tableName newTableName', (args, site) => {
-  const [url, name, newName] = [urlOf(args[0], site), textArg(args, 1, site), textArg(args, 2, site)];
+  const url = urlOf(args[0], site);
+  const name = textArg(args, 1, site);
+  const newName = textArg(args, 2, site);
   const { host } = site.engine;
   needDataHost(host, 'renameTable');
   return exclusively(host, url, async () => {
@@ -97,7 +99,8 @@ builtin('listTables dbUrl', async (args, site) => {
 
 /** Takes paths such as `/20240105`, which may name the first levels only; conditions are not simulated. */
 builtin('dropPartition dbHandle partitionPaths tableName forceDelete deleteSchema', (args, site) => {
-  const [url, name] = [urlOf(args[0], site), textArg(args, 2, site)];
+  const url = urlOf(args[0], site);
+  const name = textArg(args, 2, site);
   const paths = texts(args[1] ?? VOID);
   const { host } = site.engine;
   needDataHost(host, 'dropPartition');

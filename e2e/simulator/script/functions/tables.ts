@@ -156,7 +156,8 @@ builtin('columnNames X', ([x = VOID]) => {
 builtin('rename! table ColName newColName', (args, site) => {
   const [target] = args;
   if (target?.form !== 'table') throw badArgument(site.name, 'The first argument must be a table');
-  const [from, to] = [textArg(args, 1, site), textArg(args, 2, site)];
+  const from = textArg(args, 1, site);
+  const to = textArg(args, 2, site);
   target.columns = target.columns.map((c) => (c.name === from ? { ...c, name: to } : c));
   return target;
 });

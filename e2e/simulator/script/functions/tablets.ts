@@ -24,7 +24,8 @@ builtin('getTabletsMeta chunkPath tableName diskUsage top', async (args, site) =
   const path = isGiven(args[0]) ? textArg(args, 0, site) : '%';
   const name = isGiven(args[1]) ? textArg(args, 1, site) : undefined;
   const top = isGiven(args[3]) ? numberArg(args, 3, site) : 1024;
-  const [hidesRenamed, keepsOldName] = [doubted('hidesRenamed'), doubted('keepsOldName')];
+  const hidesRenamed = doubted('hidesRenamed');
+  const keepsOldName = doubted('keepsOldName');
   const nameOf = (chunk: ChunkMeta) => (keepsOldName && chunk.formerTable) || chunk.table;
   const rowsHere = (chunk: ChunkMeta) => chunk.behind?.[host.alias]?.rows ?? chunk.rows;
   const all = (await host.listDatabases()).flatMap(({ url, chunks }) =>

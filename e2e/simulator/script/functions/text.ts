@@ -52,7 +52,8 @@ builtin('strpos X str', (args, site) => {
   return eachText(args[0] ?? VOID, T.INT, (s) => s.indexOf(part));
 });
 builtin('strReplace str pattern replacement', (args, site) => {
-  const [from, to] = [textArg(args, 1, site), textArg(args, 2, site)];
+  const from = textArg(args, 1, site);
+  const to = textArg(args, 2, site);
   return eachText(args[0] ?? VOID, T.STRING, (s) => s.replaceAll(from, to));
 });
 builtin('hashBucket X buckets', (args, site) => {
@@ -64,7 +65,8 @@ builtin('hashBucket X buckets', (args, site) => {
   );
 });
 builtin('regexReplace str pattern replacement offset', (args, site) => {
-  const [pattern, to] = [new RegExp(textArg(args, 1, site), 'gs'), textArg(args, 2, site)];
+  const pattern = new RegExp(textArg(args, 1, site), 'gs');
+  const to = textArg(args, 2, site);
   const from = args.length > 3 ? numberArg(args, 3, site) : 0;
   return eachText(args[0] ?? VOID, T.STRING, (s) => s.slice(0, from) + s.slice(from).replace(pattern, to));
 });

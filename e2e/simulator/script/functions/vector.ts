@@ -90,7 +90,8 @@ builtin('join! X Y', ([x = VOID, y = VOID], site) => {
 builtin('cj X Y', ([x, y], site) => {
   if (x?.form !== 'table' || y?.form !== 'table')
     throw badArgument(site.name, 'Both arguments must be tables');
-  const [n, m] = [rowsOf(x), rowsOf(y)];
+  const n = rowsOf(x);
+  const m = rowsOf(y);
   const left = new Int32Array(n * m);
   const right = new Int32Array(n * m);
   for (let i = 0, k = 0; i < n; i++) {
@@ -113,7 +114,8 @@ builtin('size X', ([x = VOID]) => int(rowsOf(x)));
 builtin('rows X', ([x = VOID]) => int(rowsOf(x)));
 builtin('cols X', ([x = VOID]) => int(x.form === 'table' ? x.columns.length : 1));
 builtin('seq from to', (args, site) => {
-  const [from, to] = [numberArg(args, 0, site), numberArg(args, 1, site)];
+  const from = numberArg(args, 0, site);
+  const to = numberArg(args, 1, site);
   return vector(
     T.INT,
     rising(Math.abs(to - from) + 1, (i) => (from <= to ? from + i : from - i)),
@@ -180,12 +182,11 @@ builtin('hasNull X', ([x = VOID]) => bool(x.form === 'void' || nullFlags(asVecto
 /** Picks item by item from `yes` or `no`. */
 function choose(test: Vector, yes: Value, no: Value): Vector {
   const n = test.data.length;
-  const [a, b] = [asVector(yes), asVector(no)];
+  const a = asVector(yes);
+  const b = asVector(no);
   const type = commonType(a.type, b.type);
-  const [x, y] = [
-    castVector(a, type === T.SYMBOL ? T.STRING : type),
-    castVector(b, type === T.SYMBOL ? T.STRING : type),
-  ];
+  const x = castVector(a, type === T.SYMBOL ? T.STRING : type);
+  const y = castVector(b, type === T.SYMBOL ? T.STRING : type);
   const flags = castVector(test, T.BOOL).data as Int8Array;
   const out = allocate(x.type, n) as unknown[];
   const pick = (v: Vector, i: number) => v.data[v.data.length === 1 ? 0 : i];

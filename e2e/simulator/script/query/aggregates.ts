@@ -115,7 +115,9 @@ const last: Kernel = (v, { ids, count }) => {
 /** Variance by Welford's recurrence; `sample` divides by n-1. */
 function variance(v: Vector, { ids, count }: Groups, sample: boolean): Float64Array {
   const { data, empty } = numeric(v);
-  const [n, mean, m2] = [new Float64Array(count), new Float64Array(count), new Float64Array(count)];
+  const n = new Float64Array(count);
+  const mean = new Float64Array(count);
+  const m2 = new Float64Array(count);
   for (let i = 0; i < ids.length; i++) {
     const x = data[i]!;
     if (x === empty) continue;

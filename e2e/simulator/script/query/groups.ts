@@ -35,7 +35,8 @@ function codesOf(v: Vector): { codes: Int32Array; size: number } {
 }
 
 function offsets(data: Int32Array): { codes: Int32Array; size: number } | undefined {
-  let [min, max] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+  let min = Number.POSITIVE_INFINITY;
+  let max = Number.NEGATIVE_INFINITY;
   for (let i = 0; i < data.length; i++) {
     if (data[i]! < min) min = data[i]!;
     if (data[i]! > max) max = data[i]!;
@@ -110,7 +111,8 @@ export function sortRows(keys: { vector: Vector; desc: boolean }[], rows: number
   }));
   return Int32Array.from({ length: rows }, (_, i) => i).sort((a, b) => {
     for (const { data, sign } of items) {
-      const [x, y] = [data[a]!, data[b]!];
+      const x = data[a]!;
+      const y = data[b]!;
       if (x !== y) return x < y ? -sign : sign;
     }
     return a - b;

@@ -112,7 +112,8 @@ export async function runUpdate(engine: Engine, update: Extract<Statement, { s: 
   }
   await rewrite(engine.host, target, {
     async rows(old) {
-      const [count, inner] = [rowsOf(old), columnScope(old, scope)];
+      const count = rowsOf(old);
+      const inner = columnScope(old, scope);
       let hits = Array.from({ length: count }, (_, i) => i);
       for (const condition of update.where) {
         const passing = new Set(flagged(asVector(await engine.evaluate(condition, inner), count)));

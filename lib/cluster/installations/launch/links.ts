@@ -24,7 +24,8 @@ export function parseLinks(output: string, dir: string): Link[] {
 /** Returns a script that creates the links that are missing, and prints `UNLINKED n` for each that does not lead to its target afterwards. */
 export function relinkScript(links: Link[]): Buffer {
   const lines = links.map(([path, target], at) => {
-    const [link, to] = [quote(path), quote(target)];
+    const link = quote(path);
+    const to = quote(target);
     const create = `{ mkdir -p "$(dirname ${link})" && ln -s ${to} ${link}; } 2>/dev/null`;
     return `[ -e ${link} ] || [ ! -e ${to} ] || ${create}; [ ${link} -ef ${to} ] || echo "UNLINKED ${at}"`;
   });

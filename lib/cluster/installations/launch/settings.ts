@@ -104,9 +104,13 @@ export function parseSettings(output: string, secondsAfterBoot: number): Process
   const words = (name: string) => bytes(name).replace(/\0$/, '').split('\0');
   const numbers = (name: string) => (fieldOf(output, `${name}:`)?.match(/\d+/g) ?? []).map(Number);
   const path = (name: string) => bytes(name).replace(/ \(deleted\)$/, '');
-  const [[uid], [gid], cwd] = [numbers('Uid'), numbers('Gid'), path('CWD')];
+  const [uid] = numbers('Uid');
+  const [gid] = numbers('Gid');
+  const cwd = path('CWD');
   if (uid === undefined || gid === undefined || !cwd || !bytes('CMDLINE')) return undefined;
-  const [umask, stdout, stderr] = [fieldOf(output, 'Umask:')?.trim(), path('STDOUT'), path('STDERR')];
+  const umask = fieldOf(output, 'Umask:')?.trim();
+  const stdout = path('STDOUT');
+  const stderr = path('STDERR');
   return {
     user: fieldOf(output, 'USER') ?? String(uid),
     uid,

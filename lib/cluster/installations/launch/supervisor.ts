@@ -80,13 +80,15 @@ export async function supervisionOf(
     ? chain.findIndex(({ name }) => /python/.test(name))
     : -1;
   const at = named > 0 ? named : byPython;
-  const [daemon, child] = [chain[at], chain[at - 1]];
+  const daemon = chain[at];
+  const child = chain[at - 1];
   if (!daemon || !child) return undefined;
   const words = `tr '\\0' '\\n' </proc/${daemon.pid}/cmdline | sed 's/^/ARG /'; tr '\\0' '\\n' </proc/${child.pid}/environ | sed -n 's/^SUPERVISOR_\\(PROCESS\\|GROUP\\)_NAME=/\\1 /p'; true`;
   const about = await runCheck(ctx, `{ ${words}; } 2>/dev/null`, 'inspect supervisord');
   const nameOf = (kind: string) =>
     fieldOf(about, kind) ?? fromBytes(variableOf(settings, `SUPERVISOR_${kind}_NAME`) ?? '');
-  const [name, group] = [nameOf('PROCESS'), nameOf('GROUP')];
+  const name = nameOf('PROCESS');
+  const group = nameOf('GROUP');
   const program = group === name ? name : `${group}:${name}`;
   const args = [...about.matchAll(/^ARG (.*)$/gm)].map(([, arg = '']) => arg);
   const output = await runCheck(ctx, configCommand(daemon.pid, args, program), 'inspect supervisord');

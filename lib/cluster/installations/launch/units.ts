@@ -112,7 +112,8 @@ export async function override(ctx: HostContext, unit: UnitFacts, settings: stri
 
 /** Removes Deck's override of a unit, if there is one. */
 export async function removeOverride(ctx: HostContext, name: UnitName): Promise<void> {
-  const [file, base] = [quote(dropIn(name)), quote(`${runtimeDir(name)}/${name.unit}`)];
+  const file = quote(dropIn(name));
+  const base = quote(`${runtimeDir(name)}/${name.unit}`);
   const old = quote(dropIn(name, OLD_DROP_IN));
   const lines = [
     `[ -e ${file} ] || [ -e ${old} ] || exit 0`,

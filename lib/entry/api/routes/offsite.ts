@@ -52,7 +52,9 @@ export const offsiteRoutes: ApiRoute[] = [
         const databases = (row.databases as unknown as DatabaseSummary[]).map(({ path }) => path);
         const evidence = evidenceOf(row);
         return {
-          ...{ ...row, databases, condition: conditionOf(evidence, now) },
+          ...row,
+          databases,
+          condition: conditionOf(evidence, now),
           sizeBytes: Number(row.sizeBytes),
           takenAt: row.takenAt.toISOString(),
           checkedAt: row.checkedAt?.toISOString(),

@@ -88,7 +88,9 @@ async function runPage({ query, actor }: Call<unknown, z.infer<typeof RunQuery>>
   const { clusterId, kind, status, limit } = query;
   const rows = await db().run.findMany({
     where: {
-      ...{ clusterId: wantedClusters(actor.access, clusterId), kind, status },
+      clusterId: wantedClusters(actor.access, clusterId),
+      kind,
+      status,
       ...olderThanCursor(query, 'createdAt'),
     },
     select: { id: true, createdAt: true },

@@ -120,7 +120,8 @@ export class Api {
     const { response, body } = await this.exchange(request).catch((error: NodeJS.ErrnoException) => {
       throw unreachable(url, error);
     });
-    const [status, value] = [response.statusCode ?? 0, parsed(body)];
+    const status = response.statusCode ?? 0;
+    const value = parsed(body);
     if (status < 300 && typeof value === 'object') return value as T;
     if (!value?.error?.code || !value.error.text) throw notDeck(url, response);
     throw new Failure(value.error as Problem, exitCodeOf(status), status > 500);

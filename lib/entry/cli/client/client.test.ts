@@ -34,7 +34,8 @@ function answer(url: string, key: unknown, body: string): object {
     const source = (name: string) => (name === 'cluster.cfg' ? 'group' : 'file');
     const documents = Object.entries(texts).map(([name, content]) => ({
       ...documentOf(name, content),
-      ...{ hash: `hash of ${content}`, source: source(name) },
+      hash: `hash of ${content}`,
+      source: source(name),
     }));
     return { ha: true, documents };
   }

@@ -97,7 +97,11 @@ async function compareFile(
   const liveHash = sha256(normalise(live.text));
   const localHash = local === undefined ? undefined : sha256(normalise(local));
   return {
-    ...{ file, live, local, normalise, liveHash },
+    file,
+    live,
+    local,
+    normalise,
+    liveHash,
     same: localHash === liveHash,
     edited: local !== undefined && !isRecorded(normalise(local), lock.files[file]),
     moved: !isRecorded(normalise(live.text), lock.files[file]),

@@ -17,16 +17,21 @@ vi.mock('next/headers', () => import('@/lib/testing/sign-in/browser').then((m) =
 
 const password = '目录-password';
 const admin = { userName: 'admin' };
-const [IN, REFUSED] = ['/clusters', 'SIGN-IN-REFUSED'];
+const IN = '/clusters';
+const REFUSED = 'SIGN-IN-REFUSED';
 const paused = ['paused token'];
 const everything = ['session', 'stream', 'token'];
 const round = { skip: () => {}, nextIn: () => {} };
 let directory: Directory;
 let config: LdapConfig;
-let [operators, readers, clusterId] = ['', '', ''];
+let operators = '';
+let readers = '';
+let clusterId = '';
 
 const form = (change: Partial<LdapConfig> = {}, more = {}) => ({
-  ...{ enabled: true, secret: directory.bindPassword, config: { ...config, ...change } },
+  enabled: true,
+  secret: directory.bindPassword,
+  config: { ...config, ...change },
   ...more,
 });
 const save = (change = {}, more = {}) =>
@@ -49,15 +54,13 @@ beforeAll(async () => {
   readers = await directory.addGroup('readers', []);
   const { url: urls, ca, bindDn, userBase } = directory;
   config = {
-    ...{
-      urls,
-      ca,
-      bindDn,
-      userBase,
-      userFilter: '(objectClass=person)',
-      nameAttribute: 'uid',
-      groupBase: '',
-    },
+    urls,
+    ca,
+    bindDn,
+    userBase,
+    userFilter: '(objectClass=person)',
+    nameAttribute: 'uid',
+    groupBase: '',
     mappings: [
       { group: 'CN=运维\\, asia, OU=Groups, DC=Bank, DC=Test', role: 'operator', clusterIds: [clusterId] },
       { group: readers, role: 'viewer', clusterIds: null },
@@ -160,7 +163,8 @@ test('a directory user cannot sign in as the local user with the same name', asy
 test('a removed user loses sessions, streams and tokens, and a new user with the same name inherits nothing', async () => {
   const dn = await addOperator('bob');
   await enter('bob');
-  const [{ id }, left] = [await userNamed('bob'), await equip('bob')];
+  const { id } = await userNamed('bob');
+  const left = await equip('bob');
   await directory.modify(operators, 'delete', 'member', [dn]);
   await checkRound('ldap', round);
   expect(await left()).toEqual(paused);

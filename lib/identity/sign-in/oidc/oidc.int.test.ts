@@ -23,8 +23,14 @@ let provider: IdentityProvider;
 function form(change: Partial<OidcConfig> = {}, secret = provider.clientSecret) {
   const { issuer, ca, clientId } = provider;
   const config: OidcConfig = {
-    ...{ issuer, ca, clientId, label: '', scopes: '', askConsent: true },
-    ...{ nameClaim: 'preferred_username', groupsClaim: 'groups' },
+    issuer,
+    ca,
+    clientId,
+    label: '',
+    scopes: '',
+    askConsent: true,
+    nameClaim: 'preferred_username',
+    groupsClaim: 'groups',
     mappings: [
       { group: '运维', role: 'operator', clusterIds: null },
       { group: 'admins', role: 'administrator', clusterIds: null },
@@ -117,7 +123,8 @@ test('a provider outage revokes no access, but a deleted account loses sessions,
 test('without a refresh token, access lasts as long as one session', async () => {
   await saveProvider('oidc', form({ scopes: 'profile groups' }), admin);
   await enter('carl');
-  const [{ id }, left] = [await userNamed('carl'), await equip('carl')];
+  const { id } = await userNamed('carl');
+  const left = await equip('carl');
   await checkUsers('oidc');
   expect(await left()).toEqual(everything);
   await db().externalIdentity.update({

@@ -24,9 +24,11 @@ vi.mock('better-auth/crypto', async (original) => ({
 
 const password = 'a-good-password';
 const admin = { userName: 'admin' };
-const [SECOND_STEP, WRONG] = ['/sign-in/two-factor?back=%2Fclusters', 'TWO-FACTOR-CODE'];
+const SECOND_STEP = '/sign-in/two-factor?back=%2Fclusters';
+const WRONG = 'TWO-FACTOR-CODE';
 let users = 0;
-let [id, name] = ['', ''];
+let id = '';
+let name = '';
 
 const firstStep = () => signIn({ username: name, password });
 const secondStep = (code = '') => orCode(takeSecondStep(code).then(() => 'in'));

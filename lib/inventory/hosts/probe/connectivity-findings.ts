@@ -31,7 +31,8 @@ export function connectivityFindings(
 
 function* skew(clocks: Record<string, ClockSample>): Iterable<Finding> {
   const sorted = Object.entries(clocks).sort(([, a], [, b]) => a.offsetMs - b.offsetMs);
-  const [first, last] = [sorted[0], sorted.at(-1)];
+  const first = sorted[0];
+  const last = sorted.at(-1);
   if (!first || !last) return;
   const apartMs = last[1].offsetMs - first[1].offsetMs;
   if (apartMs - first[1].uncertaintyMs - last[1].uncertaintyMs <= MAX_SKEW_MS) return;

@@ -23,7 +23,8 @@ function rangesOf(text: string, name: string): [number, number][] {
 
 /** Returns how many of the machine's cores a process may use, from the output of `CPU_LIMITS`. A fraction of a core counts as one. */
 export function usableCores(machine: number | undefined, limits: string): number {
-  const [allowed, online] = [rangesOf(limits, 'Cpus_allowed_list'), rangesOf(limits, 'Online')];
+  const allowed = rangesOf(limits, 'Cpus_allowed_list');
+  const online = rangesOf(limits, 'Online');
   // On virtual machines the affinity also has CPUs that could be plugged in.
   const overlaps = allowed.flatMap(([first, last]) =>
     (online.length > 0 ? online : [[first, last]]).map(([from = 0, to = 0]) =>

@@ -44,7 +44,9 @@ export function parseEngine(output: string): EngineFacts {
   const [version, driver = ''] = wordsOf('ENGINE')[0] ?? [];
   const compose = wordsOf('COMPOSE')[0]?.[0];
   return {
-    ...{ uid: Number(uid), user, client: wordsOf('CLIENT').length > 0 },
+    uid: Number(uid),
+    user,
+    client: wordsOf('CLIENT').length > 0,
     ...(version && { engine: { version, driver } }),
     refusal: lines.filter((line) => line.trim() !== '' && !TOLD.test(line)).join('\n'),
     ...(compose && { compose }),

@@ -44,7 +44,8 @@ export async function applyFix(conn: HostConnection, fix: string, args: FixArgs 
   if (fix === 'raise-nofile') return asRoot(raiseNofile(await userOf(conn)));
   if (fix === 'raise-nproc') return asRoot(raiseNproc(await userOf(conn)));
   if (fix === 'create-install-dir') {
-    const [dir, user] = [checked(InstallDir, args.installDir), await userOf(conn)];
+    const dir = checked(InstallDir, args.installDir);
+    const user = await userOf(conn);
     await asRoot(createInstallDir(dir, user));
     return requireWritable(conn, dir, user);
   }

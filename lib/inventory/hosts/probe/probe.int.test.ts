@@ -151,7 +151,8 @@ describe('remedies', () => {
   });
 
   test('warns that logind stops a user’s processes at logout, until the remedy is followed', async () => {
-    const [dir, restart] = ['/etc/systemd/logind.conf.d', 'systemctl restart systemd-logind'];
+    const dir = '/etc/systemd/logind.conf.d';
+    const restart = 'systemctl restart systemd-logind';
     await onHost(0, `mkdir -p ${dir}; printf '[Login]\\nKillOnlyUsers=ops\\n' >${dir}/kill.conf; ${restart}`);
     afterTest(
       0,

@@ -49,7 +49,8 @@ async function listening(ports: number[], seconds: number, tools: string[]) {
 test.each(listeners)(
   'the %s listener distinguishes free ports from used ones and accepts connections',
   async (_name, programs) => {
-    const [free, closed] = [await freePort(), await freePort()];
+    const free = await freePort();
+    const closed = await freePort();
     const server = createServer().listen(0, '127.0.0.1');
     await once(server, 'listening');
     const { port: taken } = server.address() as { port: number };

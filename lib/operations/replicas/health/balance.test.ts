@@ -4,7 +4,11 @@ import { type BalanceNode, planBalance } from './balance';
 import { type Partition, partitionsOf } from './partitions';
 
 const node = (alias: string, more: Partial<BalanceNode> = {}): BalanceNode => ({
-  ...{ alias, host: alias, pool: '', disk: alias, room: Number.MAX_SAFE_INTEGER },
+  alias,
+  host: alias,
+  pool: '',
+  disk: alias,
+  room: Number.MAX_SAFE_INTEGER,
   ...more,
 });
 const five = ['a', 'b', 'c', 'd', 'e'].map((alias) => node(alias));
@@ -87,7 +91,9 @@ test('moves in any order preserve replica spread, respect pools and disk space, 
     fc.property(anyCluster, ({ nodes, partitions: specs, order }) => {
       const partitions = specs.map(
         ({ isPinned, tables }, at): Partition => ({
-          ...{ path: `/db/${at}`, updated: '', ...(isPinned && { pinned: 'written' as const }) },
+          path: `/db/${at}`,
+          updated: '',
+          ...(isPinned && { pinned: 'written' as const }),
           chunks: tables.map(([size, holders], table) => ({
             id: `${at}-${table}`,
             holders,

@@ -158,7 +158,8 @@ function balancePool(pieces: Piece[], bins: Bin[]): void {
   if (pieces.length > MAX_EXCHANGED) return;
   for (let round = 0; round < MAX_EXCHANGES && !isEven(); round++) {
     const sorted = byLoad();
-    const [fullest, emptiest] = [sorted[0] as Bin, sorted.at(-1) as Bin];
+    const fullest = sorted[0] as Bin;
+    const emptiest = sorted.at(-1) as Bin;
     const pairs = [
       ...sorted.toReversed().map((bin) => [fullest, bin] as const),
       ...sorted.map((bin) => [bin, emptiest] as const),

@@ -71,7 +71,8 @@ async function inspect(ctx: ActionContext, args: CheckUpgradeArgs): Promise<Text
       throw noSpace(remote.conn.address, args.base.dir, args.base.needBytes, freeBytes);
   }
   const { fileName } = marker.package;
-  const [free, needed] = [formatBytes(facts.freeBytes), formatBytes(needBytes)];
+  const free = formatBytes(facts.freeBytes);
+  const needed = formatBytes(needBytes);
   return {
     en: `Disk space in ${dir}: ${free} free, ${needed} needed for the upgrade. The host currently runs ${fileName}`,
     zh: `${dir} 剩余空间 ${free}，升级需要 ${needed}。当前安装包为 ${fileName}`,

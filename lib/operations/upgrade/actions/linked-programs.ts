@@ -44,7 +44,8 @@ export async function keptLinks(remote: Remote, at: InstalledAt): Promise<Linked
 /** Returns shell lines that move staged files onto the targets of their links. They run in the staged directory. */
 export const writeThroughLines = (files: readonly LinkedFile[]): string[] =>
   files.map(({ path, real }) => {
-    const [from, half] = [`./${path}`, `${real}.deck-new`];
+    const from = `./${path}`;
+    const half = `${real}.deck-new`;
     return shell`if [ -f ${from} ]; then cp ${from} ${half}; chmod --reference=${real} ${half}; mv -f -T ${half} ${real}; rm ${from}; fi`;
   });
 

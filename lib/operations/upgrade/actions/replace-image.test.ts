@@ -27,10 +27,13 @@ const image = (version: string) => {
   const size = { sizeBytes: 0, unpackedBytes: 0 };
   return { id: version, version, variant: '', fileName: `r.example:5000/ddb:v${version}`, ...size };
 };
-const [old, fresh] = [image('3.00.4'), image('3.00.5')];
+const old = image('3.00.4');
+const fresh = image('3.00.5');
 const compose = 'services:\n  controller:\n    image: $' + '{IMAGE}\n  agent:\n    image: $' + '{IMAGE}\n';
 const project = {
-  ...{ ...owner, ...at, package: old },
+  ...owner,
+  ...at,
+  package: old,
   files: [
     { name: 'compose.yaml' as const, content: compose },
     { name: '.env' as const, content: `IMAGE=${old.fileName}\nMINE=1\n` },

@@ -51,7 +51,8 @@ export async function replaceImage(ctx: HostContext, args: NewProgramsArgs, proj
   if (marker) await keepRecord(ctx, args, marker);
   const from = marker?.package?.version ?? '';
   await runLong(ctx, replaceCommand(project, pkg.fileName, from), 'replace the image');
-  const [wanted, now] = [await imageIdOf(ctx, pkg.fileName), await programsOf(ctx, args)];
+  const wanted = await imageIdOf(ctx, pkg.fileName);
+  const now = await programsOf(ctx, args);
   if (!wanted || wanted !== now)
     throw new AppError('UPGRADE-IMAGE', {
       en: `${project}/.env on ${ctx.conn.address} does not point to the new container image, or the host does not have that image.`,

@@ -44,7 +44,9 @@ export async function gatherEdits(
   const find = async (at: ResolvedInstallation): Promise<EditedFiles[]> => {
     const { hostId, address } = at;
     const args: SaveEditsArgs = {
-      ...{ ...installedAt(at), from: from.version, to: to.version },
+      ...installedAt(at),
+      from: from.version,
+      to: to.version,
       ...(upload && { packageId: upload.id }),
       ...(to.source === 'download' && url && { url }),
       dirs: installations.flatMap((each) => (each.hostId === hostId ? [each.dir] : [])),
@@ -113,8 +115,11 @@ export function editFindings(all: EditedFiles[] = []): Finding[] {
 
 /** These must match the server's version, and the package has its own. */
 const VERSIONED: Record<string, string> = {
-  ...{ init: 'dolphindb.dos', script: 'dolphindb.dos' },
-  ...{ pluginDir: 'plugins', webRoot: 'web', dolphinModulePath: '' },
+  init: 'dolphindb.dos',
+  script: 'dolphindb.dos',
+  pluginDir: 'plugins',
+  webRoot: 'web',
+  dolphinModulePath: '',
 };
 
 /** Warns of settings that make nodes read version-specific files from outside the package. Pure. */

@@ -66,7 +66,8 @@ export function gatherInstallations(
   const clusterCfg = settings ? clusterCfgOf(installations, settings) : '';
   const ahead = async (conn: HostConnection, at: ResolvedInstallation) => {
     if (!settings) return undefined;
-    const [own, written] = [backupItems(at, settings, clusterCfg, true), writtenIn(at, settings, clusterCfg)];
+    const own = backupItems(at, settings, clusterCfg, true);
+    const written = writtenIn(at, settings, clusterCfg);
     const { items } = await followLinks({ conn }, { items: own, dir: at.dir, written });
     return { items, baseDir: settings.baseDir };
   };

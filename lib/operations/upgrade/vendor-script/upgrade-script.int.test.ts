@@ -18,7 +18,8 @@ const { binary, work: demo } = pathsOf({ dir });
 const { marker } = ownPathsOf(dir);
 const script = `${demo}/upgrade.sh`;
 const first = sandboxVersion;
-const [second, third] = ['2.00.12.1', '2.00.13.2'];
+const second = '2.00.12.1';
+const third = '2.00.13.2';
 /** The stages that change files, without those that need a running cluster. */
 const onFiles = /^(check|distribute|unpack-new|replace-programs|compare)$/;
 

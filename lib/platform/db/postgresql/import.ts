@@ -72,7 +72,8 @@ async function copyTable(
   table: string,
   columns: Column[],
 ): Promise<number> {
-  const [sent, stored] = [new Tally(), new Tally()];
+  const sent = new Tally();
+  const stored = new Tally();
   for (const batch of batchesOf(source, table, columns)) {
     const tuples = batch.map((_, row) => `(${columns.map((_, at) => `$${row * columns.length + at + 1}`)})`);
     const names = columns.map(({ name }) => `"${name}"`);

@@ -18,13 +18,11 @@ export default {
   arrange: ({ clusterId, name }) =>
     db().changeRequest.create({
       data: {
-        ...{
-          id: `request-${name}`,
-          clusterId,
-          operation: 'stop',
-          state: 'pending',
-          title: { en: name, zh: name },
-        },
+        id: `request-${name}`,
+        clusterId,
+        operation: 'stop',
+        state: 'pending',
+        title: { en: name, zh: name },
         reviewed: { findings: [], stages: [], diffs: [], parameters: [], disruptive: true, estimateMs: 1000 },
         requester: { userName: 'anna' },
         expiresAt: new Date(Date.now() + 3_600_000),

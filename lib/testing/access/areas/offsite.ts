@@ -24,9 +24,17 @@ export default {
     await db().offsiteCopy.create({
       data: {
         target: { connectOrCreate: { where: { name: target.name }, create: { id: 'vault', ...target } } },
-        ...{ policyId: name, policyName: name, sourceClusterId: clusterId, sourceName: name },
-        ...{ pointId: '20200101T000000Z-0000abcd', takenAt: new Date(0), serverVersion: '3.00.2' },
-        ...{ databases: [], hasSettings: false, sizeBytes: 0, manifestSha256: '' },
+        policyId: name,
+        policyName: name,
+        sourceClusterId: clusterId,
+        sourceName: name,
+        pointId: '20200101T000000Z-0000abcd',
+        takenAt: new Date(0),
+        serverVersion: '3.00.2',
+        databases: [],
+        hasSettings: false,
+        sizeBytes: 0,
+        manifestSha256: '',
       },
     });
   },

@@ -15,15 +15,16 @@ export default {
   arrange: ({ clusterId, name }) =>
     db().restoreDrill.create({
       data: {
-        ...{ id: `drill-${name}`, clusterId, status: 'passed', databases: [`dfs://${name}`] },
+        id: `drill-${name}`,
+        clusterId,
+        status: 'passed',
+        databases: [`dfs://${name}`],
         report: {
-          ...{
-            requestedBy: 'anna',
-            clusterName: name,
-            nodeAlias: 'datanode1',
-            serverVersion: '3.00.2',
-            results: [],
-          },
+          requestedBy: 'anna',
+          clusterName: name,
+          nodeAlias: 'datanode1',
+          serverVersion: '3.00.2',
+          results: [],
           point: {
             id: 'p',
             takenAt: new Date().toISOString(),
