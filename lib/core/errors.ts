@@ -21,7 +21,7 @@ export class AppError extends Error {
 }
 
 /** Returns an error's message and remedy combined, for displays that show a single text. */
-export function wholeText({ text, detail: { remedy } }: Pick<AppError, 'text' | 'detail'>): Text {
+export function messageAndRemedy({ text, detail: { remedy } }: Pick<AppError, 'text' | 'detail'>): Text {
   return remedy ? { en: `${text.en} ${remedy.en}`, zh: `${text.zh}${remedy.zh}` } : text;
 }
 

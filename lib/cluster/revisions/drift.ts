@@ -3,7 +3,7 @@ import { knownSteps } from '@/lib/cluster/records/known-steps';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import type { ConfigDocument } from '@/lib/core/config/document';
-import { isAppError, toAppError, wholeText } from '@/lib/core/errors';
+import { isAppError, messageAndRemedy, toAppError } from '@/lib/core/errors';
 import { singleton } from '@/lib/core/singleton';
 import type { Text } from '@/lib/core/text';
 import { unparsedLines } from '@/lib/core/topology/unparsed';
@@ -79,7 +79,7 @@ async function compare(clusterId: string, stored: StoredRevision): Promise<Compa
   const problems: Text[] = [];
   const asked = ha
     ? readGroup(cluster).catch((error: unknown): undefined => {
-        problems.push(wholeText(toAppError(error)));
+        problems.push(messageAndRemedy(toAppError(error)));
         return undefined;
       })
     : Promise.resolve<GroupContent | undefined>(undefined);

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { heldChannels } from '@/lib/alerts/held-channels';
 import type { Channel } from '@/lib/alerts/send';
 import { sendAnnouncements } from '@/lib/alerts/send-alerts';
-import { isAppError, toAppError, wholeText } from '@/lib/core/errors';
+import { isAppError, messageAndRemedy, toAppError } from '@/lib/core/errors';
 import { formatTime } from '@/lib/core/format/units';
 import { logger } from '@/lib/core/logger';
 import { type Job, startJob } from '@/lib/core/scheduler/scheduler';
@@ -66,14 +66,14 @@ async function tell(channel: Channel, outage: DatabaseOutage, now: number): Prom
 export async function noteDatabaseDown(error: unknown, now = Date.now()): Promise<void> {
   let outage = openOutage();
   if (!outage) {
-    const cause = wholeText(toAppError(error));
+    const cause = messageAndRemedy(toAppError(error));
     recordOutage({ id: randomUUID(), since: now, cause, isConfirmed: false, untold: heldChannels() });
     return;
   }
   if (!outage.isConfirmed) {
     if (now - outage.since < CONFIRM_MS) return;
     // The first error often says only that a connection broke. A later one says why no new one opens.
-    outage = { ...outage, isConfirmed: true, ...(isAppError(error) && { cause: wholeText(error) }) };
+    outage = { ...outage, isConfirmed: true, ...(isAppError(error) && { cause: messageAndRemedy(error) }) };
     recordOutage(outage);
   }
   const confirmed = outage;

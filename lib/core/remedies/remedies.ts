@@ -1,6 +1,6 @@
 // Default remedies by code. They are added where data leaves the server, so stored data and plans never hold them.
 // The table is too large for a page's JavaScript: no client component may import this file.
-import { toAppError, wholeText } from '@/lib/core/errors';
+import { messageAndRemedy, toAppError } from '@/lib/core/errors';
 import type { Text } from '@/lib/core/text';
 import access from './access.json';
 import backups from './backups.json';
@@ -45,7 +45,7 @@ export function defaultRemedies(codes: Iterable<string>): Record<string, Text | 
 /** Returns the message and remedy of anything thrown, for displays that show a single text. */
 export function textWithRemedy(thrown: unknown): Text {
   const { code, text, detail } = toAppError(thrown);
-  return wholeText({ text, detail: { remedy: detail.remedy ?? defaultRemedy(code) } });
+  return messageAndRemedy({ text, detail: { remedy: detail.remedy ?? defaultRemedy(code) } });
 }
 
 type Fields = Record<string, unknown>;

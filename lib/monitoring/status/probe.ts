@@ -1,6 +1,6 @@
 import { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { toAppError, wholeText } from '@/lib/core/errors';
+import { messageAndRemedy, toAppError } from '@/lib/core/errors';
 import { openNodeTunnel } from '@/lib/protocols/dolphindb/tunnel-hook';
 import type { PortSeen } from './decide';
 
@@ -39,7 +39,7 @@ export async function probePort(
     const isRefused = /refused/i.test(failure.detail.seen ?? '');
     return {
       throughSsh: true,
-      ...(isRefused ? { result: 'refuses' } : { result: 'silent', why: wholeText(failure) }),
+      ...(isRefused ? { result: 'refuses' } : { result: 'silent', why: messageAndRemedy(failure) }),
     };
   }
 }

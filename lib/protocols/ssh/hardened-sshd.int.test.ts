@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import { toAppError, wholeText } from '@/lib/core/errors';
+import { messageAndRemedy, toAppError } from '@/lib/core/errors';
 import { allowRetry } from '@/lib/core/login-guard';
 import { afterTest } from '@/lib/testing/faults';
 import { onHost, sandboxTarget, short, until } from '@/lib/testing/ssh/sandbox';
@@ -112,7 +112,7 @@ describe('a failure names its cause', () => {
       conn.then((ready) => ready.exec('true', { ...short, root })).catch(toAppError),
     );
     return (await Promise.all(errors)).map((error) =>
-      error instanceof Error ? `${error.code} ${wholeText(error).en} ${error.detail.seen}` : 'worked',
+      error instanceof Error ? `${error.code} ${messageAndRemedy(error).en} ${error.detail.seen}` : 'worked',
     );
   }
   const replying = (text: string) =>

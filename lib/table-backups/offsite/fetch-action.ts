@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import { z } from 'zod';
 import { briefly } from '@/lib/cluster/installations/remote';
 import { shell } from '@/lib/core/commands/quote';
-import { wholeText } from '@/lib/core/errors';
+import { messageAndRemedy } from '@/lib/core/errors';
 import { sha256 } from '@/lib/core/sha256';
 import { db } from '@/lib/platform/db/client';
 import type { Action, ActionContext } from '@/lib/runs/action';
@@ -75,7 +75,7 @@ async function download(ctx: ActionContext, { target, copy, databases }: Args, s
     'err',
   );
   ctx.log(damage.seen, 'err');
-  if (reading.sawArchive) ctx.log(wholeText(cause), 'err');
+  if (reading.sawArchive) ctx.log(messageAndRemedy(cause), 'err');
   return { point, damage, startedAt };
 }
 

@@ -1,6 +1,6 @@
 import 'server-only';
 import { Gauge, Registry } from 'prom-client';
-import { wholeText } from '@/lib/core/errors';
+import { messageAndRemedy } from '@/lib/core/errors';
 import type { Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
 import { activeStatuses } from '@/lib/runs/transitions';
@@ -108,7 +108,7 @@ function copyTask({ clusterId, policyId, targetId }: OffsiteState, pointId: stri
     start: () => startScheduled(offsiteCopy, { clusterId, pointId, targetId }),
     // `isDue` counts the pause from `at`, as it does for a copy that started and failed.
     recordFailure(error) {
-      const data = { targetId, pointId, runId: null, error: { ...wholeText(error) }, at: now };
+      const data = { targetId, pointId, runId: null, error: { ...messageAndRemedy(error) }, at: now };
       return db().offsiteAttempt.upsert({ where: { policyId }, create: { policyId, ...data }, update: data });
     },
   };

@@ -6,7 +6,7 @@ import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { controllersOf, nodesIn } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { isAppError, wholeText } from '@/lib/core/errors';
+import { isAppError, messageAndRemedy } from '@/lib/core/errors';
 import { isWorker, nodesOf, nodesOn } from '@/lib/core/topology/nodes';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { onLeaderOf } from '@/lib/operations/sessions';
@@ -92,7 +92,7 @@ export async function gatherCluster({ id, installations }: ResolvedCluster): Pro
   const nodes = await nodesNow(all, view);
   const leader = view.leader?.alias ?? (view.leader ? `${view.leader.host}:${view.leader.port}` : null);
   const stranger = strangerIn(view);
-  if (stranger) return { nodes, leader, stranger: wholeText(stranger) };
+  if (stranger) return { nodes, leader, stranger: messageAndRemedy(stranger) };
   if (!view.leader) return { nodes, leader };
   const signedIn = await consoleAccount(id, installations);
   const online = new Set(nodes.filter((node) => node.online).map(({ alias }) => alias));
