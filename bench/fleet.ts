@@ -7,6 +7,7 @@ import { storeCluster } from '@/lib/testing/rows';
 import { databaseEnv } from '@/lib/testing/test-database';
 import { arrange } from '../e2e/support/arrange';
 import { seedAudit, seedMetrics } from './fleet-history';
+import { median, PERCENTILE_ROUNDS, percentile95 } from './measure';
 import { benchData, benchDeck } from './status-deck';
 import { cpuSeconds, rssMegabytes, stay } from './status-scale';
 import { simulatedSpec } from './status-simulation';
@@ -18,15 +19,12 @@ const CLUSTERS = Number(process.env.BENCH_CLUSTERS ?? 100);
 const WITH_HISTORY = Number(process.env.BENCH_HISTORY ?? 10);
 const TABS = 10;
 const PER_PROCESS = 50;
-const PAGE_ROUNDS = 20;
 
 type Deck = Awaited<ReturnType<typeof benchDeck>>;
 
 function printTimes(what: string, times: number[]): void {
-  const at = (share: number) => times.toSorted((a, b) => a - b)[Math.ceil(times.length * share) - 1] ?? 0;
-  console.log(
-    `  ${what.padEnd(28)} ${at(0.95).toFixed(0).padStart(6)} ms (p95), median ${at(0.5).toFixed(0)} ms`,
-  );
+  const p95 = percentile95(times)?.toFixed(0) ?? '-';
+  console.log(`  ${what.padEnd(28)} ${p95.padStart(6)} ms (p95), median ${median(times).toFixed(0)} ms`);
 }
 
 async function measureLoad(what: string, pid: number): Promise<void> {
@@ -53,7 +51,7 @@ async function measurePages({ url, cookie }: Deck, clusterId: string): Promise<v
   };
   for (const [name, path] of Object.entries(paths)) {
     const times: number[] = [];
-    for (let round = 0; round <= PAGE_ROUNDS; round++) {
+    for (let round = 0; round <= PERCENTILE_ROUNDS; round++) {
       const from = performance.now();
       const answer = await fetch(url + path, { headers: { cookie }, redirect: 'error' });
       await answer.arrayBuffer();

@@ -11,6 +11,15 @@ export function median(values: number[]): number {
   return sorted.length % 2 ? sorted[middle]! : (sorted[middle - 1]! + sorted[middle]!) / 2;
 }
 
+/** With fewer values, the 95th percentile would be the largest or the next one. */
+export const PERCENTILE_ROUNDS = 40;
+
+/** Returns the 95th percentile by nearest rank, or undefined if there are too few values for one. */
+export function percentile95(values: number[]): number | undefined {
+  if (values.length < PERCENTILE_ROUNDS) return undefined;
+  return values.toSorted((a, b) => a - b)[Math.ceil(values.length * 0.95) - 1];
+}
+
 /** Returns a report line: the name, the median in seconds, and each round's value. */
 export function line(name: string, values: number[]): string {
   const rounds = values.map((value) => value.toFixed(2)).join('  ');

@@ -3,12 +3,13 @@ import { startNodes } from '@/lib/protocols/dolphindb/nodes';
 import { withLeader } from '@/lib/protocols/dolphindb/with-leader';
 import { arrange, readyDraft } from '../e2e/support/arrange';
 import { fault, onHost, processesOf } from '../e2e/support/hosts';
+import { median, PERCENTILE_ROUNDS, percentile95 } from './measure';
 import { benchData, benchDeck } from './status-deck';
 import { deployed } from './status-deploy';
 import { Tab } from './status-tab';
 
-const ROUNDS = Number(process.env.BENCH_ROUNDS ?? 12);
-const FEW = Math.max(1, Math.ceil(ROUNDS / 4));
+const ROUNDS = Number(process.env.BENCH_ROUNDS ?? PERCENTILE_ROUNDS);
+const FEW = Math.max(1, Math.ceil(ROUNDS / 8));
 const DIR = '/opt/dolphindb';
 const DEMO = `${DIR}/server/clusterDemo`;
 const account = { user: 'admin', password: '123456' };
@@ -54,11 +55,9 @@ class Faults {
     );
 
   private note(what: string, shown: string, delays: number[]): void {
-    const sorted = [...delays].sort((a, b) => a - b);
-    const at = (share: number) =>
-      sorted[Math.min(sorted.length - 1, Math.ceil(share * sorted.length) - 1)] ?? 0;
-    const seconds = (ms: number) => `${(ms / 1000).toFixed(2)} s`.padStart(9);
-    const row = `  ${what.padEnd(34)} ${shown.padEnd(34)} ${String(delays.length).padStart(6)} ${seconds(at(0.5))} ${seconds(at(0.95))} ${seconds(sorted.at(-1) ?? 0)}`;
+    const seconds = (ms?: number) => (ms === undefined ? '-' : `${(ms / 1000).toFixed(2)} s`).padStart(9);
+    const figures = [median(delays), percentile95(delays), Math.max(...delays)].map(seconds).join(' ');
+    const row = `  ${what.padEnd(34)} ${shown.padEnd(34)} ${String(delays.length).padStart(6)} ${figures}`;
     console.log(row);
     this.rows.push(row);
   }
