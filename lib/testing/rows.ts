@@ -20,3 +20,9 @@ export async function storeCluster(
   await storeLayout(db(), clusterId);
   return { clusterId, hostIds };
 }
+
+/** Stores an error on a run and on all its steps, as given. */
+export async function storeRunError(runId: string, error: object): Promise<void> {
+  await db().run.update({ where: { id: runId }, data: { error } });
+  await db().runStep.updateMany({ where: { runId }, data: { error } });
+}

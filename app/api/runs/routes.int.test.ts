@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { AppError } from '@/lib/core/errors';
-import { db } from '@/lib/platform/db/client';
 import { startEngine } from '@/lib/runs/boot';
 import { stopEngine } from '@/lib/runs/shutdown';
+import { storeRunError } from '@/lib/testing/rows';
 import { startRun } from '@/lib/testing/runs/engine';
 import { ended, FakeWorld, fakeDeps, planOf } from '@/lib/testing/runs/plans';
 import { withDatabase } from '@/lib/testing/runs/with-database';
@@ -102,8 +102,7 @@ test('the event stream sets no-transform, resumes after the last line received, 
 
 test('an error that was stored without a remedy is returned with the default one', async () => {
   const error = { code: 'START-EXITED', text: { en: 'The node exited.', zh: '节点已退出。' } };
-  await db().run.update({ where: { id: runId }, data: { error } });
-  await db().runStep.updateMany({ where: { runId }, data: { error } });
+  await storeRunError(runId, error);
   const shown = { ...error, remedy: { en: expect.stringContaining('resume the run') } };
   expect(await (await run(get(), of(runId))).json()).toMatchObject({
     error: shown,
