@@ -131,3 +131,14 @@ export function guarded(listener, { deckUrl, behindProxy = false, wholeMs = WHOL
     return listener(request, response);
   };
 }
+
+/**
+ * Makes a server treat requests with an `Upgrade` header as ordinary ones. Deck serves no WebSocket, and Next's
+ * listener would get them unchecked and keep their connections open.
+ * @param {import('node:http').Server} server
+ */
+export function ignoreUpgrades(server) {
+  server.on('newListener', (event) => {
+    if (event === 'upgrade') process.nextTick(() => server.removeAllListeners('upgrade'));
+  });
+}

@@ -9,7 +9,7 @@ import {
 import { type AddressInfo, connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterEach, expect, test, vi } from 'vitest';
-import { guarded } from './front.mjs';
+import { guarded, ignoreUpgrades } from './front.mjs';
 import { isFromDeck } from './own-origin.mjs';
 
 const deckUrl = 'https://deck.example';
@@ -145,3 +145,20 @@ async function post(listener: RequestListener, url: string, headers: OutgoingHtt
   const sent = request({ host: '127.0.0.1', port, method: 'POST', headers, agent: false }).end();
   return text((await once(sent, 'response'))[0]);
 }
+
+test('a request that asks for another protocol is checked and answered like any other', async () => {
+  const port = await listen((_, response) => response.end('served'), 60_000);
+  ignoreUpgrades(server!);
+  // Next adds such a listener after the server is made.
+  server!.on('upgrade', (_, socket) => socket.end('HTTP/1.1 500 Unchecked\r\n\r\n'));
+  const status = async (origin: string) => {
+    const headers = { connection: 'Upgrade', upgrade: 'h2c', origin };
+    const [answer] = await once(
+      request({ host: '127.0.0.1', port, headers, agent: false }).end(),
+      'response',
+    );
+    answer.destroy();
+    return answer.statusCode;
+  };
+  expect([await status(deckUrl), await status('https://elsewhere.example')]).toEqual([200, 403]);
+});

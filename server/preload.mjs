@@ -3,7 +3,7 @@
 // minute.
 import http from 'node:http';
 import { setFlagsFromString } from 'node:v8';
-import { guarded } from './front.mjs';
+import { guarded, ignoreUpgrades } from './front.mjs';
 import { serveTls } from './tls.mjs';
 
 // On a large machine, V8 lets the heap grow to four times its live size before it collects garbage.
@@ -24,6 +24,8 @@ const unlessNotice = (listener) => (request, response) =>
 /** @param {import('node:http').Server} server */
 function configure(server) {
   server.requestTimeout = 0;
+  // The development server reloads pages through a WebSocket.
+  if (process.env.NODE_ENV !== 'development') ignoreUpgrades(server);
   server.on('error', (/** @type {import('./fault.mjs').Fault} */ error) => {
     if (error.syscall !== 'listen' && error.syscall !== 'getaddrinfo') return;
     const address = `${error.address ?? error.hostname}:${error.port ?? process.env.PORT}`;

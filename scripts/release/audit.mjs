@@ -19,7 +19,7 @@ const ELSEWHERE = [
   {
     pattern: /^pkg:npm\//,
     advice:
-      "Copies inside other packages, without a version. Follow that package's advisories, such as https://github.com/vercel/next.js/security/advisories",
+      "Copies inside other packages, without a stable version. Follow that package's advisories, such as https://github.com/vercel/next.js/security/advisories",
   },
   {
     pattern: /^pkg:cargo\//,
@@ -42,7 +42,8 @@ const ELSEWHERE = [
  */
 function npmPackageOf({ purl = '' }) {
   const [, name, version] = /^pkg:npm\/(.+)@([^/?#]+)(?:[?#]|$)/.exec(purl) ?? [];
-  if (!name || !/^\d+\.\d+\.\d+/.test(version)) return undefined;
+  // Advisories name ranges of stable versions, which a pre-release never matches.
+  if (!name || !/^\d+\.\d+\.\d+$/.test(version)) return undefined;
   return { name: decodeURIComponent(name), version: decodeURIComponent(version) };
 }
 
