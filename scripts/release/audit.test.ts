@@ -59,7 +59,7 @@ test('the registry is asked about exactly the listed versions, and an advisory f
 test('a clean audit names what it could not cover, and where to check it', async () => {
   const { code, output } = await audit({ minimist: advisory('<1.2.6') });
   expect(output).toContain('Audited 3 npm packages. Advisories: 0.');
-  expect(output).toMatch(/without a version.*\n {2}cookie\n.*nodejs\.org.*\n {2}nodejs 24\.1\.0/);
+  expect(output).toMatch(/without a stable version.*\n {2}cookie\n.*nodejs\.org.*\n {2}nodejs 24\.1\.0/);
   expect(code).toBe(0);
 });
 
