@@ -42,4 +42,6 @@ export type Hold =
   /** An upgrade or rollback stopped halfway, so hosts may have different binaries. */
   | 'unfinished-upgrade'
   /** A change of controllers stopped halfway, so a controller could start without its metadata. */
-  | 'unfinished-node-change';
+  | 'unfinished-node-change'
+  /** A metadata restore stopped halfway, so hosts may have metadata from different times. */
+  | 'unfinished-restore';

@@ -1,6 +1,7 @@
 import 'server-only';
 import { observeNodes } from '@/lib/cluster/rollout/observe-nodes';
 import { claimsGuard } from '@/lib/operations/claims-guard';
+import { restoreGuard } from '@/lib/operations/metadata-backup/guard';
 import { backup } from '@/lib/operations/metadata-backup/operation';
 import { nodeChangeGuard } from '@/lib/operations/nodes/guard';
 import { takeOverPolicy } from '@/lib/operations/take-over/plan';
@@ -18,6 +19,6 @@ export function registerOperations(): void {
   for (const { kind, policy } of [...Object.values(operations), backup('scheduled')])
     registerPolicy(kind, policy);
   registerPolicy('take-over', takeOverPolicy);
-  for (const guard of [upgradeGuard, nodeChangeGuard, claimsGuard]) registerGuard(guard);
+  for (const guard of [upgradeGuard, nodeChangeGuard, restoreGuard, claimsGuard]) registerGuard(guard);
   registerNodeObserver(observeNodes);
 }

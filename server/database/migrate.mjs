@@ -96,7 +96,7 @@ try {
   const directory = path.dirname(file);
   openDirectory(directory, file);
   lockDirectory(directory);
-  // PostgreSQL is migrated by the Deck that becomes active, never while another Deck is still active.
+  // PostgreSQL is checked and migrated by the Deck that becomes active, never while another Deck is still active.
   if (postgresqlUrl()) process.exit(0);
   const missing = missingMigrations(file, known);
   if (missing.length > 0) await migrate(file, missing.length < known.length);

@@ -1,4 +1,5 @@
 // Applies the migrations in prisma/postgresql. Each has the name of the SQLite migration that leads to the same schema.
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { applyMigrations, findPending, migrationsIn } from './migrations.mjs';
 import { describeUrl, WRITE_LOCK } from './postgresql.mjs';
@@ -78,6 +79,21 @@ export async function applyPending(client, url, root) {
   await applyMigrations(await targetOf(client, url), known(root));
   await client.query('DELETE FROM _deck_tables');
   await client.query(`INSERT INTO _deck_tables ${TABLES} EXCEPT SELECT unnest($1::text[])`, [foreign]);
+}
+
+/**
+ * Call it before creating the tables. A key in the data directory shows that this Deck has had a database, and an
+ * empty one would let the first visitor become the administrator.
+ * @param {string} url
+ * @param {string} dataDir
+ */
+export function refuseEmptied(url, dataDir) {
+  const key = path.join(/* turbopackIgnore: true */ dataDir, 'key');
+  if (!existsSync(key)) return;
+  throw refusal(
+    `the key ${key} exists, but the database ${describeUrl(url)} is empty. Check DECK_DATABASE_URL, or fill the database with \`deck copy-database\` or \`deck restore\`. To start with an empty Deck, move the key elsewhere.`,
+    `密钥 ${key} 存在，但数据库 ${describeUrl(url)} 为空。请检查 DECK_DATABASE_URL，或用 \`deck copy-database\`、\`deck restore\` 导入数据；如需重新开始，请移走该密钥。`,
+  );
 }
 
 /**

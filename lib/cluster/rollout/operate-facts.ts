@@ -18,4 +18,6 @@ export interface OperateFacts {
   restart?: { seconds: number; level: 'CRASH' | 'OFFLINE' };
   /** The leader did not respond to the query about automatic restarts. */
   restartUnknown?: true;
+  /** An abandoned restore may have left the services suspended. */
+  held?: true;
 }

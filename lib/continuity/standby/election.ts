@@ -54,7 +54,7 @@ async function awaitLease(store: LeaseStore, self: Instance) {
   let failedAt = elapsedMs();
   for (; ; await sleep(POLL_MS)) {
     try {
-      const view = await store.read();
+      const view = await store.read(dataPath());
       requireSameKey(view);
       const askedAt = elapsedMs();
       const lease = view.isHeld ? undefined : await store.acquire(self, LEASE_MS);

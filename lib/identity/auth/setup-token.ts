@@ -12,8 +12,11 @@ const token = () => singleton('setup-token', () => randomBytes(16).toString('hex
 /** Returns whether only this machine can reach a server that listens on `host`. */
 export const isLoopback = (host: string): boolean => /^(localhost|::1|127(\.\d+){3})$/i.test(host);
 
+/** With PostgreSQL and a key file that was provided, a first start looks the same as a lost database. */
+const mayBeEmptied = (): boolean => Boolean(process.env.DECK_DATABASE_URL && process.env.DECK_KEY_FILE);
+
 /** Returns whether creating the first administrator needs the token from the start-up output. */
-export const needsSetupToken = (): boolean => !isLoopback(env().HOST);
+export const needsSetupToken = (): boolean => !isLoopback(env().HOST) || mayBeEmptied();
 
 /** Prints the token while it is needed. It bypasses the logger, whose level could hide it. */
 export async function announceSetupToken(): Promise<void> {

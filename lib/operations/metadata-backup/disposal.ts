@@ -9,12 +9,23 @@ import { activeStatuses } from '@/lib/runs/transitions';
 import type { ListedBackup } from './plan';
 import { recordBackup } from './record-backup';
 import { listBackups } from './store';
+import { backupsOf, resumableRestore, unfinishedRestore } from './unfinished-restore';
 
 /** States of an upgrade that can still be rolled back, for which its backup is needed. */
 const ROLLS_BACK = ['running', 'verify-needed', 'rolling-back'];
 
-/** Returns the findings that block deleting a backup: an open upgrade may need it for a rollback. */
-export async function neededBy(id: string): Promise<Finding[]> {
+const neededForRestore = finding.error('BACKUP-NEEDED', {
+  en: 'This backup is needed to finish or undo a restore that stopped partway.',
+  zh: '有一次恢复中途停止，完成或撤销该恢复需要此备份。',
+  remedy: {
+    en: 'Finish the restore and start the cluster before you delete this backup.',
+    zh: '删除该备份之前，请先完成恢复并启动集群。',
+  },
+});
+
+/** Returns the findings that block deleting a backup: an unfinished restore or an open upgrade may need it. */
+export async function neededBy(clusterId: string, id: string): Promise<Finding[]> {
+  if (backupsOf(await unfinishedRestore(clusterId)).includes(id)) return [neededForRestore];
   const upgrade = await db().upgrade.findFirst({
     where: { backupId: id, state: { in: ROLLS_BACK } },
     select: { fromVersion: true, toVersion: true },
@@ -45,11 +56,12 @@ export async function onKnownHosts({ id, places: own }: ListedBackup): Promise<L
 
 /**
  * Returns the oldest scheduled backups that one more backup would push past `keep`. Skips those that an open
- * upgrade needs.
+ * upgrade or a stopped restore needs.
  */
 export async function tooMany(clusterId: string, keep: number): Promise<ListedBackup[]> {
   const open = await db().upgrade.findMany({ where: { clusterId, state: { in: ROLLS_BACK } } });
-  const needed = new Set(open.map(({ backupId }) => backupId));
+  const restores = await Promise.all([unfinishedRestore(clusterId), resumableRestore(clusterId)]);
+  const needed = new Set([...open.map(({ backupId }) => backupId), ...restores.flatMap(backupsOf)]);
   const scheduled = (await listBackups(clusterId)).filter(({ kind }) => kind === 'scheduled');
   const old = scheduled.slice(Math.max(0, keep - 1)).filter(({ id }) => !needed.has(id));
   return Promise.all(old.map(onKnownHosts));

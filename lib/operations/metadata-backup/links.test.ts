@@ -49,6 +49,8 @@ const take = (): Promise<void> => takeBackup.apply(localContext(), args());
 const script = () =>
   spawnSync('sh', [`${args().place}/restore.sh`, 'metadata', 'configuration', 'programs'], {
     encoding: 'utf8',
+    // This machine may run servers that the test's user cannot inspect.
+    env: { ...process.env, NODES_STOPPED: '1' },
   });
 
 const ways: Record<string, () => Promise<void>> = {

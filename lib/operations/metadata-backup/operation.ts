@@ -120,7 +120,7 @@ export const verify: Operation<Verify, ListedBackup> = {
   policy: {
     effect: 'none',
     resumeAfter: [],
-    allowedDuring: ['open-upgrade', 'unfinished-upgrade', 'unfinished-node-change'],
+    allowedDuring: ['open-upgrade', 'unfinished-upgrade', 'unfinished-node-change', 'unfinished-restore'],
   },
   supportsContainers: true,
   input: Verify,
@@ -138,16 +138,20 @@ const goesFor = (name: string) =>
     remedy: typeName(name),
   });
 
-/** Deletes a backup that no upgrade needs. */
+/** Deletes a backup that no upgrade or restore needs. */
 export const remove: Operation<One, { backup: ListedBackup; needed: Finding[] }> = {
   kind: 'delete-backup',
-  policy: { effect: 'none', resumeAfter: [], allowedDuring: ['open-upgrade', 'unfinished-upgrade'] },
+  policy: {
+    effect: 'none',
+    resumeAfter: [],
+    allowedDuring: ['open-upgrade', 'unfinished-upgrade', 'unfinished-restore'],
+  },
   supportsContainers: true,
   input: One,
   title: ({ cluster: { name } }) => ({ en: `Delete a backup of ${name}`, zh: `删除 ${name} 的备份` }),
   gatherFacts: async ({ id }, input) => ({
     backup: await onKnownHosts(await getBackup(id, input.id)),
-    needed: await neededBy(input.id),
+    needed: await neededBy(id, input.id),
   }),
   validate: ({ cluster, facts }) => [...facts.needed, goesFor(cluster.name)],
   plan: ({ cluster, facts }) => deleteStages(cluster.id, facts.backup),

@@ -1,7 +1,8 @@
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdirSync, readdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { dirForTest } from '@/lib/testing/temp-dir';
 import { copyPart, listEntries, parseEntries } from './commands';
 import type { BackupItem, ManifestItem } from './manifest';
@@ -28,10 +29,12 @@ function backup(items: BackupItem[]): void {
     return { ...item, present: entries !== undefined, entries: entries ?? [] };
   });
   write(checksums(taken), 'backup', 'SHA256SUMS');
-  write(restoreScript(at('ddb'), taken), 'backup', 'restore.sh');
+  write(restoreScript({ dir: at('ddb') }, taken), 'backup', 'restore.sh');
 }
+/** This machine may run servers that the test's user cannot inspect. */
+const env = { ...process.env, NODES_STOPPED: '1' };
 const restore = (...words: string[]) =>
-  spawnSync('sh', [at('backup', 'restore.sh'), ...words], { encoding: 'utf8' });
+  spawnSync('sh', [at('backup', 'restore.sh'), ...words], { encoding: 'utf8', env });
 
 const raft = (): BackupItem => ({ key: 'c1.raft', kind: 'raft', path: at('ddb', 'data', 'raft') });
 const programs = (): BackupItem => ({
@@ -74,4 +77,22 @@ test('reports a modified backup file and restores nothing', () => {
   const { status, stdout } = restore();
   expect([status === 0, stdout]).toEqual([false, expect.stringContaining('files/c1.raft/log: FAILED')]);
   expect(read('ddb', 'data', 'raft', 'log')).toBe('new');
+});
+
+test.each([
+  ['an absolute home, as in a container', () => at('ddb/server/clusterDemo/data'), 1],
+  ['a relative home', () => 'data', 1],
+  ['a data node’s home', () => 'data/datanode1', 1],
+  ['another cluster’s home', () => at('other/data'), 0],
+])('judges a node whose binary is elsewhere by %s', async (_, home, status) => {
+  write('old', 'ddb', 'data', 'raft', 'log');
+  write('', 'ddb/server/clusterDemo/data/datanode1/file');
+  backup([raft()]);
+  write('new', 'ddb', 'data', 'raft', 'log');
+  const cwd = at('ddb/server/clusterDemo');
+  const node = spawn('sh', ['-c', 'echo up; read line', 'dolphindb', '-home', home()], { cwd });
+  onTestFinished(() => void node.stdin.end());
+  await once(node.stdout, 'data');
+  expect(restore()).toMatchObject({ status, stderr: status ? `process ${node.pid}: a node runs\n` : '' });
+  expect(read('ddb', 'data', 'raft', 'log')).toBe(status ? 'new' : 'old');
 });

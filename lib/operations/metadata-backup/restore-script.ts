@@ -1,3 +1,4 @@
+import type { InstalledAt } from '@/lib/cluster/records/node';
 import { quote } from '@/lib/core/commands/quote';
 import {
   closedDirectory,
@@ -10,6 +11,7 @@ import {
 import { metadataKinds } from './kinds';
 import type { ManifestItem } from './manifest';
 import { routesOf } from './restore-links';
+import { runningCheck } from './running-check';
 
 /** Returns the lines that `sha256sum -c` takes in the directory of a backup. */
 export function checksums(items: readonly ManifestItem[]): string {
@@ -58,20 +60,17 @@ esac
 }
 
 /** Returns restore.sh, which restores a backup without Deck. It verifies the copies, refuses while a node runs, and moves current files aside. */
-export function restoreScript(dir: string, items: readonly ManifestItem[]): string {
+export function restoreScript(at: InstalledAt, items: readonly ManifestItem[]): string {
   return `#!/bin/sh
 # Puts this backup back on this host, without Deck. Stop every node of the cluster first, and do it on every host.
 # usage: sh restore.sh [metadata] [configuration] [programs]     (nothing named: metadata)
 set -eu
 cd -- "$(dirname -- "$0")"
 here=$(pwd)
-dir=$(readlink -f ${quote(dir)})
-for exe in /proc/[0-9]*/exe; do
-case $(readlink "$exe" 2>/dev/null || true) in "$dir"/*) echo "$exe: a node runs" >&2; exit 1 ;; esac
-done
+${runningCheck(at)}
 [ ! -s SHA256SUMS ] || sha256sum -c --quiet SHA256SUMS
 wanted=" \${*:-metadata} "
 leads() { [ "$(readlink -m -- "$1")" = "$(readlink -m -- "$2")" ] || { echo "$1 must lead to $2, as it did when the backup was taken" >&2; exit 1; }; }
 writable() { closed=$(${closedDirectory('"$1"')}); [ -z "$closed" ] || { echo "cannot write to $closed" >&2; exit 1; }; }
-${items.map((item) => checks(item, items)).join('')}${items.map((item) => block(dir, item)).join('')}`;
+${items.map((item) => checks(item, items)).join('')}${items.map((item) => block(at.dir, item)).join('')}`;
 }

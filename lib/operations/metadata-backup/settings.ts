@@ -2,6 +2,7 @@ import 'server-only';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { BackupSettings } from './schemas';
+import { unfinishedRestore } from './unfinished-restore';
 
 /** Returns the key under which a cluster's backup settings are stored. */
 export const keyOf = (clusterId: string) => `backups:${clusterId}`;
@@ -31,8 +32,9 @@ export async function storeBackupSettings(
   });
 }
 
-/** A backup during an upgrade would mix two versions, and retention could then delete a good one. */
+/** A backup during an upgrade or a restore would mix two states, and retention could then delete a good one. */
 async function isChanging(clusterId: string): Promise<boolean> {
+  if (await unfinishedRestore(clusterId)) return true;
   const states = ['running', 'rolling-back'];
   return (await db().upgrade.count({ where: { clusterId, state: { in: states } } })) > 0;
 }
@@ -66,7 +68,7 @@ export async function nextBackup(clusterId: string): Promise<number | undefined>
   return due && Math.max(due, Date.now());
 }
 
-/** Returns the clusters with a scheduled backup due, except those with an unfinished upgrade or rollback. */
+/** Returns the clusters with a scheduled backup due, except those with an unfinished upgrade, rollback or restore. */
 export async function dueClusters(now: Date): Promise<string[]> {
   const rows = await db().setting.findMany({ where: { key: { startsWith: 'backups:' } } });
   const due: string[] = [];

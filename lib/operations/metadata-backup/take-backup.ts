@@ -137,7 +137,7 @@ async function finish(ctx: HostContext, args: TakeBackupArgs, items: ManifestIte
   const manifest = { form: 1, id, clusterId, clusterName, host, dir, at, consistency, version, peers, items };
   // These files are large when the backup has many files.
   const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal };
-  const byHand = { SHA256SUMS: checksums(items), 'restore.sh': restoreScript(dir, items) };
+  const byHand = { SHA256SUMS: checksums(items), 'restore.sh': restoreScript(args, items) };
   for (const [name, text] of Object.entries(byHand))
     await ctx.conn.writeFile(`${half(place)}/${name}`, text, { ...options, mode: 0o600 });
   await ctx.conn.writeFile(manifestOf(half(place)), `${JSON.stringify(manifest)}\n`, {

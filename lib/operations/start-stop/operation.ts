@@ -18,12 +18,13 @@ import {
 import { rollingRestartStages } from '@/lib/cluster/rollout/rounds';
 import { startStages } from '@/lib/cluster/rollout/start-stages';
 import { agentFor, allNodes, checkStage } from '@/lib/cluster/rollout/steps';
-import { stopStages } from '@/lib/cluster/rollout/stop-stages';
+import { releaseStage, stopStages } from '@/lib/cluster/rollout/stop-stages';
 import type { Finding } from '@/lib/core/finding';
 import type { Text } from '@/lib/core/text';
 import { isWorker } from '@/lib/core/topology/nodes';
 import type { PlanStage } from '@/lib/runs/plan';
 import type { RunPolicy } from '@/lib/runs/policy';
+import { isHeldByRestore } from '../metadata-backup/unfinished-restore';
 import type { Case, Operation } from '../operation';
 
 const Input = z.object({
@@ -173,6 +174,7 @@ function plan(verb: Verb, it: It): PlanStage[] {
   const late = early.length > 0 ? [] : agents;
   return [
     ...(isWhole(verb, it.input) ? [] : [check]),
+    ...(it.facts.held ? [releaseStage(context, nodes)] : []),
     ...startStages(context, early).map(withOwnKeys),
     ...(verb === 'start' ? [] : stopStages(context, nodes)),
     ...(verb === 'stop' ? [] : startStages(context, [...late, ...nodes], since)),
@@ -191,7 +193,7 @@ const policies: Record<Verb, RunPolicy> = {
   stop: {
     effect: 'start-stop',
     resumeAfter: ['none'],
-    allowedDuring: ['open-upgrade', 'unfinished-upgrade', 'unfinished-node-change'],
+    allowedDuring: ['open-upgrade', 'unfinished-upgrade', 'unfinished-node-change', 'unfinished-restore'],
   },
   restart: { effect: 'start-stop', resumeAfter: ['none'], allowedDuring: ['open-upgrade'] },
   'rolling-restart': {
@@ -220,16 +222,19 @@ export const operate = (verb: Verb): Operation<Input, OperateFacts> => ({
   input: Input,
   title: (it) => titleOf(verb, it),
   async gatherFacts(cluster, input) {
-    if (isWhole(verb, input)) return { leader: null, controllersUp: [], online: [] };
+    const isHeld = (verb === 'start' || verb === 'restart') && (await isHeldByRestore(cluster.id));
+    const held = isHeld && { held: true as const };
+    if (isWhole(verb, input)) return { leader: null, controllersUp: [], online: [], ...held };
     const controllers = controllersOf(cluster);
     const account = () => consoleAccount(cluster.id, controllers);
-    return operateFacts({
+    const facts = await operateFacts({
       spec: cluster.spec,
       controllers,
       operation: verb,
       aliases: input.aliases,
       account,
     });
+    return { ...facts, ...held };
   },
   validate: (it) => validate(verb, it),
   plan: (it) => plan(verb, it),

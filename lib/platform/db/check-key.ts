@@ -4,14 +4,25 @@ import { AppError } from '@/lib/core/errors';
 import { finishRotation, KEY_MARK as MARK } from '@/lib/platform/secrets/key-file';
 import { derivedKey, keyExists, keyFile } from '@/lib/platform/secrets/seal';
 import { db } from './client';
+import { Prisma } from './generated/client';
+
+/** The schema names every encrypted column `…Sealed`. */
+const sealedColumns = Object.values(Prisma.ModelName).flatMap((model) =>
+  Object.keys(Prisma[`${model}ScalarFieldEnum`])
+    .filter((column) => column.endsWith('Sealed'))
+    .map((column) => ({ model, column })),
+);
+
+type Countable = { count(args: { where: object }): Promise<number> };
 
 async function holdsSecrets(): Promise<boolean> {
-  const [credentials, clusters, channels] = await Promise.all([
-    db().credential.count(),
-    db().cluster.count(),
-    db().alertChannel.count({ where: { secretSealed: { not: null } } }),
-  ]);
-  return credentials + clusters + channels > 0;
+  // A cluster's specs, config files and plans may hold encrypted values too.
+  if ((await db().cluster.count()) > 0) return true;
+  for (const { model, column } of sealedColumns) {
+    const table = Reflect.get(db(), model.charAt(0).toLowerCase() + model.slice(1)) as Countable;
+    if ((await table.count({ where: { [column]: { not: '' } } })) > 0) return true;
+  }
+  return false;
 }
 
 /**

@@ -42,3 +42,25 @@ test('once secrets are stored, a missing, invalid or wrong key blocks startup; D
   env().DECK_NEW_KEY = undefined;
   expect(await start(keyOf(2))).toBe('starts');
 });
+
+test('a secret in any encrypted column makes the key necessary', async () => {
+  const provider = { id: 'ldap', enabled: true, config: {} };
+  await db().signInProvider.create({ data: provider });
+  expect(await start(undefined)).toBe('starts');
+  await db().signInProvider.updateMany({ data: { secretSealed: 'v1.x' } });
+  expect(await start(undefined)).toBe('SECRET-KEY-MISSING');
+  expect(await start(keyOf(2))).toBe('SECRET-KEY-OTHER');
+  await db().signInProvider.deleteMany();
+  const receiver = {
+    id: 'one',
+    enabled: true,
+    address: 'syslog',
+    port: 1,
+    tls: true,
+    sentId: 0,
+    unfinished: [],
+  };
+  await db().syslogReceiver.create({ data: { ...receiver, clientKeySealed: 'v1.x' } });
+  expect(await start(undefined)).toBe('SECRET-KEY-MISSING');
+  await db().syslogReceiver.deleteMany();
+});

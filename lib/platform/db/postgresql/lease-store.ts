@@ -10,7 +10,12 @@ import {
   WRITE_LOCK,
   withConnection,
 } from '@/server/database/postgresql.mjs';
-import { appliedMigrations, migrate, pendingMigrations } from '@/server/database/postgresql-migrate.mjs';
+import {
+  appliedMigrations,
+  migrate,
+  pendingMigrations,
+  refuseEmptied,
+} from '@/server/database/postgresql-migrate.mjs';
 
 /** One of the Decks that share a database. */
 export interface Instance {
@@ -52,10 +57,12 @@ export class LeaseStore {
     }
   }
 
-  /** Creates the tables in an empty database. Throws DATA-DIRECTORY, with a `cause` if trying again may help. */
-  async read(): Promise<LeaseView> {
-    if ((await this.use(appliedMigrations)).length === 0)
+  /** Creates the tables in an empty database, unless `dataDir` has had one. Throws DATA-DIRECTORY, with a `cause` if trying again may help. */
+  async read(dataDir?: string): Promise<LeaseView> {
+    if ((await this.use(appliedMigrations)).length === 0) {
+      if (dataDir) refuseEmptied(this.url, dataDir);
       await withConnection(this.url, (client) => migrate(client, this.url, this.root));
+    }
     return this.use(async (client) => {
       await pendingMigrations(client, this.url, this.root);
       // Changes nothing, but fails once the server is read-only. A standby must see that outage, to report its end.

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, readdirSync, rmSync } from 'node:fs';
+import { cpSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { toAppError } from '@/lib/core/errors';
 import { setLease } from '@/lib/core/lease';
@@ -10,6 +10,7 @@ import { writeAudit } from '@/lib/platform/audit/write';
 import { newDataDir } from '@/lib/testing/empty-database';
 import { POSTGRESQL_PASSWORD, type Postgresql, startPostgresql } from '@/lib/testing/postgresql';
 import { newCluster } from '@/lib/testing/runs/database';
+import { dirForTest } from '@/lib/testing/temp-dir';
 import { connect, WRITE_LOCK } from '@/server/database/postgresql.mjs';
 import { migrate, pendingMigrations } from '@/server/database/postgresql-migrate.mjs';
 import { db } from '../client';
@@ -187,4 +188,16 @@ test('the error for an unusable database gives the cause but never the password'
     expect(text.en).toContain(cause);
     expect(JSON.stringify(text)).not.toMatch(/secret|s3cret/);
   }
+});
+
+test('a Deck with a key in its data directory refuses an empty database and leaves it empty', async () => {
+  const used = dirForTest('deck-used-');
+  writeFileSync(`${used}/key`, 'key');
+  const store = storeOf(await server.newDatabase());
+  const refusal = { code: 'DATA-DIRECTORY', message: expect.stringContaining('is empty') };
+  await expect(store.read(used)).rejects.toMatchObject(refusal);
+  await expect(store.read(used)).rejects.toMatchObject(refusal);
+  // A first start, and then a standby with a copy of its key.
+  expect(await store.read(dirForTest('deck-new-'))).toMatchObject({ isHeld: false });
+  expect(await store.read(used)).toMatchObject({ isHeld: false });
 });

@@ -1,0 +1,76 @@
+import 'server-only';
+import { holdServices, releaseServices } from '@/lib/cluster/rollout/hold';
+import { startController } from '@/lib/cluster/rollout/start-process';
+import { db } from '@/lib/platform/db/client';
+import { stepsOf } from '@/lib/runs/find-steps';
+import type { Plan } from '@/lib/runs/plan';
+import { superseding } from '@/lib/runs/policy';
+import { storedPlan } from '@/lib/runs/stored-plan';
+import { activeStatuses, isDone } from '@/lib/runs/transitions';
+import { recordBackup } from './record-backup';
+import { restoreBackup } from './restore-backup';
+
+type Named = { name: string };
+
+const stepsWith = ({ name }: Named) => ({ key: { startsWith: name } });
+const begun = (action: Named) => ({ steps: { some: { ...stepsWith(action), attempt: { gt: 0 } } } });
+const newestFirst = { createdAt: 'desc' } as const;
+
+/** Returns the newest restore that has begun the action `from`, if it ended before `until` was done on every host. */
+async function stoppedBetween(clusterId: string, from: Named, until: Named) {
+  const run = await db().run.findFirst({
+    where: { clusterId, kind: 'restore', ...begun(from) },
+    orderBy: newestFirst,
+    include: { steps: { where: stepsWith(until), select: { status: true } } },
+  });
+  return run?.steps.some(({ status }) => !isDone(status)) ? run : undefined;
+}
+
+/** Whether Deck has started a controller since, or has recorded metrics of the whole cluster, which has no alias. */
+async function hasRunSince(clusterId: string, time: Date): Promise<boolean> {
+  const started = { ...stepsWith(startController), status: { in: ['succeeded', 'skipped'] } };
+  const found = await Promise.all([
+    db().run.findFirst({
+      where: { clusterId, createdAt: { gt: time }, steps: { some: started } },
+      select: { id: true },
+    }),
+    db().nodeSample.findFirst({
+      where: { clusterId, alias: '', at: { gt: Math.ceil(time.getTime() / 1000) } },
+      select: { at: true },
+    }),
+  ]);
+  return found.some(Boolean);
+}
+
+/**
+ * Returns the plan of a restore that has replaced only some of its files. Once the cluster has run again, someone
+ * has dealt with it, and blocking would protect nothing.
+ */
+export async function unfinishedRestore(clusterId: string): Promise<Plan | undefined> {
+  const run = await stoppedBetween(clusterId, restoreBackup, restoreBackup);
+  if (!run || activeStatuses.some((status) => status === run.status)) return undefined;
+  return (await hasRunSince(clusterId, run.endedAt ?? run.createdAt)) ? undefined : storedPlan(run);
+}
+
+/** Returns the ids of the backup that a restore reads and of the one that undoes it. */
+export function backupsOf(plan: Plan | undefined): string[] {
+  if (!plan) return [];
+  const lenient = { skipInvalid: true };
+  const steps = [...stepsOf(plan, restoreBackup, lenient), ...stepsOf(plan, recordBackup, lenient)];
+  return steps.map(({ args }) => args.id);
+}
+
+/** Returns the plan of a restore that can still be resumed, even if it has not replaced any file yet. */
+export async function resumableRestore(clusterId: string): Promise<Plan | undefined> {
+  const run = await db().run.findFirst({ where: { clusterId, kind: 'restore' }, orderBy: newestFirst });
+  if (!run || run.status === 'succeeded') return undefined;
+  return (await db().run.count({ where: superseding(run) })) > 0 ? undefined : storedPlan(run);
+}
+
+/** Whether a restore may have left the services suspended. A newer run that suspended them releases them itself. */
+export async function isHeldByRestore(clusterId: string): Promise<boolean> {
+  const run = await stoppedBetween(clusterId, holdServices, releaseServices);
+  if (!run) return false;
+  const newer = { clusterId, createdAt: { gt: run.createdAt }, ...begun(holdServices) };
+  return (await db().run.count({ where: newer })) === 0;
+}
