@@ -1,6 +1,8 @@
 import { z } from 'zod';
-import { CHECK_MS, hostAction } from '@/lib/cluster/installations/remote';
+import { hostAction } from '@/lib/cluster/installations/remote';
 import { quote } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
+import { readText, run } from '@/lib/operations/on-host';
 
 const Args = z.object({ path: z.string().startsWith('/'), text: z.string() });
 
@@ -14,11 +16,16 @@ export const writeNote = hostAction<z.infer<typeof Args>>({
   args: Args,
   describe: (args) => ({ commands: [writing(args)] }),
   async check(ctx, { path, text }) {
-    const options = { timeoutMs: CHECK_MS, signal: ctx.signal, check: false };
-    return (await ctx.conn.exec(`cat ${quote(path)}`, options)).stdout.trim() === text ? 'done' : 'needed';
+    return (await readText(ctx, path))?.trim() === text ? 'done' : 'needed';
   },
   async apply(ctx, args) {
-    await ctx.conn.exec(writing(args), { timeoutMs: CHECK_MS, signal: ctx.signal });
+    await run(ctx, writing(args));
+    if ((await readText(ctx, args.path))?.trim() !== args.text)
+      throw new AppError('NOTE-DIFFERS', {
+        en: 'The note on the host differs from what Deck wrote.',
+        zh: '主机上的留言与 Deck 写入的内容不一致。',
+        remedy: { en: 'Resume the run.', zh: '请继续该任务。' },
+      });
     ctx.log(`${args.path} written`);
   },
 });
