@@ -1,3 +1,4 @@
+import type { Text } from '@/lib/core/text';
 import { compareVersions, versionLine } from '@/lib/inventory/packages/name';
 import catalogue from './compatibility.json';
 
@@ -5,22 +6,49 @@ import catalogue from './compatibility.json';
 export type CompatibilityLevel = 1 | 2 | 3 | 4 | 5;
 
 export interface Compatibility {
-  /** null if the catalogue does not list it. */
+  /** The lowest level that the catalogue has for the upgrade or a step within it; null if it has none. */
   level: CompatibilityLevel | null;
+  /** The step that has this level, if it is only a part of the upgrade. */
+  step?: { since: string; release: string };
+  /** The catalogue covers the whole upgrade. Otherwise the true level may be lower. */
+  isComplete: boolean;
   /** Pages that the level comes from. */
   sources: string[];
 }
 
+type Step = (typeof catalogue.releases)[number];
+
 const release = (version: string) => version.split('.').slice(0, 3).join('.');
 
-/** Returns the compatibility level between two versions, or null if the catalogue lacks it. Levels are published per release, and a new release line counts as level 1. */
+const leadsTo = (steps: Step[], from: string, to: string): boolean =>
+  steps.some((step) => step.since === from && (step.release === to || leadsTo(steps, step.release, to)));
+
+/** Returns the compatibility of two versions. Levels are published per release, so an upgrade that skips releases gets the lowest level among its steps. A new release line without a level of its own counts as level 1. */
 export function compatibilityOf(from: string, to: string): Compatibility {
-  const stated = catalogue.releases.find(
-    (entry) => entry.release === release(to) && entry.since === release(from),
+  const first = release(from);
+  const last = release(to);
+  const steps = catalogue.releases.filter(
+    (step) => compareVersions(first, step.since) <= 0 && compareVersions(step.release, last) <= 0,
   );
-  if (stated) return { level: stated.level as CompatibilityLevel, sources: [stated.source] };
+  const stated = steps.find((step) => step.since === first && step.release === last);
   const line = catalogue.rules.find(({ kind }) => kind === 'line');
-  if (line && versionLine(from) !== versionLine(to) && compareVersions(from, to) < 0)
-    return { level: line.level as CompatibilityLevel, sources: [line.source] };
-  return { level: null, sources: catalogue.levels };
+  if (!stated && line && versionLine(from) !== versionLine(to) && compareVersions(from, to) < 0)
+    return { level: line.level as CompatibilityLevel, isComplete: true, sources: [line.source] };
+  const [worst] = [...(stated ? [stated] : []), ...steps].sort((a, b) => a.level - b.level);
+  if (!worst) return { level: null, isComplete: false, sources: catalogue.levels };
+  return {
+    level: worst.level as CompatibilityLevel,
+    ...(worst !== stated && { step: { since: worst.since, release: worst.release } }),
+    isComplete: leadsTo(steps, first, last),
+    sources: [worst.source],
+  };
 }
+
+/** Names what the level applies to, as a part of a sentence. */
+export const ratedPart = ({ step }: Compatibility): Text =>
+  step
+    ? {
+        en: `this upgrade’s step from ${step.since} to ${step.release}`,
+        zh: `本次升级所含的 ${step.since} 至 ${step.release} 升级`,
+      }
+    : { en: 'this upgrade', zh: '本次升级' };

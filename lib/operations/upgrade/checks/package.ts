@@ -1,7 +1,7 @@
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { buildFits, compareVersions, JIT_IN_ABI_SINCE, versionName } from '@/lib/inventory/packages/name';
-import { compatibilityOf } from './compatibility';
+import { type Compatibility, compatibilityOf, ratedPart } from './compatibility';
 import type { UpgradeFacts } from './facts';
 import { ask } from './question';
 
@@ -60,26 +60,32 @@ function pluginAbi({ from, to }: UpgradeFacts): Finding[] {
   ];
 }
 
-function level({ from, to }: UpgradeFacts): Finding[] {
-  const { level: found, sources } = compatibilityOf(from.version, to.version);
+function unknownLevel({ from, to }: UpgradeFacts, { sources }: Compatibility): Finding[] {
   const seen = sources.join('\n');
-  if (found === null)
-    return [
-      finding.warning('V-UPG-02', {
-        en: `Deck does not know how compatible DolphinDB ${from.version} is with ${to.version}. Look up the compatibility level in DolphinDB’s release notes`,
-        zh: `Deck 不知道从 ${from.version} 升级到 ${to.version} 的兼容性等级，请查阅 DolphinDB 的版本说明`,
-        seen,
-        why: {
-          en: 'The compatibility level in DolphinDB’s release notes shows whether a rollback is still possible once the new version has written data.',
-          zh: '该等级决定写入新数据后能否回退到旧版本。',
-        },
-      }),
-      ask(
-        'COMPATIBILITY',
-        `I have read the release notes from ${from.version} to ${to.version}.`,
-        `我已阅读 ${from.version} 至 ${to.version} 的版本说明。`,
-      ),
-    ];
+  return [
+    finding.warning('V-UPG-02', {
+      en: `Deck does not know how compatible DolphinDB ${from.version} is with ${to.version}. Look up the compatibility level in DolphinDB’s release notes`,
+      zh: `Deck 不知道从 ${from.version} 升级到 ${to.version} 的兼容性等级，请查阅 DolphinDB 的版本说明`,
+      seen,
+      why: {
+        en: 'The compatibility level in DolphinDB’s release notes shows whether a rollback is still possible once the new version has written data.',
+        zh: '该等级决定写入新数据后能否回退到旧版本。',
+      },
+    }),
+    ask(
+      'COMPATIBILITY',
+      `I have read the release notes from ${from.version} to ${to.version}.`,
+      `我已阅读 ${from.version} 至 ${to.version} 的版本说明。`,
+    ),
+  ];
+}
+
+function knownLevel(compatibility: Compatibility): Finding[] {
+  const { level: found, isComplete, sources } = compatibility;
+  // A step that Deck does not know could rule out the rollback that a higher level promises.
+  if (found === null || (found > 2 && !isComplete)) return [];
+  const seen = sources.join('\n');
+  const part = ratedPart(compatibility);
   const back =
     found <= 2
       ? {
@@ -95,14 +101,22 @@ function level({ from, to }: UpgradeFacts): Finding[] {
   const severity = found <= 2 ? 'warning' : 'info';
   return [
     finding[severity]('V-UPG-02', {
-      en: `DolphinDB rates this upgrade as compatibility level ${found}, which means that ${back.en}`,
-      zh: `兼容性等级 ${found}：${back.zh}`,
+      en: `DolphinDB rates ${part.en} as compatibility level ${found}, which means that ${back.en}`,
+      zh: `${part.zh}的兼容性等级为 ${found}：${back.zh}`,
       seen,
       why: {
         en: 'If a rollback restores the metadata from the backup, any data written since the upgrade is lost.',
         zh: '回退时若从备份恢复元数据，升级后写入的数据将丢失。',
       },
     }),
+  ];
+}
+
+function level(facts: UpgradeFacts): Finding[] {
+  const compatibility = compatibilityOf(facts.from.version, facts.to.version);
+  return [
+    ...knownLevel(compatibility),
+    ...(compatibility.isComplete ? [] : unknownLevel(facts, compatibility)),
   ];
 }
 

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { UpgradeFacts } from './facts';
+import { packageChecks } from './package';
 import { type RollingFacts, rollingChecks } from './rolling';
 
 const facts = (change: Partial<UpgradeFacts> = {}): UpgradeFacts => ({
@@ -43,6 +44,21 @@ describe('a rolling upgrade', () => {
     expect(check({ hosts: three }, { from, to } as Partial<UpgradeFacts>).errors).toMatchObject([
       expect.stringContaining('compatibility level of this upgrade is 2'),
     ]);
+  });
+
+  test.each([
+    ['3.00.3', '3.00.5', []],
+    ['3.00.4.1', '3.00.6', ['UPGRADE-ASK-COMPATIBILITY']],
+  ])('from %s to %s is as strict as the worst step within it', (first, last, questions) => {
+    const [from, to] = [first, last].map((version) => ({ version, variant: '', arch: '' }));
+    const jump = { from, to } as Partial<UpgradeFacts>;
+    expect(check({ hosts: three }, jump)).toMatchObject({
+      errors: [expect.stringContaining('step from 3.00.4 to 3.00.5')],
+      questions: [],
+    });
+    const findings = packageChecks(facts(jump));
+    expect(findings.map(({ message }) => message.en).join()).toContain('you cannot roll back');
+    expect(findings.flatMap(({ accept, rule }) => (accept === 'answer' ? [rule] : []))).toEqual(questions);
   });
 
   test('is blocked with fewer than three controllers, or with a majority of them on one host', () => {

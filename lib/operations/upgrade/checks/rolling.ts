@@ -1,7 +1,7 @@
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { counted } from '@/lib/core/text';
-import { compatibilityOf } from './compatibility';
+import { compatibilityOf, ratedPart } from './compatibility';
 import type { UpgradeFacts } from './facts';
 import { ask } from './question';
 
@@ -51,18 +51,20 @@ function group({ hosts }: RollingFacts): Finding[] {
 }
 
 function level({ from, to }: UpgradeFacts): Finding[] {
-  const { level: found, sources } = compatibilityOf(from.version, to.version);
+  const compatibility = compatibilityOf(from.version, to.version);
+  const { level: found, isComplete, sources } = compatibility;
+  const part = ratedPart(compatibility);
   const seen = sources.join('\n');
-  if (found !== null && found >= 4) return [];
-  if (found !== null)
+  if (found !== null && found < 4)
     return [
       finding.error('V-UPG-02', {
-        en: `Nodes on versions ${from.version} and ${to.version} cannot run in the same cluster. According to DolphinDB’s release notes, the compatibility level of this upgrade is ${found}. A rolling upgrade needs level 4 or 5`,
-        zh: `${from.version} 与 ${to.version} 的节点不能在同一集群中运行。本次升级的兼容性等级为 ${found}，而滚动升级要求等级 4 或 5`,
+        en: `Nodes on versions ${from.version} and ${to.version} cannot run in the same cluster. According to DolphinDB’s release notes, the compatibility level of ${part.en} is ${found}. A rolling upgrade needs level 4 or 5`,
+        zh: `${from.version} 与 ${to.version} 的节点不能在同一集群中运行。${part.zh}的兼容性等级为 ${found}，而滚动升级要求等级 4 或 5`,
         seen,
         remedy: { en: 'Upgrade the whole cluster at once.', zh: '请改用整集群升级。' },
       }),
     ];
+  if (isComplete) return [];
   return [
     finding.warning('V-UPG-02', {
       en: 'A rolling upgrade runs both versions together for a while. This is safe only if DolphinDB’s release notes give compatibility level 4 or 5',
