@@ -3,7 +3,7 @@ import { askLeader, onProvenLeader, strangerIn } from '@/lib/cluster/installatio
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { nodesOf } from '@/lib/core/topology/nodes';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
-import { type LoneChunks, loneChunks, loneOneByOne } from '@/lib/protocols/dolphindb/chunks';
+import { chunkState, type LoneChunks, loneChunks, loneOneByOne } from '@/lib/protocols/dolphindb/chunks';
 import { restartInterval } from '@/lib/protocols/dolphindb/dynamic-config';
 import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
@@ -50,7 +50,7 @@ const restartUnknown = { restartUnknown: true } as const;
 async function dataFacts(
   input: FactsInput,
   view: LeaderView,
-): Promise<Pick<OperateFacts, 'lone' | 'restart' | 'restartUnknown'>> {
+): Promise<Pick<OperateFacts, 'lone' | 'chunks' | 'restart' | 'restartUnknown'>> {
   if (!view.leader || input.operation === 'start') return {};
   const online = view.nodes.filter((row) => row.online && row.role === 'datanode').map(({ alias }) => alias);
   const options = { timeoutMs: askMs, electionMs: askMs };
@@ -61,7 +61,11 @@ async function dataFacts(
     async (session) => {
       const lone = await loneOf(session, input, online).catch(() => undefined);
       const restart = await restartOf(session).catch(() => restartUnknown);
-      return { ...(lone && { lone }), ...restart };
+      const chunks =
+        input.operation === 'rolling-restart'
+          ? await chunkState(session, { timeoutMs: dataMs }).catch(() => undefined)
+          : undefined;
+      return { ...(lone && { lone }), ...(chunks && { chunks }), ...restart };
     },
     options,
   ).catch(() => restartUnknown);

@@ -1,4 +1,5 @@
 import type { Finding } from '@/lib/core/finding';
+import type { ChunkState } from '@/lib/protocols/dolphindb/chunks';
 
 export type Operation = 'start' | 'stop' | 'restart' | 'rolling-restart';
 
@@ -14,6 +15,8 @@ export interface OperateFacts {
   online: string[];
   /** Data that is unavailable without the operation's nodes; absent if unknown. */
   lone?: { count: number; examples: string[] };
+  /** The state of recovery, for a rolling restart; absent if unknown. */
+  chunks?: ChunkState;
   /** Seconds after which the leader restarts an offline node, and whether that includes nodes stopped on purpose. */
   restart?: { seconds: number; level: 'CRASH' | 'OFFLINE' };
   /** The leader did not respond to the query about automatic restarts. */

@@ -4,14 +4,17 @@ import type { LintContext } from '@/lib/cluster/records/lint-draft';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { groupLines } from '@/lib/cluster/revisions/documents';
 import { findingsOf } from '@/lib/cluster/revisions/findings';
+import { controllersDownFindings, recoveryFindings } from '@/lib/cluster/rollout/gate-findings';
 import type { CurrentDocument } from '@/lib/core/config/document';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import { changedSpec, type NodeChange } from '@/lib/core/topology/change-nodes';
+import { changedSpec, controllersToRestart, type NodeChange } from '@/lib/core/topology/change-nodes';
 import { driftOfRows } from '@/lib/core/topology/change-nodes-drift';
 import { changedDocuments } from '@/lib/core/topology/change-nodes-files';
 import { CHANGE_RULES } from '@/lib/core/topology/change-nodes-findings';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
+import { onLeaderOf } from '@/lib/operations/sessions';
+import { chunkState } from '@/lib/protocols/dolphindb/chunks';
 import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
 
 /** Timeout for finding the leader. */
@@ -35,6 +38,22 @@ export function controllerFindings(
       host: address,
     });
   });
+}
+
+/** Returns what the rolling restart after a change would wait for. `controllerFindings` covers the hosts that are not lost. */
+export async function restartFindings(
+  cluster: ResolvedCluster,
+  nodeChange: NodeChange,
+  { controllers, leader }: LeaderView,
+  gone: readonly string[],
+): Promise<Finding[]> {
+  if (controllersToRestart(cluster.spec, nodeChange).length === 0 || !leader) return [];
+  const down = controllersOf(cluster).filter(
+    ({ alias, address }, at) =>
+      !controllers[at]?.reachable && gone.includes(address) && !nodeChange.remove.includes(alias),
+  );
+  const chunks = await onLeaderOf(cluster, ASK_MS, chunkState).catch(() => undefined);
+  return [...controllersDownFindings(down), ...recoveryFindings(chunks)];
 }
 
 const identity = ({ rule, host, alias, message }: Finding) => [rule, host, alias, message.en].join('|');

@@ -22,7 +22,7 @@ import type { Survey } from '@/lib/operations/custom-files/survey';
 import { backupSettings } from '@/lib/operations/metadata-backup/settings';
 import { tableBackupFindings } from './backup-findings';
 import { surveyCustomFiles } from './custom-files';
-import { ASK_MS, controllerFindings, lintFindings, listFindings } from './findings';
+import { ASK_MS, controllerFindings, lintFindings, listFindings, restartFindings } from './findings';
 import { type HaFacts, haFacts, offlineFindings } from './high-availability';
 import { hostFindings, joiningHosts } from './joining';
 import { replicaFindings } from './replicas';
@@ -160,6 +160,7 @@ export async function gatherFacts(known: ResolvedCluster, input: SetupInput): Pr
     ...goneFindings(spec, nodeChange, { silent, online }),
     ...listFindings(spec, nodeChange, documents),
     ...controllerFindings(cluster, nodeChange, live, silent),
+    ...(input.restart === 'rolling' ? await restartFindings(cluster, nodeChange, live, silent) : []),
     ...found,
     ...(await replicaFindings(cluster, nodeChange, silent)),
     ...(await tableBackupFindings(cluster, nodeChange)),

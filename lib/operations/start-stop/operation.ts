@@ -3,6 +3,7 @@ import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { type ClusterContext, controllersOf } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { contextOf } from '@/lib/cluster/records/resolve-cluster';
+import { controllersDownFindings, recoveryFindings } from '@/lib/cluster/rollout/gate-findings';
 import { operateFacts } from '@/lib/cluster/rollout/gather-facts';
 import { operateNotices } from '@/lib/cluster/rollout/notices';
 import type { OperateFacts, Operation as Verb } from '@/lib/cluster/rollout/operate-facts';
@@ -115,6 +116,17 @@ function startRefusals({ verb, it, context, nodes, agents }: Scope): Finding[] {
   ];
 }
 
+/** Returns what the gates of a rolling restart would wait for. A controller that is down passes no gate itself. */
+function gateFindings({ verb, it: { facts }, context, nodes }: Scope): Finding[] {
+  const controllers = controllersOf(context);
+  const down = controllers.filter(({ alias }) => !facts.controllersUp.includes(alias));
+  const isGated = nodes.some((node) => !down.some(({ alias }) => alias === node.alias));
+  // This has its own blocker.
+  const isUnled = !facts.leader && down.length * 2 >= controllers.length;
+  if (verb !== 'rolling-restart' || !isGated || isUnled) return [];
+  return [...controllersDownFindings(down), ...recoveryFindings(facts.chunks)];
+}
+
 function validate(verb: Verb, it: It): Finding[] {
   const scope = scopeOf(verb, it);
   const { nodes } = scope;
@@ -131,7 +143,7 @@ function validate(verb: Verb, it: It): Finding[] {
     controllersOf(scope.context).length,
   ).filter(({ rule }) => noQuorum.length === 0 || rule !== 'OPERATE-LEADER');
   return [
-    ...noQuorum,
+    ...(noQuorum.length > 0 ? noQuorum : gateFindings(scope)),
     ...(lone ? [loneRefusal(ofRole(nodes, 'datanode'), lone)] : []),
     ...startRefusals(scope),
     ...notices,

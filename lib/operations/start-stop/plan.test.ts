@@ -122,6 +122,16 @@ describe('blocking findings', () => {
     expect(codes(plan({ operation: 'stop', aliases: ['controller3'] }, facts))).toEqual([]);
   });
 
+  test('blocks a rolling restart that would wait for a controller that is down', () => {
+    const facts = { controllersUp: ['controller1', 'controller2'] };
+    for (const aliases of [of('datanode'), ['computenode1'], ['agent1', 'controller3']])
+      expect(refusals(plan({ operation: 'rolling-restart', aliases }, facts))).toMatchObject([
+        { rule: 'ROLLING-CONTROLLER-DOWN', message: { en: expect.stringContaining('controller3') } },
+      ]);
+    expect(codes(plan({ operation: 'rolling-restart', aliases: ['controller3'] }, facts))).toEqual([]);
+    expect(codes(plan({ operation: 'restart', aliases: ['datanode1'] }, facts))).toEqual([]);
+  });
+
   test('stopping the last replica of some data requires typed confirmation', () => {
     const lone = { count: 3, examples: ['/db/20240105'] };
     const one = plan({ operation: 'stop', aliases: ['datanode1'] }, { lone });
@@ -211,6 +221,15 @@ describe('notices', () => {
     const crash = { restart: { seconds: 60, level: 'CRASH' as const } };
     expect(notices(plan({ operation: 'stop', aliases: ['datanode1'] }, crash))).toContain('stays stopped');
     expect(notices(plan({ operation: 'start', aliases: ['datanode1'] }, facts))).toBe('');
+  });
+
+  test('warn that a rolling restart waits for a recovery', () => {
+    const facts = { chunks: { chunks: 8, incomplete: 2, recovering: 1 } };
+    const input = { operation: 'rolling-restart' as const, aliases: ['computenode1'] };
+    expect(notices(plan(input, facts))).toContain('2 of 8 chunks');
+    expect(notices(plan(input, { chunks: { chunks: 8, incomplete: 0, recovering: 0 } }))).not.toContain(
+      'chunks',
+    );
   });
 
   test('warn when the controller to be stopped is the leader', () => {

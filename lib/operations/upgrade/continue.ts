@@ -12,6 +12,7 @@ import type { InstallationFacts } from './checks/facts';
 import { type Gathered, gather } from './checks/gather';
 import { upgradePolicy } from './guard';
 import { stagesOf, titleOf, wantsName } from './operation';
+import { replanFindings } from './plan-rolling';
 import { getUpgrade } from './queries';
 import { changeUpgrade } from './record';
 import { nothingReplaced, worksReplaced } from './replacement-status';
@@ -110,6 +111,7 @@ export const continueUpgrade: Operation<OfUpgrade, Rest> = {
   gatherFacts: gatherFacts,
   validate: ({ cluster, facts }) => [
     ...awayFindings(facts.seen.installations),
+    ...(facts.method === 'rolling' ? replanFindings(cluster, facts.seen) : []),
     stopFinding(cluster.name, facts),
   ],
   plan: (it) =>

@@ -38,7 +38,8 @@ export interface UpgradeInput {
   backupId: string;
   package: PlannedPackage;
   settings: BackupPaths;
-  seen: Pick<UpgradeFacts, 'from' | 'installations' | 'leader'>;
+  seen: Pick<UpgradeFacts, 'from' | 'installations' | 'leader'> &
+    Partial<Pick<UpgradeFacts, 'nodes' | 'chunks'>>;
   edits?: EditedFiles[];
   /** Every installation has the new binaries and the backup is recorded, so nothing is stopped again. */
   replaced?: boolean;

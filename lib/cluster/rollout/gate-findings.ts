@@ -1,0 +1,36 @@
+// What a review says about the conditions that the gate of a rolling operation waits for.
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { namesOf } from '@/lib/core/topology/nodes';
+import type { ChunkState } from '@/lib/protocols/dolphindb/chunks';
+
+/** Returns the blocker for controllers that the gate would wait for, since no node can be started during the run. */
+export function controllersDownFindings(down: { alias: string }[]): Finding[] {
+  if (down.length === 0) return [];
+  return [
+    finding.error('ROLLING-CONTROLLER-DOWN', {
+      en: `These controllers are not responding: ${namesOf(down)}. A rolling operation stops a node only while all other controllers are running.`,
+      zh: `以下控制节点无响应：${namesOf(down, 'zh')}。只有其余控制节点全部在运行时，滚动操作才会停止节点。`,
+      remedy: {
+        en: 'Start these controllers on the Overview tab, then try again.',
+        zh: '请先在“概览”页启动这些控制节点，然后重试。',
+      },
+    }),
+  ];
+}
+
+/** Returns the warning for a recovery that the gate would wait for. It does not block, because most recoveries finish. */
+export function recoveryFindings(state: ChunkState | undefined): Finding[] {
+  if (!state || state.incomplete + state.recovering === 0) return [];
+  const { chunks, incomplete, recovering } = state;
+  return [
+    finding.warning('ROLLING-RECOVERY', {
+      en: `Deck stops no node until data recovery has finished, and waits up to 60 minutes for that. Recovering now: ${incomplete} of ${chunks} chunks. Unfinished recovery tasks: ${recovering}.`,
+      zh: `数据恢复完成之前，Deck 不会停止任何节点，最多等待 60 分钟。当前 ${chunks} 个 chunk 中有 ${incomplete} 个正在恢复，${recovering} 个恢复任务未完成。`,
+      remedy: {
+        en: 'Start any stopped data nodes first, because the recovery may need them and you cannot start nodes during the run.',
+        zh: '如有已停止的数据节点，请先启动：数据恢复可能需要这些节点，而任务执行期间无法启动节点。',
+      },
+    }),
+  ];
+}
