@@ -105,14 +105,35 @@ function goesOn(address: string, processes: ScannedProcess[]): AppError {
   return new AppError('STOP-STILL-RUNNING', { ...message, seen: pids, remedy });
 }
 
+const policyScript = (dir: string) => `${ownPathsOf(dir).staging}/restore-restart-policies.sh`;
+
+/** Adds the commands that restore the containers' restart policies to a script. A repeated step adds none, because it finds `no`. */
+async function keepPolicies(ctx: HostContext, args: EndContainersArgs): Promise<void> {
+  const format = '{{.HostConfig.RestartPolicy.Name}} {{.HostConfig.RestartPolicy.MaximumRetryCount}}';
+  const script = policyScript(args.dir);
+  await run(ctx, shell`mkdir -p ${ownPathsOf(args.dir).staging} && touch ${script}`);
+  for (const id of args.containers) {
+    const [name, retries] = (await run(ctx, inspected(format, id))).split(' ');
+    if (!name || name === 'no') continue;
+    const policy = Number(retries) > 0 ? `${name}:${Number(retries)}` : name;
+    const command = shell`docker update ${`--restart=${policy}`} ${id}`;
+    await run(ctx, `echo ${quote(command)} >> ${quote(script)}`);
+    ctx.log({
+      en: `container ${id.slice(0, 12)} had the restart policy ${policy}; if you revert, restore it with: sh ${quote(script)}`,
+      zh: `容器 ${id.slice(0, 12)} 原有的重启策略为 ${policy}；如需恢复到原容器，请执行：sh ${quote(script)}`,
+    });
+  }
+}
+
 /** Shuts down the controllers or agents in the old containers cleanly, and prevents the engine from restarting them. */
 export const endContainers = hostAction<EndContainersArgs>({
   name: 'end-containers',
   impact: 'disruptive',
   args: EndContainersArgs,
   needs: () => [{ programs: ['docker'] }],
-  describe: ({ containers, role }) => ({
+  describe: ({ dir, containers, role }) => ({
     commands: [
+      shell`# save the restart policies in ${policyScript(dir)}`,
       shell`docker update --restart=no ${containers}`,
       shell`kill -s TERM <process with -mode ${role}>   # and wait for it to exit`,
       shell`docker stop ${containers}`,
@@ -130,6 +151,7 @@ export const endContainers = hostAction<EndContainersArgs>({
   async apply(ctx, args) {
     const { containers } = args;
     const options = { timeoutMs: 2 * CHECK_MS, signal: ctx.signal, label: 'stop containers' };
+    await keepPolicies(ctx, args);
     await ctx.conn.exec(shell`docker update --restart=no ${containers}`, options);
     // A container's first process may be a shell that does not forward signals.
     await terminate(ctx, await running(ctx, args));
