@@ -177,7 +177,8 @@ describe('delivery', () => {
     await deliverDue(later(20 * minute));
     await smtp.close();
     expect(smtp.mails.map((sent) => sent.to)).toEqual([['ok@b.example'], ['later@b.example']]);
-    expect((await listChannels())[0]).toMatchObject({ waiting: 0 });
+    const lastError = expect.stringContaining('gone@b.example');
+    expect((await listChannels())[0]).toMatchObject({ waiting: 0, lastError });
   });
 
   test('a disabled or deleted channel receives no further messages', async () => {

@@ -1,9 +1,10 @@
-import { afterAll, afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterAll, afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { closeAll } from '@/lib/core/async/shutdown';
 import { jobStates } from '@/lib/core/scheduler/scheduler';
 import { announce } from '@/lib/platform/announcements/announce';
 import { db } from '@/lib/platform/db/client';
 import { type HttpSink, httpSink } from '@/lib/testing/alerts/http-sink';
+import { smtpFake } from '@/lib/testing/alerts/smtp-fake';
 import { restart, withDatabase } from '@/lib/testing/runs/with-database';
 import { startAlerts } from './boot';
 import { channelMetricsText } from './channel-metrics';
@@ -91,6 +92,28 @@ test.each(['announcement', 'alert'] as const)(
     expect(await channelMetricsText()).toContain('deck_alert_channel_failing{channel="pager"} 0');
   },
 );
+
+test('a mail recipient that is rejected for good shows on the channel, and the others get one message', async () => {
+  const smtp = await smtpFake();
+  onTestFinished(smtp.close);
+  smtp.rejections = { 'gone@b.example': '550 no such user' };
+  const server = { host: '127.0.0.1', port: smtp.port, tls: 'none', user: '', from: 'a@b.example' } as const;
+  const to = ['ok@b.example', 'gone@b.example'];
+  const common = { name: 'mail', enabled: true, severity: 'info', language: 'en' } as const;
+  const mailId = await createChannel({ kind: 'email', ...common, ...server, to }, anna);
+  const mail = async () => (await listChannels()).find(({ name }) => name === 'mail');
+  const failing = { waiting: 0, hasUndelivered: true, lastError: expect.stringMatching(/550.*gone@b/) };
+  await queue.alert('item-1');
+  for (const wait of [1, 5, 15]) await deliverAfter(wait * MINUTE);
+  await restart();
+  expect(await mail()).toMatchObject(failing);
+  expect(smtp.mails.map((sent) => sent.to)).toEqual([['ok@b.example']]);
+  expect(await testChannel(mailId, anna)).toMatchObject({ ok: false, answer: failing.lastError });
+  expect(await mail()).toMatchObject(failing);
+  smtp.rejections = {};
+  await testChannel(mailId, anna);
+  expect(await mail()).not.toHaveProperty('lastError');
+});
 
 test('a failed test stays visible until a message gets through', async () => {
   await testChannel(id, anna);

@@ -37,9 +37,13 @@ async function lastDelivery(channelId: string): Promise<number> {
 
 /** Returns the error of a message that awaits a retry, or whose retries ended after the channel last worked. */
 async function lastFailure(channelId: string, workedAt: number): Promise<string | undefined> {
-  const since = { gt: new Date(workedAt) };
-  // Mail that some recipients never got ends as delivered, with its error.
-  const unsolved = [pending, { deliveredAt: null, givenUpAt: since }, { deliveredAt: since }];
+  const worked = new Date(workedAt);
+  // Mail that some recipients never got ends as delivered, with its error. One pass gives its messages the same time.
+  const unsolved = [
+    pending,
+    { deliveredAt: null, givenUpAt: { gt: worked } },
+    { deliveredAt: { gte: worked } },
+  ];
   const query = {
     where: { channelId, lastError: { not: null }, OR: unsolved },
     orderBy: { nextAt: 'desc' as const },

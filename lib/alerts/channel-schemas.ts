@@ -97,4 +97,6 @@ export interface Outcome {
   ms: number;
   /** Mail recipients that the server rejected temporarily while it accepted others. */
   deferred?: string[];
+  /** The server's response and the recipients, if it rejected some for good while it accepted others. */
+  rejection?: string;
 }

@@ -1,11 +1,12 @@
 import 'server-only';
+import { groupBy } from '@/lib/core/group-by';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
 import { retryAfterMs } from './backoff';
 import { type Outcome, WebhookConfig } from './channel-schemas';
 import { pending, type Queued, readQueue, updateQueued, updateRetries } from './queue';
 import type { Channel } from './send';
-import { forgetRecipients, sendAlerts, sendAnnouncements } from './send-alerts';
+import { forgetRecipients, rejectionOf, sendAlerts, sendAnnouncements } from './send-alerts';
 
 /** The maximum number of events per message. The rest go in another message. */
 const AT_ONCE = { alert: 200, announcement: 20 };
@@ -91,7 +92,8 @@ async function sendNext(channelId: string, now: Date): Promise<boolean> {
   const outcome = await sendBatch(channel, batch, now);
   if (outcome.ok) {
     stuck().delete(channelId);
-    await finish(batch, { deliveredAt: now, lastError: null });
+    for (const [lastError, rows] of groupBy(batch, ({ id }) => rejectionOf(id) ?? ''))
+      await finish(rows, { deliveredAt: now, lastError: lastError || null });
     await updateRetries(channelId, { nextAt: now });
     return true;
   }

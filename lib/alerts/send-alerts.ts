@@ -16,8 +16,17 @@ interface Delivery<T> {
 /** By delivery, the mail recipients that a retry skips. A restart forgets them, and they may then get a message twice. */
 const served = () => singleton('alert-mail-served', () => new Map<string, Set<string>>());
 
+/** By delivery, why some of those recipients never got it. */
+const rejections = () => singleton('alert-mail-rejections', () => new Map<string, string>());
+
+/** Returns why some recipients of a delivery were rejected for good, in this or an earlier attempt. */
+export const rejectionOf = (id: string): string | undefined => rejections().get(id);
+
 /** Forgets a finished delivery; true when some recipients got it. */
-export const forgetRecipients = (id: string): boolean => served().delete(id);
+export function forgetRecipients(id: string): boolean {
+  rejections().delete(id);
+  return served().delete(id);
+}
 
 /**
  * Sends events as one message. Mail goes only to recipients who have not received them, and counts as failed while
@@ -48,7 +57,8 @@ async function sendTogether<T>(
     const some = lacking(to[0]);
     if (some.length === 0) continue;
     const outcome = await post({ ...channel, config: { ...config, to } }, some);
-    const { deferred = [] } = outcome;
+    const { deferred = [], rejection } = outcome;
+    if (rejection) for (const { id } of some) rejections().set(id, rejection);
     const done = outcome.ok ? to.filter((address) => !deferred.includes(address)) : [];
     if (done.length > 0)
       for (const { id } of some) served().set(id, new Set([...(served().get(id) ?? []), ...done]));

@@ -67,7 +67,14 @@ export async function sendEmail(
       );
     const deferred = to.filter(isDeferred);
     const line = (sent.response.split(/\r?\n/)[0] ?? '').slice(0, lineChars);
-    return { ...done(true, `${line}${refused}`), ...(deferred.length > 0 && { deferred }) };
+    const permanent = rejectedErrors.filter(({ responseCode = 0 }) => responseCode >= 500);
+    const addresses = permanent.map(({ recipient }) => recipient).join(', ');
+    const rejection = permanent[0] && `${failure(permanent[0], timeoutMs)} · ${addresses}`;
+    return {
+      ...done(true, `${line}${refused}`),
+      ...(deferred.length > 0 && { deferred }),
+      ...(rejection && { rejection: hide(rejection, [password]) }),
+    };
   } catch (error) {
     return done(false, failure(error, timeoutMs));
   } finally {

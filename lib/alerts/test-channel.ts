@@ -8,10 +8,11 @@ import { testNotice } from './compose';
 import { retryNow } from './queue';
 import { alertsLink, send } from './send';
 
-/** Sends a test message to a stored channel and returns the exact outcome. Throws NOT-FOUND. */
+/** Sends a test message to a stored channel and returns the exact outcome. A rejected recipient fails the test. Throws NOT-FOUND. */
 export async function testChannel(id: string, actor: Actor): Promise<Outcome> {
   const channel = await channelById(id);
-  const outcome = await send(channel, (locale) => testNotice(locale, alertsLink(), new Date()));
+  const sent = await send(channel, (locale) => testNotice(locale, alertsLink(), new Date()));
+  const outcome = sent.rejection ? { ...sent, ok: false, answer: sent.rejection } : sent;
   await writeAudit(db(), actor, {
     action: 'alert-channel.test',
     ...about('alert-channel', id, channel.name),
@@ -19,6 +20,6 @@ export async function testChannel(id: string, actor: Actor): Promise<Outcome> {
     details: { answer: outcome.answer },
   });
   await noteTest(id, outcome);
-  if (outcome.ok) await retryNow(id);
+  if (sent.ok) await retryNow(id);
   return outcome;
 }
