@@ -16,12 +16,13 @@ import {
   deleteServerAccount,
   deleteServerGroup,
   resetServerPassword,
+  type ServerGroup,
   serverAccounts,
   serverGroups,
 } from '@/lib/protocols/dolphindb/accounts';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { objectOf } from './right-object';
-import { rights } from './rights';
+import { knownRight, rights } from './rights';
 import type { AccountRef, ClusterAccounts, GroupInput, NewAccount, NewPassword, RightChange } from './types';
 
 const ASK_MS = 10_000;
@@ -59,13 +60,24 @@ export function accountsOf(clusterId: string): Promise<ClusterAccounts> {
 function requireOther(names: string[], own: string): void {
   if (!names.includes(own)) return;
   throw new AppError('ACCOUNT-OWN', {
-    en: `Deck signs in to the cluster as ${own}.`,
-    zh: `Deck 使用 ${own} 登录该集群。`,
+    en: `Deck signs in to the cluster as ${own}. This change would affect that account.`,
+    zh: `Deck 使用 ${own} 登录该集群。此修改会影响该账户。`,
     remedy: {
-      en: 'Switch Deck to a different DolphinDB account before you change this account. To switch, edit “Account that Deck uses” on the Accounts tab.',
-      zh: '如需修改该账户，请先在“账户”页的“Deck 使用的账户”中改用其他账户。',
+      en: 'Switch Deck to a different DolphinDB account before you change this account or restrict one of its groups. To switch, edit “Account that Deck uses” on the Accounts tab.',
+      zh: '如需修改该账户或限制其所在的用户组，请先在“账户”页的“Deck 使用的账户”中改用其他账户。',
     },
   });
+}
+
+/** Returns the group with this name, if there is one. */
+async function groupNamed(session: DdbSession, name: string): Promise<ServerGroup | undefined> {
+  return (await serverGroups(session, { timeoutMs: ASK_MS })).find((group) => group.name === name);
+}
+
+/** Whether a denial or a revocation could take a permission from the group's members. Lifting a denial cannot. */
+function takesAway(group: ServerGroup, { how, right }: Pick<RightChange, 'how' | 'right'>): boolean {
+  const held = group.rights.filter((each) => knownRight(each.right) === right);
+  return how === 'deny' || held.length === 0 || held.some(({ allowed }) => allowed);
 }
 
 /** Applies a change on the leader, and audits it whether it succeeds or fails. */
@@ -158,7 +170,7 @@ export function createGroup({ members, ...group }: GroupInput, actor: Actor): Pr
 /** Replaces a group's members. Throws like `accountsOf`, and ACCOUNT-OWN if Deck's account would join or leave. */
 export function setMembers({ members, ...group }: GroupInput, actor: Actor): Promise<void> {
   return change('group.members', { ...group, details: { members } }, actor, async (session, own) => {
-    const before = (await serverGroups(session)).find(({ name }) => name === group.name)?.members ?? [];
+    const before = (await groupNamed(session, group.name))?.members ?? [];
     const joining = members.filter((name) => !before.includes(name));
     const leaving = before.filter((name) => !members.includes(name));
     requireOther([...joining, ...leaving], own);
@@ -167,12 +179,15 @@ export function setMembers({ members, ...group }: GroupInput, actor: Actor): Pro
   });
 }
 
-/** Deletes a cluster's group. Throws like `accountsOf`. */
+/** Deletes a cluster's group. Throws like `accountsOf`, and ACCOUNT-OWN if Deck's account is a member. */
 export function deleteGroup(group: AccountRef, actor: Actor): Promise<void> {
-  return change('group.delete', group, actor, (session) => deleteServerGroup(session, group.name));
+  return change('group.delete', group, actor, async (session, own) => {
+    requireOther((await groupNamed(session, group.name))?.members ?? [], own);
+    await deleteServerGroup(session, group.name);
+  });
 }
 
-/** Grants, denies or revokes a permission of an account or group. Throws like `accountsOf`, and ACCOUNT-OWN for Deck's account. */
+/** Grants, denies or revokes a permission of an account or group. Throws like `accountsOf`, and ACCOUNT-OWN for Deck's account or if that could lose a permission through the group. */
 export async function changeRight(
   { how, right, object, ...account }: RightChange,
   actor: Actor,
@@ -180,7 +195,9 @@ export async function changeRight(
   const { code } = rights[right];
   const about = objectOf({ how, right, object });
   const details = { how, right, ...(about && { object: about }) };
-  return change('account.right', { ...account, details }, actor, (session) =>
-    changeServerRight(session, how, { name: account.name, code, object: about }),
-  );
+  return change('account.right', { ...account, details }, actor, async (session, own) => {
+    const group = how === 'grant' ? undefined : await groupNamed(session, account.name);
+    if (group && takesAway(group, { how, right })) requireOther(group.members, own);
+    await changeServerRight(session, how, { name: account.name, code, object: about });
+  });
 }
