@@ -98,7 +98,6 @@ export const offsiteFetch: Operation<z.infer<typeof Input>, Facts> = {
   kind: 'offsite-fetch',
   policy: inBackground,
   input: Input,
-  supportsContainers: true,
   title: ({ facts: { copy, target } }) => ({
     en: `Fetch restore point ${copy.pointId} from ${target.name}`,
     zh: `从 ${target.name} 取回恢复点 ${copy.pointId}`,
@@ -116,7 +115,7 @@ export const offsiteFetch: Operation<z.infer<typeof Input>, Facts> = {
       directories: node ? await nodeDirectoriesOn(node.hostId) : [],
     };
   },
-  validate({ cluster, input, facts: { node, copy, directories } }) {
+  validate({ input, facts: { node, copy, directories } }) {
     if (!node)
       return [
         finding.error('OFFSITE-NODE', {
@@ -128,11 +127,7 @@ export const offsiteFetch: Operation<z.infer<typeof Input>, Facts> = {
       return [finding.error('OFFSITE-DIRECTORY', directoryRule)];
     const reserved = reservedDirectory(rootOf(input.directory), directories);
     if (reserved) return [reserved];
-    const mount = finding.warning('OFFSITE-MOUNT', {
-      en: 'The node runs in a container. To restore from this directory, mount the directory in the container, using the same path as on the host.',
-      zh: '该节点运行在容器中。只有该目录以相同路径挂载到容器内，才能从中恢复。',
-    });
-    return [...selectionFindings(copy, input.databases), ...(cluster.containerized ? [mount] : [])];
+    return selectionFindings(copy, input.databases);
   },
   plan({ id, input, facts: { copy, target, node } }) {
     if (!node) return [];
