@@ -1,4 +1,5 @@
 import 'server-only';
+import { MAX_STORED_INTEGER } from '@/lib/core/stored-integer';
 import { db } from '@/lib/platform/db/client';
 import { eachChange } from './events';
 import type { LogLine } from './view';
@@ -17,6 +18,7 @@ const POLL_AGAIN_MS = 2000;
 /** Returns stored lines in order, at most `limit` (default 500). */
 export async function readLog(runId: string, query: LogQuery = {}): Promise<LogLine[]> {
   const { after = 0, limit = PAGE_LINES, stepKey } = query;
+  if (after > MAX_STORED_INTEGER) return [];
   const where = { runId, seq: { gt: after }, ...(stepKey === undefined ? {} : { stepKey }) };
   const rows = await db().runLog.findMany({ where, orderBy: { seq: 'asc' }, take: limit });
   return rows.map((row) => ({

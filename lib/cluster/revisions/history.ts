@@ -1,6 +1,7 @@
 import 'server-only';
 import type { ConfigChange } from '@/lib/core/config/document';
 import { AppError } from '@/lib/core/errors';
+import { MAX_STORED_INTEGER } from '@/lib/core/stored-integer';
 import { type Locale, pick } from '@/lib/core/text';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
@@ -38,7 +39,8 @@ export async function listRevisions(clusterId: string): Promise<RevisionSummary[
 
 async function stored(clusterId: string, number: number): Promise<StoredRevision> {
   await settleRevisions(clusterId);
-  const row = await db().configRevision.findUnique({ where: { clusterId_number: { clusterId, number } } });
+  const where = { clusterId_number: { clusterId, number } };
+  const row = number > MAX_STORED_INTEGER ? null : await db().configRevision.findUnique({ where });
   if (row) return revisionOf(row);
   throw new AppError('NOT-FOUND', { en: `There is no revision ${number}.`, zh: `修订 ${number} 不存在。` });
 }

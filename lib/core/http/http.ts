@@ -33,7 +33,7 @@ export function publicError(error: unknown) {
 }
 export type PublicError = ReturnType<typeof publicError>;
 
-/** Converts the database errors for a missing row (P2025) and a foreign key violation (P2003). */
+/** Converts the database errors for a missing row (P2025), a number that is too large (P2020) and a foreign key violation (P2003). */
 function ofDatabase(error: unknown): AppError | undefined {
   const code = error instanceof Error ? (error as NodeJS.ErrnoException).code : undefined;
   const remedy = { en: 'Reload the page.', zh: '请刷新页面。' };
@@ -42,6 +42,12 @@ function ofDatabase(error: unknown): AppError | undefined {
       en: 'This item no longer exists.',
       zh: '该对象已不存在。',
       remedy,
+      cause: error,
+    });
+  if (code === 'P2020')
+    return new AppError('INVALID', {
+      en: 'A number in the request is out of range.',
+      zh: '请求中的数值超出范围。',
       cause: error,
     });
   if (code !== 'P2003') return undefined;

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { MAX_STORED_INTEGER } from '@/lib/core/stored-integer';
 
 const Id = z.string().min(1).max(100);
 const Key = z.string().min(1).max(300);
@@ -13,7 +14,7 @@ export const ChangeInput = z.object({
   note: z.string().max(2000).default(''),
   restart: z.enum(['later', 'rolling']).default('later'),
   online: z.boolean().optional(),
-  revertOf: z.number().int().positive().optional(),
+  revertOf: z.number().int().positive().max(MAX_STORED_INTEGER).optional(),
   copies: z.array(Key).max(10).optional(),
 });
 

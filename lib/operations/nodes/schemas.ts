@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { MAX_STORED_INTEGER } from '@/lib/core/stored-integer';
 import type { Text } from '@/lib/core/text';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
 import type { ChangeFacts } from '@/lib/core/topology/change-nodes-findings';
@@ -21,7 +22,7 @@ export const SetupInput = z.object({
   restart: z.enum(['later', 'rolling']),
   note: z.string().max(500),
   /** Number of the revision whose nodes are restored. */
-  revertOf: z.number().int().positive().optional(),
+  revertOf: z.number().int().positive().max(MAX_STORED_INTEGER).optional(),
   /** Id of the interrupted run to revert. */
   undoes: z.string().max(64).optional(),
   /** `true`: the controllers in `add` form a Raft group that replaces the single controller. */

@@ -2,6 +2,7 @@ import 'server-only';
 import { z } from 'zod';
 import { type Access, fullAccess, visibleClusters } from '@/lib/core/access';
 import { dayBegins, isZone } from '@/lib/core/format/zones';
+import { MAX_STORED_INTEGER } from '@/lib/core/stored-integer';
 import { db } from '@/lib/platform/db/client';
 
 const dayMs = 86_400_000;
@@ -17,7 +18,7 @@ export const AuditFilter = z.object({
   to: z.iso.date().optional(),
   /** The user's time zone, which sets the day boundaries. */
   zone: z.string().max(60).refine(isZone).optional(),
-  before: z.coerce.number().int().optional(),
+  before: z.coerce.number().int().min(0).max(MAX_STORED_INTEGER).optional(),
 });
 export type AuditFilter = z.infer<typeof AuditFilter>;
 

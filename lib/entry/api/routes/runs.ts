@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { StartOptions } from '@/lib/change-control/schemas';
 import { resumeOperation } from '@/lib/change-control/start';
 import { wantedClusters } from '@/lib/core/access';
+import { MAX_STORED_INTEGER } from '@/lib/core/stored-integer';
 import { db } from '@/lib/platform/db/client';
 import { cancelRun } from '@/lib/runs/cancel';
 import { runNotFound } from '@/lib/runs/conflict';
@@ -135,7 +136,7 @@ export const runRoutes: ApiRoute[] = [
         .number()
         .int()
         .min(0)
-        .max(2 ** 31 - 1)
+        .max(MAX_STORED_INTEGER)
         .default(0)
         .describe(
           'Returns only log lines whose `seq` number is higher than this value. Use it to fetch the new lines of an active run.',

@@ -1,12 +1,15 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { getRevision } from '@/lib/cluster/revisions/history';
 import { toAppError } from '@/lib/core/errors';
+import { publicError } from '@/lib/core/http/http';
 import { setLease } from '@/lib/core/lease';
 import { countTry } from '@/lib/identity/auth/throttle';
 import { deleteCredential } from '@/lib/inventory/hosts/credentials';
-import { auditPage } from '@/lib/platform/audit/queries';
+import { AuditFilter, auditPage } from '@/lib/platform/audit/queries';
 import { writeAudit } from '@/lib/platform/audit/write';
+import { readLog } from '@/lib/runs/log-reader';
 import { newDataDir } from '@/lib/testing/empty-database';
 import { POSTGRESQL_PASSWORD, type Postgresql, startPostgresql } from '@/lib/testing/postgresql';
 import { newCluster } from '@/lib/testing/runs/database';
@@ -73,6 +76,18 @@ test('a database of the first release on PostgreSQL is backed up and migrated wi
   expect(readdirSync(`${old}/backups`)).toEqual([expect.stringContaining('before-migration')]);
   expect((await client.query('SELECT value FROM "Setting"')).rows).toEqual([{ value: 7 }]);
   expect(await pendingMigrations(client, address, '.')).toEqual([]);
+});
+
+test('a number that does not fit an integer column is not found or invalid, and never an unexpected error', async () => {
+  const clusterId = await newCluster();
+  const codeOf = (work: Promise<unknown>) => work.then(String, (error) => publicError(error).code);
+  for (const number of [2 ** 31, Number.MAX_SAFE_INTEGER]) {
+    expect.soft(await codeOf(getRevision(clusterId, number))).toBe('NOT-FOUND');
+    expect.soft(await codeOf(db().cluster.findFirst({ where: { revision: number } }))).toBe('INVALID');
+    expect.soft(await readLog('run', { after: number }).catch(String)).toEqual([]);
+    expect.soft(AuditFilter.safeParse({ before: String(number) }).success).toBe(false);
+  }
+  await db().cluster.delete({ where: { id: clusterId } });
 });
 
 test('concurrent read-modify-write transactions lose no updates', async () => {
