@@ -170,6 +170,8 @@ async function configurationStep(page: Page): Promise<Map<string, string>> {
     page.getByText('3 controllers form one Raft group. The cluster keeps working with up to 1 of them down.'),
   ).toBeVisible();
   const preview = panel(page, 'File preview');
+  // The preview shows the discarded change until the server has answered.
+  await expect(preview.locator('pre')).toContainText('dfsHAMode=Raft');
   const previewed = new Map<string, string>();
   for (const [i, address] of hosts.entries()) {
     for (const file of files) {
