@@ -45,7 +45,7 @@ test('untrusted names are always quoted in host commands and in a backup’s res
   const received = { file: EVIL, temporary: EVIL, sha256: EVIL, mode: 0o600, sizeBytes: 1 };
   const item = { key: 'raft', kind: 'raft' as const, ...rest, present: true, entries: [] };
   const commands = {
-    restore: restoreScript(EVIL, [item, { ...item, ...part }]),
+    restore: restoreScript({ dir: EVIL }, [item, { ...item, ...part }]),
     list: backup.listEntries(part),
     listRest: backup.listAndCopyPart(rest, EVIL),
     beginnings: backup.hashBeginnings(EVIL, [{ path: EVIL }]),

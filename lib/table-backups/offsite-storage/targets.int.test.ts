@@ -6,7 +6,9 @@ import { fullAccess } from '@/lib/core/access';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { examineWhole } from '@/lib/operations/operation';
 import { db } from '@/lib/platform/db/client';
+import { registerAction } from '@/lib/runs/registry';
 import { offsiteFetch } from '@/lib/table-backups/offsite/fetch';
+import { downloadCopy } from '@/lib/table-backups/offsite/fetch-action';
 import { savePolicy } from '@/lib/table-backups/policies/policies';
 import { withStubbedRestart } from '@/lib/testing/change-control';
 import { outcome } from '@/lib/testing/outcome';
@@ -113,6 +115,7 @@ test('a fetch needs approval, and rejects system directories and the directories
     input,
     facts: await offsiteFetch.gatherFacts(cluster, input),
   });
+  registerAction(downloadCopy);
   expect(impactOf({ stages })).toBe('change');
   const data = '/opt/dolphindb/server/clusterDemo/data';
   for (const directory of [
