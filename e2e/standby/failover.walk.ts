@@ -121,11 +121,14 @@ test('a rolling upgrade survives Deck being paused, killed and disconnected, and
     await fault(standby.address, 'heal');
 
     await whenStopping(3);
+    const restarts = active.log().split('restarting as a standby').length;
     await postgresql.stop();
     await active.becomes('no-database');
-    await page.reload();
-    await expect(page.getByText('Deck cannot reach its own database.')).toBeVisible();
-    const restarts = active.log().split('restarting as a standby').length;
+    // /readyz asks the database itself. Pages know once a renewal of the lease has failed.
+    await expect(async () => {
+      await page.reload();
+      await expect(page.getByText('Deck cannot reach its own database.')).toBeVisible({ timeout: 1000 });
+    }).toPass();
     await expect.poll(() => active.log().split('restarting as a standby').length).toBeGreaterThan(restarts);
     await postgresql.start();
     await expect.poll(() => Promise.all([active.state(), standby.state()])).toContain('active');
