@@ -19,7 +19,7 @@ export interface ProcessFacts {
 export type Processes = Record<string, ProcessFacts>;
 
 /** Variables that a shell or systemd sets for each single start. */
-const PER_START = /^(_|PWD|OLDPWD|SHLVL|INVOCATION_ID|JOURNAL_STREAM|SYSTEMD_EXEC_PID)=/;
+const PER_START = /^(_|PWD|OLDPWD|SHLVL|INVOCATION_ID|JOURNAL_STREAM|SYSTEMD_EXEC_PID|TRIGGER_\w+)=/;
 
 const scan = (unrelated = '') => `
 listening=$(ss -Hltnp)

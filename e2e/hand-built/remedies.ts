@@ -93,6 +93,8 @@ async function terminate(host: string, pids: string[]): Promise<void> {
 }
 
 async function enterProposedCommands(clusterId: string, findings: Finding[]): Promise<void> {
+  // The supervisor runs as root. Without sudo, Deck can neither read its directory nor run its commands.
+  if ((await launchView(clusterId)).some(({ proposal }) => !proposal)) await giveSudo(findings);
   const asked = (await launchView(clusterId)).filter(({ alias }) =>
     findings.some((each) => each.alias === alias),
   );
