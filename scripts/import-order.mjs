@@ -8,8 +8,11 @@ const within = (area, ...folders) => folders.map((folder) => `${area}/${folder}`
 const ORDER = {
   lib: [
     'testing',
-    within('entry', 'cli', 'manual', 'api'),
+    within('entry', 'cli', 'search', 'manual', 'api'),
     within('continuity', 'standby', 'restore'),
+    within('health', 'reports', 'support'),
+    'health',
+    'health/inspection',
     'alerts',
     // Schedules start runs and save settings through change control, as a user does.
     'table-backups/policies',
@@ -35,6 +38,9 @@ const ORDER = {
       'take-over',
       'wizard',
       'cluster',
+      'health-report',
+      'support',
+      'health',
       'streams',
       'node',
       'alerts',
@@ -58,7 +64,7 @@ const ORDER = {
       'data',
       'query',
     ],
-    ['operate', 'licence', 'config', 'shell', 'run', 'logs', 'settings', 'package'],
+    ['operate', 'licence', 'config', 'shell', 'search', 'run', 'logs', 'settings', 'package'],
     ['operation', 'live', 'form', 'audit', 'ui'],
   ].flat(),
 };

@@ -1,0 +1,86 @@
+import type { Text } from '@/lib/core/text';
+
+/** Worst first. `unknown` means that a check has no current result. Notes (`info`) do not affect the verdict. */
+export const levels = ['critical', 'warning', 'unknown', 'info'] as const;
+export type Level = (typeof levels)[number];
+
+export const verdicts = ['critical', 'warning', 'unknown', 'healthy'] as const;
+export type Verdict = (typeof verdicts)[number];
+
+export const areas = [
+  'nodes',
+  'hosts',
+  'configuration',
+  'backups',
+  'replicas',
+  'streams',
+  'logs',
+  'licence',
+  'services',
+  'compatibility',
+  'inspection',
+  'notifications',
+  'runs',
+] as const;
+export type Area = (typeof areas)[number];
+
+/** One occurrence of a problem. */
+export interface Evidence {
+  /** A node, host, database or file. Empty for the cluster itself. */
+  subject: string;
+  message: Text;
+  /** Observed values, untranslated. */
+  seen?: string;
+  /** When it was observed, in ms since 1970. Absent if the check has never run. */
+  at?: number;
+  remedy?: Text;
+  /** The page with the fix for this subject. */
+  href: string;
+}
+
+/** Times are in ms since 1970. */
+export interface Acceptance {
+  reason: string;
+  by: string;
+  endsAt: number;
+}
+
+/** One problem, with all its occurrences. */
+export interface HealthEntry {
+  /** An alert rule, a finding's code, or `not-checked:` and a check. The same for as long as the problem lasts. */
+  key: string;
+  area: Area;
+  level: Level;
+  title: Text;
+  /** Everything that it affects. */
+  subjects: string[];
+  /** The first occurrences, and the number of those left out. */
+  evidence: Evidence[];
+  omitted: number;
+  fix: { label: Text; href: string };
+  /** Part of setting up a new cluster. */
+  nextStep?: boolean;
+  accepted?: Acceptance;
+}
+
+export interface AreaState {
+  area: Area;
+  /** False if any of its checks has no current result. */
+  checked: boolean;
+  /** The time of its oldest evidence. */
+  at?: number;
+}
+
+export interface HealthSummary {
+  clusterId: string;
+  /** Ignores accepted risks. */
+  verdict: Verdict;
+  counts: Record<Level | 'accepted', number>;
+  at: number;
+}
+
+export interface Health extends HealthSummary {
+  /** Worst first, and accepted risks last. */
+  entries: HealthEntry[];
+  areas: AreaState[];
+}
