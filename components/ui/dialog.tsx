@@ -43,12 +43,13 @@ export function Dialog({ open, onClose, title, children, wide }: Props) {
         // Do not inherit text styles from the container of the button that opens it, such as a table cell.
         'whitespace-normal text-left font-normal font-sans text-base',
         'm-auto max-h-[90vh] w-full overflow-auto rounded border border-line bg-panel p-0 text-ink',
+        'max-md:mb-0 max-md:max-h-[94dvh] max-md:max-w-none max-md:rounded-b-none',
         wide ? 'max-w-4xl' : 'max-w-lg',
       )}
     >
       {open ? (
         <>
-          <header className="sticky top-0 flex items-center justify-between border-line border-b bg-panel px-4 py-2">
+          <header className="sticky top-0 z-10 flex items-center justify-between border-line border-b bg-panel px-4 py-2">
             <h2 id={titleId} className="font-semibold">
               {title}
             </h2>

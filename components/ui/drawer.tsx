@@ -28,11 +28,11 @@ export function Drawer({ onClose, title, children }: Props) {
       aria-labelledby={titleId}
       onClose={onClose}
       onClick={(event) => event.target === ref.current && onClose()}
-      className="fixed inset-y-0 right-0 left-auto m-0 h-full max-h-none w-[34rem] max-w-[90vw] whitespace-normal border-line border-l bg-panel p-0 text-left font-normal font-sans text-base text-ink"
+      className="fixed inset-y-0 right-0 left-auto m-0 h-full max-h-none w-full max-w-none md:w-[34rem] whitespace-normal border-line border-l bg-panel p-0 text-left font-normal font-sans text-base text-ink"
     >
       <div className="flex h-full flex-col">
         <header className="flex items-center justify-between gap-3 border-line border-b px-4 py-2">
-          <h2 id={titleId} className="flex min-w-0 items-center gap-2 font-semibold">
+          <h2 id={titleId} className="flex min-w-0 flex-wrap items-center gap-2 font-semibold">
             {title}
           </h2>
           <CloseButton onClose={onClose} />

@@ -54,11 +54,14 @@ export function FindingList({ findings, onFix, fixText = fixIt, busy, buttons }:
           .filter(Boolean)
           .join(' · ');
         return (
-          <li key={`${finding.rule}|${where}|${finding.message.en}`} className="flex gap-3 px-4 py-2">
+          <li
+            key={`${finding.rule}|${where}|${finding.message.en}`}
+            className="flex gap-x-3 gap-y-1 px-4 py-2 max-md:flex-wrap"
+          >
             <div className="w-22 shrink-0">
               <Badge tone={severities[finding.severity].tone}>{t(severities[finding.severity].text)}</Badge>
             </div>
-            <div className="min-w-0 flex-1">
+            <div className="min-w-0 flex-1 max-md:basis-full">
               <p className="whitespace-pre-line break-words">{t(finding.message)}</p>
               {finding.seen ? (
                 <p className="whitespace-pre-line break-all font-mono text-[12px] text-muted">

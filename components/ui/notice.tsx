@@ -21,14 +21,14 @@ export function Notice({ kind = 'info', title, children, action }: Props) {
   return (
     <div
       role={kind === 'error' ? 'alert' : 'status'}
-      className={cx('flex gap-2 rounded border px-3 py-2', refresh)}
+      className={cx('flex gap-2 rounded border px-3 py-2 max-md:flex-wrap', refresh)}
     >
       <Icon aria-hidden className={cx('mt-0.5 size-4 shrink-0', ink)} />
       <div className="min-w-0 flex-1">
         {title ? <p className="whitespace-pre-line font-semibold">{title}</p> : null}
         {children}
       </div>
-      {action ? <div className="shrink-0">{action}</div> : null}
+      {action ? <div className="shrink-0 max-md:w-full max-md:pl-6">{action}</div> : null}
     </div>
   );
 }

@@ -12,9 +12,9 @@ export function Panel({ title, actions, children, className }: PanelProps) {
   return (
     <section className={cx('rounded border border-line bg-panel', className)}>
       {title ? (
-        <header className="flex min-h-10 items-center justify-between gap-3 border-line border-b px-4 py-1.5">
+        <header className="flex min-h-10 items-center justify-between gap-3 border-line border-b px-4 py-1.5 max-md:flex-wrap">
           <h2 className="font-semibold">{title}</h2>
-          {actions ? <div className="flex items-center gap-2">{actions}</div> : null}
+          {actions ? <div className="flex items-center gap-2 max-md:flex-wrap">{actions}</div> : null}
         </header>
       ) : null}
       {children}
@@ -30,12 +30,14 @@ interface PageHeaderProps {
 
 export function PageHeader({ title, lead, actions }: PageHeaderProps) {
   return (
-    <header className="mb-4 flex items-start justify-between gap-4">
-      <div>
+    <header className="mb-4 flex items-start justify-between gap-x-4 gap-y-2 max-md:flex-wrap">
+      <div className="min-w-0">
         <h1 className="font-semibold text-xl">{title}</h1>
         {lead ? <p className="max-w-3xl text-muted">{lead}</p> : null}
       </div>
-      {actions ? <div className="flex shrink-0 items-center gap-2">{actions}</div> : null}
+      {actions ? (
+        <div className="flex max-w-full shrink-0 flex-wrap items-center gap-2">{actions}</div>
+      ) : null}
     </header>
   );
 }

@@ -6,14 +6,16 @@ interface Props {
   /** If set, the children are the rows. Otherwise the children supply the table's head and body. */
   heads?: string[];
   bodyClass?: string;
+  /** On a phone, shows each row as a card. Other tables scroll sideways. */
+  stack?: boolean;
   children: ReactNode;
 }
 
-export function Table({ label, heads, bodyClass, children }: Props) {
+export function Table({ label, heads, bodyClass, stack, children }: Props) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard
-    <section className="overflow-x-auto" aria-label={label} tabIndex={0}>
-      <table className="w-full border-collapse text-left">
+    <section className="relative overflow-x-auto" aria-label={label} tabIndex={0}>
+      <table data-stack={stack || undefined} className="w-full border-collapse text-left">
         {heads ? <TableHead heads={heads} /> : null}
         {heads ? <tbody className={bodyClass}>{children}</tbody> : children}
       </table>
@@ -34,8 +36,22 @@ export function Th({ className, ...rest }: ThHTMLAttributes<HTMLTableCellElement
   );
 }
 
-export function Td({ className, ...rest }: TdHTMLAttributes<HTMLTableCellElement>) {
-  return <td className={cx('border-line border-b px-3 py-1.5 align-top', className)} {...rest} />;
+interface CellProps extends TdHTMLAttributes<HTMLTableCellElement> {
+  /** In a stacked row, the cell takes a whole line or is left out. */
+  phone?: 'wide' | 'hidden' | undefined;
+  /** In a stacked row, names a value that is unclear without its column header. */
+  label?: string;
+}
+
+export function Td({ className, phone, label, ...rest }: CellProps) {
+  return (
+    <td
+      data-phone={phone}
+      data-label={label}
+      className={cx('border-line border-b px-3 py-1.5 align-top', className)}
+      {...rest}
+    />
+  );
 }
 
 /** A row of column headers. */

@@ -30,7 +30,7 @@ export function ToastProvider({ children }: { children: ReactNode }) {
       {children}
       <div
         aria-live="polite"
-        className="-translate-x-1/2 fixed bottom-4 left-1/2 z-50 flex w-96 flex-col gap-2"
+        className="-translate-x-1/2 max-md:pointer-events-none fixed bottom-4 left-1/2 z-50 flex w-96 max-w-[92vw] flex-col gap-2"
       >
         {toasts.map((toast) => (
           <Notice key={toast.id} kind={toast.kind}>
