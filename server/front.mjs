@@ -128,6 +128,8 @@ export function guarded(listener, { deckUrl, behindProxy = false, wholeMs = WHOL
       request.headers['x-forwarded-host'] = request.headers.host;
     }
     allowScripts(request, response);
+    // Next does not tell a layout its address, which a guest returns to after sign-in.
+    request.headers['x-deck-page'] = request.url;
     return listener(request, response);
   };
 }

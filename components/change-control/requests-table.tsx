@@ -27,10 +27,10 @@ export async function RequestsTable({
   const t = await getT();
   const all = withCluster ? [...heads, { en: 'Cluster', zh: '集群' }] : heads;
   return (
-    <Table label={t({ en: 'Requests', zh: '申请' })} heads={all.map(t)}>
+    <Table stack label={t({ en: 'Requests', zh: '申请' })} heads={all.map(t)}>
       {requests.map((request) => (
         <tr key={request.id}>
-          <Td>
+          <Td phone="wide">
             <Link className="text-accent hover:underline" href={requestPath(request.id)}>
               {t(request.title)}
             </Link>
@@ -39,8 +39,8 @@ export async function RequestsTable({
             <Badge tone={stateWords[request.state].tone}>{t(stateWords[request.state].text)}</Badge>
           </Td>
           <Td>{t(actorName(request.requestedBy))}</Td>
-          <Td>{t(actorName(request.approvedBy ?? '–'))}</Td>
-          <Td>{request.startAt ? <Time at={request.startAt} exact /> : '–'}</Td>
+          <Td phone="hidden">{t(actorName(request.approvedBy ?? '–'))}</Td>
+          <Td phone="hidden">{request.startAt ? <Time at={request.startAt} exact /> : '–'}</Td>
           <Td>
             <Time at={request.createdAt} />
           </Td>

@@ -7,7 +7,7 @@ import { counted, type Text } from '@/lib/core/text';
 import { type QuorumState, quorumState } from '@/lib/monitoring/overview/cluster-state';
 
 const quorumWords: Record<QuorumState, { tone: Tone; text: Text }> = {
-  complete: { tone: 'plain', text: { en: 'complete', zh: '完整' } },
+  complete: { tone: 'running', text: { en: 'complete', zh: '完整' } },
   weakened: { tone: 'attention', text: { en: 'degraded', zh: '有节点离线' } },
   edge: {
     tone: 'attention',
@@ -27,9 +27,9 @@ export function QuorumBadge({ quorum, short }: QuorumBadgeProps) {
   const { tone, text } = quorumWords[quorumState(quorum)];
   const members = t({ en: `${quorum.alive} of ${quorum.total}`, zh: `${quorum.alive} / ${quorum.total}` });
   return (
-    <Badge tone={tone} className={short ? undefined : 'whitespace-nowrap'}>
+    <Badge tone={tone} className="live">
       {members}
-      <span className={short && tone === 'plain' ? 'sr-only' : undefined}>· {t(text)}</span>
+      <span className={short && tone === 'running' ? 'sr-only' : undefined}>· {t(text)}</span>
     </Badge>
   );
 }

@@ -72,9 +72,9 @@ const ClusterRow = memo(function ClusterRow({ cluster, summary, alerts, backups,
   const state = stateOf(conditionOf(summary));
   return (
     <tr>
-      <Td>
+      <Td phone="wide">
         <Link
-          className="whitespace-nowrap font-medium text-accent hover:underline"
+          className="touch font-medium max-md:block max-md:text-lg md:whitespace-nowrap text-accent hover:underline"
           href={`/clusters/${cluster.id}`}
         >
           {cluster.name}
@@ -85,8 +85,8 @@ const ClusterRow = memo(function ClusterRow({ cluster, summary, alerts, backups,
       </Td>
       {withLeader ? (
         <>
-          <Td>{summary?.leader && hasControllers(summary) ? summary.leader : '—'}</Td>
-          <Td>
+          <Td phone="hidden">{summary?.leader && hasControllers(summary) ? summary.leader : '—'}</Td>
+          <Td phone="hidden">
             {summary?.quorum && state.tone !== 'stopped' ? (
               <QuorumBadge quorum={summary.quorum} short />
             ) : (
@@ -95,12 +95,12 @@ const ClusterRow = memo(function ClusterRow({ cluster, summary, alerts, backups,
           </Td>
         </>
       ) : null}
-      <Td>{summary ? <Counts summary={summary} /> : cluster.nodes}</Td>
-      <Td>{summary?.version ?? cluster.version ?? '—'}</Td>
-      <Td>
+      <Td phone="wide">{summary ? <Counts summary={summary} /> : cluster.nodes}</Td>
+      <Td phone="hidden">{summary?.version ?? cluster.version ?? '—'}</Td>
+      <Td phone="hidden">
         {summary?.licenceExpires ? <LicenceBadge expires={summary.licenceExpires} at={summary.at} /> : '—'}
       </Td>
-      <Td>
+      <Td phone="hidden">
         {backups ? (
           <Link href={`/clusters/${cluster.id}/backups/tables`}>
             <VerdictBadge verdict={backups} />
@@ -109,7 +109,7 @@ const ClusterRow = memo(function ClusterRow({ cluster, summary, alerts, backups,
           '—'
         )}
       </Td>
-      <Td>
+      <Td label={t({ en: 'Alerts', zh: '告警' })} phone={alerts > 0 ? undefined : 'hidden'}>
         {alerts > 0 ? (
           <Link href="/alerts">
             <Badge tone="attention">{alerts}</Badge>
@@ -118,7 +118,7 @@ const ClusterRow = memo(function ClusterRow({ cluster, summary, alerts, backups,
           '0'
         )}
       </Td>
-      <Td>
+      <Td phone={summary?.activeRun ? undefined : 'hidden'}>
         {summary?.activeRun ? (
           <Link href={`/runs/${summary.activeRun.id}`}>
             <Badge tone="starting">{t(summary.activeRun.title)}</Badge>
@@ -173,7 +173,7 @@ export function ClusterTable({
     <>
       {clusters.length > 1 ? (
         <div className="flex flex-wrap items-center gap-x-4 gap-y-2 border-line border-b px-3 py-2">
-          <div className="w-64">
+          <div className="w-full md:w-64">
             <input
               className={controlClass}
               type="search"
@@ -199,7 +199,7 @@ export function ClusterTable({
           </span>
         </div>
       ) : null}
-      <Table label={t({ en: 'Clusters', zh: '集群' })} heads={heads.map(t)}>
+      <Table stack label={t({ en: 'Clusters', zh: '集群' })} heads={heads.map(t)}>
         {rows.map(({ cluster, summary, alerts }) => (
           <ClusterRow
             key={cluster.id}

@@ -19,7 +19,7 @@ export async function DraftTable({ drafts, mayOperate }: { drafts: ClusterSummar
     { en: 'Changed', zh: '修改时间' },
   ];
   return (
-    <Table label={t({ en: 'Drafts', zh: '草稿' })} heads={heads.map(t)}>
+    <Table stack label={t({ en: 'Drafts', zh: '草稿' })} heads={heads.map(t)}>
       {drafts.map((draft) => (
         <tr key={draft.id}>
           <Td>
@@ -40,8 +40,8 @@ export async function DraftTable({ drafts, mayOperate }: { drafts: ClusterSummar
             )}
           </Td>
           <Td>{draft.version ?? '–'}</Td>
-          <Td>{draft.hosts}</Td>
-          <Td>{draft.nodes}</Td>
+          <Td phone="hidden">{draft.hosts}</Td>
+          <Td phone="hidden">{draft.nodes}</Td>
           <Td>
             {draft.ha
               ? t({ en: 'high availability (Raft)', zh: '高可用（Raft）' })

@@ -33,13 +33,13 @@ export function StatusAge({ clusterId }: { clusterId: string }) {
   const words = age ? t(ago(age.ms)) : '…';
   if (link === 'lost')
     return (
-      <Badge tone="attention">
+      <Badge tone="attention" className="stale">
         {t({ en: `Reconnecting, last updated ${words}`, zh: `正在重新连接，数据更新于${words}` })}
       </Badge>
     );
   if (age?.stale)
     return (
-      <Badge tone="attention">
+      <Badge tone="attention" className="stale">
         {t({ en: `Outdated, last updated ${words}`, zh: `数据已过期，更新于${words}` })}
       </Badge>
     );

@@ -20,7 +20,7 @@ export const AgentsPanel = memo(
     return (
       <details
         open={!complete || agents.length <= openUpTo}
-        className="rounded border border-line bg-panel px-3 py-1.5"
+        className="live max-md:order-1 rounded border border-line bg-panel px-3 py-1.5"
       >
         <summary className="text-[13px]">
           <span className="mr-2 font-semibold text-[14px]">{t({ en: 'Agents', zh: '代理节点' })}</span>
@@ -28,12 +28,12 @@ export const AgentsPanel = memo(
             {t({ en: `${running} of ${agents.length} running`, zh: `${running} / ${agents.length} 运行中` })}
           </Badge>
         </summary>
-        <ul className="flex max-h-32 flex-wrap gap-x-5 gap-y-1 overflow-y-auto pt-1 text-[13px]">
+        <ul className="flex md:max-h-32 flex-wrap gap-x-5 gap-y-1 overflow-y-auto pt-1 text-[13px]">
           {sorted.map((agent) => (
             <li key={agent.alias} className="flex items-center gap-1.5">
               <button
                 type="button"
-                className="text-accent hover:underline"
+                className="touch text-accent hover:underline"
                 onClick={() => onOpen(agent.alias)}
               >
                 {agent.alias}

@@ -1,11 +1,11 @@
 'use client';
 
-import { cx } from '@/components/ui/cx';
 import { bytes, count, percent, share } from '@/lib/core/format/figures';
 import { useT } from '@/lib/core/i18n/client';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
 import { ExtremeNodes } from './extreme-nodes';
 import { type ChartKind, HistoryCharts, line } from './history-charts';
+import { RangePicker } from './range-picker';
 import { useView } from './use-view';
 
 const kinds: ChartKind[] = [
@@ -17,7 +17,7 @@ const kinds: ChartKind[] = [
   },
   {
     title: { en: 'Free disk space', zh: '磁盘剩余空间' },
-    lines: [line('diskFreeSpaceRatio', 'lowest of all nodes', '各节点最低值')],
+    lines: [line('diskFreeSpaceRatio', 'lowest', '最低')],
     show: share,
   },
   {
@@ -25,12 +25,6 @@ const kinds: ChartKind[] = [
     lines: [line('runningJobs', 'running', '运行中'), line('queuedJobs', 'waiting', '排队中')],
     show: count,
   },
-];
-
-const ranges = [
-  { hours: 1, text: { en: 'Last hour', zh: '最近 1 小时' } },
-  { hours: 24, text: { en: 'Last day', zh: '最近 1 天' } },
-  { hours: 168, text: { en: 'Last week', zh: '最近 1 周' } },
 ];
 
 interface Props {
@@ -46,33 +40,18 @@ export default function ClusterCharts({ clusterId, nodes, onOpen }: Props) {
   return (
     <section
       aria-label={t({ en: 'Usage over time', zh: '资源使用趋势' })}
-      className="min-h-48 rounded border border-line bg-panel px-3 py-2"
+      className="min-h-48 rounded border border-line bg-panel px-3 py-2 max-md:order-last"
     >
-      <div className="mb-1 flex items-baseline gap-x-5">
+      <div className="mb-1 flex items-baseline justify-between gap-x-5 max-md:flex-wrap">
         <h2 className="shrink-0 font-semibold">{t({ en: 'Usage', zh: '资源使用' })}</h2>
         {nodes.length > 1 ? <ExtremeNodes nodes={nodes} onOpen={onOpen} /> : null}
-        <div className="ml-auto flex shrink-0 gap-1 text-[13px]">
-          {ranges.map((range) => (
-            <button
-              key={range.hours}
-              type="button"
-              aria-pressed={range.hours === hours}
-              onClick={() => change({ hours: range.hours })}
-              className={cx(
-                'rounded px-2',
-                range.hours === hours ? 'bg-starting-ground font-medium' : 'text-muted',
-              )}
-            >
-              {t(range.text)}
-            </button>
-          ))}
-        </div>
+        <RangePicker hours={hours} onChange={(chosen) => change({ hours: chosen })} />
       </div>
       <HistoryCharts
         clusterId={clusterId}
         kinds={kinds}
         hours={hours}
-        className="grid grid-cols-2 gap-3 lg:grid-cols-4"
+        className="grid gap-x-4 gap-y-3 sm:grid-cols-2 lg:grid-cols-4"
         none={{
           en: 'No data yet. Metrics appear while the cluster runs.',
           zh: '暂无记录。集群运行后显示。',

@@ -64,7 +64,7 @@ export function ExtremeNodes({ nodes, onOpen }: { nodes: NodeStatus[]; onOpen: (
     return shown ? [{ ...each, node, shown }] : [];
   });
   return (
-    <dl className="flex gap-x-5 overflow-hidden whitespace-nowrap text-[13px]">
+    <dl className="flex flex-1 gap-x-5 max-md:hidden overflow-hidden whitespace-nowrap text-[13px]">
       {known.slice(0, shownAtOnce).map(({ metric, text, node, shown }) => (
         <div key={metric} className="flex items-baseline gap-1.5">
           <dt className="text-muted">{t(text)}</dt>

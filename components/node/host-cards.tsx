@@ -26,7 +26,7 @@ function NodeCard({ node, onOpen }: Opening & { node: NodeStatus }) {
       <div className="flex items-center gap-2">
         <button
           type="button"
-          className="truncate text-accent hover:underline"
+          className="touch truncate text-accent hover:underline"
           onClick={() => onOpen(node.alias)}
         >
           {node.alias}
@@ -50,7 +50,7 @@ function HostCard({ group, name, onOpen }: Opening & { group: HostGroup; name?: 
   return (
     <section
       aria-label={name ?? group.host}
-      className="rounded border border-line bg-panel px-3 py-2"
+      className="live rounded border border-line bg-panel px-3 py-2"
       // Off-screen cards are not laid out, because a cluster may have a hundred hosts.
       style={{ contentVisibility: 'auto', containIntrinsicSize: 'auto 18rem' }}
     >

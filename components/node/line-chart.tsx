@@ -4,12 +4,13 @@ import { useMemo } from 'react';
 import type uPlot from 'uplot';
 import { Plot, timeTicks } from '@/components/ui/plot';
 import { useT } from '@/lib/core/i18n/client';
+import { chartSpan } from '@/lib/monitoring/overview/chart-span';
 
 interface Props {
   title: string;
   /** Milliseconds since 1970. */
   at: number[];
-  /** The range of the time axis. */
+  /** The time range that was asked for. */
   span: [from: number, to: number];
   lines: { name: string; values: (number | null)[] }[];
   words: (value: number) => string;
@@ -27,17 +28,27 @@ function steps(base: 10 | 1024): number[] {
   return [0, 1, 2, 3, 4, 5].flatMap((n) => digits.map((digit) => digit * 1024 ** n));
 }
 
+/** Returns the positions of values without a neighbour, which a line cannot show. */
+function lonePoints(values: (number | null)[]): number[] {
+  const has = (at: number) => typeof values[at] === 'number';
+  return [...values.keys()].filter((at) => has(at) && !has(at - 1) && !has(at + 1));
+}
+
 function optionsFor(
   colour: (name: string) => string,
-  { lines, span, words, base = 10 }: Props,
+  { at, lines, span, words, base = 10 }: Props,
 ): Omit<uPlot.Options, 'width' | 'height'> {
   const muted = colour('muted');
   const grid = { stroke: colour('line'), width: 1 };
   return {
     ms: 1,
+    padding: [8, 24, 0, 0],
     legend: { show: false },
     cursor: { show: false },
-    scales: { x: { range: span }, y: { range: (_plot, _low, high) => [0, high > 0 ? high * 1.1 : 10] } },
+    scales: {
+      x: { range: chartSpan(at, span) },
+      y: { range: (_plot, _low, high) => [0, high > 0 ? high * 1.1 : 10] },
+    },
     axes: [
       {
         stroke: muted,
@@ -57,16 +68,16 @@ function optionsFor(
         font: '11px sans-serif',
         incrs: steps(base),
         values: (_plot, ticks) => ticks.map(words),
-        space: 34,
+        space: 24,
       },
     ],
     series: [
       {},
-      ...lines.map((_line, at) => ({
-        stroke: colour(strokes[at] ?? 'accent'),
+      ...lines.map(({ values }, index) => ({
+        stroke: colour(strokes[index] ?? 'accent'),
         width: 1.5,
-        ...(at > 0 ? { dash: [5, 3] } : {}),
-        points: { show: false },
+        ...(index > 0 ? { dash: [5, 3] } : {}),
+        points: { show: false, size: 4, filter: lonePoints(values) },
       })),
     ],
   };
@@ -91,7 +102,8 @@ export function LineChart(props: Props) {
     )
     .join('; ');
   return (
-    <figure className="min-w-0">
+    // The plots of a row stay level when one caption wraps.
+    <figure className="flex min-w-0 flex-col justify-between">
       <figcaption className="flex flex-wrap items-baseline gap-x-2 text-[12px]">
         <span className="font-medium text-[13px]">{title}</span>
         {inWords.map(({ name, now }, index) => (

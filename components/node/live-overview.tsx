@@ -28,7 +28,7 @@ const loading = (
 );
 const ClusterCharts = lazily(
   () => import('./cluster-charts'),
-  <div className="h-48 rounded border border-line bg-panel" />,
+  <div className="h-48 max-md:order-last rounded border border-line bg-panel" />,
 );
 const HostCards = lazily(() => import('./host-cards'), loading);
 const LiveTopology = lazily(() => import('./live-topology'), loading);
@@ -113,7 +113,9 @@ export function LiveOverview({ clusterId, spec, hostIds, https, mayOperate }: Pr
         <div className="flex items-start justify-between gap-2 border-line border-b px-3 py-2">
           <OverviewToolbar nodes={nodes} view={view} change={change} text={text} onText={setText} />
           {view.show === 'table' ? (
-            <ColumnMenu {...offer} hidden={view.hidden} onChange={(hidden) => change({ hidden })} />
+            <div data-phone="hidden">
+              <ColumnMenu {...offer} hidden={view.hidden} onChange={(hidden) => change({ hidden })} />
+            </div>
           ) : null}
         </div>
         {mayOperate && view.show === 'table' ? (

@@ -37,7 +37,7 @@ export default function LiveTopology({ spec, nodes, rows, roles, onOpen }: Props
             <button
               type="button"
               aria-label={alias}
-              className="ml-auto flex items-center gap-1.5"
+              className="touch ml-auto flex items-center gap-1.5"
               onClick={() => onOpen(alias)}
             >
               {node.isLeader ? <span className="font-semibold text-[12px]">leader</span> : null}

@@ -47,7 +47,7 @@ export function nodeCell(
           type="button"
           tabIndex={-1}
           title={`${node.alias} · ${node.host}:${node.port}`}
-          className="block max-w-full truncate text-accent hover:underline"
+          className="touch block max-w-full truncate text-accent hover:underline"
           onClick={() => onOpen(node.alias)}
         >
           {node.alias}

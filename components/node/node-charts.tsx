@@ -1,9 +1,11 @@
 'use client';
 
+import { useState } from 'react';
 import { byteRate, bytes, count, percent } from '@/lib/core/format/figures';
 import { useT } from '@/lib/core/i18n/client';
 import type { DdbRole } from '@/lib/monitoring/status/types';
 import { type ChartKind, HistoryCharts, line } from './history-charts';
+import { RangePicker } from './range-picker';
 
 const kinds: ChartKind[] = [
   { title: { en: 'CPU', zh: 'CPU' }, lines: [line('cpuUsage', 'use', '使用率')], show: percent },
@@ -35,9 +37,10 @@ interface Props {
   role: DdbRole;
 }
 
-/** The last hour of a node in a few charts. */
+/** The history of a node in a few charts. */
 export default function NodeCharts({ clusterId, alias, role }: Props) {
   const t = useT();
+  const [hours, setHours] = useState(1);
   if (role === 'agent')
     return (
       <p className="text-muted">
@@ -45,16 +48,19 @@ export default function NodeCharts({ clusterId, alias, role }: Props) {
       </p>
     );
   return (
-    <HistoryCharts
-      clusterId={clusterId}
-      alias={alias}
-      kinds={kinds}
-      hours={1}
-      className="grid grid-cols-2 gap-3"
-      none={{
-        en: 'No data yet. Metrics appear about a minute after the node starts.',
-        zh: '暂无记录。节点运行约一分钟后显示。',
-      }}
-    />
+    <div className="flex flex-col gap-2">
+      <RangePicker hours={hours} onChange={setHours} />
+      <HistoryCharts
+        clusterId={clusterId}
+        alias={alias}
+        kinds={kinds}
+        hours={hours}
+        className="grid gap-3 sm:grid-cols-2"
+        none={{
+          en: 'No data yet. Metrics appear about a minute after the node starts.',
+          zh: '暂无记录。节点运行约一分钟后显示。',
+        }}
+      />
+    </div>
   );
 }

@@ -65,7 +65,7 @@ function Facts({ clusterId, node, hostId }: Pick<Props, 'clusterId' | 'node' | '
     },
   ];
   return (
-    <dl className="grid grid-cols-[8rem_1fr] gap-y-1">
+    <dl className="grid grid-cols-[8rem_minmax(0,1fr)] gap-y-1">
       {facts
         .filter(({ value }) => value !== '')
         .map(({ name, value }) => (
@@ -100,7 +100,10 @@ function Figures({ node }: { node: NodeStatus }) {
             <td className="py-0.5 text-right tabular-nums">
               {typeof shown?.short === 'string' ? shown.short : shown && t(shown.short)}
             </td>
-            <td className="w-44 py-0.5 text-right font-mono text-[12px] text-muted tabular-nums">
+            <td
+              data-phone="hidden"
+              className="w-44 py-0.5 text-right font-mono text-[12px] text-muted tabular-nums"
+            >
               {shown?.full === shown?.short ? null : shown?.full}
             </td>
           </tr>
@@ -117,7 +120,7 @@ export default function NodeDrawer(props: Props) {
   const when = useWhen();
   useShownNodes('drawer', [node.alias], total);
   const since = node.since ? when.moment(node.since, Date.now()) : undefined;
-  const link = 'text-accent hover:underline';
+  const link = 'touch text-accent hover:underline';
   const section = 'mt-5 mb-2 font-semibold';
   return (
     <Drawer
@@ -130,8 +133,11 @@ export default function NodeDrawer(props: Props) {
         </>
       }
     >
-      <div className="px-4 py-3">
-        <nav aria-label={t({ en: 'More about this node', zh: '节点相关' })} className="mb-3 flex gap-4">
+      <div className="live px-4 py-3">
+        <nav
+          aria-label={t({ en: 'More about this node', zh: '节点相关' })}
+          className="mb-3 flex flex-wrap items-center gap-x-4"
+        >
           <Link className={link} href={`/clusters/${clusterId}/logs?node=${encodeURIComponent(node.alias)}`}>
             {t({ en: 'Log', zh: '日志' })}
           </Link>
@@ -172,7 +178,7 @@ export default function NodeDrawer(props: Props) {
         ) : null}
         <h3 className={section}>{t({ en: 'Node', zh: '节点' })}</h3>
         <Facts clusterId={clusterId} node={node} hostId={hostId} />
-        <h3 className={section}>{t({ en: 'Last hour', zh: '最近一小时' })}</h3>
+        <h3 className={section}>{t({ en: 'Usage', zh: '资源使用' })}</h3>
         <NodeCharts clusterId={clusterId} alias={node.alias} role={node.role} />
         <h3 className={section}>{t({ en: 'Metrics', zh: '指标' })}</h3>
         <Figures node={node} />

@@ -6,7 +6,6 @@ import { useT } from '@/lib/core/i18n/client';
 import type { NodeColumn } from '@/lib/monitoring/overview/columns';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
 import { nodeCell } from './node-cell';
-import { rowHeight } from './use-row-window';
 
 interface Props {
   node: NodeStatus;
@@ -23,6 +22,10 @@ interface Props {
   onKey: (event: KeyboardEvent<HTMLTableRowElement>, at: number) => void;
 }
 
+/** A phone shows a node's name and state. Its drawer has the rest. */
+export const onPhone = ({ id }: NodeColumn): 'hidden' | undefined =>
+  id === 'name' || id === 'state' ? undefined : 'hidden';
+
 /** One row of the node table. Re-renders only when its node, columns, selection or focus state change. */
 export const NodeRow = memo(function NodeRow(props: Props) {
   const { node, at, columns, clusterId, selectable, selected, current, onSelect, onOpen, onKey } = props;
@@ -34,9 +37,8 @@ export const NodeRow = memo(function NodeRow(props: Props) {
       aria-selected={selectable ? selected : undefined}
       tabIndex={current ? 0 : -1}
       onKeyDown={(event) => onKey(event, at)}
-      style={{ height: rowHeight }}
       className={cx(
-        'group focus-visible:outline-2 focus-visible:outline-accent focus-visible:-outline-offset-2',
+        'group h-(--row) focus-visible:outline-2 focus-visible:outline-accent focus-visible:-outline-offset-2',
         selected ? 'bg-starting-ground' : 'bg-panel hover:bg-raised',
       )}
     >
@@ -56,6 +58,7 @@ export const NodeRow = memo(function NodeRow(props: Props) {
         <td
           key={column.id}
           data-column={column.id}
+          data-phone={onPhone(column)}
           className={cx(
             'overflow-hidden text-ellipsis whitespace-nowrap border-line border-b bg-inherit px-2',
             column.show && 'text-right tabular-nums',

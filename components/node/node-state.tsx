@@ -31,7 +31,7 @@ export function NodeState({ node }: { node: NodeStatus }) {
           zh: `需重启以应用配置修订 ${node.restartFor}`,
         });
   return (
-    <span className="inline-flex items-center gap-1" title={title}>
+    <span className="live inline-flex items-center gap-1" title={title}>
       <Badge tone={isHeld(node, run) ? 'stopped' : tone}>{t(text)}</Badge>
       {restart ? (
         <span title={restart} className="text-attention">

@@ -8,9 +8,9 @@ import type { Text } from '@/lib/core/text';
 import type { ColumnId, NodeColumn } from '@/lib/monitoring/overview/columns';
 import type { Sort } from '@/lib/monitoring/overview/rows';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
-import { NodeRow } from './node-row';
+import { NodeRow, onPhone } from './node-row';
 import { useRowKeys } from './use-row-keys';
-import { rowHeight, useRowWindow } from './use-row-window';
+import { useRowWindow } from './use-row-window';
 import type { useSelection } from './use-selection';
 
 interface Props {
@@ -63,7 +63,7 @@ function Heading({ column, about, sort, onSort }: HeadingProps) {
       type="button"
       title={about && t(about)}
       onClick={() => onSort(column.id)}
-      className={`flex w-full items-center gap-1 px-2 py-1.5 ${column.show ? 'justify-end' : ''}`}
+      className={`touch flex w-full items-center gap-1 px-2 py-1.5 ${column.show ? 'justify-end' : ''}`}
     >
       <span className="truncate">{t(column.head)}</span>
       {here ? <Arrow aria-hidden className="size-3 shrink-0" /> : null}
@@ -94,6 +94,7 @@ function Head({ columns, sort, onSort, selection }: Omit<Props, 'rows' | 'cluste
         {columns.map((column) => (
           <th
             key={column.id}
+            data-phone={onPhone(column)}
             scope="col"
             aria-sort={
               sort?.column === column.id ? (sort.descending ? 'descending' : 'ascending') : undefined
@@ -122,11 +123,10 @@ export function NodeTable({ clusterId, rows, total, columns, sort, onSort, selec
   );
 
   const width = columns.reduce((sum, column) => sum + column.width, selection ? checkboxWidth : 0);
-  const span = columns.length + (selection ? 1 : 0);
   return (
     <section
       ref={scroller}
-      className="max-h-[calc(100vh-16rem)] min-h-64 overflow-auto [contain:content]"
+      className="max-h-[calc(100vh-16rem)] min-h-64 overflow-auto [--row:32px] [contain:content] max-md:min-h-0 max-md:[--row:45px]"
       aria-label={t({ en: 'Nodes', zh: '节点' })}
     >
       <table
@@ -135,20 +135,25 @@ export function NodeTable({ clusterId, rows, total, columns, sort, onSort, selec
         aria-label={t({ en: 'Nodes', zh: '节点' })}
         aria-rowcount={rows.length + 1}
         aria-multiselectable={selection ? true : undefined}
-        className="table-fixed border-separate border-spacing-0 text-left text-[13px]"
+        className="table-fixed border-separate border-spacing-0 text-left text-[13px] max-md:w-full!"
         style={{ width, minWidth: '100%' }}
       >
         <colgroup>
           {selection ? <col style={{ width: checkboxWidth }} /> : null}
-          {columns.map(({ id, width: own }) => (
-            <col key={id} style={{ width: own }} />
+          {columns.map((column) => (
+            <col
+              key={column.id}
+              data-phone={onPhone(column)}
+              className="max-md:w-auto!"
+              style={{ width: column.width }}
+            />
           ))}
         </colgroup>
         <Head columns={columns} sort={sort} onSort={onSort} selection={selection} />
         <tbody>
           {first > 0 ? (
-            <tr aria-hidden style={{ height: first * rowHeight }}>
-              <td colSpan={span} />
+            <tr aria-hidden style={{ height: `calc(${first} * var(--row))` }}>
+              <td />
             </tr>
           ) : null}
           {shown.map((node, index) => (
@@ -167,8 +172,8 @@ export function NodeTable({ clusterId, rows, total, columns, sort, onSort, selec
             />
           ))}
           {end < rows.length ? (
-            <tr aria-hidden style={{ height: (rows.length - end) * rowHeight }}>
-              <td colSpan={span} />
+            <tr aria-hidden style={{ height: `calc(${rows.length - end} * var(--row))` }}>
+              <td />
             </tr>
           ) : null}
         </tbody>

@@ -42,7 +42,7 @@ function RoleToggles({ nodes, view, change }: Pick<Props, 'nodes' | 'view' | 'ch
       roles: view.roles.includes(role) ? view.roles.filter((one) => one !== role) : [...view.roles, role],
     });
   return (
-    <fieldset className="flex gap-1">
+    <fieldset className="flex flex-wrap gap-1 max-md:w-full">
       <legend className="sr-only">{t({ en: 'Roles shown', zh: '显示的节点类型' })}</legend>
       {has.map(({ role, count }) => (
         <button
@@ -86,7 +86,7 @@ export function OverviewToolbar({ nodes, view, change, text, onText }: Props) {
   const states = Object.keys(healthWords) as NodeHealth[];
   return (
     <div className="flex flex-wrap items-center gap-2">
-      <fieldset className="flex">
+      <fieldset className="flex max-md:w-full max-md:*:flex-1">
         <legend className="sr-only">{t({ en: 'View', zh: '视图' })}</legend>
         {shapes.map(({ id, icon: Icon, text: word }) => (
           <button
@@ -107,13 +107,13 @@ export function OverviewToolbar({ nodes, view, change, text, onText }: Props) {
         onChange={(event) => onText(event.target.value)}
         aria-label={t({ en: 'Filter nodes by text', zh: '按文字筛选节点' })}
         placeholder={t({ en: 'filter nodes', zh: '筛选节点' })}
-        className={cx(controlClass, 'h-7! w-32! text-[13px]')}
+        className={cx(controlClass, 'h-7! w-32! max-md:flex-1 text-[13px]')}
       />
       <select
         value={view.state}
         onChange={(event) => change({ state: event.target.value as StateFilter })}
         aria-label={t({ en: 'State', zh: '状态' })}
-        className={cx(controlClass, 'h-7! w-28! text-[13px]')}
+        className={cx(controlClass, 'h-7! w-28! max-md:flex-1 text-[13px]')}
       >
         <option value="all">{t({ en: 'any state', zh: '所有状态' })}</option>
         <option value="not-running">{t({ en: 'not running', zh: '非运行中' })}</option>

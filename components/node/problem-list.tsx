@@ -67,13 +67,15 @@ interface LineProps {
 function Line({ grave, title, children, actions }: LineProps) {
   const Icon = grave ? XCircle : AlertTriangle;
   return (
-    <li className="flex items-start gap-2 border-line border-t px-3 py-2 first:border-t-0">
+    <li className="flex items-start gap-2 border-line border-t px-3 py-2 first:border-t-0 max-md:flex-wrap">
       <Icon aria-hidden className={`mt-0.5 size-4 shrink-0 ${grave ? 'text-failed' : 'text-attention'}`} />
       <div className="min-w-0 flex-1 break-words">
         <p>{title}</p>
         {children}
       </div>
-      {actions ? <div className="flex shrink-0 items-center gap-2">{actions}</div> : null}
+      {actions ? (
+        <div className="flex shrink-0 items-center gap-2 max-md:w-full max-md:pl-6">{actions}</div>
+      ) : null}
     </li>
   );
 }

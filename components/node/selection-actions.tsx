@@ -19,6 +19,7 @@ export function SelectionActions({ clusterId, selected, hidden, onClear }: Props
   return (
     <section
       aria-label={t({ en: 'Selection', zh: '选择' })}
+      data-phone={selected.length === 0 ? 'hidden' : undefined}
       className="flex flex-wrap items-center gap-2 border-line border-b bg-raised px-3 py-1.5"
     >
       <span aria-live="polite" className="text-[13px]">

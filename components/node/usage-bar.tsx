@@ -21,7 +21,7 @@ export function UsageBar({ label, share, words }: { label: string; share: number
         <div
           className={cx(
             'h-full',
-            percent >= 95 ? 'bg-failed' : percent >= 85 ? 'bg-attention' : 'bg-line-strong',
+            percent >= 95 ? 'bg-failed' : percent >= 85 ? 'bg-attention' : 'bg-running',
           )}
           style={{ width: `${percent}%` }}
         />

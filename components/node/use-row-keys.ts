@@ -2,7 +2,7 @@
 
 import { type KeyboardEvent, type RefObject, useCallback, useRef, useState } from 'react';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
-import { rowHeight } from './use-row-window';
+import { rowHeightOf } from './use-row-window';
 import type { useSelection } from './use-selection';
 
 interface Table {
@@ -22,6 +22,7 @@ export function useRowKeys(scroller: RefObject<HTMLElement | null>, { rows, sele
       const element = scroller.current;
       if (!element) return;
       setCurrent(at);
+      const rowHeight = rowHeightOf(element);
       const top = at * rowHeight;
       const room = element.clientHeight - 2 * rowHeight;
       if (top < element.scrollTop) element.scrollTop = top;

@@ -3,7 +3,10 @@
 import { type RefObject, useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';
 
-export const rowHeight = 32;
+/** Returns the row height in px, which is larger on a phone. */
+export const rowHeightOf = (scroller: HTMLElement): number =>
+  Number.parseFloat(getComputedStyle(scroller).getPropertyValue('--row'));
+
 /** Rows rendered beyond both edges, so that fast scrolling shows no blank space. */
 const spare = 12;
 /** Rows rendered before the viewport height is known. */
@@ -22,6 +25,7 @@ export function useRowWindow(
     const element = scroller.current;
     if (!element) return;
     const measure = () => {
+      const rowHeight = rowHeightOf(element);
       const top = Math.floor(element.scrollTop / rowHeight);
       const visible = Math.ceil(element.clientHeight / rowHeight);
       setRange((now) => {

@@ -25,7 +25,7 @@ export function StagePanel({ title, steps }: { title: Text; steps: StepDryRun[] 
         {steps.map((step) => (
           <li key={step.key} className="px-4 py-2">
             <details className="group">
-              <summary className="flex items-center gap-3">
+              <summary className="flex items-center gap-x-3 max-md:flex-wrap">
                 <ChevronRight
                   aria-hidden
                   className="size-4 shrink-0 text-muted transition-transform group-open:rotate-90"

@@ -36,7 +36,7 @@ export function InterruptedNotice({
         zh: '此任务未完成。集群可能已停止，或变更只完成了一部分。',
       })}
       action={
-        <span className="flex gap-2">
+        <span className="flex flex-wrap gap-2">
           <Link className={buttonClass('plain', true)} href={`/clusters/${clusterId}`}>
             {t({ en: 'Overview', zh: '概览' })}
           </Link>

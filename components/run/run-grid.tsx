@@ -38,7 +38,7 @@ export function RunGrid({ run, ...rest }: Props) {
         ) : null,
       )}
       <div className="rounded border border-line bg-panel">
-        <Table label={t({ en: 'Stages and hosts', zh: '阶段与主机' })}>
+        <Table stack label={t({ en: 'Stages and hosts', zh: '阶段与主机' })}>
           <thead>
             <tr>
               <Th>{t({ en: 'Stage', zh: '阶段' })}</Th>
@@ -68,7 +68,11 @@ function StageRow({ stage, hosts, ...rest }: { stage: StageView; hosts: string[]
         {t(stage.title)}
       </th>
       {hosts.map((host) => (
-        <Td key={host}>
+        <Td
+          key={host}
+          label={host || undefined}
+          phone={stage.steps.some((step) => (step.host ?? '') === host) ? undefined : 'hidden'}
+        >
           <div className="flex flex-col gap-1">
             {stage.steps
               .filter((step) => (step.host ?? '') === host)

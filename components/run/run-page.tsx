@@ -50,7 +50,7 @@ export function RunPage({ initial, mayOperate, handlers, next, otherwise }: Prop
     <>
       <PageHeader
         title={
-          <span className="flex items-center gap-3">
+          <span className="flex flex-wrap items-center gap-x-3">
             {t(run.title)} <Badge tone={words.tone}>{t(words.text)}</Badge>
           </span>
         }
@@ -66,7 +66,12 @@ export function RunPage({ initial, mayOperate, handlers, next, otherwise }: Prop
         actions={<RunActions run={run} mayOperate={mayOperate} handlers={handlers} />}
       />
       <div className="flex flex-col gap-4">
-        <Progress value={run.done} max={run.total} label={t({ en: 'Steps done', zh: '已完成步骤' })} />
+        <Progress
+          tone={words.tone}
+          value={run.done}
+          max={run.total}
+          label={t({ en: 'Steps done', zh: '已完成步骤' })}
+        />
         {link === 'lost' && active ? (
           <Notice kind="warning">
             {t({

@@ -21,10 +21,10 @@ export async function RunsTable({ runs, oneCluster }: { runs: RunSummary[]; oneC
     { en: 'Duration', zh: '用时' },
   ];
   return (
-    <Table label={t({ en: 'Runs', zh: '任务' })} heads={heads.map(t)}>
+    <Table stack label={t({ en: 'Runs', zh: '任务' })} heads={heads.map(t)}>
       {runs.map((run) => (
         <tr key={run.id}>
-          <Td>
+          <Td phone="wide">
             <Link className="text-accent hover:underline" href={`/runs/${run.id}`}>
               {t(run.title)}
             </Link>
@@ -33,14 +33,14 @@ export async function RunsTable({ runs, oneCluster }: { runs: RunSummary[]; oneC
             <Badge tone={wordsOf(run).tone}>{t(wordsOf(run).text)}</Badge>
           </Td>
           {oneCluster ? null : <Td>{run.clusterName}</Td>}
-          <Td>
+          <Td phone="hidden">
             {run.done}/{run.total}
           </Td>
           <Td>{t(actorName(run.requestedBy))}</Td>
           <Td>
             <Time at={run.startedAt ?? run.createdAt} />
           </Td>
-          <Td className="whitespace-nowrap">
+          <Td phone="hidden" className="whitespace-nowrap">
             {run.startedAt && run.endedAt
               ? formatDuration(Date.parse(run.endedAt) - Date.parse(run.startedAt))
               : '–'}

@@ -51,7 +51,11 @@ export function EnginesTable({ rows, total }: StreamsView['engines']) {
         <tr key={`${node} ${type} ${name}`}>
           <Td>
             {isCurrent ? (
-              <Badge tone={isFailed ? 'failed' : 'plain'}>{status || '—'}</Badge>
+              <Badge
+                tone={isFailed ? 'failed' : status === 'OK' || status === 'running' ? 'running' : 'plain'}
+              >
+                {status || '—'}
+              </Badge>
             ) : (
               <StateBadge state="unknown" />
             )}

@@ -4,17 +4,12 @@ import { useState } from 'react';
 import { Pending } from '@/components/config/pending';
 import { useRead } from '@/components/form/requests';
 import { LineChart } from '@/components/node/line-chart';
-import { Radios } from '@/components/ui/radios';
+import { RangePicker } from '@/components/node/range-picker';
 import { useT } from '@/lib/core/i18n/client';
 import type { Series } from '@/lib/monitoring/status/series';
 import type { PathRow } from '@/lib/monitoring/streams/view-types';
 import { amount, depthWord, rateWord } from './words';
 
-const ranges = {
-  '1': { en: 'Last hour', zh: '最近 1 小时' },
-  '24': { en: 'Last day', zh: '最近 1 天' },
-  '168': { en: 'Last week', zh: '最近 1 周' },
-};
 const charts = [
   ['queueDepth', depthWord],
   ['messageRate', rateWord],
@@ -24,17 +19,18 @@ const charts = [
 /** The history of one subscription, or of all together. */
 export default function StreamCharts({ clusterId, path }: { clusterId: string; path?: PathRow }) {
   const t = useT();
-  const [hours, setHours] = useState<keyof typeof ranges>('1');
-  const query = new URLSearchParams({ hours, ...(path && { node: path.node, topic: path.topic }) });
+  const [hours, setHours] = useState(1);
+  const query = new URLSearchParams({
+    hours: String(hours),
+    ...(path && { node: path.node, topic: path.topic }),
+  });
   const address = `/api/clusters/${clusterId}/streams/history?${query}`;
   const { data, error } = useRead<Series & { span: [number, number] }>([address], address, {
     refetchInterval: 15_000,
   });
   return (
     <div className="flex flex-col gap-2">
-      <div className="flex flex-wrap gap-4 text-[13px]">
-        <Radios name={path ? 'path-range' : 'range'} words={ranges} value={hours} onChange={setHours} />
-      </div>
+      <RangePicker hours={hours} onChange={setHours} />
       {data ? (
         <div className={path ? 'grid gap-3' : 'grid gap-3 md:grid-cols-3'}>
           {charts.map(([metric, title]) => (

@@ -13,8 +13,13 @@ interface Props {
 export function CloseButton({ onClose, label = { en: 'Close', zh: '关闭' } }: Props) {
   const t = useT();
   return (
-    <button type="button" onClick={onClose} aria-label={t(label)} className="rounded p-1 hover:bg-raised">
-      <X aria-hidden className="size-4" />
+    <button
+      type="button"
+      onClick={onClose}
+      aria-label={t(label)}
+      className="touch rounded p-1 hover:bg-raised"
+    >
+      <X aria-hidden className="mx-auto size-4" />
     </button>
   );
 }

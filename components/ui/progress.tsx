@@ -1,4 +1,14 @@
-export function Progress({ value, max, label }: { value: number; max: number; label: string }) {
+import type { Tone } from './badge';
+
+interface Props {
+  value: number;
+  max: number;
+  label: string;
+  /** The tone of the badge that names the state. */
+  tone?: Tone;
+}
+
+export function Progress({ value, max, label, tone = 'starting' }: Props) {
   const percent = max > 0 ? Math.min(100, (value / max) * 100) : 0;
   return (
     <div
@@ -9,7 +19,10 @@ export function Progress({ value, max, label }: { value: number; max: number; la
       aria-valuemax={100}
       className="h-1.5 w-full overflow-hidden rounded bg-raised"
     >
-      <div className="h-full bg-accent transition-[width]" style={{ width: `${percent}%` }} />
+      <div
+        className="h-full transition-[width]"
+        style={{ width: `${percent}%`, background: `var(--${tone}, var(--stopped))` }}
+      />
     </div>
   );
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { returnUrl } from './return-url';
+import { returnUrl, signInUrl } from './return-url';
 
 test('accepts a Deck page as the return URL after sign-in', () => {
   for (const page of ['/runs/r1', '/clusters/c1/logs?nodes=a,b&follow=1', '/clusters?a=//b'])
@@ -28,4 +28,10 @@ test('falls back to /clusters for an external, malformed or sign-in return URL',
     expect(returnUrl(wanted)).toBe('/clusters');
     expect(new URL(returnUrl(wanted), 'http://deck.example').host).toBe('deck.example');
   }
+});
+
+test('the sign-in page remembers only a page of Deck', () => {
+  expect(signInUrl('/alerts?cluster=a&_rsc=1')).toBe('/sign-in?back=%2Falerts%3Fcluster%3Da');
+  for (const wanted of [null, '/', '/clusters', '//other.invalid/alerts'])
+    expect(signInUrl(wanted)).toBe('/sign-in');
 });

@@ -14,3 +14,12 @@ export function returnUrl(wanted: unknown): string {
   if (origin !== BASE || pathname.startsWith('//') || pathname.startsWith('/sign-in')) return start;
   return pathname + search;
 }
+
+/** Returns the address of the sign-in page that leads back to `wanted`. */
+export function signInUrl(wanted: unknown): string {
+  const { pathname, searchParams } = new URL(returnUrl(wanted), BASE);
+  // Next adds this to the requests of its own navigation.
+  searchParams.delete('_rsc');
+  const back = searchParams.size > 0 ? `${pathname}?${searchParams}` : pathname;
+  return back === start || back === '/' ? '/sign-in' : `/sign-in?back=${encodeURIComponent(back)}`;
+}

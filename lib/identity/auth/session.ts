@@ -9,6 +9,7 @@ import type { Actor } from '@/lib/platform/audit/write';
 import { hasDiskSpace } from '@/lib/platform/db/disk-space';
 import { auth } from './auth';
 import { accessOf } from './grants';
+import { signInUrl } from './return-url';
 import { requireAnywhere } from './scope';
 
 export interface SessionUser {
@@ -60,6 +61,11 @@ export async function actorOf(user: SessionUser): Promise<Actor> {
   return { userId: id, userName: name, role, access, ...(address ? { address } : {}) };
 }
 
+/** Returns the address of the sign-in page that leads back to the requested page (server/front.mjs). */
+export async function signInPath(): Promise<string> {
+  return signInUrl((await headers()).get('x-deck-page'));
+}
+
 type PageScope = 'any' | { clusterId: string | null } | Promise<{ clusterId: string }>;
 
 /**
@@ -69,7 +75,7 @@ type PageScope = 'any' | { clusterId: string | null } | Promise<{ clusterId: str
  */
 export async function pageUser(needed: RoleName, scope?: PageScope): Promise<SessionUser> {
   const user = await currentUser();
-  if (!user) redirect('/sign-in');
+  if (!user) redirect(await signInPath());
   if (scope === 'any') {
     if (!hasRole(highestRole(user.access), needed)) redirect(`/forbidden?needs=${needed}`);
     return user;
