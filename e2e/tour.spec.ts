@@ -2,6 +2,8 @@ import type { Page } from '@playwright/test';
 import { runningCluster } from './support/arrange.ts';
 import { findings, findingsInBothThemes, scrollsSideways } from './support/findings.ts';
 import { signIn } from './support/pages.ts';
+import { phoneScreen } from './support/phone.ts';
+import { saveShots } from './support/shots.ts';
 import { expect, test } from './support/test.ts';
 import { open, prefer, seenElsewhere, tour } from './support/tour.ts';
 import { foreign, wordsOf } from './support/words.ts';
@@ -27,6 +29,18 @@ async function expectReadable(page: Page, locale: 'en' | 'zh', location: string)
   expect.soft(await scrollsSideways(page), `${location} in ${locale} scrolls sideways`).toBe(false);
 }
 
+/** On a phone, wide content must scroll inside the page and leave the navigation in place. */
+async function expectUnbrokenOnPhone(page: Page, address: string): Promise<void> {
+  const desktop = page.viewportSize();
+  await page.setViewportSize(phoneScreen);
+  await saveShots(page, address);
+  expect.soft(await scrollsSideways(page), `${address} is wider than a phone`).toBe(false);
+  expect
+    .soft((await page.getByRole('main').boundingBox())?.width, `${address} fills a phone`)
+    .toBe(phoneScreen.width);
+  if (desktop) await page.setViewportSize(desktop);
+}
+
 /** Chinese text is shorter and wraps differently, but that could hide something from axe only on the fullest pages. */
 const lookedAtInChinese = /^\/clusters(\/new.*|\/[^/]+)?$/;
 
@@ -44,12 +58,13 @@ function findingsOf(page: Page, locale: 'en' | 'zh', address: string): Promise<s
 // log a console error.
 test.use({ scenario: runningCluster, timezoneId: 'Asia/Shanghai' });
 
-test('every page is in one language, has no serious accessibility violations in either theme and fits 1280 px', async ({
+test('every page is in one language, has no serious accessibility violations in either theme and fits 1280 and 390 px', async ({
   page,
   deck,
   arranged,
   allowConsole,
 }) => {
+  test.slow(Boolean(process.env.TOUR_SHOTS));
   allowConsole(/404/);
   await signIn(page);
   const clusterId = arranged.clusterId as string;
@@ -69,7 +84,9 @@ test('every page is in one language, has no serious accessibility violations in 
       await expect(html).toHaveAttribute('lang', locale === 'zh' ? 'zh-CN' : 'en');
       await expect(html).toHaveAttribute('data-theme', theme);
       await expectReadable(page, locale, address);
+      await saveShots(page, address);
       expect.soft(await findingsOf(page, locale, address), `${address} in ${locale}`).toEqual([]);
+      if (locale === 'en') await expectUnbrokenOnPhone(page, address);
     }
     await open(page, '/clusters');
     for (const label of chrome[locale]) expect(await wordsOf(page)).toContain(label);

@@ -20,6 +20,7 @@ import {
 import type { DdbRole, StatusSummary } from '@/lib/monitoring/status/types';
 import type { Verdict } from '@/lib/table-backups/policies/verdict';
 import { LicenceBadge, QuorumBadge } from './badges';
+import { useOutdated } from './use-outdated';
 
 const roles: DdbRole[] = ['controller', 'agent', 'datanode', 'computenode', 'single'];
 
@@ -37,6 +38,8 @@ function stateOf({ state, down }: ClusterCondition): { tone: Tone; text: Text } 
   };
   return states[state];
 }
+
+const outdatedState = { tone: 'plain', text: { en: 'outdated', zh: '数据已过期' } } as const;
 
 function Counts({ summary }: { summary: StatusSummary }) {
   const t = useT();
@@ -65,13 +68,22 @@ interface RowProps {
   alerts: number;
   backups: Verdict | undefined;
   withLeader: boolean;
+  outdated: boolean;
 }
 
-const ClusterRow = memo(function ClusterRow({ cluster, summary, alerts, backups, withLeader }: RowProps) {
+const ClusterRow = memo(function ClusterRow({
+  cluster,
+  summary,
+  alerts,
+  backups,
+  withLeader,
+  outdated,
+}: RowProps) {
   const t = useT();
-  const state = stateOf(conditionOf(summary));
+  const seen = stateOf(conditionOf(summary));
+  const state = outdated && seen.tone === 'running' ? outdatedState : seen;
   return (
-    <tr>
+    <tr className={outdated ? 'outdated' : undefined}>
       <Td phone="wide">
         <Link
           className="touch font-medium max-md:block max-md:text-lg md:whitespace-nowrap text-accent hover:underline"
@@ -135,10 +147,14 @@ const ClusterRow = memo(function ClusterRow({ cluster, summary, alerts, backups,
 export function ClusterTable({
   clusters,
   backups,
+  pollS = 10,
 }: {
   clusters: ClusterSummary[];
   backups: Record<string, Verdict | undefined>;
+  /** The background polling interval. */
+  pollS?: number;
 }) {
+  const isOutdated = useOutdated(pollS);
   const t = useT();
   const summaries = new Map(useLiveSummaries().map((summary) => [summary.clusterId, summary]));
   const { byCluster } = useAlertCounts();
@@ -208,6 +224,7 @@ export function ClusterTable({
             alerts={alerts}
             backups={backups[cluster.id]}
             withLeader={withLeader}
+            outdated={summary !== undefined && isOutdated(summary)}
           />
         ))}
       </Table>

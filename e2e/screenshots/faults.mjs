@@ -3,8 +3,8 @@ import { wholeTable } from './live.mjs';
 import { base, clusterPassword, fault, hosts, onHost } from './studio.mjs';
 
 const demo = '/opt/dolphindb/server/clusterDemo';
-const { processesOf } = await tsImport('./support/hosts.ts', import.meta.url);
-const { once } = await tsImport('./support/client.ts', import.meta.url);
+const { processesOf } = await tsImport('../support/hosts.ts', import.meta.url);
+const { once } = await tsImport('../support/client.ts', import.meta.url);
 
 const hostOf = (alias) => hosts[Number(alias.at(-1)) - 1];
 
@@ -111,11 +111,21 @@ export async function faults(studio, clusterId) {
     await cause(leader.alias);
     await Promise.all(eyes.map(({ page }) => shown(page)));
     for (const eye of eyes) await eye.take(screenshot);
+    if (screenshot === 'fault-node-killed') await onPhone(eyes);
     if (screenshot === 'fault-majority-killed') await alerts(studio);
     await Promise.all(eyes.map(({ page }) => page.context().close()));
     await mend(leader.alias);
   }
   await until(studio, clusterId, 'everything runs', healthy);
+}
+
+async function onPhone(eyes) {
+  for (const { page, take } of eyes) {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.getByRole('button', { name: /^(Start|启动) datanode2…$/ }).waitFor();
+    await page.locator('main span.animate-spin').first().waitFor({ state: 'hidden' });
+    await take('phone');
+  }
 }
 
 async function alerts({ page, both }) {

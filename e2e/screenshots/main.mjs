@@ -10,6 +10,7 @@ import { openStudio } from './studio.mjs';
 import { takeOver } from './take-over.mjs';
 import { topology } from './topology.mjs';
 import { upgrade } from './upgrade.mjs';
+import { workloads } from './workloads.mjs';
 
 const studio = await openStudio();
 try {
@@ -20,6 +21,7 @@ try {
   await licence(studio, clusterId);
   await faults(studio, clusterId);
   await upgrade(studio, clusterId);
+  await workloads(studio, clusterId);
   await takeOver(studio, clusterId);
   await containers(studio);
 } catch (error) {

@@ -1,7 +1,7 @@
 import { base, buildPackage, either } from './studio.mjs';
 
 const old = process.env.SANDBOX_VERSION;
-const newer = old.replace(/\d+$/, (last) => String(Number(last) + 1));
+export const newer = old.replace(/\d+$/, (last) => String(Number(last) + 1));
 const broken = '2.00.13.1';
 
 const ends = (page, how, within = 150_000) =>
