@@ -5,6 +5,8 @@ import { useT } from '@/lib/core/i18n/client';
 import { counted } from '@/lib/core/text';
 import type { HostRow } from '@/lib/inventory/hosts/schemas';
 
+const freshMs = 24 * 3_600_000;
+
 /** A host's state in a word: key not accepted, contact failed, findings, or ready. */
 export function HostState({ host }: { host: HostRow }) {
   const t = useT();
@@ -29,5 +31,7 @@ export function HostState({ host }: { host: HostRow }) {
         })}
       </Badge>
     );
+  if (Date.now() - Date.parse(host.factsAt) > freshMs)
+    return <Badge>{t({ en: 'ready at last check', zh: '上次检查时就绪' })}</Badge>;
   return <Badge tone="running">{t({ en: 'ready', zh: '就绪' })}</Badge>;
 }
