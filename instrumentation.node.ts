@@ -14,6 +14,7 @@ import { dataPath } from '@/lib/core/env';
 import { isAppError, isDatabaseUnreachable } from '@/lib/core/errors';
 import { logger } from '@/lib/core/logger';
 import { deckVersion } from '@/lib/core/version';
+import { startHealthChecks } from '@/lib/health/boot';
 import { announceSetupToken } from '@/lib/identity/auth/setup-token';
 import { startUserChecks } from '@/lib/identity/sign-in/check-users';
 import { startNodePorts } from '@/lib/inventory/hosts/node-ports';
@@ -83,6 +84,7 @@ async function initialize(): Promise<void> {
   startCompatibilityJob();
   startReplicaJob(() => statusSummaries().flatMap(({ clusterId, leader }) => (leader ? [clusterId] : [])));
   startProtection();
+  startHealthChecks(clusterIds);
   startDailyBackup();
   startRestoreReminder();
   startAuditForwarding();

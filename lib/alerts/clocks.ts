@@ -30,6 +30,8 @@ export function clocksOf(addresses: string[], now: number): Record<string, Clock
   );
 }
 
+export const clocksReadAt = (address: string): number | undefined => seen().clocks.get(address)?.at;
+
 async function inspect({ id, address }: { id: string; address: string }): Promise<void> {
   const { clocks } = seen();
   try {

@@ -10,7 +10,7 @@ import { evaluate, type Memory, memoryOf, openOf, subjectsOf } from './evaluate'
 import { readFacts } from './facts';
 import { observe, observeGone } from './observe';
 import { expectations, noteSeenRunning } from './planned-stops';
-import { currentRules } from './rules';
+import { rulesFor } from './rules';
 import { openAlertKeys, storeEvents } from './store';
 import type { AlertEvent, Facts } from './types';
 
@@ -67,7 +67,7 @@ export class Evaluator {
       watched.factsAt = now;
     }
     if (!status || !watched.facts) return;
-    const rules = await currentRules();
+    const rules = await rulesFor(clusterId);
     const expected = expectations(clusterId, now, status.intervalMs);
     const scene = { status, facts: watched.facts, ...expected, now, tracked: subjectsOf(watched.memory) };
     const observations = observe(scene, rules);

@@ -1,9 +1,12 @@
 import 'server-only';
 import { z } from 'zod';
 import { resolveNodes } from '@/lib/cluster/records/resolve-nodes';
+import { keyedMutex } from '@/lib/core/async/keyed-mutex';
+import { toAppError } from '@/lib/core/errors';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { singleton } from '@/lib/core/singleton';
+import type { Text } from '@/lib/core/text';
 import { lineCleaner } from '@/lib/monitoring/logs/clean';
 import { Follower } from '@/lib/monitoring/logs/follower';
 import { signedIn } from '@/lib/monitoring/logs/open';
@@ -38,11 +41,18 @@ const SHOWN_CHARS = 500;
 /** The maximum number of reads per log and round. The rest is read in the next round. */
 const MAX_STEPS = 16;
 
+/** When a cluster's logs were last scanned, and which could not be read. */
+export interface LogScan {
+  at?: number;
+  unread: { subject: string; why: Text }[];
+}
+
 const known = () =>
   singleton('alert-log-lines', () => ({
     states: new Map<string, State>(),
     slow: new Set<string>(),
-    busy: false,
+    scans: new Map<string, LogScan>(),
+    inTurn: keyedMutex(),
   }));
 
 /** Returns the recent matches in a cluster's logs. Undefined until the first scan. */
@@ -114,9 +124,21 @@ function warnOnce(key: string, details: { err: unknown; clusterId: string; alias
   failing().add(key);
 }
 
+const isRuleOn = async (): Promise<boolean> =>
+  (await currentRules()).some(({ kind, enabled }) => kind === 'log-line' && enabled);
+
+const patternsFor = async (clusterId: string): Promise<LogPattern[]> =>
+  (await listPatterns()).filter((each) => each.enabled && (each.clusterId ?? clusterId) === clusterId);
+
+/** Returns undefined if the cluster's logs are not watched. */
+export async function logScanOf(clusterId: string): Promise<LogScan | undefined> {
+  if (!(await isRuleOn()) || (await patternsFor(clusterId)).length === 0) return undefined;
+  return known().scans.get(clusterId) ?? { unread: [] };
+}
+
 /** Reads new log lines through a cluster's agents and controllers. */
-async function inspect(clusterId: string, enabled: LogPattern[]): Promise<void> {
-  const patterns = enabled.filter((each) => each.clusterId === null || each.clusterId === clusterId);
+async function inspect(clusterId: string, unread: LogScan['unread']): Promise<void> {
+  const patterns = await patternsFor(clusterId);
   const before = await stateOf(clusterId);
   const hits = before.hits.filter(({ alias, pattern }) =>
     patterns.some((each) => each.text === pattern && isFor(each, alias)),
@@ -142,6 +164,7 @@ async function inspect(clusterId: string, enabled: LogPattern[]): Promise<void> 
       fresh.push(...hitsIn(patterns, alias, lines.map(clean)));
     } catch (err) {
       if (before.read[alias] !== undefined) read[alias] = before.read[alias];
+      unread.push({ subject: alias, why: toAppError(err).text });
       warnOnce(`${clusterId} ${alias}`, { err, clusterId, alias });
     }
   }
@@ -156,19 +179,18 @@ async function inspect(clusterId: string, enabled: LogPattern[]): Promise<void> 
  * and none is read twice.
  */
 export async function sampleLogLines(clusterIds: string[]): Promise<void> {
-  const memory = known();
-  if (memory.busy || !(await currentRules()).some(({ kind, enabled }) => kind === 'log-line' && enabled))
-    return;
-  memory.busy = true;
-  try {
-    const patterns = (await listPatterns()).filter(({ enabled }) => enabled);
-    for (const clusterId of clusterIds)
-      await inspect(clusterId, patterns).then(
-        () => failing().delete(clusterId),
-        (err: unknown) => warnOnce(clusterId, { err, clusterId }),
-      );
-  } finally {
-    memory.busy = false;
+  if (!(await isRuleOn())) return;
+  const { inTurn, scans } = known();
+  for (const clusterId of clusterIds) {
+    const unread: LogScan['unread'] = [];
+    try {
+      await inTurn(clusterId, () => inspect(clusterId, unread));
+      failing().delete(clusterId);
+    } catch (err) {
+      unread.push({ subject: '', why: toAppError(err).text });
+      warnOnce(clusterId, { err, clusterId });
+    }
+    scans.set(clusterId, { at: Date.now(), unread });
   }
 }
 

@@ -84,3 +84,8 @@ export interface Health extends HealthSummary {
   entries: HealthEntry[];
   areas: AreaState[];
 }
+
+export interface HealthView extends Health {
+  /** Checks are running, so the list may change soon. */
+  checking: boolean;
+}

@@ -1,5 +1,5 @@
-import type { Text } from '@/lib/core/text';
-import type { Area, Level, Verdict } from './types';
+import { counted, type Text } from '@/lib/core/text';
+import type { Area, HealthSummary, Level, Verdict } from './types';
 
 export const verdictWords: Record<Verdict, Text> = {
   critical: { en: 'Critical', zh: '严重' },
@@ -30,3 +30,16 @@ export const areaWords: Record<Area, Text> = {
   notifications: { en: 'Alert channels', zh: '告警通知' },
   runs: { en: 'Runs', zh: '任务' },
 };
+
+/** Such as "1 critical problem, 2 warnings". */
+export function countWords({ counts }: Pick<HealthSummary, 'counts'>): Text {
+  const { critical, warning, unknown, accepted } = counts;
+  const parts = [
+    critical && { en: counted(critical, 'critical problem'), zh: `${critical} 个严重问题` },
+    warning && { en: counted(warning, 'warning'), zh: `${warning} 个警告` },
+    unknown && { en: `${counted(unknown, 'area')} not checked`, zh: `${unknown} 项未检查` },
+    accepted && { en: counted(accepted, 'accepted risk'), zh: `${accepted} 项已接受的风险` },
+  ].filter((part) => part !== 0);
+  if (parts.length === 0) return { en: 'No problems found', zh: '未发现问题' };
+  return { en: parts.map(({ en }) => en).join(', '), zh: parts.map(({ zh }) => zh).join('，') };
+}

@@ -9,6 +9,7 @@ import { listClusters } from '@/lib/cluster/records/queries';
 import { getT } from '@/lib/core/i18n/locale';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
+import { statusSettings } from '@/lib/platform/settings/status';
 import { verdictsOf } from '@/lib/table-backups/policies/view';
 
 export const metadata: Metadata = { title: 'Clusters · 集群' };
@@ -56,7 +57,11 @@ export default async function ClustersPage() {
         <div className="flex flex-col gap-4">
           {deployed.length > 0 ? (
             <Panel>
-              <ClusterTable clusters={deployed} backups={await verdictsOf(deployed.map(({ id }) => id))} />
+              <ClusterTable
+                clusters={deployed}
+                pollS={statusSettings().idleS}
+                backups={await verdictsOf(deployed.map(({ id }) => id))}
+              />
             </Panel>
           ) : null}
           {drafts.length > 0 ? (

@@ -4,6 +4,7 @@ import { auditRoutes } from './routes/audit';
 import { backupRoutes } from './routes/backups';
 import { clusterRoutes } from './routes/clusters';
 import { configRoutes } from './routes/config';
+import { healthRoutes } from './routes/health';
 import { inventoryRoutes } from './routes/inventory';
 import { offsiteRoutes } from './routes/offsite';
 import { operationRoutes } from './routes/operations';
@@ -19,6 +20,7 @@ import { tokenRoutes } from './routes/token';
 export const apiRoutes: readonly ApiRoute[] = [
   ...tokenRoutes,
   ...clusterRoutes,
+  ...healthRoutes,
   ...replicaRoutes,
   ...serverMoveRoutes,
   ...pluginRoutes,

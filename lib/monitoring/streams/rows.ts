@@ -103,7 +103,8 @@ const first = <Row>(rows: Row[]): Listed<Row> => ({ rows: rows.slice(0, MAX_ROWS
 export const streamNodes = ({ nodes, inventory }: ClusterStreams): WatchedNode[] =>
   [...nodes.values()].filter(({ alias }) => inventory?.nodeArgs.get(alias)?.role !== 'controller');
 
-function unreadOf(cluster: ClusterStreams, now: number): StreamsView['unread']['rows'] {
+/** Returns the nodes whose last reading failed or has expired. */
+export function unreadOf(cluster: ClusterStreams, now: number): StreamsView['unread']['rows'] {
   const about = (node: string, ...readings: Reading<unknown>[]) => {
     const bad = readings.find(({ why, at, expiresAt }) => why || (at > 0 && now > expiresAt));
     return bad ? [{ node, why: bad.why ?? outdated }] : [];

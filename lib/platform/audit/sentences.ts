@@ -212,6 +212,8 @@ const sentences = {
     en: 'Finalize the upgrade of {name} to version {to}',
     zh: '确认完成 {name} 的升级（版本 {to}）',
   },
+  'risk.accept': { en: 'Accept a risk for {name}', zh: '接受 {name} 的一项风险' },
+  'risk.withdraw': { en: 'Withdraw an accepted risk for {name}', zh: '撤销 {name} 的一项已接受风险' },
   'upgrade.roll-back': { en: 'Roll back the upgrade of {name}', zh: '回退 {name} 的升级' },
   'upgrade.rolled-back': { en: '{name} was rolled back to {from}', zh: '{name} 已回退到 {from}' },
   'upgrade.verified': { en: '{name} was upgraded to {to}', zh: '{name} 已升级到 {to}' },

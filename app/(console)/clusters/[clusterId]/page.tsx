@@ -1,5 +1,6 @@
 import type { Metadata } from 'next';
 import { DraftSummary } from '@/components/cluster/draft-summary';
+import { HealthSummary } from '@/components/health/health-summary';
 import { LiveOverview } from '@/components/node/live-overview';
 import { httpsAliases } from '@/lib/cluster/records/certificates';
 import { hasRole } from '@/lib/core/roles';
@@ -15,12 +16,15 @@ export default async function ClusterPage({ params }: { params: Promise<{ cluste
   if (!cluster.deployed) return <DraftSummary cluster={cluster} />;
   const { ha, hosts, nodes } = cluster.spec;
   return (
-    <LiveOverview
-      clusterId={cluster.id}
-      spec={{ ha, hosts, nodes }}
-      hostIds={Object.fromEntries(cluster.hostList.map(({ address, id }) => [address, id]))}
-      https={await httpsAliases(cluster)}
-      mayOperate={hasRole(user.role, 'operator')}
-    />
+    <>
+      <HealthSummary clusterId={cluster.id} />
+      <LiveOverview
+        clusterId={cluster.id}
+        spec={{ ha, hosts, nodes }}
+        hostIds={Object.fromEntries(cluster.hostList.map(({ address, id }) => [address, id]))}
+        https={await httpsAliases(cluster)}
+        mayOperate={hasRole(user.role, 'operator')}
+      />
+    </>
   );
 }

@@ -1,0 +1,27 @@
+'use server';
+
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { acceptRisk, RiskInput, RiskKey, withdrawRisk } from '@/lib/health/risks';
+import { healthView } from '@/lib/health/view';
+import { defineAction } from '@/lib/identity/auth/action';
+
+export const checkHealthAction = defineAction(
+  'operator',
+  OfCluster,
+  ({ clusterId }) => healthView(clusterId, 'all'),
+  { exempt: 'reads' },
+);
+
+export const acceptRiskAction = defineAction(
+  'operator',
+  RiskInput,
+  (input, { actor }) => acceptRisk(input, actor),
+  { exempt: 'deck-only' },
+);
+
+export const withdrawRiskAction = defineAction(
+  'operator',
+  RiskKey,
+  (input, { actor }) => withdrawRisk(input, actor),
+  { exempt: 'deck-only' },
+);

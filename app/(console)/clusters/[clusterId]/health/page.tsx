@@ -1,0 +1,20 @@
+import type { Metadata } from 'next';
+import { QueriesProvider } from '@/components/form/queries-provider';
+import { HealthPage } from '@/components/health/health-page';
+import { hasRole } from '@/lib/core/roles';
+import { pageUser } from '@/lib/identity/auth/session';
+import { clusterOr404 } from '../cluster';
+import { acceptRiskAction, checkHealthAction, withdrawRiskAction } from './actions';
+
+export const metadata: Metadata = { title: 'Health · 健康状况' };
+
+export default async function Page({ params }: { params: Promise<{ clusterId: string }> }) {
+  const user = await pageUser('viewer', params);
+  const { id } = await clusterOr404((await params).clusterId);
+  const actions = { check: checkHealthAction, accept: acceptRiskAction, withdraw: withdrawRiskAction };
+  return (
+    <QueriesProvider>
+      <HealthPage clusterId={id} actions={hasRole(user.role, 'operator') ? actions : undefined} />
+    </QueriesProvider>
+  );
+}

@@ -1,0 +1,5 @@
+import { OfCluster } from '@/lib/cluster/records/schemas';
+import { healthView } from '@/lib/health/view';
+import { defineRoute } from '@/lib/identity/auth/route';
+
+export const GET = defineRoute('viewer', OfCluster, ({ clusterId }) => healthView(clusterId));

@@ -1,0 +1,73 @@
+'use client';
+
+import { type ReactNode, useState } from 'react';
+import { ActionForm } from '@/components/form/action-form';
+import type { Action } from '@/components/form/use-action';
+import { Dialog } from '@/components/ui/dialog';
+import { TextField } from '@/components/ui/field';
+import { useT } from '@/lib/core/i18n/client';
+import type { RiskInput } from '@/lib/health/risks';
+import type { HealthEntry } from '@/lib/health/types';
+
+interface Props {
+  clusterId: string;
+  entry: HealthEntry;
+  accept: Action<RiskInput, void>;
+  onClose: () => void;
+}
+
+/** Returns a local date as a date field writes it. */
+function dayIn(days: number): string {
+  const date = new Date(Date.now() + days * 86_400_000);
+  return new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
+}
+
+export function AcceptDialog({ clusterId, entry, accept, onClose }: Props): ReactNode {
+  const t = useT();
+  const [reason, setReason] = useState('');
+  const [day, setDay] = useState(() => dayIn(entry.level === 'critical' ? 1 : 30));
+  const { key, level, subjects } = entry;
+  return (
+    <Dialog open onClose={onClose} title={t({ en: 'Accept this risk', zh: '接受该风险' })}>
+      <ActionForm
+        send={() =>
+          accept({
+            clusterId,
+            key,
+            level,
+            subjects,
+            reason,
+            endsAt: new Date(`${day}T23:59:59`).toISOString(),
+          })
+        }
+        done={onClose}
+        success={{ en: 'The risk is accepted.', zh: '已接受该风险。' }}
+        verb={{ en: 'Accept', zh: '接受' }}
+      >
+        <p className="font-semibold">{t(entry.title)}</p>
+        <p className="text-muted">
+          {t({
+            en: 'The problem stays listed, but does not count in the verdict. It counts again after the end date, or if it spreads or becomes more severe. Its alerts are still sent.',
+            zh: '该问题仍会列出，但不再影响健康结论。到期、影响范围扩大或级别升高后，将重新计入。相关告警照常发送。',
+          })}
+        </p>
+        <TextField
+          required
+          maxLength={500}
+          label={t({ en: 'Reason', zh: '原因' })}
+          value={reason}
+          onChange={(event) => setReason(event.target.value)}
+        />
+        <TextField
+          required
+          type="date"
+          min={dayIn(0)}
+          max={dayIn(365)}
+          label={t({ en: 'End date', zh: '截止日期' })}
+          value={day}
+          onChange={(event) => setDay(event.target.value)}
+        />
+      </ActionForm>
+    </Dialog>
+  );
+}

@@ -1,0 +1,45 @@
+// All health badges of a page share one request. React Query would add too much to every page's JavaScript.
+import { fetchJson } from '@/lib/core/http/fetch-json';
+import type { HealthSummary } from '@/lib/health/types';
+
+const EVERY_MS = 10_000;
+const MISSING_MS = 1500;
+
+const watchers = new Map<(summary: HealthSummary | undefined) => void, string>();
+let timer: ReturnType<typeof setTimeout> | undefined;
+let round = 0;
+
+async function read(): Promise<void> {
+  const ids = new Set(watchers.values());
+  if (ids.size === 0) return;
+  const own = ++round;
+  const address = `/api/verdicts${ids.size === 1 ? `?only=${[...ids]}` : ''}`;
+  // Without an answer, the last verdict is no longer known to be true.
+  const all = await fetchJson<HealthSummary[]>(address, { signal: AbortSignal.timeout(30_000) }).catch(
+    () => undefined,
+  );
+  if (own !== round) return;
+  for (const [show, id] of watchers) show(all?.find(({ clusterId }) => clusterId === id));
+  const isMissing = all && [...watchers.values()].some((id) => !all.some((each) => each.clusterId === id));
+  readIn(isMissing ? MISSING_MS : EVERY_MS);
+}
+
+function readIn(ms: number): void {
+  clearTimeout(timer);
+  timer = setTimeout(read, ms);
+}
+
+/** Reports a cluster's verdict soon and then regularly, until the returned function is called. */
+export function watchVerdict(
+  clusterId: string,
+  show: (summary: HealthSummary | undefined) => void,
+): () => void {
+  watchers.set(show, clusterId);
+  readIn(100);
+  return () => watchers.delete(show);
+}
+
+/** Passes on a verdict that another request returned, so that the page does not contradict itself. */
+export function shareVerdict(summary: HealthSummary): void {
+  for (const [show, id] of watchers) if (id === summary.clusterId) show(summary);
+}

@@ -1,0 +1,38 @@
+import { lineHead } from '@/lib/monitoring/logs/format';
+import type { AlertRow } from './view';
+
+type Linked = Pick<AlertRow, 'rule' | 'subject' | 'seen' | 'hostId'> & { cluster: { id: string } | null };
+
+function lineHref(clusterId: string, { subject, seen }: Linked): string {
+  const at = lineHead(seen)?.stamp;
+  const query = new URLSearchParams({ node: nodeOf(subject), ...(at && { at }) });
+  return `/clusters/${clusterId}/logs?${query}`;
+}
+
+/** The subject of a log alert is a node alias followed by the pattern. */
+export const nodeOf = (subject: string): string => subject.split(' ', 1)[0] as string;
+
+/** Returns the page that shows what an alert is about. */
+export function subjectHref(alert: Linked): string | undefined {
+  const { cluster, rule, hostId, subject } = alert;
+  if (rule === 'login-rejected' || rule === 'certificate-changed') return '/connections';
+  if (rule === 'deck-job-failing') return '/settings/health';
+  if (rule === 'channel-failing') return '/alerts/channels';
+  if (hostId) return `/hosts/${hostId}`;
+  if (!cluster) return undefined;
+  if (rule === 'config-drift') return `/clusters/${cluster.id}/config/controller`;
+  if (rule === 'log-line') return lineHref(cluster.id, alert);
+  if (rule === 'offsite-behind' || (rule === 'backup-damaged' && subject))
+    return `/clusters/${cluster.id}/backups/offsite`;
+  if (/^(backup-damaged|backup-unverified|table-rows-lost)$/.test(rule))
+    return `/clusters/${cluster.id}/backups/points`;
+  if (rule === 'backup-rehearsal-failed') return `/clusters/${cluster.id}/upgrade/compatibility`;
+  if (rule === 'job-failed' || rule === 'job-missed') return `/clusters/${cluster.id}/work`;
+  if (/^(stream-|replication-|work-missing)/.test(rule))
+    return `/clusters/${cluster.id}/streams?${new URLSearchParams({ filter: subject })}`;
+  if (rule === 'backup-missing') return `/clusters/${cluster.id}/backups`;
+  if (/^(table-backup|restore-drill|database-unprotected)/.test(rule))
+    return `/clusters/${cluster.id}/backups/tables`;
+  if (rule === 'run-failed' || rule === 'run-ended') return `/clusters/${cluster.id}/runs`;
+  return subject ? `/clusters/${cluster.id}/logs?node=${encodeURIComponent(subject)}` : undefined;
+}

@@ -1,0 +1,101 @@
+import { groupBy } from '@/lib/core/group-by';
+import { areaOf, notChecked } from './checks';
+import { fixLabel } from './fix-label';
+import { oldest, type Problem, type Source } from './problem';
+import { type Acceptance, areas, type Health, type HealthEntry, type Level, levels } from './types';
+
+export interface Risk extends Acceptance {
+  key: string;
+  level: Level;
+  subjects: string[];
+}
+
+const MAX_EVIDENCE = 50;
+const DOWN = ['host-unreachable', 'node-down', 'node-stopped'];
+
+/** Problems that restate or follow from another one. They become evidence of the first that is present. */
+const PART_OF: Record<string, string[]> = {
+  'quorum-at-risk': DOWN,
+  'no-leader': ['quorum-lost'],
+  'stream-backlog': ['stream-stuck'],
+  'stream-queue-full': ['stream-stuck'],
+  'restore-drill-overdue': ['restore-drill-failed'],
+  'backup-blocked': ['table-backup-failed'],
+  'database-unprotected': ['no-backup-policy'],
+  'replica-recovering': ['replica-damaged'],
+  'run-failed': ['upgrade-unfinished'],
+  'V-FIL-06': ['config-drift'],
+  'V-NET-10': ['clock-skew'],
+};
+
+const rank = ({ level }: { level: Level }): number => levels.indexOf(level);
+
+function subjectsOf(key: string, problem: Problem): string[] {
+  const own = [problem.key === key ? '' : problem.key, problem.subject];
+  return (problem.names ?? ['']).map((name) => [...own, name].filter(Boolean).join(' '));
+}
+
+function entryOf(clusterId: string, key: string, all: Problem[]): HealthEntry {
+  const problems = [
+    ...new Map(all.map((each) => [`${each.subject} ${each.message.en} ${each.seen}`, each])).values(),
+  ];
+  problems.sort((a, b) => Number(b.key === key) - Number(a.key === key) || rank(a) - rank(b));
+  const { area, title, href, nextStep } = problems[0] as Problem;
+  const absolute = (to: string) =>
+    to.startsWith('/') ? to : `/clusters/${clusterId}${/^\w/.test(to) ? '/' : ''}${to}`;
+  return {
+    key,
+    area,
+    level: levels.find((level) => all.some((each) => each.level === level)) as Level,
+    title,
+    subjects: [...new Set(all.flatMap((each) => subjectsOf(key, each)))].sort(),
+    evidence: problems.slice(0, MAX_EVIDENCE).map(({ subject, message, seen, at, remedy, ...rest }) => ({
+      subject,
+      message,
+      seen: seen || undefined,
+      at,
+      remedy,
+      href: absolute(rest.href),
+    })),
+    omitted: Math.max(0, problems.length - MAX_EVIDENCE),
+    fix: { label: fixLabel(absolute(href)), href: absolute(href) },
+    ...(nextStep && { nextStep }),
+  };
+}
+
+/** Returns whether a problem is no worse, and affects nothing else, than when a user saw it. */
+export function isCovered(entry: HealthEntry, risk: Pick<Risk, 'key' | 'level' | 'subjects'>): boolean {
+  if (risk.key !== entry.key || entry.level === 'unknown' || rank(entry) < rank(risk)) return false;
+  const known = new Set(risk.subjects);
+  return entry.subjects.every((subject) => known.has(subject));
+}
+
+/** Merges the results of all checks into one list and a verdict. */
+export function assess(clusterId: string, { problems, checks }: Source, risks: Risk[], now: number): Health {
+  const unknown = checks.flatMap((check) => notChecked(check, now));
+  const present = new Set(problems.map(({ key }) => key));
+  const keyOf = ({ key }: Problem) => PART_OF[key]?.find((other) => present.has(other)) ?? key;
+  const entries = [...groupBy([...problems, ...unknown], keyOf)].map(([key, all]): HealthEntry => {
+    const entry = entryOf(clusterId, key, all);
+    const risk = risks.find((each) => each.endsAt > now && isCovered(entry, each));
+    return risk ? { ...entry, accepted: { reason: risk.reason, by: risk.by, endsAt: risk.endsAt } } : entry;
+  });
+  const order = (entry: HealthEntry) => rank(entry) + (entry.accepted ? levels.length : 0);
+  entries.sort((a, b) => order(a) - order(b) || areas.indexOf(a.area) - areas.indexOf(b.area));
+  const counts = { critical: 0, warning: 0, unknown: 0, info: 0, accepted: 0 };
+  for (const { level, accepted } of entries) counts[accepted ? 'accepted' : level]++;
+  const byArea = groupBy(checks, ({ name }) => areaOf(name));
+  return {
+    clusterId,
+    at: now,
+    verdict: (['critical', 'warning', 'unknown'] as const).find((level) => counts[level] > 0) ?? 'healthy',
+    counts,
+    entries,
+    areas: areas.flatMap((area) => {
+      // Deck's own records are always current.
+      const times =
+        area === 'notifications' || area === 'runs' ? [now] : byArea.get(area)?.map(({ at }) => at);
+      return times ? [{ area, checked: !unknown.some((each) => each.area === area), at: oldest(times) }] : [];
+    }),
+  };
+}

@@ -1,0 +1,60 @@
+import 'server-only';
+import { onShutdown } from '@/lib/core/async/shutdown';
+import { startJob } from '@/lib/core/scheduler/scheduler';
+import { onStatusChange } from '@/lib/monitoring/status/status';
+import type { ClusterStatus } from '@/lib/monitoring/status/types';
+import { db } from '@/lib/platform/db/client';
+import { onRunEvent } from '@/lib/runs/events';
+import { activeStatuses } from '@/lib/runs/transitions';
+import { checkDue, mayCheck } from './check-now';
+import { memoryOf } from './memory';
+import type { CheckName } from './problem';
+
+const TICK_MS = 15_000;
+/** Every cluster has a turn within this many rounds. */
+const ROUNDS = 100;
+
+/** The kinds of run that can change each result. The other checks follow runs by themselves. */
+const CHANGED_BY: [CheckName, RegExp][] = [
+  ['services', /services|configure|setup|restart/],
+  ['inspection', /upgrade|plugin|configure|setup|restore$|restart/],
+];
+
+async function afterRun(runId: string): Promise<void> {
+  const run = await db().run.findFirst({
+    where: { id: runId, status: { notIn: [...activeStatuses] } },
+    select: { clusterId: true, kind: true },
+  });
+  if (!run) return;
+  const memory = memoryOf(run.clusterId);
+  for (const [name, kinds] of CHANGED_BY) if (kinds.test(run.kind)) memory.outdated.add(name);
+  memory.triedAt = 0;
+}
+
+const isWhole = ({ source, nodes }: ClusterStatus): boolean =>
+  source === 'leader' && nodes.every(({ health }) => health === 'running');
+
+/** Keeps the results on the Health pages current, a few clusters at a time. */
+export function startHealthChecks(clusterIds: () => string[]): void {
+  const job = startJob({
+    name: 'health-checks',
+    title: { en: 'Check the health of clusters', zh: '检查集群健康状况' },
+    firstMs: 4 * TICK_MS,
+    everyMs: TICK_MS,
+    hangsAfterMs: 2 * 3_600_000,
+    run: async (round) => {
+      const all = clusterIds().sort((a, b) => memoryOf(a).triedAt - memoryOf(b).triedAt);
+      const due = all.filter(mayCheck).slice(0, Math.ceil(all.length / ROUNDS));
+      await Promise.all(due.map((clusterId) => round.waitBriefly(checkDue(clusterId))));
+    },
+  });
+  onShutdown(
+    onRunEvent('*', ({ runId, what }) => {
+      if (what === 'changed') afterRun(runId).catch((error: unknown) => job.report(error));
+    }),
+  );
+  // What could not be read while a node was down can be read now.
+  onStatusChange((status, before) => {
+    if (before && isWhole(status) && !isWhole(before)) memoryOf(status.clusterId).triedAt = 0;
+  });
+}

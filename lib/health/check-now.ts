@@ -1,0 +1,117 @@
+// Runs the existing checks again. Each stores its own result, as it does when its page or job starts it.
+import 'server-only';
+import { sampleClocks } from '@/lib/alerts/clocks';
+import { requireAccount, sampleFailedJobs } from '@/lib/alerts/failed-jobs';
+import { sampleLogLines } from '@/lib/alerts/log-lines';
+import { checkCompatibility } from '@/lib/cluster/compatibility/check';
+import { checkDrift } from '@/lib/cluster/revisions/drift';
+import { AppError, toAppError } from '@/lib/core/errors';
+import { logger } from '@/lib/core/logger';
+import { noteFault } from '@/lib/core/scheduler/faults';
+import { checkHosts } from '@/lib/inventory/hosts/check-hosts';
+import { statusSummaries } from '@/lib/monitoring/status/status';
+import { checkReplicas } from '@/lib/operations/replicas/health/check';
+import { checkBoot } from '@/lib/operations/services/boot-check';
+import { db } from '@/lib/platform/db/client';
+import { refreshDatabases } from '@/lib/table-backups/policies/known-databases';
+import { isDue } from './checks';
+import { readSources } from './health';
+import { inspectCluster } from './inspection/inspect';
+import { memoryOf } from './memory';
+import type { CheckName, CheckState } from './problem';
+
+const RETRY_MS = 5 * 60_000;
+
+async function checkClusterHosts(clusterId: string): Promise<void> {
+  const hosts = await db().clusterHost.findMany({ where: { clusterId }, select: { hostId: true } });
+  await checkHosts(hosts.map(({ hostId }) => hostId));
+}
+
+async function listDatabases(clusterId: string): Promise<void> {
+  await requireAccount(clusterId);
+  if (await refreshDatabases(clusterId)) return;
+  throw new AppError(
+    'HEALTH-NO-DATABASES',
+    { en: 'No node listed the databases.', zh: '没有节点返回数据库列表。' },
+    { remedy: { en: 'Start the nodes that are down.', zh: '请启动已停止的节点。' } },
+  );
+}
+
+/** They run one at a time, so that a wrong password is tried once and not by all checks together. */
+const RUNNERS: [CheckName, (clusterId: string) => Promise<unknown>][] = [
+  ['services', checkBoot],
+  ['hosts', checkClusterHosts],
+  ['clocks', (id) => sampleClocks([id])],
+  ['configuration', checkDrift],
+  ['compatibility', checkCompatibility],
+  ['backups', listDatabases],
+  ['replicas', (id) => checkReplicas(id, { full: false })],
+  ['streams', (id) => sampleFailedJobs([id])],
+  ['logs', (id) => sampleLogLines([id])],
+  ['inspection', inspectCluster],
+];
+
+async function runChecks(clusterId: string, isWanted: (check: CheckState) => boolean): Promise<void> {
+  const memory = memoryOf(clusterId);
+  const { checks } = await readSources(clusterId, Date.now());
+  for (const [name, run] of RUNNERS) {
+    if (!checks.some((check) => check.name === name && isWanted(check))) continue;
+    memory.outdated.delete(name);
+    try {
+      await run(clusterId);
+      memory.failures.delete(name);
+    } catch (error) {
+      noteFault(error);
+      memory.failures.set(name, { at: Date.now(), why: toAppError(error).text });
+    }
+    memory.last = undefined;
+  }
+}
+
+function start(clusterId: string, isWanted: (check: CheckState) => boolean): Promise<void> {
+  const memory = memoryOf(clusterId);
+  memory.triedAt = Date.now();
+  memory.running = runChecks(clusterId, isWanted)
+    .catch((err: unknown) => {
+      noteFault(err);
+      logger().warn({ err, clusterId }, 'the health checks failed');
+    })
+    .finally(() => {
+      memory.running = undefined;
+    });
+  return memory.running;
+}
+
+/** Runs every check from the start, after those in progress, which may predate a fix. Never throws. */
+export function checkNow(clusterId: string): Promise<void> {
+  const memory = memoryOf(clusterId);
+  memory.waiting ??= Promise.resolve(memory.running).then(() => {
+    memory.waiting = undefined;
+    return start(clusterId, () => true);
+  });
+  return memory.waiting;
+}
+
+export function isChecking(clusterId: string): boolean {
+  const { running, waiting } = memoryOf(clusterId);
+  return Boolean(running ?? waiting);
+}
+
+/** Results from the middle of a run would be wrong when it ends. */
+function isChanging(clusterId: string): boolean {
+  const run = statusSummaries().find((each) => each.clusterId === clusterId)?.activeRun;
+  return Boolean(run && !run.background);
+}
+
+export const mayCheck = (clusterId: string): boolean =>
+  Date.now() - memoryOf(clusterId).triedAt > RETRY_MS && !isChecking(clusterId) && !isChanging(clusterId);
+
+/** Runs the checks whose result is missing, incomplete or old. Never throws. */
+export async function checkDue(clusterId: string): Promise<void> {
+  if (!mayCheck(clusterId)) return;
+  const { outdated } = memoryOf(clusterId);
+  await start(
+    clusterId,
+    (check) => !isChanging(clusterId) && (outdated.has(check.name) || isDue(check, Date.now())),
+  );
+}

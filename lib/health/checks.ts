@@ -1,0 +1,59 @@
+import type { Text } from '@/lib/core/text';
+import type { CheckName, CheckState, Gap, Problem } from './problem';
+import type { Area } from './types';
+import { areaWords } from './words';
+
+const MINUTE = 60_000;
+const HOUR = 60 * MINUTE;
+
+/** How often each check should run, and its page. Most have a job of their own that runs sooner. */
+const CHECKS: Record<CheckName, { everyMs: number; href: string }> = {
+  nodes: { everyMs: HOUR, href: '' },
+  licence: { everyMs: HOUR, href: 'licence' },
+  hosts: { everyMs: 6 * HOUR, href: '/hosts' },
+  clocks: { everyMs: 15 * MINUTE, href: '/hosts' },
+  configuration: { everyMs: 24 * HOUR, href: 'config/drift' },
+  backups: { everyMs: HOUR, href: 'backups/tables' },
+  replicas: { everyMs: 15 * MINUTE, href: 'data/replicas' },
+  streams: { everyMs: 15 * MINUTE, href: 'streams' },
+  logs: { everyMs: 15 * MINUTE, href: 'logs' },
+  services: { everyMs: HOUR, href: 'services' },
+  compatibility: { everyMs: 24 * HOUR, href: 'upgrade/compatibility' },
+  inspection: { everyMs: HOUR, href: '' },
+};
+/** A result expires when two later ones have not come. */
+const LIFETIME = 3;
+
+const never: Text = { en: 'This check has not run yet.', zh: '此项检查尚未执行。' };
+const expired: Text = { en: 'The last result is too old.', zh: '上次的检查结果已过期。' };
+const remedy: Text = {
+  en: 'Fix the cause, if one is named, and select “Check now”.',
+  zh: '如已列出原因，请先排除，然后点击“立即检查”。',
+};
+
+export const areaOf = (name: CheckName): Area => (name === 'clocks' ? 'hosts' : name);
+
+export const isDue = ({ name, at, gaps }: CheckState, now: number): boolean =>
+  at === undefined || gaps.length > 0 || now - at > CHECKS[name].everyMs;
+
+function gapsOf({ name, at, gaps }: CheckState, now: number): Gap[] {
+  if (gaps.length > 0) return gaps;
+  if (at === undefined) return [{ subject: '', why: never }];
+  return now - at > LIFETIME * CHECKS[name].everyMs ? [{ subject: '', why: expired }] : [];
+}
+
+/** Returns what a check cannot vouch for. */
+export function notChecked(check: CheckState, now: number): Problem[] {
+  const area = areaOf(check.name);
+  return gapsOf(check, now).map(({ subject, why, href = CHECKS[check.name].href }) => ({
+    key: `not-checked:${area}`,
+    area,
+    level: 'unknown',
+    title: areaWords[area],
+    subject,
+    message: why,
+    at: check.at,
+    remedy,
+    href,
+  }));
+}

@@ -1,0 +1,124 @@
+import 'server-only';
+import { clocksReadAt } from '@/lib/alerts/clocks';
+import { coverageOf } from '@/lib/alerts/coverage';
+import { readFacts } from '@/lib/alerts/facts';
+import { type LogScan, logScanOf } from '@/lib/alerts/log-lines';
+import { expectations } from '@/lib/alerts/planned-stops';
+import { rulesFor } from '@/lib/alerts/rules';
+import type { Rule, Scene } from '@/lib/alerts/types';
+import { storedReport } from '@/lib/cluster/compatibility/check';
+import type { CompatibilityReport } from '@/lib/cluster/compatibility/report';
+import { hasPublishedPassword } from '@/lib/cluster/records/console-account';
+import { clusterFindings } from '@/lib/cluster/revisions/cluster-findings';
+import { driftReport } from '@/lib/cluster/revisions/drift';
+import type { DriftReport } from '@/lib/cluster/revisions/types';
+import { notVisible } from '@/lib/core/access';
+import type { Finding } from '@/lib/core/finding';
+import { singleton } from '@/lib/core/singleton';
+import type { Text } from '@/lib/core/text';
+import { capabilitiesOf } from '@/lib/core/topology/roles';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
+import { forNodes } from '@/lib/inventory/hosts/node-address';
+import { statusOf } from '@/lib/monitoring/status/status';
+import type { BootReport } from '@/lib/operations/services/boot-check';
+import { db } from '@/lib/platform/db/client';
+import type { Alert } from '@/lib/platform/db/generated/client';
+import { overStates } from '@/lib/platform/db/upgrade-states';
+import { storedInspection } from './inspection/inspect';
+import type { InspectedCheck } from './inspection/types';
+
+export interface CheckedHost {
+  id: string;
+  address: string;
+  findings: Finding[];
+  at?: number;
+  clockAt?: number;
+  /** Why the last check failed. */
+  error?: Text;
+}
+
+/** The last results of all checks of one cluster. */
+export interface HealthFacts {
+  clusterId: string;
+  scene: Scene;
+  rules: Rule[];
+  alerts: Pick<Alert, 'rule' | 'subject' | 'severity' | 'message' | 'seen' | 'raisedAt'>[];
+  hosts: CheckedHost[];
+  hasReplicas: boolean;
+  inContainers: boolean;
+  findings: Finding[];
+  drift: DriftReport;
+  /** Absent while no log pattern applies. */
+  logScan?: LogScan;
+  boot?: BootReport;
+  compatibility?: CompatibilityReport;
+  inspection?: InspectedCheck[];
+  coverage: Awaited<ReturnType<typeof coverageOf>>;
+  upgrade?: { toVersion: string; state: string };
+  hasDefaultPassword: boolean;
+}
+
+const linted = () => singleton('health-findings', () => new Map<string, { key: string; found: Finding[] }>());
+
+/** Checking the files of a large cluster is slow, so the result is kept until an input changes. */
+async function configFindings(clusterId: string, inputs: unknown[]): Promise<Finding[]> {
+  const key = JSON.stringify(inputs);
+  const kept = linted().get(clusterId);
+  const found = kept?.key === key ? kept.found : await clusterFindings(clusterId);
+  linted().set(clusterId, { key, found });
+  return found;
+}
+
+/** Contacts no host or node. Throws NOT-FOUND unless the cluster is deployed. */
+export async function readHealthFacts(clusterId: string, now: number): Promise<HealthFacts> {
+  const cluster = await db().cluster.findUnique({
+    where: { id: clusterId, deployedAt: { not: null } },
+    select: {
+      spec: true,
+      updatedAt: true,
+      package: { select: { image: true } },
+      serviceCheck: true,
+      alerts: { where: { clearedAt: null }, orderBy: { raisedAt: 'asc' } },
+      upgrades: { where: { state: { notIn: overStates } }, select: { toVersion: true, state: true } },
+      hosts: { select: { host: { omit: { facts: true } } }, orderBy: { host: { name: 'asc' } } },
+    },
+  });
+  const facts = cluster && (await readFacts(clusterId, now));
+  if (!cluster || !facts) throw notVisible();
+  const hosts = cluster.hosts.map(({ host }): CheckedHost => {
+    const { address } = forNodes(host);
+    return {
+      id: host.id,
+      address,
+      findings: (host.findings ?? []) as unknown as Finding[],
+      at: host.factsAt?.getTime(),
+      clockAt: clocksReadAt(address),
+      error: (host.lastError as { text?: Text } | null)?.text,
+    };
+  });
+  const drift = await driftReport(clusterId);
+  const status = statusOf(clusterId);
+  const tracked = new Set(cluster.alerts.map(({ subject }) => subject));
+  return {
+    clusterId,
+    scene: { status, facts, tracked, now, ...expectations(clusterId, now, status?.intervalMs ?? 0) },
+    rules: await rulesFor(clusterId),
+    alerts: cluster.alerts,
+    hosts,
+    hasReplicas: capabilitiesOf(cluster.spec as unknown as ClusterSpec).replicas,
+    inContainers: Boolean(cluster.package?.image),
+    findings: await configFindings(clusterId, [
+      cluster.updatedAt,
+      drift.checkedAt,
+      hosts.map(({ at }) => at),
+    ]),
+    drift,
+    logScan: await logScanOf(clusterId),
+    boot: cluster.serviceCheck?.report as BootReport | undefined,
+    compatibility: await storedReport(clusterId),
+    inspection: await storedInspection(clusterId),
+    coverage: await coverageOf(clusterId),
+    upgrade: cluster.upgrades[0],
+    hasDefaultPassword: await hasPublishedPassword(clusterId),
+  };
+}

@@ -1,0 +1,35 @@
+import type { Text } from '@/lib/core/text';
+
+/** By the start of the path, without the cluster's part. The first match counts. */
+const LABELS: [string, Text][] = [
+  ['/hosts/', { en: 'Open the host', zh: '查看主机' }],
+  ['/hosts', { en: 'Open the hosts', zh: '查看主机' }],
+  ['/connections', { en: 'Fix the connection', zh: '修复连接' }],
+  ['/alerts/channels', { en: 'Set up alert channels', zh: '设置告警渠道' }],
+  ['/alerts', { en: 'Open the alerts', zh: '查看告警' }],
+  ['/config/drift', { en: 'Resolve the drift', zh: '处理配置漂移' }],
+  ['/config/revisions', { en: 'Apply the change', zh: '使修改生效' }],
+  ['/config', { en: 'Edit the settings', zh: '修改配置' }],
+  ['/backups/tables', { en: 'Set up backups', zh: '设置备份' }],
+  ['/backups', { en: 'Go to backups', zh: '前往备份' }],
+  ['/data/replicas', { en: 'Inspect the replicas', zh: '查看副本' }],
+  ['/data', { en: 'Open the databases', zh: '查看数据库' }],
+  ['/query', { en: 'Run a script', zh: '执行脚本' }],
+  ['/streams', { en: 'Inspect the streams', zh: '查看流数据' }],
+  ['/work', { en: 'Open jobs and sessions', zh: '查看作业与会话' }],
+  ['/logs', { en: 'Read the log', zh: '查看日志' }],
+  ['/licence', { en: 'Update the licence', zh: '更新授权许可' }],
+  ['/services', { en: 'Set up start at boot', zh: '设置开机自启' }],
+  ['/plugins', { en: 'Open the plugins', zh: '查看插件' }],
+  ['/upgrade/compatibility', { en: 'Open the check', zh: '查看兼容性检查' }],
+  ['/upgrade', { en: 'Go to the upgrade', zh: '前往升级' }],
+  ['/runs', { en: 'Open the runs', zh: '查看任务' }],
+  ['/health/support', { en: 'Collect evidence', zh: '收集诊断信息' }],
+  ['#password', { en: 'Change the password', zh: '修改密码' }],
+];
+
+/** Returns the label of a button that leads to this page. */
+export function fixLabel(href: string): Text {
+  const page = href.replace(/^\/clusters\/[^/?#]+/, '');
+  return LABELS.find(([start]) => page.startsWith(start))?.[1] ?? { en: 'Go to the nodes', zh: '查看节点' };
+}

@@ -1,0 +1,74 @@
+import 'server-only';
+import { setImmediate } from 'node:timers/promises';
+import { type Access, can } from '@/lib/core/access';
+import { logger } from '@/lib/core/logger';
+import { statusSummaries } from '@/lib/monitoring/status/status';
+import type { StatusSummary } from '@/lib/monitoring/status/types';
+import { db } from '@/lib/platform/db/client';
+import { assess, type Risk } from './assess';
+import { readHealthFacts } from './facts';
+import { liveState } from './live-state';
+import { memoryOf } from './memory';
+import type { Source } from './problem';
+import { allSources } from './sources/all';
+import type { Health, HealthSummary, Level } from './types';
+
+/** A verdict is reused for this long per listed cluster, which bounds the work for a fleet. */
+const REUSE_MS = 1000;
+const EXPIRES_MS = 3 * 60_000;
+const BUDGET_MS = 300;
+
+/** Returns the last results. A failed attempt takes precedence over an older result. */
+export async function readSources(clusterId: string, now: number): Promise<Source> {
+  const { problems, checks } = allSources(await readHealthFacts(clusterId, now));
+  for (const check of checks) {
+    const failure = memoryOf(clusterId).failures.get(check.name);
+    if (failure && failure.at > (check.at ?? 0)) check.gaps = [{ subject: '', why: failure.why }];
+  }
+  return { problems, checks };
+}
+
+async function risksOf(clusterId: string): Promise<Risk[]> {
+  const rows = await db().acceptedRisk.findMany({ where: { clusterId } });
+  return rows.map(({ key, severity, subjects, reason, createdBy, endsAt }) => ({
+    key,
+    level: severity as Level,
+    subjects: subjects as string[],
+    reason,
+    by: createdBy,
+    endsAt: endsAt.getTime(),
+  }));
+}
+
+/** Returns a cluster's problems and verdict, without contacting it. Throws NOT-FOUND. */
+export async function healthOf(clusterId: string, now = Date.now()): Promise<Health> {
+  const state = liveState(statusSummaries().find((each) => each.clusterId === clusterId));
+  const health = assess(clusterId, await readSources(clusterId, now), await risksOf(clusterId), now);
+  const { verdict, counts } = health;
+  memoryOf(clusterId).last = { summary: { clusterId, verdict, counts, at: now }, state };
+  return health;
+}
+
+function kept(live: StatusSummary): HealthSummary | undefined {
+  const { last } = memoryOf(live.clusterId);
+  return last?.state === liveState(live) && Date.now() - last.summary.at < EXPIRES_MS
+    ? last.summary
+    : undefined;
+}
+
+/** Returns the verdicts of the clusters that a user sees. Those that there is no time for are left for the next call. */
+export async function verdictsFor(access: Access, clusterId?: string): Promise<HealthSummary[]> {
+  const listed = () =>
+    statusSummaries().filter(({ clusterId: id }) => (clusterId ?? id) === id && can(access, 'viewer', id));
+  const began = Date.now();
+  const all = listed().map((live) => ({ id: live.clusterId, at: kept(live)?.at ?? 0 }));
+  for (const { id, at } of all.sort((a, b) => a.at - b.at)) {
+    if (began - at < REUSE_MS * all.length || Date.now() - began > BUDGET_MS) break;
+    await healthOf(id).catch((err: unknown) => {
+      memoryOf(id).last = undefined;
+      logger().warn({ err, clusterId: id }, 'cannot assess health');
+    });
+    await setImmediate();
+  }
+  return listed().flatMap((live) => kept(live) ?? []);
+}

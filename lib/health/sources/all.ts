@@ -1,0 +1,30 @@
+import type { HealthFacts } from '../facts';
+import type { Source } from '../problem';
+import { alertProblems } from './alerts';
+import { backupSource } from './backups';
+import { compatibilitySource, configSource, hostSource, inspectionSource, serviceSource } from './findings';
+import { nodeSource } from './nodes';
+import { recordSource } from './records';
+import { watchSource } from './watches';
+
+const SOURCES = [
+  nodeSource,
+  hostSource,
+  configSource,
+  backupSource,
+  watchSource,
+  serviceSource,
+  compatibilitySource,
+  inspectionSource,
+  recordSource,
+];
+
+/** Returns every problem in these facts, and the state of every check. */
+export function allSources(facts: HealthFacts): Source {
+  const results = SOURCES.map((source) => source(facts));
+  const checks = results.flatMap((result) => result.checks);
+  return {
+    problems: [...alertProblems(facts, checks), ...results.flatMap(({ problems }) => problems)],
+    checks,
+  };
+}

@@ -1,0 +1,107 @@
+// Gaps in a cluster's protection that raise no alert, because nothing has failed.
+import { aboutAll } from '@/lib/alerts/observe-protection';
+import type { Text } from '@/lib/core/text';
+import type { Protection } from '@/lib/table-backups/policies/state';
+import type { Verdict } from '@/lib/table-backups/policies/verdict';
+import type { HealthFacts } from '../facts';
+import type { Problem, Source } from '../problem';
+
+type Found = Pick<Problem, 'key' | 'title' | 'message' | 'remedy'> & Partial<Problem>;
+
+const backUpNow: Text = {
+  en: 'Run the backup policy now, or wait for its schedule.',
+  zh: '请立即执行备份策略，或等待其按计划执行。',
+};
+
+const BY_VERDICT: (Omit<Found, 'message'> & { key: Verdict })[] = [
+  {
+    key: 'not-backed-up',
+    title: { en: 'Tables not backed up yet', zh: '有表尚未备份' },
+    remedy: backUpNow,
+    nextStep: true,
+  },
+  {
+    key: 'offsite-expired',
+    title: { en: 'Off-site copies not verified recently', zh: '异地副本近期未校验' },
+    remedy: { en: 'Verify the newest off-site copy.', zh: '请校验最新的异地副本。' },
+    href: 'backups/offsite',
+  },
+  {
+    key: 'backed-up',
+    level: 'info',
+    title: { en: 'Backups not tested', zh: '备份未经演练' },
+    remedy: {
+      en: 'Run a restore drill, or schedule one in the policy.',
+      zh: '请执行恢复演练，或在策略中设置定时演练。',
+    },
+  },
+];
+
+const affected = (names: string[]): Pick<Problem, 'message' | 'names'>[] =>
+  aboutAll(names, ({ en, zh }) => ({ en: `Databases: ${en}.`, zh: `数据库：${zh}。` })).filter(
+    ({ state }) => state === 'bad',
+  );
+
+function* tableGaps({ policies, databases }: Protection): Iterable<Found> {
+  const enabled = policies.filter(({ policy }) => policy.enabled);
+  if (enabled.length === 0) {
+    yield {
+      key: 'no-backup-policy',
+      title: { en: 'No table backups', zh: '没有库表备份' },
+      message: { en: 'No backup policy is enabled.', zh: '没有已启用的备份策略。' },
+      remedy: {
+        en: 'Create or enable a backup policy, and run it once.',
+        zh: '请创建或启用备份策略，并执行一次。',
+      },
+      names: ['', ...databases.filter(({ exists }) => exists).map(({ path }) => path)],
+      nextStep: true,
+    };
+    return;
+  }
+  for (const { policy, obstacle } of enabled)
+    if (obstacle)
+      yield {
+        key: 'backup-blocked',
+        title: { en: 'A backup policy cannot run', zh: '备份策略无法执行' },
+        subject: policy.name,
+        message: obstacle,
+      };
+  for (const found of BY_VERDICT)
+    for (const each of affected(
+      databases.filter(({ verdict }) => verdict === found.key).map(({ path }) => path),
+    ))
+      yield { ...found, ...each };
+  const unscheduled = databases.filter((each) => each.policies.length > 0 && each.backupDueAt === undefined);
+  for (const each of affected(unscheduled.map(({ path }) => path)))
+    yield {
+      ...each,
+      key: 'backup-unscheduled',
+      title: { en: 'Backups run only by hand', zh: '备份仅手动执行' },
+      remedy: { en: 'Add a schedule to the backup policy.', zh: '请为备份策略设置执行计划。' },
+    };
+}
+
+const noMetadataSchedule: Found = {
+  key: 'no-metadata-backup',
+  level: 'info',
+  title: { en: 'No scheduled metadata backups', zh: '未设置元数据定时备份' },
+  message: { en: 'The schedule is off.', zh: '定时备份未开启。' },
+  remedy: { en: 'Turn on the schedule for metadata backups.', zh: '请开启元数据定时备份。' },
+  href: 'backups',
+};
+
+export function backupSource({ scene: { facts, now } }: HealthFacts): Source {
+  const { protection, backups } = facts;
+  const found = [...(protection ? tableGaps(protection) : []), ...(backups.on ? [] : [noMetadataSchedule])];
+  return {
+    problems: found.map((each) => ({
+      area: 'backups',
+      level: 'warning',
+      subject: '',
+      at: now,
+      href: 'backups/tables',
+      ...each,
+    })),
+    checks: [{ name: 'backups', at: protection?.checkedAt, gaps: [] }],
+  };
+}

@@ -1,0 +1,136 @@
+// The stored findings about hosts, configuration, services, compatibility and the inspection.
+import { featureState, featuresOf } from '@/lib/cluster/compatibility/features';
+import { disabledFindings, oldVersionFindings } from '@/lib/cluster/compatibility/findings';
+import { groupBy } from '@/lib/core/group-by';
+import type { Text } from '@/lib/core/text';
+import { holdsData } from '@/lib/core/topology/roles';
+import type { HealthFacts } from '../facts';
+import { type CheckState, fromFinding, oldest, type Source } from '../problem';
+
+/** These only say whether a new installation would fit. */
+const BEFORE_DEPLOYMENT = /^(H-(DIR|PRT|PRC|FWL|SEL)-|H-NET-01|H-DSK-01|H-TLS-03|V-PTH-)/;
+const OPEN_FILES = 'V-RES-12';
+/** The host check and the licence alerts report these from newer evidence. */
+const REPORTED_ELSEWHERE = [OPEN_FILES, 'V-LIC-01', 'V-LIC-02'];
+
+const timeOf = (iso: string | undefined): number | undefined => (iso ? Date.parse(iso) : undefined);
+const noClock: Text = { en: 'The host’s clock has not been read.', zh: '未读取到该主机的时钟。' };
+
+export function hostSource({ hosts, inContainers }: HealthFacts): Source {
+  const listed = hosts.map((host) => ({
+    ...host,
+    place: { subject: host.address, href: `/hosts/${host.id}` },
+  }));
+  const clocks: CheckState = {
+    name: 'clocks',
+    at: oldest(hosts.flatMap(({ clockAt }) => clockAt ?? [])),
+    gaps: listed.flatMap(({ clockAt, error, place }) =>
+      clockAt ? [] : [{ ...place, why: error ?? noClock }],
+    ),
+  };
+  return {
+    problems: listed.flatMap(({ findings, at, place }) =>
+      findings
+        // The container engine sets the open-file limit.
+        .filter(({ rule }) => !BEFORE_DEPLOYMENT.test(rule) && !(inContainers && rule === OPEN_FILES))
+        .map((found) => fromFinding(found, { area: 'hosts', at, ...place })),
+    ),
+    checks: [
+      {
+        name: 'hosts',
+        at: oldest(hosts.map(({ at }) => at)),
+        gaps: listed.flatMap(({ error, place }) => (error ? [{ ...place, why: error }] : [])),
+      },
+      ...(hosts.length > 1 ? [clocks] : []),
+    ],
+  };
+}
+
+export function configSource({ findings, drift }: HealthFacts): Source {
+  const at = timeOf(drift.checkedAt);
+  return {
+    problems: findings
+      // The other notes explain the files. This one says that a disk failure loses data.
+      .filter(
+        ({ rule, severity }) =>
+          (severity !== 'info' || rule === 'V-REP-04') && !REPORTED_ELSEWHERE.includes(rule),
+      )
+      .map((found) =>
+        fromFinding(found, {
+          area: 'configuration',
+          at,
+          href: 'config/findings',
+          ...(found.file && { names: [found.message.en] }),
+        }),
+      ),
+    checks: [{ name: 'configuration', at, gaps: drift.problems.map((why) => ({ subject: '', why })) }],
+  };
+}
+
+export function serviceSource({ boot }: HealthFacts): Source {
+  const place = { area: 'services', at: boot?.at, href: 'services' } as const;
+  const first = {
+    title: { en: 'Will not start after a reboot', zh: '主机重启后不会自动启动' },
+    nextStep: true,
+  };
+  return {
+    problems:
+      boot?.findings.map((found) =>
+        fromFinding(found, { ...place, ...(found.rule === 'SERVICES-NOT-AT-BOOT' && first) }),
+      ) ?? [],
+    checks: [{ name: 'services', at: boot?.at, gaps: boot?.unread ?? [] }],
+  };
+}
+
+export function compatibilitySource({ compatibility: report }: HealthFacts): Source {
+  const at = timeOf(report?.checkedAt);
+  const place = { area: 'compatibility', at, level: 'warning' } as const;
+  const why = { en: 'No data node responded to the last check.', zh: '上次检查时没有数据节点响应。' };
+  return {
+    problems: [
+      ...oldVersionFindings(report?.nodes.map(({ version }) => version) ?? []).map((found) =>
+        fromFinding(found, { ...place, href: 'upgrade' }),
+      ),
+      ...featuresOf(report)
+        .filter((name) => !featureState(report, name).expected)
+        .flatMap((name) =>
+          disabledFindings(report, name).map((found) =>
+            fromFinding(found, { ...place, names: [name], href: 'upgrade/compatibility' }),
+          ),
+        ),
+    ],
+    checks: [
+      {
+        name: 'compatibility',
+        at,
+        gaps: report && !report.nodes.some(holdsData) ? [{ subject: '', why }] : [],
+      },
+    ],
+  };
+}
+
+export function inspectionSource({ inspection = [] }: HealthFacts): Source {
+  const missed = inspection.flatMap(({ title, notChecked }) => (notChecked ? [{ title, notChecked }] : []));
+  // One node that is down affects many checks.
+  const gaps = [...groupBy(missed, ({ notChecked }) => notChecked.en).values()].map((same) => ({
+    subject: '',
+    why: {
+      en: `${same.map(({ title }) => title.en).join(', ')}: ${same[0]?.notChecked.en}`,
+      zh: `${same.map(({ title }) => title.zh).join('、')}：${same[0]?.notChecked.zh}`,
+    },
+  }));
+  return {
+    problems: inspection.flatMap(({ title, findings, checkedAt, page }) =>
+      findings.map((found) =>
+        fromFinding(found, {
+          area: 'inspection',
+          title,
+          at: timeOf(checkedAt),
+          href: page,
+          ...(found.subject && { names: [found.subject] }),
+        }),
+      ),
+    ),
+    checks: [{ name: 'inspection', at: oldest(inspection.map(({ checkedAt }) => timeOf(checkedAt))), gaps }],
+  };
+}

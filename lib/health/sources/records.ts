@@ -1,0 +1,109 @@
+// What Deck's own records show: who gets alerts, an open upgrade and the default password.
+import { kinds } from '@/lib/alerts/kinds';
+import type { HealthFacts } from '../facts';
+import type { Problem, Source } from '../problem';
+
+type Found = Pick<Problem, 'key' | 'area' | 'title' | 'message' | 'remedy' | 'href'> & Partial<Problem>;
+
+function* channelGaps({ channels, unsent }: HealthFacts['coverage']): Iterable<Found> {
+  const place = { area: 'notifications', href: '/alerts/channels' } as const;
+  if (channels.length === 0)
+    yield {
+      ...place,
+      key: 'no-channel',
+      title: { en: 'Nobody will be told of an alert', zh: '告警不会通知任何人' },
+      message: { en: 'No enabled channel receives these alerts.', zh: '没有已启用的渠道接收这里的告警。' },
+      remedy: {
+        en: 'As an administrator, add a channel or widen the filter of one. Then send a test message.',
+        zh: '请由管理员添加渠道，或放宽现有渠道的过滤条件，然后发送测试消息。',
+      },
+      nextStep: true,
+    };
+  else if (unsent.length > 0)
+    yield {
+      ...place,
+      key: 'alerts-unsent',
+      title: { en: 'Some critical alerts reach nobody', zh: '部分严重告警不会通知任何人' },
+      message: {
+        en: `No channel receives: ${unsent.map((kind) => kinds[kind].name.en).join(', ')}.`,
+        zh: `没有渠道接收：${unsent.map((kind) => kinds[kind].name.zh).join('、')}。`,
+      },
+      names: unsent,
+      remedy: {
+        en: 'As an administrator, add these rules to a channel.',
+        zh: '请由管理员将这些规则加入某个渠道。',
+      },
+    };
+  // Only administrators see the channels' names.
+  const failing = channels.filter((channel) => channel.failing).map(({ id }) => id);
+  if (failing.length > 0)
+    yield {
+      ...place,
+      key: 'channel-failing',
+      level: failing.length === channels.length ? 'critical' : 'warning',
+      title: kinds['channel-failing'].name,
+      message: {
+        en: `Channels that Deck cannot deliver to: ${failing.length} of ${channels.length}.`,
+        zh: `${channels.length} 个渠道中有 ${failing.length} 个无法送达。`,
+      },
+      names: failing,
+      remedy: kinds['channel-failing'].remedy,
+    };
+}
+
+function openUpgrade({ toVersion, state }: NonNullable<HealthFacts['upgrade']>): Found {
+  const place = { area: 'runs', href: 'upgrade', names: [toVersion] } satisfies Partial<Found>;
+  const message = {
+    en: `The upgrade to ${toVersion} is still open. It blocks most other changes.`,
+    zh: `升级到 ${toVersion} 的操作尚未结束，期间无法进行大多数其他变更。`,
+  };
+  return state === 'verify-needed'
+    ? {
+        ...place,
+        message,
+        key: 'upgrade-open',
+        title: { en: 'Upgrade not finalized', zh: '升级待确认' },
+        remedy: {
+          en: 'Check your applications, then finalize or roll back.',
+          zh: '请验证业务，然后确认升级或回退。',
+        },
+      }
+    : {
+        ...place,
+        message,
+        key: 'upgrade-unfinished',
+        title: { en: 'Upgrade unfinished', zh: '升级未完成' },
+        remedy: {
+          en: 'If its run has stopped, resume it or roll back.',
+          zh: '如任务已停止，请继续执行或回退。',
+        },
+      };
+}
+
+const defaultPassword: Found = {
+  key: 'default-password',
+  area: 'configuration',
+  title: { en: 'Default password in use', zh: '仍在使用默认密码' },
+  message: {
+    en: 'Deck signs in to DolphinDB with the published default password.',
+    zh: 'Deck 登录 DolphinDB 时使用的是公开的默认密码。',
+  },
+  remedy: {
+    en: 'Set a new password in the notice at the top of the page.',
+    zh: '请在页面顶部的提示中设置新密码。',
+  },
+  href: '#password',
+  nextStep: true,
+};
+
+export function recordSource({ coverage, upgrade, hasDefaultPassword, scene }: HealthFacts): Source {
+  const found = [
+    ...channelGaps(coverage),
+    ...(upgrade ? [openUpgrade(upgrade)] : []),
+    ...(hasDefaultPassword ? [defaultPassword] : []),
+  ];
+  return {
+    problems: found.map((each) => ({ level: 'warning', subject: '', at: scene.now, ...each })),
+    checks: [],
+  };
+}

@@ -1,0 +1,94 @@
+// Checks on the hosts whether a cluster comes back after a reboot.
+import 'server-only';
+import pMap from 'p-map';
+import { inspectionContext } from '@/lib/cluster/installations/launch/inspection-context';
+import { inspectNode } from '@/lib/cluster/installations/launch/records';
+import { jobsOf, starterAtBoot } from '@/lib/cluster/installations/launch/watchdogs';
+import { serviceOf } from '@/lib/cluster/installations/process/compose';
+import type { ServiceState } from '@/lib/cluster/installations/process/systemd-host';
+import { parseUnitState, unitStateCommand } from '@/lib/cluster/installations/process/systemd-scan';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { onHost } from '@/lib/cluster/revisions/read-files';
+import { shell } from '@/lib/core/commands/quote';
+import { toAppError } from '@/lib/core/errors';
+import type { Finding } from '@/lib/core/finding';
+import type { Text } from '@/lib/core/text';
+import { capabilitiesOf } from '@/lib/core/topology/roles';
+import { db } from '@/lib/platform/db/client';
+import type { HostContext } from '@/lib/runs/action';
+import { json } from '@/lib/runs/store';
+import { comeBackAfter } from './auto-restart';
+import { bootFindings, type Starter, workersStayDown } from './boot-findings';
+import { clusterServices, serviceNodes } from './services';
+
+export interface BootReport {
+  at: number;
+  findings: Finding[];
+  /** What could not be checked. Its earlier findings are kept. */
+  unread: { subject: string; why: Text }[];
+}
+
+const read = async ({ conn }: HostContext, command: string): Promise<string> =>
+  (await conn.exec(command, { timeoutMs: 30_000, label: 'check the start at boot' })).stdout.trim();
+
+const unitFileState = async (ctx: HostContext, unit: string): Promise<string> =>
+  parseUnitState(await read(ctx, `${unitStateCommand(unit)} || true`)).file;
+
+async function starterOf(ctx: HostContext, node: NodeArgs, own: ServiceState): Promise<Starter> {
+  const container = serviceOf(node);
+  if (container) {
+    const { project, service } = container;
+    const command = shell`cd ${project} && ids=$(docker compose ps -aq ${service}) && docker inspect -f '{{.HostConfig.RestartPolicy.Name}}' $ids`;
+    return {
+      kind: 'container',
+      policy: await read(ctx, command),
+      engine: await unitFileState(ctx, 'docker.service'),
+    };
+  }
+  if (own.file === 'enabled') return { kind: 'own', ...own };
+  const found = await inspectNode(ctx, node);
+  const jobs = await jobsOf(ctx, node, found);
+  if (jobs.some(({ schedule }) => schedule === '@reboot')) return { kind: 'boot-job' };
+  const name = starterAtBoot(found, jobs, own.unit) ?? own.other ?? jobs[0]?.file;
+  if (!name || name === own.unit) return { kind: 'own', ...own };
+  return { kind: 'other', name, file: name.endsWith('.service') ? await unitFileState(ctx, name) : '' };
+}
+
+/** Stores the result. Changes nothing on the hosts. */
+export async function checkBoot(clusterId: string): Promise<void> {
+  const cluster = await resolveCluster(clusterId);
+  const before = (await db().serviceCheck.findUnique({ where: { clusterId } }))?.report as
+    | BootReport
+    | undefined;
+  const report: BootReport = { at: Date.now(), findings: [], unread: [] };
+  const missed = (subject: string, why: Text): Finding[] => {
+    report.unread.push({ subject, why });
+    return before?.findings.filter(({ host = '' }) => host === subject) ?? [];
+  };
+  const nodes = new Map(serviceNodes(cluster).map((node) => [node.alias, node]));
+  const perHost = await pMap(
+    await clusterServices(cluster),
+    ({ hostId, address, services, systemd, error }) =>
+      error
+        ? missed(address, error.text)
+        : onHost(hostId, async (conn) => {
+            const findings: Finding[] = [];
+            for (const own of services) {
+              const node = nodes.get(own.alias) as NodeArgs;
+              const starter = await starterOf(inspectionContext(clusterId, conn), node, own);
+              findings.push(...bootFindings(node, starter, systemd));
+            }
+            return findings;
+          }).catch((thrown: unknown) => missed(address, toAppError(thrown).text)),
+    { concurrency: 4 },
+  );
+  const workers = capabilitiesOf(cluster.spec).controllers
+    ? await comeBackAfter(clusterId).then(
+        (seconds) => (seconds > 0 ? [] : [workersStayDown]),
+        (thrown: unknown) => missed('', toAppError(thrown).text),
+      )
+    : [];
+  const data = { report: json({ ...report, findings: [...perHost.flat(), ...workers] }) };
+  await db().serviceCheck.upsert({ where: { clusterId }, create: { clusterId, ...data }, update: data });
+}

@@ -1,0 +1,103 @@
+import type { ServiceState } from '@/lib/cluster/installations/process/systemd-host';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import type { Text } from '@/lib/core/text';
+
+/** What would start a node at boot. `file` and `engine` are states of unit files, such as `enabled`. */
+export type Starter =
+  | ({ kind: 'own' } & Pick<ServiceState, 'unit' | 'file' | 'differs' | 'shutdown'>)
+  | { kind: 'other'; name: string; file: string }
+  | { kind: 'container'; policy: string; engine: string }
+  | { kind: 'boot-job' };
+
+type Node = Pick<NodeArgs, 'alias' | 'address'>;
+
+export const workersStayDown: Finding = finding.warning('SERVICES-NOT-AT-BOOT', {
+  en: 'Data and compute nodes stay down after a reboot or a crash.',
+  zh: '主机重启或节点崩溃后，数据节点和计算节点不会自动恢复。',
+  seen: 'datanodeRestartInterval=0',
+  remedy: {
+    en: 'On the Services page, select “Restart them automatically”.',
+    zh: '请在“系统服务”页点击“设为自动恢复”。',
+  },
+});
+
+const staysDown = ({ alias, address }: Node, remedy: Text, seen?: string): Finding =>
+  finding.warning('SERVICES-NOT-AT-BOOT', {
+    en: 'Nothing starts this node when its host boots.',
+    zh: '主机开机时不会自动启动该节点。',
+    alias,
+    host: address,
+    seen,
+    remedy,
+  });
+
+const isOff = (file: string): boolean => /^(disabled|masked|enabled-runtime)/.test(file);
+
+function unitOff(node: Node, unit: string, file: string): Finding {
+  const command = `${file.startsWith('masked') ? `systemctl unmask ${unit} && ` : ''}systemctl enable ${unit}`;
+  const remedy = {
+    en: `On ${node.address}, run “${command}” as root.`,
+    zh: `请在 ${node.address} 上以 root 执行“${command}”。`,
+  };
+  return staysDown(node, remedy, `${unit}: ${file}`);
+}
+
+const install: Text = {
+  en: 'On the Services page, install the systemd services.',
+  zh: '请在“系统服务”页安装 systemd 服务。',
+};
+const withoutSystemd: Text = {
+  en: 'The host has no systemd. Add an @reboot line for the node’s start script to the crontab of its user.',
+  zh: '该主机没有 systemd。请在运行节点的用户的 crontab 中，为启动脚本添加一行 @reboot。',
+};
+const restartPolicy: Text = {
+  en: 'Set “restart: unless-stopped” in the Compose file, and run “docker update --restart unless-stopped” on the container.',
+  zh: '请在 Compose 文件中设置“restart: unless-stopped”，并对该容器执行“docker update --restart unless-stopped”。',
+};
+
+function ownUnit(node: Node, own: Extract<Starter, { kind: 'own' }>, systemd: boolean): Finding[] {
+  if (isOff(own.file)) return [unitOff(node, own.unit, own.file)];
+  if (own.file !== 'enabled') return [staysDown(node, systemd ? install : withoutSystemd)];
+  if (!own.differs && !own.shutdown) return [];
+  return [
+    finding.warning('SERVICES-CHANGED', {
+      en: 'A systemd service is not as Deck installs it, so a reboot may not stop or start the node correctly.',
+      zh: 'systemd 服务与 Deck 安装的不一致，主机重启时可能无法正确停止或启动节点。',
+      alias: node.alias,
+      host: node.address,
+      seen: own.unit,
+      remedy: {
+        en: 'On the Services page, install the services again. If you changed one on purpose, accept the risk.',
+        zh: '请在“系统服务”页重新安装服务。如是有意修改，请接受该风险。',
+      },
+    }),
+  ];
+}
+
+/** Returns why a node may not come back after a reboot. */
+export function bootFindings(node: Node, starter: Starter, systemd: boolean): Finding[] {
+  if (starter.kind === 'boot-job') return [];
+  if (starter.kind === 'own') return ownUnit(node, starter, systemd);
+  if (starter.kind === 'container') {
+    if (isOff(starter.engine)) return [unitOff(node, 'docker.service', starter.engine)];
+    const restarts = /^(always|unless-stopped)$/.test(starter.policy);
+    return restarts ? [] : [staysDown(node, restartPolicy, `restart: ${starter.policy || 'no'}`)];
+  }
+  const { name, file } = starter;
+  if (file === 'enabled') return [];
+  if (isOff(file)) return [unitOff(node, name, file)];
+  return [
+    finding.warning('SERVICES-BOOT-UNKNOWN', {
+      en: `Deck cannot tell whether ${name} starts this node at boot.`,
+      zh: `Deck 无法确定 ${name} 是否会在开机时启动该节点。`,
+      alias: node.alias,
+      host: node.address,
+      remedy: {
+        en: 'Check that on the host. If it does, accept the risk and give that as the reason.',
+        zh: '请在主机上确认。如确实会启动，请接受该风险并注明原因。',
+      },
+    }),
+  ];
+}
