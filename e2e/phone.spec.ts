@@ -102,7 +102,7 @@ test('on a phone, an alert’s link leads through sign-in to acknowledging, sile
 
 test('on a phone, one user requests a restart and another approves it', async ({ page, deck, arranged }) => {
   const cluster = `/clusters/${arranged.clusterId}`;
-  await query(deck.dataDir, `UPDATE "User" SET role = 'operator' WHERE username = '${viewer.username}'`);
+  await query(deck.database, `UPDATE "User" SET role = 'operator' WHERE username = '${viewer.username}'`);
   await signIn(page);
   await page.goto(`${cluster}/runs/change-control`);
   await tap(page.getByLabel('A second user must approve'));

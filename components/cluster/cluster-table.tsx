@@ -1,6 +1,7 @@
 'use client';
 
 import { memo, useState } from 'react';
+import { HealthBadge } from '@/components/health/health-badge';
 import { useAlertCounts, useLiveSummaries } from '@/components/live/use-live';
 import { nodeRoleWords } from '@/components/node/words';
 import { VerdictBadge } from '@/components/table-backup/verdict-badge';
@@ -93,7 +94,17 @@ const ClusterRow = memo(function ClusterRow({
         </Link>
       </Td>
       <Td>
-        <Badge tone={state.tone}>{t(state.text)}</Badge>
+        <HealthBadge clusterId={cluster.id} />
+      </Td>
+      <Td>
+        <Badge tone={state.tone}>{t(state.text)}</Badge>{' '}
+        {summary?.activeRun ? (
+          <Link href={`/runs/${summary.activeRun.id}`}>
+            <Badge tone="starting" className="whitespace-normal!">
+              {t(summary.activeRun.title)}
+            </Badge>
+          </Link>
+        ) : null}
       </Td>
       {withLeader ? (
         <>
@@ -130,15 +141,6 @@ const ClusterRow = memo(function ClusterRow({
           '0'
         )}
       </Td>
-      <Td phone={summary?.activeRun ? undefined : 'hidden'}>
-        {summary?.activeRun ? (
-          <Link href={`/runs/${summary.activeRun.id}`}>
-            <Badge tone="starting">{t(summary.activeRun.title)}</Badge>
-          </Link>
-        ) : (
-          '—'
-        )}
-      </Td>
     </tr>
   );
 });
@@ -171,6 +173,7 @@ export function ClusterTable({
   const withLeader = all.some(({ summary }) => !summary || hasControllers(summary));
   const heads = [
     { en: 'Cluster', zh: '集群' },
+    { en: 'Health', zh: '健康状况' },
     { en: 'State', zh: '状态' },
     ...(withLeader
       ? [
@@ -183,7 +186,6 @@ export function ClusterTable({
     { en: 'Licence', zh: '授权许可' },
     { en: 'Table backups', zh: '库表备份' },
     { en: 'Alerts', zh: '告警' },
-    { en: 'Operation', zh: '正在执行' },
   ];
   return (
     <>
