@@ -21,6 +21,7 @@ import {
 import type { DdbRole, StatusSummary } from '@/lib/monitoring/status/types';
 import type { Verdict } from '@/lib/table-backups/policies/verdict';
 import { LicenceBadge, QuorumBadge } from './badges';
+import { useHealthy } from './use-healthy';
 import { useOutdated } from './use-outdated';
 
 const roles: DdbRole[] = ['controller', 'agent', 'datanode', 'computenode', 'single'];
@@ -156,6 +157,7 @@ export function ClusterTable({
   /** The background polling interval. */
   pollS?: number;
 }) {
+  const healthy = useHealthy(clusters);
   const isOutdated = useOutdated(pollS);
   const t = useT();
   const summaries = new Map(useLiveSummaries().map((summary) => [summary.clusterId, summary]));
@@ -166,7 +168,15 @@ export function ClusterTable({
     const summary = summaries.get(cluster.id);
     const alerts = byCluster[cluster.id] ?? summary?.openAlerts ?? 0;
     const version = summary?.version ?? cluster.version ?? '';
-    return { cluster, summary, alerts, version, name: cluster.name, ...conditionOf(summary) };
+    return {
+      cluster,
+      summary,
+      alerts,
+      version,
+      isHealthy: healthy[cluster.id] ?? false,
+      name: cluster.name,
+      ...conditionOf(summary),
+    };
   });
   const rows = arrangeFleet(all, text, onlyProblems);
   const filterLabel = t({ en: 'Filter by name or version', zh: '按名称或版本筛选' });

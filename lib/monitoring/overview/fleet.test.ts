@@ -7,6 +7,7 @@ const row = (name: string, running: number | undefined, more = {}, alerts = 0) =
     name,
     version: name === 'tick' ? '3.00.2' : '2.00.11',
     alerts,
+    isHealthy: true,
     ...conditionOf(running === undefined ? undefined : summary),
   };
 };
@@ -31,6 +32,10 @@ test('the filter matches names and versions, ignoring case and full-width charac
   expect(names('3.00')).toEqual(['tick']);
   expect(names('on 2.00')).toEqual(['options', 'bonds']);
   expect(names('', true)).toEqual(['tick', 'risk', 'options', 'bonds', 'new', 'fx']);
+});
+
+test('a running cluster that is not healthy counts as having problems', () => {
+  expect(arrangeFleet([{ ...row('archive', 6), isHealthy: false }], '', true)).toHaveLength(1);
 });
 
 test('a standalone server has no quorum to lose', () => {

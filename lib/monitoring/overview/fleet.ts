@@ -32,9 +32,12 @@ export interface FleetRow extends ClusterCondition {
   name: string;
   version: string;
   alerts: number;
+  /** By the verdict of its Health page. */
+  isHealthy: boolean;
 }
 
-const hasProblems = ({ state, alerts }: FleetRow): boolean => state !== 'running' || alerts > 0;
+const hasProblems = ({ state, alerts, isHealthy }: FleetRow): boolean =>
+  state !== 'running' || alerts > 0 || !isHealthy;
 
 /** Returns the clusters whose name or version contains every word, worst first. Equal ones keep their order. */
 export function arrangeFleet<T extends FleetRow>(rows: T[], text: string, onlyProblems: boolean): T[] {
