@@ -67,7 +67,8 @@ export function EntryRow({ entry, children }: { entry: HealthEntry; children?: R
   const { key, level, area, evidence, omitted, fix, accepted } = entry;
   const title = t(entry.title);
   const groups = [...groupBy(evidence, ({ message, seen }) => `${message.en} ${seen}`).values()];
-  const [first, rest] = [groups.slice(0, SHOWN), groups.slice(SHOWN)];
+  const first = groups.slice(0, SHOWN);
+  const rest = groups.slice(SHOWN);
   const times = evidence.flatMap(({ at }) => at ?? []);
   const until = accepted && when.time(new Date(accepted.endsAt));
   return (

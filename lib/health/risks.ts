@@ -31,7 +31,8 @@ async function auditObject(tx: Tx, id: string): Promise<ReturnType<typeof about>
 /** Leaves a problem out of the verdict until a date. Its alerts are still sent. */
 export async function acceptRisk(input: RiskInput, actor: Actor): Promise<void> {
   const { clusterId, key, reason } = input;
-  const [createdAt, endsAt] = [new Date(), new Date(input.endsAt)];
+  const createdAt = new Date();
+  const endsAt = new Date(input.endsAt);
   if (endsAt <= createdAt || endsAt.getTime() - createdAt.getTime() > MAX_MS)
     throw new AppError(
       'HEALTH-RISK-END',
