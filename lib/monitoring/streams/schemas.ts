@@ -16,7 +16,7 @@ export const StreamHistoryQuery = z.object({
   clusterId,
   node: node.optional(),
   topic: topic.optional(),
-  hours: z.coerce.number().int().min(1).max(168).default(1),
+  hours: z.coerce.number().int().min(1).max(2160).default(1),
 });
 export type StreamHistoryQuery = z.infer<typeof StreamHistoryQuery>;
 
