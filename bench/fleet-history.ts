@@ -1,35 +1,70 @@
-import { metricNames } from '@/lib/core/perf-columns';
+import { groupBy } from '@/lib/core/group-by';
+import { blockStart, HOURS, MINUTES, TEN_MINUTES } from '@/lib/monitoring/status/history-blocks';
+import { encodeBlock } from '@/lib/monitoring/status/history-codec';
+import { indexNextRange } from '@/lib/platform/audit/search-index';
 import { db } from '@/lib/platform/db/client';
 import { insertSamples } from '@/lib/platform/db/insert-samples';
+import { noisySamples } from '@/lib/testing/noisy-metrics';
 
-const AUDIT_ROWS = 1_000_000;
-const numbers = (count: number): string =>
-  `WITH RECURSIVE numbers(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM numbers WHERE n < ${count})`;
+const AUDIT_ROWS = Number(process.env.BENCH_AUDIT ?? 1_000_000);
+const DAY_S = 86_400;
 
-/** Stores a week of metrics as Deck keeps them: one day at 1-minute and six days at 10-minute resolution. */
-export async function seedMetrics(clusterId: string, aliases: string[]): Promise<void> {
-  const now = Math.floor(Date.now() / 600_000) * 600;
-  const figures = Object.fromEntries(metricNames.map((name) => [name, Math.round(Math.random() * 1e4)]));
-  for (const [resolutionS, at, count] of [
-    [60, now, 1439],
-    [600, now - 87_000, 862],
-  ] as const) {
-    await insertSamples(
-      db(),
-      aliases.map((alias) => ({ clusterId, alias, resolutionS, at, figures })),
-    );
-    await db().$executeRawUnsafe(`INSERT INTO "NodeSample" ("clusterId", "alias", "resolutionS", "at", "figures") ${numbers(count)}
-      SELECT "clusterId", "alias", "resolutionS", "at" - n * ${resolutionS}, "figures" FROM "NodeSample" CROSS JOIN numbers
-      WHERE "clusterId" = '${clusterId}' AND "resolutionS" = ${resolutionS} AND "at" = ${at}`);
-  }
+/** Stores one JSON row per sample, in the order in which Deck writes them. Times are epoch seconds. */
+export async function seedRows(
+  clusterId: string,
+  aliases: string[],
+  from: number,
+  to: number,
+  resolutionS: number,
+): Promise<void> {
+  const rows = noisySamples(from, to, resolutionS).flatMap((sample) =>
+    aliases.map((alias) => ({ ...sample, clusterId, alias, resolutionS })),
+  );
+  await insertSamples(db(), rows);
 }
 
-/** Stores a million audit entries, spread over the clusters. */
+/** Stores 90 days of metrics as Deck keeps them. The nodes get copies of the same blocks, which saves time but no space. */
+export async function seedMetrics(
+  clusterId: string,
+  [alias = '', ...others]: string[],
+  now = Date.now() / 1000,
+): Promise<void> {
+  let to = blockStart(MINUTES, now);
+  for (const [tier, days] of [
+    [MINUTES, 1],
+    [TEN_MINUTES, 7],
+    [HOURS, 90],
+  ] as const) {
+    const { resolutionS } = tier;
+    const from = blockStart(tier, now - days * DAY_S);
+    const blocks = groupBy(noisySamples(from, to, resolutionS), ({ at }) => blockStart(tier, at));
+    const data = [...blocks].map(([at, own]) => ({
+      clusterId,
+      alias,
+      resolutionS,
+      at,
+      lastAt: own.at(-1)?.at ?? at,
+      content: encodeBlock(own, at),
+    }));
+    await db().metricBlock.createMany({ data });
+    to = from;
+  }
+  await db().$executeRawUnsafe(`INSERT INTO "MetricBlock" ("clusterId", "alias", "resolutionS", "at", "lastAt", "content")
+    WITH nodes(name) AS (VALUES ${others.map((name) => `('${name}')`)})
+    SELECT "clusterId", name, "resolutionS", "at", "lastAt", "content" FROM "MetricBlock" CROSS JOIN nodes
+    WHERE "clusterId" = '${clusterId}' ORDER BY "at"`);
+}
+
+/** Stores and indexes a million audit entries. The clusters take turns, and every tenth entry has a name of its own. */
 export async function seedAudit(): Promise<void> {
-  const clusters = await db().cluster.findMany({ select: { id: true, name: true } });
-  for (const { id, name } of clusters)
+  const clusters = await db().cluster.count();
+  const batch = Math.min(AUDIT_ROWS, 50_000);
+  for (let done = 0; done < AUDIT_ROWS; done += batch)
     await db().$executeRawUnsafe(`INSERT INTO "AuditEntry" ("at", "userName", "action", "objectType", "objectId", "objectName", "outcome")
-      ${numbers(Math.ceil(AUDIT_ROWS / clusters.length))}
-      SELECT "createdAt", 'user' || (n % 50), CASE n % 3 WHEN 0 THEN 'run.create' WHEN 1 THEN 'run.resume' ELSE 'cluster.script' END, 'cluster', "id", '${name}', 'ok'
-      FROM "Cluster" CROSS JOIN numbers WHERE "id" = '${id}'`);
+      WITH RECURSIVE numbers(n) AS (SELECT ${done + 1} UNION ALL SELECT n + 1 FROM numbers WHERE n < ${done + batch}),
+        clusters AS (SELECT "id", "name", "createdAt", row_number() OVER (ORDER BY "id") - 1 AS turn FROM "Cluster")
+      SELECT "createdAt", 'user' || (n % 50), CASE n % 3 WHEN 0 THEN 'run.create' WHEN 1 THEN 'run.resume' ELSE 'cluster.script' END, 'cluster', "id",
+        CASE n % 10 WHEN 0 THEN 'host-' || n || '.example' ELSE "name" END, 'ok'
+      FROM numbers CROSS JOIN clusters WHERE turn = n % ${clusters} ORDER BY n`);
+  while (await indexNextRange());
 }

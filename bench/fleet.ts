@@ -15,7 +15,7 @@ import { Tab } from './status-tab';
 
 const SECONDS = Number(process.env.BENCH_SECONDS ?? 60);
 const CLUSTERS = Number(process.env.BENCH_CLUSTERS ?? 100);
-/** A week of metrics takes about 220 MB per cluster. */
+/** 90 days of metrics take about 35 MB per cluster. */
 const WITH_HISTORY = Number(process.env.BENCH_HISTORY ?? 10);
 const TABS = 10;
 const PER_PROCESS = 50;
@@ -38,7 +38,8 @@ async function measureLoad(what: string, pid: number): Promise<void> {
 
 /** The first request of each page loads its code, and does not count. */
 async function measurePages({ url, cookie }: Deck, clusterId: string): Promise<void> {
-  const week = `from=${Date.now() - 7 * 86_400_000}&to=${Date.now()}`;
+  const chart = (days: number): string =>
+    `/api/clusters/${clusterId}/history?alias=dn1-5&metrics=cpuUsage&from=${Date.now() - days * 86_400_000}`;
   const paths = {
     Clusters: '/clusters',
     Overview: `/clusters/${clusterId}`,
@@ -47,7 +48,8 @@ async function measurePages({ url, cookie }: Deck, clusterId: string): Promise<v
     Runs: '/runs',
     Audit: '/audit',
     'Audit, search without a hit': '/audit?text=nobody',
-    'a week of one node': `/api/clusters/${clusterId}/history?alias=dn1-5&metrics=cpuUsage&${week}`,
+    'a week of one node': chart(7),
+    '90 days of one node': chart(90),
   };
   for (const [name, path] of Object.entries(paths)) {
     const times: number[] = [];
@@ -76,7 +78,7 @@ async function measureDeaths(tabs: Tab[], simulation: ChildProcess | undefined):
   printTimes('a dead node is shown', (await Promise.all(tabs.map(die))).flat());
 }
 
-/** Clusters of 100 simulated nodes, with a week of metrics and a million audit entries. */
+/** Clusters of 100 simulated nodes, with 90 days of metrics and a million audit entries. */
 export async function benchFleet(): Promise<void> {
   const dataDir = benchData();
   await arrange(dataDir);

@@ -9,6 +9,7 @@ const benches: Record<string, () => Promise<void>> = {
   database: async () => (await import('./database')).benchDatabase(),
   explain: async () => (await import('./explain')).benchExplain(),
   fleet: async () => (await import('./fleet')).benchFleet(),
+  history: async () => (await import('./history')).benchHistory(),
   replicas: async () => (await import('./replicas')).benchReplicas(),
   'table-backup': async () => (await import('./table-backup')).benchTableBackup(),
   scale: async () =>

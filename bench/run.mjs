@@ -22,6 +22,7 @@ const BENCHES = {
   database: { hosts: 0, env: {}, client: true, debian: [] },
   explain: { hosts: 0, env: {}, debian: [] },
   fleet: { hosts: 0, env: { DECK_BENCH: 'fleet' }, server: true, debian: [] },
+  history: { hosts: 0, env: { DECK_BENCH: 'history' }, client: true, debian: [] },
   replicas: { hosts: 0, env: { DECK_BENCH: 'replicas' }, server: true, debian: [] },
   'table-backup': { hosts: 3, env: { DECK_BENCH: 'table-backup' }, server: true, debian: [] },
   scale: { hosts: 0, env: {}, server: true, debian: [] },

@@ -61,7 +61,7 @@ function read(file) {
     const parts =
       statSync(file).size < LARGE_BYTES
         ? ['1']
-        : tables.filter((name) => name !== 'NodeSample').map((name) => `"${name}"`);
+        : tables.filter((name) => name !== 'NodeSample' && name !== 'MetricBlock').map((name) => `"${name}"`);
     for (const part of parts) {
       const [result] = /** @type {{ quick_check: string }[]} */ (
         database.prepare(`PRAGMA quick_check(${part})`).all()

@@ -237,6 +237,7 @@ test('a new data directory is accessible only to its owner', () => {
 
 test.each([
   ['NodeSample', 0],
+  ['MetricBlock', 0],
   ['User', 1],
 ])(
   'the integrity check of a large database skips the metrics: damage in %s exits with %i',

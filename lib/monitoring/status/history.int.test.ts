@@ -2,7 +2,9 @@ import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { db } from '@/lib/platform/db/client';
 import { newCluster } from '@/lib/testing/runs/database';
 import { withDatabase } from '@/lib/testing/runs/with-database';
-import { history, keepMinutes, startHistory, thinHistory } from './history';
+import { history, keepMinutes, startHistory } from './history';
+import { samplesIn } from './history-blocks';
+import { thinHistory } from './history-retention';
 import { statusHub } from './hub';
 import type { ClusterStatus, NodeStatus, StatusSource } from './types';
 
@@ -27,12 +29,16 @@ function poll(at: number, cpuUsage: number, source: StatusSource = 'leader'): vo
     nodes,
   } as unknown as ClusterStatus);
 }
-const rows = (resolutionS: number) => db().nodeSample.count({ where: { clusterId, resolutionS } });
+async function rows(resolutionS: number): Promise<number> {
+  const where = { clusterId, resolutionS };
+  const blocks = await db().metricBlock.findMany({ where });
+  return (await db().nodeSample.count({ where })) + blocks.flatMap((block) => samplesIn(block)).length;
+}
 const query = (from: number, to: number) =>
   history({ clusterId, alias: 'd1', metrics: ['cpuUsage'], from: from * 1000, to: to * 1000 });
 
-test('polled metrics are averaged per minute, later per ten minutes, and finally deleted', async () => {
-  const start = Math.floor(Date.now() / 600_000) * 600 - 7200;
+test('polled metrics are averaged per minute, later per ten minutes and per hour, and finally deleted', async () => {
+  const start = Math.floor(Date.now() / 3_600_000) * 3600 - 7800;
   for (let s = 0; s < 1200; s += 10) poll(start + s, s < 600 ? 10 : 30);
   await keepMinutes();
   expect(await rows(60)).toBe(20);
@@ -42,12 +48,16 @@ test('polled metrics are averaged per minute, later per ten minutes, and finally
 
   await thinHistory(start + 600 + 24 * 3600);
   expect([await rows(60), await rows(600)]).toEqual([10, 1]);
-  await thinHistory(start + 1200 + 24 * 3600);
+  await thinHistory(start + 4200 + 24 * 3600);
   expect([await rows(60), await rows(600)]).toEqual([0, 2]);
   expect((await query(start, start + 1200)).values.cpuUsage).toEqual([10, 30]);
 
   await thinHistory(start + 8 * 86_400);
-  expect(await rows(600)).toBe(0);
+  expect([await rows(600), await rows(3600)]).toEqual([0, 2]);
+  await thinHistory(start + 90 * 86_400);
+  expect((await query(start - 3600, start + 3600)).values.cpuUsage).toEqual([10, 30]);
+  await thinHistory(start + 92 * 86_400);
+  expect(await rows(3600)).toBe(0);
 });
 
 test('recent samples can be queried at full resolution before they are stored', async () => {

@@ -1,37 +1,28 @@
 import 'server-only';
 import { setImmediate, setTimeout } from 'node:timers/promises';
-import { groupBy } from '@/lib/core/group-by';
 import { startJob } from '@/lib/core/scheduler/scheduler';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
 import { insertSamples } from '@/lib/platform/db/insert-samples';
-import { statusSettings } from '@/lib/platform/settings/status';
 import { clusterTotals } from './cluster-totals';
+import { storedSamples } from './history-blocks';
+import { thinHistory } from './history-retention';
 import { onHub } from './hub';
 import { MinuteMeans } from './minute-means';
 import { RECENT_S, RecentFigures } from './recent';
-import { type Metric, meanOf, type Sample, type Series, seriesOf } from './series';
+import { type Metric, type Sample, type Series, seriesOf } from './series';
 
 const MINUTE_S = 60;
-const COARSE_S = 600;
-/** Naming both lets queries use the indexes. */
-const RESOLUTIONS = { in: [MINUTE_S, COARSE_S] };
-const NODES_AT_ONCE = 200;
 /** From this many clusters on, the writes are spread over up to `SPREAD_MS`. */
 const PAUSE_FROM = 8;
 const PAUSE_MS = 200;
 const SPREAD_MS = 20_000;
 const MAX_POINTS = 400;
-/** Maximum slots downsampled per pass, so that catching up after downtime does not block the database for long. */
-const MAX_SLOTS = 288;
+/** A pass ends after this time, so that a long conversion does not look like a job that hangs. */
+const PASS_MS = 3_600_000;
 
 const memory = () =>
   singleton('status-history', () => ({ recent: new Map<string, RecentFigures>(), means: new MinuteMeans() }));
-
-const sampleOf = ({ at, figures }: { at: bigint; figures: unknown }): Sample => ({
-  at: Number(at),
-  figures: figures as Sample['figures'],
-});
 
 const nowS = () => Date.now() / 1000;
 
@@ -55,75 +46,6 @@ export async function keepMinutes(): Promise<void> {
       if ((await tx.cluster.count({ where: { id: clusterId } })) > 0) await insertSamples(tx, rows);
     });
   });
-}
-
-/** Replaces the per-minute means of one ten-minute slot with a single mean, for some nodes of a cluster. */
-async function thinNodes(clusterId: string, aliases: string[], start: number): Promise<void> {
-  const where = {
-    clusterId,
-    alias: { in: aliases },
-    resolutionS: MINUTE_S,
-    at: { gte: start, lt: start + COARSE_S },
-  };
-  const rows = await db().nodeSample.findMany({ where, select: { alias: true, at: true, figures: true } });
-  const coarse = [...groupBy(rows, ({ alias }) => alias)].map(([alias, own]) => ({
-    ...meanOf(own.map(sampleOf), start),
-    clusterId,
-    alias,
-    resolutionS: COARSE_S,
-  }));
-  await db().$transaction(async (tx) => {
-    await insertSamples(tx, coarse);
-    await tx.nodeSample.deleteMany({ where });
-  });
-}
-
-/** Downsamples the nodes that have a mean for the minute `at`. */
-async function thinSlot(at: number): Promise<void> {
-  const nodes = await db().nodeSample.findMany({
-    where: { resolutionS: MINUTE_S, at },
-    select: { clusterId: true, alias: true },
-  });
-  await forEachCluster([...groupBy(nodes, (node) => node.clusterId)], async ([clusterId, own]) => {
-    for (let from = 0; from < own.length; from += NODES_AT_ONCE) {
-      const aliases = own.slice(from, from + NODES_AT_ONCE).map(({ alias }) => alias);
-      await thinNodes(clusterId, aliases, Math.floor(at / COARSE_S) * COARSE_S);
-      await setImmediate();
-    }
-  });
-}
-
-const firstBefore = (resolutionS: number, lt: number) =>
-  db().nodeSample.findFirst({
-    where: { resolutionS, at: { lt } },
-    orderBy: { at: 'asc' },
-    select: { at: true },
-  });
-
-/** Deletes one timestamp at a time. After long downtime, a single statement would block Deck for minutes on a large fleet. */
-async function deleteBefore(oldest: number): Promise<void> {
-  for (const resolutionS of RESOLUTIONS.in)
-    for (
-      let first = await firstBefore(resolutionS, oldest);
-      first;
-      first = await firstBefore(resolutionS, oldest)
-    ) {
-      await db().nodeSample.deleteMany({ where: { resolutionS, at: first.at } });
-      await setImmediate();
-    }
-}
-
-/** Downsamples and deletes history according to the retention settings. */
-export async function thinHistory(now = nowS()): Promise<void> {
-  const { minutesH, historyD } = statusSettings();
-  const cutoff = Math.floor((now - minutesH * 3600) / COARSE_S) * COARSE_S;
-  const oldest = Math.floor(now - historyD * 86_400);
-  await deleteBefore(oldest);
-  for (let slot = 0; slot < MAX_SLOTS; slot++) {
-    const first = await firstBefore(MINUTE_S, cutoff);
-    if (!first) return;
-    await thinSlot(Number(first.at));
-  }
 }
 
 /** Starts recording the metrics of every poll. Returns a function that stops it. */
@@ -151,9 +73,9 @@ export function startHistory(): () => void {
     name: 'metrics-retention',
     title: { en: 'Downsample and delete old metrics', zh: '降采样并清理旧指标' },
     firstMs: MINUTE_S * 1500,
-    everyMs: COARSE_S * 1000,
+    everyMs: 600_000,
     hangsAfterMs: 6 * 3_600_000,
-    run: () => thinHistory(),
+    run: () => thinHistory(nowS(), AbortSignal.timeout(PASS_MS)),
   });
   return () => {
     saving.stop();
@@ -173,7 +95,7 @@ export interface HistoryQuery {
   to: number;
 }
 
-/** Returns at most 400 points for a node or the cluster: polls for the last ten minutes, then means per minute, then per ten minutes. */
+/** Returns at most 400 points for a node or the cluster: polls for the last ten minutes, then means per minute, ten minutes and hour. */
 export async function history(query: HistoryQuery): Promise<Series> {
   const { clusterId, alias, from } = query;
   const polled =
@@ -192,17 +114,6 @@ export async function withStored(
   const end = to / 1000;
   const recent = polled.filter(({ at }) => at <= end);
   const before = Math.min(end, recent[0]?.at ?? Number.POSITIVE_INFINITY);
-  const rows = await db().nodeSample.findMany({
-    where: {
-      clusterId,
-      alias,
-      resolutionS: RESOLUTIONS,
-      at: { gte: Math.floor(start) - COARSE_S, lt: Math.ceil(before) },
-    },
-    orderBy: { at: 'asc' },
-  });
-  const stored = rows
-    .map((row) => ({ at: Number(row.at) + row.resolutionS / 2, figures: row.figures as Sample['figures'] }))
-    .filter(({ at }) => at >= start && at < before);
+  const stored = await storedSamples({ clusterId, alias }, metrics, start, before);
   return seriesOf([...stored, ...recent], metrics, MAX_POINTS);
 }

@@ -25,10 +25,15 @@ const DIGITS = 4;
 export function meanOf(samples: Sample[], at: number): Sample {
   const figures: Sample['figures'] = {};
   for (const name of allMetrics) {
-    const known = samples.flatMap(({ figures: own }) => (own[name] === undefined ? [] : [own[name]]));
-    if (known.length === 0) continue;
-    const mean = known.reduce((sum, value) => sum + value, 0) / known.length;
-    figures[name] = Number(mean.toPrecision(DIGITS));
+    let sum = 0;
+    let count = 0;
+    for (const sample of samples) {
+      const value = sample.figures[name];
+      if (value === undefined) continue;
+      sum += value;
+      count++;
+    }
+    if (count > 0) figures[name] = Number((sum / count).toPrecision(DIGITS));
   }
   return { at, figures };
 }

@@ -4,7 +4,7 @@ import type { AlertKind } from '@/lib/alerts/types';
 import { onNode } from '@/lib/cluster/installations/sessions/login-session';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { type Access, fullAccess } from '@/lib/core/access';
-import { thinHistory } from '@/lib/monitoring/status/history';
+import { thinHistory } from '@/lib/monitoring/status/history-retention';
 import { statusHub } from '@/lib/monitoring/status/hub';
 import { type WatchedCluster, watchedClusters } from '@/lib/monitoring/status/inventory';
 import { ClusterPoller } from '@/lib/monitoring/status/poller';
@@ -86,7 +86,7 @@ test('history outlasts a restart of Deck and downsampling', async () => {
   await saveHistory(await streamsOf(clusterId), Date.now() - 2 * 86_400_000);
   await restartDeck();
   await thinHistory();
-  expect(await db().nodeSample.count({ where: { resolutionS: 600 } })).toBe(2);
+  expect(await db().metricBlock.count({ where: { resolutionS: 600 } })).toBe(2);
   expect((await streamHistory({ clusterId, node, topic, hours: 168 })).values.queueDepth).toEqual([0]);
 });
 

@@ -1,6 +1,7 @@
 import { beforeEach, expect, test } from 'vitest';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { thinHistory } from '@/lib/monitoring/status/history-retention';
 import { db } from '@/lib/platform/db/client';
 import { registerOperations } from '@/lib/registry/register';
 import { guardCreate } from '@/lib/runs/guards';
@@ -141,6 +142,9 @@ test('a failed restore no longer blocks a cluster that has been started by hand'
   await sample(clock - HOUR);
   expect(await start()).toBe('RESTORE-UNFINISHED');
   await sample(clock + HOUR);
+  expect(await start()).toBe('done');
+  await thinHistory((clock + 3 * HOUR) / 1000);
+  expect(await db().nodeSample.count({ where: { clusterId } })).toBe(0);
   expect(await start()).toBe('done');
 });
 

@@ -29,15 +29,17 @@ async function stoppedBetween(clusterId: string, from: Named, until: Named) {
 /** Whether Deck has started a controller since, or has recorded metrics of the whole cluster, which has no alias. */
 async function hasRunSince(clusterId: string, time: Date): Promise<boolean> {
   const started = { ...stepsWith(startController), status: { in: ['succeeded', 'skipped'] } };
+  const since = { gt: Math.ceil(time.getTime() / 1000) };
   const found = await Promise.all([
     db().run.findFirst({
       where: { clusterId, createdAt: { gt: time }, steps: { some: started } },
       select: { id: true },
     }),
     db().nodeSample.findFirst({
-      where: { clusterId, alias: '', at: { gt: Math.ceil(time.getTime() / 1000) } },
+      where: { clusterId, alias: '', at: since },
       select: { at: true },
     }),
+    db().metricBlock.findFirst({ where: { clusterId, alias: '', lastAt: since }, select: { at: true } }),
   ]);
   return found.some(Boolean);
 }

@@ -4,6 +4,8 @@ import { type Access, fullAccess, visibleClusters } from '@/lib/core/access';
 import { dayBegins, isZone } from '@/lib/core/format/zones';
 import { MAX_STORED_INTEGER } from '@/lib/core/stored-integer';
 import { db } from '@/lib/platform/db/client';
+import type { AuditEntry } from '@/lib/platform/db/generated/client';
+import { rangesToSearch } from './search-index';
 
 const dayMs = 86_400_000;
 const ranges = { day: dayMs, week: 7 * dayMs, month: 30 * dayMs };
@@ -61,7 +63,6 @@ function where(filter: AuditFilter) {
     ...timeOf(filter),
     ...(filter.action ? { action: { startsWith: filter.action } } : {}),
     ...(filter.outcome ? { outcome: filter.outcome } : {}),
-    ...(filter.before ? { id: { lt: filter.before } } : {}),
     ...(text && { OR: [{ userName: has }, { objectName: has }, { action: has }] }),
   };
 }
@@ -71,11 +72,18 @@ export async function auditPage(
   filter: AuditFilter,
   access: Access = fullAccess,
 ): Promise<{ rows: AuditRow[]; next?: number }> {
-  const found = await db().auditEntry.findMany({
-    where: { ...where(filter), ...visibleEntries(access) },
-    orderBy: { id: 'desc' },
-    take: pageSize + 1,
-  });
+  const wanted = { ...where(filter), ...visibleEntries(access) };
+  const { text, before } = filter;
+  const found: AuditEntry[] = [];
+  for (const range of await rangesToSearch(text, before)) {
+    // SQLite uses only one upper bound to limit what it reads.
+    const id = before ? { ...range, lte: Math.min(range.lte ?? before, before - 1) } : range;
+    const take = pageSize + 1 - found.length;
+    found.push(
+      ...(await db().auditEntry.findMany({ where: { ...wanted, id }, orderBy: { id: 'desc' }, take })),
+    );
+    if (found.length > pageSize) break;
+  }
   const rows = found.slice(0, pageSize).map((r) => ({
     id: r.id,
     at: r.at.toISOString(),

@@ -47,7 +47,7 @@ export function beginSqlite(file: string): PlainSql {
     rowId: { name: 'rowid', first: 0 },
     textColumns: () =>
       all(`SELECT m.name AS "table", c.name AS "column", c.type = 'JSONB' AS "isJson" FROM sqlite_master m, pragma_table_info(m.name) c
-        WHERE m.type = 'table' AND m.name GLOB '[A-Z]*' AND c.type NOT IN ('INTEGER', 'BIGINT', 'REAL', 'BOOLEAN', 'DATETIME')`),
+        WHERE m.type = 'table' AND m.name GLOB '[A-Z]*' AND m.name <> 'MetricBlock' AND c.type NOT IN ('INTEGER', 'BIGINT', 'REAL', 'BOOLEAN', 'DATETIME')`),
     all,
     run: async (sql, values = []) => database.prepare(sql).run(values).changes,
     commit: async () => void database.exec('COMMIT'),
@@ -84,7 +84,9 @@ async function beginPostgresql(url: string, isActive: boolean): Promise<PlainSql
     run: async (sql, values) => (await query(sql, values)).rowCount ?? 0,
     commit: async () => void (await query('COMMIT')),
     scrub: async () => {
-      const tables = await all<{ name: string }>("SELECT name FROM _deck_tables WHERE name <> 'NodeSample'");
+      const tables = await all<{ name: string }>(
+        "SELECT name FROM _deck_tables WHERE name NOT IN ('NodeSample', 'MetricBlock')",
+      );
       // PostgreSQL 10 takes only one table per statement.
       for (const { name } of tables) await query(`VACUUM FULL "${name}"`);
     },

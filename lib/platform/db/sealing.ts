@@ -3,7 +3,7 @@ import { openValues, sealValues } from '@/lib/platform/secrets/sealed-values';
 import { Prisma } from './generated/client';
 
 /** Tables of many small rows that never hold configuration. */
-const PLAIN = new Set<string>(['NodeSample', 'RunLog']);
+const PLAIN = new Set<string>(['NodeSample', 'MetricBlock', 'RunLog']);
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 

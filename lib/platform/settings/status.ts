@@ -12,8 +12,8 @@ export const StatusSettings = z.object({
   idleS: z.coerce.number().min(2).max(600).default(10),
   /** Hours for which one-minute averages are kept. */
   minutesH: z.coerce.number().int().min(1).max(168).default(24),
-  /** Days for which ten-minute averages are kept. */
-  historyD: z.coerce.number().int().min(1).max(365).default(7),
+  /** Days for which metrics are kept. After a week, they are hourly averages. */
+  historyD: z.coerce.number().int().min(1).max(365).default(90),
 });
 export type StatusSettings = z.infer<typeof StatusSettings>;
 

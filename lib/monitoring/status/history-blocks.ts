@@ -1,0 +1,83 @@
+// Reads and writes stored metrics. New samples are rows, which later move into blocks (ADR 060).
+import 'server-only';
+import { logger } from '@/lib/core/logger';
+import { db, type Tx } from '@/lib/platform/db/client';
+import type { MetricBlock } from '@/lib/platform/db/generated/client';
+import { decodeBlock, encodeBlock } from './history-codec';
+import type { Metric, Sample } from './series';
+
+/** The seconds that one sample and one block cover. A block fits into one block of the next tier. */
+export interface Tier {
+  resolutionS: number;
+  spanS: number;
+}
+export const MINUTES: Tier = { resolutionS: 60, spanS: 3600 };
+export const TEN_MINUTES: Tier = { resolutionS: 600, spanS: 6 * 3600 };
+export const HOURS: Tier = { resolutionS: 3600, spanS: 86_400 };
+export const TIERS: Tier[] = [MINUTES, TEN_MINUTES, HOURS];
+
+export const blockStart = ({ spanS }: Tier, at: number | bigint): number =>
+  Math.floor(Number(at) / spanS) * spanS;
+
+export const sampleOf = ({ at, figures }: { at: bigint; figures: unknown }): Sample => ({
+  at: Number(at),
+  figures: (figures ?? {}) as Sample['figures'],
+});
+
+/** A damaged block has no samples, so it shows as a gap. */
+export function samplesIn({ clusterId, alias, at, content }: MetricBlock, only?: Metric[]): Sample[] {
+  try {
+    return decodeBlock(content, Number(at), only);
+  } catch (error) {
+    logger().warn({ clusterId, alias, at: Number(at), seen: String(error) }, 'a block of metrics is damaged');
+    return [];
+  }
+}
+
+/** Sorts by time. Of two samples with the same time, the later in the list stays. */
+const inOrder = (samples: Sample[]): Sample[] =>
+  [...new Map(samples.map((sample) => [sample.at, sample])).values()].sort((a, b) => a.at - b.at);
+
+/** Adds samples, by alias, to the blocks that start at `key.at`. */
+export async function addToBlocks(
+  tx: Tx,
+  key: { clusterId: string; resolutionS: number; at: number },
+  added: Map<string, Sample[]>,
+): Promise<void> {
+  const where = { ...key, alias: { in: [...added.keys()] } };
+  const stored = await tx.metricBlock.findMany({ where });
+  const data = [...added].flatMap(([alias, own]) => {
+    const block = stored.find((each) => each.alias === alias);
+    const samples = inOrder([...(block ? samplesIn(block) : []), ...own]);
+    const last = samples.at(-1);
+    return last ? [{ ...key, alias, lastAt: last.at, content: encodeBlock(samples, key.at) }] : [];
+  });
+  if (stored.length > 0) await tx.metricBlock.deleteMany({ where });
+  await tx.metricBlock.createMany({ data });
+}
+
+/** Returns the stored means from `start` to before `end` (epoch seconds), each at the middle of its interval. */
+export async function storedSamples(
+  node: { clusterId: string; alias: string },
+  metrics: Metric[],
+  start: number,
+  end: number,
+): Promise<Sample[]> {
+  // Naming the resolutions lets both queries use the primary key.
+  const own = { ...node, resolutionS: { in: TIERS.map(({ resolutionS }) => resolutionS) } };
+  const gte = Math.floor(start) - HOURS.resolutionS / 2;
+  const lt = Math.ceil(end);
+  // Rows come first: one that is packed between the two queries is then read twice, not missed.
+  const rows = await db().nodeSample.findMany({ where: { ...own, at: { gte, lt } } });
+  const blocks = await db().metricBlock.findMany({
+    where: { ...own, at: { gte: blockStart(HOURS, gte), lt }, lastAt: { gte } },
+  });
+  const centred = ({ at, figures }: Sample, resolutionS: number): Sample => ({
+    at: at + resolutionS / 2,
+    figures,
+  });
+  return inOrder([
+    ...blocks.flatMap((block) => samplesIn(block, metrics).map((each) => centred(each, block.resolutionS))),
+    ...rows.map((row) => centred(sampleOf(row), row.resolutionS)),
+  ]).filter(({ at }) => at >= start && at < end);
+}
