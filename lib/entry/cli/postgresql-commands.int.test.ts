@@ -58,9 +58,15 @@ test('copy-database verifies the copy, leaves the source unchanged and does not 
 test('a backup from a Deck with no local copy of the package restores into both SQLite and PostgreSQL', async () => {
   mkdirSync(`${work}/standby`);
   writeFileSync(`${work}/standby/key`, readFileSync(`${work}/data/key`));
+  await sql(
+    `INSERT INTO "MetricBlock" SELECT id, '', 60, 3600, 7140, decode('7800ff', 'hex') FROM "Cluster" LIMIT 1`,
+  );
   expect(deck('backup b.zip --data standby')).toEqual(ends(0, 'includes the key'));
   expect(deck('restore b.zip --data sqlite', '')).toEqual(ends(0, 'Restored'));
   expect(readFileSync(`${work}/sqlite/${upload}`, 'utf8')).toBe(content);
+  expect(query(`${work}/sqlite`, 'SELECT hex(content) AS content FROM MetricBlock')).toEqual([
+    { content: '7800FF' },
+  ]);
   const licences = 'SELECT hex(content) AS content, createdAt FROM Licence';
   expect(query(`${work}/sqlite`, licences)).toEqual(query(`${work}/data`, licences));
   expect(deck('reset-password admin --data sqlite', '', 'a-new-password-1')).toEqual(ends(0, 'new password'));
@@ -68,6 +74,9 @@ test('a backup from a Deck with no local copy of the package restores into both 
   const other = await server.newDatabase();
   expect(deck('restore b.zip --data other', other)).toEqual(ends(0, 'into PostgreSQL'));
   expect(await sql(USERS, other)).toEqual(await sql(USERS));
+  expect(await sql('SELECT content FROM "MetricBlock"', other)).toEqual([
+    { content: Buffer.from('7800ff', 'hex') },
+  ]);
   expect(existsSync(`${work}/other/key`)).toBe(true);
   expect(deck('reset-password admin --data other', other, 'a-new-password-1')).toEqual(
     ends(0, 'new password'),
