@@ -31,6 +31,22 @@ async function overview({ page, both }, cluster) {
   await page.getByRole('button', { name: 'Table', exact: true }).click();
 }
 
+async function healthAndSearch({ page, both }, cluster) {
+  await both('health', `${cluster}/health`, () =>
+    page
+      .getByRole('button', { name: either('Accept risk…', '接受风险…') })
+      .first()
+      .waitFor(),
+  );
+  await both('search', cluster, async () => {
+    await wholeTable(page);
+    await page.keyboard.press('Control+k');
+    const dialog = page.getByRole('dialog');
+    await dialog.locator('input').fill('data');
+    await dialog.getByText('datanode1').first().waitFor();
+  });
+}
+
 async function operate({ page, both }, cluster) {
   await both('16-operate', cluster, async () => {
     await wholeTable(page);
@@ -167,6 +183,7 @@ export async function liveConsole(studio, clusterId) {
   const cluster = `${base}/clusters/${clusterId}`;
   await overview(studio, cluster);
   await data(studio, cluster);
+  await healthAndSearch(studio, cluster);
   await operate(studio, cluster);
   await configure(studio, cluster);
   await setup(studio, cluster);

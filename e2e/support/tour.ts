@@ -9,6 +9,7 @@ export interface InstallPaths {
 /** Every page of a cluster, below its address. */
 export const clusterPages = [
   '',
+  '/health',
   '/query',
   '/streams',
   '/work',
