@@ -1,10 +1,12 @@
 import 'server-only';
 import { z } from 'zod';
 import { AppError } from '@/lib/core/errors';
+import { groupBy } from '@/lib/core/group-by';
 import { singleton } from '@/lib/core/singleton';
 import type { QueueLimits } from '@/lib/monitoring/streams/rows';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
+import type { ClusterThreshold } from '@/lib/platform/db/generated/client';
 import { kinds, standardRule } from './kinds';
 import { type AlertKind, alertKinds, type Rule, severities } from './types';
 
@@ -28,7 +30,11 @@ export interface RuleRow extends Rule {
 }
 
 /** Every evaluation reads the rules, so they are cached until one changes. */
-const kept = () => singleton('alert-rules', () => ({ rules: undefined as Rule[] | undefined }));
+const kept = () =>
+  singleton<{ rules?: Rule[]; thresholds?: Promise<Map<string, ClusterThreshold[]>> }>(
+    'alert-rules',
+    () => ({}),
+  );
 
 /** Returns all rules, in the order of their kinds. */
 export async function listRules(): Promise<RuleRow[]> {
@@ -50,6 +56,31 @@ export async function currentRules(): Promise<Rule[]> {
   return memory.rules;
 }
 
+export function forgetThresholds(): void {
+  kept().thresholds = undefined;
+}
+
+async function readThresholds(): Promise<Map<string, ClusterThreshold[]>> {
+  return groupBy(await db().clusterThreshold.findMany(), ({ clusterId }) => clusterId);
+}
+
+/** Returns the current rules with a cluster's own limits. Cheap enough to call for every evaluation. */
+export async function rulesFor(clusterId: string): Promise<Rule[]> {
+  const memory = kept();
+  // The promise is cached, so that a read that overlaps a change cannot bring back the old limits.
+  memory.thresholds ??= readThresholds().catch((error: unknown) => {
+    forgetThresholds();
+    throw error;
+  });
+  const own = (await memory.thresholds).get(clusterId);
+  const rules = await currentRules();
+  if (!own) return rules;
+  return rules.map((rule) => ({
+    ...rule,
+    threshold: own.find(({ kind }) => kind === rule.kind)?.threshold ?? rule.threshold,
+  }));
+}
+
 /** Returns the depths from which a stream queue raises an alert. */
 export async function queueLimits(): Promise<QueueLimits> {
   const rules = await currentRules();
@@ -57,7 +88,8 @@ export async function queueLimits(): Promise<QueueLimits> {
   return { rows: limit('stream-backlog'), percent: limit('stream-queue-full') };
 }
 
-function checkLimit({ kind, threshold }: Rule): void {
+/** Throws ALERT-LIMIT if the limit is out of its rule's range. */
+export function checkLimit({ kind, threshold }: Pick<Rule, 'kind' | 'threshold'>): void {
   const { limit } = kinds[kind];
   const inRange = limit
     ? threshold !== null && threshold >= limit.min && threshold <= limit.max
