@@ -7,6 +7,7 @@ import type { Operation } from '@/lib/cluster/rollout/operate-facts';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import { LostTables } from './lost-tables';
+import { TraceOffer } from './trace-offer';
 import { operationLeads, operationWords } from './words';
 
 const restartsServer: Text = {
@@ -62,6 +63,9 @@ export function OperateDialog({ clusterId, operation, aliases, onClose }: Props)
       form={
         <>
           <p>{t((controllers ? operationLeads : serverLeads)[operation])}</p>
+          {operation === 'start' ? null : (
+            <TraceOffer clusterId={clusterId} aliases={aliases} onLeave={onClose} />
+          )}
           {replicas && aliases && away ? <LostTables clusterId={clusterId} nodes={aliases} /> : null}
         </>
       }

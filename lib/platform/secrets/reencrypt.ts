@@ -18,7 +18,7 @@ const OTHER_CONTEXTS: Record<string, (row: Row) => string> = {
 };
 
 /** A column's context is `table:id:field` or `table:id`, with the table in kebab case and the field without `Sealed`. */
-function columnContexts({ table, column, row }: Cell): string[] {
+export function columnContexts({ table, column, row }: Omit<Cell, 'text'>): string[] {
   const other = OTHER_CONTEXTS[`${table}.${column}`];
   if (other) return [other(row)];
   const own = `${table.replace(/\B[A-Z]/g, '-$&').toLowerCase()}:${row.id}`;

@@ -10,7 +10,8 @@ export function makeRedactor(secrets: readonly (string | undefined)[]): (line: s
   return (line) => longestFirst.reduce((text, form) => text.replaceAll(form, MASK), line);
 }
 
-function formsOf(secret: string): string[] {
+/** Returns the spellings of a secret that `makeRedactor` masks; none for a very short one. */
+export function formsOf(secret: string): string[] {
   if (secret.trim().length < MIN_LENGTH) return [];
   const shell = secret.replaceAll("'", `'\\''`);
   const whole = [

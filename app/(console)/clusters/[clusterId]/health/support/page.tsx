@@ -1,0 +1,27 @@
+import type { Metadata } from 'next';
+import { QueriesProvider } from '@/components/form/queries-provider';
+import { SupportPage } from '@/components/support/support-page';
+import { pageUser } from '@/lib/identity/auth/session';
+import { clusterOr404 } from '../../cluster';
+import { collectBundleAction, discardBundleAction, takeStackTraceAction } from './actions';
+
+export const metadata: Metadata = { title: 'Support bundle · 诊断包' };
+
+interface Props {
+  params: Promise<{ clusterId: string }>;
+  searchParams: Promise<{ node?: string | string[] }>;
+}
+
+export default async function Page({ params, searchParams }: Props) {
+  await pageUser('operator', params);
+  const { id, spec } = await clusterOr404((await params).clusterId);
+  const { node } = await searchParams;
+  const aliases = spec.nodes.map(({ alias }) => alias);
+  const chosen = aliases.find((alias) => alias === node);
+  const actions = { collect: collectBundleAction, discard: discardBundleAction, trace: takeStackTraceAction };
+  return (
+    <QueriesProvider>
+      <SupportPage key={chosen} clusterId={id} aliases={aliases} node={chosen} actions={actions} />
+    </QueriesProvider>
+  );
+}
