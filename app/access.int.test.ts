@@ -235,8 +235,10 @@ test('no page, list, export or stream shows anything of a forbidden cluster', as
       ...['/clusters', '/hosts', '/runs', '/alerts', '/alerts/history', '/alerts/rules'].map(
         (at) => `page ${at}`,
       ),
-      ...['/audit', '/connections', '/packages', '/settings'].map((at) => `page ${at}`),
-      ...['alerts', 'audit/export', 'hosts', 'live', 'live/now', 'runs'].map((at) => `GET /api/${at}`),
+      ...['/audit', '/connections', '/packages', '/settings/users'].map((at) => `page ${at}`),
+      ...['alerts', 'audit/export', 'hosts', 'live', 'live/now', 'runs', 'search'].map(
+        (at) => `GET /api/${at}`,
+      ),
       ...['alerts', 'audit', 'clusters', 'hosts', 'licences', 'runs'].map((at) => `API GET /${at}`),
       'layout /',
     ]),

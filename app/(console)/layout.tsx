@@ -4,17 +4,15 @@ import { ConnectionBanner } from '@/components/connections/connection-banner';
 import { DiskNotice } from '@/components/live/disk-notice';
 import { LiveProvider } from '@/components/live/live-provider';
 import { DeckNotices } from '@/components/shell/deck-notices';
-import { Nav } from '@/components/shell/nav';
-import { Preferences } from '@/components/shell/preferences';
 import { RestoreNotice } from '@/components/shell/restore-notice';
+import { Sidebar } from '@/components/shell/sidebar';
 import { UserMenu } from '@/components/shell/user-menu';
 import { visibleProblems } from '@/lib/cluster/records/connection-problems';
 import { heldItems } from '@/lib/continuity/restore/held-items';
 import { getT } from '@/lib/core/i18n/locale';
 import { roleNames } from '@/lib/core/roles';
-import { deckVersion } from '@/lib/core/version';
 import { needsFirstUser } from '@/lib/identity/auth/create-user';
-import { currentUser } from '@/lib/identity/auth/session';
+import { currentUser, signInPath } from '@/lib/identity/auth/session';
 import { ownState } from '@/lib/monitoring/status/own-state';
 import { liveNow } from '@/lib/monitoring/status/status';
 import { restoreHold } from '@/lib/platform/settings/restore-hold';
@@ -22,33 +20,24 @@ import { signOutAction } from './actions';
 
 export default async function ConsoleLayout({ children }: { children: ReactNode }) {
   const user = await currentUser();
-  if (!user) redirect((await needsFirstUser()) ? '/setup' : '/sign-in');
+  if (!user) redirect((await needsFirstUser()) ? '/setup' : await signInPath());
   const t = await getT();
   const { glances: summaries, alerts } = liveNow(undefined, user.access);
   const held = await heldItems(await restoreHold());
   const role = user.access.deck ? roleNames[user.role] : { en: 'Roles per cluster', zh: '按集群授权' };
   return (
     <LiveProvider first={{ summaries, alerts }}>
-      <div className="grid min-h-screen grid-cols-[13rem_minmax(0,1fr)]">
+      <div className="grid min-h-screen grid-cols-1 max-md:grid-rows-[auto_1fr] md:grid-cols-[13rem_minmax(0,1fr)] print:block">
         <a
           href="#main"
           className="sr-only focus:not-sr-only focus:fixed focus:top-2 focus:left-2 focus:z-50 focus:bg-panel focus:p-2"
         >
           {t({ en: 'Skip to content', zh: '跳到正文' })}
         </a>
-        <aside className="sticky top-0 flex h-screen flex-col justify-between border-line border-r bg-panel p-3">
-          <div className="flex flex-col gap-4">
-            <p className="px-2.5 pt-1 font-semibold text-base">
-              DolphinDB Deck <span className="font-normal text-[12px] text-muted">v{deckVersion}</span>
-            </p>
-            <Nav />
-          </div>
-          <div className="flex flex-col gap-3">
-            <Preferences />
-            <UserMenu name={user.name} role={role} signOut={signOutAction} />
-          </div>
-        </aside>
-        <main id="main" className="min-w-0 p-5">
+        <Sidebar access={user.access}>
+          <UserMenu name={user.name} role={role} signOut={signOutAction} />
+        </Sidebar>
+        <main id="main" className="min-w-0 p-3 md:p-5">
           <DiskNotice />
           <ConnectionBanner initial={await visibleProblems(user.access)} />
           <DeckNotices role={user.role} state={ownState()} />

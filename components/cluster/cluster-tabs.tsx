@@ -1,36 +1,52 @@
 'use client';
 
-import { useCapabilities } from '@/components/live/capabilities';
+import { usePathname } from 'next/navigation';
+import { StatusAge } from '@/components/live/status-age';
+import { PageTabs } from '@/components/shell/page-tabs';
+import { lazily } from '@/components/ui/lazily';
 import { LinkTabs } from '@/components/ui/link-tabs';
 import { useT } from '@/lib/core/i18n/client';
-import type { Text } from '@/lib/core/text';
+import { locate, type NavSection } from '@/lib/entry/search/locate';
 
-/** The pages of a cluster. */
-export function ClusterTabs({ clusterId, mayOperate }: { clusterId: string; mayOperate: boolean }) {
+const ClusterFacts = lazily(() => import('./cluster-facts'), <div className="h-6 max-md:hidden" />);
+const LinkedDialog = lazily(() => import('./linked-dialog'));
+
+interface Props {
+  clusterId: string;
+  sections: NavSection[];
+  installDir: string;
+  /** Aliases of the nodes that serve HTTPS. */
+  https: string[];
+  /** Ids of the hosts by address. */
+  hostIds: Record<string, string>;
+  mayOperate: boolean;
+}
+
+/** A cluster's sections, and a second row: the open section's pages, or on Overview the cluster's details. */
+export function ClusterTabs({ clusterId, sections, installDir, https, hostIds, mayOperate }: Props) {
   const t = useT();
-  const { moveToCluster } = useCapabilities();
+  const path = usePathname();
   const base = `/clusters/${clusterId}`;
-  const tab = (path: string, text: Text) => ({
-    href: `${base}/${path}`,
-    under: `${base}/${path}`,
-    label: t(text),
-  });
-  const tabs = [
-    { href: base, label: t({ en: 'Overview', zh: '概览' }) },
-    tab('data', { en: 'Data', zh: '数据' }),
-    ...(mayOperate ? [tab('query', { en: 'Query', zh: '查询' })] : []),
-    tab('streams', { en: 'Streams', zh: '流数据' }),
-    tab('work', { en: 'Jobs & sessions', zh: '作业与会话' }),
-    { href: `${base}/config/controller`, under: `${base}/config`, label: t({ en: 'Config', zh: '配置' }) },
-    tab('plugins', { en: 'Plugins', zh: '插件' }),
-    tab('logs', { en: 'Logs', zh: '日志' }),
-    { ...tab('backups', { en: 'Backups', zh: '备份' }), href: `${base}/backups/tables` },
-    tab('services', { en: 'Services', zh: '系统服务' }),
-    ...(mayOperate ? [tab('accounts', { en: 'Accounts', zh: '账户' })] : []),
-    tab('licence', { en: 'Licence', zh: '授权许可' }),
-    tab('upgrade', { en: 'Upgrade', zh: '升级' }),
-    ...(moveToCluster ? [tab('move', { en: 'Move to a cluster', zh: '迁移到集群' })] : []),
-    tab('runs', { en: 'Runs', zh: '任务' }),
-  ];
-  return <LinkTabs label={t({ en: 'Cluster', zh: '集群' })} tabs={tabs} />;
+  return (
+    <>
+      <div className="flex max-md:flex-col-reverse print:hidden">
+        <LinkTabs
+          label={t({ en: 'Cluster', zh: '集群' })}
+          tabs={sections}
+          current={locate(sections, path)?.section.href}
+        />
+        <div className="flex items-center border-line md:border-b">
+          <StatusAge clusterId={clusterId} />
+        </div>
+      </div>
+      {/* The config layout draws this row itself, to mark the pages that have edits. */}
+      {path.startsWith(`${base}/config/`) ? null : <PageTabs sections={sections} secondary />}
+      {path === base ? (
+        <>
+          <ClusterFacts clusterId={clusterId} installDir={installDir} https={https} />
+          <LinkedDialog clusterId={clusterId} https={https} hostIds={hostIds} mayOperate={mayOperate} />
+        </>
+      ) : null}
+    </>
+  );
 }

@@ -27,7 +27,7 @@ export async function RestoreReport({ hold, users }: { hold: RestoreHold; users:
   const active = users.filter(({ disabled, createdAt }) => !disabled && createdAt <= hold.restoredAt);
   const title = t({ en: 'Users who are active again', zh: '重新生效的用户' });
   const manage = (
-    <Link className="text-accent hover:underline" href="/settings">
+    <Link className="text-accent hover:underline" href="/settings/users">
       {t({ en: 'Manage users', zh: '管理用户' })}
     </Link>
   );

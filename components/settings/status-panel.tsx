@@ -39,7 +39,10 @@ const fields: { name: keyof StatusSettings; label: Text; help: Text; min: number
   {
     name: 'historyD',
     label: { en: 'Keep metrics (days)', zh: '历史数据保留（天）' },
-    help: { en: 'Older metrics are deleted.', zh: '更早的数据会被删除。' },
+    help: {
+      en: 'After a week, metrics are reduced to hourly averages. After this many days, they are deleted.',
+      zh: '一周前的数据会合并为每小时均值，超过此天数后删除。',
+    },
     min: 1,
     max: 365,
   },

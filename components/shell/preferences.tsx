@@ -5,7 +5,7 @@ import { useRouter } from 'next/navigation';
 import { remember, useLocale, useT, useZone } from '@/lib/core/i18n/client';
 
 const refresh =
-  'inline-flex items-center gap-1.5 rounded px-2 py-1 text-muted hover:bg-raised hover:text-ink';
+  'touch inline-flex items-center gap-1.5 rounded px-2 py-1 text-muted hover:bg-raised hover:text-ink';
 
 /** Such as `GMT+8`. */
 const offsetOf = (timeZone: string) =>

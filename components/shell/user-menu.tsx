@@ -1,7 +1,5 @@
-'use client';
-
 import { LogOut } from 'lucide-react';
-import { useT } from '@/lib/core/i18n/client';
+import { getT } from '@/lib/core/i18n/locale';
 import type { Text } from '@/lib/core/text';
 
 interface Props {
@@ -10,8 +8,8 @@ interface Props {
   signOut: () => Promise<void>;
 }
 
-export function UserMenu({ name, role, signOut }: Props) {
-  const t = useT();
+export async function UserMenu({ name, role, signOut }: Props) {
+  const t = await getT();
   return (
     <form action={signOut} className="flex items-center justify-between gap-2">
       <div className="min-w-0">
@@ -21,7 +19,7 @@ export function UserMenu({ name, role, signOut }: Props) {
       <button
         type="submit"
         aria-label={t({ en: 'Sign out', zh: '退出登录' })}
-        className="rounded p-1.5 text-muted hover:bg-raised hover:text-ink"
+        className="touch grid place-items-center rounded p-1.5 text-muted hover:bg-raised hover:text-ink"
       >
         <LogOut aria-hidden className="size-4" />
       </button>

@@ -1,41 +1,40 @@
-'use client';
-
-import { usePathname } from 'next/navigation';
-import { Link } from '@/components/ui/link';
+import type { ReactNode } from 'react';
 import { cx } from './cx';
+import { Link } from './link';
 
-export interface LinkTab {
-  href: string;
-  /** Paths with this prefix belong to the tab. Defaults to the tab's own URL. */
-  under?: string;
+interface Props {
   label: string;
+  /** A `mark`, such as a count, follows the label. */
+  tabs: { href: string; label: string; mark?: ReactNode }[];
+  /** The `href` of the open tab. */
+  current: string | undefined;
+  /** A row below other tabs. */
+  secondary?: boolean;
 }
 
-/** Tabs that link to separate pages. */
-export function LinkTabs({ label, tabs }: { label: string; tabs: LinkTab[] }) {
-  const path = usePathname();
+/** Tabs that link to separate pages. They wrap on a narrow screen, so that none is out of sight. */
+export function LinkTabs({ label, tabs, current, secondary }: Props) {
   return (
-    <nav aria-label={label} className="border-line border-b">
-      <ul className="-mb-px flex flex-wrap gap-1">
-        {tabs.map(({ href, under, label: text }) => {
-          const here = under ? path === under || path.startsWith(`${under}/`) : path === href;
-          return (
-            <li key={href}>
-              <Link
-                href={href}
-                aria-current={here ? 'page' : undefined}
-                className={cx(
-                  'block border-b-2 px-2 py-1.5',
-                  here
-                    ? 'border-accent font-semibold'
-                    : 'border-transparent text-muted hover:border-line-strong hover:text-ink',
-                )}
-              >
-                {text}
-              </Link>
-            </li>
-          );
-        })}
+    <nav aria-label={label} className={cx('grow print:hidden', !secondary && 'border-line border-b')}>
+      <ul className="-mb-px flex flex-wrap gap-x-1">
+        {tabs.map(({ href, label: text, mark }) => (
+          <li key={href}>
+            <Link
+              href={href}
+              aria-current={href === current ? 'page' : undefined}
+              className={cx(
+                'touch flex items-center gap-1.5 px-2.5',
+                secondary ? 'rounded border py-1' : 'border-b-2 py-1.5',
+                href === current
+                  ? ['font-semibold', secondary ? 'border-line bg-panel' : 'border-accent'].join(' ')
+                  : 'border-transparent text-muted hover:border-line-strong hover:text-ink',
+              )}
+            >
+              {text}
+              {mark}
+            </Link>
+          </li>
+        ))}
       </ul>
     </nav>
   );

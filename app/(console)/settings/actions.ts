@@ -61,7 +61,7 @@ export const createUserAction = defineAction(
   CreateUserInput,
   async (input, { actor }) => {
     await createUser(input, actor);
-    revalidatePath(page);
+    revalidatePath(`${page}/users`);
   },
   { exempt: 'deck-only' },
 );
@@ -72,7 +72,7 @@ export const updateUserAction = defineAction(
   async (input, { actor }) => {
     await updateUser(input, actor);
     if (input.disabled || input.password) await endScriptsOf(input.id, actor.userName);
-    revalidatePath(page);
+    revalidatePath(`${page}/users`);
   },
   { exempt: 'deck-only' },
 );
@@ -83,7 +83,7 @@ export const deleteUserAction = defineAction(
   async ({ id }, { actor }) => {
     await deleteUser(id, actor);
     await endScriptsOf(id, actor.userName);
-    revalidatePath(page);
+    revalidatePath(`${page}/users`);
   },
   { exempt: 'deck-only' },
 );
@@ -94,7 +94,7 @@ export const saveDownloadBaseAction = defineAction(
   async ({ base, images }, { actor }) => {
     await saveDownloadBase(base, actor);
     await saveImageRepository(images, actor);
-    revalidatePath(page);
+    revalidatePath(`${page}/general`);
   },
   { exempt: 'deck-only' },
 );

@@ -7,6 +7,6 @@ import { asChange } from '../change';
 export const saveConfigurationSettingsAction = defineAction(
   'administrator',
   ConfigurationSettings,
-  asChange(saveConfigurationSettings, '/settings'),
+  asChange(saveConfigurationSettings, '/settings/general'),
   { exempt: 'deck-only' },
 );

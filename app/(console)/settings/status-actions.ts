@@ -10,7 +10,7 @@ import { asChange } from '../change';
 export const saveStatusSettingsAction = defineAction(
   'administrator',
   StatusSettings,
-  asChange(saveStatusSettings, '/settings'),
+  asChange(saveStatusSettings, '/settings/monitoring'),
   { exempt: 'deck-only' },
 );
 
@@ -19,7 +19,7 @@ export const createMetricsTokenAction = defineAction(
   z.object({}),
   async (_input, { actor }) => {
     const token = await createMetricsToken(actor);
-    revalidatePath('/settings');
+    revalidatePath('/settings/monitoring');
     return token;
   },
   { exempt: 'deck-only' },
@@ -30,7 +30,7 @@ export const removeMetricsTokenAction = defineAction(
   z.object({}),
   async (_input, { actor }) => {
     await removeMetricsToken(actor);
-    revalidatePath('/settings');
+    revalidatePath('/settings/monitoring');
   },
   { exempt: 'deck-only' },
 );

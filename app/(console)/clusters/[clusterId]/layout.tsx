@@ -13,11 +13,12 @@ import { httpsAliases } from '@/lib/cluster/records/certificates';
 import { hasPublishedPassword } from '@/lib/cluster/records/console-account';
 import { passwordRules } from '@/lib/cluster/records/password';
 import { can } from '@/lib/core/access';
+import { getT } from '@/lib/core/i18n/locale';
 import { hasRole } from '@/lib/core/roles';
 import { capabilitiesOf } from '@/lib/core/topology/roles';
+import { navigation } from '@/lib/entry/search/navigation';
 import { pageUser } from '@/lib/identity/auth/session';
 import { initialStatus } from '@/lib/monitoring/overview/initial-status';
-import { clusterAttention } from '@/lib/monitoring/status/cluster-notices';
 import { statusOf } from '@/lib/monitoring/status/status';
 import type { ClusterLayoutProps } from '../../page-props';
 import { deleteClusterAction, renewAccountAction } from '../actions';
@@ -39,16 +40,14 @@ export default async function ClusterLayout({ children, params }: ClusterLayoutP
       </>
     );
   }
+  const capabilities = capabilitiesOf(cluster.spec);
   return (
     <InitialStatus status={initialStatus(statusOf(clusterId))}>
-      <CapabilitiesProvider value={capabilitiesOf(cluster.spec)}>
+      <CapabilitiesProvider value={capabilities}>
         <div className="flex flex-col gap-3">
           <ClusterHeader
             clusterId={clusterId}
             name={cluster.name}
-            installDir={cluster.installDir}
-            https={await httpsAliases(cluster)}
-            attention={await clusterAttention(clusterId)}
             actions={
               mayOperate ? (
                 <ClusterActions
@@ -72,7 +71,14 @@ export default async function ClusterLayout({ children, params }: ClusterLayoutP
             />
           ) : null}
           <ServerWarnings clusterId={clusterId} />
-          <ClusterTabs clusterId={clusterId} mayOperate={mayOperate} />
+          <ClusterTabs
+            clusterId={clusterId}
+            sections={navigation(user.access, await getT(), { id: clusterId, capabilities })}
+            installDir={cluster.installDir}
+            https={await httpsAliases(cluster)}
+            hostIds={Object.fromEntries(cluster.hostList.map(({ address, id }) => [address, id]))}
+            mayOperate={mayOperate}
+          />
           {children}
         </div>
       </CapabilitiesProvider>

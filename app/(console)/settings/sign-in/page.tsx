@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import { BackLink } from '@/components/sign-in/back-link';
 import { PolicyForm } from '@/components/sign-in/policy-form';
 import { ProviderPanel } from '@/components/sign-in/provider-panel';
 import { SignInUsers } from '@/components/sign-in/sign-in-users';
@@ -24,7 +23,6 @@ export default async function SignInSettingsPage() {
   ]);
   return (
     <>
-      <BackLink href="/settings">{t({ en: 'Settings', zh: '设置' })}</BackLink>
       <PageHeader
         title={t({ en: 'Sign-in', zh: '登录方式' })}
         lead={t({
@@ -33,7 +31,7 @@ export default async function SignInSettingsPage() {
         })}
       />
       <div className="flex flex-col gap-5">
-        <div className="grid grid-cols-2 gap-5">
+        <div className="grid gap-5 md:grid-cols-2">
           <ProviderPanel id="ldap" view={ldap} address={ldap?.config.urls} check={checkUsersAction} />
           <ProviderPanel id="oidc" view={oidc} address={oidc?.config.issuer} check={checkUsersAction} />
         </div>

@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import { BackLink } from '@/components/sign-in/back-link';
 import { TwoFactorPanel } from '@/components/sign-in/two-factor-panel';
 import { PageHeader } from '@/components/ui/panel';
 import { getT } from '@/lib/core/i18n/locale';
@@ -19,7 +18,6 @@ export default async function TwoFactorPage() {
   const t = await getT();
   return (
     <>
-      <BackLink href="/settings">{t({ en: 'Settings', zh: '设置' })}</BackLink>
       <PageHeader
         title={t({ en: 'Two-factor sign-in', zh: '双重认证' })}
         lead={t({

@@ -17,6 +17,8 @@ export default {
       'page /packages',
       'page /runs',
       'page /settings',
+      'page /settings/account',
+      'GET /api/search',
     ],
     'viewer on cluster': [
       'page /clusters/[clusterId]',
@@ -44,7 +46,8 @@ export default {
       'page /runs/[runId]',
     ],
     'operator on cluster': ['page /clusters/[clusterId]/accounts', 'page /clusters/[clusterId]/query'],
-    'viewer on deck': ['page /alerts/channels'],
+    'viewer on deck': ['page /alerts/channels', 'page /settings/general', 'page /settings/monitoring'],
+    'administrator on deck': ['page /settings/users'],
     'operator on deck': [
       'page /clusters/new',
       'page /clusters/new/[clusterId]/configuration',
@@ -57,6 +60,8 @@ export default {
     ],
   },
   inputs: {
+    // The names of both clusters contain it.
+    'GET /api/search': () => ({ q: 'e' }),
     'page /clusters/[clusterId]/config/revisions/compare': () => ({ from: '1', to: '1' }),
     'page /clusters/[clusterId]/console/[alias]': () => ({ alias: 'controller1' }),
     'page /clusters/[clusterId]/data/table': () => ({ database: 'dfs://db', name: 'trades' }),

@@ -6,6 +6,8 @@ import { QueriesProvider } from '@/components/form/queries-provider';
 import { Notice } from '@/components/ui/notice';
 import { getT } from '@/lib/core/i18n/locale';
 import { hasRole } from '@/lib/core/roles';
+import { capabilitiesOf } from '@/lib/core/topology/roles';
+import { navigation } from '@/lib/entry/search/navigation';
 import { pageUser } from '@/lib/identity/auth/session';
 import type { ClusterLayoutProps } from '../../../page-props';
 import { clusterOr404 } from '../cluster';
@@ -46,7 +48,9 @@ export default async function ConfigLayout({ children, params }: ClusterLayoutPr
           ignore: ignoreDriftAction,
         }}
       >
-        <SubTabs />
+        <SubTabs
+          sections={navigation(user.access, t, { id: clusterId, capabilities: capabilitiesOf(cluster.spec) })}
+        />
         {children}
         <ChangeBar />
         <ReviewDialog />

@@ -1,0 +1,17 @@
+import type { ReactNode } from 'react';
+import { PageTabs } from '@/components/shell/page-tabs';
+import { getT } from '@/lib/core/i18n/locale';
+import { navigation } from '@/lib/entry/search/navigation';
+import { pageUser } from '@/lib/identity/auth/session';
+
+export default async function SettingsLayout({ children }: { children: ReactNode }) {
+  const { access } = await pageUser('viewer', 'any');
+  return (
+    <>
+      <div className="mb-4">
+        <PageTabs sections={navigation(access, await getT())} />
+      </div>
+      {children}
+    </>
+  );
+}

@@ -1,0 +1,37 @@
+import type { Metadata } from 'next';
+import { MetricsPanel } from '@/components/settings/metrics-panel';
+import { StatusPanel } from '@/components/settings/status-panel';
+import { PageHeader } from '@/components/ui/panel';
+import { getT } from '@/lib/core/i18n/locale';
+import { hasRole } from '@/lib/core/roles';
+import { pageUser } from '@/lib/identity/auth/session';
+import { hasMetricsToken } from '@/lib/platform/settings/metrics-token';
+import { loadStatusSettings } from '@/lib/platform/settings/status';
+import {
+  createMetricsTokenAction,
+  removeMetricsTokenAction,
+  saveStatusSettingsAction,
+} from '../status-actions';
+
+export const metadata: Metadata = { title: 'Monitoring · 监控' };
+
+export default async function MonitoringPage() {
+  const user = await pageUser('viewer');
+  const mayManage = hasRole(user.role, 'administrator');
+  const t = await getT();
+  return (
+    <>
+      <PageHeader title={t({ en: 'Monitoring', zh: '监控' })} />
+      <div className="flex flex-col gap-5">
+        <StatusPanel value={await loadStatusSettings()} mayEdit={mayManage} save={saveStatusSettingsAction} />
+        {mayManage ? (
+          <MetricsPanel
+            enabled={await hasMetricsToken()}
+            create={createMetricsTokenAction}
+            remove={removeMetricsTokenAction}
+          />
+        ) : null}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,27 @@
+import type { Metadata } from 'next';
+import { UsersPanel } from '@/components/settings/users-panel';
+import { PageHeader } from '@/components/ui/panel';
+import { getT } from '@/lib/core/i18n/locale';
+import { pageUser } from '@/lib/identity/auth/session';
+import { grantableClusters, listUsers } from '@/lib/identity/auth/update-user';
+import { createUserAction, deleteUserAction, updateUserAction } from '../actions';
+
+export const metadata: Metadata = { title: 'Users and roles · 用户与角色' };
+
+export default async function UsersPage() {
+  const user = await pageUser('administrator');
+  const t = await getT();
+  return (
+    <>
+      <PageHeader title={t({ en: 'Users and roles', zh: '用户与角色' })} />
+      <UsersPanel
+        rows={await listUsers()}
+        clusters={await grantableClusters()}
+        ownId={user.id}
+        create={createUserAction}
+        update={updateUserAction}
+        remove={deleteUserAction}
+      />
+    </>
+  );
+}

@@ -1,0 +1,44 @@
+'use client';
+
+import { useCapabilities } from '@/components/live/capabilities';
+import { useLiveCluster } from '@/components/live/use-live';
+import { ConsoleLink } from '@/components/node/node-links';
+import { useT } from '@/lib/core/i18n/client';
+import { leadership } from '@/lib/monitoring/overview/cluster-state';
+import { LicenceBadge } from './badges';
+import { Fact } from './fact';
+
+interface Props {
+  clusterId: string;
+  installDir: string;
+  /** Aliases of the nodes that serve HTTPS. */
+  https: string[];
+}
+
+/** The details of a cluster that rarely change. */
+export default function ClusterFacts({ clusterId, installDir, https }: Props) {
+  const t = useT();
+  const { controllers } = useCapabilities();
+  const status = useLiveCluster(clusterId);
+  const leader = status && leadership(status) === 'led' ? status.leader?.alias : undefined;
+  const node = status?.nodes.find(({ alias }) => !controllers || alias === leader);
+  return (
+    <dl className="flex min-h-6 flex-wrap gap-x-5 gap-y-1 max-md:order-last">
+      <Fact name={t({ en: 'Version', zh: '版本' })}>{status?.version ?? '—'}</Fact>
+      {status?.licenceExpires ? (
+        <Fact name={t({ en: 'Licence', zh: '授权许可' })}>
+          <LicenceBadge expires={status.licenceExpires} at={status.at} />
+        </Fact>
+      ) : null}
+      <Fact name={t({ en: 'Directory', zh: '安装目录' })}>
+        <span className="break-all font-mono text-[12px]">{installDir}</span>
+      </Fact>
+      {node ? (
+        <Fact name={t({ en: 'Address', zh: '地址' })}>
+          <span className="break-all font-mono text-[12px]">{`${node.host}:${node.port}`}</span>
+          <ConsoleLink clusterId={clusterId} node={node} https={https} />
+        </Fact>
+      ) : null}
+    </dl>
+  );
+}
