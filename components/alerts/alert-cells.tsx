@@ -1,13 +1,14 @@
 'use client';
 
 import { Badge } from '@/components/ui/badge';
+import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
+import { nodeOf, subjectHref } from '@/lib/alerts/href';
 import { kinds } from '@/lib/alerts/kinds';
 import type { AlertRow } from '@/lib/alerts/view';
 import { severityNames } from '@/lib/alerts/words';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
-import { lineHead } from '@/lib/monitoring/logs/format';
 import { severityTones } from './words';
 
 export function SeverityBadge({ severity }: Pick<AlertRow, 'severity'>) {
@@ -24,39 +25,6 @@ export function ClusterLink({ cluster }: Pick<AlertRow, 'cluster'>) {
       {cluster.name}
     </Link>
   );
-}
-
-/** The alert's log line starts with its timestamp, and the subject starts with the node's alias. */
-function lineHref(clusterId: string, { subject, seen }: AlertRow): string {
-  const at = lineHead(seen)?.stamp;
-  const query = new URLSearchParams({ node: nodeOf(subject), ...(at && { at }) });
-  return `/clusters/${clusterId}/logs?${query}`;
-}
-
-const nodeOf = (subject: string) => subject.split(' ', 1)[0] as string;
-
-function subjectHref(alert: AlertRow): string | undefined {
-  const { cluster, rule, hostId, subject } = alert;
-  if (rule === 'login-rejected' || rule === 'certificate-changed') return '/connections';
-  if (rule === 'deck-job-failing') return '/settings/health';
-  if (rule === 'channel-failing') return '/alerts/channels';
-  if (hostId) return `/hosts/${hostId}`;
-  if (!cluster) return undefined;
-  if (rule === 'config-drift') return `/clusters/${cluster.id}/config/controller`;
-  if (rule === 'log-line') return lineHref(cluster.id, alert);
-  if (rule === 'offsite-behind' || (rule === 'backup-damaged' && subject))
-    return `/clusters/${cluster.id}/backups/offsite`;
-  if (/^(backup-damaged|backup-unverified|table-rows-lost)$/.test(rule))
-    return `/clusters/${cluster.id}/backups/points`;
-  if (rule === 'backup-rehearsal-failed') return `/clusters/${cluster.id}/upgrade/compatibility`;
-  if (rule === 'job-failed' || rule === 'job-missed') return `/clusters/${cluster.id}/work`;
-  if (/^(stream-|replication-|work-missing)/.test(rule))
-    return `/clusters/${cluster.id}/streams?${new URLSearchParams({ filter: subject })}`;
-  if (rule === 'backup-missing') return `/clusters/${cluster.id}/backups`;
-  if (/^(table-backup|restore-drill|database-unprotected)/.test(rule))
-    return `/clusters/${cluster.id}/backups/tables`;
-  if (rule === 'run-failed' || rule === 'run-ended') return `/clusters/${cluster.id}/runs`;
-  return subject ? `/clusters/${cluster.id}/logs?node=${encodeURIComponent(subject)}` : undefined;
 }
 
 const configuration: Text = { en: 'Configuration', zh: '配置' };
@@ -119,7 +87,7 @@ export function SilenceLink({ alert: { cluster, rule, subject } }: { alert: Aler
   const t = useT();
   const query = new URLSearchParams({ clusterId: cluster?.id ?? '', rule, subject });
   return (
-    <Link className={`${link} mt-1 block text-[13px]`} href={`/alerts/silences?${query}`}>
+    <Link className={buttonClass('plain', true)} href={`/alerts/silences?${query}`}>
       {t({ en: 'Silence…', zh: '静默…' })}
     </Link>
   );

@@ -1,4 +1,5 @@
 import type { ChannelInput, ChannelRow } from '@/lib/alerts/channel-schemas';
+import { routingOf } from '@/lib/platform/announcements/routing';
 
 export interface PartProps {
   draft: ChannelDraft;
@@ -13,10 +14,12 @@ type Email = Extract<ChannelInput, { kind: 'email' }>;
 /** The form's values for both channel kinds. Secrets are empty until the user enters them. */
 export interface ChannelDraft
   extends Required<Omit<Webhook, 'kind'>>,
-    Required<Omit<Email, 'kind' | 'to' | 'name' | 'enabled' | 'severity' | 'language'>> {
+    Required<Omit<Email, 'kind' | 'to' | 'name' | 'enabled' | 'severity' | 'language' | 'routing'>> {
   kind: ChannelInput['kind'];
   /** Addresses separated by commas, spaces or newlines. */
   to: string;
+  /** The people to mention, separated in the same way. */
+  mentions: string;
   /** Remove the stored secret. */
   dropSecret: boolean;
 }
@@ -38,6 +41,8 @@ const empty: ChannelDraft = {
   password: '',
   from: '',
   to: '',
+  routing: { ...routingOf({}), repeatMinutes: 30 },
+  mentions: '',
 };
 
 /** Returns the form values for a new channel, or for a stored one without its secrets. */
@@ -50,6 +55,8 @@ export function draftOf(row: ChannelRow | undefined, language: 'en' | 'zh'): Cha
     enabled: row.enabled,
     severity: row.severity as ChannelDraft['severity'],
     language: row.language as ChannelDraft['language'],
+    routing: row.routing,
+    mentions: row.routing.mentions.join(', '),
   };
   if (row.kind === 'webhook') return { ...common, preset: row.config.preset };
   return { ...common, ...row.config, to: row.config.to.join(', ') };
@@ -60,10 +67,13 @@ function secretOf(typed: string, drop: boolean): string | undefined {
   return drop ? '' : typed || undefined;
 }
 
+const listOf = (typed: string): string[] => typed.split(/[\s,;，；、]+/).filter(Boolean);
+
 /** Converts the form values to input for the server. */
 export function inputOf(draft: ChannelDraft): ChannelInput {
   const { name, enabled, severity, language, dropSecret } = draft;
-  const common = { name, enabled, severity, language };
+  const mentions = listOf(draft.mentions).map((person) => person.replace(/^@/, ''));
+  const common = { name, enabled, severity, language, routing: { ...draft.routing, mentions } };
   if (draft.kind === 'webhook') {
     const { preset, url, secret } = draft;
     const typed = secretOf(secret, dropSecret);
@@ -85,7 +95,7 @@ export function inputOf(draft: ChannelDraft): ChannelInput {
     tls,
     user,
     from,
-    to: to.split(/[\s,;，；]+/).filter(Boolean),
+    to: listOf(to),
     ...(typed === undefined ? {} : { password: typed }),
   };
 }

@@ -11,16 +11,19 @@ import { severities } from '@/lib/alerts/types';
 import { useLocale, useT } from '@/lib/core/i18n/client';
 import { type ChannelDraft, draftOf, inputOf } from './channel-draft';
 import { EmailFields } from './email-fields';
+import type { Clusters } from './routing-choices';
+import { RoutingFields } from './routing-fields';
 import { WebhookFields } from './webhook-fields';
 import { languageNames, minSeverityNames } from './words';
 
 interface Props<T> {
   row?: ChannelRow;
+  clusters: Clusters;
   submit: Action<ChannelInput, T>;
   done: () => void;
 }
 
-export function ChannelForm<T>({ row, submit, done }: Props<T>) {
+export function ChannelForm<T>({ row, clusters, submit, done }: Props<T>) {
   const t = useT();
   const [draft, setDraft] = useState(draftOf(row, useLocale()));
   const set = (change: Partial<ChannelDraft>) => setDraft({ ...draft, ...change });
@@ -57,6 +60,7 @@ export function ChannelForm<T>({ row, submit, done }: Props<T>) {
           <WordOptions words={languageNames} />
         </SelectField>
       </div>
+      <RoutingFields draft={draft} set={set} clusters={clusters} />
       <CheckboxField small checked={draft.enabled} onChange={(enabled) => set({ enabled })}>
         {t({ en: 'Enabled', zh: '启用' })}
       </CheckboxField>

@@ -9,6 +9,8 @@ import type { Severity } from '@/lib/alerts/types';
 import { useT } from '@/lib/core/i18n/client';
 import { EnabledBadge } from './alert-cells';
 import { ChannelAdvice } from './channel-advice';
+import type { Clusters } from './routing-choices';
+import { RoutingSummary } from './routing-summary';
 import { languageNames, minSeverityNames, presetNames } from './words';
 
 interface Actions {
@@ -19,13 +21,21 @@ interface Actions {
   testing: string | undefined;
 }
 
-export function ChannelTable({ rows, actions }: { rows: ChannelRow[]; actions?: Actions }) {
+export function ChannelTable({
+  rows,
+  clusters,
+  actions,
+}: {
+  rows: ChannelRow[];
+  clusters: Clusters;
+  actions?: Actions;
+}) {
   const t = useT();
   const heads = [
     { en: 'Name', zh: '名称' },
     { en: 'Type', zh: '类型' },
     { en: 'To', zh: '目标' },
-    { en: 'Severity', zh: '发送级别' },
+    { en: 'Receives', zh: '接收范围' },
     { en: 'Language', zh: '语言' },
     { en: 'State', zh: '状态' },
     ...(actions ? [{ en: 'Actions', zh: '操作' }] : []),
@@ -43,7 +53,10 @@ export function ChannelTable({ rows, actions }: { rows: ChannelRow[]; actions?: 
           <Td className="max-w-56 break-all font-mono text-[13px]">
             {row.kind === 'email' ? row.config.to.join(', ') : `${row.config.origin}/…`}
           </Td>
-          <Td>{t(minSeverityNames[row.severity as Severity])}</Td>
+          <Td>
+            {t(minSeverityNames[row.severity as Severity])}
+            <RoutingSummary routing={row.routing} clusters={clusters} />
+          </Td>
           <Td>{t(languageNames[row.language as 'en' | 'zh'])}</Td>
           <Td className="max-w-64">
             <ChannelState row={row} />

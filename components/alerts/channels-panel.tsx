@@ -15,11 +15,13 @@ import { useT } from '@/lib/core/i18n/client';
 import { ChannelAdvice } from './channel-advice';
 import { ChannelForm } from './channel-form';
 import { ChannelTable } from './channel-table';
+import type { Clusters } from './routing-choices';
 
 const REFRESH_MS = 10_000;
 
 interface Props {
   rows: ChannelRow[];
+  clusters: Clusters;
   mayEdit: boolean;
   create: Action<ChannelInput, string>;
   update: Action<{ id: string; channel: ChannelInput }, void>;
@@ -27,7 +29,7 @@ interface Props {
   test: Action<{ id: string }, Outcome>;
 }
 
-export function ChannelsPanel({ rows, mayEdit, create, update, remove, test }: Props) {
+export function ChannelsPanel({ rows, clusters, mayEdit, create, update, remove, test }: Props) {
   const t = useT();
   const [editing, setEditing] = useState<ChannelRow | 'new'>();
   const [removing, setRemoving] = useState<ChannelRow>();
@@ -72,7 +74,7 @@ export function ChannelsPanel({ rows, mayEdit, create, update, remove, test }: P
             })}
           </EmptyState>
         ) : (
-          <ChannelTable rows={rows} actions={mayEdit ? actions : undefined} />
+          <ChannelTable rows={rows} clusters={clusters} actions={mayEdit ? actions : undefined} />
         )}
       </Panel>
       <Dialog
@@ -84,9 +86,14 @@ export function ChannelsPanel({ rows, mayEdit, create, update, remove, test }: P
             : t({ en: 'Edit channel', zh: '编辑渠道' })
         }
       >
-        {editing === 'new' ? <ChannelForm submit={create} done={close} /> : null}
+        {editing === 'new' ? <ChannelForm clusters={clusters} submit={create} done={close} /> : null}
         {editing && editing !== 'new' ? (
-          <ChannelForm row={editing} submit={(channel) => update({ id: editing.id, channel })} done={close} />
+          <ChannelForm
+            clusters={clusters}
+            row={editing}
+            submit={(channel) => update({ id: editing.id, channel })}
+            done={close}
+          />
         ) : null}
       </Dialog>
       <RemoveDialog

@@ -30,13 +30,15 @@ export function HistoryTable({ rows, older }: { rows: AlertRow[]; older?: string
   ];
   return (
     <>
-      <Table label={t({ en: 'Past alerts', zh: '历史告警' })} heads={heads.map(t)}>
+      <Table stack label={t({ en: 'Past alerts', zh: '历史告警' })} heads={heads.map(t)}>
         {rows.map((row) => (
           <tr key={row.id}>
             <Td>
               <Time at={row.raisedAt} />
             </Td>
-            <Td className="whitespace-nowrap">{t(lasted(row))}</Td>
+            <Td label={t({ en: 'Duration', zh: '持续' })} className="whitespace-nowrap">
+              {t(lasted(row))}
+            </Td>
             <Td>
               <SeverityBadge severity={row.severity} />
             </Td>
@@ -46,10 +48,10 @@ export function HistoryTable({ rows, older }: { rows: AlertRow[]; older?: string
             <Td>
               <SubjectLink alert={row} />
             </Td>
-            <Td className="max-w-md">
+            <Td phone="wide" className="max-w-md">
               <AlertWords alert={row} />
             </Td>
-            <Td>{t(actorName(row.acknowledgedBy ?? '–'))}</Td>
+            <Td label={t({ en: 'Acknowledged', zh: '确认' })}>{t(actorName(row.acknowledgedBy ?? '–'))}</Td>
           </tr>
         ))}
       </Table>

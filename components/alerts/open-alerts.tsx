@@ -68,8 +68,8 @@ export function OpenAlertsView({ initial, mayAcknowledge, acknowledge }: Props) 
             }
           >
             {t({
-              en: 'New alerts appear here and are sent to your notification channels.',
-              zh: '新告警会自动显示在此处，并发送到已配置的通知渠道。',
+              en: 'New alerts appear here automatically.',
+              zh: '新告警会自动显示在此处。',
             })}
           </EmptyState>
         ) : (
@@ -109,7 +109,7 @@ function OpenTable({ alerts, now: listed, aheadMs, onAcknowledge, busy }: TableP
     { en: 'Acknowledged', zh: '确认' },
   ];
   return (
-    <Table label={t({ en: 'Open alerts', zh: '当前告警' })} heads={heads.map(t)}>
+    <Table stack label={t({ en: 'Open alerts', zh: '当前告警' })} heads={heads.map(t)}>
       {alerts.map((alert) => (
         <tr key={alert.id}>
           <Td>
@@ -126,12 +126,14 @@ function OpenTable({ alerts, now: listed, aheadMs, onAcknowledge, busy }: TableP
           <Td>
             <SubjectLink alert={alert} />
           </Td>
-          <Td className="max-w-xl">
+          <Td phone="wide" className="max-w-xl">
             <AlertWords alert={alert} remedy />
           </Td>
-          <Td className="whitespace-nowrap">
-            <Acknowledged alert={alert} onAcknowledge={onAcknowledge} busy={busy} />
-            {onAcknowledge ? <SilenceLink alert={alert} /> : null}
+          <Td phone="wide" className="whitespace-nowrap">
+            <div className="grid gap-2 max-md:grid-cols-2">
+              <Acknowledged alert={alert} onAcknowledge={onAcknowledge} busy={busy} />
+              {onAcknowledge ? <SilenceLink alert={alert} /> : null}
+            </div>
           </Td>
         </tr>
       ))}

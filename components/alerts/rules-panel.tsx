@@ -13,17 +13,19 @@ import type { AlertKind } from '@/lib/alerts/types';
 import { useT } from '@/lib/core/i18n/client';
 import { EnabledBadge, SeverityBadge } from './alert-cells';
 import { RuleForm, type SaveRule } from './rule-form';
+import { type ThresholdChoices, ThresholdForm } from './threshold-form';
 
-interface Props {
+interface Props extends ThresholdChoices {
   rules: RuleRow[];
   mayEdit: boolean;
   save: SaveRule;
   reset: Action<{ kind: AlertKind }, void>;
 }
 
-export function RulesPanel({ rules, mayEdit, save, reset }: Props) {
+export function RulesPanel({ rules, mayEdit, save, reset, ...choices }: Props) {
   const t = useT();
   const [editing, setEditing] = useState<RuleRow>();
+  const [limiting, setLimiting] = useState<RuleRow>();
   const taking = useAction(reset, {
     success: { en: 'The rule was reset to its defaults.', zh: '已恢复默认值。' },
   });
@@ -44,13 +46,18 @@ export function RulesPanel({ rules, mayEdit, save, reset }: Props) {
         <Table label={t({ en: 'Rules', zh: '规则' })} heads={heads.map(t)}>
           {rules.map((rule) => (
             <tr key={rule.kind}>
-              <RuleCells rule={rule} />
+              <RuleCells rule={rule} thresholds={choices.thresholds} />
               {mayEdit ? (
                 <Td>
-                  <div className="flex gap-2">
+                  <div className="flex flex-wrap gap-2">
                     <Button small onClick={() => setEditing(rule)}>
                       {t({ en: 'Edit', zh: '编辑' })}
                     </Button>
+                    {kinds[rule.kind].limit && choices.clusters.length > 0 ? (
+                      <Button small onClick={() => setLimiting(rule)}>
+                        {t({ en: 'Per cluster…', zh: '按集群设置…' })}
+                      </Button>
+                    ) : null}
                     {rule.isStandard ? null : (
                       <Button
                         small
@@ -74,6 +81,13 @@ export function RulesPanel({ rules, mayEdit, save, reset }: Props) {
       >
         {editing ? <RuleForm rule={ruleOf(editing)} save={save} done={() => setEditing(undefined)} /> : null}
       </Dialog>
+      <Dialog
+        open={limiting !== undefined}
+        onClose={() => setLimiting(undefined)}
+        title={limiting ? t(kinds[limiting.kind].name) : ''}
+      >
+        {limiting ? <ThresholdForm rule={limiting} {...choices} done={() => setLimiting(undefined)} /> : null}
+      </Dialog>
     </div>
   );
 }
@@ -87,7 +101,7 @@ const ruleOf = ({ kind, enabled, severity, threshold, forS, clearS }: RuleRow) =
   clearS,
 });
 
-function RuleCells({ rule }: { rule: RuleRow }) {
+function RuleCells({ rule, thresholds }: { rule: RuleRow } & Pick<Props, 'thresholds'>) {
   const t = useT();
   const { name, explanation, limit, hasOwnSeverity } = kinds[rule.kind];
   const seconds = (value: number) => t({ en: `${value} s`, zh: `${value} 秒` });
@@ -101,7 +115,16 @@ function RuleCells({ rule }: { rule: RuleRow }) {
         <EnabledBadge enabled={rule.enabled} />
       </Td>
       <Td>{hasOwnSeverity ? '–' : <SeverityBadge severity={rule.severity} />}</Td>
-      <Td className="whitespace-nowrap">{limit ? `${rule.threshold} ${t(limit.unit)}` : '–'}</Td>
+      <Td className="whitespace-nowrap">
+        {limit ? `${rule.threshold} ${t(limit.unit)}` : '–'}
+        {thresholds
+          .filter(({ kind }) => kind === rule.kind)
+          .map(({ cluster, threshold }) => (
+            <p key={cluster.id} className="text-[13px] text-muted">
+              {cluster.name}: {threshold} {limit && t(limit.unit)}
+            </p>
+          ))}
+      </Td>
       <Td className="whitespace-nowrap">{seconds(rule.forS)}</Td>
       <Td className="whitespace-nowrap">{seconds(rule.clearS)}</Td>
       <Td>{rule.updatedBy ?? t({ en: 'default', zh: '默认' })}</Td>

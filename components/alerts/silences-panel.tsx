@@ -29,7 +29,7 @@ const heads = [
   { en: 'Created by', zh: '创建人' },
   { en: 'Ends', zh: '结束时间' },
   { en: 'State', zh: '状态' },
-];
+] as const;
 const addLabel = { en: 'Add silence', zh: '添加静默' };
 const endLabel = { en: 'End silence', zh: '结束静默' };
 
@@ -57,18 +57,22 @@ export function SilencesPanel({ rows, end, ...choices }: Props) {
           })}
         </EmptyState>
       ) : (
-        <Table label={title} heads={heads.map(t)}>
+        <Table stack label={title} heads={heads.map(t)}>
           {rows.map((row) => (
             <tr key={row.id}>
-              <Td>{row.cluster?.name ?? all}</Td>
-              <Td>{row.rule ? t(kinds[row.rule].name) : all}</Td>
-              <Td className="max-w-56 break-all">{row.subject ?? all}</Td>
-              <Td className="max-w-80 break-words">{row.reason}</Td>
-              <Td>{t(actorName(row.createdBy))}</Td>
-              <Td>
+              <Td label={t(heads[0])}>{row.cluster?.name ?? all}</Td>
+              <Td label={t(heads[1])}>{row.rule ? t(kinds[row.rule].name) : all}</Td>
+              <Td label={t(heads[2])} className="max-w-56 break-all">
+                {row.subject ?? all}
+              </Td>
+              <Td phone="wide" className="max-w-80 break-words">
+                {row.reason}
+              </Td>
+              <Td label={t(heads[4])}>{t(actorName(row.createdBy))}</Td>
+              <Td label={t(heads[5])}>
                 <Time at={row.endsAt} exact />
               </Td>
-              <Td>
+              <Td phone="wide">
                 <div className="flex items-center gap-2">
                   <Badge tone={row.active ? 'attention' : 'stopped'}>
                     {t(row.active ? { en: 'active', zh: '生效中' } : { en: 'ended', zh: '已结束' })}

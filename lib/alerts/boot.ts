@@ -15,6 +15,7 @@ import { deliverDue } from './deliver';
 import { Evaluator } from './evaluator';
 import { onAlertsChange, onNudge } from './events';
 import { sampleFailedJobs } from './failed-jobs';
+import { queueFollowUps } from './follow-ups';
 import { holdChannels } from './held-channels';
 import { sampleLogLines } from './log-lines';
 import { listPatterns } from './log-patterns';
@@ -108,6 +109,7 @@ function startDelivery(): void {
     run: async (round) => {
       await round.waitBriefly(deliverDue(new Date()));
       await releaseWithheld(new Date());
+      await queueFollowUps(new Date());
       await requireWorkingChannels();
     },
     isUsed: async () => (await db().alertChannel.count({ where: { enabled: true } })) > 0,

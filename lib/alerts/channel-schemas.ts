@@ -1,17 +1,31 @@
 import { z } from 'zod';
-import { severities } from './types';
+import { ANNOUNCEMENTS, type Routing } from '@/lib/platform/announcements/routing';
+import { alertKinds, severities } from './types';
 
 export const presets = ['json', 'wecom', 'dingtalk', 'feishu', 'slack'] as const;
 export type Preset = (typeof presets)[number];
+export type ChatService = Exclude<Preset, 'json'>;
 
 /** Mail server encryption: TLS from the start, mandatory STARTTLS, or none. */
 export const tlsModes = ['tls', 'starttls', 'none'] as const;
+
+const RoutingInput = z.object({
+  clusters: z.array(z.string().max(60)).max(2000).nullable(),
+  rules: z
+    .array(z.string().refine((rule) => [...alertKinds, ANNOUNCEMENTS].includes(rule)))
+    .max(200)
+    .nullable(),
+  repeatMinutes: z.number().int().min(1).max(1440).nullable(),
+  mentions: z.array(z.string().max(200)).max(20),
+});
 
 const common = {
   name: z.string().trim().min(1).max(60),
   enabled: z.boolean(),
   severity: z.enum(severities),
   language: z.enum(['en', 'zh']),
+  /** Omit to keep the stored one. */
+  routing: RoutingInput.optional(),
 };
 /** Omit to keep the stored secret. An empty string removes it. */
 const secret = z.string().max(500).optional();
@@ -84,6 +98,7 @@ export type ChannelRow = ChannelHealth & {
   enabled: boolean;
   severity: string;
   language: string;
+  routing: Routing;
 } & (
     | { kind: 'webhook'; config: WebhookConfig }
     | { kind: 'email'; config: EmailConfig; hasPassword: boolean }

@@ -1,6 +1,7 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { AppError } from '@/lib/core/errors';
+import { type Routing, routingOf } from '@/lib/platform/announcements/routing';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import type { AlertChannel } from '@/lib/platform/db/generated/client';
@@ -9,6 +10,7 @@ import { channelHealth, testsKey } from './channel-health';
 import { ChannelInput, type ChannelRow, EmailConfig, WebhookConfig } from './channel-schemas';
 import { type ChannelSecrets, openSecrets, sealContext } from './channel-secrets';
 import { holdChannels } from './held-channels';
+import { canMention, mentionHelp } from './mentions';
 import { retryNow } from './queue';
 
 /** An omitted secret is kept. An empty one is removed. */
@@ -40,13 +42,36 @@ async function refuseTakenName(name: string, ownId?: string): Promise<void> {
   });
 }
 
+function checkedRouting(input: ChannelInput): Routing {
+  const routing = routingOf(input);
+  if (routing.clusters?.length === 0)
+    throw new AppError('ALERT-NO-CLUSTER', {
+      en: 'This channel would receive nothing.',
+      zh: '该渠道将收不到任何消息。',
+      remedy: { en: 'Select at least one cluster, or Deck itself.', zh: '请至少选择一个集群或“Deck 自身”。' },
+    });
+  if (input.kind === 'email' || input.preset === 'json') return { ...routing, mentions: [] };
+  const service = input.preset;
+  const wrong = routing.mentions.filter((person) => !canMention(service, person));
+  if (wrong.length === 0) return { ...routing, mentions: [...new Set(routing.mentions)] };
+  throw new AppError('ALERT-MENTION', {
+    en: 'This chat service cannot mention people by these names.',
+    zh: '该聊天工具无法通过这些名称 @ 成员。',
+    seen: wrong.join(', '),
+    remedy: mentionHelp[service],
+  });
+}
+
+/** Mobile numbers stay out of the audit log. */
+const audited = (routing: Routing) => ({ ...routing, mentions: routing.mentions.length });
+
 function columns(id: string, input: ChannelInput, before: ChannelSecrets) {
   const { name, kind, enabled, severity, language } = input;
   const secrets = secretsOf(input, before);
   const config = configOf(input, secrets);
   const isEmpty = Object.keys(secrets).length === 0;
   const secretSealed = isEmpty ? null : seal(JSON.stringify(secrets), sealContext(id));
-  return { name, kind, enabled, severity, language, config, secretSealed };
+  return { name, kind, enabled, severity, language, config, secretSealed, routing: checkedRouting(input) };
 }
 
 /** Creates an alert channel with its secrets encrypted, and returns its id. Throws ALERT-CHANNEL-NAME and ALERT-ADDRESS. */
@@ -58,7 +83,7 @@ export async function createChannel(raw: ChannelInput, actor: Actor): Promise<st
   const { kind, severity, language, config } = data;
   await db().$transaction(async (tx) => {
     await tx.alertChannel.create({ data: { id, ...data } });
-    const details = { kind, severity, language, config };
+    const details = { kind, severity, language, config, routing: audited(data.routing) };
     await writeAudit(tx, actor, {
       ...about('alert-channel', id, input.name),
       action: 'alert-channel.create',
@@ -86,11 +111,12 @@ export async function updateChannel(id: string, raw: ChannelInput, actor: Actor)
   const before = await channelById(id);
   refuseMovedPassword(input, before);
   await refuseTakenName(input.name, id);
-  const data = columns(id, input, before.kind === input.kind ? openSecrets(before) : {});
+  const routing = input.routing ?? routingOf(before);
+  const data = columns(id, { ...input, routing }, before.kind === input.kind ? openSecrets(before) : {});
   const { kind, enabled, severity, language, config } = data;
   await db().$transaction(async (tx) => {
     await tx.alertChannel.update({ where: { id }, data });
-    const details = { kind, enabled, severity, language, config };
+    const details = { kind, enabled, severity, language, config, routing: audited(data.routing) };
     await writeAudit(tx, actor, {
       ...about('alert-channel', id, input.name),
       action: 'alert-channel.update',
@@ -130,6 +156,7 @@ export async function listChannels(): Promise<ChannelRow[]> {
         enabled: row.enabled,
         severity: row.severity,
         language: row.language,
+        routing: routingOf(row),
         ...(await channelHealth(row.id)),
         ...(row.kind === 'email'
           ? { kind: 'email', config: EmailConfig.parse(row.config), hasPassword: row.secretSealed !== null }

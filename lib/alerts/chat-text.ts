@@ -1,7 +1,5 @@
-import type { Preset } from './channel-schemas';
+import type { ChatService } from './channel-schemas';
 import { moreAlerts, type Notice } from './compose';
-
-export type ChatService = Exclude<Preset, 'json'>;
 
 /** The maximum text size in bytes that each service accepts. */
 const textBytes: Record<ChatService, number> = {
@@ -37,8 +35,8 @@ function escaped(service: ChatService, text: string): string {
 const TITLE_BYTES = 300;
 
 /** Returns the text for a chat service. To fit its limit, whole alerts are left out and counted; the title and the link stay. */
-export function chatText(service: ChatService, { text, outline }: Notice): string {
-  const max = textBytes[service];
+export function chatText(service: ChatService, { text, outline }: Notice, reservedBytes = 0): string {
+  const max = textBytes[service] - reservedBytes;
   if (!outline) return cutText(escaped(service, text), max);
   const { total, locale } = outline;
   const title = cutText(escaped(service, outline.title), TITLE_BYTES);

@@ -8,6 +8,8 @@ import { severityNames } from './words';
 /** One alert in a message, either raised or resolved. Times are ISO 8601 in UTC. */
 export interface NoticeItem {
   event: 'raised' | 'cleared';
+  /** A reminder of an alert that is still unacknowledged. */
+  repeat?: true;
   id: string;
   rule: AlertKind;
   severity: Severity;
@@ -24,6 +26,8 @@ export interface Notice {
   subject: string;
   text: string;
   body: Record<string, unknown>;
+  /** The channel's people are mentioned. */
+  isUrgent?: boolean;
   /** The parts of `text`, for services with a size limit. `total` counts alerts without a paragraph too. */
   outline?: { title: string; paragraphs: string[]; total: number; link: string; locale: Locale };
 }
@@ -35,13 +39,15 @@ const KEYWORD = 'DolphinDB Deck';
 const listed = 20;
 
 const over: Text = { en: 'resolved', zh: '已恢复' };
+const repeated: Text = { en: 'critical, not acknowledged', zh: '严重，仍未确认' };
 const seenWord: Text = { en: 'Observed', zh: '观测值' };
 const remedyWord: Text = { en: 'What to do', zh: '处理建议' };
 const sinceWord: Text = { en: 'Since', zh: '发生时间' };
 const untilWord: Text = { en: 'Resolved', zh: '恢复时间' };
 
 function headline(item: NoticeItem, locale: Locale): string {
-  const mark = item.event === 'cleared' ? over : severityNames[item.severity];
+  const open = item.repeat ? repeated : severityNames[item.severity];
+  const mark = item.event === 'cleared' ? over : open;
   const location = [item.cluster?.name, pick(kinds[item.rule].name, locale), item.subject].filter(Boolean);
   return `[${pick(mark, locale)}] ${location.join(' · ')}`;
 }
@@ -112,7 +118,8 @@ export function composeNotice(items: NoticeItem[], locale: Locale, link: string,
     message: pick(item.message, locale),
     remedy: pick(kinds[item.rule].remedy, locale),
   }));
-  return { subject, text, outline, body: { ...envelope(sentAt), subject, text, link, alerts } };
+  const isUrgent = current.some(({ event, severity }) => event === 'raised' && severity === 'critical');
+  return { subject, text, outline, isUrgent, body: { ...envelope(sentAt), subject, text, link, alerts } };
 }
 
 /** Combines events that are not alerts into one message. Their paths are resolved against `base`. */
@@ -122,7 +129,7 @@ export function composeAnnouncement(
   base: string,
   sentAt: Date,
 ): Notice {
-  const events = items.map(({ path, title, message, ...rest }) => ({
+  const events = items.map(({ path, title, message, isReport: _, ...rest }) => ({
     ...rest,
     title: pick(title, locale),
     message: pick(message, locale),
@@ -138,7 +145,7 @@ export function composeAnnouncement(
   return { subject, text, outline, body: { ...envelope(sentAt), subject, text, link, alerts: [], events } };
 }
 
-/** Returns the message that the test button sends. */
+/** Returns the message that the test button sends. It mentions people, because no service reports a wrong id. */
 export function testNotice(locale: Locale, link: string, sentAt: Date): Notice {
   const subject = pick({ en: 'DolphinDB Deck test message', zh: 'DolphinDB Deck 测试消息' }, locale);
   const reports = pick(
@@ -146,5 +153,10 @@ export function testNotice(locale: Locale, link: string, sentAt: Date): Notice {
     locale,
   );
   const text = `${subject}\n\n${reports}\n\n${link}`;
-  return { subject, text, body: { ...envelope(sentAt), test: true, subject, text, link, alerts: [] } };
+  return {
+    subject,
+    text,
+    isUrgent: true,
+    body: { ...envelope(sentAt), test: true, subject, text, link, alerts: [] },
+  };
 }

@@ -62,7 +62,7 @@ export async function coverageGaps(access: Access): Promise<CoverageGaps> {
   const rules = await currentRules();
   const visible = visibleClusters(access);
   const clusters = await db().cluster.findMany({
-    where: { id: visible },
+    where: { id: visible, deployedAt: { not: null } },
     select: { id: true, name: true },
     orderBy: { name: 'asc' },
   });

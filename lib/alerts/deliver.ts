@@ -4,7 +4,8 @@ import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
 import { retryAfterMs } from './backoff';
 import { type Outcome, WebhookConfig } from './channel-schemas';
-import { pending, type Queued, readQueue, updateQueued, updateRetries } from './queue';
+import { dropNeedlessRepeats } from './follow-ups';
+import { isReport, pending, type Queued, readQueue, updateQueued, updateRetries } from './queue';
 import type { Channel } from './send';
 import { forgetRecipients, rejectionOf, sendAlerts, sendAnnouncements } from './send-alerts';
 
@@ -23,7 +24,7 @@ function dueOf(queue: Queued[], now: Date): Set<Queued> {
 /** Returns the first events, as far as they fit into one message. */
 function firstMessage(rows: Queued[]): Queued[] {
   const kind = rows[0]?.kind ?? 'alert';
-  const end = rows.findIndex((row) => row.kind !== kind);
+  const end = rows.findIndex((row, at) => row.kind !== kind || (at > 0 && isReport(row)));
   return rows.slice(0, Math.min(end < 0 ? rows.length : end, AT_ONCE[kind]));
 }
 
@@ -73,9 +74,10 @@ function afterFailure({ id, attempts }: Queued, lastError: string, now: Date) {
  * may be rejecting only an older one.
  */
 async function sendNext(channelId: string, now: Date): Promise<boolean> {
+  const channel = await db().alertChannel.findUnique({ where: { id: channelId } });
+  if (channel) await dropNeedlessRepeats(channel, now);
   const queue = await readQueue(channelId);
   const due = dueOf(queue, now);
-  const channel = await db().alertChannel.findUnique({ where: { id: channelId } });
   if (!channel?.enabled || due.size === 0) {
     stuck().delete(channelId);
     await finish([...due], { givenUpAt: now });

@@ -2,6 +2,13 @@ import { createHmac } from 'node:crypto';
 import type { Preset } from './channel-schemas';
 import { chatText } from './chat-text';
 import type { Notice } from './compose';
+import { mentionsFor } from './mentions';
+
+export interface WebhookTarget {
+  url: string;
+  secret?: string;
+  mentions?: string[];
+}
 
 /** One request to a webhook. */
 export interface WebhookRequest {
@@ -44,19 +51,21 @@ function feishuSign(secret: string | undefined, now: number): { timestamp?: stri
 /** Builds the webhook request for a message in the format that the receiving service expects. `now` is in ms. */
 export function webhookRequest(
   preset: Preset,
-  target: { url: string; secret?: string },
+  target: WebhookTarget,
   notice: Notice,
   now: number,
 ): WebhookRequest {
-  const { url, secret } = target;
+  const { url, secret, mentions = [] } = target;
   if (preset === 'json') return plain(url, JSON.stringify(notice.body), secret, now);
-  const text = chatText(preset, notice);
+  // Mentions are added after the text has been escaped and cut.
+  const { line, fields } = mentionsFor(preset, notice.isUrgent ? mentions : []);
+  const text = chatText(preset, notice, Buffer.byteLength(line)) + line;
   const request = (to: string, body: object) => ({ url: to, body: JSON.stringify(body), headers: json });
-  if (preset === 'wecom') return request(url, { msgtype: 'text', text: { content: text } });
+  if (preset === 'wecom') return request(url, { msgtype: 'text', text: { content: text, ...fields } });
   if (preset === 'slack') return request(url, { text });
   if (preset === 'feishu')
     return request(url, { ...feishuSign(secret, now), msg_type: 'text', content: { text } });
-  return request(dingTalkAddress(url, secret, now), { msgtype: 'text', text: { content: text } });
+  return request(dingTalkAddress(url, secret, now), { msgtype: 'text', text: { content: text }, ...fields });
 }
 
 /** Returns whether the service accepted the message. These services reject one with HTTP 200 and a non-zero code in the body. */

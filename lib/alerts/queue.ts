@@ -45,6 +45,7 @@ async function waitingAlerts(channelId: string): Promise<Queued[]> {
       nextAt,
       item: {
         event: event === 'cleared' ? 'cleared' : 'raised',
+        ...(event === 'repeat' && { repeat: true }),
         id: alert.id,
         rule: alert.rule as AlertKind,
         severity: alert.severity as Severity,
@@ -75,10 +76,12 @@ async function waitingAnnouncements(channelId: string): Promise<Queued[]> {
   }));
 }
 
-/** Returns a channel's waiting events, oldest first. */
+export const isReport = (row: Queued): boolean => row.kind === 'announcement' && row.item.isReport === true;
+
+/** Returns a channel's waiting events, oldest first. Reports come last, so that a fleet's reports delay no alert. */
 export async function readQueue(channelId: string): Promise<Queued[]> {
   const queue = [...(await waitingAlerts(channelId)), ...(await waitingAnnouncements(channelId))];
-  return queue.sort((a, b) => a.at - b.at);
+  return queue.sort((a, b) => Number(isReport(a)) - Number(isReport(b)) || a.at - b.at);
 }
 
 export async function updateQueued(rows: Queued[], data: Progress): Promise<void> {

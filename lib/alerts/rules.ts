@@ -82,8 +82,8 @@ export async function rulesFor(clusterId: string): Promise<Rule[]> {
 }
 
 /** Returns the depths from which a stream queue raises an alert. */
-export async function queueLimits(): Promise<QueueLimits> {
-  const rules = await currentRules();
+export async function queueLimits(clusterId: string): Promise<QueueLimits> {
+  const rules = await rulesFor(clusterId);
   const limit = (wanted: AlertKind) => rules.find(({ kind }) => kind === wanted)?.threshold ?? 0;
   return { rows: limit('stream-backlog'), percent: limit('stream-queue-full') };
 }

@@ -5,7 +5,7 @@ import { failureText } from '@/lib/core/symptoms';
 import type { Outcome, Preset } from './channel-schemas';
 import type { Notice } from './compose';
 import { hide } from './hide';
-import { isAccepted, webhookRequest } from './presets';
+import { isAccepted, type WebhookTarget, webhookRequest } from './presets';
 
 const readBytes = 4096;
 const lineChars = 200;
@@ -59,7 +59,7 @@ function wrongService(preset: Preset, url: string, body: string): string | undef
  */
 export async function sendWebhook(
   preset: Preset,
-  target: { url: string; secret?: string },
+  target: WebhookTarget,
   notice: Notice,
   timeoutMs: number,
 ): Promise<Outcome> {

@@ -2,6 +2,7 @@ import 'server-only';
 import { env } from '@/lib/core/env';
 import { toAppError } from '@/lib/core/errors';
 import type { Locale } from '@/lib/core/text';
+import { routingOf } from '@/lib/platform/announcements/routing';
 import type { AlertChannel } from '@/lib/platform/db/generated/client';
 import { EmailConfig, type Outcome, WebhookConfig } from './channel-schemas';
 import { openSecrets } from './channel-secrets';
@@ -13,7 +14,10 @@ const WEBHOOK_MS = 10_000;
 /** Relays that scan mail or delay their greeting are slow to reply. */
 const MAIL_REPLY_MS = 30_000;
 
-export type Channel = Pick<AlertChannel, 'id' | 'kind' | 'language' | 'secretSealed'> & { config: unknown };
+export type Channel = Pick<AlertChannel, 'id' | 'kind' | 'language' | 'secretSealed'> & {
+  config: unknown;
+  routing?: unknown;
+};
 
 /** Returns the URL of Deck's alerts page. */
 export function alertsLink(): string {
@@ -30,7 +34,8 @@ export async function send(channel: Channel, noticeIn: (locale: Locale) => Notic
     const { preset } = WebhookConfig.parse(channel.config);
     const { url, secret } = secrets;
     if (!url) return { ok: false, answer: 'no address', ms: 0 };
-    return await sendWebhook(preset, { url, ...(secret ? { secret } : {}) }, notice, WEBHOOK_MS);
+    const { mentions } = routingOf(channel);
+    return await sendWebhook(preset, { url, mentions, ...(secret ? { secret } : {}) }, notice, WEBHOOK_MS);
   } catch (error) {
     return { ok: false, answer: toAppError(error).code, ms: 0 };
   }

@@ -40,7 +40,7 @@ async function queueRaised(tx: Tx, alert: Alert, at: Date): Promise<void> {
     alert.rule === 'channel-failing'
       ? await tx.alertChannel.findUnique({ where: { name: alert.subject }, select: { id: true } })
       : null;
-  const channelIds = (await channelsFor(tx, alert.severity)).filter((id) => id !== failing?.id);
+  const channelIds = (await channelsFor(tx, alert)).filter((id) => id !== failing?.id);
   const nextAt = new Date(at.getTime() + gatherMs);
   await tx.alertDelivery.createMany({
     data: channelIds.map((channelId) => ({ alertId: alert.id, channelId, event: 'raised', nextAt })),
@@ -88,9 +88,13 @@ async function clear(
   subject: string,
   at: Date,
 ): Promise<void> {
+  const told = [
+    { event: 'raised', givenUpAt: null },
+    { event: 'repeat', deliveredAt: { not: null } },
+  ];
   const open = await tx.alert.findMany({
     where: { clusterId, rule: kind, subject, clearedAt: null },
-    include: { deliveries: { where: { event: 'raised', givenUpAt: null, channel: { enabled: true } } } },
+    include: { deliveries: { where: { OR: told, channel: { enabled: true } } } },
   });
   for (const { id, deliveries } of open) {
     await tx.alert.update({ where: { id }, data: { clearedAt: at } });
@@ -117,11 +121,15 @@ export async function storeEvents(clusterId: string | null, events: AlertEvent[]
 }
 
 const keptDays = 365;
+const keptRepeatsMs = 8 * 86_400_000;
 
 /** Removes alerts, silences and announcements that ended over a year ago. */
 export async function pruneAlerts(now: Date): Promise<void> {
   const clearedAt = { lt: new Date(now.getTime() - keptDays * 86_400_000) };
   await db().alert.deleteMany({ where: { clearedAt } });
+  // An ignored alert adds hundreds of rows a day. A channel's health counts only the last week's.
+  const nextAt = { lt: new Date(now.getTime() - keptRepeatsMs) };
+  await db().alertDelivery.deleteMany({ where: { event: 'repeat', nextAt } });
   await db().alertSilence.deleteMany({ where: { endsAt: clearedAt } });
   await db().announcement.deleteMany({ where: { createdAt: clearedAt } });
 }

@@ -8,6 +8,7 @@ import { createChannel, deleteChannel, updateChannel } from '@/lib/alerts/channe
 import { deletePattern, PatternInput, savePattern } from '@/lib/alerts/log-patterns';
 import { RuleInput, resetRule, saveRule } from '@/lib/alerts/rules';
 import { testChannel } from '@/lib/alerts/test-channel';
+import { saveThreshold, ThresholdInput } from '@/lib/alerts/thresholds';
 import { defineAction } from '@/lib/identity/auth/action';
 import { clusterOfAlert } from '@/lib/identity/auth/scope';
 import { asChange } from '../change';
@@ -35,6 +36,13 @@ export const resetRuleAction = defineAction(
     revalidatePath(rules);
   },
   { exempt: 'deck-only' },
+);
+
+export const saveThresholdAction = defineAction(
+  'administrator',
+  ThresholdInput,
+  asChange(saveThreshold, rules),
+  { on: 'deck', exempt: 'deck-only' },
 );
 
 export const savePatternAction = defineAction('administrator', PatternInput, asChange(savePattern, rules), {

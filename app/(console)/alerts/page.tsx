@@ -1,7 +1,9 @@
+import { CoverageNotice } from '@/components/alerts/coverage-notice';
 import { OpenAlertsView } from '@/components/alerts/open-alerts';
 import { QueriesProvider } from '@/components/form/queries-provider';
+import { coverageGaps } from '@/lib/alerts/coverage';
 import { openAlerts } from '@/lib/alerts/queries';
-import { highestRole, visibleClusters } from '@/lib/core/access';
+import { can, highestRole, visibleClusters } from '@/lib/core/access';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { acknowledgeAlertAction } from './actions';
@@ -10,6 +12,10 @@ export default async function AlertsPage() {
   const user = await pageUser('viewer', 'any');
   return (
     <QueriesProvider>
+      <CoverageNotice
+        gaps={await coverageGaps(user.access)}
+        next={can(user.access, 'administrator') ? 'edit' : 'ask'}
+      />
       <OpenAlertsView
         initial={await openAlerts(visibleClusters(user.access))}
         mayAcknowledge={hasRole(highestRole(user.access), 'operator')}

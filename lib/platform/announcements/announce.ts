@@ -2,8 +2,7 @@ import 'server-only';
 import { randomUUID } from 'node:crypto';
 import type { Text } from '@/lib/core/text';
 import type { Tx } from '@/lib/platform/db/client';
-
-const ranks = ['critical', 'warning', 'info'];
+import { ANNOUNCEMENTS, accepts, type Topic } from './routing';
 
 /** An event that users should be notified of immediately. Unlike an alert, it is not a lasting problem. */
 export interface Announcement {
@@ -20,24 +19,25 @@ export interface Announcement {
 }
 
 /** An announcement as the queue stores it. `at` is ISO 8601 in UTC. */
-export type AnnouncedEvent = Required<Announcement> & { id: string; at: string };
+export type AnnouncedEvent = Required<Announcement> & {
+  id: string;
+  at: string;
+  /** Gets a message of its own, after everything else that waits. */
+  isReport?: true;
+};
 
-/** Returns the ids of the enabled channels that accept messages of this severity. */
-export async function channelsFor(tx: Pick<Tx, 'alertChannel'>, severity: string): Promise<string[]> {
+/** Returns the ids of the enabled channels that accept a message. */
+export async function channelsFor(tx: Pick<Tx, 'alertChannel'>, topic: Topic): Promise<string[]> {
   const channels = await tx.alertChannel.findMany({
-    where: { enabled: true, severity: { in: ranks.slice(ranks.indexOf(severity)) } },
-    select: { id: true },
+    where: { enabled: true },
+    select: { id: true, severity: true, routing: true },
     orderBy: { name: 'asc' },
   });
-  return channels.map(({ id }) => id);
+  return channels.filter((channel) => accepts(channel, topic)).map(({ id }) => id);
 }
 
-/** Queues a message to the alert channels inside the caller's transaction. It is sent within seconds, and silences do not apply. */
-export async function announce(
-  tx: Pick<Tx, 'alertChannel' | 'announcement'>,
-  { event, title, message, severity = 'warning', cluster, path = '/' }: Announcement,
-): Promise<void> {
-  const content = {
+function contentOf({ event, title, message, severity = 'warning', cluster, path = '/' }: Announcement) {
+  return {
     id: randomUUID(),
     at: new Date().toISOString(),
     event,
@@ -47,6 +47,25 @@ export async function announce(
     message: { en: message.en, zh: message.zh },
     cluster: cluster ? { id: cluster.id, name: cluster.name } : null,
   } satisfies AnnouncedEvent;
-  const channelIds = await channelsFor(tx, severity);
+}
+
+/** Queues a message to the alert channels inside the caller's transaction. It is sent within seconds, and silences do not apply. */
+export async function announce(
+  tx: Pick<Tx, 'alertChannel' | 'announcement'>,
+  announcement: Announcement,
+): Promise<void> {
+  const content = contentOf(announcement);
+  const { severity, cluster } = content;
+  const channelIds = await channelsFor(tx, { severity, clusterId: cluster?.id ?? null, rule: ANNOUNCEMENTS });
   await tx.announcement.createMany({ data: channelIds.map((channelId) => ({ channelId, content })) });
+}
+
+/** Queues a report for a channel that a user chose, and returns the id of the queue's row. */
+export async function queueReport(
+  tx: Pick<Tx, 'announcement'>,
+  channelId: string,
+  report: Announcement,
+): Promise<string> {
+  const content = { ...contentOf(report), isReport: true } satisfies AnnouncedEvent;
+  return (await tx.announcement.create({ data: { channelId, content } })).id;
 }

@@ -47,8 +47,8 @@ export async function protectionMetricsText(now = Date.now()): Promise<string> {
     '1 if the last backup failed or could not start.',
   );
   const drillFailed = gauge('policy', 'deck_restore_drill_failed', '1 if the last restore drill failed.');
-  const grace = await graceHours();
   for (const { id, name: cluster } of clusters) {
+    const grace = await graceHours(id);
     const { databases, policies } = await protectionOf(id, now);
     for (const each of databases.filter(({ exists }) => exists)) {
       const labels = { cluster, database: each.path };

@@ -120,7 +120,7 @@ export async function protectionOf(clusterId: string, now = Date.now()): Promise
     at: (endedAt ?? startedAt).getTime(),
   }));
   const [copies, obstacles, grace] = inUse
-    ? await Promise.all([copiesOf(policies), obstaclesOf(clusterId, policies, points), graceHours()])
+    ? await Promise.all([copiesOf(policies), obstaclesOf(clusterId, policies, points), graceHours(clusterId)])
     : [[], new Map<string, Text>(), GRACE_HOURS];
   const states = await Promise.all(
     policies.map(async (policy) => ({
@@ -149,8 +149,11 @@ export async function protectionOf(clusterId: string, now = Date.now()): Promise
 }
 
 /** Returns the limits of the two alert rules, so that the page and the metrics agree with the alerts. */
-export async function graceHours(): Promise<{ backup: number; drill: number }> {
-  const limit = async (kind: string) => (await db().alertRule.findUnique({ where: { kind } }))?.threshold;
+export async function graceHours(clusterId: string): Promise<{ backup: number; drill: number }> {
+  const own = await db().clusterThreshold.findMany({ where: { clusterId } });
+  const limit = async (kind: string) =>
+    (own.find((each) => each.kind === kind) ?? (await db().alertRule.findUnique({ where: { kind } })))
+      ?.threshold;
   return {
     backup: (await limit('table-backup-overdue')) ?? GRACE_HOURS.backup,
     drill: (await limit('restore-drill-overdue')) ?? GRACE_HOURS.drill,

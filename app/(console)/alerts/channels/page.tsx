@@ -1,19 +1,30 @@
 import { ChannelsPanel } from '@/components/alerts/channels-panel';
+import { CoverageNotice } from '@/components/alerts/coverage-notice';
 import { listChannels } from '@/lib/alerts/channels';
+import { coverageGaps } from '@/lib/alerts/coverage';
+import { clusterNodes } from '@/lib/cluster/records/queries';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { createChannelAction, deleteChannelAction, testChannelAction, updateChannelAction } from '../actions';
 
 export default async function AlertChannelsPage() {
   const user = await pageUser('viewer');
+  const mayEdit = hasRole(user.role, 'administrator');
+  const rows = await listChannels();
+  // They may be mobile numbers.
+  if (!mayEdit) for (const { routing } of rows) routing.mentions = [];
   return (
-    <ChannelsPanel
-      rows={await listChannels()}
-      mayEdit={hasRole(user.role, 'administrator')}
-      create={createChannelAction}
-      update={updateChannelAction}
-      remove={deleteChannelAction}
-      test={testChannelAction}
-    />
+    <>
+      {rows.length > 0 ? <CoverageNotice gaps={await coverageGaps(user.access)} /> : null}
+      <ChannelsPanel
+        rows={rows}
+        clusters={(await clusterNodes(user.access)).map(({ id, name }) => ({ id, name }))}
+        mayEdit={mayEdit}
+        create={createChannelAction}
+        update={updateChannelAction}
+        remove={deleteChannelAction}
+        test={testChannelAction}
+      />
+    </>
   );
 }

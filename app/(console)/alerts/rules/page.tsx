@@ -2,11 +2,18 @@ import { LogPatterns } from '@/components/alerts/log-patterns';
 import { RulesPanel } from '@/components/alerts/rules-panel';
 import { listPatterns } from '@/lib/alerts/log-patterns';
 import { listRules } from '@/lib/alerts/rules';
+import { listThresholds } from '@/lib/alerts/thresholds';
 import { clusterNodes } from '@/lib/cluster/records/queries';
 import { can } from '@/lib/core/access';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
-import { deletePatternAction, resetRuleAction, savePatternAction, saveRuleAction } from '../actions';
+import {
+  deletePatternAction,
+  resetRuleAction,
+  savePatternAction,
+  saveRuleAction,
+  saveThresholdAction,
+} from '../actions';
 
 export default async function AlertRulesPage() {
   const user = await pageUser('viewer', 'any');
@@ -18,7 +25,15 @@ export default async function AlertRulesPage() {
   ]);
   return (
     <>
-      <RulesPanel rules={rules} mayEdit={mayEdit} save={saveRuleAction} reset={resetRuleAction} />
+      <RulesPanel
+        rules={rules}
+        mayEdit={mayEdit}
+        save={saveRuleAction}
+        reset={resetRuleAction}
+        thresholds={await listThresholds(user.access)}
+        clusters={clusters}
+        saveThreshold={saveThresholdAction}
+      />
       <LogPatterns
         patterns={patterns.filter(({ clusterId }) => !clusterId || can(user.access, 'viewer', clusterId))}
         clusters={clusters}

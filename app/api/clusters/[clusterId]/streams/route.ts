@@ -5,5 +5,5 @@ import { streamsView } from '@/lib/monitoring/streams/view';
 
 /** One page of a cluster's subscriptions, with its engines, queues and replication. */
 export const GET = defineRoute('viewer', StreamsQuery, async (query, { user }) =>
-  streamsView(query, await queueLimits(), user.access),
+  streamsView(query, await queueLimits(query.clusterId), user.access),
 );
