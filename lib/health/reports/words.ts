@@ -1,0 +1,38 @@
+import type { Text } from '@/lib/core/text';
+import { type ChangeKind, changeKinds, type Known, type Report } from './types';
+
+export const reportTitle: Text = { en: 'Health report', zh: '健康报告' };
+
+export const changeWords: Record<ChangeKind, Text> = {
+  new: { en: 'New', zh: '新增' },
+  worse: { en: 'Worse', zh: '加重' },
+  reopened: { en: 'No longer accepted', zh: '不再接受' },
+  resolved: { en: 'Resolved', zh: '已解决' },
+  accepted: { en: 'Newly accepted', zh: '新接受' },
+  unverified: { en: 'Not rechecked', zh: '未能复查' },
+};
+
+/** Such as "2 new, 1 resolved". */
+export function changeCounts({ previous, changes }: Report): Text {
+  if (!previous) return { en: 'First report', zh: '首份报告' };
+  if (changes.length === 0) return { en: 'Nothing new, worse or resolved', zh: '无新增、加重或已解决的问题' };
+  const parts = changeKinds
+    .map((kind) => ({ ...changeWords[kind], count: changes.filter((each) => each.kind === kind).length }))
+    .filter(({ count }) => count > 0);
+  return {
+    en: parts.map(({ en, count }) => `${count} ${en.toLowerCase()}`).join(', '),
+    zh: parts.map(({ zh, count }) => `${zh} ${count} 项`).join('，'),
+  };
+}
+
+const NAMED = 3;
+
+/** A problem's title with the first of its subjects. */
+export function headline({ title, subjects }: Known): Text {
+  const all = subjects.filter(Boolean);
+  if (all.length === 0) return title;
+  const names = all.length > NAMED ? [...all.slice(0, NAMED), `+${all.length - NAMED}`] : all;
+  return { en: `${title.en} (${names.join(', ')})`, zh: `${title.zh}（${names.join('、')}）` };
+}
+
+export const reportsPath = (clusterId: string): string => `/clusters/${clusterId}/health/reports`;
