@@ -1,13 +1,17 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** The conditions that a test sets for the leader in `simulator-chunks.json`, next to its executable. */
+/** The conditions that a test sets for a node in `simulator-chunks.json`, next to its executable. */
 interface ChunkConditions {
   /** How long each write keeps its chunks CONSTRUCTING. */
   writeMs?: number;
   /** Replicas to report as bad without starting a recovery. Maps a node alias to a chunk path prefix. */
   stale?: Record<string, string>;
   corrupted?: Record<string, string>;
+  /** Aborts every recovery task with this reason. */
+  recoveryError?: string;
+  /** The size of a data node's TSDB indexes. */
+  indexBytes?: number;
 }
 
 let file: string | undefined;

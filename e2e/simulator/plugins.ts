@@ -56,7 +56,7 @@ export function loadPlugin(path: string, user: string): string[] {
   const failure = `Couldn't load the dynamic library [${file}]: ${file}`;
   if (!existsSync(file))
     throw new ServerError(`${failure}: cannot open shared object file: No such file or directory`);
-  if (version && threeNumbers(version) !== threeNumbers(RELEASE))
+  if (version && threeNumbers(version) !== threeNumbers(RELEASE) && !existsSync(`${file}.compatible`))
     throw new ServerError(`${failure}: undefined symbol (built for ${version}, not for ${RELEASE})`);
   const functions = rows.map((fields) => `${name}::${fields[1]}`);
   loadedPlugins.push({ name, version, user, loadedAt: Date.now(), functions });

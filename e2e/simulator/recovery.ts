@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { readConditionsFrom } from './chunk-conditions.ts';
+import { chunkConditions, readConditionsFrom } from './chunk-conditions.ts';
 import type { Controller } from './controller.ts';
 import { ServerError } from './errors.ts';
 import type { Node } from './node.ts';
@@ -145,6 +145,8 @@ export class Recovery {
       // The delay is re-read each time, so a test can set it to `Infinity` until it has observed the recovery.
       for (const began = Date.now(); Date.now() - began < delayMs(this.node.serverDir); ) await sleep(100);
       set('In-Progress');
+      const { recoveryError } = chunkConditions();
+      if (recoveryError) throw new Error(recoveryError);
       const site = this.controller.rows().find((row) => row.alias === alias);
       if (!site) throw new Error(`The node ${alias} doesn't exist.`);
       await this.node.peers.ask(site, method, pack(request), RECOVER_MS, 'data');

@@ -11,7 +11,16 @@ import { exclusively } from './script/store/lock.ts';
 import { pack, unpack } from './script/store/wire.ts';
 
 /** The README describes each of them. */
-export const faults = ['corrupted', 'stale', 'short', 'ahead', 'unreported', 'absent', 'waiting'] as const;
+export const faults = [
+  'corrupted',
+  'stale',
+  'short',
+  'ahead',
+  'unreported',
+  'absent',
+  'waiting',
+  'diverged',
+] as const;
 export type Fault = (typeof faults)[number];
 
 export type Chunk = ChunkMeta & { faults?: Record<string, Fault> };

@@ -22,6 +22,7 @@ import { replicas } from './replicas.ts';
 import { replication } from './replication.ts';
 import { streaming } from './streaming.ts';
 import { streamingStat } from './streaming-stat.ts';
+import { tsdb } from './tsdb.ts';
 
 /** Every function that the node itself implements. They take precedence over the script engine's built-ins. */
 const FUNCTIONS: Record<string, ServerFunction> = {
@@ -33,6 +34,7 @@ const FUNCTIONS: Record<string, ServerFunction> = {
   ...membership,
   ...metadata,
   ...replicas,
+  ...tsdb,
   ...logs,
   ...licences,
   ...remote,

@@ -28,6 +28,11 @@ import {
 
 const WAITING_FOR_RECOVERY = 3;
 
+function versionList(chunk: Chunk & { size: number }, alias: string): string {
+  const commit = versionOn(chunk, alias) + (faultOf(chunk, alias) === 'diverged' ? 1 : 0);
+  return chunk.size > 0 ? `${commit}:${chunk.size};` : `cid : ${commit},${chunk.table}`;
+}
+
 builtin('getChunksMeta chunkPath top', async (args, site) => {
   const { alias, storageDir, listDatabases } = site.engine.host;
   const pattern = stringVector([isGiven(args[0]) ? textArg(args, 0, site) : '%']);
@@ -56,7 +61,7 @@ builtin('getChunksMeta chunkPath top', async (args, site) => {
     size: longVector(here.map(({ size }) => size)),
     version: intVector(here.map((chunk) => versionOn(chunk, alias))),
     state: intVector(here.map((chunk) => (faultOf(chunk, alias) === 'waiting' ? WAITING_FOR_RECOVERY : 0))),
-    versionList: stringVector(here.map(() => '')),
+    versionList: stringVector(here.map((chunk) => versionList(chunk, alias))),
     resolved: boolVector(here.map(() => false)),
   });
 });

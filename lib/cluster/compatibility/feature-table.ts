@@ -231,6 +231,10 @@ export const table = {
       'getSlaveReplicationQueueStatus',
     ],
   },
+  tsdbInspection: {
+    title: { en: 'Inspecting TSDB tables', zh: '巡检 TSDB 表' },
+    functions: ['getLevelFileIndexCacheStatus', 'getTSDBDataStat'],
+  },
   endWork: {
     title: { en: 'Cancelling queries, jobs and sessions', zh: '取消查询、作业与会话' },
     functions: ['cancelConsoleJob', 'cancelJob', 'closeSessions'],

@@ -1,25 +1,108 @@
-import { statusOf } from '@/lib/monitoring/status/status';
-import { type Connections, connectionFindings } from './connections';
-import { evaluate } from './outcome';
+import { connectionFindings } from './connections';
+import { checkCoreFiles, debuggingNotes } from './core-files';
+import { checkDisks } from './disk-forecast';
+import type { InspectionFacts } from './gather-facts';
+import { evaluate, gapsOf } from './outcome';
+import { checkPartitions } from './partitions';
+import { checkStamps, recoveryFindings } from './replicas';
+import { checkIndexCaches, checkPartitionSizes, checkSortKeys } from './storage';
 import type { InspectedCheck, Outcome, Reading } from './types';
+import { checkPlugins, checkVersions } from './versions';
 
-type Checked = Pick<InspectedCheck, 'id' | 'title' | 'page'> & { outcome: Outcome };
-
-export async function runChecks(clusterId: string): Promise<Checked[]> {
-  const why = { en: 'Deck has no current metrics.', zh: 'Deck 没有最新的指标。' };
-  const readings = statusOf(clusterId)
-    ?.nodes.filter(({ role }) => role !== 'agent')
-    .map(
-      ({
-        alias,
-        host,
-        role,
-        figures: { connectionNum: open, maxConnections: limit },
-      }): Reading<Connections> =>
-        typeof open === 'number' && typeof limit === 'number' && limit > 0
-          ? { source: alias, value: { alias, host, role, open, limit } }
-          : { source: alias, why },
-    );
-  const outcome = evaluate(readings ?? [{ source: '', why }], connectionFindings);
-  return [{ id: 'connections', title: { en: 'Connections', zh: '连接数' }, page: 'config', outcome }];
+export interface Check extends Pick<InspectedCheck, 'id' | 'title' | 'page'> {
+  clusterOnly?: true;
+  /** Pure. */
+  run(facts: InspectionFacts): Outcome;
 }
+
+/** These readings chose what the nodes were asked. Without one of them, any node's result may be incomplete. */
+const basedOn = (readings: Reading<unknown>[], { findings, gaps }: Outcome): Outcome => ({
+  findings,
+  gaps: [...gapsOf(readings).map(({ why }) => ({ source: '', why })), ...gaps],
+});
+
+export const CHECKS: Check[] = [
+  {
+    id: 'partitions',
+    title: { en: 'Time partitions', zh: '时间分区' },
+    page: 'query',
+    run: ({ schemes, nodes }) =>
+      checkPartitions(
+        schemes,
+        nodes.flatMap(({ policy }) => policy ?? []),
+      ),
+  },
+  {
+    id: 'disk-forecast',
+    title: { en: 'Disk forecast', zh: '磁盘用量预测' },
+    page: 'data',
+    run: ({ disks }) => checkDisks(disks),
+  },
+  {
+    id: 'connections',
+    title: { en: 'Connections', zh: '连接数' },
+    page: 'config/nodes',
+    run: ({ connections }) => evaluate(connections, connectionFindings),
+  },
+  {
+    id: 'versions',
+    title: { en: 'Node versions', zh: '节点版本' },
+    page: 'upgrade',
+    clusterOnly: true,
+    run: ({ nodes }) => checkVersions(nodes.map(({ version }) => version)),
+  },
+  {
+    id: 'plugins',
+    title: { en: 'Plugin versions', zh: '插件版本' },
+    page: 'plugins',
+    run: ({ nodes }) => checkPlugins(nodes.flatMap(({ plugins }) => plugins ?? [])),
+  },
+  {
+    id: 'recovery',
+    title: { en: 'Recovery tasks', zh: '副本恢复任务' },
+    page: 'data/replicas',
+    clusterOnly: true,
+    run: ({ recoveries }) => evaluate(recoveries, recoveryFindings),
+  },
+  {
+    id: 'commit-ids',
+    title: { en: 'Commit ids and schema files', zh: '副本 cid 与结构文件' },
+    page: 'data/replicas',
+    clusterOnly: true,
+    run: ({ recent, nodes }) => basedOn([recent], checkStamps(nodes.flatMap(({ stamps }) => stamps ?? []))),
+  },
+  {
+    id: 'index-cache',
+    title: { en: 'TSDB index cache', zh: 'TSDB 索引缓存' },
+    page: 'config/nodes',
+    run({ schemes, nodes }) {
+      const caches = nodes.flatMap(({ cache }) => cache ?? []);
+      return basedOn(caches.length > 0 ? [] : schemes, checkIndexCaches(caches));
+    },
+  },
+  {
+    id: 'sort-keys',
+    title: { en: 'TSDB sort keys', zh: 'TSDB sortKey 数量' },
+    page: 'query',
+    run: ({ recent, schemes, nodes }) =>
+      basedOn([recent, ...schemes], checkSortKeys(nodes.flatMap(({ sortKeys }) => sortKeys ?? []))),
+  },
+  {
+    id: 'partition-sizes',
+    title: { en: 'Partition sizes', zh: '分区大小' },
+    page: 'query',
+    run: ({ nodes }) => checkPartitionSizes(nodes.flatMap(({ tablets }) => tablets ?? [])),
+  },
+  {
+    id: 'core-files',
+    title: { en: 'Core files', zh: 'core 文件' },
+    page: 'logs',
+    run: ({ hosts }) => checkCoreFiles(hosts),
+  },
+  {
+    id: 'debugging',
+    title: { en: 'Crash diagnostics', zh: '崩溃诊断' },
+    page: '/hosts',
+    run: ({ hosts }) => evaluate(hosts, debuggingNotes),
+  },
+];

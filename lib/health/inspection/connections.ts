@@ -23,8 +23,8 @@ export function connectionFindings({ alias, host, role, open, limit }: Connectio
     seen: `connectionNum=${open}, maxConnections=${limit}`,
     why: { en: 'At the limit, new clients cannot connect.', zh: '达到上限后，新的客户端无法连接。' },
     remedy: {
-      en: `Set maxConnections=${raised} for this node in ${file}, or close idle sessions on the Jobs page.`,
-      zh: `请在 ${file} 中为该节点设置 maxConnections=${raised}，或在作业页面关闭空闲会话。`,
+      en: `Set maxConnections=${raised} for this node in ${file}, or close idle sessions under Jobs & sessions.`,
+      zh: `请在 ${file} 中为该节点设置 maxConnections=${raised}，或在“作业与会话”中关闭空闲会话。`,
     },
   });
   return [open >= limit ? { ...found, severity: 'error' } : found];

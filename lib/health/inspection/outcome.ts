@@ -1,7 +1,8 @@
 import { groupBy } from '@/lib/core/group-by';
+import { finding } from '@/lib/core/make-finding';
 import { show } from '@/lib/core/show';
 import type { Locale, Text } from '@/lib/core/text';
-import type { Gap, InspectedCheck, InspectedFinding, Outcome, Reading } from './types';
+import type { Gap, InspectedCheck, InspectedFinding, NodeName, Outcome, Reading } from './types';
 
 const MAX_NAMES = 5;
 const MAX_REASONS = 3;
@@ -57,4 +58,16 @@ export function withEarlier(
     .filter((found) => !fresh.has(identity(found)))
     .map((found) => ({ seenAt: earlier.checkedAt, ...found }));
   return { findings: [...findings, ...(kept ?? [])], notChecked: explain(gaps) };
+}
+
+/** A note and not a gap, because checking again cannot help. */
+export function unsupported(name: string, what: Text, nodes: NodeName[]): InspectedFinding[] {
+  if (nodes.length === 0) return [];
+  const note = finding.info('INSPECT-UNSUPPORTED', {
+    en: `Not checked: this server does not report ${what.en}.`,
+    zh: `未检查：该服务器不提供${what.zh}。`,
+    seen: `${name}: ${someOf(nodes.map(({ alias }) => alias))}`,
+    remedy: { en: 'Upgrade DolphinDB if you need this check.', zh: '如需此项检查，请升级 DolphinDB。' },
+  });
+  return [{ ...note, subject: name }];
 }

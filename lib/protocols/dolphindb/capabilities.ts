@@ -123,7 +123,7 @@ const table = {
   getRecoveryTaskStatus: {
     ...controller(0),
     columns: { Status: 'text' },
-    optional: any('Dest FailureReason'),
+    optional: any('Dest FailureReason ChunkId StartTime'),
   },
   moveReplicas: controller(3),
   copyReplicas: controller(3),
@@ -134,6 +134,21 @@ const table = {
   getChunksMeta: {
     ...dataNode(1),
     columns: { chunkId: 'any', path: 'text', flag: 'number', version: 'number', state: 'number' },
+    optional: any('dfsPath size versionList'),
+  },
+  getLevelFileIndexCacheStatus: {
+    ...dataNode(0),
+    since: ['2.00.0'],
+    unneededBefore: true,
+    fallback: fallbacks.notInspected,
+    columns: any('usage capacity'),
+  },
+  getTSDBDataStat: {
+    ...dataNode(3),
+    // An assumption: INSPECT-03 in docs/assumptions.md.
+    since: V3_00_1,
+    fallback: fallbacks.notInspected,
+    columns: any('dbName tableName chunkId levelFileCount sortKeyEntryCount'),
   },
   getClusterDFSDatabases: { ...dataNode(0), newerArgs: { 1: SYSTEM_TABLES } },
   getClusterDFSTables: { ...dataNode(0), newerArgs: { 1: SYSTEM_TABLES } },

@@ -81,3 +81,7 @@ export const noQueues: Text = {
   en: 'If this DolphinDB function is unavailable, Deck shows a slave cluster’s replication tasks, but not its queues.',
   zh: '缺少此函数时，Deck 只显示从集群的异步复制任务，不显示执行队列。',
 };
+export const notInspected: Text = {
+  en: 'If this DolphinDB function is unavailable, the inspection skips one TSDB check and says so.',
+  zh: '缺少此函数时，巡检会跳过一项 TSDB 检查并给出提示。',
+};

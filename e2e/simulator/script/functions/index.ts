@@ -6,6 +6,7 @@ import './containers.ts';
 import './databases.ts';
 import './math.ts';
 import './meta.ts';
+import './partitions.ts';
 import './restore.ts';
 import './stored-tables.ts';
 import './table-changes.ts';

@@ -1,0 +1,123 @@
+import { posix } from 'node:path';
+import { shell } from '@/lib/core/commands/quote';
+import { formatBytes } from '@/lib/core/format/units';
+import { groupBy } from '@/lib/core/group-by';
+import { finding } from '@/lib/core/make-finding';
+import { show } from '@/lib/core/show';
+import { type CoreFile, HANDLED } from './core-scan';
+import { evaluate, someOf, valuesOf } from './outcome';
+import type { InspectedFinding, Outcome, Reading } from './types';
+
+const MAX_SHOWN = 10;
+
+export interface HostCores {
+  host: string;
+  /** `kernel.core_pattern`. */
+  pattern: string;
+  hasDebugger: boolean;
+  files: CoreFile[];
+  /** Directories and stopped containers that could not be searched. */
+  unread: string[];
+  unknownCollector: boolean;
+  /** The nodes whose core file size is limited to 0. */
+  limited: string[];
+  unwritable: { path: string; uid: number; exists: boolean }[];
+}
+
+function fileFinding(host: string, { path, bytes, at }: CoreFile): InspectedFinding {
+  const handled = posix.join(path, '..', HANDLED);
+  const command = shell`mkdir -p ${handled} && mv --backup=numbered ${path} ${handled}`;
+  const found = finding.warning('INSPECT-CORE-FILE', {
+    en: `A process crashed and left the core file ${show(path)}.`,
+    zh: `有进程崩溃并生成了 core 文件 ${show(path)}。`,
+    host,
+    seen: `${new Date(at).toISOString().slice(0, 19).replace('T', ' ')} UTC, ${formatBytes(bytes)}`,
+    remedy: {
+      en: `Read the logs of that time, and report the crash to DolphinDB’s support. The file can contain data and passwords. Then delete it, or move it aside as root: ${command}`,
+      zh: `请查看当时的日志，并向 DolphinDB 技术支持报告此次崩溃。该文件可能包含业务数据和密码。处理后请删除，或以 root 身份移走：${command}`,
+    },
+  });
+  return { ...found, subject: path };
+}
+
+export function checkCoreFiles(hosts: Reading<HostCores>[]): Outcome {
+  const { findings, gaps } = evaluate(hosts, ({ host, files }) =>
+    files
+      .toSorted((a, b) => b.at - a.at)
+      .slice(0, MAX_SHOWN)
+      .map((file) => fileFinding(host, file)),
+  );
+  const partial = valuesOf(hosts)
+    .filter(({ unread }) => unread.length > 0)
+    .map(({ host, unread }) => ({
+      source: host,
+      why: {
+        en: `Deck cannot search ${someOf(unread)}. Its login needs read permission, and a container must be running.`,
+        zh: `Deck 无法搜索 ${someOf(unread)}。登录用户需要读权限，容器需处于运行状态。`,
+      },
+    }));
+  return { findings, gaps: [...gaps, ...partial] };
+}
+
+function directoryNotes({ host, pattern, unwritable }: HostCores): InspectedFinding[] {
+  return [...groupBy(unwritable, ({ path }) => path).values()].map(([{ path, uid, exists }]) => {
+    const command = shell`mkdir -p ${path} && chown ${uid} ${path} && chmod u+rwx ${path}`;
+    const note = finding.info('INSPECT-CORE-DIRECTORY', {
+      en: `DolphinDB cannot write core files to ${show(path)}.`,
+      zh: `DolphinDB 无法向 ${show(path)} 写入 core 文件。`,
+      host,
+      seen: `kernel.core_pattern=${show(pattern)}, uid=${uid}: ${exists ? 'EACCES' : 'ENOENT'}`,
+      remedy: {
+        en: `Set kernel.core_pattern to a directory that DolphinDB can write to. Or, if nothing else uses this directory, run as root: ${command}`,
+        zh: `请将 kernel.core_pattern 指向 DolphinDB 可写的目录。如果没有其他程序使用该目录，也可以 root 身份执行：${command}`,
+      },
+    });
+    return { ...note, subject: path };
+  });
+}
+
+/** Returns notes about what would hinder the analysis of a crash or a hang. */
+export function debuggingNotes(cores: HostCores): InspectedFinding[] {
+  const { host, pattern, limited } = cores;
+  const notes = directoryNotes(cores);
+  if (limited.length > 0)
+    notes.push(
+      finding.info('INSPECT-CORE-LIMIT', {
+        en: 'Core files are turned off, so a crash will be hard to analyse.',
+        zh: '未开启 core 文件，崩溃后将难以分析原因。',
+        host,
+        seen: `ulimit -c = 0: ${someOf(limited)}`,
+        remedy: {
+          en: 'Add “USER - core unlimited” to /etc/security/limits.conf, with the name of DolphinDB’s user. In a systemd unit, set LimitCORE=infinity. For a container, set its core ulimit to -1. Then restart the nodes.',
+          zh: '请在 /etc/security/limits.conf 中添加“USER - core unlimited”，USER 为运行 DolphinDB 的用户。systemd 单元请设置 LimitCORE=infinity，容器请将 core ulimit 设为 -1。然后重启节点。',
+        },
+      }),
+    );
+  if (cores.unknownCollector)
+    notes.push(
+      finding.info('INSPECT-CORE-COLLECTOR', {
+        en: 'Not checked: core files go to a program that Deck does not know.',
+        zh: '未检查：core 文件由 Deck 无法识别的程序收集。',
+        host,
+        seen: `kernel.core_pattern=${show(pattern.replace(/(?<=\w)\s.*/, ''))}`,
+        remedy: {
+          en: 'Check for crashes with that program, or set kernel.core_pattern to a file path.',
+          zh: '请通过该程序查看崩溃记录，或将 kernel.core_pattern 设为文件路径。',
+        },
+      }),
+    );
+  if (!cores.hasDebugger)
+    notes.push(
+      finding.info('INSPECT-NO-DEBUGGER', {
+        en: 'The host has neither gdb nor pstack. You need one for the stack traces of a node that hangs.',
+        zh: '主机上没有 gdb 和 pstack。节点卡住时，需要用它们获取堆栈。',
+        host,
+        seen: 'gdb, pstack: command not found',
+        remedy: {
+          en: 'Run “yum install gdb” or “apt-get install gdb” as root.',
+          zh: '请以 root 身份执行“yum install gdb”或“apt-get install gdb”。',
+        },
+      }),
+    );
+  return notes;
+}

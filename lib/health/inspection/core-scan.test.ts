@@ -1,0 +1,82 @@
+import { execSync } from 'node:child_process';
+import { mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { checkCoreFiles, debuggingNotes, type HostCores } from './core-files';
+import {
+  type CoreDirectory,
+  coreDirectory,
+  directoryCommand,
+  mayWrite,
+  parseDirectory,
+  parseProcess,
+  processCommand,
+} from './core-scan';
+
+const sh = (command: string) => execSync(command, { encoding: 'utf8', stdio: 'pipe' });
+const elf = (type: number, program: string) =>
+  `\x7fELF${'\0'.repeat(12)}${String.fromCharCode(type)}\0 ${program}`;
+const sound: HostCores = {
+  host: 'h',
+  pattern: 'core',
+  hasDebugger: true,
+  files: [],
+  unread: [],
+  unknownCollector: false,
+  limited: [],
+  unwritable: [],
+};
+
+function scan(pattern: string) {
+  const directory = coreDirectory(pattern, '/') as CoreDirectory;
+  return parseDirectory(sh(directoryCommand(directory)), directory);
+}
+
+function scratch(): string {
+  const dir = mkdtempSync(join(tmpdir(), 'cores '));
+  onTestFinished(() => rmSync(dir, { recursive: true }));
+  return dir;
+}
+
+test.each([
+  ['core', { path: '/w', glob: 'core*', depth: 1, shared: false }],
+  ['/cores/%u/core-%p', { path: '/cores', glob: 'core-**', depth: 2, shared: true }],
+  ['|/lib/systemd/systemd-coredump %P', expect.objectContaining({ path: '/var/lib/systemd/coredump' })],
+  ['|/opt/collect', undefined],
+])('locates the files of %s', (pattern, expected) => {
+  expect(coreDirectory(pattern, '/w')).toEqual(expected);
+});
+
+test('finds only DolphinDB’s new core files in a shared directory, until they are moved', () => {
+  const dir = scratch();
+  const contents = {
+    "it's $a.1": elf(4, './dolphindb'),
+    'old.2': elf(4, './dolphindb'),
+    'java.3': elf(4, 'java'),
+    'lib.so': elf(3, 'dolphindb'),
+  };
+  for (const [name, content] of Object.entries(contents)) writeFileSync(join(dir, name), content);
+  utimesSync(join(dir, 'old.2'), 0, 0);
+  const { files } = scan(`${dir}/%e.%p`);
+  expect(files.map(({ path }) => basename(path))).toEqual(["it's $a.1"]);
+  const [found] = checkCoreFiles([{ source: 'h', value: { ...sound, files } }]).findings;
+  sh(found?.remedy?.en.split('as root: ')[1] ?? '');
+  expect(scan(`${dir}/%e.%p`).files).toEqual([]);
+});
+
+test('the remedy makes a missing directory writable for the process', () => {
+  const path = `${scratch()}/cores`;
+  const rights = parseProcess(sh(processCommand(process.pid))) ?? expect.unreachable();
+  expect(mayWrite(rights, scan(`${path}/core`))).toBe(false);
+  const [note] = debuggingNotes({ ...sound, unwritable: [{ path, uid: rights.uid, exists: false }] });
+  sh(note?.remedy?.en.split('as root: ')[1] ?? '');
+  expect(mayWrite(rights, scan(`${path}/core`))).toBe(true);
+  expect(mayWrite({ ...rights, uid: rights.uid + 1, groups: [] }, scan(`${path}/core`))).toBe(false);
+});
+
+test('missing debugging aids are notes', () => {
+  expect(debuggingNotes(sound)).toEqual([]);
+  const notes = debuggingNotes({ ...sound, hasDebugger: false, limited: ['d1'], unknownCollector: true });
+  expect(notes.map(({ severity }) => severity)).toEqual(['info', 'info', 'info']);
+});

@@ -1,0 +1,80 @@
+import 'server-only';
+import { setMaxListeners } from 'node:events';
+import pMap from 'p-map';
+import { consoleAccount } from '@/lib/cluster/records/console-account';
+import { resolveNodes } from '@/lib/cluster/records/resolve-nodes';
+import { groupBy } from '@/lib/core/group-by';
+import { noteFault } from '@/lib/core/scheduler/faults';
+import { isStandalone } from '@/lib/core/topology/roles';
+import { lineCleaner } from '@/lib/monitoring/logs/clean';
+import { statusOf } from '@/lib/monitoring/status/status';
+import type { HostCores } from './core-files';
+import { valuesOf } from './outcome';
+import type { Scheme } from './partitions';
+import { type LeaderFacts, readLeader, readSchemes } from './read-catalogue';
+import { readHost } from './read-host';
+import { type MetricFacts, type NodeFacts, readMetrics, readNode } from './read-node';
+import { attempt, type Round } from './reader';
+import { sampleChunks } from './samples';
+import type { Reading } from './types';
+
+const PARALLEL = { concurrency: 8 };
+/** Each phase has its own deadline, so that a slow leader leaves time for the nodes. */
+const LEADER_MS = 45_000;
+const SCHEMES_MS = 75_000;
+const NODES_MS = 180_000;
+const STATUS_VALID_MS = 120_000;
+
+interface ServerFacts extends LeaderFacts {
+  schemes: Reading<Scheme>[];
+  nodes: NodeFacts[];
+}
+
+export interface InspectionFacts extends ServerFacts, MetricFacts {
+  standalone: boolean;
+  hosts: Reading<HostCores>[];
+}
+
+async function readServers(within: (ms: number) => Round): Promise<ServerFacts> {
+  // The first logins happen one at a time, so that a wrong password is sent once.
+  const leader = await readLeader(within(LEADER_MS));
+  const schemes = await readSchemes(within(SCHEMES_MS));
+  const engines = new Map(valuesOf(schemes).map(({ database, engine }) => [database, engine]));
+  const samples = sampleChunks(valuesOf([leader.recent]).flat(), engines);
+  const round = within(NODES_MS);
+  const nodes = await pMap(round.nodes, (node) => readNode(round, node, engines, samples), PARALLEL);
+  return { ...leader, schemes, nodes };
+}
+
+const readHosts = (round: Round): Promise<Reading<HostCores>[]> =>
+  pMap(
+    groupBy(round.nodes, ({ address }) => address),
+    ([address, nodes]) => attempt(round, address, () => readHost(nodes, round.signal)),
+    PARALLEL,
+  );
+
+/** Takes at most five minutes. Throws only if Deck cannot read its own record of the cluster. */
+export async function gatherFacts(clusterId: string): Promise<InspectionFacts> {
+  const nodes = await resolveNodes(clusterId);
+  const clean = await lineCleaner(clusterId);
+  const latest = statusOf(clusterId);
+  const status = latest && Date.now() - latest.at < STATUS_VALID_MS ? latest : undefined;
+  const down = new Set(
+    status?.nodes.flatMap(({ alias, health }) =>
+      health === 'running' || health === 'unknown' ? [] : [alias],
+    ),
+  );
+  const account = consoleAccount(clusterId, nodes);
+  account.catch(noteFault);
+  const within = (ms: number): Round => {
+    const signal = AbortSignal.timeout(ms);
+    setMaxListeners(0, signal);
+    return { clusterId, nodes, status, down, clean, account, signal };
+  };
+  const [servers, metrics, hosts] = await Promise.all([
+    readServers(within),
+    readMetrics(within(NODES_MS)),
+    readHosts(within(NODES_MS)),
+  ]);
+  return { ...servers, ...metrics, hosts, standalone: isStandalone({ nodes }) };
+}

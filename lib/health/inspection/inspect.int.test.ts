@@ -1,0 +1,168 @@
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { onNode, openSignedIn } from '@/lib/cluster/installations/sessions/login-session';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { statusHub } from '@/lib/monitoring/status/hub';
+import { type WatchedCluster, watchedClusters } from '@/lib/monitoring/status/inventory';
+import { ClusterPoller } from '@/lib/monitoring/status/poller';
+import { db } from '@/lib/platform/db/client';
+import { insertSamples } from '@/lib/platform/db/insert-samples';
+import { records, scalar } from '@/lib/protocols/dolphindb/values';
+import { packageOf } from '@/lib/testing/packages';
+import { addresses, consoleAccount, deployInput, everywhere } from '@/lib/testing/sandbox';
+import { deployStandalone } from '@/lib/testing/standalone';
+import { deployCluster, withWorld } from '@/lib/testing/world';
+import { inspectCluster, storedInspection } from './inspect';
+
+const SERVER = '/opt/dolphindb/server';
+const patience = { timeout: 60_000, interval: 200 };
+let poller: ClusterPoller;
+
+const nodeOf = (alias: string) => poller.inventory.nodeArgs.get(alias) as NodeArgs;
+const statusOf = (alias: string) => poller.status?.nodes.find((node) => node.alias === alias);
+const run = async (script: string, alias = 'datanode1') =>
+  onNode(nodeOf(alias), await consoleAccount(), 60_000, (session) => session.run(script));
+const onLeader = (script: string) => run(script, poller.status?.leader?.alias);
+const setConditions = (conditions: object) =>
+  everywhere(`echo '${JSON.stringify(conditions)}' > ${SERVER}/simulator-chunks.json`);
+
+async function watch(id: string): Promise<void> {
+  poller?.stop();
+  await db().cluster.update({ where: { id }, data: { deployedAt: new Date() } });
+  const inventory = (await watchedClusters()).find((each) => each.id === id) as WatchedCluster;
+  poller = new ClusterPoller(inventory, { intervalMs: () => 500, changed: () => {}, confirmed: () => {} });
+  statusHub().pollers.set(id, poller);
+  await vi.waitUntil(
+    () =>
+      poller.status?.source === 'leader' && poller.status.nodes.every(({ health }) => health === 'running'),
+    patience,
+  );
+}
+
+async function inspect() {
+  await inspectCluster(poller.inventory.id);
+  const checks = (await storedInspection(poller.inventory.id)) ?? [];
+  const findings = checks.flatMap((check) => check.findings);
+  return {
+    checks,
+    notes: findings.filter(({ severity }) => severity === 'info').map(({ rule }) => rule),
+    problems: findings.filter(({ severity }) => severity !== 'info'),
+    unread: checks.flatMap(({ id, notChecked }) => (notChecked ? [`${id} ${notChecked.en}`] : [])),
+  };
+}
+
+async function expectProblems(expected: object[]) {
+  const result = await inspect();
+  expect(result.unread).toEqual([]);
+  expect(result.problems).toMatchObject(expected);
+  return result;
+}
+
+withWorld();
+beforeAll(async () => {
+  const { spec } = deployInput().cluster;
+  const own = { maxConnections: '30', TSDBLevelFileIndexCacheSize: '0.5' };
+  spec.nodeSettings = [
+    ...spec.nodeSettings.filter(({ name }) => !(name in own)),
+    ...Object.entries(own).map(([name, value]) => ({ name, value })),
+  ];
+  await watch(await deployCluster('prod', '/opt/dolphindb', spec, packageOf('3.00.2')));
+});
+afterAll(() => {
+  poller.stop();
+  statusHub().pollers.clear();
+});
+
+test('a fresh cluster has no problem and no forecast', async () => {
+  expect(await storedInspection(poller.inventory.id)).toBeUndefined();
+  const { checks, notes } = await expectProblems([]);
+  expect(checks).toHaveLength(12);
+  expect(notes).toContain('INSPECT-DISK-HISTORY');
+  expect(notes).not.toContain('INSPECT-CORE-DIRECTORY');
+});
+
+test('planted problems are found, and go away when they are fixed', async () => {
+  await run(`db = database("dfs://ticks", RANGE, date(now()) + [-25, 5], , "TSDB")
+t = table(take(date(now()), 1200) as day, 1..1200 as id)
+db.createPartitionedTable(t, "t", "day", , ["id", "day"]).append!(t)`);
+  const [chunk] = records(await onLeader('select * from getClusterChunksStatus() where size == 0'));
+  const [good, bad] = String(chunk?.replicas).match(/datanode\d/g) ?? [];
+  const id = `"${chunk?.chunkId}"`;
+  await onLeader(`simulatorDamageReplica(${id}, "${bad}", "diverged")`);
+  const [tablet] = records(await run('getTabletsMeta()', good));
+  await everywhere(`truncate -s 2G ${tablet?.path}/padding; touch ${SERVER}/clusterDemo/core.42`);
+  await setConditions({ indexBytes: 2 ** 29 });
+  const account = await consoleAccount();
+  const held = await Promise.all(
+    Array.from({ length: 28 }, () => openSignedIn(nodeOf('datanode2'), account, 60_000)),
+  );
+  await vi.waitUntil(() => Number(statusOf('datanode2')?.figures.connectionNum) >= 28, patience);
+
+  const { problems } = await expectProblems([
+    { rule: 'INSPECT-PARTITIONS-ENDING', subject: 'dfs://ticks' },
+    { rule: 'INSPECT-CONNECTIONS', alias: 'datanode2' },
+    { rule: 'INSPECT-REPLICAS-DIFFER', subject: chunk?.file },
+    ...addresses.map((host) => ({ rule: 'INSPECT-INDEX-CACHE', host })),
+    { rule: 'INSPECT-SORT-KEYS', subject: 'dfs://ticks/t' },
+    { rule: 'INSPECT-PARTITION-SIZE', subject: 'dfs://ticks/t' },
+    ...addresses.map((host) => ({ rule: 'INSPECT-CORE-FILE', host })),
+  ]);
+  const remedy = (at: number, pattern: RegExp) => pattern.exec(problems.at(at)?.remedy?.en ?? '')?.[0] ?? '';
+  await run(remedy(0, /addRange.*/));
+  await run(`setMaxConnections(${remedy(1, /\d+/)})`, 'datanode2');
+  await onLeader(remedy(2, /deleteReplicas.*?\)/).replace('ALIAS', String(bad)));
+  await everywhere(`rm -f ${tablet?.path}/padding; ${remedy(-1, /mkdir.*/)}`);
+  await vi.waitUntil(() => statusOf('datanode2')?.figures.maxConnections === 512, patience);
+
+  const copyUntil = async (status: string) => {
+    await onLeader(`copyReplicas("${good}", "${bad}", ${id})`);
+    const count = `exec count(*) from getRecoveryTaskStatus() where Status == "${status}"`;
+    await vi.waitUntil(async () => scalar(await onLeader(count)), patience);
+  };
+  await setConditions({ recoveryError: 'No space left' });
+  await copyUntil('Aborted');
+  await expectProblems([
+    { rule: 'INSPECT-RECOVERY-FAILED', alias: bad, seen: `${chunk?.file}: No space left` },
+    { rule: 'INSPECT-SORT-KEYS' },
+  ]);
+  await setConditions({});
+  await copyUntil('Finished');
+  await expectProblems([{ rule: 'INSPECT-SORT-KEYS' }]);
+  await run('dropTable(database("dfs://ticks"), "t")');
+  await expectProblems([]);
+  for (const session of held) session.close();
+});
+
+test('a node that goes down keeps its problem and hides no other', async () => {
+  await everywhere(`mkdir ${SERVER}/plugins/feed && cd ${SERVER}/plugins/feed && touch f.so f.so.compatible &&
+printf 'feed,f.so,2.00.11\\nconnect,connect,system,0,0,0\\n' > PluginFeed.txt`);
+  await run('loadPlugin("feed"); loadPlugin("mysql")');
+  const plugin = { rule: 'INSPECT-PLUGIN-VERSION', alias: 'datanode1', subject: 'feed' };
+  const { checks } = await expectProblems([plugin]);
+  await run('database("dfs://late", RANGE, date(now()) + [-9, -2])');
+  await onLeader('stopDataNode(["datanode1"])');
+  await vi.waitUntil(() => statusOf('datanode1')?.health === 'stopped', patience);
+  const { problems, unread } = await inspect();
+  expect(problems).toMatchObject([
+    { rule: 'INSPECT-PARTITIONS-ENDED', severity: 'error' },
+    { ...plugin, seenAt: checks[0]?.checkedAt },
+  ]);
+  expect(unread).toContain('plugins datanode1: The node is not running or does not respond.');
+});
+
+test('a standalone server is inspected, with a forecast from its stored metrics', async () => {
+  const clusterId = await deployStandalone({ dir: '/opt/dolphindb-solo' });
+  await watch(clusterId);
+  const { checks } = await expectProblems([]);
+  expect(JSON.stringify(checks)).not.toMatch(/leader|controller|agent|replica/i);
+  const [alias = ''] = poller.inventory.nodeArgs.keys();
+  const free = Number(statusOf(alias)?.figures.diskFreeSpace);
+  const rows = Array.from({ length: 6 * 24 }, (_, hours) => ({
+    clusterId,
+    alias,
+    resolutionS: 600,
+    at: (Math.floor(Date.now() / 3_600_000) - hours) * 3600,
+    figures: { diskFreeSpace: free * (1 + hours / 24 / 15) },
+  }));
+  await db().$transaction((tx) => insertSamples(tx, rows));
+  await expectProblems([{ rule: 'INSPECT-DISK-FILLING', severity: 'warning', alias }]);
+});

@@ -1,0 +1,67 @@
+import { finding } from '@/lib/core/make-finding';
+import { show } from '@/lib/core/show';
+import type { DatabaseScheme, TimeLevel } from '@/lib/protocols/dolphindb/inspection';
+import { evaluate, gapsOf, someOf } from './outcome';
+import { DAY_MS, endOf, extensionScript } from './partition-script';
+import type { InspectedFinding, Outcome, Reading } from './types';
+
+const WARN_MS = 10 * DAY_MS;
+/** A scheme that ended this long ago is more likely an archive. */
+const ARCHIVE_MS = 90 * DAY_MS;
+
+export interface Scheme extends DatabaseScheme {
+  /** The server's wall-clock time. */
+  now: number;
+}
+
+function levelFinding({ database, now }: Scheme, level: TimeLevel, strict: string[]): InspectedFinding {
+  const end = endOf(level);
+  const day = new Date(end).toISOString().slice(0, 16).replace('T', ' ').replace(' 00:00', '');
+  const name = show(database);
+  const script = extensionScript(database, level, now);
+  const policy = level.kind === 'VALUE' ? `; newValuePartitionPolicy≠add: ${someOf(strict)}` : '';
+  const seen = `${level.kind}, level=${level.level}: … ${level.previous}, ${level.last}${policy}`;
+  if (end > now)
+    return finding.warning('INSPECT-PARTITIONS-ENDING', {
+      en: `The partitions of ${name} run out on ${day}. Later rows will be discarded or rejected.`,
+      zh: `${name} 的分区将在 ${day} 用尽，此后的数据会被丢弃或拒绝写入。`,
+      seen,
+      remedy: {
+        en: `Add partitions for another year. Run this on the Query page: ${script}`,
+        zh: `请再添加一年的分区。在查询页面执行：${script}`,
+      },
+    });
+  const found = finding.error('INSPECT-PARTITIONS-ENDED', {
+    en: `The partitions of ${name} ran out on ${day}. Later rows are discarded or rejected.`,
+    zh: `${name} 的分区已在 ${day} 用尽，此后的数据会被丢弃或拒绝写入。`,
+    seen,
+    remedy: {
+      en: `If the database is an archive, accept the risk. Otherwise add partitions, then write the missing rows again. Run this on the Query page: ${script}`,
+      zh: `如果是归档库，可接受此风险。否则请先添加分区，再补写缺失的数据。在查询页面执行：${script}`,
+    },
+  });
+  return now - end > ARCHIVE_MS ? { ...found, severity: 'warning' } : found;
+}
+
+const endingLevels = ({ levels, now }: Scheme): TimeLevel[] =>
+  levels.filter((level) => endOf(level) - now <= WARN_MS);
+
+/** `policies` has each data node's `newValuePartitionPolicy`. */
+export function checkPartitions(schemes: Reading<Scheme>[], policies: Reading<string>[]): Outcome {
+  const strict = policies.flatMap((each) =>
+    'value' in each && each.value.toLowerCase() !== 'add' ? [each.source] : [],
+  );
+  const { findings, gaps } = evaluate(schemes, (scheme) =>
+    endingLevels(scheme)
+      .filter(({ kind }) => kind === 'RANGE' || strict.length > 0)
+      .map((level) => ({ ...levelFinding(scheme, level, strict), subject: scheme.database })),
+  );
+  const needsPolicy = schemes.some(
+    (each) => 'value' in each && endingLevels(each.value).some(({ kind }) => kind === 'VALUE'),
+  );
+  const unread = needsPolicy && strict.length === 0 ? gapsOf(policies) : [];
+  return {
+    findings: findings.map((found) => ({ ...found, sources: [...(found.sources ?? []), ...strict] })),
+    gaps: [...gaps, ...unread],
+  };
+}

@@ -1,0 +1,106 @@
+import 'server-only';
+import { pathsOf } from '@/lib/cluster/installations/paths';
+import {
+  belongingTo,
+  findNode,
+  hostProcessesCommand,
+  parseScan,
+  pathsCommand,
+} from '@/lib/cluster/installations/process/process-scan';
+import { isNoRoot } from '@/lib/cluster/installations/remote';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { closeAfter } from '@/lib/core/async/closing';
+import { targetFor } from '@/lib/inventory/hosts/target';
+import { pool } from '@/lib/monitoring/status/process-facts';
+import type { HostCores } from './core-files';
+import {
+  coreDirectory,
+  directoryCommand,
+  mayWrite,
+  parseDirectory,
+  parseProcess,
+  processCommand,
+} from './core-scan';
+
+const CONNECT_MS = 10_000;
+const COMMAND_MS = 20_000;
+
+/** Runs the commands in one call, and returns the output of each. */
+type RunAll = (commands: string[]) => Promise<string[]>;
+
+async function scan(nodes: [NodeArgs, ...NodeArgs[]], runAll: RunAll): Promise<HostCores> {
+  const [setting = '', tools = '', processes, ...paths] = await runAll([
+    'cat /proc/sys/kernel/core_pattern',
+    'command -v gdb || command -v pstack',
+    hostProcessesCommand(),
+    ...nodes.map(pathsCommand),
+  ]);
+  const pattern = setting.trim();
+  const located = nodes.map((node, i) => {
+    const process = findNode(belongingTo(parseScan(`${paths[i]}\n${processes}`)), node);
+    const { work, programs } = pathsOf(node);
+    const root = process?.container ? `/proc/${process.pid}/root` : '';
+    const target = coreDirectory(pattern, process?.cwd || work, root);
+    // The node may have crashed in another working directory, or under the kernel's default pattern.
+    const usual = [work, programs].flatMap((dir) => [
+      coreDirectory('core', dir),
+      coreDirectory(pattern, dir),
+    ]);
+    return { node, pid: process?.pid, target, searched: [target, ...usual].flatMap((each) => each ?? []) };
+  });
+  const directories = [
+    ...new Map(
+      located.flatMap(({ searched }) => searched).map((each) => [JSON.stringify(each), each]),
+    ).values(),
+  ];
+  const outputs = await runAll([
+    ...located.map(({ pid }) => (pid ? processCommand(pid) : ':')),
+    ...directories.map(directoryCommand),
+  ]);
+  const scanned = directories.map((each, i) => ({
+    path: each.path,
+    ...parseDirectory(outputs[nodes.length + i] ?? '', each),
+  }));
+  const running = located.flatMap(({ node, target }, i) => {
+    const rights = parseProcess(outputs[i] ?? '');
+    return rights
+      ? [{ alias: node.alias, rights, into: scanned.find(({ path }) => path === target?.path) }]
+      : [];
+  });
+  return {
+    host: nodes[0].address,
+    pattern,
+    hasDebugger: tools.trim() !== '',
+    files: [...new Map(scanned.flatMap(({ files }) => files).map((file) => [file.path, file])).values()],
+    unread: [
+      ...scanned.flatMap(({ path, denied }) => (denied ? [path] : [])),
+      ...located.flatMap(({ node, pid }) => (node.project && !pid ? [node.alias] : [])),
+    ],
+    unknownCollector: located.some(({ target }) => !target),
+    limited: running.flatMap(({ alias, rights }) => (rights.mayDump ? [] : [alias])),
+    // A collector writes as root.
+    unwritable: running.flatMap(({ rights, into }) =>
+      into && !/^[|@]/.test(pattern) && !into.denied && !mayWrite(rights, into)
+        ? [{ path: into.path, uid: rights.uid, exists: Boolean(into.owner) }]
+        : [],
+    ),
+  };
+}
+
+/** Reads the core files and core settings of the host of these nodes. Uses root if the login has it. */
+export async function readHost(nodes: [NodeArgs, ...NodeArgs[]], signal: AbortSignal): Promise<HostCores> {
+  const connection = await pool().get(await targetFor(nodes[0].hostId), { timeoutMs: CONNECT_MS });
+  const options = { timeoutMs: COMMAND_MS, signal, label: 'find core files' };
+  let root = true;
+  const runAll: RunAll = async (commands) => {
+    const script = commands.map((command) => `{ ${command}\n} 2>/dev/null; printf '\\0NEXT\\0'`).join('\n');
+    try {
+      return (await connection.exec(script, { ...options, root })).stdout.split('\0NEXT\0');
+    } catch (error) {
+      if (!root || !isNoRoot(error)) throw error;
+      root = false;
+      return runAll(commands);
+    }
+  };
+  return closeAfter(connection, () => scan(nodes, runAll));
+}

@@ -1,0 +1,129 @@
+import 'server-only';
+import { setImmediate } from 'node:timers/promises';
+import pMap from 'p-map';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { holdsData, runsQueries } from '@/lib/core/topology/roles';
+import { history } from '@/lib/monitoring/status/history';
+import {
+  indexCache,
+  longestTablets,
+  replicaStamps,
+  settingOf,
+  sortKeys,
+  tabletBytes,
+} from '@/lib/protocols/dolphindb/inspection';
+import { version } from '@/lib/protocols/dolphindb/nodes';
+import { loadedPlugins } from '@/lib/protocols/dolphindb/plugins';
+import type { DdbSession } from '@/lib/protocols/dolphindb/session';
+import type { Connections } from './connections';
+import { type Disk, HISTORY_MS, trendOf } from './disk-forecast';
+import { attempt, CALL_MS, notRunning, type Round, visit } from './reader';
+import type { NodeStamps } from './replicas';
+import { type Engines, type Samples, sampleTablets } from './samples';
+import type { NodeCache, NodeSortKeys, NodeTablets } from './storage';
+import type { Reading } from './types';
+import type { NodePlugins, NodeVersion } from './versions';
+
+const MAX_TABLETS = 1000;
+const MAX_STAMPS = 2000;
+const noMetrics = { en: 'Deck has no current metrics.', zh: 'Deck 没有最新的指标。' };
+
+/** A reading is absent where the node's role or the cluster's databases make it pointless. */
+export interface NodeFacts {
+  version: Reading<NodeVersion>;
+  plugins?: Reading<NodePlugins>;
+  policy?: Reading<string>;
+  cache?: Reading<NodeCache>;
+  sortKeys?: Reading<NodeSortKeys>;
+  stamps?: Reading<NodeStamps>;
+  tablets?: Reading<NodeTablets>;
+}
+
+async function measureTablets(session: DdbSession, engines: Engines): Promise<NodeTablets['tablets']> {
+  return pMap(
+    sampleTablets(await longestTablets(session, MAX_TABLETS), engines),
+    async (tablet) => ({ ...tablet, bytes: await tabletBytes(session, tablet) }),
+    { concurrency: 1 },
+  );
+}
+
+export function readNode(
+  round: Round,
+  node: NodeArgs,
+  engines: Engines,
+  samples: Samples,
+): Promise<NodeFacts> {
+  const name = { alias: node.alias, host: node.address };
+  const options = { timeoutMs: CALL_MS };
+  const versionOf = async (session: DdbSession) => ({
+    ...name,
+    version: (await version(session, options)).number,
+  });
+  return visit(round, node, async (ask) => {
+    const facts: NodeFacts = { version: await ask(versionOf) };
+    if (!runsQueries(node)) return facts;
+    facts.plugins = await ask(async (session) => ({
+      ...(await versionOf(session)),
+      plugins: await loadedPlugins(session, options),
+    }));
+    if (!holdsData(node)) return facts;
+    facts.policy = await ask((session) => settingOf(session, 'newValuePartitionPolicy'));
+    if ([...engines.values()].includes('TSDB')) {
+      const ids = samples.sortKeys.get(node.alias) ?? [];
+      facts.cache = await ask(async (session) => ({ ...name, cache: await indexCache(session) }));
+      facts.sortKeys = await ask(async (session) => ({ ...name, chunks: await sortKeys(session, ids) }));
+    }
+    if (node.role !== 'single') {
+      const ids = samples.stamps.get(node.alias) ?? [];
+      facts.stamps = await ask(async (session) => ({
+        ...name,
+        stamps: await replicaStamps(session, ids, MAX_STAMPS),
+      }));
+    }
+    facts.tablets = await ask(async (session) => ({
+      ...name,
+      tablets: await measureTablets(session, engines),
+    }));
+    return facts;
+  });
+}
+
+export interface MetricFacts {
+  connections: Reading<Connections>[];
+  disks: Reading<Disk>[];
+}
+
+async function diskTrend(clusterId: string, alias: string): Promise<Disk['trend']> {
+  const to = Date.now();
+  const series = await history({ clusterId, alias, metrics: ['diskFreeSpace'], from: to - HISTORY_MS, to });
+  const points = series.at.flatMap((at, i) => {
+    const free = series.values.diskFreeSpace?.[i];
+    return typeof free === 'number' ? [{ at, free }] : [];
+  });
+  return trendOf(points, to);
+}
+
+/** Uses what Deck has polled, so it also works for a node that accepts no more connections. */
+export async function readMetrics(round: Round): Promise<MetricFacts> {
+  const figures = new Map(round.status?.nodes.map((node) => [node.alias, node.figures]));
+  const facts: MetricFacts = { connections: [], disks: [] };
+  for (const { alias, address: host, role } of round.nodes) {
+    if (role === 'agent') continue;
+    const gap = { source: alias, why: round.down.has(alias) ? notRunning : noMetrics };
+    const {
+      connectionNum: open,
+      maxConnections: limit,
+      diskFreeSpace,
+      diskCapacity,
+    } = figures.get(alias) ?? {};
+    const isKnown = typeof open === 'number' && typeof limit === 'number' && limit > 0;
+    facts.connections.push(isKnown ? { source: alias, value: { alias, host, role, open, limit } } : gap);
+    if (!holdsData({ role })) continue;
+    const free = Number(diskFreeSpace ?? Number.NaN);
+    const read = async () => ({ alias, host, free, trend: await diskTrend(round.clusterId, alias) });
+    facts.disks.push(diskCapacity && free >= 0 ? await attempt(round, alias, read) : gap);
+    // SQLite responds without yielding, so a thousand nodes would hold up every page.
+    await setImmediate();
+  }
+  return facts;
+}

@@ -1,0 +1,83 @@
+// What the replica check does not see: why a recovery failed, and replicas that differ at the same version.
+import { groupBy } from '@/lib/core/group-by';
+import { finding } from '@/lib/core/make-finding';
+import { show } from '@/lib/core/show';
+import { counted } from '@/lib/core/text';
+import type { AbortedTask, ReplicaStamp } from '@/lib/protocols/dolphindb/inspection';
+import type { ListedChunk } from '@/lib/protocols/dolphindb/replicas';
+import { gapsOf, valuesOf } from './outcome';
+import type { InspectedFinding, NodeName, Outcome, Reading } from './types';
+
+const MAX_CHUNKS = 20;
+
+export interface Recoveries {
+  aborted: AbortedTask[];
+  /** The current state of their chunks. */
+  chunks: ListedChunk[];
+  copies: number;
+}
+
+export interface NodeStamps extends NodeName {
+  stamps: ReplicaStamp[];
+}
+
+function needsRecovery({ replicas, version, state }: ListedChunk, target: string, copies: number): boolean {
+  const own = replicas.find(({ alias }) => alias === target);
+  if (!own) return replicas.length < copies;
+  // A write raises the leader's version before that of the replicas.
+  return own.corrupted || own.version < version - (state === 'CONSTRUCTING' ? 1 : 0);
+}
+
+/** The leader keeps listing an aborted task after a later one has succeeded, so the chunk's state decides. */
+export function recoveryFindings({ aborted, chunks, copies }: Recoveries): InspectedFinding[] {
+  const byId = new Map(chunks.map((chunk) => [chunk.id, chunk]));
+  const open = aborted.flatMap((task) => {
+    const chunk = byId.get(task.id);
+    return chunk && needsRecovery(chunk, task.alias, copies) ? [{ ...task, path: chunk.path }] : [];
+  });
+  return [...groupBy(open, ({ alias }) => alias)].map(([alias, tasks]) => {
+    const count = new Set(tasks.map(({ id }) => id)).size;
+    return finding.warning('INSPECT-RECOVERY-FAILED', {
+      en: `DolphinDB failed to recover ${counted(count, 'replica')} on this node.`,
+      zh: `DolphinDB 未能恢复该节点上的 ${count} 个副本。`,
+      alias,
+      seen: `${show(tasks[0].path)}: ${tasks[0].reason}`,
+      remedy: {
+        en: 'Remove the reported cause, such as a full disk or a stopped node. Then check and repair the replicas on the Replicas page.',
+        zh: '请先排除所报告的原因，例如磁盘已满或节点已停止，再在副本页面检查并修复副本。',
+      },
+    });
+  });
+}
+
+const differ = (values: (number | undefined)[]): boolean =>
+  new Set(values.flatMap((each) => each ?? [])).size > 1;
+
+/** Nodes are read at different moments, so only replicas of the same version are compared. */
+export function checkStamps(nodes: Reading<NodeStamps>[]): Outcome {
+  const all = valuesOf(nodes).flatMap(({ alias, stamps }) => stamps.map((stamp) => ({ ...stamp, alias })));
+  const findings = [...groupBy(all, ({ id, version }) => `${id} ${version}`).values()]
+    .filter((same) => differ(same.map(({ commit }) => commit)) || differ(same.map(({ bytes }) => bytes)))
+    .slice(0, MAX_CHUNKS)
+    .map((same) => {
+      const [{ id, path }] = same;
+      return {
+        subject: path,
+        sources: same.map(({ alias }) => alias),
+        ...finding.warning('INSPECT-REPLICAS-DIFFER', {
+          en: `The replicas of ${show(path)} have the same version, but different commit ids or file sizes.`,
+          zh: `${show(path)} 的各副本版本号相同，但 cid 或文件大小不一致。`,
+          seen: same
+            .map(
+              ({ alias, commit, bytes }) => `${alias}: cid=${commit ?? '?'}${bytes ? `, size=${bytes}` : ''}`,
+            )
+            .join('; '),
+          remedy: {
+            en: `Deck cannot tell which replica is right. Save the files of each, and ask DolphinDB’s support. Then run deleteReplicas("${id}", "ALIAS") on the leader, with the alias of the wrong replica’s node. Restore the missing replica on the Replicas page.`,
+            zh: `Deck 无法判断哪个副本正确。请先保存各副本的文件，并咨询 DolphinDB 技术支持。确认后在 leader 上执行 deleteReplicas("${id}", "ALIAS")，ALIAS 为错误副本所在节点的别名。最后在副本页面补齐副本。`,
+          },
+        }),
+      };
+    });
+  return { findings, gaps: gapsOf(nodes) };
+}
