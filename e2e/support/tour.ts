@@ -10,6 +10,8 @@ export interface InstallPaths {
 export const clusterPages = [
   '',
   '/health',
+  '/health/reports',
+  '/health/support',
   '/query',
   '/streams',
   '/work',
@@ -66,6 +68,7 @@ export function tour({ clusterId, hostId, runId }: InstallPaths): string[] {
     `/runs/${runId}`,
     '/audit',
     '/settings',
+    ...['account', 'users', 'general', 'monitoring'].map((page) => `/settings/${page}`),
     '/settings/health',
     '/settings/recovery',
     '/settings/tokens',
