@@ -1,5 +1,6 @@
 import 'server-only';
 import { type Access, visibleClusters } from '@/lib/core/access';
+import { isStandalone } from '@/lib/core/topology/roles';
 import { accepts } from '@/lib/platform/announcements/routing';
 import { db } from '@/lib/platform/db/client';
 import { channelHealth } from './channel-health';
@@ -44,6 +45,16 @@ function reach(clusterId: string | null, channels: Channel[], all: Rule[]) {
   };
 }
 
+const NEEDS_CLUSTER: AlertKind[] = ['no-leader', 'quorum-lost', 'quorum-at-risk', 'replica-damaged'];
+
+/** Leaves out what a standalone server cannot raise. Specs are large, so one is read only if it matters. */
+async function applicable(clusterId: string, unsent: AlertKind[]): Promise<AlertKind[]> {
+  const general = unsent.filter((kind) => !NEEDS_CLUSTER.includes(kind));
+  if (general.length === unsent.length) return unsent;
+  const cluster = await db().cluster.findUnique({ where: { id: clusterId }, select: { spec: true } });
+  return isStandalone({ nodes: [], ...(cluster?.spec as object) }) ? general : unsent;
+}
+
 export async function coverageOf(clusterId: string): Promise<Coverage> {
   const { reached, unsent } = reach(clusterId, await enabledChannels(), await currentRules());
   const channels = await Promise.all(
@@ -53,7 +64,7 @@ export async function coverageOf(clusterId: string): Promise<Coverage> {
       failing: (await channelHealth(id)).lastError !== undefined,
     })),
   );
-  return { channels, unsent };
+  return { channels, unsent: await applicable(clusterId, unsent) };
 }
 
 /** Returns what no channel receives, among the clusters that a user sees. */
@@ -66,7 +77,8 @@ export async function coverageGaps(access: Access): Promise<CoverageGaps> {
     select: { id: true, name: true },
     orderBy: { name: 'asc' },
   });
-  const all = clusters.map(({ id, name }) => ({ name, ...reach(id, channels, rules) }));
+  const all = clusters.map(({ id, name }) => ({ id, name, ...reach(id, channels, rules) }));
+  for (const each of all) if (each.reached.length > 0) each.unsent = await applicable(each.id, each.unsent);
   return {
     hasChannel: channels.length > 0,
     uncovered: all.filter(({ reached }) => reached.length === 0).map(({ name }) => name),

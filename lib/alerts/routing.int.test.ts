@@ -167,6 +167,9 @@ test('coverage names what reaches no channel, among the clusters that the user s
     uncovered: [],
     isDeckUncovered: false,
   });
+  expect(unsent).toContain('no-leader');
+  await db().cluster.update({ where: { id: prod }, data: { spec: { nodes: [{ role: 'single' }] } } });
+  expect((await coverageOf(prod)).unsent).not.toContain('no-leader');
 });
 
 test('only valid people are stored, and they are mentioned but not audited', async () => {
