@@ -101,7 +101,9 @@ function parseOne(text: string, type: number): number | bigint {
   const empty = nullOf(type) as number | bigint;
   if (type === T.BOOL) return text === 'true' ? 1 : text === 'false' ? 0 : (empty as number);
   if (isTemporal(type)) {
-    const read = readTemporal(text.replace(/^(\d{4})[-/](\d{2})[-/](\d{2})/, '$1.$2.$3'));
+    const read = readTemporal(
+      text.replace(/^(\d{4})[-/](\d{2})[-/](\d{2})/, '$1.$2.$3').replace(/T\d\d$/, '$&:00:00'),
+    );
     if (!read) return empty;
     const converted = castVector(vector(read.type, fill(read.type, read.value)), type);
     return converted.data[0] as number | bigint;

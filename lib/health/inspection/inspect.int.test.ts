@@ -7,7 +7,7 @@ import { ClusterPoller } from '@/lib/monitoring/status/poller';
 import { db } from '@/lib/platform/db/client';
 import { insertSamples } from '@/lib/platform/db/insert-samples';
 import { records, scalar } from '@/lib/protocols/dolphindb/values';
-import { packageOf } from '@/lib/testing/packages';
+import { buildPackage, packageOf } from '@/lib/testing/packages';
 import { addresses, consoleAccount, deployInput, everywhere } from '@/lib/testing/sandbox';
 import { deployStandalone } from '@/lib/testing/standalone';
 import { deployCluster, withWorld } from '@/lib/testing/world';
@@ -65,10 +65,11 @@ beforeAll(async () => {
     ...spec.nodeSettings.filter(({ name }) => !(name in own)),
     ...Object.entries(own).map(([name, value]) => ({ name, value })),
   ];
+  buildPackage('3.00.2');
   await watch(await deployCluster('prod', '/opt/dolphindb', spec, packageOf('3.00.2')));
 });
 afterAll(() => {
-  poller.stop();
+  poller?.stop();
   statusHub().pollers.clear();
 });
 
