@@ -42,7 +42,7 @@ test('guests, cross-origin requests and viewers are restricted, and an ended ses
       'settings',
       'clusters/new',
     ])
-      expect((await guest.get(`/${location}`)).url(), location).toBe(`${deck.url}/sign-in`);
+      expect(new URL((await guest.get(`/${location}`)).url()).pathname, location).toBe('/sign-in');
     await guest.dispose();
   });
 
@@ -70,8 +70,9 @@ test('guests, cross-origin requests and viewers are restricted, and an ended ses
 
   await test.step('a viewer sees no buttons that make changes', async () => {
     await signInByForm(other, viewer);
+    const settings = ['/settings', '/settings/monitoring', '/settings/general', '/settings/account'];
     const neutral = /^(Copy|Filter|Change password)$/;
-    for (const address of ['/clusters', '/hosts', '/packages', '/runs', '/alerts', '/audit', '/settings']) {
+    for (const address of ['/clusters', '/hosts', '/packages', '/runs', '/alerts', '/audit', ...settings]) {
       await other.goto(address);
       await expect(other.getByRole('main').getByRole('heading', { level: 1 })).toBeVisible();
       const buttons = await other.getByRole('main').getByRole('button').allTextContents();
@@ -105,7 +106,7 @@ test('guests, cross-origin requests and viewers are restricted, and an ended ses
   await test.step('a disabled user is signed out at once, and returns to the same page on signing in once re-enabled', async () => {
     await signInByForm(other, operator);
     await other.goto('/hosts');
-    await page.goto('/settings');
+    await page.goto('/settings/users');
     const self = page.getByRole('row').filter({ has: page.getByLabel(`Role of ${administrator.username}`) });
     await expect(self.getByRole('combobox')).toBeDisabled();
     await expect(self.getByRole('button', { name: 'Disable' })).toHaveCount(0);

@@ -7,6 +7,7 @@ import { bundled } from './support/bundle.ts';
 import { once } from './support/client.ts';
 import { file, groupLines } from './support/config.ts';
 import { hosts } from './support/hosts.ts';
+import { navigate } from './support/navigate.ts';
 import { signIn } from './support/pages.ts';
 import { until } from './support/poll.ts';
 import { act, type ServerAction, serverActions } from './support/surface.ts';
@@ -58,7 +59,7 @@ test('a script with a token and the OpenAPI document changes a parameter with a 
 }) => {
   await signIn(page);
   await page.goto('/settings');
-  await page.getByRole('link', { name: 'API tokens' }).click();
+  await navigate(page, 'Main', 'My account', 'API tokens');
   await page.getByRole('button', { name: 'New token' }).click();
   await page.getByLabel('Name', { exact: true }).fill('pipeline');
   await page.getByLabel('Role').selectOption('operator');

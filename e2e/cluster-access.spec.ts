@@ -16,7 +16,7 @@ test('a user of one cluster sees no other, and queries it with their own Dolphin
   const context = await browser.newContext({ baseURL: deck.url });
   const limited = await context.newPage();
   const warning = page.getByText(
-    'an operator runs on the Query tab uses the DolphinDB administrator account',
+    'an operator runs on the Data → Query page uses the DolphinDB administrator account',
   );
   let hidden = '';
 
@@ -33,7 +33,7 @@ test('a user of one cluster sees no other, and queries it with their own Dolphin
     await expect(page.getByText('Saved.')).toBeVisible();
     await page.reload();
     await expect(page.getByLabel('Run queries with')).toHaveValue('own');
-    await page.goto('/settings');
+    await page.goto('/settings/users');
     await expect(warning).toBeVisible();
     await page.getByRole('button', { name: 'Add user' }).click();
     const dialog = page.getByRole('dialog');
@@ -47,13 +47,24 @@ test('a user of one cluster sees no other, and queries it with their own Dolphin
 
   await test.step('no page names the other cluster, and its URL returns 404', async () => {
     await signInByForm(limited, desk);
-    const pages = ['clusters', 'hosts', 'connections', 'packages', 'runs', 'alerts', 'audit', 'settings'];
+    const pages = [
+      'clusters',
+      'hosts',
+      'connections',
+      'packages',
+      'runs',
+      'alerts',
+      'audit',
+      'settings/account',
+    ];
     for (const address of [...pages.map((name) => `/${name}`), cluster, `${cluster}/config/setup`]) {
       await limited.goto(address);
       await expect(limited).toHaveURL(address);
       await expect(limited.getByText('Roles per cluster')).toBeVisible();
       expect(await limited.content(), address).not.toContain('derivatives');
     }
+    await limited.goto('/settings');
+    await expect(limited).toHaveURL('/settings/account');
     for (const address of [hidden, '/clusters/missing'])
       expect((await limited.goto(address))?.status()).toBe(404);
   });
@@ -81,7 +92,7 @@ test('a user of one cluster sees no other, and queries it with their own Dolphin
     await account.selectOption('own');
     await page.locator('form').filter({ has: account }).getByRole('button', { name: 'Save' }).click();
     await expect(page.getByText('Saved.')).toBeVisible();
-    await page.goto('/settings');
+    await page.goto('/settings/users');
     await expect(page.getByText('market-data: Operator')).toBeVisible();
     await expect(warning).toHaveCount(0);
   });

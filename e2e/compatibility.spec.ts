@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { runningCluster } from './support/arrange.ts';
 import { onEveryHost } from './support/hosts.ts';
+import { navigate } from './support/navigate.ts';
 import { signIn } from './support/pages.ts';
 import { expect, test } from './support/test.ts';
 
@@ -17,8 +18,8 @@ test('server incompatibilities appear in the check and its report, and affected 
   });
   await onEveryHost(`echo '${differences}' > /opt/dolphindb/server/simulator-differences.json`);
   await signIn(page);
-  await page.goto(`${base}/upgrade`);
-  await page.getByRole('link', { name: 'Compatibility', exact: true }).click();
+  await page.goto(base);
+  await navigate(page, 'Cluster', 'Maintenance', 'Compatibility');
   await page.getByRole('button', { name: 'Check now' }).click();
   const feature = (name: string) =>
     page.getByRole('region', { name: 'Features' }).getByRole('row').filter({ hasText: name });

@@ -3,6 +3,7 @@ import iconv from 'iconv-lite';
 import { type HandMade, highAvailability, severalServers } from './support/by-hand.ts';
 import { parameter, review } from './support/config.ts';
 import { hosts, onHost } from './support/hosts.ts';
+import { navigate } from './support/navigate.ts';
 import { runEnds, signIn } from './support/pages.ts';
 import { expect, test } from './support/test.ts';
 import { removeByHand, setUpByHand } from './support/typing.ts';
@@ -127,11 +128,11 @@ test('GBK comments survive take-over and changes, and command-line options are s
     await expect(page.getByText('master: -maxMemSize 4')).toBeVisible();
   });
 
-  await test.step('the header’s error and warning counts link to the matching findings', async () => {
-    const link = page.getByRole('link', { name: /^\d+ errors?, \d+ warnings?$/ });
-    await link.click();
-    await page.waitForURL('**/config/findings');
-    const [errors = 0, warnings = 0] = (await link.textContent())?.match(/\d+/g)?.map(Number) ?? [];
+  await test.step('the Findings page lists as many errors and warnings as Deck counts', async () => {
+    await navigate(page, 'Cluster', 'Config', 'Findings');
+    const counted = await page.request.get(`/api${config.replace(/config$/, 'attention')}`);
+    const { errors, warnings } = (await counted.json()).findings;
+    expect(errors + warnings).toBeGreaterThan(0);
     await expect(page.getByText('warning', { exact: true })).toHaveCount(warnings);
     await expect(page.getByText('error', { exact: true })).toHaveCount(errors);
   });

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { runningCluster, viewer } from './support/arrange.ts';
 import { Client } from './support/client.ts';
 import { hosts } from './support/hosts.ts';
+import { navigate } from './support/navigate.ts';
 import { signIn } from './support/pages.ts';
 import { expect, test } from './support/test.ts';
 
@@ -86,10 +87,10 @@ test('scripts run whole or in part, can be cancelled, keep their variables, and 
   await expect(page.getByRole('cell', { name: '251', exact: true })).toBeVisible();
 
   await run('sleep(600000)');
-  await page.getByRole('link', { name: 'Jobs & sessions', exact: true }).click();
+  await navigate(page, 'Cluster', 'Data', 'Jobs & sessions');
   const running = page.getByRole('row').filter({ hasText: 'sleep(600000)' });
   await expect(running).toContainText('as admin, through Deck');
-  await page.getByRole('link', { name: 'Query', exact: true }).click();
+  await navigate(page, 'Cluster', 'Data', 'Query');
   await page.getByRole('button', { name: 'Cancel' }).click();
   await expect(page.getByText(/^Cancelled by /)).toBeVisible();
   await run('n');

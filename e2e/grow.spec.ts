@@ -29,7 +29,7 @@ test('a two-server cluster run by a non-root user is spread over three servers a
   expect(await findings(page)).toEqual([]);
   await accept(page);
   await runEnds(page);
-  await expect(page.getByRole('link', { name: 'Go to Nodes Setup' })).toHaveAttribute('href', setup);
+  await expect(page.getByRole('link', { name: 'Go to Scaling' })).toHaveAttribute('href', setup);
   expect(await onHost(third, 'find /home/ops/dolphindb ! -user ops')).toBe('');
 
   await test.step('the old host keeps its copies until the move is finalized', async () => {

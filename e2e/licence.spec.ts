@@ -6,6 +6,7 @@ import { runningCluster, viewer } from './support/arrange.ts';
 import { once } from './support/client.ts';
 import { findings } from './support/findings.ts';
 import { fault, hashesOf, hosts, onEveryHost, processesOf, sandbox } from './support/hosts.ts';
+import { navigate } from './support/navigate.ts';
 import { runEnds, signIn } from './support/pages.ts';
 import { expect, test } from './support/test.ts';
 
@@ -90,7 +91,7 @@ test('a larger licence loads online, a smaller one needs a restart, and an expir
 
   await test.step('the page shows every node and host', async () => {
     await page.goto(`/clusters/${id}`);
-    await page.getByRole('link', { name: 'Licence', exact: true }).click();
+    await navigate(page, 'Cluster', 'Maintenance', 'Licence');
     await expect(loaded.getByRole('row').filter({ hasText: client })).toHaveCount(12);
     await expect(onHosts.getByRole('row').filter({ hasText: 'current file' })).toHaveCount(3);
     expect(await findings(page)).toEqual([]);
@@ -130,6 +131,7 @@ test('a larger licence loads online, a smaller one needs a restart, and an expir
     await page.goto(`/clusters/${id}/licence`);
     await expect(loaded.getByRole('row').filter({ hasText: '2044-06-30' })).toHaveCount(12);
     await expect(page.getByText(`Recorded in Deck: ${client}, 2044-06-30`)).toBeVisible();
+    await navigate(page, 'Cluster', 'Overview');
     await expect(page.getByText('until 2044-06-30')).toBeVisible();
   });
 

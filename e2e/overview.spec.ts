@@ -2,6 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import { runningCluster, viewer } from './support/arrange.ts';
 import { findings } from './support/findings.ts';
 import { hosts, onHost, processesOf } from './support/hosts.ts';
+import { navigate } from './support/navigate.ts';
 import { signIn } from './support/pages.ts';
 import { until } from './support/poll.ts';
 import { deckGone, expect, test } from './support/test.ts';
@@ -142,6 +143,7 @@ test('the node table supports sorting, filters, column choice and keyboard use, 
     await expect(row(page, 'datanode1')).toContainText('running');
     await expect(page.getByRole('grid').getByRole('checkbox')).toHaveCount(0);
     await expect(page.getByRole('button', { name: /Start|Stop|Remove/ })).toHaveCount(0);
+    await navigate(page, 'Cluster', 'Data', 'Streams');
     await expect(page.getByRole('link', { name: 'Query' })).toHaveCount(0);
   });
 });

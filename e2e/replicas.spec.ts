@@ -2,6 +2,7 @@ import { accept } from './migrations/steps.ts';
 import { runningCluster } from './support/arrange.ts';
 import { Client, once } from './support/client.ts';
 import { hosts, onHost } from './support/hosts.ts';
+import { navigate } from './support/navigate.ts';
 import { runEnds, signIn } from './support/pages.ts';
 import { expect, test } from './support/test.ts';
 
@@ -63,8 +64,8 @@ test('a corrupted replica is repaired, and data is rebalanced from three data no
   await test.step('repair a corrupted replica', async () => {
     const bad = (await chunksAt(leader)).find(({ file }) => file.startsWith('/ticks/7/')) as Listed;
     await leader.call('simulatorDamageReplica', [bad.chunkId, bad.replicas.split(':')[0], 'corrupted']);
-    await page.goto(`${cluster}/data`);
-    await page.getByRole('link', { name: 'Replicas', exact: true }).click();
+    await page.goto(cluster);
+    await navigate(page, 'Cluster', 'Data', 'Replicas');
     await page.getByRole('button', { name: 'Check now' }).click();
     await expect(page.getByRole('row').filter({ hasText: bad.file })).toContainText('corrupted');
     await page.getByRole('button', { name: 'Replace the bad replicas…' }).click();

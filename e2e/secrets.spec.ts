@@ -218,7 +218,15 @@ test('entered secrets appear in no file, log, response, page or process list', a
     await page.getByRole('button', { name: 'Run', exact: true }).first().click();
     await expect(page.getByText(/^done ·/).first()).toBeVisible();
     await keepPage();
-    for (const location of ['/audit', '/settings', '/runs', '/hosts', `/clusters/${clusterId}`]) {
+    for (const location of [
+      '/audit',
+      '/settings',
+      '/settings/users',
+      '/settings/monitoring',
+      '/runs',
+      '/hosts',
+      `/clusters/${clusterId}`,
+    ]) {
       await page.goto(location);
       await keepPage();
     }

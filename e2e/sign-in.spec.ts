@@ -4,6 +4,7 @@ import { authenticatorCode } from '@/lib/testing/sign-in/authenticator';
 import { startIdentityProvider } from '@/lib/testing/sign-in/oidc-provider';
 import { startDirectory } from '@/lib/testing/sign-in/slapd';
 import { administrator } from './support/arrange.ts';
+import { navigate } from './support/navigate.ts';
 import { fillSignIn, signIn, signInByForm } from './support/pages.ts';
 import { root } from './support/server.ts';
 import { expect, test } from './support/test.ts';
@@ -51,7 +52,7 @@ test('users sign in through LDAP, OpenID Connect and a second factor, and lose a
 
   await test.step('the LDAP test reports a missing CA, then finds the groups of a directory user, who can sign in', async () => {
     await page.goto('/settings');
-    await page.getByRole('link', { name: /^Configure LDAP/ }).click();
+    await navigate(page, 'Main', 'Administration', 'Sign-in');
     await page.getByRole('link', { name: 'Set up', exact: true }).first().click();
     await fill(page, {
       Servers: directory.startTlsUrl,
@@ -121,7 +122,7 @@ test('users sign in through LDAP, OpenID Connect and a second factor, and lose a
       await other.waitForURL('**/sign-in/two-factor*');
       for (const address of ['/api/hosts', '/api/live'])
         expect((await other.request.get(address)).status()).toBe(401);
-      expect((await other.request.get('/settings')).url()).toBe(`${deck.url}/sign-in`);
+      expect(new URL((await other.request.get('/settings')).url()).pathname).toBe('/sign-in');
     };
     await firstStep();
     const key = await enrol(other);

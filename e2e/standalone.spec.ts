@@ -3,6 +3,7 @@ import type { Page } from '@playwright/test';
 import { Client } from './support/client.ts';
 import { parameter } from './support/config.ts';
 import { fault, hosts, onHost, sandbox } from './support/hosts.ts';
+import { navigate } from './support/navigate.ts';
 import { dialog } from './support/operate.ts';
 import { beginShown, runEnds, signIn } from './support/pages.ts';
 import { until } from './support/poll.ts';
@@ -118,7 +119,7 @@ exec sum(v) from kept`);
 
   await test.step('a parameter takes effect after a restart', async () => {
     expect(await connections()).toBe(400);
-    await page.getByRole('link', { name: 'Config', exact: true }).click();
+    await navigate(page, 'Cluster', 'Config');
     await parameter(page, 'maxConnections').fill('300');
     await page.keyboard.press('Control+s');
     await dialog(page).getByLabel('Restart now').check();

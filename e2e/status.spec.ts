@@ -27,7 +27,7 @@ test('/healthz is public, /metrics needs a token, a full disk is reported, and a
   expect((await fetch(`${deck.url}/api/live`)).status).toBe(401);
 
   await signIn(page);
-  await page.goto('/settings');
+  await page.goto('/settings/monitoring');
   await page.getByRole('button', { name: 'Create a token' }).click();
   const token = (await page.getByTestId('metrics-token').textContent()) ?? '';
   expect(token.length).toBeGreaterThan(40);
@@ -69,7 +69,7 @@ test('/healthz is public, /metrics needs a token, a full disk is reported, and a
   const other = await browser.newContext({ baseURL: deck.url });
   const theirs = await other.newPage();
   await signIn(theirs, viewer);
-  await theirs.goto('/settings');
+  await theirs.goto('/settings/monitoring');
   await expect(theirs.getByLabel('Polling interval while viewing (s)')).toBeDisabled();
   await expect(theirs.getByRole('button', { name: 'Create a token' })).toHaveCount(0);
   await other.close();

@@ -4,6 +4,7 @@ import { runningCluster, viewer } from './support/arrange.ts';
 import { Client } from './support/client.ts';
 import { findings } from './support/findings.ts';
 import { hosts, onHost } from './support/hosts.ts';
+import { navigate } from './support/navigate.ts';
 import { runEnds, signIn } from './support/pages.ts';
 import { until } from './support/poll.ts';
 import { deckGone, expect, test } from './support/test.ts';
@@ -51,7 +52,7 @@ database("dfs://ticks", VALUE, 1..${PARTITIONS}).createPartitionedTable(t, "t", 
 database("dfs://scratch", VALUE, 1..2).createPartitionedTable(t, "t", "k")`);
   await signIn(page);
   await page.goto(base);
-  await page.getByRole('link', { name: 'Backups', exact: true }).click();
+  await navigate(page, 'Cluster', 'Backups');
   const database = (name: string) =>
     page.getByRole('region', { name: 'Backup status by database' }).getByRole('row', { name });
   await expect(database('dfs://ticks')).toContainText('no policy');

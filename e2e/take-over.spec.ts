@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import { highAvailability, pseudoHighAvailability, severalServers } from './support/by-hand.ts';
 import { findings, scrollsSideways } from './support/findings.ts';
 import { hosts, onEveryHost } from './support/hosts.ts';
+import { navigate } from './support/navigate.ts';
 import { runEnds, signIn } from './support/pages.ts';
 import { expect, test } from './support/test.ts';
 import { removeByHand, setUpByHand } from './support/typing.ts';
@@ -91,7 +92,7 @@ test('running clusters are discovered and taken over without a restart, adding o
     await found(page, name).getByRole('link', { name, exact: true }).click();
     const warning = page.getByText('admin still has the default password.');
     await expect(warning).toBeVisible();
-    await page.getByRole('link', { name: 'Accounts', exact: true }).click();
+    await navigate(page, 'Cluster', 'Data', 'Accounts');
     await saveAccount(page, 'deck', 'Own-account-1');
     await expect(page.getByText('ACCOUNT-DEFAULT-PASSWORD')).toBeVisible();
     await page.getByRole('button', { name: 'Set a new password…' }).click();

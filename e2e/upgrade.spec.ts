@@ -4,6 +4,7 @@ import { BackupManifest } from '../lib/operations/metadata-backup/manifest.ts';
 import { runningCluster, viewer } from './support/arrange.ts';
 import { findings, findingsInBothThemes } from './support/findings.ts';
 import { hosts, onEveryHost, onHost, processesOf, sandbox } from './support/hosts.ts';
+import { navigate } from './support/navigate.ts';
 import { runEnds, signIn } from './support/pages.ts';
 import { ask, programs, versions } from './support/programs.ts';
 import { expect, test } from './support/test.ts';
@@ -91,7 +92,7 @@ database("dfs://kept", VALUE, 1..6).createPartitionedTable(t, "t", "k").append!(
   // The script is unchanged, except that it records that it ran to the end.
   await onEveryHost(`echo 'echo "$mode $version" >> ../../ran' >> ${server}/clusterDemo/upgrade.sh`);
 
-  await page.goto('/settings');
+  await page.goto('/settings/general');
   await page.getByLabel('Base address').fill(sandbox('DOWNLOADS'));
   const form = page.locator('form').filter({ has: page.getByLabel('Base address') });
   await form.getByRole('button', { name: 'Save' }).click();
@@ -104,7 +105,7 @@ database("dfs://kept", VALUE, 1..6).createPartitionedTable(t, "t", "k").append!(
   await expect(page.getByRole('row').filter({ hasText: newer })).toBeVisible();
 
   await page.goto(`/clusters/${id}`);
-  await page.getByRole('link', { name: 'Upgrade', exact: true }).click();
+  await navigate(page, 'Cluster', 'Maintenance', 'Upgrade');
   await check(page, id, newer, 'uploaded', 'upgrade.sh, online');
   await expect(page.getByText('V-UPG-02')).toBeVisible();
   await expect(page.getByRole('link', { name: 'docs.dolphindb.cn/en/' })).toHaveAttribute(

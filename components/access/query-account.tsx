@@ -114,8 +114,8 @@ export function OwnAccountsPanel({ clusterId, on: saved, mayTurnOff, atOnce, sav
             </Button>
             <p className="text-muted">
               {t({
-                en: 'Saving this setting cancels the scripts that are running on this cluster’s Query tab.',
-                zh: '保存后，该集群“查询”页中正在执行的脚本将被取消。',
+                en: 'Saving this setting cancels the scripts that are running on this cluster’s Data → Query page.',
+                zh: '保存后，该集群“数据 → 查询”页中正在执行的脚本将被取消。',
               })}
             </p>
           </div>

@@ -67,8 +67,8 @@ export function UnlockPanel({ unlock, ...props }: Props) {
                 zh: `直接变更已解锁，将于 ${until} 重新锁定。`,
               })
             : t({
-                en: 'While direct changes are locked, you cannot change DolphinDB accounts, close sessions or apply fixes to hosts. You also cannot run scripts on the Query tab as the cluster’s administrator.',
-                zh: '直接变更锁定期间，您不能修改 DolphinDB 账户、关闭会话或修复主机，也不能在“查询”页以集群管理员账户执行脚本。',
+                en: 'While direct changes are locked, you cannot change DolphinDB accounts, close sessions or apply fixes to hosts. You also cannot run scripts on the Data → Query page as the cluster’s administrator.',
+                zh: '直接变更锁定期间，您不能修改 DolphinDB 账户、关闭会话或修复主机，也不能在“数据 → 查询”页以集群管理员账户执行脚本。',
               })}
         </p>
         {unlock ? <UnlockForm {...props} unlock={unlock} /> : null}

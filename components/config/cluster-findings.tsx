@@ -15,7 +15,7 @@ function pageFor(clusterId: string, file: string): { href: string; text: Text } 
   if (file.endsWith('cluster.cfg'))
     return { href: `${config}/nodes`, text: { en: 'Open Nodes Config', zh: '打开节点配置' } };
   if (file.endsWith('cluster.nodes'))
-    return { href: `${config}/setup`, text: { en: 'Open Nodes Setup', zh: '打开节点管理' } };
+    return { href: `${config}/setup`, text: { en: 'Open Scaling', zh: '打开扩缩容' } };
   if (file.includes('dolphindb.cfg'))
     return { href: `${config}/controller`, text: { en: 'Open Server Config', zh: '打开节点配置' } };
   const alias = file.split(':')[1];

@@ -4,8 +4,8 @@ import { useCapabilities } from '@/components/live/capabilities';
 import { useT } from '@/lib/core/i18n/client';
 
 const fromNodeList = {
-  en: 'This value comes from the cluster’s node list. Change the nodes in “Nodes Setup”.',
-  zh: '此值由集群的节点列表决定，请在“节点管理”中修改节点。',
+  en: 'This value comes from the cluster’s node list. Change the nodes in “Maintenance → Scaling”.',
+  zh: '此值由集群的节点列表决定，请在“运维 → 扩缩容”中修改节点。',
 };
 const identity = {
   en: 'This value identifies the server and its data, so you cannot change it here.',

@@ -98,7 +98,7 @@ export function RejectedLoginNotice({ login, title, userRole, retry, enter }: Pr
   const fix =
     kind === 'ssh' && credential?.isKey ? (
       <Link className={buttonClass('primary', true)} href="/settings">
-        {t({ en: 'Replace the key in Settings', zh: '前往“设置”更新密钥' })}
+        {t({ en: 'Replace the key in Administration → Credentials', zh: '前往“系统管理 → 凭据”更新密钥' })}
       </Link>
     ) : (
       <Button

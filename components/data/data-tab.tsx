@@ -109,8 +109,8 @@ export function DataTab({ clusterId, nodes, without: first = '' }: Props) {
             {data.tables.length > 0
               ? t({ en: 'No matching tables.', zh: '没有名称匹配的表。' })
               : t({
-                  en: 'No tables yet. Create one on the Query tab.',
-                  zh: '暂无数据表，可在“查询”页创建。',
+                  en: 'No tables yet. Create one on the Data → Query page.',
+                  zh: '暂无数据表，可在“数据 → 查询”页创建。',
                 })}
           </p>
         )}

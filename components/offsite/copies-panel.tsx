@@ -74,8 +74,8 @@ export function CopiesPanel({ clusterId, view, targets, mayOperate }: Props) {
       {copies.length === 0 ? (
         <EmptyState title={t({ en: 'No off-site copies yet', zh: '还没有异地副本' })}>
           {t({
-            en: 'To copy each new restore point to remote storage, choose an off-site target in a backup policy. To find copies made by another Deck installation, an administrator can open Settings and scan the target.',
-            zh: '在备份策略中选择异地存储目标后，Deck 会将每个新恢复点复制过去。如需查找其他 Deck 创建的副本，请由管理员在“设置”中扫描该目标。',
+            en: 'To copy each new restore point to remote storage, choose an off-site target in a backup policy. To find copies made by another Deck installation, an administrator can open Administration → Off-site targets and scan the target.',
+            zh: '在备份策略中选择异地存储目标后，Deck 会将每个新恢复点复制过去。如需查找其他 Deck 创建的副本，请由管理员在“系统管理 → 异地存储目标”中扫描该目标。',
           })}
         </EmptyState>
       ) : (

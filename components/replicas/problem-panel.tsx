@@ -87,8 +87,8 @@ export function ProblemPanel({ kind, total, problems, checkedAt, onRepair }: Pro
             })}
             {kind === 'missing'
               ? t({
-                  en: ' To copy all missing replicas at once, choose “Restore replicas” on the Nodes Setup page.',
-                  zh: '如需一次补齐全部副本，请在“节点管理”中选择“补齐副本”。',
+                  en: ' To copy all missing replicas at once, choose “Restore replicas” on the Maintenance → Scaling page.',
+                  zh: '如需一次补齐全部副本，请在“运维 → 扩缩容”中选择“补齐副本”。',
                 })
               : null}
           </p>

@@ -10,7 +10,7 @@ import type { RunView } from '@/lib/runs/view';
 
 /** The page that offers to continue or undo, by run kind. */
 const pages: Record<string, { path: string; text: Text }> = {
-  setup: { path: 'config/setup', text: { en: 'Nodes Setup', zh: '节点管理' } },
+  setup: { path: 'config/setup', text: { en: 'Scaling', zh: '扩缩容' } },
   configure: { path: 'config/revisions', text: { en: 'Revisions', zh: '修订记录' } },
   licence: { path: 'licence', text: { en: 'Licence', zh: '授权许可' } },
   backup: { path: 'backups', text: { en: 'Backups', zh: '备份' } },

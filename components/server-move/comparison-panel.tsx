@@ -24,8 +24,8 @@ const verdicts: Record<Comparison['verdict'], { title: Text; next: Text }> = {
   different: {
     title: { en: 'The cluster differs from this server', zh: '集群与单节点不一致' },
     next: {
-      en: 'To copy changed tables and new users, stop the writers and repeat steps 1 and 2. Do not repeat them once clients write to the cluster. Correct existing accounts on the cluster’s Accounts tab. Delete from the cluster what was dropped here.',
-      zh: '如需同步有变化的表和新增用户，请停止写入后重复第 1、2 步；客户端开始向集群写入后请勿重复。已有账户请在集群的“账户”页修正。单节点上已删除的对象，请在集群中一并删除。',
+      en: 'To copy changed tables and new users, stop the writers and repeat steps 1 and 2. Do not repeat them once clients write to the cluster. Correct existing accounts on the cluster’s Data → Accounts page. Delete from the cluster what was dropped here.',
+      zh: '如需同步有变化的表和新增用户，请停止写入后重复第 1、2 步；客户端开始向集群写入后请勿重复。已有账户请在集群的“数据 → 账户”页修正。单节点上已删除的对象，请在集群中一并删除。',
     },
   },
   incomplete: {

@@ -108,8 +108,8 @@ export function SharedAccountWarning({ clusters }: { clusters: GrantableCluster[
       <div>
         <p>
           {t({
-            en: 'In the clusters below, any script that an operator runs on the Query tab uses the DolphinDB administrator account. To change this, open each cluster’s Accounts tab and require users to log in with their own DolphinDB accounts.',
-            zh: '在以下集群的“查询”页中，操作员的脚本均以 DolphinDB 管理员账户执行。如需避免，请在各集群的“账户”页要求用户使用自己的 DolphinDB 账户登录。',
+            en: 'In the clusters below, any script that an operator runs on the Data → Query page uses the DolphinDB administrator account. To change this, open each cluster’s Data → Accounts page and require users to log in with their own DolphinDB accounts.',
+            zh: '在以下集群的“数据 → 查询”页中，操作员的脚本均以 DolphinDB 管理员账户执行。如需避免，请在各集群的“数据 → 账户”页要求用户使用自己的 DolphinDB 账户登录。',
           })}
         </p>
         <ul className="flex flex-wrap gap-x-3">

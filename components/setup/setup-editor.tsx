@@ -55,7 +55,7 @@ interface Editing {
 const chooseFirst = { en: 'Select nodes in the table first', zh: '请先在表格中选择节点' };
 const pendingFirst = { en: 'Apply or discard the pending change first', zh: '请先执行或放弃当前变更' };
 
-/** Nodes Setup: the current topology and the pending change. */
+/** Scaling: the current topology and the pending change. */
 export function SetupEditor({ view, role, back }: Props) {
   const t = useT();
   const router = useRouter();

@@ -7,7 +7,7 @@ import { setUpByHand } from '../support/typing.ts';
 
 const NAME = 'market-data';
 
-/** Sets up a cluster by hand and takes it over. Returns the URL of its Nodes Setup page. */
+/** Sets up a cluster by hand and takes it over. Returns the URL of its Scaling page. */
 export async function takenOver(page: Page, made: HandMade): Promise<string> {
   await setUpByHand(made);
   await page.goto('/clusters/take-over');
@@ -45,7 +45,7 @@ export async function accept(page: Page, verb = 'Apply this change'): Promise<vo
   await page.waitForURL('**/runs/*');
 }
 
-/** Runs one of the operations of Nodes Setup that change no nodes. */
+/** Runs one of the operations of Scaling that change no nodes. */
 export async function upkeep(page: Page, setup: string, verb: string): Promise<void> {
   await page.goto(setup);
   await page.getByRole('button', { name: `${verb}…` }).click();

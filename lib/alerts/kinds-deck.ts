@@ -7,8 +7,8 @@ export const deckKinds = {
       zh: 'Deck 自身的某个后台作业已连续失败三次或卡住，由它负责的检查、备份或通知可能未执行。',
     },
     remedy: {
-      en: 'Ask an administrator to open Settings → Deck’s health, which shows the job’s last error and what to do.',
-      zh: '请联系管理员打开“设置 → Deck 运行状况”，查看该作业最近一次的错误和处理建议。',
+      en: 'Ask an administrator to open Administration → Deck’s health, which shows the job’s last error and what to do.',
+      zh: '请联系管理员打开“系统管理 → Deck 运行状况”，查看该作业最近一次的错误和处理建议。',
     },
     standard: { enabled: true, severity: 'critical', threshold: null, forS: 60, clearS: 30 },
   },

@@ -74,8 +74,8 @@ export const protectionKinds = {
       zh: 'Deck 在此服务器的临时库上预演备份与恢复时结果有误，或未能执行。备份仍会继续，但可能无法正确恢复。',
     },
     remedy: {
-      en: 'Open Compatibility on the cluster’s Upgrade tab. Fix the cause or upgrade DolphinDB, then choose “Rehearse…”.',
-      zh: '请打开集群的“升级 → 兼容性”，排除原因或升级 DolphinDB 后点击“预演…”。',
+      en: 'Open Compatibility on the cluster’s Maintenance → Upgrade page. Fix the cause or upgrade DolphinDB, then choose “Rehearse…”.',
+      zh: '请打开集群的“运维 → 兼容性”，排除原因或升级 DolphinDB 后点击“预演…”。',
     },
     standard: { ...warning, severity: 'critical' },
   },

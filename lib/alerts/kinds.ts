@@ -134,8 +134,8 @@ export const kinds: Record<AlertKind, KindInfo> = {
       zh: '授权许可已过有效期，节点将无法再启动。',
     },
     remedy: {
-      en: 'Get a new licence from DolphinDB and install it on the cluster’s Licence tab. Then start any stopped nodes.',
-      zh: '请向 DolphinDB 官方获取新的授权许可文件，在集群的“授权许可”页更换，然后启动已退出的节点。',
+      en: 'Get a new licence from DolphinDB and install it on the cluster’s Maintenance → Licence page. Then start any stopped nodes.',
+      zh: '请向 DolphinDB 官方获取新的授权许可文件，在集群的“运维 → 授权许可”页更换，然后启动已退出的节点。',
     },
     standard: standard('critical', 60, 60),
   },
@@ -146,8 +146,8 @@ export const kinds: Record<AlertKind, KindInfo> = {
       zh: '授权许可将在本规则设定的天数内到期。',
     },
     remedy: {
-      en: 'Order a new licence now and install it on the cluster’s Licence tab. Replacing a licence usually needs no downtime.',
-      zh: '请尽快申请新的授权许可，在集群的“授权许可”页更换，通常无需停止节点。',
+      en: 'Order a new licence now and install it on the cluster’s Maintenance → Licence page. Replacing a licence usually needs no downtime.',
+      zh: '请尽快申请新的授权许可，在集群的“运维 → 授权许可”页更换，通常无需停止节点。',
     },
     limit: { unit: days, min: 1, max: 365, step: 1 },
     standard: standard('warning', 60, 60, 30),
@@ -244,8 +244,8 @@ export const kinds: Record<AlertKind, KindInfo> = {
       zh: '后台作业或定时作业执行失败。若在本规则设定的小时数内未再失败，告警解除。Deck 每五分钟检查一次作业。',
     },
     remedy: {
-      en: 'Find the error on the cluster’s “Jobs & sessions” tab, fix the cause and submit the job again.',
-      zh: '请在集群的“作业与会话”页查看错误信息，排除原因后重新提交作业。',
+      en: 'Find the error on the cluster’s “Data → Jobs & sessions” page, fix the cause and submit the job again.',
+      zh: '请在集群的“数据 → 作业与会话”页查看错误信息，排除原因后重新提交作业。',
     },
     limit: { unit: hours, min: 1, max: 168, step: 1 },
     standard: standard('warning', 0, 0, 24),

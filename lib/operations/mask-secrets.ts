@@ -30,7 +30,7 @@ export async function editedDraft(id: string, reader: RoleName): Promise<Cluster
   return seenBy(reader, await getCluster(id));
 }
 
-/** Returns the initial data for Nodes Setup, with secrets masked. Throws NOT-FOUND. */
+/** Returns the initial data for Scaling, with secrets masked. Throws NOT-FOUND. */
 export async function shownSetup(clusterId: string, access: Access = fullAccess): Promise<SetupView> {
   const view = hideSecrets(await setupView(clusterId));
   if (can(access, 'operator')) return view;

@@ -24,12 +24,12 @@ export default async function ForbiddenPage({
       {t(
         isLimited
           ? {
-              en: `To open this page, you need the ${roleNames[needed].en} role ${where.en}. An administrator can change your roles in Settings.`,
-              zh: `需要对${where.zh}具有“${roleNames[needed].zh}”角色。管理员可在“设置”中调整。`,
+              en: `To open this page, you need the ${roleNames[needed].en} role ${where.en}. An administrator can change your roles in Administration → Users.`,
+              zh: `需要对${where.zh}具有“${roleNames[needed].zh}”角色。管理员可在“系统管理 → 用户”中调整。`,
             }
           : {
-              en: `This page requires the ${roleNames[needed].en} role, and you have the ${roleNames[user.role].en} role. An administrator can change your role in Settings.`,
-              zh: `需要“${roleNames[needed].zh}”角色，您的角色是“${roleNames[user.role].zh}”。管理员可在“设置”中调整。`,
+              en: `This page requires the ${roleNames[needed].en} role, and you have the ${roleNames[user.role].en} role. An administrator can change your role in Administration → Users.`,
+              zh: `需要“${roleNames[needed].zh}”角色，您的角色是“${roleNames[user.role].zh}”。管理员可在“系统管理 → 用户”中调整。`,
             },
       )}
     </Notice>

@@ -64,8 +64,8 @@ export function inPlaceNote(
         zh: '升级后，目录名中的版本号将与实际版本不符，该目录中也不再是旧版本。',
       },
       remedy: {
-        en: 'To return to the old version, roll back on the Upgrade tab. While Deck manages the cluster, do not switch versions by changing a symbolic link yourself.',
-        zh: '如需回退，请在“升级”页操作。Deck 管理该集群期间，请勿手动修改符号链接来切换版本。',
+        en: 'To return to the old version, roll back on the Maintenance → Upgrade page. While Deck manages the cluster, do not switch versions by changing a symbolic link yourself.',
+        zh: '如需回退，请在“运维 → 升级”页操作。Deck 管理该集群期间，请勿手动修改符号链接来切换版本。',
       },
     }),
   ];

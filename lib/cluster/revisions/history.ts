@@ -51,7 +51,7 @@ export async function getRevision(clusterId: string, number: number): Promise<Re
   return { ...summary(revision), diffs: revision.changes, documents: revision.documents };
 }
 
-/** How to revert to a revision: by writing its config files, or by a node change in Nodes Setup. */
+/** How to revert to a revision: by writing its config files, or by a node change in Scaling. */
 export type Revert = { way: 'documents'; change: ConfigChange } | { way: 'nodes' };
 
 /**

@@ -4,7 +4,7 @@ import { otherNodes } from '@/lib/core/topology/change-nodes-restore';
 /** Config files that restore an earlier revision, each with the hash of its current text. */
 type Reverted = { key: string; text: string; baseHash: string }[];
 
-/** Returns the files that revert to an earlier revision, or undefined if its nodes differ: only Nodes Setup may change membership, because it checks replicas, agents and processes. The Raft group's node list is kept if only its order differs. */
+/** Returns the files that revert to an earlier revision, or undefined if its nodes differ: only Scaling may change membership, because it checks replicas, agents and processes. The Raft group's node list is kept if only its order differs. */
 export function revertDocuments(
   earlier: readonly ConfigDocument[],
   present: readonly CurrentDocument[],

@@ -31,8 +31,8 @@ function leadsHere(view: LeaderView, leader: string, old: NodeArgs[]): AppError 
       .map(({ alias, reachable }) => `${alias ?? ''}: ${reachable ? 'up' : 'down'}`)
       .join('\n'),
     remedy: {
-      en: 'Choose “Replan remaining steps” on the Upgrade tab. Deck will reorder the remaining hosts.',
-      zh: '请在“升级”页面选择“重新规划剩余步骤”，Deck 会调整剩余主机的顺序。',
+      en: 'Choose “Replan remaining steps” on the Maintenance → Upgrade page. Deck will reorder the remaining hosts.',
+      zh: '请在“运维 → 升级”页面选择“重新规划剩余步骤”，Deck 会调整剩余主机的顺序。',
     },
   });
 }

@@ -122,8 +122,8 @@ async function unappliedScheduling(
       ...about(node),
       seen: lost.join(', '),
       remedy: {
-        en: 'Negative values need a credential with sudo, a NUMA policy needs numactl, and the CPUs must exist on the host. Or enter your own start command on the Services tab.',
-        zh: '负值需要具有 sudo 权限的凭据，NUMA 策略需要 numactl，所列 CPU 须存在于该主机。也可在“系统服务”页填写自己的启动命令。',
+        en: 'Negative values need a credential with sudo, a NUMA policy needs numactl, and the CPUs must exist on the host. Or enter your own start command on the Maintenance → Services page.',
+        zh: '负值需要具有 sudo 权限的凭据，NUMA 策略需要 numactl，所列 CPU 须存在于该主机。也可在“运维 → 系统服务”页填写自己的启动命令。',
       },
       accept: 'read',
     }),

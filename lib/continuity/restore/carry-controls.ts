@@ -113,8 +113,8 @@ async function carryProvider(merge: Merge, provider: Row, later: Row | undefined
     merge.notes.push({ en: `${name} sign-in stays turned off.`, zh: `${name} 登录保持关闭。` });
   } else if (!isDeepStrictEqual(typedSettings(later), typedSettings(provider)))
     merge.notes.push({
-      en: `The ${name} settings were changed after the backup, and that change is undone. Check which groups have roles under Settings → Sign-in.`,
-      zh: `${name} 设置在备份之后有过修改，现已还原。请在“设置”的“登录方式”页检查各用户组的角色。`,
+      en: `The ${name} settings were changed after the backup, and that change is undone. Check which groups have roles under Administration → Sign-in.`,
+      zh: `${name} 设置在备份之后有过修改，现已还原。请在“系统管理 → 登录方式”页检查各用户组的角色。`,
     });
 }
 

@@ -51,12 +51,12 @@ export function mergeWarnings(cluster: string, restored: ChangeRules, later: Cha
   if (timeZone !== restored.timeZone && freezesAnything(restored))
     warnings.push({
       en: `The time zone of the freezes on ${cluster} changed from ${restored.timeZone} to ${timeZone} after the backup. Freezes that only the backup has were converted, and may now last longer. The others follow ${timeZone}. Check them under Change control.`,
-      zh: `${cluster} 冻结时段的时区在备份之后从 ${restored.timeZone} 改为 ${timeZone}。仅存在于备份中的冻结时段已换算，可能有所延长；其余时段按 ${timeZone} 计算。请在“变更管控”页核对。`,
+      zh: `${cluster} 冻结时段的时区在备份之后从 ${restored.timeZone} 改为 ${timeZone}。仅存在于备份中的冻结时段已换算，可能有所延长；其余时段按 ${timeZone} 计算。请在“运维 → 变更管控”页核对。`,
     });
   if (windows.length > MAX_WINDOWS || exceptions.length > MAX_EXCEPTIONS)
     warnings.push({
       en: `${cluster} can have at most ${MAX_WINDOWS} freeze windows and ${MAX_EXCEPTIONS} exceptions, so some of the backup’s were left out. Check them under Change control.`,
-      zh: `${cluster} 最多可设置 ${MAX_WINDOWS} 个冻结时段和 ${MAX_EXCEPTIONS} 个例外，备份中的部分条目未能保留。请在“变更管控”页核对。`,
+      zh: `${cluster} 最多可设置 ${MAX_WINDOWS} 个冻结时段和 ${MAX_EXCEPTIONS} 个例外，备份中的部分条目未能保留。请在“运维 → 变更管控”页核对。`,
     });
   return warnings;
 }

@@ -79,8 +79,8 @@ export const configSignatures: Signature[] = [
     /license (?:doesn't|does not) (?:cover|support).*version/i,
     { en: 'The licence does not cover this DolphinDB version.', zh: '授权许可不支持该 server 版本。' },
     {
-      en: 'Install a licence that covers this version. If you have just upgraded, you can roll back on the Upgrade tab instead.',
-      zh: '请更换支持该版本的授权许可。若问题出现在升级之后，也可在“升级”页回退。',
+      en: 'Install a licence that covers this version. If you have just upgraded, you can roll back on the Maintenance → Upgrade page instead.',
+      zh: '请更换支持该版本的授权许可。若问题出现在升级之后，也可在“运维 → 升级”页回退。',
     },
   ),
   sign(

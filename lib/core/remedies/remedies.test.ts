@@ -64,7 +64,7 @@ test('a response carries the default remedy, and the form that is stored does no
   expect(defaultRemedy('UNEXPECTED-1a2b')?.en).toContain('log');
 });
 
-test('the Nodes Setup page gets a remedy for every finding that it computes in the browser', () => {
+test('the Scaling page gets a remedy for every finding that it computes in the browser', () => {
   const source = ['findings', 'controllers'].map((name) => read(`lib/core/topology/change-nodes-${name}.ts`));
   const raised = source.join().match(/(?<=')(SETUP|V)(-[A-Z0-9]+)+(?=')/g) ?? [];
   const sent = defaultRemedies(CHANGE_CODES);

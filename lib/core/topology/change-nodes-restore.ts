@@ -118,8 +118,8 @@ function movedError(moved: NewNode[], spec: ClusterSpec): AppError {
     zh: `无法一步恢复到该修订：该修订中 ${aliases.join('、')} 的地址、类型或所属组与现在不同，而 Deck 不能在同一次变更中移除节点后再将其加回。`,
     seen: rows.join('\n'),
     remedy: {
-      en: 'Revert in two steps. First, on the “Nodes Setup” page, remove each node whose address, role or group the revert would change. Then retry the revert, which adds those nodes back.',
-      zh: '请分两步操作：先在“节点管理”页移除地址、类型或所属组与该修订不同的节点，再恢复到该修订，Deck 会重新添加这些节点。',
+      en: 'Revert in two steps. First, on the “Maintenance → Scaling” page, remove each node whose address, role or group the revert would change. Then retry the revert, which adds those nodes back.',
+      zh: '请分两步操作：先在“运维 → 扩缩容”页移除地址、类型或所属组与该修订不同的节点，再恢复到该修订，Deck 会重新添加这些节点。',
     },
   });
 }

@@ -30,8 +30,8 @@ export async function approvalOff({ argument: name, flags, locale }: Invocation)
   if (!cluster) throw new UsageError(`There is no cluster ${show(name)}.`);
   const actor = { userName: `approval-off (command line, ${systemUser()} on ${hostname()})` };
   const done = {
-    en: `Second approval is off for ${name}. Deck has audited this and queued a message to the alert channels. Turn it on again under Runs → Change control.`,
-    zh: `已关闭 ${name} 的双人审批。此操作已记入审计日志，并将通知各告警渠道。请在“任务 → 变更管控”中重新启用。`,
+    en: `Second approval is off for ${name}. Deck has audited this and queued a message to the alert channels. Turn it on again under Maintenance → Change control.`,
+    zh: `已关闭 ${name} 的双人审批。此操作已记入审计日志，并将通知各告警渠道。请在“运维 → 变更管控”中重新启用。`,
   };
   const unchanged = { en: `Second approval is already off for ${name}.`, zh: `${name} 未启用双人审批。` };
   console.log(((await forceApprovalOff(cluster.id, reason, actor)) ? done : unchanged)[locale]);

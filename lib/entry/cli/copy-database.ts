@@ -38,8 +38,8 @@ export async function copyDatabase({ flags, locale }: Invocation): Promise<numbe
   const notes = [
     { en: `Copied and verified ${tables.length} tables.`, zh: `已复制并校验 ${tables.length} 张表。` },
     ...missingPackages.map((name) => ({
-      en: `The package file ${name} is missing. Upload it again on the Packages page. For a plugin, use a cluster’s Plugins page.`,
-      zh: `找不到安装包文件 ${name}，请在“安装包”页重新上传。插件请在集群的“插件”页上传。`,
+      en: `The package file ${name} is missing. Upload it again on the Packages page. For a plugin, use a cluster’s Config → Plugins page.`,
+      zh: `找不到安装包文件 ${name}，请在“安装包”页重新上传。插件请在集群的“配置 → 插件”页上传。`,
     })),
     ...(held ? heldNotes(held) : []),
     {

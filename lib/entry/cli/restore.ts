@@ -43,8 +43,8 @@ export async function restore({ argument, flags, locale }: Invocation): Promise<
     },
     ...(replaced ? [{ en: `The previous data is in ${replaced}.`, zh: `原有数据保存在 ${replaced}。` }] : []),
     ...missingPackages.map((name) => ({
-      en: `The package ${name} is not in the backup. Upload it again on the Packages page. For a plugin, use a cluster’s Plugins page.`,
-      zh: `备份中不含安装包 ${name}，请在“安装包”页重新上传。插件请在集群的“插件”页上传。`,
+      en: `The package ${name} is not in the backup. Upload it again on the Packages page. For a plugin, use a cluster’s Config → Plugins page.`,
+      zh: `备份中不含安装包 ${name}，请在“安装包”页重新上传。插件请在集群的“配置 → 插件”页上传。`,
     })),
     ...(isMigrated ? [migrated] : []),
     ...heldNotes(held),

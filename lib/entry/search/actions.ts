@@ -74,7 +74,7 @@ export const DECK_ACTIONS: Page[] = [
     'import adopt existing 导入 纳管',
     { role: 'operator' },
   ),
-  page('/hosts', { en: 'Add hosts', zh: '添加主机' }, 'new server 新增主机', { role: 'administrator' }),
+  page('/hosts', { en: 'Add hosts', zh: '添加主机' }, 'new server 新增主机', { role: 'operator' }),
   page('/packages', { en: 'Upload a package', zh: '上传安装包' }, 'add version', { role: 'operator' }),
   page('/alerts', { en: 'Acknowledge or silence an alert', zh: '确认或静默告警' }, 'mute 确认告警', {
     role: 'operator',

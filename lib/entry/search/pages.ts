@@ -21,8 +21,8 @@ export const CLUSTER_SECTIONS: Section[] = [
       page('/health/reports', { en: 'Reports', zh: '报告' }, 'inspection print schedule 巡检 打印 周报'),
       page(
         '/health/support',
-        { en: 'Support', zh: '技术支持' },
-        'bundle diagnostics stack traces 支持包 诊断包 堆栈',
+        { en: 'Support bundle', zh: '诊断包' },
+        'diagnostics stack traces 技术支持 堆栈',
       ),
     ],
   },

@@ -27,7 +27,7 @@ function levelFinding({ database, now }: Scheme, level: TimeLevel, strict: strin
       zh: `${name} 的分区将在 ${day} 用尽，此后的数据会被丢弃或拒绝写入。`,
       seen,
       remedy: {
-        en: `Add partitions for another year. Run this on the Query page: ${script}`,
+        en: `Add partitions for another year. Run this on the Data → Query page: ${script}`,
         zh: `请再添加一年的分区。在查询页面执行：${script}`,
       },
     });
@@ -36,7 +36,7 @@ function levelFinding({ database, now }: Scheme, level: TimeLevel, strict: strin
     zh: `${name} 的分区已在 ${day} 用尽，此后的数据会被丢弃或拒绝写入。`,
     seen,
     remedy: {
-      en: `If the database is an archive, accept the risk. Otherwise add partitions, then write the missing rows again. Run this on the Query page: ${script}`,
+      en: `If the database is an archive, accept the risk. Otherwise add partitions, then write the missing rows again. Run this on the Data → Query page: ${script}`,
       zh: `如果是归档库，可接受此风险。否则请先添加分区，再补写缺失的数据。在查询页面执行：${script}`,
     },
   });

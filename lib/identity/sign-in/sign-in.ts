@@ -65,8 +65,8 @@ async function directoryUser(config: Ldap, input: SignInInput, keys: string[]): 
       en: 'Deck cannot check your password, because the company directory is unavailable.',
       zh: '企业目录服务不可用，Deck 无法验证您的密码。',
       remedy: {
-        en: 'Try again later. Users with a local Deck account can still sign in. An administrator can test the connection to the company directory under Settings.',
-        zh: '请稍后重试。本地用户仍可登录，管理员可在“设置”中测试目录服务。',
+        en: 'Try again later. Users with a local Deck account can still sign in. An administrator can test the connection to the company directory under Administration → Sign-in.',
+        zh: '请稍后重试。本地用户仍可登录，管理员可在“系统管理 → 登录方式”中测试目录服务。',
       },
     });
   });

@@ -84,8 +84,8 @@ const reasons: Partial<Record<TokenState, Text>> = {
 /** A token in these states can work again, so a new one is not the remedy. */
 const remedies: Partial<Record<TokenState, Text>> = {
   paused: {
-    en: 'Ask an administrator to check Settings → Sign-in and the owner’s groups. The token works again when the owner’s access is confirmed.',
-    zh: '请联系管理员检查“设置”的“登录方式”页及所有者所属的组。所有者的访问权限得到确认后，令牌会自动恢复。',
+    en: 'Ask an administrator to check Administration → Sign-in and the owner’s groups. The token works again when the owner’s access is confirmed.',
+    zh: '请联系管理员检查“系统管理 → 登录方式”页及所有者所属的组。所有者的访问权限得到确认后，令牌会自动恢复。',
   },
   held: {
     en: 'Ask an administrator of Deck to confirm the token on the “Review after restore” page (/settings/recovery).',
@@ -108,8 +108,8 @@ async function refusal(token: Stored | null, address: string | undefined): Promi
   return new AppError('AUTH-REQUIRED', {
     ...reason,
     remedy: (state && remedies[state]) ?? {
-      en: 'Create a token under Settings → API tokens. Send it in the header "Authorization: Bearer TOKEN".',
-      zh: '请在“设置”的“API 令牌”页创建令牌，并通过请求头“Authorization: Bearer 令牌”发送。',
+      en: 'Create a token under My account → API tokens. Send it in the header "Authorization: Bearer TOKEN".',
+      zh: '请在“我的账户 → API 令牌”页创建令牌，并通过请求头“Authorization: Bearer 令牌”发送。',
     },
   });
 }

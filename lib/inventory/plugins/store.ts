@@ -103,8 +103,8 @@ export const fileGone = (seen?: string): AppError =>
     zh: 'Deck 中已没有该上传文件。',
     seen,
     remedy: {
-      en: 'Upload it again on the cluster’s Plugins page, then repeat the operation.',
-      zh: '请在集群的“插件”页重新上传，然后重新执行操作。',
+      en: 'Upload it again on the cluster’s Config → Plugins page, then repeat the operation.',
+      zh: '请在集群的“配置 → 插件”页重新上传，然后重新执行操作。',
     },
   });
 

@@ -152,8 +152,8 @@ export function diagnoseOutage(node: Gone, host: HostEvidence, observed: NodeEvi
       at: host.bootedAt,
       why: { en: 'The host restarted.', zh: '所在主机重新启动过。' },
       remedy: {
-        en: 'Start the node. To start DolphinDB automatically after a reboot, install systemd services on the Services tab.',
-        zh: '请启动该节点。安装系统服务（“系统服务”页）后，DolphinDB 可随主机自动启动。',
+        en: 'Start the node. To start DolphinDB automatically after a reboot, install systemd services on the Maintenance → Services page.',
+        zh: '请启动该节点。安装系统服务（“运维 → 系统服务”页）后，DolphinDB 可随主机自动启动。',
       },
     };
   const asked = byShutdown(observed.log, wroteAt);

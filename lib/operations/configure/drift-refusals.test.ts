@@ -35,10 +35,10 @@ describe('restoring the stored config files', () => {
     ['has a node more', added(known)],
     ['has a node less', removed],
     ['has a node of another role', otherRole],
-  ])('is rejected when the cluster’s node list %s, and points to Nodes Setup', (_, present) => {
+  ])('is rejected when the cluster’s node list %s, and points to Scaling', (_, present) => {
     expect(restoreRefusal(spec, stored, present)).toMatchObject({
       code: 'CONFIG-DRIFT-NODES',
-      detail: { remedy: { en: expect.stringMatching(/Click “Adopt”.*Nodes Setup/) } },
+      detail: { remedy: { en: expect.stringMatching(/Click “Adopt”.*Maintenance → Scaling/) } },
     });
   });
 

@@ -19,8 +19,8 @@ function rowsElsewhere({ hosts }: ClusterSpec, documents: Documents): { host: st
 }
 
 const removeOrAdd = {
-  en: 'Some nodes are on a host that has not been added to this cluster in Deck. If a change in Nodes Setup was interrupted, resume or revert it there. If another tool added the nodes, you can remove them with that tool. To keep the nodes instead, stop them, then add the host and its nodes in Nodes Setup. Use the same aliases and ports.',
-  zh: '部分节点所在的主机未在 Deck 中加入该集群。若是节点变更中断所致，请在“节点管理”中继续执行或撤回该变更。若这些节点由其他工具添加，可用该工具将其移除；如需保留，请先停止这些节点，再在“节点管理”中添加该主机及其节点，别名和端口保持不变。',
+  en: 'Some nodes are on a host that has not been added to this cluster in Deck. If a change in Maintenance → Scaling was interrupted, resume or revert it there. If another tool added the nodes, you can remove them with that tool. To keep the nodes instead, stop them, then add the host and its nodes in Maintenance → Scaling. Use the same aliases and ports.',
+  zh: '部分节点所在的主机未在 Deck 中加入该集群。若是节点变更中断所致，请在“运维 → 扩缩容”中继续执行或撤回该变更。若这些节点由其他工具添加，可用该工具将其移除；如需保留，请先停止这些节点，再在“运维 → 扩缩容”中添加该主机及其节点，别名和端口保持不变。',
 };
 
 /** Returns the error for "no drift" in the named files (default: all), or for files that could not be read. */
@@ -46,7 +46,7 @@ function unreadable(unread: readonly Pick<CurrentDocument, 'key' | 'problem'>[])
   });
 }
 
-/** Rejects restoring a list with different nodes, which would bypass the checks of processes, replicas and agents in Nodes Setup. */
+/** Rejects restoring a list with different nodes, which would bypass the checks of processes, replicas and agents in Scaling. */
 export function restoreRefusal(
   spec: ClusterSpec,
   stored: Documents,
@@ -64,8 +64,8 @@ export function restoreRefusal(
       elsewhere.length > 0
         ? removeOrAdd
         : {
-            en: 'Click “Adopt” to save the cluster’s node list in Deck. Then add or remove nodes in Nodes Setup.',
-            zh: '请点击“采纳”，将集群的节点列表保存到 Deck，再在“节点管理”中添加或移除节点。',
+            en: 'Click “Adopt” to save the cluster’s node list in Deck. Then add or remove nodes in Maintenance → Scaling.',
+            zh: '请点击“采纳”，将集群的节点列表保存到 Deck，再在“运维 → 扩缩容”中添加或移除节点。',
           },
     ...(elsewhere.length > 0 && { seen: elsewhere.map(({ raw }) => raw).join('\n') }),
   });

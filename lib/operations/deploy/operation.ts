@@ -48,8 +48,8 @@ const unusedPassword = finding.warning('DEPLOY-PASSWORD-UNUSED', {
   en: 'This run will not set the password that you sent. A deployment sets it only when it first starts a cluster that has the default password.',
   zh: '此任务不会设置您提供的密码。只有首次启动仍使用默认密码的集群时，部署任务才会设置密码。',
   remedy: {
-    en: 'Remove password from the input. To change the password of a running cluster, use its Accounts tab.',
-    zh: '请从输入中删除 password。如需修改运行中集群的密码，请前往其“账户”页。',
+    en: 'Remove password from the input. To change the password of a running cluster, use its Data → Accounts page.',
+    zh: '请从输入中删除 password。如需修改运行中集群的密码，请前往其“数据 → 账户”页。',
   },
 });
 

@@ -105,8 +105,8 @@ export function requireDownloadAddress({ source, url, image }: DeployInput['pack
     en: 'The hosts must download this package, but it has no download URL.',
     zh: '安装包需由主机下载，但未设置下载地址。',
     remedy: {
-      en: 'In Settings, under “Downloads”, set “Base address” to the URL of the DolphinDB download site. Then add this DolphinDB version again on the Packages page, so that the package gets a download URL.',
-      zh: '请在“设置 → 下载”中将“下载基址”设为 DolphinDB 下载站点的 URL，然后在“安装包”页重新添加该版本。',
+      en: 'Under Administration → General, set “Base address” to the URL of the DolphinDB download site. Then add this DolphinDB version again on the Packages page, so that the package gets a download URL.',
+      zh: '请在“系统管理 → 通用 → 下载”中将“下载基址”设为 DolphinDB 下载站点的 URL，然后在“安装包”页重新添加该版本。',
     },
   });
 }

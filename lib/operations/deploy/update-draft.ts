@@ -41,8 +41,8 @@ const deployed = () =>
     en: 'This cluster is deployed. You can no longer change its topology, config files or package in the wizard.',
     zh: '该集群已部署，不能再通过向导修改其拓扑、配置文件和安装包。',
     remedy: {
-      en: 'Open the cluster. To change parameters, go to Config. To change hosts and nodes, go to Config → Nodes Setup. To change the DolphinDB version, go to Upgrade.',
-      zh: '请打开该集群：在“配置”中修改参数，在其中的“节点管理”中增减主机和节点，在“升级”中更换安装包。',
+      en: 'Open the cluster. To change parameters, go to Config. To change hosts and nodes, go to Maintenance → Scaling. To change the DolphinDB version, go to Maintenance → Upgrade.',
+      zh: '请打开该集群：在“配置”中修改参数，在“运维 → 扩缩容”中增减主机和节点，在“运维 → 升级”中更换安装包。',
     },
   });
 

@@ -67,8 +67,8 @@ export const verifyLicences: Action<VerifyLicenceArgs> = {
       zh: `授权许可未全部更换：还有 ${odd.length} 个节点、${files.length} 个授权许可文件未更新。`,
       seen: [...files, ...licenceLines(odd, args.terms).map(({ en }) => en)].join('\n'),
       remedy: {
-        en: 'To finish replacing the licence, resume the run or apply the same licence again on the Licence tab. Deck skips completed steps. You can also restore the old licence on the Licence tab.',
-        zh: '可继续执行，或在“授权许可”页用同一授权许可再次更换，已完成的部分会跳过。也可在该页恢复旧的授权许可。',
+        en: 'To finish replacing the licence, resume the run or apply the same licence again on the Maintenance → Licence page. Deck skips completed steps. You can also restore the old licence on the Maintenance → Licence page.',
+        zh: '可继续执行，或在“运维 → 授权许可”页用同一授权许可再次更换，已完成的部分会跳过。也可在该页恢复旧的授权许可。',
       },
     });
   },

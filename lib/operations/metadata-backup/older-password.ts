@@ -14,8 +14,8 @@ export async function olderPasswordFindings(clusterId: string, takenAt: Date): P
       zh: `Deck 所用账户 ${changed.consoleUser} 的密码是在该备份之后保存的。恢复后，集群只接受备份时的账户和密码。若两者不同，任务将中止，数据节点和计算节点会保持停止。`,
       accept: 'read',
       remedy: {
-        en: 'Continue only if you know an administrator’s password from that time. When the run stops, enter it under “Account that Deck uses” on the Accounts tab, and resume the run. Then change the password again.',
-        zh: '只有知道备份时的管理员密码才可继续。任务中止后，请在“账户”页的“Deck 使用的账户”中输入该密码并继续任务，之后再重新修改密码。',
+        en: 'Continue only if you know an administrator’s password from that time. When the run stops, enter it under “Account that Deck uses” on the Data → Accounts page, and resume the run. Then change the password again.',
+        zh: '只有知道备份时的管理员密码才可继续。任务中止后，请在“数据 → 账户”页的“Deck 使用的账户”中输入该密码并继续任务，之后再重新修改密码。',
       },
     }),
   ];

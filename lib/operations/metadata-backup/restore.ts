@@ -79,8 +79,8 @@ function otherVersion({ facts: { backup, version } }: It): Finding[] {
       en: `The backup is from version ${backup.version}, but the cluster runs ${version}.`,
       zh: `备份来自版本 ${backup.version}，集群当前版本为 ${version}。`,
       remedy: {
-        en: 'Choose a backup from the same version. To undo an upgrade, roll back on the Upgrade tab.',
-        zh: '请选择相同版本的备份。如需撤销升级，请使用“升级”页面的回退。',
+        en: 'Choose a backup from the same version. To undo an upgrade, roll back on the Maintenance → Upgrade page.',
+        zh: '请选择相同版本的备份。如需撤销升级，请使用“运维 → 升级”页面的回退。',
       },
     }),
   ];

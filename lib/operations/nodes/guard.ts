@@ -45,8 +45,8 @@ export async function requireOwnFiles(clusterId: string, kind: RunKind, plan?: P
     en: 'A node move or controller change was interrupted. Do not start nodes now: they could start with empty metadata directories, and the cluster could lose its record of databases and partitions.',
     zh: '节点迁移或控制节点变更已中断。此时请勿启动节点：节点的元数据目录可能为空，启动后集群可能丢失数据库和分区的元数据。',
     remedy: {
-      en: 'Resume or revert the interrupted change on this cluster’s Nodes Setup page.',
-      zh: '请在该集群的“节点管理”中继续执行或撤回该变更。',
+      en: 'Resume or revert the interrupted change on this cluster’s Maintenance → Scaling page.',
+      zh: '请在该集群的“运维 → 扩缩容”中继续执行或撤回该变更。',
     },
   });
 }

@@ -201,8 +201,8 @@ export function haConsequences({ ha }: NodeChange, rehearse = false): Text[] {
       zh: '新控制节点沿用原控制节点的 RSA 密钥，各节点的定时作业都依赖这些密钥。',
     },
     {
-      en: 'Enabling high availability does not add replicas to existing data. If the data has only one replica, add more afterwards with “Restore replicas…” on the Nodes Setup page.',
-      zh: '已有数据的副本数不变；若为单副本，请在完成后到“节点管理”中执行“补齐副本…”。',
+      en: 'Enabling high availability does not add replicas to existing data. If the data has only one replica, add more afterwards with “Restore replicas…” on the Maintenance → Scaling page.',
+      zh: '已有数据的副本数不变；若为单副本，请在完成后到“运维 → 扩缩容”中执行“补齐副本…”。',
     },
     ...(rehearse
       ? [

@@ -23,8 +23,8 @@ function accountsGone(address: string, file: string): AppError {
     zh: `Deck 无法将账户复制到新控制节点：此前导出到 ${address} 上的账户文件已不存在。`,
     seen: file,
     remedy: {
-      en: 'Open the Nodes Setup page and revert the unfinished change to the controllers. Then make that change again from the beginning.',
-      zh: '请在“节点管理”中撤回未完成的控制节点变更，然后重新发起该变更。',
+      en: 'Open the Maintenance → Scaling page and revert the unfinished change to the controllers. Then make that change again from the beginning.',
+      zh: '请在“运维 → 扩缩容”中撤回未完成的控制节点变更，然后重新发起该变更。',
     },
   });
 }

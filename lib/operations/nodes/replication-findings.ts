@@ -20,8 +20,8 @@ const notCarried = finding.warning('SETUP-HA-REPLICATION', {
   zh: '本集群参与异步复制。任务队列和复制进度保存在控制节点上，Deck 无法将其转移到其他控制节点，复制可能中止、跳过或重复执行任务。',
   accept: 'read',
   remedy: {
-    en: 'Stop the master’s writers, and wait until the Streams tab shows no pending tasks. Compare the clusters afterwards. You may have to set up replication again.',
-    zh: '请停止向主集群写入，等待“流数据”页不再有未完成的任务。变更后请比对两个集群，必要时重新配置异步复制。',
+    en: 'Stop the master’s writers, and wait until the Data → Streams page shows no pending tasks. Compare the clusters afterwards. You may have to set up replication again.',
+    zh: '请停止向主集群写入，等待“数据 → 流数据”页不再有未完成的任务。变更后请比对两个集群，必要时重新配置异步复制。',
   },
 });
 
@@ -32,8 +32,8 @@ const ofMaster = (removed: Node[]): Finding[] => [
     seen: sitesOf(removed, 'datanode'),
     accept: 'read',
     remedy: {
-      en: 'First stop the writers, and wait until the Streams tab shows no pending tasks.',
-      zh: '请先停止写入，等待“流数据”页不再有未完成的任务。',
+      en: 'First stop the writers, and wait until the Data → Streams page shows no pending tasks.',
+      zh: '请先停止写入，等待“数据 → 流数据”页不再有未完成的任务。',
     },
   }),
   finding.warning('SETUP-REPLICATION-MASTER', {
@@ -54,8 +54,8 @@ const ofSlave = (changed: Node[]): Finding =>
     zh: '本集群是异步复制的从集群。新增的数据节点不会分到复制任务，被移除或迁移的节点上的任务可能失败。',
     seen: sitesOf(changed, 'datanode'),
     remedy: {
-      en: 'Check replication on the Streams tab afterwards.',
-      zh: '请在完成后到“流数据”页检查异步复制。',
+      en: 'Check replication on the Data → Streams page afterwards.',
+      zh: '请在完成后到“数据 → 流数据”页检查异步复制。',
     },
   });
 

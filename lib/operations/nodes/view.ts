@@ -12,7 +12,7 @@ import type { RevertibleChange, SetupView, UnfinishedChange } from './schemas';
 import { findRevertibleChange, findUnfinishedChange } from './unfinished-change';
 
 /**
- * Returns the Nodes Setup page's initial data: the nodes, their states according to the leader, and the hosts that
+ * Returns the Scaling page's initial data: the nodes, their states according to the leader, and the hosts that
  * could join. Throws NOT-FOUND.
  */
 export async function setupView(clusterId: string): Promise<SetupView> {

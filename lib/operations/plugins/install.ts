@@ -126,8 +126,8 @@ function validate(it: Case<Input, Facts>): Finding[] {
         en: 'The cluster has no such node to install on',
         zh: '集群中没有可供安装的相应节点',
         remedy: {
-          en: 'Choose from the nodes that the Plugins page lists.',
-          zh: '请从“插件”页列出的节点中选择。',
+          en: 'Choose from the nodes that the Config → Plugins page lists.',
+          zh: '请从“配置 → 插件”页列出的节点中选择。',
         },
       }),
     ),

@@ -18,8 +18,8 @@ export const workersStayDown: Finding = finding.warning('SERVICES-NOT-AT-BOOT', 
   zh: '主机重启或节点崩溃后，数据节点和计算节点不会自动恢复。',
   seen: 'datanodeRestartInterval=0',
   remedy: {
-    en: 'On the Services page, select “Restart them automatically”.',
-    zh: '请在“系统服务”页点击“设为自动恢复”。',
+    en: 'On the Maintenance → Services page, select “Restart them automatically”.',
+    zh: '请在“运维 → 系统服务”页点击“设为自动恢复”。',
   },
 });
 
@@ -45,8 +45,8 @@ function unitOff(node: Node, unit: string, file: string): Finding {
 }
 
 const install: Text = {
-  en: 'On the Services page, install the systemd services.',
-  zh: '请在“系统服务”页安装 systemd 服务。',
+  en: 'On the Maintenance → Services page, install the systemd services.',
+  zh: '请在“运维 → 系统服务”页安装 systemd 服务。',
 };
 const withoutSystemd: Text = {
   en: 'The host has no systemd. Add an @reboot line for the node’s start script to the crontab of its user.',
@@ -69,8 +69,8 @@ function ownUnit(node: Node, own: Extract<Starter, { kind: 'own' }>, systemd: bo
       host: node.address,
       seen: own.unit,
       remedy: {
-        en: 'On the Services page, install the services again. If you changed one on purpose, accept the risk.',
-        zh: '请在“系统服务”页重新安装服务。如是有意修改，请接受该风险。',
+        en: 'On the Maintenance → Services page, install the services again. If you changed one on purpose, accept the risk.',
+        zh: '请在“运维 → 系统服务”页重新安装服务。如是有意修改，请接受该风险。',
       },
     }),
   ];

@@ -77,8 +77,8 @@ export async function readLicence({
         host: first.host.address,
         why,
         remedy: {
-          en: 'Install a licence on the cluster’s Licence tab before you add hosts.',
-          zh: '添加主机之前，请先在集群的“授权许可”页安装授权许可。',
+          en: 'Install a licence on the cluster’s Maintenance → Licence page before you add hosts.',
+          zh: '添加主机之前，请先在集群的“运维 → 授权许可”页安装授权许可。',
         },
       }),
     ],

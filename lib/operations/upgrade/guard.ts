@@ -89,8 +89,8 @@ function over(): AppError {
     en: 'This run belongs to an upgrade that has already ended. For example, the upgrade may have been finalized or rolled back.',
     zh: '该任务所属的升级已结束（已确认完成、已回退、已放弃或已强制结束）。',
     remedy: {
-      en: 'You can no longer resume this run. To change the DolphinDB version, start a new upgrade on the Upgrade tab.',
-      zh: '该任务无法再继续。如需再次更改版本，请在“升级”页发起新的升级。',
+      en: 'You can no longer resume this run. To change the DolphinDB version, start a new upgrade on the Maintenance → Upgrade page.',
+      zh: '该任务无法再继续。如需再次更改版本，请在“运维 → 升级”页发起新的升级。',
     },
   });
 }
@@ -100,8 +100,8 @@ function startRollbackAgain(): AppError {
     en: 'This rollback was interrupted, and nodes may have run and accepted writes since then. Deck must check again whether rolling back would lose data.',
     zh: '回退中断后，节点可能运行过并写入了数据。Deck 须重新检查回退是否会丢失数据。',
     remedy: {
-      en: 'Click “Roll back…” on the Upgrade tab to start the rollback again. Deck will first check whether the rollback would lose newly written data.',
-      zh: '请在“升级”页点击“回退…”重新发起回退。Deck 会先检查回退是否会丢失新写入的数据。',
+      en: 'Click “Roll back…” on the Maintenance → Upgrade page to start the rollback again. Deck will first check whether the rollback would lose newly written data.',
+      zh: '请在“运维 → 升级”页点击“回退…”重新发起回退。Deck 会先检查回退是否会丢失新写入的数据。',
     },
   });
 }
@@ -111,8 +111,8 @@ function unfinished(to: string): AppError {
     en: `The upgrade to ${to} is unfinished. Deck will not start any nodes, because some hosts may have the new binaries while others have the old ones.`,
     zh: `升级到 ${to} 的过程尚未完成，各主机上的程序版本可能不一致，因此 Deck 不会启动任何节点。`,
     remedy: {
-      en: 'On the Upgrade tab, resume the upgrade or roll it back. Until then, you can stop nodes but not start them.',
-      zh: '请在“升级”页继续升级或回退。在此之前，只能停止节点，不能启动节点。',
+      en: 'On the Maintenance → Upgrade page, resume the upgrade or roll it back. Until then, you can stop nodes but not start them.',
+      zh: '请在“运维 → 升级”页继续升级或回退。在此之前，只能停止节点，不能启动节点。',
     },
   });
 }

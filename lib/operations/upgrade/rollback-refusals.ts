@@ -8,8 +8,8 @@ export function losesData(text: Text, seen: string): AppError {
     ...text,
     seen,
     remedy: {
-      en: 'To roll back anyway and lose the data written since the upgrade, click “Roll back…” on the Upgrade tab again. The dialog then asks you to confirm the loss by typing the cluster name.',
-      zh: '如仍要回退并放弃升级后写入的数据，请在“升级”页再次点击“回退…”，并在对话框中输入集群名称确认。',
+      en: 'To roll back anyway and lose the data written since the upgrade, click “Roll back…” on the Maintenance → Upgrade page again. The dialog then asks you to confirm the loss by typing the cluster name.',
+      zh: '如仍要回退并放弃升级后写入的数据，请在“运维 → 升级”页再次点击“回退…”，并在对话框中输入集群名称确认。',
     },
   });
 }

@@ -57,8 +57,8 @@ async function forwardRound(round: Round): Promise<void> {
     zh: `Deck 无法将审计记录发送到 ${row.host}:${row.port}。`,
     seen: row.lastError,
     remedy: syslogAdvice(row.lastError) ?? {
-      en: 'Open Settings → Audit forwarding and select “Test”. The entries wait until the server accepts them.',
-      zh: '请打开“设置 → 审计转发”并点击“测试”。记录会一直保留，直到服务器接收为止。',
+      en: 'Open Administration → Audit forwarding and select “Test”. The entries wait until the server accepts them.',
+      zh: '请打开“系统管理 → 审计转发”并点击“测试”。记录会一直保留，直到服务器接收为止。',
     },
   });
 }

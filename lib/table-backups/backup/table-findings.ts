@@ -28,8 +28,8 @@ export function tableFindings({
         en: `Deck’s DolphinDB account ${forbidden.account} has no permission to read these tables: ${some(forbidden.tables)}. If DolphinDB rejects their backup, their databases are left out.`,
         zh: `Deck 使用的 DolphinDB 账户 ${forbidden.account} 无权读取以下表：${some(forbidden.tables, '、')}。若 DolphinDB 拒绝备份这些表，其所在数据库将被跳过。`,
         remedy: {
-          en: 'On the Accounts tab, grant TABLE_READ on all tables (*) to that account, and revoke any denial. Being an administrator is not enough.',
-          zh: '请在“账户”页授予该账户对所有表（*）的 TABLE_READ 权限，并撤销相关的禁止设置。仅有管理员身份是不够的。',
+          en: 'On the Data → Accounts page, grant TABLE_READ on all tables (*) to that account, and revoke any denial. Being an administrator is not enough.',
+          zh: '请在“数据 → 账户”页授予该账户对所有表（*）的 TABLE_READ 权限，并撤销相关的禁止设置。仅有管理员身份是不够的。',
         },
       }),
     unreadable.length > 0 &&

@@ -38,8 +38,8 @@ async function gatherFacts(target: ResolvedCluster, input: Input): Promise<Facts
       en: 'This move has no finished backup.',
       zh: '该迁移还没有已完成的备份。',
       remedy: {
-        en: 'Back up the server on its “Move to a cluster” page.',
-        zh: '请先在单节点的“迁移到集群”页执行备份。',
+        en: 'Back up the server on its “Maintenance → Move to a cluster” page.',
+        zh: '请先在单节点的“运维 → 迁移到集群”页执行备份。',
       },
     });
   const source = await resolveCluster(move.clusterId);

@@ -68,8 +68,8 @@ export function failedFinding(failure: CheckResult): Finding {
     zh: `${zh}${text?.zh ?? ''}`,
     ...(seen && { seen }),
     remedy: {
-      en: 'Open Compatibility on the Upgrade tab to see which restores are disabled. Fix the cause or upgrade DolphinDB, then choose “Rehearse…” there.',
-      zh: '请在“升级 → 兼容性”中查看已停用的恢复方式。排除原因或升级 DolphinDB 后，在该页点击“预演…”。',
+      en: 'Open Compatibility on the Maintenance → Upgrade page to see which restores are disabled. Fix the cause or upgrade DolphinDB, then choose “Rehearse…” there.',
+      zh: '请在“运维 → 兼容性”中查看已停用的恢复方式。排除原因或升级 DolphinDB 后，在该页点击“预演…”。',
     },
   });
 }

@@ -69,8 +69,8 @@ export function ownRightsFindings(account: OwnAccount, uses: Use[]): Finding[] {
       zh: `Deck 使用的 DolphinDB 账户 ${account.name} 可能缺少此操作所需的权限。管理员身份并不包含这些权限。`,
       seen: missing.slice(0, 20).join('\n'),
       remedy: {
-        en: 'Grant the listed permissions to that account on the Accounts tab.',
-        zh: '请在“账户”页为该账户授予所列权限。',
+        en: 'Grant the listed permissions to that account on the Data → Accounts page.',
+        zh: '请在“数据 → 账户”页为该账户授予所列权限。',
       },
     }),
   ];

@@ -39,8 +39,8 @@ export function rightsFindings(facts: Facts, includeGrants: boolean | undefined)
         en: 'This restore point does not list the permissions on its tables, so new tables start without grants and denials. Users with a wider grant can read them.',
         zh: '该恢复点未记录表的权限，新建的表不带任何授权或禁止权限。拥有更大范围授权的用户可以读取这些表。',
         remedy: {
-          en: 'After the restore, set the permissions on the Accounts tab.',
-          zh: '恢复后请在“账户”页设置权限。',
+          en: 'After the restore, set the permissions on the Data → Accounts page.',
+          zh: '恢复后请在“数据 → 账户”页设置权限。',
         },
       }),
     left.length > 0 &&
@@ -59,8 +59,8 @@ export function rightsFindings(facts: Facts, includeGrants: boolean | undefined)
         zh: `Deck 将按备份为新建的库表设置 ${applied.length} 项权限，仅涉及集群中存在的用户和组。`,
         seen: listed(applied),
         remedy: {
-          en: 'After the restore, check them on the Accounts tab.',
-          zh: '恢复后请在“账户”页核对这些权限。',
+          en: 'After the restore, check them on the Data → Accounts page.',
+          zh: '恢复后请在“数据 → 账户”页核对这些权限。',
         },
       }),
   ].filter((each) => each !== false);

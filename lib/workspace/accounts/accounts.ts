@@ -63,8 +63,8 @@ function requireOther(names: string[], own: string): void {
     en: `Deck signs in to the cluster as ${own}. This change would affect that account.`,
     zh: `Deck 使用 ${own} 登录该集群。此修改会影响该账户。`,
     remedy: {
-      en: 'Switch Deck to a different DolphinDB account before you change this account or restrict one of its groups. To switch, edit “Account that Deck uses” on the Accounts tab.',
-      zh: '如需修改该账户或限制其所在的用户组，请先在“账户”页的“Deck 使用的账户”中改用其他账户。',
+      en: 'Switch Deck to a different DolphinDB account before you change this account or restrict one of its groups. To switch, edit “Account that Deck uses” on the Data → Accounts page.',
+      zh: '如需修改该账户或限制其所在的用户组，请先在“数据 → 账户”页的“Deck 使用的账户”中改用其他账户。',
     },
   });
 }

@@ -69,7 +69,10 @@ const loginRequired = () =>
   new AppError('QUERY-LOGIN', {
     en: 'To run queries on this cluster, you must log in with your own DolphinDB account.',
     zh: '该集群要求使用您自己的 DolphinDB 账户查询。',
-    remedy: { en: 'Open or reload the Query tab, and log in there.', zh: '请打开或刷新“查询”页并登录。' },
+    remedy: {
+      en: 'Open or reload the Data → Query page, and log in there.',
+      zh: '请打开或刷新“数据 → 查询”页并登录。',
+    },
   });
 
 const loginRejected = (user: string, { detail }: AppError) =>
@@ -78,8 +81,8 @@ const loginRejected = (user: string, { detail }: AppError) =>
     zh: `集群拒绝了 ${user} 的登录。`,
     ...(detail.seen && { seen: detail.seen }),
     remedy: {
-      en: 'Check the account and password, then log in again on the Query tab. Deck does not retry a rejected password.',
-      zh: '请核对账户和密码，然后在“查询”页重新登录。Deck 不会重试被拒绝的密码。',
+      en: 'Check the account and password, then log in again on the Data → Query page. Deck does not retry a rejected password.',
+      zh: '请核对账户和密码，然后在“数据 → 查询”页重新登录。Deck 不会重试被拒绝的密码。',
     },
   });
 

@@ -22,8 +22,8 @@ async function UpgradeLink({ clusterId }: { clusterId: string }) {
   return (
     <Notice
       title={t({
-        en: 'The Upgrade tab shows the state of the upgrade and any next step.',
-        zh: '升级的状态和后续操作见“升级”页面。',
+        en: 'The Maintenance → Upgrade page shows the state of the upgrade and any next step.',
+        zh: '升级的状态和后续操作见“运维 → 升级”页面。',
       })}
       action={
         <Link className={buttonClass('primary', true)} href={`/clusters/${clusterId}/upgrade`}>
@@ -47,7 +47,7 @@ async function AfterSetup({ clusterId, moved }: { clusterId: string; moved: bool
       title={t(moved ? kept : { en: 'Done.', zh: '已完成。' })}
       action={
         <Link className={buttonClass('primary', true)} href={`/clusters/${clusterId}/config/setup`}>
-          {t({ en: 'Go to Nodes Setup', zh: '前往节点管理' })}
+          {t({ en: 'Go to Scaling', zh: '前往扩缩容' })}
         </Link>
       }
     />

@@ -80,8 +80,8 @@ export function commandFailed(node: NodeArgs, verb: Verb, { exitCode, output }: 
     zh: `为 ${node.address} 上的 ${node.alias} 设置的${zh}命令未能${zh}该节点。`,
     seen: [exitCode === undefined ? '' : `exit ${exitCode}`, output].filter(Boolean).join('\n'),
     remedy: {
-      en: 'Correct the command on the Services tab, under “Start and stop commands”. Then resume the run.',
-      zh: '请在“系统服务”页的“启停命令”中更正该命令，再继续执行任务。',
+      en: 'Correct the command on the Maintenance → Services page, under “Start and stop commands”. Then resume the run.',
+      zh: '请在“运维 → 系统服务”页的“启停命令”中更正该命令，再继续执行任务。',
     },
   });
 }

@@ -89,8 +89,8 @@ export function staleCommandFindings(
       ...about(node),
       seen: `${known.join(' | ')} → ${now}`,
       remedy: {
-        en: 'On the Services tab, under “Start and stop commands”, change or clear the commands. If they are still right, save them again.',
-        zh: '请在“系统服务”页的“启停命令”中修改或清空命令。若命令仍然正确，请重新保存一次。',
+        en: 'On the Maintenance → Services page, under “Start and stop commands”, change or clear the commands. If they are still right, save them again.',
+        zh: '请在“运维 → 系统服务”页的“启停命令”中修改或清空命令。若命令仍然正确，请重新保存一次。',
       },
     }),
   ];

@@ -126,8 +126,8 @@ function otherUser(node: NodeArgs, now: string, before: string): AppError {
     en: `The start command started ${node.alias} as user ${now}, but the node ran as ${before} before. User ${before} may not be able to use the files that it writes now.`,
     zh: `启动命令以用户 ${now} 启动了 ${node.alias}，而该节点此前以 ${before} 运行。${before} 可能无法使用节点现在写入的文件。`,
     remedy: {
-      en: 'If you meant to change the user, resume the run. Otherwise stop the node, correct the command on the Services tab, and give the node’s files back to the earlier user with chown.',
-      zh: '若确实要更换用户，请继续执行任务。否则请停止该节点，在“系统服务”页更正命令，并用 chown 将节点的文件改回原用户。',
+      en: 'If you meant to change the user, resume the run. Otherwise stop the node, correct the command on the Maintenance → Services page, and give the node’s files back to the earlier user with chown.',
+      zh: '若确实要更换用户，请继续执行任务。否则请停止该节点，在“运维 → 系统服务”页更正命令，并用 chown 将节点的文件改回原用户。',
     },
   });
 }

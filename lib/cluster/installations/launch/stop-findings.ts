@@ -56,16 +56,16 @@ export function commandsNeedRoot(node: NodeArgs): Finding {
     zh: `${node.alias} 的启停命令需以 root 身份执行，但 ${node.address} 的凭据没有 sudo 权限。`,
     ...about(node),
     remedy: {
-      en: 'Give the host an SSH credential that can use sudo, or change the commands on the Services tab.',
-      zh: '请为该主机配置具有 sudo 权限的凭据，或在“系统服务”页修改命令。',
+      en: 'Give the host an SSH credential that can use sudo, or change the commands on the Maintenance → Services page.',
+      zh: '请为该主机配置具有 sudo 权限的凭据，或在“运维 → 系统服务”页修改命令。',
     },
   });
 }
 
 /** For a launcher that cannot be ended, or left, without stopping the node. */
 const leaveLauncher: Text = {
-  en: 'On the Services tab, under “Start and stop commands”, enter commands that stop and start this node alone. If there are none, choose a time when this host’s nodes may be down. Stop them on the host with SIGTERM, end the script that runs them, then start them in Deck.',
-  zh: '请在“系统服务”页的“启停命令”中填写单独启停该节点的命令。若没有这样的命令，请选择允许该主机上的节点停机的时间，在主机上用 SIGTERM 停止这些节点并结束运行它们的脚本，再在 Deck 中启动。',
+  en: 'On the Maintenance → Services page, under “Start and stop commands”, enter commands that stop and start this node alone. If there are none, choose a time when this host’s nodes may be down. Stop them on the host with SIGTERM, end the script that runs them, then start them in Deck.',
+  zh: '请在“运维 → 系统服务”页的“启停命令”中填写单独启停该节点的命令。若没有这样的命令，请选择允许该主机上的节点停机的时间，在主机上用 SIGTERM 停止这些节点并结束运行它们的脚本，再在 Deck 中启动。',
 };
 
 function unknownBlocker(node: NodeArgs, { unit }: Inspection, { kind, text, row }: Unknown): Finding {
@@ -73,8 +73,8 @@ function unknownBlocker(node: NodeArgs, { unit }: Inspection, { kind, text, row 
   const seen = [`${row.pid}: ${row.exe ?? row.name}`, row.cgroup && `cgroup ${row.cgroup}`].filter(Boolean);
   const subject = { ...about(node), seen: seen.join('\n') };
   const endLoop: Text = {
-    en: `End the loop with “kill -KILL ${row.pid}” on the host. The node keeps running. Or enter the node’s own commands on the Services tab, under “Start and stop commands”.`,
-    zh: `请在主机上执行“kill -KILL ${row.pid}”结束该循环，节点会继续运行。也可在“系统服务”页的“启停命令”中填写该节点的命令。`,
+    en: `End the loop with “kill -KILL ${row.pid}” on the host. The node keeps running. Or enter the node’s own commands on the Maintenance → Services page, under “Start and stop commands”.`,
+    zh: `请在主机上执行“kill -KILL ${row.pid}”结束该循环，节点会继续运行。也可在“运维 → 系统服务”页的“启停命令”中填写该节点的命令。`,
   };
   if (kind === 'loop')
     return finding.error('LAUNCH-WATCHDOG', {
@@ -90,8 +90,8 @@ function unknownBlocker(node: NodeArgs, { unit }: Inspection, { kind, text, row 
       zh: `Deck 无法按当前方式重新启动 ${address} 上的 ${alias}。${text.zh}缺少这些挂载或网络时，节点可能使用错误的数据启动。`,
       ...subject,
       remedy: {
-        en: 'Mount those paths on the host itself, so that Deck’s backups see them too. Or enter the commands that stop and start this node on the Services tab, under “Start and stop commands”.',
-        zh: '请在主机上直接挂载这些路径，使 Deck 的备份也能看到它们。也可在“系统服务”页的“启停命令”中填写该节点的启停命令。',
+        en: 'Mount those paths on the host itself, so that Deck’s backups see them too. Or enter the commands that stop and start this node on the Maintenance → Services page, under “Start and stop commands”.',
+        zh: '请在主机上直接挂载这些路径，使 Deck 的备份也能看到它们。也可在“运维 → 系统服务”页的“启停命令”中填写该节点的启停命令。',
       },
     });
   if (kind === 'terminal')
@@ -106,8 +106,8 @@ function unknownBlocker(node: NodeArgs, { unit }: Inspection, { kind, text, row 
     zh: `Deck 无法确定停止 ${address} 上的 ${alias} 会有什么后果。${text.zh}该程序可能会重新拉起节点，或连带停止其他进程。`,
     ...subject,
     remedy: {
-      en: 'On the Services tab, under “Start and stop commands”, enter the commands that stop and start this node. If the program does nothing when the node exits, you can say so there instead.',
-      zh: '请在“系统服务”页的“启停命令”中填写该节点的停止和启动命令。若该程序在节点退出时不会做任何处理，也可在那里直接确认。',
+      en: 'On the Maintenance → Services page, under “Start and stop commands”, enter the commands that stop and start this node. If the program does nothing when the node exits, you can say so there instead.',
+      zh: '请在“运维 → 系统服务”页的“启停命令”中填写该节点的停止和启动命令。若该程序在节点退出时不会做任何处理，也可在那里直接确认。',
     },
   });
 }
@@ -153,8 +153,8 @@ export function stopNotes(
   if (commands)
     return [
       finding.info('LAUNCH-COMMANDS', {
-        en: `Deck stops and starts ${alias} with the commands that were entered on the Services tab.`,
-        zh: `Deck 使用“系统服务”页中填写的命令启停 ${alias}。`,
+        en: `Deck stops and starts ${alias} with the commands that were entered on the Maintenance → Services page.`,
+        zh: `Deck 使用“运维 → 系统服务”页中填写的命令启停 ${alias}。`,
         ...about(node),
         seen: `${commands.stop}\n${commands.start}`,
       }),

@@ -130,7 +130,10 @@ export async function enterHostPassword(
     throw new AppError('CREDENTIAL-KIND', {
       en: `The host’s credential has no ${kind === 'sudo' ? 'sudo' : 'SSH'} password to update.`,
       zh: `该主机的凭据中没有可更新的 ${kind === 'sudo' ? 'sudo' : 'SSH'} 密码。`,
-      remedy: { en: 'Replace the credential in Settings.', zh: '请在“设置”中替换该凭据。' },
+      remedy: {
+        en: 'Replace the credential in Administration → Credentials.',
+        zh: '请在“系统管理 → 凭据”中替换该凭据。',
+      },
     });
   // sudo usually asks for the login password, so the two change together.
   const fields = (['password', 'sudoPassword'] as const).filter((each) => old[each] === old[field]);

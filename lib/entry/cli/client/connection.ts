@@ -32,7 +32,7 @@ async function tokenOf(flags: Flags): Promise<string> {
   const token = (file ? (await readDecoded(file)).text : (given ?? '')).trim();
   if (!file && token === '')
     throw new UsageError(
-      'set DECK_TOKEN, DECK_TOKEN_FILE or --token-file (create a token under Settings, API tokens)',
+      'set DECK_TOKEN, DECK_TOKEN_FILE or --token-file (create a token under My account → API tokens)',
     );
   if (!/^deck_[\w-]+$/.test(token))
     throw new UsageError(

@@ -43,8 +43,8 @@ export function unseenNodeFindings({ unknown, silent }: UnseenNodes): Finding[] 
         zh: `数据节点 ${alias} 已停止或无响应，Deck 无法查看该节点上的数据。`,
         alias,
         remedy: {
-          en: 'Start the node on the Overview tab, then try again. If its host is permanently lost, remove the node in Nodes Setup first.',
-          zh: '请在“概览”页启动该节点后重试。若其主机已无法恢复，请先在“节点管理”中移除该节点。',
+          en: 'Start the node on the Overview tab, then try again. If its host is permanently lost, remove the node in Maintenance → Scaling first.',
+          zh: '请在“概览”页启动该节点后重试。若其主机已无法恢复，请先在“运维 → 扩缩容”中移除该节点。',
         },
       }),
     ),

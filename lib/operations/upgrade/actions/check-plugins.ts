@@ -21,8 +21,8 @@ export const checkPlugins = hostAction<z.infer<typeof Args>>({
       zh: '新安装包中缺少节点启动时要加载的插件。本任务尚未停止任何节点。',
       seen: missing.join(', '),
       remedy: {
-        en: 'Upload the new builds on the Plugins page. Then replan the remaining steps on the Upgrade page.',
-        zh: '请在“插件”页上传新版本插件，然后在“升级”页重新规划剩余步骤。',
+        en: 'Upload the new builds on the Config → Plugins page. Then replan the remaining steps on the Maintenance → Upgrade page.',
+        zh: '请在“配置 → 插件”页上传新版本插件，然后在“运维 → 升级”页重新规划剩余步骤。',
       },
     });
   },

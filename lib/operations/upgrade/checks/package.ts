@@ -21,8 +21,8 @@ function order({ from, to }: UpgradeFacts): Finding[] {
       en: `${versionName(to)} is older than ${versionName(from)}`,
       zh: `${versionName(to)} 低于当前版本 ${versionName(from)}`,
       why: {
-        en: 'An older DolphinDB version cannot read metadata written by a newer version. To return to the version you had before an upgrade, roll back on the Upgrade tab.',
-        zh: '旧版本 DolphinDB 无法读取新版本写入的元数据。如需回到升级前的版本，请在“升级”页回退。',
+        en: 'An older DolphinDB version cannot read metadata written by a newer version. To return to the version you had before an upgrade, roll back on the Maintenance → Upgrade page.',
+        zh: '旧版本 DolphinDB 无法读取新版本写入的元数据。如需回到升级前的版本，请在“运维 → 升级”页回退。',
       },
     }),
   ];

@@ -102,8 +102,8 @@ function questions(unsure: Decided[], { nodes, to }: PluginFacts): Finding[] {
         zh: `以下插件可能正在使用，Deck 无法确认它们与 ${to.version} 匹配`,
         why: unread[0]?.filesProblem,
         remedy: {
-          en: 'The Plugins page shows what Deck could read. Upload the new builds there, and the upgrade installs them. For containers, put them in the new image.',
-          zh: '“插件”页显示了 Deck 能读取到的信息。在该页上传新版本插件后，升级时会自动安装。容器集群请将插件放入新镜像。',
+          en: 'The Config → Plugins page shows what Deck could read. Upload the new builds there, and the upgrade installs them. For containers, put them in the new image.',
+          zh: '“配置 → 插件”页显示了 Deck 能读取到的信息。在该页上传新版本插件后，升级时会自动安装。容器集群请将插件放入新镜像。',
         },
       }),
     ),
@@ -131,8 +131,8 @@ export function pluginChecks(facts: PluginFacts | undefined, isOnline: boolean):
         zh: `节点启动时会加载以下插件，但 Deck 中没有适用于 ${release} 的版本：${namesOf(missing)}`,
         fix: 'plugins',
         remedy: {
-          en: 'Upload the new builds on the Plugins page and check again. The upgrade installs them. If you no longer need a plugin, remove it from preloadModules and the start-up scripts.',
-          zh: '请在“插件”页上传新版本插件后重新检查，升级时会自动安装。不再需要的插件，请从 preloadModules 和启动脚本中移除。',
+          en: 'Upload the new builds on the Config → Plugins page and check again. The upgrade installs them. If you no longer need a plugin, remove it from preloadModules and the start-up scripts.',
+          zh: '请在“配置 → 插件”页上传新版本插件后重新检查，升级时会自动安装。不再需要的插件，请从 preloadModules 和启动脚本中移除。',
         },
       }),
     ),
@@ -143,8 +143,8 @@ export function pluginChecks(facts: PluginFacts | undefined, isOnline: boolean):
         zh: '节点启动时会加载以下插件。若下载的安装包中没有这些插件，任务将在停止节点之前失败',
         fix: 'plugins',
         remedy: {
-          en: 'Upload the new builds on the Plugins page first.',
-          zh: '建议先在“插件”页上传新版本插件。',
+          en: 'Upload the new builds on the Config → Plugins page first.',
+          zh: '建议先在“配置 → 插件”页上传新版本插件。',
         },
       }),
     ),
@@ -162,8 +162,8 @@ export function pluginChecks(facts: PluginFacts | undefined, isOnline: boolean):
         en: 'These plugins are not in use. They may not load after the upgrade',
         zh: '以下插件未被使用，升级后可能无法加载',
         remedy: {
-          en: 'If you need one later, install its new build on the Plugins page.',
-          zh: '日后如需使用，请在“插件”页安装新版本。',
+          en: 'If you need one later, install its new build on the Config → Plugins page.',
+          zh: '日后如需使用，请在“配置 → 插件”页安装新版本。',
         },
       }),
     ),

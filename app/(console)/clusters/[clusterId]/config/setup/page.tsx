@@ -12,7 +12,7 @@ import { shownSetup } from '@/lib/operations/mask-secrets';
 import { nodesOfRevision } from '@/lib/operations/nodes/restore-revision';
 import { clusterOr404 } from '../../cluster';
 
-export const metadata: Metadata = { title: 'Nodes Setup · 节点管理' };
+export const metadata: Metadata = { title: 'Scaling · 扩缩容' };
 
 interface Props {
   params: Promise<{ clusterId: string }>;
