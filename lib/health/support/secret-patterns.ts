@@ -9,8 +9,11 @@ const SECRET_NAME =
   /pass(?:w|phrase|code)|(?:^|[_-])(?:pass|pw|auth|sig|sign)$|[_-]key$|authorization|cookie|signature|(?:account|secure|master|licen[cs]e|app|auth|sign\w*|shared|session)key|(?:access|api|private)-key|密码|口令|密钥|令牌/i;
 
 /** Like `isSecret`, but also for the names of variables, headers and options. */
-export const isSecretName = (name: string): boolean =>
+const isSecretName = (name: string): boolean =>
   isSecret(name) || ((SECRET_NAME.test(name) || /[a-z]Pass$/.test(name)) && !parameter(name));
+
+/** Yielded between finds, so that the caller can pause. */
+const NOTHING: Span = [0, 0];
 
 /** An unclosed quote or bracket is searched this far. */
 const REACH = 16_384;
@@ -49,7 +52,7 @@ function closingBracket(text: string, open: number): number {
 }
 
 const TAKES_SECRET =
-  /login|pwd|passw|createUser|authenticate|scram|^xdb$|connect|sendEmail|credential|secret|token|(?:en|de)crypt/i;
+  /login|pwd|passw|createUser|authenticate|scram|xdb$|^session$|subscribe|TableWriter|connect|sendEmail|credential|secret|token|(?:en|de)crypt/i;
 
 /** The arguments of calls that take credentials, and of plugin calls with strings. Also `login{…}` and `rpc(node, login, …)`. */
 function* calls(text: string): Iterable<Span> {
@@ -61,6 +64,7 @@ function* calls(text: string): Iterable<Span> {
     const isSensitive = name === undefined || TAKES_SECRET.test(name);
     if (!isSensitive && text[found.index - 1] + text.charAt(found.index - 2) !== '::') {
       call.lastIndex--;
+      yield NOTHING;
       continue;
     }
     let end = name ? closingBracket(text, start - 1) : nextAt(NEXT_ENTRY, text, start);
@@ -80,7 +84,7 @@ function valueAt(text: string, start: number): Span {
   const close = quote && closingQuote(text, start + quote.length - 1);
   if (quote && close && /^[\s,;)}\]]?$/.test(text.charAt(close + 1)))
     return [start + quote.length, close - quote.length + 1];
-  if (/^(?:[|>]-?|.*\\)\r?\n/.test(text.slice(start, start + 200)))
+  if (/^(?:(?:[|>]-?|.*\\)\r?\n|\r?\n[ \t])/.test(text.slice(start, start + 200)))
     return [start, nextAt(NEXT_ENTRY, text, start)];
   const last = close || (/[[{]/.test(text.charAt(start)) ? closingBracket(text, start) : start);
   return [start, nextAt(LINE_END, text, last)];
@@ -91,7 +95,10 @@ function* namedValues(text: string): Iterable<Span> {
   const named =
     /((?<![\w-])[A-Za-z_-][\w-]{0,100}|密码|口令|密钥|令牌)(?:(?:\\*["'`]|&quot;)?\]?[ \t]*(?:=>|->|:=|[=>：为是]|:(?!:))|\\*["'][ \t]*,|[ \t]+is:?(?=[ \t])|(?=[ \t]+\\*["'])|(?<=(?:^|[\s"'])-[\w-]{1,100})(?=[ \t]))(?:\s{1,80}(?=\\*["'])|[ \t]*)/g;
   for (let found = named.exec(text); found; found = named.exec(text)) {
-    if (!isSecretName((found[1] ?? '').replace(/^-+/, ''))) continue;
+    if (!isSecretName((found[1] ?? '').replace(/^-+/, ''))) {
+      yield NOTHING;
+      continue;
+    }
     // The reason must survive in "The password is incorrect".
     const next = text.slice(named.lastIndex, named.lastIndex + 12);
     if (
@@ -125,6 +132,10 @@ export const valueFinders: Finder[] = [
     /\bbearer[ \t]+(?:token[ \t]+)?([\w.~+/=-]{8,})/i,
     /\b(?:sshpass|mysql\w*|redis-cli|curl|docker login)\b.{0,300}? (?:-[pa] ?|(?:-u|--user) ?[^\s:]+:)("[^"\n]*"|'[^'\n]*'|\S+)/,
     /\b(?:echo|printf) +([^|\n]{1,200}?) *\| *(?:sudo|su|kinit|passwd|chpasswd)\b/,
+    /:([^\s:]{1,200})@tcp\(/,
+    /\[\\*["']key\\*["']\] *= *(.+)/,
+    // After a space alone, only a word with a digit or symbol counts.
+    /\b(?:passw(?:or)?d|passphrase|pwd|secret|token)[ \t]+(?=[^\s=:]{0,80}[\d!@#$%^&*_])(\S+)/i,
     /\bidentified by +("[^"\n]*"|'[^'\n]*'|\S+)/i,
     /(?:[?&]key=|hooks\.slack\.com\/services\/|\/bot\/v2\/hook\/)([^\s&"']+)/,
     /(?:passw(?:or)?d|pwd|secret|token)(?:%22)?%3[AD](\S+)/i,
@@ -152,5 +163,38 @@ function* keyLines(text: string): Iterable<Span> {
     if (/[a-z]/.test(line) && line.replace(/[^A-Z]/g, '').length > 12) yield [index, index + line.length];
 }
 
+/** The strings that a script assigns shortly before it passes a variable to a login. */
+function* assignedStrings(text: string): Iterable<Span> {
+  const call = /(?:login|createUser|resetPwd|changePwd|xdb|connect)\(([^()]{1,300})\)/g;
+  for (const { 1: args = '', index } of text.matchAll(call)) {
+    const names = args.split(',').map((each) => each.trim());
+    const from = Math.max(0, index - 2000);
+    for (const found of text.slice(from, index).matchAll(/\b(\w+) *= *(?=\\*["'`])/g))
+      if (names.includes(found[1] ?? '')) yield valueAt(text, from + found.index + found[0].length);
+    yield NOTHING;
+  }
+}
+
+/** A dictionary lists its keys apart from its values. */
+function* dictionaries(text: string): Iterable<Span> {
+  const call = /dict\(/gi;
+  while (call.test(text)) {
+    const start = call.lastIndex;
+    call.lastIndex = closingBracket(text, start - 1);
+    const words = text.slice(start, call.lastIndex).match(/\w+/g);
+    yield words?.some(isSecretName) ? [start, call.lastIndex] : NOTHING;
+  }
+}
+
+const withoutBrackets = matching(/\b(?:login|createUser|resetPwd|changePwd) +(\\*["'`].*)/);
+
 /** Finders of the secrets that Deck does not know. They prefer masking too much. */
-export const finders: Finder[] = [...valueFinders, calls, privateKeys, keyLines];
+export const finders: Finder[] = [
+  ...valueFinders,
+  calls,
+  withoutBrackets,
+  assignedStrings,
+  dictionaries,
+  privateKeys,
+  keyLines,
+];
