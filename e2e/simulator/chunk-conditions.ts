@@ -14,15 +14,16 @@ interface ChunkConditions {
   indexBytes?: number;
 }
 
-let file: string | undefined;
+let leaderDir: string | undefined;
 
 /** Sets the directory of the executable. */
 export function readConditionsFrom(serverDir: string): void {
-  file = join(serverDir, 'simulator-chunks.json');
+  leaderDir = serverDir;
 }
 
 /** Returns the current conditions. */
-export function chunkConditions(): ChunkConditions {
+export function chunkConditions(serverDir = leaderDir): ChunkConditions {
+  const file = serverDir && join(serverDir, 'simulator-chunks.json');
   const text = file && existsSync(file) ? readFileSync(file, 'utf8') : '';
   return JSON.parse(text.trim() || '{}') as ChunkConditions;
 }

@@ -20,12 +20,12 @@ async function countKeys(host: NodeHost, { url, definition }: Database, chunk: C
 }
 
 export const tsdb: Record<string, ServerFunction> = {
-  getLevelFileIndexCacheStatus(_, { node: { host } }) {
+  getLevelFileIndexCacheStatus(_, { node: { host, serverDir } }) {
     needDataHost(host, 'getLevelFileIndexCacheStatus');
     const gigabytes =
       Number(host.config('TSDBLevelFileIndexCacheSize')) || 0.05 * (Number(host.config('maxMemSize')) || 8);
     const capacity = Math.floor(gigabytes * 2 ** 30);
-    const usage = Math.min(capacity, chunkConditions().indexBytes ?? 0);
+    const usage = Math.min(capacity, chunkConditions(serverDir).indexBytes ?? 0);
     return { form: 'dict', keys: stringVector(['usage', 'capacity']), values: longVector([usage, capacity]) };
   },
   async getTSDBDataStat(args, { node: { host } }) {
