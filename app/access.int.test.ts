@@ -235,7 +235,7 @@ test('no page, list, export or stream shows anything of a forbidden cluster', as
       ...['/clusters', '/hosts', '/runs', '/alerts', '/alerts/history', '/alerts/rules'].map(
         (at) => `page ${at}`,
       ),
-      ...['/audit', '/connections', '/packages', '/settings/users'].map((at) => `page ${at}`),
+      ...['/audit', '/connections', '/packages', '/settings'].map((at) => `page ${at}`),
       ...['alerts', 'audit/export', 'hosts', 'live', 'live/now', 'runs', 'search'].map(
         (at) => `GET /api/${at}`,
       ),
