@@ -15,6 +15,7 @@ import { isAppError, isDatabaseUnreachable } from '@/lib/core/errors';
 import { logger } from '@/lib/core/logger';
 import { deckVersion } from '@/lib/core/version';
 import { startHealthChecks } from '@/lib/health/boot';
+import { startReports } from '@/lib/health/reports/boot';
 import { announceSetupToken } from '@/lib/identity/auth/setup-token';
 import { startUserChecks } from '@/lib/identity/sign-in/check-users';
 import { startNodePorts } from '@/lib/inventory/hosts/node-ports';
@@ -24,6 +25,7 @@ import { onStatusChange, statusOf, statusSummaries } from '@/lib/monitoring/stat
 import { startStreams } from '@/lib/monitoring/streams/job';
 import { startReplicaJob } from '@/lib/operations/replicas/health/job';
 import { wireSources } from '@/lib/operations/sources';
+import { startAuditIndex } from '@/lib/platform/audit/search-index';
 import { refuseOtherKey } from '@/lib/platform/db/check-key';
 import { startDailyBackup } from '@/lib/platform/db/daily-backup';
 import { isSharedDatabase } from '@/lib/platform/db/postgresql/lease-store';
@@ -85,9 +87,11 @@ async function initialize(): Promise<void> {
   startReplicaJob(() => statusSummaries().flatMap(({ clusterId, leader }) => (leader ? [clusterId] : [])));
   startProtection();
   startHealthChecks(clusterIds);
+  startReports();
   startDailyBackup();
   startRestoreReminder();
   startAuditForwarding();
+  startAuditIndex();
   startUserChecks();
   await announceSetupToken();
   exitOnSignals(term);

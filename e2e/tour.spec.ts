@@ -9,8 +9,8 @@ import { open, prefer, seenElsewhere, tour } from './support/tour.ts';
 import { foreign, wordsOf } from './support/words.ts';
 
 const chrome = {
-  en: ['Clusters', 'Alerts', 'Hosts', 'Packages', 'Runs', 'Audit', 'Settings', 'Administrator'],
-  zh: ['集群', '告警', '主机', '安装包', '任务', '审计', '设置', '管理员'],
+  en: ['Clusters', 'Alerts', 'Hosts', 'Packages', 'Runs', 'Audit', 'Administration', 'Administrator'],
+  zh: ['集群', '告警', '主机', '安装包', '任务', '审计', '系统管理', '管理员'],
 };
 
 /** Opens one of the wizard's last two steps and runs its scripts. */

@@ -24,6 +24,7 @@ const PART_OF: Record<string, string[]> = {
   'database-unprotected': ['no-backup-policy'],
   'replica-recovering': ['replica-damaged'],
   'run-failed': ['upgrade-unfinished'],
+  'INSPECT-DISK-FILLING': ['disk-low'],
   'V-FIL-06': ['config-drift'],
   'V-NET-10': ['clock-skew'],
 };

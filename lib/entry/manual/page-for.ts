@@ -28,9 +28,9 @@ const PAGES: [pattern: RegExp, page: string][] = [
   [/^\/connections/, 'hardened-clusters'],
   [/^\/alerts/, 'alerts'],
   [/^\/settings\/tokens/, 'api'],
-  [/^\/forbidden/, 'access'],
+  [/^\/(forbidden|settings\/users)/, 'access'],
   [/^(\/settings)?\/audit/, 'security'],
-  [/^\/settings\/(sign-in|two-factor)/, 'sign-in'],
+  [/^\/settings\/(sign-in|two-factor|account)/, 'sign-in'],
   [/^\/settings/, 'running-deck'],
 ];
 

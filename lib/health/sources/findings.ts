@@ -125,7 +125,8 @@ export function inspectionSource({ inspection = [] }: HealthFacts): Source {
         fromFinding(found, {
           area: 'inspection',
           title,
-          at: timeOf(checkedAt),
+          at: timeOf(found.seenAt ?? checkedAt),
+          subject: found.alias ?? found.host ?? found.subject ?? '',
           href: page,
           ...(found.subject && { names: [found.subject] }),
         }),

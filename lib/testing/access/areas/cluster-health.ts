@@ -1,7 +1,7 @@
 import type { Area } from '../rules';
 
 const risks = ['acceptRiskAction', 'withdrawRiskAction'];
-const checks = ['checkHealthAction', 'POST /api/v1/clusters/{clusterId}/health/check'];
+const checks = ['checkHealthAction', 'API POST /clusters/{clusterId}/health/check'];
 
 export default {
   rules: {
@@ -9,7 +9,7 @@ export default {
     'viewer on cluster': [
       'page /clusters/[clusterId]/health',
       'GET /api/clusters/[clusterId]/health',
-      'GET /api/v1/clusters/{clusterId}/health',
+      'API GET /clusters/{clusterId}/health',
     ],
     'operator on cluster': [...risks, ...checks],
   },

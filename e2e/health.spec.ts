@@ -1,0 +1,178 @@
+import type { Page } from '@playwright/test';
+import { httpSink } from '@/lib/testing/alerts/http-sink';
+import { leaderSite } from './faults/cluster.ts';
+import { accept } from './migrations/steps.ts';
+import { runningCluster, viewer } from './support/arrange.ts';
+import { once } from './support/client.ts';
+import { configDir } from './support/config.ts';
+import { findingsInBothThemes } from './support/findings.ts';
+import { hosts, onEveryHost, onHost, processesOf } from './support/hosts.ts';
+import { runEnds, signIn } from './support/pages.ts';
+import { ask } from './support/programs.ts';
+import { saveShots } from './support/shots.ts';
+import { expect, test } from './support/test.ts';
+
+test.use({ scenario: runningCluster });
+
+const LIMITS = '/etc/security/limits.d/zz-health.conf';
+test.afterEach(() => onEveryHost(`rm -f ${LIMITS}`));
+
+const day = (days: number) =>
+  new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10).replaceAll('-', '.');
+const entries = (page: Page, list = 'Problems') =>
+  page.getByRole('list', { name: list }).getByRole('listitem');
+const keys = (page: Page) => entries(page).evaluateAll((rows) => rows.map((row) => row.dataset.key));
+
+/** Waits for the button's scripts, because a click before that is lost. */
+async function press(within, name: string | RegExp): Promise<void> {
+  const button = within.getByRole('button', { name, exact: true }).first();
+  await expect.poll(() => button.evaluate((each) => Object.keys(each).join())).toContain('__reactProps');
+  await button.click();
+}
+
+async function plant(): Promise<void> {
+  await ask(`t = table([${day(-1)}] as day, [1] as v)
+database("dfs://ticks", RANGE, [${day(-60)}, ${day(-30)}, ${day(3)}]).createPartitionedTable(t, "t", "day").append!(t)
+share streamTable(1:0, ["v"], [INT]) as feed
+def broken(msg) { throw "bad tick" }
+subscribeTable(, "feed", "broken", -1, broken, true)
+insert into feed values(1)`);
+  const leader = await leaderSite();
+  const bad = (await once(leader, 'getClusterChunksStatus')).find(({ file }) => /^\/ticks\/\d/.test(file));
+  await once(leader, 'simulatorDamageReplica', [bad.chunkId, bad.replicas.split(':')[0], 'corrupted']);
+  await onHost(hosts[0], `sed -i 's/^workerNum=.*/workerNum=1/' ${configDir}/agent.cfg`);
+  await onEveryHost(`echo 'root soft nofile 2048' > ${LIMITS}`);
+  const node = (await processesOf(hosts[2])).find(({ command }) => command.includes('-mode computenode'));
+  await onHost(hosts[2], `kill -9 ${node?.pid}`);
+}
+
+test('ten problems are listed once each, and their buttons and remedies lead to a healthy cluster', async ({
+  page,
+  arranged,
+}) => {
+  const cluster = `/clusters/${arranged.clusterId}`;
+  const dialog = page.getByRole('dialog');
+  const entry = (key: string) => page.locator(`[data-key="${key}"]`);
+  const follow = async (key: string, label: string) => {
+    await page.goto(`${cluster}/health`);
+    await entry(key).getByRole('link', { name: label }).click();
+  };
+  const carryOut = async (name: string, within = dialog) => {
+    await press(within, name);
+    await page.waitForURL('**/runs/*');
+    await runEnds(page);
+  };
+  const checkNow = async () => {
+    await page.goto(`${cluster}/health`);
+    await press(page, 'Check now');
+  };
+  await plant();
+  await signIn(page);
+
+  await test.step('the overview lists the next steps, and Health lists every problem, worst first', async () => {
+    await page.goto(cluster);
+    await expect(page.getByRole('region', { name: 'Verdict' })).toContainText(
+      /Critical.*Next steps:Change the passwordSet up backupsSet up start at bootSet up alert channels/,
+    );
+    await saveShots(page, 'health overview');
+    await checkNow();
+    await expect
+      .poll(async () => (await keys(page)).filter((key) => !key.startsWith('not-checked')), {
+        timeout: 120_000,
+      })
+      .toEqual([
+        'node-down',
+        'V-RES-12',
+        'config-drift',
+        'default-password',
+        'no-backup-policy',
+        'replica-damaged',
+        'stream-failing',
+        'SERVICES-NOT-AT-BOOT',
+        'INSPECT-PARTITIONS-ENDING',
+        'no-channel',
+      ]);
+    await expect(entry('V-RES-12')).toContainText(hosts.join(''));
+    await expect(entry('not-checked:streams')).toContainText('computenode3');
+    await saveShots(page, 'health problems');
+    expect(await findingsInBothThemes(page)).toEqual([]);
+  });
+
+  await test.step('an accepted risk has a reason and an end, and a viewer can only read it', async () => {
+    await press(entry('no-channel'), 'Accept risk…');
+    await dialog.getByLabel('Reason').fill('<b>Prometheus</b> pages us');
+    await press(dialog, 'Accept');
+    await expect(entries(page, 'Accepted risks')).toContainText(
+      /by admin until .*<b>Prometheus<\/b> pages us/,
+    );
+    await signIn(page, viewer);
+    await page.reload();
+    await expect(entries(page, 'Accepted risks')).toHaveCount(1);
+    await expect(page.getByRole('button', { name: /accept|Check now/i })).toHaveCount(0);
+    await signIn(page);
+    await page.reload();
+    await press(page, 'Stop accepting');
+    await expect.poll(() => keys(page)).toContain('no-channel');
+  });
+
+  await test.step('the remedies that need a script or a shell', async () => {
+    await ask(/addRangePartitions\(.*\)/.exec(await entry('INSPECT-PARTITIONS-ENDING').innerText())[0]);
+    await expect(entry('V-RES-12')).toContainText('/etc/security/limits.d');
+    await onEveryHost(`rm ${LIMITS}`);
+    await follow('stream-failing', 'Inspect the streams');
+    await expect(page.getByText('bad tick').first()).toBeVisible();
+    await ask(`unsubscribeTable(, "feed", "broken")
+share table(1:0, ["v"], [INT]) as copies
+subscribeTable(, "feed", "broken", -1, copies, true)
+insert into feed values(2)`);
+  });
+
+  await test.step('the node, the drift and the replica', async () => {
+    await follow('node-down', 'Go to the nodes');
+    await press(page, 'Start computenode3…');
+    await carryOut('Start');
+    await follow('config-drift', 'Resolve the drift');
+    await press(page, 'Restore');
+    await carryOut('Apply');
+    await follow('replica-damaged', 'Inspect the replicas');
+    await press(page, 'Replace the bad replicas…');
+    await accept(page, 'Replace the bad replicas');
+    await runEnds(page);
+  });
+
+  const sink = await httpSink();
+  await test.step('the next steps', async () => {
+    await follow('SERVICES-NOT-AT-BOOT', 'Set up start at boot');
+    await press(page, 'Install…');
+    await carryOut('Install');
+    await follow('SERVICES-NOT-AT-BOOT', 'Set up start at boot');
+    await carryOut('Restart them automatically', page);
+    await follow('no-backup-policy', 'Set up backups');
+    await press(page, 'New policy…');
+    await dialog.getByLabel('Name', { exact: true }).fill('nightly');
+    await press(dialog, 'Save');
+    await press(page, 'Back up now…');
+    await carryOut('Start backup');
+    await follow('no-channel', 'Set up alert channels');
+    await press(page, 'Add channel');
+    await dialog.getByLabel('Name', { exact: true }).fill('on-call');
+    await dialog.getByLabel('Address').fill(sink.url);
+    await press(dialog, 'Save');
+    await expect(dialog).toBeHidden();
+    await follow('default-password', 'Change the password');
+    await page.waitForURL('**#password');
+    await press(page, 'Set a new password…');
+    await press(dialog, 'Change password');
+    await expect(page.getByText('Password changed.')).toBeVisible();
+  });
+
+  await test.step('a sound cluster shows no problem', async () => {
+    await checkNow();
+    await expect.poll(() => entries(page).allInnerTexts(), { timeout: 120_000 }).toEqual([]);
+    await expect(page.getByRole('heading', { name: 'Healthy No problems found' })).toBeVisible();
+    await saveShots(page, 'health sound');
+    await page.goto('/clusters');
+    await expect(page.getByRole('link', { name: 'Healthy' })).toBeVisible();
+  });
+  await sink.close();
+});
