@@ -41,12 +41,13 @@ insert into feed values(1)`);
   const bad = (await once(leader, 'getClusterChunksStatus')).find(({ file }) => /^\/ticks\/\d/.test(file));
   await once(leader, 'simulatorDamageReplica', [bad.chunkId, bad.replicas.split(':')[0], 'corrupted']);
   await onHost(hosts[0], `sed -i 's/^workerNum=.*/workerNum=1/' ${configDir}/agent.cfg`);
+  await onEveryHost('touch /opt/dolphindb/server/clusterDemo/core.42');
   await onEveryHost(`echo 'root soft nofile 2048' > ${LIMITS}`);
   const node = (await processesOf(hosts[2])).find(({ command }) => command.includes('-mode computenode'));
   await onHost(hosts[2], `kill -9 ${node?.pid}`);
 }
 
-test('ten problems are listed once each, and their buttons and remedies lead to a healthy cluster', async ({
+test('eleven problems are listed once each, and their buttons and remedies lead to a healthy cluster', async ({
   page,
   arranged,
 }) => {
@@ -90,6 +91,7 @@ test('ten problems are listed once each, and their buttons and remedies lead to 
         'stream-failing',
         'SERVICES-NOT-AT-BOOT',
         'INSPECT-PARTITIONS-ENDING',
+        'INSPECT-CORE-FILE',
         'no-channel',
       ]);
     await expect(entry('V-RES-12')).toContainText(hosts.join(''));
@@ -116,9 +118,16 @@ test('ten problems are listed once each, and their buttons and remedies lead to 
   });
 
   await test.step('the remedies that need a script or a shell', async () => {
-    await ask(/addRangePartitions\(.*\)/.exec(await entry('INSPECT-PARTITIONS-ENDING').innerText())[0]);
+    const printed = async (key: string, command: RegExp) =>
+      command.exec(await entry(key).getByText(command).first().textContent())[0];
+    await ask(await printed('INSPECT-PARTITIONS-ENDING', /addRangePartitions\(.*\)/));
+    await onEveryHost(await printed('INSPECT-CORE-FILE', /mkdir .*/));
     await expect(entry('V-RES-12')).toContainText('/etc/security/limits.d');
-    await onEveryHost(`rm ${LIMITS}`);
+    // A sandbox cannot raise this limit above that of its machine.
+    await press(entry('V-RES-12'), 'Accept risk…');
+    await dialog.getByLabel('Reason').fill('The kernel limits it');
+    await press(dialog, 'Accept');
+    await expect(entries(page, 'Accepted risks')).toHaveCount(1);
     await follow('stream-failing', 'Inspect the streams');
     await expect(page.getByText('bad tick').first()).toBeVisible();
     await ask(`unsubscribeTable(, "feed", "broken")

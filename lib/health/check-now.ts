@@ -30,11 +30,11 @@ async function checkClusterHosts(clusterId: string): Promise<void> {
 async function listDatabases(clusterId: string): Promise<void> {
   await requireAccount(clusterId);
   if (await refreshDatabases(clusterId)) return;
-  throw new AppError(
-    'HEALTH-NO-DATABASES',
-    { en: 'No node listed the databases.', zh: '没有节点返回数据库列表。' },
-    { remedy: { en: 'Start the nodes that are down.', zh: '请启动已停止的节点。' } },
-  );
+  throw new AppError('HEALTH-NO-DATABASES', {
+    en: 'No node listed the databases.',
+    zh: '没有节点返回数据库列表。',
+    remedy: { en: 'Start the nodes that are down.', zh: '请启动已停止的节点。' },
+  });
 }
 
 /** They run one at a time, so that a wrong password is tried once and not by all checks together. */

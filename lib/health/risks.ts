@@ -34,21 +34,18 @@ export async function acceptRisk(input: RiskInput, actor: Actor): Promise<void> 
   const createdAt = new Date();
   const endsAt = new Date(input.endsAt);
   if (endsAt <= createdAt || endsAt.getTime() - createdAt.getTime() > MAX_MS)
-    throw new AppError(
-      'HEALTH-RISK-END',
-      { en: 'The end date is in the past or too far ahead.', zh: '截止日期已过去或过于久远。' },
-      { remedy: { en: 'Choose a date within the next year.', zh: '请选择未来一年内的日期。' } },
-    );
+    throw new AppError('HEALTH-RISK-END', {
+      en: 'The end date is in the past or too far ahead.',
+      zh: '截止日期已过去或过于久远。',
+      remedy: { en: 'Choose a date within the next year.', zh: '请选择未来一年内的日期。' },
+    });
   const entry = (await healthOf(clusterId)).entries.find((each) => isCovered(each, input));
   if (!entry)
-    throw new AppError(
-      'HEALTH-RISK-CHANGED',
-      {
-        en: 'This problem has changed, is gone or cannot be accepted.',
-        zh: '该问题已变化、已消失或不能被接受。',
-      },
-      { remedy: { en: 'Read the current list of problems first.', zh: '请先查看最新的问题列表。' } },
-    );
+    throw new AppError('HEALTH-RISK-CHANGED', {
+      en: 'This problem has changed, is gone or cannot be accepted.',
+      zh: '该问题已变化、已消失或不能被接受。',
+      remedy: { en: 'Read the current list of problems first.', zh: '请先查看最新的问题列表。' },
+    });
   const data = {
     severity: entry.level,
     subjects: entry.subjects,
