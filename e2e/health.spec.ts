@@ -14,9 +14,6 @@ import { expect, test } from './support/test.ts';
 
 test.use({ scenario: runningCluster });
 
-const LIMITS = '/etc/security/limits.d/zz-health.conf';
-test.afterEach(() => onEveryHost(`rm -f ${LIMITS}`));
-
 const day = (days: number) =>
   new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10).replaceAll('-', '.');
 const entries = (page: Page, list = 'Problems') =>
@@ -42,7 +39,11 @@ insert into feed values(1)`);
   await once(leader, 'simulatorDamageReplica', [bad.chunkId, bad.replicas.split(':')[0], 'corrupted']);
   await onHost(hosts[0], `sed -i 's/^workerNum=.*/workerNum=1/' ${configDir}/agent.cfg`);
   await onEveryHost('touch /opt/dolphindb/server/clusterDemo/core.42');
-  await onEveryHost(`echo 'root soft nofile 2048' > ${LIMITS}`);
+  for (const host of hosts)
+    await onHost(
+      host,
+      `prlimit --nofile=2048: --pid ${(await processesOf(host)).find(({ command }) => command.includes('-mode agent'))?.pid}`,
+    );
   const node = (await processesOf(hosts[2])).find(({ command }) => command.includes('-mode computenode'));
   await onHost(hosts[2], `kill -9 ${node?.pid}`);
 }
@@ -83,7 +84,6 @@ test('eleven problems are listed once each, and their buttons and remedies lead 
       })
       .toEqual([
         'node-down',
-        'V-RES-12',
         'config-drift',
         'default-password',
         'no-backup-policy',
@@ -92,9 +92,10 @@ test('eleven problems are listed once each, and their buttons and remedies lead 
         'SERVICES-NOT-AT-BOOT',
         'INSPECT-PARTITIONS-ENDING',
         'INSPECT-CORE-FILE',
+        'INSPECT-OPEN-FILES',
         'no-channel',
       ]);
-    await expect(entry('V-RES-12')).toContainText(hosts.join(''));
+    await expect(entry('INSPECT-OPEN-FILES')).toContainText(hosts.join(''));
     await expect(entry('not-checked:streams')).toContainText('computenode3');
     await saveShots(page, 'health problems');
     expect(await findingsInBothThemes(page)).toEqual([]);
@@ -122,9 +123,9 @@ test('eleven problems are listed once each, and their buttons and remedies lead 
       command.exec(await entry(key).getByText(command).first().textContent())[0];
     await ask(await printed('INSPECT-PARTITIONS-ENDING', /addRangePartitions\(.*\)/));
     await onEveryHost(await printed('INSPECT-CORE-FILE', /mkdir .*/));
-    await expect(entry('V-RES-12')).toContainText('/etc/security/limits.d');
+    await expect(entry('INSPECT-OPEN-FILES')).toContainText('/etc/security/limits.d');
     // A sandbox cannot raise this limit above that of its machine.
-    await press(entry('V-RES-12'), 'Accept risk…');
+    await press(entry('INSPECT-OPEN-FILES'), 'Accept risk…');
     await dialog.getByLabel('Reason').fill('The kernel limits it');
     await press(dialog, 'Accept');
     await expect(entries(page, 'Accepted risks')).toHaveCount(1);
@@ -178,7 +179,9 @@ insert into feed values(2)`);
   await test.step('a sound cluster shows no problem', async () => {
     await checkNow();
     await expect.poll(() => entries(page).allInnerTexts(), { timeout: 120_000 }).toEqual([]);
-    await expect(page.getByRole('heading', { name: 'Healthy No problems found' })).toBeVisible();
+    await expect(
+      page.getByRole('heading', { name: /^Healthy (No problems found|1 accepted risk)$/ }),
+    ).toBeVisible();
     await saveShots(page, 'health sound');
     await page.goto('/clusters');
     await expect(page.getByRole('link', { name: 'Healthy' })).toBeVisible();

@@ -73,7 +73,7 @@ export function EntryRow({ entry, children }: { entry: HealthEntry; children?: R
   const until = accepted && when.time(new Date(accepted.endsAt));
   return (
     <li data-key={key} className="flex flex-col gap-2 px-4 py-3 md:flex-row md:gap-4">
-      <div className="shrink-0 md:w-28">
+      <div className="shrink-0 md:w-32">
         <Badge tone={healthTones[level]}>{t(levelWords[level])}</Badge>
       </div>
       <div className="wrap-anywhere flex min-w-0 flex-1 flex-col gap-1">
@@ -113,7 +113,7 @@ export function EntryRow({ entry, children }: { entry: HealthEntry; children?: R
           {/^[A-Z]/.test(key) ? <CodeLink code={key} /> : null}
         </p>
       </div>
-      <div className="flex shrink-0 flex-wrap items-start gap-2 md:w-44 md:flex-col md:items-stretch">
+      <div className="flex shrink-0 flex-wrap items-start gap-2 md:w-48 md:flex-col md:items-stretch">
         <Link href={fix.href} className={buttonClass('plain', true)}>
           {t(fix.label)}
         </Link>

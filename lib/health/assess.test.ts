@@ -128,12 +128,15 @@ test.each([
 });
 
 test('one problem is one entry, whichever hosts and checks report it, and the worst comes first', () => {
-  const limit = [finding.warning('V-RES-12', text('Too few files'))];
+  const limit = [finding.warning('H-LIM-01', text('Too few processes'))];
   const health = healthWith(
     all(
       set('hosts.0.findings', limit),
       set('hosts.2.findings', limit),
-      set('findings', [...limit, finding.warning('V-LIC-02', text('Expires soon'))]),
+      set('findings', [
+        finding.warning('V-RES-12', text('Too few files')),
+        finding.warning('V-LIC-02', text('Expires soon')),
+      ]),
       set('scene.status.licenceExpires', '2030-01-20'),
       set('scene.status.quorum.alive', 2),
       down(2),
@@ -141,7 +144,7 @@ test('one problem is one entry, whichever hosts and checks report it, and the wo
   );
   expect(health.entries.map(({ key, subjects, fix }) => [key, subjects, fix.href])).toEqual([
     ['node-down', ['c1', 'quorum-at-risk'], '/clusters/c'],
-    ['V-RES-12', ['h1', 'h3'], '/hosts/h1'],
+    ['H-LIM-01', ['h1', 'h3'], '/hosts/h1'],
     ['licence-expiring', [''], '/clusters/c/licence'],
   ]);
 });

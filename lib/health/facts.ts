@@ -45,7 +45,6 @@ export interface HealthFacts {
   alerts: Pick<Alert, 'rule' | 'subject' | 'severity' | 'message' | 'seen' | 'raisedAt'>[];
   hosts: CheckedHost[];
   hasReplicas: boolean;
-  inContainers: boolean;
   findings: Finding[];
   drift: DriftReport;
   /** Absent while no log pattern applies. */
@@ -76,7 +75,6 @@ export async function readHealthFacts(clusterId: string, now: number): Promise<H
     select: {
       spec: true,
       updatedAt: true,
-      package: { select: { image: true } },
       serviceCheck: true,
       alerts: { where: { clearedAt: null }, orderBy: { raisedAt: 'asc' } },
       upgrades: { where: { state: { notIn: overStates } }, select: { toVersion: true, state: true } },
@@ -106,7 +104,6 @@ export async function readHealthFacts(clusterId: string, now: number): Promise<H
     alerts: cluster.alerts,
     hosts,
     hasReplicas: capabilitiesOf(cluster.spec as unknown as ClusterSpec).replicas,
-    inContainers: Boolean(cluster.package?.image),
     findings: await configFindings(clusterId, [
       cluster.updatedAt,
       drift.checkedAt,

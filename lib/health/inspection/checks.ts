@@ -2,6 +2,7 @@ import { connectionFindings } from './connections';
 import { checkCoreFiles, debuggingNotes } from './core-files';
 import { checkDisks } from './disk-forecast';
 import type { InspectionFacts } from './gather-facts';
+import { openFilesFindings } from './open-files';
 import { evaluate, gapsOf } from './outcome';
 import { checkPartitions } from './partitions';
 import { checkStamps, recoveryFindings } from './replicas';
@@ -98,6 +99,12 @@ export const CHECKS: Check[] = [
     title: { en: 'Core files', zh: 'core 文件' },
     page: 'logs',
     run: ({ hosts }) => checkCoreFiles(hosts),
+  },
+  {
+    id: 'open-files',
+    title: { en: 'Open files limit', zh: '最大打开文件数' },
+    page: '/hosts',
+    run: ({ hosts }) => evaluate(hosts, openFilesFindings),
   },
   {
     id: 'debugging',

@@ -21,6 +21,8 @@ export interface HostCores {
   unknownCollector: boolean;
   /** The nodes whose core file size is limited to 0. */
   limited: string[];
+  /** The open files limit of each running node. */
+  openFiles: number[];
   unwritable: { path: string; uid: number; exists: boolean }[];
 }
 

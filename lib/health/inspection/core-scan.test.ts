@@ -13,6 +13,7 @@ import {
   parseProcess,
   processCommand,
 } from './core-scan';
+import { openFilesFindings } from './open-files';
 
 const sh = (command: string) => execSync(command, { encoding: 'utf8', stdio: 'pipe' });
 const elf = (type: number, program: string) =>
@@ -25,6 +26,7 @@ const sound: HostCores = {
   unread: [],
   unknownCollector: false,
   limited: [],
+  openFiles: [102_400],
   unwritable: [],
 };
 
@@ -79,4 +81,12 @@ test('missing debugging aids are notes', () => {
   expect(debuggingNotes(sound)).toEqual([]);
   const notes = debuggingNotes({ ...sound, hasDebugger: false, limited: ['d1'], unknownCollector: true });
   expect(notes.map(({ severity }) => severity)).toEqual(['info', 'info', 'info']);
+});
+
+test('the open files limit is that of the running process', () => {
+  const { openFiles } = parseProcess(sh(`ulimit -Sn 321; ${processCommand('$$')}`));
+  expect(openFilesFindings(sound)).toEqual([]);
+  expect(openFilesFindings({ ...sound, openFiles: [200_000, openFiles] })[0].message.en).toContain(
+    'only 321 files',
+  );
 });

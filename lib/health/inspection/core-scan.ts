@@ -91,12 +91,13 @@ export function parseDirectory(output: string, { shared }: CoreDirectory): Scann
 }
 
 export const processCommand = (pid: number): string =>
-  `grep -hE '^(Uid|Gid|Groups):|^Max core' /proc/${pid}/status /proc/${pid}/limits`;
+  `grep -hE '^(Uid|Gid|Groups):|^Max (core|open)' /proc/${pid}/status /proc/${pid}/limits`;
 
 export interface ProcessRights {
   uid: number;
   groups: number[];
   mayDump: boolean;
+  openFiles: number;
 }
 
 /** Returns undefined if the process has exited. */
@@ -108,6 +109,7 @@ export function parseProcess(output: string): ProcessRights | undefined {
   return {
     uid,
     groups: [...ids('Gid'), ...ids('Groups')],
+    openFiles: Number(/^Max open files +(\d+)/m.exec(output)?.[1] ?? Number.POSITIVE_INFINITY),
     mayDump: !/^Max core file size +0 /m.test(output),
   };
 }

@@ -78,6 +78,7 @@ async function scan(nodes: [NodeArgs, ...NodeArgs[]], runAll: RunAll): Promise<H
     ],
     unknownCollector: located.some(({ target }) => !target),
     limited: running.flatMap(({ alias, rights }) => (rights.mayDump ? [] : [alias])),
+    openFiles: running.map(({ rights }) => rights.openFiles),
     // A collector writes as root.
     unwritable: running.flatMap(({ rights, into }) =>
       into && !/^[|@]/.test(pattern) && !into.denied && !mayWrite(rights, into)
@@ -87,7 +88,7 @@ async function scan(nodes: [NodeArgs, ...NodeArgs[]], runAll: RunAll): Promise<H
   };
 }
 
-/** Reads the core files and core settings of the host of these nodes. Uses root if the login has it. */
+/** Reads the core files and process limits of the host of these nodes. Uses root if the login has it. */
 export async function readHost(nodes: [NodeArgs, ...NodeArgs[]], signal: AbortSignal): Promise<HostCores> {
   const connection = await pool().get(await targetFor(nodes[0].hostId), { timeoutMs: CONNECT_MS });
   const options = { timeoutMs: COMMAND_MS, signal, label: 'find core files' };

@@ -9,14 +9,13 @@ import { type CheckState, fromFinding, oldest, type Source } from '../problem';
 
 /** These only say whether a new installation would fit. */
 const BEFORE_DEPLOYMENT = /^(H-(DIR|PRT|PRC|FWL|SEL)-|H-NET-01|H-DSK-01|H-TLS-03|V-PTH-)/;
-const OPEN_FILES = 'V-RES-12';
-/** The host check and the licence alerts report these from newer evidence. */
-const REPORTED_ELSEWHERE = [OPEN_FILES, 'V-LIC-01', 'V-LIC-02'];
+/** The inspection and the licence alerts report these from newer evidence. */
+const REPORTED_ELSEWHERE = ['V-RES-12', 'V-LIC-01', 'V-LIC-02'];
 
 const timeOf = (iso: string | undefined): number | undefined => (iso ? Date.parse(iso) : undefined);
 const noClock: Text = { en: 'The host’s clock has not been read.', zh: '未读取到该主机的时钟。' };
 
-export function hostSource({ hosts, inContainers }: HealthFacts): Source {
+export function hostSource({ hosts }: HealthFacts): Source {
   const listed = hosts.map((host) => ({
     ...host,
     place: { subject: host.address, href: `/hosts/${host.id}` },
@@ -31,8 +30,7 @@ export function hostSource({ hosts, inContainers }: HealthFacts): Source {
   return {
     problems: listed.flatMap(({ findings, at, place }) =>
       findings
-        // The container engine sets the open-file limit.
-        .filter(({ rule }) => !BEFORE_DEPLOYMENT.test(rule) && !(inContainers && rule === OPEN_FILES))
+        .filter(({ rule }) => !BEFORE_DEPLOYMENT.test(rule) && !REPORTED_ELSEWHERE.includes(rule))
         .map((found) => fromFinding(found, { area: 'hosts', at, ...place })),
     ),
     checks: [

@@ -9,7 +9,7 @@ import type { PlannedUse } from './planned-use';
 
 const GB = 1024 ** 3;
 /** The limit that DolphinDB recommends. */
-const MIN_OPEN_FILES = 102_400;
+export const MIN_OPEN_FILES = 102_400;
 const MAX_CLOCK_OFFSET_MS = 1000;
 const MIN_MEMORY_BYTES = 4 * GB;
 
