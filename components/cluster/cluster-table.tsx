@@ -1,7 +1,7 @@
 'use client';
 
 import { memo, useState } from 'react';
-import { HealthBadge } from '@/components/health/health-badge';
+import VerdictLink from '@/components/health/verdict-link';
 import { useAlertCounts, useLiveSummaries } from '@/components/live/use-live';
 import { nodeRoleWords } from '@/components/node/words';
 import { VerdictBadge } from '@/components/table-backup/verdict-badge';
@@ -21,8 +21,8 @@ import {
 import type { DdbRole, StatusSummary } from '@/lib/monitoring/status/types';
 import type { Verdict } from '@/lib/table-backups/policies/verdict';
 import { LicenceBadge, QuorumBadge } from './badges';
-import { useHealthy } from './use-healthy';
 import { useOutdated } from './use-outdated';
+import { useVerdicts } from './use-verdicts';
 
 const roles: DdbRole[] = ['controller', 'agent', 'datanode', 'computenode', 'single'];
 
@@ -95,7 +95,7 @@ const ClusterRow = memo(function ClusterRow({
         </Link>
       </Td>
       <Td>
-        <HealthBadge clusterId={cluster.id} />
+        <VerdictLink clusterId={cluster.id} />
       </Td>
       <Td>
         <Badge tone={state.tone}>{t(state.text)}</Badge>{' '}
@@ -149,15 +149,13 @@ const ClusterRow = memo(function ClusterRow({
 /** All deployed clusters, worst first, live. */
 export function ClusterTable({
   clusters,
-  backups,
   pollS = 10,
 }: {
   clusters: ClusterSummary[];
-  backups: Record<string, Verdict | undefined>;
   /** The background polling interval. */
   pollS?: number;
 }) {
-  const healthy = useHealthy(clusters);
+  const verdicts = useVerdicts(clusters);
   const isOutdated = useOutdated(pollS);
   const t = useT();
   const summaries = new Map(useLiveSummaries().map((summary) => [summary.clusterId, summary]));
@@ -173,7 +171,7 @@ export function ClusterTable({
       summary,
       alerts,
       version,
-      isHealthy: healthy[cluster.id] ?? false,
+      isHealthy: verdicts[cluster.id]?.verdict === 'healthy',
       name: cluster.name,
       ...conditionOf(summary),
     };
@@ -234,7 +232,7 @@ export function ClusterTable({
             cluster={cluster}
             summary={summary}
             alerts={alerts}
-            backups={backups[cluster.id]}
+            backups={verdicts[cluster.id]?.backups}
             withLeader={withLeader}
             outdated={summary !== undefined && isOutdated(summary)}
           />

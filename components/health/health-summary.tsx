@@ -11,7 +11,7 @@ export function HealthSummary({ clusterId }: { clusterId: string }): ReactNode {
   return (
     <section
       aria-label={useT()({ en: 'Verdict', zh: '健康结论' })}
-      className="flex min-h-10 flex-wrap items-center gap-x-3 gap-y-1 rounded border border-line bg-panel px-4 py-1.5"
+      className="flex min-h-10 flex-wrap items-center gap-x-3 gap-y-1 rounded border border-line bg-panel px-4 py-1.5 xl:flex-nowrap"
     >
       <VerdictLine clusterId={clusterId} />
     </section>

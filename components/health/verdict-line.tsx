@@ -19,11 +19,15 @@ function Line({ clusterId }: { clusterId: string }): ReactNode {
   return (
     <>
       <Badge tone={healthTones[health.verdict]}>{t(verdictWords[health.verdict])}</Badge>
-      <Link className={link} href={`/clusters/${clusterId}/health`}>
+      <Link
+        className={`${link} xl:truncate`}
+        title={t(countWords(health))}
+        href={`/clusters/${clusterId}/health`}
+      >
         {t(countWords(health))}
       </Link>
       {steps.length > 0 ? (
-        <span className="flex flex-wrap gap-x-3 gap-y-1 lg:ml-auto">
+        <span className="flex flex-wrap gap-x-3 gap-y-1 lg:ml-auto xl:shrink-0">
           <span className="text-muted">{t({ en: 'Next steps:', zh: '后续步骤：' })}</span>
           {steps.map(({ key, title, fix }) => (
             <Link key={key} className={link} href={fix.href} title={t(title)}>

@@ -5,7 +5,8 @@ import { moreAlerts, type Notice } from './compose';
 const textBytes: Record<ChatService, number> = {
   wecom: 2048,
   dingtalk: 15_000,
-  feishu: 15_000,
+  // The limit of 20 kB is for the JSON body, where escapes can double the text.
+  feishu: 9000,
   slack: 12_000,
 };
 
@@ -19,7 +20,8 @@ export function cutText(text: string, max: number): string {
 }
 
 /** Alerts quote log lines and job errors, which any user of a cluster can write. None of it may become a mention or markup. */
-function escaped(service: ChatService, text: string): string {
+function escaped(service: ChatService, raw: string): string {
+  const text = raw.replace(/@(?=_?all\b|所有人)/gi, '＠');
   // DingTalk takes mentions only from a separate field.
   if (service === 'dingtalk') return text;
   if (service === 'slack')

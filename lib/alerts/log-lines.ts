@@ -11,6 +11,7 @@ import { lineCleaner } from '@/lib/monitoring/logs/clean';
 import { Follower } from '@/lib/monitoring/logs/follower';
 import { signedIn } from '@/lib/monitoring/logs/open';
 import type { LogReader } from '@/lib/monitoring/logs/reader';
+import { redactorFor } from '@/lib/monitoring/logs/redactor';
 import { ServerLogReader } from '@/lib/monitoring/logs/server-reader';
 import { db } from '@/lib/platform/db/client';
 import { json } from '@/lib/runs/store';
@@ -168,6 +169,8 @@ async function inspect(clusterId: string, unread: LogScan['unread']): Promise<vo
       warnOnce(`${clusterId} ${alias}`, { err, clusterId, alias });
     }
   }
+  // These lines leave Deck, so anything that looks like a secret goes too.
+  for (const hit of fresh) hit.line = await redactorFor([])(hit.line);
   // A hit may have been acknowledged during the read.
   const all = [...(logHitsOf(clusterId) ?? []), ...fresh];
   const last = new Map(all.map((hit) => [`${hit.alias} ${hit.pattern}`, hit]));

@@ -1,23 +1,36 @@
+import { groupBy } from '@/lib/core/group-by';
 import { jobName } from '@/lib/monitoring/streams/jobs';
 import { minuteOf } from './format-minute';
 import { allClear, listing } from './listing';
-import type { Observed, Rule, Scene } from './types';
+import type { FailedJob, Observed, Rule, Scene } from './types';
 
 const hourMs = 3_600_000;
+const SHOWN = 5;
 
-/** Observes recently failed background jobs, once per job name. */
+const nameOf = (job: FailedJob): string => `${jobName(job)} (${job.node})`;
+
+/** Observes recently failed background jobs. Jobs that differ only in their number or node share an alert. */
 export function observeJobs({ facts, now }: Scene, { threshold }: Rule): Observed[] {
   const recent = (facts.failedJobs ?? []).filter(({ at }) => now - at <= (threshold ?? 0) * hourMs);
-  const last = new Map(recent.sort((a, b) => a.at - b.at).map((job) => [jobName(job), job]));
-  return [...last].map(([subject, { node, text, at, error }]) => ({
-    subject,
-    state: 'bad',
-    message: {
-      en: `Job ${text || subject} failed on ${node}. ${error}`.trim(),
-      zh: `作业 ${text || subject} 在 ${node} 上执行失败。${error}`,
-    },
-    seen: minuteOf(at),
-  }));
+  recent.sort((a, b) => a.at - b.at);
+  return [...groupBy(recent, ({ id }) => id.replace(/\d+$/, '') || id)].map(([subject, jobs]) => {
+    const last = jobs.at(-1) as FailedJob;
+    const { node, text, at, error } = last;
+    const names = [...new Set(jobs.map(nameOf))];
+    const others = names.filter((name) => name !== nameOf(last));
+    const also =
+      others.slice(0, SHOWN).join(', ') + (others.length > SHOWN ? ` (+${others.length - SHOWN})` : '');
+    return {
+      subject,
+      state: 'bad',
+      names,
+      message: {
+        en: `Job ${text || subject} failed on ${node}. ${error}${also && ` Also failed: ${also}.`}`.trim(),
+        zh: `作业 ${text || subject} 在 ${node} 上执行失败。${error}${also && ` 同样失败的还有：${also}。`}`,
+      },
+      seen: minuteOf(at),
+    };
+  });
 }
 
 /** Observes each node's scheduled jobs that have no run for their latest due time. */

@@ -167,6 +167,19 @@ test('an open alert stands, with its age, until Deck sees that it is over', () =
   expect(keys(healthWith(set('alerts', [alert])))).toEqual([]);
 });
 
+test('a node that a run has just started is no longer listed as down', () => {
+  const alert = {
+    rule: 'node-down',
+    subject: 'd1',
+    severity: 'critical',
+    message: text('Down'),
+    raisedAt: new Date(now),
+  };
+  expect(keys(healthWith(all(set('alerts', [alert]), set('scene.busy', new Set(['d1'])))))).not.toContain(
+    'node-down',
+  );
+});
+
 describe('an accepted risk', () => {
   const risk = {
     key: 'node-down',

@@ -15,7 +15,8 @@ import { checkBoot } from '@/lib/operations/services/boot-check';
 import { db } from '@/lib/platform/db/client';
 import { refreshDatabases } from '@/lib/table-backups/policies/known-databases';
 import { isDue } from './checks';
-import { readSources } from './health';
+import { readHealthFacts } from './facts';
+import { sourcesOf } from './health';
 import { inspectCluster } from './inspection/inspect';
 import { memoryOf } from './memory';
 import type { CheckName, CheckState } from './problem';
@@ -53,7 +54,7 @@ const RUNNERS: [CheckName, (clusterId: string) => Promise<unknown>][] = [
 
 async function runChecks(clusterId: string, isWanted: (check: CheckState) => boolean): Promise<void> {
   const memory = memoryOf(clusterId);
-  const { checks } = await readSources(clusterId, Date.now());
+  const { checks } = sourcesOf(await readHealthFacts(clusterId, Date.now()));
   for (const [name, run] of RUNNERS) {
     if (!checks.some((check) => check.name === name && isWanted(check))) continue;
     memory.outdated.delete(name);

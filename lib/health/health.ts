@@ -5,8 +5,9 @@ import { logger } from '@/lib/core/logger';
 import { statusSummaries } from '@/lib/monitoring/status/status';
 import type { StatusSummary } from '@/lib/monitoring/status/types';
 import { db } from '@/lib/platform/db/client';
+import { worstOf } from '@/lib/table-backups/policies/verdict';
 import { assess, type Risk } from './assess';
-import { readHealthFacts } from './facts';
+import { type HealthFacts, readHealthFacts } from './facts';
 import { liveState } from './live-state';
 import { memoryOf } from './memory';
 import type { Source } from './problem';
@@ -19,10 +20,10 @@ const EXPIRES_MS = 3 * 60_000;
 const BUDGET_MS = 300;
 
 /** Returns the last results. A failed attempt takes precedence over an older result. */
-export async function readSources(clusterId: string, now: number): Promise<Source> {
-  const { problems, checks } = allSources(await readHealthFacts(clusterId, now));
+export function sourcesOf(facts: HealthFacts): Source {
+  const { problems, checks } = allSources(facts);
   for (const check of checks) {
-    const failure = memoryOf(clusterId).failures.get(check.name);
+    const failure = memoryOf(facts.clusterId).failures.get(check.name);
     if (failure && failure.at > (check.at ?? 0)) check.gaps = [{ subject: '', why: failure.why }];
   }
   return { problems, checks };
@@ -43,9 +44,12 @@ async function risksOf(clusterId: string): Promise<Risk[]> {
 /** Returns a cluster's problems and verdict, without contacting it. Throws NOT-FOUND. */
 export async function healthOf(clusterId: string, now = Date.now()): Promise<Health> {
   const state = liveState(statusSummaries().find((each) => each.clusterId === clusterId));
-  const health = assess(clusterId, await readSources(clusterId, now), await risksOf(clusterId), now);
+  const facts = await readHealthFacts(clusterId, now);
+  const databases = facts.scene.facts.protection?.databases ?? [];
+  const backups = worstOf(databases.flatMap(({ exists, verdict }) => (exists ? [verdict] : [])));
+  const health = assess(clusterId, sourcesOf(facts), await risksOf(clusterId), now);
   const { verdict, counts } = health;
-  memoryOf(clusterId).last = { summary: { clusterId, verdict, counts, at: now }, state };
+  memoryOf(clusterId).last = { summary: { clusterId, verdict, counts, backups, at: now }, state };
   return health;
 }
 

@@ -1,4 +1,5 @@
 import type { Text } from '@/lib/core/text';
+import type { Verdict as BackupVerdict } from '@/lib/table-backups/policies/verdict';
 
 /** Worst first. `unknown` means that a check has no current result. Notes (`info`) do not affect the verdict. */
 export const levels = ['critical', 'warning', 'unknown', 'info'] as const;
@@ -76,6 +77,8 @@ export interface HealthSummary {
   /** Ignores accepted risks. */
   verdict: Verdict;
   counts: Record<Level | 'accepted', number>;
+  /** The state of the least protected database. Only in lists of clusters. */
+  backups?: BackupVerdict;
   at: number;
 }
 

@@ -12,5 +12,7 @@ export async function clusterSecrets(clusterId: string): Promise<string[]> {
   const passwords = [cluster?.consolePasswordSealed, cluster?.nextPasswordSealed].flatMap((sealed) =>
     sealed ? [unseal(sealed, `cluster:${clusterId}:consolePassword`)] : [],
   );
-  return [...passwords, ...secretsIn(cluster?.spec)];
+  // Values that were added on a host are not in the spec.
+  const drift = await db().configDrift.findUnique({ where: { clusterId }, select: { items: true } });
+  return [...passwords, ...secretsIn([cluster?.spec, drift?.items])];
 }

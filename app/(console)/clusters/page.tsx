@@ -10,7 +10,6 @@ import { getT } from '@/lib/core/i18n/locale';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { statusSettings } from '@/lib/platform/settings/status';
-import { verdictsOf } from '@/lib/table-backups/policies/view';
 
 export const metadata: Metadata = { title: 'Clusters · 集群' };
 
@@ -21,7 +20,7 @@ export default async function ClustersPage() {
   const deployed = clusters.filter((cluster) => cluster.deployed);
   const drafts = clusters.filter((cluster) => !cluster.deployed);
   const ways = mayOperate ? (
-    <div className="flex gap-2">
+    <div className="flex flex-wrap gap-2">
       <Link href="/clusters/take-over" className={buttonClass()}>
         {t({ en: 'Take over a running cluster', zh: '接管运行中的集群' })}
       </Link>
@@ -57,11 +56,7 @@ export default async function ClustersPage() {
         <div className="flex flex-col gap-4">
           {deployed.length > 0 ? (
             <Panel>
-              <ClusterTable
-                clusters={deployed}
-                pollS={statusSettings().idleS}
-                backups={await verdictsOf(deployed.map(({ id }) => id))}
-              />
+              <ClusterTable clusters={deployed} pollS={statusSettings().idleS} />
             </Panel>
           ) : null}
           {drafts.length > 0 ? (

@@ -27,8 +27,8 @@ function levelFinding({ database, now }: Scheme, level: TimeLevel, strict: strin
       zh: `${name} 的分区将在 ${day} 用尽，此后的数据会被丢弃或拒绝写入。`,
       seen,
       remedy: {
-        en: `Add partitions for another year. Run this on the Data → Query page: ${script}`,
-        zh: `请再添加一年的分区。在查询页面执行：${script}`,
+        en: `Add partitions for another year. Writers and subscriptions must then call loadTable again, or they may still lose rows. Run this on a data node, under Data → Query: ${script}`,
+        zh: `请再添加一年的分区。添加后，写入程序和订阅须重新执行 loadTable，否则仍可能丢失数据。在“数据 → 查询”页选择数据节点执行：${script}`,
       },
     });
   const found = finding.error('INSPECT-PARTITIONS-ENDED', {
@@ -36,8 +36,8 @@ function levelFinding({ database, now }: Scheme, level: TimeLevel, strict: strin
     zh: `${name} 的分区已在 ${day} 用尽，此后的数据会被丢弃或拒绝写入。`,
     seen,
     remedy: {
-      en: `If the database is an archive, accept the risk. Otherwise add partitions, then write the missing rows again. Run this on the Data → Query page: ${script}`,
-      zh: `如果是归档库，可接受此风险。否则请先添加分区，再补写缺失的数据。在查询页面执行：${script}`,
+      en: `If the database is an archive, accept the risk. Otherwise add partitions, have writers and subscriptions call loadTable again, and then write the missing rows again. Run this on a data node, under Data → Query: ${script}`,
+      zh: `如果是归档库，可接受此风险。否则请先添加分区，让写入程序和订阅重新执行 loadTable，再补写缺失的数据。在“数据 → 查询”页选择数据节点执行：${script}`,
     },
   });
   return now - end > ARCHIVE_MS ? { ...found, severity: 'warning' } : found;

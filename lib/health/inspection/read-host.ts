@@ -31,7 +31,7 @@ type RunAll = (commands: string[]) => Promise<string[]>;
 async function scan(nodes: [NodeArgs, ...NodeArgs[]], runAll: RunAll): Promise<HostCores> {
   const [setting = '', tools = '', processes, ...paths] = await runAll([
     'cat /proc/sys/kernel/core_pattern',
-    'command -v gdb || command -v pstack',
+    'command -v gdb || command -v pstack || command -v eu-stack || command -v gstack',
     hostProcessesCommand(),
     ...nodes.map(pathsCommand),
   ]);

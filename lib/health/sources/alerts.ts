@@ -59,6 +59,9 @@ function observed({ scene, rules, alerts }: HealthFacts): Seen[] {
   const states = new Map(
     [...observeGone(scene, open), ...observations].map((each) => [idOf(each), each.state]),
   );
+  // The rule skips a node during and just after a run.
+  for (const { alias, health } of scene.status?.nodes ?? [])
+    if (health === 'running') states.set(idOf({ kind: 'node-down', subject: alias }), 'good');
   return [
     ...observations.filter(({ state }) => state === 'bad'),
     // An open alert stands until Deck sees that it is over.

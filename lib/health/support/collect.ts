@@ -10,13 +10,13 @@ import { type AppError, isAppError, messageAndRemedy, toAppError } from '@/lib/c
 import { groupBy } from '@/lib/core/group-by';
 import type { Text } from '@/lib/core/text';
 import { gatherFacts } from '@/lib/inventory/hosts/probe/gather';
+import { redactorFor } from '@/lib/monitoring/logs/redactor';
 import { db } from '@/lib/platform/db/client';
 import manifest from '@/package.json';
 import { collectLogs } from './collect-logs';
 import { collectReports, collectRuns, type Scope } from './collect-records';
 import { Contents, fileName } from './contents';
 import { knownSecrets, secretsFoundIn, secretsOfProcess } from './known-secrets';
-import { redactorFor } from './redactor';
 import { type NodeProcess, surveyNode } from './survey';
 import { limits } from './types';
 

@@ -4,7 +4,7 @@ import { hideSecrets } from '@/lib/core/config/secret-values';
 import { messageAndRemedy, toAppError } from '@/lib/core/errors';
 import { formatBytes } from '@/lib/core/format/units';
 import type { Text } from '@/lib/core/text';
-import type { Redactor } from './redactor';
+import type { Redactor } from '@/lib/monitoring/logs/redactor';
 import { type Gap, limits } from './types';
 
 const PAGE_CHARS = 200_000;

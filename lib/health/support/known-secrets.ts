@@ -1,10 +1,10 @@
 import 'server-only';
 import { launchStore } from '@/lib/cluster/installations/launch/store';
 import { mapStrings, secretsIn } from '@/lib/core/config/secret-values';
+import { valueFinders } from '@/lib/monitoring/logs/secret-patterns';
 import { db } from '@/lib/platform/db/client';
 import { columnContexts } from '@/lib/platform/secrets/reencrypt';
 import { unseal } from '@/lib/platform/secrets/seal';
-import { valueFinders } from './secret-patterns';
 
 /** Switches and small numbers under a secret-looking name would be masked throughout the logs. */
 const TRIVIAL = /^(?:true|false|none|null|\d{1,5}|\*+|.{0,3})$/i;

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
+import { redactorFor } from '@/lib/monitoring/logs/redactor';
 import { planted, secretShapes } from '@/lib/testing/planted-secrets';
 import { Contents, pagesOf } from './contents';
 import { secretsFoundIn, secretsOfProcess } from './known-secrets';
-import { redactorFor } from './redactor';
 
 const redact = redactorFor([]);
 const entry = (text: string) => `2026-01-05 00:00:01.000001 <INFO> :${text}\n`;

@@ -7,13 +7,13 @@ import { changeLock } from '@/lib/core/change-lock';
 import { AppError, toAppError } from '@/lib/core/errors';
 import { singleton } from '@/lib/core/singleton';
 import type { Text } from '@/lib/core/text';
+import { redactorFor } from '@/lib/monitoring/logs/redactor';
 import { statusOf } from '@/lib/monitoring/status/status';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { pagesOf } from './contents';
 import { knownSecrets, secretsOfProcess } from './known-secrets';
-import { redactorFor } from './redactor';
 import type { TraceInput } from './schemas';
 import { surveyNode } from './survey';
 import { parseTrace, traceCommand } from './trace-command';
@@ -24,8 +24,8 @@ type Stored = { text: string; isCut: boolean };
 
 const TIMEOUT_MS = (limits.traceSeconds + 15) * 1000;
 const cut: Text = {
-  en: 'The stack trace reached its time or size limit, so some threads may be missing.',
-  zh: '堆栈采集达到时间或大小上限，可能缺少部分线程。',
+  en: 'The stack trace reached its time or size limit or ended early, so some threads may be missing.',
+  zh: '堆栈采集达到时间或大小上限，或提前结束，可能缺少部分线程。',
 };
 
 /** The node being traced in each cluster. Pausing two at once could cost a quorum. */
@@ -45,7 +45,9 @@ async function capture(conn: HostConnection, node: ResolvedNode, secrets: string
   const text = await redactorFor([...secrets, ...secretsOfProcess(process)])(bare);
   const error = traceError(node, process.pid, { ...trace, text });
   if (error) throw error;
-  const isCut = trace.result === 'late' || Buffer.byteLength(stdout) >= limits.traceBytes;
+  // gdb prints the first thread last.
+  const endedEarly = /^Thread \d+ \(/m.test(text) && !/^Thread 1 \(/m.test(text);
+  const isCut = endedEarly || trace.result === 'late' || Buffer.byteLength(stdout) >= limits.traceBytes;
   const heading = [
     `${node.alias}, ${node.address}, pid ${process.pid}, ${trace.tool}, ${new Date().toISOString()}`,
     ...(isCut ? [cut.en, cut.zh] : []),

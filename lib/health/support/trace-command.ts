@@ -2,7 +2,9 @@ import { quote } from '@/lib/core/commands/quote';
 import { limits } from './types';
 
 /** Arguments can hold users' data, and scripts beside the binary must not run as root. */
-const GDB = `gdb -nx -batch -iex 'set auto-load off' -iex 'set print frame-arguments none' -iex 'set width 0' -ex 'thread apply all bt 200' -p`;
+const GDB = `gdb -nx -batch -iex 'set auto-load off' -iex 'set print frame-arguments none' -iex 'set width 0' -ex "thread apply all $go_on bt 200" -p`;
+/** Without -c, which old versions lack, one unreadable thread ends the trace. */
+const GO_ON = `go_on=$(timeout -s KILL 3 gdb -nx -batch -ex 'help thread apply all' </dev/null 2>/dev/null | grep -owm1 -e -c)`;
 
 /**
  * Returns the command that prints the stacks of all threads, for `parseTrace`. The deadline is kept on the host, in a
@@ -23,7 +25,7 @@ was=running; ! stopped || was=stopped
 end=$(($(date +%s) + ${seconds})); result=no-tool; used=-; out=; errors=
 for tool in gdb eu-stack gstack pstack; do
   command -v $tool >/dev/null 2>&1 && same || continue
-  case $tool in gdb) set -- ${GDB};; eu-stack) set -- eu-stack -p;; *) set -- $tool;; esac
+  case $tool in gdb) ${GO_ON}; set -- ${GDB};; eu-stack) set -- eu-stack -p;; *) set -- $tool;; esac
   left=$((end - $(date +%s))); [ $left -gt 0 ] || left=1
   used=$tool; result=done
   out=$(timeout -s KILL $left "$@" $p </dev/null 2>&1 | { head -c ${limits.traceBytes}; cat >/dev/null; })

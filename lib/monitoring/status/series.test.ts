@@ -45,6 +45,11 @@ describe('a series for a chart', () => {
     expect(seriesOf(samples, ['cpuUsage'], 400).values.cpuUsage).not.toContain(null);
   });
 
+  it('has no gap where polling slowed down because no page was open', () => {
+    const samples = [0, 1, 2, 3, 13, 14, 15, 16].map((at) => sample(at, 5));
+    expect(seriesOf(samples, ['cpuUsage'], 400).values.cpuUsage).not.toContain(null);
+  });
+
   it('is empty without samples', () => {
     expect(seriesOf([], ['cpuUsage'], 400)).toEqual({ at: [], values: { cpuUsage: [] } });
   });

@@ -46,6 +46,8 @@ export function thinned(samples: Sample[], seconds: number): Sample[] {
 
 /** Samples further apart than this many times the usual distance have a gap between them. */
 const GAP = 2.5;
+/** Polling slows to this by default whenever no page is open. */
+const BACKGROUND_SECONDS = 10;
 
 function usualDistance(samples: Sample[], at: number): number {
   const near = samples.slice(Math.max(0, at - 3), at + 3);
@@ -67,7 +69,11 @@ export function seriesOf(samples: Sample[], metrics: Metric[], max: number): Ser
   points.forEach((point, i) => {
     const before = points[i - 1];
     const room = series.at.length + points.length - i < max;
-    if (before && room && point.at - before.at > GAP * Math.max(1, usualDistance(points, i))) {
+    if (
+      before &&
+      room &&
+      point.at - before.at > GAP * Math.max(BACKGROUND_SECONDS, usualDistance(points, i))
+    ) {
       add((before.at + point.at) / 2, {});
     }
     add(point.at, point.figures);

@@ -60,8 +60,9 @@ export function followSchedules(before: Schedule[], jobs: ScheduledJob[], lists:
   return jobs.map((job) => followSchedule(job, known.get(job.id), lists));
 }
 
-/** Runs of a scheduled job are named after the job, followed by digits. */
-export const jobName = ({ id }: { id: string }): string => id.replace(/\d+$/, '') || id;
+/** The server adds a date, a counter or both to the id of each further run. */
+export const jobName = ({ id }: { id: string }): string =>
+  id.replace(/(2\d{3}[01]\d[0-3]\d)?(\d{3,6})?$/, '') || id;
 
 /** Returns the last failure of each job. Earlier ones are kept, because a node's list is short and a restart empties it. */
 export function followFailures(

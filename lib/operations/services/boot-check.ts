@@ -35,6 +35,25 @@ const read = async ({ conn }: HostContext, command: string): Promise<string> =>
 const unitFileState = async (ctx: HostContext, unit: string): Promise<string> =>
   parseUnitState(await read(ctx, `${unitStateCommand(unit)} || true`)).file;
 
+/** Prints `yes` if a script names its interpreter and has no command after an `exit`. */
+const RUNS_TO_END =
+  'NR == 1 && !/^#!/ {bad = 1} /^[ \\t]*(#|$)/ {next} left {bad = 1} /^[ \\t]*exit/ {left = 1} END {if (!bad) print "yes"}';
+
+/** An entry counts only if something will run it. */
+async function bootJob(ctx: HostContext, file: string): Promise<Starter> {
+  const unit = async (name: string) =>
+    ({ kind: 'other', name, file: await unitFileState(ctx, name) }) as const;
+  const ifConfirmed = async (command: string): Promise<Starter> =>
+    (await read(ctx, command)) ? { kind: 'boot-job' } : { kind: 'other', name: file, file: '' };
+  if (file.endsWith('.timer')) return unit(file);
+  if (file.endsWith('/rc.local')) {
+    const runner = await unit('rc-local.service');
+    return runner.file === 'masked' ? runner : ifConfirmed(shell`awk ${RUNS_TO_END} ${file} || true`);
+  }
+  const cron = [await unit('cron.service'), await unit('crond.service')].find((each) => each.file);
+  return cron ?? ifConfirmed(`[ -d /run/systemd/system ] || grep -shxE 'crond?' /proc/[0-9]*/comm || true`);
+}
+
 async function starterOf(ctx: HostContext, node: NodeArgs, own: ServiceState): Promise<Starter> {
   const container = serviceOf(node);
   if (container) {
@@ -49,7 +68,8 @@ async function starterOf(ctx: HostContext, node: NodeArgs, own: ServiceState): P
   if (own.file === 'enabled') return { kind: 'own', ...own };
   const found = await inspectNode(ctx, node);
   const jobs = await jobsOf(ctx, node, found);
-  if (jobs.some(({ schedule }) => schedule === '@reboot')) return { kind: 'boot-job' };
+  const atBoot = jobs.find(({ schedule }) => schedule === '@reboot');
+  if (atBoot) return bootJob(ctx, atBoot.file);
   const name = starterAtBoot(found, jobs, own.unit) ?? own.other ?? jobs[0]?.file;
   if (!name || name === own.unit) return { kind: 'own', ...own };
   return { kind: 'other', name, file: name.endsWith('.service') ? await unitFileState(ctx, name) : '' };

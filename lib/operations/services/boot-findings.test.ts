@@ -19,6 +19,7 @@ test.each([
   [{ kind: 'other', name: 'b.service', file: 'masked' }, 'systemctl unmask b.service'],
   [{ kind: 'other', name: 'supervisord', file: '' }, 'Check that on the host'],
   [{ ...container, policy: 'on-failure' }, 'docker update'],
+  [{ ...container, engine: '' }, 'Check that on the host'],
   [{ ...container, engine: 'disabled' }, 'systemctl enable docker.service'],
 ])('a node under %j needs: %s', (starter, remedy) => {
   expect(remedies(starter)).toEqual([expect.stringContaining(remedy)]);

@@ -81,9 +81,11 @@ export function bootFindings(node: Node, starter: Starter, systemd: boolean): Fi
   if (starter.kind === 'boot-job') return [];
   if (starter.kind === 'own') return ownUnit(node, starter, systemd);
   if (starter.kind === 'container') {
-    if (isOff(starter.engine)) return [unitOff(node, 'docker.service', starter.engine)];
+    const engine: Starter = { kind: 'other', name: 'docker.service', file: starter.engine };
     const restarts = /^(always|unless-stopped)$/.test(starter.policy);
-    return restarts ? [] : [staysDown(node, restartPolicy, `restart: ${starter.policy || 'no'}`)];
+    return restarts
+      ? bootFindings(node, engine, systemd)
+      : [staysDown(node, restartPolicy, `restart: ${starter.policy || 'no'}`)];
   }
   const { name, file } = starter;
   if (file === 'enabled') return [];

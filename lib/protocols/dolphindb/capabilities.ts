@@ -138,7 +138,7 @@ const table = {
   },
   getLevelFileIndexCacheStatus: {
     ...dataNode(0),
-    since: ['2.00.0'],
+    since: ['2.00.5'],
     unneededBefore: true,
     fallback: fallbacks.notInspected,
     columns: any('usage capacity'),

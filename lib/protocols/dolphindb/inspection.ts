@@ -107,8 +107,12 @@ export interface SortKeys {
 /** Returns undefined if the server lacks the function. */
 export async function sortKeys(session: DdbSession, ids: string[]): Promise<SortKeys[] | undefined> {
   if (ids.length === 0) return [];
-  const value = await ifSupported(session.call('getTSDBDataStat', ['*', '*', ids], options));
-  if (!value) return undefined;
+  const value = await ifSupported(
+    session.call('getTSDBDataStat', ['*', '*', ids], options),
+    // Older versions have no chunkId argument, and would read every chunk.
+    ({ message }) => /expects .*argument/.test(message),
+  );
+  if (!value || value.form === 'void') return undefined;
   return rowsOf(value, 'getTSDBDataStat', ['levelFileCount', 'sortKeyEntryCount']).map((row: Row) => ({
     table: `${textOf(row.dbName)}/${textOf(row.tableName)}`,
     chunk: textOf(row.chunkId),

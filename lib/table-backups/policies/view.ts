@@ -4,14 +4,12 @@ import { rulesOf } from '@/lib/change-control/rules';
 import { dataHoldersOf } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { Text } from '@/lib/core/text';
-import { db } from '@/lib/platform/db/client';
 import type { DatabaseEntry } from '@/lib/protocols/dolphindb/database-tree';
 import { within } from '@/lib/protocols/dolphindb/deadline';
 import { listTargetNames } from '@/lib/table-backups/offsite-storage/targets';
 import { knownDatabases, refreshDatabases } from './known-databases';
 import type { PolicyInput } from './policy-input';
 import { type Attempt, type PolicyState, type Protection, protectionOf } from './state';
-import { type Verdict, worstOf } from './verdict';
 import { type NextStart, nextStart } from './waiting';
 
 /** How long the page waits for the cluster's list of databases, with and without a stored list to fall back on. */
@@ -121,18 +119,4 @@ export async function protectionView(clusterId: string): Promise<ProtectionView>
     checkedAt: protection.checkedAt,
     current,
   };
-}
-
-/** Returns the state of each cluster's worst database. A cluster without databases has none. */
-export async function verdictsOf(clusterIds: string[]): Promise<Record<string, Verdict | undefined>> {
-  const listed = await db().knownDatabases.findMany({
-    where: { clusterId: { in: clusterIds } },
-    select: { clusterId: true },
-  });
-  const verdicts: Record<string, Verdict | undefined> = {};
-  for (const { clusterId } of listed) {
-    const { databases } = await protectionOf(clusterId);
-    verdicts[clusterId] = worstOf(databases.filter(({ exists }) => exists).map(({ verdict }) => verdict));
-  }
-  return verdicts;
 }

@@ -73,10 +73,13 @@ async function AfterDeploy({ clusterId, step }: { clusterId: string; step: Wizar
       kind="ok"
       title={t({ en: `${cluster.name} is running.`, zh: `${cluster.name} 已启动。` })}
       action={
-        <span className="flex gap-2">
+        <span className="flex flex-wrap gap-2">
           {toStep}
-          <Link className={buttonClass('primary', true)} href={`/clusters/${clusterId}/query`}>
+          <Link className={buttonClass('plain', true)} href={`/clusters/${clusterId}/query`}>
             {t({ en: 'Open the query workspace', zh: '打开查询工作区' })}
+          </Link>
+          <Link className={buttonClass('primary', true)} href={`/clusters/${clusterId}/health`}>
+            {t({ en: 'See what is left to do', zh: '查看后续步骤' })}
           </Link>
         </span>
       }

@@ -1,10 +1,10 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import iconv from 'iconv-lite';
 import { decodeLine } from '@/lib/core/encoding/decode';
-import { visible } from '@/lib/monitoring/logs/visible';
 import { redactLine } from '@/lib/protocols/dolphindb/redact';
 import { formsOf } from '@/lib/protocols/ssh/redact';
 import { finders } from './secret-patterns';
+import { visible } from './visible';
 
 export type Redactor = (text: string) => Promise<string>;
 
@@ -57,7 +57,7 @@ function masked(text: string, hidden: Uint8Array): string {
 }
 
 /**
- * Returns the function that all text of bundles and stack traces passes. Known values and patterns are both searched
+ * Returns the function that masks bundles, stack traces and log alerts. Known values and patterns are both searched
  * in the original, because masking one first could hide the other. It yields, so that a long log does not block Deck.
  */
 export function redactorFor(secrets: string[]): Redactor {

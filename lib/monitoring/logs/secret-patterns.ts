@@ -93,7 +93,7 @@ function valueAt(text: string, start: number): Span {
 /** `name=value`, `"name": value`, `d["name"] = value`, `name->value`, `<name>value`, `"name", value` and `-name value`. */
 function* namedValues(text: string): Iterable<Span> {
   const named =
-    /((?<![\w-])[A-Za-z_-][\w-]{0,100}|密码|口令|密钥|令牌)(?:(?:\\*["'`]|&quot;)?\]?[ \t]*(?:=>|->|:=|[=>：为是]|:(?!:))|\\*["'][ \t]*,|[ \t]+is:?(?=[ \t])|(?=[ \t]+\\*["'])|(?<=(?:^|[\s"'])-[\w-]{1,100})(?=[ \t]))(?:\s{1,80}(?=\\*["'])|[ \t]*)/g;
+    /((?<![\w-])[A-Za-z_-][\w-]{0,100}|密码|口令|密钥|令牌)(?:(?:\\*["'`]|&quot;)?\]?[ \t]*(?:=>|->|:=|[=>：为是]|:(?!:))|\\*["'][ \t]*,|[ \t]+(?:is|was):?(?=[ \t])|(?=[ \t]+\\*["'])|(?<=(?:^|[\s"'])-[\w-]{1,100})(?=[ \t]))(?:\s{1,80}(?=\\*["'])|[ \t]*)/g;
   for (let found = named.exec(text); found; found = named.exec(text)) {
     if (!isSecretName((found[1] ?? '').replace(/^-+/, ''))) {
       yield NOTHING;
@@ -102,8 +102,8 @@ function* namedValues(text: string): Iterable<Span> {
     // The reason must survive in "The password is incorrect".
     const next = text.slice(named.lastIndex, named.lastIndex + 12);
     if (
-      / is $/.test(found[0]) &&
-      /^(?:in(?:correct|valid)|wrong|not|expired|empty|required|too)\b/.test(next)
+      / (?:is|was) $/.test(found[0]) &&
+      /^(?:in(?:correct|valid)|wrong|not|expired|empty|required|too|rejected)\b/.test(next)
     )
       continue;
     const span = valueAt(text, named.lastIndex);
@@ -188,10 +188,16 @@ function* dictionaries(text: string): Iterable<Span> {
 
 const withoutBrackets = matching(/\b(?:login|createUser|resetPwd|changePwd) +(\\*["'`].*)/);
 
+/** Comments are free text, so all that follows such a word goes. Stack frames start with `#` and a digit. */
+const comments = matching(
+  /(?:^|[ \t])(?:#(?!\d)|\/\/).{0,200}?(?:\b(?:pass(?:word|wd|phrase)?|pwd?|secret|token|key|credential|login)s?\b|密码|口令|密钥)[ \t=:]*(.+)/im,
+);
+
 /** Finders of the secrets that Deck does not know. They prefer masking too much. */
 export const finders: Finder[] = [
   ...valueFinders,
   calls,
+  comments,
   withoutBrackets,
   assignedStrings,
   dictionaries,
