@@ -1,5 +1,5 @@
 import { groupBy } from '@/lib/core/group-by';
-import { jobName } from '@/lib/monitoring/streams/jobs';
+import { jobFamily, jobName } from '@/lib/monitoring/streams/jobs';
 import { minuteOf } from './format-minute';
 import { allClear, listing } from './listing';
 import type { FailedJob, Observed, Rule, Scene } from './types';
@@ -13,7 +13,7 @@ const nameOf = (job: FailedJob): string => `${jobName(job)} (${job.node})`;
 export function observeJobs({ facts, now }: Scene, { threshold }: Rule): Observed[] {
   const recent = (facts.failedJobs ?? []).filter(({ at }) => now - at <= (threshold ?? 0) * hourMs);
   recent.sort((a, b) => a.at - b.at);
-  return [...groupBy(recent, ({ id }) => id.replace(/\d+$/, '') || id)].map(([subject, jobs]) => {
+  return [...groupBy(recent, jobFamily)].map(([subject, jobs]) => {
     const last = jobs.at(-1) as FailedJob;
     const { node, text, at, error } = last;
     const names = [...new Set(jobs.map(nameOf))];

@@ -290,11 +290,11 @@ test('a failed job raises one alert per job name, which clears after a day witho
   ];
   const inspect = scene(status([node('d1')]), {}, { failedJobs });
   expect(reports('job-failed', inspect)).toEqual(['nightly bad', 'import bad']);
-  const alike = [job('load1', 3), job('load120300115', 2), { ...job('load2', 1), node: 'd2' }];
+  const alike = [job('load1', 3), job('load120300115', 2), { ...job('load600519', 1), node: 'd2' }];
   expect(observeJobs(scene(status([]), {}, { failedJobs: alike }), { threshold: 24 })).toMatchObject([
     {
       subject: 'load',
-      names: ['load1 (d1)', 'load2 (d2)'],
+      names: ['load1 (d1)', 'load600519 (d2)'],
       message: { en: expect.stringContaining('load1 (d1)') },
     },
   ]);

@@ -29,6 +29,9 @@ const PART_OF: Record<string, string[]> = {
   'V-NET-10': ['clock-skew'],
 };
 
+/** Returns whether a subject stands for another problem that an entry includes. */
+export const isIncluded = (subject: string): boolean => Object.hasOwn(PART_OF, subject.split(' ')[0] ?? '');
+
 const rank = ({ level }: { level: Level }): number => levels.indexOf(level);
 
 function subjectsOf(key: string, problem: Problem): string[] {

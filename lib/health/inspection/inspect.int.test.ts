@@ -1,9 +1,12 @@
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { onNode, openSignedIn } from '@/lib/cluster/installations/sessions/login-session';
 import type { NodeArgs } from '@/lib/cluster/records/node';
+import { checkDrift } from '@/lib/cluster/revisions/drift';
+import { lineCleaner } from '@/lib/monitoring/logs/clean';
 import { statusHub } from '@/lib/monitoring/status/hub';
 import { type WatchedCluster, watchedClusters } from '@/lib/monitoring/status/inventory';
 import { ClusterPoller } from '@/lib/monitoring/status/poller';
+import { checkBoot } from '@/lib/operations/services/boot-check';
 import { db } from '@/lib/platform/db/client';
 import { insertSamples } from '@/lib/platform/db/insert-samples';
 import { records, scalar } from '@/lib/protocols/dolphindb/values';
@@ -11,6 +14,8 @@ import { buildPackage, packageOf } from '@/lib/testing/packages';
 import { addresses, consoleAccount, deployInput, everywhere } from '@/lib/testing/sandbox';
 import { deployStandalone } from '@/lib/testing/standalone';
 import { deployCluster, withWorld } from '@/lib/testing/world';
+import { healthOf } from '../health';
+import { acceptRisk, withdrawRisk } from '../risks';
 import { inspectCluster, storedInspection } from './inspect';
 
 const SERVER = '/opt/dolphindb/server';
@@ -167,4 +172,53 @@ test('a standalone server is inspected, with a forecast from its stored metrics'
   }));
   await db().$transaction((tx) => insertSamples(tx, rows));
   await expectProblems([{ rule: 'INSPECT-DISK-FILLING', severity: 'warning', alias }]);
+});
+
+test('a boot entry counts only if something will run it', async () => {
+  const { id } = poller.inventory;
+  const start = 'cd /opt/dolphindb-solo/server && sh startSingle.sh';
+  onTestFinished(() => everywhere('rm -f /etc/rc.local /etc/cron.d/ddb; systemctl disable cron'));
+  const after = async (change: string) => {
+    await everywhere(change);
+    await checkBoot(id);
+    return (await healthOf(id)).entries.filter(({ area }) => area === 'services').map(({ key }) => key);
+  };
+  expect(await after(`echo '@reboot root ${start}' > /etc/cron.d/ddb`)).toEqual(['SERVICES-NOT-AT-BOOT']);
+  expect(await after('systemctl enable cron')).toEqual([]);
+  const rcLocal = (lines: string) =>
+    `rm -f /etc/cron.d/ddb; printf '#!/bin/sh\n${lines}\n' > /etc/rc.local; chmod +x /etc/rc.local`;
+  expect(await after(rcLocal(`exit 0\n${start}`))).toEqual(['SERVICES-BOOT-UNKNOWN']);
+  expect(await after(rcLocal(`${start}\nexit 0`))).toEqual([]);
+});
+
+test('a risk is accepted only as the user saw it, and until its end', async () => {
+  const clusterId = poller.inventory.id;
+  const actor = { userName: 'anna' };
+  const entry = async (now?: number) =>
+    (await healthOf(clusterId, now)).entries.find(({ key }) => key === 'INSPECT-DISK-FILLING');
+  const end = Date.now() + 3_600_000;
+  const risk = {
+    ...(await entry()),
+    clusterId,
+    reason: 'Disks are ordered',
+    endsAt: new Date(end).toISOString(),
+  };
+  await expect(acceptRisk({ ...risk, subjects: [] }, actor)).rejects.toMatchObject({
+    code: 'HEALTH-RISK-CHANGED',
+  });
+  await acceptRisk(risk, actor);
+  expect((await entry()).accepted).toEqual({ by: 'anna', reason: risk.reason, endsAt: end });
+  expect((await entry(end)).accepted).toBeUndefined();
+  await withdrawRisk(risk, actor);
+  expect((await entry()).accepted).toBeUndefined();
+});
+
+test('a secret that was added on the host is masked in logs', async () => {
+  const { id } = poller.inventory;
+  await checkDrift(id);
+  await everywhere(
+    'f=/opt/dolphindb-solo/server/dolphindb.cfg; [ ! -f $f ] || echo s3SecretAccessKey=Zq9byhand >> $f',
+  );
+  await checkDrift(id);
+  expect((await lineCleaner(id))('denied for Zq9byhand')).toBe('denied for •••');
 });

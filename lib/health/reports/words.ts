@@ -1,4 +1,5 @@
 import type { Text } from '@/lib/core/text';
+import { isIncluded } from '../assess';
 import { type ChangeKind, changeKinds, type Known, type Report } from './types';
 
 export const reportTitle: Text = { en: 'Health report', zh: '健康报告' };
@@ -29,7 +30,7 @@ const NAMED = 3;
 
 /** A problem's title with the first of its subjects. */
 export function headline({ title, subjects }: Known): Text {
-  const all = subjects.filter(Boolean);
+  const all = subjects.filter((each) => each && !isIncluded(each) && !each.includes(title.en));
   if (all.length === 0) return title;
   const names = all.length > NAMED ? [...all.slice(0, NAMED), `+${all.length - NAMED}`] : all;
   return { en: `${title.en} (${names.join(', ')})`, zh: `${title.zh}（${names.join('、')}）` };

@@ -1,4 +1,5 @@
 // Finds failed and missed jobs in a node's job lists. Pure.
+import { groupBy } from '@/lib/core/group-by';
 import { errorOf, type Row, textOf, type WallTime, wallTimeOf } from '@/lib/protocols/dolphindb/listing';
 import { dueTimes, isRunOf, type ScheduledJob } from '@/lib/protocols/dolphindb/scheduled-jobs';
 import { isDeckJob } from '@/lib/protocols/dolphindb/server-jobs';
@@ -27,6 +28,7 @@ export interface JobLists {
 }
 
 export const RECENT_JOBS = 200;
+const PER_FAMILY = 20;
 const DAY_MS = 86_400_000;
 /** A run starts within its minute. */
 const GRACE_MS = 2 * 60_000;
@@ -62,7 +64,10 @@ export function followSchedules(before: Schedule[], jobs: ScheduledJob[], lists:
 
 /** The server adds a date, a counter or both to the id of each further run. */
 export const jobName = ({ id }: { id: string }): string =>
-  id.replace(/(2\d{3}[01]\d[0-3]\d)?(\d{3,6})?$/, '') || id;
+  id.replace(/(20\d\d[01]\d[0-3]\d(\d{3,6})?|(?<!\d)\d{3})$/, '') || id;
+
+/** Jobs that differ only in their number, such as one for each stock. */
+export const jobFamily = ({ id }: { id: string }): string => id.replace(/\d+$/, '') || id;
 
 /** Returns the last failure of each job. Earlier ones are kept, because a node's list is short and a restart empties it. */
 export function followFailures(
@@ -87,8 +92,11 @@ export function followFailures(
       error: clean(errorOf(error)),
     });
   }
-  return [...last.values()]
+  const newestFirst = (a: JobFailure, b: JobFailure) => b.at - a.at;
+  // One large family must not push out the other jobs.
+  return [...groupBy([...last.values()], jobFamily).values()]
+    .flatMap((family) => family.sort(newestFirst).slice(0, PER_FAMILY))
     .filter((job) => at - job.at < FAILURE_MS)
-    .sort((a, b) => b.at - a.at)
+    .sort(newestFirst)
     .slice(0, RECENT_JOBS);
 }
