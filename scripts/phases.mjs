@@ -86,7 +86,7 @@ const SUITES = [
   },
 ];
 
-/** Slow walks through faults and launchers, whose main paths other tests cover. Only `npm test -- --all` runs them. */
+/** Long walks through faults, launchers and whole tasks, whose main paths other tests cover. Only `npm test -- --all` runs them. */
 const SLOW = [
   'e2e/production.int.test.ts',
   'e2e/hand-built/hand-built.int.test.ts',
@@ -101,6 +101,16 @@ const SLOW = [
   'e2e/standalone-move.spec.ts',
   'e2e/standalone-take-over.spec.ts',
   'e2e/real/real.int.test.ts',
+  'e2e/backup-model/backup-model.int.test.ts',
+  'e2e/backup.spec.ts',
+  'e2e/failures.spec.ts',
+  'e2e/grow.spec.ts',
+  'e2e/health.spec.ts',
+  'e2e/licence.spec.ts',
+  'e2e/resilience.spec.ts',
+  'e2e/setup.spec.ts',
+  'e2e/standalone.spec.ts',
+  'e2e/upgrade.spec.ts',
 ];
 
 /** Durations of the files that take 20 seconds or more while other workers run. Every check's reports contain these timings. */
