@@ -60,6 +60,9 @@ test('a cluster gets its own channel and limit, and a printable report says what
   const { text } = JSON.parse(sink.posted.find(({ body }) => body.includes('健康报告'))?.body ?? '');
   expect(text).toMatch(/已解决：.*告警不会通知任何人/);
 
+  await page.goto('/settings/health');
+  await expect(page.getByRole('heading', { name: 'Where alerts are sent' })).toBeVisible();
+
   await page.goto(new URL(text.split('\n').at(-1)).pathname);
   await expect(page.getByRole('heading', { level: 1 })).toContainText('健康报告');
   await page.getByRole('link', { name: 'English' }).click();

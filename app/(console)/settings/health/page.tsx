@@ -3,6 +3,7 @@ import { ChannelTable } from '@/components/alerts/channel-table';
 import { JobsPanel } from '@/components/settings/jobs-panel';
 import { PageHeader, Panel } from '@/components/ui/panel';
 import { listChannels } from '@/lib/alerts/channels';
+import { clusterNodes } from '@/lib/cluster/records/queries';
 import { getT } from '@/lib/core/i18n/locale';
 import { withRemedies } from '@/lib/core/remedies/remedies';
 import { jobStates } from '@/lib/core/scheduler/scheduler';
@@ -27,7 +28,10 @@ export default async function HealthPage() {
         <JobsPanel jobs={withRemedies(jobStates())} />
         {channels.length > 0 ? (
           <Panel title={t({ en: 'Where alerts are sent', zh: '告警发送到' })}>
-            <ChannelTable rows={channels} />
+            <ChannelTable
+              rows={channels}
+              clusters={(await clusterNodes()).map(({ id, name }) => ({ id, name }))}
+            />
           </Panel>
         ) : null}
       </div>
