@@ -31,6 +31,8 @@ interface Described {
   on?: 'any';
   /** Without it, a POST route is blocked while direct changes are locked. */
   exempt?: Exemption;
+  /** The server actions that do the same in the console. */
+  actions?: readonly `${string}Action`[];
   /** It starts a run: it takes an Idempotency-Key and responds with 202. */
   starts?: true;
 }
