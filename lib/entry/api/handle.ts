@@ -49,9 +49,12 @@ function findRoute(method: string, path: string, headers: Headers) {
     const params = paramsOf(route.path, parts);
     return params ? [{ route, params }] : [];
   });
-  const match = matches.find(({ route }) => route.method === method);
+  // /hosts/check wins over /hosts/{hostId}, whatever their order in the list.
+  const [match] = matches
+    .filter(({ route }) => route.method === method)
+    .sort((a, b) => Object.keys(a.params).length - Object.keys(b.params).length);
   if (match) return match;
-  const allowed = matches.map(({ route }) => route.method).join(', ');
+  const allowed = [...new Set(matches.map(({ route }) => route.method))].join(', ');
   if (allowed === '')
     throw new AppError('NOT-FOUND', {
       en: 'The API has no such route.',
@@ -99,7 +102,8 @@ async function dispatch(request: Request, headers: Headers): Promise<Response> {
     const result = await route.handle({
       params,
       query: parseStrictly(route.query ?? Nothing, queryOf(url)),
-      body: parseStrictly(route.body ?? Nothing, await readJson(request)),
+      body: route.upload ? {} : parseStrictly(route.body ?? Nothing, await readJson(request)),
+      request,
       actor: { ...actor, role },
       once: onceFor({
         key: request.headers.get('idempotency-key'),

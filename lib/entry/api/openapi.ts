@@ -18,6 +18,12 @@ const idempotencyKey = {
   schema: jsonSchema(z.string().regex(KEY_PATTERN), 'input'),
 };
 
+const fileBody = {
+  required: true,
+  description: 'The bytes of the file, without multipart encoding.',
+  content: { 'application/octet-stream': { schema: { type: 'string', format: 'binary' } } },
+};
+
 const json = (schema: object) => ({ 'application/json': { schema } });
 
 function parametersOf({ path, query, starts }: ApiRoute): object[] {
@@ -41,16 +47,20 @@ function parametersOf({ path, query, starts }: ApiRoute): object[] {
 }
 
 function operationOf(route: ApiRoute): object {
-  const { id, tag, summary, description, role, body, response, starts } = route;
+  const { id, tag, summary, description, role, body, response, starts, upload, on, path } = route;
+  const isDeckWide = on === 'deck' || (!on && !/\{(clusterId|runId)\}/.test(path));
   return {
     operationId: id,
     tags: [tag],
     summary,
-    description: [description, `Requires the ${role} role.`].filter(Boolean).join('\n\n'),
+    description: [description, `Requires the ${role} role${isDeckWide ? ' on all clusters' : ''}.`]
+      .filter(Boolean)
+      .join('\n\n'),
     parameters: parametersOf(route),
     ...(body && {
       requestBody: { required: !body.safeParse({}).success, content: json(jsonSchema(body, 'input')) },
     }),
+    ...(upload && { requestBody: fileBody }),
     responses: {
       [starts ? 202 : 200]: {
         description: starts ? 'Accepted' : 'OK',

@@ -3,6 +3,7 @@ import type { RoleName } from '@/lib/core/roles';
 import type { Exemption } from '@/lib/identity/auth/exemption';
 import type { TokenActor } from '@/lib/identity/tokens/authenticate';
 import type { Once } from './idempotency';
+import { Done } from './schemas';
 
 type Params<Path extends string> = Path extends `${string}{${infer Name}}${infer Rest}`
   ? Record<Name, string> & Params<Rest>
@@ -16,6 +17,8 @@ export interface Call<P = Record<string, string>, Q = unknown, B = unknown> {
   actor: TokenActor & { role: RoleName };
   /** Starts something at most once for the request's Idempotency-Key. */
   once: Once;
+  /** Its body is unread only in a route with `upload`. */
+  request: Request;
 }
 
 interface Described {
@@ -27,14 +30,19 @@ interface Described {
   description?: string | undefined;
   /** Needed on the cluster of the path's `clusterId` or `runId`. Without either, it is needed Deck-wide. */
   role: RoleName;
-  /** The role on any cluster is enough, and the handler filters by `actor.access`. */
-  on?: 'any';
+  /**
+   * - `any`: the role on any cluster is enough, and the handler filters by `actor.access`.
+   * - `deck`: it is needed Deck-wide, even if the path names a cluster.
+   */
+  on?: 'any' | 'deck';
   /** Without it, a POST route is blocked while direct changes are locked. */
   exempt?: Exemption;
   /** The server actions that do the same in the console. */
   actions?: readonly `${string}Action`[];
   /** It starts a run: it takes an Idempotency-Key and responds with 202. */
   starts?: true;
+  /** The body is a file, which the handler streams from `request` and must limit. Other input is in the query. */
+  upload?: true;
 }
 
 /** One route of /api/v1. The dispatcher and the OpenAPI document both read it, so they cannot disagree. */
@@ -59,4 +67,23 @@ export function route<Path extends string, Q extends z.ZodType, B extends z.ZodT
   },
 ): ApiRoute {
   return spec as unknown as ApiRoute;
+}
+
+/** Declares a POST route that has nothing to return. */
+export function command<Path extends string, B extends z.ZodType>(
+  spec: Omit<Described, 'method'> & {
+    path: Path;
+    body?: B;
+    handle(call: Call<Params<Path>, unknown, z.output<B>>): unknown;
+  },
+): ApiRoute {
+  return {
+    ...spec,
+    method: 'POST',
+    response: Done,
+    async handle(call) {
+      await spec.handle(call as never);
+      return { done: true };
+    },
+  };
 }

@@ -1,6 +1,7 @@
 import type { ApiRoute } from './route';
 import { alertRoutes } from './routes/alerts';
 import { auditRoutes } from './routes/audit';
+import { backupPolicyRoutes } from './routes/backup-policies';
 import { backupRoutes } from './routes/backups';
 import { clusterRoutes } from './routes/clusters';
 import { configRoutes } from './routes/config';
@@ -33,5 +34,6 @@ export const apiRoutes: readonly ApiRoute[] = [
   ...offsiteRoutes,
   ...inventoryRoutes,
   ...alertRoutes,
+  ...backupPolicyRoutes,
   ...auditRoutes,
 ];

@@ -39,6 +39,11 @@ export type Problem = z.infer<typeof Problem>;
 
 export const ErrorResponse = named('Error', z.object({ error: Problem }));
 
+export const Done = named('Done', z.object({ done: z.literal(true) }));
+
+export const MAY_BE_REQUESTED =
+  'If the cluster needs approval and the change weakens its protection, nothing changes yet. The response is then the error `CHANGE-REQUESTED` (409), with the `requestId` for a second user to approve.';
+
 export const Finding = named(
   'Finding',
   z.object({

@@ -3,6 +3,7 @@ import { changeSetting } from '@/lib/change-control/setting-requests';
 import { requireStorable } from '@/lib/change-control/settings';
 import { dataHoldersOf } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { requireReach } from '@/lib/operations/reach';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { invalidPolicy, storePolicy } from '@/lib/table-backups/restore-points/policy-store';
@@ -17,6 +18,8 @@ export async function savePolicy(
   policy: PolicyInput,
   actor: Actor,
 ): Promise<string> {
+  const destination = { clusterId, directory: policy.directory };
+  if (actor.access) await requireReach(actor.access, destination);
   const cluster = await resolveCluster(clusterId);
   if (policyId !== undefined) await getPolicy(clusterId, policyId);
   const problems = policyProblems(

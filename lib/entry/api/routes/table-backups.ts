@@ -6,33 +6,11 @@ import { protectionOf } from '@/lib/table-backups/policies/state';
 import { OFFSITE_STATES } from '@/lib/table-backups/policies/tables';
 import { VERDICTS } from '@/lib/table-backups/policies/verdict';
 import { conditionOf } from '@/lib/table-backups/restore-points/evidence';
-import { getPoint, type Point, pointsOf, policiesOf } from '@/lib/table-backups/restore-points/store';
+import { getPoint, type Point, pointsOf } from '@/lib/table-backups/restore-points/store';
 import { olderThanCursor, Paging, pageList, pageOf, toPage } from '../paging';
 import { type ApiRoute, route } from '../route';
-import { named, Time } from '../schemas';
+import { MAY_BE_REQUESTED, named, Time } from '../schemas';
 import { existingCluster } from './existing-cluster';
-
-const Policy = z.object({
-  id: z.string(),
-  name: z.string(),
-  enabled: z.boolean(),
-  selection: z
-    .array(z.object({ database: z.string(), tables: z.array(z.string()).optional() }))
-    .describe(
-      'The databases to back up. An empty list means all databases. A database without `tables` includes all its tables.',
-    ),
-  nodeAlias: z.string(),
-  directory: z.string(),
-  cron: z.string().nullable(),
-  drillCron: z.string().nullable(),
-  timeZone: z.string(),
-  nextBackupAt: Time.optional(),
-  keepDaily: z.number(),
-  keepWeekly: z.number(),
-  keepMonthly: z.number(),
-  offsiteTargetId: z.string().nullable(),
-  lastRunId: z.string().nullable(),
-});
 
 const RestorePoint = named(
   'RestorePoint',
@@ -113,18 +91,6 @@ const list = { method: 'GET', tag: 'Backups', role: 'viewer', query: Paging } as
 export const tableBackupRoutes: ApiRoute[] = [
   route({
     ...list,
-    id: 'listBackupPolicies',
-    path: '/clusters/{clusterId}/backup-policies',
-    summary: 'List table backup policies by name',
-    response: pageOf(Policy),
-    async handle(call) {
-      const policies = await policiesOf(await existingCluster(call.params));
-      const views = policies.map((policy) => ({ ...policy, nextBackupAt: iso(policy.nextBackupAt) }));
-      return pageList(views, call.query, ({ name }) => name);
-    },
-  }),
-  route({
-    ...list,
     id: 'listRestorePoints',
     path: '/clusters/{clusterId}/restore-points',
     summary: 'List restore points, newest first',
@@ -141,8 +107,8 @@ export const tableBackupRoutes: ApiRoute[] = [
     path: '/clusters/{clusterId}/restore-points/{pointId}/pin',
     tag: 'Backups',
     summary: 'Pin or unpin a restore point',
-    description:
-      'If the cluster needs approval, unpinning creates a request and responds with the error `CHANGE-REQUESTED`.',
+    description: MAY_BE_REQUESTED,
+    actions: ['pinRestorePointAction'],
     role: 'operator',
     body: z.object({ pinned: z.boolean() }),
     response: RestorePoint,

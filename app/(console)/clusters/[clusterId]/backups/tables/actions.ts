@@ -3,7 +3,6 @@
 import { revalidatePath } from 'next/cache';
 import { z } from 'zod';
 import { defineAction } from '@/lib/identity/auth/action';
-import { requireReach } from '@/lib/operations/reach';
 import { findPoints } from '@/lib/table-backups/policies/find-points';
 import { deletePolicy, pinPoint, savePolicy } from '@/lib/table-backups/policies/policies';
 import { PolicyInput } from '@/lib/table-backups/policies/policy-input';
@@ -13,9 +12,7 @@ const Id = z.string().max(64);
 export const saveBackupPolicyAction = defineAction(
   'administrator',
   z.object({ clusterId: Id, policyId: Id.optional(), policy: PolicyInput }),
-  async ({ policy, ...which }, { user, actor }) => {
-    const destination = { clusterId: which.clusterId, directory: policy.directory };
-    await requireReach(user.access, destination);
+  async ({ policy, ...which }, { actor }) => {
     await savePolicy(which, policy, actor);
     revalidatePath(`/clusters/${which.clusterId}/backups/tables`);
   },
