@@ -16,7 +16,6 @@ import {
   saveDownloadBase,
   saveImageRepository,
 } from '@/lib/platform/settings/settings';
-import { endScriptsOf } from '@/lib/workspace/query/shell';
 import { asChange } from '../change';
 
 const page = '/settings';
@@ -71,7 +70,6 @@ export const updateUserAction = defineAction(
   UpdateUserInput,
   async (input, { actor }) => {
     await updateUser(input, actor);
-    if (input.disabled || input.password) await endScriptsOf(input.id, actor.userName);
     revalidatePath(`${page}/users`);
   },
   { exempt: 'deck-only' },
@@ -82,7 +80,6 @@ export const deleteUserAction = defineAction(
   Id,
   async ({ id }, { actor }) => {
     await deleteUser(id, actor);
-    await endScriptsOf(id, actor.userName);
     revalidatePath(`${page}/users`);
   },
   { exempt: 'deck-only' },

@@ -1,4 +1,5 @@
 import 'server-only';
+import { Readable } from 'node:stream';
 import { z } from 'zod';
 import { AppError } from '@/lib/core/errors';
 import { readJson } from '@/lib/core/http/body';
@@ -18,11 +19,13 @@ const Nothing = z.object({});
 /** Where the API differs from the console's routes: a client decides by the status whether to retry. */
 const statuses: Record<string, number> = {
   'API-METHOD': 405,
+  'ACCESS-TOKEN-LIMIT': 403,
   'CHANGE-SELF-APPROVAL': 403,
   'CHANGE-APPROVER-DEPENDENT': 403,
   'CHANGE-OVERRIDE-FORBIDDEN': 403,
   'CHANGE-NOT-REQUESTER': 403,
   'CHANGE-FROZEN': 409,
+  'CHANGE-LOCKED': 409,
   'CHANGE-NOT-OPEN': 409,
   'CHANGE-PLAN-CHANGED': 409,
   'CHANGE-REQUESTED': 409,
@@ -113,6 +116,10 @@ async function dispatch(request: Request, headers: Headers): Promise<Response> {
         onReplay: () => headers.set('Idempotency-Replayed', 'true'),
       }),
     });
+    if (route.download && result instanceof Readable)
+      return new Response(Readable.toWeb(result) as ReadableStream, {
+        headers: { 'Content-Type': route.download },
+      });
     return Response.json(checkedResponse(route, withRemedies(result)), { status: route.starts ? 202 : 200 });
   } catch (error) {
     if (method !== 'GET')
@@ -120,6 +127,7 @@ async function dispatch(request: Request, headers: Headers): Promise<Response> {
         actor,
         request: `${method} ${url.pathname}`,
         input: params,
+        exempt: route.exempt,
       });
     throw error;
   }

@@ -18,10 +18,12 @@ const idempotencyKey = {
   schema: jsonSchema(z.string().regex(KEY_PATTERN), 'input'),
 };
 
+const binary = { schema: { type: 'string', format: 'binary' } };
+
 const fileBody = {
   required: true,
   description: 'The bytes of the file, without multipart encoding.',
-  content: { 'application/octet-stream': { schema: { type: 'string', format: 'binary' } } },
+  content: { 'application/octet-stream': binary },
 };
 
 const json = (schema: object) => ({ 'application/json': { schema } });
@@ -47,7 +49,7 @@ function parametersOf({ path, query, starts }: ApiRoute): object[] {
 }
 
 function operationOf(route: ApiRoute): object {
-  const { id, tag, summary, description, role, body, response, starts, upload, on, path } = route;
+  const { id, tag, summary, description, role, body, response, starts, upload, download, on, path } = route;
   const isDeckWide = on === 'deck' || (!on && !/\{(clusterId|runId)\}/.test(path));
   return {
     operationId: id,
@@ -64,7 +66,7 @@ function operationOf(route: ApiRoute): object {
     responses: {
       [starts ? 202 : 200]: {
         description: starts ? 'Accepted' : 'OK',
-        content: json(jsonSchema(response, 'output')),
+        content: download ? { [download]: binary } : json(jsonSchema(response, 'output')),
       },
       default: { $ref: '#/components/responses/Error' },
     },

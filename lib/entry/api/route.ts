@@ -43,6 +43,8 @@ interface Described {
   starts?: true;
   /** The body is a file, which the handler streams from `request` and must limit. Other input is in the query. */
   upload?: true;
+  /** The media type of the file that the handler returns as a `Readable`. */
+  download?: string;
 }
 
 /** One route of /api/v1. The dispatcher and the OpenAPI document both read it, so they cannot disagree. */

@@ -1,21 +1,36 @@
 import type { ApiRoute } from './route';
+import { accountRoutes } from './routes/accounts';
+import { alertRuleRoutes } from './routes/alert-rules';
 import { alertRoutes } from './routes/alerts';
 import { auditRoutes } from './routes/audit';
 import { backupPolicyRoutes } from './routes/backup-policies';
 import { backupRoutes } from './routes/backups';
+import { changeControlRoutes } from './routes/change-control';
+import { channelRoutes } from './routes/channels';
 import { clusterRoutes } from './routes/clusters';
 import { configRoutes } from './routes/config';
+import { configRepairRoutes } from './routes/config-repair';
+import { connectionRoutes } from './routes/connections';
 import { healthRoutes } from './routes/health';
 import { inventoryRoutes } from './routes/inventory';
+import { maintenanceRoutes } from './routes/maintenance';
 import { offsiteRoutes } from './routes/offsite';
+import { offsiteTargetRoutes } from './routes/offsite-targets';
 import { operationRoutes } from './routes/operations';
 import { pluginRoutes } from './routes/plugins';
 import { replicaRoutes } from './routes/replicas';
+import { reportRoutes } from './routes/reports';
 import { requestRoutes } from './routes/requests';
 import { runRoutes } from './routes/runs';
 import { serverMoveRoutes } from './routes/server-move';
+import { settingRoutes } from './routes/settings';
+import { silenceRoutes } from './routes/silences';
+import { streamRoutes } from './routes/streams';
+import { supportRoutes } from './routes/support';
 import { tableBackupRoutes } from './routes/table-backups';
 import { tokenRoutes } from './routes/token';
+import { userRoutes } from './routes/users';
+import { workRoutes } from './routes/work';
 
 /** Every route of /api/v1 except the public /openapi.json. */
 export const apiRoutes: readonly ApiRoute[] = [
@@ -35,5 +50,20 @@ export const apiRoutes: readonly ApiRoute[] = [
   ...inventoryRoutes,
   ...alertRoutes,
   ...backupPolicyRoutes,
+  ...accountRoutes,
+  ...alertRuleRoutes,
+  ...changeControlRoutes,
+  ...channelRoutes,
+  ...configRepairRoutes,
+  ...connectionRoutes,
+  ...maintenanceRoutes,
+  ...offsiteTargetRoutes,
+  ...reportRoutes,
+  ...settingRoutes,
+  ...silenceRoutes,
+  ...streamRoutes,
+  ...supportRoutes,
+  ...userRoutes,
+  ...workRoutes,
   ...auditRoutes,
 ];

@@ -10,6 +10,8 @@ export function named<S extends z.ZodType>(id: string, schema: S): S {
 
 export const Time = z.string().meta({ format: 'date-time' });
 
+export const EpochMs = z.number().describe('A time in milliseconds since 1970.');
+
 /** A query parameter that is `true` or `false`. */
 export const Flag = z.enum(['true', 'false']);
 
@@ -29,10 +31,8 @@ export const Problem = named(
     text: Text,
     remedy: Text.optional(),
     seen: z.string().optional().describe('Technical details of the error, including any additional causes.'),
-    fields: z
-      .record(z.string(), Text)
-      .optional()
-      .describe('Describes the problem with each input field when the error code is INVALID.'),
+    requestId: z.string().optional().describe('With CHANGE-REQUESTED: the request that waits for approval.'),
+    fields: z.record(z.string(), Text).optional().describe('Describes the problem with each input field.'),
   }),
 );
 export type Problem = z.infer<typeof Problem>;

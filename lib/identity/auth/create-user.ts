@@ -2,6 +2,7 @@ import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { asRole } from '@/lib/core/access';
 import { AppError } from '@/lib/core/errors';
+import { requireWithinToken } from '@/lib/identity/tokens/limits';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { auth } from './auth';
@@ -38,9 +39,13 @@ const nameTaken = (name: string) =>
     zh: `用户 ${name} 已存在。`,
   });
 
-/** Adds a user with a password; throws USER-NAME-TAKEN. */
-export async function createUser(raw: CreateUserInput, actor: Actor): Promise<string> {
-  const input = CreateUserInput.parse(raw);
+/** Adds a user. One that a token adds gets a password that no one knows. Throws USER-NAME-TAKEN and ACCESS-TOKEN-LIMIT. */
+export async function createUser(
+  raw: Omit<CreateUserInput, 'password'> & { password?: string | undefined },
+  actor: Actor,
+): Promise<string> {
+  requireWithinToken(actor, raw);
+  const input = CreateUserInput.parse(actor.token ? { ...raw, password: randomUUID() } : raw);
   const hash = await hashPassword(input.password);
   if (await db().user.findUnique({ where: { username: input.username.toLowerCase() } }))
     throw nameTaken(input.username);

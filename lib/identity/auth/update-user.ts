@@ -1,6 +1,7 @@
 import 'server-only';
 import { type Access, accessFrom, asRole } from '@/lib/core/access';
 import { AppError } from '@/lib/core/errors';
+import { requireWithinToken } from '@/lib/identity/tokens/limits';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { auth } from './auth';
@@ -19,6 +20,13 @@ const managedElsewhere = () =>
     },
   });
 
+async function endWorkOf(id: string, { userName }: Actor): Promise<void> {
+  endStreamsOf(id);
+  // Loaded late, as in `accessChanged`.
+  const { endShellsOf } = await import('@/lib/protocols/dolphindb/shell');
+  await endShellsOf(id, userName);
+}
+
 /**
  * Changes a user's roles, password or disabled state. Disabling the user or setting a password ends their sessions.
  * A new password also resets the sign-in throttle. Throws USER-LAST-ADMIN and USER-EXTERNAL.
@@ -28,6 +36,7 @@ export async function updateUser(raw: UpdateUserInput, actor: Actor): Promise<vo
   const hash = password ? await (await auth().$context).password.hash(password) : undefined;
   const rolesChanged = await db().$transaction(async (tx) => {
     const user = await tx.user.findUniqueOrThrow({ where: { id }, include: { grants: true } });
+    requireWithinToken(actor, { role, password, disabled }, user);
     if (user.source !== 'local' && (role || clusters || hash)) throw managedElsewhere();
     if (disabled && user.role === 'administrator') await refuseLastAdministrator(tx, id);
     if (disabled !== undefined)
@@ -51,7 +60,7 @@ export async function updateUser(raw: UpdateUserInput, actor: Actor): Promise<vo
     return storeAccess(tx, id, access, actor);
   });
   if (rolesChanged) await accessChanged(id, actor);
-  if (hash || disabled) endStreamsOf(id);
+  if (hash || disabled) await endWorkOf(id, actor);
 }
 
 /** Deletes a user and their sessions. Their name remains on past records. Throws USER-SELF and USER-LAST-ADMIN. */
@@ -67,7 +76,7 @@ export async function deleteUser(id: string, actor: Actor): Promise<void> {
     await tx.user.delete({ where: { id } });
     await writeAudit(tx, actor, { action: 'user.delete', ...about('user', id, user.name) });
   });
-  endStreamsOf(id);
+  await endWorkOf(id, actor);
 }
 
 export interface UserRow {

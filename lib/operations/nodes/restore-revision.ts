@@ -1,9 +1,10 @@
 import 'server-only';
 import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { getRevision } from '@/lib/cluster/revisions/history';
+import { getRevision, type Revert, revertTo } from '@/lib/cluster/revisions/history';
 import { configView } from '@/lib/cluster/revisions/view';
 import type { ConfigDocument } from '@/lib/core/config/document';
 import { AppError } from '@/lib/core/errors';
+import type { Locale } from '@/lib/core/text';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
 import { type NodesRestore, planNodesRestore } from '@/lib/core/topology/change-nodes-restore';
 import { joiningHosts } from './joining';
@@ -62,4 +63,11 @@ export async function backOf(input: SetupInput, about: Known): Promise<NodesRest
     zh: `集群的节点在您审阅之后发生了变化。此时恢复到配置修订 ${input.revertOf}，会执行您尚未审阅的变更。`,
     remedy: { en: 'Review the change again.', zh: '请重新审阅该变更。' },
   });
+}
+
+/** Returns how to revert to a revision. Throws if that is impossible. Writes nothing. */
+export async function reviewRevert(clusterId: string, number: number, locale: Locale): Promise<Revert> {
+  const back = await revertTo(clusterId, number, locale);
+  if (back.way === 'nodes') await nodesOfRevision(clusterId, number);
+  return back;
 }

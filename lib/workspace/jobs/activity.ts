@@ -1,5 +1,6 @@
 import 'server-only';
 import pMap from 'p-map';
+import { requireFeature } from '@/lib/cluster/compatibility/check';
 import { onNode } from '@/lib/cluster/installations/sessions/login-session';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import type { NodeArgs } from '@/lib/cluster/records/node';
@@ -90,6 +91,7 @@ export async function stopActivity(
   { clusterId, node: alias, kind, id }: StopActivityInput,
   actor: Actor,
 ): Promise<void> {
+  await requireFeature(clusterId, 'endWork');
   const { name } = await resolveCluster(clusterId);
   const [node] = await nodesByAlias(clusterId, [alias]);
   const details: Record<string, string> = { node: alias, ...(kind === 'job' && { job: id }) };

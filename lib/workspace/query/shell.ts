@@ -11,7 +11,6 @@ import type { ScriptOutcome } from '@/lib/protocols/dolphindb/script';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import {
   cancelShell,
-  endShellsOf,
   noteStopped,
   runInSomeShell,
   shellOutcome,
@@ -202,9 +201,6 @@ export async function variablesOf(shellId: string, owner: string): Promise<Varia
 /** Cancels the script running in a shell. Throws SHELL-GONE. */
 export const cancelScript = (shellId: string, owner: string, by: string): Promise<void> =>
   cancelShell(shellId, owner, by);
-
-/** Stops the scripts of a user who has lost access, on behalf of `by`. */
-export const endScriptsOf = (userId: string, by: string): Promise<void> => endShellsOf(userId, by);
 
 /** Returns the outcome of a shell's last script once it has finished. Throws SHELL-GONE, or the script's own error. */
 export const lastAnswer = async (shellId: string, owner: string): Promise<ScriptAnswer> => ({

@@ -72,6 +72,7 @@ export const alertRoutes: ApiRoute[] = [
   }),
   route({
     id: 'acknowledgeAlert',
+    actions: ['acknowledgeAlertAction'],
     method: 'POST',
     exempt: 'deck-only',
     path: '/alerts/{alertId}/acknowledge',

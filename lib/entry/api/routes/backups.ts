@@ -1,9 +1,15 @@
 import 'server-only';
 import { z } from 'zod';
+import { notVisible } from '@/lib/core/access';
+import { BackupSettings } from '@/lib/operations/metadata-backup/schemas';
+import { backupSettings } from '@/lib/operations/metadata-backup/settings';
 import { listBackups } from '@/lib/operations/metadata-backup/store';
+import { db } from '@/lib/platform/db/client';
+import { saveBackupSettings } from '@/lib/table-backups/policies/save-schedule';
+import { changesOf } from '../changes';
 import { Paging, pageNewest, pageOf } from '../paging';
 import { type ApiRoute, route } from '../route';
-import { Time } from '../schemas';
+import { MAY_BE_REQUESTED, Time } from '../schemas';
 import { existingCluster } from './existing-cluster';
 
 const Location = z.object({ address: z.string(), path: z.string() });
@@ -32,6 +38,18 @@ const Backup = z.object({
     .nullable(),
 });
 
+const { shape } = BackupSettings;
+const Schedule = BackupSettings.extend({
+  startAt: shape.startAt.describe(
+    'The time of the first backup in UTC. If it is empty, the first starts at once.',
+  ),
+  keep: shape.keep.describe('How many scheduled backups to keep.'),
+  baseDir: shape.baseDir.describe(
+    'A directory on the hosts. Empty means `.deck/backups` in the installation.',
+  ),
+  copyTo: shape.copyTo.nullable().describe('A host and directory that receive a copy. Send null for none.'),
+});
+
 const read = { method: 'GET', tag: 'Backups', role: 'viewer' } as const;
 
 export const backupRoutes: ApiRoute[] = [
@@ -43,5 +61,34 @@ export const backupRoutes: ApiRoute[] = [
     query: Paging,
     response: pageOf(Backup),
     handle: async ({ params, query }) => pageNewest(await listBackups(await existingCluster(params)), query),
+  }),
+  route({
+    ...read,
+    id: 'getBackupSchedule',
+    path: '/clusters/{clusterId}/backup-schedule',
+    summary: 'Get when and where metadata is backed up',
+    response: Schedule,
+    handle: async ({ params }) => backupSettings(await existingCluster(params)),
+  }),
+  route({
+    id: 'updateBackupSchedule',
+    method: 'POST',
+    path: '/clusters/{clusterId}/backup-schedule',
+    tag: read.tag,
+    summary: 'Change when and where metadata is backed up',
+    description: MAY_BE_REQUESTED,
+    role: 'administrator',
+    exempt: 'request',
+    actions: ['saveBackupSettingsAction'],
+    body: changesOf(Schedule),
+    response: Schedule,
+    async handle({ params, body, actor }) {
+      const clusterId = await existingCluster(params);
+      const { copyTo, ...settings } = { ...(await backupSettings(clusterId)), ...body };
+      if (body.copyTo && (await db().host.count({ where: { id: body.copyTo.hostId } })) === 0)
+        throw notVisible();
+      await saveBackupSettings(clusterId, { ...settings, ...(copyTo && { copyTo }) }, actor);
+      return backupSettings(clusterId);
+    },
   }),
 ];

@@ -94,6 +94,11 @@ async function revisionPage(clusterId: string, paging: Paging) {
   return toPage(revisions, paging, ({ number }) => number);
 }
 
+export function revisionNumber({ number }: { number: string }): number {
+  if (!/^\d{1,9}$/.test(number)) invalidField(['number'], 'Expected a revision number');
+  return Number(number);
+}
+
 const read = { method: 'GET', tag: 'Configuration', role: 'viewer' } as const;
 
 export const configRoutes: ApiRoute[] = [
@@ -147,9 +152,17 @@ export const configRoutes: ApiRoute[] = [
       diffs: z.array(FileDiff),
       documents: z.array(Document),
     }),
-    handle({ params: { clusterId, number }, actor }) {
-      if (!/^\d{1,9}$/.test(number)) invalidField(['number'], 'Expected a revision number');
-      return shownRevision(clusterId, Number(number), actor.role);
-    },
+    handle: ({ params, actor }) => shownRevision(params.clusterId, revisionNumber(params), actor.role),
+  }),
+  route({
+    id: 'checkDrift',
+    method: 'POST',
+    path: '/clusters/{clusterId}/config/drift/check',
+    tag: read.tag,
+    summary: 'Check now for changes made outside Deck',
+    role: 'operator',
+    exempt: 'reads',
+    response: Drift,
+    handle: async ({ params, actor }) => shownDrift(await existingCluster(params), actor.role, { now: true }),
   }),
 ];

@@ -1,11 +1,13 @@
 import 'server-only';
 import { z } from 'zod';
+import { acceptRisk, RiskInput, RiskKey, withdrawRisk } from '@/lib/health/risks';
 import { areas, type HealthView, levels, verdicts } from '@/lib/health/types';
 import { healthView } from '@/lib/health/view';
+import { forward } from '../forward';
 import { type ApiRoute, route } from '../route';
 import { Text, Time } from '../schemas';
 
-const Health = z.object({
+export const Health = z.object({
   verdict: z
     .enum(verdicts)
     .describe('`unknown` means that a check has no current result. Accepted risks do not count.'),
@@ -16,6 +18,7 @@ const Health = z.object({
       area: z.enum(areas),
       level: z.enum(levels),
       title: Text,
+      subjects: z.array(z.string()).describe('Everything that the problem affects.'),
       page: z.string().describe('The path of the page with the fix.'),
       evidence: z.array(
         z.object({
@@ -34,20 +37,27 @@ const Health = z.object({
 
 const iso = (at: number): string => new Date(at).toISOString();
 
-const published = ({ verdict, checking, entries }: HealthView): z.infer<typeof Health> => ({
+export const publishedHealth = ({
   verdict,
   checking,
-  entries: entries.map(({ key, area, level, title, fix, evidence, omitted, accepted }) => ({
+  entries,
+}: Pick<HealthView, 'verdict' | 'checking' | 'entries'>): z.infer<typeof Health> => ({
+  verdict,
+  checking,
+  entries: entries.map(({ key, area, level, title, subjects, fix, evidence, omitted, accepted }) => ({
     key,
     area,
     level,
     title,
+    subjects,
     omitted,
     page: fix.href,
     evidence: evidence.map(({ at, href: _, ...rest }) => ({ ...rest, at: at ? iso(at) : undefined })),
     accepted: accepted && { ...accepted, endsAt: iso(accepted.endsAt) },
   })),
 });
+
+const write = { tag: 'Health', role: 'operator', exempt: 'deck-only' } as const;
 
 export const healthRoutes: ApiRoute[] = [
   route({
@@ -58,10 +68,11 @@ export const healthRoutes: ApiRoute[] = [
     summary: 'Get a cluster’s health verdict and problems',
     role: 'viewer',
     response: Health,
-    handle: async ({ params }) => published(await healthView(params.clusterId)),
+    handle: async ({ params }) => publishedHealth(await healthView(params.clusterId)),
   }),
   route({
     id: 'checkHealth',
+    actions: ['checkHealthAction'],
     method: 'POST',
     path: '/clusters/{clusterId}/health/check',
     tag: 'Clusters',
@@ -69,6 +80,25 @@ export const healthRoutes: ApiRoute[] = [
     role: 'operator',
     exempt: 'reads',
     response: Health,
-    handle: async ({ params }) => published(await healthView(params.clusterId, 'all')),
+    handle: async ({ params }) => publishedHealth(await healthView(params.clusterId, 'all')),
+  }),
+  forward({
+    ...write,
+    id: 'acceptRisk',
+    path: '/clusters/{clusterId}/health/risks',
+    summary: 'Leave a problem out of the verdict until a date',
+    description: 'Take `key`, `level` and `subjects` from the entry in the cluster’s health.',
+    actions: ['acceptRiskAction'],
+    input: RiskInput,
+    run: acceptRisk,
+  }),
+  forward({
+    ...write,
+    id: 'withdrawRisk',
+    path: '/clusters/{clusterId}/health/risks/withdraw',
+    summary: 'Count a problem in the verdict again',
+    actions: ['withdrawRiskAction'],
+    input: RiskKey,
+    run: withdrawRisk,
   }),
 ];

@@ -56,7 +56,7 @@ const Review = named(
 );
 export type Review = z.infer<typeof Review>;
 
-const DryRun = named(
+export const DryRun = named(
   'DryRun',
   z.object({
     steps: z.array(
@@ -115,6 +115,7 @@ function routesOf(kind: Kind): ApiRoute[] {
     route({
       ...common,
       id: `review${name}`,
+      actions: ['reviewOperationAction'],
       path: `/clusters/{clusterId}/operations/${kind as 'NAME'}/review`,
       summary: `${summaryOf(kind)}: review`,
       description: described(
@@ -137,6 +138,7 @@ function routesOf(kind: Kind): ApiRoute[] {
     route({
       ...common,
       id: `dryRun${name}`,
+      actions: ['dryRunOperationAction'],
       path: `/clusters/{clusterId}/operations/${kind as 'NAME'}/dry-run`,
       summary: `${summaryOf(kind)}: dry run`,
       description: described(
@@ -149,6 +151,7 @@ function routesOf(kind: Kind): ApiRoute[] {
     route({
       ...common,
       id: `start${name}`,
+      actions: ['beginOperationAction'],
       path: `/clusters/{clusterId}/operations/${kind as 'NAME'}/start`,
       summary: `${summaryOf(kind)}: start`,
       description: described(

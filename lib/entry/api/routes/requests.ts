@@ -1,12 +1,13 @@
 import 'server-only';
 import { z } from 'zod';
-import { approveRequest, rejectRequest, withdrawRequest } from '@/lib/change-control/decide';
+import { approveRequest, dryRunRequest, rejectRequest, withdrawRequest } from '@/lib/change-control/decide';
 import { getRequest, listRequests } from '@/lib/change-control/queries';
 import { RequestState, RequestSummary, StartOptions } from '@/lib/change-control/schemas';
 import { wantedClusters } from '@/lib/core/access';
 import { Paging, pageOf, textCursor, toPage } from '../paging';
 import { type ApiRoute, type Call, route } from '../route';
 import { FileDiff, Finding, named, Stage, Started } from '../schemas';
+import { DryRun } from './operations';
 
 const Summary = named('RequestSummary', RequestSummary.clone());
 
@@ -18,6 +19,10 @@ const Request = named(
         findings: z.array(Finding),
         stages: z.array(Stage),
         diffs: z.array(FileDiff),
+        meaning: z
+          .array(Text)
+          .optional()
+          .describe('What the change means, such as how it weakens a control.'),
         parameters: z
           .array(z.array(z.string()))
           .describe('The input of the requested operation, as pairs of name and value.'),
@@ -74,6 +79,7 @@ export const requestRoutes: ApiRoute[] = [
   route({
     ...act,
     id: 'approveRequest',
+    actions: ['approveRequestAction'],
     path: '/clusters/{clusterId}/requests/{requestId}/approve',
     summary: 'Approve the request of another user',
     description: 'An API token acts as the user who owns it, so it cannot approve that user’s own requests.',
@@ -84,6 +90,7 @@ export const requestRoutes: ApiRoute[] = [
   route({
     ...act,
     id: 'rejectRequest',
+    actions: ['rejectRequestAction'],
     path: '/clusters/{clusterId}/requests/{requestId}/reject',
     summary: 'Reject a request',
     body: StartOptions.pick({ note: true }),
@@ -96,6 +103,7 @@ export const requestRoutes: ApiRoute[] = [
   route({
     ...act,
     id: 'withdrawRequest',
+    actions: ['withdrawRequestAction'],
     path: '/clusters/{clusterId}/requests/{requestId}/withdraw',
     summary: 'Withdraw your own request',
     response: Request,
@@ -103,5 +111,15 @@ export const requestRoutes: ApiRoute[] = [
       await withdrawRequest(refOf(call), call.actor);
       return requestOf(call);
     },
+  }),
+  route({
+    ...act,
+    id: 'dryRunRequest',
+    path: '/clusters/{clusterId}/requests/{requestId}/dry-run',
+    summary: 'Get the commands and file changes of an open request',
+    exempt: 'reads',
+    actions: ['dryRunRequestAction'],
+    response: DryRun,
+    handle: async (call) => (await dryRunRequest(refOf(call), call.actor)).dryRun,
   }),
 ];

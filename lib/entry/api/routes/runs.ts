@@ -157,6 +157,7 @@ export const runRoutes: ApiRoute[] = [
   route({
     ...act,
     id: 'resumeRun',
+    actions: ['resumeRunAction'],
     path: '/runs/{runId}/resume',
     summary: 'Resume a paused, failed, cancelled or interrupted run',
     description:
@@ -171,17 +172,26 @@ export const runRoutes: ApiRoute[] = [
   route({
     ...act,
     id: 'pauseRun',
+    actions: ['requestPauseAction'],
     path: '/runs/{runId}/pause',
     summary: 'Pause a run at the next point where pausing is safe',
+    body: z.object({
+      request: z
+        .enum(['pause', 'cancel'])
+        .nullable()
+        .default('pause')
+        .describe('`cancel` cancels the run at that point instead. Null withdraws an earlier request.'),
+    }),
     response: Run,
-    async handle({ params: { runId }, actor }) {
-      await requestPause({ runId, request: 'pause', actor });
+    async handle({ params: { runId }, body, actor }) {
+      await requestPause({ runId, ...body, actor });
       return runView(runId);
     },
   }),
   route({
     ...act,
     id: 'cancelRun',
+    actions: ['cancelRunAction'],
     path: '/runs/{runId}/cancel',
     summary: 'Cancel a run',
     body: z.object({

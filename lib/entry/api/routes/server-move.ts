@@ -76,6 +76,7 @@ export const serverMoveRoutes: ApiRoute[] = [
   }),
   route({
     id: 'setUpServerMove',
+    actions: ['setUpMoveAction'],
     method: 'POST',
     path: '/clusters/{clusterId}/move',
     tag: 'Clusters',
@@ -93,6 +94,7 @@ export const serverMoveRoutes: ApiRoute[] = [
   }),
   route({
     id: 'compareServerMove',
+    actions: ['compareMoveAction'],
     method: 'POST',
     path: '/clusters/{clusterId}/move/compare',
     tag: 'Clusters',
@@ -106,6 +108,7 @@ export const serverMoveRoutes: ApiRoute[] = [
   }),
   route({
     id: 'closeServerMove',
+    actions: ['closeMoveAction'],
     method: 'POST',
     path: '/clusters/{clusterId}/move/close',
     tag: 'Clusters',

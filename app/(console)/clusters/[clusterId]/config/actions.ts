@@ -1,24 +1,20 @@
 'use server';
 
 import { ignoreDrift } from '@/lib/cluster/revisions/drift';
-import { discardRevision, revertTo } from '@/lib/cluster/revisions/history';
+import { discardRevision } from '@/lib/cluster/revisions/history';
 import { getLocale } from '@/lib/core/i18n/locale';
 import { defineAction } from '@/lib/identity/auth/action';
 import { adoptDrift, reviewAdoption } from '@/lib/operations/configure/adopt-drift';
 import { restoreDrift } from '@/lib/operations/configure/restore-drift';
 import { AdoptInput, DriftInput, IgnoreInput, RevisionInput } from '@/lib/operations/configure/schemas';
-import { nodesOfRevision } from '@/lib/operations/nodes/restore-revision';
+import { reviewRevert } from '@/lib/operations/nodes/restore-revision';
 import { asChange } from '../../../change';
 
 /** Returns the change that reverts to a revision, for review. Fails if the revert is impossible. Writes nothing. */
 export const revertAction = defineAction(
   'operator',
   RevisionInput,
-  async ({ clusterId, number }) => {
-    const back = await revertTo(clusterId, number, await getLocale());
-    if (back.way === 'nodes') await nodesOfRevision(clusterId, number);
-    return back;
-  },
+  async ({ clusterId, number }) => reviewRevert(clusterId, number, await getLocale()),
   { exempt: 'reads' },
 );
 

@@ -1,0 +1,149 @@
+import 'server-only';
+import { z } from 'zod';
+import { db } from '@/lib/platform/db/client';
+import {
+  accountsOf,
+  changeRight,
+  createAccount,
+  createGroup,
+  deleteAccount,
+  deleteGroup,
+  disableAccount,
+  resetAccountPassword,
+  setMembers,
+} from '@/lib/workspace/accounts/accounts';
+import { AccountRef, GroupInput, NewAccount, NewPassword, RightChange } from '@/lib/workspace/accounts/types';
+import { OwnAccountsInput, setOwnAccounts } from '@/lib/workspace/query/own-account';
+import { forward } from '../forward';
+import { type ApiRoute, route } from '../route';
+
+const Names = z.array(z.string());
+const Rights = z.array(z.object({ right: z.string(), allowed: z.boolean(), objects: Names }));
+
+const accounts = '/clusters/{clusterId}/accounts';
+const groups = '/clusters/{clusterId}/account-groups';
+const querySettings = '/clusters/{clusterId}/query-accounts';
+const read = { method: 'GET', tag: 'DolphinDB accounts', role: 'operator' } as const;
+const write = { tag: read.tag, role: 'administrator' } as const;
+
+export const accountRoutes: ApiRoute[] = [
+  route({
+    ...read,
+    id: 'getAccounts',
+    path: accounts,
+    summary: 'Read a cluster’s DolphinDB accounts and groups',
+    response: z.object({
+      accounts: z.array(
+        z.object({
+          name: z.string(),
+          isAdmin: z.boolean(),
+          groups: Names,
+          rights: Rights,
+          own: z.boolean().describe('True if Deck signs in with this account.'),
+          disabled: z.boolean(),
+        }),
+      ),
+      groups: z.array(z.object({ name: z.string(), members: Names, rights: Rights })),
+    }),
+    handle: ({ params }) => accountsOf(params.clusterId),
+  }),
+  forward({
+    ...write,
+    id: 'createAccount',
+    path: accounts,
+    summary: 'Create a DolphinDB account',
+    actions: ['createAccountAction'],
+    input: NewAccount,
+    run: createAccount,
+  }),
+  forward({
+    ...write,
+    id: 'resetAccountPassword',
+    path: `${accounts}/{name}/password`,
+    summary: 'Set the password of a DolphinDB account, which also enables it',
+    actions: ['resetAccountPasswordAction'],
+    input: NewPassword,
+    run: resetAccountPassword,
+  }),
+  forward({
+    ...write,
+    id: 'disableAccount',
+    path: `${accounts}/{name}/disable`,
+    summary: 'Disable a DolphinDB account by setting a random password',
+    actions: ['disableAccountAction'],
+    input: AccountRef,
+    run: disableAccount,
+  }),
+  forward({
+    ...write,
+    id: 'deleteAccount',
+    path: `${accounts}/{name}/delete`,
+    summary: 'Delete a DolphinDB account',
+    actions: ['deleteAccountAction'],
+    input: AccountRef,
+    run: deleteAccount,
+  }),
+  forward({
+    ...write,
+    id: 'changeAccountRight',
+    path: `${accounts}/{name}/rights`,
+    summary: 'Grant, deny or revoke a permission of an account or group',
+    description:
+      '`object` is the path of a table or database, a prefix of database paths, or `*`. It is empty for a cluster-wide permission.',
+    actions: ['changeRightAction'],
+    input: RightChange,
+    run: changeRight,
+  }),
+  forward({
+    ...write,
+    id: 'createAccountGroup',
+    path: groups,
+    summary: 'Create a DolphinDB group',
+    actions: ['createGroupAction'],
+    input: GroupInput,
+    run: createGroup,
+  }),
+  forward({
+    ...write,
+    id: 'setAccountGroupMembers',
+    path: `${groups}/{name}`,
+    summary: 'Replace the members of a DolphinDB group',
+    actions: ['setMembersAction'],
+    input: GroupInput,
+    run: setMembers,
+  }),
+  forward({
+    ...write,
+    id: 'deleteAccountGroup',
+    path: `${groups}/{name}/delete`,
+    summary: 'Delete a DolphinDB group',
+    actions: ['deleteGroupAction'],
+    input: AccountRef,
+    run: deleteGroup,
+  }),
+  route({
+    ...read,
+    id: 'getQueryAccounts',
+    path: querySettings,
+    summary: 'Get whether users of Query need their own DolphinDB accounts',
+    response: z.object({ on: z.boolean() }),
+    async handle({ params }) {
+      const { ownAccounts } = await db().cluster.findUniqueOrThrow({
+        where: { id: params.clusterId },
+        select: { ownAccounts: true },
+      });
+      return { on: ownAccounts };
+    },
+  }),
+  forward({
+    ...write,
+    id: 'setQueryAccounts',
+    path: querySettings,
+    summary: 'Set whether users of Query need their own DolphinDB accounts',
+    description: 'Only an administrator can turn this off.',
+    role: 'operator',
+    actions: ['setOwnAccountsAction'],
+    input: OwnAccountsInput,
+    run: setOwnAccounts,
+  }),
+];

@@ -1,0 +1,152 @@
+import 'server-only';
+import { z } from 'zod';
+import type { Actor } from '@/lib/platform/audit/write';
+import { scanTarget } from '@/lib/table-backups/offsite-storage/copies';
+import { testTarget } from '@/lib/table-backups/offsite-storage/open-store';
+import { Location, TargetInput } from '@/lib/table-backups/offsite-storage/schemas';
+import {
+  deleteTarget,
+  listTargetNames,
+  listTargets,
+  saveTarget,
+} from '@/lib/table-backups/offsite-storage/targets';
+import { changesOf } from '../changes';
+import { Paging, pageList, pageOf } from '../paging';
+import { type ApiRoute, command, route } from '../route';
+import { named, Text } from '../schemas';
+import { existingCluster } from './existing-cluster';
+import { byId, requireClusterIds } from './lookups';
+
+const Target = named(
+  'OffsiteTarget',
+  z.object({
+    id: z.string(),
+    name: z.string(),
+    location: Location,
+    address: z.string(),
+    copies: z.number(),
+    isEncrypted: z.boolean(),
+    rateLimit: z.number().nullable(),
+    clusterIds: z.array(z.string()).nullable(),
+  }),
+);
+
+const { shape } = TargetInput;
+const NewTarget = TargetInput.omit({ id: true }).extend({
+  secretKey: shape.secretKey.describe('The secret key for S3. Send it again when you change the endpoint.'),
+  encryptionKey: shape.encryptionKey.describe(
+    'A key from `age-keygen`, or null for no encryption. Keep a copy, because Deck never returns it.',
+  ),
+  rateLimit: shape.rateLimit.describe('In MB/s, or null for no limit.'),
+  clusterIds: shape.clusterIds.describe('The clusters that may use the target, or null for all.'),
+});
+
+const Tested = z.object({ warnings: z.array(Text) });
+
+const targetOf = async (id: string) => byId(await listTargets(), id);
+
+async function changed(id: string, changes: Partial<TargetInput>): Promise<TargetInput> {
+  const { name, location } = await targetOf(id);
+  return { id, name, location, ...changes };
+}
+
+async function save(input: TargetInput, actor: Actor): Promise<z.input<typeof Target>> {
+  await requireClusterIds(['clusterIds'], input.clusterIds ?? []);
+  return targetOf(await saveTarget(input, actor));
+}
+
+const path = '/offsite-targets';
+const read = { method: 'GET', tag: 'Backups', role: 'administrator' } as const;
+const write = { ...read, method: 'POST', exempt: 'deck-only' } as const;
+
+export const offsiteTargetRoutes: ApiRoute[] = [
+  route({
+    ...read,
+    id: 'listOffsiteTargets',
+    path,
+    summary: 'List off-site targets by name',
+    query: Paging,
+    response: pageOf(Target),
+    handle: async ({ query }) => pageList(await listTargets(), query, ({ name }) => name),
+  }),
+  route({
+    ...read,
+    id: 'listClusterOffsiteTargets',
+    path: `/clusters/{clusterId}${path}`,
+    summary: 'List the off-site targets that a cluster may use',
+    query: Paging,
+    response: pageOf(Target.pick({ id: true, name: true })),
+    handle: async ({ params, query }) =>
+      pageList(await listTargetNames(await existingCluster(params)), query, ({ name }) => name),
+  }),
+  route({
+    ...read,
+    id: 'getOffsiteTarget',
+    path: `${path}/{targetId}`,
+    summary: 'Get an off-site target',
+    response: Target,
+    handle: ({ params }) => targetOf(params.targetId),
+  }),
+  route({
+    ...write,
+    id: 'createOffsiteTarget',
+    path,
+    summary: 'Add an off-site target',
+    actions: ['saveOffsiteTargetAction'],
+    body: NewTarget,
+    response: Target,
+    handle: ({ body, actor }) => save(body, actor),
+  }),
+  route({
+    ...write,
+    id: 'updateOffsiteTarget',
+    path: `${path}/{targetId}`,
+    summary: 'Change an off-site target',
+    actions: ['saveOffsiteTargetAction'],
+    body: changesOf(NewTarget),
+    response: Target,
+    handle: async ({ params, body, actor }) => save(await changed(params.targetId, body), actor),
+  }),
+  route({
+    ...write,
+    id: 'testNewOffsiteTarget',
+    path: `${path}/test`,
+    summary: 'Test an off-site target without saving it',
+    actions: ['testOffsiteTargetAction'],
+    body: NewTarget,
+    response: Tested,
+    handle: async ({ body, actor }) => ({ warnings: await testTarget(body, actor) }),
+  }),
+  route({
+    ...write,
+    id: 'testOffsiteTarget',
+    path: `${path}/{targetId}/test`,
+    summary: 'Test a saved off-site target, optionally with changes that are not saved',
+    actions: ['testOffsiteTargetAction'],
+    body: changesOf(NewTarget),
+    response: Tested,
+    handle: async ({ params, body, actor }) => ({
+      warnings: await testTarget(await changed(params.targetId, body), actor),
+    }),
+  }),
+  route({
+    ...write,
+    id: 'scanOffsiteTarget',
+    path: `${path}/{targetId}/scan`,
+    summary: 'Find the copies in an off-site target',
+    actions: ['scanOffsiteTargetAction'],
+    response: z.object({
+      found: z.number(),
+      unreadable: z.array(z.object({ path: z.string(), message: Text, seen: z.string() })),
+    }),
+    handle: ({ params, actor }) => scanTarget({ id: params.targetId }, actor),
+  }),
+  command({
+    ...write,
+    id: 'deleteOffsiteTarget',
+    path: `${path}/{targetId}/delete`,
+    summary: 'Remove an off-site target and keep its files',
+    actions: ['deleteOffsiteTargetAction'],
+    handle: ({ params, actor }) => deleteTarget({ id: params.targetId }, actor),
+  }),
+];

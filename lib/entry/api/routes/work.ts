@@ -1,0 +1,48 @@
+import 'server-only';
+import { z } from 'zod';
+import { activityOf, stopActivity } from '@/lib/workspace/jobs/activity';
+import { StopActivityInput } from '@/lib/workspace/jobs/types';
+import { forward } from '../forward';
+import { type ApiRoute, route } from '../route';
+import { EpochMs, Text } from '../schemas';
+
+const Owned = z.object({ node: z.string(), id: z.string(), user: z.string() });
+const Script = Owned.extend({ text: z.string() });
+
+const Work = z.object({
+  nodes: z.number().describe('How many nodes were queried. Only running nodes are.'),
+  running: z.array(Script.extend({ session: z.string(), from: z.string(), startedAt: EpochMs })),
+  jobs: z.array(Script.extend({ state: z.string(), receivedAt: EpochMs, error: z.string().optional() })),
+  scheduled: z.array(
+    Script.extend({ frequency: z.string(), time: z.string(), days: z.string(), until: z.string() }),
+  ),
+  sessions: z.array(Owned.extend({ from: z.string(), memoryBytes: z.number(), own: z.boolean() })),
+  missed: z.array(z.object({ node: z.string(), why: Text })).describe('The nodes that did not respond.'),
+});
+
+const path = '/clusters/{clusterId}/work';
+const tag = 'Streams and jobs';
+
+export const workRoutes: ApiRoute[] = [
+  route({
+    id: 'getWork',
+    method: 'GET',
+    path,
+    tag,
+    summary: 'Read a cluster’s running queries, jobs and sessions',
+    role: 'viewer',
+    response: Work,
+    handle: ({ params }) => activityOf(params.clusterId),
+  }),
+  forward({
+    id: 'stopWork',
+    path: `${path}/stop`,
+    summary: 'Cancel a query or job, or close a session',
+    tag,
+    role: 'operator',
+    exempt: 'checks-itself',
+    actions: ['stopActivityAction'],
+    input: StopActivityInput,
+    run: stopActivity,
+  }),
+];
