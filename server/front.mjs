@@ -7,7 +7,7 @@ import { hostOf, isFromDeck, isFromDeckUrl } from './own-origin.mjs';
 /** @typedef {{ deckUrl: string, behindProxy?: boolean }} Options */
 
 const WHOLE_MS = 60_000;
-const UPLOAD = /^\/api\/(packages|clusters\/[^/]+\/plugins)\/upload/;
+const UPLOAD = /^\/api\/(v1\/)?(packages|clusters\/[^/]+\/plugin(s|-files))\/upload/;
 const WARN_AGAIN_MS = 3_600_000;
 
 /**

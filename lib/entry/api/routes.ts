@@ -11,12 +11,14 @@ import { clusterRoutes } from './routes/clusters';
 import { configRoutes } from './routes/config';
 import { configRepairRoutes } from './routes/config-repair';
 import { connectionRoutes } from './routes/connections';
+import { credentialRoutes } from './routes/credentials';
 import { healthRoutes } from './routes/health';
-import { inventoryRoutes } from './routes/inventory';
+import { hostRoutes } from './routes/hosts';
 import { maintenanceRoutes } from './routes/maintenance';
 import { offsiteRoutes } from './routes/offsite';
 import { offsiteTargetRoutes } from './routes/offsite-targets';
 import { operationRoutes } from './routes/operations';
+import { packageRoutes } from './routes/packages';
 import { pluginRoutes } from './routes/plugins';
 import { replicaRoutes } from './routes/replicas';
 import { reportRoutes } from './routes/reports';
@@ -29,6 +31,7 @@ import { streamRoutes } from './routes/streams';
 import { supportRoutes } from './routes/support';
 import { tableBackupRoutes } from './routes/table-backups';
 import { tokenRoutes } from './routes/token';
+import { upgradeRoutes } from './routes/upgrades';
 import { userRoutes } from './routes/users';
 import { workRoutes } from './routes/work';
 
@@ -47,7 +50,10 @@ export const apiRoutes: readonly ApiRoute[] = [
   ...backupRoutes,
   ...tableBackupRoutes,
   ...offsiteRoutes,
-  ...inventoryRoutes,
+  ...hostRoutes,
+  ...credentialRoutes,
+  ...packageRoutes,
+  ...upgradeRoutes,
   ...alertRoutes,
   ...backupPolicyRoutes,
   ...accountRoutes,

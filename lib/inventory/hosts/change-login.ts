@@ -4,6 +4,7 @@ import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { updateHost } from './add-hosts';
 import { mayAllowAddress } from './allowed-addresses';
+import { requireNoBackupCopies } from './backup-uses';
 import { CredentialInput } from './credential-schemas';
 import { createCredential, freeName } from './credentials';
 import { secretsOf } from './target';
@@ -64,4 +65,21 @@ export async function workAs(hostIds: string[], user: string, actor: Actor): Pro
       await writeAudit(tx, actor, { action: 'credential.update', ...about('credential', id, name), details });
     });
   }
+}
+
+/** Throws HOST-IN-USE if anything but the cluster of this name depends on the host's login. */
+export async function requireUnshared(id: string, cluster?: string): Promise<void> {
+  const name = { select: { name: true } };
+  const host = await db().host.findUniqueOrThrow({
+    where: { id },
+    include: { behind: name, clusters: { select: { cluster: name } } },
+  });
+  await requireNoBackupCopies(db(), host);
+  const others = host.clusters.map((each) => each.cluster).filter((each) => each.name !== cluster);
+  const names = [...others, ...host.behind].map((each) => each.name).join(', ');
+  if (names === '') return;
+  throw new AppError('HOST-IN-USE', {
+    en: `Deck needs the login of ${host.name} for ${names}.`,
+    zh: `Deck 需要通过 ${host.name} 的现有登录方式访问 ${names}。`,
+  });
 }

@@ -1,11 +1,13 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import { AppError } from '@/lib/core/errors';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { seal } from '@/lib/platform/secrets/seal';
 import { usableKey } from '@/lib/protocols/ssh/private-key';
 import { CredentialInput, type CredentialRow } from './credential-schemas';
+import { secretsOf } from './target';
 
 /** An administrator's credentials are shared with everyone; an operator's are private to that operator. */
 const ownerOf = ({ role, userId }: Actor) => (role === 'administrator' ? null : (userId ?? null));
@@ -69,6 +71,17 @@ export async function createCredential(raw: CredentialInput, actor: Actor): Prom
     });
   });
   return id;
+}
+
+/** Returns the id of an equal credential. It compares only those that the actor may send anywhere, so it cannot be used to guess another user's password. */
+export async function equalCredential(raw: CredentialInput, actor: Actor): Promise<string | undefined> {
+  const wanted = { id: '', ...rowOf('', await parseCredential(raw), actor) };
+  const { name, username, kind, sudo, workAs, ownerId } = wanted;
+  const rows = await db().credential.findMany({
+    where: { username, kind, sudo, workAs, ownerId, ...(raw.name && { name }) },
+    orderBy: { createdAt: 'asc' },
+  });
+  return rows.find((row) => isDeepStrictEqual(secretsOf(row), secretsOf(wanted)))?.id;
 }
 
 /** Replaces a credential's login and secrets, for all hosts that use it. */

@@ -6,6 +6,7 @@ import { probeHostKey } from '@/lib/protocols/ssh/host-key';
 import { viaOf } from './target';
 
 const deadlineMs = 10_000;
+const KEY_TYPES = ['ssh-ed25519', 'ecdsa-sha2-nistp256', 'ssh-rsa'];
 
 export interface OfferedKey {
   hostId: string;
@@ -16,10 +17,18 @@ export interface OfferedKey {
   pinned?: string;
 }
 
-/** Fetches a host's key without logging in, so that a user can compare the fingerprint. */
-export async function offeredKey(hostId: string): Promise<OfferedKey> {
+/** Fetches a host's key without logging in, so that a user can compare the fingerprint. Of the host's keys, it prefers an `expected` one. */
+export async function offeredKey(hostId: string, expected: string[] = []): Promise<OfferedKey> {
   const host = await db().host.findUniqueOrThrow({ where: { id: hostId } });
-  const key = await probeHostKey(host.address, host.port, { timeoutMs: deadlineMs, via: await viaOf(host) });
+  const via = await viaOf(host);
+  const probe = (hostKeyType?: string) =>
+    probeHostKey(host.address, host.port, { timeoutMs: deadlineMs, via, hostKeyType });
+  let key = await probe(host.hostKeyType ?? undefined);
+  for (const type of KEY_TYPES.filter((each) => each !== key.algorithm)) {
+    if (expected.length === 0 || expected.includes(key.fingerprint)) break;
+    const other = await probe(type);
+    if (expected.includes(other.fingerprint)) key = other;
+  }
   const differs = host.hostKey && host.hostKey !== key.fingerprint;
   return {
     hostId,
@@ -34,11 +43,11 @@ export async function acceptHostKey(
   input: { hostId: string; fingerprint: string },
   actor: Actor,
 ): Promise<void> {
-  const offered = await offeredKey(input.hostId);
+  const offered = await offeredKey(input.hostId, [input.fingerprint]);
   if (offered.fingerprint !== input.fingerprint) {
     throw new AppError('HOST-KEY-MOVED', {
       en: `The SSH host key that ${offered.address} now presents is not the key you were asked to accept.`,
-      zh: `${offered.address} 当前的 SSH 主机密钥与页面上请您确认的密钥不一致。`,
+      zh: `${offered.address} 当前的 SSH 主机密钥与请您确认的密钥不一致。`,
       seen: offered.fingerprint,
     });
   }

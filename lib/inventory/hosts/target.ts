@@ -8,9 +8,9 @@ import { requireAllowedAddress } from './allowed-addresses';
 
 const opened = (sealed: string | null, context: string) => (sealed ? unseal(sealed, context) : undefined);
 
-/** Returns a credential's secrets by name. Call it only to mask them; code that connects gets them from `targetFor`. */
+/** Returns a credential's secrets by name. Call it only to mask or compare them; code that connects gets them from `targetFor`. */
 export function secretsOf(
-  c: Credential,
+  c: Pick<Credential, 'id' | Extract<keyof Credential, `${string}Sealed`>>,
 ): Partial<Record<'password' | 'privateKey' | 'passphrase' | 'sudoPassword', string>> {
   const context = (field: string) => `credential:${c.id}:${field}`;
   const secrets = {
@@ -33,6 +33,7 @@ function targetOf(host: Host & { credential: Credential }, via: SshTarget | unde
     ...(credential.workAs && { workAs: credential.workAs }),
     ...secretsOf(credential),
     ...(host.hostKey ? { hostKey: host.hostKey } : {}),
+    ...(host.hostKeyType && { hostKeyType: host.hostKeyType }),
     ...(via && { via }),
   };
 }

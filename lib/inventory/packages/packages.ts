@@ -61,22 +61,31 @@ async function inspectUpload({ path }: Received, givenName: string) {
 
 /**
  * Inspects a received file and keeps it if it is a DolphinDB package or an image, otherwise removes it. Returns its
- * id. Throws PACKAGE-… and IMAGE-….
+ * id. With `reuse`, a package that Deck already has is not an error. Throws PACKAGE-… and IMAGE-….
  */
-export async function acceptUpload(received: Received, givenName: string, actor: Actor): Promise<string> {
+export async function acceptUpload(
+  received: Received,
+  givenName: string,
+  actor: Actor,
+  { reuse = false } = {},
+): Promise<string> {
   try {
     const found = await inspectUpload(received, givenName);
     const { sha256 } = received;
     const row = { ...found, source: 'upload', sha256, sizeBytes: BigInt(received.sizeBytes) };
     // Deck's automatic backups hold the rows of packages, but not their files.
-    const lost = await db().package.findFirst({
+    const same = await db().package.findFirst({
       where: { sha256, source: 'upload', fileName: row.fileName },
     });
-    if (lost && !existsSync(await uploadedFile(sha256))) {
+    if (same && !existsSync(await uploadedFile(sha256))) {
       await withLock(sha256, () => keepFile(received));
-      const record = { ...about('package', lost.id, row.fileName), details: { sha256 } };
+      const record = { ...about('package', same.id, row.fileName), details: { sha256 } };
       await writeAudit(db(), actor, { action: 'package.upload', ...record });
-      return lost.id;
+      return same.id;
+    }
+    if (same && reuse) {
+      await rm(received.path);
+      return same.id;
     }
     await refuseDuplicate(row);
     return await withLock(sha256, async () => {

@@ -2,6 +2,7 @@ import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
+import { z } from 'zod';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { AppError } from '@/lib/core/errors';
 import { bodyWithin } from '@/lib/core/http/body';
@@ -15,6 +16,11 @@ import { seal, unseal } from '@/lib/platform/secrets/seal';
 import { inspectScript } from './inspect-script';
 import { inspectZip } from './inspect-zip';
 import type { FileDetails, Inspected, PluginFile } from './schemas';
+
+export const PluginFileName = z
+  .string()
+  .max(200)
+  .regex(/^[^\p{C}/]*$/u);
 
 const MAX_ZIP_BYTES = 2 ** 30;
 const MAX_SCRIPT_BYTES = 2 * 2 ** 20;

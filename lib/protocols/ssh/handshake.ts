@@ -1,5 +1,5 @@
 import type { Duplex } from 'node:stream';
-import ssh2, { type Client } from 'ssh2';
+import ssh2, { type Algorithms, type Client, type ServerHostKeyAlgorithm } from 'ssh2';
 import type { AppError } from '@/lib/core/errors';
 import type { LoginSlot } from '@/lib/core/login-guard';
 import { makeAuthChooser } from './auth';
@@ -128,6 +128,7 @@ export function shake(
         privateKey: target.privateKey,
         passphrase: target.passphrase,
         authHandler,
+        algorithms: preferring(target.hostKeyType),
         hostVerifier: (key: Buffer) => {
           keyError = checkKey(key);
           return !keyError;
@@ -142,6 +143,16 @@ export function shake(
       fail(badKey(address, username, error));
     }
   });
+}
+
+/** Other types stay allowed, so that a host that lost the key is reported as changed. */
+function preferring(keyType = ''): Algorithms {
+  const families: ServerHostKeyAlgorithm[][] = [
+    ['ecdsa-sha2-nistp256', 'ecdsa-sha2-nistp384', 'ecdsa-sha2-nistp521'],
+    ['rsa-sha2-512', 'rsa-sha2-256', 'ssh-rsa'],
+  ];
+  const first = families.find((family) => family.some((name) => name === keyType));
+  return first ? { serverHostKey: { remove: first, prepend: first, append: [] } } : {};
 }
 
 /** `received` is what the host has sent, if the key exchange is not complete. */

@@ -7,7 +7,7 @@ import type { ConnectOptions, SshTarget } from './types';
 export async function probeHostKey(
   address: string,
   port: number,
-  { via, ...options }: ConnectOptions & Pick<SshTarget, 'via'>,
+  { via, hostKeyType, ...options }: ConnectOptions & Pick<SshTarget, 'via' | 'hostKeyType'>,
 ): Promise<HostKey> {
   let seen: HostKey | undefined;
   const refuse = (key: Buffer) => {
@@ -15,7 +15,9 @@ export async function probeHostKey(
     return hostKeyUnknown(address, seen.fingerprint);
   };
   try {
-    (await dial({ address, port, username: 'deck', sudo: 'none', via }, options, refuse)).destroy();
+    (
+      await dial({ address, port, username: 'deck', sudo: 'none', via, hostKeyType }, options, refuse)
+    ).destroy();
   } catch (error) {
     if (!seen) throw error;
   }

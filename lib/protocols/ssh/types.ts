@@ -18,6 +18,8 @@ export interface SshTarget {
    * reports the fingerprint it saw.
    */
   hostKey?: string;
+  /** The type of key to ask for first, such as `ssh-rsa`. A host usually has several keys. */
+  hostKeyType?: string;
   /** The jump host, if any. It sees neither the credentials nor the traffic. */
   via?: SshTarget;
 }

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
-import http, { type IncomingMessage } from 'node:http';
+import { createReadStream } from 'node:fs';
+import http, { type ClientRequest, type IncomingMessage } from 'node:http';
 import https from 'node:https';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -21,6 +22,22 @@ interface Request {
   path: string;
   body?: object;
   key?: string;
+  file?: Upload;
+}
+
+interface Upload {
+  path: string;
+  size: number;
+  onProgress(bytes: number): void;
+}
+
+/** An upload may take hours, so only a pause times out. */
+function stream({ path, size, onProgress }: Upload, sent: ClientRequest): void {
+  const source = createReadStream(path, { end: size - 1 });
+  sent.setTimeout(TIMEOUT_MS.POST, () => sent.destroy(new Error('the upload made no progress')));
+  sent.once('close', () => source.destroy());
+  source.on('error', (error) => sent.destroy(error)).pipe(sent);
+  source.on('data', () => onProgress(source.bytesRead));
 }
 
 function unreachable({ host }: URL, error: NodeJS.ErrnoException): Failure {
@@ -47,7 +64,13 @@ function notDeck({ origin }: URL, { statusCode = 0, headers }: IncomingMessage):
     en: `The response from ${origin} did not come from Deck’s API.`,
     zh: `${origin} 的响应并非来自 Deck 的 API。`,
     seen: [`HTTP ${statusCode}`, headers.location].filter(Boolean).join(' → '),
-    remedy: { en: 'Check the address in DECK_URL or --url.', zh: '请检查 DECK_URL 或 --url 中的地址。' },
+    remedy:
+      statusCode === 413
+        ? {
+            en: 'Raise the limit on request size in the proxy in front of Deck, such as client_max_body_size in nginx.',
+            zh: '请调大 Deck 前端代理的请求大小上限，例如 nginx 的 client_max_body_size。',
+          }
+        : { en: 'Check the address in DECK_URL or --url.', zh: '请检查 DECK_URL 或 --url 中的地址。' },
   });
   return failure(error, EXIT.noAccess, statusCode >= 502);
 }
@@ -78,6 +101,11 @@ export class Api {
   post<T>(path: string, body: object = {}, key?: string): Promise<T> {
     const request = { method: 'POST', path, body, key } as const;
     return key ? this.retried(request) : this.send(request);
+  }
+
+  /** Streams a file. It is retried, because Deck stores the same file only once. */
+  upload<T>(path: string, file: Upload): Promise<T> {
+    return this.retried({ method: 'POST', path, file });
   }
 
   /** Reads all pages of a list. */
@@ -127,19 +155,32 @@ export class Api {
     throw new Failure(value.error as Problem, exitCodeOf(status), status > 500);
   }
 
-  private async exchange({ method, path, body, key }: Request) {
+  private async exchange({ method, path, body, key, file }: Request) {
     const { url, token, ca } = this.connection;
     const headers = {
       authorization: `Bearer ${token}`,
       ...(body && { 'content-type': 'application/json' }),
+      // With "close", a rejection would reset the connection before its reason is read.
+      ...(file && {
+        'content-type': 'application/octet-stream',
+        'content-length': file.size,
+        connection: 'keep-alive',
+      }),
       ...(key && { 'idempotency-key': key }),
     };
-    const options = { method, headers, ca, agent: false, signal: AbortSignal.timeout(TIMEOUT_MS[method]) };
+    const options = {
+      method,
+      headers,
+      ca,
+      agent: false,
+      signal: file ? undefined : AbortSignal.timeout(TIMEOUT_MS[method]),
+    };
     const sent = (url.protocol === 'https:' ? https : http).request(`${url}${path}`, options);
-    sent.end(body && JSON.stringify(body));
+    if (file) stream(file, sent);
+    else sent.end(body && JSON.stringify(body));
     const [response] = (await once(sent, 'response')) as [IncomingMessage];
     // From here on, reading the response reports the same error.
     sent.on('error', () => {});
-    return { response, body: await text(response) };
+    return { response, body: await text(response).finally(() => sent.destroy()) };
   }
 }

@@ -1,15 +1,8 @@
-import { z } from 'zod';
 import { OfCluster } from '@/lib/cluster/records/schemas';
 import { defineRoute } from '@/lib/identity/auth/route';
-import { addPluginFile } from '@/lib/inventory/plugins/store';
+import { addPluginFile, PluginFileName } from '@/lib/inventory/plugins/store';
 
-const Input = OfCluster.extend({
-  name: z
-    .string()
-    .max(200)
-    .regex(/^[^\p{C}/]*$/u)
-    .default(''),
-});
+const Input = OfCluster.extend({ name: PluginFileName.default('') });
 
 /** Receives a file as the raw request body. Its code will run on hosts, so it needs the role that a package needs. */
 export const POST = defineRoute(

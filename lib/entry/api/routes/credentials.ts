@@ -1,0 +1,109 @@
+import 'server-only';
+import { z } from 'zod';
+import { credentialChoices, saveAddresses } from '@/lib/inventory/hosts/allowed-addresses';
+import { CredentialInput, mayBecome, SaveAddressesInput } from '@/lib/inventory/hosts/credential-schemas';
+import {
+  createCredential,
+  deleteCredential,
+  equalCredential,
+  listCredentials,
+  updateCredential,
+} from '@/lib/inventory/hosts/credentials';
+import { db } from '@/lib/platform/db/client';
+import { Paging, pageList, pageOf } from '../paging';
+import { invalidField } from '../parse';
+import { type ApiRoute, command, route } from '../route';
+
+const Credential = z.object({
+  id: z.string(),
+  name: z.string(),
+  addresses: z.string().describe('Where Deck may send its secrets.'),
+  username: z.string().optional(),
+  kind: z.string().optional(),
+  sudo: z.string().optional(),
+  workAs: z.string().optional(),
+  hosts: z.number().optional().describe('How many hosts use it.'),
+  owner: z.string().optional().describe('The operator to whom it is private.'),
+});
+
+const Login = z
+  .object(CredentialInput.shape)
+  .describe(
+    '`kind: password` needs `password`, and `kind: key` needs the text of `privateKey`. `sudoPassword` defaults to `password`.',
+  );
+
+/** The rules of `CredentialInput`, whose own errors point to the fields of a form. */
+function requireComplete(login: CredentialInput): void {
+  const secret = login.kind === 'key' ? 'privateKey' : 'password';
+  if (!login[secret]) invalidField([secret], `Required when kind is ${login.kind}`);
+  if (login.sudo === 'password' && !login.sudoPassword && !login.password)
+    invalidField(['sudoPassword'], 'Required when sudo is password');
+  if (login.workAs && !mayBecome(login)) invalidField(['workAs'], 'Needs sudo, or the user root');
+}
+
+const write = { tag: 'Inventory', role: 'administrator', exempt: 'deck-only' } as const;
+
+export const credentialRoutes: ApiRoute[] = [
+  route({
+    id: 'listCredentials',
+    method: 'GET',
+    path: '/credentials',
+    tag: 'Inventory',
+    summary: 'List SSH credentials, without their secrets',
+    description: 'Operators get the id, name and addresses of the credentials that they may use.',
+    role: 'operator',
+    query: Paging,
+    response: pageOf(Credential),
+    async handle({ query, actor }) {
+      const all = await (actor.role === 'administrator' ? listCredentials() : credentialChoices(actor));
+      return pageList<z.infer<typeof Credential>>(all, query, ({ name }) => name);
+    },
+  }),
+  route({
+    ...write,
+    id: 'createCredential',
+    method: 'POST',
+    path: '/credentials',
+    summary: 'Store an SSH credential',
+    description:
+      'An administrator’s credential is shared, and an operator’s is private. Sending the same login and secrets again returns the same id.',
+    role: 'operator',
+    actions: ['createOwnCredentialAction'],
+    body: Login,
+    response: z.object({ id: z.string() }),
+    async handle({ body, actor }) {
+      requireComplete(body);
+      return { id: (await equalCredential(body, actor)) ?? (await createCredential(body, actor)) };
+    },
+  }),
+  command({
+    ...write,
+    id: 'updateCredential',
+    path: '/credentials/{credentialId}',
+    summary: 'Replace the login and all secrets of a credential, for every host that uses it',
+    actions: ['updateCredentialAction'],
+    body: Login,
+    async handle({ params, body, actor }) {
+      const { id, name } = await db().credential.findUniqueOrThrow({ where: { id: params.credentialId } });
+      requireComplete(body);
+      await updateCredential(id, { name, ...body }, actor);
+    },
+  }),
+  command({
+    ...write,
+    id: 'saveCredentialAddresses',
+    path: '/credentials/{credentialId}/addresses',
+    summary: 'Set the addresses to which a credential may be sent',
+    actions: ['saveAddressesAction'],
+    body: SaveAddressesInput.omit({ id: true }),
+    handle: ({ params, body, actor }) => saveAddresses({ id: params.credentialId, ...body }, actor),
+  }),
+  command({
+    ...write,
+    id: 'deleteCredential',
+    path: '/credentials/{credentialId}/delete',
+    summary: 'Delete a credential that no host uses',
+    actions: ['deleteCredentialAction'],
+    handle: ({ params, actor }) => deleteCredential(params.credentialId, actor),
+  }),
+];

@@ -1,0 +1,175 @@
+import type { Text } from '@/lib/core/text';
+import type { Host } from '@/lib/entry/api/routes/hosts';
+import { UsageError } from '../usage-error';
+import type { Context } from './context';
+import { EXIT, Failure } from './failure';
+import { confirmKeys, fingerprintIn, type ScannedKey, scanKey } from './host-keys';
+import {
+  addHost,
+  changeHost,
+  credentialIdOf,
+  differs,
+  hostIn,
+  jumpHostId,
+  keepHost,
+  type WantedHost,
+} from './host-records';
+import { readKnownHosts } from './known-hosts';
+
+export type { WantedHost, WantedLogin } from './host-records';
+
+interface Options {
+  dryRun?: boolean;
+  /** The path of a known_hosts file. --known-hosts overrides it. */
+  knownHosts?: string;
+  /** The field or flags that give a login, for errors. */
+  loginHint: string;
+  /** The name of the one cluster whose hosts may be changed. */
+  cluster?: string;
+  /** Only the first host must let Deck sign in. */
+  partial?: boolean;
+}
+
+/** Returns the hosts that Deck has, in the same order. Changes nothing. */
+export async function findHosts(wanted: WantedHost[], { api }: Context): Promise<(Host | undefined)[]> {
+  const all = await api.list<Host>('/hosts');
+  return wanted.map((each) => hostIn(all, each));
+}
+
+export const retryRemedy = (where: string): Text => ({
+  en: `Correct the login (${where}) and repeat the command. Deck does not send a rejected secret again, because that can lock the account. If you have fixed the account instead, add --retry-login.`,
+  zh: `请更正登录信息（${where}）后重新执行命令。为避免账户被锁定，Deck 不会再次发送被拒绝的密码或密钥。如已在服务器端修复账户，请添加 --retry-login。`,
+});
+
+/** Returns the host with the wanted addresses and route. A dry run returns undefined instead of changing anything. */
+async function ensureRecord(
+  wanted: WantedHost,
+  all: Host[],
+  options: Options,
+  context: Context,
+): Promise<Host | undefined> {
+  const { address, login, nodeAddress, nodePorts } = wanted;
+  const viaId = jumpHostId(all, wanted);
+  const settings = { viaId, nodeAddress, nodePorts };
+  let host = hostIn(all, wanted);
+  if (options.dryRun) {
+    if (login && 'credential' in login && !host) await credentialIdOf(login, context);
+    if (host && !differs(host, settings)) return host;
+    context.out.progress({
+      en: `Would ${host ? 'change' : 'add'} the host ${address}.`,
+      zh: `将${host ? '修改' : '添加'}主机 ${address}。`,
+    });
+    return undefined;
+  }
+  if (!host && login)
+    host = await addHost(wanted, { credentialId: await credentialIdOf(login, context), viaId }, context);
+  return host && changeHost(host, settings, options.cluster, context);
+}
+
+/** Gives a host the wanted login, pins its trusted key and signs in. */
+async function signIn(
+  { host: before, fingerprint }: ScannedKey,
+  { login }: WantedHost,
+  { cluster, loginHint }: Options,
+  context: Context,
+): Promise<Host> {
+  const { api, out, flags } = context;
+  const { name, hostKey, credentialId } = before;
+  const path = `/hosts/${before.id}`;
+  const isShared = before.clusters.some((each) => each.name !== cluster);
+  if (login && isShared) keepHost(before, context);
+  else if (login)
+    await changeHost(before, { credentialId: await credentialIdOf(login, context) }, cluster, context);
+  let host = before;
+  if (hostKey !== fingerprint) {
+    host = await api.post<Host>(`${path}/key/accept`, { fingerprint });
+    out.progress({
+      en: `Trusted the host key of ${name}: ${fingerprint}${hostKey ? `, which replaces ${hostKey}` : ''}`,
+      zh: `已信任 ${name} 的主机密钥：${fingerprint}${hostKey ? `，替换原密钥 ${hostKey}` : ''}`,
+    });
+  } else host = await api.post<Host>(`${path}/check`, { retryLogin: flags['retry-login'] });
+  const problem = host.lastError;
+  if (!problem) {
+    out.progress({
+      en: `Signed in to ${name} as ${host.username}.`,
+      zh: `已以 ${host.username} 登录 ${name}。`,
+    });
+    return host;
+  }
+  // A typing error must not cost a host the login that worked.
+  if (host.credentialId !== credentialId && before.checkedAt && !before.lastError)
+    await api
+      .post(path, { credentialId })
+      .then(() => api.post(`${path}/check`))
+      .catch((error: Failure) => out.problem(error.problem));
+  const isRejected = ['SSH-AUTH', 'SSH-SUDO-PASSWORD'].includes(problem.code);
+  const where = isShared ? `POST /api/v1/credentials/${credentialId}` : loginHint;
+  throw new Failure(isRejected ? { ...problem, remedy: retryRemedy(where) } : problem, EXIT.rejected);
+}
+
+/**
+ * Adds the hosts that Deck lacks, verifies all their keys, and only then signs in. Returns them in the same order.
+ * A dry run changes nothing, and returns undefined for a host that is not ready.
+ */
+export async function ensureHosts(
+  wanted: WantedHost[],
+  options: Options,
+  context: Context,
+): Promise<(Host | undefined)[]> {
+  const { api, out, flags } = context;
+  const given = (flags['host-key'] ?? [])
+    .flatMap((each) => each.split(','))
+    .map((each) => fingerprintIn(each, '--host-key'));
+  const required = wanted.map(
+    ({ address, hostKey }) => hostKey && fingerprintIn(hostKey, `hostKey of ${address}`),
+  );
+  const knownHosts = await readKnownHosts(flags['known-hosts'] ?? options.knownHosts);
+  const all = await api.list<Host>('/hosts');
+  const lacking = wanted.find((each) => !each.login && !hostIn(all, each));
+  if (lacking)
+    throw new UsageError(
+      `${lacking.address} is not in Deck yet, so it needs an SSH login: ${options.loginHint}`,
+    );
+  const tolerated =
+    (at: number) =>
+    (error: unknown): undefined => {
+      if (
+        !options.partial ||
+        at === 0 ||
+        !(error instanceof Failure && error.problem.code.startsWith('SSH-'))
+      )
+        throw error;
+      out.problem(error.problem);
+    };
+
+  const hosts: (Host | undefined)[] = [];
+  const keys: (ScannedKey | undefined)[] = [];
+  for (const [at, each] of wanted.entries()) {
+    const host = await ensureRecord(each, all, options, context);
+    hosts.push(host);
+    keys.push(
+      host &&
+        (await scanKey(host, { required: required[at], given, knownHosts }, context).catch(tolerated(at))),
+    );
+  }
+  await confirmKeys(
+    keys.flatMap((key) => key ?? []),
+    context,
+  );
+
+  // One at a time: if the hosts share a directory account, a wrong password on each would lock it.
+  for (const [at, each] of wanted.entries()) {
+    const key = keys[at];
+    if (!key) continue;
+    if (!options.dryRun)
+      hosts[at] = (await signIn(key, each, options, context).catch(tolerated(at))) ?? key.host;
+    else if (key.host.hostKey !== key.fingerprint) {
+      out.progress({
+        en: `Would trust the host key of ${key.host.name}.`,
+        zh: `将信任 ${key.host.name} 的主机密钥。`,
+      });
+      hosts[at] = undefined;
+    }
+  }
+  return hosts;
+}

@@ -1,0 +1,108 @@
+import { show } from '@/lib/core/show';
+import type { Host } from '@/lib/entry/api/routes/hosts';
+import type { CredentialInput } from '@/lib/inventory/hosts/credential-schemas';
+import { UsageError } from '../usage-error';
+import type { Context } from './context';
+import { Failure } from './failure';
+
+/** The name of a stored credential, or a login with the values of its secrets. */
+export type WantedLogin =
+  | { credential: string }
+  | ({ user: string } & Partial<Omit<CredentialInput, 'name' | 'username' | 'kind'>>);
+
+/** For a host that Deck has, a field that is left out keeps its value. */
+export interface WantedHost {
+  /** For SSH. */
+  address: string;
+  port?: number;
+  nodeAddress?: string;
+  hostKey?: string;
+  /** The name or address of a jump host that Deck has. */
+  via?: string;
+  nodePorts?: Host['nodePorts'];
+  login?: WantedLogin;
+}
+
+/** Finds a host by its SSH address, or else by its name or its address for nodes. */
+export function hostIn(all: Host[], { address, port }: WantedHost): Host | undefined {
+  const is = (text?: string) => text?.toLowerCase() === address.toLowerCase();
+  const exact = all.find((host) => is(host.address) && host.port === (port ?? 22));
+  const others = all.filter(
+    (host) => [host.name, host.address, host.nodeAddress].some(is) && host.port === (port ?? host.port),
+  );
+  if (exact || others.length < 2) return exact ?? others[0];
+  throw new UsageError(
+    `${show(address)} matches several hosts (${others.map(({ name }) => name).join(', ')}). Give its SSH port`,
+  );
+}
+
+export function jumpHostId(all: Host[], { via }: WantedHost): string | undefined {
+  if (!via) return undefined;
+  const found = hostIn(all, { address: via });
+  if (found) return found.id;
+  throw new UsageError(`via: Deck has no host ${show(via)}. Add the jump host first (docs/hosts.md)`);
+}
+
+/** Stores a login unless Deck has an equal one. No stored credential is ever edited, because other hosts may use it. */
+export async function credentialIdOf(login: WantedLogin, { api }: Context): Promise<string> {
+  if ('credential' in login) {
+    const all = await api.list<{ id: string; name: string }>('/credentials');
+    const found = all.find(({ name }) => name === login.credential);
+    if (found) return found.id;
+    const names = all.map(({ name }) => show(name)).join(', ') || 'none';
+    throw new UsageError(
+      `credential: there is no credential ${show(login.credential)}. This token can use: ${names}`,
+    );
+  }
+  const { user, sudo = 'none', ...rest } = login;
+  const body = { ...rest, username: user, sudo, kind: login.privateKey ? 'key' : 'password' };
+  return (await api.post<{ id: string }>('/credentials', body)).id;
+}
+
+export async function addHost(
+  { address, port, nodePorts }: WantedHost,
+  ids: { credentialId: string; viaId?: string },
+  { api, out }: Context,
+): Promise<Host> {
+  const added = await api.post<{ ids: string[] }>('/hosts', { addresses: address, port, nodePorts, ...ids });
+  const host = await api.get<Host>(`/hosts/${added.ids[0]}`);
+  out.progress({ en: `Added the host ${host.name}.`, zh: `已添加主机 ${host.name}。` });
+  return host;
+}
+
+export type HostSettings = Partial<Pick<Host, 'credentialId' | 'nodeAddress' | 'viaId' | 'nodePorts'>>;
+
+export function differs(host: Host, settings: HostSettings): boolean {
+  const now = { ...host, nodeAddress: host.nodeAddress ?? host.address };
+  return Object.entries(settings).some(
+    ([field, value]) => value !== undefined && value !== now[field as keyof HostSettings],
+  );
+}
+
+export function keepHost(host: Host, { out }: Context): Host {
+  out.progress({
+    en: `${host.name} is in use, so it keeps its settings and its credential ${host.credential} (user ${host.username}).`,
+    zh: `${host.name} 正在使用中，保留其原有设置和凭据 ${host.credential}（用户 ${host.username}）。`,
+  });
+  return host;
+}
+
+/** Changes a host, unless anything but `cluster` depends on it. */
+export async function changeHost(
+  host: Host,
+  settings: HostSettings,
+  cluster: string | undefined,
+  context: Context,
+): Promise<Host> {
+  if (!differs(host, settings)) return host;
+  try {
+    return await context.api.post<Host>(`/hosts/${host.id}`, {
+      ...settings,
+      ifUnused: { exceptBy: cluster },
+    });
+  } catch (error) {
+    const isInUse = error instanceof Failure && error.problem.code === 'HOST-IN-USE';
+    if (!isInUse || differs(host, { nodeAddress: settings.nodeAddress })) throw error;
+    return keepHost(host, context);
+  }
+}
