@@ -6,7 +6,7 @@ import { RequestState, RequestSummary, StartOptions } from '@/lib/change-control
 import { wantedClusters } from '@/lib/core/access';
 import { Paging, pageOf, textCursor, toPage } from '../paging';
 import { type ApiRoute, type Call, route } from '../route';
-import { FileDiff, Finding, named, Stage, Started } from '../schemas';
+import { FileDiff, Finding, named, Stage, Started, Text } from '../schemas';
 import { DryRun } from './operations';
 
 const Summary = named('RequestSummary', RequestSummary.clone());
