@@ -30,6 +30,7 @@ import { silenceRoutes } from './routes/silences';
 import { streamRoutes } from './routes/streams';
 import { supportRoutes } from './routes/support';
 import { tableBackupRoutes } from './routes/table-backups';
+import { takeOverRoutes } from './routes/take-over';
 import { tokenRoutes } from './routes/token';
 import { upgradeRoutes } from './routes/upgrades';
 import { userRoutes } from './routes/users';
@@ -50,6 +51,7 @@ export const apiRoutes: readonly ApiRoute[] = [
   ...backupRoutes,
   ...tableBackupRoutes,
   ...offsiteRoutes,
+  ...takeOverRoutes,
   ...hostRoutes,
   ...credentialRoutes,
   ...packageRoutes,

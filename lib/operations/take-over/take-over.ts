@@ -16,7 +16,7 @@ import { versionName } from '@/lib/inventory/packages/name';
 import { plannedPackage } from '@/lib/inventory/packages/to-plan-package';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
-import { createRun } from '@/lib/runs/create';
+import { type CreateRunInput, createRun } from '@/lib/runs/create';
 import { json } from '@/lib/runs/store';
 import { nameTaken } from '../deploy/create-draft';
 import { blockingFindings, refusal } from '../operation';
@@ -162,7 +162,11 @@ async function store(
 }
 
 /** Adds a running cluster to the inventory and starts the run that writes Deck's record. Returns the run's id. Throws like `reviewTakeOver`, or with the rule of a blocking or unaccepted finding. */
-export async function takeOver(input: TakeOverInput & { accepted: string[] }, actor: Actor): Promise<string> {
+export async function takeOver(
+  input: TakeOverInput & { accepted: string[] },
+  actor: Actor,
+  also?: CreateRunInput['also'],
+): Promise<string> {
   const it = await examine(input);
   const against = blockingFindings(it.findings, input);
   if (against.length > 0) {
@@ -186,7 +190,7 @@ export async function takeOver(input: TakeOverInput & { accepted: string[] }, ac
       named,
       recreationOf(it.cluster, named),
     );
-    return await createRun({ clusterId, kind: 'take-over', plan, actor });
+    return await createRun({ clusterId, kind: 'take-over', plan, actor, also });
   } catch (error) {
     await db().cluster.delete({ where: { id: it.id } });
     throw error;

@@ -1,0 +1,156 @@
+import type { Started } from '@/lib/change-control/schemas';
+import { ClusterName } from '@/lib/cluster/records/schemas';
+import { forbids } from '@/lib/core/finding';
+import type { Page } from '@/lib/entry/api/paging';
+import type { Run } from '@/lib/entry/api/routes/runs';
+import type { TakeOverReview } from '@/lib/entry/api/routes/take-over';
+import { UsageError } from '../usage-error';
+import type { ClientCommand, Context } from './context';
+import { ensureHosts, findHosts, retryRemedy, type WantedHost } from './ensure-hosts';
+import { EXIT, Failure } from './failure';
+import { finish, followRun, followStart } from './follow';
+import { idempotencyKey, startOptions } from './start';
+import { accountIn, hostsIn, LOGIN_FLAGS, loginIn } from './take-over-flags';
+import { choose, type FoundNode, hasNode, printFindings, scan } from './take-over-scan';
+
+interface Managed {
+  id: string;
+  name: string;
+}
+
+/** Returns the hosts' ids, or undefined in a dry run if one of them cannot be scanned yet. */
+async function readyHosts(wanted: WantedHost[], context: Context): Promise<string[] | undefined> {
+  const login = await loginIn(context.flags);
+  const options = { dryRun: context.flags['dry-run'], loginHint: LOGIN_FLAGS, partial: true };
+  const hosts = await ensureHosts(
+    wanted.map((each) => ({ ...each, login })),
+    options,
+    context,
+  );
+  return hosts.includes(undefined) ? undefined : hosts.flatMap((host) => host?.id ?? []);
+}
+
+async function takeOverRun({ id }: Managed, { api }: Context): Promise<Run | undefined> {
+  const [last] = (await api.get<Page<Pick<Run, 'id'>>>(`/runs?clusterId=${id}&kind=take-over&limit=1`)).items;
+  return last && api.get<Run>(`/runs/${last.id}`);
+}
+
+/** Finds an earlier take-over without a scan, which would miss a cluster that is stopped now. */
+async function takenEarlier(wanted: WantedHost[], context: Context): Promise<Managed | undefined> {
+  const { api, flags } = context;
+  const hosts = await findHosts(wanted, context);
+  const cluster = hosts.flatMap((host) => host?.clusters ?? []).find(({ name }) => name === flags.name);
+  if (!cluster || !(await takeOverRun(cluster, context))) return undefined;
+  if (!flags.node) return cluster;
+  // Without a status, the scan decides.
+  return hasNode(await api.list<FoundNode>(`/clusters/${cluster.id}/nodes`).catch(() => []), flags.node)
+    ? cluster
+    : undefined;
+}
+
+async function repeat(cluster: Managed, wanted: WantedHost[], context: Context): Promise<number> {
+  const { api, out, flags } = context;
+  const run = await takeOverRun(cluster, context);
+  if (!run || run.status === 'succeeded') {
+    out.line({
+      en: `${cluster.name} is already in Deck. There is nothing to do.`,
+      zh: `${cluster.name} 已在 Deck 中，无需操作。`,
+    });
+    out.result({ cluster, run });
+    return EXIT.ok;
+  }
+  if (!run.active && !run.canResume) return finish(await followRun(run.id, context), context);
+  if (flags['dry-run']) {
+    out.line({ en: `Would continue the run ${run.id}.`, zh: `将继续执行任务 ${run.id}。` });
+    return finish({ run, exitCode: EXIT.ok }, context);
+  }
+  if (run.active) return finish(await followRun(run.id, context), context);
+  // A resume would send a rejected SSH secret again.
+  const hosts = await findHosts(wanted, context);
+  const used = new Set(run.stages.flatMap(({ steps }) => steps.map(({ host }) => host)));
+  const needed = wanted.filter((_, at) =>
+    [hosts[at]?.name, hosts[at]?.address, hosts[at]?.nodeAddress].some((each) => each && used.has(each)),
+  );
+  await ensureHosts(needed, { loginHint: LOGIN_FLAGS }, context);
+  const started = await api.post<Started>(
+    `/runs/${run.id}/resume`,
+    startOptions(flags),
+    idempotencyKey(flags),
+  );
+  return finish(await followStart(started, cluster.id, context, true), context);
+}
+
+async function reviewAndStart(input: object, context: Context): Promise<number> {
+  const { api, out, flags } = context;
+  const review = await api
+    .post<TakeOverReview>('/take-over/review', { ...input, retryLogin: flags['retry-login'] })
+    .catch((error: Failure) => {
+      if (error.problem?.code !== 'TAKE-PASSWORD') throw error;
+      throw new Failure(
+        { ...error.problem, remedy: retryRemedy('--user, --password-file / DECK_DOLPHINDB_PASSWORD') },
+        EXIT.rejected,
+      );
+    });
+  const { findings, version, blocked } = review;
+  if (version) out.progress(`  DolphinDB ${version}`);
+  printFindings(findings, context);
+  const open = findings.filter(({ accept, rule }) => accept && !flags.accept?.includes(rule));
+  const add = [...new Set(open.map(({ rule }) => `--accept ${rule}`))].join(' ');
+  const remedy = blocked
+    ? { en: 'Resolve the errors above, then repeat the command.', zh: '请先解决以上错误，再重新执行命令。' }
+    : { en: `To accept the check results above, add: ${add}`, zh: `如接受以上检查结果，请添加：${add}` };
+  const against = findings.find(forbids) ?? open[0];
+  if (flags['dry-run'] && !blocked) {
+    if (against) out.progress(remedy);
+    out.line({ en: `Would take it over as ${flags.name}.`, zh: `将以名称 ${flags.name} 接管。` });
+    out.result({ review });
+    return EXIT.ok;
+  }
+  if (against) {
+    const error = { code: against.rule, text: against.message, remedy };
+    out.problem(error);
+    out.result({ error, review });
+    return EXIT.rejected;
+  }
+  const consent = { accepted: findings.filter(({ accept }) => accept).map(({ key }) => key) };
+  const { runId } = await api.post<{ runId: string }>(
+    '/take-over/start',
+    { ...input, consent },
+    idempotencyKey(flags),
+  );
+  return finish(await followRun(runId, context), context);
+}
+
+/** `lines` has one host or range per line. Without --name, it stops after the scan. */
+export const takeOver: ClientCommand = async (lines, context) => {
+  const { out, flags } = context;
+  const { name } = flags;
+  if (ClusterName.safeParse(name).data !== name)
+    throw new UsageError('--name must have at most 60 characters, with no spaces at either end');
+  const wanted = hostsIn(lines, flags);
+  const earlier = await takenEarlier(wanted, context);
+  if (earlier) return repeat(earlier, wanted, context);
+
+  const account = name ? await accountIn(flags) : undefined;
+  const hostIds = await readyHosts(wanted, context);
+  if (!hostIds) {
+    out.line({
+      en: 'Nothing was scanned, because a dry run adds no hosts. To add and scan them without a take-over, leave out --dry-run and --name.',
+      zh: '试运行不会添加主机，因此尚未扫描。如只想添加并扫描主机而不接管，请去掉 --dry-run 和 --name。',
+    });
+    out.result({ scanned: false });
+    return EXIT.unfinished;
+  }
+  const found = choose(await scan(hostIds, context), context);
+  if (found.here && found.here.name === name) return repeat(found.here, wanted, context);
+  if (account)
+    return reviewAndStart(
+      { hostIds, found: found.id, name, ...account, ownAccounts: flags['own-accounts'] },
+      context,
+    );
+  printFindings(found.findings, context);
+  out.result({ found });
+  if (found.here) return EXIT.ok;
+  out.line({ en: 'To take it over, add --name NAME.', zh: '如需接管，请添加 --name NAME。' });
+  return EXIT.unfinished;
+};
