@@ -3,7 +3,8 @@ import { Readable } from 'node:stream';
 import { z } from 'zod';
 import { AppError } from '@/lib/core/errors';
 import { readJson } from '@/lib/core/http/body';
-import { publicError, toResponse } from '@/lib/core/http/http';
+import { toResponse } from '@/lib/core/http/http';
+import { forScripts } from '@/lib/core/remedies/for-scripts';
 import { withRemedies } from '@/lib/core/remedies/remedies';
 import { auditIfDenied } from '@/lib/identity/auth/denials';
 import { requireUnlocked } from '@/lib/identity/auth/exemption';
@@ -12,6 +13,7 @@ import { authenticate } from '@/lib/identity/tokens/authenticate';
 import { onceFor } from './idempotency';
 import { openApiDocument } from './openapi';
 import { parseStrictly } from './parse';
+import { apiProblem } from './problem';
 import type { ApiRoute } from './route';
 import { apiRoutes } from './routes';
 
@@ -120,7 +122,9 @@ async function dispatch(request: Request, headers: Headers): Promise<Response> {
       return new Response(Readable.toWeb(result) as ReadableStream, {
         headers: { 'Content-Type': route.download },
       });
-    return Response.json(checkedResponse(route, withRemedies(result)), { status: route.starts ? 202 : 200 });
+    return Response.json(forScripts(checkedResponse(route, withRemedies(result))), {
+      status: route.starts ? 202 : 200,
+    });
   } catch (error) {
     if (method !== 'GET')
       await auditIfDenied(error, {
@@ -133,10 +137,10 @@ async function dispatch(request: Request, headers: Headers): Promise<Response> {
   }
 }
 
-function errorResponse(error: unknown): Response {
-  const response = toResponse(error);
-  const status = statuses[publicError(error).code];
-  return status ? new Response(response.body, { status, headers: response.headers }) : response;
+async function errorResponse(thrown: unknown): Promise<Response> {
+  const response = toResponse(thrown);
+  const error = apiProblem((await response.json()).error);
+  return Response.json({ error }, { status: statuses[error.code] ?? response.status });
 }
 
 /** Handles a request to /api/v1: checks the token and its role, parses the input and converts errors. Never throws. */

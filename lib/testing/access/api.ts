@@ -9,7 +9,7 @@ import { probing } from './probe';
 import type { Answer } from './surface';
 
 /** The three routes of every operation share their rules. */
-const nameOf = ({ method, path }: ApiRoute) =>
+export const nameOf = ({ method, path }: ApiRoute): string =>
   `API ${method} ${path.replace(/\/operations\/[\w-]+\//, '/operations/*/')}`;
 
 /** Returns the routes of /api/v1 by the names that the rules use. */

@@ -23,7 +23,10 @@ export const operationHelp: Record<Kind, [summary: string, input?: string]> = {
     'Get the config files from `/clusters/{clusterId}/config`, which returns a `hash` for each file. For each file that you change, send its `key`, the whole new `text`, and its `hash` as `baseHash`. Parameters of data and compute nodes are in `cluster.cfg`. If you send `***` for a secret, its current value is not changed. With `restart: "rolling"`, the run restarts the affected nodes one at a time. With `online: true`, the run also sets values on running nodes where DolphinDB allows that. A standalone server has only `dolphindb.cfg:ALIAS`, and `restart: "rolling"` restarts it with downtime.',
   ],
   'set-online': ['Set a parameter on running nodes without changing files'],
-  setup: ['Add, remove or move nodes'],
+  setup: [
+    'Add, remove or move nodes',
+    '`hosts` lists the hosts that join the cluster, `add` the new nodes and `remove` the aliases of nodes that leave. `ha` enables high availability. `undoes` is the id of an interrupted run to revert.',
+  ],
   'move-finalize': ['After moving nodes to other hosts, delete their data from the old hosts'],
   'restore-replicas': ['Recreate missing replicas'],
   'repair-replicas': [

@@ -1,6 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
-import { replicaView } from '@/lib/operations/replicas/health/check';
+import { checkReplicas, replicaView } from '@/lib/operations/replicas/health/check';
 import { repairsOf } from '@/lib/operations/replicas/health/diagnose';
 import { problemKinds, repairKinds } from '@/lib/operations/replicas/health/types';
 import { type ApiRoute, route } from '../route';
@@ -37,6 +37,15 @@ const ReplicaReport = z.object({
     .describe('Lists only the most serious replica problems. The totals in `counts` include every problem.'),
 });
 
+async function reportOf(clusterId: string): Promise<z.input<typeof ReplicaReport>> {
+  const { checkedAt, problems, ...report } = await replicaView(clusterId);
+  return {
+    ...report,
+    checkedAt: checkedAt === undefined ? undefined : new Date(checkedAt).toISOString(),
+    problems: problems.map((problem) => ({ ...problem, repairs: repairsOf(problem) })),
+  };
+}
+
 export const replicaRoutes: ApiRoute[] = [
   route({
     id: 'getReplicas',
@@ -46,13 +55,20 @@ export const replicaRoutes: ApiRoute[] = [
     summary: 'Get the result of the last replica check',
     role: 'viewer',
     response: ReplicaReport,
-    async handle({ params }) {
-      const { checkedAt, problems, ...report } = await replicaView(params.clusterId);
-      return {
-        ...report,
-        checkedAt: checkedAt === undefined ? undefined : new Date(checkedAt).toISOString(),
-        problems: problems.map((problem) => ({ ...problem, repairs: repairsOf(problem) })),
-      };
+    handle: ({ params }) => reportOf(params.clusterId),
+  }),
+  route({
+    id: 'checkReplicas',
+    method: 'POST',
+    path: '/clusters/{clusterId}/replicas/check',
+    tag: 'Clusters',
+    summary: 'Compare every replica now',
+    role: 'operator',
+    exempt: 'reads',
+    response: ReplicaReport,
+    async handle({ params: { clusterId } }) {
+      await checkReplicas(clusterId, { full: true });
+      return reportOf(clusterId);
     },
   }),
 ];

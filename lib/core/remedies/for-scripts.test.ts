@@ -1,0 +1,44 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { forScripts, scriptText } from './for-scripts';
+import { defaultRemedy } from './remedies';
+
+/** These messages never reach a script. */
+const CONSOLE_ONLY = /test|generated|identity\/sign-in|workspace\/query|monitoring\/logs/;
+const CONSOLE_ONLY_TEXT = /Sign-in settings|“New token”|“Source: automatic”/;
+const PAIR = /(?:\ben"?:|\btext\()\s*(['"`])(.*)\1,\s*(?:"?zh"?:\s*)?(['"`])(.*?)\3/g;
+
+const messages = readdirSync('lib', { recursive: true, encoding: 'utf8' })
+  .filter((file) => /\.(ts|json)$/.test(file) && !CONSOLE_ONLY.test(file))
+  .flatMap((file) => [...readFileSync(`lib/${file}`, 'utf8').matchAll(PAIR)])
+  .map(([, , en = '', , zh = '']) => ({ en, zh }))
+  .filter(({ en }) => !CONSOLE_ONLY_TEXT.test(en));
+
+const CONTROL =
+  /\b(dialog|check ?box|button|wizard|clicks?|(un)?tick(ed)?|marked fields)\b|reload the [^.]*page|(choose|select) “|…”|type the cluster|对话框|按钮|复选框|向导|点击|勾选|刷新.{0,2}页面/i;
+
+test('no message sends a script to a dialog, checkbox or button', () => {
+  expect(messages.filter(({ en }) => CONTROL.test(en)).length).toBeGreaterThan(100);
+  const left = messages
+    .flatMap((text) => Object.values(scriptText(text, true)))
+    .filter((text) => CONTROL.test(text));
+  expect(left, 'add the wording to script-controls.ts or script-phrases.ts').toEqual([]);
+});
+
+test('a control becomes its route, at any depth, and its page is left out', () => {
+  const { steps } = forScripts({ steps: [{ remedy: defaultRemedy('CONFIG-NO-DRIFT') }] });
+  expect(steps[0]?.remedy).toEqual({
+    en: 'No action is needed. Call POST /clusters/{clusterId}/config/drift/check to refresh the list.',
+    zh: expect.stringContaining('调用 POST /clusters/{clusterId}/config/drift/check'),
+  });
+});
+
+test('names and other data of users stay as they are', () => {
+  const data = {
+    message: { en: 'The policy “Start” failed.', zh: '策略“Start”失败。' },
+    text: 'click “Start”',
+    at: new Date(),
+    none: null,
+  };
+  expect(forScripts(data)).toEqual(data);
+});

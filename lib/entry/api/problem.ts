@@ -1,0 +1,70 @@
+import { forScripts } from '@/lib/core/remedies/for-scripts';
+import type { Text } from '@/lib/core/text';
+import type { Problem } from './schemas';
+
+/** Errors about one field, which a form shows beside it. */
+const fieldOf: Record<string, string> = {
+  'ALERT-ADDRESS': 'url',
+  'ALERT-CHANNEL-NAME': 'name',
+  'ALERT-LIMIT': 'threshold',
+  'ALERT-MENTION': 'routing.mentions',
+  'ALERT-NO-CLUSTER': 'routing.clusters',
+  'ALERT-PASSWORD': 'password',
+  'ALERT-PATTERN': 'text',
+  'ALERT-SILENCE-END': 'endsAt',
+  'HEALTH-RISK-END': 'endsAt',
+  'OFFSITE-CLUSTERS': 'clusterIds',
+  'OFFSITE-ENCRYPTION-FIXED': 'encryptionKey',
+  'OFFSITE-ENCRYPTION-KEY': 'encryptionKey',
+  'OFFSITE-KEY': 'secretKey',
+  'OFFSITE-LOCATION': 'location',
+  'OFFSITE-NAME': 'name',
+  'REPORT-CHANNEL': 'channelIds',
+  'USER-NAME-TAKEN': 'username',
+};
+
+const hostKey: Text = {
+  en: 'To accept a key, send its fingerprint to POST /hosts/{hostId}/key/accept.',
+  zh: '如需接受密钥，请将其指纹发送到 POST /hosts/{hostId}/key/accept。',
+};
+
+/** Where the console shows a button beside the error, a script needs the route. */
+const nextCall: Record<string, Text> = {
+  'HOST-KEY-MISSING': hostKey,
+  'SSH-HOST-KEY-CHANGED': hostKey,
+  'SSH-HOST-KEY-UNKNOWN': hostKey,
+  'CHANGE-REQUESTED': {
+    en: 'They can call POST /clusters/{clusterId}/requests/{requestId}/approve.',
+    zh: '对方可调用 POST /clusters/{clusterId}/requests/{requestId}/approve。',
+  },
+};
+
+/** Removing a cluster is not an operation, so it has no `consent`. */
+const unconfirmedRemoval: Text = {
+  en: 'To confirm, send the cluster’s name in the field typed.',
+  zh: '请在 typed 字段中提供集群名称以确认。',
+};
+
+/** Returns an error as the API reports it. */
+export function apiProblem(error: Problem): Problem {
+  const problem = forScripts(error);
+  const { code, text, remedy, seen, fields } = problem;
+  if (code === 'CLUSTER-CONFIRM')
+    return { code, text: unconfirmedRemoval, fields: { typed: unconfirmedRemoval } };
+  const field = fieldOf[code];
+  const next = nextCall[code];
+  return {
+    ...problem,
+    ...(field && !fields && { fields: { [field]: text } }),
+    // The command line prints only `seen`.
+    ...(fields &&
+      !seen && {
+        seen: Object.entries(fields)
+          .map(([name, { en }]) => `${name}: ${en}`)
+          .join('\n'),
+      }),
+    ...(next && remedy && { remedy: { en: `${remedy.en} ${next.en}`, zh: remedy.zh + next.zh } }),
+    // `seen` is the path of the request's page.
+    ...(code === 'CHANGE-REQUESTED' && { requestId: seen?.split('/').at(-1) }),
+  };
+}
