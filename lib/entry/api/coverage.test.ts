@@ -8,7 +8,7 @@ import { sources } from '@/lib/testing/access/surface';
 import { openApiDocument } from './openapi';
 import { apiRoutes } from './routes';
 
-/** The server actions that have no route, by reason. docs/api.md lists the same. */
+/** The server actions that have no route, by reason. */
 const consoleOnly: Record<string, string[]> = {
   'It starts or ends a browser session.': [
     'setupAction',
@@ -41,6 +41,7 @@ const consoleOnly: Record<string, string[]> = {
     'createMetricsTokenAction',
     'removeMetricsTokenAction',
   ],
+  'POST /credentials does the same, and also serves operators.': ['createCredentialAction'],
   'A restore can bring back revoked tokens, so a person decides what works again.': ['confirmHeldAction'],
 };
 

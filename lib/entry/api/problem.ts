@@ -23,20 +23,20 @@ const fieldOf: Record<string, string> = {
   'USER-NAME-TAKEN': 'username',
 };
 
-const hostKey: Text = {
-  en: 'To accept a key, send its fingerprint to POST /hosts/{hostId}/key/accept.',
-  zh: '如需接受密钥，请将其指纹发送到 POST /hosts/{hostId}/key/accept。',
-};
+const hostKey = 'POST /hosts/{hostId}/key/scan, POST /hosts/{hostId}/key/accept';
 
 /** Where the console shows a button beside the error, a script needs the route. */
-const nextCall: Record<string, Text> = {
+const nextCall: Record<string, string> = {
+  'CHANGE-REQUESTED': 'POST /clusters/{clusterId}/requests/{requestId}/approve',
+  'CREDENTIAL-ADDRESS': 'POST /credentials/{credentialId}/addresses',
+  'CREDENTIAL-PRIVATE': 'POST /credentials',
+  'HOST-EXISTS': 'GET /hosts',
   'HOST-KEY-MISSING': hostKey,
+  'HOST-KEY-MOVED': hostKey,
+  'PLUGIN-FILE-GONE': 'POST /clusters/{clusterId}/plugin-files/upload',
+  'SSH-AUTH': 'POST /credentials/{credentialId}, POST /hosts/{hostId}/login/retry',
   'SSH-HOST-KEY-CHANGED': hostKey,
   'SSH-HOST-KEY-UNKNOWN': hostKey,
-  'CHANGE-REQUESTED': {
-    en: 'They can call POST /clusters/{clusterId}/requests/{requestId}/approve.',
-    zh: '对方可调用 POST /clusters/{clusterId}/requests/{requestId}/approve。',
-  },
 };
 
 /** Removing a cluster is not an operation, so it has no `consent`. */
@@ -63,7 +63,10 @@ export function apiProblem(error: Problem): Problem {
           .map(([name, { en }]) => `${name}: ${en}`)
           .join('\n'),
       }),
-    ...(next && remedy && { remedy: { en: `${remedy.en} ${next.en}`, zh: remedy.zh + next.zh } }),
+    ...(next &&
+      remedy && {
+        remedy: { en: `${remedy.en} In the API: ${next}.`, zh: `${remedy.zh}对应的 API：${next}。` },
+      }),
     // `seen` is the path of the request's page.
     ...(code === 'CHANGE-REQUESTED' && { requestId: seen?.split('/').at(-1) }),
   };

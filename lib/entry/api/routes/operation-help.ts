@@ -6,7 +6,7 @@ const hosts =
   '`hostIds` lists the hosts to act on. If you omit it, the operation applies to all hosts of the cluster.';
 const backup = '`id` is the id of a backup.';
 const point = '`pointId` is the id of a restore point.';
-const upgrade = '`upgradeId` is the id of an upgrade.';
+const upgrade = '`upgradeId` is an id from `/clusters/{clusterId}/upgrades`.';
 
 /** The summary and input notes of each operation. */
 export const operationHelp: Record<Kind, [summary: string, input?: string]> = {
@@ -25,7 +25,7 @@ export const operationHelp: Record<Kind, [summary: string, input?: string]> = {
   'set-online': ['Set a parameter on running nodes without changing files'],
   setup: [
     'Add, remove or move nodes',
-    '`hosts` lists the hosts that join the cluster, `add` the new nodes and `remove` the aliases of nodes that leave. `ha` enables high availability. `undoes` is the id of an interrupted run to revert.',
+    '`hosts` lists the hosts that join the cluster, `add` the new nodes and `remove` the aliases of nodes that leave. To move a node, remove it and add it on another host with the same alias. `ha` enables high availability. `undoes` is the id of an interrupted run to revert.',
   ],
   'move-finalize': ['After moving nodes to other hosts, delete their data from the old hosts'],
   'restore-replicas': ['Recreate missing replicas'],
@@ -93,7 +93,10 @@ export const operationHelp: Record<Kind, [summary: string, input?: string]> = {
     'Set start and stop commands',
     'Each entry of `nodes` replaces what is stored for that controller or agent. `accepted` takes the keys of the questions in the review’s `details`. The token needs the operator role on all clusters.',
   ],
-  upgrade: ['Upgrade DolphinDB', '`packageId` is an id from `/packages`.'],
+  upgrade: [
+    'Upgrade DolphinDB',
+    '`packageId` is an id from `/packages`. With the `method` `own`, Deck stops the cluster and replaces the binaries. `rolling` keeps the cluster running. `script-online` and `script-offline` use DolphinDB’s upgrade script.',
+  ],
   'continue-upgrade': ['Replan the remaining steps of an upgrade', upgrade],
   'upgrade-rollback': ['Roll back an upgrade', upgrade],
   'upgrade-finalize': ['Finalize an upgrade', upgrade],

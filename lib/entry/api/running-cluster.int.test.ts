@@ -1,0 +1,113 @@
+import { beforeAll, expect, test } from 'vitest';
+import { db } from '@/lib/platform/db/client';
+import { saveClusterNodesConfigs } from '@/lib/protocols/dolphindb/cluster-config';
+import { addToken } from '@/lib/testing/access/api';
+import { groupLines, id, leader, withDeployed } from '@/lib/testing/configured';
+import { withNode } from '@/lib/testing/data';
+import { ended } from '@/lib/testing/runs/plans';
+import { handleApi } from './handle';
+
+let token: string;
+
+withDeployed();
+beforeAll(async () => {
+  await db().user.create({ data: { id: 'ci', name: 'ci', email: 'ci', role: 'administrator' } });
+  token = await addToken('ci', 'administrator', null);
+});
+
+function send(path: string, body?: object): Promise<Response> {
+  const init = {
+    method: body ? 'POST' : 'GET',
+    headers: { authorization: `Bearer ${token}` },
+    body: JSON.stringify(body),
+  };
+  return handleApi(new Request(`http://deck/api/v1/clusters/${id}${path}`, init));
+}
+
+async function api(path: string, body?: object) {
+  const response = await send(path, body);
+  const result = await response.json();
+  expect(response.ok, `${path}: ${JSON.stringify(result)}`).toBe(true);
+  return result;
+}
+
+async function run(path: string, body: object): Promise<void> {
+  expect((await ended((await api(path, body)).runId)).status).toBe('succeeded');
+}
+
+const patiently = { timeout: 60_000, interval: 250 };
+
+test('a script manages DolphinDB accounts and groups', async () => {
+  const trader = async () =>
+    (await api('/accounts')).accounts.find(({ name }: { name: string }) => name === 'trader');
+  await api('/accounts', { name: 'trader', password: 'Trader-123', isAdmin: false, groups: [] });
+  await api('/account-groups', { name: 'desk', members: [] });
+  await api('/account-groups/desk', { members: ['trader'] });
+  await api('/accounts/trader/rights', { how: 'grant', right: 'TABLE_READ', object: '*' });
+  await api('/accounts/trader/disable', {});
+  expect(await trader()).toMatchObject({
+    groups: ['desk'],
+    disabled: true,
+    rights: [{ right: 'TABLE_READ' }],
+  });
+  await api('/accounts/trader/password', { password: 'Trader-456' });
+  expect((await trader()).disabled).toBe(false);
+  await api('/account-groups/desk/delete', {});
+  await api('/accounts/trader/delete', {});
+  expect(await trader()).toBeUndefined();
+});
+
+test('a script restores or adopts drift, and reverts a revision', async () => {
+  const line = 'maxSubQueueDepth=20000000';
+  const drift = async () => {
+    const lines = [...(await groupLines()), line];
+    await withNode(8800, (session) => saveClusterNodesConfigs(session, lines), (await leader()).host);
+    expect((await api('/config/drift/check', {})).items).toMatchObject([{ name: 'maxSubQueueDepth' }]);
+  };
+  await drift();
+  await run('/operations/configure/start', await api('/config/drift/review-restore', {}));
+  expect(await groupLines()).not.toContain(line);
+  await drift();
+  const { shown } = await api('/config/drift/review-adopt', {});
+  expect((await api('/config/drift/adopt', { shown })).revision).toBeGreaterThan(1);
+  const { input } = await api('/config/revisions/1/review-revert', {});
+  await run('/operations/configure/start', { input });
+  expect(await groupLines()).not.toContain(line);
+});
+
+test('a script switches automatic restarts and inspects the cluster', async () => {
+  const on = !(await api('/auto-restart')).on;
+  await run('/auto-restart', { on });
+  expect(await api('/auto-restart')).toEqual({ on });
+  expect((await api('/work')).sessions).not.toEqual([]);
+  expect((await api('/streams')).paths.total).toBe(0);
+  expect((await api('/replicas/check', {})).checkedAt).toBeDefined();
+  expect((await api('/licence-files')).hosts[0].file.name).toBe('dolphindb.lic');
+  expect(await api('/compatibility/check', {})).toEqual(await api('/compatibility'));
+});
+
+test('a script creates a report, accepts a risk and downloads a support bundle', async () => {
+  await api('/health/reports', {});
+  await expect.poll(() => api('/health/reports'), patiently).toMatchObject({ isCreating: false });
+  const { entries } = await api(`/health/reports/${(await api('/health/reports')).rows[0].id}`);
+  const { key, level, subjects } = entries.find((each: { level: string }) => each.level === 'warning');
+  const accepted = async () =>
+    (await api('/health')).entries.find((each: { key: string }) => each.key === key).accepted;
+  await api('/health/risks', {
+    key,
+    level,
+    subjects,
+    reason: 'CHG-3',
+    endsAt: new Date(Date.now() + 3_600_000),
+  });
+  expect(await accepted()).toMatchObject({ reason: 'CHG-3' });
+  await api('/health/risks/withdraw', { key });
+  expect(await accepted()).toBeUndefined();
+
+  await api('/support/bundles', { aliases: [(await api('/nodes')).items[0].alias], range: { minutes: 5 } });
+  await expect.poll(() => api('/support'), patiently).toMatchObject({ bundle: { state: 'ready' } });
+  const bundle = `/support/bundles/${(await api('/support')).bundle.id}`;
+  expect((await (await send(bundle)).text()).slice(0, 2)).toBe('PK');
+  await api(`${bundle}/delete`, {});
+  expect((await send(bundle)).status).toBe(404);
+});
