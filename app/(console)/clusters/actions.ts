@@ -3,15 +3,15 @@
 import { revalidatePath } from 'next/cache';
 import { z } from 'zod';
 import { ConfirmAccountInput, confirmAccount } from '@/lib/cluster/installations/sessions/confirm-account';
-import { RenewAccountInput, renewAccount } from '@/lib/cluster/installations/sessions/renew-account';
+import { RenewAccountInput } from '@/lib/cluster/installations/sessions/renew-account';
 import { CreateDraftInput, UpdateDraftInput } from '@/lib/cluster/records/schemas';
 import { defineAction } from '@/lib/identity/auth/action';
 import { addLicence } from '@/lib/inventory/licences/licences';
 import { deleteCluster } from '@/lib/operations/delete-cluster';
 import { createDraft } from '@/lib/operations/deploy/create-draft';
-import { auditPreCheck, fixForCluster, preCheckCluster } from '@/lib/operations/deploy/pre-check';
+import { fixForCluster, requestPreCheck } from '@/lib/operations/deploy/pre-check';
 import { updateDraft } from '@/lib/operations/deploy/update-draft';
-import { requireMayRenew } from '@/lib/workspace/query/own-account';
+import { renewDeckAccount } from '@/lib/workspace/query/renew-deck-account';
 import { asChange } from '../change';
 
 const Id = z.object({ id: z.string() });
@@ -42,8 +42,7 @@ export const confirmAccountAction = defineAction(
 );
 
 export const renewAccountAction = defineAction('operator', RenewAccountInput, async (input, { actor }) => {
-  await requireMayRenew(input.clusterId, actor);
-  await renewAccount(input, actor);
+  await renewDeckAccount(input, actor);
   revalidatePath(`/clusters/new/${input.clusterId}`, 'layout');
 });
 
@@ -66,11 +65,7 @@ export const addLicenceAction = defineAction(
 export const preCheckAction = defineAction(
   'operator',
   Id,
-  async ({ id }, { actor }) => {
-    const report = await preCheckCluster(id);
-    await auditPreCheck(id, report, actor);
-    return report;
-  },
+  ({ id }, { actor }) => requestPreCheck(id, actor),
   { exempt: 'reads' },
 );
 

@@ -22,14 +22,15 @@ const Standalone = Full.extend({ ha: z.boolean().default(false) });
 const HasServer = z.object({ nodes: z.tuple([z.object({ role: z.literal('single') })], z.unknown()) });
 
 const count = (max: number) => z.number().int().min(0).max(max).optional();
-const Short = z.strictObject({
-  hosts: z.array(HostSpec.strict()).min(1).max(500),
+/** The options of the short form. */
+export const LayoutFields = {
   ha: z.boolean().optional(),
   controllers: z.number().int().min(1).max(99).optional(),
   dataNodesPerHost: count(50),
   computeNodesPerHost: count(50),
   basePort: z.number().int().min(1).max(60_000).optional(),
-});
+};
+const Short = z.strictObject({ hosts: z.array(HostSpec.strict()).min(1).max(500), ...LayoutFields });
 
 /**
  * Parses a spec from JSON: either the full form, or `{"hosts": […]}` with layout options for the default cluster

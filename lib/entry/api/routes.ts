@@ -12,6 +12,7 @@ import { configRoutes } from './routes/config';
 import { configRepairRoutes } from './routes/config-repair';
 import { connectionRoutes } from './routes/connections';
 import { credentialRoutes } from './routes/credentials';
+import { draftRoutes } from './routes/drafts';
 import { healthRoutes } from './routes/health';
 import { hostRoutes } from './routes/hosts';
 import { maintenanceRoutes } from './routes/maintenance';
@@ -40,6 +41,7 @@ import { workRoutes } from './routes/work';
 export const apiRoutes: readonly ApiRoute[] = [
   ...tokenRoutes,
   ...clusterRoutes,
+  ...draftRoutes,
   ...healthRoutes,
   ...replicaRoutes,
   ...serverMoveRoutes,

@@ -6,10 +6,29 @@ type Flag = keyof Flags;
 export const connectionFlags: Flag[] = ['url', 'token-file', 'ca'];
 const start: Flag[] = ['note', 'start-at', 'override-freeze', 'idempotency-key', 'wait', 'timeout'];
 const review: Flag[] = [...start, 'accept', 'confirm', 'dry-run'];
+const ssh: Flag[] = ['host-key', 'known-hosts', 'retry-login'];
+const login: Flag[] = ['ssh-user', 'ssh-key', 'ssh-password-file', 'sudo', 'work-as', 'credential', 'via'];
 
 /** The commands that call a running Deck, with their flags. Their code is loaded on demand. */
 export const clientFlags = {
   status: ['cluster'],
+  deploy: ['name', 'fix', 'force', ...ssh, ...review.filter((flag) => flag !== 'idempotency-key')],
+  export: ['out', 'force'],
+  upload: ['cluster', 'dry-run'],
+  'take-over': [
+    'name',
+    'node',
+    'user',
+    'password-file',
+    'own-accounts',
+    ...login,
+    ...ssh,
+    'repair',
+    'accept',
+    'dry-run',
+    'wait',
+    'timeout',
+  ],
   run: ['cluster', 'set', 'input', ...review],
   'runs wait': ['timeout'],
   'runs resume': start,
@@ -20,10 +39,21 @@ export const clientFlags = {
   'config apply': ['cluster', 'restart', 'online', 'base', ...review],
 } satisfies Record<string, Flag[]>;
 
-export const clientCommands: string[] = ['status', 'run', 'runs', 'config'];
+export const clientCommands: string[] = [
+  'status',
+  'run',
+  'runs',
+  'config',
+  'deploy',
+  'export',
+  'upload',
+  'take-over',
+];
 
 /** Throws when a command that works on local files is given a flag of these commands. */
 export function refuseClientFlags(name: string, flags: Flags): void {
-  const given = [connectionFlags, ...Object.values(clientFlags)].flat().find((flag) => flag in flags);
+  const given = [connectionFlags, ...Object.values(clientFlags)]
+    .flat()
+    .find((flag) => flag !== 'out' && flag in flags);
   if (given) throw new UsageError(`${name} does not take --${given} (see --help)`);
 }

@@ -16,6 +16,13 @@ const commands: Record<string, () => Promise<(argument: string, options: Options
   parse: async () => (await import('./parse')).parse,
 };
 
+async function printSchema(argument: string | undefined): Promise<number> {
+  if (argument !== undefined) throw new UsageError(`unexpected argument ${show(argument)} (see --help)`);
+  const { clusterFileSchema } = await import('@/lib/operations/deploy/file/schema');
+  process.stdout.write(`${JSON.stringify(clusterFileSchema(), null, 2)}\n`);
+  return 0;
+}
+
 async function run(argv: string[]): Promise<number> {
   const { values, positionals } = parseArgs({
     args: argv,
@@ -39,6 +46,7 @@ async function run(argv: string[]): Promise<number> {
     });
   if (clientCommands.includes(name))
     return (await import('./client/main')).runClient(positionals, values, lang);
+  if (name === 'schema') return printSchema(argument);
   if (name === 'explain' || Object.hasOwn(commands, name)) {
     refuseServerFlags(name, values);
     refuseClientFlags(name, values);
@@ -55,7 +63,7 @@ async function run(argv: string[]): Promise<number> {
   const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
   if (!command)
     throw new UsageError(
-      `${name === '' ? 'no command' : `unknown command ${show(name)}`}: use ${[...Object.keys(serverCommands), ...clientCommands].join(', ')}, lint, render, parse or explain (see --help)`,
+      `${name === '' ? 'no command' : `unknown command ${show(name)}`}: use ${[...Object.keys(serverCommands), ...clientCommands].join(', ')}, schema, lint, render, parse or explain (see --help)`,
     );
   if (argument === undefined)
     throw new UsageError(`${name} needs a ${name === 'render' ? 'file' : 'directory'} (see --help)`);

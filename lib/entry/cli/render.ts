@@ -1,19 +1,34 @@
 import { canBeOwn } from '@/lib/cluster/records/layout';
 import { show, visible } from '@/lib/core/show';
+import type { Locale } from '@/lib/core/text';
 import { DEFAULT_IMAGE, isImage, renderContainers } from '@/lib/core/topology/compose';
 import { readSpec } from '@/lib/core/topology/read-spec';
 import { renderFiles, SpecError } from '@/lib/core/topology/render';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
+import { isJson } from './cluster-file/parse';
+import { readClusterFile } from './cluster-file/read';
+import { specOf } from './cluster-file/spec';
 import type { Options } from './options';
 import { parseJson } from './parse-json';
 import { readDecoded } from './read-files';
 import { UsageError } from './usage-error';
 import { writeFiles } from './write-files';
 
+/** A plain JSON spec keeps its own rules: it can be larger, and can hold secret parameters. */
+async function specIn(file: string, locale: Locale): Promise<ClusterSpec> {
+  const { text } = await readDecoded(file);
+  if (isJson(file, text)) {
+    const json = parseJson(file, text);
+    const isExtended = ['$schema', 'name', 'ssh', 'package', 'standalone'].some((key) => key in Object(json));
+    if (!isExtended) return readSpec(json);
+  }
+  return (await specOf(await readClusterFile(file, locale, text))).spec;
+}
+
 export async function render(file: string, { out, locale, containers }: Options): Promise<number> {
   if (out === undefined) throw new UsageError('render needs --out DIR');
-  const json = parseJson(file, (await readDecoded(file)).text);
   try {
-    const spec = readSpec(json);
+    const spec = await specIn(file, locale);
     const files = containers ? renderContainers(spec, containers) : renderFiles(spec);
     await writeFiles(out, files);
     process.stdout.write(

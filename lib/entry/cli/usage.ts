@@ -10,6 +10,12 @@ export const USAGE = `usage: deck serve [--data DIR] [--host ADDRESS] [--port PO
        deck approval-off CLUSTER --reason TEXT [--data DIR]   turn off second approval in an emergency
 
        deck status [CLUSTER]                    show the health of all clusters, or the nodes of one
+       deck deploy FILE [--name NAME] [--dry-run] [--fix] [--force] [--wait]   deploy a cluster file (docs/cluster-file.md)
+       deck export CLUSTER [--out FILE [--force]]   write a cluster's file, without secrets
+       deck upload FILE [--cluster NAME] [--dry-run]   add a package, licence or plugin, and print its id
+       deck take-over HOST... --name NAME [--node HOST:PORT] [--repair] [--dry-run]   manage a running cluster (docs/take-over.md)
+                   [--user NAME] [--password-file FILE] [--own-accounts] [--via HOST]
+                   [--credential NAME | --ssh-user NAME [--ssh-key FILE | --ssh-password-file FILE] [--sudo MODE] [--work-as USER]]
        deck run                                 list the operations and their inputs
        deck run OPERATION --cluster NAME [--set FIELD=VALUE]... [--input FILE] [--dry-run] [--wait]
        deck runs wait|resume|pause|cancel RUN   follow or control a run
@@ -18,13 +24,15 @@ export const USAGE = `usage: deck serve [--data DIR] [--host ADDRESS] [--port PO
        deck config apply DIR [--restart later|rolling] [--online] [--base DIR] [--dry-run] [--wait]
            to connect: DECK_URL or --url URL; DECK_TOKEN, DECK_TOKEN_FILE or --token-file FILE;
                        DECK_CA_FILE or --ca FILE for a private certificate authority
+           for SSH:    [--host-key SHA256:...]... [--known-hosts FILE] [--retry-login]
            to start:   [--accept RULE]... [--confirm WORD] [--note TEXT] [--start-at TIME]
                        [--override-freeze REASON] [--idempotency-key KEY] [--timeout SECONDS]
            these commands also take --json and --lang en|zh (docs/api.md)
 
        deck lint DIR [--json] [--lang en|zh]    check the configuration files below DIR
-       deck render SPEC.json --out DIR          write the files of a cluster (docs/cluster-spec.md)
+       deck render FILE --out DIR               write the files of a cluster (docs/cluster-spec.md)
                    [--runtime compose [--image IMAGE] [--dir DIR-ON-HOSTS]]   with projects for Docker Compose
+       deck schema                              print the JSON Schema of cluster files
        deck parse DIR [--json]                  list the nodes of the cluster below DIR
        deck explain FILE... [--json] [--lang en|zh]   find known problems in server logs (- reads standard input)
 
@@ -66,6 +74,22 @@ export const FLAGS = {
   online: { type: 'boolean' },
   'dry-run': { type: 'boolean' },
   wait: { type: 'boolean' },
+  'host-key': { type: 'string', multiple: true },
+  'known-hosts': { type: 'string' },
+  'ssh-user': { type: 'string' },
+  'ssh-key': { type: 'string' },
+  'ssh-password-file': { type: 'string' },
+  sudo: { type: 'string' },
+  'work-as': { type: 'string' },
+  credential: { type: 'string' },
+  via: { type: 'string' },
+  name: { type: 'string' },
+  node: { type: 'string' },
+  'password-file': { type: 'string' },
+  repair: { type: 'boolean' },
+  'own-accounts': { type: 'boolean' },
+  'retry-login': { type: 'boolean' },
+  fix: { type: 'boolean' },
   help: { type: 'boolean', short: 'h' },
   version: { type: 'boolean', short: 'v' },
 } as const;

@@ -25,7 +25,7 @@ export function nameTaken(name: string): AppError {
 }
 
 /** Where the first cluster of a host is installed. */
-const installDir = '/opt/dolphindb';
+export const DEFAULT_INSTALL_DIR = '/opt/dolphindb';
 
 function newCluster(addresses: string[], claims: Claims): ClusterSpec {
   const spec = defaultHaSpec(addresses.map((address, i) => ({ name: `P${i + 1}`, address })));
@@ -59,7 +59,7 @@ export async function createDraft(raw: CreateDraftInput, actor: Actor): Promise<
       data: {
         name: input.name,
         spec,
-        installDir: freeDirectory(installDir, spec, claims),
+        installDir: freeDirectory(DEFAULT_INSTALL_DIR, spec, claims),
         packageId: newest?.id ?? null,
         createdBy: actor.userName,
         consoleUser: FIRST_ACCOUNT.user,

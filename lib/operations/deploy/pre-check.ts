@@ -1,5 +1,5 @@
 import 'server-only';
-import { findingOf } from '@/lib/core/errors';
+import { AppError, findingOf } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { nodesOn } from '@/lib/core/topology/nodes';
 import { ClusterSpec } from '@/lib/core/topology/spec';
@@ -48,7 +48,7 @@ export async function findingsFor(hostId: string, address: string, use: PlannedU
 }
 
 /** Checks whether every host of a draft can run its nodes, and whether the hosts can reach each other on every planned port. Changes nothing. */
-export async function preCheckCluster(clusterId: string): Promise<PreCheckReport> {
+async function preCheckCluster(clusterId: string): Promise<PreCheckReport> {
   const { hosts, plannedUse } = await planned(clusterId);
   const perHost = await Promise.all(hosts.map((h) => findingsFor(h.id, h.address, plannedUse(h.address))));
   const findings = perHost.flat();
@@ -69,12 +69,17 @@ export async function fixForCluster(
 ): Promise<void> {
   const { hosts, plannedUse } = await planned(input.clusterId);
   const host = hosts.find((h) => h.address === input.address);
-  if (!host) return;
+  if (!host)
+    throw new AppError('NOT-FOUND', {
+      en: 'This cluster has no host with this address.',
+      zh: '此集群中没有该地址的主机。',
+    });
   await fixHost({ hostId: host.id, fix: input.fix, planned: plannedUse(host.address) }, actor);
 }
 
-/** Writes an audit row for a pre-check that a user requested. */
-export async function auditPreCheck(clusterId: string, report: PreCheckReport, actor: Actor): Promise<void> {
+/** Checks a draft's hosts for a user, and audits it. */
+export async function requestPreCheck(clusterId: string, actor: Actor): Promise<PreCheckReport> {
+  const report = await preCheckCluster(clusterId);
   const errors = report.findings.filter((f) => f.severity === 'error').length;
   const { name } = await db().cluster.findUniqueOrThrow({ where: { id: clusterId }, select: { name: true } });
   await writeAudit(db(), actor, {
@@ -82,4 +87,5 @@ export async function auditPreCheck(clusterId: string, report: PreCheckReport, a
     ...about('cluster', clusterId, name),
     details: { errors, findings: report.findings.length },
   });
+  return report;
 }

@@ -17,6 +17,7 @@ import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { Cluster } from '@/lib/platform/db/generated/client';
 import { activeStatuses } from '@/lib/runs/transitions';
+import { nameTaken } from './create-draft';
 import { noStandaloneImage, standaloneOn } from './standalone-draft';
 import { testNewAccount } from './test-account';
 
@@ -119,6 +120,8 @@ export async function updateDraft(raw: UpdateDraftInput, actor: Actor): Promise<
     const active = await tx.run.count({ where: { clusterId: cluster.id, status: { in: activeStatuses } } });
     if (active > 0) throw busy();
     refuseWhenDeployed(cluster, input);
+    if (input.name && (await tx.cluster.count({ where: { name: input.name, id: { not: cluster.id } } })))
+      throw nameTaken(input.name);
     let spec = input.spec ?? ClusterSpec.parse(cluster.spec);
     const before = await adviceNow(tx, cluster.id, spec);
     if (input.hostIds) spec = await replaceHosts(tx, cluster.id, input.hostIds, spec);

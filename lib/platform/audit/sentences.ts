@@ -85,6 +85,10 @@ const sentences = {
   },
   'cluster.create-draft': { en: 'Create draft {name}', zh: '创建草稿 {name}' },
   'cluster.delete': { en: 'Delete cluster {name}', zh: '删除集群 {name}' },
+  'cluster.password-mismatch': {
+    en: 'Compare {name} with a file that has a different password',
+    zh: '将 {name} 与密码不同的文件比较',
+  },
   'cluster.pre-check': { en: 'Check the hosts of {name}', zh: '检查 {name} 的主机' },
   'cluster.script': { en: 'Run a script on {node}', zh: '在 {node} 上执行脚本' },
   'cluster.take-over': { en: 'Take over cluster {name}', zh: '接管集群 {name}' },

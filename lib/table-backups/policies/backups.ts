@@ -56,7 +56,7 @@ function resumeTask(runId: string, clusterId: string): Task {
 /** Starts the backups that are due. Times that were missed while Deck was down or the cluster was busy count as one. */
 export async function startDueBackups(now: Date): Promise<void> {
   const due = await db().backupPolicy.findMany({
-    where: { enabled: true, nextBackupAt: { lte: now } },
+    where: { enabled: true, nextBackupAt: { lte: now }, cluster: { deployedAt: { not: null } } },
     orderBy: [{ nextBackupAt: 'asc' }, { id: 'asc' }],
   });
   for (const policy of due) await runTask(backupTask(policy, now), now);

@@ -79,7 +79,7 @@ function drillTask(policy: BackupPolicy, point: RestorePoint, now: Date): Task {
 /** Starts the drills that are due, each on its policy's newest restore point. */
 export async function startDueDrills(now: Date): Promise<void> {
   const due = await db().backupPolicy.findMany({
-    where: { enabled: true, nextDrillAt: { lte: now } },
+    where: { enabled: true, nextDrillAt: { lte: now }, cluster: { deployedAt: { not: null } } },
     orderBy: [{ nextDrillAt: 'asc' }, { id: 'asc' }],
   });
   for (const policy of due) {

@@ -9,16 +9,24 @@ import { diff } from './config-diff';
 import { pull } from './config-pull';
 import { connectionOf } from './connection';
 import type { ClientCommand } from './context';
+import { deploy } from './deploy/main';
+import { exportCluster } from './export';
 import { Failure } from './failure';
 import { Output } from './output';
 import { run } from './run';
 import { cancel, pause, resume, wait } from './runs';
 import { status } from './status';
+import { takeOver } from './take-over';
+import { upload } from './upload';
 
 type Name = keyof typeof clientFlags;
 
 const commands: Record<Name, [command: ClientCommand, needs?: string]> = {
   status: [status],
+  deploy: [deploy, 'a cluster file'],
+  export: [exportCluster, 'the name of a cluster'],
+  upload: [upload, 'a file'],
+  'take-over': [takeOver, 'at least one host'],
   run: [run],
   'runs wait': [wait, 'the id of a run'],
   'runs resume': [resume, 'the id of a run'],
@@ -51,7 +59,8 @@ export async function runClient(words: string[], flags: Flags, locale: Locale): 
     );
     throw new UsageError(`${words[0]} needs one of: ${choices.join(', ')} (see --help)`);
   }
-  const [argument = '', extra] = words.slice(name.split(' ').length);
+  const rest = words.slice(name.split(' ').length);
+  const [argument = '', extra] = name === 'take-over' ? [rest.join('\n')] : rest;
   const [command, needs] = commands[name];
   if (extra !== undefined) throw new UsageError(`unexpected argument ${show(extra)} (see --help)`);
   if (needs && argument === '') throw new UsageError(`${name} needs ${needs} (see --help)`);

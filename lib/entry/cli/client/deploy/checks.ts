@@ -1,0 +1,85 @@
+import { AppError } from '@/lib/core/errors';
+import { type Finding, forbids } from '@/lib/core/finding';
+import type { SpecCheck } from '@/lib/operations/deploy/file/check';
+import type { PreCheckReport } from '@/lib/operations/deploy/pre-check';
+import { severityWords } from '../../report';
+import { UsageError } from '../../usage-error';
+import type { Context } from '../context';
+import { EXIT, failure } from '../failure';
+import type { Wanted } from './wanted';
+
+function linesOf<F extends Finding>(
+  findings: F[],
+  where: (finding: F) => string,
+  { out }: Context,
+): string[] {
+  const lines = findings.map((finding) => {
+    const { severity, rule, message, remedy } = finding;
+    return `${where(finding)}: ${severityWords[out.locale][severity]} ${rule}: ${out.t(message)}${remedy ? `\n  ${out.t(remedy)}` : ''}`;
+  });
+  return [...new Set(lines)];
+}
+
+/** Lints the file in Deck. Returns the installation directory and the warnings, and throws `UsageError` for errors. */
+export async function lint(
+  wanted: Wanted,
+  options: { draftId: string | undefined; hostFacts: boolean },
+  context: Context,
+): Promise<{ installDir: string; warnings: string[] }> {
+  const { spec, fit, installDir, licence, source } = wanted;
+  const checked = await context.api.post<SpecCheck>('/specs/check', {
+    ...options,
+    spec,
+    fit,
+    installDir,
+    version: wanted.package.version,
+    containers: wanted.package.image,
+    licenceId: licence.id,
+    licenceBase64: licence.base64,
+  });
+  const lines = (keep: (finding: Finding) => boolean): string[] =>
+    linesOf(
+      checked.findings.filter(keep),
+      ({ rule, field = '' }) =>
+        source.at(rule.startsWith('V-LIC') && !field.includes('ettings.') ? 'licence' : field),
+      context,
+    );
+  if (checked.findings.some(forbids)) throw new UsageError(lines(forbids).join('\n'));
+  return { installDir: checked.installDir, warnings: lines(({ severity }) => severity !== 'info') };
+}
+
+/** Checks the hosts and the network between them. With --fix, it first applies the fixes that Deck offers. */
+export async function preCheck(clusterId: string, context: Context): Promise<void> {
+  const { api, out, flags } = context;
+  const check = async (): Promise<Finding[]> =>
+    (await api.post<PreCheckReport>(`/clusters/${clusterId}/pre-check`)).findings;
+  out.progress({ en: 'Checking the hosts…', zh: '正在检查主机…' });
+  let findings = await check();
+  const fixes = new Map(
+    findings
+      .filter(({ fix, host }) => flags.fix && fix && host)
+      .map(({ host, fix }) => [`${host}: ${fix}`, { address: host, fix }]),
+  );
+  for (const [label, body] of fixes) {
+    out.progress({ en: `Fixing ${label}`, zh: `正在修复 ${label}` });
+    await api.post(`/clusters/${clusterId}/fix`, body);
+  }
+  if (fixes.size > 0) findings = await check();
+  const errors = findings.filter(
+    ({ severity, rule }) => severity === 'error' && !flags.accept?.includes(rule),
+  );
+  const where = ({ host = '', fix }: Finding): string => (fix ? `${host} [--fix]` : host);
+  const others = findings.filter((each) => each.severity !== 'info' && !errors.includes(each));
+  for (const line of linesOf(others, where, context)) out.progress(line);
+  if (errors.length === 0) return;
+  const error = new AppError('DEPLOY-HOSTS-NOT-READY', {
+    en: 'The hosts are not ready, so the deployment has not started.',
+    zh: '主机尚未就绪，部署未开始。',
+    seen: linesOf(errors, where, context).join('\n'),
+    remedy: {
+      en: 'Correct these problems and repeat the command. With --fix, Deck corrects those that are marked. To deploy despite a problem, add --accept with its code.',
+      zh: '请解决这些问题后重新执行命令。加上 --fix 可由 Deck 修复带标记的问题。如需忽略某个问题继续部署，请加上 --accept 及其代码。',
+    },
+  });
+  throw failure(error, EXIT.rejected);
+}

@@ -1,0 +1,143 @@
+import { AppError } from '@/lib/core/errors';
+import type { Text } from '@/lib/core/text';
+import type { Draft } from '@/lib/entry/api/routes/drafts';
+import type { Comparison } from '@/lib/operations/deploy/file/compare';
+import type { Difference } from '@/lib/operations/deploy/file/fields';
+import { wantedHosts } from '../../cluster-file/logins';
+import type { Context } from '../context';
+import { findHosts } from '../ensure-hosts';
+import { EXIT, type Failure, failure } from '../failure';
+import { type Artifact, labelOf, type Stored } from './artifacts';
+import { policyDifferences } from './policies';
+import type { Wanted } from './wanted';
+
+/** A cluster or draft in Deck, compared with the file. */
+export type Existing = Draft & Comparison;
+
+async function artifactDifferences(
+  { kind, label, omitted, matches }: Artifact,
+  id: string | undefined,
+  { api }: Context,
+): Promise<Difference[]> {
+  if (omitted) return [];
+  const stored = (await api.list<Stored>(`/${kind}s`)).find((each) => each.id === id);
+  return stored && matches(stored) ? [] : [{ field: kind, wanted: label, actual: stored && labelOf(stored) }];
+}
+
+async function hostDifferences(
+  wanted: Wanted,
+  { hostList, deployed }: Draft,
+  context: Context,
+): Promise<Difference[]> {
+  const hosts = wantedHosts(wanted);
+  const found = await findHosts(hosts, context);
+  return hosts.flatMap(({ address, port, hostKey }, index): Difference[] => {
+    const host = found[index];
+    if (!host || !hostList.some(({ id }) => id === host.id))
+      return [{ field: `hosts.${index}`, wanted: port ? `${address}:${port}` : address }];
+    // A draft's keys are checked against the hosts themselves.
+    return deployed && hostKey && hostKey !== host.hostKey
+      ? [{ field: `hosts.${index}.hostKey`, wanted: hostKey, actual: host.hostKey }]
+      : [];
+  });
+}
+
+/** Reads a cluster and finds where it differs from the file. Changes nothing. */
+export async function compare(wanted: Wanted, id: string, context: Context): Promise<Existing> {
+  const { spec, fit, installDir, password: adminPassword } = wanted;
+  const draft = await context.api.get<Draft>(`/clusters/${id}/draft`);
+  const comparison = await context.api.post<Comparison>(`/clusters/${id}/compare`, {
+    spec,
+    fit,
+    installDir,
+    adminPassword,
+  });
+  const differences = [
+    ...(await artifactDifferences(wanted.package, draft.packageId, context)),
+    ...(await artifactDifferences(wanted.licence, draft.licenceId, context)),
+    ...(await hostDifferences(wanted, draft, context)),
+    ...comparison.differences,
+    ...(await policyDifferences(wanted, id, context)),
+  ];
+  return { ...draft, ...comparison, differences };
+}
+
+export function differenceLines({ source }: Wanted, { differences }: Existing, { out }: Context): string[] {
+  return differences.map(({ field, wanted, actual }) => {
+    const text =
+      wanted === actual
+        ? { en: 'the cluster has a different secret', zh: '集群中的机密值与此不同' }
+        : {
+            en: `the file has ${wanted ?? 'none'}, the cluster has ${actual ?? 'none'}`,
+            zh: `文件中为 ${wanted ?? '（无）'}，集群中为 ${actual ?? '（无）'}`,
+          };
+    return `${source.at(field)}: ${out.t(text)}`;
+  });
+}
+
+/** How to change each part of a deployed cluster. */
+const WAYS: [field: RegExp, part: Text, way: string][] = [
+  [/^package/, { en: 'version', zh: '版本' }, 'deck upload, deck run upgrade'],
+  [/^licence/, { en: 'licence', zh: '授权许可' }, 'deck upload, deck run licence'],
+  [/ettings\.|publicName$/, { en: 'settings', zh: '配置项' }, 'deck config pull, deck config apply'],
+  [/^(ha|(nodes|hosts)\.[^.]+)$/, { en: 'nodes', zh: '节点' }, 'deck run setup'],
+  [/hostKey$/, { en: 'trusted host keys', zh: '受信任的主机密钥' }, 'POST /api/v1/hosts/{hostId}/key/accept'],
+  [
+    /^backupPolicies/,
+    { en: 'backup policies', zh: '备份策略' },
+    'POST /api/v1/clusters/{id}/backup-policies[/{policyId}]',
+  ],
+  [/^adminPassword/, { en: 'password', zh: '密码' }, 'POST /api/v1/clusters/{id}/account/password'],
+];
+
+function remedies({ id, deployed, lastRun, differences, drift, createdBy }: Existing): Text[] {
+  if (!deployed && !lastRun)
+    return [
+      {
+        en: `${createdBy} created this draft. Choose another name, or add --force to replace the draft.`,
+        zh: `此草稿由 ${createdBy} 创建。请改用其他名称，或加上 --force 覆盖草稿。`,
+      },
+    ];
+  if (!deployed)
+    return [
+      {
+        en: 'The deployment has started. Undo these edits, repeat the command, and change the cluster afterwards. If none of its nodes is running, you can add --force to deploy the edited file.',
+        zh: '部署已经开始。请撤销这些修改并重新执行命令，完成后再变更集群。如果没有任何节点在运行，也可以加上 --force 按修改后的文件部署。',
+      },
+    ];
+  const ways = WAYS.filter(([pattern]) => differences.some(({ field }) => pattern.test(field))).map(
+    ([, part, way]) => ({
+      en: `To change the cluster’s ${part.en}: ${way.replace('{id}', id)}`,
+      zh: `如需变更集群的${part.zh}：${way.replace('{id}', id)}`,
+    }),
+  );
+  const edited = {
+    en: `Adopt or undo the edits that were made outside Deck. They are listed at GET /api/v1/clusters/${id}/config/drift.`,
+    zh: `请采纳或撤销在 Deck 之外所做的修改，详见 GET /api/v1/clusters/${id}/config/drift。`,
+  };
+  const general = {
+    en: '"deck deploy" never changes a deployed cluster. Correct the file, or get the current one with "deck export". For a second cluster, use another name.',
+    zh: '“deck deploy”不会变更已部署的集群。请修正文件，或用“deck export”导出当前文件。如需部署另一个集群，请改用其他名称。',
+  };
+  return [...(differences.length > 0 ? [general] : []), ...ways, ...(drift.length > 0 ? [edited] : [])];
+}
+
+/** The error that says where a cluster differs from the file, and what to do. */
+export function differs(
+  wanted: Wanted,
+  existing: Existing,
+  context: Context,
+  todo = remedies(existing),
+): Failure {
+  const outside = context.out.t({ en: 'edited outside Deck', zh: '已在 Deck 之外被修改' });
+  const error = new AppError('CLUSTER-FILE-DIFFERS', {
+    en: `The cluster ${existing.name} differs from the file.`,
+    zh: `集群 ${existing.name} 与文件不一致。`,
+    seen: [
+      ...differenceLines(wanted, existing, context),
+      ...existing.drift.map((entry) => `${entry}: ${outside}`),
+    ].join('\n'),
+    remedy: { en: todo.map(({ en }) => en).join('\n'), zh: todo.map(({ zh }) => zh).join('\n') },
+  });
+  return failure(error, EXIT.rejected);
+}

@@ -1,0 +1,48 @@
+import { AppError } from '@/lib/core/errors';
+import type { DryRun } from '@/lib/entry/api/routes/operations';
+import type { Context } from '../context';
+import { EXIT, failure } from '../failure';
+import { differs, type Existing } from './compare';
+import type { Wanted } from './wanted';
+
+const START_STAGES = ['controllers', 'agents', 'nodes'];
+
+/** A running node would keep the old files, although the run reports success. */
+async function requireStopped(wanted: Wanted, draft: Existing, context: Context): Promise<void> {
+  const { steps } = await context.api.post<DryRun>(`/clusters/${draft.id}/operations/deploy/dry-run`, {
+    input: { until: 'start' },
+  });
+  const started = steps.filter(({ stageKey, state }) => START_STAGES.includes(stageKey) && state === 'done');
+  if (started.length === 0) return;
+  const hosts = [...new Set(started.flatMap(({ host }) => host ?? []))].join(', ');
+  throw differs(wanted, draft, context, [
+    {
+      en: `Nodes are already running on ${hosts}. Undo these edits and finish the deployment, or stop the processes below ${draft.installDir} there and repeat the command.`,
+      zh: `${hosts} 上已有节点在运行。请撤销这些修改并完成部署，或先停止这些主机上 ${draft.installDir} 下的进程再重新执行命令。`,
+    },
+  ]);
+}
+
+/** Throws unless the token can store the whole file, and the file may replace the draft that has its name. */
+export async function requireMayStore(
+  wanted: Wanted,
+  draft: Existing | undefined,
+  context: Context,
+): Promise<void> {
+  const { role } = await context.api.get<{ role: string | null }>('/token');
+  if (role !== 'administrator' && (role !== 'operator' || wanted.policies.length > 0)) {
+    const error = new AppError('DEPLOY-ROLE', {
+      en: 'This token’s role is too low for this file. Nothing was changed.',
+      zh: '此令牌的角色不足以部署该文件，未做任何变更。',
+      remedy: {
+        en: 'Use a token for all clusters. It needs the operator role, or the administrator role if the file has backupPolicies.',
+        zh: '请使用适用于全部集群的令牌，角色至少为操作员；文件包含 backupPolicies 时须为管理员。',
+      },
+    });
+    throw failure(error, EXIT.rejected);
+  }
+  if (!draft?.differences.length) return;
+  const isOwn = !draft.lastRun && draft.own;
+  if (!isOwn && !context.flags.force) throw differs(wanted, draft, context);
+  if (draft.lastRun) await requireStopped(wanted, draft, context);
+}

@@ -1,0 +1,154 @@
+import { dequal } from 'dequal';
+import { CreateDraftInput } from '@/lib/cluster/records/schemas';
+import { isStandalone } from '@/lib/core/topology/roles';
+import type { Draft } from '@/lib/entry/api/routes/drafts';
+import { hostsWithLogins } from '../../cluster-file/logins';
+import type { Context } from '../context';
+import { ensureHosts, findHosts, type WantedHost } from '../ensure-hosts';
+import { pathFrom } from '../secret-source';
+import { locate, provide } from './artifacts';
+import { lint } from './checks';
+import { differenceLines, type Existing } from './compare';
+import { findTargets, storePolicies } from './policies';
+import type { Wanted } from './wanted';
+
+/** A file that passed every check that needs no change. */
+export interface Checked extends Wanted {
+  hosts: WantedHost[];
+}
+
+async function checkedHosts(wanted: Wanted, context: Context): Promise<WantedHost[]> {
+  const { source, spec } = wanted;
+  if (!CreateDraftInput.shape.hostIds.safeParse(spec.hosts.map(({ address }) => address)).success)
+    throw source.error('hosts', {
+      en: 'a deployment takes at most 50 hosts. Add the others afterwards',
+      zh: '一次部署最多包含 50 台主机，其余主机请在部署后添加',
+    });
+  const hosts = await hostsWithLogins(wanted);
+  for (const [index, host] of (await findHosts(hosts, context)).entries()) {
+    const path = `hosts.${index}`;
+    if (!host && !hosts[index]?.login)
+      throw source.error(path, {
+        en: 'this host is not in Deck yet, so the file needs an ssh login',
+        zh: '此主机尚未添加到 Deck，文件中须提供 ssh 登录信息',
+      });
+    const address = hosts[index]?.nodeAddress ?? host?.nodeAddress ?? host?.address;
+    if (host && address !== spec.hosts[index]?.address)
+      throw source.error(path, {
+        en: `in Deck, the nodes of this host have the address ${address}. Use that address`,
+        zh: `在 Deck 中，此主机的节点地址为 ${address}，请使用该地址`,
+      });
+  }
+  return hosts;
+}
+
+/** Checks the rest of the file against Deck, and changes nothing. Throws `UsageError`. */
+export async function checkAgainstDeck(
+  wanted: Wanted,
+  existing: Existing | undefined,
+  context: Context,
+): Promise<Checked> {
+  const hosts = await checkedHosts(wanted, context);
+  // Once a run has started, what the file leaves open stays as it was chosen.
+  const begun = existing?.lastRun && existing;
+  const pack = await locate(wanted.package, begun?.packageId, wanted, context);
+  const ofImage = pack.image && wanted.licence.omitted && !begun?.licenceId;
+  const licence = ofImage ? wanted.licence : await locate(wanted.licence, begun?.licenceId, wanted, context);
+  return { ...wanted, hosts, package: pack, licence, installDir: wanted.installDir ?? begun?.installDir };
+}
+
+/** Adds the hosts and signs in to them, unless this is a dry run. Returns the ids of those that are ready. */
+export async function connectHosts(
+  { hosts, file, directory, source, name }: Checked,
+  context: Context,
+): Promise<string[]> {
+  const knownHosts = file.ssh?.knownHosts && pathFrom(directory, file.ssh.knownHosts);
+  const ready = await ensureHosts(
+    hosts,
+    { dryRun: context.flags['dry-run'], knownHosts, loginHint: source.at('ssh'), cluster: name },
+    context,
+  );
+  return ready.flatMap((host) => host?.id ?? []);
+}
+
+/** Lints the file and prints what it will build. Returns the same for --json. */
+export async function showPlan(
+  checked: Checked,
+  existing: Existing | undefined,
+  context: Context,
+): Promise<object> {
+  const { out, flags } = context;
+  const { name, spec, policies, package: pack, licence } = checked;
+  await findTargets(checked, existing?.id, context);
+  // The stored facts of a host may be older than the user's last repair.
+  const { installDir, warnings } = await lint(checked, { draftId: existing?.id, hostFacts: false }, context);
+  out.table([
+    [{ en: 'Name', zh: '名称' }, name],
+    [{ en: 'Package', zh: '安装包' }, pack.label],
+    [{ en: 'Licence', zh: '授权许可' }, licence.label || { en: 'the image’s own', zh: '镜像自带' }],
+    [{ en: 'Directory', zh: '安装目录' }, installDir],
+    ...spec.hosts.map(({ address }) => [
+      address,
+      spec.nodes
+        .filter(({ host }) => host === address)
+        .map(({ alias, port }) => `${alias}:${port}`)
+        .join(' '),
+    ]),
+    ...policies.map((policy) => [
+      { en: 'Backup policy', zh: '备份策略' },
+      `${policy.name}: ${policy.cron || '-'} (${policy.timeZone}), ${policy.nodeAlias}:${policy.directory}`,
+    ]),
+  ]);
+  if (existing?.differences.length) {
+    out.progress({ en: 'The file replaces these values of the draft:', zh: '文件将替换草稿中的以下值：' });
+    for (const line of differenceLines(checked, existing, context)) out.progress(`  ${line}`);
+  }
+  if (flags['dry-run']) for (const line of warnings) out.progress(line);
+  return {
+    name,
+    package: pack.label,
+    licence: licence.label,
+    installDir,
+    spec,
+    backupPolicies: policies,
+    warnings,
+  };
+}
+
+/** Stores the hosts, package, licence, draft and policies, and returns the draft's id. Each step can be repeated. */
+export async function storeDraft(
+  checked: Checked,
+  existing: Existing | undefined,
+  context: Context,
+): Promise<string> {
+  const { api, out } = context;
+  const { name, spec, fit } = checked;
+  const hostIds = await connectHosts(checked, context);
+  const { installDir, warnings } = await lint(checked, { draftId: existing?.id, hostFacts: true }, context);
+  for (const line of warnings) out.progress(line);
+  const licenceId = await provide(checked.licence, context);
+  const packageId = await provide(checked.package, context);
+  let draft: Draft =
+    existing ?? (await api.post<Draft>('/clusters', { name, hostIds, standalone: isStandalone(spec) }));
+  const update = (more: object): Promise<Draft> =>
+    api.post(`/clusters/${draft.id}/draft`, {
+      revision: draft.revision,
+      spec,
+      fit,
+      installDir,
+      packageId,
+      licenceId,
+      ...more,
+    });
+  // A change of hosts lays out the nodes again, so the spec is sent once more after it.
+  if (
+    !dequal(
+      hostIds,
+      draft.hostList.map(({ id }) => id),
+    )
+  )
+    draft = await update({ hostIds });
+  await update({});
+  await storePolicies(checked, draft.id, context);
+  return draft.id;
+}

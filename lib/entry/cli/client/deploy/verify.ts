@@ -1,0 +1,83 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { quote } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
+import type { Status } from '@/lib/entry/api/routes/clusters';
+import type { Context } from '../context';
+import { EXIT, Failure, failure } from '../failure';
+import { differs, type Existing } from './compare';
+import type { Wanted } from './wanted';
+
+const PATIENCE_MS = 60_000;
+const POLL_MS = 500;
+
+/** Returns a status that Deck observed after the comparison, or undefined if none arrives. */
+async function freshStatus(
+  { id, at }: Existing,
+  justStarted: boolean,
+  { api }: Context,
+): Promise<Status | undefined> {
+  let fresh: Status | undefined;
+  for (const deadline = performance.now() + PATIENCE_MS; performance.now() < deadline; await sleep(POLL_MS)) {
+    const status = await api.get<Status>(`/clusters/${id}/status`).catch((error: unknown): undefined => {
+      if (!(error instanceof Failure && error.problem.code === 'STATUS-UNKNOWN')) throw error;
+    });
+    if (!status || status.at <= at) continue;
+    fresh = status;
+    const settling =
+      justStarted || status.nodes.some(({ health }) => health === 'starting' || health === 'unknown');
+    if (status.healthy || !settling) break;
+  }
+  return fresh;
+}
+
+function notRunning(name: string, status: Status | undefined, { out }: Context): Failure {
+  const down = status?.nodes.filter(({ health }) => health !== 'running') ?? [];
+  const error = new AppError('DEPLOY-NOT-RUNNING', {
+    en: `${name} is deployed, but Deck cannot confirm that all of it is running.`,
+    zh: `${name} 已部署，但 Deck 无法确认其全部正常运行。`,
+    seen:
+      [
+        ...down.map(({ alias, health }) => `${alias}: ${health}`),
+        ...(status?.problems ?? []).map((text) => out.t(text)),
+      ].join('\n') || undefined,
+    remedy: {
+      en: `See "deck status ${quote(name)}". To start what is stopped, use "deck run start --cluster ${quote(name)} --wait".`,
+      zh: `请查看“deck status ${quote(name)}”。如需启动已停止的节点，请执行“deck run start --cluster ${quote(name)} --wait”。`,
+    },
+  });
+  return failure(error, EXIT.problem);
+}
+
+/** Reports success only if the cluster equals the file and its nodes are running now. Throws `Failure` otherwise. */
+export async function verify(
+  wanted: Wanted,
+  cluster: Existing,
+  runId: string | undefined,
+  context: Context,
+): Promise<number> {
+  const { out } = context;
+  const { id, name, differences, drift, unchecked } = cluster;
+  if (differences.length + drift.length > 0) throw differs(wanted, cluster, context);
+  const changed = runId !== undefined;
+  const status = await freshStatus(cluster, changed, context);
+  if (!status?.healthy) throw notRunning(name, status, context);
+  const { nodes, ...health } = status;
+  for (const { en, zh } of unchecked) out.progress({ en: `Not checked: ${en}`, zh: `未检查：${zh}` });
+  const stale = nodes.flatMap(({ alias, restartFor }) => (restartFor ? [alias] : [])).join(', ');
+  if (stale)
+    out.progress({
+      en: `These nodes need a restart to apply their settings: ${stale}`,
+      zh: `以下节点须重启才能使配置生效：${stale}`,
+    });
+  const count = `${health.running}/${health.total}`;
+  out.line(
+    changed
+      ? { en: `${name} is deployed. Running nodes: ${count}.`, zh: `${name} 已部署。运行中节点：${count}。` }
+      : {
+          en: `${name} is already deployed, and nothing was changed. Running nodes: ${count}.`,
+          zh: `${name} 此前已部署，未做任何变更。运行中节点：${count}。`,
+        },
+  );
+  out.result({ cluster: { id, name, health }, changed, runId, unchecked });
+  return EXIT.ok;
+}

@@ -1,0 +1,93 @@
+import 'server-only';
+import { z } from 'zod';
+import { readClaims } from '@/lib/cluster/records/read-claims';
+import { InstallDir } from '@/lib/cluster/records/schemas';
+import { hideSecrets } from '@/lib/core/config/secret-values';
+import type { Finding } from '@/lib/core/finding';
+import { lintCluster } from '@/lib/core/lint/lint';
+import { freeDirectory, ofClusters } from '@/lib/core/topology/claims';
+import { renderFiles } from '@/lib/core/topology/render';
+import { ClusterSpec } from '@/lib/core/topology/spec';
+import { lintFacts } from '@/lib/inventory/hosts/lint-facts';
+import { forNodes } from '@/lib/inventory/hosts/node-address';
+import { type Licence, parseLicence } from '@/lib/inventory/licences/parse';
+import { db } from '@/lib/platform/db/client';
+import { DEFAULT_INSTALL_DIR } from '../create-draft';
+import { fieldOf, fitted, SIZED_FIELDS } from './fields';
+
+export const Fit = z
+  .array(z.enum(SIZED_FIELDS))
+  .max(100)
+  .default([])
+  .describe('The settings that Deck sizes for the hosts and the licence, whatever the spec says.');
+
+export const CheckSpecInput = z.object({
+  spec: ClusterSpec,
+  fit: Fit,
+  draftId: z.string().max(100).optional().describe('The draft that this spec would replace.'),
+  installDir: InstallDir.optional(),
+  version: z.string().max(40).optional(),
+  containers: z.boolean().optional(),
+  licenceId: z.string().max(100).optional(),
+  licenceBase64: z.string().max(200_000).optional().describe('A licence file that Deck does not have yet.'),
+  hostFacts: z.boolean().default(true).describe('False ignores what the last check of each host found.'),
+});
+type Input = z.infer<typeof CheckSpecInput>;
+
+export interface SpecCheck {
+  installDir: string;
+  findings: (Finding & { field?: string | undefined })[];
+}
+
+async function licenceOf({
+  licenceId,
+  licenceBase64,
+}: Pick<Input, 'licenceId' | 'licenceBase64'>): Promise<Licence | undefined> {
+  if (licenceBase64) return parseLicence(Buffer.from(licenceBase64, 'base64'));
+  if (!licenceId) return undefined;
+  return (await db().licence.findUniqueOrThrow({ where: { id: licenceId } })).details as unknown as Licence;
+}
+
+async function factsOf(spec: ClusterSpec) {
+  const addresses = new Set(spec.hosts.map(({ address }) => address));
+  return (await db().host.findMany())
+    .filter((host) => addresses.has(forNodes(host).address))
+    .flatMap((host) => lintFacts(host) ?? []);
+}
+
+/** Returns the spec with the settings of `fit` sized for its hosts and this licence. */
+export async function sizedSpec(
+  spec: ClusterSpec,
+  fit: string[],
+  licenceId: string | undefined,
+): Promise<ClusterSpec> {
+  return fitted(spec, fit, await factsOf(spec), await licenceOf({ licenceId }));
+}
+
+/** Lints a spec as a draft would be linted, without storing anything. Throws SPEC-INVALID and the licence's errors. */
+export async function checkSpec(input: Input): Promise<SpecCheck> {
+  const { fit, version, hostFacts } = input;
+  const [facts, licence, all] = await Promise.all([
+    hostFacts ? factsOf(input.spec) : [],
+    licenceOf(input),
+    readClaims(input.draftId),
+  ]);
+  const claims = all.begun || !hostFacts ? ofClusters(all) : all;
+  const spec = fitted(input.spec, fit, facts, licence);
+  const files = renderFiles(spec);
+  const installDir = input.installDir ?? freeDirectory(DEFAULT_INSTALL_DIR, spec, claims);
+  const hosts = input.containers ? facts.map(({ openFiles: _, ...rest }) => rest) : facts;
+  const findings = lintCluster({
+    spec,
+    hosts,
+    licence,
+    version,
+    claims,
+    installDirs: [installDir],
+    now: new Date(),
+  })
+    .map((finding) => ({ ...finding, field: fieldOf(finding, files) }))
+    // Until the hosts are known, these settings do not have their final values.
+    .filter(({ field = '' }) => facts.length > 0 || !fit.includes(field));
+  return { installDir, findings: hideSecrets(findings) };
+}

@@ -1,0 +1,130 @@
+// A field names a part of a spec whatever its position: `nodes.agent1.port`, `nodeSettings.dn1.workerNum`.
+import { sameValue } from '@/lib/core/config/same-value';
+import { secretsIn } from '@/lib/core/config/secret-values';
+import type { Finding } from '@/lib/core/finding';
+import { advice, following } from '@/lib/core/lint/advice';
+import type { HostFacts, LicenceFacts } from '@/lib/core/lint/facts';
+import { isWorker } from '@/lib/core/topology/nodes';
+import { configFileOf } from '@/lib/core/topology/roles';
+import type { ClusterSpec, NodeSetting } from '@/lib/core/topology/spec';
+
+/** An absent side has no such entry. Secrets are masked. */
+export interface Difference {
+  field: string;
+  wanted?: string | undefined;
+  actual?: string | undefined;
+}
+
+const SECTIONS: Record<string, string> = {
+  'controller.cfg': 'controllerSettings',
+  'agent.cfg': 'agentSettings',
+  'cluster.cfg': 'nodeSettings',
+  'dolphindb.cfg': 'settings',
+};
+const SIZES = ['maxMemSize', 'workerNum', 'OLAPCacheEngineSize', 'TSDBCacheEngineSize', 'remoteExecutors'];
+
+/** The settings that Deck can fit to the hosts and the licence. */
+export const SIZED_FIELDS: string[] = Object.values(SECTIONS).flatMap((section) =>
+  SIZES.map((name) => `${section}.${name}`),
+);
+
+export const settingKey = ({ qualifier, name }: Omit<NodeSetting, 'value'>): string =>
+  qualifier === undefined ? name : `${qualifier}.${name}`;
+
+export const holdsSecret = (key: string, value: string): boolean => secretsIn({ [key]: value }).length > 0;
+
+/** Returns the spec with the advised values in the fields of `fit`. */
+export function fitted(
+  spec: ClusterSpec,
+  fit: string[],
+  hosts: HostFacts[],
+  licence?: LicenceFacts,
+): ClusterSpec {
+  // The caches must also fit into a memory limit that the user chose.
+  const { field, value } =
+    [...entriesOf(spec).values()].find((entry) => /^(nodeS|s)ettings\.maxMemSize$/.test(entry.field)) ?? {};
+  const chosen = field && !fit.includes(field) && Number(value) > 0 ? Number(value) : undefined;
+  const limits = { ...licence, ...(chosen && { maxMemoryPerNodeGb: chosen }) };
+  return following(
+    spec,
+    advice(spec, hosts, limits).filter(({ file, name }) => fit.includes(`${SECTIONS[file]}.${name}`)),
+  );
+}
+
+interface Entry {
+  field: string;
+  value: string;
+  /** The node that it belongs to. */
+  alias?: string | undefined;
+}
+
+function ownEntries(spec: ClusterSpec, node: ClusterSpec['nodes'][number]): [string, Entry][] {
+  const { alias, role, settings = {} } = node;
+  const publicName = role !== 'agent' && spec.hosts.find(({ address }) => address === node.host)?.publicName;
+  if (isWorker(node))
+    return publicName
+      ? [
+          [
+            `nodeSettings.${alias}.publicName`,
+            { field: `hosts.${node.host}.publicName`, value: publicName, alias },
+          ],
+        ]
+      : [];
+  const common = role === 'agent' ? spec.agentSettings : spec.controllerSettings;
+  return Object.entries({ ...common, ...(publicName && { publicName }), ...settings }).map(
+    ([name, value]) => {
+      const own = `nodes.${alias}.settings.${name}`;
+      const field =
+        role !== 'single' && Object.hasOwn(settings, name) ? own : `${SECTIONS[configFileOf(node)]}.${name}`;
+      return [own, { field, value, alias }];
+    },
+  );
+}
+
+/** Returns what each node gets, so that it does not matter whether a setting is common or a node's own. */
+function entriesOf(spec: ClusterSpec): Map<string, Entry> {
+  const entry = (field: string, value: string): [string, Entry] => [field, { field, value }];
+  return new Map([
+    entry('ha', String(spec.ha)),
+    ...spec.nodes.flatMap((node) => [
+      entry(
+        `nodes.${node.alias}`,
+        [node.role, `${node.host}:${node.port}`, node.computeGroup, node.zone && `zone ${node.zone}`]
+          .filter(Boolean)
+          .join(' '),
+      ),
+      ...ownEntries(spec, node),
+    ]),
+    ...spec.nodeSettings.map((setting) => entry(`nodeSettings.${settingKey(setting)}`, setting.value)),
+  ]);
+}
+
+/** Compares nodes and settings, except the fields of `fit`. Order and the names of hosts do not count. */
+export function specDifferences(wanted: ClusterSpec, actual: ClusterSpec, fit: string[] = []): Difference[] {
+  const left = entriesOf(wanted);
+  const right = entriesOf(actual);
+  const found = new Map<string, Difference>();
+  for (const [id, { field, alias }] of new Map([...right, ...left])) {
+    const inBoth = !alias || (left.has(`nodes.${alias}`) && right.has(`nodes.${alias}`));
+    if (!inBoth || fit.includes(field)) continue;
+    const a = left.get(id)?.value;
+    const b = right.get(id)?.value;
+    const secret =
+      id !== `nodes.${id.split('.')[1]}` && [a, b].some((value) => holdsSecret(field, value ?? ''));
+    if (a === b || (!secret && sameValue(a ?? '', b ?? ''))) continue;
+    found.set(field, { field, wanted: secret ? a && '***' : a, actual: secret ? b && '***' : b });
+  }
+  return [...found.values()];
+}
+
+/** Returns the field behind a finding in the rendered files. */
+export function fieldOf(
+  { file = '', line = 0, alias }: Finding,
+  files: Record<string, string>,
+): string | undefined {
+  const text = files[file]?.split('\n')[line - 1] ?? '';
+  const section = SECTIONS[file.split('/').at(-1) ?? ''];
+  const node = /^(?:localSite=)?[^=:]+:\d+:([^,]+)/.exec(text)?.[1];
+  if (!node && section && text.includes('=')) return `${section}.${text.split('=', 1)[0]}`;
+  return (node ?? alias) ? `nodes.${node ?? alias}` : section;
+}
