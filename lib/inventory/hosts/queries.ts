@@ -7,7 +7,7 @@ import type { HostRow } from './schemas';
 import { shownHost, visibleHosts } from './visible';
 
 const include = {
-  credential: { select: { name: true, username: true } },
+  credential: { select: { name: true, username: true, workAs: true } },
   via: { select: { name: true } },
   clusters: { include: { cluster: { select: { id: true, name: true } } } },
 } as const;
@@ -32,6 +32,7 @@ function toRow(host: Stored): HostRow {
     credentialId: host.credentialId,
     credential: host.credential.name,
     username: host.credential.username,
+    ...(host.credential.workAs && { workAs: host.credential.workAs }),
     ...(host.hostKey ? { hostKey: host.hostKey, hostKeyType: host.hostKeyType ?? '' } : {}),
     ...(facts.success ? { facts: facts.data } : {}),
     ...(host.factsAt ? { factsAt: host.factsAt.toISOString() } : {}),

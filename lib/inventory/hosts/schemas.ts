@@ -40,6 +40,7 @@ export interface HostRow extends HostRoute {
   credentialId: string;
   credential: string;
   username: string;
+  workAs?: string;
   hostKey?: string;
   hostKeyType?: string;
   facts?: HostFacts;

@@ -29,6 +29,7 @@ const Host = named(
       .optional()
       .describe('The address that the DolphinDB nodes on this host use, if it differs from the SSH address.'),
     username: z.string(),
+    workAs: z.string().optional().describe('The user that runs DolphinDB, if it is not the login.'),
     credentialId: z.string().describe('Empty if the token has no Deck-wide role.'),
     credential: z.string().describe('The name of the credential.'),
     via: z.string().optional().describe('The name of the jump host.'),

@@ -1,5 +1,6 @@
 import type { Text } from '@/lib/core/text';
 import type { Host } from '@/lib/entry/api/routes/hosts';
+import { mayBecome } from '@/lib/inventory/hosts/credential-schemas';
 import { UsageError } from '../usage-error';
 import type { Context } from './context';
 import { EXIT, Failure } from './failure';
@@ -13,6 +14,7 @@ import {
   jumpHostId,
   keepHost,
   type WantedHost,
+  type WantedLogin,
 } from './host-records';
 import { readKnownHosts } from './known-hosts';
 
@@ -26,8 +28,8 @@ interface Options {
   loginHint: string;
   /** The name of the one cluster whose hosts may be changed. */
   cluster?: string;
-  /** Only the first host must let Deck sign in. */
-  partial?: boolean;
+  /** Only the first host must let Deck sign in, and earlier repairs are kept. */
+  takingOver?: boolean;
 }
 
 /** Returns the hosts that Deck has, in the same order. Changes nothing. */
@@ -66,11 +68,17 @@ async function ensureRecord(
   return host && changeHost(host, settings, options.cluster, context);
 }
 
+/** The same login keeps the DolphinDB user that a repair has given it. */
+function withWorkAs(login: WantedLogin, { username, workAs }: Host): WantedLogin {
+  if ('credential' in login || login.user !== username || login.workAs) return login;
+  return mayBecome({ username, sudo: login.sudo ?? 'none' }) ? { ...login, workAs } : login;
+}
+
 /** Gives a host the wanted login, pins its trusted key and signs in. */
 async function signIn(
   { host: before, fingerprint }: ScannedKey,
   { login }: WantedHost,
-  { cluster, loginHint }: Options,
+  { cluster, loginHint, takingOver }: Options,
   context: Context,
 ): Promise<Host> {
   const { api, out, flags } = context;
@@ -79,7 +87,12 @@ async function signIn(
   const isShared = before.clusters.some((each) => each.name !== cluster);
   if (login && isShared) keepHost(before, context);
   else if (login)
-    await changeHost(before, { credentialId: await credentialIdOf(login, context) }, cluster, context);
+    await changeHost(
+      before,
+      { credentialId: await credentialIdOf(takingOver ? withWorkAs(login, before) : login, context) },
+      cluster,
+      context,
+    );
   let host = before;
   if (hostKey !== fingerprint) {
     host = await api.post<Host>(`${path}/key/accept`, { fingerprint });
@@ -134,7 +147,7 @@ export async function ensureHosts(
     (at: number) =>
     (error: unknown): undefined => {
       if (
-        !options.partial ||
+        !options.takingOver ||
         at === 0 ||
         !(error instanceof Failure && error.problem.code.startsWith('SSH-'))
       )

@@ -83,11 +83,18 @@ export async function scan(hostIds: string[], context: Context): Promise<Discove
   for (;;) {
     const discovery = await api.post<Discovery>('/take-over/discover', { hostIds });
     const [found, other] = candidatesIn(discovery, context);
-    if (!flags.repair || flags['dry-run'] || other) return discovery;
+    if (!flags.repair || other) return discovery;
     const [repair] = (found ?? discovery).findings.flatMap(({ repair: each }) =>
       each && each.kind !== 'login' && !applied.has(JSON.stringify(each)) ? [each] : [],
     );
     if (!repair) return discovery;
+    if (flags['dry-run']) {
+      out.progress({
+        en: 'A dry run applies no repairs. To apply them without a take-over, leave out --dry-run and --name.',
+        zh: '试运行不会执行修复。如只想修复而不接管，请去掉 --dry-run 和 --name。',
+      });
+      return discovery;
+    }
     applied.add(JSON.stringify(repair));
     out.progress({ en: `Repair: ${repairs[repair.kind].en}.`, zh: `修复：${repairs[repair.kind].zh}。` });
     await api.post('/take-over/repair', { repair });

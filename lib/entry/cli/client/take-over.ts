@@ -21,7 +21,7 @@ interface Managed {
 /** Returns the hosts' ids, or undefined in a dry run if one of them cannot be scanned yet. */
 async function readyHosts(wanted: WantedHost[], context: Context): Promise<string[] | undefined> {
   const login = await loginIn(context.flags);
-  const options = { dryRun: context.flags['dry-run'], loginHint: LOGIN_FLAGS, partial: true };
+  const options = { dryRun: context.flags['dry-run'], loginHint: LOGIN_FLAGS, takingOver: true };
   const hosts = await ensureHosts(
     wanted.map((each) => ({ ...each, login })),
     options,

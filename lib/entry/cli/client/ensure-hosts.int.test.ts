@@ -1,0 +1,139 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { allowRetry } from '@/lib/core/login-guard';
+import { db } from '@/lib/platform/db/client';
+import { failed, withClient } from '@/lib/testing/client-context';
+import { newCluster } from '@/lib/testing/runs/database';
+import { withDatabase } from '@/lib/testing/runs/with-database';
+import { onHost, sandboxHost } from '@/lib/testing/ssh/sandbox';
+import { dirForFile } from '@/lib/testing/temp-dir';
+import type { Flags } from '../usage';
+import { ensureHosts, type WantedHost } from './ensure-hosts';
+import { fingerprintIn } from './host-keys';
+
+const address = sandboxHost(0);
+const port = 2244;
+const dir = '/tmp/three-keys';
+const file = join(dirForFile('known-'), 'known_hosts');
+const login = { user: 'ops', password: 'sandbox-Ops-1' };
+const wrong = { login: { user: 'ops', password: 'wrong-1' } };
+const prints = { ed25519: '', ecdsa: '', rsa: '' };
+const otherKey = `SHA256:${'A'.repeat(43)}`;
+
+withDatabase();
+const client = withClient();
+beforeAll(async () => {
+  const types = Object.keys(prints) as (keyof typeof prints)[];
+  for (const type of types)
+    prints[type] = fingerprintIn(
+      await onHost(
+        0,
+        `mkdir -p ${dir}; ssh-keygen -t ${type} ${type === 'rsa' ? '-b 2048' : ''} -N '' -f ${dir}/${type}`,
+      ),
+      type,
+    );
+  await onHost(
+    0,
+    `/usr/sbin/sshd -f /dev/null -p ${port} -E ${dir}/log -o PidFile=${dir}/pid -o KbdInteractiveAuthentication=no ${types.map((type) => `-h ${dir}/${type}`).join(' ')}`,
+  );
+});
+afterAll(() => onHost(0, `kill $(cat ${dir}/pid); rm -r ${dir}`));
+beforeEach(async () => {
+  await db().cluster.deleteMany();
+  await db().host.deleteMany();
+  await db().credential.deleteMany();
+  await allowRetry(`${address}:${port}`);
+  await onHost(0, `: > ${dir}/log`);
+});
+
+const ensure = async (flags: Flags, more: Partial<WantedHost> = {}) =>
+  (
+    await ensureHosts(
+      [{ address, port, login, ...more }],
+      { loginHint: 'ssh', dryRun: flags['dry-run'] },
+      client(flags),
+    )
+  )[0];
+const attempts = async (result = '') =>
+  Number(await onHost(0, `grep -c '${result} password for' ${dir}/log; true`));
+
+async function listing(type: string, marker = ''): Promise<Flags> {
+  writeFileSync(file, `${marker} [${address}]:${port} ${await onHost(0, `cat ${dir}/${type}.pub`)}`);
+  return { 'known-hosts': file };
+}
+
+test('no password reaches a host whose key is unknown, different, revoked or changed', async () => {
+  const given = { 'host-key': [prints.ed25519] };
+  expect(await ensure({ ...given, 'dry-run': true })).toBeUndefined();
+  expect([await db().host.count(), await db().credential.count()]).toEqual([0, 0]);
+  await expect(ensure({})).rejects.toMatchObject(
+    failed('HOST-KEY-UNCONFIRMED', `--host-key ${prints.ed25519}`),
+  );
+  await expect(ensure(given, { hostKey: otherKey })).rejects.toMatchObject(
+    failed('HOST-KEY-DIFFERENT', 'hostKey'),
+  );
+  await expect(ensure({ ...given, ...(await listing('ed25519', '@revoked')) })).rejects.toMatchObject(
+    failed('HOST-KEY-REVOKED'),
+  );
+  await db().host.updateMany({ data: { hostKey: otherKey } });
+  await expect(ensure(await listing('ed25519'))).rejects.toMatchObject(
+    failed('HOST-KEY-DIFFERENT', '--host-key'),
+  );
+  expect(await attempts()).toBe(0);
+  expect(await ensure(given)).toMatchObject({ hostKey: prints.ed25519 });
+  expect(await attempts()).toBeGreaterThan(0);
+});
+
+test.each(['rsa', 'ecdsa'] as const)('known_hosts may list only the %s key', async (type) => {
+  expect(await ensure(await listing(type))).toMatchObject({
+    hostKey: prints[type],
+    checkedAt: expect.any(String),
+  });
+});
+
+test('a wrong password is sent once, a corrected one works, and a login in use is kept', async () => {
+  const given = { 'host-key': [prints.ed25519] };
+  const rejects = (flags: Flags) =>
+    expect(ensure(flags, wrong)).rejects.toMatchObject(failed('SSH-AUTH', '--retry-login'));
+  await rejects(given);
+  await rejects(given);
+  expect([await attempts('Failed'), await db().credential.count()]).toEqual([1, 1]);
+  await rejects({ 'retry-login': true });
+  expect(await attempts('Failed')).toBe(2);
+
+  const { id = '', credentialId } = (await ensure({})) ?? {};
+  await rejects({});
+  expect(await db().host.findFirst()).toMatchObject({ credentialId, lastError: null });
+  await db().clusterHost.create({ data: { clusterId: await newCluster(), hostId: id, position: 0 } });
+  expect(await ensure({}, { login: { user: 'ddb', password: 'sandbox-Ddb-1' } })).toMatchObject({
+    credentialId,
+    username: 'ops',
+  });
+  await expect(client().api.post(`/hosts/${id}`, { name: 'x', ifUnused: {} })).rejects.toMatchObject(
+    failed('HOST-IN-USE'),
+  );
+});
+
+test('an operator’s login is not compared with a shared credential, which only administrators edit', async () => {
+  const { api } = client({}, 'administrator');
+  const body = { username: 'ops', kind: 'password', password: login.password, sudo: 'none' };
+  const { id } = await api.post<{ id: string }>('/credentials', { ...body, name: 'shared' });
+  expect(await client().api.post('/credentials', body)).not.toEqual({ id });
+  await expect(ensure({}, { login: { credential: 'shared' } })).rejects.toMatchObject(
+    failed('CREDENTIAL-ADDRESS'),
+  );
+  await api.post(`/credentials/${id}/addresses`, { addresses: address });
+  await api.post(`/credentials/${id}`, { ...body, username: 'dba' });
+  expect(await api.list('/credentials')).toContainEqual({
+    id,
+    name: 'shared',
+    username: 'dba',
+    kind: 'password',
+    sudo: 'none',
+    hosts: 0,
+    addresses: address,
+  });
+  await api.post(`/credentials/${id}/delete`);
+  expect(await db().credential.count({ where: { id } })).toBe(0);
+});
