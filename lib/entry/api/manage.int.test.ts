@@ -84,11 +84,9 @@ test('a token cannot set a password, change its owner or appoint an administrato
 
 test('a weakening change becomes a request that only an independent user can approve', async () => {
   const at = `/clusters/${(await storeTarget('bonds', 2)).clusterId}`;
-  const { items } = await get(`${at}/nodes`);
-  const nodeAlias = items.find(({ role }: { role: string }) => role === 'datanode').alias;
   const fields = {
     name: 'nightly',
-    nodeAlias,
+    nodeAlias: 'datanode1',
     directory: '/backup/bonds',
     cron: '0 2 * * *',
     timeZone: 'UTC',

@@ -104,7 +104,7 @@ test('a script creates a report, accepts a risk and downloads a support bundle',
   await api('/health/risks/withdraw', { key });
   expect(await accepted()).toBeUndefined();
 
-  await api('/support/bundles', { aliases: [(await api('/nodes')).items[0].alias], range: { minutes: 5 } });
+  await api('/support/bundles', { aliases: ['datanode1'], range: { minutes: 5 } });
   await expect.poll(() => api('/support'), patiently).toMatchObject({ bundle: { state: 'ready' } });
   const bundle = `/support/bundles/${(await api('/support')).bundle.id}`;
   expect((await (await send(bundle)).text()).slice(0, 2)).toBe('PK');
