@@ -1,4 +1,5 @@
 import type { Finding, Severity } from '@/lib/core/finding';
+import { forScripts } from '@/lib/core/remedies/for-scripts';
 import { withRemedies } from '@/lib/core/remedies/remedies';
 import { show, visible } from '@/lib/core/show';
 import { counted, type Locale, pick } from '@/lib/core/text';
@@ -10,7 +11,7 @@ export const severityWords: Record<Locale, Record<Severity, string>> = {
 
 /** Returns findings as a JSON array of `{rule, severity, file, line?, message}` in one language, with `seen` and `remedy` where there are any. */
 export function asJson(findings: readonly Finding[], locale: Locale): string {
-  const rows = withRemedies(findings).map(
+  const rows = forScripts(withRemedies(findings)).map(
     ({ rule, severity, file, line, alias, host, message, seen, remedy }) => ({
       rule,
       severity,
@@ -31,13 +32,15 @@ export function asJson(findings: readonly Finding[], locale: Locale): string {
  * remedy is printed once, indented under its first finding.
  */
 export function asText(findings: readonly Finding[], locale: Locale): string {
-  const rows = withRemedies(findings).map(({ rule, severity, file = '', line, message, remedy }) => ({
-    severity: severityWords[locale][severity],
-    rule,
-    place: show(file) + (line === undefined ? '' : `:${line}`),
-    message: pick(message, locale),
-    remedy: remedy && pick(remedy, locale),
-  }));
+  const rows = forScripts(withRemedies(findings)).map(
+    ({ rule, severity, file = '', line, message, remedy }) => ({
+      severity: severityWords[locale][severity],
+      rule,
+      place: show(file) + (line === undefined ? '' : `:${line}`),
+      message: pick(message, locale),
+      remedy: remedy && pick(remedy, locale),
+    }),
+  );
   const width = (key: 'severity' | 'rule' | 'place') =>
     rows.reduce((max, row) => Math.max(max, row[key].length), 0);
   const severity = width('severity');

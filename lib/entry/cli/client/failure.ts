@@ -1,4 +1,5 @@
 import type { AppError } from '@/lib/core/errors';
+import { forScripts } from '@/lib/core/remedies/for-scripts';
 import { defaultRemedy } from '@/lib/core/remedies/remedies';
 import type { Problem } from '@/lib/entry/api/schemas';
 
@@ -21,7 +22,7 @@ export class Failure extends Error {
 /** Wraps an error that the command raises itself. */
 export const failure = ({ code, text, detail }: AppError, exitCode: number, transient = false): Failure =>
   new Failure(
-    { code, text, remedy: detail.remedy ?? defaultRemedy(code), seen: detail.seen },
+    forScripts({ code, text, remedy: detail.remedy ?? defaultRemedy(code), seen: detail.seen }),
     exitCode,
     transient,
   );

@@ -1,0 +1,102 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import type { RoleName } from '@/lib/core/roles';
+import type { Draft } from '@/lib/entry/api/routes/drafts';
+import { db } from '@/lib/platform/db/client';
+import { startDueBackups } from '@/lib/table-backups/policies/backups';
+import { failed, withClient } from '@/lib/testing/client-context';
+import { sandboxVersion, zipOf } from '@/lib/testing/packages';
+import { withDatabase } from '@/lib/testing/runs/with-database';
+import { addresses, licenceFile } from '@/lib/testing/sandbox';
+import { onHost } from '@/lib/testing/ssh/sandbox';
+import { dirForFile } from '@/lib/testing/temp-dir';
+import type { Flags } from '../../usage';
+import { exportCluster } from '../export';
+import { deploy } from './main';
+
+const dir = dirForFile('deploy-');
+writeFileSync(join(dir, 'secret'), 'sandbox-Ops-1');
+for (const name of ['enterprise', 'expired']) writeFileSync(join(dir, name), licenceFile(name));
+withDatabase();
+const client = withClient();
+
+// The user cannot write to /srv, so no test gets past the check of the hosts.
+const FILE = `name: prod
+package: ${zipOf(sandboxVersion)}
+licence: enterprise
+adminPassword: {file: secret}
+installDir: /srv/not-writable
+ssh: {user: ops, password: {file: secret}}
+hosts: [${addresses[0]}]
+nodeSettings:
+  maxConnections: 300
+  s3SecretAccessKey: {file: secret}
+backupPolicies: [{name: nightly, directory: /backup}]
+`;
+
+function run(text: string, flags: Flags = {}, role: RoleName = 'administrator'): Promise<number> {
+  writeFileSync(join(dir, 'c.yaml'), text);
+  return deploy(join(dir, 'c.yaml'), client(flags, role));
+}
+const seen = (code: string, pattern: RegExp) => ({ problem: { code, seen: expect.stringMatching(pattern) } });
+
+test('an invalid file, a low role and a dry run change nothing', async () => {
+  const before = await db().auditEntry.count();
+  const faults: [string | RegExp, string, RegExp][] = [
+    [/package: .*/, 'package: 9.00.1', /:2: package: Deck has no such/],
+    ['enterprise', 'expired', /:3: licence: .*expired/],
+    ['enterprise', 'secret', /:3: licence/],
+    ['Password: {file: secret}', 'Password: {file: lost}', /:4: adminPassword/],
+    [/ssh: .*/, '', /:7: hosts.0: .*ssh login/],
+    ['maxConnections', 'maxConections', /:9: nodeSettings.maxConections: .*maxConnections/],
+    ['/backup', '/backup, offsiteTarget: s3', /:11: backupPolicies.0.offsiteTarget/],
+  ];
+  for (const [from, to, message] of faults)
+    await expect(run(FILE.replace(from, to))).rejects.toMatchObject(seen('CLUSTER-FILE-INVALID', message));
+  await expect(run(FILE, {}, 'operator')).rejects.toMatchObject(failed('DEPLOY-ROLE'));
+  expect(await run(FILE, { 'dry-run': true })).toBe(0);
+  expect(
+    await run(FILE.replace(/package: .*\n.*/, 'package: {image: "dolphindb/dolphindb:v3.00.2"}'), {
+      'dry-run': true,
+    }),
+  ).toBe(0);
+  expect(await db().auditEntry.count()).toBe(before);
+});
+
+test('a draft follows its file until a run starts, and gives away no secret', async () => {
+  const key = await onHost(0, 'ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub');
+  const notReady = seen('DEPLOY-HOSTS-NOT-READY', /not-writable/);
+  await expect(run(FILE, { 'host-key': [key] })).rejects.toMatchObject(notReady);
+  const edited = FILE.replace(': 300', ': 400').replace('nightly', 'daily');
+  await expect(run(edited)).rejects.toMatchObject(notReady);
+
+  const out = join(dir, 'out.yaml');
+  await exportCluster('prod', client({ out }));
+  expect(readFileSync(out, 'utf8')).toMatch(
+    /maxConnections: "400".*env: DDB_S3_SECRET_ACCESS_KEY.*name: daily/s,
+  );
+  expect(readFileSync(out, 'utf8')).not.toMatch(/sandbox-Ops-1|nightly/);
+
+  const policy = await db().backupPolicy.findFirstOrThrow();
+  await startDueBackups(new Date(Date.now() + 2 * 86_400_000));
+  expect(await db().backupPolicy.findMany(), 'a draft is not backed up').toEqual([policy]);
+
+  const { api } = client();
+  const path = `/clusters/${policy.clusterId}`;
+  const { revision, spec } = await api.get<Draft>(`${path}/draft`);
+  for (const [field, value] of Object.entries({ spec, packageId: 'none', hostIds: ['none'] }))
+    await expect(api.post(`${path}/draft`, { revision, [field]: value })).rejects.toHaveProperty([
+      'problem',
+      'fields',
+      field,
+    ]);
+
+  await db().cluster.updateMany({ data: { createdBy: 'bert' } });
+  await expect(run(FILE)).rejects.toMatchObject(
+    seen('CLUSTER-FILE-DIFFERS', /:9: .*the file has 300, the cluster has 400/),
+  );
+  await expect(api.post(`${path}/delete`, { confirm: 'other' })).rejects.toMatchObject(failed('INVALID'));
+  await api.post(`${path}/delete`, { confirm: 'prod' });
+  expect(await db().cluster.count()).toBe(0);
+});
