@@ -41,8 +41,8 @@ const nextCall: Record<string, string> = {
 
 /** Removing a cluster is not an operation, so it has no `consent`. */
 const unconfirmedRemoval: Text = {
-  en: 'To confirm, send the cluster’s name in the field typed.',
-  zh: '请在 typed 字段中提供集群名称以确认。',
+  en: 'To confirm, send the cluster’s name in the field confirm.',
+  zh: '请在 confirm 字段中提供集群名称以确认。',
 };
 
 /** Returns an error as the API reports it. */
@@ -50,7 +50,7 @@ export function apiProblem(error: Problem): Problem {
   const problem = forScripts(error);
   const { code, text, remedy, seen, fields } = problem;
   if (code === 'CLUSTER-CONFIRM')
-    return { code, text: unconfirmedRemoval, fields: { typed: unconfirmedRemoval } };
+    return { code, text: unconfirmedRemoval, fields: { confirm: unconfirmedRemoval } };
   const field = fieldOf[code];
   const next = nextCall[code];
   return {

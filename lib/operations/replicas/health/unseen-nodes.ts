@@ -33,7 +33,7 @@ export function unseenNodeFindings({ unknown, silent }: UnseenNodes): Finding[] 
         alias,
         remedy: {
           en: 'Open Config → Drift, click “Check now” and adopt the node list. If the node’s host is not part of the cluster in Deck, remove the cluster from Deck and take it over again. If you have already removed the node, restart the controllers. Then start the operation again.',
-          zh: '请打开“配置 → 配置漂移”，点击“立即检查”并采纳节点列表。若该节点所在主机在 Deck 中不属于此集群，请将集群从 Deck 移除后重新接管。若该节点已被移除，请重启控制节点。然后重新发起操作。',
+          zh: '请打开“配置 → 配置漂移”，点击“立即比对”并采纳节点列表。若该节点所在主机在 Deck 中不属于此集群，请将集群从 Deck 移除后重新接管。若该节点已被移除，请重启控制节点。然后重新发起操作。',
         },
       }),
     ),
