@@ -8,6 +8,9 @@ import type { Context } from '../context';
 import { EXIT, failure } from '../failure';
 import type { Wanted } from './wanted';
 
+/** The check of the hosts reports it too, and can fix it. */
+const OPEN_FILES = 'V-RES-12';
+
 function linesOf<F extends Finding>(
   findings: F[],
   where: (finding: F) => string,
@@ -45,16 +48,19 @@ export async function lint(
       context,
     );
   if (checked.findings.some(forbids)) throw new UsageError(lines(forbids).join('\n'));
-  return { installDir: checked.installDir, warnings: lines(({ severity }) => severity !== 'info') };
+  return {
+    installDir: checked.installDir,
+    warnings: lines(({ severity, rule }) => severity !== 'info' && rule !== OPEN_FILES),
+  };
 }
 
 /** Checks the hosts and the network between them. With --fix, it first applies the fixes that Deck offers. */
-export async function preCheck(clusterId: string, context: Context): Promise<void> {
+export async function checkAndFix(clusterId: string, context: Context): Promise<Finding[]> {
   const { api, out, flags } = context;
   const check = async (): Promise<Finding[]> =>
     (await api.post<PreCheckReport>(`/clusters/${clusterId}/pre-check`)).findings;
   out.progress({ en: 'Checking the hosts…', zh: '正在检查主机…' });
-  let findings = await check();
+  const findings = await check();
   const fixes = new Map(
     findings
       .filter(({ fix, host }) => flags.fix && fix && host)
@@ -64,13 +70,25 @@ export async function preCheck(clusterId: string, context: Context): Promise<voi
     out.progress({ en: `Fixing ${label}`, zh: `正在修复 ${label}` });
     await api.post(`/clusters/${clusterId}/fix`, body);
   }
-  if (fixes.size > 0) findings = await check();
+  return fixes.size > 0 ? check() : findings;
+}
+
+/** Throws unless the hosts are ready, or their errors are accepted. */
+export async function preCheck(clusterId: string, context: Context): Promise<void> {
+  const { out, flags } = context;
+  const findings = await checkAndFix(clusterId, context);
   const errors = findings.filter(
     ({ severity, rule }) => severity === 'error' && !flags.accept?.includes(rule),
   );
   const where = ({ host = '', fix }: Finding): string => (fix ? `${host} [--fix]` : host);
   const others = findings.filter((each) => each.severity !== 'info' && !errors.includes(each));
-  for (const line of linesOf(others, where, context)) out.progress(line);
+  // The run's review repeats the hosts' warnings with their remedies.
+  for (const line of linesOf(
+    others.map(({ remedy: _, ...brief }) => brief),
+    where,
+    context,
+  ))
+    out.progress(line);
   if (errors.length === 0) return;
   const error = new AppError('DEPLOY-HOSTS-NOT-READY', {
     en: 'The hosts are not ready, so the deployment has not started.',

@@ -44,7 +44,7 @@ const seen = (code: string, pattern: RegExp) => ({ problem: { code, seen: expect
 test('an invalid file, a low role and a dry run change nothing', async () => {
   const before = await db().auditEntry.count();
   const faults: [string | RegExp, string, RegExp][] = [
-    [/package: .*/, 'package: 9.00.1', /:2: package: Deck has no such/],
+    [/package: .*/, 'package: 3.00.99', /:2: package: Deck has no such/],
     ['enterprise', 'expired', /:3: licence: .*expired/],
     ['enterprise', 'secret', /:3: licence/],
     ['Password: {file: secret}', 'Password: {file: lost}', /:4: adminPassword/],

@@ -10,7 +10,7 @@ import { EXIT, failure } from '../failure';
 import { finish, followRun, followStart, type Outcome } from '../follow';
 import { idempotencyKey, startOperation, startOptions } from '../start';
 import { provide } from './artifacts';
-import { preCheck } from './checks';
+import { checkAndFix, preCheck } from './checks';
 import { compare, differs, type Existing } from './compare';
 import { requireMayStore } from './guards';
 import { checkAgainstDeck, connectHosts, showPlan, storeDraft } from './prepare';
@@ -64,7 +64,10 @@ async function resume(wanted: Wanted, draft: Existing, run: Run, context: Contex
   await connectHosts(checked, context);
   if (flags['dry-run']) return start(draft.id, wanted, context);
   await provide(checked.package, context);
-  if (!run.canResume || !draft.lastRun?.current) return start(draft.id, wanted, context);
+  const failed = run.status === 'failed';
+  if (failed && flags.fix) await checkAndFix(draft.id, context);
+  // After a failure, completed steps may no longer hold. A new run checks them again.
+  if (failed || !run.canResume || !draft.lastRun?.current) return start(draft.id, wanted, context);
   out.progress({ en: `Resuming run ${run.id}.`, zh: `继续执行任务 ${run.id}。` });
   return followStart(
     await api.post(`/runs/${run.id}/resume`, startOptions(flags), idempotencyKey(flags)),
