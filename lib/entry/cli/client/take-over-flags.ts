@@ -52,9 +52,10 @@ export async function loginIn(flags: Flags): Promise<WantedLogin | undefined> {
   if (workAs && !mayBecome({ username: user, sudo }))
     throw new UsageError('--work-as needs --sudo nopasswd or --sudo password');
   const secrets = await sshSecrets(flags);
-  const sudoPassword = sudo === 'password' ? process.env.DECK_SUDO_PASSWORD || secrets.password : undefined;
+  const sudoPassword =
+    sudo === 'password' ? process.env.DECK_SSH_SUDO_PASSWORD || secrets.password : undefined;
   if (sudo === 'password' && !sudoPassword)
-    throw new UsageError('--sudo password needs the variable DECK_SUDO_PASSWORD');
+    throw new UsageError('--sudo password needs the variable DECK_SSH_SUDO_PASSWORD');
   return { user, sudo, workAs, sudoPassword, ...secrets };
 }
 

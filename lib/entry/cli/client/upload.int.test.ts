@@ -1,20 +1,21 @@
 import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { storeLayout } from '@/lib/cluster/records/resolve-cluster';
 import { sha256 } from '@/lib/core/sha256';
 import { packagePath } from '@/lib/inventory/packages/receive';
 import { db } from '@/lib/platform/db/client';
 import { json } from '@/lib/runs/store';
 import { failed, withClient } from '@/lib/testing/client-context';
 import { layout, zipBytes } from '@/lib/testing/packages/zip';
-import { withDatabase } from '@/lib/testing/runs/with-database';
-import { deployInput, licenceFile } from '@/lib/testing/sandbox';
+import { addresses, deployInput, licenceFile } from '@/lib/testing/sandbox';
 import { dirForFile } from '@/lib/testing/temp-dir';
+import { withWorld } from '@/lib/testing/world';
 import { upload } from './upload';
 
 const dir = dirForFile('upload-');
 const name = 'DolphinDB_Linux64_V3.00.4.zip';
-withDatabase();
+withWorld();
 const client = withClient();
 
 async function idOf(file: string, content: string | Buffer, context = client()): Promise<string> {
@@ -59,9 +60,11 @@ test('licences and scripts keep their ids', async () => {
   expect(await db().licence.findMany()).toMatchObject([{ id: licence }]);
   await expect(idOf('start.dos', 'x = 1')).rejects.toThrow('--cluster');
   const cluster = 'prod';
+  const hosts = { create: addresses.map((address, position) => ({ hostId: `host-${address}`, position })) };
   await db().cluster.create({
-    data: { name: cluster, spec: json(deployInput().cluster.spec), createdBy: 'anna' },
+    data: { name: cluster, spec: json(deployInput().cluster.spec), createdBy: 'anna', hosts },
   });
+  await storeLayout(db(), id);
   const script = await idOf('start.dos', 'x = 1', client({ cluster }));
   expect(await idOf('start.dos', 'x = 1', client({ cluster }))).toBe(script);
   await client().api.post(`/plugin-files/${script}/delete`);
