@@ -5,7 +5,7 @@ import type { PreCheckReport } from '@/lib/operations/deploy/pre-check';
 import { severityWords } from '../../report';
 import { UsageError } from '../../usage-error';
 import type { Context } from '../context';
-import { EXIT, failure } from '../failure';
+import { EXIT, Failure, failure } from '../failure';
 import type { Wanted } from './wanted';
 
 /** The check of the hosts reports it too, and can fix it. */
@@ -68,7 +68,11 @@ export async function checkAndFix(clusterId: string, context: Context): Promise<
   );
   for (const [label, body] of fixes) {
     out.progress({ en: `Fixing ${label}`, zh: `正在修复 ${label}` });
-    await api.post(`/clusters/${clusterId}/fix`, body);
+    await api.post(`/clusters/${clusterId}/fix`, body).catch((error: unknown) => {
+      // The next check decides whether the problem blocks the deployment.
+      if (!(error instanceof Failure && error.problem.code.startsWith('HOST-FIX'))) throw error;
+      out.problem(error.problem);
+    });
   }
   return fixes.size > 0 ? check() : findings;
 }
