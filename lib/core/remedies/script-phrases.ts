@@ -3,12 +3,13 @@ type Phrase = [console: string | RegExp, script: string];
 const cluster = '/clusters/{clusterId}';
 const word = 'consent.word (--confirm)';
 const unlock = `POST ${cluster}/change-control/unlock`;
-const account = `POST ${cluster}/account`;
+const account = `POST ${cluster}/draft (consoleUser, consolePassword)`;
+const addresses = `POST ${cluster}/account/confirm`;
 
 /** Wording about the console that is more than a control's label, and what scripts read in its place. */
 export const phrases: { en: Phrase[]; zh: Phrase[] } = {
   en: [
-    [/open the cluster’s Runs tab, .*“Unlock for one hour”/, `call ${unlock} with a reason`],
+    [/open the cluster’s .*“Unlock for one hour”/, `call ${unlock} with a reason`],
     [/click “Choose a time…” in the review and pick/, 'set startAt (--start-at) to'],
     ['Choose a start time after the freeze', 'Set startAt (--start-at) to a time after the freeze'],
     ['the freeze by giving a reason', 'the freeze with overrideReason (--override-freeze)'],
@@ -49,8 +50,8 @@ export const phrases: { en: Phrase[]; zh: Phrase[] } = {
     ['the one shown on this page', 'the given fingerprint'],
     ['On the Hosts page, verify', 'Verify'],
     ['a host that is listed on the Hosts page', 'a hostId from GET /hosts'],
-    [/For either option, use the “Account.*wizard/, `Call ${account}/password or ${account}/confirm`],
-    [/under “Account that Deck uses”.*wizard/, `with ${account}/password`],
+    [/For either option, use the “Account.*wizard/, `Call ${account} or ${addresses}`],
+    [/under “Account that Deck uses”.*wizard/, `with ${account}`],
     [/Open the draft .* edit it in the wizard/, 'Edit the draft or the cluster file'],
     [/Open the draft .* step of the wizard/, 'Add what is missing to the draft or the cluster file'],
     [/the (deployment )?wizard(’s first step)?/, 'the draft or the cluster file'],
@@ -84,8 +85,8 @@ export const phrases: { en: Phrase[]; zh: Phrase[] } = {
     ['点击“重新扫描”', '重新扫描主机'],
     ['标出的字段', '列出的字段'],
     ['与页面所示不一致', '与传入的 fingerprint 不一致'],
-    [/在“Deck 使用的账户”中(.*)在该处(.*)该面板.*/, `通过 ${account}/password $1通过 ${account}/confirm $2`],
-    [/在“数据 → 账户”页的“Deck 使用的账户”中填写.*填写/, `通过 ${account}/password 填写`],
+    [/在“Deck 使用的账户”中(.*)在该处(.*)该面板.*/, `通过 ${account} $1通过 ${addresses} $2`],
+    [/在“数据 → 账户”页的“Deck 使用的账户”中填写.*填写/, `通过 ${account} 填写`],
     ['从“集群”页打开草稿，', ''],
     ['完成向导中的该步骤', '在草稿或集群文件中补全缺少的内容'],
     ['在第一步更换', '在草稿或集群文件中更换'],

@@ -39,18 +39,10 @@ const nextCall: Record<string, string> = {
   'SSH-HOST-KEY-UNKNOWN': hostKey,
 };
 
-/** Removing a cluster is not an operation, so it has no `consent`. */
-const unconfirmedRemoval: Text = {
-  en: 'To confirm, send the cluster’s name in the field confirm.',
-  zh: '请在 confirm 字段中提供集群名称以确认。',
-};
-
 /** Returns an error as the API reports it. */
 export function apiProblem(error: Problem): Problem {
   const problem = forScripts(error);
   const { code, text, remedy, seen, fields } = problem;
-  if (code === 'CLUSTER-CONFIRM')
-    return { code, text: unconfirmedRemoval, fields: { confirm: unconfirmedRemoval } };
   const field = fieldOf[code];
   const next = nextCall[code];
   return {

@@ -1,4 +1,7 @@
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { statusHub } from '@/lib/monitoring/status/hub';
+import { type WatchedCluster, watchedClusters } from '@/lib/monitoring/status/inventory';
+import { ClusterPoller } from '@/lib/monitoring/status/poller';
 import { db } from '@/lib/platform/db/client';
 import { saveClusterNodesConfigs } from '@/lib/protocols/dolphindb/cluster-config';
 import { addToken } from '@/lib/testing/access/api';
@@ -35,7 +38,7 @@ async function run(path: string, body: object): Promise<void> {
   expect((await ended((await api(path, body)).runId)).status).toBe('succeeded');
 }
 
-const patiently = { timeout: 60_000, interval: 250 };
+const patiently = { interval: 250 };
 
 test('a script manages DolphinDB accounts and groups', async () => {
   const trader = async () =>
@@ -79,7 +82,19 @@ test('a script switches automatic restarts and inspects the cluster', async () =
   const on = !(await api('/auto-restart')).on;
   await run('/auto-restart', { on });
   expect(await api('/auto-restart')).toEqual({ on });
-  expect((await api('/work')).sessions).not.toEqual([]);
+  expect((await send('/work')).status).toBe(503);
+  const [inventory] = await watchedClusters();
+  const poller = new ClusterPoller(inventory as WatchedCluster, {
+    intervalMs: () => 1000,
+    changed: () => {},
+    confirmed: () => {},
+  });
+  statusHub().pollers.set(id, poller);
+  onTestFinished(() => {
+    poller.stop();
+    statusHub().pollers.clear();
+  });
+  await expect.poll(async () => (await api('/work')).sessions.length, patiently).toBeGreaterThan(0);
   expect((await api('/streams')).paths.total).toBe(0);
   expect((await api('/replicas/check', {})).checkedAt).toBeDefined();
   expect((await api('/licence-files')).hosts[0].file.name).toBe('dolphindb.lic');

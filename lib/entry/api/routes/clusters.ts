@@ -87,7 +87,7 @@ function withHealth<C extends ClusterSummary>(cluster: C): C & Pick<Cluster, 'he
   return { ...cluster, health: status ? statusView(status) : null };
 }
 
-async function currentStatus(clusterId: string): Promise<Status> {
+export async function currentStatus(clusterId: string): Promise<Status> {
   const status = statusOf(clusterId);
   if (status) return statusView(status);
   if (!(await shownCluster(clusterId)).deployed)

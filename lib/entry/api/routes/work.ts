@@ -5,6 +5,7 @@ import { StopActivityInput } from '@/lib/workspace/jobs/types';
 import { forward } from '../forward';
 import { type ApiRoute, route } from '../route';
 import { EpochMs, Text } from '../schemas';
+import { currentStatus } from './clusters';
 
 const Owned = z.object({ node: z.string(), id: z.string(), user: z.string() });
 const Script = Owned.extend({ text: z.string() });
@@ -32,7 +33,11 @@ export const workRoutes: ApiRoute[] = [
     summary: 'Read a cluster’s running queries, jobs and sessions',
     role: 'viewer',
     response: Work,
-    handle: ({ params }) => activityOf(params.clusterId),
+    async handle({ params }) {
+      // Before the first poll no node counts as running, which would look like an idle cluster.
+      await currentStatus(params.clusterId);
+      return activityOf(params.clusterId);
+    },
   }),
   forward({
     id: 'stopWork',
