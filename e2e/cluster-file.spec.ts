@@ -125,7 +125,7 @@ test('a standalone server is deployed, taken over and copied, and changes behind
   write('password', 'Renewed-pw-1');
   await api(`/clusters/${id}/account/password`, { password: read('password') });
   await api(`/clusters/${id}/delete`, { confirm: 'prod' });
-  await run(`take-over ${host} --name prod --password-file password --wait`);
+  await run(`take-over ${host} --name prod --password-file password --wait --accept TAKE-DECK`);
   await run('export prod --out exported.yaml');
   expect(await run('deploy exported.yaml', 0, { DECK_ADMIN_PASSWORD: read('password') })).toContain(
     'nothing was changed',

@@ -37,8 +37,9 @@ export async function pipeline(page: Page, { url }: Deck) {
   const token = /deck_[\w-]{43}/.exec(answer)?.[0];
   const main = await bundled('lib/entry/cli/main.ts');
 
+  let lastCode = 0;
   /** Expects an exit code, or kills the command when its output matches. */
-  async function run(line: string, end: number | RegExp = 0, more: object = {}): Promise<string> {
+  async function run(line: string, end: number | number[] | RegExp = 0, more: object = {}): Promise<string> {
     const env = { ...process.env, ...SECRETS, ...more, HOME: local(), DECK_URL: url, DECK_TOKEN: token };
     const child = spawn(process.execPath, ['--conditions=react-server', main, ...line.split(' ')], {
       env,
@@ -52,8 +53,9 @@ export async function pipeline(page: Page, { url }: Deck) {
       });
     const [code] = await once(child, 'close');
     appendFileSync(local('commands.log'), `$ deck ${line}\n${text}\n`);
-    expect(code, `${line}\n${text}`).toBe(end instanceof RegExp ? null : end);
+    expect(end instanceof RegExp ? [null] : [end].flat(), `${line}\n${text}`).toContain(code);
     expect(text).not.toMatch(ANY_SECRET);
+    lastCode = code;
     return text;
   }
   async function api(path: string, body?: object) {
@@ -66,11 +68,11 @@ export async function pipeline(page: Page, { url }: Deck) {
     expect(response.ok, await response.clone().text()).toBe(true);
     return response.json();
   }
-  /** Runs a command with the confirmations that its dry run names. */
-  const confirmed = async (line: string): Promise<string> =>
-    run(
-      `${line} --wait${/to the command:(.*)/.exec(await run(`${line} --dry-run`))?.[1]?.replaceAll("'", '') ?? ''}`,
-    );
+  /** Runs a command, and again with the confirmations that it asks for. */
+  async function confirmed(line: string): Promise<void> {
+    const asked = /to the command:(.*)/.exec(await run(`${line} --wait`, [0, 3]))?.[1] ?? '';
+    if (lastCode !== 0) await run(`${line} --wait${asked}`);
+  }
   return { run, api, confirmed };
 }
 
