@@ -25,3 +25,12 @@ test.each([
   const saving = testNewAccount({ id, consolePassword: 'New-secret-1' }, { userName: 'anna' });
   expect(await outcome(saving)).toBe(allowed ? 'done' : code);
 });
+
+test('a deployed cluster does not switch accounts without a password', async () => {
+  const { id } = await db().cluster.create({
+    data: { name: 'prod', spec: {}, createdBy: 'anna', deployedAt: new Date() },
+  });
+  const saving = (consoleUser: string) =>
+    outcome(testNewAccount({ id, revision: 0, consoleUser }, { userName: 'anna' }));
+  expect([await saving('admin'), await saving('other')]).toEqual(['done', 'ACCOUNT-PASSWORD-NEEDED']);
+});

@@ -15,6 +15,14 @@ const notSaved = (user: string): Text => ({
   zh: `未保存任何内容，Deck 仍使用账户 ${user}。请填写一个 DolphinDB 管理员的用户名及其当前密码。`,
 });
 
+const passwordNeeded = (): AppError =>
+  new AppError('ACCOUNT-PASSWORD-NEEDED', {
+    en: 'Deck cannot switch to another DolphinDB account without its password.',
+    zh: '缺少密码，Deck 无法改用其他 DolphinDB 账户。',
+    remedy: { en: 'Give the account’s name and password together.', zh: '请同时提供账户名和密码。' },
+    fields: { consolePassword: { en: 'Enter this account’s password.', zh: '请输入该账户的密码。' } },
+  });
+
 /** Deck can warn of the default password, and replace it, only on the account that it uses. */
 async function requireOwnPassword(id: string, user: string): Promise<void> {
   if (!(await hasPublishedPassword(id))) return;
@@ -32,10 +40,12 @@ async function requireOwnPassword(id: string, user: string): Promise<void> {
 /** Tests an account before it replaces that of a deployed cluster, because Deck may hold the only copy of the old password. */
 export async function testNewAccount(input: UpdateDraftInput, actor: Actor): Promise<void> {
   const { id, consolePassword: password } = input;
-  if (!password) return;
+  if (!password && input.consoleUser === undefined) return;
   const { deployedAt, consoleUser } = await db().cluster.findUniqueOrThrow({ where: { id } });
   if (!deployedAt) return;
   const user = input.consoleUser ?? consoleUser;
+  if (!password && user === consoleUser) return;
+  if (!password) throw passwordNeeded();
   if (user !== consoleUser) await requireOwnPassword(id, consoleUser);
   try {
     await testClusterAccount(id, { user, password }, actor);

@@ -73,6 +73,10 @@ async function replaceHosts(
   );
 }
 
+/** Returns whether a spec has exactly these hosts, in any order. */
+export const hasHosts = (spec: ClusterSpec, hosts: { address: string }[]): boolean =>
+  dequal(new Set(spec.hosts.map(({ address }) => address)), new Set(hosts.map(({ address }) => address)));
+
 function scalarChanges(input: UpdateDraftInput) {
   const { name, installDir, packageId, licenceId, consoleUser } = input;
   return Object.fromEntries(
@@ -124,7 +128,9 @@ export async function updateDraft(raw: UpdateDraftInput, actor: Actor): Promise<
       throw nameTaken(input.name);
     let spec = input.spec ?? ClusterSpec.parse(cluster.spec);
     const before = await adviceNow(tx, cluster.id, spec);
-    if (input.hostIds) spec = await replaceHosts(tx, cluster.id, input.hostIds, spec);
+    const moved = input.hostIds && (await replaceHosts(tx, cluster.id, input.hostIds, spec));
+    // A spec that was written for the new hosts is not laid out again.
+    if (moved && !(input.spec && hasHosts(spec, moved.hosts))) spec = moved;
     const account = accountChanges(cluster, spec, input, actor);
     const { count } = await tx.cluster.updateMany({
       where: { id: cluster.id, revision: input.revision },

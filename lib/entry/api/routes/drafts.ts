@@ -6,6 +6,7 @@ import { CreateDraftInput, UpdateDraftInput } from '@/lib/cluster/records/schema
 import { secretsIn } from '@/lib/core/config/secret-values';
 import { specProblems } from '@/lib/core/topology/check';
 import { ClusterSpec } from '@/lib/core/topology/spec';
+import { forNodes } from '@/lib/inventory/hosts/node-address';
 import { deleteCluster } from '@/lib/operations/delete-cluster';
 import { createDraft } from '@/lib/operations/deploy/create-draft';
 import { CheckSpecInput, checkSpec, Fit, sizedSpec } from '@/lib/operations/deploy/file/check';
@@ -13,7 +14,7 @@ import { CompareInput, compareCluster } from '@/lib/operations/deploy/file/compa
 import { exportCluster } from '@/lib/operations/deploy/file/export';
 import { ClusterFile } from '@/lib/operations/deploy/file/schema';
 import { fixForCluster, requestPreCheck } from '@/lib/operations/deploy/pre-check';
-import { updateDraft } from '@/lib/operations/deploy/update-draft';
+import { hasHosts, updateDraft } from '@/lib/operations/deploy/update-draft';
 import { shownCluster } from '@/lib/operations/mask-secrets';
 import { db } from '@/lib/platform/db/client';
 import { renewDeckAccount } from '@/lib/workspace/query/renew-deck-account';
@@ -131,6 +132,11 @@ export const draftRoutes: ApiRoute[] = [
     async handle({ params, body: { fit, ...change }, actor }) {
       const stored = await shownCluster(params.clusterId);
       await requireKnown(change);
+      const hosts = await db().host.findMany({
+        where: { id: { in: change.hostIds ?? stored.hostList.map(({ id }) => id) } },
+      });
+      if (change.spec && !hasHosts(change.spec, hosts.map(forNodes)))
+        invalidField(['spec', 'hosts'], 'Must list the node addresses of the hosts in hostIds');
       if (change.spec)
         change.spec = await sizedSpec(change.spec, fit, { ...stored, ...change }.licenceId ?? undefined);
       await updateDraft({ ...change, id: stored.id }, actor);
@@ -243,6 +249,6 @@ export const draftRoutes: ApiRoute[] = [
       file: ClusterFile,
       notes: z.array(Text).describe('What the file does not reproduce.'),
     }),
-    handle: ({ params }) => exportCluster(params.clusterId),
+    handle: ({ params, actor }) => exportCluster(params.clusterId, Boolean(actor.access.deck)),
   }),
 ];

@@ -13,7 +13,7 @@ const HEADING: Text = {
 };
 
 function asYaml(file: ClusterFile, comments: string[]): string {
-  const document = new Document(file);
+  const document = new Document(file, { compat: 'yaml-1.1' });
   document.commentBefore = comments.map((line) => ` ${visible(line)}`).join('\n');
   visit(document, {
     Map(_, map) {

@@ -78,6 +78,7 @@ export function parseSource(source: Source): unknown {
     uniqueKeys: false,
     prettyErrors: false,
     merge: false,
+    resolveKnownTags: false,
     schema: 'core',
   });
   const lineOf = (node: unknown): number => lineCounter.linePos((isNode(node) && node.range?.[0]) || 0).line;
@@ -118,7 +119,14 @@ export function parseSource(source: Source): unknown {
       .filter(({ key }) => keyOf(key) === '<<')
       .flatMap(({ value }) => (isSeq(value) ? value.items : [value]))
       .reverse();
-    const entries = merged.flatMap((each) => Object.entries(convert(each, path, depth + 1) ?? {}));
+    const entries = merged.flatMap((each) => {
+      if (isMap(isAlias(each) ? targets.get(each) : each))
+        return Object.entries(convert(each, path, depth + 1) ?? {});
+      throw source.errorOn(lineOf(each), {
+        en: '<< needs an anchor of “key: value” entries, such as *login',
+        zh: '<< 之后须为“键: 值”条目的锚点，例如 *login',
+      });
+    });
     const seen = new Map<string, number>();
     for (const { key, value } of items) {
       const name = keyOf(key);

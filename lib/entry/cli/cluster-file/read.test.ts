@@ -122,6 +122,8 @@ test.each<[string, string, RegExp]>([
   ['/backup', '~/backup', /:15: .*absolute path/],
   ['package: 3.00', 'standalone: true', /:6: hosts: .*only one host/],
   ['package: 3.00', 'settings: &a [*a]', /:2: too many/],
+  ['user: ddb', '<<: login', /:4: << needs an anchor/],
+  ['nightly', '!!binary aGk=', /:14: .*needs quotes/],
   ['hosts:', '---\nhosts:', /:6: a second document/],
 ])('%j typed as %j names the line and cause', async (from, to, message) => {
   const said = await meaning(YAML.replace(from, to)).catch(String);

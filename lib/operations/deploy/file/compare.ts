@@ -5,7 +5,10 @@ import { FIRST_ACCOUNT } from '@/lib/cluster/records/password';
 import { getCluster } from '@/lib/cluster/records/queries';
 import type { ClusterView } from '@/lib/cluster/records/schemas';
 import { checkDrift } from '@/lib/cluster/revisions/drift';
+import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { hideSecrets } from '@/lib/core/config/secret-values';
+import { AppError } from '@/lib/core/errors';
+import { singleton } from '@/lib/core/singleton';
 import type { Text } from '@/lib/core/text';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
@@ -66,6 +69,15 @@ async function lastRunOf(clusterId: string): Promise<Comparison['lastRun']> {
   return { id: run.id, current: edits === 0 && storedHeading(run).complete === true };
 }
 
+const GUESSES = { max: 10, withinMs: 15 * 60_000 };
+
+const tooManyGuesses = (): AppError =>
+  new AppError('CLUSTER-FILE-GUESSES', {
+    en: 'adminPassword was wrong too often, so Deck does not compare it now.',
+    zh: 'adminPassword 错误次数过多，Deck 暂不比较该密码。',
+    remedy: { en: 'Try again in 15 minutes.', zh: '请在 15 分钟后重试。' },
+  });
+
 async function passwordState(
   { id, name, deployed, consoleUser }: ClusterView,
   wanted: string | undefined,
@@ -76,9 +88,15 @@ async function passwordState(
   if (!deployed && actual === FIRST_ACCOUNT.password) return 'fits';
   // The answer confirms a guess, so only those who may replace the password get it.
   if (actor.role !== 'administrator' || consoleUser !== FIRST_ACCOUNT.user) return 'unchecked';
-  if (actual === wanted) return 'fits';
-  await writeAudit(db(), actor, { action: 'cluster.password-mismatch', ...about('cluster', id, name) });
-  return 'differs';
+  const action = 'cluster.password-mismatch';
+  return singleton('password-guesses', keyedMutex)(id, async () => {
+    const at = { gt: new Date(Date.now() - GUESSES.withinMs) };
+    if ((await db().auditEntry.count({ where: { action, objectId: id, at } })) >= GUESSES.max)
+      throw tooManyGuesses();
+    if (actual === wanted) return 'fits' as const;
+    await writeAudit(db(), actor, { action, ...about('cluster', id, name) });
+    return 'differs' as const;
+  });
 }
 
 /** Compares a cluster or draft with what a cluster file wants. Throws NOT-FOUND. */

@@ -42,7 +42,7 @@ function loginOf({ credential }: Host, number: number): object {
   };
 }
 
-function hostsOf(spec: ClusterSpec, stored: Stored): object {
+function hostsOf(spec: ClusterSpec, stored: Stored, withLogins: boolean): object {
   const rows = spec.hosts.map(
     ({ address }) => stored.hosts.find(({ host }) => forNodes(host).address === address)?.host,
   );
@@ -53,15 +53,15 @@ function hostsOf(spec: ClusterSpec, stored: Stored): object {
     if (!row) return host;
     const number = credentials.indexOf(row.credentialId) + 1;
     const ssh = {
-      ...(number > 1 && loginOf(row, number)),
+      ...(withLogins && number > 1 && loginOf(row, number)),
       ...(row.address !== host.address && { address: row.address }),
       ...(row.port !== 22 && { port: row.port }),
-      ...(row.via && { via: row.via.name }),
+      ...(withLogins && row.via && { via: row.via.name }),
       ...(row.nodePorts !== 'direct' && { nodePorts: row.nodePorts }),
     };
     return { ...host, hostKey: row.hostKey ?? undefined, ...(!dequal(ssh, {}) && { ssh }) };
   });
-  return { ssh: first && loginOf(first, 1), hosts };
+  return { ssh: withLogins && first ? loginOf(first, 1) : undefined, hosts };
 }
 
 function packageOf({ package: pack }: Stored): ClusterFile['package'] {
@@ -157,7 +157,10 @@ async function liveNotes(cluster: ClusterView): Promise<Text[]> {
 }
 
 /** Returns the cluster file of a cluster or draft, without secrets, and notes on what it cannot reproduce. Throws NOT-FOUND. */
-export async function exportCluster(id: string): Promise<{ file: ClusterFile; notes: Text[] }> {
+export async function exportCluster(
+  id: string,
+  withLogins: boolean,
+): Promise<{ file: ClusterFile; notes: Text[] }> {
   const cluster = await getCluster(id);
   const stored = await readStored(id);
   const { name, installDir } = cluster;
@@ -173,7 +176,7 @@ export async function exportCluster(id: string): Promise<{ file: ClusterFile; no
     licence: stored.licence ? { sha256: stored.licence.sha256 } : undefined,
     adminPassword: { env: PASSWORD_VARIABLE },
     installDir: canBeOwn(installDir) ? InstallDir.safeParse(installDir).data : undefined,
-    ...hostsOf(spec, stored),
+    ...hostsOf(spec, stored, withLogins),
     ...exportedSpec(spec),
     backupPolicies: await policiesOf(stored),
   });
@@ -185,6 +188,14 @@ export async function exportCluster(id: string): Promise<{ file: ClusterFile; no
       en: 'Deck has no usable value for these keys, so add them yourself',
       zh: 'Deck 没有以下键的可用值，请自行补充',
     }),
+    ...(withLogins
+      ? []
+      : [
+          {
+            en: 'SSH logins and jump hosts are left out, because they need a token for all clusters.',
+            zh: '未导出 SSH 登录信息和跳板机，因为这需要适用于全部集群的令牌。',
+          },
+        ]),
     ...settingNotes(spec),
     ...(await liveNotes(cluster)),
   ];

@@ -1,8 +1,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { requestedPassword } from '@/lib/cluster/records/console-account';
 import type { RoleName } from '@/lib/core/roles';
+import { readSpec } from '@/lib/core/topology/read-spec';
 import type { Draft } from '@/lib/entry/api/routes/drafts';
+import { exportCluster as exportFile } from '@/lib/operations/deploy/file/export';
 import { db } from '@/lib/platform/db/client';
 import { startDueBackups } from '@/lib/table-backups/policies/backups';
 import { failed, withClient } from '@/lib/testing/client-context';
@@ -84,7 +87,7 @@ test('a draft follows its file until a run starts, and gives away no secret', as
 
   const { api } = client();
   const path = `/clusters/${policy.clusterId}`;
-  const { revision, spec } = await api.get<Draft>(`${path}/draft`);
+  const { revision, spec, hostList } = await api.get<Draft>(`${path}/draft`);
   for (const [field, value] of Object.entries({ spec, packageId: 'none', hostIds: ['none'] }))
     await expect(api.post(`${path}/draft`, { revision, [field]: value })).rejects.toHaveProperty([
       'problem',
@@ -96,6 +99,24 @@ test('a draft follows its file until a run starts, and gives away no secret', as
   await expect(run(FILE)).rejects.toMatchObject(
     seen('CLUSTER-FILE-DIFFERS', /:9: .*the file has 300, the cluster has 400/),
   );
+
+  const on = (address = '') =>
+    readSpec({ hosts: [{ name: 'mine', address }], basePort: 9100, dataNodesPerHost: 2 });
+  await expect(api.post(`${path}/draft`, { revision, spec: on('10.9.9.9') })).rejects.toMatchObject(
+    failed('INVALID'),
+  );
+  const change = { revision, spec: on(addresses[0]), hostIds: hostList.map(({ id }) => id) };
+  expect((await api.post<Draft>(`${path}/draft`, change)).spec).toEqual(change.spec);
+  expect(JSON.stringify(await exportFile(policy.clusterId, false))).not.toContain('DECK_SSH');
+
+  await db().cluster.updateMany({ data: requestedPassword(policy.clusterId, 'Right-one-1') });
+  const guess = (adminPassword: string, role: RoleName = 'administrator') =>
+    client({}, role).api.post(`${path}/compare`, { spec: change.spec, adminPassword });
+  expect(await guess('wrong', 'operator')).toMatchObject({ differences: [], unchecked: [{}] });
+  for (let n = 0; n < 10; n++)
+    expect(await guess('wrong')).toMatchObject({ differences: [{ field: 'adminPassword' }] });
+  await expect(guess('Right-one-1')).rejects.toMatchObject(failed('CLUSTER-FILE-GUESSES'));
+
   await expect(api.post(`${path}/delete`, { confirm: 'other' })).rejects.toMatchObject(failed('INVALID'));
   await api.post(`${path}/delete`, { confirm: 'prod' });
   expect(await db().cluster.count()).toBe(0);
