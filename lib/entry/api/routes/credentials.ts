@@ -81,12 +81,18 @@ export const credentialRoutes: ApiRoute[] = [
     id: 'updateCredential',
     path: '/credentials/{credentialId}',
     summary: 'Replace the login and all secrets of a credential, for every host that uses it',
+    description:
+      '`name` and `workAs` keep their values if you leave them out. To clear `workAs`, set it to `username`.',
     actions: ['updateCredentialAction'],
     body: Login,
     async handle({ params, body, actor }) {
-      const { id, name } = await db().credential.findUniqueOrThrow({ where: { id: params.credentialId } });
-      requireComplete(body);
-      await updateCredential(id, { name, ...body }, actor);
+      const { id, name, workAs } = await db().credential.findUniqueOrThrow({
+        where: { id: params.credentialId },
+      });
+      const user = body.workAs ?? workAs ?? body.username;
+      const login = { name, ...body, workAs: user === body.username ? undefined : user };
+      requireComplete(login);
+      await updateCredential(id, login, actor);
     },
   }),
   command({

@@ -80,8 +80,12 @@ test('no password reaches a host whose key is unknown, different, revoked or cha
   await expect(ensure(await listing('ed25519'))).rejects.toMatchObject(
     failed('HOST-KEY-DIFFERENT', '--host-key'),
   );
+  const bound = `${address}:${port}=${prints.ed25519}`;
+  await expect(ensure(given)).rejects.toMatchObject(failed('HOST-KEY-DIFFERENT', bound));
   expect(await attempts()).toBe(0);
-  expect(await ensure(given)).toMatchObject({ hostKey: prints.ed25519 });
+  expect(await ensure({ 'host-key': [`256 ${otherKey} a, b\n${bound}`] })).toMatchObject({
+    hostKey: prints.ed25519,
+  });
   expect(await attempts()).toBeGreaterThan(0);
 });
 
@@ -90,6 +94,11 @@ test.each(['rsa', 'ecdsa'] as const)('known_hosts may list only the %s key', asy
     hostKey: prints[type],
     checkedAt: expect.any(String),
   });
+});
+
+test('known_hosts may list the host without its port', async () => {
+  writeFileSync(file, `${address} ${await onHost(0, `cat ${dir}/ed25519.pub`)}`);
+  expect(await ensure({ 'known-hosts': file })).toMatchObject({ hostKey: prints.ed25519 });
 });
 
 test('a wrong password is sent once, a corrected one works, and a login in use is kept', async () => {
@@ -134,6 +143,9 @@ test('an operator’s login is not compared with a shared credential, which only
     hosts: 0,
     addresses: address,
   });
+  await api.post(`/credentials/${id}`, { ...body, sudo: 'password', workAs: 'ddb' });
+  await api.post(`/credentials/${id}`, { ...body, sudo: 'password', password: 'rotated-1' });
+  expect(await db().credential.findUnique({ where: { id } })).toMatchObject({ workAs: 'ddb' });
   await api.post(`/credentials/${id}/delete`);
   expect(await db().credential.count({ where: { id } })).toBe(0);
 });

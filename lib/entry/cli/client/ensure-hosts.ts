@@ -4,7 +4,7 @@ import { mayBecome } from '@/lib/inventory/hosts/credential-schemas';
 import { UsageError } from '../usage-error';
 import type { Context } from './context';
 import { EXIT, Failure } from './failure';
-import { confirmKeys, fingerprintIn, type ScannedKey, scanKey } from './host-keys';
+import { confirmKeys, fingerprintIn, givenKeys, type ScannedKey, scanKey } from './host-keys';
 import {
   addHost,
   changeHost,
@@ -130,9 +130,7 @@ export async function ensureHosts(
   context: Context,
 ): Promise<(Host | undefined)[]> {
   const { api, out, flags } = context;
-  const given = (flags['host-key'] ?? [])
-    .flatMap((each) => each.split(','))
-    .map((each) => fingerprintIn(each, '--host-key'));
+  const given = givenKeys(flags['host-key']);
   const required = wanted.map(
     ({ address, hostKey }) => hostKey && fingerprintIn(hostKey, `hostKey of ${address}`),
   );

@@ -99,7 +99,7 @@ export async function ensureUpload(
     return { id: found.id, sha256, uploaded: false };
   }
   if (dryRun) {
-    out.progress({ en: `Would upload ${name}.`, zh: `将上传 ${name}。` });
+    if (context.flags['dry-run']) out.progress({ en: `Would upload ${name}.`, zh: `将上传 ${name}。` });
     return { sha256, uploaded: false };
   }
   out.progress({ en: `Uploading ${name}…`, zh: `正在上传 ${name}…` });

@@ -2,6 +2,7 @@ import { createInterface } from 'node:readline';
 import { AppError } from '@/lib/core/errors';
 import { show } from '@/lib/core/show';
 import type { Host } from '@/lib/entry/api/routes/hosts';
+import { locationOf } from '@/lib/inventory/hosts/address-range';
 import type { HostKey } from '@/lib/protocols/ssh/fingerprint';
 import { UsageError } from '../usage-error';
 import type { Context } from './context';
@@ -12,8 +13,8 @@ import { knownKeys } from './known-hosts';
 export interface KeySources {
   /** This host must have it. */
   required?: string;
-  /** From --host-key, for any host. */
-  given: string[];
+  /** From --host-key. */
+  given: { address?: string; fingerprint: string }[];
   knownHosts: string;
 }
 
@@ -31,6 +32,17 @@ export function fingerprintIn(text: string, label: string): string {
   );
 }
 
+/** Parses values of --host-key, each with one or more `[ADDRESS=]SHA256:…`. Throws `UsageError`. */
+export function givenKeys(values: string[] = []): KeySources['given'] {
+  return values.flatMap((value) => {
+    fingerprintIn(value, '--host-key');
+    return [...value.matchAll(/(?:([^\s,=]+)=)?(SHA256:[^\s,]*)/g)].map(([, address, key = '']) => ({
+      address: address?.toLowerCase(),
+      fingerprint: fingerprintIn(key, '--host-key'),
+    }));
+  });
+}
+
 const revokedKey = ({ name }: Host, seen: string): AppError =>
   new AppError('HOST-KEY-REVOKED', {
     en: `The SSH host key of ${name} is marked @revoked in known_hosts.`,
@@ -40,12 +52,12 @@ const revokedKey = ({ name }: Host, seen: string): AppError =>
   });
 
 function differentKey(
-  { name }: Host,
+  { name, address, port }: Host,
   key: HostKey,
   source: 'hostKey' | 'Deck' | 'known_hosts',
   expected: string[],
 ): AppError {
-  const flag = `--host-key ${key.fingerprint}`;
+  const flag = `--host-key ${locationOf({ address, port })}=${key.fingerprint}`;
   const then =
     source === 'hostKey'
       ? { en: 'correct hostKey in the file', zh: '修改文件中的 hostKey' }
@@ -71,7 +83,14 @@ export async function scanKey(
   const scan = (expected: string[]) => api.post<HostKey>(`/hosts/${host.id}/key/scan`, { expected });
   // known_hosts never replaces a pinned key, because many pipelines fill it with ssh-keyscan.
   const known = host.hostKey ? [host.hostKey] : listed;
-  const trusted = required ? [required] : [...known, ...given];
+  const names = [locationOf(host), `${host.address}:${host.port}`, host.name].map((each) =>
+    each.toLowerCase(),
+  );
+  // A fingerprint without an address may be meant for another host, so it overrides nothing.
+  const own = given.filter(({ address }) => (address ? names.includes(address) : known.length === 0));
+  // As in OpenSSH, an entry without the port can vouch for a key, but not contradict it.
+  const usual = known.length > 0 ? known : knownKeys(knownHosts, { ...host, port: 22 }).listed;
+  const trusted = required ? [required] : [...usual, ...own.map(({ fingerprint }) => fingerprint)];
   const key = await scan(trusted.filter((each) => !revoked.includes(each)));
   if (revoked.includes(key.fingerprint)) throw failure(revokedKey(host, key.fingerprint), EXIT.rejected);
   const isTrusted = trusted.includes(key.fingerprint);

@@ -61,7 +61,7 @@ test('licences and scripts keep their ids', async () => {
   await expect(idOf('start.dos', 'x = 1')).rejects.toThrow('--cluster');
   const cluster = 'prod';
   const hosts = { create: addresses.map((address, position) => ({ hostId: `host-${address}`, position })) };
-  await db().cluster.create({
+  const { id } = await db().cluster.create({
     data: { name: cluster, spec: json(deployInput().cluster.spec), createdBy: 'anna', hosts },
   });
   await storeLayout(db(), id);
