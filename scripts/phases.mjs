@@ -75,7 +75,10 @@ const SUITES = [
     suite: 'e2e',
     has: /^e2e\/[^/]+(?<!\.engine)\.spec\.ts$/,
     needs: ['build', 'debian'],
-    command: (files, output) => [...sandbox, ...browser(files, output)],
+    command: (files, output) => [
+      ...(files.includes('e2e/cluster-file.spec.ts') ? hosts(6) : sandbox),
+      ...browser(files, output),
+    ],
   },
   {
     suite: 'e2e containers',
