@@ -16,7 +16,12 @@ test('a file deploys a cluster in containers with the image’s own licence', as
   const image = `dolphindb/dolphindb:v${sandbox('VERSION')}`;
   execFileSync('bash', [sandbox('SH'), 'image', sandbox('VERSION')]);
   const file = await fileFor([host], 'computeNodesPerHost: 0\nnodeSettings:');
-  write('prod.yaml', file.replace(/package: .*\nlicence: .*/, `package: {image: ${image}}`));
+  write(
+    'prod.yaml',
+    file
+      .replace('ssh:', 'ssh:\n  workAs: root')
+      .replace(/package: .*\nlicence: .*/, `package: {image: ${image}}`),
+  );
   expect(await run('deploy prod.yaml --fix')).toContain('Running nodes: 3/3');
   expect(await onHost(host, "docker ps --format '{{.Image}}' | sort -u")).toBe(image);
   await run('export prod --out exported.yaml');

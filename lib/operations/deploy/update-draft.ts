@@ -75,7 +75,7 @@ async function replaceHosts(
 
 /** Returns whether a spec has exactly these hosts, in any order. */
 export const hasHosts = (spec: ClusterSpec, hosts: { address: string }[]): boolean =>
-  dequal(new Set(spec.hosts.map(({ address }) => address)), new Set(hosts.map(({ address }) => address)));
+  dequal(spec.hosts.map(({ address }) => address).sort(), hosts.map(({ address }) => address).sort());
 
 function scalarChanges(input: UpdateDraftInput) {
   const { name, installDir, packageId, licenceId, consoleUser } = input;

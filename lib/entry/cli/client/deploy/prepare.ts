@@ -1,4 +1,3 @@
-import { dequal } from 'dequal';
 import { CreateDraftInput } from '@/lib/cluster/records/schemas';
 import { isStandalone } from '@/lib/core/topology/roles';
 import type { Draft } from '@/lib/entry/api/routes/drafts';
@@ -128,27 +127,17 @@ export async function storeDraft(
   for (const line of warnings) out.progress(line);
   const licenceId = await provide(checked.licence, context);
   const packageId = await provide(checked.package, context);
-  let draft: Draft =
+  const draft: Draft =
     existing ?? (await api.post<Draft>('/clusters', { name, hostIds, standalone: isStandalone(spec) }));
-  const update = (more: object): Promise<Draft> =>
-    api.post(`/clusters/${draft.id}/draft`, {
-      revision: draft.revision,
-      spec,
-      fit,
-      installDir,
-      packageId,
-      licenceId,
-      ...more,
-    });
-  // A change of hosts lays out the nodes again, so the spec is sent once more after it.
-  if (
-    !dequal(
-      hostIds,
-      draft.hostList.map(({ id }) => id),
-    )
-  )
-    draft = await update({ hostIds });
-  await update({});
+  await api.post(`/clusters/${draft.id}/draft`, {
+    revision: draft.revision,
+    spec,
+    fit,
+    installDir,
+    packageId,
+    licenceId,
+    hostIds,
+  });
   await storePolicies(checked, draft.id, context);
   return draft.id;
 }
