@@ -28,9 +28,9 @@ async function clientFrom(url: string, token: string) {
   // While a command blocks this process, it would not notice that Deck has closed an idle connection.
   const fresh = { connection: 'close' };
   const document = await (await fetch(`${url}/api/v1/openapi.json`, { headers: fresh })).json();
-  const paths: Record<string, Record<string, { operationId: string }>> = document.paths;
+  const paths: Record<string, Record<string, { operationId: string; description: string }>> = document.paths;
   const routes = Object.entries(paths).flatMap(([template, methods]) =>
-    Object.entries(methods).map(([method, { operationId }]) => ({ template, method, operationId })),
+    Object.entries(methods).map(([method, about]) => ({ template, method, ...about })),
   );
   const call = async (id: string, params: Record<string, string> = {}, body?: object, key?: string) => {
     const { template = '', method } = routes.find(({ operationId }) => operationId === id) ?? {};
@@ -88,16 +88,19 @@ test('a script with a token and the OpenAPI document changes a parameter with a 
 
   expect(await call('listPluginFiles', { clusterId })).toMatchObject({ http: 200, items: [] });
   const viewer = await clientFrom(deck.url, await newToken(page, deck.url, 'reader', 'viewer'));
+  // That list has the hashes of scripts, which may hold passwords.
+  expect(await viewer.call('listPluginFiles', { clusterId })).toMatchObject({ http: 403 });
   const ids = { clusterId, runId, number: '2', hostId: (await call('listHosts')).items[0].id };
   const known = (template: string) =>
     [...template.matchAll(/\{(\w+)\}/g)].every(([, name = '']) => name in ids);
-  for (const { operationId } of routes.filter(
+  for (const { operationId, description } of routes.filter(
     ({ method, template }) => method === 'get' && known(template),
   )) {
     const answer = await viewer.call(operationId, ids);
-    // That list has the hashes of scripts, which may hold passwords.
-    expect(answer, operationId).toMatchObject({ http: operationId === 'listPluginFiles' ? 403 : 200 });
-    expect(JSON.stringify(answer), operationId).not.toContain('Planted-');
+    expect
+      .soft(answer, operationId)
+      .toMatchObject({ http: description.includes('Requires the viewer role') ? 200 : 403 });
+    expect.soft(JSON.stringify(answer), operationId).not.toContain('Planted-');
   }
 
   allowConsole(deckGone);

@@ -60,7 +60,7 @@ const step = (key: string, hostId: string, path: string, content: string) => ({
   args: { path, content },
 });
 
-test('a step after a stop is not reported as done, because the stop will change what it checks', async () => {
+test('a step after a stop is not reported as done or blocked by running nodes, because the stop will change what it checks', async () => {
   const base = {
     args: z.object({ done: z.boolean() }),
     describe: () => ({ commands: [] }),
@@ -69,8 +69,13 @@ test('a step after a stop is not reported as done, because the stop will change 
   const check = async (_ctx, { done }) => (done ? 'done' : 'needed');
   registerAction({ ...base, check, name: 'halt', effects: () => ({ stops: ['a'] }) });
   registerAction({ ...base, check, name: 'other' });
+  registerAction({
+    ...base,
+    name: 'cold',
+    check: () => Promise.reject(new AppError('BACKUP-RUNNING', { en: 'Runs', zh: 'Runs' })),
+  });
   const states = async (stopped: boolean) => {
-    const steps = ['other', 'halt', 'other'].map((action, at) => ({
+    const steps = ['other', 'halt', 'other', 'cold'].map((action, at) => ({
       key: `s${at}`,
       action,
       args: { done: action === 'other' || stopped },
@@ -79,8 +84,8 @@ test('a step after a stop is not reported as done, because the stop will change 
       ({ state }) => state,
     );
   };
-  expect(await states(false)).toEqual(['done', 'needed', 'needed']);
-  expect(await states(true)).toEqual(['done', 'done', 'done']);
+  expect(await states(false)).toEqual(['done', 'needed', 'needed', 'needed']);
+  expect(await states(true)).toEqual(['done', 'done', 'done', 'refused']);
 });
 
 test('a dry run reports steps as done, needed or refused, applies nothing, and tolerates an unreachable host', async () => {

@@ -58,16 +58,19 @@ export async function previewPlan({ clusterId, plan, onStep, deps }: PreviewInpu
 
 /**
  * Each step was checked against the hosts as they are now. Once an earlier step has stopped nodes, that no longer
- * shows that a later step will be skipped.
+ * shows that a later step will be skipped, or refused because nodes run.
  */
 function inPlanOrder(results: StepDryRun[], steps: PlanStep[]): StepDryRun[] {
   const stop = steps.findIndex(
     (step, at) => results[at]?.state === 'needed' && effectsOf(step).stops.length > 0,
   );
   const isOutdated = (step: PlanStep | undefined, result: StepDryRun) =>
-    step && result.state === 'done' && result.files.length === 0 && effectsOf(step).stops.length === 0;
+    /^(BACKUP|UPGRADE)-RUNNING$/.test(result.why?.code ?? '') ||
+    (step && result.state === 'done' && result.files.length === 0 && effectsOf(step).stops.length === 0);
   return results.map((result, at) =>
-    stop >= 0 && at > stop && isOutdated(steps[at], result) ? { ...result, state: 'needed' } : result,
+    stop >= 0 && at > stop && isOutdated(steps[at], result)
+      ? { ...result, state: 'needed', why: undefined }
+      : result,
   );
 }
 
