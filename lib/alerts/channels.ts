@@ -97,7 +97,16 @@ export async function createChannel(raw: ChannelInput, actor: Actor): Promise<st
 /** A saved password is bound to its server, so that a user cannot send it elsewhere just by changing the server. */
 function refuseMovedPassword(input: ChannelInput, before: AlertChannel): void {
   if (input.kind !== 'email' || before.kind !== 'email' || input.password !== undefined) return;
-  const { host, port } = EmailConfig.parse(before.config);
+  const { host, port, tls } = EmailConfig.parse(before.config);
+  if (before.secretSealed && tls !== 'none' && input.tls === 'none')
+    throw new AppError('ALERT-PASSWORD', {
+      en: 'The saved password is only for encrypted connections.',
+      zh: '已保存的密码仅用于加密连接。',
+      remedy: {
+        en: 'Keep encryption on, enter the password again, or remove the saved password.',
+        zh: '请保持加密、重新输入密码，或删除已保存的密码。',
+      },
+    });
   if (!before.secretSealed || (host === input.host && port === input.port)) return;
   throw new AppError('ALERT-PASSWORD', {
     en: `The saved password is only for ${host}:${port}. Enter the password for ${input.host}:${input.port}, or remove the saved password.`,
@@ -105,11 +114,28 @@ function refuseMovedPassword(input: ChannelInput, before: AlertChannel): void {
   });
 }
 
-/** Updates a channel. Omitted secrets are kept. Throws ALERT-CHANNEL-NAME, ALERT-ADDRESS, ALERT-PASSWORD and NOT-FOUND. */
+/** Another receiver could replay the signatures to the first one. */
+function refuseMovedKey(input: ChannelInput, before: AlertChannel): void {
+  if (input.kind !== 'webhook' || before.kind !== 'webhook' || !input.url || input.secret !== undefined)
+    return;
+  const { origin, signed } = WebhookConfig.parse(before.config);
+  if (!signed || origin === new URL(input.url).origin) return;
+  throw new AppError('ALERT-SIGNING-KEY', {
+    en: `The saved signing key is only for ${origin}.`,
+    zh: `已保存的签名密钥仅用于 ${origin}。`,
+    remedy: {
+      en: 'Enter the signing key for the new address, or remove the saved key.',
+      zh: '请输入新地址的签名密钥，或删除已保存的密钥。',
+    },
+  });
+}
+
+/** Updates a channel. Omitted secrets are kept. Throws ALERT-CHANNEL-NAME, ALERT-ADDRESS, ALERT-PASSWORD, ALERT-SIGNING-KEY and NOT-FOUND. */
 export async function updateChannel(id: string, raw: ChannelInput, actor: Actor): Promise<void> {
   const input = ChannelInput.parse(raw);
   const before = await channelById(id);
   refuseMovedPassword(input, before);
+  refuseMovedKey(input, before);
   await refuseTakenName(input.name, id);
   const routing = input.routing ?? routingOf(before);
   const data = columns(id, { ...input, routing }, before.kind === input.kind ? openSecrets(before) : {});

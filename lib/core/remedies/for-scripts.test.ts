@@ -34,8 +34,14 @@ test('a control becomes its route, at any depth, and its page is left out', () =
 });
 
 test('names and other data of users stay as they are', () => {
+  const quoted = (name: string) => ({ en: `${name} failed.`, zh: `${name} 失败。` });
   const data = {
-    message: { en: 'The policy “Start” failed.', zh: '策略“Start”失败。' },
+    findings: ['“Start”', '单向导入', '刷新“日线”', 'reload the page', 'the wizard'].map((name) => ({
+      rule: 'V-TOP-04',
+      message: quoted(name),
+    })),
+    alert: { rule: 'log-line', message: quoted('click “Start”') },
+    remedy: quoted('单向导入 刷新“日线”'),
     text: 'click “Start”',
     at: new Date(),
     none: null,

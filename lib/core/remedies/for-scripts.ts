@@ -48,7 +48,9 @@ function replaceControl(text: Text, [label, zhLabel, target]: Control, isAdvice:
 /** Returns a message with routes, operations, fields and flags in place of the console's controls. */
 export function scriptText(text: Text, isAdvice: boolean): Text {
   const rephrased = (language: keyof Text) =>
-    phrases[language].reduce((result, [from, to]) => result.replace(from, to), text[language]);
+    phrases[language]
+      .filter(([, , only]) => isAdvice || !only)
+      .reduce((result, [from, to]) => result.replace(from, to), text[language]);
   let result = { en: rephrased('en'), zh: rephrased('zh') };
   for (const control of result.en.includes('“') ? controls : [])
     if (result.en.includes(`“${control[0]}`) && (control[3]?.test(text.en) ?? true))
@@ -56,7 +58,9 @@ export function scriptText(text: Text, isAdvice: boolean): Text {
   return result.zh === text.zh ? result : { ...result, zh: result.zh.replace(/ (?=[，。；、])/g, '') };
 }
 
-const MESSAGES = ['text', 'message', 'why', 'remedy'];
+const MESSAGES = ['text', 'message', 'why'];
+/** Errors and findings have such a code. Alerts, which quote users' jobs and logs, do not. */
+const CODE = /^[A-Z]/;
 
 const isText = (value: unknown): value is Text =>
   typeof (value as Text | null)?.en === 'string' && typeof (value as Text).zh === 'string';
@@ -65,10 +69,12 @@ const isText = (value: unknown): value is Text =>
 export function forScripts<T>(value: T): T {
   if (Array.isArray(value)) return value.map(forScripts) as T;
   if (!value || Object.getPrototypeOf(value) !== Object.prototype) return value;
+  const { code, rule } = value as { code?: unknown; rule?: unknown };
+  const keys = CODE.test(String(code ?? rule)) ? [...MESSAGES, 'remedy'] : ['remedy'];
   return Object.fromEntries(
     Object.entries(value).map(([key, each]) => [
       key,
-      MESSAGES.includes(key) && isText(each) ? scriptText(each, key === 'remedy') : forScripts(each),
+      keys.includes(key) && isText(each) ? scriptText(each, key === 'remedy') : forScripts(each),
     ]),
   ) as T;
 }

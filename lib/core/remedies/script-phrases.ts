@@ -1,4 +1,5 @@
-type Phrase = [console: string | RegExp, script: string];
+/** A pattern that could match a name in a message applies to remedies only. */
+type Phrase = [console: string | RegExp, script: string, only?: 'advice'];
 
 const cluster = '/clusters/{clusterId}';
 const word = 'consent.word (--confirm)';
@@ -54,10 +55,10 @@ export const phrases: { en: Phrase[]; zh: Phrase[] } = {
     [/under “Account that Deck uses”.*wizard/, `with ${account}`],
     [/Open the draft .* edit it in the wizard/, 'Edit the draft or the cluster file'],
     [/Open the draft .* step of the wizard/, 'Add what is missing to the draft or the cluster file'],
-    [/the (deployment )?wizard(’s first step)?/, 'the draft or the cluster file'],
+    [/(?<=\b(?:in|from) )the (deployment )?wizard(’s first step)?/, 'the draft or the cluster file'],
     [/Reload the Maintenance → Upgrade page.*actions/, `Read the state with GET ${cluster}/upgrades`],
     ['Reload the run’s page', 'Call GET /runs/{runId}'],
-    [/([Rr])eload (the (host’s |\w+ → \w+ )?page|\w+ → [\w-]+)/, '$1ead the current state'],
+    [/([Rr])eload (the (host’s |\w+ → \w+ )?page|\w+ → [\w-]+)/, '$1ead the current state', 'advice'],
   ],
   zh: [
     [/在[^，。]*“解锁一小时”/, `调用 ${unlock} 并提供 reason`],
@@ -90,9 +91,9 @@ export const phrases: { en: Phrase[]; zh: Phrase[] } = {
     ['从“集群”页打开草稿，', ''],
     ['完成向导中的该步骤', '在草稿或集群文件中补全缺少的内容'],
     ['在第一步更换', '在草稿或集群文件中更换'],
-    [/(部署)?向导/g, '草稿或集群文件'],
+    [/(?<=在|通过|将)(部署)?向导(?=中|修改)/g, '草稿或集群文件'],
     [/刷新“运维 → 升级”页.*操作/, `调用 GET ${cluster}/upgrades 查看当前状态`],
     ['刷新任务页面', '调用 GET /runs/{runId} '],
-    [/(刷新|重新加载)((主机)?页面|“[^”]*”(页面?)?)/, '重新读取当前状态'],
+    [/(刷新|重新加载)((主机)?页面|“[^”]* → [^”]*”(页面?)?)/, '重新读取当前状态', 'advice'],
   ],
 };

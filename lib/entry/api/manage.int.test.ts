@@ -163,6 +163,31 @@ test('a channel keeps its secret address through a change, and never returns it'
   expect(await post(`${path}/delete`)).toEqual(done);
 });
 
+test('a saved secret of a channel is not used for another server or without encryption', async () => {
+  const common = { enabled: false, severity: 'critical', language: 'en' };
+  const hook = { ...common, name: 'hook', kind: 'webhook', preset: 'json', url: 'http://127.0.0.1:1/a' };
+  const mail = {
+    ...common,
+    name: 'mail',
+    kind: 'email',
+    host: '127.0.0.1',
+    port: 1,
+    tls: 'starttls',
+    user: 'deck',
+    from: 'a@example.com',
+    to: ['b@example.com'],
+  };
+  for (const [channel, field, harmless, moved] of [
+    [hook, 'secret', { url: 'http://127.0.0.1:1/b' }, { url: 'http://127.0.0.1:2/a' }],
+    [mail, 'password', { tls: 'tls' }, { tls: 'none' }],
+  ] as const) {
+    const path = `/channels/${(await post('/channels', { ...channel, [field]: 'hush' })).id}`;
+    expect((await post(path, { ...channel, ...harmless })).status).toBe(200);
+    expect.soft(await post(path, { ...channel, ...moved })).toHaveProperty(['error', 'fields', field]);
+    expect((await post(path, { ...channel, ...moved, [field]: 'hush' })).status).toBe(200);
+  }
+});
+
 test('an off-site target keeps its key through a change, and never returns it', async () => {
   const location = {
     kind: 's3',

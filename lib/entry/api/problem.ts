@@ -1,5 +1,4 @@
 import { forScripts } from '@/lib/core/remedies/for-scripts';
-import type { Text } from '@/lib/core/text';
 import type { Problem } from './schemas';
 
 /** Errors about one field, which a form shows beside it. */
@@ -11,6 +10,7 @@ const fieldOf: Record<string, string> = {
   'ALERT-NO-CLUSTER': 'routing.clusters',
   'ALERT-PASSWORD': 'password',
   'ALERT-PATTERN': 'text',
+  'ALERT-SIGNING-KEY': 'secret',
   'ALERT-SILENCE-END': 'endsAt',
   'HEALTH-RISK-END': 'endsAt',
   'OFFSITE-CLUSTERS': 'clusterIds',
