@@ -1,7 +1,7 @@
 'use client';
 
 import { useQuery } from '@tanstack/react-query';
-import { BellOff, Check } from 'lucide-react';
+import { Check, CircleCheck } from 'lucide-react';
 import { useEffect } from 'react';
 import { type Action, useAction } from '@/components/form/use-action';
 import { useAlertCounts } from '@/components/live/use-live';
@@ -62,7 +62,7 @@ export function OpenAlertsView({ initial, mayAcknowledge, acknowledge }: Props) 
           <EmptyState
             title={
               <span className="inline-flex items-center gap-2">
-                <BellOff aria-hidden className="size-4" />
+                <CircleCheck aria-hidden className="size-4 text-running" />
                 {t({ en: 'No open alerts', zh: '当前没有告警' })}
               </span>
             }

@@ -75,7 +75,7 @@ export function DriftView() {
       {!data && !failed ? <Spinner label={t({ en: 'Loading…', zh: '正在读取…' })} /> : null}
       {data?.checkedAt && open.length === 0 && !isUnread ? (
         <Panel>
-          <EmptyState title={t({ en: 'No drift', zh: '没有漂移' })}>
+          <EmptyState title={<span className="text-running">{t({ en: 'No drift', zh: '没有漂移' })}</span>}>
             {capabilities.controllers
               ? t({
                   en: 'Deck, the controllers and the files on the hosts all have the same configuration.',

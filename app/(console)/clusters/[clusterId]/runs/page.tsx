@@ -24,9 +24,14 @@ export default async function ClusterRunsPage({ params }: { params: Promise<{ cl
       <OpenRequests clusterIds={[id]} />
       <Panel
         actions={
-          <Link className={buttonClass('plain', true)} href={rulesPath(id)}>
-            {t({ en: 'Change control', zh: '变更管控' })}
-          </Link>
+          <>
+            <Link className={buttonClass('quiet', true)} href={`/clusters/${id}/work`}>
+              {t({ en: 'DolphinDB’s jobs', zh: 'DolphinDB 作业' })}
+            </Link>
+            <Link className={buttonClass('plain', true)} href={rulesPath(id)}>
+              {t({ en: 'Change control', zh: '变更管控' })}
+            </Link>
+          </>
         }
         title={t({ en: 'Runs of this cluster, newest first', zh: '本集群的任务（按时间倒序）' })}
       >
