@@ -14,15 +14,17 @@ import { rulesFor } from './rules';
 import { openAlertKeys, storeEvents } from './store';
 import type { AlertEvent, Facts } from './types';
 
-const factsMs = 15_000;
+/** Reading the facts takes some 25 queries, so a large fleet does it less often, and not all at once. */
+const factsMs = (clusters: number): number =>
+  Math.max(15_000, Math.min(90_000, clusters * 900) * (1 - Math.random() * 0.7));
 /** The longest that an alert waits for its cause to be determined. */
 const reasonMs = 5000;
 
 interface Watched {
   memory: Memory;
-  /** Cached database facts, valid for a few seconds. */
+  /** Cached database facts. */
   facts?: Facts;
-  factsAt: number;
+  factsUntil: number;
   /** An evaluation is in progress. They run one at a time, because each builds on the previous one. */
   busy: boolean;
 }
@@ -39,12 +41,12 @@ export class Evaluator {
   /** Loads the alerts that were open before this process started. */
   async load(): Promise<void> {
     for (const [id, open] of groupBy(await openAlertKeys(), ({ clusterId }) => clusterId))
-      this.clusters.set(id, { memory: memoryOf(open, this.now()), factsAt: 0, busy: false });
+      this.clusters.set(id, { memory: memoryOf(open, this.now()), factsUntil: 0, busy: false });
   }
 
   /** Evaluates one cluster. Never throws. */
   async evaluate(clusterId: string): Promise<void> {
-    const watched = this.clusters.get(clusterId) ?? { memory: new Map(), factsAt: 0, busy: false };
+    const watched = this.clusters.get(clusterId) ?? { memory: new Map(), factsUntil: 0, busy: false };
     this.clusters.set(clusterId, watched);
     if (watched.busy) return;
     watched.busy = true;
@@ -62,9 +64,9 @@ export class Evaluator {
     const now = this.now();
     const status = this.statusOf(clusterId);
     if (status) await noteSeenRunning(status, now);
-    if (!watched.facts || now - watched.factsAt >= factsMs) {
+    if (!watched.facts || now >= watched.factsUntil) {
       watched.facts = await readFacts(clusterId, now);
-      watched.factsAt = now;
+      watched.factsUntil = now + factsMs(this.clusters.size);
     }
     if (!status || !watched.facts) return;
     const rules = await rulesFor(clusterId);
