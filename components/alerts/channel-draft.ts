@@ -76,7 +76,7 @@ export function inputOf(draft: ChannelDraft): ChannelInput {
   const common = { name, enabled, severity, language, routing: { ...draft.routing, mentions } };
   if (draft.kind === 'webhook') {
     const { preset, url, secret } = draft;
-    const typed = secretOf(secret, dropSecret);
+    const typed = secretOf(secret, dropSecret || preset === 'wecom' || preset === 'slack');
     return {
       ...common,
       kind: 'webhook',
