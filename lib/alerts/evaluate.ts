@@ -96,6 +96,7 @@ export function evaluate(
         kind,
         subject,
         message,
+        seen,
         isWorse: names.some((name) => !known.has(name)),
       });
     }

@@ -11,7 +11,7 @@ import { lineCleaner } from '@/lib/monitoring/logs/clean';
 import { Follower } from '@/lib/monitoring/logs/follower';
 import { signedIn } from '@/lib/monitoring/logs/open';
 import type { LogReader } from '@/lib/monitoring/logs/reader';
-import { redactorFor } from '@/lib/monitoring/logs/redactor';
+import { maskLikelySecrets } from '@/lib/monitoring/logs/redactor';
 import { ServerLogReader } from '@/lib/monitoring/logs/server-reader';
 import { db } from '@/lib/platform/db/client';
 import { json } from '@/lib/runs/store';
@@ -170,7 +170,7 @@ async function inspect(clusterId: string, unread: LogScan['unread']): Promise<vo
     }
   }
   // These lines leave Deck, so anything that looks like a secret goes too.
-  for (const hit of fresh) hit.line = await redactorFor([])(hit.line);
+  for (const hit of fresh) hit.line = maskLikelySecrets(hit.line);
   // A hit may have been acknowledged during the read.
   const all = [...(logHitsOf(clusterId) ?? []), ...fresh];
   const last = new Map(all.map((hit) => [`${hit.alias} ${hit.pattern}`, hit]));

@@ -4,7 +4,6 @@ import { node, now, reports, scene, status } from '@/lib/testing/alerts/observat
 import { evaluate } from './evaluate';
 import { standardRule } from './kinds';
 import { observe, observeGone } from './observe';
-import { observeJobs } from './observe-jobs';
 import type { AlertKind, Facts, LogHit, Scene } from './types';
 
 describe('node down', () => {
@@ -290,14 +289,6 @@ test('a failed job raises one alert per job name, which clears after a day witho
   ];
   const inspect = scene(status([node('d1')]), {}, { failedJobs });
   expect(reports('job-failed', inspect)).toEqual(['nightly bad', 'import bad']);
-  const alike = [job('load1', 3), job('load120300115', 2), { ...job('load600519', 1), node: 'd2' }];
-  expect(observeJobs(scene(status([]), {}, { failedJobs: alike }), { threshold: 24 })).toMatchObject([
-    {
-      subject: 'load',
-      names: ['load1 (d1)', 'load600519 (d2)'],
-      message: { en: expect.stringContaining('load1 (d1)') },
-    },
-  ]);
   const over = (status: Scene) => observeGone(status, [{ kind: 'job-failed', subject: 'old' }]).length;
   expect(over(inspect)).toBe(1);
   expect(over(scene(status([node('d1')])))).toBe(0);

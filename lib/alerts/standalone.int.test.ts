@@ -95,9 +95,11 @@ test('its memory, disk and licence are compared with the thresholds', async () =
 test('its subscriptions, scheduled jobs and failed jobs are read', async () => {
   await run(`share streamTable(1:0, [\`x], [INT]) as ticks
 subscribeTable(, "ticks", "near", -1, print, true)
-def purge() { throw "no disk" }
+def purge() { throw "no disk: mysql -uroot -pZq9secret" }
 scheduleJob("later", "Later", purge, 03:00m, 2090.01.01, 2090.01.02, 'D')
 submitJob("purge", "Purge", purge)`);
+  // They push the failed job out of the latest ones.
+  await run(`def fine() { return 1 }\n${'submitJob("fine", "Fine", fine)\n'.repeat(210)}`);
   expect(await sweepNodes(clusterId)).toEqual([]);
   expect(await streamMetricsText()).toContain(
     'dolphindb_node_subscriptions{cluster="solo",node="local8848"} 1',
@@ -105,7 +107,9 @@ submitJob("purge", "Purge", purge)`);
   expect((await streamsOf(clusterId)).nodes.get('local8848')?.remembered.schedules).toHaveLength(1);
   await vi.waitFor(async () => {
     await sampleFailedJobs([clusterId]);
-    expect(failedJobsOf(clusterId)).toMatchObject([{ node: 'local8848', id: 'purge' }]);
+    expect(failedJobsOf(clusterId)).toMatchObject([
+      { node: 'local8848', id: 'purge', error: expect.stringContaining('-p***') },
+    ]);
   }, patience);
 });
 

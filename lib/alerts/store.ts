@@ -55,7 +55,7 @@ async function change(tx: Tx, clusterId: string | null, event: Change, at: Date)
   const alert = await tx.alert.findFirst({ where: { ...location, clearedAt: null } });
   if (!alert || (alert.message as { en: string }).en === event.message.en) return;
   const where = { id: alert.id };
-  await tx.alert.update({ where, data: { message: { ...event.message } } });
+  await tx.alert.update({ where, data: { message: { ...event.message }, seen: event.seen } });
   if (!event.isWorse) return;
   const withheld = (await activeSilences(tx, at)).some((silence) => covers(silence, location));
   await tx.alert.update({ where, data: { acknowledgedAt: null, acknowledgedBy: null, withheld } });

@@ -168,5 +168,5 @@ export type Observed = Omit<Observation, 'kind' | 'subject'> & { subject?: strin
 
 export type AlertEvent =
   | { type: 'raise'; kind: AlertKind; subject: string; severity: Severity; message: Text; seen: string }
-  | { type: 'change'; kind: AlertKind; subject: string; message: Text; isWorse: boolean }
+  | { type: 'change'; kind: AlertKind; subject: string; message: Text; seen: string; isWorse: boolean }
   | { type: 'clear'; kind: AlertKind; subject: string };

@@ -17,7 +17,7 @@ const rank = ({ level }: { level: Level }): number => levels.indexOf(level);
 
 function subjectsOf(key: string, problem: Problem): string[] {
   const own = [problem.key === key ? '' : problem.key, problem.subject];
-  return (problem.names ?? ['']).map((name) => [...own, name].filter(Boolean).join(' '));
+  return (problem.names ?? ['']).map((name) => [...new Set([...own, name])].filter(Boolean).join(' '));
 }
 
 function entryOf(clusterId: string, key: string, all: Problem[]): HealthEntry {

@@ -6,6 +6,7 @@ export const newSecret = (): string => `Zq9${randomBytes(6).toString('hex')}`;
 /** How secrets appear in logs. Each § is one. */
 export const secretShapes = [
   'login("admin", "§") => The user name or password is incorrect',
+  'cannot open scott/§@db',
   'the old password was §',
   'a=1\n# password of admin until May, §',
   'a=1\n// 旧密码 §',

@@ -6,7 +6,7 @@ import { resolveNodes } from '@/lib/cluster/records/resolve-nodes';
 import { groupBy } from '@/lib/core/group-by';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { isStandalone } from '@/lib/core/topology/roles';
-import { lineCleaner } from '@/lib/monitoring/logs/clean';
+import { messageCleaner } from '@/lib/monitoring/logs/clean';
 import { statusOf } from '@/lib/monitoring/status/status';
 import type { HostCores } from './core-files';
 import { valuesOf } from './outcome';
@@ -56,7 +56,7 @@ const readHosts = (round: Round): Promise<Reading<HostCores>[]> =>
 /** Takes at most five minutes. Throws only if Deck cannot read its own record of the cluster. */
 export async function gatherFacts(clusterId: string): Promise<InspectionFacts> {
   const nodes = await resolveNodes(clusterId);
-  const clean = await lineCleaner(clusterId);
+  const clean = await messageCleaner(clusterId);
   const latest = statusOf(clusterId);
   const status = latest && Date.now() - latest.at < STATUS_VALID_MS ? latest : undefined;
   const down = new Set(

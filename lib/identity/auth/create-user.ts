@@ -2,12 +2,12 @@ import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { asRole } from '@/lib/core/access';
 import { AppError } from '@/lib/core/errors';
-import { requireWithinToken } from '@/lib/identity/tokens/limits';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { auth } from './auth';
 import { storeAccess } from './grants';
 import { CreateUserInput } from './schemas';
+import { requireWithinToken } from './token-limits';
 
 async function insertUser(tx: Tx, input: CreateUserInput, passwordHash: string): Promise<string> {
   const id = randomUUID();

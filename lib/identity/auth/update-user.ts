@@ -1,7 +1,6 @@
 import 'server-only';
 import { type Access, accessFrom, asRole } from '@/lib/core/access';
 import { AppError } from '@/lib/core/errors';
-import { requireWithinToken } from '@/lib/identity/tokens/limits';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { auth } from './auth';
@@ -9,6 +8,7 @@ import { accessChanged, refuseLastAdministrator, storeAccess } from './grants';
 import { UpdateUserInput } from './schemas';
 import { endStreamsOf } from './streams';
 import { forgetTries, triesOf } from './throttle';
+import { requireWithinToken } from './token-limits';
 
 const managedElsewhere = () =>
   new AppError('USER-EXTERNAL', {

@@ -4,6 +4,7 @@ import { db } from '@/lib/platform/db/client';
 import { redactLine } from '@/lib/protocols/dolphindb/redact';
 import { makeRedactor } from '@/lib/protocols/ssh/redact';
 import { clusterSecrets } from '@/lib/runs/cluster-secrets';
+import { maskLikelySecrets } from './redactor';
 import { visible } from './visible';
 
 export type Clean = (text: string) => string;
@@ -24,6 +25,12 @@ async function secretsOf(clusterId: string): Promise<string[]> {
 export async function lineCleaner(clusterId: string): Promise<Clean> {
   const mask = makeRedactor(await secretsOf(clusterId));
   return (text) => visible(mask(text).split('\n').map(redactLine).join('\n'));
+}
+
+/** Like `lineCleaner`, for errors and scripts that are quoted in alerts and lists. It prefers masking too much. */
+export async function messageCleaner(clusterId: string): Promise<Clean> {
+  const clean = await lineCleaner(clusterId);
+  return (text) => text && maskLikelySecrets(clean(text));
 }
 
 /** Like `lineCleaner`, but for whole files. Bytes with nothing to mask are unchanged. */

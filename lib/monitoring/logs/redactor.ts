@@ -56,8 +56,16 @@ function masked(text: string, hidden: Uint8Array): string {
   return [...kept, text.slice(at)].join('***');
 }
 
+/** Masks whatever looks like a secret in a short text. */
+export function maskLikelySecrets(text: string): string {
+  const hidden = new Uint8Array(text.length + 1);
+  for (const find of finders)
+    for (const [start, end] of find(text)) hidden.fill(1, start, Math.min(end, text.length));
+  return masked(text, hidden);
+}
+
 /**
- * Returns the function that masks bundles, stack traces and log alerts. Known values and patterns are both searched
+ * Returns the function that masks bundles and stack traces. Known values and patterns are both searched
  * in the original, because masking one first could hide the other. It yields, so that a long log does not block Deck.
  */
 export function redactorFor(secrets: string[]): Redactor {

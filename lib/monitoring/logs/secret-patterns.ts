@@ -132,6 +132,8 @@ export const valueFinders: Finder[] = [
     /\bbearer[ \t]+(?:token[ \t]+)?([\w.~+/=-]{8,})/i,
     /\b(?:sshpass|mysql\w*|redis-cli|curl|docker login)\b.{0,300}? (?:-[pa] ?|(?:-u|--user) ?[^\s:]+:)("[^"\n]*"|'[^'\n]*'|\S+)/,
     /\b(?:echo|printf) +([^|\n]{1,200}?) *\| *(?:sudo|su|kinit|passwd|chpasswd)\b/,
+    // Oracle's user/password@database.
+    /(?<![^\s"'=(])[A-Za-z]\w{0,40}\/([^\s/@:]{4,100})@(?!sha256:)[\w/]/,
     /:([^\s:]{1,200})@tcp\(/,
     /\[\\*["']key\\*["']\] *= *(.+)/,
     // After a space alone, only a word with a digit or symbol counts.

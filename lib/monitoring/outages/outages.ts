@@ -5,7 +5,7 @@ import { toAppError } from '@/lib/core/errors';
 import { groupBy } from '@/lib/core/group-by';
 import { singleton } from '@/lib/core/singleton';
 import { targetFor } from '@/lib/inventory/hosts/target';
-import { lineCleaner } from '@/lib/monitoring/logs/clean';
+import { messageCleaner } from '@/lib/monitoring/logs/clean';
 import { pool } from '@/lib/monitoring/status/process-facts';
 import { statusOf } from '@/lib/monitoring/status/status';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
@@ -58,7 +58,7 @@ async function inspectAt(clusterId: string, away: [Away, ...Away[]]): Promise<Fo
   try {
     const output = await ask(away[0].place, hostFactsCommand(locations));
     const { host, nodes } = parseHostFacts(output, locations, Date.now());
-    const clean = await lineCleaner(clusterId);
+    const clean = await messageCleaner(clusterId);
     return away.flatMap(({ status }, at): Found[] => {
       const observed = nodes[at];
       if (!observed) return [];

@@ -9,7 +9,7 @@ import { noteFault } from '@/lib/core/scheduler/faults';
 import { singleton } from '@/lib/core/singleton';
 import type { Text } from '@/lib/core/text';
 import { isStandalone } from '@/lib/core/topology/roles';
-import { lineCleaner } from '@/lib/monitoring/logs/clean';
+import { messageCleaner } from '@/lib/monitoring/logs/clean';
 import { everyHeld } from '@/lib/monitoring/status/held-sessions';
 import { statusHub } from '@/lib/monitoring/status/hub';
 import type { WatchedCluster } from '@/lib/monitoring/status/inventory';
@@ -168,7 +168,7 @@ async function collect(clusterId: string, pace: Pace, isSweep: boolean): Promise
     }
   }
   if (due.length === 0) return;
-  if (isSweep || !cluster.clean) cluster.clean = await lineCleaner(clusterId);
+  if (isSweep || !cluster.clean) cluster.clean = await messageCleaner(clusterId);
   await pMap(due, (node) => visit(round, node), { concurrency: PARALLEL });
   dropMoved(cluster, Date.now());
   noteTotals(cluster, Date.now());

@@ -62,9 +62,9 @@ export function followSchedules(before: Schedule[], jobs: ScheduledJob[], lists:
   return jobs.map((job) => followSchedule(job, known.get(job.id), lists));
 }
 
-/** The server adds a date, a counter or both to the id of each further run. */
-export const jobName = ({ id }: { id: string }): string =>
-  id.replace(/(20\d\d[01]\d[0-3]\d(\d{3,6})?|(?<!\d)\d{3})$/, '') || id;
+/** The server adds a date and a counter to the id of each further run. Different jobs can share an id. */
+export const jobName = ({ id, text }: Pick<JobFailure, 'id' | 'text'>): string =>
+  `${id.replace(/(?<=.)20\d\d[01]\d[0-3]\d(\d{3,6})?$/, '')} ${text.slice(0, 60)}`.trim();
 
 /** Jobs that differ only in their number, such as one for each stock. */
 export const jobFamily = ({ id }: { id: string }): string => id.replace(/\d+$/, '') || id;
@@ -82,12 +82,13 @@ export function followFailures(
     const id = textOf(row.jobId);
     if (ended === undefined || isDeckJob(id)) continue;
     const endedAt = ended - nodeNow + at;
-    const known = last.get(jobName({ id }));
+    const text = clean(errorOf(row.jobDesc));
+    const known = last.get(jobName({ id, text }));
     // The same failure gets a slightly different time in every reading.
     if (known && endedAt < known.at + (known.id === id ? GRACE_MS : 0)) continue;
-    last.set(jobName({ id }), {
+    last.set(jobName({ id, text }), {
       id,
-      text: clean(errorOf(row.jobDesc)),
+      text,
       at: endedAt,
       error: clean(errorOf(error)),
     });

@@ -3,6 +3,7 @@ import { toAppError } from '@/lib/core/errors';
 import { groupBy } from '@/lib/core/group-by';
 import type { Text } from '@/lib/core/text';
 import type { WatchedCluster } from '@/lib/monitoring/status/inventory';
+import { failedJobs } from '@/lib/protocols/dolphindb/activity';
 import { rowsOf } from '@/lib/protocols/dolphindb/listing';
 import { nodeTime, scheduledJobs } from '@/lib/protocols/dolphindb/scheduled-jobs';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
@@ -64,7 +65,9 @@ async function readJobs({ node, session, clean }: Visit): Promise<true | undefin
   node.clockMs = nodeNow - at;
   const table = await session.call('getRecentJobs', [RECENT_JOBS], options);
   const lists = { recent: rowsOf(table, 'getRecentJobs', ['jobId', 'receivedTime', 'endTime']), nodeNow, at };
-  remember(node, { failures: followFailures(node.remembered.failures, lists, clean) });
+  const cutOff = lists.recent[RECENT_JOBS - 1];
+  const recent = cutOff ? await failedJobs(session, cutOff, options) : lists.recent;
+  remember(node, { failures: followFailures(node.remembered.failures, { ...lists, recent }, clean) });
   const jobs = await scheduledJobs(session, options);
   if (!jobs) return undefined;
   const schedules = followSchedules(node.remembered.schedules, jobs, lists);

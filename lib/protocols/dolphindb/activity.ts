@@ -28,6 +28,18 @@ export async function unfinishedJobs(session: DdbSession, options: CallOptions):
   return records(await session.run('select * from getRecentJobs() where isNull(endTime)', options));
 }
 
+/** Returns the last jobs that failed, however many were submitted after them. `sample` shows this version's column names. */
+export async function failedJobs(session: DdbSession, sample: Row, options: CallOptions): Promise<Row[]> {
+  const column = ['errorMsg', 'errorMessage'].find((name) => name in sample);
+  if (!column) return [];
+  return records(
+    await session.run(
+      `select top 1000 * from getRecentJobs() where ${column} != "" order by endTime desc`,
+      options,
+    ),
+  );
+}
+
 /** Returns the latest background jobs and all older ones that have not finished. */
 async function backgroundJobs(session: DdbSession, options: CallOptions): Promise<Row[]> {
   const latest = records(await session.call('getRecentJobs', [RECENT], options));

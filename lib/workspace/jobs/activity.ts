@@ -8,7 +8,7 @@ import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { nodesByAlias } from '@/lib/cluster/records/resolve-nodes';
 import { changeLock, outcomeAfter } from '@/lib/core/change-lock';
 import { toAppError } from '@/lib/core/errors';
-import { type Clean, lineCleaner } from '@/lib/monitoring/logs/clean';
+import { type Clean, messageCleaner } from '@/lib/monitoring/logs/clean';
 import { heldSessionIds } from '@/lib/monitoring/status/held-sessions';
 import { workingNodes } from '@/lib/monitoring/status/working-nodes';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
@@ -61,7 +61,7 @@ export async function activityOf(clusterId: string): Promise<Activity> {
   // A scheduled job stays on its controller when another one becomes the leader.
   const asked = await workingNodes(clusterId, { withFollowers: true });
   const account = await consoleAccount(clusterId, asked);
-  const clean = await lineCleaner(clusterId);
+  const clean = await messageCleaner(clusterId);
   const parts = await pMap(asked, (node) => workOn(clusterId, node, account, clean), {
     concurrency: PARALLEL,
   });
@@ -100,7 +100,7 @@ export async function stopActivity(
     // Stopping a runaway query or job is first aid, like starting a node.
     if (kind === 'session') await changeLock()?.beforeChange(clusterId);
     const account = await consoleAccount(clusterId, node ? [node] : []);
-    const clean = await lineCleaner(clusterId);
+    const clean = await messageCleaner(clusterId);
     if (node)
       await onNode(node, account, ASK_MS, async (session) => {
         const item = (await ask(clusterId, alias, session, clean))[lists[kind]].find(

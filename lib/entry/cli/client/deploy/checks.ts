@@ -44,7 +44,7 @@ export async function lint(
     linesOf(
       checked.findings.filter(keep),
       ({ rule, field = '' }) =>
-        source.at(rule.startsWith('V-LIC') && !field.includes('ettings.') ? 'licence' : field),
+        source.at(/^V-LIC-/.test(rule) && !field.includes('ettings.') ? 'licence' : field),
       context,
     );
   if (checked.findings.some(forbids)) throw new UsageError(lines(forbids).join('\n'));
@@ -70,7 +70,7 @@ export async function checkAndFix(clusterId: string, context: Context): Promise<
     out.progress({ en: `Fixing ${label}`, zh: `正在修复 ${label}` });
     await api.post(`/clusters/${clusterId}/fix`, body).catch((error: unknown) => {
       // The next check decides whether the problem blocks the deployment.
-      if (!(error instanceof Failure && error.problem.code.startsWith('HOST-FIX'))) throw error;
+      if (!(error instanceof Failure && /^HOST-FIX/.test(error.problem.code))) throw error;
       out.problem(error.problem);
     });
   }

@@ -6,8 +6,8 @@ import type { ClusterFile, FilePolicy } from '@/lib/operations/deploy/file/schem
 import { PolicyInput, policyProblems } from '@/lib/table-backups/policies/policy-input';
 import type { ReadFile } from '../../cluster-file/read';
 import type { Context } from '../context';
-import type { Wanted } from './wanted';
 
+type WithPolicies = ReadFile & { policies: PolicyInput[] };
 type Stored = Record<keyof PolicyInput, unknown> & { id: string; name: string };
 
 const DEFAULTS = {
@@ -44,7 +44,7 @@ export function policiesOf({ file, source }: ReadFile, spec: ClusterSpec): Polic
 
 /** Fills in the ids of the off-site targets. Throws `UsageError` for one that this cluster cannot use. */
 export async function findTargets(
-  { file, source, policies }: Wanted,
+  { file, source, policies }: WithPolicies,
   clusterId: string | undefined,
   { api }: Context,
 ): Promise<void> {
@@ -83,7 +83,7 @@ function changedKeys(
 
 /** Compares the policies, if the file has the key `backupPolicies`. */
 export async function policyDifferences(
-  { file, policies }: Wanted,
+  { file, policies }: WithPolicies,
   clusterId: string,
   { api }: Context,
 ): Promise<Difference[]> {
@@ -114,7 +114,7 @@ export async function policyDifferences(
 
 /** Gives a draft the file's policies. This comes before the run, which can finish without the command. */
 export async function storePolicies(
-  { file, policies }: Wanted,
+  { file, policies }: WithPolicies,
   clusterId: string,
   { api }: Context,
 ): Promise<void> {
