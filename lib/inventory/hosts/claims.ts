@@ -67,7 +67,11 @@ function furtherPorts(spec: ClusterSpec): KnownCluster['joining'] {
 }
 
 /** Where nodes keep their data outside the installation. */
-function dataOf({ nodes, nodeSettings, controllerSettings }: ClusterSpec) {
+export function dataOf({
+  nodes,
+  nodeSettings,
+  controllerSettings,
+}: ClusterSpec): { alias: string; host: string; dir: string }[] {
   return nodes.flatMap((node) => {
     const { alias, host, settings } = node;
     const given = isWorker(node)

@@ -1,6 +1,7 @@
 import 'server-only';
 import { z } from 'zod';
 import { consoleAccount, requestedPassword } from '@/lib/cluster/records/console-account';
+import { nodesIn } from '@/lib/cluster/records/layout';
 import { lintDraft } from '@/lib/cluster/records/lint-draft';
 import { PASSWORD } from '@/lib/cluster/records/password';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
@@ -14,6 +15,7 @@ import { db } from '@/lib/platform/db/client';
 import type { Operation } from '../operation';
 import { hostWarnings } from './host-warnings';
 import { type DeployInput, deployStages } from './plan';
+import { usedDirectories } from './used-directories';
 import { wizardSteps } from './wizard-steps';
 
 const Input = z.object({
@@ -86,6 +88,8 @@ export const deploy: Operation<Input, Facts, Pick<Facts, 'renewed'>> = {
       findingsOf(cluster, until),
     ]);
     const isNew = until === 'start' && !chosen.deployedAt && chosen.consoleAddresses === EVERYWHERE;
+    if (until === 'start' && !chosen.deployedAt && !findings.some(forbids))
+      findings.push(...(await usedDirectories(cluster, cluster.installations.flatMap(nodesIn))));
     const tried = { key: 'set-password', attempt: { gt: 0 }, run: { clusterId: cluster.id } };
     const pending = isNew && (await db().runStep.count({ where: tried })) > 0;
     const hosts = until === 'start' ? chosen.hosts.map(({ host }) => host) : [];

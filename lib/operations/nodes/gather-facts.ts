@@ -1,3 +1,4 @@
+import { usedDirectories } from '@/lib/operations/deploy/used-directories';
 import { type Move, movesOf, weigh } from './moves';
 import { changedCluster } from './target-cluster';
 import 'server-only';
@@ -178,5 +179,9 @@ export async function gatherFacts(known: ResolvedCluster, input: SetupInput): Pr
   const checked = { ...facts, ...seen, findings: [...findings, ...weighed.findings] };
   if (undoing || checked.findings.some(forbids)) return checked;
   const files = await surveyCustomFiles(checked, after());
-  return { ...checked, ...files, findings: [...checked.findings, ...files.findings] };
+  const added = after()
+    .installations.flatMap(nodesIn)
+    .filter(({ alias }) => !spec.nodes.some((node) => node.alias === alias));
+  const used = await usedDirectories(after(), added);
+  return { ...checked, ...files, findings: [...checked.findings, ...files.findings, ...used] };
 }

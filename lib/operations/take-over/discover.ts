@@ -2,8 +2,11 @@ import 'server-only';
 import { linksCommand, parseLinks } from '@/lib/cluster/installations/links';
 import { holdPath } from '@/lib/cluster/installations/process/systemd-unit';
 import { AppError, findingOf } from '@/lib/core/errors';
+import { groupBy } from '@/lib/core/group-by';
+import { serverOf } from '@/lib/core/topology/claims';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
+import { serversOf } from '@/lib/inventory/hosts/claims';
 import { forNodes } from '@/lib/inventory/hosts/node-address';
 import { nodePortProblem } from '@/lib/inventory/hosts/node-route';
 import { gatherFacts } from '@/lib/inventory/hosts/probe/gather';
@@ -114,6 +117,14 @@ async function scanHost(row: Host, known: readonly Known[]): Promise<SeenHost | 
   }
 }
 
+/** Returns, for each host, all inventory entries of the same server. */
+function entriesOfServer(rows: Host[]): Map<string, string[]> {
+  const hosts = rows.map(forNodes);
+  const servers = serversOf(hosts);
+  const groups = [...groupBy(hosts, ({ address }) => serverOf({ servers }, address)).values()];
+  return new Map(groups.flatMap((same) => same.map(({ id }) => [id, same.map((host) => host.id)] as const)));
+}
+
 /** Finds clusters on inventory hosts by their running processes. Read-only. An unreachable host becomes a finding. Throws NOT-FOUND. */
 export async function discoverClusters(hostIds: readonly string[]): Promise<Seen> {
   const installations = { select: { hostId: true, dir: true } };
@@ -121,9 +132,14 @@ export async function discoverClusters(hostIds: readonly string[]): Promise<Seen
     db().host.findMany({ orderBy: { name: 'asc' } }),
     db().cluster.findMany({ select: { id: true, name: true, deployedAt: true, spec: true, installations } }),
   ]);
+  // Under a server's second address, a cluster could be taken over again, without its change control.
+  const entries = entriesOfServer(rows);
   const known = stored.map(
     ({ spec, ...cluster }): Known => ({
       ...cluster,
+      installations: cluster.installations.flatMap(({ hostId, dir }) =>
+        (entries.get(hostId) ?? []).map((id) => ({ hostId: id, dir })),
+      ),
       serverPort: ClusterSpec.safeParse(spec).data?.nodes.find(({ role }) => role === 'single')?.port,
     }),
   );

@@ -1,9 +1,11 @@
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { file, inTerminal, unpacked } from '@/e2e/support/by-hand';
 import { cleanHosts, onHost } from '@/e2e/support/hosts';
 import { processOf, rowsOf, startWithRows, underUnit } from '@/e2e/support/standalone-by-hand';
 import { closeAfter } from '@/lib/core/async/closing';
 import { keyOf } from '@/lib/core/finding';
+import { saveAddresses } from '@/lib/inventory/hosts/allowed-addresses';
+import { checkHosts } from '@/lib/inventory/hosts/check-hosts';
 import { db } from '@/lib/platform/db/client';
 import { openSession } from '@/lib/protocols/dolphindb/session';
 import { outcome } from '@/lib/testing/outcome';
@@ -103,4 +105,22 @@ test('a removed server is taken over again with its own id, backups and GBK conf
   expect(JSON.stringify(await db().configRevision.findMany({ where: { clusterId } }))).toContain(
     '行情服务器',
   );
+});
+
+test('a managed server is recognised under its host’s second address', async () => {
+  const address = '10.0.0.180';
+  const ip = (verb: string) =>
+    onHost(host, `ip addr ${verb} ${address}/24 dev $(ip -o addr show to ${host} | cut -d' ' -f2)`);
+  await ip('add');
+  onTestFinished(() => ip('del'));
+  const { credentialId, port, hostKey, createdBy } = await db().host.findUniqueOrThrow({
+    where: { id: hostIds[0] },
+  });
+  const { id } = await db().host.create({
+    data: { credentialId, port, hostKey, createdBy, name: 'again', address },
+  });
+  await saveAddresses({ id: credentialId, addresses: `${host} ${address}` }, admin);
+  await checkHosts([id]);
+  const { clusters } = discoveryView(await discoverClusters([id]));
+  expect(clusters.map(({ here }) => here?.name).sort()).toEqual(['s8848', 's8900', 's8910']);
 });

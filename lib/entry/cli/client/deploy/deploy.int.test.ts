@@ -1,12 +1,13 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { requestedPassword } from '@/lib/cluster/records/console-account';
 import type { RoleName } from '@/lib/core/roles';
 import { readSpec } from '@/lib/core/topology/read-spec';
 import type { Draft } from '@/lib/entry/api/routes/drafts';
 import { exportCluster as exportFile } from '@/lib/operations/deploy/file/export';
 import { db } from '@/lib/platform/db/client';
+import { registerOperations } from '@/lib/registry/register';
 import { startDueBackups } from '@/lib/table-backups/policies/backups';
 import { failed, withClient } from '@/lib/testing/client-context';
 import { sandboxVersion, zipOf } from '@/lib/testing/packages';
@@ -22,9 +23,10 @@ const dir = dirForFile('deploy-');
 writeFileSync(join(dir, 'secret'), 'sandbox-Ops-1');
 for (const name of ['enterprise', 'expired']) writeFileSync(join(dir, name), licenceFile(name));
 withDatabase();
+beforeAll(registerOperations);
 const client = withClient();
 
-// The user cannot write to /srv, so no test gets past the check of the hosts.
+// The user cannot write to /srv, so this file does not get past the check of the hosts.
 const FILE = `name: prod
 package: ${zipOf(sandboxVersion)}
 licence: enterprise
@@ -120,4 +122,28 @@ test('a draft follows its file until a run starts, and gives away no secret', as
   await expect(api.post(`${path}/delete`, { confirm: 'other' })).rejects.toMatchObject(failed('INVALID'));
   await api.post(`${path}/delete`, { confirm: 'prod' });
   expect(await db().cluster.count()).toBe(0);
+});
+
+test.each([
+  ['a cluster', 'nodeSettings: {volumes: /tmp/used/link/<ALIAS>}'],
+  ['a standalone server', 'standalone: true\nsettings: {volumes: /tmp/used/link/datanode1}'],
+])('%s is not deployed on the files of another node, even behind a link', async (_, settings) => {
+  await onHost(
+    0,
+    'mkdir -p /tmp/used/real/datanode1/a && cd /tmp/used && touch real/datanode1/a/rows && ln -s real link',
+  );
+  onTestFinished(async () => {
+    await onHost(0, 'rm -r /tmp/used');
+    await db().cluster.deleteMany();
+  });
+  const file = FILE.replace('/srv/not-writable', '/home/ops/ddb').replace(/nodeSettings.*/s, settings);
+  await expect(run(file)).rejects.toMatchObject(failed('DEPLOY-DATA-EXISTS'));
+  expect(await db().run.count()).toBe(0);
+
+  await onHost(0, 'rm /tmp/used/real/datanode1/a/rows');
+  const { id } = await db().cluster.findFirstOrThrow();
+  const review = await client().api.post(`/clusters/${id}/operations/deploy/review`, {
+    input: { until: 'start' },
+  });
+  expect(review.findings.filter(({ accept }) => accept)).toEqual([]);
 });

@@ -1,0 +1,61 @@
+// Deck's records know only its own clusters, and no symbolic links. The hosts know what a directory holds.
+import 'server-only';
+import pMap from 'p-map';
+import { inspectionContext } from '@/lib/cluster/installations/launch/inspection-context';
+import { logOf, ownPathsOf } from '@/lib/cluster/installations/paths';
+import { runCheck } from '@/lib/cluster/installations/remote';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { onHost } from '@/lib/cluster/revisions/read-files';
+import { shell } from '@/lib/core/commands/quote';
+import { findingOf } from '@/lib/core/errors';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { show } from '@/lib/core/show';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
+import { dataOf } from '@/lib/inventory/hosts/claims';
+
+/** Prints one thing that the node did not write. If it has been started, files newer than its installation may be its own. */
+function foreignFileCommand(node: NodeArgs, dir: string): string {
+  const { marker } = ownPathsOf(node.dir);
+  return [
+    shell`set --; [ ! -f ${logOf(node)} ] || [ ! -f ${marker} ] || set -- ! -newer ${marker}`,
+    shell`find -L ${dir} -mindepth 1 -maxdepth 6 -name lost+found -prune -o '(' -type f -o -name 'CHUNK*' ')' "$@" -print -quit 2>/dev/null || true`,
+  ].join('\n');
+}
+
+const inUse = ({ alias, address }: NodeArgs, dir: string): Finding =>
+  finding.warning('DEPLOY-DATA-EXISTS', {
+    en: `${alias} would keep its data in ${show(dir)} on ${address}, which already holds files. If they belong to another DolphinDB node, that node’s data will be destroyed. I confirm that they do not.`,
+    zh: `${alias} 将把数据存放在 ${address} 的 ${show(dir)}，但该目录中已有文件。如果这些文件属于其他 DolphinDB 节点，该节点的数据将被破坏。我确认它们不属于其他节点。`,
+    alias,
+    host: address,
+    accept: 'answer',
+    remedy: {
+      en: 'Change the setting to an empty directory. Check where symbolic links lead.',
+      zh: '请将该参数改为空目录，并检查符号链接的实际指向。',
+    },
+  });
+
+/** Returns a question for each data directory of these new nodes that is not empty. Changes nothing. */
+export async function usedDirectories(
+  { id, spec }: { id: string; spec: ClusterSpec },
+  nodes: NodeArgs[],
+): Promise<Finding[]> {
+  const found = await pMap(
+    dataOf(spec),
+    async ({ alias, dir }): Promise<Finding[]> => {
+      const node = nodes.find((each) => each.alias === alias);
+      if (!node) return [];
+      try {
+        const file = await onHost(node.hostId, (conn) =>
+          runCheck(inspectionContext(id, conn), foreignFileCommand(node, dir), `inspect ${dir}`),
+        );
+        return file.trim() ? [inUse(node, dir)] : [];
+      } catch (error) {
+        return [{ ...findingOf(error), host: node.address }];
+      }
+    },
+    { concurrency: 8 },
+  );
+  return found.flat();
+}
