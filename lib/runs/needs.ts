@@ -49,8 +49,8 @@ const notWritable = (host: string, user: string, dirs: string[]): Finding =>
     zh: `用户 ${user} 对 ${host} 上的 ${dirs.join('、')} 没有写权限。`,
     host,
     remedy: {
-      en: 'Give the SSH user write permission on these directories, or have Deck sign in to the host as the user who owns them.',
-      zh: '请授予 SSH 用户对这些目录的写权限，或改用目录属主的凭据登录该主机。',
+      en: 'If a directory that you chose does not exist yet, create it as root and make the SSH user its owner. Otherwise give the SSH user write permission on these directories, or have Deck sign in to the host as the user who owns them.',
+      zh: '如果所选目录尚不存在，请以 root 创建并将属主设为 SSH 用户。否则请授予 SSH 用户对这些目录的写权限，或改用目录属主的凭据登录该主机。',
     },
   });
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { knownNames, parameter } from './catalogue';
-import { hideSecrets, isSecret, maskedKeys, secretsIn, withHidden } from './secret-values';
+import { hideArguments, hideSecrets, isSecret, maskedKeys, secretsIn, withHidden } from './secret-values';
 
 test('identifies passwords, keys and tokens as secret from the catalogue, or by name for unknown parameters', () => {
   const secret = [
@@ -70,4 +70,11 @@ test('reports a mask that has no matching stored value', () => {
     'dn2.s3SecretAccessKey',
     'dsn',
   ]);
+});
+
+test('masks the secret options of a command line', () => {
+  const line = 'dolphindb -s3SecretAccessKey a -home /secret --password=b -workerNum 4';
+  expect(hideArguments(line.split(' ')).join(' ')).toBe(
+    'dolphindb -s3SecretAccessKey *** -home /secret --password=*** -workerNum 4',
+  );
 });

@@ -92,6 +92,13 @@ export function hideSecrets<T>(from: T): T {
   return replaceSecrets(from, () => HIDDEN);
 }
 
+/** Replaces the value of every secret option in a command line with `***`. */
+export function hideArguments(args: readonly string[]): string[] {
+  return args.map((word, at) =>
+    isSecret(/^-+([\w.]+)$/.exec(args[at - 1] ?? '')?.[1] ?? '') ? HIDDEN : hideSecrets(word),
+  );
+}
+
 const LINE = /[^\r\n]+/g;
 
 /** Restores unchanged masked lines, including comments and keys that occur several times. */

@@ -4,6 +4,7 @@ import type { Finding } from '@/lib/core/finding';
 import { db } from '@/lib/platform/db/client';
 import { HostFacts } from './probe/facts-schema';
 import type { HostRow } from './schemas';
+import { withoutSecrets } from './stored-facts';
 import { shownHost, visibleHosts } from './visible';
 
 const include = {
@@ -34,7 +35,7 @@ function toRow(host: Stored): HostRow {
     username: host.credential.username,
     ...(host.credential.workAs && { workAs: host.credential.workAs }),
     ...(host.hostKey ? { hostKey: host.hostKey, hostKeyType: host.hostKeyType ?? '' } : {}),
-    ...(facts.success ? { facts: facts.data } : {}),
+    ...(facts.success ? { facts: withoutSecrets(facts.data) } : {}),
     ...(host.factsAt ? { factsAt: host.factsAt.toISOString() } : {}),
     findings: (host.findings ?? []) as unknown as Finding[],
     ...(host.lastError ? { lastError: host.lastError as unknown as HostRow['lastError'] } : {}),
