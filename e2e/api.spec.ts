@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { appendFileSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from '@playwright/test';
+import { query } from '@/lib/testing/test-database';
 import { planted, runningCluster } from './support/arrange.ts';
 import { bundled } from './support/bundle.ts';
 import { once } from './support/client.ts';
@@ -91,6 +92,11 @@ test('a script with a token and the OpenAPI document changes a parameter with a 
   // That list has the hashes of scripts, which may hold passwords.
   expect(await viewer.call('listPluginFiles', { clusterId })).toMatchObject({ http: 403 });
   const ids = { clusterId, runId, number: '2', hostId: (await call('listHosts')).items[0].id };
+  const everywhere = await clientFrom(deck.url, await newToken(page, deck.url, 'checker', 'operator'));
+  expect(await everywhere.call('checkHost', ids, {})).toMatchObject({ http: 200 });
+  const stored = JSON.stringify(await query(deck.database, 'SELECT facts FROM "Host"'));
+  expect(stored).toContain('-s3SecretAccessKey');
+  expect(stored).not.toContain('Planted-');
   const known = (template: string) =>
     [...template.matchAll(/\{(\w+)\}/g)].every(([, name = '']) => name in ids);
   for (const { operationId, description } of routes.filter(

@@ -1,3 +1,4 @@
+import { hideArguments } from '@/lib/core/config/secret-values';
 /** A listening TCP socket. */
 export interface Listener {
   port: number;
@@ -39,7 +40,7 @@ export function parseOwners(listeners: Listener[], output: string): PortOwner[] 
     const [kind, pid = '', socket = '', command = ''] = line.split('\t');
     const inode = /^socket:\[(\d+)\]$/.exec(socket)?.[1];
     if (kind === 'OWNER' && inode && !owners.has(inode))
-      owners.set(inode, { pid: Number(pid), command: command.trim() });
+      owners.set(inode, { pid: Number(pid), command: hideArguments(command.trim().split(' ')).join(' ') });
   }
   return listeners.map((listener) => ({ ...listener, ...owners.get(listener.inode) }));
 }
