@@ -89,7 +89,7 @@ const SUITES = [
   },
 ];
 
-/** Long walks through faults, launchers and whole tasks, whose main paths other tests cover. Only `npm test -- --all` runs them. */
+/** Long walks through faults, launchers, versions and whole tasks, and slow tests of the test tools. Only `npm test -- --all` runs them. */
 const SLOW = [
   'e2e/production.int.test.ts',
   'e2e/hand-built/hand-built.int.test.ts',
@@ -105,6 +105,13 @@ const SLOW = [
   'e2e/standalone-take-over.spec.ts',
   'e2e/real/real.int.test.ts',
   'e2e/backup-model/backup-model.int.test.ts',
+  'e2e/sandbox/hosts/hosts.int.test.ts',
+  'e2e/simulator/licences.int.test.ts',
+  'e2e/simulator/refusals.int.test.ts',
+  'e2e/simulator/workloads.int.test.ts',
+  'lib/cluster/rollout/launchers.int.test.ts',
+  'lib/operations/nodes/high-availability.int.test.ts',
+  'lib/protocols/dolphindb/versions.int.test.ts',
   'e2e/backup.spec.ts',
   'e2e/cluster-file.spec.ts',
   'e2e/cluster-file.engine.spec.ts',

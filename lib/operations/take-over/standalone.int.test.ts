@@ -119,7 +119,7 @@ test('a managed server is recognised under its host’s second address', async (
   const { id } = await db().host.create({
     data: { credentialId, port, hostKey, createdBy, name: 'again', address },
   });
-  await saveAddresses({ id: credentialId, addresses: `${host} ${address}` }, admin);
+  await saveAddresses({ id: credentialId, addresses: [...addresses, address].join(' ') }, admin);
   await checkHosts([id]);
   const { clusters } = discoveryView(await discoverClusters([id]));
   expect(clusters.map(({ here }) => here?.name).sort()).toEqual(['s8848', 's8900', 's8910']);

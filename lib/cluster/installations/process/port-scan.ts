@@ -1,4 +1,5 @@
 import { hideArguments } from '@/lib/core/config/secret-values';
+
 /** A listening TCP socket. */
 export interface Listener {
   port: number;
