@@ -48,7 +48,7 @@ test.each([
   const [found] = await findings('2026-12-28');
   expect(found?.message.en).toContain(`out on ${end}.`);
   expect(found?.remedy?.en).toContain(keys);
-  await run(found?.remedy?.en.split('Query page: ')[1] ?? '');
+  await run(found?.remedy?.en.split('Query: ')[1] ?? '');
   expect(await findings('2027-11-15')).toEqual([]);
 });
 

@@ -1,5 +1,5 @@
 import type { InstalledAt } from '@/lib/cluster/records/node';
-import { hideArguments } from '@/lib/core/config/secret-values';
+import { hideSecrets } from '@/lib/core/config/secret-values';
 import { AppError } from '@/lib/core/errors';
 import type { HostContext } from '@/lib/runs/action';
 import type { NewProgramsArgs } from './args';
@@ -23,7 +23,7 @@ export async function requireStopped(ctx: HostContext, at: InstalledAt): Promise
   throw new AppError('UPGRADE-RUNNING', {
     en: `Processes from ${dir} are still running on ${ctx.conn.address}, so Deck did not replace the binaries.`,
     zh: `${ctx.conn.address} 上仍有从 ${dir} 启动的进程在运行，因此 Deck 未替换程序文件。`,
-    seen: running.map(({ pid, args }) => `${pid}: ${hideArguments(args).join(' ')}`).join('\n'),
+    seen: running.map(({ pid, args }) => `${pid}: ${hideSecrets(args).join(' ')}`).join('\n'),
     remedy: {
       en: 'Stop the processes that were started from the installation directory, then resume the run. If the processes come back, check whether a system service or the datanodeRestartInterval parameter is restarting them.',
       zh: '请停止从安装目录启动的进程，再继续执行任务。若进程再次出现，请检查是否被系统服务或 datanodeRestartInterval 参数自动拉起。',

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { knownNames, parameter } from './catalogue';
-import { hideArguments, hideSecrets, isSecret, maskedKeys, secretsIn, withHidden } from './secret-values';
+import { hideSecrets, isSecret, maskedKeys, secretsIn, withHidden } from './secret-values';
 
 test('identifies passwords, keys and tokens as secret from the catalogue, or by name for unknown parameters', () => {
   const secret = [
@@ -74,7 +74,7 @@ test('reports a mask that has no matching stored value', () => {
 
 test('masks the secret options of a command line', () => {
   const line = 'dolphindb -s3SecretAccessKey a -home /secret --password=b -workerNum 4';
-  expect(hideArguments(line.split(' ')).join(' ')).toBe(
+  expect(hideSecrets(line.split(' ')).join(' ')).toBe(
     'dolphindb -s3SecretAccessKey *** -home /secret --password=*** -workerNum 4',
   );
 });

@@ -33,6 +33,12 @@ export function shownValue(key: string, value: string): string {
   return isSecret(key) ? HIDDEN : value;
 }
 
+/** Returns the name of a command-line option whose value, the next word, is secret. */
+function secretOption(word: unknown): string | undefined {
+  const name = typeof word === 'string' ? /^--?(\w+)$/.exec(word)?.[1] : undefined;
+  return name && isSecret(name) ? name : undefined;
+}
+
 /**
  * Maps every string in a JSON value except `name` fields. `change` also gets the name of the parameter or property
  * that the string is the value of. Config texts have their own names in their lines.
@@ -40,7 +46,8 @@ export function shownValue(key: string, value: string): string {
 export function mapStrings<T>(value: T, change: (text: string, name: string) => string): T {
   const walk = (item: unknown, name: string, about?: string): unknown => {
     if (typeof item === 'string') return change(item, name);
-    if (Array.isArray(item)) return item.map((each) => walk(each, name, about));
+    if (Array.isArray(item))
+      return item.map((each, at) => walk(each, secretOption(item[at - 1]) ?? name, about));
     if (!isPlain(item)) return item;
     const owner = typeof item.name === 'string' ? nameOf(item.name) : about;
     const under = (key: string) => (owner !== undefined && VALUES.has(key) ? owner : nameOf(key));
@@ -77,7 +84,7 @@ function inLine(line: string, replace: Replace): string {
 
 /**
  * Replaces every secret value in config files, specs, plans, diffs or any other JSON: in a `name=value` line of a
- * text, under a property with its name, or in a field next to its name. Nothing else changes.
+ * text, under a property with its name, in a field next to its name, or after its option.
  */
 export function replaceSecrets<T>(from: T, replace: Replace): T {
   return mapStrings(from, (text, name) => {
@@ -90,13 +97,6 @@ export function replaceSecrets<T>(from: T, replace: Replace): T {
 /** Replaces every secret value with `***`. */
 export function hideSecrets<T>(from: T): T {
   return replaceSecrets(from, () => HIDDEN);
-}
-
-/** Replaces the value of every secret option in a command line with `***`. */
-export function hideArguments(args: readonly string[]): string[] {
-  return args.map((word, at) =>
-    isSecret(/^-+([\w.]+)$/.exec(args[at - 1] ?? '')?.[1] ?? '') ? HIDDEN : hideSecrets(word),
-  );
 }
 
 const LINE = /[^\r\n]+/g;

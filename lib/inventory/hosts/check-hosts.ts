@@ -16,7 +16,6 @@ import type { HostFacts } from './probe/facts-schema';
 import { applyFix } from './probe/fix';
 import { gatherFacts } from './probe/gather';
 import { type PlannedUse, preChecks } from './probe/pre-checks';
-import { withoutSecrets } from './stored-facts';
 import { targetFor } from './target';
 
 const connectMs = 15_000;
@@ -79,7 +78,7 @@ export async function checkHost(hostId: string, planned?: PlannedUse): Promise<b
   try {
     const { facts, findings } = await inspectHost(hostId, planned);
     const data = {
-      facts: json(withoutSecrets(facts)),
+      facts: json(facts),
       findings: json(findings),
       factsAt: new Date(),
       lastError: Prisma.DbNull,

@@ -1,10 +1,10 @@
 import 'server-only';
 import { type Access, fullAccess } from '@/lib/core/access';
+import { hideSecrets } from '@/lib/core/config/secret-values';
 import type { Finding } from '@/lib/core/finding';
 import { db } from '@/lib/platform/db/client';
 import { HostFacts } from './probe/facts-schema';
 import type { HostRow } from './schemas';
-import { withoutSecrets } from './stored-facts';
 import { shownHost, visibleHosts } from './visible';
 
 const include = {
@@ -35,7 +35,7 @@ function toRow(host: Stored): HostRow {
     username: host.credential.username,
     ...(host.credential.workAs && { workAs: host.credential.workAs }),
     ...(host.hostKey ? { hostKey: host.hostKey, hostKeyType: host.hostKeyType ?? '' } : {}),
-    ...(facts.success ? { facts: withoutSecrets(facts.data) } : {}),
+    ...(facts.success ? { facts: { ...facts.data, dolphindb: hideSecrets(facts.data.dolphindb) } } : {}),
     ...(host.factsAt ? { factsAt: host.factsAt.toISOString() } : {}),
     findings: (host.findings ?? []) as unknown as Finding[],
     ...(host.lastError ? { lastError: host.lastError as unknown as HostRow['lastError'] } : {}),

@@ -1,10 +1,12 @@
 import 'server-only';
+import { nodesIn } from '@/lib/cluster/records/layout';
 import { lintContext } from '@/lib/cluster/records/lint-draft';
 import { contextOf, type ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { conflictOf } from '@/lib/cluster/revisions/conflicts';
 import { documentOf, groupLines, groupText, isGroupKey } from '@/lib/cluster/revisions/documents';
 import { diffOf, fileLocations } from '@/lib/cluster/revisions/file-locations';
 import { findingsOf, newErrors } from '@/lib/cluster/revisions/findings';
+import { nextSpec } from '@/lib/cluster/revisions/next-spec';
 import { withOverrides } from '@/lib/cluster/revisions/overrides';
 import { readFiles } from '@/lib/cluster/revisions/read-files';
 import { effectOf, withoutOnline } from '@/lib/cluster/revisions/restart-needs';
@@ -20,6 +22,7 @@ import { finding } from '@/lib/core/make-finding';
 import { counted } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
 import type { Case, Operation } from '../operation';
+import { usedDirectories } from '../used-directories';
 import { unmountedPaths } from './container-paths';
 import { defaultVolumeOf } from './default-volume';
 import { lossyLines, overriddenFindings, unresolvedMasks } from './findings';
@@ -45,6 +48,8 @@ export interface Facts {
   /** Nodes to restart at the end, with their restart facts. */
   rolling?: RestartFacts;
   isShared?: boolean;
+  /** Questions about new data directories that hold files. */
+  used?: Finding[];
 }
 type It = Case<ConfigChange, Facts>;
 
@@ -110,7 +115,11 @@ async function gatherFacts(cluster: ResolvedCluster, request: ConfigChange): Pro
   const effect = withOverrides(effectOf(view.documents, after), view.overrides);
   const needs = request.online ? withoutOnline(effect) : effect.restart;
   const aliases = request.restart === 'rolling' ? needs.map(({ alias }) => alias) : [];
+  const errors = newErrors(findingsOf(spec, view.documents, context), findings);
+  const next = errors.length === 0 && nextSpec(spec, after);
+  const nodes = cluster.installations.flatMap(nodesIn);
   return {
+    used: next ? await usedDirectories({ id, spec: next.spec }, nodes, spec) : [],
     number: await nextNumber(db(), id),
     view,
     stored,
@@ -124,7 +133,7 @@ async function gatherFacts(cluster: ResolvedCluster, request: ConfigChange): Pro
       conflicts,
       overridden: effect.overridden,
     },
-    errors: newErrors(findingsOf(spec, view.documents, context), findings),
+    errors,
     marked: effect.restart.map(({ alias }) => alias),
     isShared: view.documents.some(({ source }) => source === 'file') && (await isFileShared(cluster)),
     rolling: await gatherRestartFacts(cluster, aliases),
@@ -189,6 +198,7 @@ function validate({ facts, ...it }: It): Finding[] {
         ]
       : []),
     ...(facts.isShared ? changes.map(sharedFileFinding) : []),
+    ...(facts.used ?? []),
     ...changes.flatMap(unresolvedMasks),
     ...overriddenFindings(review.overridden),
     ...(it.cluster.spec.ha ? changes.filter(({ key }) => isGroupKey(key)).flatMap(lossyLines) : []),

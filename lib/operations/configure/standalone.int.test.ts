@@ -73,6 +73,18 @@ test('drift is adopted or restored, and no change separates the server from its 
   expect(await blockers('volumes', `/srv/more,${storage}`)).toMatchObject([{ seen: 'V-PTH-11 local8848' }]);
 });
 
+test('a new volume that holds files needs a confirmation, but the server’s own does not', async () => {
+  await onHost(0, 'mkdir -p /tmp/theirs && touch /tmp/theirs/rows && ln -s theirs /tmp/linked');
+  const { findings } = await review(
+    configure,
+    await edit('volumes', `${SERVER}/local8848/storage,/tmp/linked`),
+  );
+  await onHost(0, 'rm -r /tmp/theirs /tmp/linked');
+  expect(findings.filter(({ rule }) => rule === 'DEPLOY-DATA-EXISTS')).toMatchObject([
+    { accept: 'answer', message: { en: expect.stringContaining('/tmp/linked') } },
+  ]);
+});
+
 test('a secret is encrypted and masked, and the server is marked for a restart', async () => {
   const secret = 'Planted-7c1Jade';
   await apply(await edit('s3SecretAccessKey', secret));

@@ -15,7 +15,7 @@ import { hostOf } from '@/lib/cluster/installations/remote';
 import { otherPackage, replaceable } from '@/lib/cluster/installations/replace';
 import type { InstalledAt } from '@/lib/cluster/records/node';
 import { shell } from '@/lib/core/commands/quote';
-import { hideArguments } from '@/lib/core/config/secret-values';
+import { hideSecrets } from '@/lib/core/config/secret-values';
 import type { Text } from '@/lib/core/text';
 import { ownMarkerIn } from '@/lib/operations/on-host';
 import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
@@ -41,7 +41,7 @@ async function checkDirectory(
     throw occupied(
       ctx.conn.address,
       dir,
-      running.map(({ pid, args }) => `process ${pid}: ${hideArguments(args).join(' ')}`).join('\n'),
+      running.map(({ pid, args }) => `process ${pid}: ${hideSecrets(args).join(' ')}`).join('\n'),
     );
   }
   if (marker?.package && !isUnpacked(marker, args.package) && !(await replaceable(ctx, at))) {

@@ -13,9 +13,9 @@ import { EVERYWHERE } from '@/lib/inventory/hosts/address-range';
 import { plannedPackage } from '@/lib/inventory/packages/to-plan-package';
 import { db } from '@/lib/platform/db/client';
 import type { Operation } from '../operation';
+import { usedDirectories } from '../used-directories';
 import { hostWarnings } from './host-warnings';
 import { type DeployInput, deployStages } from './plan';
-import { usedDirectories } from './used-directories';
 import { wizardSteps } from './wizard-steps';
 
 const Input = z.object({

@@ -1,4 +1,4 @@
-import { usedDirectories } from '@/lib/operations/deploy/used-directories';
+import { usedDirectories } from '../used-directories';
 import { type Move, movesOf, weigh } from './moves';
 import { changedCluster } from './target-cluster';
 import 'server-only';

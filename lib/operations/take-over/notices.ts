@@ -1,5 +1,5 @@
 import type { ServerProcess } from '@/lib/core/commands/processes';
-import { hideArguments } from '@/lib/core/config/secret-values';
+import { hideSecrets } from '@/lib/core/config/secret-values';
 import { finding } from '@/lib/core/make-finding';
 import { loginRemedy } from './check-access';
 import { checkFile } from './check-files';
@@ -52,7 +52,7 @@ function notOffered(kind: ProcessKind, about: { host: string; seen: string }): T
 /** Reports a process that belongs to no installation that Deck could manage. */
 function unplaced(host: SeenHost, process: ServerProcess): TakeOverFinding[] {
   const { pid, user, mode, container, args } = process;
-  const about = { host: host.name, seen: `${host.name}: PID ${pid}, ${hideArguments(args).join(' ')}` };
+  const about = { host: host.name, seen: `${host.name}: PID ${pid}, ${hideSecrets(args).join(' ')}` };
   const kind = kindOf(process, host);
   // Without its options, which may include a password.
   const seen = `${host.name}: PID ${pid}, ${process.exe || args[0]}`;
@@ -83,7 +83,7 @@ function unidentified(host: SeenHost, { pid, role, user, config, args }: Started
   const reason = config && (host.unread?.[config] ?? (isRead ? undefined : 'No such file'));
   const about = {
     host: host.name,
-    seen: `${host.name}: PID ${pid}, ${config ?? hideArguments(args).join(' ')}${reason ? `: ${reason}` : ''}`,
+    seen: `${host.name}: PID ${pid}, ${config ?? hideSecrets(args).join(' ')}${reason ? `: ${reason}` : ''}`,
   };
   if (isRead)
     return [

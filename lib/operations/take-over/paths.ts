@@ -1,7 +1,7 @@
 import { posix as path } from 'node:path';
 import { canBeOwn } from '@/lib/cluster/records/layout';
 import type { InstallPaths as Parts } from '@/lib/cluster/records/node';
-import { hideArguments } from '@/lib/core/config/secret-values';
+import { hideSecrets } from '@/lib/core/config/secret-values';
 import type { Finding } from '@/lib/core/finding';
 import { containerPaths } from '@/lib/core/topology/compose';
 import { ROLE_FILES } from '@/lib/core/topology/roles';
@@ -84,6 +84,6 @@ export function misfits(installation: NamedInstallation): Finding[] {
     en: 'Start the controller and the agent with the same -home directory. Start both with the -config and -logFile options. The controller also needs the -nodesFile and -clusterConfig options.',
     zh: '请以相同的 -home 启动控制节点和代理节点，并指定 -config、-logFile，控制节点还需指定 -nodesFile 和 -clusterConfig。',
   };
-  const seen = at.started.map(({ args }) => hideArguments(args).join(' ')).join('\n');
+  const seen = at.started.map(({ args }) => hideSecrets(args).join(' ')).join('\n');
   return [{ rule: 'TAKE-PLACES', ...subject, message, seen, remedy }];
 }

@@ -1,4 +1,4 @@
-import { hideArguments } from '@/lib/core/config/secret-values';
+import { hideSecrets } from '@/lib/core/config/secret-values';
 
 /** A listening TCP socket. */
 export interface Listener {
@@ -41,7 +41,7 @@ export function parseOwners(listeners: Listener[], output: string): PortOwner[] 
     const [kind, pid = '', socket = '', command = ''] = line.split('\t');
     const inode = /^socket:\[(\d+)\]$/.exec(socket)?.[1];
     if (kind === 'OWNER' && inode && !owners.has(inode))
-      owners.set(inode, { pid: Number(pid), command: hideArguments(command.trim().split(' ')).join(' ') });
+      owners.set(inode, { pid: Number(pid), command: hideSecrets(command.trim().split(' ')).join(' ') });
   }
   return listeners.map((listener) => ({ ...listener, ...owners.get(listener.inode) }));
 }

@@ -2,7 +2,7 @@
 import 'server-only';
 import pMap from 'p-map';
 import { inspectionContext } from '@/lib/cluster/installations/launch/inspection-context';
-import { logOf, ownPathsOf } from '@/lib/cluster/installations/paths';
+import { logOf, ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
 import { runCheck } from '@/lib/cluster/installations/remote';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { onHost } from '@/lib/cluster/revisions/read-files';
@@ -14,11 +14,13 @@ import { show } from '@/lib/core/show';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { dataOf } from '@/lib/inventory/hosts/claims';
 
-/** Prints one thing that the node did not write. If it has been started, files newer than its installation may be its own. */
-function foreignFileCommand(node: NodeArgs, dir: string): string {
+/** Prints one thing that the node did not write. If it has been started on the directory, files newer than its installation may be its own. */
+function foreignFileCommand(node: NodeArgs, dir: string, isAdded: boolean): string {
   const { marker } = ownPathsOf(node.dir);
   return [
-    shell`set --; [ ! -f ${logOf(node)} ] || [ ! -f ${marker} ] || set -- ! -newer ${marker}`,
+    isAdded
+      ? 'set --'
+      : shell`set --; [ ! -f ${logOf(node)} ] || [ ! -f ${marker} ] || set -- ! -newer ${marker}`,
     shell`find -L ${dir} -mindepth 1 -maxdepth 6 -name lost+found -prune -o '(' -type f -o -name 'CHUNK*' ')' "$@" -print -quit 2>/dev/null || true`,
   ].join('\n');
 }
@@ -36,19 +38,26 @@ const inUse = ({ alias, address }: NodeArgs, dir: string): Finding =>
     },
   });
 
-/** Returns a question for each data directory of these new nodes that is not empty. Changes nothing. */
+/** Returns a question for each data directory that is new to these nodes and not empty. Without `before`, all are new. */
 export async function usedDirectories(
   { id, spec }: { id: string; spec: ClusterSpec },
   nodes: NodeArgs[],
+  before?: ClusterSpec,
 ): Promise<Finding[]> {
+  const known = new Set(before && dataOf(before).map(({ alias, dir }) => `${alias} ${dir}`));
   const found = await pMap(
     dataOf(spec),
     async ({ alias, dir }): Promise<Finding[]> => {
       const node = nodes.find((each) => each.alias === alias);
-      if (!node) return [];
+      if (!node || known.has(`${alias} ${dir}`) || `${dir}/`.startsWith(`${pathsOf(node).data}/${alias}/`))
+        return [];
       try {
         const file = await onHost(node.hostId, (conn) =>
-          runCheck(inspectionContext(id, conn), foreignFileCommand(node, dir), `inspect ${dir}`),
+          runCheck(
+            inspectionContext(id, conn),
+            foreignFileCommand(node, dir, Boolean(before)),
+            `inspect ${dir}`,
+          ),
         );
         return file.trim() ? [inUse(node, dir)] : [];
       } catch (error) {
