@@ -38,7 +38,7 @@ beforeAll(async () => {
     `/usr/sbin/sshd -f /dev/null -p ${port} -E ${dir}/log -o PidFile=${dir}/pid -o KbdInteractiveAuthentication=no ${types.map((type) => `-h ${dir}/${type}`).join(' ')}`,
   );
 });
-afterAll(() => onHost(0, `kill $(cat ${dir}/pid); rm -r ${dir}`));
+afterAll(() => onHost(0, `kill $(cat ${dir}/pid); rm -rf ${dir}`));
 beforeEach(async () => {
   await db().cluster.deleteMany();
   await db().host.deleteMany();
