@@ -74,7 +74,7 @@ function withWorkAs(login: WantedLogin, { username, workAs }: Host): WantedLogin
   return mayBecome({ username, sudo: login.sudo ?? 'none' }) ? { ...login, workAs } : login;
 }
 
-/** Gives a host the wanted login, pins its trusted key and signs in. */
+/** Sets a host's login, pins its trusted key and signs in. */
 async function signIn(
   { host: before, fingerprint }: ScannedKey,
   { login }: WantedHost,

@@ -112,7 +112,7 @@ export async function policyDifferences(
   return [...changed, ...others.map(({ name }) => ({ field: 'backupPolicies', actual: name }))];
 }
 
-/** Gives a draft the file's policies. This comes before the run, which can finish without the command. */
+/** Stores the file's policies on a draft. This comes before the run, which can finish without the command. */
 export async function storePolicies(
   { file, policies }: WithPolicies,
   clusterId: string,
