@@ -48,3 +48,20 @@ test('names and other data of users stay as they are', () => {
   };
   expect(forScripts(data)).toEqual(data);
 });
+
+/** The API has no counterpart of these, or they are not pages of the console. */
+const NO_ROUTE =
+  /Health → Logs( page)?|Data → Query( page)?|Administration → (Sign-in|Deck)|Conversions → |restore” page/g;
+
+test('a remedy that names a page of the console also names its route or operation', () => {
+  const left = messages
+    .map((remedy) => forScripts({ remedy }).remedy.en.replace(NO_ROUTE, ''))
+    .filter((text) => /[A-Z][a-z]+ (→ [A-Z]|page\b|tab\b)/.test(text) && !text.includes('In the API: '));
+  expect(left, 'add the page to script-pages.ts').toEqual([]);
+  const once = forScripts({ remedy: { en: 'See the Hosts page.', zh: '请查看“主机”页。' } });
+  expect(once.remedy).toEqual({
+    en: 'See the Hosts page. In the API: GET /hosts.',
+    zh: '请查看“主机”页。对应的 API：GET /hosts。',
+  });
+  expect(forScripts(once)).toEqual(once);
+});

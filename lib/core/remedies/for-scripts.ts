@@ -1,6 +1,8 @@
 // Messages are written for the console. This rewords them where they leave through the API or the command line.
+
 import type { Text } from '@/lib/core/text';
 import { type Control, controls } from './script-controls';
+import { pages } from './script-pages';
 import { phrases } from './script-phrases';
 
 const VERB = '[Cc]licks?|[Cc]hoose|[Ss]elect|[Tt]ick|[Cc]lear';
@@ -58,6 +60,20 @@ export function scriptText(text: Text, isAdvice: boolean): Text {
   return result.zh === text.zh ? result : { ...result, zh: result.zh.replace(/ (?=[，。；、])/g, '') };
 }
 
+const HINT = ' In the API: ';
+
+/** Returns a remedy that ends with the routes to call, unless it already does. */
+export function withRoutes(remedy: Text, routes: string | undefined): Text {
+  if (!routes || remedy.en.includes(HINT)) return remedy;
+  return { en: `${remedy.en}${HINT}${routes}.`, zh: `${remedy.zh}对应的 API：${routes}。` };
+}
+
+function reworded(text: Text, isAdvice: boolean): Text {
+  const result = scriptText(text, isAdvice);
+  const named = isAdvice ? pages.filter(([page]) => page.test(result.en)) : [];
+  return withRoutes(result, named.map(([, target]) => target).join(', '));
+}
+
 const MESSAGES = ['text', 'message', 'why'];
 /** Errors and findings have such a code. Alerts, which quote users' jobs and logs, do not. */
 const CODE = /^[A-Z]/;
@@ -74,7 +90,7 @@ export function forScripts<T>(value: T): T {
   return Object.fromEntries(
     Object.entries(value).map(([key, each]) => [
       key,
-      keys.includes(key) && isText(each) ? scriptText(each, key === 'remedy') : forScripts(each),
+      keys.includes(key) && isText(each) ? reworded(each, key === 'remedy') : forScripts(each),
     ]),
   ) as T;
 }

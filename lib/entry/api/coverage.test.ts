@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { controls } from '@/lib/core/remedies/script-controls';
+import { pages } from '@/lib/core/remedies/script-pages';
 import { phrases } from '@/lib/core/remedies/script-phrases';
 import { nameOf } from '@/lib/testing/access/api';
 import { loadAreas } from '@/lib/testing/access/rules';
@@ -86,7 +87,12 @@ test('the routes, operations and fields that messages name exist', () => {
       ? known.includes(target)
       : target.split('.').every((part) => document.includes(`"${part}":{`));
   };
-  const wording = [...phrases.en, ...phrases.zh].join(' ') + readFileSync('lib/entry/api/problem.ts', 'utf8');
+  const wording = [
+    ...phrases.en,
+    ...phrases.zh,
+    ...pages,
+    readFileSync('lib/entry/api/problem.ts', 'utf8'),
+  ].join(' ');
   const named = [
     ...controls.map(([, , target]) => target),
     ...(wording.match(/(GET|POST) \/[\w{}/-]+/g) ?? []),

@@ -1,4 +1,4 @@
-import { forScripts } from '@/lib/core/remedies/for-scripts';
+import { forScripts, withRoutes } from '@/lib/core/remedies/for-scripts';
 import type { Problem } from './schemas';
 
 /** Errors about one field, which a form shows beside it. */
@@ -41,10 +41,12 @@ const nextCall: Record<string, string> = {
 
 /** Returns an error as the API reports it. */
 export function apiProblem(error: Problem): Problem {
-  const problem = forScripts(error);
-  const { code, text, remedy, seen, fields } = problem;
+  const problem = forScripts({
+    ...error,
+    remedy: error.remedy && withRoutes(error.remedy, nextCall[error.code]),
+  });
+  const { code, text, seen, fields } = problem;
   const field = fieldOf[code];
-  const next = nextCall[code];
   return {
     ...problem,
     ...(field && !fields && { fields: { [field]: text } }),
@@ -54,10 +56,6 @@ export function apiProblem(error: Problem): Problem {
         seen: Object.entries(fields)
           .map(([name, { en }]) => `${name}: ${en}`)
           .join('\n'),
-      }),
-    ...(next &&
-      remedy && {
-        remedy: { en: `${remedy.en} In the API: ${next}.`, zh: `${remedy.zh}对应的 API：${next}。` },
       }),
     // `seen` is the path of the request's page.
     ...(code === 'CHANGE-REQUESTED' && { requestId: seen?.split('/').at(-1) }),
