@@ -7,6 +7,8 @@ const HIDDEN = '***';
 /** Matches secret-looking names that are not in the catalogue: from other versions, from plugins, or misspelt. */
 const LOOKS_SECRET = /passw|pwd|secret|token|credential|(?:access|private|api|encrypt\w*)_?key/i;
 
+const OPTION = /^--?(\w+)$/;
+
 /** Fields that hold a value of the parameter named in the same object. */
 const VALUES = new Set(['value', 'stored', 'group', 'base', 'mine', 'theirs', 'before', 'after']);
 
@@ -23,9 +25,9 @@ export function isSecret(key: string): boolean {
   return known ? known.sensitive !== undefined : LOOKS_SECRET.test(name);
 }
 
-/** Returns a string that changes whenever the set of secret names changes. */
+/** Returns a string that changes whenever other values count as secret. */
 export function secretRule(): string {
-  return [LOOKS_SECRET.source, ...knownNames().filter(isSecret)].join(' ');
+  return [LOOKS_SECRET.source, OPTION.source, ...knownNames().filter(isSecret)].join(' ');
 }
 
 /** Returns a parameter's value for display, masked if it is a secret. */
@@ -35,7 +37,7 @@ export function shownValue(key: string, value: string): string {
 
 /** Returns the name of a command-line option whose value, the next word, is secret. */
 function secretOption(word: unknown): string | undefined {
-  const name = typeof word === 'string' ? /^--?(\w+)$/.exec(word)?.[1] : undefined;
+  const name = typeof word === 'string' ? OPTION.exec(word)?.[1] : undefined;
   return name && isSecret(name) ? name : undefined;
 }
 

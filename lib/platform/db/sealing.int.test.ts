@@ -108,3 +108,15 @@ test('no relation shares a name with a column, because encryption finds configur
   }
   expect([...kinds].filter(([, seen]) => seen.size > 1)).toEqual([]);
 });
+
+test('a secret on a command line, which version 0.8 stored in clear, is encrypted at startup', async () => {
+  const key = 'sealed-by-rule';
+  const value = 'c026d17d05a33cac0f51f4b97dff19422ee9cfd322d3eb351ad5bdd47931d65a';
+  await db().setting.upsert({ where: { key }, create: { key, value }, update: { value } });
+  const { id } = await db().cluster.create({ data: { name: 'options', spec: {}, createdBy: 'anna' } });
+  const stored = { args: ['dolphindb', '-metricsToken', keys[1]] };
+  await db().$executeRaw`UPDATE Cluster SET spec = ${JSON.stringify(stored)} WHERE id = ${id}`;
+  await sealStored();
+  expect(leaked()).toEqual([]);
+  expect(await db().cluster.findUnique({ where: { id } })).toMatchObject({ spec: stored });
+});
