@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import { BoundedOutput, LineSplitter } from '@/lib/protocols/ssh/output';
 import type { ExecOptions, HostConnection } from '@/lib/protocols/ssh/types';
@@ -45,7 +45,10 @@ export function localHost(): HostConnection {
       return undefined;
     }
   };
-  const write = async (path: string, content: string | Buffer) => writeFileSync(path, content);
+  const write = async (path: string, content: string | Buffer, options?: { mode?: number }) => {
+    writeFileSync(path, content);
+    if (options?.mode) chmodSync(path, options.mode);
+  };
   return { address: 'h1', alive: true, exec, readFile: read, writeFile: write } as unknown as HostConnection;
 }
 

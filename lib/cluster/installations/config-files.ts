@@ -1,5 +1,6 @@
 import type { InstalledAt } from '@/lib/cluster/records/node';
 import { keepingLayout } from '@/lib/core/config/layout';
+import { secretsIn } from '@/lib/core/config/secret-values';
 import { sha256 } from '@/lib/core/sha256';
 import type { Text } from '@/lib/core/text';
 import type { HostContext } from '@/lib/runs/action';
@@ -7,8 +8,6 @@ import { readConfigText, writeConfigText } from './config-text';
 import { hashesOf } from './hash';
 import { clearForWriting } from './leftovers';
 import { fileOf, pathsOf } from './paths';
-
-const MODE = 0o644;
 
 interface ConfigFile {
   name: string;
@@ -18,6 +17,14 @@ interface ConfigFile {
 /** The desired config files of one installation. */
 export interface ConfigFiles extends InstalledAt {
   files: ConfigFile[];
+  /** Deck has just installed it. Otherwise its files keep their permissions. */
+  isNew?: boolean;
+}
+
+/** An image chooses its own user, who must be able to read the file. */
+function modeOf({ isNew, places, project }: ConfigFiles, content: string): { mode?: number } {
+  if (!isNew || places) return {};
+  return { mode: !project && secretsIn(content).length > 0 ? 0o600 : 0o644 };
 }
 
 /** Returns the log line for a written file. */
@@ -28,7 +35,7 @@ export function writtenFile(path: string, content: string): Text {
 
 /** Returns the files as a plan shows them, with their paths and permissions. */
 export function plannedFiles(at: ConfigFiles) {
-  return at.files.map(({ name, content }) => ({ path: fileOf(at, name), content, mode: MODE }));
+  return at.files.map(({ name, content }) => ({ path: fileOf(at, name), content, ...modeOf(at, content) }));
 }
 
 /** Returns the files that are missing on the host or have different content there. */
@@ -67,7 +74,7 @@ export async function writeFiles(
   for (const [done, { name, content }] of at.files.entries()) {
     await before?.(name);
     const path = fileOf(at, name);
-    await writeConfigText(ctx, path, content, at.places ? {} : { mode: MODE });
+    await writeConfigText(ctx, path, content, modeOf(at, content));
     ctx.progress(done + 1, at.files.length, 'files');
     ctx.log(writtenFile(path, content));
   }

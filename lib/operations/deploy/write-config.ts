@@ -64,13 +64,16 @@ export const writeConfig = hostAction<ConfigArgs>({
   impact: 'disruptive',
   args: ConfigArgs,
   describe(args) {
-    return { commands: [shell`mkdir -p ${pathsOf(args).config}`], files: plannedFiles(args) };
+    return {
+      commands: [shell`mkdir -p ${pathsOf(args).config}`],
+      files: plannedFiles({ ...args, isNew: true }),
+    };
   },
   async check(ctx, args) {
     return (await filesToWrite(ctx, args)).length === 0 ? 'done' : 'needed';
   },
   async apply(ctx, args) {
     const files = await filesToWrite(ctx, args);
-    await writeFiles(ctx, { ...args, files });
+    await writeFiles(ctx, { ...args, files, isNew: true });
   },
 });
