@@ -99,3 +99,11 @@ test('a directory user does not count if the requester’s sign-in settings let 
   await saveSettings(['issuer']);
   expect(await approval(scene.ada, colleague)).toBe(DEPENDENT);
 });
+
+test('the error names the user who set up both accounts, not a token that they used later', async () => {
+  await setRules({ approval: true });
+  const which = await request(await created(scene.ada));
+  const approver = await created(scene.ada);
+  await created({ ...scene.ada, userName: 'ada (API token ci)' }, 'viewer');
+  await expect(approveRequest(which, approver)).rejects.toThrow('24 hours, ada created');
+});

@@ -85,13 +85,21 @@ export async function dependenceOf(
     },
     orderBy: { id: 'asc' },
   });
-  const users = await db().user.findMany({ select: { id: true, source: true }, orderBy: { id: 'asc' } });
+  const users = await db().user.findMany({
+    select: { id: true, source: true, username: true, name: true },
+    orderBy: { id: 'asc' },
+  });
+  // An actor's name may be that of a token.
+  const blame = ({ userId, userName }: Actor | AuditEntry): AppError => {
+    const user = users.find(({ id }) => id === userId);
+    return dependent(user?.username ?? user?.name ?? userName);
+  };
   const requesterId = requester.userId ?? '';
   const approverId = approver.userId ?? '';
-  if (replay(entries, users)(approverId).includes(requesterId)) return dependent(requester.userName);
+  if (replay(entries, users)(approverId).includes(requesterId)) return blame(requester);
   // One person may also be behind the requester. Setting up a team before turning approval on does not count here.
   const controllers = replay(entries.slice(entries.findLastIndex(turnsApprovalOn) + 1), users);
   const shared = controllers(requesterId).find((id) => controllers(approverId).includes(id));
   const entry = shared && entries.findLast(({ userId }) => userId === shared);
-  return entry ? dependent(entry.userName) : undefined;
+  return entry ? blame(entry) : undefined;
 }

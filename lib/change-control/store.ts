@@ -128,8 +128,6 @@ type Ending =
   | { state: 'rejected' | 'withdrawn'; by: Actor; comment?: string }
   | { state: 'expired' | 'void' | 'missed' | 'blocked'; error?: AppError };
 
-/** The actor of events that no user caused. */
-
 /** Closes an open request without a run. Returns false if its state has changed since `row` was read. */
 export function closeRequest(row: ChangeRequest, ending: Ending): Promise<boolean> {
   const { id, clusterId, title } = row;
