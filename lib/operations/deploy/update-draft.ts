@@ -150,7 +150,11 @@ export async function updateDraft(raw: UpdateDraftInput, actor: Actor): Promise<
     await writeAudit(tx, actor, {
       action: 'cluster.update-draft',
       ...about('cluster', cluster.id, input.name ?? cluster.name),
-      details: { changed, ...(isTied && tie) },
+      details: {
+        changed,
+        ...(input.name && input.name !== cluster.name && { before: { name: cluster.name } }),
+        ...(isTied && tie),
+      },
     });
     return input.revision + 1;
   });
