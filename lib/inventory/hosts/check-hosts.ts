@@ -53,7 +53,8 @@ export async function inspectHost(
   });
   const target = await targetFor(hostId);
   return withHost(hostId, async (conn) => {
-    const facts = await gatherFacts(conn, { directories: planned?.installDir ? [planned.installDir] : [] });
+    const directories = [planned?.installDir || [], planned?.backupDirs ?? []].flat();
+    const facts = await gatherFacts(conn, { directories });
     const free = planned?.ports?.[0] ?? (clusters.length === 0 ? FIRST_PORT : undefined);
     const throughSsh = isThroughSsh(host);
     const { address } = host.nodePorts === 'ssh-address' && !throughSsh ? host : forNodes(host);
@@ -129,6 +130,7 @@ export async function fixHost(
     await withHost(host.id, (conn) =>
       applyFix(conn, input.fix, {
         installDir: input.planned?.installDir,
+        backupDirs: input.planned?.backupDirs,
         ports: input.planned?.ports,
         address: forNodes(host).address,
       }),

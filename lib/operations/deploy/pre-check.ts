@@ -21,14 +21,27 @@ export interface PreCheckReport {
 async function planned(clusterId: string) {
   const cluster = await db().cluster.findUniqueOrThrow({
     where: { id: clusterId },
-    include: { package: true, hosts: { include: { host: true }, orderBy: { position: 'asc' } } },
+    include: {
+      package: true,
+      backupPolicies: { orderBy: { directory: 'asc' } },
+      hosts: { include: { host: true }, orderBy: { position: 'asc' } },
+    },
   });
   const spec = ClusterSpec.parse(cluster.spec);
   const contents = (cluster.package?.contents ?? {}) as { unpackedBytes?: number };
   const { image, arch, sizeBytes } = cluster.package ?? {};
   const needBytes = Number(sizeBytes ?? 0) + (contents.unpackedBytes ?? 0);
+  // The installation directory has its own check, and must stay empty.
+  const outside = cluster.backupPolicies.filter(
+    ({ directory }) => !`${directory}/`.startsWith(`${cluster.installDir}/`),
+  );
+  const backupDirs = (address: string): string[] =>
+    outside
+      .filter(({ nodeAlias }) => nodesOn(spec, address).some(({ alias }) => alias === nodeAlias))
+      .map(({ directory }) => directory);
   const plannedUse = (address: string): PlannedUse => ({
     installDir: cluster.installDir,
+    backupDirs: [...new Set(backupDirs(address))],
     clusterId,
     ports: nodesOn(spec, address).map((n) => n.port),
     ...(needBytes > 0 ? { needBytes } : {}),

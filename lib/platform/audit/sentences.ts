@@ -101,7 +101,7 @@ const sentences = {
     zh: '要求 {name} 的查询使用个人 DolphinDB 账户',
   },
   'cluster.query-login': { en: 'Log in to {name} to run queries', zh: '登录 {name} 以执行查询' },
-  'cluster.update-draft': { en: 'Change draft {name}', zh: '修改草稿 {name}' },
+  'cluster.update-draft': { en: 'Edit cluster {name}', zh: '修改集群 {name}' },
   'config.apply': { en: 'Apply configuration revision {revision}', zh: '应用配置修订 {revision}' },
   'config.discard': { en: 'Discard configuration revision {revision}', zh: '放弃配置修订 {revision}' },
   'config.drift-adopt': {
@@ -141,6 +141,10 @@ const sentences = {
   'host.create': { en: 'Add host {name}', zh: '添加主机 {name}' },
   'cluster.launch-commands': { en: 'Set start and stop commands for {name}', zh: '设置 {name} 的启停命令' },
   'host.delete': { en: 'Remove host {name}', zh: '移除主机 {name}' },
+  'host.fix.create-backup-dir': {
+    en: 'Create the backup directory on {name}',
+    zh: '在 {name} 上创建备份目录',
+  },
   'host.fix.create-install-dir': {
     en: 'Create the installation directory on {name}',
     zh: '在 {name} 上创建安装目录',

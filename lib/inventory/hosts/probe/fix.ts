@@ -1,9 +1,11 @@
 import { z } from 'zod';
+import { describeDirectories, parseDirectories } from '@/lib/core/commands/directories';
 import { quote } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import type { Text } from '@/lib/core/text';
 import { RemoteCommandError } from '@/lib/protocols/ssh/errors';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
+import { needsCreating } from './check-backup-directories';
 import {
   closedParent,
   createInstallDir,
@@ -16,6 +18,7 @@ import {
 
 export interface FixArgs {
   installDir?: string;
+  backupDirs?: string[];
   ports?: number[];
   /** Where the nodes listen, if not at the SSH address. */
   address?: string;
@@ -43,11 +46,13 @@ export async function applyFix(conn: HostConnection, fix: string, args: FixArgs 
     return asRoot(openPorts(checked(Ports, args.ports), args.address ?? conn.address), INSTALL_TIMEOUT_MS);
   if (fix === 'raise-nofile') return asRoot(raiseNofile(await userOf(conn)));
   if (fix === 'raise-nproc') return asRoot(raiseNproc(await userOf(conn)));
-  if (fix === 'create-install-dir') {
-    const dir = checked(InstallDir, args.installDir);
-    const user = await userOf(conn);
-    await asRoot(createInstallDir(dir, user));
-    return requireWritable(conn, dir, user);
+  if (fix === 'create-install-dir') return createDirectory(conn, fix, checked(InstallDir, args.installDir));
+  if (fix === 'create-backup-dir') {
+    const command = describeDirectories(checked(z.array(z.string()).min(1), args.backupDirs));
+    const { stdout } = await conn.exec(command, { timeoutMs: ROOT_TIMEOUT_MS });
+    for (const { path } of parseDirectories(stdout).filter(needsCreating))
+      await createDirectory(conn, fix, path);
+    return;
   }
   throw new AppError('HOST-FIX-UNKNOWN', {
     en: `There is no fix named “${fix}”.`,
@@ -55,8 +60,10 @@ export async function applyFix(conn: HostConnection, fix: string, args: FixArgs 
   });
 }
 
-/** An existing parent directory may still deny the user access. */
-async function requireWritable(conn: HostConnection, dir: string, user: string): Promise<void> {
+async function createDirectory(conn: HostConnection, fix: string, dir: string): Promise<void> {
+  const user = await userOf(conn);
+  await run(conn, fix, createInstallDir(dir, user), ROOT_TIMEOUT_MS);
+  // An existing parent directory may still deny the user access.
   const closed = (await conn.exec(closedParent(dir), { timeoutMs: 10_000 })).stdout.trim();
   if (!closed) return;
   throw new AppError('HOST-FIX-FAILED', {

@@ -6,6 +6,8 @@ export interface PlannedUse {
   installDir?: string;
   /** The cluster that will own the directory. Files left by its interrupted runs are reused. */
   clusterId?: string;
+  /** The directories of the backup policies that write to this host. */
+  backupDirs?: string[];
   /** The ports of all nodes on this host. */
   ports?: number[];
   /** Space needed for the package and its unzipped files together. */

@@ -228,3 +228,18 @@ test('a port that is blocked for several hosts produces a single finding', () =>
     },
   ]);
 });
+
+test.each<[string, Partial<typeof directory>, string[]]>([
+  ['writable', { entries: ['old'] }, []],
+  ['missing, and the user can create it', { exists: false, writable: false }, []],
+  [
+    'missing, and only root can',
+    { exists: false, nearestWritable: false },
+    ['warning H-DIR-03 create-backup-dir'],
+  ],
+  ['full of another user’s files', { writable: false, entries: ['mysql'] }, ['warning H-DIR-03']],
+  ['a file', { exists: false, other: true }, ['warning H-DIR-03']],
+])('a backup directory that is %s', (_, change, findings) => {
+  const directories = [directory, { ...directory, ...change, path: '/备份' }];
+  expect(found({ directories }, { backupDirs: ['/备份'] })).toEqual(findings);
+});

@@ -1,4 +1,5 @@
 import type { Finding, Severity } from '@/lib/core/finding';
+import { checkBackupDirectories } from './check-backup-directories';
 import { checkPrograms } from './check-programs';
 import { checkStorage } from './check-storage';
 import { checkSystem } from './check-system';
@@ -11,7 +12,10 @@ const ORDER: Severity[] = ['error', 'warning', 'info'];
 
 /** Returns a host's preflight findings (`H-…` and `V-…` rules), most severe first. */
 export function preChecks(facts: HostFacts, plan: PlannedUse = {}): Finding[] {
-  return [...checkStorage(facts, plan), ...checkPrograms(facts, plan), ...checkSystem(facts, plan)].sort(
-    (a, b) => ORDER.indexOf(a.severity) - ORDER.indexOf(b.severity),
-  );
+  return [
+    ...checkStorage(facts, plan),
+    ...checkBackupDirectories(facts, plan),
+    ...checkPrograms(facts, plan),
+    ...checkSystem(facts, plan),
+  ].sort((a, b) => ORDER.indexOf(a.severity) - ORDER.indexOf(b.severity));
 }

@@ -10,6 +10,8 @@ import type { Wanted } from './wanted';
 
 /** The check of the hosts reports it too, and can fix it. */
 const OPEN_FILES = 'V-RES-12';
+/** It does not block the deployment, but must not scroll out of sight. */
+const BACKUP_DIRECTORY = 'H-DIR-03';
 
 function linesOf<F extends Finding>(
   findings: F[],
@@ -77,8 +79,8 @@ export async function checkAndFix(clusterId: string, context: Context): Promise<
   return fixes.size > 0 ? check() : findings;
 }
 
-/** Throws unless the hosts are ready, or their errors are accepted. */
-export async function preCheck(clusterId: string, context: Context): Promise<void> {
+/** Throws unless the hosts are ready, or their errors are accepted. Returns the lines to repeat after the run. */
+export async function preCheck(clusterId: string, context: Context): Promise<string[]> {
   const { out, flags } = context;
   const findings = await checkAndFix(clusterId, context);
   const errors = findings.filter(
@@ -93,14 +95,15 @@ export async function preCheck(clusterId: string, context: Context): Promise<voi
     context,
   ))
     out.progress(line);
-  if (errors.length === 0) return;
+  const lasting = others.filter(({ rule }) => rule === BACKUP_DIRECTORY);
+  if (errors.length === 0) return linesOf(lasting, ({ host = '' }) => host, context);
   const error = new AppError('DEPLOY-HOSTS-NOT-READY', {
     en: 'The hosts are not ready, so the deployment has not started.',
     zh: '主机尚未就绪，部署未开始。',
     seen: linesOf(errors, where, context).join('\n'),
     remedy: {
-      en: 'Correct these problems and repeat the command. With --fix, Deck corrects those that are marked. To deploy despite a problem, add --accept with its code.',
-      zh: '请解决这些问题后重新执行命令。加上 --fix 可由 Deck 修复带标记的问题。如需忽略某个问题继续部署，请加上 --accept 及其代码。',
+      en: 'Correct these problems and repeat the command. With --fix, Deck corrects those that are marked. To deploy despite a problem, add --accept with its code. Deck never uses a directory or a port that is taken.',
+      zh: '请解决这些问题后重新执行命令。加上 --fix 可由 Deck 修复带标记的问题。如需忽略某个问题继续部署，请加上 --accept 及其代码。Deck 不会使用已被占用的目录或端口。',
     },
   });
   throw failure(error, EXIT.rejected);

@@ -39,6 +39,7 @@ nodeSettings:
   s3SecretAccessKey: {file: secret}
 backupPolicies: [{name: nightly, directory: /backup}]
 `;
+const IMAGE = 'package: {image: "dolphindb/dolphindb:v3.00.2"}';
 
 function run(text: string, flags: Flags = {}, role: RoleName = 'administrator'): Promise<number> {
   writeFileSync(join(dir, 'c.yaml'), text);
@@ -55,6 +56,7 @@ test('an invalid file, a low role and a dry run change nothing', async () => {
     ['Password: {file: secret}', 'Password: {file: lost}', /:4: adminPassword/],
     [/ssh: .*/, '', /:7: hosts.0: .*ssh login/],
     ['maxConnections', 'maxConections', /:9: nodeSettings.maxConections: .*maxConnections/],
+    [/package: .*/, IMAGE, /:11: backupPolicies: .*containers/],
     ['/backup', '/backup, offsiteTarget: s3', /:11: backupPolicies.0.offsiteTarget/],
   ];
   for (const [from, to, message] of faults)
@@ -62,7 +64,7 @@ test('an invalid file, a low role and a dry run change nothing', async () => {
   await expect(run(FILE, {}, 'operator')).rejects.toMatchObject(failed('DEPLOY-ROLE'));
   expect(await run(FILE, { 'dry-run': true })).toBe(0);
   expect(
-    await run(FILE.replace(/package: .*\n.*/, 'package: {image: "dolphindb/dolphindb:v3.00.2"}'), {
+    await run(FILE.replace(/package: .*\n.*/, IMAGE).replace(/backupPolicies.*/, ''), {
       'dry-run': true,
     }),
   ).toBe(0);
@@ -146,4 +148,30 @@ test.each([
     input: { until: 'start' },
   });
   expect(review.findings.filter(({ accept }) => accept)).toEqual([]);
+});
+
+test('the host check finds a backup directory that the user cannot write to, and its fix creates only that one', async () => {
+  await onHost(0, 'mkdir -p /srv/shared && touch /srv/shared/theirs');
+  onTestFinished(async () => {
+    await onHost(0, 'rm -rf /srv/shared /srv/backups');
+    await db().cluster.deleteMany();
+  });
+  writeFileSync(join(dir, 'ddb'), 'sandbox-Ddb-1');
+  const policies =
+    'backupPolicies: [{name: a, directory: /srv/shared}, {name: b, directory: /srv/backups/行情}]';
+  const file = FILE.replace(/backupPolicies.*/, policies).replace(
+    /ssh: .*/,
+    'ssh: {user: ddb, sudo: nopasswd, password: {file: ddb}}',
+  );
+  await expect(run(file)).rejects.toMatchObject(failed('DEPLOY-HOSTS-NOT-READY'));
+  const { api } = client();
+  const path = `/clusters/${(await db().cluster.findFirstOrThrow()).id}`;
+  const fixes = async () =>
+    (await api.post(`${path}/pre-check`)).findings
+      .filter(({ rule }) => rule === 'H-DIR-03')
+      .map(({ fix }) => fix);
+  expect(await fixes()).toEqual(['create-backup-dir', undefined]);
+  await api.post(`${path}/fix`, { address: addresses[0], fix: 'create-backup-dir' });
+  expect(await fixes()).toEqual([undefined]);
+  expect(await onHost(0, 'stat -c %U /srv/shared /srv/backups/*')).toBe('root\nddb');
 });

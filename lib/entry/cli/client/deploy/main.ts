@@ -68,7 +68,10 @@ async function resume(wanted: Wanted, draft: Existing, run: Run, context: Contex
   if (failed && flags.fix) await checkAndFix(draft.id, context);
   // After a failure, completed steps may no longer hold. A new run checks them again.
   if (failed || !run.canResume || !draft.lastRun?.current) return start(draft.id, wanted, context);
-  out.progress({ en: `Resuming run ${run.id}.`, zh: `继续执行任务 ${run.id}。` });
+  out.progress({
+    en: `Resuming run ${run.id}. It keeps the adminPassword that it started with.`,
+    zh: `继续执行任务 ${run.id}。该任务沿用启动时的 adminPassword。`,
+  });
   return followStart(
     await api.post(`/runs/${run.id}/resume`, startOptions(flags), idempotencyKey(flags)),
     draft.id,
@@ -83,8 +86,10 @@ async function begin(wanted: Wanted, draft: Existing | undefined, context: Conte
   const plan = await showPlan(checked, draft, context);
   if (!context.flags['dry-run']) {
     const id = await storeDraft(checked, draft, context);
-    await preCheck(id, context);
-    return start(id, wanted, context);
+    const reminders = await preCheck(id, context);
+    const outcome = await start(id, wanted, context);
+    for (const line of reminders) context.out.progress(line);
+    return outcome;
   }
   await connectHosts(checked, context);
   if (draft?.differences.length === 0) return { plan, ...(await start(draft.id, wanted, context)) };

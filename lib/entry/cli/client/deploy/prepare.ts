@@ -51,6 +51,11 @@ export async function checkAgainstDeck(
   // Once a run has started, what the file leaves open stays as it was chosen.
   const begun = existing?.lastRun && existing;
   const pack = await locate(wanted.package, begun?.packageId, wanted, context);
+  if (pack.image && wanted.policies.length > 0 && !begun)
+    throw wanted.source.error('backupPolicies', {
+      en: 'Deck cannot back up the tables of a cluster in containers. Remove this key, or use a ZIP package',
+      zh: 'Deck 无法备份容器中集群的表数据。请删除此键，或改用 ZIP 安装包',
+    });
   const ofImage = pack.image && wanted.licence.omitted && !begun?.licenceId;
   const licence = ofImage ? wanted.licence : await locate(wanted.licence, begun?.licenceId, wanted, context);
   return { ...wanted, hosts, package: pack, licence, installDir: wanted.installDir ?? begun?.installDir };

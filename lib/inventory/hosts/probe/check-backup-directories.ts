@@ -1,0 +1,36 @@
+import { quote } from '@/lib/core/commands/quote';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import type { HostFacts } from './facts-schema';
+import type { PlannedUse } from './planned-use';
+
+type Directory = HostFacts['directories'][number];
+
+const isWritable = ({ other, exists, writable, nearestWritable }: Directory): boolean =>
+  !other && (exists ? writable : nearestWritable);
+
+/** Returns whether root must give the directory to the user, and can do so without touching anyone's files. */
+export const needsCreating = (directory: Directory): boolean =>
+  !isWritable(directory) && !directory.other && directory.entries.length === 0;
+
+/** Checks that the user can write to the directories of the backup policies. */
+export function checkBackupDirectories(
+  { user, root, directories }: HostFacts,
+  { backupDirs = [] }: PlannedUse,
+): Finding[] {
+  return directories
+    .filter((directory) => backupDirs.includes(directory.path) && !isWritable(directory))
+    .map((directory) => {
+      const command = `install -d -o ${user.name} ${quote(directory.path)}`;
+      const isFree = needsCreating(directory);
+      return finding.warning('H-DIR-03', {
+        en: `${user.name} cannot write to the backup directory ${directory.path}, so every backup there will fail.`,
+        zh: `用户 ${user.name} 无法写入备份目录 ${directory.path}，写入该目录的备份都会失败。`,
+        seen: directory.nearest,
+        remedy: isFree
+          ? { en: `Run “${command}” as root.`, zh: `请以 root 执行“${command}”。` }
+          : { en: 'Give the backup policy a directory of its own.', zh: '请为备份策略指定一个专用目录。' },
+        ...(isFree && root === 'yes' && user.uid !== 0 && { fix: 'create-backup-dir' }),
+      });
+    });
+}
