@@ -40,13 +40,13 @@ export async function checkClusters(tx: Tx, targetId: string, clusterIds: string
   return clusters.map(({ name }) => name);
 }
 
-/** Moving a target redirects a policy's copies and forgets the old ones. Throws OFFSITE-CONTROLLED if that needs approval. */
-export async function requireMovable(targetId: string): Promise<void> {
+/** A target's location and key decide who can read its copies. Throws OFFSITE-CONTROLLED if a cluster that uses it needs approval. */
+export async function requireUncontrolled(targetId: string): Promise<void> {
   for (const { name, cluster } of await policiesUsing(db(), targetId))
     if (await changeLock()?.needsApproval(cluster.id))
       throw new AppError('OFFSITE-CONTROLLED', {
-        en: `You cannot change this target’s location, because backup policy ${name} uses it and changes to cluster ${cluster.name} need approval.`,
-        zh: `备份策略 ${name} 正在使用该目标，且集群 ${cluster.name} 的变更需要审批，因此不能更改目标的位置。`,
+        en: `You cannot change this target’s location or encryption key, because backup policy ${name} uses it and changes to cluster ${cluster.name} need approval.`,
+        zh: `备份策略 ${name} 正在使用该目标，且集群 ${cluster.name} 的变更需要审批，因此不能更改目标的位置或加密密钥。`,
         remedy: {
           en: 'Add a new target, and choose it in the backup policy. A second user then approves that change.',
           zh: '请添加新的目标，并在备份策略中选用，再由另一位用户批准该修改。',

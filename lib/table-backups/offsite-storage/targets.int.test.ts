@@ -14,6 +14,7 @@ import { withStubbedRestart } from '@/lib/testing/change-control';
 import { outcome } from '@/lib/testing/outcome';
 import { storeCluster } from '@/lib/testing/rows';
 import { policyInput } from '@/lib/testing/table-backups';
+import { formatAgeKey } from './age-key';
 import type { TargetInput } from './schemas';
 import { listTargetNames, saveTarget } from './targets';
 import { offsiteView } from './view';
@@ -137,4 +138,23 @@ test('a fetch needs approval, and rejects system directories and the directories
     '/etcetera/x',
   ])
     expect.soft(await findings(directory), directory).toEqual([]);
+});
+
+test('under approval, a target keeps its encryption key, and its host even if another has the same address', async () => {
+  const { id, input } = await addTarget(null);
+  const save = (change: object) => outcome(saveTarget({ ...input, ...change }, scene.ada));
+  const key = (byte: number) => formatAgeKey(new Uint8Array(32).fill(byte));
+  await db().offsiteCopy.deleteMany();
+  await savePolicy({ clusterId: scene.clusterId }, policyInput({ offsiteTargetId: id }), scene.ada);
+  await save({ encryptionKey: key(1), rateLimit: 5 });
+  expect.soft(await db().auditEntry.findFirst({ orderBy: { id: 'desc' } })).toMatchObject({
+    details: { encrypted: true, keyChanged: true, rateLimit: 5 },
+  });
+  await setRules({ approval: true });
+  const { address, credentialId } = await db().host.findFirstOrThrow();
+  const twin = await db().host.create({ data: { name: 'twin', address, port: 2202, credentialId } });
+  const location = { ...input.location, hostId: twin.id };
+  for (const change of [{ encryptionKey: null }, { encryptionKey: key(2) }, { location }])
+    expect.soft(await save(change)).toBe('OFFSITE-CONTROLLED');
+  expect(await save({ encryptionKey: key(1) })).toBe('done');
 });

@@ -9,7 +9,7 @@ import { formatAgeKey, parseAgeKey } from './age-key';
 import { checkLocation } from './check-location';
 import { hasCode } from './errors';
 import { Location, type S3Location, type TargetInput, type TargetRow } from './schemas';
-import { checkClusters, requireMovable, requireUnused } from './target-clusters';
+import { checkClusters, requireUncontrolled, requireUnused } from './target-clusters';
 
 export interface Target {
   id: string;
@@ -79,14 +79,18 @@ function secretIn(text: string): Uint8Array {
 export const encryptionSecretOf = ({ id, encryptionKeySealed }: Target): Uint8Array | undefined =>
   encryptionKeySealed ? secretIn(unseal(encryptionKeySealed, keyContext(id))) : undefined;
 
-/** A new key would make the known copies unreadable. A key that Deck can no longer decrypt may be entered again. */
-async function requireSameEncryption(before: Target, after: Target): Promise<void> {
-  if ((await db().offsiteCopy.count({ where: { targetId: before.id } })) === 0) return;
+/** A key that Deck can no longer decrypt may be entered again. */
+function hasOtherKey(before: Target, after: Target): boolean {
   try {
-    if (String(encryptionSecretOf(before)) === String(encryptionSecretOf(after))) return;
+    return String(encryptionSecretOf(before)) !== String(encryptionSecretOf(after));
   } catch (error) {
-    if (hasCode(error, 'SECRET-UNREADABLE') && after.encryptionKeySealed) return;
+    return !(hasCode(error, 'SECRET-UNREADABLE') && after.encryptionKeySealed);
   }
+}
+
+/** A new key would make the known copies unreadable. */
+async function requireNoCopies(targetId: string): Promise<void> {
+  if ((await db().offsiteCopy.count({ where: { targetId } })) === 0) return;
   throw new AppError('OFFSITE-ENCRYPTION-FIXED', {
     en: 'You cannot change the encryption of a target that holds copies.',
     zh: '目标中已有副本，无法更改其加密设置。',
@@ -126,14 +130,21 @@ export async function addressOf(location: Location): Promise<string> {
   return `${host?.address ?? '?'}:${location.directory}`;
 }
 
+/** Hosts behind one gateway share its address. */
+const hostOf = ({ location }: Pick<Target, 'location'>): string =>
+  location.kind === 'host' ? location.hostId : '';
+
 /** Creates or changes a target and returns its id. Throws OFFSITE-NAME, OFFSITE-ENCRYPTION-FIXED, OFFSITE-CLUSTERS, OFFSITE-IN-USE, OFFSITE-CONTROLLED and the errors of `targetOf`. */
 export async function saveTarget(input: TargetInput, actor: Actor): Promise<string> {
   const { id, ...data } = await targetOf(input);
   const address = await addressOf(data.location);
   const before = input.id ? await targetById(id) : undefined;
-  const hasMoved = before !== undefined && address !== (await addressOf(before.location));
-  if (before && !hasMoved) await requireSameEncryption(before, { id, ...data });
-  if (hasMoved) await requireMovable(id);
+  const hasMoved =
+    before !== undefined &&
+    (address !== (await addressOf(before.location)) || hostOf(before) !== hostOf(data));
+  const keyChanged = before !== undefined && hasOtherKey(before, { id, ...data });
+  if (keyChanged && !hasMoved) await requireNoCopies(id);
+  if (hasMoved || (keyChanged && before.encryptionKeySealed)) await requireUncontrolled(id);
   const { clusterIds } = input;
   const stored = { ...data, ...(clusterIds !== undefined && { clusterIds: clusterIds ?? Prisma.DbNull }) };
   await db().$transaction(async (tx) => {
@@ -153,7 +164,13 @@ export async function saveTarget(input: TargetInput, actor: Actor): Promise<stri
     await writeAudit(tx, actor, {
       action: input.id ? 'offsite-target.update' : 'offsite-target.create',
       ...about('offsite-target', id, data.name),
-      details: { address, clusters: clusters === null ? { en: 'all', zh: '全部' } : clusters },
+      details: {
+        address,
+        encrypted: data.encryptionKeySealed !== null,
+        ...(keyChanged && { keyChanged }),
+        rateLimit: data.rateLimit ?? undefined,
+        clusters: clusters === null ? { en: 'all', zh: '全部' } : clusters,
+      },
     });
   });
   return id;
