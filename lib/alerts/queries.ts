@@ -76,11 +76,11 @@ export async function alertHistory(
 ): Promise<{ rows: AlertRow[]; next?: string }> {
   const { cluster, rule, severity, after } = filter;
   const found = await db().alert.findMany({
-    where: { clusterId: wantedClusters(access, cluster), rule, severity },
+    where: { clusterId: wantedClusters(access, cluster), rule, severity, id: { not: after } },
     include,
     orderBy: [{ raisedAt: 'desc' }, { id: 'desc' }],
     take: pageSize + 1,
-    ...(after ? { cursor: { id: after }, skip: 1 } : {}),
+    ...(after ? { cursor: { id: after } } : {}),
   });
   const rows = await rowsOf(found.slice(0, pageSize));
   const last = rows.at(-1);

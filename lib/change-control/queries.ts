@@ -59,12 +59,14 @@ export async function listRequests({
     where: {
       ...(clusterIds && { clusterId: { in: clusterIds } }),
       ...(state && { state: { in: [state].flat() } }),
+      // Its state may have changed, and `skip` would then drop another row.
+      id: { not: after },
     },
     omit: { reviewed: true, payloadSealed: true },
     include,
     orderBy: [{ createdAt: 'desc' }, { id: 'desc' }],
     take,
-    ...(after && { cursor: { id: after }, skip: 1 }),
+    ...(after && { cursor: { id: after } }),
   });
   return rows.map(summaryOf);
 }
