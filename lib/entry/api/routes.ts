@@ -26,6 +26,7 @@ import { reportRoutes } from './routes/reports';
 import { requestRoutes } from './routes/requests';
 import { runRoutes } from './routes/runs';
 import { serverMoveRoutes } from './routes/server-move';
+import { serviceRoutes } from './routes/services';
 import { settingRoutes } from './routes/settings';
 import { silenceRoutes } from './routes/silences';
 import { streamRoutes } from './routes/streams';
@@ -69,6 +70,7 @@ export const apiRoutes: readonly ApiRoute[] = [
   ...maintenanceRoutes,
   ...offsiteTargetRoutes,
   ...reportRoutes,
+  ...serviceRoutes,
   ...settingRoutes,
   ...silenceRoutes,
   ...streamRoutes,

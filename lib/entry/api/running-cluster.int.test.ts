@@ -5,9 +5,11 @@ import { ClusterPoller } from '@/lib/monitoring/status/poller';
 import { db } from '@/lib/platform/db/client';
 import { saveClusterNodesConfigs } from '@/lib/protocols/dolphindb/cluster-config';
 import { addToken } from '@/lib/testing/access/api';
-import { groupLines, id, leader, withDeployed } from '@/lib/testing/configured';
+import { apply, changeOf, groupLines, id, leader, view, withDeployed } from '@/lib/testing/configured';
 import { withNode } from '@/lib/testing/data';
 import { ended } from '@/lib/testing/runs/plans';
+import { addresses } from '@/lib/testing/sandbox';
+import { onHost } from '@/lib/testing/ssh/sandbox';
 import { handleApi } from './handle';
 
 let token: string;
@@ -97,6 +99,10 @@ test('a script switches automatic restarts and inspects the cluster', async () =
   await expect.poll(async () => (await api('/work')).sessions.length, patiently).toBeGreaterThan(0);
   expect((await api('/streams')).paths.total).toBe(0);
   expect((await api('/replicas/check', {})).checkedAt).toBeDefined();
+  expect((await api('/services')).hosts[0].services[0]).toMatchObject({ file: 'not-installed' });
+  expect((await api('/launchers')).nodes[0]).toMatchObject({ launcher: 'direct', questions: [] });
+  expect((await api('/plugins')).nodes[0].files.installed).toBeInstanceOf(Array);
+  expect(await api('/kept-tables')).toEqual({ tables: [] });
   expect((await api('/licence-files')).hosts[0].file.name).toBe('dolphindb.lic');
   expect(await api('/compatibility/check', {})).toEqual(await api('/compatibility'));
 });
@@ -125,4 +131,17 @@ test('a script creates a report, accepts a risk and downloads a support bundle',
   expect((await (await send(bundle)).text()).slice(0, 2)).toBe('PK');
   await api(`${bundle}/delete`, {});
   expect((await send(bundle)).status).toBe(404);
+});
+
+test('a new node needs a confirmation if its volume already holds files', async () => {
+  await apply(changeOf(await view(), 'cluster.cfg', 'extra%.volumes', '/tmp/theirs/<ALIAS>'));
+  await apply(changeOf(await view(), 'cluster.cfg', 'maxMemSize', '1'));
+  const add = [{ alias: 'extra1', role: 'datanode', host: addresses[0], port: 8810 }];
+  const input = { hosts: [], add, remove: [], start: true, restart: 'later', note: '' };
+  const rules = async () =>
+    (await api('/operations/setup/review', { input })).findings.map(({ rule }) => rule);
+  expect(await rules()).not.toContain('DEPLOY-DATA-EXISTS');
+  await onHost(0, 'mkdir -p /tmp/theirs/extra1 && touch /tmp/theirs/extra1/rows');
+  onTestFinished(async () => void (await onHost(0, 'rm -r /tmp/theirs')));
+  expect(await rules()).toContain('DEPLOY-DATA-EXISTS');
 });

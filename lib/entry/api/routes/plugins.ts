@@ -2,9 +2,10 @@ import 'server-only';
 import { z } from 'zod';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { listPluginFiles } from '@/lib/inventory/plugins/store';
+import { clusterPlugins } from '@/lib/operations/plugins/inventory';
 import { Paging, pageNewest, pageOf } from '../paging';
 import { type ApiRoute, route } from '../route';
-import { Time } from '../schemas';
+import { Text, Time } from '../schemas';
 
 const PluginFile = z.object({
   id: z.string().describe('Pass it to the `install-plugin` operation as `fileId`.'),
@@ -16,6 +17,24 @@ const PluginFile = z.object({
   sha256: z.string(),
   createdAt: Time,
   createdBy: z.string(),
+});
+
+const Plugin = z.object({ name: z.string(), version: z.string().optional() });
+
+const NodePlugins = z.object({
+  alias: z.string(),
+  server: z.string().describe('The node’s DolphinDB version.'),
+  preload: z.array(z.string()).describe('The entries of `preloadModules`.'),
+  configProblem: Text.optional().describe('Why `preload` comes from Deck’s last copy of the configuration.'),
+  files: z
+    .object({
+      installed: z.array(Plugin.extend({ path: z.string() })),
+      missingModules: z.array(z.string()).optional(),
+    })
+    .optional(),
+  filesProblem: Text.optional(),
+  loaded: z.array(Plugin).optional(),
+  loadedProblem: Text.optional(),
 });
 
 export const pluginRoutes: ApiRoute[] = [
@@ -32,5 +51,15 @@ export const pluginRoutes: ApiRoute[] = [
       const { id } = await resolveCluster(params.clusterId);
       return pageNewest(await listPluginFiles(id), query);
     },
+  }),
+  route({
+    id: 'getPlugins',
+    method: 'GET',
+    path: '/clusters/{clusterId}/plugins',
+    tag: 'Clusters',
+    summary: 'Read the plugins that each node has installed and loaded',
+    role: 'viewer',
+    response: z.object({ nodes: z.array(NodePlugins) }),
+    handle: async ({ params }) => clusterPlugins(await resolveCluster(params.clusterId)),
   }),
 ];

@@ -5,11 +5,12 @@ import { pinPoint } from '@/lib/table-backups/policies/policies';
 import { protectionOf } from '@/lib/table-backups/policies/state';
 import { OFFSITE_STATES } from '@/lib/table-backups/policies/tables';
 import { VERDICTS } from '@/lib/table-backups/policies/verdict';
+import { keptTables } from '@/lib/table-backups/restore/list-kept';
 import { conditionOf } from '@/lib/table-backups/restore-points/evidence';
 import { getPoint, type Point, pointsOf } from '@/lib/table-backups/restore-points/store';
 import { olderThanCursor, Paging, pageList, pageOf, toPage } from '../paging';
 import { type ApiRoute, route } from '../route';
-import { MAY_BE_REQUESTED, named, Time } from '../schemas';
+import { MAY_BE_REQUESTED, named, Text, Time } from '../schemas';
 import { existingCluster } from './existing-cluster';
 
 const RestorePoint = named(
@@ -156,5 +157,26 @@ export const tableBackupRoutes: ApiRoute[] = [
       }));
       return toPage(views, call.query, ({ startedAt, id }) => [startedAt, id]);
     },
+  }),
+  route({
+    id: 'getKeptTables',
+    method: 'GET',
+    path: '/clusters/{clusterId}/kept-tables',
+    tag: 'Backups',
+    summary: 'Read the tables that restores have kept or left behind',
+    description: 'The `drop-kept-table` operation drops one.',
+    role: 'viewer',
+    response: z.object({
+      tables: z.array(
+        z.object({
+          database: z.string(),
+          name: z.string(),
+          bytes: z.number().optional(),
+          keptAt: z.string().optional(),
+        }),
+      ),
+      problem: Text.optional().describe('Why the tables could not be listed.'),
+    }),
+    handle: ({ params }) => keptTables(params.clusterId),
   }),
 ];

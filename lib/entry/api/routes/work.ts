@@ -13,6 +13,8 @@ const Script = Owned.extend({ text: z.string() });
 const Work = z.object({
   nodes: z.number().describe('How many nodes were queried. Only running nodes are.'),
   running: z.array(Script.extend({ session: z.string(), from: z.string(), startedAt: EpochMs })),
+  slow: z.array(Script.extend({ startedAt: EpochMs, tookMs: z.number(), error: z.string() })),
+  slowMissed: z.array(z.string()).describe('The nodes that could not list their slow queries.'),
   jobs: z.array(Script.extend({ state: z.string(), receivedAt: EpochMs, error: z.string().optional() })),
   scheduled: z.array(
     Script.extend({ frequency: z.string(), time: z.string(), days: z.string(), until: z.string() }),

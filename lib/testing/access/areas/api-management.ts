@@ -47,6 +47,10 @@ export default {
       'API GET /clusters/{clusterId}/health/reports/{reportId}',
       'API GET /clusters/{clusterId}/streams',
       'API GET /clusters/{clusterId}/work',
+      'API GET /clusters/{clusterId}/services',
+      'API GET /clusters/{clusterId}/launchers',
+      'API GET /clusters/{clusterId}/plugins',
+      'API GET /clusters/{clusterId}/kept-tables',
     ],
     'administrator on cluster': [
       'API POST /clusters/{clusterId}/backup-schedule',
