@@ -108,6 +108,11 @@ export async function approveRequest(input: RequestRef & StartOptions, actor: Ac
   await requireSecondUser(row, actor);
   const intent: { kind: string } = payloadOf(row).intent;
   if (isSetting(intent)) {
+    if (input.startAt)
+      throw badStartTime({
+        en: 'A setting takes effect as soon as it is approved, so it cannot have a start time.',
+        zh: '设置在批准后立即生效，不能指定开始时间。',
+      });
     await applySetting(row, intent, actor, input.note);
     return { state: 'applied', requestId: id };
   }

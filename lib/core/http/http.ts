@@ -33,7 +33,7 @@ export function publicError(error: unknown) {
 }
 export type PublicError = ReturnType<typeof publicError>;
 
-/** Converts the database errors for a missing row (P2025), a number that is too large (P2020) and a foreign key violation (P2003). */
+/** Converts the database errors for a missing row (P2025), a name that is taken (P2002), a number that is too large (P2020) and a foreign key violation (P2003). */
 function ofDatabase(error: unknown): AppError | undefined {
   const code = error instanceof Error ? (error as NodeJS.ErrnoException).code : undefined;
   const remedy = { en: 'Reload the page.', zh: '请刷新页面。' };
@@ -44,6 +44,10 @@ function ofDatabase(error: unknown): AppError | undefined {
       remedy,
       cause: error,
     });
+  if (code === 'P2002' && /Unique constraint failed on .*name/.test(String(error))) {
+    const taken = { en: 'This name is already in use.', zh: '该名称已被使用。' };
+    return new AppError('INVALID', { ...taken, fields: { name: taken }, cause: error });
+  }
   if (code === 'P2020')
     return new AppError('INVALID', {
       en: 'A number in the request is out of range.',

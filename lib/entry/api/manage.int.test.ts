@@ -1,42 +1,24 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { beforeAll, expect, onTestFinished, test } from 'vitest';
-import type { RoleName } from '@/lib/core/roles';
+import { expect, onTestFinished, test } from 'vitest';
 import { updateUser } from '@/lib/identity/auth/update-user';
 import { db } from '@/lib/platform/db/client';
 import { addToken } from '@/lib/testing/access/api';
-import type { Target } from '@/lib/testing/access/rules';
 import { lockCluster, storeTarget } from '@/lib/testing/access/scene';
-import { withDatabase } from '@/lib/testing/runs/with-database';
-import { handleApi } from './handle';
+import {
+  cluster,
+  done,
+  get,
+  post,
+  target,
+  tokenOf,
+  tomorrow,
+  withApi,
+  wrongFields,
+} from '@/lib/testing/api-calls';
 
-let target: Target;
-let cluster: string;
-let admin: string;
-
-async function tokenOf(name: string, role: RoleName): Promise<string> {
-  await db().user.create({ data: { id: name, name, username: name, email: name, role } });
-  return addToken(name, role, null);
-}
-
-async function call(method: string, path: string, body: object | undefined, token: string) {
-  const init = { method, headers: { authorization: `Bearer ${token}` }, body: JSON.stringify(body) };
-  const response = await handleApi(new Request(`http://deck/api/v1${path}`, init));
-  return { status: response.status, ...(await response.json()) };
-}
-const get = (path: string, token = admin) => call('GET', path, undefined, token);
-const post = (path: string, body = {}, token = admin) => call('POST', path, body, token);
-const wrongFields = async (path: string, body: object) => Object.keys((await post(path, body)).error.fields);
-const done = { status: 200, done: true };
-const tomorrow = () => new Date(Date.now() + 86_400_000).toISOString();
-
-withDatabase();
-beforeAll(async () => {
-  target = await storeTarget('equities', 1);
-  cluster = `/clusters/${target.clusterId}`;
-  admin = await tokenOf('ann', 'administrator');
-});
+withApi();
 
 test('a token creates users, and grants and removes their roles', async () => {
   const clusters = { [target.clusterId]: 'operator' };
@@ -118,6 +100,9 @@ test('a weakening change becomes a request that only an independent user can app
     expect((await get(request)).review.meaning).toHaveLength(1);
     expect((await post(`${request}/approve`)).error.code).toBe('CHANGE-SELF-APPROVAL');
     expect((await post(`${request}/approve`, {}, promoted)).error.code).toBe('CHANGE-APPROVER-DEPENDENT');
+    expect(await post(`${request}/approve`, { startAt: tomorrow() }, second)).toHaveProperty(
+      'error.fields.startAt',
+    );
     expect(await get(read)).not.toMatchObject(after);
     expect((await post(`${request}/approve`, {}, second)).state).toBe('applied');
     expect(await get(read)).toMatchObject(after);

@@ -12,6 +12,7 @@ const fieldOf: Record<string, string> = {
   'ALERT-PATTERN': 'text',
   'ALERT-SIGNING-KEY': 'secret',
   'ALERT-SILENCE-END': 'endsAt',
+  'CREDENTIAL-NAME': 'name',
   'HEALTH-RISK-END': 'endsAt',
   'OFFSITE-CLUSTERS': 'clusterIds',
   'OFFSITE-ENCRYPTION-FIXED': 'encryptionKey',
@@ -20,6 +21,7 @@ const fieldOf: Record<string, string> = {
   'OFFSITE-LOCATION': 'location',
   'OFFSITE-NAME': 'name',
   'REPORT-CHANNEL': 'channelIds',
+  'SUPPORT-RANGE': 'range',
   'USER-NAME-TAKEN': 'username',
 };
 

@@ -72,6 +72,7 @@ export async function saveReportSchedule(
     throw new AppError('REPORT-SCHEDULE', {
       en: `Deck cannot use this schedule. ${problem.en}`,
       zh: `无法使用此计划。${problem.zh}`,
+      fields: { [zoneProblem(input.timeZone) ? 'timeZone' : 'cron']: problem },
       remedy: { en: 'Correct the schedule or the time zone.', zh: '请修改计划或时区。' },
     });
   const { clusterId, cron, language } = input;

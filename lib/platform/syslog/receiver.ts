@@ -42,8 +42,12 @@ async function connectionOf({
   if (!tls) return { host, port, tls, ca: '', clientCert: '', clientKeySealed: null };
   const key = clientKey ? seal(clientKey, KEY_CONTEXT) : (await storedReceiver())?.clientKeySealed;
   const connection = { host, port, tls, ca, clientCert, clientKeySealed: (clientCert && key) || null };
+  let field = 'ca';
   try {
     if (ca) new X509Certificate(ca);
+    field = 'clientCert';
+    if (clientCert) new X509Certificate(clientCert);
+    field = 'clientKey';
     if (clientCert ? !key : clientKey)
       throw new Error('a client certificate and its private key must be given together');
     createSecureContext(receiverOf(connection).tls);
@@ -51,6 +55,7 @@ async function connectionOf({
     throw new AppError('SYSLOG-CERTIFICATE', {
       en: 'Deck cannot use these certificates.',
       zh: 'Deck 无法使用这些证书。',
+      fields: { [field]: { en: 'Check this value.', zh: '请检查此项。' } },
       seen: failureOf(error),
       remedy: {
         en: 'Paste the certificates in PEM format. If you use a client certificate, also paste its private key. The key must not have a passphrase.',
@@ -61,11 +66,15 @@ async function connectionOf({
   return connection;
 }
 
+const framingOf = async ({ framing }: ReceiverInput): Promise<string> =>
+  framing ?? (await storedReceiver())?.framing ?? 'octet-counting';
+
 const audited = ({ host, port }: Connection) => about('setting', 'audit-forwarding', `${host}:${port}`);
 
 /** Saves the settings. Unsent entries stay queued, even if forwarding is off or the server changes. Throws SYSLOG-CERTIFICATE. */
 export async function saveReceiver(input: ReceiverInput, actor: Actor): Promise<void> {
-  const { enabled, tls, sendHistory, framing = 'octet-counting' } = input;
+  const { enabled, tls, sendHistory } = input;
+  const framing = await framingOf(input);
   const connection = await connectionOf(input);
   const before = await storedReceiver();
   const entry = await db().$transaction(async (tx) => {
@@ -95,10 +104,9 @@ export async function testReceiver(input: ReceiverInput, actor: Actor): Promise<
   const connection = await connectionOf(input);
   const entryId = await writeAudit(db(), actor, { action: 'audit-forwarding.test', ...audited(connection) });
   const entry = await db().auditEntry.findUniqueOrThrow({ where: { id: entryId } });
+  const framing = await framingOf(input);
   // A server that expects the other framing joins or garbles two messages, but may show a single one well.
-  const frames = [1, 2].map((part) =>
-    syslogFrame({ ...entry, details: { part } }, input.framing ?? 'octet-counting'),
-  );
+  const frames = [1, 2].map((part) => syslogFrame({ ...entry, details: { part } }, framing));
   await sendFrames(receiverOf(connection), frames, 10_000).catch(async (error: unknown) => {
     await db().auditEntry.update({ where: { id: entryId }, data: { outcome: 'failed' } });
     throw new AppError('SYSLOG-FAILED', {

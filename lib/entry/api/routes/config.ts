@@ -30,7 +30,9 @@ const Config = named(
       Document.extend({
         hash: z
           .string()
-          .describe('The hash of the file in this response. Send it as `baseHash` when you change the file.'),
+          .describe(
+            'Send it as `baseHash` when you change the file. For operators, it is the hash of the file with its secrets.',
+          ),
         source: z
           .enum(['group', 'file', 'stored'])
           .describe(

@@ -82,7 +82,7 @@ export const credentialRoutes: ApiRoute[] = [
     path: '/credentials/{credentialId}',
     summary: 'Replace the login and all secrets of a credential, for every host that uses it',
     description:
-      '`name` and `workAs` keep their values if you leave them out. To clear `workAs`, set it to `username`.',
+      '`name` and `workAs` keep their values if you leave them out. To clear `workAs`, set it to `username`. An operator’s private credential becomes a shared one.',
     actions: ['updateCredentialAction'],
     body: Login,
     async handle({ params, body, actor }) {

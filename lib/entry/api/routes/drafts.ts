@@ -15,7 +15,7 @@ import { exportCluster } from '@/lib/operations/deploy/file/export';
 import { ClusterFile } from '@/lib/operations/deploy/file/schema';
 import { fixForCluster, requestPreCheck } from '@/lib/operations/deploy/pre-check';
 import { hasHosts, updateDraft } from '@/lib/operations/deploy/update-draft';
-import { shownCluster } from '@/lib/operations/mask-secrets';
+import { editedDraft, shownCluster } from '@/lib/operations/mask-secrets';
 import { db } from '@/lib/platform/db/client';
 import { renewDeckAccount } from '@/lib/workspace/query/renew-deck-account';
 import { invalidField } from '../parse';
@@ -32,7 +32,7 @@ const Draft = named(
     revision: z
       .number()
       .describe('Send it with a change, which fails if someone else has changed the draft since.'),
-    spec: ClusterSpec.describe('Secret values are `***`.'),
+    spec: ClusterSpec.describe('Secret values are `***`, unless you ask for them.'),
     installDir: z.string(),
     packageId: z.string().optional(),
     licenceId: z.string().optional(),
@@ -62,7 +62,8 @@ async function requireKnown({
     invalidField(['licenceId'], 'Use an id from /licences');
   if (!spec) return;
   const secrets = secretsIn(spec);
-  if (secrets.includes('***')) invalidField(['spec'], 'Replace each *** with the secret’s value');
+  if (secrets.includes('***'))
+    invalidField(['spec'], 'Replace each *** with the secret’s value, or read the draft with ?secrets=shown');
   const [problem] = specProblems(spec);
   if (problem)
     invalidField(
@@ -114,8 +115,15 @@ export const draftRoutes: ApiRoute[] = [
     id: 'getDraft',
     path: `${cluster}/draft`,
     summary: 'Get the spec and account of a draft or cluster',
+    query: z.object({
+      secrets: z
+        .literal('shown')
+        .optional()
+        .describe('Shows secret values to an operator, who can then send the spec back.'),
+    }),
     response: Draft,
-    handle: ({ params }) => shownCluster(params.clusterId),
+    handle: ({ params, query, actor }) =>
+      editedDraft(params.clusterId, query.secrets ? actor.role : 'viewer'),
   }),
   route({
     ...write,
@@ -180,7 +188,8 @@ export const draftRoutes: ApiRoute[] = [
     id: 'deleteCluster',
     path: `${cluster}/delete`,
     summary: 'Remove a cluster or draft from Deck',
-    description: 'The nodes keep running, and the hosts keep their files.',
+    description:
+      'The nodes keep running, and the hosts keep their files. Backups stop: Deck forgets the cluster’s backup policies, restore points and drills.',
     on: 'deck',
     exempt: 'request',
     actions: ['deleteClusterAction'],

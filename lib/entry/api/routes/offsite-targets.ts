@@ -38,7 +38,9 @@ const NewTarget = TargetInput.omit({ id: true }).extend({
     'A key from `age-keygen`, or null for no encryption. Keep a copy, because Deck never returns it.',
   ),
   rateLimit: shape.rateLimit.describe('In MB/s, or null for no limit.'),
-  clusterIds: shape.clusterIds.describe('The clusters that may use the target, or null for all.'),
+  clusterIds: shape.clusterIds.describe(
+    'The clusters that may use the target, or null for all. A new target without it is open to all.',
+  ),
 });
 
 const Tested = z.object({ warnings: z.array(Text) });
@@ -51,9 +53,14 @@ async function changed(id: string, changes: Partial<TargetInput>): Promise<Targe
 }
 
 async function save(input: TargetInput, actor: Actor): Promise<z.input<typeof Target>> {
-  await requireClusterIds(['clusterIds'], input.clusterIds ?? []);
+  // The id of a removed cluster may stay.
+  const before = input.id ? (await targetOf(input.id)).clusterIds : null;
+  await requireClusterIds(['clusterIds'], input.clusterIds?.filter((id) => !before?.includes(id)) ?? []);
   return targetOf(await saveTarget(input, actor));
 }
+
+const UNTESTED =
+  'Deck saves the target without testing it. First send the same body to this path with `/test` added.';
 
 const path = '/offsite-targets';
 const read = { method: 'GET', tag: 'Backups', role: 'administrator' } as const;
@@ -92,6 +99,7 @@ export const offsiteTargetRoutes: ApiRoute[] = [
     id: 'createOffsiteTarget',
     path,
     summary: 'Add an off-site target',
+    description: UNTESTED,
     actions: ['saveOffsiteTargetAction'],
     body: NewTarget,
     response: Target,
@@ -102,6 +110,7 @@ export const offsiteTargetRoutes: ApiRoute[] = [
     id: 'updateOffsiteTarget',
     path: `${path}/{targetId}`,
     summary: 'Change an off-site target',
+    description: UNTESTED,
     actions: ['saveOffsiteTargetAction'],
     body: changesOf(NewTarget),
     response: Target,

@@ -1,0 +1,81 @@
+import { expect, test } from 'vitest';
+import { db } from '@/lib/platform/db/client';
+import { storeTarget } from '@/lib/testing/access/scene';
+import { cluster, get, post, target, tokenOf, withApi, wrongFields } from '@/lib/testing/api-calls';
+
+withApi();
+
+test('a script that closes requests page by page sees every one', async () => {
+  const { clusterId } = await storeTarget('bonds', 2);
+  await post(`/clusters/${clusterId}/change-control`, { approval: true });
+  for (const reason of ['CHG-1', 'CHG-2', 'CHG-3'])
+    await post(`/clusters/${clusterId}/change-control/unlock`, { reason });
+  const list = `/requests?state=pending&limit=1&clusterId=${clusterId}`;
+  let page = await get(list);
+  for (const note of ['CHG-3', 'CHG-2', 'CHG-1']) {
+    expect(page.items).toMatchObject([{ note }]);
+    await post(`/clusters/${clusterId}/requests/${page.items[0].id}/withdraw`);
+    if (page.next) page = await get(`${list}&cursor=${page.next}`);
+  }
+});
+
+test('a name that is taken is an error in that field', async () => {
+  const other = await db().host.findFirstOrThrow({ where: { id: { not: target.hostId } } });
+  const login = { username: 'ddb', kind: 'password', password: 'hush', sudo: 'none' };
+  await post('/credentials', { ...login, name: 'first' });
+  const { id } = await post('/credentials', { ...login, name: 'second' });
+  for (const [path, body] of [
+    [`/hosts/${target.hostId}`, { name: other.name }],
+    [`/credentials/${id}`, { ...login, name: 'first' }],
+    ['/credentials', { ...login, username: 'dba', name: 'first' }],
+  ] as const) {
+    const answer = await post(path, body);
+    expect.soft(answer, path).toHaveProperty('error.fields.name');
+    expect.soft(answer.status).toBeLessThan(500);
+  }
+});
+
+test('a bad schedule or certificate names its field', async () => {
+  const schedule = { cron: '0 8 * * 1', timeZone: 'UTC', language: 'en', channelIds: [] };
+  const receiver = { enabled: false, host: '127.0.0.1', port: 6514, tls: true, ca: '', clientCert: '' };
+  for (const [path, body, fields] of [
+    [`${cluster}/health/reports/schedule`, schedule, ['cron', 'timeZone']],
+    ['/settings/audit-forwarding', receiver, ['ca', 'clientCert']],
+  ] as const)
+    for (const field of fields)
+      expect(await wrongFields(path, { ...body, [field]: 'wrong' })).toEqual([field]);
+});
+
+test('audit forwarding keeps its framing if a change leaves it out', async () => {
+  const path = '/settings/audit-forwarding';
+  const receiver = { enabled: false, host: '127.0.0.1', port: 514, tls: false, ca: '', clientCert: '' };
+  await post(path, { ...receiver, framing: 'line' });
+  await post(path, receiver);
+  expect((await get(path)).receiver.framing).toBe('line');
+});
+
+test('an operator can read a draft with its secrets and send it back, but a viewer cannot read them', async () => {
+  const { id, revision, spec } = await post('/clusters', { name: 'draft', hostIds: [target.hostId] });
+  const path = `/clusters/${id}/draft`;
+  await post(path, {
+    revision,
+    spec: { ...spec, nodeSettings: [{ name: 's3SecretAccessKey', value: 'hush' }] },
+  });
+  const shown = await get(`${path}?secrets=shown`);
+  expect(shown.spec.nodeSettings[0].value).toBe('hush');
+  for (const masked of [
+    await post(path, { revision: shown.revision, spec: shown.spec }),
+    await get(path),
+    await get(`${path}?secrets=shown`, await tokenOf('vera', 'viewer')),
+  ])
+    expect(masked.spec.nodeSettings[0].value).toBe('***');
+});
+
+test('a target’s clusters can be sent back after one of them was removed', async () => {
+  const draft = await post('/clusters', { name: 'gone', hostIds: [target.hostId] });
+  const location = { kind: 'host', hostId: target.hostId, directory: '/data/vault' };
+  const clusterIds = [target.clusterId, draft.id];
+  const { id } = await post('/offsite-targets', { name: 'vault', location, clusterIds });
+  await post(`/clusters/${draft.id}/delete`, { confirm: 'gone' });
+  expect((await post(`/offsite-targets/${id}`, { clusterIds })).status).toBe(200);
+});
