@@ -1,8 +1,9 @@
+import { generateKeyPairSync } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { db } from '@/lib/platform/db/client';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import type { CredentialInput } from './credential-schemas';
-import { createCredential, updateCredential } from './credentials';
+import { createCredential, equalCredential, updateCredential } from './credentials';
 
 const anna = { userId: 'anna', userName: 'anna', role: 'administrator' } as const;
 
@@ -35,4 +36,17 @@ test('updating a credential without a name does not conflict with its own genera
   const id = await createCredential(login('deploy'), anna);
   await updateCredential(id, login('deploy'), anna);
   expect(await nameOf(id)).toBe('deploy');
+});
+
+test('a key that Deck converts is recognised when it is sent again', async () => {
+  const withNewKey = (): CredentialInput => ({
+    username: 'ci',
+    kind: 'key',
+    sudo: 'none',
+    privateKey: String(generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' })),
+  });
+  const input = withNewKey();
+  const id = await createCredential(input, anna);
+  expect(await equalCredential(input, anna)).toBe(id);
+  expect(await equalCredential(withNewKey(), anna)).toBeUndefined();
 });

@@ -5,7 +5,7 @@ import { AppError } from '@/lib/core/errors';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { seal } from '@/lib/platform/secrets/seal';
-import { usableKey } from '@/lib/protocols/ssh/private-key';
+import { keyDigest, usableKey } from '@/lib/protocols/ssh/private-key';
 import { CredentialInput, type CredentialRow } from './credential-schemas';
 import { secretsOf } from './target';
 
@@ -73,6 +73,12 @@ export async function createCredential(raw: CredentialInput, actor: Actor): Prom
   return id;
 }
 
+/** A converted key holds random bytes, so its text cannot be compared. */
+async function comparable(row: Parameters<typeof secretsOf>[0]): Promise<object> {
+  const { privateKey, passphrase, ...others } = secretsOf(row);
+  return { ...others, key: privateKey && (await keyDigest(privateKey, passphrase).catch(() => privateKey)) };
+}
+
 /** Returns the id of an equal credential. It compares only those that the actor may send anywhere, so it cannot be used to guess another user's password. */
 export async function equalCredential(raw: CredentialInput, actor: Actor): Promise<string | undefined> {
   const wanted = { id: '', ...rowOf('', await parseCredential(raw), actor) };
@@ -81,7 +87,9 @@ export async function equalCredential(raw: CredentialInput, actor: Actor): Promi
     where: { username, kind, sudo, workAs, ownerId, ...(raw.name && { name }) },
     orderBy: { createdAt: 'asc' },
   });
-  return rows.find((row) => isDeepStrictEqual(secretsOf(row), secretsOf(wanted)))?.id;
+  const secrets = await comparable(wanted);
+  for (const row of rows) if (isDeepStrictEqual(await comparable(row), secrets)) return row.id;
+  return undefined;
 }
 
 /** Replaces a credential's login and secrets, for all hosts that use it. */

@@ -2,7 +2,7 @@ import type { AnyAuthMethod, AuthenticationType, NextAuthHandler } from 'ssh2';
 import type { LoginTrace } from './handshake-errors';
 import type { SshTarget } from './types';
 
-type AuthSecrets = Pick<SshTarget, 'password' | 'privateKey' | 'passphrase'>;
+type AuthSecrets = Pick<SshTarget, 'password' | 'privateKey'>;
 
 /** Returns ssh2's authentication handler: the key first, then the password once. A wrong password is not repeated as `keyboard-interactive`, because hosts count attempts and lock accounts. */
 export function makeAuthChooser(username: string, secrets: AuthSecrets, trace: LoginTrace) {
@@ -32,7 +32,7 @@ function method(
   trace: LoginTrace,
 ): AnyAuthMethod {
   if (type === 'publickey') {
-    return { type, username, key: secrets.privateKey ?? '', passphrase: secrets.passphrase };
+    return { type, username, key: secrets.privateKey ?? '' };
   }
   const password = secrets.password ?? '';
   if (type === 'password') return { type, username, password };

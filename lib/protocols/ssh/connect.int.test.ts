@@ -1,10 +1,12 @@
-import { afterEach, beforeAll, describe, expect, test } from 'vitest';
+import ssh2 from 'ssh2';
+import { afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { isAppError } from '@/lib/core/errors';
 import { faultInTest } from '@/lib/testing/faults';
 import { fault, onHost, sandboxHost, sandboxTarget, short, until } from '@/lib/testing/ssh/sandbox';
 import { connectHost } from './connect';
 import { probeHostKey } from './host-key';
 import { SshPool } from './pool';
+import { unlockedKey } from './private-key';
 import type { HostConnection, SshTarget } from './types';
 
 const open: HostConnection[] = [];
@@ -24,6 +26,30 @@ describe('signing in', () => {
     async (user) => {
       const connection = await connect(await sandboxTarget(0, user));
       expect((await connection.exec('id -un', short)).stdout).toBe(`${user}\n`);
+    },
+  );
+
+  test.each(['ed25519', 'ecdsa', 'rsa -b 2048'])(
+    'a %s key with a passphrase is decrypted once, off the main thread',
+    async (type) => {
+      const passphrase = 'open-Sesame';
+      const allowed = '~ddb/.ssh/authorized_keys';
+      const privateKey = await onHost(
+        0,
+        `ssh-keygen -q -t ${type} -a 1 -N ${passphrase} -C locked -f /tmp/k && cat /tmp/k.pub >> ${allowed} && cat /tmp/k && rm /tmp/k /tmp/k.pub`,
+      );
+      const connects = vi.spyOn(ssh2.Client.prototype, 'connect');
+      const parses = vi.spyOn(ssh2.utils, 'parseKey');
+      onTestFinished(async () => {
+        vi.restoreAllMocks();
+        await onHost(0, `sed -i '/ locked$/d' ${allowed}`);
+      });
+      const target = { ...(await sandboxTarget(0, 'ddb')), password: undefined, privateKey, passphrase };
+      expect((await (await connect(target)).exec('id -un', short)).stdout).toBe('ddb\n');
+      expect(connects.mock.calls.map(([config]) => config.passphrase)).not.toContain(passphrase);
+      expect(parses.mock.calls.flat()).not.toContain(passphrase);
+      expect(unlockedKey(privateKey, passphrase)).toBe(unlockedKey(privateKey, passphrase));
+      await expect(connect({ ...target, passphrase: 'wrong' })).rejects.toMatchObject({ code: 'SSH-AUTH' });
     },
   );
 

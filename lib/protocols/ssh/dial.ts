@@ -5,11 +5,12 @@ import { untilAborted } from '@/lib/core/async/until-aborted';
 import { toAppError } from '@/lib/core/errors';
 import { singleton } from '@/lib/core/singleton';
 import { streamOf } from './channel-stream';
-import { cancelled, handshakeTimeout } from './errors';
+import { badKey, cancelled, handshakeTimeout } from './errors';
 import { checkPinned, type KeyCheck } from './fingerprint';
 import { DroppedEarly, shake } from './handshake';
 import { pausedError } from './logins';
 import { openSocket } from './open-socket';
+import { unlockedKey } from './private-key';
 import { noRouteOn, noRouteTo } from './route-errors';
 import { Carriers } from './tunnel-pool';
 import type { ConnectOptions, SshTarget } from './types';
@@ -30,10 +31,15 @@ export async function dial(
 ): Promise<Client> {
   const paused = pausedError('ssh', target);
   if (paused) throw paused;
+  const privateKey =
+    target.privateKey &&
+    (await unlockedKey(target.privateKey, target.passphrase).catch((error: unknown) => {
+      throw badKey(target.address, target.username, error);
+    }));
   const deadline = performance.now() + options.timeoutMs;
   for (let attempt = 1; ; attempt++) {
     try {
-      return await dialOnce(target, { ...options, deadline, checkKey });
+      return await dialOnce(target, { ...options, deadline, checkKey, privateKey });
     } catch (error) {
       if (!(error instanceof DroppedEarly)) throw error;
       const pauseMs = (100 + Math.random() * 300) * 2 ** attempt;

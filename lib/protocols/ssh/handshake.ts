@@ -39,6 +39,8 @@ interface Handshake extends ConnectOptions {
   /** As `performance.now()`. */
   deadline: number;
   checkKey: KeyCheck;
+  /** The target's key, without its passphrase. */
+  privateKey: string | undefined;
 }
 
 /**
@@ -48,7 +50,7 @@ interface Handshake extends ConnectOptions {
 export function shake(
   target: SshTarget,
   socket: Duplex,
-  { timeoutMs, signal, deadline, checkKey }: Handshake,
+  { timeoutMs, signal, deadline, checkKey, privateKey }: Handshake,
 ): Promise<Client> {
   const { address, username } = target;
   const client = new ssh2.Client();
@@ -109,7 +111,7 @@ export function shake(
     };
     client.on('error', ended);
     client.on('close', () => ended());
-    const choose = makeAuthChooser(username, target, trace);
+    const choose = makeAuthChooser(username, { password: target.password, privateKey }, trace);
     const authHandler: typeof choose = (...asked) => {
       if (slot) return choose(...asked);
       takeHostSlot('ssh', target, settled.signal)
@@ -125,8 +127,7 @@ export function shake(
       client.connect({
         sock: socket,
         username,
-        privateKey: target.privateKey,
-        passphrase: target.passphrase,
+        privateKey,
         authHandler,
         algorithms: preferring(target.hostKeyType),
         hostVerifier: (key: Buffer) => {

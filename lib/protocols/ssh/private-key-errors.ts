@@ -53,6 +53,14 @@ const CAUSES = {
       zh: '请在 PuTTYgen 中选择 Conversions → Export OpenSSH key，然后粘贴导出的文件。',
     },
   },
+  rounds: {
+    en: 'This key takes too long to decrypt.',
+    zh: '解密该私钥耗时过长。',
+    remedy: {
+      en: 'Save a copy with fewer rounds: ssh-keygen -p -a 16 -f FILE',
+      zh: '请用较少的轮数另存一份：ssh-keygen -p -a 16 -f 文件名',
+    },
+  },
   unknown: { en: 'This is not a private key.', zh: '这不是私钥。', remedy: pasteWhole },
 };
 

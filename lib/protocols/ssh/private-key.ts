@@ -1,9 +1,12 @@
 import { createPrivateKey } from 'node:crypto';
 import ssh2 from 'ssh2';
 import sshpk from 'sshpk';
-import { isAppError } from '@/lib/core/errors';
+import { type AppError, isAppError } from '@/lib/core/errors';
+import { sha256 } from '@/lib/core/sha256';
+import { singleton } from '@/lib/core/singleton';
 import { keyError } from './private-key-errors';
 import { decryptPuttyKey } from './private-key-putty';
+import { decryptKey } from './private-key-worker';
 
 /** A private key in a form that ssh2 reads, and the passphrase if it still needs one. */
 export interface UsableKey {
@@ -55,6 +58,38 @@ async function convert(text: string, passphrase: string | undefined): Promise<Us
   throw keyError(text.includes('BEGIN CERTIFICATE') ? 'certificate' : 'unknown');
 }
 
+function unreadable(text: string, { message }: Error): AppError {
+  if (/passphrase|encrypted/i.test(message) || text.includes('DEK-Info')) return keyError('locked');
+  return keyError(/unsupported.*key type/i.test(message) ? 'algorithm' : 'damaged');
+}
+
+async function unlock(text: string, passphrase: string): Promise<string> {
+  const pem = await decryptKey(text, passphrase);
+  if (typeof pem !== 'string') throw unreadable(text, pem);
+  return (await convert(pem, undefined)).privateKey;
+}
+
+const MAX_UNLOCKED = 1000;
+
+/** Returns a usable key without its passphrase. That is slow by design, so the result stays in memory. Throws CREDENTIAL-KEY. */
+export function unlockedKey(text: string, passphrase: string | undefined): Promise<string> {
+  if (!passphrase) return Promise.resolve(text);
+  const known = singleton('unlocked-keys', () => new Map<string, Promise<string>>());
+  const id = sha256(JSON.stringify([text, passphrase]));
+  const key = known.get(id) ?? unlock(text, passphrase);
+  if (known.size >= MAX_UNLOCKED) known.clear();
+  known.set(id, key);
+  key.catch(() => known.delete(id));
+  return key;
+}
+
+/** Returns a hash that is the same for every conversion of a key. Throws CREDENTIAL-KEY. */
+export async function keyDigest(text: string, passphrase: string | undefined): Promise<string> {
+  const parsed = ssh2.utils.parseKey(await unlockedKey(text, passphrase));
+  if (parsed instanceof Error) throw unreadable(text, parsed);
+  return sha256(parsed.getPrivatePEM());
+}
+
 /**
  * Returns a pasted OpenSSH, PEM, PKCS#8 or PuTTY key in a form that ssh2 reads. PKCS#8 and PuTTY keys come back decrypted.
  * Throws CREDENTIAL-KEY, which names the cause and repeats nothing of the key.
@@ -65,9 +100,6 @@ export async function usableKey(text: string, passphrase: string | undefined): P
       throw isAppError(error) ? error : keyError('damaged');
     },
   );
-  const parsed = ssh2.utils.parseKey(usable.privateKey, usable.passphrase);
-  if (!(parsed instanceof Error)) return usable;
-  if (/passphrase|encrypted/i.test(parsed.message) || usable.privateKey.includes('DEK-Info'))
-    throw keyError('locked');
-  throw keyError(/unsupported.*key type/i.test(parsed.message) ? 'algorithm' : 'damaged');
+  await keyDigest(usable.privateKey, usable.passphrase);
+  return usable;
 }
