@@ -3,7 +3,6 @@ import { AppError } from '@/lib/core/errors';
 import type { Text } from '@/lib/core/text';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import type { Tx } from '@/lib/platform/db/client';
-import { Prisma } from '@/lib/platform/db/generated/client';
 import { json } from '@/lib/runs/store';
 import { activeStatuses } from '@/lib/runs/transitions';
 import { nextOccurrence } from './schedule';
@@ -53,7 +52,7 @@ function scheduleColumns(input: PolicyFields, before: Policy | undefined, now: D
   return {
     cron,
     drillCron,
-    ...(newBackups && { nextBackupAt: next(cron), startError: Prisma.DbNull }),
+    ...(newBackups && { nextBackupAt: next(cron) }),
     ...(newDrills && { nextDrillAt: next(drillCron) }),
     ...((newBackups || newDrills) && { scheduledSince: now }),
   };
