@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { db } from '@/lib/platform/db/client';
 import { storeTarget } from '@/lib/testing/access/scene';
 import { cluster, get, post, target, tokenOf, withApi, wrongFields } from '@/lib/testing/api-calls';
+import { policyInput } from '@/lib/testing/table-backups';
 
 withApi();
 
@@ -78,4 +79,50 @@ test('a target’s clusters can be sent back after one of them was removed', asy
   const { id } = await post('/offsite-targets', { name: 'vault', location, clusterIds });
   await post(`/clusters/${draft.id}/delete`, { confirm: 'gone' });
   expect((await post(`/offsite-targets/${id}`, { clusterIds })).status).toBe(200);
+});
+
+test('a new schedule does not hide that a policy’s last backup could not start', async () => {
+  const { id } = await post(
+    `${cluster}/backup-policies`,
+    policyInput({ name: 'failing', cron: '0 2 * * *' }),
+  );
+  const startError = { code: 'PREFLIGHT-WRITE' };
+  await db().backupPolicy.update({ where: { id }, data: { startError } });
+  for (const change of [
+    { cron: '0 3 * * *' },
+    { timeZone: 'Asia/Tokyo' },
+    { enabled: false },
+    { enabled: true },
+  ]) {
+    expect(await post(`${cluster}/backup-policies/${id}`, change)).toMatchObject(change);
+    expect(await db().backupPolicy.findUnique({ where: { id } })).toMatchObject({ startError });
+  }
+});
+
+test('a cluster in containers gets no backup policy, because it could never run', async () => {
+  const { clusterId } = await storeTarget('boxed', 3);
+  await db().installation.updateMany({
+    where: { clusterId },
+    data: { start: { agent: { service: 'agent', project: '/opt/dolphindb' } } },
+  });
+  expect(await post(`/clusters/${clusterId}/backup-policies`, policyInput({}))).toHaveProperty(
+    'error.code',
+    'CONTAINER-NOT-YET',
+  );
+});
+
+test('the nodes behind a jump host are reached through SSH, unless the request says otherwise', async () => {
+  const { id: credentialId } = await post('/credentials', {
+    username: 'far',
+    kind: 'password',
+    password: 'hush',
+    sudo: 'none',
+  });
+  const added = async (addresses: string, more = {}) => {
+    const { ids } = await post('/hosts', { addresses, credentialId, viaId: target.hostId, ...more });
+    return (await get(`/hosts/${ids[0]}`)).nodePorts;
+  };
+  expect(await added('127.9.0.1')).toBe('ssh');
+  expect(await added('127.9.0.2', { nodePorts: 'direct' })).toBe('direct');
+  expect(await added('127.9.0.3', { viaId: null })).toBe('direct');
 });

@@ -111,14 +111,14 @@ export const hostRoutes: ApiRoute[] = [
     path: '/hosts',
     summary: 'Add hosts',
     description:
-      '`addresses` is text with addresses, ranges or `host:port`, separated by commas. Deck sends no secret to a host until you call `acceptHostKey`. Only administrators can set `viaId` and `nodePorts`.',
+      '`addresses` is text with addresses, ranges or `host:port`, separated by commas. Deck sends no secret to a host until you call `acceptHostKey`. Only administrators can set `viaId` and `nodePorts`, which is `ssh` by default behind a jump host.',
     exempt: 'deck-only',
     actions: ['addHostsAction'],
     body: AddHostsInput.omit({ way: true }).extend(HostRoute.partial().shape),
     response: z.object({ ids: z.array(z.string()) }),
     async handle({ body, actor }) {
       await requireIds(body);
-      const { viaId = null, nodePorts = 'direct', ...input } = body;
+      const { viaId = null, nodePorts = viaId ? 'ssh' : 'direct', ...input } = body;
       return { ids: await addHosts({ ...input, way: { viaId, nodePorts } }, actor) };
     },
   }),

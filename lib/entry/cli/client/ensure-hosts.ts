@@ -52,8 +52,9 @@ async function ensureRecord(
 ): Promise<Host | undefined> {
   const { address, login, nodeAddress, nodePorts } = wanted;
   const viaId = jumpHostId(all, wanted);
-  const settings = { viaId, nodeAddress, nodePorts };
   let host = hostIn(all, wanted);
+  const getsJumpHost = viaId && !host?.viaId;
+  const settings = { viaId, nodeAddress, nodePorts: nodePorts ?? (getsJumpHost ? 'ssh' : undefined) };
   if (options.dryRun) {
     if (login && 'credential' in login && !host) await credentialIdOf(login, context);
     if (host && !differs(host, settings)) return host;

@@ -57,7 +57,7 @@ function hostsOf(spec: ClusterSpec, stored: Stored, withLogins: boolean): object
       ...(row.address !== host.address && { address: row.address }),
       ...(row.port !== 22 && { port: row.port }),
       ...(withLogins && row.via && { via: row.via.name }),
-      ...(row.nodePorts !== 'direct' && { nodePorts: row.nodePorts }),
+      ...((row.nodePorts !== 'direct' || row.via) && { nodePorts: row.nodePorts }),
     };
     return { ...host, hostKey: row.hostKey ?? undefined, ...(!dequal(ssh, {}) && { ssh }) };
   });
