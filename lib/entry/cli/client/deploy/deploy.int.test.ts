@@ -175,3 +175,18 @@ test('the host check finds a backup directory that the user cannot write to, and
   expect(await fixes()).toEqual([undefined]);
   expect(await onHost(0, 'stat -c %U /srv/shared /srv/backups/*')).toBe('root\nddb');
 });
+
+test('a draft that another command changes during the host check is not deployed', async () => {
+  onTestFinished(async () => void (await db().cluster.deleteMany()));
+  writeFileSync(join(dir, 'c.yaml'), FILE);
+  const context = client({ accept: ['V-PTH-15'] }, 'administrator');
+  const post = context.api.post.bind(context.api);
+  context.api.post = async (path, ...rest) => {
+    if (path.endsWith('/pre-check')) await db().backupPolicy.updateMany({ data: { keepDaily: 1 } });
+    if (path.includes('/operations/')) throw new Error('the deployment went ahead');
+    return post(path, ...rest);
+  };
+  await expect(deploy(join(dir, 'c.yaml'), context)).rejects.toMatchObject(
+    seen('CLUSTER-FILE-DIFFERS', /keepDaily: the file has 7/),
+  );
+});

@@ -2,7 +2,7 @@ import { AppError } from '@/lib/core/errors';
 import type { DryRun } from '@/lib/entry/api/routes/operations';
 import type { Context } from '../context';
 import { EXIT, failure } from '../failure';
-import { differs, type Existing } from './compare';
+import { compare, differs, type Existing } from './compare';
 import type { Wanted } from './wanted';
 
 const START_STAGES = ['controllers', 'agents', 'nodes'];
@@ -45,4 +45,16 @@ export async function requireMayStore(
   const isOwn = !draft.lastRun && draft.own;
   if (!isOwn && !context.flags.force) throw differs(wanted, draft, context);
   if (draft.lastRun) await requireStopped(wanted, draft, context);
+}
+
+/** Throws if the draft no longer equals the file that was just stored in it. */
+export async function requireUnchanged(wanted: Wanted, id: string, context: Context): Promise<void> {
+  const draft = await compare({ ...wanted, password: undefined }, id, context);
+  if (draft.differences.length === 0) return;
+  throw differs(wanted, draft, context, [
+    {
+      en: 'Another command or user has just changed the draft, so this command started nothing. Agree on one file, and repeat the command.',
+      zh: '草稿刚被其他命令或用户修改，因此本命令未启动任何任务。请确定使用哪个文件后重新执行命令。',
+    },
+  ]);
 }

@@ -12,7 +12,7 @@ import { idempotencyKey, startOperation, startOptions } from '../start';
 import { provide } from './artifacts';
 import { checkAndFix, preCheck } from './checks';
 import { compare, differs, type Existing } from './compare';
-import { requireMayStore } from './guards';
+import { requireMayStore, requireUnchanged } from './guards';
 import { checkAgainstDeck, connectHosts, showPlan, storeDraft } from './prepare';
 import { verify } from './verify';
 import { readWanted, type Wanted } from './wanted';
@@ -87,6 +87,7 @@ async function begin(wanted: Wanted, draft: Existing | undefined, context: Conte
   if (!context.flags['dry-run']) {
     const id = await storeDraft(checked, draft, context);
     const reminders = await preCheck(id, context);
+    await requireUnchanged(wanted, id, context);
     const outcome = await start(id, wanted, context);
     for (const line of reminders) context.out.progress(line);
     return outcome;
