@@ -43,9 +43,11 @@ export function* observeHosts(scene: Scene): Iterable<Observed> {
     const lost = known.every(({ health }) => health === 'unreachable');
     if (!lost && isIgnored(scene, address)) continue;
     const aliases = namesOf(nodes);
+    // The fault may be in the tunnel, while the host itself is up.
+    const why = lost ? known.find(({ throughSsh }) => throughSsh)?.evidence : undefined;
     const message = {
-      en: `Host ${address} is not responding. Affected nodes: ${aliases}.`,
-      zh: `主机 ${address} 无响应，受影响的节点：${aliases}。`,
+      en: `Host ${address} is not responding. Affected nodes: ${aliases}.${why ? ` ${why.en}` : ''}`,
+      zh: `主机 ${address} 无响应，受影响的节点：${aliases}。${why?.zh ?? ''}`,
     };
     yield {
       subject: address,

@@ -2,6 +2,7 @@ import { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { messageAndRemedy, toAppError } from '@/lib/core/errors';
 import { openNodeTunnel } from '@/lib/protocols/dolphindb/tunnel-hook';
+import { isRefusedByTarget } from '@/lib/protocols/ssh/route-errors';
 import type { PortSeen } from './decide';
 
 export interface Address {
@@ -11,6 +12,7 @@ export interface Address {
 
 /** These errors mean that nothing is listening. Any other counts as no response. */
 const REFUSALS = new Set(['ECONNREFUSED', 'ECONNRESET']);
+const resultOf = (code = ''): PortSeen['result'] => (REFUSALS.has(code) ? 'refuses' : 'silent');
 
 /** A probe through a tunnel may need a new SSH connection first, so it gets more time. */
 const DETOUR_MS = 4000;
@@ -35,11 +37,15 @@ export async function probePort(
       ? { result: 'accepts', throughSsh: true }
       : { result: await straight(address, timeoutMs, keep) };
   } catch (error) {
+    const { code = '' } = error as NodeJS.ErrnoException;
+    // A direct connection to the host's SSH address fails with a system error.
+    if (/^E[A-Z_]+$/.test(code)) return { result: resultOf(code) };
     const failure = toAppError(error);
-    const isRefused = /refused/i.test(failure.detail.seen ?? '');
     return {
       throughSsh: true,
-      ...(isRefused ? { result: 'refuses' } : { result: 'silent', why: messageAndRemedy(failure) }),
+      ...(isRefusedByTarget(failure)
+        ? { result: 'refuses' }
+        : { result: 'silent', why: messageAndRemedy(failure) }),
     };
   }
 }
@@ -61,9 +67,7 @@ function straight(
     // timeout.
     const timer = setTimeout(() => setImmediate(() => socket.connecting && end('silent')), timeoutMs);
     socket.once('connect', () => end('accepts'));
-    socket.on('error', (error: NodeJS.ErrnoException) =>
-      end(REFUSALS.has(error.code ?? '') ? 'refuses' : 'silent'),
-    );
+    socket.on('error', (error: NodeJS.ErrnoException) => end(resultOf(error.code)));
     socket.connect({ host, port });
   });
 }

@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError, isAppError } from '@/lib/core/errors';
 
 interface NodeLocation {
   address: string;
@@ -6,15 +6,13 @@ interface NodeLocation {
 }
 
 /** Returns SSH-UNREACHABLE for a target whose jump host Deck cannot reach. */
-export function noRouteTo(
-  { address, port }: NodeLocation,
-  via: NodeLocation,
-  { text, detail }: AppError,
-): AppError {
+export function noRouteTo({ address, port }: NodeLocation, via: NodeLocation, cause: AppError): AppError {
+  const { text, detail } = cause;
   return new AppError('SSH-UNREACHABLE', {
     en: `Deck cannot connect to the jump host ${via.address}, which it needs to reach ${address}:${port}: ${text.en}`,
     zh: `Deck 须经跳板机 ${via.address} 连接 ${address}:${port}，但无法连接该跳板机：${text.zh}`,
     ...detail,
+    cause,
   });
 }
 
@@ -37,6 +35,10 @@ export function noRouteOn(
     },
   });
 }
+
+/** Returns whether the target's own port refused the connection, and not a host on the way to it. */
+export const isRefusedByTarget = ({ detail: { cause, seen = '' } }: AppError): boolean =>
+  !isAppError(cause) && /refused/i.test(seen);
 
 function notForwarded(site: string, via: string, detail: { seen: string; cause: unknown }): AppError {
   return new AppError('SSH-UNREACHABLE', {

@@ -16,6 +16,9 @@ const Health = named(
     at: Time.describe('When Deck last confirmed this status.'),
     healthy: z.boolean().describe('True if every node is running and the cluster has a leader controller.'),
     running: z.number().describe('The number of running nodes.'),
+    unreachable: z
+      .number()
+      .describe('The number of nodes whose host Deck cannot reach. They may be running.'),
     total: z.number(),
     leader: z.string().nullable().describe('A running standalone server counts as its own leader.'),
     quorum: z.object({ alive: z.number(), total: z.number() }).optional(),
@@ -76,6 +79,7 @@ function statusView({ at, leader, nodes, ...rest }: ClusterStatus): Status {
     at: new Date(at).toISOString(),
     healthy: running === nodes.length && leader !== null,
     running,
+    unreachable: nodes.filter(({ health }) => health === 'unreachable').length,
     total: nodes.length,
     leader: leader?.alias ?? null,
     nodes: nodes.map((node) => ({ ...node, since: new Date(node.since).toISOString() })),

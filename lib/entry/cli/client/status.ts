@@ -26,6 +26,7 @@ function stateOf({ deployed, health }: Cluster): Text {
   if (!deployed) return { en: 'draft', zh: '草稿' };
   if (!health) return healthWords.unknown;
   if (health.healthy) return { en: 'healthy', zh: '正常' };
+  if (health.running === 0 && health.unreachable > 0) return healthWords.unreachable;
   return health.running === 0 ? { en: 'down', zh: '不可用' } : { en: 'degraded', zh: '部分异常' };
 }
 
