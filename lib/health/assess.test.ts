@@ -116,6 +116,7 @@ test.each([
   ['no-backup-policy', set('scene.facts.protection.policies.0.policy.enabled', false)],
   ['not-backed-up', set('scene.facts.protection.databases.0.verdict', 'not-backed-up')],
   ['backup-unscheduled', set('scene.facts.protection.databases.0.backupDueAt', undefined)],
+  ['backup-selection', set('scene.facts.protection.policies.0.missing', ['dfs://trdes'])],
   ['backup-blocked', set('scene.facts.protection.policies.0.obstacle', text('Its node is gone'))],
   ['no-channel', set('coverage.channels', [])],
   ['alerts-unsent', set('coverage.unsent', ['node-down'])],

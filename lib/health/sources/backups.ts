@@ -66,6 +66,18 @@ function* tableGaps({ policies, databases }: Protection): Iterable<Found> {
         subject: policy.name,
         message: obstacle,
       };
+  for (const { policy, missing = [] } of enabled)
+    for (const each of affected(missing))
+      yield {
+        ...each,
+        key: 'backup-selection',
+        title: { en: 'A backup policy selects data that does not exist', zh: '备份策略选择了不存在的库表' },
+        subject: policy.name,
+        remedy: {
+          en: 'Correct the names in the policy, or remove them.',
+          zh: '请更正策略中的名称，或将其移除。',
+        },
+      };
   for (const found of BY_VERDICT)
     for (const each of affected(
       databases.filter(({ verdict }) => verdict === found.key).map(({ path }) => path),

@@ -121,3 +121,12 @@ test('a policy cannot be relied on while the node with its newest restore point 
     obstaclesOf(clusterId, [policies[0].policy], points, (alias) => (alias === 'n' ? health : 'running'));
   expect([(await obstacles('running')).size, (await obstacles('unreachable')).size]).toEqual([0, 1]);
 });
+
+test('a policy lists what it selects but the cluster lacks, once the databases are known', async () => {
+  const selection = [{ database: 'dfs://a', tables: ['t', 'u'] }, { database: 'dfs://typo' }];
+  await db().backupPolicy.update({ where: { id: await policy() }, data: { selection } });
+  const missing = async () => (await protectionOf(clusterId, now)).policies[0]?.missing;
+  expect(await missing()).toEqual(['dfs://a/u', 'dfs://typo']);
+  await db().knownDatabases.deleteMany();
+  expect(await missing()).toBeUndefined();
+});

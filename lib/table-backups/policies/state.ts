@@ -10,7 +10,7 @@ import { activeStatuses } from '@/lib/runs/transitions';
 import type { RunError, RunStatus } from '@/lib/runs/view';
 import type { Damage } from '@/lib/table-backups/restore-points/evidence';
 import type { DatabaseSummary } from '@/lib/table-backups/restore-points/manifest';
-import { selectedTables } from '@/lib/table-backups/restore-points/selection';
+import { missingFrom, selectedTables } from '@/lib/table-backups/restore-points/selection';
 import { type Point, type Policy, pointsOf, policiesOf } from '@/lib/table-backups/restore-points/store';
 import { assess, type DatabaseProtection, GRACE_HOURS, type PassedDrill } from './assess';
 import { decidingDrill } from './failed-drill';
@@ -36,6 +36,8 @@ export interface PolicyState {
   drill?: Attempt | undefined;
   /** Why its next backup cannot start. */
   obstacle?: Text | undefined;
+  /** The databases and tables that it selects, but that do not exist. */
+  missing?: string[] | undefined;
 }
 
 export interface Protection {
@@ -126,6 +128,7 @@ export async function protectionOf(clusterId: string, now = Date.now()): Promise
     policies.map(async (policy) => ({
       ...(await policyState(policy, known?.databases ?? [])),
       obstacle: obstacles.get(policy.id),
+      missing: known && missingFrom(policy.selection, known.databases),
     })),
   );
   const names = (has: (state: PolicyState) => unknown) => states.filter(has).map(({ policy }) => policy.name);
