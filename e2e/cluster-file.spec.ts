@@ -117,7 +117,8 @@ test('a standalone server is deployed, taken over and copied, and changes behind
   write('prod.yaml', file);
   write('broken.yaml', `${file}  volumes: /srv/not-writable\n`);
   expect(await run('deploy broken.yaml', 3)).toContain('[--fix]');
-  await run('deploy broken.yaml --fix', 1);
+  expect(await run('deploy broken.yaml --fix', 3)).toMatch(/V-PTH-15: .*not-writable/);
+  await run('deploy broken.yaml --accept V-PTH-15', 1);
   expect(await run('deploy prod.yaml', 3)).toContain('--force');
   expect(await run('deploy prod.yaml --force')).not.toMatch(/leader|controller|agent|replica/i);
 

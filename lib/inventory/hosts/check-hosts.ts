@@ -53,7 +53,11 @@ export async function inspectHost(
   });
   const target = await targetFor(hostId);
   return withHost(hostId, async (conn) => {
-    const directories = [planned?.installDir || [], planned?.backupDirs ?? []].flat();
+    const directories = [
+      ...new Set(
+        [planned?.installDir, planned?.backupDirs, planned?.dataPaths].flatMap((each) => each || []),
+      ),
+    ];
     const facts = await gatherFacts(conn, { directories });
     const free = planned?.ports?.[0] ?? (clusters.length === 0 ? FIRST_PORT : undefined);
     const throughSsh = isThroughSsh(host);

@@ -5,6 +5,7 @@ import { nodesOn } from '@/lib/core/topology/nodes';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { checkBetweenHosts } from '@/lib/inventory/hosts/check-connectivity';
 import { fixHost, inspectHost } from '@/lib/inventory/hosts/check-hosts';
+import { dataOf } from '@/lib/inventory/hosts/claims';
 import { forNodes } from '@/lib/inventory/hosts/node-address';
 import type { PlannedUse } from '@/lib/inventory/hosts/probe/pre-checks';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
@@ -32,16 +33,17 @@ async function planned(clusterId: string) {
   const { image, arch, sizeBytes } = cluster.package ?? {};
   const needBytes = Number(sizeBytes ?? 0) + (contents.unpackedBytes ?? 0);
   // The installation directory has its own check, and must stay empty.
-  const outside = cluster.backupPolicies.filter(
-    ({ directory }) => !`${directory}/`.startsWith(`${cluster.installDir}/`),
-  );
+  const isOutside = (path: string): boolean => !`${path}/`.startsWith(`${cluster.installDir}/`);
+  // A container's paths are not the host's.
+  const data = image ? [] : dataOf(spec);
   const backupDirs = (address: string): string[] =>
-    outside
+    cluster.backupPolicies
       .filter(({ nodeAlias }) => nodesOn(spec, address).some(({ alias }) => alias === nodeAlias))
       .map(({ directory }) => directory);
   const plannedUse = (address: string): PlannedUse => ({
     installDir: cluster.installDir,
-    backupDirs: [...new Set(backupDirs(address))],
+    backupDirs: backupDirs(address).filter(isOutside),
+    dataPaths: data.flatMap(({ host, dir }) => (host === address ? dir : [])).filter(isOutside),
     clusterId,
     ports: nodesOn(spec, address).map((n) => n.port),
     ...(needBytes > 0 ? { needBytes } : {}),

@@ -5,7 +5,7 @@ import { AppError } from '@/lib/core/errors';
 import type { Text } from '@/lib/core/text';
 import { RemoteCommandError } from '@/lib/protocols/ssh/errors';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
-import { needsCreating } from './check-backup-directories';
+import { needsCreating } from './check-writable';
 import {
   closedParent,
   createInstallDir,

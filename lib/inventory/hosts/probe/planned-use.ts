@@ -8,6 +8,8 @@ export interface PlannedUse {
   clusterId?: string;
   /** The directories of the backup policies that write to this host. */
   backupDirs?: string[];
+  /** Where the nodes write outside the installation directory. */
+  dataPaths?: string[];
   /** The ports of all nodes on this host. */
   ports?: number[];
   /** Space needed for the package and its unzipped files together. */

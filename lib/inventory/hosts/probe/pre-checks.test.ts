@@ -243,3 +243,13 @@ test.each<[string, Partial<typeof directory>, string[]]>([
   const directories = [directory, { ...directory, ...change, path: '/备份' }];
   expect(found({ directories }, { backupDirs: ['/备份'] })).toEqual(findings);
 });
+
+test.each<[string, Partial<typeof directory>, string[]]>([
+  ['missing, and the user can create it', { exists: false, writable: false }, []],
+  ['a writable file, such as a log', { exists: false, other: true, nearestWritable: false }, []],
+  ['missing, perhaps with its disk', { exists: false, nearestWritable: false }, ['error V-PTH-15']],
+  ['another user’s', { writable: false }, ['error V-PTH-15']],
+])('a node’s path that is %s', (_, change, findings) => {
+  const directories = [directory, { ...directory, ...change, path: '/ssd/1' }];
+  expect(found({ directories }, { dataPaths: ['/ssd/1'] })).toEqual(findings);
+});

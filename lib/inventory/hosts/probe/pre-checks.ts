@@ -1,8 +1,8 @@
 import type { Finding, Severity } from '@/lib/core/finding';
-import { checkBackupDirectories } from './check-backup-directories';
 import { checkPrograms } from './check-programs';
 import { checkStorage } from './check-storage';
 import { checkSystem } from './check-system';
+import { checkBackupDirectories, checkDataPaths } from './check-writable';
 import type { HostFacts } from './facts-schema';
 import type { PlannedUse } from './planned-use';
 
@@ -14,6 +14,7 @@ const ORDER: Severity[] = ['error', 'warning', 'info'];
 export function preChecks(facts: HostFacts, plan: PlannedUse = {}): Finding[] {
   return [
     ...checkStorage(facts, plan),
+    ...checkDataPaths(facts, plan),
     ...checkBackupDirectories(facts, plan),
     ...checkPrograms(facts, plan),
     ...checkSystem(facts, plan),

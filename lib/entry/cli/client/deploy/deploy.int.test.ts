@@ -132,7 +132,7 @@ test.each([
 ])('%s is not deployed on the files of another node, even behind a link', async (_, settings) => {
   await onHost(
     0,
-    'mkdir -p /tmp/used/real/datanode1/a && cd /tmp/used && touch real/datanode1/a/rows && ln -s real link',
+    'mkdir -p /tmp/used/real/datanode1/a && cd /tmp/used && touch real/datanode1/a/rows && chmod 777 real real/* && ln -s real link',
   );
   onTestFinished(async () => {
     await onHost(0, 'rm -r /tmp/used');

@@ -34,3 +34,20 @@ export function checkBackupDirectories(
       });
     });
 }
+
+/** Checks that the nodes can write to their paths. There is no fix, because a missing path may be a disk that is not mounted. */
+export function checkDataPaths({ user, directories }: HostFacts, { dataPaths = [] }: PlannedUse): Finding[] {
+  return directories
+    .filter((each) => dataPaths.includes(each.path) && !(each.other ? each.writable : isWritable(each)))
+    .map(({ path, nearest }) =>
+      finding.error('V-PTH-15', {
+        en: `${user.name} cannot write to ${path}, which a node’s settings name.`,
+        zh: `节点配置使用了 ${path}，但用户 ${user.name} 无法写入。`,
+        seen: nearest,
+        remedy: {
+          en: `Check the path and that its disk is mounted. Then create the directory as root, and make ${user.name} its owner.`,
+          zh: `请确认路径正确且磁盘已挂载，然后以 root 创建该目录，并将属主设为 ${user.name}。`,
+        },
+      }),
+    );
+}
