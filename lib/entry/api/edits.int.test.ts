@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { db } from '@/lib/platform/db/client';
 import { storeTarget } from '@/lib/testing/access/scene';
-import { cluster, get, post, target, tokenOf, withApi, wrongFields } from '@/lib/testing/api-calls';
+import { cluster, get, post, target, tokenOf, tomorrow, withApi, wrongFields } from '@/lib/testing/api-calls';
 import { policyInput } from '@/lib/testing/table-backups';
 
 withApi();
@@ -125,4 +125,22 @@ test('the nodes behind a jump host are reached through SSH, unless the request s
   expect(await added('127.9.0.1')).toBe('ssh');
   expect(await added('127.9.0.2', { nodePorts: 'direct' })).toBe('direct');
   expect(await added('127.9.0.3', { viaId: null })).toBe('direct');
+});
+
+test('an empty value, such as an unset variable, does not mean everything', async () => {
+  const grant = { how: 'grant', right: 'TABLE_READ', object: '' };
+  expect(await wrongFields(`${cluster}/accounts/trader/rights`, grant)).toEqual(['object']);
+  expect(await wrongFields('/silences', { subject: ' ', reason: 'CHG-4', endsAt: tomorrow() })).toEqual([
+    'subject',
+  ]);
+});
+
+test('an export names the parameters that a deployment would reject', async () => {
+  const { id, revision, spec } = await post('/clusters', { name: 'odd', hostIds: [target.hostId] });
+  expect(JSON.stringify((await get(`/clusters/${id}/export`)).notes)).not.toContain('does not know');
+  await post(`/clusters/${id}/draft`, {
+    revision,
+    spec: { ...spec, nodeSettings: [{ name: 'ownKnob', value: '1' }] },
+  });
+  expect(JSON.stringify((await get(`/clusters/${id}/export`)).notes)).toMatch(/does not know.*ownKnob/);
 });

@@ -12,9 +12,11 @@ import {
   resetAccountPassword,
   setMembers,
 } from '@/lib/workspace/accounts/accounts';
+import { rights } from '@/lib/workspace/accounts/rights';
 import { AccountRef, GroupInput, NewAccount, NewPassword, RightChange } from '@/lib/workspace/accounts/types';
 import { OwnAccountsInput, setOwnAccounts } from '@/lib/workspace/query/own-account';
 import { forward } from '../forward';
+import { invalidField } from '../parse';
 import { type ApiRoute, route } from '../route';
 
 const Names = z.array(z.string());
@@ -92,7 +94,12 @@ export const accountRoutes: ApiRoute[] = [
       '`object` is the path of a table or database, a prefix of database paths, or `*`. It is empty for a cluster-wide permission.',
     actions: ['changeRightAction'],
     input: RightChange,
-    run: changeRight,
+    run(change, actor) {
+      // In a script, an empty value is more likely an unset variable.
+      if (change.object === '' && rights[change.right].scope !== 'cluster')
+        invalidField(['object'], 'Give a path, or * for all');
+      return changeRight(change, actor);
+    },
   }),
   forward({
     ...write,

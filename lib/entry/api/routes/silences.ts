@@ -36,7 +36,9 @@ const routesAt = (
     description:
       'Without `rule` or `subject`, it matches every rule or subject. `endsAt` is at most 90 days ahead.',
     actions: ['createSilenceAction'],
-    body: SilenceInput.omit({ clusterId: true }),
+    body: SilenceInput.omit({ clusterId: true }).extend({
+      subject: SilenceInput.shape.subject.unwrap().min(1).optional(),
+    }),
     response: Silence,
     async handle({ params, body, actor }) {
       const id = await createSilence({ ...body, ...(params as object) }, actor);

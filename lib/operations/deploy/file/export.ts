@@ -7,6 +7,7 @@ import { type ClusterView, InstallDir } from '@/lib/cluster/records/schemas';
 import { nextSpec } from '@/lib/cluster/revisions/next-spec';
 import { readOverrides } from '@/lib/cluster/revisions/read-overrides';
 import { newestApplied } from '@/lib/cluster/revisions/store';
+import { parameter } from '@/lib/core/config/catalogue';
 import type { Text } from '@/lib/core/text';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { forNodes } from '@/lib/inventory/hosts/node-address';
@@ -108,6 +109,13 @@ function settingNotes(spec: ClusterSpec): Text[] {
     /(preloadModules|enableHTTPS)$/.test(key) ? !/^(0|false)$/i.test(value) : /\.dos$/.test(value),
   );
   return [
+    ...listing(
+      entries.map(([key]) => key).filter((key) => !parameter(key.split('.').at(-1) ?? '')),
+      {
+        en: 'Deck does not know these parameters. For a copy, remove them and set them after the deployment',
+        zh: 'Deck 不认识以下参数。复制集群时请先删除，部署后再设置',
+      },
+    ),
     ...listing(
       withAddress.map(([key]) => key),
       {
