@@ -37,8 +37,11 @@ const BY_VERDICT: (Omit<Found, 'message'> & { key: Verdict })[] = [
   },
 ];
 
-const affected = (names: string[]): Pick<Problem, 'message' | 'names'>[] =>
-  aboutAll(names, ({ en, zh }) => ({ en: `Databases: ${en}.`, zh: `数据库：${zh}。` })).filter(
+const affected = (
+  names: string[],
+  label: Text = { en: 'Databases', zh: '数据库' },
+): Pick<Problem, 'message' | 'names'>[] =>
+  aboutAll(names, ({ en, zh }) => ({ en: `${label.en}: ${en}.`, zh: `${label.zh}：${zh}。` })).filter(
     ({ state }) => state === 'bad',
   );
 
@@ -67,7 +70,7 @@ function* tableGaps({ policies, databases }: Protection): Iterable<Found> {
         message: obstacle,
       };
   for (const { policy, missing = [] } of enabled)
-    for (const each of affected(missing))
+    for (const each of affected(missing, { en: 'Not found', zh: '未找到' }))
       yield {
         ...each,
         key: 'backup-selection',

@@ -19,6 +19,19 @@ export interface PreCheckReport {
   at: string;
 }
 
+/** The installation directory has its own check, and must stay empty. */
+const outside = (installDir: string, paths: string[]): string[] =>
+  paths.filter((path) => !`${path}/`.startsWith(`${installDir}/`));
+
+/** Returns where these nodes write outside the installation directory. Not for containers, whose paths are not the host's. */
+export function dataPathsOf(spec: ClusterSpec, nodes: { alias: string }[], installDir: string): string[] {
+  const own = dataOf(spec).filter(({ alias }) => nodes.some((node) => node.alias === alias));
+  return outside(
+    installDir,
+    own.map(({ dir }) => dir),
+  );
+}
+
 async function planned(clusterId: string) {
   const cluster = await db().cluster.findUniqueOrThrow({
     where: { id: clusterId },
@@ -32,18 +45,14 @@ async function planned(clusterId: string) {
   const contents = (cluster.package?.contents ?? {}) as { unpackedBytes?: number };
   const { image, arch, sizeBytes } = cluster.package ?? {};
   const needBytes = Number(sizeBytes ?? 0) + (contents.unpackedBytes ?? 0);
-  // The installation directory has its own check, and must stay empty.
-  const isOutside = (path: string): boolean => !`${path}/`.startsWith(`${cluster.installDir}/`);
-  // A container's paths are not the host's.
-  const data = image ? [] : dataOf(spec);
   const backupDirs = (address: string): string[] =>
     cluster.backupPolicies
       .filter(({ nodeAlias }) => nodesOn(spec, address).some(({ alias }) => alias === nodeAlias))
       .map(({ directory }) => directory);
   const plannedUse = (address: string): PlannedUse => ({
     installDir: cluster.installDir,
-    backupDirs: backupDirs(address).filter(isOutside),
-    dataPaths: data.flatMap(({ host, dir }) => (host === address ? dir : [])).filter(isOutside),
+    backupDirs: outside(cluster.installDir, backupDirs(address)),
+    dataPaths: image ? [] : dataPathsOf(spec, nodesOn(spec, address), cluster.installDir),
     clusterId,
     ports: nodesOn(spec, address).map((n) => n.port),
     ...(needBytes > 0 ? { needBytes } : {}),

@@ -7,8 +7,9 @@ import { changedSpec, type NodeChange } from '@/lib/core/topology/change-nodes';
 import { nodesOn } from '@/lib/core/topology/nodes';
 import { checkJoining } from '@/lib/inventory/hosts/check-connectivity';
 import { forNodes } from '@/lib/inventory/hosts/node-address';
+import type { PlannedUse } from '@/lib/inventory/hosts/probe/planned-use';
 import type { PlannedPackage } from '@/lib/inventory/packages/to-plan-package';
-import { findingsFor } from '@/lib/operations/deploy/pre-check';
+import { dataPathsOf, findingsFor } from '@/lib/operations/deploy/pre-check';
 import { db } from '@/lib/platform/db/client';
 import type { Host } from '@/lib/platform/db/generated/client';
 import type { JoiningHost } from './schemas';
@@ -37,12 +38,12 @@ export async function joiningHosts({ hosts }: Pick<ResolvedCluster, 'hosts'>): P
 async function findingsOn(
   { id, address }: JoiningHost,
   { id: clusterId, installDir }: ResolvedCluster,
-  ports: number[],
+  ofNodes: Pick<PlannedUse, 'ports' | 'dataPaths'>,
   pkg?: PlannedPackage,
 ): Promise<Finding[]> {
   const needBytes = (pkg?.sizeBytes ?? 0) + (pkg?.unpackedBytes ?? 0);
   const needs = { ...(needBytes > 0 && { needBytes }), arch: pkg?.arch, containers: pkg?.image };
-  const use = { installDir, clusterId, ports, ...needs };
+  const use = { installDir, clusterId, ...ofNodes, ...needs };
   return findingsFor(id, address, use);
 }
 
@@ -64,7 +65,14 @@ export async function hostFindings(
   const portsOf = (address: string) => nodesOn(after, address).map(({ port }) => port);
   const joining = known.filter(({ address }) => nodeChange.hosts.some((host) => host.address === address));
   const missing = nodeChange.hosts.filter(({ address }) => !joining.some((host) => host.address === address));
-  const checks = joining.map((host) => findingsOn(host, cluster, portsOf(host.address), pkg));
+  const checks = joining.map((host) => {
+    // A move checks its own paths.
+    const added = nodeChange.add.filter(
+      (node) => node.host === host.address && !nodeChange.remove.includes(node.alias),
+    );
+    const dataPaths = pkg?.image ? [] : dataPathsOf(after, added, cluster.installDir);
+    return findingsOn(host, cluster, { ports: portsOf(host.address), dataPaths }, pkg);
+  });
   const found = [...missing.map(({ address }) => unknown(address)), ...(await Promise.all(checks)).flat()];
   if (joining.length === 0 || found.some(({ severity }) => severity === 'error')) return found;
   // Otherwise a blocked port between old and new hosts would be noticed only after the cluster is stopped.

@@ -2,7 +2,7 @@ import type { Duplex } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Client } from 'ssh2';
 import { untilAborted } from '@/lib/core/async/until-aborted';
-import { toAppError } from '@/lib/core/errors';
+import { isAppError, toAppError } from '@/lib/core/errors';
 import { singleton } from '@/lib/core/singleton';
 import { streamOf } from './channel-stream';
 import { badKey, cancelled, handshakeTimeout } from './errors';
@@ -31,11 +31,7 @@ export async function dial(
 ): Promise<Client> {
   const paused = pausedError('ssh', target);
   if (paused) throw paused;
-  const privateKey =
-    target.privateKey &&
-    (await unlockedKey(target.privateKey, target.passphrase).catch((error: unknown) => {
-      throw badKey(target.address, target.username, error);
-    }));
+  const privateKey = await keyOf(target, options);
   const deadline = performance.now() + options.timeoutMs;
   for (let attempt = 1; ; attempt++) {
     try {
@@ -47,6 +43,17 @@ export async function dial(
       await sleep(pauseMs);
     }
   }
+}
+
+function keyOf(
+  { address, username, privateKey, passphrase }: SshTarget,
+  { signal }: ConnectOptions,
+): Promise<string> | undefined {
+  if (!privateKey) return undefined;
+  const key = unlockedKey(privateKey, passphrase).catch((error: unknown) => {
+    throw isAppError(error) ? badKey(address, username, error) : error;
+  });
+  return signal ? untilAborted(key, signal, () => cancelled(address, 'connect')) : key;
 }
 
 async function dialOnce(target: SshTarget, handshake: Parameters<typeof shake>[2]): Promise<Client> {

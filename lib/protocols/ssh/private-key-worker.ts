@@ -35,8 +35,8 @@ export async function decryptKey(text: string, passphrase: string): Promise<stri
   const signal = AbortSignal.timeout(DEADLINE_MS);
   try {
     return (await once(worker, 'message', { signal }))[0];
-  } catch {
-    throw keyError(signal.aborted ? 'rounds' : 'damaged');
+  } catch (error) {
+    throw signal.aborted ? keyError('rounds') : error;
   } finally {
     await worker.terminate();
   }

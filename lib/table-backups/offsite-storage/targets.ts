@@ -144,7 +144,7 @@ export async function saveTarget(input: TargetInput, actor: Actor): Promise<stri
     (address !== (await addressOf(before.location)) || hostOf(before) !== hostOf(data));
   const keyChanged = before !== undefined && hasOtherKey(before, { id, ...data });
   if (keyChanged && !hasMoved) await requireNoCopies(id);
-  if (hasMoved || (keyChanged && before.encryptionKeySealed)) await requireUncontrolled(id);
+  if (hasMoved || keyChanged) await requireUncontrolled(id);
   const { clusterIds } = input;
   const stored = { ...data, ...(clusterIds !== undefined && { clusterIds: clusterIds ?? Prisma.DbNull }) };
   await db().$transaction(async (tx) => {

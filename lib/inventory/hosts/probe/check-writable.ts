@@ -9,9 +9,9 @@ type Directory = HostFacts['directories'][number];
 const isWritable = ({ other, exists, writable, nearestWritable }: Directory): boolean =>
   !other && (exists ? writable : nearestWritable);
 
-/** Returns whether root must give the directory to the user, and can do so without touching anyone's files. */
+/** Returns whether only root can create the directory. One that exists may hold files that the user cannot see. */
 export const needsCreating = (directory: Directory): boolean =>
-  !isWritable(directory) && !directory.other && directory.entries.length === 0;
+  !isWritable(directory) && !directory.other && !directory.exists;
 
 /** Checks that the user can write to the directories of the backup policies. */
 export function checkBackupDirectories(
@@ -29,7 +29,10 @@ export function checkBackupDirectories(
         seen: directory.nearest,
         remedy: isFree
           ? { en: `Run “${command}” as root.`, zh: `请以 root 执行“${command}”。` }
-          : { en: 'Give the backup policy a directory of its own.', zh: '请为备份策略指定一个专用目录。' },
+          : {
+              en: 'Give the backup policy a new directory of its own, such as a subdirectory.',
+              zh: '请为备份策略指定一个新的专用目录，例如其子目录。',
+            },
         ...(isFree && root === 'yes' && user.uid !== 0 && { fix: 'create-backup-dir' }),
       });
     });

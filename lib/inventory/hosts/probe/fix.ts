@@ -50,8 +50,10 @@ export async function applyFix(conn: HostConnection, fix: string, args: FixArgs 
   if (fix === 'create-backup-dir') {
     const command = describeDirectories(checked(z.array(z.string()).min(1), args.backupDirs));
     const { stdout } = await conn.exec(command, { timeoutMs: ROOT_TIMEOUT_MS });
+    const failures: unknown[] = [];
     for (const { path } of parseDirectories(stdout).filter(needsCreating))
-      await createDirectory(conn, fix, path);
+      await createDirectory(conn, fix, path).catch((error: unknown) => failures.push(error));
+    if (failures.length > 0) throw failures[0];
     return;
   }
   throw new AppError('HOST-FIX-UNKNOWN', {

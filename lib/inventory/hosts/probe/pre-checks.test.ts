@@ -238,6 +238,7 @@ test.each<[string, Partial<typeof directory>, string[]]>([
     ['warning H-DIR-03 create-backup-dir'],
   ],
   ['full of another user’s files', { writable: false, entries: ['mysql'] }, ['warning H-DIR-03']],
+  ['another user’s, and cannot be listed', { writable: false }, ['warning H-DIR-03']],
   ['a file', { exists: false, other: true }, ['warning H-DIR-03']],
 ])('a backup directory that is %s', (_, change, findings) => {
   const directories = [directory, { ...directory, ...change, path: '/备份' }];
