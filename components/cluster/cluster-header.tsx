@@ -10,6 +10,7 @@ import { Link } from '@/components/ui/link';
 import { useWhen } from '@/components/ui/time';
 import { useT } from '@/lib/core/i18n/client';
 import { isPlanned, isStopped, leadership, nodesState } from '@/lib/monitoring/overview/cluster-state';
+import { isOutOfReach } from '@/lib/monitoring/status/reach';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
 import { QuorumBadge } from './badges';
 import { Fact } from './fact';
@@ -55,9 +56,14 @@ function NodesBadge({ status, planned }: { status: ClusterStatus; planned: boole
       <Badge tone={nodeTones[planned ? 'moving' : state]} className="live">
         {total === 1
           ? t(healthWords[first.health].text)
-          : state === 'complete'
-            ? t({ en: `all ${total} nodes running`, zh: `${total} 个节点全部运行中` })
-            : t({ en: `${running} of ${total} nodes running`, zh: `${total} 个节点中 ${running} 个运行中` })}
+          : isOutOfReach(status.nodes)
+            ? t({ en: 'unreachable', zh: '无法连接' })
+            : state === 'complete'
+              ? t({ en: `all ${total} nodes running`, zh: `${total} 个节点全部运行中` })
+              : t({
+                  en: `${running} of ${total} nodes running`,
+                  zh: `${total} 个节点中 ${running} 个运行中`,
+                })}
       </Badge>
     </Link>
   );
@@ -79,7 +85,7 @@ export function ClusterHeader({ clusterId, name, actions }: Props) {
       </h1>
       <HealthBadge clusterId={clusterId} />
       {status ? <NodesBadge status={status} planned={planned} /> : null}
-      {status && !isResting ? (
+      {status && !isResting && !isOutOfReach(status.nodes) ? (
         <dl className="flex flex-wrap gap-x-3 gap-y-1.5">
           {controllers ? (
             <LeaderFact status={status} />

@@ -30,6 +30,7 @@ function stateOf({ state, down }: ClusterCondition): { tone: Tone; text: Text } 
   const states: Record<ClusterCondition['state'], { tone: Tone; text: Text }> = {
     unseen: { tone: 'plain', text: { en: 'not checked yet', zh: '尚未探测' } },
     stopped: { tone: 'stopped', text: { en: 'stopped', zh: '已停止' } },
+    unreachable: { tone: 'failed', text: { en: 'unreachable', zh: '无法连接' } },
     election: { tone: 'attention', text: { en: 'electing a leader', zh: '正在选举' } },
     'no-quorum': { tone: 'failed', text: { en: 'no quorum', zh: '失去多数派' } },
     running: { tone: 'running', text: { en: 'running', zh: '运行中' } },
@@ -111,7 +112,7 @@ const ClusterRow = memo(function ClusterRow({
         <>
           <Td phone="hidden">{summary?.leader && hasControllers(summary) ? summary.leader : '—'}</Td>
           <Td phone="hidden">
-            {summary?.quorum && state.tone !== 'stopped' ? (
+            {summary?.quorum && state.tone !== 'stopped' && !summary.outOfReach ? (
               <QuorumBadge quorum={summary.quorum} short />
             ) : (
               '—'

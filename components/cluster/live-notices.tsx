@@ -14,6 +14,7 @@ import {
   leaderChange,
   leadership,
 } from '@/lib/monitoring/overview/cluster-state';
+import { isOutOfReach, outOfReach } from '@/lib/monitoring/status/reach';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
 
 const fromProbes = {
@@ -109,6 +110,10 @@ export function LiveNotices({ clusterId }: { clusterId: string }) {
             en: `${controllers ? 'Some nodes are' : 'The server is'} stopped on purpose while ${run.by} runs the operation “${run.title.en}”.`,
             zh: `${run.by} 正在执行“${run.title.zh}”，相关节点按计划停止。`,
           })}
+        </Notice>
+      ) : isOutOfReach(status.nodes) ? (
+        <Notice kind="error" title={t({ en: 'Unreachable', zh: '无法连接' })}>
+          {t(outOfReach)}
         </Notice>
       ) : controllers ? (
         <LeadershipNotice status={status} />

@@ -1,5 +1,6 @@
 import { licenceDaysLeft } from '@/lib/core/licence-days';
 import { counted } from '@/lib/core/text';
+import { isOutOfReach, outOfReach } from '@/lib/monitoring/status/reach';
 import { minuteOf } from './format-minute';
 import type { Observed, Rule, Scene } from './types';
 
@@ -23,7 +24,9 @@ export function* observeLeader(scene: Scene): Iterable<Observed> {
   const wanted = !isStoppedOnPurpose(scene, status.quorum.total);
   yield {
     state: wanted && !status.leader ? 'bad' : 'good',
-    message: { en: 'The cluster has no leader controller.', zh: '集群没有 leader。' },
+    message: isOutOfReach(status.nodes)
+      ? outOfReach
+      : { en: 'The cluster has no leader controller.', zh: '集群没有 leader。' },
     seen: `${status.quorum.alive}/${status.quorum.total}`,
   };
 }
@@ -36,10 +39,12 @@ export function* observeQuorumLost(scene: Scene): Iterable<Observed> {
   const lost = alive < majority(total) && !isStoppedOnPurpose(scene, total);
   yield {
     state: lost ? 'bad' : 'good',
-    message: {
-      en: `Controllers responding: ${alive} of ${total}. A quorum needs ${majority(total)}.`,
-      zh: `${total} 个控制节点中仅 ${alive} 个响应，至少需要 ${majority(total)} 个。`,
-    },
+    message: isOutOfReach(status.nodes)
+      ? outOfReach
+      : {
+          en: `Controllers responding: ${alive} of ${total}. A quorum needs ${majority(total)}.`,
+          zh: `${total} 个控制节点中仅 ${alive} 个响应，至少需要 ${majority(total)} 个。`,
+        },
     seen: `${alive}/${total}`,
   };
 }

@@ -66,6 +66,15 @@ describe('leader and quorum', () => {
     expect(all(of(1))).toEqual([' bad', ' bad', '-']);
     expect(all(of(3, {}, false))).toEqual([' bad', ' good', ' good']);
   });
+  test.each(['no-leader', 'quorum-lost'] as const)(
+    '%s claims no outage of a cluster that is out of reach',
+    (kind) => {
+      const lost = three.map((each) => ({ ...each, health: 'unreachable' as const }));
+      const unseen = scene(status(lost, { quorum: { alive: 0, total: 3 }, leader: null, source: 'probes' }));
+      expect(reports(kind, unseen)).toEqual([' bad']);
+      expect(JSON.stringify(observe(unseen, [standardRule(kind)]))).toContain('may still be running');
+    },
+  );
   test('reports nothing while a run is working on a controller', () => {
     expect(all(of(1, { busy: new Set(['c2']) }))).toEqual(['-', '-', '-']);
   });

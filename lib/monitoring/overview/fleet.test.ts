@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { summarizeStatus } from '@/lib/monitoring/status/summary';
+import { node, status } from '@/lib/testing/alerts/observations';
 import { arrangeFleet, conditionOf } from './fleet';
 
 const row = (name: string, running: number | undefined, more = {}, alerts = 0) => {
@@ -41,4 +43,12 @@ test('a running cluster that is not healthy counts as having problems', () => {
 test('a standalone server has no quorum to lose', () => {
   const probed = { source: 'probes', leader: null, counts: { single: { running: 1, total: 1 } } };
   expect(row('solo', 1, probed).state).toBe('running');
+});
+
+test('a cluster is not called stopped while some of its nodes may be running out of reach', () => {
+  const stateOf = (...healths) =>
+    conditionOf(summarizeStatus(status(healths.map((health) => node(health, { health }))), 0)).state;
+  expect(stateOf('stopped')).toBe('stopped');
+  expect(stateOf('stopped', 'unreachable')).toBe('unreachable');
+  expect(stateOf('running', 'unreachable')).not.toBe('unreachable');
 });

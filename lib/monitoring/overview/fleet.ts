@@ -3,7 +3,15 @@ import type { StatusSummary } from '@/lib/monitoring/status/types';
 import { leadership } from './cluster-state';
 
 /** From worst to best. */
-const STATES = ['no-quorum', 'stopped', 'election', 'nodes-down', 'unseen', 'running'] as const;
+const STATES = [
+  'no-quorum',
+  'unreachable',
+  'stopped',
+  'election',
+  'nodes-down',
+  'unseen',
+  'running',
+] as const;
 
 export interface ClusterCondition {
   state: (typeof STATES)[number];
@@ -20,7 +28,7 @@ export function conditionOf(summary: StatusSummary | undefined): ClusterConditio
   const counts = Object.values(summary.counts);
   const running = counts.reduce((sum, count) => sum + count.running, 0);
   const down = counts.reduce((sum, count) => sum + count.total, 0) - running;
-  if (running === 0) return { state: 'stopped', down };
+  if (running === 0) return { state: summary.outOfReach ? 'unreachable' : 'stopped', down };
   if (!hasControllers(summary)) return { state: 'running', down };
   const leader = summary.leader === null ? null : { alias: summary.leader, host: '', port: 0 };
   const led = leadership({ ...summary, leader } as never);

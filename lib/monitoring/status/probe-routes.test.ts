@@ -1,3 +1,5 @@
+import { once } from 'node:events';
+import { createServer } from 'node:net';
 import { afterAll, expect, test } from 'vitest';
 import { setTunnel } from '@/lib/protocols/dolphindb/tunnel-hook';
 import { openThrough } from '@/lib/protocols/ssh/dial';
@@ -40,4 +42,16 @@ test('a refusal that a host reports counts only on the last hop', async () => {
 test('a refusal at the host’s SSH address is the node’s own', async () => {
   setTunnel(() => openSocket(closed, options).catch(({ cause }) => Promise.reject(cause)));
   expect(await probe()).toEqual({ result: 'refuses' });
+});
+
+test('a route that times out names every hop, and blames none', async () => {
+  const silent = createServer((socket) => socket.unref().on('error', () => {}))
+    .listen(0, '127.0.0.6')
+    .unref();
+  await once(silent, 'listening');
+  const via = { ...jump.target, address: '127.0.0.6', port: silent.address().port };
+  await expect(openThrough({ ...jump.target, via }, closed, { timeoutMs: 1 })).rejects.toThrow(
+    'no response on the SSH route 127.0.0.6 → 127.0.0.2',
+  );
+  silent.close();
 });

@@ -1,4 +1,5 @@
 import { dequal } from 'dequal/lite';
+import { isOutOfReach } from './reach';
 import type { ClusterStatus, StatusSummary } from './types';
 
 /** An otherwise unchanged summary is sent again once its timestamp is this old, in ms. */
@@ -25,6 +26,7 @@ export function summarizeStatus(
     ...(quorum ? { quorum } : {}),
     ...(version ? { version } : {}),
     ...(licenceExpires ? { licenceExpires } : {}),
+    ...(isOutOfReach(status.nodes) && { outOfReach: true }),
     openAlerts,
     ...(activeRun ? { activeRun } : {}),
   };

@@ -86,6 +86,8 @@ export interface StatusSummary {
   quorum?: { alive: number; total: number };
   version?: string;
   licenceExpires?: string;
+  /** See `isOutOfReach`. */
+  outOfReach?: true;
   openAlerts: number;
   activeRun?: {
     id: string;

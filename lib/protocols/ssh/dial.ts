@@ -5,13 +5,13 @@ import { untilAborted } from '@/lib/core/async/until-aborted';
 import { isAppError, toAppError } from '@/lib/core/errors';
 import { singleton } from '@/lib/core/singleton';
 import { streamOf } from './channel-stream';
-import { badKey, cancelled, handshakeTimeout } from './errors';
+import { badKey, cancelled } from './errors';
 import { checkPinned, type KeyCheck } from './fingerprint';
 import { DroppedEarly, shake } from './handshake';
 import { pausedError } from './logins';
 import { openSocket } from './open-socket';
 import { unlockedKey } from './private-key';
-import { noRouteOn, noRouteTo } from './route-errors';
+import { noRouteOn, noRouteTo, silentRoute } from './route-errors';
 import { Carriers } from './tunnel-pool';
 import type { ConnectOptions, SshTarget } from './types';
 
@@ -76,8 +76,7 @@ export async function openThrough(
   const { client: opening, giveBack, banned } = carriers().lend(via, timeoutMs);
   try {
     const client = await unlessOver(opening, over).catch((error) => {
-      const late = handshakeTimeout(via.address, timeoutMs, 'no answer');
-      throw noRouteTo(to, via, over.aborted ? late : toAppError(error));
+      throw over.aborted ? silentRoute(to, via) : noRouteTo(to, via, toAppError(error));
     });
     const stream = await unlessOver(forward(client, to, over), over).catch((error) => {
       if (error.reason === 1) banned();

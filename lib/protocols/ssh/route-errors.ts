@@ -1,4 +1,5 @@
 import { AppError, isAppError } from '@/lib/core/errors';
+import type { SshTarget } from './types';
 
 interface NodeLocation {
   address: string;
@@ -9,10 +10,25 @@ interface NodeLocation {
 export function noRouteTo({ address, port }: NodeLocation, via: NodeLocation, cause: AppError): AppError {
   const { text, detail } = cause;
   return new AppError('SSH-UNREACHABLE', {
-    en: `Deck cannot connect to the jump host ${via.address}, which it needs to reach ${address}:${port}: ${text.en}`,
-    zh: `Deck 须经跳板机 ${via.address} 连接 ${address}:${port}，但无法连接该跳板机：${text.zh}`,
+    en: `Deck cannot connect to ${via.address}, which it needs to reach ${address}:${port}: ${text.en}`,
+    zh: `Deck 须经 ${via.address} 连接 ${address}:${port}，但无法连接该主机：${text.zh}`,
     ...detail,
     cause,
+  });
+}
+
+const hopsTo = ({ address, via }: SshTarget): string => (via ? `${hopsTo(via)} → ${address}` : address);
+
+/** Returns SSH-UNREACHABLE for a route that timed out. Any of its hosts may be the cause. */
+export function silentRoute({ address, port }: NodeLocation, via: SshTarget): AppError {
+  return new AppError('SSH-UNREACHABLE', {
+    en: `Deck got no response on the SSH route ${hopsTo(via)}, which it needs to reach ${address}:${port}.`,
+    zh: `Deck 须经 SSH 路径 ${hopsTo(via)} 连接 ${address}:${port}，但该路径没有响应。`,
+    seen: 'timed out',
+    remedy: {
+      en: 'Check each host on the route and its network, starting with the first.',
+      zh: '请从第一台开始，依次检查该路径上的主机及其网络。',
+    },
   });
 }
 
