@@ -25,6 +25,22 @@ function foreignFileCommand(node: NodeArgs, dir: string, isAdded: boolean): stri
   ].join('\n');
 }
 
+const CLOSED = 'not writable';
+
+/** A path can also be a file, such as a log. */
+const writableCommand = (path: string): string =>
+  shell`d=${path}; while [ ! -e "$d" ]; do d=$(dirname "$d"); done; { [ -w ${path} ] || [ -w "$d/." ]; } || echo ${CLOSED}`;
+
+/** A question, not an error, because the node may run as another user than Deck's. */
+const notWritable = ({ alias, address }: NodeArgs, dir: string): Finding =>
+  finding.warning('V-PTH-15', {
+    en: `Deck cannot write to ${show(dir)} on ${address}. If ${alias} cannot either, it will not start. I confirm that it can.`,
+    zh: `Deck 无法写入 ${address} 上的 ${show(dir)}。如果 ${alias} 也无法写入，该节点将无法启动。我确认它可以写入。`,
+    alias,
+    host: address,
+    accept: 'answer',
+  });
+
 const inUse = ({ alias, address }: NodeArgs, dir: string): Finding =>
   finding.warning('DEPLOY-DATA-EXISTS', {
     en: `${alias} would keep its data in ${show(dir)} on ${address}, which already holds files. If they belong to another DolphinDB node, that node’s data will be destroyed. I confirm that they do not.`,
@@ -38,7 +54,7 @@ const inUse = ({ alias, address }: NodeArgs, dir: string): Finding =>
     },
   });
 
-/** Returns a question for each data directory that is new to these nodes and not empty. Without `before`, all are new. */
+/** Returns a question for each data directory that is new to these nodes and not empty, or not writable. Without `before`, all are new. */
 export async function usedDirectories(
   { id, spec }: { id: string; spec: ClusterSpec },
   nodes: NodeArgs[],
@@ -52,14 +68,18 @@ export async function usedDirectories(
       if (!node || known.has(`${alias} ${dir}`) || `${dir}/`.startsWith(`${pathsOf(node).data}/${alias}/`))
         return [];
       try {
-        const file = await onHost(node.hostId, (conn) =>
+        const output = await onHost(node.hostId, (conn) =>
           runCheck(
             inspectionContext(id, conn),
-            foreignFileCommand(node, dir, Boolean(before)),
+            `${writableCommand(dir)}\n${foreignFileCommand(node, dir, Boolean(before))}`,
             `inspect ${dir}`,
           ),
         );
-        return file.trim() ? [inUse(node, dir)] : [];
+        const lines = output.split('\n').filter(Boolean);
+        return [
+          ...(lines.some((line) => line !== CLOSED) ? [inUse(node, dir)] : []),
+          ...(lines.includes(CLOSED) ? [notWritable(node, dir)] : []),
+        ];
       } catch (error) {
         return [{ ...findingOf(error), host: node.address }];
       }

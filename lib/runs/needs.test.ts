@@ -31,6 +31,7 @@ test('the finding for a directory that cannot be created names the parent that b
   const [found] = await unmet({ writable: ['/dev/null/a/b'] });
   expect(found?.rule).toBe('PREFLIGHT-WRITE');
   expect(found?.message.en).toContain('cannot write to /dev/null on');
+  expect(found?.remedy?.en).toContain('/dev/null/a/b');
 });
 
 test('the space requirements of steps on the same disk are added up', async () => {

@@ -21,7 +21,8 @@ function needsCommand(all: readonly Needs[]): string {
       (name) => `command -v ${quote(name)} >/dev/null || printf 'program\\t%s\\n' ${quote(name)}`,
     ),
     ...unique(all.flatMap(({ writable = [] }) => writable)).map(
-      (dir) => `${nearest(dir)}; [ -w "$d" ] && [ -x "$d" ] || printf 'closed\\t%s\\n' "$d"`,
+      (dir) =>
+        `${nearest(dir)}; [ -w "$d" ] && [ -x "$d" ] || printf 'closed\\t%s\\t%s\\n' "$d" ${quote(dir)}`,
     ),
     ...all
       .flatMap(({ space = [] }) => space)
@@ -43,14 +44,14 @@ const missingPrograms = (host: string, names: string[]): Finding =>
     },
   });
 
-const notWritable = (host: string, user: string, dirs: string[]): Finding =>
+const notWritable = (host: string, user: string, dirs: string[], wanted: string[]): Finding =>
   finding.error('PREFLIGHT-WRITE', {
     en: `The user ${user} cannot write to ${dirs.join(', ')} on ${host}.`,
     zh: `用户 ${user} 对 ${host} 上的 ${dirs.join('、')} 没有写权限。`,
     host,
     remedy: {
-      en: 'If a directory that you chose does not exist yet, create it as root and make the SSH user its owner. Otherwise give the SSH user write permission on these directories, or have Deck sign in to the host as the user who owns them.',
-      zh: '如果所选目录尚不存在，请以 root 创建并将属主设为 SSH 用户。否则请授予 SSH 用户对这些目录的写权限，或改用目录属主的凭据登录该主机。',
+      en: `Deck needs to write in ${wanted.join(', ')}. If a directory that you chose does not exist yet, create it as root and make ${user} its owner. Otherwise give ${user} write permission, or have Deck work on the host as the directory’s owner.`,
+      zh: `Deck 需要写入 ${wanted.join('、')}。如果所选目录尚不存在，请以 root 创建并将属主设为 ${user}。否则请授予 ${user} 写权限，或让 Deck 以目录属主的身份操作该主机。`,
     },
   });
 
@@ -113,7 +114,16 @@ export async function unmetNeeds(
   return [
     ...(all.some(({ root }) => root) ? await rootFindings(conn, signal) : []),
     ...(programs.length > 0 ? [missingPrograms(conn.address, programs)] : []),
-    ...(closed.length > 0 ? [notWritable(conn.address, user, closed)] : []),
+    ...(closed.length > 0
+      ? [
+          notWritable(
+            conn.address,
+            user,
+            closed,
+            rows('closed').map(([, dir = '']) => dir),
+          ),
+        ]
+      : []),
     ...spaceFindings(conn.address, rows('space')),
   ];
 }

@@ -85,6 +85,16 @@ test('a new volume that holds files needs a confirmation, but the server’s own
   ]);
 });
 
+test('a new volume that cannot be created needs a confirmation before any restart', async () => {
+  const { findings } = await review(
+    configure,
+    await edit('volumes', `${SERVER}/local8848/storage,/etc/passwd/v,/tmp/new/v`),
+  );
+  expect(findings.filter(({ rule }) => rule === 'V-PTH-15')).toMatchObject([
+    { accept: 'answer', message: { en: expect.stringContaining('/etc/passwd/v') } },
+  ]);
+});
+
 test('a secret is encrypted and masked, and the server is marked for a restart', async () => {
   const secret = 'Planted-7c1Jade';
   await apply(await edit('s3SecretAccessKey', secret));

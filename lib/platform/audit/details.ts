@@ -41,7 +41,7 @@ const words: Record<string, Text> = {
   documents: { en: 'Files', zh: '文件' },
   driftMinutes: { en: 'Every (min)', zh: '间隔（分钟）' },
   drillCron: { en: 'Drill schedule', zh: '演练计划' },
-  encrypted: { en: 'Encrypted', zh: '已加密' },
+  encrypted: { en: 'Encrypted', zh: '加密' },
   enabled: { en: 'Enabled', zh: '启用' },
   entries: { en: 'Entries', zh: '条目' },
   errors: { en: 'Errors', zh: '错误数' },
