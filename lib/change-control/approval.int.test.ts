@@ -188,6 +188,15 @@ test('turning approval on sends scheduled runs back for approval, and keeps thei
   expect((await lastRun()).status).toBe('succeeded');
 });
 
+test('a check that fails only once does not cost the run its start time', async () => {
+  const which = await approvedForLater();
+  const slow = finding.error('NO-QUORUM', { en: 'No.', zh: '否。' });
+  vi.mocked(operations.restart.validate).mockReturnValueOnce([slow]);
+  await tickAt('16:00');
+  expect(await stateOf(which)).toBe('started');
+  await lastRun();
+});
+
 test('the approver is told when the request cannot run', async () => {
   await setRules({ approval: true });
   const now = await request(scene.olga);

@@ -13,7 +13,7 @@ import { hasFingerprint } from './fingerprint';
 import { holdOf } from './hold';
 import { withRole } from './rights';
 import { closeRequest, openStates, partiesOf, payloadOf } from './store';
-import { examineIntent } from './subject';
+import { examineIntent, type Intent, type Subject } from './subject';
 import { overrideAt } from './timing';
 
 /** Clusters for which this process is starting a request. This only saves work: `claim` makes a request start once. */
@@ -36,6 +36,14 @@ async function claim(tx: Tx, row: ChangeRequest, runId: string): Promise<void> {
   await recordEvent(tx, requester, { action: 'change.started', clusterId, requestId: id, details });
 }
 
+/** No one is there to try again, and one slow response, as when Deck has just started, would cost the whole window. */
+async function examineTwice(intent: Intent, actor: Actor): Promise<Subject> {
+  const first = await examineIntent(intent, actor).catch(() => undefined);
+  return first?.review.findings.every(({ severity }) => severity !== 'error')
+    ? first
+    : examineIntent(intent, actor);
+}
+
 /** Repeats every check, then queues the run. */
 async function startRequest(row: ChangeRequest): Promise<void> {
   const { requester, approver, ...parties } = partiesOf(row);
@@ -44,7 +52,7 @@ async function startRequest(row: ChangeRequest): Promise<void> {
   if (approver) await requireRights(approver, row.clusterId, 'operator');
   if (override) await requireRights(override.by, row.clusterId, 'administrator');
   const { intent, consent, fingerprint } = payloadOf(row);
-  const subject = await examineIntent(intent, actor);
+  const subject = await examineTwice(intent, actor);
   if (!hasFingerprint(subject, fingerprint)) throw planChanged();
   await subject.requireConsent(consent, actor);
   await subject.start(actor, { approved: approver !== null, override }, (tx, runId) => claim(tx, row, runId));
