@@ -25,11 +25,22 @@ export interface Finding {
   fix?: string;
   /** How the user can override this finding: by acknowledging it, by also typing a confirmation word, or by confirming a fact that Deck cannot check. */
   accept?: 'read' | 'word' | 'answer';
+  /** What a confirmation covers, such as paths or databases. A run asks again if the list grows. */
+  covers?: string[];
 }
 
 /** Identifies a finding by rule and subject, so that accepting one does not accept others. */
 export function keyOf({ rule, host, alias }: Pick<Finding, 'rule' | 'host' | 'alias'>): string {
   return [rule, host, alias].join('|');
+}
+
+/** Returns what a run stores when this finding is accepted. */
+export function consentKeys(item: Finding): string[] {
+  return [keyOf(item), ...(item.covers ?? []).map((subject) => `${keyOf(item)}|${subject}`)];
+}
+
+export function isAccepted(item: Finding, stored: string[]): boolean {
+  return consentKeys(item).every((key) => stored.includes(key));
 }
 
 /** Returns whether this finding blocks an operation and cannot be overridden. */

@@ -6,7 +6,7 @@ import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/reso
 import { reviewAgain } from '@/lib/cluster/records/typed-name';
 import { withOwnCommands } from '@/lib/cluster/rollout/own-commands';
 import { type AppError, findingOf, isAppError, refusalOf } from '@/lib/core/errors';
-import { type Finding, forbids, keyOf } from '@/lib/core/finding';
+import { consentKeys, type Finding, forbids, keyOf } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { RunKind } from '@/lib/core/run-kind';
 import type { Text } from '@/lib/core/text';
@@ -275,7 +275,7 @@ export function startExamined<I extends Asked, F, S>(
     await record?.(tx, it, { id, actor });
     await also?.(tx, id);
   };
-  const accepted = findings.filter(({ accept }) => accept).map(keyOf);
+  const accepted = findings.filter(({ accept }) => accept).flatMap(consentKeys);
   return createRun({ clusterId: it.cluster.id, kind, plan, accepted, actor, clearance, also: rows });
 }
 

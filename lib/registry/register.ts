@@ -9,9 +9,9 @@ import { takeOverPolicy } from '@/lib/operations/take-over/plan';
 import { upgradeGuard } from '@/lib/operations/upgrade/guard';
 import { workFindings } from '@/lib/operations/work-review/review';
 import { registerGuard } from '@/lib/runs/guards';
-import { registerRunHooks } from '@/lib/runs/hooks';
 import { registerPolicy } from '@/lib/runs/policy';
 import { registerAction } from '@/lib/runs/registry';
+import { registerRule } from '@/lib/runs/rules';
 import { registerNodeObserver } from '@/lib/runs/watch';
 import { allActions } from './actions';
 import { operations } from './kinds';
@@ -24,5 +24,5 @@ export function registerOperations(): void {
   registerPolicy('take-over', takeOverPolicy);
   for (const guard of [upgradeGuard, nodeChangeGuard, restoreGuard, claimsGuard]) registerGuard(guard);
   registerNodeObserver(observeNodes);
-  registerRunHooks(workHooks(workFindings));
+  registerRule({ name: 'work', hooks: workHooks(workFindings) });
 }

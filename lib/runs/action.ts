@@ -49,6 +49,8 @@ export interface Effects {
   holds?: boolean;
   /** The step replaces the binaries of the installations in these directories. */
   replaces?: string[];
+  /** The step puts older metadata or configuration back in force. */
+  rewinds?: boolean;
   /** Nodes that join the cluster without being started. */
   joins?: string[];
   /** After this step the change is in force and in Deck's records. */

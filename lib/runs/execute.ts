@@ -2,7 +2,6 @@ import 'server-only';
 import { loadTargets, RunConnections, runRedactor } from './connections';
 import type { RunDeps } from './deps';
 import { type Redact, runError } from './error-view';
-import { hooksFor } from './hooks';
 import { RunLog } from './log';
 import { skippedLine } from './log-words';
 import { isBoundary } from './pause-points';
@@ -10,6 +9,7 @@ import { takePauseRequest } from './pause-request';
 import type { Plan } from './plan';
 import { planHosts, planSteps } from './plan-schema';
 import { stored } from './retry-write';
+import { hooksFor } from './rules';
 import { runStage } from './stage';
 import { checkOutcome, type RunScope, runHook, type StepEnd } from './step';
 import { isStopError } from './stop';
@@ -61,7 +61,15 @@ async function runPlan(shared: Omit<RunScope, 'watch' | 'hooks'>, plan: Plan, ru
   const saveLost = (nodes: LostNode[]) => stored(() => saveLostNodes(run.id, nodes));
   const begun = new Set(run.steps.filter(({ attempt }) => attempt > 0).map(({ key }) => key));
   const watch = new RunWatch(plan, (key) => done.has(key), lost, saveLost);
-  const scope = { ...shared, watch, hooks: hooksFor(plan, (key) => begun.has(key)) };
+  const scope = {
+    ...shared,
+    watch,
+    hooks: hooksFor(
+      plan,
+      (key) => begun.has(key),
+      (key) => done.has(key),
+    ),
+  };
   scope.log.write(
     null,
     run.attempt > 1

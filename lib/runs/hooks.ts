@@ -1,26 +1,43 @@
 import type { AppError } from '@/lib/core/errors';
-import { singleton } from '@/lib/core/singleton';
 import type { ActionContext } from './action';
 import type { Plan, PlanStep } from './plan';
 
 /** Returns a problem that the user must see, or throws one that fails the run. */
 export type Hook = (ctx: ActionContext) => Promise<AppError | undefined>;
 
-/** Checks that apply to every plan without being part of it, so they also cover plans that an older Deck stored. */
+/** The checks of a rule during one attempt of a run. */
 export interface RunHooks {
   /** Returns what must happen before this step starts. A problem pauses the run. */
   before(step: PlanStep): Hook | undefined;
   /** Runs after the last step. A problem becomes the warning of a run that succeeds. */
-  after: Hook;
+  after?: Hook;
 }
 
-/** Returns the hooks for one attempt of a run. `hasBegun` tells whether an earlier attempt started a step. */
-export type RunHooksFactory = (plan: Plan, hasBegun: (stepKey: string) => boolean) => RunHooks | undefined;
+/** Returns the hooks for one attempt. `hasBegun` and `wasDone` tell whether an earlier attempt started or completed a step. */
+export type RunHooksFactory = (
+  plan: Plan,
+  hasBegun: (stepKey: string) => boolean,
+  wasDone: (stepKey: string) => boolean,
+) => RunHooks | undefined;
 
-const registered = () => singleton('run-hooks', (): { factory?: RunHooksFactory } => ({}));
-
-export function registerRunHooks(factory: RunHooksFactory): void {
-  registered().factory = factory;
+/** Runs the hooks in order before a step, and in reverse order at the end. The problem of the earliest rule counts. */
+export function combineHooks(all: RunHooks[]): RunHooks {
+  return {
+    before(step) {
+      const hooks = all.flatMap((each) => each.before(step) ?? []);
+      if (hooks.length === 0) return undefined;
+      return async (ctx) => {
+        for (const hook of hooks) {
+          const problem = await hook(ctx);
+          if (problem) return problem;
+        }
+        return undefined;
+      };
+    },
+    async after(ctx) {
+      let problem: AppError | undefined;
+      for (const each of all.toReversed()) problem = (await each.after?.(ctx)) ?? problem;
+      return problem;
+    },
+  };
 }
-
-export const hooksFor: RunHooksFactory = (plan, hasBegun) => registered().factory?.(plan, hasBegun);

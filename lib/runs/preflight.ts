@@ -13,6 +13,7 @@ import type { Plan, PlanStep } from './plan';
 import { planSteps } from './plan-schema';
 import { PreviewHosts } from './preview-hosts';
 import { bindStep, effectsOf } from './registry';
+import { openFindings, ruleFindings } from './rules';
 import { withSharedAnswers } from './shared-answers';
 import { settledOrLeft, stopScope } from './stop';
 
@@ -46,7 +47,7 @@ function checksByHost(steps: PlanStep[], stops: boolean): HostChecks[] {
 }
 
 /** The steps that stop and start a node run the same checks on its host. */
-function sharing(connect: Context['connect']): Context['connect'] {
+export function sharing(connect: Context['connect']): Context['connect'] {
   const connections = new Map<string, Promise<HostConnection>>();
   return (hostId) => {
     const connection = connections.get(hostId) ?? connect(hostId).then(withSharedAnswers);
@@ -85,26 +86,58 @@ export async function preflight(base: Context, plan: Plan, steps: PlanStep[]): P
   return [...new Map(found.flat().map((each) => [`${each.rule} ${each.message.en}`, each])).values()];
 }
 
-/** Runs the preflight check of a plan that has no run yet, over connections of its own. */
-export async function preflightPlan(
+/** Runs the preflight check and the safety rules for a plan that has no run yet. */
+export function preflightPlan(
   clusterId: string,
   plan: Plan,
   deps: RunDeps = productDeps(),
+): Promise<Finding[]> {
+  const steps = planSteps(plan);
+  return reviewed({ clusterId, runId: '', plan }, deps, async (ctx) =>
+    (await Promise.all([preflight(ctx, plan, steps), hazards(ctx, plan, steps)])).flat(),
+  );
+}
+
+/** Returns the hazards of the remaining steps of a run that nobody has accepted yet. */
+export function reviewResume(
+  run: Reviewed,
+  pending: PlanStep[],
+  deps: RunDeps = productDeps(),
+): Promise<Finding[]> {
+  return reviewed(run, deps, async (ctx) => openFindings(run.runId, await hazards(ctx, run.plan, pending)));
+}
+
+async function hazards(ctx: Context, plan: Plan, pending: PlanStep[]): Promise<Finding[]> {
+  const step = pending[0] ?? planSteps(plan).at(-1);
+  return step ? ruleFindings({ ...ctx, step, plan, pending }) : [];
+}
+
+interface Reviewed {
+  clusterId: string;
+  runId: string;
+  plan: Plan;
+}
+
+/** Runs a check outside a run, over connections of its own. */
+async function reviewed(
+  { clusterId, runId, plan }: Reviewed,
+  deps: RunDeps,
+  check: (ctx: Context) => Promise<Finding[]>,
 ): Promise<Finding[]> {
   const scope = stopScope(new AbortController().signal, REVIEW_MS);
   const { signal } = scope;
   setMaxListeners(0, signal);
   const hosts = new PreviewHosts(deps, signal);
   const ctx: Context = {
-    runId: '',
+    runId,
     clusterId,
     signal,
     log: () => undefined,
     progress: () => undefined,
-    connect: (hostId) => hosts.get(hostId, signal),
+    connect: sharing((hostId) => hosts.get(hostId, signal)),
   };
   try {
-    const found = await settledOrLeft(preflight(ctx, plan, planSteps(plan)), signal, GRACE_MS);
+    const found = await settledOrLeft(check(ctx), signal, GRACE_MS);
     const redact = runRedactor([], [], plan);
     return found.map((each) => (each.seen ? { ...each, seen: redact(hosts.redact(each.seen)) } : each));
   } finally {

@@ -74,6 +74,7 @@ export function effectsOf(step: PlanStep): Required<Effects> {
     replaces: [],
     gates: false,
     holds: false,
+    rewinds: false,
     commits: false,
     ...declared,
   };

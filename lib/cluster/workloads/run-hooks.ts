@@ -7,6 +7,7 @@ import type { NodeArgs } from '@/lib/cluster/records/node';
 import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { AppError, refusalOf } from '@/lib/core/errors';
 import { type Finding, keyOf } from '@/lib/core/finding';
+import { accept, acceptedFor } from '@/lib/runs/accepted';
 import type { ActionContext } from '@/lib/runs/action';
 import type { Hook, RunHooks, RunHooksFactory } from '@/lib/runs/hooks';
 import type { Plan, PlanStep } from '@/lib/runs/plan';
@@ -18,7 +19,6 @@ import { unknownFindings } from './findings';
 import { missingWork, recheckNodes } from './missing';
 import { groupsOf, type WorkGroup } from './quorum';
 import { NODES_AT_ONCE } from './read';
-import { accept, acceptedFor } from './store';
 import type { Workload } from './types';
 import { joined } from './words';
 
