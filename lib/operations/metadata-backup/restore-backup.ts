@@ -124,7 +124,10 @@ export const restoreBackup = hostAction<RestoreBackupArgs>({
   name: 'restore-backup',
   impact: 'disruptive',
   args: RestoreBackupArgs,
-  effects: ({ dir, items }) => ({ replaces: items.some(({ kind }) => kind === 'programs') ? [dir] : [] }),
+  effects: ({ dir, items }) => ({
+    replaces: items.some(({ kind }) => kind === 'programs') ? [dir] : [],
+    rewinds: items.some(({ kind }) => kind !== 'programs'),
+  }),
   needs: (args) => [restoreNeeds(args)],
   async preflight(base, args) {
     const ctx = await hostOf(base);

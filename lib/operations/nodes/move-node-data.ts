@@ -139,6 +139,7 @@ export const returnNode: Action<ReturnNodeArgs> = {
   name: 'return-node',
   impact: 'disruptive',
   args: ReturnNodeArgs,
+  effects: () => ({ rewinds: true }),
   describe: (args) => ({
     commands: handedOf(args).map((each) => shell`mv ${asideOf(each, 'moved')} ${each.path}`),
   }),

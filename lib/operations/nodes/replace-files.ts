@@ -56,6 +56,7 @@ export const recallFiles: Action<RecallFilesArgs> = {
   name: 'recall-files',
   impact: 'disruptive',
   args: RecallFilesArgs,
+  effects: () => ({ rewinds: true }),
   describe: (args) => ({
     commands: copies(args, '<run>').map(({ from, to }) => shell`[ ! -e ${from} ] || cp -p ${from} ${to}`),
   }),
