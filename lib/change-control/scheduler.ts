@@ -3,6 +3,7 @@ import { AppError, isAppError, toAppError } from '@/lib/core/errors';
 import { logger } from '@/lib/core/logger';
 import type { RoleName } from '@/lib/core/roles';
 import { singleton } from '@/lib/core/singleton';
+import { carriedOver } from '@/lib/operations/consent';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { ChangeRequest } from '@/lib/platform/db/generated/client';
@@ -12,6 +13,7 @@ import { recordEvent } from './events';
 import { hasFingerprint } from './fingerprint';
 import { holdOf } from './hold';
 import { withRole } from './rights';
+import type { StoredReview } from './schemas';
 import { closeRequest, openStates, partiesOf, payloadOf } from './store';
 import { examineIntent, type Intent, type Subject } from './subject';
 import { overrideAt } from './timing';
@@ -51,10 +53,11 @@ async function startRequest(row: ChangeRequest): Promise<void> {
   const actor = await requireRights(requester, row.clusterId, 'operator');
   if (approver) await requireRights(approver, row.clusterId, 'operator');
   if (override) await requireRights(override.by, row.clusterId, 'administrator');
-  const { intent, consent, fingerprint } = payloadOf(row);
+  const { intent, fingerprint } = payloadOf(row);
   const subject = await examineTwice(intent, actor);
   if (!hasFingerprint(subject, fingerprint)) throw planChanged();
-  await subject.requireConsent(consent, actor);
+  const confirmed = (row.reviewed as unknown as StoredReview).findings;
+  await subject.requireConsent(carriedOver(confirmed, subject.review), actor);
   await subject.start(actor, { approved: approver !== null, override }, (tx, runId) => claim(tx, row, runId));
 }
 

@@ -108,16 +108,15 @@ export async function startOperation(
 
 /** As `startOperation`, for resuming a run. Only the remaining steps count. */
 export async function resumeOperation(
-  { runId, ...options }: { runId: string } & StartOptions,
+  {
+    runId,
+    consent = { accepted: [] },
+    ...options
+  }: { runId: string; consent?: Consent | undefined } & StartOptions,
   actor: Actor,
   also?: Also,
 ): Promise<Started> {
-  return start(
-    await confirmed({ kind: 'resume', input: { runId } }, { accepted: [] }, actor),
-    options,
-    actor,
-    also,
-  );
+  return start(await confirmed({ kind: 'resume', input: { runId } }, consent, actor), options, actor, also);
 }
 
 /** As `startOperation` and `resumeOperation`, for pages. See `PageOptions`. */

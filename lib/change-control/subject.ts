@@ -2,7 +2,8 @@ import 'server-only';
 import { allowRunRetry } from '@/lib/cluster/records/rejected-logins';
 import { fullAccess } from '@/lib/core/access';
 import { hideSecrets } from '@/lib/core/config/secret-values';
-import { forbids } from '@/lib/core/finding';
+import { acceptingKeys, forbids } from '@/lib/core/finding';
+import { blockingFindings, wordFor } from '@/lib/operations/consent';
 import {
   type Consent,
   decide,
@@ -21,7 +22,9 @@ import { type Kind, operations } from '@/lib/registry/kinds';
 import type { Clearance } from '@/lib/runs/guards';
 import { outlineOf } from '@/lib/runs/outline';
 import type { Plan } from '@/lib/runs/plan';
+import { reviewResume } from '@/lib/runs/preflight';
 import { remainingWork, resumeRun } from '@/lib/runs/resume';
+import { auditRun } from '@/lib/runs/store';
 import type { Freeze } from './calendar';
 import { planChanged } from './errors';
 import { overriddenFreeze, stillApproved } from './guard';
@@ -77,19 +80,38 @@ async function operationSubject(kind: Kind, given: unknown, actor: Actor): Promi
 }
 
 async function resumeSubject(runId: string): Promise<Subject> {
-  const { clusterId, status, attempt, plan } = await remainingWork(runId);
+  const { clusterId, status, attempt, plan, whole, pending } = await remainingWork(runId);
+  const { name } = await db().cluster.findUniqueOrThrow({ where: { id: clusterId }, select: { name: true } });
+  const findings = await reviewResume({ clusterId, runId, plan: whole }, pending);
+  const blockers = findings.filter(forbids);
+  const word = wordFor(findings, name);
   const title = { en: `Resume “${plan.title.en}”`, zh: `继续执行“${plan.title.zh}”` };
   return {
     clusterId,
     plan: { ...plan, title },
-    review: { findings: [], stages: outlineOf(plan) },
-    approved: await stillApproved(db(), runId, status),
+    review: { findings, stages: blockers.length > 0 ? [] : outlineOf(plan), ...(word && { word }) },
+    // The approver has not seen the open findings.
+    approved: findings.length === 0 && (await stillApproved(db(), runId, status)),
     overridden: await overriddenFreeze(db(), clusterId, runId, status),
-    work: () => ({ attempt, plan }),
-    requireConsent: async () => undefined,
+    work() {
+      if (blockers.length > 0) throw refusal(blockers);
+      return { attempt, plan };
+    },
+    async requireConsent(consent, actor) {
+      const against = blockingFindings(findings, consent, name);
+      if (against.length === 0) return;
+      const refused = refusal(against);
+      await auditRun(
+        db(),
+        runId,
+        { action: 'run.resume', outcome: 'refused', details: { code: refused.code } },
+        actor,
+      );
+      throw refused;
+    },
     async start(actor, clearance, also) {
       await allowRunRetry(runId);
-      await resumeRun({ runId, actor, clearance, also });
+      await resumeRun({ runId, actor, accepted: acceptingKeys(findings), clearance, also });
       return runId;
     },
   };

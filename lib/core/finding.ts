@@ -39,8 +39,28 @@ export function consentKeys(item: Finding): string[] {
   return [keyOf(item), ...(item.covers ?? []).map((subject) => `${keyOf(item)}|${subject}`)];
 }
 
+/** Returns the keys that accept all findings of a review that ask for a confirmation. */
+export function acceptingKeys(findings: Finding[]): string[] {
+  return findings.filter(({ accept }) => accept).flatMap(consentKeys);
+}
+
+/** The code that each of these rules replaced. Scripts, stored approvals and unfinished runs still name it. */
+const FORMER_RULES: Record<string, string> = {
+  'START-CONFIG': 'OPERATE-EDITED',
+  'START-DATA-MISSING': 'OPERATE-EDITED',
+  'START-DATA-STALE': 'OPERATE-EDITED',
+  'RESTORE-STORAGE-MOVED': 'RESTORE-STORAGE-ADDED',
+};
+
+/** Returns the key of the finding that this one replaced, if any. */
+export function formerKeyOf({ rule }: Pick<Finding, 'rule'>): string | undefined {
+  const former = FORMER_RULES[rule];
+  return former && keyOf({ rule: former });
+}
+
 export function isAccepted(item: Finding, stored: string[]): boolean {
-  return consentKeys(item).every((key) => stored.includes(key));
+  const former = formerKeyOf(item);
+  return stored.some((key) => key === former) || consentKeys(item).every((key) => stored.includes(key));
 }
 
 /** Returns whether this finding blocks an operation and cannot be overridden. */

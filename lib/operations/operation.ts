@@ -6,7 +6,7 @@ import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/reso
 import { reviewAgain } from '@/lib/cluster/records/typed-name';
 import { withOwnCommands } from '@/lib/cluster/rollout/own-commands';
 import { type AppError, findingOf, isAppError, refusalOf } from '@/lib/core/errors';
-import { consentKeys, type Finding, forbids, keyOf } from '@/lib/core/finding';
+import { acceptingKeys, type Finding, forbids } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { RunKind } from '@/lib/core/run-kind';
 import type { Text } from '@/lib/core/text';
@@ -21,6 +21,7 @@ import type { Plan, PlanStage } from '@/lib/runs/plan';
 import { planHosts } from '@/lib/runs/plan-schema';
 import type { RunPolicy } from '@/lib/runs/policy';
 import { preflightPlan } from '@/lib/runs/preflight';
+import { blockingFindings, type Consent, wordFor } from './consent';
 import { editedConfigFindings } from './edited-config';
 import { downtimeFindings, type LayoutSupport, requireSupport } from './layout-support';
 import { type NextConfig, reviewWork } from './work-review/review';
@@ -78,11 +79,7 @@ export interface Operation<I extends Asked, F, S = undefined> extends LayoutSupp
   record?(tx: Tx, it: Case<I, F>, run: { id: string; actor: Actor }): Promise<void>;
 }
 
-/** The findings that the user accepted, by `keyOf`, and the typed word. */
-export interface Consent {
-  accepted: string[];
-  word?: string | undefined;
-}
+export type { Consent };
 
 export interface Review<S> {
   findings: Finding[];
@@ -99,14 +96,6 @@ interface Examined<I, F> {
   findings: Finding[];
   word: string | undefined;
   plan: Plan;
-}
-
-/** Returns the word to type: the findings' subject, or else the cluster's name. */
-function wordFor(findings: Finding[], name: string): string | undefined {
-  const words = new Set(
-    findings.flatMap(({ accept, alias, host }) => (accept === 'word' ? [alias ?? host ?? name] : [])),
-  );
-  return words.size > 1 ? name : [...words][0];
 }
 
 /** Blocks a plan that needs a host on which Deck has no login. */
@@ -239,22 +228,14 @@ export async function dryRun<I extends Asked, F, S>(
   return previewOf(input.clusterId, unblocked(await examineWhole(operation, input)));
 }
 
-/** Returns the blockers and the findings that were not accepted. Pure. */
-export function blockingFindings(findings: Finding[], consent: Consent, word?: string): Finding[] {
-  const isOpen = (item: Finding) =>
-    item.accept &&
-    !(consent.accepted.includes(keyOf(item)) && (item.accept !== 'word' || consent.word === word));
-  return [...findings.filter(forbids), ...findings.filter(isOpen)];
-}
-
 /** If a finding is blocking or unaccepted, audits the rejection and throws with that finding's rule. */
 export async function requireConsent<I extends Asked, F, S>(
   { kind }: Operation<I, F, S>,
-  { it, findings, word, plan }: Examined<I, F>,
+  { it, findings, plan }: Examined<I, F>,
   consent: Consent,
   actor: Actor,
 ): Promise<void> {
-  const against = blockingFindings(findings, consent, word);
+  const against = blockingFindings(findings, consent, it.cluster.name);
   if (against.length === 0) return;
   const refused = refusal(against);
   await auditRefused({ clusterId: it.cluster.id, kind, plan, actor }, it.cluster.name, refused);
@@ -275,7 +256,7 @@ export function startExamined<I extends Asked, F, S>(
     await record?.(tx, it, { id, actor });
     await also?.(tx, id);
   };
-  const accepted = findings.filter(({ accept }) => accept).flatMap(consentKeys);
+  const accepted = acceptingKeys(findings);
   return createRun({ clusterId: it.cluster.id, kind, plan, accepted, actor, clearance, also: rows });
 }
 

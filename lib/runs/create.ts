@@ -3,6 +3,7 @@ import { type AppError, isAppError } from '@/lib/core/errors';
 import type { RunKind } from '@/lib/core/run-kind';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
+import { acceptedDetails } from './accepted';
 import { activeError, isUniqueViolation, runNotFound } from './conflict';
 import { nudgeEngine } from './engine';
 import { emitRunEvent } from './events';
@@ -70,7 +71,7 @@ function insert(
     await writeAudit(tx, actor, {
       ...about('cluster', clusterId, clusterName),
       action: 'run.create',
-      details: { runId, kind, title: plan.title },
+      details: { runId, kind, title: plan.title, ...acceptedDetails(accepted) },
     });
     await also?.(tx, runId);
     return runId;

@@ -4,11 +4,12 @@ import type { Actor } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { Prisma } from '@/lib/platform/db/generated/client';
 import { steadyNow } from '@/lib/platform/db/steady-clock';
+import { accept, acceptedDetails } from './accepted';
 import { activeError, isUniqueViolation, runNotFound } from './conflict';
 import { nudgeEngine } from './engine';
 import { emitRunEvent } from './events';
 import { type Clearance, guardAdmission, guardQueue, guardResume } from './guards';
-import type { Plan } from './plan';
+import type { Plan, PlanStep } from './plan';
 import { planSteps } from './plan-schema';
 import { kindsWith, superseding } from './policy';
 import { effectsOf, withPlanTime } from './registry';
@@ -20,6 +21,8 @@ import type { RunStatus, StepStatus } from './view';
 interface ResumeInput {
   runId: string;
   actor: Actor;
+  /** Keys of the findings that the user accepted for this attempt. */
+  accepted?: string[];
   clearance?: Clearance;
   /** Further rows to store in the same transaction. */
   also?(tx: Tx, runId: string): Promise<void>;
@@ -43,10 +46,19 @@ export async function resumeRun(input: ResumeInput): Promise<void> {
   nudgeEngine();
 }
 
+interface RemainingWork {
+  clusterId: string;
+  status: string;
+  attempt: number;
+  /** The stages that are left, as change control and the user see them. */
+  plan: Plan;
+  whole: Plan;
+  /** The steps of `whole` that would run, including starts that are repeated. */
+  pending: PlanStep[];
+}
+
 /** Returns a run with the steps that resuming it would execute. Changes nothing, and throws as `resumeRun`. */
-export async function remainingWork(
-  runId: string,
-): Promise<{ clusterId: string; status: string; attempt: number; plan: Plan }> {
+export async function remainingWork(runId: string): Promise<RemainingWork> {
   const run = await db().run.findUnique({ where: { id: runId }, include: { steps: true } });
   if (!run) throw runNotFound();
   await refuseSuperseded(run);
@@ -54,12 +66,14 @@ export async function remainingWork(
   const { clusterId, status, attempt } = run;
   if (!resumableStatuses.includes(status as RunStatus)) throw notResumable();
   const plan = storedPlan(run);
-  return {
-    clusterId,
-    status,
-    attempt,
-    plan: (await mustRecheck(db(), run, plan)) ? plan : unfinished(run, plan),
-  };
+  if (await mustRecheck(db(), run, plan)) {
+    const whole = plannedAt(plan, steadyNow().toISOString());
+    return { clusterId, status, attempt, plan, whole, pending: planSteps(whole) };
+  }
+  const left = unfinished(run, plan);
+  const keys = new Set([...planSteps(left).map(({ key }) => key), ...unprovenStarts(run, plan)]);
+  const pending = planSteps(plan).filter(({ key }) => keys.has(key));
+  return { clusterId, status, attempt, plan: left, whole: plan, pending };
 }
 
 function unfinished({ steps }: Resumed, plan: Plan): Plan {
@@ -71,7 +85,7 @@ function unfinished({ steps }: Resumed, plan: Plan): Plan {
   return { ...plan, stages: stages.filter((stage) => stage.steps.length > 0) };
 }
 
-async function requeue(tx: Tx, { runId, actor, clearance, also }: ResumeInput): Promise<void> {
+async function requeue(tx: Tx, { runId, actor, accepted, clearance, also }: ResumeInput): Promise<void> {
   const fresh = { endedAt: null, error: Prisma.DbNull, cancelRequestedAt: null, cancelRequestedBy: null };
   await guardResume(tx, runId);
   const run = await tx.run.findUniqueOrThrow({ where: { id: runId }, include: { steps: true } });
@@ -93,7 +107,8 @@ async function requeue(tx: Tx, { runId, actor, clearance, also }: ResumeInput): 
   await moveSteps(tx, which, 'pending', reset);
   for (const key of unprovenStarts(run, plan))
     await moveSteps(tx, { runId, key, from: ENDED }, 'pending', reset);
-  await auditRun(tx, runId, { action: 'run.resume' }, actor);
+  if (accepted?.length) await accept(runId, accepted, tx);
+  await auditRun(tx, runId, { action: 'run.resume', details: acceptedDetails(accepted) }, actor);
   await also?.(tx, runId);
 }
 

@@ -18,8 +18,9 @@ import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { type CreateRunInput, createRun } from '@/lib/runs/create';
 import { json } from '@/lib/runs/store';
+import { blockingFindings } from '../consent';
 import { nameTaken } from '../deploy/create-draft';
-import { blockingFindings, refusal } from '../operation';
+import { refusal } from '../operation';
 import { type FoundCluster, withGroup } from './clusters';
 import { groupAtHost } from './container-files';
 import { discoverClusters } from './discover';
@@ -168,7 +169,7 @@ export async function takeOver(
   also?: CreateRunInput['also'],
 ): Promise<string> {
   const it = await examine(input);
-  const against = blockingFindings(it.findings, input);
+  const against = blockingFindings(it.findings, input, input.name);
   if (against.length > 0) {
     const refused = refusal(against);
     const details = { code: refused.code };

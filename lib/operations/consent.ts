@@ -1,0 +1,46 @@
+import { consentKeys, type Finding, forbids, formerKeyOf, isAccepted, keyOf } from '@/lib/core/finding';
+
+/** The findings that the user accepted, by `keyOf` or `consentKeys`, and the typed word. */
+export interface Consent {
+  accepted: string[];
+  word?: string | undefined;
+}
+
+/** Returns the word to type: the findings' subject, or else the cluster's name. */
+export function wordFor(findings: Finding[], name: string): string | undefined {
+  const words = new Set(
+    findings.flatMap(({ accept, alias, host }) => (accept === 'word' ? [alias ?? host ?? name] : [])),
+  );
+  return words.size > 1 ? name : [...words][0];
+}
+
+/** A key alone accepts the finding as it is now. A consent that lists what it covers accepts no more than that. */
+function names({ accepted }: Consent, item: Finding): boolean {
+  const key = keyOf(item);
+  const isWhole = accepted.includes(key) && !accepted.some((each) => each.startsWith(`${key}|`));
+  return isWhole || isAccepted(item, accepted);
+}
+
+/** Returns the blockers and the findings that were not accepted. `name` is the cluster's. */
+export function blockingFindings(findings: Finding[], consent: Consent, name: string): Finding[] {
+  // The replaced findings asked for the cluster's name.
+  const isFormer = findings.some((item) => consent.accepted.some((key) => key === formerKeyOf(item)));
+  const isTyped = consent.word === wordFor(findings, name) || (isFormer && consent.word === name);
+  const isOpen = (item: Finding) =>
+    item.accept && !(names(consent, item) && (item.accept !== 'word' || isTyped));
+  return [...findings.filter(forbids), ...findings.filter(isOpen)];
+}
+
+function includes(earlier: Finding, item: Finding): boolean {
+  if (!earlier.accept || (item.accept === 'word' && earlier.accept !== 'word')) return false;
+  return earlier.covers
+    ? isAccepted(item, consentKeys(earlier))
+    : [keyOf(item), formerKeyOf(item)].includes(keyOf(earlier));
+}
+
+/** Returns the consent that an earlier, confirmed review gives to the present one. It leaves out what has appeared or grown. */
+export function carriedOver(confirmed: Finding[], now: { findings: Finding[]; word?: string }): Consent {
+  const isNew = (item: Finding) => item.accept && !confirmed.some((earlier) => includes(earlier, item));
+  const open = now.findings.filter(isNew).map(keyOf);
+  return { accepted: now.findings.map(keyOf).filter((key) => !open.includes(key)), word: now.word };
+}
