@@ -41,6 +41,7 @@ function launchesInMemory(): LaunchStore {
     },
     records: async () => all,
     decisions: async () => [],
+    data: async () => [],
     nodes: async () => [],
     staysOnHost: async () => true,
   };

@@ -5,6 +5,7 @@ import { inspectionContext } from '@/lib/cluster/installations/launch/inspection
 import { inspectNode } from '@/lib/cluster/installations/launch/records';
 import { jobsOf, starterAtBoot } from '@/lib/cluster/installations/launch/watchdogs';
 import { serviceOf } from '@/lib/cluster/installations/process/compose';
+import { restartsCommand } from '@/lib/cluster/installations/process/needrestart';
 import type { ServiceState } from '@/lib/cluster/installations/process/systemd-host';
 import { parseUnitState, unitStateCommand } from '@/lib/cluster/installations/process/systemd-scan';
 import type { NodeArgs } from '@/lib/cluster/records/node';
@@ -19,7 +20,7 @@ import { db } from '@/lib/platform/db/client';
 import type { HostContext } from '@/lib/runs/action';
 import { json } from '@/lib/runs/store';
 import { comeBackAfter } from './auto-restart';
-import { bootFindings, type Starter, workersStayDown } from './boot-findings';
+import { bootFindings, restartedByUpdates, type Starter, workersStayDown } from './boot-findings';
 import { clusterServices, serviceNodes } from './services';
 
 export interface BootReport {
@@ -75,6 +76,12 @@ async function starterOf(ctx: HostContext, node: NodeArgs, own: ServiceState): P
   return { kind: 'other', name, file: name.endsWith('.service') ? await unitFileState(ctx, name) : '' };
 }
 
+async function updateFindings(ctx: HostContext, node: NodeArgs, { other }: ServiceState): Promise<Finding[]> {
+  const unit = other === 'supervisord' ? 'supervisor.service' : other;
+  if (!unit || !(await read(ctx, restartsCommand(unit)))) return [];
+  return (await unitFileState(ctx, unit)) ? [restartedByUpdates(node, unit)] : [];
+}
+
 /** Stores the result. Changes nothing on the hosts. */
 export async function checkBoot(clusterId: string): Promise<void> {
   const cluster = await resolveCluster(clusterId);
@@ -96,8 +103,9 @@ export async function checkBoot(clusterId: string): Promise<void> {
             const findings: Finding[] = [];
             for (const own of services) {
               const node = nodes.get(own.alias) as NodeArgs;
-              const starter = await starterOf(inspectionContext(clusterId, conn), node, own);
-              findings.push(...bootFindings(node, starter, systemd));
+              const ctx = inspectionContext(clusterId, conn);
+              findings.push(...bootFindings(node, await starterOf(ctx, node, own), systemd));
+              findings.push(...(await updateFindings(ctx, node, own)));
             }
             return findings;
           }).catch((thrown: unknown) => missed(address, toAppError(thrown).text)),

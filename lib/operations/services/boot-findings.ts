@@ -1,12 +1,14 @@
+import { exemptionOf } from '@/lib/cluster/installations/process/needrestart';
 import type { ServiceState } from '@/lib/cluster/installations/process/systemd-host';
 import type { NodeArgs } from '@/lib/cluster/records/node';
+import { shell } from '@/lib/core/commands/quote';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
 
 /** What would start a node at boot. `file` and `engine` are states of unit files, such as `enabled`. */
 export type Starter =
-  | ({ kind: 'own' } & Pick<ServiceState, 'unit' | 'file' | 'differs' | 'shutdown'>)
+  | ({ kind: 'own' } & Pick<ServiceState, 'unit' | 'file' | 'differs' | 'shutdown' | 'unguarded'>)
   | { kind: 'other'; name: string; file: string }
   | { kind: 'container'; policy: string; engine: string }
   | { kind: 'boot-job' };
@@ -60,7 +62,7 @@ const restartPolicy: Text = {
 function ownUnit(node: Node, own: Extract<Starter, { kind: 'own' }>, systemd: boolean): Finding[] {
   if (isOff(own.file)) return [unitOff(node, own.unit, own.file)];
   if (own.file !== 'enabled') return [staysDown(node, systemd ? install : withoutSystemd)];
-  if (!own.differs && !own.shutdown) return [];
+  if (!own.differs && !own.shutdown && !own.unguarded) return [];
   return [
     finding.warning('SERVICES-CHANGED', {
       en: 'A systemd service is not as Deck installs it, so a reboot may not stop or start the node correctly.',
@@ -74,6 +76,23 @@ function ownUnit(node: Node, own: Extract<Starter, { kind: 'own' }>, systemd: bo
       },
     }),
   ];
+}
+
+/** Returns the warning for a unit that Deck did not install and that needrestart may restart. */
+export function restartedByUpdates({ alias, address }: Node, unit: string): Finding {
+  const { path, content } = exemptionOf(unit);
+  const command = shell`printf '%s\\n' ${content.trim()} > ${path}`;
+  return finding.warning('SERVICES-NEEDRESTART', {
+    en: 'After a library update, needrestart may restart this node’s service, regardless of quorum and freeze windows.',
+    zh: '系统库更新后，needrestart 可能重启该节点的服务，且不会考虑多数派和变更冻结期。',
+    alias,
+    host: address,
+    seen: unit,
+    remedy: {
+      en: `On ${address}, run this as root: ${command}`,
+      zh: `请在 ${address} 上以 root 执行：${command}`,
+    },
+  });
 }
 
 /** Returns why a node may not come back after a reboot. */

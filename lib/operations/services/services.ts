@@ -1,5 +1,7 @@
 import 'server-only';
+import { clusterData } from '@/lib/cluster/installations/launch/guard';
 import { type LaunchRecord, launchStore } from '@/lib/cluster/installations/launch/store';
+import type { ClusterData } from '@/lib/cluster/installations/process/systemd-guard';
 import {
   type HostServices,
   parseServices,
@@ -28,8 +30,8 @@ async function inspectAs(conn: HostConnection, command: string): Promise<string>
   }
 }
 
-const servicesOn = (hostId: string, nodes: NodeArgs[]): Promise<HostServices> =>
-  onHost(hostId, async (conn) => parseServices(await inspectAs(conn, servicesCommand(nodes)), nodes));
+const servicesOn = (hostId: string, nodes: NodeArgs[], data: ClusterData): Promise<HostServices> =>
+  onHost(hostId, async (conn) => parseServices(await inspectAs(conn, servicesCommand(nodes)), nodes, data));
 
 /** Returns the controllers and then the agents that a unit can run. */
 export function serviceNodes(cluster: Pick<ResolvedCluster, 'installations'>): NodeArgs[] {
@@ -49,11 +51,12 @@ function withLauncher(service: ServiceState, records: LaunchRecord[]): ServiceSt
 export async function clusterServices(cluster: ResolvedCluster): Promise<ServicesHost[]> {
   const hosts = groupBy(serviceNodes(cluster), ({ hostId }) => hostId);
   const records = await launchStore().records(cluster.id);
+  const data = await clusterData(cluster.id);
   return Promise.all(
     [...hosts].map(async ([hostId, own]): Promise<ServicesHost> => {
       const host = { hostId, address: own[0]?.address ?? '' };
       try {
-        const { systemd, services } = await servicesOn(hostId, own);
+        const { systemd, services } = await servicesOn(hostId, own, data);
         const here = records.filter((record) => record.hostId === hostId);
         return { ...host, systemd, services: services.map((service) => withLauncher(service, here)) };
       } catch (error) {

@@ -1,5 +1,11 @@
 import { z } from 'zod';
+import { dueGuardFiles, installGuard } from '@/lib/cluster/installations/launch/guard';
 import { asRoot, needsRoot, unitState } from '@/lib/cluster/installations/process/systemd';
+import {
+  guardFiles,
+  guardPaths,
+  removeGuardCommands,
+} from '@/lib/cluster/installations/process/systemd-guard';
 import type { UnitState } from '@/lib/cluster/installations/process/systemd-scan';
 import { shutdownUnitName, unitPath } from '@/lib/cluster/installations/process/systemd-unit';
 import { CHECK_MS, hostAction, hostOf } from '@/lib/cluster/installations/remote';
@@ -90,9 +96,10 @@ export const installUnit = hostAction<InstallArgs>({
   args: InstallArgs,
   preflight: installPreflight,
   needs: () => [{ root: true }],
-  describe: ({ unit, content, shutdown, disabled }) => ({
+  describe: ({ node, unit, content, shutdown, disabled }) => ({
     commands: [
       shell`# if the node was started outside Deck, save its user, environment and limits in ${settingsFiles(unit).dropIn}`,
+      shell`# list the directories in which Deck has seen data in ${guardPaths(node).list}, and their mounts in ${guardPaths(node).disks}`,
       'systemctl daemon-reload',
       ...(disabled ? [] : [shell`systemctl enable ${unit}`]),
       ...(shutdown ? activateCommands(unit) : []),
@@ -100,6 +107,7 @@ export const installUnit = hostAction<InstallArgs>({
     files: [
       { path: unitPath(unit), content, mode: 0o644 },
       ...(shutdown ? shutdownFiles(unit, shutdown) : []),
+      ...guardFiles(node).map((file) => ({ ...file, mode: 0o644 })),
     ],
   }),
   async check(ctx, args) {
@@ -108,6 +116,7 @@ export const installUnit = hostAction<InstallArgs>({
     const same = (await readText(ctx, unitPath(unit))) === content;
     if (!same || !(disabled ? isLoaded : isEnabled)(await unitState(ctx, unit))) return 'needed';
     if (shutdown && !(await isShutdownReady(ctx, unit, shutdown))) return 'needed';
+    if ((await dueGuardFiles(ctx, args.node)).length > 0) return 'needed';
     const written = await succeeds(ctx, shell`[ -f ${settingsFiles(unit).dropIn} ]`);
     return written || !(await settingsToKeep(ctx, args, false)) ? 'done' : 'needed';
   },
@@ -115,6 +124,7 @@ export const installUnit = hostAction<InstallArgs>({
     const { unit, shutdown, disabled } = args;
     await writeUnit(ctx, args);
     await writeSettings(ctx, args);
+    await installGuard(ctx, args.node);
     const enable = disabled ? '' : ` && systemctl enable ${quote(unit)}`;
     await change(ctx, unit, `systemctl daemon-reload${enable}`, disabled ? isLoaded : isEnabled);
     if (!shutdown) return;
@@ -170,16 +180,18 @@ export const disableUnit: Action<UnitArgs> = {
   },
 };
 
-/** Removes the unit file and an agent's shutdown service; the process keeps running outside systemd. */
+/** Removes the unit file, its guard and an agent's shutdown service; the process keeps running outside systemd. */
 export const removeUnit = switchAction(
   'remove-unit',
   'disruptive',
   ({ node, unit }) => {
-    const { dropIn, script } = settingsFiles(unit);
+    const { dir, dropIn, script } = settingsFiles(unit);
     return [
+      ...removeGuardCommands(node),
       ...(node.role === 'agent' ? removeShutdownCommands(unit) : []),
       shell`systemctl disable ${unit}`,
       shell`rm -f ${unitPath(unit)} ${dropIn} ${script}`,
+      shell`{ rmdir ${dir} 2>/dev/null || true; }`,
       'systemctl daemon-reload',
     ];
   },

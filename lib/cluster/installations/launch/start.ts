@@ -5,8 +5,10 @@ import { AppError } from '@/lib/core/errors';
 import { launchedRoleOf } from '@/lib/core/topology/roles';
 import type { HostContext } from '@/lib/runs/action';
 import { pathsOf, startScriptOf } from '../paths';
-import { processOf } from '../process/processes';
+import { portOwners, processOf } from '../process/processes';
+import { unitName } from '../process/systemd-unit';
 import { poll } from '../wait';
+import { requireGuardPasses, syncGuards } from './guard';
 import { oneAtATime } from './host-mutex';
 import { type HostView, viewHost } from './inspect';
 import { mustStayActive, serversIn, type UnitFacts } from './launcher';
@@ -63,7 +65,10 @@ function awaitProcess(ctx: HostContext, node: NodeArgs, unit: UnitFacts, ms: num
   return poll(ctx, performance.now() + ms, async () => {
     const process = await processOf(ctx, node);
     if (process) return process;
-    const { active } = await unitFacts(ctx, unit);
+    const { active, mainPid } = await unitFacts(ctx, unit);
+    // An edited unit may have started a server that will never be identified as the node.
+    if (mainPid && (await portOwners(ctx, [node.port])).some(({ pid }) => pid === mainPid))
+      return (await processOf(ctx, node)) ?? null;
     idle = /^(failed|inactive)$/.test(active) ? idle + 1 : 0;
     return idle > 5 ? null : undefined;
   });
@@ -165,6 +170,9 @@ export function startProcess(ctx: HostContext, node: NodeArgs): Promise<ConfirmS
   return oneAtATime(node, async () => {
     const [template, view] = await Promise.all([templateFor(ctx, node), viewHost(ctx, node)]);
     const route = await routeFor(ctx, node, template, view);
+    const byOwnUnit = route.by === 'unit' && route.unit.unit === unitName(node);
+    if (view.root && (byOwnUnit || view.unitFiles.includes(unitName(node)))) await syncGuards(ctx, [node]);
+    if (byOwnUnit) await requireGuardPasses(ctx, node);
     await startBy(ctx, node, route, view, template);
     return async (pid) => {
       const record = await ownRecord(ctx, node);

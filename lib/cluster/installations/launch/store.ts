@@ -3,6 +3,7 @@ import { knownSteps } from '@/lib/cluster/records/known-steps';
 import type { StoredDecision } from '@/lib/cluster/records/launch-decision';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
+import { type DataRecord, dataRecords } from '@/lib/cluster/records/node-data';
 import { decisionsOf, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
@@ -37,6 +38,8 @@ export interface LaunchStore {
   decisions(clusterId: string): Promise<StoredDecision[]>;
   /** The nodes of a deployed cluster on hosts that Deck can log in to. */
   nodes(clusterId: string): Promise<NodeArgs[]>;
+  /** Where the nodes' data was last seen. */
+  data(clusterId: string): Promise<DataRecord[]>;
   /** False once a node has left the host of this record, or while the run is moving it away. */
   staysOnHost(run: { clusterId: string; runId: string }, record: LaunchRecord): Promise<boolean>;
 }
@@ -66,6 +69,7 @@ const inDatabase: LaunchStore = {
     });
   },
   decisions: decisionsOf,
+  data: dataRecords,
   async nodes(clusterId) {
     if (!(await db().cluster.count({ where: { id: clusterId, deployedAt: { not: null } } }))) return [];
     const { installations } = await resolveCluster(clusterId);

@@ -3,6 +3,7 @@ import { quote } from '@/lib/core/commands/quote';
 import { type LaunchedRole, launchedRoleOf } from '@/lib/core/topology/roles';
 import { pathsOf } from '../paths';
 import { belongingTo, findNode, hostProcessesCommand, parseScan, pathsCommand } from './process-scan';
+import { type ClusterData, dataFiles, guardFiles, guardsCommand, outdatedIn } from './systemd-guard';
 import { parseUnitState, parseUnits, type UnitState, unitStateCommand, unitsCommand } from './systemd-scan';
 import { parseShutdown, type ShutdownState, shutdownCommand, shutdownService } from './systemd-shutdown';
 import { unitFile, unitName, unitPath } from './systemd-unit';
@@ -18,6 +19,8 @@ export interface ServiceState {
   active: string;
   /** The unit file is not what Deck would write. */
   differs: boolean;
+  /** The check of its data directories is missing or outdated. */
+  unguarded?: true;
   /** For an agent with a unit: why a reboot would not stop its data and compute nodes in order. */
   shutdown?: Exclude<ShutdownState, 'ready'>;
   /** The process, if running. `outside` means that systemd does not supervise it. */
@@ -43,6 +46,7 @@ function nodeCommand(node: NodeArgs, at: number): string {
     `printf 'OWNER\\t%s\\n' "$(stat -c %U ${quote(pathsOf(node).binary)} 2>/dev/null)"`,
     `printf 'FILE\\t%s\\n' "$(base64 ${quote(unitPath(unit))} 2>/dev/null | tr -d '\\n')"`,
     ...(node.role === 'agent' ? [shutdownCommand(unit)] : []),
+    guardsCommand([node]),
     unitsCommand(node),
     pathsCommand(node),
   ].join('\n');
@@ -67,7 +71,13 @@ function processOf(part: string, node: NodeArgs, observed: UnitState): ServiceSt
   return found ? { pid: found.pid, outside: found.pid !== observed.mainPid } : undefined;
 }
 
-function stateOf(processes: string, part: string, node: NodeArgs, nodes: NodeArgs[]): ServiceState {
+function stateOf(
+  processes: string,
+  part: string,
+  node: NodeArgs,
+  nodes: NodeArgs[],
+  data?: ClusterData,
+): ServiceState {
   const observed = parseUnitState(part);
   const unit = unitName(node);
   const owner = field(part, 'OWNER');
@@ -76,6 +86,7 @@ function stateOf(processes: string, part: string, node: NodeArgs, nodes: NodeArg
   const other = parseUnits(part, node).find((found) => found.role === node.role && found.unit !== unit)?.unit;
   const installed = content !== '';
   const shutdown = installed && node.role === 'agent' && parseShutdown(part, shutdownService(node, nodes));
+  const guard = [...guardFiles(node), ...(data ? dataFiles(node, data) : [])];
   return {
     alias: node.alias,
     role: launchedRoleOf(node),
@@ -83,6 +94,7 @@ function stateOf(processes: string, part: string, node: NodeArgs, nodes: NodeArg
     file: installed ? observed.file || 'static' : 'not-installed',
     active: observed.active || 'inactive',
     differs: installed && owner !== '' && content !== unitFile(node, owner),
+    ...(installed && outdatedIn(part, guard).length > 0 && { unguarded: true }),
     // Starting the agent's unit activates an idle shutdown service.
     ...((shutdown === 'outdated' || (shutdown === 'idle' && process)) && { shutdown }),
     ...(process && { process }),
@@ -91,11 +103,11 @@ function stateOf(processes: string, part: string, node: NodeArgs, nodes: NodeArg
   };
 }
 
-/** Reads the output of `servicesCommand` for the same nodes. */
-export function parseServices(output: string, nodes: NodeArgs[]): HostServices {
+/** Reads the output of `servicesCommand` for the same nodes. With `data`, the units' lists of directories are compared too. */
+export function parseServices(output: string, nodes: NodeArgs[], data?: ClusterData): HostServices {
   const [head = '', ...parts] = output.split(new RegExp(`^${NODE} \\d+$`, 'm'));
   return {
     systemd: /^SYSTEMD$/m.test(head),
-    services: nodes.map((node, at) => stateOf(head, parts[at] ?? '', node, nodes)),
+    services: nodes.map((node, at) => stateOf(head, parts[at] ?? '', node, nodes, data)),
   };
 }

@@ -1,0 +1,110 @@
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { oneLine, quote } from '@/lib/core/commands/quote';
+import { fileOf, pathsOf } from '../paths';
+
+/** The files that the script reads. */
+export interface GuardInputs {
+  /** One `need ALIAS PARAMETER DIRECTORY` command per directory. */
+  list: string;
+  /** The directories with which an agent's nodes ran at the last shutdown. */
+  noted: string;
+  /** While this file exists, nothing is checked. */
+  override: string;
+}
+
+const word = (text: string): string => quote(oneLine(text));
+
+/** Prints the items of parameter `p` for alias `a`. A line for the alias wins over a pattern, and that over a general line. */
+const SETTING = String.raw`{
+    i = index($0, "="); key = substr($0, 1, i - 1); gsub(/[ \t]/, "", key)
+    n = split(key, part, "."); if (!i || part[n] != p || key ~ /[^A-Za-z0-9_.%?-]/) next
+    like = part[1]; gsub(/[?]/, ".", like); gsub(/%/, ".*", like)
+    rank = n == 1 ? 1 : part[1] == a ? 3 : a ~ ("^" like "$") ? 2 : 0
+    if (rank && rank >= best) { best = rank; value = substr($0, i + 1) }
+  } END {
+    gsub(/<ALIAS>/, a, value); n = split(value, item, ",")
+    for (i = 1; i <= n; i++) { gsub(/^[ \t]+|[ \t\r]+$/, "", item[i]); if (item[i] != "") print item[i] }
+  }`;
+
+/**
+ * Returns the script that a unit runs before its node. The list can be stale, so a directory is excused if the host
+ * has newer evidence that the node no longer uses it. An agent's host may not have the cluster's configuration, which
+ * is why the command lines of its nodes are noted at shutdown.
+ */
+export function guardScript(node: NodeArgs, { list, noted, override }: GuardInputs): string {
+  const isAgent = node.role === 'agent';
+  const own = node.role === 'single' ? 'dolphindb.cfg' : 'controller.cfg';
+  const configs = isAgent ? [fileOf(node, 'cluster.cfg'), noted] : [fileOf(node, own)];
+  return String.raw`# Written by DolphinDB Deck.
+#   check  Fails if a directory in which Deck saw data is missing or empty.
+#   note   Saves the directories of the running data nodes.
+list=${word(list)}
+override=${word(override)}
+home=${word(pathsOf(node).data)}
+members=${isAgent ? word(fileOf(node, 'cluster.nodes')) : ''}
+
+# A directory that cannot be listed is not known to be empty.
+filled() { [ -d "$1" ] && [ -n "$(find "$1/" -mindepth 1 -maxdepth 1 ! -name lost+found -print -quit 2>&1)" ]; }
+
+option() { tr '\0' '\n' 2>/dev/null <"$1/cmdline" | sed -n "/^-$2\$/{n;p;q;}"; }
+
+# running ALIAS. Sets proc to the process of this data node.
+running() {
+  for proc in $(grep -alzsx datanode /proc/[0-9]*/cmdline); do
+    proc=$(dirname "$proc")
+    case $(option "$proc" localSite) in *:"$1") ;; *) continue ;; esac
+    (cd -P "$proc/cwd" && [ "$(dirname "$(option "$proc" home)")" -ef "$home" ]) 2>/dev/null && return 0
+  done
+  return 1
+}
+
+removed() { [ "$members" -nt "$list" ] && grep -qsF ${word(`:${node.alias}`)} "$members" && ! grep -qF ":$1" "$members"; }
+
+# setting FILE ALIAS PARAMETER
+setting() {
+  LC_ALL=C awk -v a="$2" -v p="$3" '${SETTING}' "$1" 2>/dev/null
+}
+
+# moved FILE ALIAS PARAMETER DIRECTORY. True if the file now names only other directories, and none is empty.
+moved() {
+  [ "$1" -nt "$list" ] || return 1
+  now=$(setting "$1" "$2" "$3")
+  [ -n "$now" ] || [ "$3" != chunkMetaDir ] || now=$(setting "$1" "$2" volumes | head -n 1)
+  [ -n "$now" ] || return 1
+  printf '%s\n' "$now" | while IFS= read -r dir; do
+    case $dir in /*) ;; *) dir=$home/$dir ;; esac
+    case $(readlink -m "$4")/ in "$(readlink -m "$dir")"/*) exit 1 ;; esac
+    filled "$dir" || exit 1
+  done
+}
+
+check() {
+  if filled "$3" || running "$1" || removed "$1"; then return; fi
+  for config in ${configs.map(word).join(' ')}; do moved "$config" "$@" && return; done
+  printf '%s had data in %s (%s), but that directory is missing or empty.\n' "$1" "$3" "$2"
+  refused=1
+}
+
+note() { running "$1" && printf '%s.%s=%s\n' "$1" "$2" "$(option "$proc" "$2")" "$1" volumes "$(option "$proc" volumes)"; }
+
+[ -r "$list" ] || exit 0
+if [ "$1" = note ]; then
+  need() { note "$@"; }
+  lines=$(. "$list")
+  umask 022
+  [ -z "$lines" ] || printf '%s\n' "$lines" >${word(noted)}
+  exit 0
+fi
+
+[ ! -e "$override" ] || exit 0
+refused=
+need() { check "$@"; }
+. "$list"
+[ -n "$refused" ] || exit 0
+echo "Not starting without this data. Mount the disk or put the data back."
+echo "To start anyway, run as root: touch $override"
+# The journal may not assign these lines to the unit if their writer has already exited.
+[ "$PPID" != 1 ] || sleep 1
+exit 1
+`;
+}
