@@ -2,7 +2,7 @@
 
 import { CheckboxField } from '@/components/ui/field';
 import { TypedWordField } from '@/components/ui/typed-word-field';
-import { forbids, keyOf } from '@/lib/core/finding';
+import { type Finding, forbids, keyOf } from '@/lib/core/finding';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import type { Review } from '@/lib/operations/operation';
@@ -21,6 +21,10 @@ type Asked = Pick<Review<unknown>, 'findings' | 'word'>;
 
 const questionsOf = ({ findings }: Asked) => findings.filter(({ accept }) => accept === 'answer');
 const asksToRead = ({ findings }: Asked) => findings.some(({ accept }) => accept === 'read');
+
+/** Returns the findings to list. Questions have their own fields, and StartFields shows those of change control. */
+export const notesOf = ({ findings }: Asked): Finding[] =>
+  findings.filter(({ accept, rule }) => accept !== 'answer' && !rule.startsWith('CHANGE-'));
 
 /** Returns why the operation cannot start yet, or undefined if it can. */
 export function whyNotYet(review: Asked, { read, answered, word }: Consent): Text | undefined {

@@ -5,34 +5,57 @@ import { type Action, useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { DialogFooter } from '@/components/ui/dialog-footer';
+import { FindingList } from '@/components/ui/finding-list';
 import { Form } from '@/components/ui/form';
-import type { StartOptions } from '@/lib/change-control/schemas';
+import type { PageOptions } from '@/lib/change-control/schemas';
 import type { ControlledReview, PageOutcome } from '@/lib/change-control/start';
+import { acceptingKeys } from '@/lib/core/finding';
 import { useT, useZone } from '@/lib/core/i18n/client';
+import { mergeRepeats } from '@/lib/core/repeated-findings';
+import { ConsentFields, noConsent, notesOf, whyNotYet } from './consent-fields';
 import { PlanOutline } from './plan-outline';
 import { StartFields } from './start-fields';
 import { checkTerms, noTerms, waitingVerb } from './start-terms';
 
 interface Props {
   review: ControlledReview;
-  start: Action<StartOptions, PageOutcome>;
+  needsConsent: boolean;
+  start: Action<PageOptions, PageOutcome>;
   onDone: (outcome: PageOutcome) => void;
   onClose: () => void;
 }
 
-/** Opens when a freeze or a required approval blocks a button that normally starts its run immediately. */
-export default function HeldDialog({ review: { title, stages, control }, start, onDone, onClose }: Props) {
+/** Opens when a finding, a freeze or a required approval holds back a button that normally starts its run immediately. */
+export default function HeldDialog({ review, needsConsent, start, onDone, onClose }: Props) {
+  const { title, stages, control } = review;
   const t = useT();
+  const [consent, setConsent] = useState(noConsent);
   const [terms, setTerms] = useState(noTerms);
   const verdict = checkTerms(control, terms, useZone());
-  const { run, busy, error } = useAction(start, { done: onDone });
+  const { run, busy, error } = useAction(start, {
+    done(outcome) {
+      // The dialog stays open if another hazard has appeared.
+      setConsent(noConsent);
+      onDone(outcome);
+    },
+  });
+  const notes = needsConsent ? notesOf(review) : [];
+  const why = (needsConsent && whyNotYet(review, consent)) || verdict.why;
+  const given = needsConsent && { consent: { accepted: acceptingKeys(review.findings), word: consent.word } };
   return (
     <Dialog open wide onClose={onClose} title={t(title)}>
-      <Form onSubmit={() => verdict.why || run(verdict.options)}>
+      <Form onSubmit={() => why || run({ ...verdict.options, ...given })}>
+        {notes.length > 0 ? <FindingList findings={mergeRepeats(notes)} /> : null}
         <PlanOutline stages={stages} />
         <StartFields control={control} terms={terms} verdict={verdict} onChange={setTerms} />
+        {needsConsent ? <ConsentFields review={review} consent={consent} onChange={setConsent} /> : null}
         <DialogFooter onClose={onClose} error={error}>
-          <Button type="submit" kind="primary" busy={busy} blocked={verdict.why && t(verdict.why)}>
+          <Button
+            type="submit"
+            kind={needsConsent && review.word ? 'danger' : 'primary'}
+            busy={busy}
+            blocked={why && t(why)}
+          >
             {t(waitingVerb(control, terms) ?? { en: 'Start now', zh: '立即执行' })}
           </Button>
         </DialogFooter>

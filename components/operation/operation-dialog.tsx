@@ -10,12 +10,12 @@ import { FindingList } from '@/components/ui/finding-list';
 import { Form } from '@/components/ui/form';
 import { Spinner } from '@/components/ui/spinner';
 import type { ControlledReview } from '@/lib/change-control/start';
-import { forbids, keyOf } from '@/lib/core/finding';
+import { acceptingKeys, forbids } from '@/lib/core/finding';
 import { useT, useZone } from '@/lib/core/i18n/client';
 import { mergeRepeats } from '@/lib/core/repeated-findings';
 import type { Text } from '@/lib/core/text';
 import type { InputOf, Kind, ShownOf } from '@/lib/registry/kinds';
-import { ConsentFields, noConsent, whyNotYet } from './consent-fields';
+import { ConsentFields, noConsent, notesOf, whyNotYet } from './consent-fields';
 import { DryRun } from './dry-run';
 import { type Asked, useBegin, useOperations } from './operations-provider';
 import { PlanOutline } from './plan-outline';
@@ -88,10 +88,8 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
   const seen = checking.busy ? undefined : known;
   const shown = known?.shown as ShownOf<K> | undefined;
   const forbidden = !seen || seen.findings.some(forbids);
-  const accepted = seen?.findings.filter(({ accept }) => accept).map(keyOf) ?? [];
-  // StartFields shows change control's findings itself, for the start time that the user chooses.
-  const notes =
-    seen?.findings.filter(({ accept, rule }) => accept !== 'answer' && !rule.startsWith('CHANGE-')) ?? [];
+  const accepted = acceptingKeys(seen?.findings ?? []);
+  const notes = seen ? notesOf(seen) : [];
   const verdict = seen && checkTerms(seen.control, terms, zone);
   const why = seen ? (whyNotYet(seen, consent) ?? verdict?.why) : whyUnseen(input, checking.error);
   const refusal = beginning.error;

@@ -20,7 +20,7 @@ interface Options {
   show?: (dialog: ReactNode) => void;
 }
 
-/** Starts a run and opens its page. If a freeze or a required approval blocks it, a dialog asks how to proceed. */
+/** Starts a run and opens its page. If a finding, a freeze or a required approval holds it back, a dialog asks how to proceed. */
 export function useStart<I>(action: StartAction<I>, { begun, refused, show }: Options = {}) {
   const router = useRouter();
   const [dialog, setDialog] = useState<ReactNode>();
@@ -32,7 +32,13 @@ export function useStart<I>(action: StartAction<I>, { begun, refused, show }: Op
       const start: Action<PageOptions, PageOutcome> = (options) =>
         action({ ...input, ...options, ask: false });
       display(
-        <HeldDialog review={outcome.review} start={start} onDone={done} onClose={() => display(null)} />,
+        <HeldDialog
+          review={outcome.review}
+          needsConsent={outcome.needsConsent === true}
+          start={start}
+          onDone={done}
+          onClose={() => display(null)}
+        />,
       );
       return;
     }

@@ -8,7 +8,7 @@ import type { Freeze } from './calendar';
 const Sentence = z.object({ en: z.string(), zh: z.string() });
 
 export const Consent = z.object({
-  accepted: z.array(z.string().max(100_000)).max(1000),
+  accepted: z.array(z.string().max(100_000)).max(100_000),
   word: z.string().max(1000).optional(),
 });
 
@@ -36,8 +36,11 @@ export const StartOptions = z.object({
 });
 export type StartOptions = z.infer<typeof StartOptions>;
 
-/** With `ask`, a page gets the review back instead of a rejection or a request, so it can ask the user how to continue. */
-export const PageOptions = StartOptions.extend({ ask: z.boolean().optional() });
+/**
+ * A button without a review of its own sets `ask`, and gets the review back if a finding needs a confirmation.
+ * If `ask` is true, it also does so instead of a freeze's rejection or a request.
+ */
+export const PageOptions = StartOptions.extend({ ask: z.boolean().optional(), consent: Consent.optional() });
 export type PageOptions = z.infer<typeof PageOptions>;
 
 /** A run has started, or a request is waiting for its approval or its start time. */

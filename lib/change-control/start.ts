@@ -1,7 +1,9 @@
 import 'server-only';
 import { isAppError } from '@/lib/core/errors';
+import { forbids } from '@/lib/core/finding';
 import type { RunKind } from '@/lib/core/run-kind';
 import type { Text } from '@/lib/core/text';
+import { isNamed } from '@/lib/operations/consent';
 import type { Consent, Review } from '@/lib/operations/operation';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
@@ -21,7 +23,7 @@ type Also = (tx: Tx, started: Started) => Promise<void>;
 
 export type ControlledReview = Review<unknown> & { title: Text; control: Control };
 
-export type PageOutcome = Started | { state: 'held'; review: ControlledReview };
+export type PageOutcome = Started | { state: 'held'; review: ControlledReview; needsConsent?: true };
 
 async function reviewSubject(subject: Subject, actor: Actor, at = new Date()): Promise<ControlledReview> {
   const rules = await rulesOf(subject.clusterId);
@@ -122,12 +124,17 @@ export async function resumeOperation(
 /** As `startOperation` and `resumeOperation`, for pages. See `PageOptions`. */
 export async function startFromPage(
   intent: Intent,
-  { ask, consent = { accepted: [] }, ...options }: PageOptions & { consent?: Consent },
+  { ask, consent = { accepted: [] }, ...options }: PageOptions,
   actor: Actor,
 ): Promise<PageOutcome> {
-  const it = await confirmed(intent, consent, actor);
-  const review = ask && (await reviewSubject(it.subject, actor));
+  const subject = await examineIntent(intent, actor);
+  const { findings } = subject.review;
+  const isOpen = findings.some((each) => each.accept && !isNamed(consent, each));
+  if (ask !== undefined && isOpen && !findings.some(forbids))
+    return { state: 'held', review: await reviewSubject(subject, actor), needsConsent: true };
+  await subject.requireConsent(consent, actor);
+  const review = ask && (await reviewSubject(subject, actor));
   if (review && (review.control.approval || freezeAt(review.control.freezes, Date.now())))
     return { state: 'held', review };
-  return start(it, options, actor);
+  return start({ intent, consent, subject }, options, actor);
 }

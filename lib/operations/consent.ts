@@ -15,7 +15,7 @@ export function wordFor(findings: Finding[], name: string): string | undefined {
 }
 
 /** A key alone accepts the finding as it is now. A consent that lists what it covers accepts no more than that. */
-function names({ accepted }: Consent, item: Finding): boolean {
+export function isNamed({ accepted }: Consent, item: Finding): boolean {
   const key = keyOf(item);
   const isWhole = accepted.includes(key) && !accepted.some((each) => each.startsWith(`${key}|`));
   return isWhole || isAccepted(item, accepted);
@@ -27,7 +27,7 @@ export function blockingFindings(findings: Finding[], consent: Consent, name: st
   const isFormer = findings.some((item) => consent.accepted.some((key) => key === formerKeyOf(item)));
   const isTyped = consent.word === wordFor(findings, name) || (isFormer && consent.word === name);
   const isOpen = (item: Finding) =>
-    item.accept && !(names(consent, item) && (item.accept !== 'word' || isTyped));
+    item.accept && !(isNamed(consent, item) && (item.accept !== 'word' || isTyped));
   return [...findings.filter(forbids), ...findings.filter(isOpen)];
 }
 

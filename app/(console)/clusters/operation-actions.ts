@@ -38,7 +38,7 @@ export const dryRunOperationAction = defineAction(
 /** Starts an operation's run, or stores a request for it. */
 export const beginOperationAction = defineAction(
   'operator',
-  Asked.extend({ consent: Consent, ...PageOptions.shape }),
+  Asked.extend({ ...PageOptions.shape, consent: Consent }),
   ({ kind, input, ...options }, { actor }) => startFromPage({ kind, input }, options, actor),
   { ...onCluster, exempt: 'request' },
 );

@@ -31,7 +31,7 @@ export const clientFlags = {
   ],
   run: ['cluster', 'set', 'input', ...review],
   'runs wait': ['timeout'],
-  'runs resume': start,
+  'runs resume': [...start, 'accept', 'confirm'],
   'runs pause': [],
   'runs cancel': [],
   'config pull': ['cluster', 'force'],

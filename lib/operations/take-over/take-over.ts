@@ -9,7 +9,7 @@ import { ClusterName } from '@/lib/cluster/records/schemas';
 import { withFoundCluster } from '@/lib/cluster/records/session-policies';
 import { storeRevision } from '@/lib/cluster/revisions/store';
 import { AppError } from '@/lib/core/errors';
-import { type Finding, forbids } from '@/lib/core/finding';
+import { acceptingKeys, type Finding, forbids } from '@/lib/core/finding';
 import { withAddresses } from '@/lib/inventory/hosts/address-range';
 import { addLicence } from '@/lib/inventory/licences/licences';
 import { versionName } from '@/lib/inventory/packages/name';
@@ -191,7 +191,14 @@ export async function takeOver(
       named,
       recreationOf(it.cluster, named),
     );
-    return await createRun({ clusterId, kind: 'take-over', plan, actor, also });
+    return await createRun({
+      clusterId,
+      kind: 'take-over',
+      plan,
+      accepted: acceptingKeys(it.findings),
+      actor,
+      also,
+    });
   } catch (error) {
     await db().cluster.delete({ where: { id: it.id } });
     throw error;

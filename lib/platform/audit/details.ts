@@ -2,6 +2,7 @@ import { actorName } from '@/lib/core/format/actor-name';
 import type { Locale, Text } from '@/lib/core/text';
 
 const words: Record<string, Text> = {
+  accepted: { en: 'Accepted findings', zh: '已接受的检查结果' },
   account: { en: 'Account', zh: '账户' },
   added: { en: 'Added', zh: '新增' },
   address: { en: 'Address', zh: '地址' },

@@ -1,7 +1,7 @@
 import 'server-only';
 import { z } from 'zod';
 import { Consent, StartOptions } from '@/lib/change-control/schemas';
-import { reviewOperation, startOperation } from '@/lib/change-control/start';
+import { type ControlledReview, reviewOperation, startOperation } from '@/lib/change-control/start';
 import { forbids, keyOf } from '@/lib/core/finding';
 import { dryRun, type Operation } from '@/lib/operations/operation';
 import { requireReach } from '@/lib/operations/reach';
@@ -18,7 +18,7 @@ const kinds = Object.keys(all) as Kind[];
 
 type InputCall = Call<{ clusterId: string }, unknown, { input: object }>;
 
-const Review = named(
+export const Review = named(
   'Review',
   z.object({
     title: Text,
@@ -55,6 +55,14 @@ const Review = named(
   }),
 );
 export type Review = z.infer<typeof Review>;
+
+export const reviewBody = (review: ControlledReview): Review => ({
+  ...review,
+  blocked: review.findings.some(forbids),
+  findings: review.findings.map((finding) => ({ ...finding, key: keyOf(finding) })),
+  needsApproval: review.control.approval,
+  details: review.shown,
+});
 
 export const DryRun = named(
   'DryRun',
@@ -125,14 +133,7 @@ function routesOf(kind: Kind): ApiRoute[] {
       response: Review,
       async handle(call) {
         const input = await checkedInput(kind, call);
-        const review = await reviewOperation({ kind, input, startAt: call.body.startAt }, call.actor);
-        return {
-          ...review,
-          blocked: review.findings.some(forbids),
-          findings: review.findings.map((finding) => ({ ...finding, key: keyOf(finding) })),
-          needsApproval: review.control.approval,
-          details: review.shown,
-        };
+        return reviewBody(await reviewOperation({ kind, input, startAt: call.body.startAt }, call.actor));
       },
     }),
     route({

@@ -1,7 +1,7 @@
 import 'server-only';
 import { z } from 'zod';
-import { StartOptions } from '@/lib/change-control/schemas';
-import { resumeOperation } from '@/lib/change-control/start';
+import { Consent, StartOptions } from '@/lib/change-control/schemas';
+import { resumeOperation, reviewOperation } from '@/lib/change-control/start';
 import { wantedClusters } from '@/lib/core/access';
 import { MAX_STORED_INTEGER } from '@/lib/core/stored-integer';
 import { db } from '@/lib/platform/db/client';
@@ -15,6 +15,7 @@ import { runStatuses } from '@/lib/runs/view';
 import { numberCursor, olderThanCursor, Paging, pageOf, toPage } from '../paging';
 import { type ApiRoute, type Call, route } from '../route';
 import { named, Problem, Started, Text, Time } from '../schemas';
+import { Review, reviewBody } from './operations';
 
 const Status = z.enum(runStatuses);
 
@@ -156,18 +157,31 @@ export const runRoutes: ApiRoute[] = [
   }),
   route({
     ...act,
+    id: 'reviewResume',
+    path: '/runs/{runId}/resume/review',
+    summary: 'Review the remaining steps of a run before you resume it',
+    description:
+      'Checks the cluster, then returns the remaining steps and the problems that nobody has accepted for this run. This call changes nothing.',
+    exempt: 'reads',
+    body: StartOptions.pick({ startAt: true }),
+    response: Review,
+    handle: async ({ params: { runId }, body, actor }) =>
+      reviewBody(await reviewOperation({ kind: 'resume', input: { runId }, ...body }, actor)),
+  }),
+  route({
+    ...act,
     id: 'resumeRun',
     actions: ['resumeRunAction'],
     path: '/runs/{runId}/resume',
     summary: 'Resume a paused, failed, cancelled or interrupted run',
     description:
-      'Change freezes and approval by a second user apply to resuming a run, just as they apply to starting a run.',
+      'Checks the cluster again, as the `review` call does. Confirm each check result that has an `accept` field in `consent`. Change freezes and approval by a second user apply to resuming a run, just as they apply to starting a run.',
     exempt: 'request',
     starts: true,
-    body: StartOptions,
+    body: StartOptions.extend({ consent: Consent.optional() }),
     response: Started,
-    handle: ({ params: { runId }, body, actor, once }) =>
-      once(body, (also) => resumeOperation({ runId, ...body }, actor, also)),
+    handle: ({ params: { runId }, body: { consent, ...request }, actor, once }) =>
+      once(request, (also) => resumeOperation({ runId, consent, ...request }, actor, also)),
   }),
   route({
     ...act,

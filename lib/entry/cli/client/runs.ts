@@ -1,18 +1,16 @@
-import type { Started } from '@/lib/change-control/schemas';
 import type { Run } from '@/lib/entry/api/routes/runs';
 import type { ClientCommand } from './context';
 import { EXIT } from './failure';
 import { finish, followRun, followStart } from './follow';
-import { idempotencyKey, startOptions } from './start';
+import { resumeRun } from './start';
 
 const pathOf = (id: string): string => `/runs/${encodeURIComponent(id)}`;
 
 export const wait: ClientCommand = async (id, context) => finish(await followRun(id, context), context);
 
 export const resume: ClientCommand = async (id, context) => {
-  const { api, flags } = context;
-  const { clusterId } = await api.get<Run>(pathOf(id));
-  const started = await api.post<Started>(`${pathOf(id)}/resume`, startOptions(flags), idempotencyKey(flags));
+  const { clusterId } = await context.api.get<Run>(pathOf(id));
+  const started = await resumeRun(id, context);
   return finish(await followStart(started, clusterId, context), context);
 };
 

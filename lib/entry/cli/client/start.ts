@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Started, StartOptions } from '@/lib/change-control/schemas';
 import { quote } from '@/lib/core/commands/quote';
+import { formerKeyOf, keyOf } from '@/lib/core/finding';
 import type { Text } from '@/lib/core/text';
 import type { DryRun, Review } from '@/lib/entry/api/routes/operations';
 import { severityWords } from '../report';
@@ -13,7 +14,7 @@ import { followStart, type Outcome } from './follow';
 /** Without a key from the user, a random one still makes this process's own retries safe. */
 export const idempotencyKey = (flags: Flags): string => flags['idempotency-key'] ?? randomUUID();
 
-export const startOptions = (flags: Flags): StartOptions => ({
+const startOptions = (flags: Flags): StartOptions => ({
   note: flags.note,
   startAt: flags['start-at'],
   overrideReason: flags['override-freeze'],
@@ -29,14 +30,20 @@ function printReview({ title, findings, needsApproval }: Review, { out }: Contex
     out.progress({ en: '  A second user must approve this run.', zh: '  此任务须经他人审批。' });
 }
 
+/** Returns the keys with which --accept confirms a finding, by its code or by the code that it replaced. */
+function acceptedKeys(item: Review['findings'][number], { accept = [] }: Flags): string[] {
+  if (accept.includes(item.rule)) return [item.key];
+  return accept.map((rule) => keyOf({ rule })).filter((key) => key === formerKeyOf(item));
+}
+
 /** Returns the flags that the review still requires. */
-function missingFlags({ findings, word }: Review, { accept = [], confirm }: Flags): string[] {
+function missingFlags({ findings, word }: Review, flags: Flags): string[] {
   const rules = new Set(
-    findings.flatMap((each) => (each.accept && !accept.includes(each.rule) ? [each.rule] : [])),
+    findings.flatMap((each) => (each.accept && acceptedKeys(each, flags).length === 0 ? [each.rule] : [])),
   );
   return [
     ...[...rules].map((rule) => `--accept ${rule}`),
-    ...(word && word !== confirm ? [`--confirm ${quote(word)}`] : []),
+    ...(word && word !== flags.confirm ? [`--confirm ${quote(word)}`] : []),
   ];
 }
 
@@ -70,19 +77,41 @@ export async function startOperation(
   const review = await api.post<Review>(`${path}/review`, { input, startAt: flags['start-at'] });
   printReview(review, context);
   if (flags['dry-run']) return preview(path, input, review, context);
-  const accepted = review.findings.filter(({ rule }) => flags.accept?.includes(rule)).map(({ key }) => key);
-  const body = { input, consent: { accepted, word: flags.confirm }, ...startOptions(flags) };
-  // Send it even after a failed review: Deck audits the rejection, and replays a start that this key has already
-  // made.
-  const started = await api
-    .post<Started>(`${path}/start`, body, idempotencyKey(flags))
-    .catch((error: unknown) => {
-      const missing = missingFlags(review, flags);
-      if (!(error instanceof Failure) || review.blocked || missing.length === 0) throw error;
-      const isUnconfirmed = review.findings.some(({ rule, accept }) => accept && rule === error.problem.code);
-      throw isUnconfirmed
-        ? new Failure({ ...error.problem, remedy: confirmWith(missing) }, error.exitCode)
-        : error;
-    });
+  const started = await postConfirmed(`${path}/start`, { input }, review, context);
   return followStart(started, clusterId, context, follow ?? flags.wait);
+}
+
+/** Reviews the remaining steps of a run, and resumes it with the confirmations in the flags. */
+export async function resumeRun(id: string, context: Context): Promise<Started> {
+  const { api, flags } = context;
+  const path = `/runs/${encodeURIComponent(id)}/resume`;
+  // An older Deck has no such review, and neither has a run that this key has already resumed.
+  const review = await api
+    .post<Review>(`${path}/review`, { startAt: flags['start-at'] })
+    .catch((error: unknown) => {
+      if (error instanceof Failure && error.exitCode !== EXIT.noAccess) return undefined;
+      throw error;
+    });
+  if (!review?.findings.length) return api.post<Started>(path, startOptions(flags), idempotencyKey(flags));
+  printReview(review, context);
+  return postConfirmed(path, {}, review, context);
+}
+
+/** Posts even after a failed review: Deck audits the rejection, and replays a start that this key has already made. */
+function postConfirmed(
+  path: string,
+  request: object,
+  review: Review,
+  { api, flags }: Context,
+): Promise<Started> {
+  const accepted = review.findings.flatMap((each) => acceptedKeys(each, flags));
+  const body = { ...request, consent: { accepted, word: flags.confirm }, ...startOptions(flags) };
+  return api.post<Started>(path, body, idempotencyKey(flags)).catch((error: unknown) => {
+    const missing = missingFlags(review, flags);
+    if (!(error instanceof Failure) || review.blocked || missing.length === 0) throw error;
+    const isUnconfirmed = review.findings.some(({ rule, accept }) => accept && rule === error.problem.code);
+    throw isUnconfirmed
+      ? new Failure({ ...error.problem, remedy: confirmWith(missing) }, error.exitCode)
+      : error;
+  });
 }

@@ -1,4 +1,3 @@
-import type { Started } from '@/lib/change-control/schemas';
 import { ClusterName } from '@/lib/cluster/records/schemas';
 import { forbids } from '@/lib/core/finding';
 import type { Page } from '@/lib/entry/api/paging';
@@ -9,7 +8,7 @@ import type { ClientCommand, Context } from './context';
 import { ensureHosts, findHosts, retryRemedy, type WantedHost } from './ensure-hosts';
 import { EXIT, Failure } from './failure';
 import { finish, followRun, followStart } from './follow';
-import { idempotencyKey, startOptions } from './start';
+import { idempotencyKey, resumeRun } from './start';
 import { accountIn, hostsIn, LOGIN_FLAGS, loginIn } from './take-over-flags';
 import { choose, type FoundNode, hasNode, printFindings, scan } from './take-over-scan';
 
@@ -49,7 +48,7 @@ async function takenEarlier(wanted: WantedHost[], context: Context): Promise<Man
 }
 
 async function repeat(cluster: Managed, wanted: WantedHost[], context: Context): Promise<number> {
-  const { api, out, flags } = context;
+  const { out, flags } = context;
   const run = await takeOverRun(cluster, context);
   if (!run || run.status === 'succeeded') {
     out.line({
@@ -72,11 +71,7 @@ async function repeat(cluster: Managed, wanted: WantedHost[], context: Context):
     [hosts[at]?.name, hosts[at]?.address, hosts[at]?.nodeAddress].some((each) => each && used.has(each)),
   );
   await ensureHosts(needed, { loginHint: LOGIN_FLAGS }, context);
-  const started = await api.post<Started>(
-    `/runs/${run.id}/resume`,
-    startOptions(flags),
-    idempotencyKey(flags),
-  );
+  const started = await resumeRun(run.id, context);
   return finish(await followStart(started, cluster.id, context, true), context);
 }
 

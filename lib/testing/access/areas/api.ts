@@ -35,6 +35,7 @@ export default {
       ...post(...['review', 'dry-run', 'start'].map((verb) => `${cluster}/operations/*/${verb}`)),
       ...post(
         '/runs/{runId}/resume',
+        '/runs/{runId}/resume/review',
         '/runs/{runId}/pause',
         '/runs/{runId}/cancel',
         '/alerts/{alertId}/acknowledge',

@@ -57,6 +57,7 @@ export default {
     reads: [
       'API POST /clusters/{clusterId}/operations/*/dry-run',
       'API POST /clusters/{clusterId}/operations/*/review',
+      'API POST /runs/{runId}/resume/review',
       'POST /api/clusters/[clusterId]/config/drift',
       'POST /api/clusters/[clusterId]/config/review',
       'POST /api/clusters/[clusterId]/data/figures',

@@ -8,7 +8,7 @@ import { UsageError } from '../../usage-error';
 import type { ClientCommand, Context } from '../context';
 import { EXIT, failure } from '../failure';
 import { finish, followRun, followStart, type Outcome } from '../follow';
-import { idempotencyKey, startOperation, startOptions } from '../start';
+import { resumeRun, startOperation } from '../start';
 import { provide } from './artifacts';
 import { checkAndFix, preCheck } from './checks';
 import { compare, differs, type Existing } from './compare';
@@ -59,7 +59,7 @@ async function rejoin(
 
 /** Continues a deployment whose draft still equals the file. */
 async function resume(wanted: Wanted, draft: Existing, run: Run, context: Context): Promise<Outcome> {
-  const { api, out, flags } = context;
+  const { out, flags } = context;
   const checked = await checkAgainstDeck(wanted, draft, context);
   await connectHosts(checked, context);
   if (flags['dry-run']) return start(draft.id, wanted, context);
@@ -72,12 +72,7 @@ async function resume(wanted: Wanted, draft: Existing, run: Run, context: Contex
     en: `Resuming run ${run.id}. It keeps the adminPassword that it started with.`,
     zh: `继续执行任务 ${run.id}。该任务沿用启动时的 adminPassword。`,
   });
-  return followStart(
-    await api.post(`/runs/${run.id}/resume`, startOptions(flags), idempotencyKey(flags)),
-    draft.id,
-    context,
-    true,
-  );
+  return followStart(await resumeRun(run.id, context), draft.id, context, true);
 }
 
 async function begin(wanted: Wanted, draft: Existing | undefined, context: Context): Promise<Progress> {

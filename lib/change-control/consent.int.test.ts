@@ -1,0 +1,157 @@
+// @needs hosts=0
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { AppError } from '@/lib/core/errors';
+import { acceptingKeys, type Finding, keyOf } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { resume } from '@/lib/entry/cli/client/runs';
+import { db } from '@/lib/platform/db/client';
+import { type RuleContext, registerRule } from '@/lib/runs/rules';
+import { resumeAccepting } from '@/lib/testing/case';
+import { withStubbedRestart } from '@/lib/testing/change-control';
+import { failed, withClient } from '@/lib/testing/client-context';
+import { outcome } from '@/lib/testing/outcome';
+import { ended } from '@/lib/testing/runs/plans';
+import { approveRequest } from './decide';
+import { resumeOperation, reviewOperation, startFromPage, startOperation } from './start';
+
+const { scene, setRules, runs, audit } = withStubbedRestart();
+const client = withClient();
+let hazards: Finding[] = [];
+let reviewed: RuleContext | undefined;
+
+beforeEach(() => {
+  hazards = [];
+  registerRule({
+    name: 'test',
+    async review(ctx) {
+      reviewed = ctx;
+      return hazards;
+    },
+  });
+});
+afterEach(() => registerRule({ name: 'test' }));
+
+const text = { en: 'hazard', zh: '风险' };
+const missing = (alias: string, ...covers: string[]) =>
+  finding.error('START-DATA-MISSING', { ...text, accept: 'word', alias, covers });
+const edited = finding.error('OPERATE-EDITED', { ...text, accept: 'word' });
+const restart = () => ({ kind: 'restart', input: { clusterId: scene.clusterId } }) as const;
+
+/** Starts or requests a restart with every confirmation given. */
+async function confirmRestart(alsoAccepted: string[] = []) {
+  const { findings, word } = await reviewOperation(restart(), scene.olga);
+  const consent = { accepted: [...findings.map(keyOf), ...alsoAccepted], word };
+  const started = await startOperation({ ...restart(), consent }, scene.olga);
+  return { clusterId: scene.clusterId, id: started.state === 'waiting' ? started.requestId : '' };
+}
+
+/** Returns a run whose second step fails in every attempt. */
+async function failedRun(): Promise<string> {
+  scene.world.behaviours.set('two', () => Promise.reject(new AppError('DISK-FULL', text)));
+  const request = await confirmRestart();
+  if (request.id) await approveRequest(request, scene.otto);
+  return (await ended((await runs())[0]?.id ?? '')).id;
+}
+
+test('a resume asks for a new hazard once, asks again when it grows, and is audited', async () => {
+  hazards = [missing('n1', '/a')];
+  const runId = await failedRun();
+  const resumed = (word?: string) =>
+    outcome(
+      resumeOperation(
+        { runId, consent: { accepted: word ? hazards.map(keyOf) : [], word } },
+        scene.olga,
+      ).then(() => ended(runId)),
+    );
+  hazards.push(missing('n2', '/a'));
+  expect([await resumed(), await resumed('wrong')]).toEqual(['START-DATA-MISSING', 'START-DATA-MISSING']);
+  expect(reviewed?.pending.map(({ key }) => key)).toEqual(['two']);
+  expect(reviewed?.plan.stages[0]?.steps).toHaveLength(2);
+  expect([await resumed('n2'), await resumed()]).toEqual(['done', 'done']);
+  hazards = [missing('n2', '/a', '/b')];
+  expect(await resumed()).toBe('START-DATA-MISSING');
+  expect(await audit()).toContain('olga run.resume refused');
+  const where = { objectId: scene.clusterId, outcome: 'ok', action: { in: ['run.create', 'run.resume'] } };
+  expect(await db().auditEntry.findMany({ where, orderBy: { id: 'asc' }, take: 2 })).toMatchObject([
+    { details: { accepted: ['START-DATA-MISSING n1'] } },
+    { details: { accepted: ['START-DATA-MISSING n2'] } },
+  ]);
+});
+
+test('a blocker rejects a resume whatever is confirmed', async () => {
+  const runId = await failedRun();
+  hazards = [finding.error('BLOCKED', text)];
+  expect(await outcome(resumeAccepting(runId, scene.olga))).toBe('BLOCKED');
+});
+
+test.each(['start', 'resume'])(
+  'a button to %s returns the review until all of it is confirmed',
+  async (verb) => {
+    const intent =
+      verb === 'start' ? restart() : ({ kind: 'resume', input: { runId: await failedRun() } } as const);
+    const held = { state: 'held', needsConsent: true, review: { word: 'n1' } };
+    const confirm = (seen: Finding[]) =>
+      startFromPage(
+        intent,
+        { ask: false, consent: { accepted: acceptingKeys(seen), word: 'n1' } },
+        scene.olga,
+      );
+    hazards = [missing('n1', '/a', '/b')];
+    expect(await startFromPage(intent, { ask: true }, scene.olga)).toMatchObject(held);
+    expect(await confirm([missing('n1', '/a')])).toMatchObject(held);
+    expect(await confirm(hazards)).toMatchObject({ state: 'started' });
+  },
+);
+
+test.each([
+  ['is the same', [missing('n1', '/a')], [missing('n1', '/a')], 'done'],
+  ['is gone', [missing('n1', '/a')], [], 'done'],
+  ['shrank', [missing('n1', '/a', '/b'), missing('n2')], [missing('n1', '/a')], 'done'],
+  ['has a new code', [edited], [missing('n1', '/a')], 'done'],
+  ['grew', [missing('n1', '/a')], [missing('n1', '/a', '/b')], 'START-DATA-MISSING'],
+  [
+    'appeared, though its key was sent',
+    [],
+    [{ ...missing('n1'), accept: 'read' as const }],
+    'START-DATA-MISSING',
+  ],
+])('approving a request whose hazard %s', async (_, before, after, expected) => {
+  await setRules({ approval: true });
+  hazards = before;
+  const request = await confirmRestart(after.length > before.length ? after.map(keyOf) : []);
+  hazards = after;
+  expect(await outcome(approveRequest(request, scene.otto))).toBe(expected);
+  expect(await runs()).toHaveLength(expected === 'done' ? 1 : 0);
+});
+
+test('the approval of a run does not cover resuming it into a new hazard', async () => {
+  await setRules({ approval: true });
+  const runId = await failedRun();
+  hazards = [missing('n1')];
+  const consent = { accepted: hazards.map(keyOf), word: 'n1' };
+  const waiting = await resumeOperation({ runId, consent }, scene.olga);
+  expect(await runs()).toMatchObject([{ attempt: 1, accepted: [] }]);
+  const id = waiting.state === 'waiting' ? waiting.requestId : '';
+  await approveRequest({ clusterId: scene.clusterId, id }, scene.otto);
+  expect(await runs()).toMatchObject([{ attempt: 2, accepted: consent.accepted }]);
+});
+
+test('deck runs resume names the missing flags, takes replaced and unknown codes, and can be repeated', async () => {
+  // The client's token was issued in real time.
+  vi.useRealTimers();
+  const runId = await failedRun();
+  const { name } = await db().cluster.findUniqueOrThrow({ where: { id: scene.clusterId } });
+  hazards = [missing('n1', '/a')];
+  await expect(resume(runId, client())).rejects.toMatchObject(
+    failed('START-DATA-MISSING', '--accept START-DATA-MISSING --confirm n1'),
+  );
+  await resume(runId, client({ accept: ['START-DATA-MISSING', 'NO-LONGER'], confirm: 'n1' }));
+  await ended(runId);
+  hazards = [missing('n2', '/a')];
+  scene.world.behaviours.clear();
+  const flags = { accept: ['OPERATE-EDITED'], confirm: name, 'idempotency-key': 'once' };
+  await resume(runId, client(flags));
+  await ended(runId);
+  await resume(runId, client(flags));
+  expect(await runs()).toMatchObject([{ attempt: 3, status: 'succeeded' }]);
+});
