@@ -12,6 +12,8 @@ interface ChunkConditions {
   recoveryError?: string;
   /** The size of a data node's TSDB indexes. */
   indexBytes?: number;
+  /** What a node does if its metadata lists chunks that it cannot find. The default is to refuse to start. */
+  missingChunks?: 'refuse' | 'start';
 }
 
 let leaderDir: string | undefined;

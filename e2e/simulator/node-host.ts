@@ -1,8 +1,9 @@
 import { randomUUID } from 'node:crypto';
+import { ChunkStore } from './chunk-store.ts';
 import { awaitLeader } from './cluster.ts';
+import { chunkDirectories, volumesOf } from './directories.ts';
 import { ServerError } from './errors.ts';
 import type { Node } from './node.ts';
-import { chunkMetaDir, volumesOf } from './runtime-files.ts';
 import type { DatabaseMeta, DataNodeSite, NodeHost } from './script/host.ts';
 import type { NodeRow } from './sites.ts';
 
@@ -34,7 +35,7 @@ export function nodeHost(node: Node): NodeHost {
     alias: node.self.alias,
     role: node.role,
     storageDir: volumesOf(node.config, node.home)[0] as string,
-    metadataDir: chunkMetaDir(node.config, node.home),
+    chunks: new ChunkStore(chunkDirectories(node.config, node.home)),
     config: (key) => node.config.get(key),
     listDatabases: () => node.cluster.ask<DatabaseMeta[]>('ctl.databases'),
     putDatabase: async (meta) => {

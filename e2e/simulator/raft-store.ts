@@ -9,7 +9,7 @@ import {
   renameSync,
   writeSync,
 } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { StartRefused } from './errors.ts';
 import type { GroupState } from './group.ts';
 import { METADATA_FORMAT } from './metadata-format.ts';
@@ -43,11 +43,16 @@ const isAfter = (one: Position, other: Position): boolean =>
 const damaged = (file: string): StartRefused =>
   new StartRefused(`Failed to start DFSMaster with the error message: [Raft] incomplete ${file} file`);
 
-/** The files of a Raft group in `<home>/<alias>/raft`. */
+const catalogueText = (databases: GroupState['databases']): string => JSON.stringify({ databases });
+
+/** The files of a Raft group in `<home>/<alias>/raft`. The catalogue is kept apart, in dfsMetaDir. */
 export class RaftStore {
+  private catalogue = catalogueText({});
+
   constructor(
     private readonly dir: string,
     private readonly group: number,
+    private readonly catalogueFile: string,
   ) {}
 
   private path(kind: string): string {
@@ -78,6 +83,8 @@ export class RaftStore {
     }
     try {
       const snapshot = JSON.parse(readFileSync(this.path('Snapshot'), 'utf8')) as Snapshot;
+      if (existsSync(this.catalogueFile)) this.catalogue = readFileSync(this.catalogueFile, 'utf8');
+      snapshot.state.databases = (JSON.parse(this.catalogue) as GroupState).databases;
       // A log that is ahead of the snapshot means that files from two states were mixed.
       if (!logged || isAfter(snapshot, logged)) return snapshot;
     } catch {
@@ -96,7 +103,14 @@ export class RaftStore {
 
   saveSnapshot(snapshot: Snapshot): void {
     mkdirSync(this.dir, { recursive: true });
-    writeDurably(this.path('Snapshot'), JSON.stringify(snapshot));
+    const { databases, ...state } = snapshot.state;
+    const catalogue = catalogueText(databases);
+    if (catalogue !== this.catalogue) {
+      mkdirSync(dirname(this.catalogueFile), { recursive: true });
+      writeDurably(this.catalogueFile, catalogue);
+      this.catalogue = catalogue;
+    }
+    writeDurably(this.path('Snapshot'), JSON.stringify({ ...snapshot, state }));
     appendFileSync(this.path('WAL'), `${snapshot.term},${snapshot.index}\n`);
   }
 }

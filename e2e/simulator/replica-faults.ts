@@ -90,7 +90,7 @@ export function damage(host: NodeHost, id: string, alias: string, fault: Fault):
 /** Registers the handler that makes a data node damage its own files, by truncating every column file to one byte. */
 export function registerFaults(host: NodeHost): void {
   host.onRpc('chunk.corrupt', async (body) => {
-    const folder = join(host.storageDir, unpack<{ folder: string }>(body).request.folder);
+    const folder = host.chunks.folder(unpack<{ folder: string }>(body).request.folder);
     for (const name of await readdir(folder))
       if (name.endsWith('.col')) await truncate(join(folder, name), 1);
     return pack({});

@@ -1,8 +1,17 @@
 import { generateKeyPairSync } from 'node:crypto';
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import {
+  chunkDirectories,
+  configured,
+  directoryOf,
+  offsetDirectory,
+  unusedDirectories,
+} from './directories.ts';
 import type { Node } from './node.ts';
 import { type Role, storesData } from './sites.ts';
+
+export { volumesOf } from './directories.ts';
 
 /** The files and directories that a server leaves on disk. */
 
@@ -26,36 +35,27 @@ function keys(dir: string): void {
   writeFileSync(join(dir, 'serverPrivate.key'), privateKey, { mode: 0o600 });
 }
 
-/** Returns the storage directories of a data or compute node. Relative paths are resolved against the node's home. */
-export function volumesOf(config: Map<string, string>, home: string): string[] {
-  const listed = (config.get('volumes') ?? '').split(',').map((path) => path.trim());
-  const volumes = listed.filter((path) => path !== '').map((path) => resolve(home, path));
-  return volumes.length ? volumes : [join(home, 'storage')];
-}
-
-/** Returns the location of a data node's CHUNK_METADATA. */
-export function chunkMetaDir(config: Map<string, string>, home: string): string {
-  const set = config.get('chunkMetaDir');
-  return set ? resolve(home, set) : (volumesOf(config, home)[0] as string);
-}
-
-function dataNodeFiles(home: string, config: Map<string, string>, storage: boolean): void {
-  const path = (key: string, fallback: string): string => resolve(home, config.get(key) || fallback);
-  const volumes = storage ? volumesOf(config, home) : [];
+function storageFiles(home: string, config: Map<string, string>): void {
+  const { volumes, metadata, engines } = chunkDirectories(config, home);
   for (const volume of volumes) {
     for (const part of ['CHUNKS', 'LOG', 'DATABASE']) mkdirSync(join(volume, part), { recursive: true });
     touch(join(volume, 'IOTRAN_TYPE'), '0');
   }
-  if (volumes[0]) {
-    touch(join(chunkMetaDir(config, home), 'CHUNK_METADATA', 'editlog.0'));
-    const redo = path('redoLogDir', 'log/redoLog');
-    touch(join(redo, 'head.log'));
-    const tsdb = path('TSDBRedoLogDir', 'log/TSDBRedo');
-    mkdirSync(tsdb, { recursive: true });
-    mkdirSync(join(dirname(tsdb), 'TSDBMeta'), { recursive: true });
-  }
-  for (const part of ['sysmgmt', 'batchJobs', 'resource', 'traces', 'streamlog'])
-    mkdirSync(join(home, part), { recursive: true });
+  touch(join(metadata, 'editlog.0'));
+  touch(join(directoryOf('redoLogDir', config, home), 'head.log'));
+  const logs = [directoryOf('TSDBRedoLogDir', config, home), ...configured('PKEYMetaLogDir', config, home)];
+  for (const dir of [...logs, engines.TSDB]) mkdirSync(dir, { recursive: true });
+}
+
+function workerFiles(home: string, config: Map<string, string>): void {
+  const spill = configured('tempResultsSpillDir', config, home);
+  // DolphinDB empties this directory at every start, whatever is in it.
+  for (const dir of spill) rmSync(dir, { recursive: true, force: true });
+  const logs = (['batchJobDir', 'resourceSamplingLogDir', 'traceLogDir'] as const).map((key) =>
+    directoryOf(key, config, home),
+  );
+  const others = [join(home, 'sysmgmt'), offsetDirectory(config, home), ...unusedDirectories(config, home)];
+  for (const dir of [...spill, ...logs, ...others]) mkdirSync(dir, { recursive: true });
 }
 
 function controllerFiles(home: string, dfsMetaDir: string | undefined): void {
@@ -75,7 +75,8 @@ export function createRuntimeFiles(
   const leads = role === 'controller' || role === 'single';
   if (leads || role === 'agent') keys(join(home, 'keys'));
   if (leads) controllerFiles(home, dfsMetaDir);
-  if (storesData(role) || role === 'computenode') dataNodeFiles(home, config, storesData(role));
+  if (storesData(role) || role === 'computenode') workerFiles(home, config);
+  if (storesData(role)) storageFiles(home, config);
 }
 
 /** Where a controller or standalone server keeps its metadata. */

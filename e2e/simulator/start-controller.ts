@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { clusterConfigFault, readNodesFile, readSettings, settingLines } from './config-files.ts';
 import { Controller } from './controller.ts';
@@ -52,7 +52,7 @@ function nodesText(lines: string[]): string {
 }
 
 /** Writes the group's state back to this controller's files if they differ from it. */
-function writeBack(node: Node, state: GroupState, dfsMeta: string): void {
+function writeBack(node: Node, state: GroupState): void {
   const { nodes, clusterConfig } = node.files;
   const current = (path: string): string[] =>
     existsSync(path) ? settingLines(readFileSync(path, 'utf8')) : [];
@@ -61,8 +61,6 @@ function writeBack(node: Node, state: GroupState, dfsMeta: string): void {
       writeDurably(nodes, nodesText(state.nodes));
     if (clusterConfig && current(clusterConfig).join('\n') !== state.config.join('\n'))
       writeDurably(clusterConfig, `${state.config.join('\n')}\n`);
-    if (Object.keys(state.databases).length)
-      writeFileSync(join(dfsMeta, 'DFSMetaLog.0'), JSON.stringify(Object.keys(state.databases)));
   } catch (error) {
     node.log.error(`Failed to write the cluster's configuration: ${(error as Error).message}`);
   }
@@ -81,7 +79,7 @@ function onChange(act: (state: GroupState) => void, from: GroupState): (state: G
 }
 
 function raftGroup(node: Node, dfsMeta: string): Raft {
-  const store = new RaftStore(join(node.home, 'raft'), RAFT_GROUP);
+  const store = new RaftStore(join(node.home, 'raft'), RAFT_GROUP, join(dfsMeta, 'DFSMetaLog.0'));
   const stored = store.loadSnapshot();
   const hard = store.loadHard();
   // A newer release converts the metadata to its own format as soon as it starts.
@@ -98,7 +96,7 @@ function raftGroup(node: Node, dfsMeta: string): Raft {
     log: node.log,
     electionMs: (tick * 10) / ELECTION_SCALE,
     initial,
-    onCommit: onChange((state) => writeBack(node, state, dfsMeta), initial),
+    onCommit: onChange((state) => writeBack(node, state), initial),
   });
 }
 

@@ -22,7 +22,7 @@ export async function startSingle(node: Node, listen: () => Promise<NodeServer>)
     accounts: join(node.home, 'sysmgmt', 'aclEditlog.meta'),
   };
   const group = new SoloGroup(node.self, initialState([], []), paths, () => {});
-  loadChunkMetadata(host.metadataDir, host.storageDir);
+  loadChunkMetadata(node);
   if (BROKEN)
     throw new StartRefused(
       'The ChunkNode failed to initialize with exception: std::bad_alloc (broken on purpose)',

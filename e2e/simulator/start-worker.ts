@@ -91,7 +91,7 @@ export async function startAgent(
 export async function startWorker(node: Node, listen: () => Promise<NodeServer>): Promise<() => void> {
   const { log } = node;
   const stores = node.role === 'datanode';
-  if (stores) loadChunkMetadata(node.host.metadataDir, node.host.storageDir);
+  if (stores) loadChunkMetadata(node);
   if (BROKEN)
     throw new StartRefused(
       'The ChunkNode failed to initialize with exception: std::bad_alloc (broken on purpose)',

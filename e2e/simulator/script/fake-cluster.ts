@@ -2,6 +2,8 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { ChunkStore } from '../chunk-store.ts';
+import { chunkDirectories } from '../directories.ts';
 import type { DatabaseMeta, DataNodeSite, NodeHost } from './host.ts';
 import { ScriptSession } from './index.ts';
 import { registerStorage } from './serve.ts';
@@ -17,6 +19,7 @@ export class FakeCluster {
   readonly printed: string[] = [];
   /** `alias method` of every call between nodes. */
   readonly calls: string[] = [];
+  private readonly stores = new Map<string, ChunkStore>();
   private catalogue = '[]';
   private readonly handlers = new Map<string, Map<string, Handler>>();
 
@@ -31,7 +34,10 @@ export class FakeCluster {
   startNode(alias: string): void {
     this.handlers.set(alias, new Map());
     this.down.delete(alias);
+    this.stores.delete(alias);
     const host = this.host(alias, 'datanode');
+    this.stores.set(alias, host.chunks);
+    host.chunks.load();
     registerStorage(host);
     registerLocks(host);
   }
@@ -53,7 +59,8 @@ export class FakeCluster {
       alias,
       role,
       storageDir: this.storageOf(alias),
-      metadataDir: this.storageOf(alias),
+      chunks:
+        this.stores.get(alias) ?? new ChunkStore(chunkDirectories(this.config, join(this.folder, alias))),
       config: (key) => this.config.get(key),
       listDatabases: async () => this.databases(),
       putDatabase: async (meta) => replace(meta.url, meta),

@@ -1,4 +1,5 @@
 /** What the script engine needs of the node it runs on; the node implements it, so the engine can be tested without one. */
+import type { ChunkStore } from '../chunk-store.ts';
 
 export interface DataNodeSite {
   alias: string;
@@ -44,10 +45,9 @@ export interface DatabaseMeta {
 export interface NodeHost {
   alias: string;
   role: 'controller' | 'agent' | 'datanode' | 'computenode' | 'single';
-  /** Absolute directory of this data node's own storage (`<home>/<alias>/storage`); meaningful on data nodes only. */
+  /** The first volume; meaningful on data nodes only. */
   storageDir: string;
-  /** Absolute directory of CHUNK_METADATA: chunkMetaDir, else the first volume. */
-  metadataDir: string;
+  chunks: ChunkStore;
   /** Returns the effective configuration value on this node, or undefined. */
   config(key: string): string | undefined;
   /** Catalogue of the cluster; every call goes to the leading controller and rejects when there is none. */

@@ -1,6 +1,6 @@
-import { appendFile, cp, mkdir, rm } from 'node:fs/promises';
-import { join } from 'node:path';
+import { cp } from 'node:fs/promises';
 import { Engine } from './engine.ts';
+import { ScriptError } from './errors.ts';
 import './functions/index.ts';
 import type { DatabaseMeta, NodeHost } from './host.ts';
 import type { ChunkQuery } from './query/distributed.ts';
@@ -28,10 +28,10 @@ class KeyedMutex {
   }
 }
 
-async function log(host: NodeHost, entry: unknown): Promise<void> {
-  const folder = join(host.metadataDir, 'CHUNK_METADATA');
-  await mkdir(folder, { recursive: true });
-  await appendFile(join(folder, 'editlog.0'), `${JSON.stringify(entry)}\n`);
+/** Returns the folder of a replica that should have `rows` rows. */
+function heldFolder({ chunks }: NodeHost, path: string, rows: number): string {
+  if (!chunks.has(path)) throw new ScriptError(`<DataCorruption>The replica holds 0 of ${rows} rows`);
+  return chunks.folder(path);
 }
 
 /** Updates this node's replicas that missed writes while it was offline. */
@@ -77,33 +77,30 @@ export function registerStorage(host: NodeHost): void {
     const { request, values } = unpack<ChunkAppend>(body);
     const [rows] = values;
     if (rows?.form !== 'table') throw new Error('chunk.append needs a table');
-    const folder = chunkFolder(request.url, request.partition, request.table);
-    const total = await mutex.take(folder, () =>
-      appendRows(join(host.storageDir, folder), rows, request.base),
+    const { base, chunk } = request;
+    const path = chunkFolder(request.url, request.partition, request.table);
+    const total = await mutex.take(path, () =>
+      appendRows(base === 0 ? host.chunks.place(path) : heldFolder(host, path, base), rows, base),
     );
-    await log(host, { chunk: request.chunk, path: folder, rows: total });
+    host.chunks.record({ chunk, path, rows: total, engine: request.engine });
     return pack({ rows: total });
   });
   host.onRpc('chunk.query', async (body) => {
     const { request, values } = unpack<ChunkQuery>(body);
-    const folder = join(host.storageDir, chunkFolder(request.url, request.partition, request.table));
+    const folder = heldFolder(host, chunkFolder(request.url, request.partition, request.table), request.rows);
     const source = await readRows(folder, request.columns, request.rows);
     return pack({}, [await runOnTable(engine, request.select, source, new Scope(undefined, values))]);
   });
   host.onRpc('chunk.drop', async (body) => {
     const { request } = unpack<{ folders: string[] }>(body);
-    for (const folder of request.folders) {
-      // Log first: the metadata may list less than is on disk, but never more.
-      await log(host, { dropped: folder });
-      await rm(join(host.storageDir, folder), { recursive: true, force: true });
-    }
+    for (const folder of request.folders) await host.chunks.drop(folder);
     return pack({});
   });
   host.onRpc('chunk.clone', async (body) => {
     const { request } = unpack<{ from: string; to: string; chunk: string; rows: number }[]>(body);
     for (const { from, to, chunk, rows } of request) {
-      await cp(join(host.storageDir, from), join(host.storageDir, to), { recursive: true });
-      await log(host, { chunk, path: to, rows });
+      await cp(heldFolder(host, from, rows), host.chunks.place(to), { recursive: true });
+      host.chunks.record({ chunk, path: to, rows, engine: host.chunks.engineOf(from) });
     }
     return pack({});
   });

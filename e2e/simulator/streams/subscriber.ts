@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { offsetDirectory } from '../directories.ts';
 import { ServerError } from '../errors.ts';
 import type { Node } from '../node.ts';
 import { siteText } from '../sites.ts';
@@ -69,8 +70,10 @@ export class Subscriber {
   /** The name holds the publisher's address, so the offset is not found after the publisher has moved. */
   private offsetFile(source: Source): string {
     const { config, home } = this.node;
-    const dir = config.get('persistOffsetDir') || config.get('persistenceDir') || 'streamlog';
-    return resolve(home, dir, `${encodeURIComponent(keyOf(siteText(source.publisher), source))}.offset`);
+    return resolve(
+      offsetDirectory(config, home),
+      `${encodeURIComponent(keyOf(siteText(source.publisher), source))}.offset`,
+    );
   }
 
   private workerFor(hash: number): Worker {

@@ -34,13 +34,14 @@ builtin('getTabletsMeta chunkPath tableName diskUsage top', async (args, site) =
       .filter(
         (chunk) =>
           chunk.replicas.includes(host.alias) &&
+          host.chunks.has(chunkFolder(url, chunk.partition, chunk.table)) &&
           rowsHere(chunk) > 0 &&
           nameOf(chunk) === (name ?? nameOf(chunk)),
       )
       .map((chunk) => ({
         ...chunk,
         dfs: dfsPath(url, chunk),
-        folder: join(host.storageDir, chunkFolder(url, chunk.partition, chunk.table)),
+        folder: host.chunks.folder(chunkFolder(url, chunk.partition, chunk.table)),
       })),
   );
   const here = all.filter(({ dfs }) => fits(dfs, path)).slice(0, top < 0 ? undefined : top);
@@ -60,7 +61,9 @@ builtin('getTabletsMeta chunkPath tableName diskUsage top', async (args, site) =
 
 builtin('getTablesByTabletChunk chunkId', async (args, site) => {
   const { host } = site.engine;
-  const chunks = (await host.listDatabases()).flatMap((database) => database.chunks);
+  const chunks = (await host.listDatabases()).flatMap(({ url, chunks }) =>
+    chunks.filter((chunk) => host.chunks.has(chunkFolder(url, chunk.partition, chunk.table))),
+  );
   const here = chunks.filter(
     ({ id, replicas }) => id === textArg(args, 0, site) && replicas.includes(host.alias),
   );

@@ -26,6 +26,7 @@ export interface ChunkAppend {
   partition: string;
   table: string;
   chunk: string;
+  engine: string;
   base: number;
 }
 
@@ -94,6 +95,7 @@ async function sendRows(
       partition: chunk.partition,
       table: chunk.table,
       chunk: chunk.id,
+      engine: writer.database.engine,
       base: base + from,
     };
     const body = pack(request, [part]);

@@ -23,8 +23,8 @@ export async function keepDomain(host: NodeHost, meta: DatabaseMeta): Promise<vo
 
 /** Returns all databases that this data node knows. */
 export async function keptDomains(host: NodeHost): Promise<DatabaseMeta[]> {
-  const all = join(host.storageDir, 'CHUNKS');
-  const names = await readdir(all).catch(() => []);
-  const found = await Promise.all(names.map((name) => read(join(all, name, FILE))));
+  const found: (DatabaseMeta | undefined)[] = [];
+  for (const all of host.chunks.directories.volumes.map((volume) => join(volume, 'CHUNKS')))
+    for (const name of await readdir(all).catch(() => [])) found.push(await read(join(all, name, FILE)));
   return found.filter((meta) => meta !== undefined);
 }

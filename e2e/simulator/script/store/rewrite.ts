@@ -50,7 +50,14 @@ function rewrite(host: NodeHost, { url, name }: PartitionedTable, change: Change
     for (const chunk of chunksOf(database, name)) {
       const rows = await change.rows(await readChunk(host, database, chunk), table);
       if (!rows) continue;
-      const request: ChunkAppend = { url, partition: chunk.partition, table: name, chunk: chunk.id, base: 0 };
+      const request: ChunkAppend = {
+        url,
+        partition: chunk.partition,
+        table: name,
+        chunk: chunk.id,
+        engine: database.engine,
+        base: 0,
+      };
       const reached = current(chunk).filter((alias) => live.includes(alias));
       for (const alias of reached) await host.rpc(alias, 'chunk.append', pack(request, [rows]));
       const missed = chunk.replicas.filter((alias) => !reached.includes(alias));

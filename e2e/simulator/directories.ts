@@ -1,0 +1,69 @@
+/** Where a node keeps its files. Relative paths start at the node's home. */
+import { dirname, join, resolve } from 'node:path';
+
+type Config = Map<string, string>;
+
+/** The defaults of the parameters that name one directory. */
+const DEFAULTS = {
+  redoLogDir: 'log/redoLog',
+  TSDBRedoLogDir: 'log/TSDBRedo',
+  PKEYRedoLogDir: 'log/PKEYRedo',
+  PKEYMetaLogDir: 'log/PKEYMeta',
+  batchJobDir: 'batchJobs',
+  resourceSamplingLogDir: 'resource',
+  traceLogDir: 'traces',
+};
+
+/** Directories of features that store nothing in the simulator. */
+const UNUSED = [
+  'PKEYRedoLogDir',
+  'recoverLogDir',
+  'IOTDBStaticTableDir',
+  'streamingHADir',
+  'streamingHALogDir',
+  'mvccTableHADir',
+  'clusterReplicationWorkDir',
+  'computeNodeCacheDir',
+];
+
+export const directoryOf = (key: keyof typeof DEFAULTS, config: Config, home: string): string =>
+  resolve(home, config.get(key) || DEFAULTS[key]);
+
+/** Returns the directories that a parameter names, without its default. */
+export function configured(key: string, config: Config, home: string): string[] {
+  const listed = (config.get(key) ?? '').split(',').map((path) => path.trim());
+  return listed.filter((path) => path !== '').map((path) => resolve(home, path));
+}
+
+export const unusedDirectories = (config: Config, home: string): string[] =>
+  UNUSED.flatMap((key) => configured(key, config, home));
+
+export function volumesOf(config: Config, home: string): string[] {
+  const volumes = configured('volumes', config, home);
+  return volumes.length ? volumes : [join(home, 'storage')];
+}
+
+export function offsetDirectory(config: Config, home: string): string {
+  const keys = ['persistenceOffsetDir', 'persistOffsetDir', 'persistenceDir'];
+  return keys.flatMap((key) => configured(key, config, home))[0] ?? join(home, 'streamlog');
+}
+
+export interface ChunkDirectories {
+  volumes: string[];
+  /** CHUNK_METADATA */
+  metadata: string;
+  /** The metadata that a storage engine keeps in addition. */
+  engines: { TSDB: string; PKEY: string };
+}
+
+export function chunkDirectories(config: Config, home: string): ChunkDirectories {
+  const volumes = volumesOf(config, home);
+  return {
+    volumes,
+    metadata: resolve(home, config.get('chunkMetaDir') || (volumes[0] as string), 'CHUNK_METADATA'),
+    engines: {
+      TSDB: join(dirname(directoryOf('TSDBRedoLogDir', config, home)), 'TSDBMeta'),
+      PKEY: directoryOf('PKEYMetaLogDir', config, home),
+    },
+  };
+}
