@@ -37,6 +37,18 @@ export interface HostContext extends ActionContext {
   conn: HostConnection;
 }
 
+/** A file or directory whose content a step replaces. */
+export interface Put {
+  /** Defaults to the step's own host. */
+  hostId?: string;
+  /** May end in a pattern of file names. */
+  path: string;
+  /** The new content, if the plan has it. */
+  text?: string;
+  /** Where the new content is on the host. `<run>` stands for the run's id. If nothing is there, the content stays. */
+  from?: string;
+}
+
 /** What a step does to the cluster. Nodes are named by alias. */
 export interface Effects {
   stops?: string[];
@@ -51,6 +63,10 @@ export interface Effects {
   replaces?: string[];
   /** The step puts older metadata or configuration back in force. */
   rewinds?: boolean;
+  /** What the step replaces of the config files, licences and data that nodes read when they start. */
+  puts?: Put[];
+  /** The config files that the step saves in the Raft group. */
+  saves?: { key: string; text: string }[];
   /** Nodes that join the cluster without being started. */
   joins?: string[];
   /** After this step the change is in force and in Deck's records. */

@@ -71,6 +71,8 @@ export function effectsOf(step: PlanStep): Required<Effects> {
     starts: [],
     awaits: [],
     joins: [],
+    puts: [],
+    saves: [],
     replaces: [],
     gates: false,
     holds: false,

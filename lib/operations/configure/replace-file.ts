@@ -44,6 +44,7 @@ export const replaceFile = hostAction<ReplaceFileArgs>({
   name: 'replace-file',
   impact: 'change',
   args: ReplaceFileArgs,
+  effects: ({ path, text }) => ({ puts: [{ path, text }] }),
   needs: ({ path }) => [{ writable: [dirname(path)] }],
   describe: ({ path, text, backup }) => ({
     commands: backupCommands(path, backup),

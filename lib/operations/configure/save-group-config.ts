@@ -89,6 +89,7 @@ export const saveGroupConfig: Action<SaveGroupArgs> = {
   name: 'save-group-config',
   impact: 'change',
   args: SaveGroupArgs,
+  effects: ({ documents }) => ({ saves: documents }),
   describe: ({ documents }) => ({
     commands: documents.flatMap(({ key, text }) => [
       shell`# on the leader: ${FUNCTION[key]} with ${groupLines(key, text).length} lines`,

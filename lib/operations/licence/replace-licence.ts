@@ -62,6 +62,7 @@ export const replaceLicence: Action<ReplaceLicenceArgs> = {
   name: 'replace-licence',
   impact: 'disruptive',
   args: ReplaceLicenceArgs,
+  effects: (at) => ({ puts: [{ path: pathsOf(at).licence }] }),
   needs: (args) => [{ writable: [dirname(pathsOf(args).licence)] }],
   async preflight(ctx, args) {
     const remote = await hostOf(ctx);

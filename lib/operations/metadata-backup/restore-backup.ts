@@ -4,7 +4,7 @@ import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { AppError, findingOf } from '@/lib/core/errors';
 import { runLong } from '@/lib/operations/on-host';
-import type { HostContext } from '@/lib/runs/action';
+import type { HostContext, Put } from '@/lib/runs/action';
 import { RestoreBackupArgs } from './args';
 import { freeName, moveEntries, moveInto, recreateDirectory } from './commands';
 import { copyFailed, damaged } from './errors';
@@ -119,12 +119,18 @@ async function putAllBack(ctx: HostContext, args: RestoreBackupArgs, items: Mani
   }
 }
 
+function putsOf(place: string, item: BackupItem): Put[] {
+  const ends = item.kind === 'programs' ? [] : (item.only?.map((name) => `/${name}`) ?? ['']);
+  return ends.map((end) => ({ path: item.path + end, from: copyOf(place, item) + end }));
+}
+
 /** Restores parts of a backup, after moving newer state aside. A part that matches the backup is left alone. */
 export const restoreBackup = hostAction<RestoreBackupArgs>({
   name: 'restore-backup',
   impact: 'disruptive',
   args: RestoreBackupArgs,
-  effects: ({ dir, items }) => ({
+  effects: ({ dir, items, place }) => ({
+    puts: items.flatMap((item) => putsOf(place, item)),
     replaces: items.some(({ kind }) => kind === 'programs') ? [dir] : [],
     rewinds: items.some(({ kind }) => kind !== 'programs'),
   }),

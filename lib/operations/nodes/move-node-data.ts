@@ -94,6 +94,9 @@ export const moveNodeData: Action<CarryNodeArgs> = {
   name: 'carry-node',
   impact: 'disruptive',
   args: CarryNodeArgs,
+  effects: ({ from, paths }) => ({
+    puts: paths.flatMap((path) => [{ path }, { hostId: from.hostId, path }]),
+  }),
   needs: ({ from, paths, mounts = [] }) => [
     { programs: BACKUP_PROGRAMS },
     {
@@ -139,7 +142,7 @@ export const returnNode: Action<ReturnNodeArgs> = {
   name: 'return-node',
   impact: 'disruptive',
   args: ReturnNodeArgs,
-  effects: () => ({ rewinds: true }),
+  effects: ({ paths }) => ({ rewinds: true, puts: paths.map((path) => ({ path })) }),
   describe: (args) => ({
     commands: handedOf(args).map((each) => shell`mv ${asideOf(each, 'moved')} ${each.path}`),
   }),

@@ -24,6 +24,7 @@ export const replaceFiles = hostAction<ReplaceFilesArgs>({
   name: 'replace-files',
   impact: 'disruptive',
   args: ReplaceFilesArgs,
+  effects: (args) => ({ puts: plannedFiles(args).map(({ path, content }) => ({ path, text: content })) }),
   describe(args) {
     return {
       commands: args.files.map(
@@ -56,7 +57,10 @@ export const recallFiles: Action<RecallFilesArgs> = {
   name: 'recall-files',
   impact: 'disruptive',
   args: RecallFilesArgs,
-  effects: () => ({ rewinds: true }),
+  effects: (args) => ({
+    rewinds: true,
+    puts: copies(args, '<run>').map(({ from, to }) => ({ path: to, from })),
+  }),
   describe: (args) => ({
     commands: copies(args, '<run>').map(({ from, to }) => shell`[ ! -e ${from} ] || cp -p ${from} ${to}`),
   }),
@@ -81,6 +85,7 @@ export const makeRoom: Action<MakeRoomArgs> = {
   name: 'make-room',
   impact: 'disruptive',
   args: MakeRoomArgs,
+  effects: ({ paths }) => ({ puts: paths.map((path) => ({ path })) }),
   describe: ({ paths }) => ({
     commands: paths.map((path) => shell`[ ! -e ${path} ] || mv ${path} ${path}.deck-old`),
   }),
