@@ -12,6 +12,7 @@ import { Progress } from '@/components/ui/progress';
 import { actorName } from '@/lib/core/format/actor-name';
 import { formatDuration } from '@/lib/core/format/units';
 import { useT } from '@/lib/core/i18n/client';
+import type { Undo } from '@/lib/operations/rewind/undo';
 import type { RunView } from '@/lib/runs/view';
 import { InterruptedNotice } from './interrupted-notice';
 import { PauseRequestNotice } from './pause-request';
@@ -19,6 +20,7 @@ import { RunActions } from './run-actions';
 import { RunGrid } from './run-grid';
 import { RunLog } from './run-log';
 import type { RunHandlers } from './types';
+import { UndoNotice } from './undo-notice';
 import { useNow } from './use-now';
 import { useRunStream } from './use-run-stream';
 import { activeStatuses, wordsOf } from './words';
@@ -31,9 +33,10 @@ interface Props {
   next?: ReactNode;
   /** Shown instead when the run has ended early. */
   otherwise?: ReactNode;
+  undo?: Undo | undefined;
 }
 
-export function RunPage({ initial, mayOperate, handlers, next, otherwise }: Props) {
+export function RunPage({ initial, mayOperate, handlers, next, otherwise, undo }: Props) {
   const t = useT();
   const { run, lines, link, clockSkewMs } = useRunStream(initial);
   const active = activeStatuses.includes(run.status);
@@ -102,6 +105,9 @@ export function RunPage({ initial, mayOperate, handlers, next, otherwise }: Prop
           : active || (run.status === 'paused' && !otherwise)
             ? null
             : (otherwise ?? <InterruptedNotice run={run} mayOperate={mayOperate} />)}
+        {undo && !active && run.status !== 'succeeded' ? (
+          <UndoNotice run={run} undo={undo} mayOperate={mayOperate} />
+        ) : null}
         <RunGrid run={run} now={now} chosen={stepKey} onChoose={setStepKey} />
         <Panel
           title={t({ en: 'Log', zh: '日志' })}

@@ -67,9 +67,8 @@ import {
   lendAddresses,
 } from '@/lib/operations/take-over/old-containers';
 import { checkPlugins } from '@/lib/operations/upgrade/actions/check-plugins';
-import { checkRollback } from '@/lib/operations/upgrade/actions/check-rollback';
+import { checkRollback, checkWritten } from '@/lib/operations/upgrade/actions/check-rollback';
 import { checkUpgradeHost } from '@/lib/operations/upgrade/actions/check-upgrade';
-import { checkWritten } from '@/lib/operations/upgrade/actions/check-written';
 import { probeData } from '@/lib/operations/upgrade/actions/probe-data';
 import { noteData, recordUpgrade } from '@/lib/operations/upgrade/actions/record-data-state';
 import { replacePrograms } from '@/lib/operations/upgrade/actions/replace-programs';

@@ -5,6 +5,8 @@ import { claimsGuard } from '@/lib/operations/claims-guard';
 import { restoreGuard } from '@/lib/operations/metadata-backup/guard';
 import { backup } from '@/lib/operations/metadata-backup/operation';
 import { nodeChangeGuard } from '@/lib/operations/nodes/guard';
+import { rewindRule } from '@/lib/operations/rewind/rule';
+import { undoOf } from '@/lib/operations/rewind/undo';
 import { takeOverPolicy } from '@/lib/operations/take-over/plan';
 import { upgradeGuard } from '@/lib/operations/upgrade/guard';
 import { workFindings } from '@/lib/operations/work-review/review';
@@ -12,6 +14,7 @@ import { registerGuard } from '@/lib/runs/guards';
 import { registerPolicy } from '@/lib/runs/policy';
 import { registerAction } from '@/lib/runs/registry';
 import { registerRule } from '@/lib/runs/rules';
+import { registerUndo } from '@/lib/runs/undo-advice';
 import { registerNodeObserver } from '@/lib/runs/watch';
 import { allActions } from './actions';
 import { operations } from './kinds';
@@ -23,6 +26,8 @@ export function registerOperations(): void {
     registerPolicy(kind, policy);
   registerPolicy('take-over', takeOverPolicy);
   for (const guard of [upgradeGuard, nodeChangeGuard, restoreGuard, claimsGuard]) registerGuard(guard);
+  registerUndo(undoOf);
   registerNodeObserver(observeNodes);
+  registerRule(rewindRule);
   registerRule({ name: 'work', hooks: workHooks(workFindings) });
 }

@@ -16,6 +16,7 @@ import { isStopError } from './stop';
 import { claimRun, finishRun, type RunEnd, saveLostNodes } from './store';
 import { storedPlan } from './stored-plan';
 import { isDone } from './transitions';
+import { withUndo } from './undo-advice';
 import type { PauseRequest, RunError } from './view';
 import { type LostNode, RunWatch } from './watch';
 
@@ -44,6 +45,7 @@ export async function executeRun(runId: string, signal: AbortSignal, deps: RunDe
     const skipped = new Set<string>();
     try {
       end = await runPlan({ ...scope, skipped, stopGraceMs: deps.stopGraceMs }, plan, run);
+      if (end.end === 'failed' && end.error) end.error = await withUndo(runId, plan, end.error);
       if (skipped.size > 0) log.write(null, skippedLine(skipped.size));
     } finally {
       connections.close();

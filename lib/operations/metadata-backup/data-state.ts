@@ -1,4 +1,4 @@
-import type { DdbSession } from '@/lib/protocols/dolphindb/session';
+import type { CallOptions, DdbSession } from '@/lib/protocols/dolphindb/session';
 import { records } from '@/lib/protocols/dolphindb/values';
 
 /** Maximum number of databases read from the result. Far more than any cluster has. */
@@ -24,6 +24,9 @@ export interface DataState {
   }[];
 }
 
+/** Names the run's observation of the cluster at the time of a backup. */
+export const baselineName = (backupId: string): string => `backup-baseline:${backupId}`;
+
 /** A database that changed since the earlier state. */
 export interface NewData {
   database: string;
@@ -34,8 +37,10 @@ export interface NewData {
 }
 
 /** Queries the leader for each database's chunk count and the sum of its chunk versions. Needs an administrator. Throws like `session.run`. */
-export async function readDataState(session: DdbSession): Promise<DataState> {
-  const rows = records(await session.run(QUERY, { urgent: true, page: { limit: MAX_DATABASES } }));
+export async function readDataState(session: DdbSession, options: CallOptions = {}): Promise<DataState> {
+  const rows = records(
+    await session.run(QUERY, { urgent: true, ...options, page: { limit: MAX_DATABASES } }),
+  );
   const databases = rows.map(({ name, chunks, versions, identity }) => ({
     database: `dfs://${String(name ?? '')}`,
     chunks: Number(chunks ?? 0),

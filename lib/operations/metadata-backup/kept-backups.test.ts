@@ -2,7 +2,6 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { sha256 } from '@/lib/core/sha256';
-import { checkRollback } from '@/lib/operations/upgrade/actions/check-rollback';
 import { localContext } from '@/lib/testing/local-host';
 import { outcome } from '@/lib/testing/outcome';
 import { dirForTest } from '@/lib/testing/temp-dir';
@@ -110,22 +109,4 @@ test('a missing backup fails verification only if the rolling upgrade reached th
   mkdirSync(join(base, '.deck/upgrade'), { recursive: true });
   writeFileSync(join(base, '.deck/upgrade/marker.old'), '{}');
   expect(await verify({ untouched: version })).toBe('BACKUP-GONE');
-});
-
-test('the rollback check detects new rows among many checkpoints that changed only because the node started', async () => {
-  const path = join(base, 'CHUNK_METADATA');
-  mkdirSync(path);
-  const names = Array.from({ length: 40 }, (_, at) => `checkpoint.${at}`);
-  const put = (text: string) => {
-    for (const name of names) writeFileSync(join(path, name), text, { mode: 0o644 });
-  };
-  const files = Object.fromEntries([...names, 'editlog.1'].map((name) => [name, 'old']));
-  writeFileSync(join(place, 'manifest.json'), manifest('chunkMeta', path, files));
-  writeFileSync(join(path, 'editlog.1'), 'old', { mode: 0o644 });
-  put('new');
-  const inspect = () =>
-    outcome(checkRollback.check?.(localContext(), { id, dir: base, place }) ?? Promise.resolve());
-  expect(await inspect()).toBe('done');
-  writeFileSync(join(path, 'editlog.1'), 'old and rows');
-  expect(await inspect()).toBe('ROLLBACK-NEW-DATA');
 });

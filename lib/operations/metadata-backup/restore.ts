@@ -18,7 +18,6 @@ import { type BackupPaths, clusterCfgOf } from './items';
 import { enginesStay, metadataKinds } from './kinds';
 import { linksOnlyFindings } from './links-only';
 import type { BackupManifest } from './manifest';
-import { olderPasswordFindings } from './older-password';
 import { backupPaths, installedVersion } from './paths';
 import { rewindFindings } from './rewind-findings';
 import { backupStages, fitStage, type RestoreOptions, restoreStages } from './stages';
@@ -44,7 +43,6 @@ interface Facts {
   /** Files for which the backup holds only links. */
   linksOnly?: Finding[];
   works?: Workload[];
-  password?: Finding[];
 }
 type It = Case<Input, Facts>;
 
@@ -123,7 +121,7 @@ async function readManifests({ places }: BackupView): Promise<BackupManifest[]> 
 function validate(it: It): Finding[] {
   const { cluster, input, facts } = it;
   const metadata = input.what.includes('metadata');
-  const { linksOnly = [], works = [], password = [] } = facts;
+  const { linksOnly = [], works = [] } = facts;
   const clusterCfg = clusterCfgOf(cluster.installations, facts.settings);
   const size = formatBytes(facts.backup.sizeBytes);
   const away = finding.warning('RESTORE-AWAY', {
@@ -148,9 +146,7 @@ function validate(it: It): Finding[] {
     ...(verdictOf(facts.backup) === 'damaged' ? [damaged] : []),
     ...otherNodes(it),
     ...linksOnly,
-    ...(metadata
-      ? [...otherVersion(it), ...losses(it), ...password, ...rewindFindings(works, clusterCfg)]
-      : []),
+    ...(metadata ? [...otherVersion(it), ...losses(it), ...rewindFindings(works, clusterCfg)] : []),
     away,
     ...(input.what.includes('configuration') && !linksOnly.some(forbids) ? [drift] : []),
   ];
@@ -194,11 +190,9 @@ export const restore: Operation<Input, Facts> = {
       id,
       input.what.includes('metadata') ? installations.flatMap(nodesIn) : [],
     );
-    const password = await olderPasswordFindings(id, new Date(backup.createdAt));
     return {
       backup,
       works,
-      password,
       settings: await backupPaths(
         id,
         manifests.flatMap(({ items }) => items),

@@ -5,6 +5,7 @@ import type { Backup } from '@/lib/platform/db/generated/client';
 import { auditRunEffect, json } from '@/lib/runs/store';
 import type { CopyBackupArgs } from './args';
 import type { BackupStore } from './backup-store';
+import { baselineName } from './data-state';
 import type { BackupView, Verification } from './types';
 
 /** Returns a row with its JSON columns typed. */
@@ -100,6 +101,7 @@ export async function noteCopy({ id, from, to }: CopyBackupArgs, runId: string):
 const forget: BackupStore['forget'] = async (id, runId) => {
   await db().$transaction(async (tx) => {
     const { count } = await tx.backup.deleteMany({ where: { id } });
+    await tx.runObservation.deleteMany({ where: { name: baselineName(id) } });
     if (count > 0) await auditRunEffect(tx, runId, 'backup.delete', { backup: id });
   });
 };

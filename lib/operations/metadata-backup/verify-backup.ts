@@ -1,6 +1,6 @@
-import { hostAction } from '@/lib/cluster/installations/remote';
+import { hostAction, hostOf } from '@/lib/cluster/installations/remote';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { toAppError } from '@/lib/core/errors';
+import { findingOf, toAppError } from '@/lib/core/errors';
 import { sha256 } from '@/lib/core/sha256';
 import type { HostContext } from '@/lib/runs/action';
 import { VerifyBackupArgs } from './args';
@@ -62,6 +62,17 @@ export const verifyBackup = hostAction<VerifyBackupArgs>({
   impact: 'routine',
   args: VerifyBackupArgs,
   needs: ({ how }) => [{ programs: how === 'proof' ? BACKUP_PROGRAMS : ['find', 'xargs', 'sha256sum'] }],
+  async preflight(base, { place, fits }) {
+    if (!fits) return [];
+    const ctx = await hostOf(base);
+    const found = await readManifest(ctx, place);
+    try {
+      if (found) chosenParts(found.manifest, fits, ctx.conn.address);
+      return [];
+    } catch (error) {
+      return [{ ...findingOf(error), host: ctx.conn.address }];
+    }
+  },
   describe: ({ place, how }) => ({
     commands: [
       shell`# compare SHA-256 of every file in ${place}/files with ${place}/manifest.json`,

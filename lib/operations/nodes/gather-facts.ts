@@ -30,7 +30,7 @@ import { type HaFacts, haFacts, offlineFindings } from './high-availability';
 import { hostFindings, joiningHosts } from './joining';
 import { replicaFindings } from './replicas';
 import { backOf } from './restore-revision';
-import { revertMoveFindings, type StartedMove } from './revert-move';
+import type { StartedMove } from './revert-move';
 import type { SetupInput } from './schemas';
 import { planRevert } from './unfinished-change';
 
@@ -160,8 +160,7 @@ export async function gatherFacts(known: ResolvedCluster, input: SetupInput): Pr
   // Returning nodes have their own files and metadata, so no other node needs to be queried.
   if (home || nodeChange.ha === false) {
     const gone = goneFindings(spec, nodeChange, { silent, online: [], returns: home !== undefined });
-    const lost = home ? revertMoveFindings(home) : [];
-    return { ...facts, home, silent, account, works, findings: [...quick, ...gone, ...lost] };
+    return { ...facts, home, silent, account, works, findings: [...quick, ...gone] };
   }
   const findings = [
     ...quick,

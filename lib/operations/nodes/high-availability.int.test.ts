@@ -1,10 +1,13 @@
 import { beforeAll, expect, test } from 'vitest';
+import { enterClusterPassword } from '@/lib/cluster/installations/sessions/fix-login';
+import { consoleAccount } from '@/lib/cluster/records/console-account';
+import { forbids } from '@/lib/core/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { withHighAvailability } from '@/lib/core/topology/high-availability';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { setBackupStore } from '@/lib/operations/metadata-backup/backup-store';
 import { restore } from '@/lib/operations/metadata-backup/restore';
-import { backupRecords } from '@/lib/operations/metadata-backup/store';
+import { backupOf, backupRecords } from '@/lib/operations/metadata-backup/store';
 import { review } from '@/lib/operations/operation';
 import { operate } from '@/lib/operations/start-stop/operation';
 import { db } from '@/lib/platform/db/client';
@@ -12,6 +15,8 @@ import { findLeader } from '@/lib/protocols/dolphindb/leader';
 import { scalar } from '@/lib/protocols/dolphindb/values';
 import { registerAction } from '@/lib/runs/registry';
 import { resumeRun } from '@/lib/runs/resume';
+import { json } from '@/lib/runs/store';
+import { resumeAccepting } from '@/lib/testing/case';
 import { askNode, withNode } from '@/lib/testing/data';
 import { killController } from '@/lib/testing/faults';
 import { buildPackage, packageOf } from '@/lib/testing/packages';
@@ -26,6 +31,7 @@ import {
   giveProgram,
   withNodesWorld,
 } from '@/lib/testing/world';
+import { compareContents } from './compare-contents';
 import { nodes } from './operation';
 import { rebuildMetadata } from './rebuild-metadata';
 import { setupView } from './view';
@@ -57,6 +63,20 @@ const turnOn = async (rehearse: boolean) => {
   const input = { clusterId: id, ...nodeChange, rehearse, start: true, restart: 'later' as const, note: '' };
   return ended(await beginAccepting(nodes, input, admin));
 };
+const reverting = (undoes = '') => ({
+  clusterId: id,
+  hosts: [],
+  add: [],
+  remove: [],
+  start: true,
+  restart: 'later' as const,
+  note: '',
+  undoes,
+});
+const losses = async (undoes?: string) =>
+  (await review(nodes, reverting(undoes))).findings
+    .filter(({ rule }) => /^(RESTORE-|SETUP-HA-WRITTEN)/.test(rule))
+    .map(({ rule, seen = '' }) => `${rule} ${seen}`.trim());
 const start = () => beginAccepting(operate('start'), { clusterId: id }, admin);
 const spec = async () =>
   ClusterSpec.parse((await db().cluster.findUniqueOrThrow({ where: { id }, select: { spec: true } })).spec);
@@ -81,13 +101,27 @@ beforeAll(async () => {
   );
 });
 
-test('an interrupted rehearsal blocks a cluster start, can be resumed and ends with the single controller leading', async () => {
+test('an interrupted rehearsal blocks a cluster start, asks before it discards writes, and ends with the single controller leading', async () => {
   cancelAt(rebuildMetadata);
   const cut = await turnOn(true);
   expect(cut.status, JSON.stringify(cut.error)).toBe('cancelled');
   await expect(start()).rejects.toMatchObject({ code: 'SETUP-SWITCHED' });
   expect((await setupView(id)).half).toMatchObject({ canResume: true, nodeChange: { ha: true } });
   registerAction(rebuildMetadata);
+  cancelAt(compareContents);
+  await resumeRun({ runId: cut.id, actor: admin });
+  expect(await ended(cut.id)).toMatchObject({ status: 'cancelled' });
+  registerAction(compareContents);
+  expect(await losses(cut.id)).toEqual([]);
+  await ask(
+    8802,
+    't = table(1..2 as k); database("dfs://new", VALUE, 1..2).createPartitionedTable(t, "t", "k").append!(t); 1',
+  );
+  expect(await losses(cut.id)).toEqual([expect.stringMatching(/^SETUP-HA-WRITTEN dfs:\/\/new: /)]);
+  await resumeRun({ runId: cut.id, actor: admin });
+  expect((await ended(cut.id)).error).toMatchObject({ code: 'SETUP-HA-WRITTEN' });
+  expect(await ask(8802, 'exec count(*) from loadTable("dfs://new", "t")')).toBe(2);
+  await ask(8802, 'dropDatabase("dfs://new"); 1');
   await resumeRun({ runId: cut.id, actor: admin });
   expect((await ended(cut.id)).error).toBeUndefined();
   expect(await aliasForAnn()).toBe('controller1');
@@ -114,17 +148,38 @@ test('enabling HA keeps the data and survives losing the leader, and reverting k
   const oldKeys = await keysOf(first, 'controller1');
   expect(oldKeys).toMatch(/aclPrivate/);
   for (const { host, alias } of nodeChange.add) expect(await keysOf(host, alias)).toBe(oldKeys);
+  const old = await db().backup.findFirstOrThrow({ where: { runId: on.id } });
+  const request = restore.input.parse({ clusterId: id, id: old.id, what: ['configuration'] });
+  // As if the third host had been there before, so that only the controllers differ.
+  const { places } = backupOf(old);
+  const all = [...places, { ...places[0], hostId: `host-${third}`, address: third }];
+  await db().backup.update({ where: { id: old.id }, data: { places: json(all) } });
+  expect((await review(restore, request)).findings.filter(forbids).map(({ rule }) => rule)).toContain(
+    'RESTORE-CONTROLLERS',
+  );
   const leader = await leaders();
   await killController(addresses.indexOf(leader?.host ?? ''));
   await expect.poll(async () => (await leaders())?.alias).not.toBe(leader?.alias);
   expect(await ask(8802, sum)).toBe(36);
 
   const { revertible } = await setupView(id);
-  const input = { clusterId: id, hosts: [], add: [], remove: [], start: true, restart: 'later' as const };
-  const back = await ended(
-    await beginAccepting(nodes, { ...input, note: '', undoes: revertible?.origin ?? '' }, admin),
+  await expect.poll(leaders, { timeout: 60_000 }).toBeTruthy();
+  const { password } = await consoleAccount(id, []);
+  await askNode(
+    (await leaders())?.host,
+    8800,
+    `deleteUser("ann"); changePwd(${JSON.stringify(password)}, "newer-secret"); 1`,
   );
-  expect(back.error).toBeUndefined();
+  await enterClusterPassword({ targetId: id, password: 'newer-secret' }, admin);
+  expect(await losses(revertible?.origin)).toEqual([
+    'RESTORE-ACCOUNTS user ann: deleted',
+    'RESTORE-PASSWORD',
+  ]);
+  const back = await ended(await beginAccepting(nodes, reverting(revertible?.origin), admin));
+  expect(back.status).toBe('failed');
+  await enterClusterPassword({ targetId: id, password }, admin);
+  await resumeAccepting(back.id, admin);
+  expect((await ended(back.id)).error).toBeUndefined();
   expect(await aliasForAnn()).toBe('controller1');
   expect(await ask(8802, sum)).toBe(36);
   expect(await spec()).toEqual(single);

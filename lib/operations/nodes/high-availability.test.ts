@@ -110,6 +110,8 @@ test('a revert restores the old controller, and stops nothing if no files had be
   ]);
   const started = planSteps(planWhen(true)).filter(({ action }) => action === 'start-controller');
   expect(started.map(({ args }) => args.node)).toMatchObject([{ alias: 'controller1', port: 8800 }]);
+  const disabled = planSteps(planWhen(true)).filter(({ action }) => action === 'disable-unit');
+  expect(disabled.map(({ host }) => host)).toEqual(['10.0.0.81', '10.0.0.82']);
   expect(JSON.stringify(planWhen(false))).not.toContain('"stop-');
 });
 

@@ -5,25 +5,10 @@ import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
 import { nodesOf } from '@/lib/core/topology/nodes';
-import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { compareVersions, versionLine } from '@/lib/inventory/packages/name';
-import {
-  type DataState,
-  type NewData,
-  newDataSince,
-  readDataState,
-} from '@/lib/operations/metadata-backup/data-state';
 import { backupSettings } from '@/lib/operations/metadata-backup/settings';
-import { onLeaderOf } from '@/lib/operations/sessions';
 import { db } from '@/lib/platform/db/client';
-import { stepsOf } from '@/lib/runs/find-steps';
-import { storedPlan } from '@/lib/runs/stored-plan';
-import type { NoteContentsArgs } from './args';
-import { noteContents, proofOf } from './compare-contents';
-import { copiesOf } from './saved-config';
 import { isRehearsed } from './unfinished-change';
-
-const ASK_MS = 5000;
 
 /** Facts for enabling high availability or reverting it. */
 export interface HaFacts {
@@ -35,21 +20,7 @@ export interface HaFacts {
     of: string;
     /** Whether the run got as far as replacing files. */
     switched: boolean;
-    /** Data written since verification; absent if unknown. */
-    written?: NewData[];
   };
-}
-
-async function writtenSince(cluster: ResolvedCluster, { at }: NoteContentsArgs, of: string) {
-  try {
-    const file = proofOf(copiesOf(at, of));
-    const proven = await withHost(at.hostId, (conn) => conn.readFile(file, { timeoutMs: ASK_MS }));
-    if (!proven) return undefined;
-    const now = await onLeaderOf(cluster, ASK_MS, readDataState);
-    return newDataSince(JSON.parse(proven.toString('utf8')) as DataState, now);
-  } catch {
-    return undefined;
-  }
 }
 
 /** Returns the facts for a change that replaces all controllers. `undoes` is the run being reverted. */
@@ -68,10 +39,7 @@ export async function haFacts(
     where: { id: undoes ?? '' },
     include: { steps: { where: { stageKey: 'switch', attempt: { gt: 0 } }, select: { key: true } } },
   });
-  const [note] = stepsOf(storedPlan(run), noteContents);
-  const switched = run.steps.length > 0;
-  const written = note && run.status === 'succeeded' ? await writtenSince(cluster, note.args, run.id) : [];
-  return { back: { of: run.id, switched, ...(written && { written }) } };
+  return { back: { of: run.id, switched: run.steps.length > 0 } };
 }
 
 /** The first release of each line for which DolphinDB documents the procedure. */
@@ -133,34 +101,12 @@ function turningOn(ha: HaFacts, version: string | undefined, rehearse: boolean):
   ];
 }
 
-function goingBack({ written }: NonNullable<HaFacts['back']>): Finding[] {
-  if (!written)
-    return [
-      finding.warning('SETUP-HA-WRITTEN', {
-        en: 'I confirm that no data has been written since high availability was enabled. Any data written since then will be lost or unreadable once the cluster returns to a single controller.',
-        zh: '我确认启用高可用后没有写入过数据。恢复为单控制节点后，此期间写入的数据将丢失或无法读取。',
-        accept: 'answer',
-      }),
-    ];
-  if (written.length === 0) return [];
-  const names = written.map(({ database }) => database).join(', ');
-  return [
-    finding.error('SETUP-HA-WRITTEN', {
-      en: 'Data has been written to these databases since high availability was enabled. Going back to a single controller restores that controller’s old metadata, so the new data will be lost or unreadable',
-      zh: '以下数据库在启用高可用后有写入。恢复为单控制节点时，元数据会回到启用高可用之前的状态，此后写入的数据将丢失或无法读取',
-      accept: 'read',
-      seen: names,
-    }),
-  ];
-}
-
 /** Validates a change that replaces all controllers. Pure. */
 export function haFindings(
   { ha, version }: { ha?: HaFacts | undefined; version?: string | undefined },
   { rehearse = false }: { rehearse?: boolean | undefined },
 ): Finding[] {
-  if (!ha) return [];
-  return ha.back ? goingBack(ha.back) : turningOn(ha, version, rehearse);
+  return ha && !ha.back ? turningOn(ha, version, rehearse) : [];
 }
 
 /** Returns findings for data nodes that are not running. Metadata that only they have would be missing. */
@@ -207,8 +153,8 @@ export function haConsequences({ ha }: NodeChange, rehearse = false): Text[] {
     ...(rehearse
       ? [
           {
-            en: 'This is a rehearsal: Deck enables high availability, then switches the cluster back to its single controller.',
-            zh: '本次为演练：结束后恢复由原控制节点管理集群。',
+            en: 'This is a rehearsal: Deck enables high availability, then switches the cluster back to its single controller. Data written in between would be lost, so if there is any, Deck asks before it switches back.',
+            zh: '本次为演练：结束后恢复由原控制节点管理集群。其间写入的数据会因此丢失，如有写入，Deck 会先请您确认。',
           },
         ]
       : []),

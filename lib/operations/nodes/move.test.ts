@@ -145,7 +145,6 @@ test('a revert restores the nodes’ directories and metadata without contacting
     carried: of('carry-node'),
     backups: of('take-backup'),
     services: [],
-    started: false,
   };
   const planWith = (more: Partial<StartedMove>) => {
     const facts = { silent: ['10.0.0.81'], home: { ...home, ...more } };

@@ -1,5 +1,11 @@
 import { hostInstallation } from '@/lib/cluster/installations/args';
-import { type ClusterContext, ledOf, nodesIn, type ResolvedInstallation } from '@/lib/cluster/records/layout';
+import {
+  type ClusterContext,
+  controllersOf,
+  ledOf,
+  nodesIn,
+  type ResolvedInstallation,
+} from '@/lib/cluster/records/layout';
 import { installedAt, type NodeArgs } from '@/lib/cluster/records/node';
 import { contextOf } from '@/lib/cluster/records/resolve-cluster';
 import { startStages } from '@/lib/cluster/rollout/start-stages';
@@ -14,7 +20,7 @@ import { compareContents, noteContents } from './compare-contents';
 import { inheritFiles } from './inherit-files';
 import { rebuildMetadata, restoreAccounts } from './rebuild-metadata';
 import { makeRoom, recallFiles } from './replace-files';
-import { type Change, filesStep, keyed, living } from './steps';
+import { type Change, filesStep, keyed, living, retireStep } from './steps';
 
 const LONG_MS = 20 * MINUTE;
 const CONFIGURATION = ['controller.cfg', 'agent.cfg', 'cluster.nodes', 'cluster.cfg'];
@@ -104,6 +110,18 @@ interface Return {
   of?: string;
 }
 
+/** The single controller keeps its installation's service, and a stopped container stays stopped. */
+function retireStages(from: ClusterContext, single: ResolvedInstallation): PlanStage[] {
+  const gone = controllersOf(from).filter(
+    ({ hostId, dir, project }) => !project && (hostId !== single.hostId || dir !== single.dir),
+  );
+  const title = {
+    en: 'Disable automatic start of the removed controllers',
+    zh: '禁用已移出控制节点的系统服务',
+  };
+  return stageOf('retire', title, gone.map(retireStep));
+}
+
 /** Returns the stages that make the single controller the leader again, with its original files and metadata. */
 function returnStages({ from, to, single, since, of }: Return): PlanStage[] {
   const title = { en: 'Restore the original controller’s config files', zh: '恢复原控制节点的配置文件' };
@@ -114,6 +132,8 @@ function returnStages({ from, to, single, since, of }: Return): PlanStage[] {
       title,
       to.installations.map((at) => recallStep(at, of)),
     ),
+    // A rehearsal's controllers never had services.
+    ...(of ? retireStages(from, single) : []),
     releaseStage(from),
     ...startStages(to, undefined, since),
     compareStage({ ...asking(to, single), ...(of && { of }) }),

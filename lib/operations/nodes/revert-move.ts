@@ -1,6 +1,4 @@
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import type { Finding } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
 import type { PlanStep } from '@/lib/runs/plan';
 
@@ -15,24 +13,6 @@ export interface StartedMove {
   backups: PlanStep[];
   /** Services that no longer start at boot. */
   services: PlanStep[];
-  /** Controllers have been started at their new locations. */
-  started: boolean;
-}
-
-/** Returns the warning about data that a revert loses. */
-export function revertMoveFindings({ started }: StartedMove): Finding[] {
-  if (!started) return [];
-  return [
-    finding.error('SETUP-MOVE-STARTED', {
-      en: 'The nodes have already been started on their new hosts. If you revert the move, you lose everything written since the nodes started there',
-      zh: '节点已在新主机上启动过。若撤回迁移，节点在新主机上启动以来写入的所有数据都将丢失',
-      accept: 'read',
-      remedy: {
-        en: 'If all hosts are healthy, resume the interrupted move instead of reverting it. When it has finished, you can move the nodes back to their old hosts.',
-        zh: '若所有主机均正常，请继续执行中断的迁移，不要撤回。迁移完成后，可再将节点迁回原主机。',
-      },
-    }),
-  ];
 }
 
 /** Describes the effects of reverting a node move. */

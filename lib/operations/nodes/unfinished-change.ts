@@ -125,7 +125,6 @@ async function wayHome(cluster: ResolvedCluster, runId: string): Promise<Started
     carried,
     backups: begun('save') ? backups : [],
     services: of(disableUnit).filter(({ key }) => changed.has(key)),
-    started: begun('controllers'),
   };
 }
 

@@ -1,8 +1,6 @@
 import 'server-only';
 import { AppError } from '@/lib/core/errors';
 import type { RunKind } from '@/lib/core/run-kind';
-import { isStandalone } from '@/lib/core/topology/roles';
-import { ClusterSpec } from '@/lib/core/topology/spec';
 import { versionName } from '@/lib/inventory/packages/name';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { Upgrade } from '@/lib/platform/db/generated/client';
@@ -20,9 +18,6 @@ export const upgradePolicy: RunPolicy = {
   resumeAfter: ['none'],
   allowedDuring: ['open-upgrade', 'unfinished-upgrade'],
 };
-
-/** The rollback stage after which clients can no longer write. */
-const LAST_STOP = 'stop-controllers';
 
 /**
  * Throws UPGRADE-UNFINISHED if a run would start nodes of a partly upgraded or partly rolled back cluster, and
@@ -60,22 +55,10 @@ async function isWholeEverywhere({ clusterId, createdAt, state }: Upgrade): Prom
   return [...last.values()].every(isDone);
 }
 
-/** Throws UPGRADE-OVER if the run's upgrade has ended, and ROLLBACK-ANEW if a rollback failed while clients could still write, since only a new rollback checks for new data. */
-async function requireGoesOn(tx: Pick<Tx, 'upgrade' | 'runStep'>, runId: string): Promise<void> {
-  const upgrade = await tx.upgrade.findFirst({
-    where: { OR: [{ runId }, { rollbackRunId: runId }] },
-    include: { cluster: { select: { spec: true } } },
-  });
-  if (!upgrade) return;
-  if ((overStates as string[]).includes(upgrade.state)) throw over();
-  if (upgrade.rollbackRunId !== runId) return;
-  // One start outside Deck, such as a reboot, lets a standalone server take writes again.
-  const mayHaveRun = isStandalone(ClusterSpec.safeParse(upgrade.cluster.spec).data ?? { nodes: [] });
-  const stops = await tx.runStep.findMany({
-    where: { runId, ...(mayHaveRun ? { key: { startsWith: 'restore-backup@' } } : { stageKey: LAST_STOP }) },
-    select: { status: true },
-  });
-  if (!stops.every(({ status }) => isDone(status))) throw startRollbackAgain();
+/** Throws UPGRADE-OVER if the run's upgrade has ended. */
+async function requireGoesOn(tx: Pick<Tx, 'upgrade'>, runId: string): Promise<void> {
+  const where = { OR: [{ runId }, { rollbackRunId: runId }], state: { in: overStates } };
+  if ((await tx.upgrade.count({ where })) > 0) throw over();
 }
 
 export const upgradeGuard: RunGuard = {
@@ -91,17 +74,6 @@ function over(): AppError {
     remedy: {
       en: 'You can no longer resume this run. To change the DolphinDB version, start a new upgrade on the Maintenance → Upgrade page.',
       zh: '该任务无法再继续。如需再次更改版本，请在“运维 → 升级”页发起新的升级。',
-    },
-  });
-}
-
-function startRollbackAgain(): AppError {
-  return new AppError('ROLLBACK-ANEW', {
-    en: 'This rollback was interrupted, and nodes may have run and accepted writes since then. Deck must check again whether rolling back would lose data.',
-    zh: '回退中断后，节点可能运行过并写入了数据。Deck 须重新检查回退是否会丢失数据。',
-    remedy: {
-      en: 'Click “Roll back…” on the Maintenance → Upgrade page to start the rollback again. Deck will first check whether the rollback would lose newly written data.',
-      zh: '请在“运维 → 升级”页点击“回退…”重新发起回退。Deck 会先检查回退是否会丢失新写入的数据。',
     },
   });
 }

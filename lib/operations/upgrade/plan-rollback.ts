@@ -10,8 +10,7 @@ import { locationOf, recordBackupStage, restoreStages } from '@/lib/operations/m
 import { verifyBackup } from '@/lib/operations/metadata-backup/verify-backup';
 import type { PlanStage } from '@/lib/runs/plan';
 import { clusterStage, MINUTE, stage, stageOf, stepOn } from '@/lib/runs/steps';
-import { checkRollback } from './actions/check-rollback';
-import { checkWritten } from './actions/check-written';
+import { checkRollback, checkWritten } from './actions/check-rollback';
 import type { CheckRollbackArgs, CheckWrittenArgs } from './args';
 import { oldProgramsStep, provenStage, recordStage } from './steps';
 

@@ -42,9 +42,10 @@ function refusalOf({ run, rollback }: Runs): RunView['error'] {
   return run && rollback && rollback.createdAt > run.createdAt ? rollback.error : undefined;
 }
 
-/** A run can resume if it is the cluster's latest and did not fail because a stopped node was running again. A rollback can resume only once the cluster is stopped. */
+/** A run can resume if it is the cluster's latest and did not fail because a stopped node was running again. */
 async function isResumable(clusterId: string, run: RunView | undefined): Promise<boolean> {
-  if (!run || run.error?.code.endsWith('-RUNNING') || !(await guardsAllowResume(run.id))) return false;
+  if (!run || /-(RUNNING|ANEW)$/.test(run.error?.code ?? '') || !(await guardsAllowResume(run.id)))
+    return false;
   const last = await db().run.findFirst({
     where: { clusterId, kind: { notIn: resumableAfter(run.kind) } },
     orderBy: { createdAt: 'desc' },

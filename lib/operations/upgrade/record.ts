@@ -53,16 +53,6 @@ export async function readableBefore(upgradeId: string): Promise<string[] | unde
   return (found?.dataBefore as { readable?: string[] } | null | undefined)?.readable;
 }
 
-/** Returns the data state before the first stop; throws NOT-FOUND if not recorded. */
-export async function dataStateBefore(upgradeId: string): Promise<DataState> {
-  const found = await db().upgrade.findUnique({ where: { id: upgradeId }, select: { dataBefore: true } });
-  if (found?.dataBefore) return found.dataBefore as unknown as DataState;
-  throw new AppError('NOT-FOUND', {
-    en: 'Deck has no record of the state of the databases before the upgrade. It therefore cannot tell whether data has been written since then.',
-    zh: 'Deck 没有升级前数据库状态的记录，因此无法判断此后是否有数据写入。',
-  });
-}
-
 /** Updates the upgrade and the cluster when a run reaches this state, with the audit row in the same transaction. */
 export async function recordState(
   runId: string,

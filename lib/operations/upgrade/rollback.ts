@@ -8,7 +8,6 @@ import type { Workload } from '@/lib/cluster/workloads/types';
 import type { Finding } from '@/lib/core/finding';
 import { formatDuration } from '@/lib/core/format/units';
 import { finding } from '@/lib/core/make-finding';
-import type { Text } from '@/lib/core/text';
 import { isStandalone } from '@/lib/core/topology/roles';
 import { versionName } from '@/lib/inventory/packages/name';
 import { type PlannedPackage, plannedPackage } from '@/lib/inventory/packages/to-plan-package';
@@ -20,8 +19,6 @@ import {
   readDataState,
 } from '@/lib/operations/metadata-backup/data-state';
 import { type BackupPaths, clusterCfgOf } from '@/lib/operations/metadata-backup/items';
-import { enginesStay } from '@/lib/operations/metadata-backup/kinds';
-import { olderPasswordFindings } from '@/lib/operations/metadata-backup/older-password';
 import { olderStreamingFindings, rewindFindings } from '@/lib/operations/metadata-backup/rewind-findings';
 import { onLeaderOf } from '@/lib/operations/sessions';
 import { about, writeAudit } from '@/lib/platform/audit/write';
@@ -35,8 +32,7 @@ import { upgradePolicy } from './guard';
 import { type RollbackInput, rollbackStages } from './plan-rollback';
 import { getUpgrade, hasStartedAction, stagesOf } from './queries';
 import { changeUpgrade } from './record';
-import { messages } from './rollback-evidence';
-import { linesOf } from './rollback-refusals';
+import { type Evidence, messages } from './rollback-evidence';
 import { OfUpgrade } from './schemas';
 import { dataStopOf, STARTED, wasAskedAndStopped } from './state';
 
@@ -51,13 +47,11 @@ interface Facts {
   /** The image that the containers ran before the upgrade. */
   image?: PlannedPackage;
   backup: RollbackInput['backup'];
-  /** What is known about new data, and whether it is lost. */
-  evidence: keyof typeof messages;
+  evidence: Evidence;
   written: NewData[];
   /** The upgrade's whole-cluster downtime in ms; absent if it never got that far. */
   awayMs?: number;
   works?: Workload[];
-  password?: Finding[];
   shared?: Finding[];
 }
 type It = Case<Input, Facts>;
@@ -110,11 +104,9 @@ async function gatherFacts(cluster: ResolvedCluster, input: Input): Promise<Fact
     cluster.id,
     known.backup && !known.backup.keepMetadata ? cluster.installations.flatMap(nodesIn) : [],
   );
-  const password = await olderPasswordFindings(cluster.id, known.upgrade.createdAt);
   return {
     ...known,
     works,
-    password,
     shared: known.backup ? await sharedBinaries(cluster) : [],
     ...(await oldImage(cluster, known.upgrade)),
     ...(await awayFor(known.upgrade)),
@@ -159,11 +151,6 @@ const mixes = (name: string) =>
     remedy: typeName(name),
   });
 
-const exportFirst = (name: string): Text => ({
-  en: `${enginesStay.en} Export any new data that you want to keep. Then type the cluster name “${name}” to confirm that you accept losing the data written since the upgrade started.`,
-  zh: `${enginesStay.zh}请导出需要保留的新数据。如接受丢失这些数据，请输入集群名称“${name}”。`,
-});
-
 function timeAway(awayMs: number | undefined): Finding {
   const told = awayMs && formatDuration(awayMs);
   const message = told
@@ -182,35 +169,24 @@ function timeAway(awayMs: number | undefined): Finding {
   return finding.info('ROLLBACK-AWAY', { ...message, why });
 }
 
-function workFindings({
-  cluster,
-  facts: { upgrade, backup, evidence, works = [], password = [] },
-}: It): Finding[] {
+function workFindings({ cluster, facts: { upgrade, backup, evidence, works = [] } }: It): Finding[] {
   // If no node has run since the backup, nothing goes back in time.
   if (!backup || evidence === 'never-started') return [];
   const clusterCfg = clusterCfgOf(cluster.installations, backup.settings);
   return [
-    ...(backup.keepMetadata ? [] : [...password, ...rewindFindings(works, clusterCfg)]),
+    ...(backup.keepMetadata ? [] : rewindFindings(works, clusterCfg)),
     ...olderStreamingFindings(upgrade.toVersion, upgrade.fromVersion, clusterCfg),
   ];
 }
 
 function validate(it: It): Finding[] {
   const { name } = it.cluster;
-  const { backup, evidence, written, awayMs } = it.facts;
-  const data =
-    evidence === 'written'
-      ? finding.error('ROLLBACK-NEW-DATA', {
-          ...messages.written,
-          accept: 'word',
-          seen: linesOf(written),
-          remedy: exportFirst(name),
-        })
-      : finding.info('ROLLBACK-NEW-DATA', messages[evidence]);
+  const { backup, evidence, awayMs } = it.facts;
+  const note = messages[evidence];
   const away = backup ? [timeAway(awayMs)] : [];
   return [
     ...(it.facts.shared ?? []),
-    data,
+    ...(note ? [finding.info('ROLLBACK-NEW-DATA', note)] : []),
     ...(backup?.byHost && !backup.keepMetadata ? [mixes(name)] : []),
     ...workFindings(it),
     ...away,

@@ -128,11 +128,8 @@ test('an interrupted upgrade and its rollback keep the rows and all files that a
   await inServer(
     'p=$(ss -Hltnp sport = :8848 | grep -oPm1 "(?<=pid=)[0-9]+"); kill $p; while [ -e /proc/$p/exe ]; do sleep 0.1; done',
   );
-  await expect(resumeRun({ runId: cancelled, actor: admin })).rejects.toMatchObject({
-    code: 'ROLLBACK-ANEW',
-  });
-  const unconfirmed = await ended(await beginAccepting(rollback, input, admin));
-  expect(unconfirmed.error).toMatchObject({ code: 'ROLLBACK-NEW-DATA' });
+  await resumeRun({ runId: cancelled, actor: admin });
+  expect((await ended(cancelled)).error).toMatchObject({ code: 'ROLLBACK-ANEW' });
   const { findings } = await review(rollback, input);
   expect(findings).toContainEqual(expect.objectContaining({ rule: 'ROLLBACK-NEW-DATA', accept: 'word' }));
   const back = await beginAccepting(rollback, input, admin);

@@ -19,12 +19,6 @@ const upgrade = (from: string, to: string, backupId: string): Plan =>
     planUpgrade(deployInput(), { from, package: packageOf(to), upgradeId: `u${backupId}`, backupId }),
   );
 
-function rollback(version: string, backupId: string, compare = true): Plan {
-  const from = { version, variant: '' };
-  const backup = { id: backupId, settings };
-  return outsideDeck(planRollback(deployInput(), { from, backup, stamp: `to-${backupId}`, compare }));
-}
-
 const run = (plan: Plan, options: Partial<RunOptions> = {}): Promise<Outcome> =>
   runPlan(plan, { connect, ...options });
 
@@ -84,18 +78,8 @@ describe('a full upgrade with the built-in method', () => {
   });
 });
 
-describe('a rollback', () => {
-  test('is rejected before anything is stopped if data was written after the upgrade', async () => {
-    await appendRows('dfs://ops');
-    const pids = await onHost(0, 'pgrep -f "mode [c]ontroller"');
-    const { errors } = await run(rollback(sandboxVersion, 'b1'));
-    expect(errors.map(({ code }) => code)).toContain('ROLLBACK-NEW-DATA');
-    expect(await onHost(0, 'pgrep -f "mode [c]ontroller"')).toBe(pids);
-    expect(await rows()).toBe(24);
-  });
-});
-
 test('a JIT cluster upgrades to the ABI build of 3.00.6 and rolls back to the JIT build', async () => {
+  await appendRows('dfs://ops');
   const marker = `${dir}/.deck.json`;
   const variants = async () =>
     (await everywhere(`cat ${marker}`)).map((text) => JSON.parse(text).package.variant);

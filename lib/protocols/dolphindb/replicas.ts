@@ -78,6 +78,18 @@ export async function countChunks(session: DdbSession): Promise<number> {
   return Number(scalar(await session.run('exec count(*) from getClusterChunksStatus()', whole)));
 }
 
+/** Returns how many replicas the leader lists on each node. */
+export async function replicasByNode(session: DdbSession): Promise<[alias: string, replicas: number][]> {
+  const script = `select count(*) as n from getClusterChunksStatus() group by regexReplace(replicas, ":[^,]*", "") as holders`;
+  const totals = new Map<string, number>();
+  for (const [holders, count] of await rowsOf(session, script))
+    for (const alias of String(holders ?? '')
+      .split(',')
+      .filter(Boolean))
+      totals.set(alias, (totals.get(alias) ?? 0) + Number(count));
+  return [...totals];
+}
+
 /** Returns the leader's chunks with these ids, or all of them. */
 export const listChunks = (session: DdbSession, ids?: readonly string[]): Promise<ListedChunk[]> =>
   selectChunks(session, where(ids));

@@ -10,7 +10,8 @@ import { clusterOfRun } from '@/lib/identity/auth/scope';
 import { pageUser } from '@/lib/identity/auth/session';
 import { type WizardStep, wizardStepAfter } from '@/lib/operations/deploy/wizard-steps';
 import { shownCluster } from '@/lib/operations/mask-secrets';
-import { getRunView } from '@/lib/runs/queries';
+import { undoOf } from '@/lib/operations/rewind/undo';
+import { getRunPlan, getRunView } from '@/lib/runs/queries';
 import { or404 } from '../../or-404';
 import { cancelRunAction, requestPauseAction, resumeRunAction } from '../actions';
 
@@ -108,6 +109,7 @@ export default async function RunRoute({ params }: { params: Promise<{ runId: st
         </>
       }
       otherwise={about}
+      undo={run.status === 'succeeded' ? undefined : undoOf(await getRunPlan(runId))}
     />
   );
 }

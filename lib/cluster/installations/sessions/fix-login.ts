@@ -2,10 +2,12 @@ import 'server-only';
 import { z } from 'zod';
 import { consoleAccount, typedPassword } from '@/lib/cluster/records/console-account';
 import { controllersOf } from '@/lib/cluster/records/layout';
+import { NodeArgs } from '@/lib/cluster/records/node';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { closeAfter } from '@/lib/core/async/closing';
 import { AppError, toAppError } from '@/lib/core/errors';
 import { forgetRejection, type Login } from '@/lib/core/login-guard';
+import { holdsMetadata } from '@/lib/core/topology/roles';
 import { withAddresses } from '@/lib/inventory/hosts/address-range';
 import { targetFor } from '@/lib/inventory/hosts/target';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
@@ -15,9 +17,12 @@ import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { connectHost } from '@/lib/protocols/ssh/connect';
 import { hostLogin } from '@/lib/protocols/ssh/logins';
 import type { SshTarget } from '@/lib/protocols/ssh/types';
-import { onProvenLeader } from './leader';
+import { effectsOf } from '@/lib/runs/registry';
+import { storedPlan } from '@/lib/runs/stored-plan';
+import { askLeader, onProvenLeader } from './leader';
 
 const TIMEOUT_MS = 15_000;
+const ASK_MS = 3000;
 
 export const RetryLoginInput = z.object({
   kind: z.enum(['dolphindb', 'ssh', 'sudo']),
@@ -46,9 +51,27 @@ interface OtherAccount {
   check: (session: DdbSession) => Promise<unknown>;
 }
 
+/** An unfinished change of nodes may have started controllers that Deck has not recorded yet. */
+async function leading(clusterId: string, recorded: NodeArgs[]): Promise<NodeArgs[]> {
+  const run = await db().run.findFirst({
+    where: { clusterId, kind: 'setup' },
+    orderBy: { createdAt: 'desc' },
+  });
+  if (!run || run.status === 'succeeded') return recorded;
+  const planned = storedPlan(run).stages.map(({ steps }) =>
+    steps
+      .filter((step) => effectsOf(step).starts.length > 0)
+      .flatMap(({ args }) => NodeArgs.safeParse(args.node).data ?? [])
+      .filter(holdsMetadata),
+  );
+  for (const controllers of [recorded, ...planned])
+    if (controllers.length > 0 && (await askLeader(controllers, ASK_MS)).leader) return controllers;
+  return recorded;
+}
+
 async function tryCluster(id: string, password: string | undefined, actor: Actor, other?: OtherAccount) {
   const cluster = await resolveCluster(id);
-  const controllers = controllersOf(cluster);
+  const controllers = await leading(id, controllersOf(cluster));
   const user = other?.user ?? (await db().cluster.findUniqueOrThrow({ where: { id } })).consoleUser;
   const secret = password ?? (await consoleAccount(id, controllers)).password;
   const record: AuditRecord = {
@@ -65,7 +88,10 @@ async function tryCluster(id: string, password: string | undefined, actor: Actor
       options,
     ),
   );
-  return { record, addresses: cluster.spec.nodes.map(({ host }) => host) };
+  return {
+    record,
+    addresses: [...cluster.spec.nodes.map(({ host }) => host), ...controllers.map(({ address }) => address)],
+  };
 }
 
 async function tryHost(kind: 'ssh' | 'sudo', id: string, target: SshTarget, actor: Actor, isNew: boolean) {

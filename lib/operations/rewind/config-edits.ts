@@ -1,0 +1,75 @@
+import { posix } from 'node:path';
+import { readConfigText } from '@/lib/cluster/installations/config-text';
+import { fileOf } from '@/lib/cluster/installations/paths';
+import { hostOf } from '@/lib/cluster/installations/remote';
+import { copyOf, entriesNow } from '@/lib/operations/metadata-backup/files';
+import type { BackupEntry, ManifestItem } from '@/lib/operations/metadata-backup/manifest';
+import { ReplaceFilesArgs } from '@/lib/operations/nodes/args';
+import type { ActionContext } from '@/lib/runs/action';
+import { planSteps } from '@/lib/runs/plan-schema';
+import { type Difference, settingChanges, settingsIn } from './compare';
+import { orUnknown } from './snapshot';
+import type { Copy, Target } from './target';
+
+/** These name the image and the services, which the operation itself changes. */
+const COMPOSE_FILES = ['compose.yaml', '.env'];
+
+/** Returns the texts that the reverted run wrote on a host, by path. */
+function plannedOn({ origin }: Target, hostId: string): Map<string, string> {
+  const steps = origin ? planSteps(origin).filter((step) => step.hostId === hostId) : [];
+  return new Map(
+    steps
+      .flatMap(({ args }) => ReplaceFilesArgs.safeParse(args).data ?? [])
+      .flatMap((args) => args.files.map(({ name, content }) => [fileOf(args, name), content] as const)),
+  );
+}
+
+async function editsOf(
+  ctx: ActionContext,
+  target: Target,
+  copy: Copy,
+  item: ManifestItem,
+): Promise<Difference[]> {
+  const remote = await hostOf(ctx, copy.hostId);
+  const planned = plannedOn(target, copy.hostId);
+  const saved = new Map(item.entries.map(({ path, sha256 }) => [path, sha256]));
+  const compare = async ({ path }: BackupEntry): Promise<Difference[]> => {
+    const file = posix.join(item.path, path);
+    const subject = `${remote.conn.address}:${file}`;
+    const own = planned.get(file);
+    if (!target.restores && own === undefined) return [];
+    if (own === undefined && !/\.(cfg|nodes)$/.test(path))
+      return [{ subject, detail: saved.has(path) ? 'edited' : 'added' }];
+    const old = (await readConfigText(remote, `${copyOf(copy.place, item)}/${path}`)) ?? '';
+    const now = (await readConfigText(remote, file)) ?? '';
+    const found = settingChanges(
+      subject,
+      settingsIn(path, old),
+      settingsIn(path, now),
+      settingsIn(path, own ?? old),
+    );
+    // Even a blank line can decide whether a node starts.
+    return found.length > 0 || own !== undefined
+      ? found
+      : [{ subject, detail: 'comments, order or spacing edited' }];
+  };
+  const changed = ((await entriesNow(remote, item)) ?? []).filter(
+    ({ type, path, sha256 }) =>
+      type === 'file' && sha256 !== saved.get(path) && !COMPOSE_FILES.includes(path),
+  );
+  return (await Promise.all(changed.map(compare))).flat();
+}
+
+/** Returns the edits of the hosts' config files that the plan would undo. */
+export async function fileEdits(ctx: ActionContext, target: Target): Promise<Difference[]> {
+  if (!target.configuration) return [];
+  const found = target.copies.flatMap((copy) =>
+    (copy.manifest?.items ?? [])
+      .filter(({ kind }) => kind === 'configuration')
+      .map(async (item) => {
+        const unread = { subject: `${copy.manifest?.host}:${item.path}`, detail: 'could not be compared' };
+        return (await orUnknown(ctx, editsOf(ctx, target, copy, item))) ?? [unread];
+      }),
+  );
+  return (await Promise.all(found)).flat();
+}

@@ -1,0 +1,96 @@
+import 'server-only';
+import { hostOf } from '@/lib/cluster/installations/remote';
+import type { InstalledAt } from '@/lib/cluster/records/node';
+import { readManifest } from '@/lib/operations/metadata-backup/files';
+import { metadataKinds } from '@/lib/operations/metadata-backup/kinds';
+import type { BackupItem, BackupManifest } from '@/lib/operations/metadata-backup/manifest';
+import { restoreBackup } from '@/lib/operations/metadata-backup/restore-backup';
+import { takeBackup } from '@/lib/operations/metadata-backup/take-backup';
+import { recordSetup } from '@/lib/operations/nodes/record-setup';
+import { db } from '@/lib/platform/db/client';
+import type { ActionContext } from '@/lib/runs/action';
+import { stepsOf } from '@/lib/runs/find-steps';
+import type { Plan } from '@/lib/runs/plan';
+import { planHosts } from '@/lib/runs/plan-schema';
+import { storedPlan } from '@/lib/runs/stored-plan';
+import { baselineOf } from './baseline';
+import type { Snapshot } from './compare';
+import { orUnknown } from './snapshot';
+import type { StopWindow } from './stop-window';
+
+/** One installation's part of the backup. */
+export interface Copy extends InstalledAt {
+  hostId: string;
+  place: string;
+  items: BackupItem[];
+  /** Absent if it cannot be read. */
+  manifest: BackupManifest | undefined;
+}
+
+/** The earlier state that a plan returns to. */
+export interface Target {
+  plan: Plan;
+  window: StopWindow;
+  /** The backup that was taken at that time. */
+  backupId: string;
+  takenAt: Date | undefined;
+  copies: Copy[];
+  /** False if an old controller returns with the metadata that it kept. */
+  restores: boolean;
+  metadata: boolean;
+  configuration: boolean;
+  /** The plan of the run that took the backup. */
+  origin: Plan | undefined;
+  baseline: Snapshot | undefined;
+  /** For the undo of a restore: the state that the restore put in force. */
+  restored: Snapshot | undefined;
+}
+
+const lenient = { skipInvalid: true };
+
+async function planOfRun(id: string | null | undefined): Promise<Plan | undefined> {
+  const run = id ? await db().run.findUnique({ where: { id }, select: { plan: true } }) : null;
+  return run ? storedPlan(run) : undefined;
+}
+
+export async function targetOf(ctx: ActionContext, plan: Plan, window: StopWindow): Promise<Target> {
+  const restoring = stepsOf(plan, restoreBackup, lenient);
+  const restores = restoring.length > 0;
+  const undone = await planOfRun(stepsOf(plan, recordSetup, lenient)[0]?.args.undoes);
+  const steps = restores ? restoring : stepsOf(undone ?? plan, takeBackup, lenient);
+  const backupId = steps[0]?.args.id ?? '';
+  const copies = await Promise.all(
+    steps.map(async ({ hostId = '', args }): Promise<Copy[]> => {
+      const remote = planHosts(plan).includes(hostId) ? await orUnknown(ctx, hostOf(ctx, hostId)) : undefined;
+      const manifest = remote && (await orUnknown(ctx, readManifest(remote, args.place)))?.manifest;
+      // A host that a rolling upgrade never reached keeps what it has.
+      return remote && !manifest && 'untouched' in args ? [] : [{ ...args, hostId, manifest }];
+    }),
+  );
+  const row = await db().backup.findUnique({
+    where: { id: backupId },
+    select: { runId: true, createdAt: true },
+  });
+  const upgrade = await db().upgrade.findFirst({ where: { backupId }, select: { createdAt: true } });
+  const origin = undone ?? (restores ? await planOfRun(row?.runId) : plan);
+  const [replaced] = origin ? stepsOf(origin, restoreBackup, lenient) : [];
+  const hasMetadata = (items: BackupItem[]): boolean =>
+    items.some(({ kind }) => metadataKinds.includes(kind));
+  const items = steps.flatMap(({ args }) => args.items);
+  return {
+    plan,
+    window,
+    backupId,
+    takenAt: (upgrade ?? row)?.createdAt,
+    copies: copies.flat(),
+    restores,
+    metadata: !restores || hasMetadata(items),
+    configuration: items.some(({ kind }) => kind === 'configuration'),
+    origin,
+    baseline: await baselineOf(ctx.clusterId, backupId),
+    restored:
+      replaced && hasMetadata(replaced.args.items)
+        ? await baselineOf(ctx.clusterId, replaced.args.id)
+        : undefined,
+  };
+}
