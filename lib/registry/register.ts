@@ -2,6 +2,7 @@ import 'server-only';
 import { observeNodes } from '@/lib/cluster/rollout/observe-nodes';
 import { workHooks } from '@/lib/cluster/workloads/run-hooks';
 import { claimsGuard } from '@/lib/operations/claims-guard';
+import { dataCheckRule } from '@/lib/operations/data-check/rule';
 import { restoreGuard } from '@/lib/operations/metadata-backup/guard';
 import { backup } from '@/lib/operations/metadata-backup/operation';
 import { nodeChangeGuard } from '@/lib/operations/nodes/guard';
@@ -29,5 +30,6 @@ export function registerOperations(): void {
   registerUndo(undoOf);
   registerNodeObserver(observeNodes);
   registerRule(rewindRule);
+  registerRule(dataCheckRule);
   registerRule({ name: 'work', hooks: workHooks(workFindings) });
 }

@@ -2,18 +2,19 @@ import 'server-only';
 import pMap from 'p-map';
 import { onNode } from '@/lib/cluster/installations/sessions/login-session';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
-import { nodesIn } from '@/lib/cluster/records/layout';
+import { agentsOf, nodesIn } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { sameValue } from '@/lib/core/config/same-value';
 import { groupBy } from '@/lib/core/group-by';
 import { db } from '@/lib/platform/db/client';
 import { runningValue } from '@/lib/protocols/dolphindb/dynamic-config';
 import { json } from '@/lib/runs/store';
+import { type SettingDoubt, settingDoubts } from './confirm-settings';
 import { overrideOf } from './overrides';
 import { startsOn } from './process-starts';
 import { readOverrides } from './read-overrides';
-import { openSettings } from './restart-needs';
+import { openSettings, type SettingChange, settingChanges } from './restart-needs';
 import { revisionOf } from './store';
 import type { OpenSetting, RestartMarkView } from './types';
 
@@ -83,23 +84,66 @@ async function settle(clusterId: string, nodes: NodeArgs[]): Promise<void> {
   await pMap(marks, evaluate, { concurrency: PARALLEL });
 }
 
+type Mark = { clusterId: string; alias: string; startedWith: number | null };
+
+const marksOf = (clusterId: string, nodes: NodeArgs[]) =>
+  db().restartMark.findMany({
+    where: { clusterId, alias: { in: nodes.map(({ alias }) => alias) } },
+    orderBy: { alias: 'asc' },
+  });
+
+/** Returns the settings that a mark waits for, if the revision that its node started with is known. */
+async function changesOf({ clusterId, alias, startedWith }: Mark): Promise<SettingChange[]> {
+  if (startedWith === null) return [];
+  const where = { clusterId, status: 'applied' };
+  const first = await db().configRevision.findFirst({ where: { ...where, number: startedWith } });
+  const last = await db().configRevision.findFirst({ where, orderBy: { number: 'desc' } });
+  return first && last ? settingChanges(revisionOf(first).documents, revisionOf(last).documents, alias) : [];
+}
+
+/** Returns whether an agent would still pass an old enableHTTPS on to the nodes that it starts. */
+export async function agentsMustGoFirst(cluster: ResolvedCluster): Promise<boolean> {
+  const changes = await Promise.all((await marksOf(cluster.id, agentsOf(cluster))).map(changesOf));
+  return changes.flat().some(({ name }) => name === 'enableHTTPS');
+}
+
 /**
- * Clears the marks of nodes that have restarted since, according to their hosts, or that already run with all the
- * new settings. A node that does not respond keeps its mark.
+ * Queries those of these nodes that have restarted since they were marked, and returns the settings that they do not
+ * confirm. A node keeps its mark if it still has an old value, or if it or its host does not respond.
  */
+export async function confirmRestarts(cluster: ResolvedCluster, nodes: NodeArgs[]): Promise<SettingDoubt[]> {
+  const marks = new Map((await marksOf(cluster.id, nodes)).map((mark) => [mark.alias, mark]));
+  const confirm = async (node: NodeArgs, startedAt: Date | undefined): Promise<SettingDoubt[]> => {
+    const mark = marks.get(node.alias);
+    if (!mark || !startedAt || startedAt < mark.since) return [];
+    const doubts = await settingDoubts(cluster, node, await changesOf(mark));
+    if (doubts.every(({ verdict }) => verdict === 'other'))
+      await clearRestartMarks(cluster.id, node.alias, startedAt);
+    return doubts;
+  };
+  const onHost = async ([hostId, own]: [string, NodeArgs[]]): Promise<SettingDoubt[][]> => {
+    const starts = await startsOn(hostId, own).catch(() => undefined);
+    return Promise.all(own.map((node) => confirm(node, starts?.get(node.alias))));
+  };
+  const marked = nodes.filter(({ alias }) => marks.has(alias));
+  return (
+    await pMap(
+      groupBy(marked, ({ hostId }) => hostId),
+      onHost,
+      { concurrency: PARALLEL },
+    )
+  ).flat(2);
+}
+
+/** Clears the marks of nodes that run with the new settings, after a restart or without one. */
 export async function refreshRestartMarks(clusterId: string): Promise<void> {
   const marked = new Set((await restartMarks(clusterId)).map(({ alias }) => alias));
   if (marked.size === 0) return;
-  const { installations } = await resolveCluster(clusterId);
-  const nodes = installations.flatMap(nodesIn).filter(({ alias }) => marked.has(alias));
+  const cluster = await resolveCluster(clusterId);
+  const nodes = cluster.installations.flatMap(nodesIn).filter(({ alias }) => marked.has(alias));
   // A node that left the cluster needs no restart.
   const known = new Set(nodes.map(({ alias }) => alias));
   await db().restartMark.deleteMany({ where: { clusterId, alias: { notIn: [...known] } } });
-  await Promise.allSettled(
-    [...groupBy(nodes, ({ hostId }) => hostId)].map(async ([hostId, own]) => {
-      for (const [alias, startedAt] of await startsOn(hostId, own))
-        await clearRestartMarks(clusterId, alias, startedAt);
-    }),
-  );
+  await confirmRestarts(cluster, nodes);
   await settle(clusterId, nodes);
 }

@@ -134,7 +134,7 @@ export function withoutOnline({ restart, online }: Effect): RestartNeed[] {
 }
 
 /** The server's default for a parameter, if known. */
-const defaultOf = (name: string) => {
+export const defaultOf = (name: string): string | undefined => {
   const known = parameter(name)?.default;
   return known === null || known === undefined || known === '' ? undefined : String(known);
 };
@@ -153,4 +153,25 @@ export function openSettings(revisions: readonly ConfigDocument[][], alias: stri
     if (wanted !== undefined && !isSecret(name)) return [{ name, online: wanted }];
     return differing.has(name) ? [{ name }] : [];
   });
+}
+
+/** A value is undefined if the files do not set it. */
+export interface SettingChange {
+  name: string;
+  from: string | undefined;
+  to: string | undefined;
+}
+
+/** Returns the settings of one node that differ between two revisions. */
+export function settingChanges(
+  before: readonly ConfigDocument[],
+  after: readonly ConfigDocument[],
+  alias: string,
+): SettingChange[] {
+  const undone = allChanges(byKey(after), byKey(before)).get(alias);
+  return (allChanges(byKey(before), byKey(after)).get(alias) ?? []).map(({ name, value }) => ({
+    name,
+    from: undone?.find((each) => each.name === name)?.value,
+    to: value,
+  }));
 }

@@ -23,4 +23,6 @@ export interface OperateFacts {
   restartUnknown?: true;
   /** An abandoned restore may have left the services suspended. */
   held?: true;
+  /** An agent waits for a restart with a setting that its nodes inherit. */
+  agentsFirst?: true;
 }

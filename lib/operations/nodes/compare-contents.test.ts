@@ -1,4 +1,5 @@
 import { expect, test, vi } from 'vitest';
+import * as store from '@/lib/operations/data-check/store';
 import { localContext } from '@/lib/testing/local-host';
 import { compareContents } from './compare-contents';
 import * as contents from './contents';
@@ -18,6 +19,7 @@ async function logOf(before: number | null, now: number | null): Promise<string>
     readFile: async () => Buffer.from(JSON.stringify(holding(before))),
     writeFile: async () => {},
   };
+  vi.spyOn(store, 'saveResult').mockReset().mockResolvedValue();
   vi.spyOn(contents, 'contentsNow').mockResolvedValue(holding(now));
   await compareContents.apply(
     { ...localContext(lines), connect: async () => conn },
@@ -34,6 +36,7 @@ test.each([
   const log = await logOf(before, now);
   expect(log).toContain('dfs://a/trades');
   expect(log).not.toMatch(/no rows|quotes/);
+  expect(vi.mocked(store.saveResult).mock.lastCall[2]).toMatchObject([{ rule: 'DATA-UNCOUNTED' }]);
 });
 
 test('tables that were counted both times are reported as complete', async () => {

@@ -3,7 +3,9 @@ import { askControllers, onLeader } from '@/lib/cluster/installations/sessions/c
 import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { AppError, toAppError } from '@/lib/core/errors';
-import { counted, type Text } from '@/lib/core/text';
+import { counted } from '@/lib/core/text';
+import { uncounted } from '@/lib/operations/data-check/findings';
+import { ROW_COUNTS, saveResult } from '@/lib/operations/data-check/store';
 import { backupSettings } from '@/lib/protocols/dolphindb/new-controllers';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { CompareContentsArgs, NoteContentsArgs } from './args';
@@ -80,14 +82,6 @@ function lacks(missing: string[]): AppError {
   });
 }
 
-function notCompared(tables: string[]): Text {
-  const names = `${tables.slice(0, 30).join(', ')}${tables.length > 30 ? ', …' : ''}`;
-  return {
-    en: `Deck could not count the rows of ${counted(tables.length, 'table')}, so it cannot tell whether any are missing: ${names}. Check with a query. Nothing else is missing`,
-    zh: `Deck 未能统计以下 ${tables.length} 张表的行数，无法判断是否有数据缺失：${names}。请自行查询核对。其余内容均完整`,
-  };
-}
-
 /** Waits until the controllers have all recorded databases, tables, rows and users. Throws SETUP-HA-MISSING. */
 export const compareContents: Action<CompareContentsArgs> = {
   name: 'compare-contents',
@@ -122,8 +116,12 @@ export const compareContents: Action<CompareContentsArgs> = {
     const conn = await ctx.connect(args.at.hostId);
     const options = { timeoutMs: CHECK_MS, signal: ctx.signal, mode: 0o600 };
     await conn.writeFile(proofOf(copiesOf(args.at, args.of ?? ctx.runId)), JSON.stringify(now), options);
-    const uncounted = uncountedOf(before, now);
-    if (uncounted.length > 0) return ctx.log(notCompared(uncounted), 'err');
+    const tables = uncountedOf(before, now);
+    if (tables.length > 0) {
+      const warning = uncounted(tables);
+      await saveResult(ctx.runId, ROW_COUNTS, [warning]);
+      return ctx.log(warning.message, 'err');
+    }
     ctx.log({
       en: `checked ${counted(now.databases.length, 'database')} and ${counted(now.tables.length, 'table')}: no rows or users are missing`,
       zh: `${now.databases.length} 个数据库、${now.tables.length} 张表，数据和用户均完整`,

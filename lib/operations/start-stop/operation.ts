@@ -3,6 +3,7 @@ import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { type ClusterContext, controllersOf } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { contextOf } from '@/lib/cluster/records/resolve-cluster';
+import { agentsMustGoFirst } from '@/lib/cluster/revisions/restart-marks';
 import { controllersDownFindings, recoveryFindings } from '@/lib/cluster/rollout/gate-findings';
 import { operateFacts } from '@/lib/cluster/rollout/gather-facts';
 import { operateNotices } from '@/lib/cluster/rollout/notices';
@@ -178,7 +179,8 @@ function plan(verb: Verb, it: It): PlanStage[] {
   });
   if (verb === 'rolling-restart') {
     const aliases = nodes.map(({ alias }) => alias);
-    const rolling = { since: it.at, leader: it.facts.leader, confirmed, agentsFirst: it.input.agentsFirst };
+    const agentsFirst = it.input.agentsFirst || it.facts.agentsFirst;
+    const rolling = { since: it.at, leader: it.facts.leader, confirmed, agentsFirst };
     return [check, ...startStages(context, agents), ...rollingRestartStages(context, aliases, rolling)];
   }
   const since = verb === 'restart' ? it.at : undefined;
@@ -248,7 +250,8 @@ export const operate = (verb: Verb): Operation<Input, OperateFacts> => ({
       aliases: input.aliases,
       account,
     });
-    return { ...facts, ...held };
+    const agentsFirst = verb === 'rolling-restart' && (await agentsMustGoFirst(cluster));
+    return { ...facts, ...held, ...(agentsFirst && { agentsFirst }) };
   },
   validate: (it) => validate(verb, it),
   plan: (it) => plan(verb, it),

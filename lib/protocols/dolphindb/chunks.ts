@@ -65,7 +65,7 @@ function checked(alias: string): string {
 }
 
 /** The replicas column is a comma-separated list of `alias:version:corrupted:…`. With a comma prepended, every alias follows a comma. */
-const holds = (alias: string) => `like("," + replicas, "%,${checked(alias)}:%")`;
+export const holds = (alias: string): string => `like("," + replicas, "%,${checked(alias)}:%")`;
 
 /** The version of a node's replica. Null if the replica is corrupted or missing. */
 function versionOn(alias: string): string {

@@ -55,7 +55,7 @@ async function rowsOf(session: DdbSession, script: string): Promise<Cell[][]> {
   return value.form === 'table' ? value.rows : [];
 }
 
-function among(ids: readonly string[]): string {
+export function among(ids: readonly string[]): string {
   const bad = ids.find((id) => !CHUNK_ID.test(id));
   if (bad !== undefined) throw new Error(`not a chunk id: ${bad}`);
   return ids.length > 0 ? `string(chunkId) in ${JSON.stringify(ids)}` : 'false';

@@ -99,7 +99,7 @@ export async function tableSchema(
 }
 
 /** True if a query touches more partitions than `maxPartitionNumPerQuery`. Partitions without rows may count too. */
-const isTooWide = (error: unknown): boolean =>
+export const isTooWide = (error: unknown): boolean =>
   isDdbError(error) && /S02039|relevant to the query is too large/.test(error.detail.seen ?? '');
 
 /** Returns how many rows a table has, or undefined if it has too many partitions for one query. The server reads no rows. */

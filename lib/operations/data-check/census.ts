@@ -1,0 +1,158 @@
+import 'server-only';
+import { setMaxListeners } from 'node:events';
+import pMap from 'p-map';
+import { askControllers } from '@/lib/cluster/installations/sessions/controllers';
+import { onNode } from '@/lib/cluster/installations/sessions/old-tables';
+import { openNode } from '@/lib/cluster/installations/sessions/open-node';
+import { controllersOf, dataHoldersOf } from '@/lib/cluster/records/layout';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import { toAppError } from '@/lib/core/errors';
+import {
+  heldAmong,
+  heldCounts,
+  heldSample,
+  listedAmong,
+  listedCounts,
+  newestChunks,
+  type SampledChunk,
+  totalOf,
+} from '@/lib/protocols/dolphindb/chunk-census';
+import type { CallOptions, DdbSession } from '@/lib/protocols/dolphindb/session';
+import { failureOf, readTables } from './read-tables';
+import type { Census, Recount } from './types';
+
+const NODES_AT_ONCE = 8;
+const CALL_MS = 120_000;
+const CONNECT_MS = 3000;
+
+export interface CensusScope {
+  cluster: ResolvedCluster;
+  /** The nodes that stop or have returned. */
+  aliases: string[];
+  allTables: boolean;
+  before?: Census;
+  signal: AbortSignal;
+}
+
+const idsOf = (part: { sample: SampledChunk[] } | undefined): string[] =>
+  part?.sample.map(({ id }) => id) ?? [];
+
+async function notRunning(nodes: NodeArgs[]): Promise<string[]> {
+  const ask = async (node: NodeArgs): Promise<string[]> => {
+    const session = await openNode(node, CONNECT_MS).catch(() => undefined);
+    session?.close();
+    return session ? [] : [node.alias];
+  };
+  return (await pMap(nodes, ask, { concurrency: NODES_AT_ONCE })).flat();
+}
+
+class Counter {
+  private readonly found: Recount = {
+    nodes: {},
+    failures: [],
+    listed: [],
+    kept: {},
+    readErrors: [],
+    down: [],
+  };
+  private readonly options: CallOptions;
+
+  constructor(private readonly scope: CensusScope) {
+    setMaxListeners(0, scope.signal);
+    this.options = { timeoutMs: CALL_MS, signal: scope.signal };
+  }
+
+  async count(): Promise<Recount> {
+    const { cluster, aliases, before } = this.scope;
+    const controllers = controllersOf(cluster);
+    const view = await askControllers(controllers);
+    const leader = controllers.find(({ alias }) => alias === view.leader?.alias);
+    if (!leader) {
+      const down = controllers.filter((_, at) => !view.controllers[at]?.reachable).map(({ alias }) => alias);
+      const failure = {
+        subject: cluster.name,
+        code: 'DDB-NOT-LEADER',
+        seen: `no answer: ${down.join(', ') || 'leader'}`,
+      };
+      return { ...this.found, failures: [failure], down: down.length * 2 >= controllers.length ? down : [] };
+    }
+    const isOnline = ({ alias }: NodeArgs): boolean =>
+      view.nodes.some((row) => row.alias === alias && row.online);
+    const holders = dataHoldersOf(cluster);
+    const own = holders.filter((node) => aliases.includes(node.alias) && (before || isOnline(node)));
+    const readers = own.length > 0 ? own : await this.anyReader(holders, isOnline);
+    await pMap(readers, (node, at) => this.on(node, (session) => this.askNode(session, node, at === 0)), {
+      concurrency: NODES_AT_ONCE,
+    });
+    // Last, so that whatever left a node in the meantime is known as dropped or moved.
+    await this.on(leader, (session) => this.askLeader(session, leader));
+    if (!this.found.catalogue) this.found.nodes = {};
+    if (before && this.found.readErrors.length > 0) this.found.down = await notRunning(holders);
+    return this.found;
+  }
+
+  /** A new leader lists a node as offline until its first heartbeat. */
+  private async anyReader(holders: NodeArgs[], isOnline: (node: NodeArgs) => boolean): Promise<NodeArgs[]> {
+    const online = holders.find(isOnline);
+    if (online) return [online];
+    const down = await notRunning(holders);
+    return holders.filter(({ alias }) => !down.includes(alias)).slice(0, 1);
+  }
+
+  private async noting(node: NodeArgs, work: Promise<void>): Promise<void> {
+    await work.catch((error: unknown) => this.found.failures.push(failureOf(node.alias, toAppError(error))));
+  }
+
+  private on(node: NodeArgs, work: (session: DdbSession) => Promise<void>): Promise<void> {
+    return this.noting(node, onNode(this.scope.cluster.id, node, work));
+  }
+
+  private async askNode(session: DdbSession, node: NodeArgs, isFirst: boolean): Promise<void> {
+    const { found, scope } = this;
+    await this.noting(node, this.countHeld(session, node));
+    if (!session.open || !(isFirst || scope.before)) return;
+    const which = { all: scope.allTables && isFirst, before: scope.before?.reads };
+    const { readable, errors, skipped } = await readTables(session, which, this.options);
+    found.failures.push(...skipped);
+    found.readErrors.push(...errors);
+    const unreadable = new Set(found.readErrors.map(({ subject }) => subject));
+    const read = new Set([...(found.reads?.readable ?? []), ...readable]);
+    found.reads = {
+      readable: [...read].filter((name) => !unreadable.has(name)),
+      unreadable: [...unreadable],
+    };
+  }
+
+  private async countHeld(session: DdbSession, { alias }: NodeArgs): Promise<void> {
+    const { found, options, scope } = this;
+    const held = await heldCounts(session, options);
+    const isOwn = scope.aliases.includes(alias);
+    found.kept[alias] = await heldAmong(session, idsOf(scope.before?.nodes[alias]), options);
+    found.nodes[alias] = {
+      held,
+      listed: {},
+      sample: isOwn ? await heldSample(session, totalOf(held), options) : [],
+    };
+  }
+
+  private async askLeader(session: DdbSession, { alias: leader }: NodeArgs): Promise<void> {
+    const { found, options } = this;
+    const { before, aliases, cluster } = this.scope;
+    const { byNode, ...counts } = await listedCounts(session, Object.keys(found.nodes), options);
+    const parts = [before?.catalogue, ...Object.values(before?.nodes ?? {}), ...Object.values(found.nodes)];
+    found.listed = await listedAmong(session, parts.flatMap(idsOf), options);
+    const holders = new Map(found.listed.map((chunk) => [chunk.id, chunk.holders]));
+    for (const [alias, node] of Object.entries(found.nodes)) {
+      node.listed = byNode[alias] ?? {};
+      node.sample = node.sample
+        .map((chunk) => ({ ...chunk, holders: holders.get(chunk.id) ?? [] }))
+        .filter((chunk) => chunk.holders.includes(alias));
+    }
+    const goesDown = !before && controllersOf(cluster).every(({ alias }) => aliases.includes(alias));
+    found.catalogue = { leader, ...counts, sample: goesDown ? await newestChunks(session, options) : [] };
+  }
+}
+
+/** Counts chunks on the leader and on some data nodes, and reads tables through those nodes. Failed requests are part of the result. */
+export const takeCensus = (scope: CensusScope): Promise<Recount> => new Counter(scope).count();

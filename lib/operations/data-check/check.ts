@@ -1,0 +1,158 @@
+import 'server-only';
+import { poll } from '@/lib/cluster/installations/wait';
+import { controllersOf } from '@/lib/cluster/records/layout';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { confirmRestarts } from '@/lib/cluster/revisions/restart-marks';
+import type { Finding } from '@/lib/core/finding';
+import { counted, type Text } from '@/lib/core/text';
+import { totalOf } from '@/lib/protocols/dolphindb/chunk-census';
+import { acceptedFor } from '@/lib/runs/accepted';
+import type { ActionContext } from '@/lib/runs/action';
+import { openFindings, requireAccepted } from '@/lib/runs/rules';
+import { stopScope } from '@/lib/runs/stop';
+import { type CensusScope, takeCensus } from './census';
+import { type Comparison, compare, mayPass } from './compare';
+import { asWarning, settingsNotApplied, settingsUnconfirmed } from './findings';
+import { lastKnown, remember } from './last-known';
+import { holdsState, type Round } from './rounds';
+import { baselineOf, resultOf, saveBaseline, saveResult } from './store';
+import type { Census, Recount } from './types';
+
+/** A node that hangs must not hold up its own restart, or the review of a resume. */
+const BRIEF_MS = 60_000;
+const FULL_MS = 20 * 60_000;
+/** Longer than an election and the nodes' next heartbeat. */
+const SETTLE_MS = 30_000;
+/** Nodes and leader are not counted at the same instant, so a difference has to show this often. */
+const SIGHTINGS = 3;
+
+const aliasesOf = (nodes: NodeArgs[]): string[] => nodes.filter(holdsState).map(({ alias }) => alias);
+
+async function countWithin(
+  ctx: ActionContext,
+  ms: number,
+  scope: Omit<CensusScope, 'signal'>,
+): Promise<Recount> {
+  const { signal, end } = stopScope(ctx.signal, ms);
+  const census = await takeCensus({ ...scope, signal }).finally(end);
+  ctx.signal.throwIfAborted();
+  return census;
+}
+
+function nodesOf({ nodes }: Census, aliases: string[], atStop: boolean): Census['nodes'] {
+  const own = Object.entries(nodes).filter(([alias]) => aliases.includes(alias));
+  return Object.fromEntries(own.map(([alias, node]) => [alias, { ...node, atStop }]));
+}
+
+/** Counts the data before a round's stop. For nodes that are already down, what Deck last knew applies. */
+export async function noteBeforeStop(ctx: ActionContext, round: Round): Promise<void> {
+  const cluster = await resolveCluster(ctx.clusterId);
+  const aliases = aliasesOf(round.downtime?.nodes ?? []);
+  const known = await lastKnown(cluster.id, aliasesOf(round.returned));
+  const now = await countWithin(ctx, round.rewinds ? 5 * BRIEF_MS : BRIEF_MS, {
+    cluster,
+    aliases,
+    allTables: round.rewinds,
+  });
+  const atStop = controllersOf(cluster).every(({ alias }) => aliases.includes(alias));
+  const catalogue = now.catalogue && { ...now.catalogue, atStop };
+  const nodes = nodesOf(now, aliases, true);
+  await remember(ctx, { catalogue, nodes, reads: now.reads && { ...now.reads, atStop }, failures: [] });
+  await saveBaseline(ctx.runId, round, {
+    catalogue: catalogue ?? known.catalogue,
+    nodes: { ...known.nodes, ...nodes },
+    reads: now.reads ? { ...now.reads, atStop: true } : known.reads,
+    failures: now.down.length > 0 ? [] : now.failures.filter(({ code }) => code !== 'DDB-UNREACHABLE'),
+  });
+}
+
+/** Keeps what Deck last knew, before a background job replaces it with what the started nodes report. */
+export async function noteBeforeStart({ runId, clusterId }: ActionContext, round: Round): Promise<void> {
+  if (await baselineOf(runId, round)) return;
+  await saveBaseline(runId, round, await lastKnown(clusterId, aliasesOf(round.returned)));
+}
+
+async function recount(
+  ctx: ActionContext,
+  cluster: ResolvedCluster,
+  round: Round,
+  ms: number,
+): Promise<Comparison> {
+  const { rewinds, isLast } = round;
+  const returned = aliasesOf(round.returned);
+  const before = (await baselineOf(ctx.runId, round)) ?? { nodes: {}, failures: [] };
+  const now = await countWithin(ctx, ms, { cluster, aliases: returned, allTables: rewinds, before });
+  const controllers = aliasesOf(controllersOf(cluster));
+  return { before, now, returned, controllers, rewinds, isLast, accepted: await acceptedFor(ctx.runId) };
+}
+
+/** Counts once if all is well, and again while a difference may be passing. */
+async function settledRecount(
+  ctx: ActionContext,
+  cluster: ResolvedCluster,
+  round: Round,
+): Promise<Comparison> {
+  let last = await recount(ctx, cluster, round, FULL_MS);
+  let sightings = 0;
+  await poll(ctx, performance.now() + SETTLE_MS, async () => {
+    if (sightings++ > 0) last = await recount(ctx, cluster, round, FULL_MS);
+    const halting = compare(last).filter(({ accept }) => accept);
+    const open = await openFindings(ctx.runId, halting);
+    if (open.length === 0) return halting.length > 0 || !mayPass(last) || undefined;
+    const isLoss = open.some(({ rule }) => rule !== 'DATA-UNREADABLE' && rule !== 'DATA-UNCHECKED');
+    return (sightings >= SIGHTINGS && (isLoss || !mayPass(last))) || undefined;
+  });
+  return last;
+}
+
+async function settingFindings(
+  cluster: ResolvedCluster,
+  { returned, stopped, rewinds }: Round,
+): Promise<Finding[]> {
+  const doubts = await confirmRestarts(cluster, returned);
+  const old = doubts.filter(({ verdict }) => verdict === 'old');
+  const others = doubts.filter(({ verdict }) => verdict !== 'old');
+  // A plain start is meant to bring a node back, not to apply a setting.
+  const halts = !rewinds && old.some(({ alias }) => stopped.includes(alias));
+  return [
+    ...(old.length > 0 ? [halts ? settingsNotApplied(old) : asWarning(settingsNotApplied(old))] : []),
+    ...(others.length > 0 ? [settingsUnconfirmed(others)] : []),
+  ];
+}
+
+function summary({ before, now, returned }: Comparison): Text {
+  const chunks = totalOf(now.catalogue?.chunks ?? {});
+  const tables = now.reads?.readable.length ?? 0;
+  return {
+    en: `data check after the start of ${returned.join(', ')}: signed in, counted ${counted(chunks, 'chunk')} and read from ${counted(tables, 'table')}${before.catalogue ? '' : '. There are no earlier counts to compare with'}`,
+    zh: `${returned.join('、')} 启动后的数据检查：已登录，共 ${chunks} 个 chunk，已读取 ${tables} 张表${before.catalogue ? '' : '。没有可供比对的历史统计'}`,
+  };
+}
+
+/** Checks the data and settings of the nodes that a round has started. Throws the first finding that nobody has accepted. */
+export async function checkRound(ctx: ActionContext, round: Round): Promise<void> {
+  const cluster = await resolveCluster(ctx.clusterId);
+  const seen = round.returned.some(holdsState) ? await settledRecount(ctx, cluster, round) : undefined;
+  const found = [...(seen ? compare(seen) : []), ...(await settingFindings(cluster, round))];
+  await saveResult(ctx.runId, round, found);
+  await requireAccepted(ctx.runId, found);
+  for (const { message } of found) ctx.log(message, 'err');
+  if (!seen) return;
+  if (found.length === 0) ctx.log(summary(seen));
+  const { now, returned } = seen;
+  // A table that waits for another node is not damaged.
+  const reads = now.down.length > 0 ? undefined : now.reads;
+  await remember(ctx, { ...now, reads, nodes: nodesOf(now, returned, false) });
+}
+
+/** Returns what still holds of the findings that halted a round. */
+export async function reviewRound(ctx: ActionContext, round: Round): Promise<Finding[]> {
+  const halted = await openFindings(ctx.runId, await resultOf(ctx.runId, round));
+  if (halted.length === 0) return [];
+  const cluster = await resolveCluster(ctx.clusterId);
+  const seen = round.returned.some(holdsState) ? await recount(ctx, cluster, round, BRIEF_MS) : undefined;
+  // The run has more time than its review, and would halt again for what the review did not reach.
+  if (seen?.now.failures.some(({ code }) => code === 'DDB-CANCELLED')) return halted;
+  return [...(seen ? compare(seen) : []), ...(await settingFindings(cluster, round))];
+}

@@ -1,0 +1,166 @@
+import type { Finding } from '@/lib/core/finding';
+import { type ChunkCounts, type SampledChunk, totalOf } from '@/lib/protocols/dolphindb/chunk-census';
+import {
+  asWarning,
+  catalogueLost,
+  chunksLost,
+  fewerChunks,
+  loginRejected,
+  unchecked,
+  unreadable,
+  withoutReplica,
+} from './findings';
+import type { Census, Failure, Holdings, Recount } from './types';
+
+export interface Comparison {
+  before: Census;
+  now: Recount;
+  returned: string[];
+  /** All nodes that hold metadata. */
+  controllers: string[];
+  rewinds: boolean;
+  /** No other node stops after this check. */
+  isLast: boolean;
+  /** The keys of the findings that users accepted for the run. */
+  accepted: string[];
+}
+
+const byId = (chunks: SampledChunk[] = []): Map<string, SampledChunk> =>
+  new Map(chunks.map((chunk) => [chunk.id, chunk]));
+const haltIf = (halts: unknown, item: Finding): Finding => (halts ? item : asWarning(item));
+const isEmpty = ({ held, listed }: Holdings): boolean => totalOf(held) === 0 && totalOf(listed) > 0;
+const lacking = ({ held, listed }: Holdings, name: string): number =>
+  Math.max(0, (listed[name] ?? 0) - (held[name] ?? 0));
+const shrunk = (was: ChunkCounts, is: ChunkCounts): string[] =>
+  Object.keys(was).filter((name) => (is[name] ?? 0) < (was[name] ?? 0));
+
+/** Returns whether a user chose to start one of these nodes, or any node, without its data. */
+function isIntended({ accepted }: Comparison, aliases?: string[]): boolean {
+  return accepted.some((key) => {
+    const [rule = '', , alias = ''] = key.split('|');
+    if (rule === 'SETUP-DATA-LOST') return true;
+    return ['START-DATA-MISSING', 'START-DATA-STALE'].includes(rule) && (aliases?.includes(alias) ?? true);
+  });
+}
+
+/** Returns the databases in which a node lacks or has gone back on chunks that were neither dropped nor moved. */
+function lostBy(alias: string, was: Holdings, is: Holdings, now: Recount): string[] {
+  const listed = byId(now.listed);
+  const kept = byId(now.kept[alias]);
+  // A chunk that was being moved had one holder too many.
+  const counts = was.sample.map(({ holders }) => holders.length).sort((a, b) => a - b);
+  const usual = counts[Math.floor((counts.length - 1) / 2)] ?? 1;
+  const isLost = ({ id, version, holders }: SampledChunk): boolean => {
+    const wanted = listed.get(id);
+    const own = kept.get(id);
+    if (!wanted) return false;
+    if (own) return own.version < Math.min(version, wanted.version);
+    const isElsewhere =
+      wanted.holders.length >= usual || wanted.holders.some((each) => !holders.includes(each));
+    return wanted.holders.includes(alias) || !isElsewhere;
+  };
+  return [
+    ...was.sample.filter(isLost).map(({ database }) => database),
+    ...shrunk(was.held, is.held).filter((name) => lacking(is, name) > lacking(was, name)),
+  ];
+}
+
+function nodeFindings(it: Comparison, alias: string): Finding[] {
+  const was = it.before.nodes[alias];
+  const is = it.now.nodes[alias];
+  if (!is) return [];
+  const lost = was && !it.rewinds ? lostBy(alias, was, is, it.now) : [];
+  const absent = it.rewinds || isEmpty(is) ? shrunk(is.listed, is.held) : [];
+  if (lost.length + absent.length === 0) return [];
+  const isNew = totalOf(is.held) === 0 ? !(was && isEmpty(was)) : was?.atStop && lost.length > 0;
+  const item = chunksLost(
+    alias,
+    [...lost, ...absent],
+    was && !it.rewinds ? { ...is.listed, ...was.held } : is.listed,
+    is.held,
+  );
+  return [haltIf(isNew && !isIntended(it, [alias, ...it.controllers]), item)];
+}
+
+/** A drop looks like a loss. It is taken for one only if nothing is left, versions went back, or a data node still has the chunks. */
+function catalogueFindings(it: Comparison): Finding[] {
+  const { catalogue: was } = it.before;
+  const { catalogue: is, nodes } = it.now;
+  if (!was || !is || it.rewinds || !it.controllers.some((alias) => it.returned.includes(alias))) return [];
+  const fewer = shrunk(was.chunks, is.chunks);
+  const gone = fewer.filter((name) => !is.chunks[name]);
+  const isAllGone = gone.length > 0 && gone.length === Object.keys(was.chunks).length;
+  const intended = isIntended(it, it.controllers);
+  const doubt = fewer.length > 0 ? [fewerChunks(fewer, was.atStop ? was.chunks : {}, is.chunks)] : [];
+  if (!was.atStop) return isAllGone || intended ? doubt : [];
+  const listed = byId(it.now.listed);
+  // Other controllers have rebuilt the metadata, and their versions cannot be compared.
+  const sample = it.controllers.includes(was.leader) ? was.sample : [];
+  const lost = [
+    ...sample
+      .filter(({ id, version }) => (listed.get(id)?.version ?? version) < version)
+      .map(({ database }) => database),
+    ...gone.filter((name) => isAllGone || Object.values(nodes).some(({ held }) => held[name])),
+  ];
+  return lost.length > 0
+    ? [haltIf(!intended, catalogueLost([...lost, ...fewer], was.chunks, is.chunks))]
+    : doubt;
+}
+
+/** Returns the read errors that neither earlier damage, stopped nodes nor a user's choice explains. */
+function newReadErrors(it: Comparison): Failure[] {
+  if (it.now.down.length > 0 || isIntended(it)) return [];
+  const known = new Set(it.before.reads?.unreadable);
+  return it.now.readErrors.filter(({ subject }) => !known.has(subject));
+}
+
+function tableFindings(it: Comparison): Finding[] {
+  const { readErrors, down, catalogue } = it.now;
+  const wasRead = new Set(it.before.reads?.atStop ? it.before.reads.readable : []);
+  const broken = newReadErrors(it).filter(({ subject }) => it.rewinds || wasRead.has(subject));
+  if (broken.length > 0) return [unreadable(broken, down)];
+  if (readErrors.length > 0) return [asWarning(unreadable(readErrors, down))];
+  const bare = catalogue?.withoutReplica ?? {};
+  return isIntended(it) && totalOf(bare) > 0 ? [withoutReplica(bare)] : [];
+}
+
+const PASSING = ['DDB-NOT-LEADER', 'DDB-NOT-READY', 'DDB-CLOSED'];
+/** The node should have answered. A stopped node is left to the engine, and a limited account stays limited. */
+const UNEXPLAINED = [...PASSING, 'DDB-TIMEOUT', 'DDB-ERROR'];
+const isRejection = ({ code }: Failure): boolean => code === 'DDB-AUTH';
+
+function failureFindings(it: Comparison): Finding[] {
+  const { before, now } = it;
+  const rejected = now.failures.filter(isRejection);
+  if (rejected.length > 0)
+    return [
+      haltIf(!before.failures.some(isRejection) && !isIntended(it, it.controllers), loginRejected(rejected)),
+    ];
+  const earlier = it.rewinds
+    ? []
+    : before.failures.map((each) => ({ ...each, subject: `${each.subject} (before the stop)` }));
+  const failures = now.failures.length > 0 ? now.failures : earlier;
+  if (failures.length === 0) return [];
+  const isBlind = now.failures.some(
+    ({ subject, code }) => UNEXPLAINED.includes(code) && (!now.catalogue || it.returned.includes(subject)),
+  );
+  return [haltIf(isBlind && !it.isLast && now.down.length === 0, unchecked(failures))];
+}
+
+/** Compares the data after a start with that from before. A finding with `accept` halts the run. Pure. */
+export function compare(it: Comparison): Finding[] {
+  return [
+    ...catalogueFindings(it),
+    ...it.returned.flatMap((alias) => nodeFindings(it, alias)),
+    ...tableFindings(it),
+    ...failureFindings(it),
+  ];
+}
+
+/** Returns whether an election, or nodes that have yet to report their chunks, could explain what was seen. */
+export function mayPass(it: Comparison): boolean {
+  const { failures, down } = it.now;
+  return (
+    newReadErrors(it).length > 0 || (down.length === 0 && failures.some(({ code }) => PASSING.includes(code)))
+  );
+}

@@ -1,0 +1,59 @@
+import { type AppError, isAppError } from '@/lib/core/errors';
+import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
+import { isDdbError } from '@/lib/protocols/dolphindb/errors';
+import type { CallOptions, DdbSession } from '@/lib/protocols/dolphindb/session';
+import { countRows, isTooWide, type TableName, topRows } from '@/lib/protocols/dolphindb/tables';
+import type { Failure, Reads } from './types';
+
+const SAMPLE = 5;
+
+export interface TableReads {
+  readable: string[];
+  errors: Failure[];
+  /** Tables that Deck may not or cannot query, which says nothing about their data. */
+  skipped: Failure[];
+}
+
+export const failureOf = (subject: string, { code, detail, text }: AppError): Failure => ({
+  subject,
+  code,
+  seen: (detail.seen ?? text.en).slice(0, 300),
+});
+
+const fullName = ({ database, name }: TableName): string => `${database}/${name}`;
+
+/** Returns the first table of every database, then the second, and so on. */
+async function listTables(session: DdbSession, options: CallOptions): Promise<TableName[]> {
+  return (await databaseTree(session, options))
+    .flatMap(({ path, tables }) => tables.map((name, rank) => ({ database: path, name, rank })))
+    .sort((a, b) => a.rank - b.rank);
+}
+
+/** Reads a row of a few tables, preferably the same as before. With `all`, reads every table and also counts it, which needs every partition. */
+export async function readTables(
+  session: DdbSession,
+  { all, before }: { all: boolean; before: Reads | undefined },
+  options: CallOptions,
+): Promise<TableReads> {
+  const tried = new Set([...(before?.readable ?? []), ...(before?.unreadable ?? [])]);
+  const rank = (table: TableName): number => (tried.has(fullName(table)) ? 0 : 1);
+  const tables = (await listTables(session, options)).sort((a, b) => rank(a) - rank(b));
+  const found: TableReads = { readable: [], errors: [], skipped: [] };
+  for (const table of all ? tables : tables.slice(0, SAMPLE)) {
+    const subject = fullName(table);
+    try {
+      await topRows(session, table, 1, options);
+      if (all) await countRows(session, table, options);
+      found.readable.push(subject);
+    } catch (error) {
+      // A name that cannot be quoted is refused before any request.
+      if (!isAppError(error)) found.skipped.push({ subject, code: 'NAME', seen: String(error) });
+      else if (!session.open || isDdbError(error, 'DDB-NO-PRIVILEGE') || isTooWide(error))
+        found.skipped.push(failureOf(subject, error));
+      else found.errors.push(failureOf(subject, error));
+    }
+  }
+  if (found.errors.length === 0 || !session.open) return found;
+  const undropped = new Set((await listTables(session, options)).map(fullName));
+  return { ...found, errors: found.errors.filter(({ subject }) => undropped.has(subject)) };
+}

@@ -1,0 +1,52 @@
+import type { ChunkCounts, SampledChunk } from '@/lib/protocols/dolphindb/chunk-census';
+
+interface Part {
+  /** Taken just before a stop. Otherwise the cluster went on working, and anything may have been dropped since. */
+  atStop?: boolean;
+}
+
+/** What the leader lists. */
+export interface Catalogue extends Part {
+  leader: string;
+  chunks: ChunkCounts;
+  withoutReplica: ChunkCounts;
+  sample: SampledChunk[];
+}
+
+/** What a data node has, and what the leader expects there. */
+export interface Holdings extends Part {
+  held: ChunkCounts;
+  listed: ChunkCounts;
+  sample: SampledChunk[];
+}
+
+/** The tables that Deck tried to read, by full name. */
+export interface Reads extends Part {
+  readable: string[];
+  unreadable: string[];
+}
+
+/** A request that failed. */
+export interface Failure {
+  /** An alias or a table. */
+  subject: string;
+  code: string;
+  seen: string;
+}
+
+/** A cluster's data at one moment. A part that could not be counted is absent. */
+export interface Census {
+  catalogue?: Catalogue | undefined;
+  nodes: Record<string, Holdings>;
+  reads?: Reads | undefined;
+  failures: Failure[];
+}
+
+/** A census that also looked for the samples of an earlier one. */
+export interface Recount extends Census {
+  listed: SampledChunk[];
+  kept: Record<string, SampledChunk[]>;
+  readErrors: Failure[];
+  /** Nodes that are not running, if that explains a missing leader or an unreadable table. */
+  down: string[];
+}

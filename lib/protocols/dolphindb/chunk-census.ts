@@ -1,0 +1,126 @@
+// Each of these scans all chunks. They use an ordinary worker, and return only sums or a sample.
+import { holds } from './chunks';
+import { among } from './replicas';
+import type { CallOptions, DdbSession } from './session';
+import type { Cell } from './value';
+import { records, WHOLE } from './values';
+
+const SAMPLE = 200;
+/** A table's partitions, without the files that define databases and tables. */
+const LISTED_TABLET = '(size == 0)';
+const LOCAL_TABLETS = 'getChunksMeta(top=-1) where flag == 0 and type == 1';
+
+/** Chunks by `dfs://` and the first part of their path, which several databases may share. */
+export type ChunkCounts = Record<string, number>;
+
+export interface SampledChunk {
+  id: string;
+  database: string;
+  version: number;
+  /** The nodes that have a replica, according to the leader. */
+  holders: string[];
+}
+
+export interface ListedCounts {
+  chunks: ChunkCounts;
+  withoutReplica: ChunkCounts;
+  /** The partitions that the leader expects on each node. */
+  byNode: Record<string, ChunkCounts>;
+}
+
+type Row = Record<string, Cell>;
+
+const folder = (column: string): string => `regexReplace(regexReplace(${column}, "^/+", ""), "/.*", "")`;
+
+/** Returns the key in `ChunkCounts` for the path of a chunk, database or table. */
+export const databaseOf = (path: string): string => `dfs://${path.replace(/^(dfs:)?\/+/, '').split('/')[0]}`;
+
+export const totalOf = (counts: ChunkCounts): number => Object.values(counts).reduce((sum, n) => sum + n, 0);
+
+async function rowsOf(session: DdbSession, script: string, options: CallOptions): Promise<Row[]> {
+  return records(await session.run(script, { ...options, page: WHOLE }));
+}
+
+function countsOf(rows: Row[], column: string): ChunkCounts {
+  const some = rows.filter((row) => Number(row[column]) > 0);
+  return Object.fromEntries(some.map((row) => [`dfs://${row.folder}`, Number(row[column])]));
+}
+
+const chunkOf = ({ id, file, dfsPath, version, replicas }: Row): SampledChunk => ({
+  id: String(id),
+  database: databaseOf(String(file ?? dfsPath)),
+  version: Number(version),
+  holders: String(replicas ?? '')
+    .split(',')
+    .flatMap((replica) => replica.split(':')[0] || []),
+});
+
+/** Counts the leader's chunks. */
+export async function listedCounts(
+  session: DdbSession,
+  aliases: string[],
+  options: CallOptions,
+): Promise<ListedCounts> {
+  const settled = `${LISTED_TABLET} and (state != "CONSTRUCTING")`;
+  const columns = [
+    'count(*) as n',
+    `sum(iif(${settled} and (replicaCount == 0), 1, 0)) as bare`,
+    ...aliases.map((alias, at) => `sum(iif(${settled} and ${holds(alias)}, 1, 0)) as n${at}`),
+  ];
+  const script = `select ${columns.join(', ')} from getClusterChunksStatus() group by ${folder('file')} as folder`;
+  const rows = await rowsOf(session, script, options);
+  return {
+    chunks: countsOf(rows, 'n'),
+    withoutReplica: countsOf(rows, 'bare'),
+    byNode: Object.fromEntries(aliases.map((alias, at) => [alias, countsOf(rows, `n${at}`)])),
+  };
+}
+
+const LISTED = 'string(chunkId) as id, file, version, replicas, lastUpdated from getClusterChunksStatus()';
+
+/** Returns the leader's most recently written chunks. Older metadata differs in these first. */
+export async function newestChunks(session: DdbSession, options: CallOptions): Promise<SampledChunk[]> {
+  const script = `select top ${SAMPLE} ${LISTED} where ${LISTED_TABLET} and state == "COMPLETE" order by lastUpdated desc`;
+  return (await rowsOf(session, script, options)).map(chunkOf);
+}
+
+/** Returns those of these chunks that the leader lists. */
+export async function listedAmong(
+  session: DdbSession,
+  ids: string[],
+  options: CallOptions,
+): Promise<SampledChunk[]> {
+  if (ids.length === 0) return [];
+  return (await rowsOf(session, `select ${LISTED} where ${among([...new Set(ids)])}`, options)).map(chunkOf);
+}
+
+/** Counts the partitions that a data node has. */
+export async function heldCounts(session: DdbSession, options: CallOptions): Promise<ChunkCounts> {
+  const script = `select count(*) as n from ${LOCAL_TABLETS} group by ${folder('dfsPath')} as folder`;
+  return countsOf(await rowsOf(session, script, options), 'n');
+}
+
+const HELD = `string(chunkId) as id, dfsPath, version from ${LOCAL_TABLETS}`;
+
+/** Returns a sample that is spread over all of a data node's `total` partitions, and so over its volumes. */
+export async function heldSample(
+  session: DdbSession,
+  total: number,
+  options: CallOptions,
+): Promise<SampledChunk[]> {
+  if (total === 0) return [];
+  const spread = total > SAMPLE ? ` and hashBucket(string(chunkId), ${Math.ceil(total / SAMPLE)}) == 0` : '';
+  return (await rowsOf(session, `select top ${SAMPLE} ${HELD} and state == 0${spread}`, options)).map(
+    chunkOf,
+  );
+}
+
+/** Returns those of these chunks that a data node has. */
+export async function heldAmong(
+  session: DdbSession,
+  ids: string[],
+  options: CallOptions,
+): Promise<SampledChunk[]> {
+  if (ids.length === 0) return [];
+  return (await rowsOf(session, `select ${HELD} and ${among(ids)}`, options)).map(chunkOf);
+}
