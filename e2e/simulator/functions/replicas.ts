@@ -34,7 +34,7 @@ function versionList(chunk: Chunk & { size: number }, alias: string): string {
 }
 
 builtin('getChunksMeta chunkPath top', async (args, site) => {
-  const { alias, storageDir, listDatabases } = site.engine.host;
+  const { alias, chunks, listDatabases } = site.engine.host;
   const pattern = stringVector([isGiven(args[0]) ? textArg(args, 0, site) : '%']);
   const top = isGiven(args[1]) ? numberArg(args, 1, site) : 1024;
   const here = (await listDatabases())
@@ -45,6 +45,7 @@ builtin('getChunksMeta chunkPath top', async (args, site) => {
       ].map((chunk) => ({ ...chunk, folder: chunkFolder(database.url, chunk.partition, chunk.table) })),
     )
     .filter((chunk) => chunk.replicas.includes(alias) && faultOf(chunk, alias) !== 'absent')
+    .filter(({ folder, rows }) => rows === 0 || chunks.has(folder))
     .filter(({ file }) => like(stringVector([file]), pattern).data[0] === 1)
     .slice(0, top < 0 ? undefined : top);
   return table({
@@ -52,7 +53,7 @@ builtin('getChunksMeta chunkPath top', async (args, site) => {
     chunkId: stringVector(here.map(({ id }) => id)),
     path: stringVector(
       here.map(({ folder, size, file }) =>
-        join(storageDir, folder, size > 0 ? (file.split('/').at(-1) ?? '') : ''),
+        join(chunks.folder(folder), size > 0 ? (file.split('/').at(-1) ?? '') : ''),
       ),
     ),
     dfsPath: stringVector(here.map(({ file }) => file)),

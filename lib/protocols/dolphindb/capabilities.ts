@@ -118,7 +118,7 @@ const table = {
   getClusterChunksStatus: {
     ...controller(0),
     columns: { chunkId: 'any', file: 'text', state: 'text', version: 'number', replicas: 'text' },
-    optional: any('permission lastUpdated'),
+    optional: any('permission lastUpdated size replicaCount'),
   },
   getRecoveryTaskStatus: {
     ...controller(0),
@@ -134,7 +134,7 @@ const table = {
   getChunksMeta: {
     ...dataNode(1),
     columns: { chunkId: 'any', path: 'text', flag: 'number', version: 'number', state: 'number' },
-    optional: any('dfsPath size versionList'),
+    optional: any('dfsPath type size versionList'),
   },
   getLevelFileIndexCacheStatus: {
     ...dataNode(0),

@@ -1,0 +1,108 @@
+import { afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { restartMarks } from '@/lib/cluster/revisions/restart-marks';
+import { configView } from '@/lib/cluster/revisions/view';
+import { startNodesAction } from '@/lib/cluster/rollout/start-nodes';
+import { startController } from '@/lib/cluster/rollout/start-process';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { registerAction } from '@/lib/runs/registry';
+import { resumeAccepting } from '@/lib/testing/case';
+import { changeOf } from '@/lib/testing/configured';
+import { askNode, createTable } from '@/lib/testing/data';
+import { ended } from '@/lib/testing/runs/plans';
+import { addresses } from '@/lib/testing/sandbox';
+import { onHost } from '@/lib/testing/ssh/sandbox';
+import { deployStandalone } from '@/lib/testing/standalone';
+import { admin, beginAccepting, deployCluster, logOf, withWorld } from '@/lib/testing/world';
+import { configure } from '../configure/operation';
+import { review } from '../operation';
+import { operate } from '../start-stop/operation';
+
+withWorld();
+let clusterId = '';
+const run = async (verb, aliases?: string[]) =>
+  ended(await beginAccepting(operate(verb), { clusterId, aliases }, admin));
+
+/** Causes a fault once, after every check that comes before the start. */
+function atStart(action, fault: () => Promise<unknown>): void {
+  registerAction({
+    ...action,
+    async apply(ctx, args) {
+      registerAction(action);
+      await fault();
+      await action.apply(ctx, args);
+    },
+  });
+}
+afterEach(() => {
+  registerAction(startNodesAction);
+  registerAction(startController);
+});
+
+describe('a cluster', () => {
+  beforeAll(async () => {
+    const hosts = addresses.slice(0, 2).map((address, at) => ({ name: `P${at + 1}`, address }));
+    const spec = defaultHaSpec(hosts, { ha: false });
+    spec.nodes = spec.nodes.filter(({ role }) => role !== 'computenode');
+    clusterId = await deployCluster('demo', '/opt/dolphindb', spec);
+    await createTable('dfs://kept');
+    await createTable('dfs://dropped');
+  });
+
+  test('passes although clients write and drop during the restart', async () => {
+    const work =
+      'dropDatabase("dfs://dropped")\nloadTable("dfs://kept", "t").append!(table(1..12 as k, 1..12 as v))\n1';
+    registerAction({
+      ...startNodesAction,
+      apply: (ctx, args) => startNodesAction.apply(ctx, args).then(() => askNode(addresses[1], 8802, work)),
+    });
+    const { id, status, error } = await run('restart', ['datanode1']);
+    expect([status, error?.code]).toEqual(['succeeded', undefined]);
+    expect(await logOf(id)).toContain('read from 1 table');
+  });
+
+  test('halts at the first node that returns empty, until that is confirmed', async () => {
+    const process = () => onHost(1, "ss -ltnp 'sport = 8802' | grep -o 'pid=[0-9]*'");
+    const second = await process();
+    atStart(startNodesAction, () =>
+      onHost(0, 'cd /opt/dolphindb/server/clusterDemo/data/datanode1 && mv storage unmounted'),
+    );
+    const halted = await run('rolling-restart', ['datanode1', 'datanode2']);
+    const error = { code: 'DATA-NODE-INCOMPLETE', seen: 'dfs://kept: 0 of 12 chunks' };
+    expect(halted).toMatchObject({ status: 'failed', error });
+    expect(await process()).toBe(second);
+    expect(await ended(await resumeAccepting(halted.id, admin))).toMatchObject({
+      status: 'succeeded',
+      error,
+    });
+  });
+
+  test('keeps a restart mark until the node serves HTTPS, and restarts its agent first', async () => {
+    const view = await configView(clusterId, { fresh: true });
+    const { key } = view.documents.find(({ alias }) => alias === 'agent2');
+    await ended(
+      await beginAccepting(configure, changeOf(view, key, 'enableHTTPS', 'true', { clusterId }), admin),
+    );
+    const marked = async () => (await restartMarks(clusterId)).map(({ alias }) => alias);
+    expect(await run('restart', ['datanode2'])).toMatchObject({
+      status: 'failed',
+      error: { code: 'CONFIG-NOT-APPLIED' },
+    });
+    const aliases = await marked();
+    expect(aliases).toEqual(['agent2', 'datanode2']);
+    expect(JSON.stringify(await review(operate('rolling-restart'), { clusterId, aliases }))).toMatch(
+      /Restart the agents.*Restart the data nodes/,
+    );
+    expect(await run('restart', aliases)).toMatchObject({ status: 'succeeded' });
+    expect(await marked()).toEqual([]);
+  });
+});
+
+test('a standalone server that an earlier run stopped does not pass without its databases', async () => {
+  clusterId = await deployStandalone({ address: addresses[2] });
+  const create =
+    't = table(1..3 as k)\ndatabase("dfs://a", VALUE, 1..3).createPartitionedTable(t, "t", "k").append!(t)\n1';
+  await askNode(addresses[2], 8848, create);
+  await run('stop');
+  atStart(startController, () => onHost(2, 'cd /opt/dolphindb/server && mv local8848 unmounted'));
+  expect(await run('start')).toMatchObject({ status: 'failed', error: { code: 'DATA-METADATA-LOST' } });
+});
