@@ -1,4 +1,3 @@
-import { join } from 'node:path';
 import { chunkConditions } from '../chunk-conditions.ts';
 import { ServerError } from '../errors.ts';
 import { formatVector } from '../script/format.ts';
@@ -13,7 +12,7 @@ import { needText, type ServerFunction, texts } from './registry.ts';
 async function countKeys(host: NodeHost, { url, definition }: Database, chunk: ChunkMeta): Promise<number> {
   const { sortColumns } = definition.tables[chunk.table]!;
   const names = sortColumns.length > 1 ? sortColumns.slice(0, -1) : sortColumns;
-  const folder = join(host.storageDir, chunkFolder(url, chunk.partition, chunk.table));
+  const folder = host.chunks.folder(chunkFolder(url, chunk.partition, chunk.table));
   const { columns } = await readRows(folder, names, chunk.behind?.[host.alias]?.rows ?? chunk.rows);
   const cells = columns.map(({ vector }) => formatVector(vector));
   return new Set(cells[0]?.map((_, row) => cells.map((column) => column[row]).join('\0'))).size;

@@ -3,6 +3,7 @@ import { restartMarks } from '@/lib/cluster/revisions/restart-marks';
 import { configView } from '@/lib/cluster/revisions/view';
 import { startNodesAction } from '@/lib/cluster/rollout/start-nodes';
 import { startController } from '@/lib/cluster/rollout/start-process';
+import { setEntry } from '@/lib/core/config/edit';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { registerAction } from '@/lib/runs/registry';
 import { resumeAccepting } from '@/lib/testing/case';
@@ -55,8 +56,8 @@ describe('a cluster', () => {
       ...startNodesAction,
       apply: (ctx, args) => startNodesAction.apply(ctx, args).then(() => askNode(addresses[1], 8802, work)),
     });
-    const { id, status, error } = await run('restart', ['datanode1']);
-    expect([status, error?.code]).toEqual(['succeeded', undefined]);
+    const { id, status, warning } = await run('restart', ['datanode1']);
+    expect([status, warning?.code]).toEqual(['succeeded', undefined]);
     expect(await logOf(id)).toContain('read from 1 table');
   });
 
@@ -72,16 +73,16 @@ describe('a cluster', () => {
     expect(await process()).toBe(second);
     expect(await ended(await resumeAccepting(halted.id, admin))).toMatchObject({
       status: 'succeeded',
-      error,
+      warning: error,
     });
   });
 
   test('keeps a restart mark until the node serves HTTPS, and restarts its agent first', async () => {
     const view = await configView(clusterId, { fresh: true });
-    const { key } = view.documents.find(({ alias }) => alias === 'agent2');
-    await ended(
-      await beginAccepting(configure, changeOf(view, key, 'enableHTTPS', 'true', { clusterId }), admin),
-    );
+    const { key, kind } = view.documents.find(({ alias }) => alias === 'agent2');
+    const change = changeOf(view, key, 'enableHTTPS', 'true', { clusterId });
+    change.documents[0].text = setEntry(kind, change.documents[0].text, 'publicName', 'p2.example.test');
+    await ended(await beginAccepting(configure, change, admin));
     const marked = async () => (await restartMarks(clusterId)).map(({ alias }) => alias);
     expect(await run('restart', ['datanode2'])).toMatchObject({
       status: 'failed',
@@ -92,7 +93,7 @@ describe('a cluster', () => {
     expect(JSON.stringify(await review(operate('rolling-restart'), { clusterId, aliases }))).toMatch(
       /Restart the agents.*Restart the data nodes/,
     );
-    expect(await run('restart', aliases)).toMatchObject({ status: 'succeeded' });
+    expect((await run('restart', aliases)).error).toBeUndefined();
     expect(await marked()).toEqual([]);
   });
 });

@@ -1,6 +1,5 @@
 import { type AppError, isAppError } from '@/lib/core/errors';
 import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
-import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import type { CallOptions, DdbSession } from '@/lib/protocols/dolphindb/session';
 import { countRows, isTooWide, type TableName, topRows } from '@/lib/protocols/dolphindb/tables';
 import type { Failure, Reads } from './types';
@@ -19,6 +18,9 @@ export const failureOf = (subject: string, { code, detail, text }: AppError): Fa
   code,
   seen: (detail.seen ?? text.en).slice(0, 300),
 });
+
+const saysNothing = (error: AppError): boolean =>
+  /<ChunkInRecovery>/.test(error.detail.seen ?? '') || isTooWide(error) || error.code === 'DDB-NO-PRIVILEGE';
 
 const fullName = ({ database, name }: TableName): string => `${database}/${name}`;
 
@@ -48,8 +50,7 @@ export async function readTables(
     } catch (error) {
       // A name that cannot be quoted is refused before any request.
       if (!isAppError(error)) found.skipped.push({ subject, code: 'NAME', seen: String(error) });
-      else if (!session.open || isDdbError(error, 'DDB-NO-PRIVILEGE') || isTooWide(error))
-        found.skipped.push(failureOf(subject, error));
+      else if (!session.open || saysNothing(error)) found.skipped.push(failureOf(subject, error));
       else found.errors.push(failureOf(subject, error));
     }
   }
