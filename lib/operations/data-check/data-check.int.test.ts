@@ -1,4 +1,5 @@
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { startNodePolicies } from '@/lib/cluster/records/session-policies';
 import { restartMarks } from '@/lib/cluster/revisions/restart-marks';
 import { configView } from '@/lib/cluster/revisions/view';
 import { startNodesAction } from '@/lib/cluster/rollout/start-nodes';
@@ -19,6 +20,7 @@ import { review } from '../operation';
 import { operate } from '../start-stop/operation';
 
 withWorld();
+beforeAll(startNodePolicies);
 let clusterId = '';
 const run = async (verb, aliases?: string[]) =>
   ended(await beginAccepting(operate(verb), { clusterId, aliases }, admin));

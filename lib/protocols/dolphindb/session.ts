@@ -64,6 +64,8 @@ export interface DdbSession {
   readonly port: number;
   /** `host:port`. */
   readonly site: string;
+  /** Absent if the connection is not encrypted. */
+  readonly certificate?: Certificate | undefined;
   /** The session id assigned by the server. */
   readonly id: string;
   /** Signed-in user; `guest` before login. */
