@@ -7,7 +7,7 @@ const inputOf = (name: string, value: unknown) =>
   setOnline.input.parse({ clusterId: 'c', aliases: ['dn1'], name, value });
 
 function problemOf(name: string): string | undefined {
-  const it = { cluster, input: inputOf(name, '6'), facts: undefined };
+  const it = { cluster, input: inputOf(name, '6') };
   return setOnline.validate(it as Parameters<typeof setOnline.validate>[0])[0]?.message.en;
 }
 

@@ -1,15 +1,19 @@
 import { z } from 'zod';
 import { nodesIn } from '@/lib/cluster/records/layout';
+import { lintContext } from '@/lib/cluster/records/lint-draft';
+import { configView } from '@/lib/cluster/revisions/view';
 import { isKnownName, parameter } from '@/lib/core/config/catalogue';
 import { coerce } from '@/lib/core/config/coerce';
 import { meantName } from '@/lib/core/config/nearest';
 import { shownValue } from '@/lib/core/config/secret-values';
 import { checkValue } from '@/lib/core/config/value-check';
+import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { show } from '@/lib/core/show';
 import { counted, type Text } from '@/lib/core/text';
 import { stage } from '@/lib/runs/steps';
 import type { Case, Operation } from '../operation';
+import { onlineErrors } from './online-errors';
 import { onlineStep } from './plan';
 
 const Input = z.object({
@@ -18,7 +22,7 @@ const Input = z.object({
   name: z.string().min(1).max(200),
   value: z.preprocess((value) => coerce(value, { type: 'string' }), z.string().trim().min(1).max(1000)),
 });
-type It = Case<z.infer<typeof Input>, undefined>;
+type It = Pick<Case<z.infer<typeof Input>, unknown>, 'cluster' | 'input'>;
 
 const chosen = ({ cluster, input }: It) =>
   cluster.installations.flatMap(nodesIn).filter(({ alias }) => input.aliases.includes(alias));
@@ -58,16 +62,20 @@ function titleOf(it: It): Text {
 }
 
 /** Sets a value in running nodes; it is lost at their next restart unless it is stored as well. */
-export const setOnline: Operation<z.infer<typeof Input>, undefined> = {
+export const setOnline: Operation<z.infer<typeof Input>, Finding[]> = {
   kind: 'set-online',
   policy: { effect: 'change', resumeAfter: ['none'], allowedDuring: ['open-upgrade'] },
   supportsContainers: true,
   input: Input,
   title: titleOf,
-  gatherFacts: async () => undefined,
+  async gatherFacts(cluster, input) {
+    if (problemOf({ cluster, input })) return [];
+    const [view, context] = await Promise.all([configView(cluster.id), lintContext(cluster.id)]);
+    return onlineErrors(cluster.spec, view.documents, context, input);
+  },
   validate(it) {
     const message = problemOf(it);
-    return message ? [finding.error('CONFIG-ONLINE-REFUSED', message)] : [];
+    return message ? [finding.error('CONFIG-ONLINE-REFUSED', message)] : it.facts;
   },
   plan(it) {
     const steps = chosen(it).map((node) => onlineStep(it.cluster.id, node, [it.input], false));

@@ -1,0 +1,36 @@
+import type { LintContext } from '@/lib/cluster/records/lint-draft';
+import { configKeyOf } from '@/lib/cluster/revisions/documents';
+import { findingsOf, newErrors } from '@/lib/cluster/revisions/findings';
+import type { ConfigDocument } from '@/lib/core/config/document';
+import { setEntry } from '@/lib/core/config/edit';
+import type { Finding } from '@/lib/core/finding';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
+
+/** Returns the errors that saving a value for these nodes would introduce. */
+export function onlineErrors(
+  spec: ClusterSpec,
+  documents: readonly ConfigDocument[],
+  context: LintContext,
+  { aliases, name, value }: { aliases: string[]; name: string; value: string },
+): Finding[] {
+  const nodes = spec.nodes.filter(({ alias }) => aliases.includes(alias));
+  const after = documents.map((document) => {
+    const { key, kind } = document;
+    const text = nodes
+      .filter((node) => configKeyOf(node) === key)
+      .reduce(
+        (now, { alias }) => setEntry(kind, now, kind === 'cluster.cfg' ? `${alias}.${name}` : name, value),
+        document.text,
+      );
+    return { ...document, text };
+  });
+  const before = findingsOf(spec, documents, context).filter(({ severity }) => severity === 'error');
+  // No file changes, so there is no line to point at.
+  return newErrors(before, findingsOf(spec, after, context, documents)).map(
+    ({ file: _file, line: _line, ...error }) =>
+      // The value may be a first step towards correcting an error that the cluster already has.
+      before.some(({ rule, host }) => rule === error.rule && host === error.host)
+        ? { ...error, accept: 'read' }
+        : error,
+  );
+}
