@@ -69,3 +69,23 @@ export function destinationOf(
   const turn = [...partition].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) % 1_000_003, 0);
   return best[turn % best.length]?.alias;
 }
+
+/** Returns the spec as if it required each replica on a different host. */
+export const hostsApart = (spec: ClusterSpec): ClusterSpec => ({
+  ...spec,
+  controllerSettings: { ...spec.controllerSettings, dfsReplicaReliabilityLevel: '1' },
+});
+
+/** Returns whether moving data nodes can leave replicas of a chunk on one host while another host could take one. */
+export function needsSeparating(before: ClusterSpec, after: ClusterSpec): boolean {
+  const hostOf = new Map(before.nodes.filter(holdsData).map(({ alias, host }) => [alias, host]));
+  const formerHosts = (nodes: Holder[]) =>
+    new Set(nodes.flatMap(({ alias }) => hostOf.get(alias) ?? [])).size;
+  return placementsOf(hostsApart(after)).some(({ copies, groups }) => {
+    const isMoved = groups.flat().some(({ alias, host }) => (hostOf.get(alias) ?? host) !== host);
+    const spreads = groups.length > formerHosts(groups.flat());
+    return (
+      isMoved && copies > 1 && groups.some((group) => group.length > 1 && (spreads || formerHosts(group) > 1))
+    );
+  });
+}

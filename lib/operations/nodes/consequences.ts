@@ -7,6 +7,7 @@ import {
   type NodeChange,
 } from '@/lib/core/topology/change-nodes';
 import { namesOf, nodesOf } from '@/lib/core/topology/nodes';
+import { needsSeparating } from '@/lib/core/topology/replicas';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 
 function stopped(spec: ClusterSpec, nodeChange: NodeChange): Text[] {
@@ -113,6 +114,17 @@ export const passwordConsequence = ({ user, addresses }: { user: string; address
   en: `Deck will sign in to DolphinDB at ${addresses.join(', ')} for the first time. This sends the password of the DolphinDB user ${user} to each address.`,
   zh: `Deck 将首次登录 ${addresses.join('、')} 上的 DolphinDB，登录时会将账户 ${user} 的密码发送到上述地址。`,
 });
+
+/** Returns a notice if a move ends by copying replicas to other hosts. */
+export function replicaConsequences(before: ClusterSpec, after: ClusterSpec): Text[] {
+  if (!needsSeparating(before, after)) return [];
+  return [
+    {
+      en: 'Some data nodes will share a server. Once the cluster runs again, Deck copies each chunk whose replicas share a server to another one. The copies use disk space, and a chunk is read-only while it is being copied.',
+      zh: '部分数据节点将位于同一台服务器。集群恢复运行后，Deck 会将副本位于同一服务器的 chunk 复制到其他服务器。新副本会占用磁盘空间，复制期间对应 chunk 不可写入。',
+    },
+  ];
+}
 
 /** Returns the impact of a change: downtime, leftovers and manual follow-up. */
 export function consequencesOf(spec: ClusterSpec, nodeChange: NodeChange): Text[] {

@@ -15,7 +15,14 @@ import { outcome } from '@/lib/testing/outcome';
 import { ended, untilStopped } from '@/lib/testing/runs/plans';
 import { addresses, everywhere } from '@/lib/testing/sandbox';
 import { crash, fault, onHost } from '@/lib/testing/ssh/sandbox';
-import { admin, beginAccepting, deployCluster, giveProgram, withNodesWorld } from '@/lib/testing/world';
+import {
+  admin,
+  beginAccepting,
+  deployCluster,
+  giveProgram,
+  logOf,
+  withNodesWorld,
+} from '@/lib/testing/world';
 import { review } from '../operation';
 import { moveNodeData } from './move-node-data';
 import { nodes } from './operation';
@@ -23,7 +30,7 @@ import { replaceFiles } from './replace-files';
 import { setupView } from './view';
 
 const [first, ...others] = addresses.slice(0, 3).map((address, at) => ({ name: `P${at + 1}`, address }));
-const plain = defaultHaSpec(first ? [first] : [], { controllers: 3 });
+const plain = defaultHaSpec(first ? [first] : [], { controllers: 3, dataNodesPerHost: 4 });
 const one = {
   ...plain,
   nodeSettings: [...plain.nodeSettings, { name: 'startup', value: '/opt/site/startup.dos' }],
@@ -119,6 +126,7 @@ test('a move to three servers handles mount points, a link and an interruption, 
   await resumeRun({ runId: cut.id, actor: admin });
   expect((await ended(cut.id)).error).toBeUndefined();
   await expectRows(three);
+  expect(String(await logOf(cut.id))).toMatch(/node[14] → node[23]: \d+ chunk/);
   expect(await onHost(1, `readlink -e ${chunks}`)).toBe(disk);
   expect(await onHost(0, `ls -d ${disk}*`)).toBe(`${disk}.deck-moved`);
   const files = await everywhere(`cat ${custom.join(' ')}`);
@@ -130,4 +138,8 @@ test('a move to three servers handles mount points, a link and an interruption, 
   await expect
     .poll(async () => (await findLeader(sites, { timeoutMs: 3000 })).leader?.host, { timeout: 120_000 })
     .toSatisfy((host) => others.some(({ address }) => address === host));
+  // node1 and node4 were both on the lost server.
+  await expect
+    .poll(() => ask(three, 'node2', 'exec sum(v) from loadTable("dfs://kept", "pt")'), { timeout: 60_000 })
+    .toBe(36);
 });

@@ -9,7 +9,7 @@ import { caseOf } from '@/lib/testing/case';
 import { hosts } from '@/lib/testing/hosts';
 import { decideNodes } from '@/lib/testing/nodes';
 import { knownCluster } from '@/lib/testing/operations/known';
-import type { CarryNodeArgs, ReturnNodeArgs } from './args';
+import { type CarryNodeArgs, PlaceReplicasArgs, type ReturnNodeArgs } from './args';
 import { finalizeMoves } from './finalize';
 import { closedDirectory, type Move } from './moves';
 import type { StartedMove } from './revert-move';
@@ -183,4 +183,28 @@ test('the review warns that moving controllers is undocumented, but does not war
   expect(findings.map(({ rule }) => rule)).toContain('SETUP-UNDOCUMENTED');
   const dataOnly = withMoves(spec, nothing, { aliases: ['node2'], hosts: others.slice(0, 1) });
   expect(decideNodes(known, dataOnly).findings.map(({ rule }) => rule)).not.toContain('SETUP-UNDOCUMENTED');
+});
+
+test.each(['0', '2'])(
+  'a spread that leaves two data nodes together separates their replicas at reliability level %s',
+  (level) => {
+    const plain = defaultHaSpec(hosts(1), { controllers: 3, dataNodesPerHost: 4 });
+    const four = {
+      ...plain,
+      controllerSettings: { ...plain.controllerSettings, dfsReplicaReliabilityLevel: level },
+    };
+    const spread = withMoves(four, nothing, { aliases: moving, hosts: others });
+    const last = planSteps(decideNodes(knownCluster(four, hosts(3)), spread).plan).at(-1);
+    const { copies, groups } = PlaceReplicasArgs.parse(last?.args).placement;
+    expect(copies).toBe(2);
+    expect(groups.map((group) => group.map(({ alias }) => alias).join()).sort()).toEqual([
+      'node1,node4',
+      'node2',
+      'node3',
+    ]);
+  },
+);
+
+test('a spread to one data node per server copies no replicas', () => {
+  expect(steps.map(({ action }) => action)).not.toContain('place-replicas');
 });

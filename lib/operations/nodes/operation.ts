@@ -20,6 +20,7 @@ import {
   consequencesOf,
   downtimeConsequences,
   passwordConsequence,
+  replicaConsequences,
   returnConsequences,
 } from './consequences';
 import { containerFindings, needsService } from './containers';
@@ -155,6 +156,7 @@ function show(it: It): Shown {
       ...(home ? [homeConsequence] : reasons),
       ...haConsequences(nodeChange, it.input.rehearse),
       ...moveConsequences(moves),
+      ...(isProven && !refused ? replicaConsequences(spec, after().spec) : []),
       ...consequencesOf(spec, nodeChange),
       ...(left ? returnConsequences(nodeChange) : []),
       ...(account ? [passwordConsequence(account)] : []),

@@ -12,6 +12,7 @@ import {
 } from '@/lib/core/topology/change-nodes';
 import { changedDocuments } from '@/lib/core/topology/change-nodes-files';
 import { isWorker } from '@/lib/core/topology/nodes';
+import { hostsApart, needsSeparating } from '@/lib/core/topology/replicas';
 import { filesWith, projectStep } from '@/lib/operations/deploy/deploy-steps';
 import { deployContext, installStages } from '@/lib/operations/deploy/plan';
 import { backupStages } from '@/lib/operations/metadata-backup/stages';
@@ -127,9 +128,11 @@ function retireStage(change: Change, goes: (node: NodeArgs) => boolean): PlanSta
 const leavingData = ({ leaving }: Change, of: Pick<ClusterContext, 'installations'>) =>
   ledOf(of).flatMap(({ alias, role }) => (role === 'datanode' && leaving.has(alias) ? [alias] : []));
 
-/** Restores the replicas that a node could not hand over because it was down or its successor was missing. Nodes in `stopped` receive none. */
+/** Restores the replicas that a node could not hand over because it was down or its successor was missing, and those that a move leaves on one host. Nodes in `stopped` receive none. */
 function repairStages(change: Change, stopped: string[] = []): PlanStage[] {
   const { after, cluster } = change;
+  if (needsSeparating(cluster.spec, after.spec))
+    return [replicasStage({ ...after, spec: hostsApart(after.spec) }, stopped)];
   if (leavingData(change, cluster).length === 0) return [];
   return [replicasStage(after, stopped)];
 }
