@@ -1,12 +1,8 @@
 // What a cluster's layout means for any operation.
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { downtimeNotice } from '@/lib/cluster/rollout/notices';
-import { downtimesOf } from '@/lib/cluster/workloads/downtimes';
 import { AppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
 import { capabilitiesOf, type LayoutCapabilities } from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
-import type { Plan } from '@/lib/runs/plan';
 
 /** The layouts that an operation applies to. */
 export interface LayoutSupport {
@@ -47,11 +43,4 @@ export function requireSupport(operation: LayoutSupport, cluster: ResolvedCluste
       zh: '请在主机上直接使用 Docker Compose 完成。Deck 支持的操作见手册中关于容器的页面。',
     },
   });
-}
-
-/** Says that a plan is downtime if no other node can serve meanwhile, unless `known` already says so. Pure. */
-export function downtimeFindings({ spec }: ResolvedCluster, plan: Plan, known: Finding[]): Finding[] {
-  if (capabilitiesOf(spec).rolling || !downtimesOf(plan).some(({ nodes }) => nodes.length > 0)) return [];
-  const notice = downtimeNotice();
-  return known.some(({ rule }) => rule === notice.rule) ? [] : [notice];
 }

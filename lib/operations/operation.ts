@@ -22,8 +22,9 @@ import { planHosts } from '@/lib/runs/plan-schema';
 import type { RunPolicy } from '@/lib/runs/policy';
 import { preflightPlan } from '@/lib/runs/preflight';
 import { blockingFindings, type Consent, wordFor } from './consent';
+import { downtimeFindings } from './downtime';
 import { editedConfigFindings } from './edited-config';
-import { downtimeFindings, type LayoutSupport, requireSupport } from './layout-support';
+import { type LayoutSupport, requireSupport } from './layout-support';
 import { type NextConfig, reviewWork } from './work-review/review';
 
 /** Fields common to every input. */

@@ -11,11 +11,13 @@ import { begin, dryRun, planOf } from '@/lib/operations/operation';
 import { operate } from '@/lib/operations/start-stop/operation';
 import { db } from '@/lib/platform/db/client';
 import { preflightPlan } from '@/lib/runs/preflight';
+import { registerAction } from '@/lib/runs/registry';
 import { json } from '@/lib/runs/store';
 import { outcome } from '@/lib/testing/outcome';
 import { storeCluster } from '@/lib/testing/rows';
 import { anna } from '@/lib/testing/runs/plans';
 import { withDatabase } from '@/lib/testing/runs/with-database';
+import { allActions } from './actions';
 
 // The hosts of this cluster do not exist.
 vi.mock('@/lib/runs/preflight', () => ({ preflightPlan: vi.fn(async () => []), preflight: async () => [] }));
@@ -24,6 +26,7 @@ let clusterId: string;
 
 withDatabase();
 beforeAll(async () => {
+  for (const action of allActions) registerAction(action);
   const addresses = ['127.0.0.1', '127.0.0.2', '127.0.0.3'];
   ({ clusterId } = await storeCluster(
     defaultHaSpec(addresses.map((address) => ({ name: address, address }))),

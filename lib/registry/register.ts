@@ -8,6 +8,7 @@ import { backup } from '@/lib/operations/metadata-backup/operation';
 import { nodeChangeGuard } from '@/lib/operations/nodes/guard';
 import { rewindRule } from '@/lib/operations/rewind/rule';
 import { undoOf } from '@/lib/operations/rewind/undo';
+import { sharedFilesRule } from '@/lib/operations/shared-files/rule';
 import { takeOverPolicy } from '@/lib/operations/take-over/plan';
 import { upgradeGuard } from '@/lib/operations/upgrade/guard';
 import { workFindings } from '@/lib/operations/work-review/review';
@@ -32,4 +33,5 @@ export function registerOperations(): void {
   registerRule(rewindRule);
   registerRule(dataCheckRule);
   registerRule({ name: 'work', hooks: workHooks(workFindings) });
+  registerRule(sharedFilesRule);
 }

@@ -61,6 +61,8 @@ export interface Effects {
   holds?: boolean;
   /** The step replaces the binaries of the installations in these directories. */
   replaces?: string[];
+  /** The plugins, modules and scripts that the step overwrites, for the installation in `dir`. */
+  installs?: { dir: string; path: string }[];
   /** The step puts older metadata or configuration back in force. */
   rewinds?: boolean;
   /** What the step replaces of the config files, licences and data that nodes read when they start. */

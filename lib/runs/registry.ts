@@ -74,6 +74,7 @@ export function effectsOf(step: PlanStep): Required<Effects> {
     puts: [],
     saves: [],
     replaces: [],
+    installs: [],
     gates: false,
     holds: false,
     rewinds: false,

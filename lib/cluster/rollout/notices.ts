@@ -31,7 +31,8 @@ function restartNotice({ restart, restartUnknown }: OperateFacts): Finding[] {
   ];
 }
 
-function leaderNotice(away: NodeArgs[], { leader }: OperateFacts, controllers: number): Finding[] {
+/** Returns the notice for a stop of the leader. `controllers` is how many the cluster has. */
+export function leaderNotice(away: NodeArgs[], leader: string | undefined, controllers: number): Finding[] {
   const leaves = are(away, 'controller').some(({ alias }) => alias === leader);
   if (controllers === 1)
     return notice(leaves, 'OPERATE-LEADER', {
@@ -44,7 +45,8 @@ function leaderNotice(away: NodeArgs[], { leader }: OperateFacts, controllers: n
   });
 }
 
-function lossNotices(away: NodeArgs[]): Finding[] {
+/** Returns what is unavailable while these data nodes, compute nodes and agents are down. */
+export function lossNotices(away: NodeArgs[]): Finding[] {
   const data = are(away, 'datanode');
   const compute = are(away, 'computenode');
   const agents = are(away, 'agent');
@@ -82,13 +84,11 @@ const loneUnknown: Text = {
   zh: 'Deck 无法向 leader 确认这些节点上的数据在其他节点上是否有副本，因此这些节点停止期间，部分数据可能不可用。',
 };
 
-/** Returns notes on what will be unavailable and what may restart the nodes. `away` are the nodes that stop, and `controllers` is how many the cluster has. */
-export function operateNotices(away: NodeArgs[], facts: OperateFacts, controllers: number): Finding[] {
+/** Returns notes on unchecked replicas and on what may restart the nodes. `away` are the nodes that stop. */
+export function operateNotices(away: NodeArgs[], facts: OperateFacts): Finding[] {
   if (away.length === 0) return [];
   const led = away.some(isWorker);
   return [
-    ...lossNotices(away),
-    ...leaderNotice(away, facts, controllers),
     ...notice(!facts.lone && are(away, 'datanode').length > 0, 'OPERATE-REPLICAS', loneUnknown),
     ...(led ? restartNotice(facts) : []),
   ];

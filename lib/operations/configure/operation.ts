@@ -30,7 +30,6 @@ import { type DocumentChange, type FileChange, onlineStages, writeStages } from 
 import { gatherRestartFacts, type RestartFacts, restartOf } from './restart';
 import { ChangeInput } from './schemas';
 import { identityRefusal } from './server-identity';
-import { isFileShared, sharedFileFinding } from './shared-file';
 
 export interface Facts {
   /** Number of the revision that the change creates. */
@@ -47,7 +46,6 @@ export interface Facts {
   marked: string[];
   /** Nodes to restart at the end, with their restart facts. */
   rolling?: RestartFacts;
-  isShared?: boolean;
   /** Questions about new data directories that hold files. */
   used?: Finding[];
 }
@@ -135,7 +133,6 @@ async function gatherFacts(cluster: ResolvedCluster, request: ConfigChange): Pro
     },
     errors,
     marked: effect.restart.map(({ alias }) => alias),
-    isShared: view.documents.some(({ source }) => source === 'file') && (await isFileShared(cluster)),
     rolling: await gatherRestartFacts(cluster, aliases),
   };
 }
@@ -197,7 +194,6 @@ function validate({ facts, ...it }: It): Finding[] {
           }),
         ]
       : []),
-    ...(facts.isShared ? changes.map(sharedFileFinding) : []),
     ...(facts.used ?? []),
     ...changes.flatMap(unresolvedMasks),
     ...overriddenFindings(review.overridden),

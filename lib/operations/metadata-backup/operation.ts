@@ -3,7 +3,6 @@ import { join } from 'node:path/posix';
 import { z } from 'zod';
 import { contextOf, type ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { typeName } from '@/lib/cluster/records/typed-name';
-import { fullStopRefusal } from '@/lib/cluster/rollout/refusals';
 import { startStages } from '@/lib/cluster/rollout/start-stages';
 import { stillStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
 import type { Finding } from '@/lib/core/finding';
@@ -98,8 +97,7 @@ export const backup = (kind: 'manual' | 'scheduled'): Operation<TakeRequest, Tak
   input: TakeRequest,
   title: ({ cluster: { name } }) => ({ en: `Back up ${name}`, zh: `备份 ${name}` }),
   gatherFacts: (cluster) => gatherBackupFacts(cluster, kind),
-  validate: ({ cluster, input, facts }) => [
-    ...(input.mode === 'stop' ? [fullStopRefusal(cluster)] : []),
+  validate: ({ facts }) => [
     ...(facts.copyTo === null ? [noCopy] : []),
     ...(facts.settings.isOutdated ? [outdated] : []),
   ],

@@ -2,9 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { resolveInstallations, storedOf } from '@/lib/cluster/records/layout';
 import { containerPaths } from '@/lib/core/topology/compose';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
+import { allActions } from '@/lib/registry/actions';
 import { parsePlan } from '@/lib/runs/plan-schema';
+import { registerAction } from '@/lib/runs/registry';
 import { caseOf, clusterContext } from '@/lib/testing/case';
 import { knownCluster } from '@/lib/testing/operations/known';
+import { downtimeFindings } from '../downtime';
 import { decide } from '../operation';
 import { type TakeBackupArgs, TakeBackupArgs as TakeSchema } from './args';
 import { backupItems } from './items';
@@ -185,10 +188,14 @@ test('a deletion removes the backup from the list only after deleting its files'
   ]);
 });
 
-test('a backup that stops the cluster does so in order, and restarts it after the backup is recorded', () => {
+test('a backup that stops the cluster does so in order, and restarts it after the backup is recorded', async () => {
   const request = { mode: 'stop' as const, programs: false, note: '' };
-  const { findings, plan } = decide(backup('manual'), caseOf(input(), request, seen));
-  expect(findings).toMatchObject([{ rule: 'OPERATE-CONFIRM', accept: 'word' }]);
+  const it = caseOf(input(), request, seen);
+  const { findings, plan } = decide(backup('manual'), it);
+  for (const action of allActions) registerAction(action);
+  expect(await downtimeFindings(it.cluster, plan, findings)).toMatchObject([
+    { rule: 'OPERATE-CONFIRM', accept: 'word' },
+  ]);
   const keys = plan.stages.map(({ key }) => key);
   expect(keys.slice(0, 7)).toEqual([
     'stop-nodes',

@@ -1,10 +1,10 @@
 import { posix } from 'node:path';
-import { hostAction, linesOf } from '@/lib/cluster/installations/remote';
+import { hostAction, hostOf, linesOf } from '@/lib/cluster/installations/remote';
 import { shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import { pluginZip, scriptContent } from '@/lib/inventory/plugins/store';
 import { ownMarkerIn, runLong, succeeds, tryLong } from '@/lib/operations/on-host';
-import type { HostContext, Needs } from '@/lib/runs/action';
+import type { Effects, HostContext, Needs, PreflightContext } from '@/lib/runs/action';
 import { FilesArgs, type Target } from './args';
 import {
   changeDir,
@@ -15,7 +15,15 @@ import {
   stageCommand,
   stagedPath,
 } from './commands';
-import { sharingFindings } from './sharing';
+
+const overwriting = ({ dir, targets }: FilesArgs): Effects => ({
+  installs: targets.map(({ path }) => ({ dir, path })),
+});
+
+async function requireOwn(ctx: PreflightContext, args: FilesArgs): Promise<[]> {
+  await ownMarkerIn(await hostOf(ctx), args.dir, args);
+  return [];
+}
 
 async function change(ctx: HostContext, { path }: Target, command: string): Promise<string> {
   const { exitCode, stdout, seen } = await tryLong(ctx, command, `files for ${path}`);
@@ -100,7 +108,8 @@ export const placePluginFiles = hostAction<FilesArgs>({
   impact: 'disruptive',
   args: FilesArgs,
   needs: writing,
-  preflight: sharingFindings,
+  effects: overwriting,
+  preflight: requireOwn,
   describe: (args) => ({
     commands: args.targets.map(
       (target) =>
@@ -131,7 +140,8 @@ export const restorePluginFiles = hostAction<FilesArgs>({
   impact: 'disruptive',
   args: FilesArgs,
   needs: writing,
-  preflight: sharingFindings,
+  effects: overwriting,
+  preflight: requireOwn,
   describe: (args) => ({
     commands: args.targets.map(
       (target) =>

@@ -10,7 +10,6 @@ import { operateNotices } from '@/lib/cluster/rollout/notices';
 import type { OperateFacts, Operation as Verb } from '@/lib/cluster/rollout/operate-facts';
 import {
   agentRefusal,
-  fullStopRefusal,
   goneRefusal,
   leaderRefusal,
   loneRefusal,
@@ -135,15 +134,10 @@ function validate(verb: Verb, it: It): Finding[] {
   const known = new Set(nodes.map(({ alias }) => alias));
   const missing = it.input.aliases?.filter((alias) => !known.has(alias)) ?? [];
   if (missing.length > 0 || nodes.length === 0) return [goneRefusal(missing)];
-  if (isWhole(verb, it)) return verb === 'start' ? [] : [fullStopRefusal(it.cluster)];
+  if (isWhole(verb, it)) return [];
   const lone = loneOf(scope);
   const noQuorum = quorumRefusals(scope);
-  // Without a majority there is no election to announce.
-  const notices = operateNotices(
-    verb === 'start' ? [] : nodes,
-    it.facts,
-    controllersOf(scope.context).length,
-  ).filter(({ rule }) => noQuorum.length === 0 || rule !== 'OPERATE-LEADER');
+  const notices = operateNotices(verb === 'start' ? [] : nodes, it.facts);
   return [
     ...(noQuorum.length > 0 ? noQuorum : gateFindings(scope)),
     ...(lone ? [loneRefusal(ofRole(nodes, 'datanode'), lone)] : []),

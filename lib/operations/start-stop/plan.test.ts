@@ -106,13 +106,6 @@ describe('blocking findings', () => {
     ]);
   });
 
-  test('does not announce an election when no majority would be left', () => {
-    const rules = (aliases: string[]) =>
-      plan({ operation: 'stop', aliases }, { leader: 'controller1' }).findings.map(({ rule }) => rule);
-    expect(rules(['controller1'])).toEqual(['OPERATE-LEADER']);
-    expect(rules(['controller1', 'controller2'])).toEqual(['OPERATE-MAJORITY']);
-  });
-
   test('blocks stopping a second controller when one is already down, even in a rolling restart', () => {
     const facts = { controllersUp: ['controller1', 'controller2'] };
     expect(codes(plan({ operation: 'stop', aliases: ['controller1'] }, facts))).toEqual(['OPERATE-MAJORITY']);
@@ -230,12 +223,5 @@ describe('notices', () => {
     expect(notices(plan(input, { chunks: { chunks: 8, incomplete: 0, recovering: 0 } }))).not.toContain(
       'chunks',
     );
-  });
-
-  test('warn when the controller to be stopped is the leader', () => {
-    expect(notices(plan({ operation: 'stop', aliases: ['controller2'] }))).toContain(
-      'controller2 is the leader',
-    );
-    expect(notices(plan({ operation: 'stop', aliases: ['controller1'] }))).not.toContain('is the leader');
   });
 });

@@ -9,6 +9,7 @@ import { onHost, until } from '@/lib/testing/ssh/sandbox';
 import { deployStandalone } from '@/lib/testing/standalone';
 import { admin, beginAccepting, logOf, withWorld } from '@/lib/testing/world';
 import { configure } from '../configure/operation';
+import { licence } from '../licence/operation';
 import { setBackupStore } from '../metadata-backup/backup-store';
 import { backup } from '../metadata-backup/operation';
 import { restore } from '../metadata-backup/restore';
@@ -90,6 +91,10 @@ test('a file that a second server reads gets no new data directory, and other ch
     });
     return findings.find(({ rule }) => rule === 'CONFIG-SHARED-FILE')?.severity;
   }
+  const { id: licenceId } = await db().licence.findFirstOrThrow();
+  const licenceRules = async () =>
+    (await review(licence, { clusterId, licenceId, restart: 'full' })).findings.map(({ rule }) => rule);
+  expect(await licenceRules()).not.toContain('LICENCE-SHARED');
   const disk = `volumes=${server}/local8848/storage,/srv/disk2`;
   expect(await adding(disk)).toBeUndefined();
   await onHost(
@@ -98,6 +103,7 @@ test('a file that a second server reads gets no new data directory, and other ch
   );
   const pid = await until(() => pidAt(8900), 'the second server');
   expect([await adding(disk), await adding('maxLogSize=500')]).toEqual(['error', 'warning']);
+  expect(await licenceRules()).toContain('LICENCE-SHARED');
   await onHost(0, `kill -9 ${pid}`);
 });
 

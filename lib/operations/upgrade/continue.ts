@@ -111,7 +111,6 @@ export const continueUpgrade: Operation<OfUpgrade, Rest> = {
   title: ({ cluster, facts: { method, seen } }) => titleOf(cluster, method, seen),
   gatherFacts: gatherFacts,
   validate: ({ cluster, facts }) => [
-    ...(facts.replaced ? [] : (facts.shared ?? [])),
     ...awayFindings(facts.seen.installations),
     ...(facts.method === 'rolling' ? replanFindings(cluster, facts.seen) : []),
     // Stopped nodes cannot be queried, and the user answered the questions when the upgrade began.

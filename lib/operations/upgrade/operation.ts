@@ -90,7 +90,6 @@ function validate({ cluster, input: { method }, facts }: It): Finding[] {
   const { seen, rolling } = facts;
   const runtime = runtimeChecks({ containerized, image: facts.package.image ?? false, method });
   const files = [
-    ...(facts.shared ?? []),
     ...pluginChecks(facts.plugins, method === 'script-online'),
     ...editFindings(facts.edits),
     ...outsideFindings(cluster.installations, facts.settings),

@@ -27,7 +27,6 @@ import type { Upgrade } from '@/lib/platform/db/generated/client';
 import { getRunView } from '@/lib/runs/queries';
 import type { Case, Operation } from '../operation';
 import { replacePrograms } from './actions/replace-programs';
-import { sharedBinaries } from './checks/shared-binaries';
 import { upgradePolicy } from './guard';
 import { type RollbackInput, rollbackStages } from './plan-rollback';
 import { getUpgrade, hasStartedAction, stagesOf } from './queries';
@@ -52,7 +51,6 @@ interface Facts {
   /** The upgrade's whole-cluster downtime in ms; absent if it never got that far. */
   awayMs?: number;
   works?: Workload[];
-  shared?: Finding[];
 }
 type It = Case<Input, Facts>;
 
@@ -107,7 +105,6 @@ async function gatherFacts(cluster: ResolvedCluster, input: Input): Promise<Fact
   return {
     ...known,
     works,
-    shared: known.backup ? await sharedBinaries(cluster) : [],
     ...(await oldImage(cluster, known.upgrade)),
     ...(await awayFor(known.upgrade)),
   };
@@ -185,7 +182,6 @@ function validate(it: It): Finding[] {
   const note = messages[evidence];
   const away = backup ? [timeAway(awayMs)] : [];
   return [
-    ...(it.facts.shared ?? []),
     ...(note ? [finding.info('ROLLBACK-NEW-DATA', note)] : []),
     ...(backup?.byHost && !backup.keepMetadata ? [mixes(name)] : []),
     ...workFindings(it),

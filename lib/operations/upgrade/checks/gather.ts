@@ -1,7 +1,6 @@
 import 'server-only';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { AppError, isAppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
 import { isStandalone } from '@/lib/core/topology/roles';
 import { uploadedFile } from '@/lib/inventory/packages/receive';
 import { type PlannedPackage, plannedPackage } from '@/lib/inventory/packages/to-plan-package';
@@ -18,7 +17,6 @@ import { gatherCluster } from './gather-cluster';
 import { gatherInstallations } from './gather-hosts';
 import { hazardSettings } from './hazards';
 import type { PluginFacts } from './plugins';
-import { sharedBinaries } from './shared-binaries';
 
 /** The facts that an upgrade is planned from. */
 export interface Gathered {
@@ -26,7 +24,6 @@ export interface Gathered {
   settings: BackupPaths;
   seen: UpgradeFacts;
   edits?: EditedFiles[];
-  shared?: Finding[];
   /** Absent if only the fourth version number changes, which keeps plugins valid. */
   plugins?: PluginFacts | undefined;
 }
@@ -91,7 +88,6 @@ export async function gather(
     settings,
     seen,
     edits,
-    shared: await sharedBinaries(cluster),
     plugins: used && { to: seen.to, nodes: used.nodes, uploads },
   };
 }

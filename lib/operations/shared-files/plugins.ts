@@ -1,39 +1,28 @@
 import { pathsOf } from '@/lib/cluster/installations/paths';
-import { usersOfBinary } from '@/lib/cluster/installations/process/processes';
-import { hostOf } from '@/lib/cluster/installations/remote';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
-import { InstallPaths } from '@/lib/cluster/records/node';
+import type { ResolvedInstallation } from '@/lib/cluster/records/layout';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import { ownMarkerIn } from '@/lib/operations/on-host';
-import { db } from '@/lib/platform/db/client';
-import type { PreflightContext } from '@/lib/runs/action';
-import type { FilesArgs } from './args';
-import { probePaths } from './probe';
+import { realPaths } from '@/lib/operations/metadata-backup/list-links';
+import type { HostContext } from '@/lib/runs/action';
+import { isUsedInDeck, otherServers } from './neighbours';
 
 /** Asks before files change that another cluster may read: outside the installation, or beside a shared executable. */
-export async function sharingFindings(base: PreflightContext, args: FilesArgs): Promise<Finding[]> {
-  const ctx = await hostOf(base);
-  await ownMarkerIn(ctx, args.dir, args);
-  const { programs, work, data } = pathsOf(args);
-  const rows = await db().installation.findMany({
-    where: {
-      hostId: ctx.step.hostId,
-      clusterId: { not: args.clusterId },
-      cluster: { deployedAt: { not: null } },
-    },
-  });
-  const theirs = rows.map(
-    ({ dir, places }) => pathsOf({ dir, places: InstallPaths.safeParse(places).data }).programs,
-  );
-  const probed = await probePaths(ctx.conn, [args.dir, programs, work, data, ...theirs]);
+export async function sharedPlugins(
+  ctx: HostContext,
+  at: ResolvedInstallation,
+  installed: string[],
+): Promise<Finding[]> {
+  const { programs, work, data } = pathsOf(at);
   const isShared =
-    theirs.some((dir) => probed(dir).real === probed(programs).real) ||
-    (await usersOfBinary(ctx, args)).some(({ ownHome }) => !ownHome);
-  const own = (isShared ? [data] : [args.dir, programs, work, data]).map((dir) => probed(dir).real);
-  const paths = args.targets
-    .map(({ path }) => path)
-    .filter((path) => !own.some((dir) => isWithin(path, dir)));
+    (await isUsedInDeck(ctx, at, [programs], (other) => [pathsOf(other).programs])) ||
+    (await otherServers(ctx, at)).length > 0;
+  // A standalone server's home may be the shared directory itself.
+  const own = await realPaths(
+    ctx,
+    isShared ? [data].filter((dir) => dir !== programs) : [at.dir, programs, work, data],
+  );
+  const paths = installed.filter((path) => !own.some((dir) => isWithin(path, dir)));
   if (paths.length === 0) return [];
   const host = ctx.conn.address;
   const about = { host, seen: paths.join('\n') };

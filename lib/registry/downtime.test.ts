@@ -1,0 +1,56 @@
+import { beforeAll, expect, test } from 'vitest';
+import type { Operation as Verb } from '@/lib/cluster/rollout/operate-facts';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { nodesOf } from '@/lib/core/topology/nodes';
+import { downtimeFindings } from '@/lib/operations/downtime';
+import { decide } from '@/lib/operations/operation';
+import { operate } from '@/lib/operations/start-stop/operation';
+import { registerAction } from '@/lib/runs/registry';
+import { caseOf } from '@/lib/testing/case';
+import { hosts } from '@/lib/testing/hosts';
+import { decideNodes } from '@/lib/testing/nodes';
+import { knownCluster } from '@/lib/testing/operations/known';
+import { allActions } from './actions';
+
+beforeAll(() => {
+  for (const action of allActions) registerAction(action);
+});
+
+const spec = defaultHaSpec(hosts(3));
+const ha = knownCluster(spec, hosts(3));
+const nodes = spec.nodes.filter(({ role, alias }) => role !== 'controller' || alias === 'controller1');
+const oneController = knownCluster({ ...spec, ha: false, nodes }, hosts(3));
+
+async function asked(known: typeof ha, { plan, findings }: ReturnType<typeof decide>): Promise<string[]> {
+  const { cluster } = caseOf(known, {}, undefined);
+  const derived = await downtimeFindings(cluster, plan, findings, async () => 'controller1');
+  return [...findings, ...derived].map(({ rule, accept, severity }) => `${rule} ${accept ?? severity}`);
+}
+
+test.each<[Verb, string[] | undefined, string[]]>([
+  ['start', undefined, []],
+  ['stop', undefined, ['OPERATE-CONFIRM word']],
+  ['restart', undefined, ['OPERATE-CONFIRM word']],
+  ['stop', ['datanode1'], ['OPERATE-AWAY read']],
+  ['stop', ['controller1'], ['OPERATE-LEADER read']],
+  ['stop', ['controller2'], []],
+  ['stop', ['controller1', 'controller2'], ['OPERATE-MAJORITY error']],
+  ['rolling-restart', ['agent1', 'controller1'], ['OPERATE-AWAY read', 'OPERATE-LEADER read']],
+])('%s of %j reports %j', async (verb, aliases, expected) => {
+  const facts = {
+    leader: 'controller1',
+    controllersUp: nodesOf(spec, 'controller').map(({ alias }) => alias),
+    online: spec.nodes.map(({ alias }) => alias),
+    lone: { count: 0, examples: [] },
+  };
+  expect(await asked(ha, decide(operate(verb), caseOf(ha, { aliases }, facts)))).toEqual(expected);
+});
+
+test.each([
+  ['the only controller', oneController, 'rolling', ['OPERATE-LEADER read']],
+  ['a Raft group', ha, 'rolling', ['OPERATE-LEADER warning']],
+  ['nothing', oneController, 'later', []],
+] as const)('removing a data node and restarting %s', async (_, known, restart, expected) => {
+  const found = await asked(known, decideNodes(known, { remove: ['datanode3'] }, { input: { restart } }));
+  expect(found.filter((each) => each.startsWith('OPERATE-'))).toEqual(expected);
+});
