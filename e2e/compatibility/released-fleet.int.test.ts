@@ -19,7 +19,6 @@ import { reportById, reportsView } from '@/lib/health/reports/queries';
 import { targetFor } from '@/lib/inventory/hosts/target';
 import { listPluginFiles, pluginZip, scriptContent } from '@/lib/inventory/plugins/store';
 import { history } from '@/lib/monitoring/status/history';
-import * as editedConfig from '@/lib/operations/edited-config';
 import { pastInstalls } from '@/lib/operations/plugins/revert';
 import * as workReview from '@/lib/operations/work-review/review';
 import { db } from '@/lib/platform/db/client';
@@ -83,7 +82,6 @@ async function reviewWithoutHosts(): Promise<void> {
   });
   vi.spyOn(preflight, 'preflightPlan').mockResolvedValue([]);
   vi.spyOn(workReview, 'reviewWork').mockResolvedValue([]);
-  vi.spyOn(editedConfig, 'editedConfigFindings').mockResolvedValue([]);
 }
 
 beforeAll(async () => {

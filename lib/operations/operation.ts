@@ -23,7 +23,6 @@ import type { RunPolicy } from '@/lib/runs/policy';
 import { preflightPlan } from '@/lib/runs/preflight';
 import { blockingFindings, type Consent, wordFor } from './consent';
 import { downtimeFindings } from './downtime';
-import { editedConfigFindings } from './edited-config';
 import { type LayoutSupport, requireSupport } from './layout-support';
 import { type NextConfig, reviewWork } from './work-review/review';
 
@@ -172,7 +171,6 @@ export async function examineWhole<I extends Asked, F, S>(
         downtimeFindings(examined.it.cluster, plan, findings),
         preflightPlan(input.clusterId, plan),
         reviewWork(examined.it.cluster, plan, next),
-        editedConfigFindings(examined.it.cluster, plan, next),
       ];
   const more = [...before, ...(await Promise.all(checks)).flat()];
   const all = [...more.filter(forbids), ...findings, ...more.filter((each) => !forbids(each))];

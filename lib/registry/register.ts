@@ -5,6 +5,7 @@ import { claimsGuard } from '@/lib/operations/claims-guard';
 import { dataCheckRule } from '@/lib/operations/data-check/rule';
 import { restoreGuard } from '@/lib/operations/metadata-backup/guard';
 import { backup } from '@/lib/operations/metadata-backup/operation';
+import { nextStartRule } from '@/lib/operations/next-start/rule';
 import { nodeChangeGuard } from '@/lib/operations/nodes/guard';
 import { rewindRule } from '@/lib/operations/rewind/rule';
 import { undoOf } from '@/lib/operations/rewind/undo';
@@ -30,6 +31,7 @@ export function registerOperations(): void {
   for (const guard of [upgradeGuard, nodeChangeGuard, restoreGuard, claimsGuard]) registerGuard(guard);
   registerUndo(undoOf);
   registerNodeObserver(observeNodes);
+  registerRule(nextStartRule);
   registerRule(rewindRule);
   registerRule(dataCheckRule);
   registerRule({ name: 'work', hooks: workHooks(workFindings) });

@@ -1,14 +1,32 @@
 import 'server-only';
+import { dequal } from 'dequal';
 import { db } from '@/lib/platform/db/client';
 import { json } from '@/lib/runs/store';
 
-/** A directory in which Deck saw files of a node. */
+/** A file by its path below a directory, with its size and its modification time in seconds. */
+export type SeenFile = [name: string, size: number, modified: number];
+
+/** What Deck saw in a directory. */
+export interface Contents {
+  /** Stays the same when the directory is renamed, or reached through a link or another mount. */
+  id: string;
+  files: SeenFile[];
+  /** The directory has more files than Deck lists. */
+  partial?: boolean;
+  /** The node was not running, so the files could not change any more. */
+  final?: boolean;
+}
+
+/** A directory in which a node keeps data or metadata. */
 export interface DataDirectory {
-  /** The parameter that names it, such as `volumes`. */
+  /** The parameter that names it, such as `volumes`, or else its own name. */
   parameter: string;
   path: string;
   /** The node cannot serve its data without files here. A redo log, in contrast, may be empty after a clean stop. */
   essential: boolean;
+  /** Patterns of the node's files, if the directory also holds others. */
+  only?: string[];
+  contents?: Contents;
 }
 
 /** Where a node's data was when Deck last saw it. */
@@ -16,6 +34,8 @@ export interface DataRecord {
   alias: string;
   hostId: string;
   directories: DataDirectory[];
+  /** The node's last process. `startedAt` is in seconds on its host's clock, and `settings` name its directories. */
+  ran?: { process: string; startedAt: number; user: string; settings: Record<string, string> };
 }
 
 export async function dataRecords(clusterId: string): Promise<DataRecord[]> {
@@ -23,12 +43,18 @@ export async function dataRecords(clusterId: string): Promise<DataRecord[]> {
   return rows.map(({ record }) => record as unknown as DataRecord);
 }
 
-export async function saveDataRecord(clusterId: string, seen: DataRecord): Promise<void> {
+/** With `basedOn`, saves nothing if another record has been saved since that one was read. */
+export function saveDataRecord(clusterId: string, seen: DataRecord, basedOn?: DataRecord): Promise<void> {
   const key = { clusterId, alias: seen.alias };
+  const where = { clusterId_alias: key };
   const record = json(seen);
-  await db().nodeData.upsert({
-    where: { clusterId_alias: key },
-    create: { ...key, record },
-    update: { record },
+  if (dequal(record, basedOn)) return Promise.resolve();
+  return db().$transaction(async (tx) => {
+    if (basedOn && !dequal((await tx.nodeData.findUnique({ where }))?.record, basedOn)) return;
+    await tx.nodeData.upsert({ where, create: { ...key, record }, update: { record } });
   });
+}
+
+export async function forgetData(clusterId: string, aliases: string[]): Promise<void> {
+  if (aliases.length > 0) await db().nodeData.deleteMany({ where: { clusterId, alias: { in: aliases } } });
 }

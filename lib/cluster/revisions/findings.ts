@@ -1,7 +1,6 @@
 import type { LintContext } from '@/lib/cluster/records/lint-draft';
 import type { ConfigDocument } from '@/lib/core/config/document';
 import type { Finding } from '@/lib/core/finding';
-import type { LintInput } from '@/lib/core/lint/facts';
 import { lintCluster } from '@/lib/core/lint/lint';
 import { unknownNameAsAdvice } from '@/lib/core/lint/unknown-name';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
@@ -14,8 +13,7 @@ const identity = ({ rule, severity, file, alias, host, message }: Finding, line?
 export function findingsOf(
   spec: ClusterSpec,
   documents: readonly ConfigDocument[],
-  context: LintContext & Pick<LintInput, 'defaultVolume'>,
-  previous?: readonly ConfigDocument[],
+  context: Partial<LintContext>,
 ): Finding[] {
   const { files, keys } = treeOf(spec, documents);
   const encodingOf = new Map(documents.map(({ key, encoding }) => [key, encoding ?? 'utf-8']));
@@ -25,7 +23,6 @@ export function findingsOf(
     spec,
     encodings: Object.fromEntries([...keys].map(([path, key]) => [path, encodingOf.get(key) ?? 'utf-8'])),
     now: new Date(),
-    ...(previous ? { previous: treeOf(spec, previous).files } : {}),
   });
   const byKey = found.map((finding) => {
     const key = finding.file === undefined ? undefined : keys.get(finding.file);

@@ -60,6 +60,15 @@ export async function newestApplied(clusterId: string): Promise<StoredRevision |
   return row ? revisionOf(row) : undefined;
 }
 
+/** Returns the revision that was in force at this time, or else the first. Throws CONFIG-NOT-DEPLOYED. */
+export async function revisionAt(clusterId: string, time: Date): Promise<StoredRevision> {
+  const row = await db().configRevision.findFirst({
+    where: { clusterId, status: 'applied', OR: [{ appliedAt: { lte: time } }, { number: 1 }] },
+    orderBy: { number: 'desc' },
+  });
+  return row ? revisionOf(row) : lastApplied(clusterId);
+}
+
 function notDeployed(): AppError {
   return new AppError('CONFIG-NOT-DEPLOYED', {
     en: 'This cluster is not deployed yet. Edit its configuration in the deployment wizard.',

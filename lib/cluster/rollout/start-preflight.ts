@@ -21,7 +21,6 @@ import { startRights } from '@/lib/cluster/installations/launch/start-rights';
 import { type Route, routeFor } from '@/lib/cluster/installations/launch/start-route';
 import { commandsNeedRoot, unitNeedsRoot } from '@/lib/cluster/installations/launch/stop-findings';
 import { launchStore } from '@/lib/cluster/installations/launch/store';
-import { unitOptionFindings } from '@/lib/cluster/installations/launch/unit-options';
 import { serviceOf } from '@/lib/cluster/installations/process/compose';
 import { unitName } from '@/lib/cluster/installations/process/systemd-unit';
 import { briefly, hostOf } from '@/lib/cluster/installations/remote';
@@ -156,12 +155,6 @@ export async function startPreflight(ctx: PreflightContext, node: NodeArgs): Pro
   // Files that the run replaces belong to the login afterwards, and a node of another user could not write to them.
   const replacesFiles = steps.some(({ action }) => action === holdServices.name);
   const findings = userFindings(node, template, login, view.root && !replacesFiles);
-  // A unit counts as busy while the node itself runs in it, so the route is `join` until the stop.
-  if ('unit' in route) {
-    const { launcher, settings } = template.record;
-    const ranLast = launcher.kind === 'unit' && launcher.unit === route.unit.unit;
-    findings.push(...unitOptionFindings(node, settings.command, { ...route.unit, ranLast }));
-  }
   if (route.by !== 'record' && route.by !== 'join') return findings;
   const { limits, uid, scheduling } = settingsFor(node, template);
   const needsRoot =

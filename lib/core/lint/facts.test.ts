@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type Claims, noClaims, type Owner } from '@/lib/core/topology/claims';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
-import { renderFiles } from '@/lib/core/topology/render';
 import { hosts } from '@/lib/testing/hosts';
 import type { LintInput } from './facts';
 import { lintCluster } from './lint';
@@ -67,19 +66,6 @@ describe('lintCluster with facts', () => {
         version: '2.00.8',
       },
       ['V-OPS-04'],
-    ],
-    [
-      'a moved TSDB redo log',
-      { spec: withSettings({ TSDBRedoLogDir: '/b/<ALIAS>' }), previous: renderFiles(spec) },
-      ['V-PTH-13'],
-    ],
-    [
-      'a removed volume',
-      {
-        spec: withSettings({ volumes: '/b/<ALIAS>' }),
-        previous: renderFiles(withSettings({ volumes: '/a/<ALIAS>,/b/<ALIAS>' })),
-      },
-      ['V-PTH-11'],
     ],
   ])('returns the expected findings for %s', (_, input, expected) => {
     expect(rules(input)).toEqual(expected);

@@ -41,11 +41,7 @@ export interface LintInput {
   version?: string;
   /** Directories the package is installed in. */
   installDirs?: string[];
-  /** Where a standalone server stores its data while `volumes` is not set. */
-  defaultVolume?: string | undefined;
   /** Ports and directories used by other clusters and processes. */
   claims?: import('@/lib/core/topology/claims').Claims;
-  /** The cluster's configuration before this change, by path. */
-  previous?: Record<string, string>;
   now: Date;
 }

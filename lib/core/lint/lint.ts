@@ -23,9 +23,9 @@ import { nodeRowRules } from './node-row-rules';
 import { pathRules } from './path-rules';
 import { replicationRules } from './replication-rules';
 import { resourceRules } from './resource-rules';
-import { changeRules, sharingRules } from './sharing-rules';
+import { sharingRules } from './sharing-rules';
 import { withServerRemedy } from './standalone-remedies';
-import { sharedAddresses, standaloneRules, strandedFiles } from './standalone-rules';
+import { sharedAddresses, standaloneRules } from './standalone-rules';
 import { streamingRules } from './streaming-rules';
 import { textRules } from './text-rules';
 import { topologyRules } from './topology-rules';
@@ -77,17 +77,6 @@ export function lintCluster(input: LintInput): Finding[] {
     const other = modelOf(input, tree, copies);
     for (const rules of CLUSTER_RULES)
       for (const result of rules(other)) if (concerns(result.file)) findings.push(result);
-  }
-  if (input.previous) {
-    const before = modelOf(
-      { now: input.now, spec: input.spec, files: input.previous },
-      readTree(input.previous),
-    );
-    findings.push(...changeRules(before, model));
-    for (const old of standaloneModels(before)) {
-      const server = servers.find(({ clusterFile }) => clusterFile?.path === old.clusterFile?.path);
-      if (server) findings.push(...changeRules(old, server), ...strandedFiles(old, server));
-    }
   }
   const shown = [...limited(distinct(findings.sort(order)))];
   return servers.length > 0 ? shown.map(withServerRemedy) : shown;

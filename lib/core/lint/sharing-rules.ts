@@ -2,8 +2,7 @@ import type { Finding } from '@/lib/core/finding';
 import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/make-finding';
 import { show } from '@/lib/core/show';
-import { holdsData } from '@/lib/core/topology/roles';
-import { aboutNode, inFile, locationIn, some } from './finding-parts';
+import { aboutNode, locationIn, some } from './finding-parts';
 import type { Given, Model, Process } from './model';
 import { normalPath, pathsIn, uses } from './path-rules';
 
@@ -23,7 +22,7 @@ const SEPARATE = [
 const FAST = ['redoLogDir', 'TSDBRedoLogDir', 'chunkMetaDir'];
 const DIRECTORIES = [...SEPARATE, 'dfsMetaDir', 'batchJobDir', 'tempResultsSpillDir', 'persistenceOffsetDir'];
 
-/** Checks the paths of nodes against each other: V-PTH-03, 04, 09, 11, 13 (given the previous files) and 14. */
+/** Checks the paths of nodes against each other: V-PTH-03, 04, 09 and 14. */
 export function* sharingRules(model: Model): Iterable<Finding> {
   for (const name of SEPARATE) yield* shared(model, name);
   yield* model.workers.flatMap((node) => [...ofNode(model, node)]).filter(once());
@@ -141,42 +140,4 @@ function* spill(model: Model, node: Process): Iterable<Finding> {
 
 function inside(path: string, directory: string): boolean {
   return path === directory || directory === '/' || path.startsWith(`${directory}/`);
-}
-
-/** Checks a configuration change: V-PTH-11 (old volumes must stay) and V-PTH-13 (TSDBMeta moves with its redo log). */
-export function* changeRules(before: Model, after: Model): Iterable<Finding> {
-  const former = new Map(before.workers.map((node) => [node.alias, node]));
-  for (const node of after.workers) {
-    const old = former.get(node.alias);
-    if (!old || !holdsData(node)) continue;
-    const now = volumesOf(after, node);
-    const gone = volumesOf(before, old).filter((path) => !now.includes(path));
-    const { defaultVolume } = after.input;
-    const implicit = now.length > 0 && volumesOf(before, old).length === 0 && now[0] !== defaultVolume;
-    if (gone.length > 0 || implicit) {
-      const paths = implicit ? { en: 'the default volume', zh: '默认数据卷' } : some(gone);
-      yield finding.error('V-PTH-11', {
-        ...locationIn(after.given(node, 'volumes') ?? inFile(after.clusterFile)),
-        en: `The volumes parameter of ${node.alias} no longer lists ${paths.en}. The cluster would lose access to the data there`,
-        zh: `${node.alias} 的 volumes 不再包含 ${paths.zh}，其中的数据将无法访问`,
-        ...(implicit &&
-          defaultVolume && {
-            remedy: {
-              en: `List ${defaultVolume} first in volumes.`,
-              zh: `请将 ${defaultVolume} 写在 volumes 的最前面。`,
-            },
-          }),
-        alias: node.alias,
-      });
-    }
-    const redo = [before.given(old, 'TSDBRedoLogDir')?.value, after.given(node, 'TSDBRedoLogDir')?.value];
-    if (redo[0] !== redo[1]) {
-      yield finding.error('V-PTH-13', {
-        ...locationIn(after.given(node, 'TSDBRedoLogDir') ?? inFile(after.clusterFile)),
-        en: `This change gives ${node.alias} a different TSDBRedoLogDir. Stop the node and move its redo logs to the new location. Also move the TSDBMeta directory, which must stay next to the redo log directory`,
-        zh: `此修改会改变 ${node.alias} 的 TSDBRedoLogDir。请停止该节点，将 redo log 迁移到新位置。TSDBMeta 目录须与 redo log 目录保持同级，请一并迁移`,
-        alias: node.alias,
-      });
-    }
-  }
 }

@@ -7,10 +7,6 @@ const REMEDIES: Record<string, Text> = {
     en: 'Set enableHTTPS=true, or remove enableRpcSSL.',
     zh: '请设置 enableHTTPS=true，或删除 enableRpcSSL。',
   },
-  'V-PTH-11': {
-    en: 'Keep every existing path in volumes. If volumes was not set, stop the server and set it in dolphindb.cfg on the host, with the present storage directory first. Then click “Adopt” on the Drift page.',
-    zh: '请在 volumes 中保留所有已有路径。如果之前未设置 volumes，请先停止节点，在主机上修改 dolphindb.cfg，并将现有的 storage 目录写在最前面，再在“配置漂移”页点击“采纳”。',
-  },
   'V-PTH-14': {
     en: 'Before you start the server, point tempResultsSpillDir to an empty directory that nothing else uses.',
     zh: '启动节点之前，请将 tempResultsSpillDir 指向专用的空目录。',

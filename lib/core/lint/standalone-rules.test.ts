@@ -52,23 +52,6 @@ test.each([
   expect(rules({ files: files(lines) })).toBe(expected);
 });
 
-test.each([
-  ['', 'dfsMetaDir=/meta', 'V-PTH-18'],
-  ['chunkMetaDir=/meta', '', 'V-PTH-18'],
-  ['chunkMetaDir=/meta', 'chunkMetaDir=/meta/', ''],
-  ['', 'persistenceDir=/a', ''],
-  ['persistenceDir=/a', 'persistenceDir=/b', 'V-PTH-18'],
-  ['', 'volumes=/a', 'V-PTH-11'],
-  ['volumes=/a', 'volumes=/a,/b', ''],
-  ['volumes=/a', 'volumes=/b,/a', 'V-PTH-18'],
-  ['', 'recoverLogDir=/a', 'V-PTH-18'],
-  ['', 'clusterReplicationMode=master clusterReplicationWorkDir=/a', ''],
-  ['clusterReplicationMode=master', 'clusterReplicationMode=master clusterReplicationWorkDir=/a', 'V-PTH-18'],
-  ['', 'TSDBRedoLogDir=/redo', 'V-PTH-13'],
-])('the change from “%s” to “%s” gets “%s”', (before, after, expected) => {
-  expect(rules({ previous: files(before), files: files(after) })).toBe(expected);
-});
-
 test('a draft is checked against its host and licence, and the advice settles that', () => {
   const hosts = [{ address, memoryGb: 3, cores: 4 }];
   const licence = { maxNodes: 1, maxMemoryPerNodeGb: 8, maxCoresPerNode: 2 };

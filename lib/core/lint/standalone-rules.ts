@@ -7,7 +7,7 @@ import { isLoopback } from './addresses';
 import { inFile, locationIn } from './finding-parts';
 import type { Model, Process } from './model';
 import { ownSite } from './node-row-rules';
-import { isDataDir, normalPath, pathsIn } from './path-rules';
+import { isDataDir, normalPath } from './path-rules';
 
 /** Checks what is special to dolphindb.cfg: V-FIL-08 and 12, V-PTH-01 and 14, and the form of `localSite`. */
 export function* standaloneRules(model: Model): Iterable<Finding> {
@@ -87,46 +87,4 @@ export function* sharedAddresses(servers: readonly Model[]): Iterable<Finding> {
         en: `The address ${show(address)} is already used in ${first.file}`,
         zh: `${show(address)} 已在 ${first.file} 中使用`,
       });
-}
-
-/** These have a default location, so setting one for the first time also moves it. */
-export const ALWAYS_STORED: string[] =
-  `home dfsMetaDir dfsMetaLogFilename chunkMetaDir redoLogDir PKEYMetaLogDir PKEYRedoLogDir
-  IMOLTPRedoFilePath IMOLTPCheckpointFilePath IOTDBStaticTableDir persistenceOffsetDir recoverLogDir`.split(
-    /\s+/,
-  );
-export const STORED_IF_SET: string[] = ['persistenceDir', 'TDEKeyDir', 'coldVolumes'];
-
-/** Checks that a change leaves no files behind: V-PTH-18. `changeRules` covers removed volumes and the TSDB redo log. */
-export function* strandedFiles(before: Model, after: Model): Iterable<Finding> {
-  const [node] = after.processes;
-  if (!node) return;
-  const paths = (model: Model, name: string): string[] =>
-    model.processes.flatMap((each) => pathsIn(model.given(each, name)?.value ?? '')).map(normalPath);
-  const moved = [
-    ...ALWAYS_STORED.filter((name) => paths(before, name).join() !== paths(after, name).join()),
-    ...STORED_IF_SET.filter((name) => paths(before, name).some((path) => !paths(after, name).includes(path))),
-  ];
-  // Replication has no files until it is turned on.
-  const work = 'clusterReplicationWorkDir';
-  if (
-    paths(before, 'clusterReplicationMode').length > 0 &&
-    paths(before, work).join() !== paths(after, work).join()
-  )
-    moved.push(work);
-  // Without chunkMetaDir, the first volume holds the chunks' metadata.
-  const [first] = paths(before, 'volumes');
-  if (first && paths(after, 'volumes').indexOf(first) > 0 && paths(after, 'chunkMetaDir').length === 0)
-    moved.push('volumes');
-  for (const name of moved)
-    yield finding.error('V-PTH-18', {
-      ...locationIn(after.given(node, name) ?? inFile(after.clusterFile)),
-      en: `After this change to ${name}, the server would no longer find the data or metadata in the present location`,
-      zh: `这样修改 ${name} 后，节点将找不到现有位置中的数据或元数据`,
-      alias: node.alias,
-      remedy: {
-        en: 'Keep the path that holds the files, and add new volumes at the end of the list. To relocate files, stop the server, move them and edit dolphindb.cfg on the host. Then click “Adopt” on the Drift page. To undo a path that was edited on the host, correct it there.',
-        zh: '请保留文件实际所在的路径，新增数据卷请写在列表末尾。如需迁移，请先停止节点，在主机上移动文件并修改 dolphindb.cfg，再在“配置漂移”页点击“采纳”。如需撤销在主机上对路径的修改，请直接在主机上改回。',
-      },
-    });
 }

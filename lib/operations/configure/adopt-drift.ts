@@ -13,7 +13,6 @@ import { configView, forgetView } from '@/lib/cluster/revisions/view';
 import { AppError } from '@/lib/core/errors';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
-import { defaultVolumeOf } from './default-volume';
 import { adoptRefusal, noDrift } from './drift-refusals';
 import { identityRefusal } from './server-identity';
 
@@ -51,17 +50,16 @@ async function present({ clusterId, keys }: Asked) {
   const diffs = away.map((each) => diffOf(cluster, each.key, each.stored, each.now));
   const shown = away.map(({ key, hash }) => ({ key, hash }));
   const { restart } = withOverrides(effectOf(stored.documents, documents), view.overrides);
-  return { stored, cluster, documents, diffs, shown, restart };
+  return { cluster, documents, diffs, shown, restart };
 }
 
 /** Previews an adoption without changing anything. Throws like `adoptDrift`. */
 export async function reviewAdoption(asked: Asked): Promise<AdoptReview> {
-  const [{ stored, cluster, documents, diffs, shown, restart }, context] = await Promise.all([
+  const [{ cluster, documents, diffs, shown, restart }, context] = await Promise.all([
     present(asked),
     lintContext(asked.clusterId),
   ]);
-  const defaultVolume = await defaultVolumeOf(cluster);
-  const findings = findingsOf(cluster.spec, documents, { ...context, defaultVolume }, stored.documents);
+  const findings = findingsOf(cluster.spec, documents, context);
   return { diffs, shown, restart, findings };
 }
 

@@ -24,7 +24,6 @@ import { db } from '@/lib/platform/db/client';
 import type { Case, Operation } from '../operation';
 import { usedDirectories } from '../used-directories';
 import { unmountedPaths } from './container-paths';
-import { defaultVolumeOf } from './default-volume';
 import { lossyLines, overriddenFindings, unresolvedMasks } from './findings';
 import { type DocumentChange, type FileChange, onlineStages, writeStages } from './plan';
 import { gatherRestartFacts, type RestartFacts, restartOf } from './restart';
@@ -97,11 +96,10 @@ async function staleCopies(
 
 async function gatherFacts(cluster: ResolvedCluster, request: ConfigChange): Promise<Facts> {
   const { id, spec } = cluster;
-  const [view, context, { documents: stored }, defaultVolume] = await Promise.all([
+  const [view, context, { documents: stored }] = await Promise.all([
     configView(id, { fresh: true }),
     lintContext(id),
     lastApplied(id),
-    defaultVolumeOf(cluster),
   ]);
   const { conflicts, changes } = await readDocuments(cluster, view, request);
   const after = withChanges(view.documents, changes);
@@ -109,7 +107,7 @@ async function gatherFacts(cluster: ResolvedCluster, request: ConfigChange): Pro
     ...document,
     encoding: view.documents[index]?.encoding,
   }));
-  const findings = findingsOf(spec, encoded, { ...context, defaultVolume }, view.documents);
+  const findings = findingsOf(spec, encoded, context);
   const effect = withOverrides(effectOf(view.documents, after), view.overrides);
   const needs = request.online ? withoutOnline(effect) : effect.restart;
   const aliases = request.restart === 'rolling' ? needs.map(({ alias }) => alias) : [];

@@ -6,7 +6,6 @@ import { revertTo } from '@/lib/cluster/revisions/history';
 import { refreshRestartMarks, restartMarks } from '@/lib/cluster/revisions/restart-marks';
 import { configView } from '@/lib/cluster/revisions/view';
 import type { ConfigChange } from '@/lib/core/config/document';
-import { forbids } from '@/lib/core/finding';
 import { changeOf } from '@/lib/testing/configured';
 import { askNode } from '@/lib/testing/data';
 import { sandboxVersion } from '@/lib/testing/packages';
@@ -63,14 +62,20 @@ test('drift is adopted or restored, and no change separates the server from its 
   await apply(await restoreDrift({ clusterId }, 'en'));
   expect(await checkDrift(clusterId)).toMatchObject({ items: [], problems: [] });
   const blockers = async (name: string, value: string) =>
-    (await review(configure, await edit(name, value))).findings.filter(forbids);
+    (await review(configure, await edit(name, value))).findings.filter(
+      ({ severity }) => severity === 'error',
+    );
   expect(await blockers('localSite', 'localhost:8900:local8848')).toMatchObject([
     { rule: 'CONFIG-IDENTITY' },
   ]);
-  expect(await blockers('dfsMetaDir', '/srv/meta')).toMatchObject([{ seen: 'V-PTH-18 local8848' }]);
+  expect(await blockers('dfsMetaDir', '/srv/meta')).toMatchObject([
+    { rule: 'START-DATA-MISSING', seen: expect.stringMatching(/^dfsMetaDir: .* → \/srv\/meta$/) },
+  ]);
   const storage = `${SERVER}/local8848/storage`;
   expect(await blockers('volumes', `${storage},/srv/more`)).toEqual([]);
-  expect(await blockers('volumes', `/srv/more,${storage}`)).toMatchObject([{ seen: 'V-PTH-11 local8848' }]);
+  expect(await blockers('volumes', `/srv/more,${storage}`)).toMatchObject([
+    { rule: 'START-DATA-MISSING', seen: expect.stringMatching(/^chunkMetaDir: /) },
+  ]);
 });
 
 test('a new volume that holds files needs a confirmation, but the server’s own does not', async () => {

@@ -26,7 +26,6 @@ import {
   type ManifestItem,
   SCRIPT_KEY,
 } from './manifest';
-import { movedStorage } from './moved-storage';
 import { limitRestore } from './package-files';
 import { packageOnly, restoreNeeds } from './preflight';
 import { changedRoutes, targetFindings } from './restore-links';
@@ -143,8 +142,7 @@ export const restoreBackup = hostAction<RestoreBackupArgs>({
     const changed = await changedRoutes(ctx, items);
     const found = changed ? [{ ...findingOf(changed), host: ctx.conn.address }] : [];
     const limited = items.some(({ owned }) => owned) ? [packageOnly(ctx.conn.address)] : [];
-    const moved = await movedStorage(ctx, args, manifest?.items ?? []);
-    return [...moved, ...found, ...limited, ...(await targetFindings(ctx, args, items))];
+    return [...found, ...limited, ...(await targetFindings(ctx, args, items))];
   },
   describe: (args) => ({
     commands: [

@@ -62,8 +62,8 @@ test('operations that need several nodes are refused', async () => {
 test.each([
   ['s/:local8848/:other/', 'CONFIG-IDENTITY'],
   ['s/:8848:/:8700:/', 'CONFIG-IDENTITY'],
-  ['$a dfsMetaDir=/srv/meta', 'OPERATE-EDITED'],
-  ['$a volumes=/srv/new', 'OPERATE-EDITED'],
+  ['$a dfsMetaDir=/srv/meta', 'START-DATA-MISSING'],
+  ['$a volumes=/srv/new', 'START-DATA-MISSING'],
 ])('after the edit %s of dolphindb.cfg on the host, a restart meets %s', async (edit, rule) => {
   const file = '/opt/dolphindb/server/dolphindb.cfg';
   await lastApplied(clusterId);
@@ -138,5 +138,13 @@ test('a backup from before the data moved is not restored', async () => {
   const rules = async () => (await review(restore, input)).findings.map(({ rule }) => rule);
   expect(await rules()).not.toContain('RESTORE-STORAGE-MOVED');
   await onHost(0, `echo volumes=/srv/moved >> ${server}/dolphindb.cfg`);
-  expect(await rules()).toContain('RESTORE-STORAGE-MOVED');
+  // While the data has not moved, the restore repairs the edit.
+  expect(await rules()).not.toContain('RESTORE-STORAGE-MOVED');
+  await run('stop');
+  await onHost(0, `rm -rf /srv/moved; mv ${server}/local8848/storage /srv/moved`);
+  expect((await review(operate('start'), { clusterId })).findings).toEqual([]);
+  await run('start');
+  const found = await rules();
+  await onHost(0, 'rm -r /srv/moved');
+  expect(found).toContain('RESTORE-STORAGE-MOVED');
 });

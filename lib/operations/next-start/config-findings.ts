@@ -1,0 +1,117 @@
+// Applies the config checks to the files that nodes will start with.
+import 'server-only';
+import { about } from '@/lib/cluster/installations/launch/finding-subject';
+import { documentOf } from '@/lib/cluster/revisions/documents';
+import { findingsOf, newErrors } from '@/lib/cluster/revisions/findings';
+import { lastApplied, revisionAt } from '@/lib/cluster/revisions/store';
+import type { ConfigDocument } from '@/lib/core/config/document';
+import { hideSecrets } from '@/lib/core/config/secret-values';
+import { parseOwnSite, siteOf } from '@/lib/core/config/site';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { isLaunched } from '@/lib/core/topology/roles';
+import type { NextStart } from './next-start';
+import type { ConfigSource, Sources } from './sources';
+
+/** DolphinDB documents that a node does not start with these errors. */
+const FATAL = /^V-(FIL-01|PTH-01|RES-(15|19|20))$/;
+/** These may keep it from starting, unless it has started with them before. */
+const SUSPECT = /^V-(FIL-(0[237]|1[2578])|VAL-01|PTH-(0[248]|14)|TOP-0[1-7]|RES-0[347]|STR-0[1-4])$/;
+/** These compare several nodes' files, which disagree while controllers are being changed. */
+const ACROSS = /^V-(AGT-0[1-6]|TOP-15)$/;
+
+/** Deck could neither verify nor stop a node that starts under another alias or port. Pure. */
+export function identityFindings({ node, settings, config: [file] }: NextStart): Finding[] {
+  const site = isLaunched(node) ? parseOwnSite(settings.localSite ?? '') : undefined;
+  if (!site || (site.alias === node.alias && site.port === node.port)) return [];
+  return [
+    finding.error('CONFIG-IDENTITY', {
+      en: `${node.alias} would start under another alias or port. It might not find its data, and Deck would lose track of it.`,
+      zh: `${node.alias} 将以其他别名或端口启动，可能找不到原有数据，Deck 也将无法识别该节点。`,
+      ...about(node),
+      seen: `${file?.path}: localSite=${siteOf(site)}`,
+      remedy: {
+        en: `Set localSite back to port ${node.port} and alias ${node.alias}, in the listed file or the node’s start command. If the file is in a backup, choose another backup.`,
+        zh: `请在所列文件或节点的启动命令中，将 localSite 的端口改回 ${node.port}、别名改回 ${node.alias}。若该文件位于备份中，请选择其他备份。`,
+      },
+    }),
+  ];
+}
+
+export interface ConfigCheck {
+  version: string | undefined;
+  /** The cluster's nodes are those that Deck has stored, and stay so. */
+  isSettled: boolean;
+}
+
+async function errorsIn(
+  sources: Sources,
+  start: NextStart,
+  file: ConfigSource,
+  check: ConfigCheck,
+): Promise<Finding[]> {
+  const { id, spec } = sources.cluster;
+  const { key, text = '', from, path } = file;
+  const startedAt = start.record.ran?.startedAt;
+  const changed =
+    from === 'host' && isLaunched(start.node) && (await sources.scan(start.node)).changed.get(path);
+  if (from === 'stored' || (changed && startedAt && changed < startedAt)) return [];
+  const lint = (documents: ConfigDocument[]): Finding[] =>
+    findingsOf(spec, documents, check.version ? { version: check.version } : {}).filter(
+      (each) => each.file === key && each.severity === 'error',
+    );
+  const errors = await sources.once(`lint ${key} ${text}`, async () => {
+    const { documents } = await sources.once('applied', () => lastApplied(id));
+    return lint([...documents.filter((each) => each.key !== key), documentOf(key, text)]);
+  });
+  const own = errors.filter(
+    ({ alias }) => isLaunched(start.node) || (alias ?? start.node.alias) === start.node.alias,
+  );
+  const suspect = own.filter(({ rule }) => SUSPECT.test(rule) || (check.isSettled && ACROSS.test(rule)));
+  const then =
+    suspect.length > 0 && (await revisionAt(id, startedAt ? new Date(startedAt * 1000) : new Date()));
+  return [
+    ...own.filter(({ rule }) => FATAL.test(rule)),
+    ...(then ? newErrors(lint(then.documents), suspect) : []),
+  ];
+}
+
+export async function configFindings(
+  sources: Sources,
+  start: NextStart,
+  check: ConfigCheck,
+): Promise<Finding[]> {
+  const { node, config } = start;
+  const faults: { id: string; en: string; zh: string }[] = [];
+  for (const file of config) {
+    const { key, path, text } = file;
+    if (text === undefined) {
+      const { documents } = await sources.once('applied', () => lastApplied(sources.cluster.id));
+      // A standalone server can run without a file.
+      if (documents.some((each) => each.key === key && each.text.trim()))
+        faults.push({ id: key, en: `${path} does not exist`, zh: `${path} 不存在` });
+      continue;
+    }
+    for (const { rule, message } of hideSecrets(await errorsIn(sources, start, file, check)))
+      faults.push({
+        id: `${key} ${rule}`,
+        en: `${path}: ${message.en} (${rule})`,
+        zh: `${path}：${message.zh}（${rule}）`,
+      });
+  }
+  if (faults.length === 0) return [];
+  const listed = faults.slice(0, 3);
+  return [
+    finding.error('START-CONFIG', {
+      en: `${node.alias} may not start with its configuration. ${listed.map(({ en }) => en).join('. ')}.`,
+      zh: `${node.alias} 可能因配置有误而无法启动。${listed.map(({ zh }) => zh).join('。')}。`,
+      ...about(node),
+      accept: 'word',
+      covers: faults.map(({ id }) => id),
+      remedy: {
+        en: 'Correct the file, on its host or in Deck. Do not edit a file in a backup: choose another backup, or confirm, correct the restored file when the start has failed, and resume the run.',
+        zh: '请在主机上或在 Deck 中更正该文件。请勿修改备份中的文件：可选择其他备份；或先确认，待启动失败后更正已恢复的文件，再继续执行任务。',
+      },
+    }),
+  ];
+}

@@ -1,0 +1,98 @@
+// The command line, user and working directory with which a node's launcher would start it.
+import { posix } from 'node:path';
+import { readConfigText } from '@/lib/cluster/installations/config-text';
+import { ownRecord } from '@/lib/cluster/installations/launch/records';
+import { fromBytes } from '@/lib/cluster/installations/launch/settings';
+import { routeFor } from '@/lib/cluster/installations/launch/start-route';
+import { systemctl } from '@/lib/cluster/installations/launch/units';
+import { pathsOf, startScriptOf } from '@/lib/cluster/installations/paths';
+import { parseUnits } from '@/lib/cluster/installations/process/systemd-scan';
+import { usualCommand } from '@/lib/cluster/installations/process/systemd-unit';
+import { runCheck } from '@/lib/cluster/installations/remote';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import type { ServerProcess } from '@/lib/core/commands/processes';
+import { isLaunched, launchedRoleOf } from '@/lib/core/topology/roles';
+import type { HostContext } from '@/lib/runs/action';
+
+export interface Launch {
+  /** Values may be secret. */
+  command: string[];
+  cwd: string;
+  user?: string | undefined;
+  /** The unit or script that has the command. */
+  by?: string;
+}
+
+/** Returns the one DolphinDB command in a script or a unit's line, unless the shell would have to expand it. Pure. */
+export function commandIn(text: string): string[] | undefined {
+  const lines = text
+    .replace(/\\\r?\n/g, ' ')
+    .replace(/(^|\s)#.*/g, '')
+    .replace(/['"]/g, '');
+  const found = [...lines.matchAll(/(?:^|\s)((?:\S*\/)?dolphindb[ \t]+-.*?)(?=\s\d?>|[<>&;|]|$)/gm)];
+  const line = found.length === 1 ? found[0]?.[1] : undefined;
+  if (!line || /[$%`~]/.test(line) || /(^|[\s;])cd\s/.test(lines)) return undefined;
+  return line.trim().split(/\s+/);
+}
+
+/** Returns the last value of a key in a unit's files. */
+const valueIn = (unit: string, key: string): string | undefined =>
+  [...unit.replace(/\\\n/g, ' ').matchAll(new RegExp(`^\\s*${key}\\s*=[\\s-]*?([^\\s-].*)$`, 'gm'))]
+    .at(-1)?.[1]
+    ?.trim();
+
+/** What the process scan of an installation printed. */
+export interface Scanned {
+  output: string;
+  root: boolean;
+}
+
+/** Returns how a node last ran and how it would start now. A launcher that Deck cannot read counts as unchanged. */
+export async function launchesOf(
+  ctx: HostContext,
+  node: NodeArgs,
+  process: ServerProcess | undefined,
+  { output, root }: Scanned,
+): Promise<{ last: Launch; next: Launch }> {
+  const { work } = pathsOf(node);
+  if (!isLaunched(node)) return unchanged({ command: [], cwd: work, user: process?.user });
+  if (node.project) return unchanged({ command: process?.args ?? [], cwd: work });
+  const record = await ownRecord(ctx, node);
+  const last: Launch = {
+    command:
+      process?.args ?? record?.settings.command.map(fromBytes) ?? node.start?.command ?? usualCommand(node),
+    cwd: work,
+    user: process?.user ?? record?.settings.user,
+  };
+  const unitFiles = parseUnits(output, node).flatMap(({ unit, role }) => (role === node.role ? [unit] : []));
+  const route = await routeFor(ctx, node, record && { record, source: 'own' }, {
+    root,
+    unitFiles,
+    table: [],
+    uptime: 0,
+  });
+  const script = `${work}/${startScriptOf(launchedRoleOf(node))}`;
+  const fromScript = async (): Promise<Partial<Launch>> => {
+    const command = commandIn((await readConfigText(ctx, script).catch(() => undefined)) ?? '');
+    return command ? { command, by: script } : {};
+  };
+  if (!('unit' in route)) {
+    const runsScript =
+      (route.by === 'defaults' || route.by === 'record') && (!node.start || node.start.script);
+    return { last, next: { ...last, ...(runsScript && (await fromScript())) } };
+  }
+  const { unit } = route;
+  // The files count, not what systemd has loaded: a stop can reload them.
+  const text =
+    unit.uid === undefined
+      ? await runCheck(ctx, `${systemctl(unit, 'cat')} 2>/dev/null; true`, 'read the unit')
+      : '';
+  const line = valueIn(text, 'ExecStart') ?? unit.command ?? '';
+  const command = commandIn(line);
+  const plain = (key: string): string | undefined => valueIn(text, key)?.match(/^[^%~]+$/)?.[0];
+  const own = command && { command, by: unit.unit, cwd: plain('WorkingDirectory') ?? work };
+  const found = own ?? (line.includes(posix.basename(script)) ? await fromScript() : {});
+  return { last, next: { ...last, user: plain('User') ?? last.user, ...found } };
+}
+
+const unchanged = (launch: Launch): { last: Launch; next: Launch } => ({ last: launch, next: launch });

@@ -1,0 +1,141 @@
+// The one answer to "how will this node start next, and will it find its data?"
+import 'server-only';
+import { posix } from 'node:path';
+import { pathsOf } from '@/lib/cluster/installations/paths';
+import { findNode } from '@/lib/cluster/installations/process/process-scan';
+import { hostOf, runCheck } from '@/lib/cluster/installations/remote';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { type DataDirectory, type DataRecord, saveDataRecord } from '@/lib/cluster/records/node-data';
+import { isLaunched } from '@/lib/core/topology/roles';
+import type { Settings } from '@/lib/operations/metadata-backup/server-items';
+import type { HostContext } from '@/lib/runs/action';
+import { type Candidates, directoriesOf, filesIn, isVolume } from './directories';
+import { lastRun } from './last-run';
+import { type Launch, launchesOf } from './launcher';
+import { differenceCommand, type Listing, listingCommand, parseListing } from './listing';
+import { learned, type Match, matches, recognised, refreshed } from './recognise';
+import { type ConfigSource, effectiveSettings, type Sources } from './sources';
+import { parseStartFiles, type StartFiles, startFilesCommand } from './start-files';
+import { isRefilled, putsOn, type Subject } from './subjects';
+
+const COMPARE_MS = 60_000;
+
+export interface NextStart extends Subject, StartFiles {
+  isRunning: boolean;
+  last: Launch;
+  next: Launch;
+  config: ConfigSource[];
+  settings: Settings;
+  /** What Deck knows of the node, including what it has just seen. */
+  record: DataRecord;
+  /** The remembered directories that the node would not find as they were. */
+  losses: Match[];
+  /** The others, where the node would find them. */
+  found: DataDirectory[];
+}
+
+export const isOn = (value = ''): boolean => /^(1|true)$/i.test(value);
+
+/** Updates the record of where a node's data is. The same command lists further directories and runs further tests. */
+export async function observe(
+  sources: Sources,
+  node: NodeArgs,
+  further: DataDirectory[] = [],
+  tests = '',
+): Promise<{ record: DataRecord; list: Listing; rows: string[][] }> {
+  const { alias, hostId } = node;
+  const stored = sources.recordOf(node);
+  const process = findNode((await sources.scan(node)).processes, node);
+  const ran = process && (await lastRun(sources, node, process));
+  const used = ran ? directoriesOf(node, ran.settings) : [];
+  const all = [...used.flat(), ...further, ...(stored?.directories ?? [])];
+  const command = `{\n${listingCommand(all)}\n${tests}\ntrue\n} 2>/dev/null`;
+  const remote = await hostOf(sources.ctx, hostId);
+  const output =
+    all.length > 0 || tests ? await runCheck(remote, command, `check the files of ${alias}`) : '';
+  const rows = output.split('\n').map((line) => line.split('\t'));
+  const list = parseListing(all, rows);
+  const known = refreshed(stored?.directories ?? [], list, !process);
+  const record = {
+    ...stored,
+    alias,
+    hostId,
+    directories: ran ? learned(known, used, list) : known,
+    ...(ran && { ran }),
+  };
+  if (ran || stored) await saveDataRecord(sources.cluster.id, record, stored);
+  return { record, list, rows };
+}
+
+/** While the original is still there, a copy is compared with all of it instead of a sample. */
+async function compared(remote: HostContext, match: Match, list: Listing): Promise<Match> {
+  const { known, at, verdict } = match;
+  const id = known.contents?.id;
+  if (!at || verdict !== 'same' || list(known)?.id !== id || list(at)?.id === id) return match;
+  const differing = await runCheck(remote, differenceCommand(known, at), `compare ${at.path}`, COMPARE_MS);
+  return differing.trim() ? { ...match, verdict: 'stale' } : match;
+}
+
+/** A node without chunks loses nothing by returning to directories that have some. */
+function returnsToData(known: DataDirectory[], used: Candidates[], list: Listing): boolean {
+  const volumes = known.filter(isVolume);
+  return (
+    volumes.length > 0 &&
+    volumes.every((dir) => dir.contents?.files.length === 0 && list(dir)?.id === dir.contents.id) &&
+    used.flat().some((dir) => isVolume(dir) && list(dir)?.files.length)
+  );
+}
+
+/** Data and compute nodes use their agent's certificate. */
+function keysOf(
+  { cluster }: Sources,
+  node: NodeArgs,
+  { enableHTTPS, keyPath }: Settings,
+): string | undefined {
+  const agent = cluster.installations.find(({ nodes }) =>
+    nodes.some(({ alias }) => alias === node.alias),
+  )?.agent;
+  const owner = isLaunched(node) ? node : agent;
+  return owner && isOn(enableHTTPS)
+    ? posix.resolve(pathsOf(node).data, keyPath || `${owner.alias}/keys`)
+    : undefined;
+}
+
+/** Works out a node's next start, with the subject's changes applied. Changes nothing on the hosts. Throws SSH errors. */
+export async function nextStart(sources: Sources, subject: Subject): Promise<NextStart> {
+  const { node, changes } = subject;
+  const remote = await hostOf(sources.ctx, node.hostId);
+  const [scan, config] = await Promise.all([sources.scan(node), sources.configOf(node, changes)]);
+  const process = findNode(scan.processes, node);
+  const stored = sources.recordOf(node);
+  const launches = await launchesOf(remote, node, process, scan);
+  const { last, next } = launches;
+  const settings = effectiveSettings(node, config[0]?.text, next.command);
+  const own = directoriesOf(node, settings);
+  // Deck's copy may be out of date. The check is repeated once the controllers are up.
+  const isGuess = config[0]?.from === 'stored';
+  const used = isGuess && stored?.ran ? [...own, ...directoriesOf(node, stored.ran.settings)] : own;
+  const written = (isGuess ? [] : own).flatMap(([dir, other]) =>
+    dir && (!other || !settings[dir.parameter]) && dir.parameter !== 'TDEKeyDir' ? [filesIn(dir)] : [],
+  );
+  const check = { node, last, next, process, written, keys: keysOf(sources, node, settings) };
+  const { record, list, rows } = await observe(sources, node, used.flat(), startFilesCommand(check, scan));
+  const puts = putsOn(node.hostId, changes);
+  const refilled = used.flat().filter((dir) => isRefilled(dir, puts));
+  const known = record.directories.filter(
+    (dir) => !refilled.some(({ parameter }) => parameter === dir.parameter),
+  );
+  const found = await Promise.all(matches(known, used, list).map((each) => compared(remote, each, list)));
+  const isRepair = returnsToData(known, used, list);
+  return {
+    ...subject,
+    ...parseStartFiles(rows),
+    ...launches,
+    isRunning: process !== undefined,
+    config,
+    settings,
+    record,
+    losses: found.filter(({ verdict }) => verdict === 'missing' || (verdict === 'stale' && !isRepair)),
+    found: recognised(found, list),
+  };
+}

@@ -1,0 +1,105 @@
+// Decides which hazards of a next start count for a plan, and how firmly.
+import 'server-only';
+import { dequal } from 'dequal';
+import pMap from 'p-map';
+import { about } from '@/lib/cluster/installations/launch/finding-subject';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { type AppError, isAppError } from '@/lib/core/errors';
+import { consentKeys, type Finding, isAccepted } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { planSteps } from '@/lib/runs/plan-schema';
+import { effectsOf } from '@/lib/runs/registry';
+import { configFindings, identityFindings } from './config-findings';
+import { dataFindings, lossLine } from './data-findings';
+import { accessFindings, licenceFindings, optionFindings, programFindings } from './file-findings';
+import { remembered } from './last-run';
+import { type NextStart, nextStart } from './next-start';
+import type { Scene } from './scene';
+import { effectiveSettings } from './sources';
+import { rewinds, type Subject } from './subjects';
+
+export const NODES_AT_ONCE = 12;
+
+export const unchecked = (node: NodeArgs, error: AppError): Finding =>
+  finding.warning('START-UNCHECKED', {
+    en: `Deck cannot check that ${node.alias} would start with its data. ${error.text.en}`,
+    zh: `Deck 无法检查 ${node.alias} 能否带着原有数据启动。${error.text.zh}`,
+    ...about(node),
+    accept: 'word',
+    remedy: {
+      en: 'Check that the host responds and that its data disks are mounted, then try again. Or confirm to go on without this check.',
+      zh: '请确认主机可以访问且数据盘已挂载，然后重试；也可确认后跳过此项检查。',
+    },
+  });
+
+/** Returns the hazards that make a start harmful. The others only make it fail. */
+export const harmsOf = ({ plan }: Scene, start: NextStart): Finding[] => [
+  ...identityFindings(start),
+  ...optionFindings(start),
+  ...dataFindings(start, rewinds(plan)),
+];
+
+async function hazardsOf(scene: Scene, start: NextStart): Promise<Finding[]> {
+  const { sources, version } = scene;
+  const nodes = sources.cluster.spec.nodes.filter(({ role }) => role !== 'agent').length;
+  // No node is stopped for a start that is certain to fail.
+  const isCertain = start.faults.some(({ fault }) => fault === 'executable');
+  const stops = planSteps(scene.plan).some((step) => effectsOf(step).stops.length > 0);
+  return [
+    ...programFindings(start).map(({ accept, ...rest }) => (isCertain && stops ? rest : { ...rest, accept })),
+    ...harmsOf(scene, start),
+    ...licenceFindings(start, { version, nodes }),
+    ...(await configFindings(sources, start, scene)),
+    ...accessFindings(start),
+  ];
+}
+
+/** A save answers only for the hazards that it adds, so it never keeps a repair from being saved. */
+async function addedBySave({ sources }: Scene, subject: Subject): Promise<Finding[]> {
+  const { node, changes } = subject;
+  const [planned] = await sources.configOf(node, changes).catch(() => []);
+  if (planned?.from !== 'plan') return [];
+  const [present] = await sources.configOf(node, []);
+  const [was, will] = [present, planned].map((file) => remembered(effectiveSettings(node, file?.text, [])));
+  if (dequal(was, will)) return [];
+  const before = await nextStart(sources, { ...subject, changes: [] });
+  const after = await nextStart(sources, subject);
+  const losses = after.losses.filter((loss) => !before.losses.map(lossLine).includes(lossLine(loss)));
+  const known = accessFindings(before).flatMap(consentKeys);
+  return [
+    ...dataFindings({ ...after, losses }, false),
+    ...accessFindings(after).filter((each) => !isAccepted(each, known)),
+  ];
+}
+
+async function findingsOn(scene: Scene, subject: Subject): Promise<Finding[]> {
+  const { purpose } = subject;
+  if (purpose === 'save') return addedBySave(scene, subject);
+  const start = await nextStart(scene.sources, subject);
+  if (purpose === 'move') return dataFindings(start, false);
+  if (purpose === 'restart') return hazardsOf(scene, start);
+  if (start.isRunning !== (purpose === 'stop')) return [];
+  if (purpose === 'follow') return dataFindings(start, false);
+  const hazards = await hazardsOf(scene, start);
+  // A stop may be urgent, and is often the first step of a repair.
+  const remedy = {
+    en: 'You can stop the node now. Deck checks this again before it starts the node.',
+    zh: '现在仍可停止该节点。Deck 会在启动它之前再次检查。',
+  };
+  return purpose === 'stop'
+    ? hazards.map((each) => ({ ...each, severity: 'warning', accept: 'read', remedy }))
+    : hazards;
+}
+
+/** Checks that each subject would start and find its data. */
+export async function reviewStarts(scene: Scene, subjects: Subject[]): Promise<Finding[]> {
+  const check = (subject: Subject): Promise<Finding[]> =>
+    findingsOn(scene, subject).catch((error: unknown) => {
+      scene.sources.ctx.signal.throwIfAborted();
+      if (!isAppError(error)) throw error;
+      return subject.purpose === 'stop' || subject.purpose === 'follow'
+        ? []
+        : [unchecked(subject.node, error)];
+    });
+  return (await pMap(subjects, check, { concurrency: NODES_AT_ONCE })).flat();
+}

@@ -1,0 +1,153 @@
+// A node stops or starts only if its next start would work and find its data (docs/adr/063-data-safety.md).
+import 'server-only';
+import pMap from 'p-map';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { dataRecords, forgetData, saveDataRecord } from '@/lib/cluster/records/node-data';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { downtimesOf } from '@/lib/cluster/workloads/downtimes';
+import { isAppError } from '@/lib/core/errors';
+import { isLaunched } from '@/lib/core/topology/roles';
+import type { ActionContext } from '@/lib/runs/action';
+import type { Hook, RunHooks } from '@/lib/runs/hooks';
+import type { Plan, PlanStep } from '@/lib/runs/plan';
+import { planSteps } from '@/lib/runs/plan-schema';
+import { effectsOf } from '@/lib/runs/registry';
+import { openFindings, requireAccepted, type SafetyRule } from '@/lib/runs/rules';
+import { backupTakenBy, noteGroupConfig } from './backup-config';
+import { learn } from './learn';
+import { nextStart } from './next-start';
+import { harmsOf, NODES_AT_ONCE, reviewStarts, unchecked } from './review';
+import { type Scene, sceneOf } from './scene';
+import { isRefilled, isSameNode, nodesThat, putsOn, savesConfig, subjectsOf } from './subjects';
+
+const touchedBy = (steps: PlanStep[]): string[] =>
+  steps.map(effectsOf).flatMap(({ stops, starts }) => [...stops, ...starts]);
+
+/** The last check, on the files as they are now. It leaves the record as the node will find things. */
+async function admit(scene: Scene, node: NodeArgs, isFollower: boolean): Promise<void> {
+  const { runId, clusterId, signal } = scene.sources.ctx;
+  const start = await nextStart(scene.sources, { node, purpose: 'start', changes: [] }).catch(
+    async (error: unknown) => {
+      signal.throwIfAborted();
+      if (!isAppError(error)) throw error;
+      if (!isFollower && (await openFindings(runId, [unchecked(node, error)])).length > 0) throw error;
+    },
+  );
+  if (!start || start.isRunning) return;
+  await requireAccepted(runId, harmsOf(scene, start));
+  await saveDataRecord(clusterId, { ...start.record, directories: start.found });
+}
+
+class StartHooks implements RunHooks {
+  /** The checks that several steps share, by the first of those steps. */
+  private readonly checks = new Map<PlanStep | undefined, Promise<void>>();
+  private readonly groups: { steps: PlanStep[]; isRound: boolean }[];
+  private noted: Promise<void> | undefined;
+  private forgotten: Promise<void> = Promise.resolve();
+
+  constructor(
+    private readonly plan: Plan,
+    private readonly pending: PlanStep[],
+  ) {
+    // Any later downtime of a plan that is not rolling is in the middle of a change.
+    const downtimes = downtimesOf(plan).filter(({ gate }, at) => gate || at === 0);
+    const all = planSteps(plan);
+    const firstStop = all.findIndex((step) => effectsOf(step).stops.length > 0);
+    this.groups = [
+      { steps: all.slice(0, firstStop < 0 ? undefined : firstStop).filter(savesConfig), isRound: false },
+      ...downtimes.map(({ steps, gate }) => ({ steps, isRound: gate !== undefined })),
+    ];
+  }
+
+  before(step: PlanStep): Hook | undefined {
+    const { starts, puts, joins } = effectsOf(step);
+    const group = this.groups.find(({ steps }) => steps.includes(step));
+    const backupId = group || backupTakenBy([step]) ? backupTakenBy(this.pending) : undefined;
+    if (!group && !backupId && starts.length + puts.length + joins.length === 0) return undefined;
+    return async (ctx) => {
+      if (backupId)
+        this.noted ??= resolveCluster(ctx.clusterId).then((cluster) =>
+          noteGroupConfig(ctx.runId, cluster, backupId),
+        );
+      if (group && !this.checks.has(group.steps[0]))
+        this.checks.set(
+          group.steps[0],
+          this.review(ctx, step, group.isRound ? touchedBy(group.steps) : undefined),
+        );
+      await Promise.all([this.noted, group && this.checks.get(group.steps[0])]);
+      this.forgotten = this.forgotten.then(() => this.forget(ctx, step));
+      await this.forgotten;
+      if (starts.length > 0) await this.beforeStart(ctx, step);
+      return undefined;
+    };
+  }
+
+  readonly after: Hook = async (ctx) => {
+    const steps = planSteps(this.plan);
+    const touched = touchedBy(steps);
+    if (touched.length === 0) return undefined;
+    const { sources, nodes } = await sceneOf(ctx, this.plan);
+    await learn(
+      sources,
+      nodes.filter(({ alias }) => touched.includes(alias)),
+    );
+    return undefined;
+  };
+
+  private async review(ctx: ActionContext, step: PlanStep, only?: string[]): Promise<void> {
+    const scene = await sceneOf(ctx, this.plan);
+    if (!scene.isDeployed) return;
+    const nodes = scene.nodes.filter(({ alias }) => only?.includes(alias) ?? true);
+    const subjects = subjectsOf(nodes, this.plan, this.pending.slice(this.pending.indexOf(step)));
+    await requireAccepted(ctx.runId, await reviewStarts(scene, subjects));
+  }
+
+  /** What the run itself replaces is not compared with its earlier content. */
+  private async forget({ clusterId }: ActionContext, step: PlanStep): Promise<void> {
+    await forgetData(clusterId, effectsOf(step).joins);
+    if (effectsOf(step).puts.length === 0) return;
+    for (const record of await dataRecords(clusterId)) {
+      const directories = record.directories.filter((dir) => !isRefilled(dir, putsOn(record.hostId, [step])));
+      if (directories.length < record.directories.length)
+        await saveDataRecord(clusterId, { ...record, directories });
+    }
+  }
+
+  private async beforeStart(ctx: ActionContext, step: PlanStep): Promise<void> {
+    const scene = await sceneOf(ctx, this.plan);
+    const { sources, nodes } = scene;
+    const started = nodesThat(step, 'starts');
+    const isNew = (node: NodeArgs): boolean => !nodes.some((each) => isSameNode(each, node));
+    const outdated = started.filter((node) => (isNew(node) || !scene.isDeployed) && sources.recordOf(node));
+    await forgetData(
+      ctx.clusterId,
+      outdated.map(({ alias }) => alias),
+    );
+    if (!scene.isDeployed) return;
+    const follows = ({ hostId, dir, role }: NodeArgs): boolean =>
+      !isLaunched({ role }) &&
+      started.some((agent) => agent.role === 'agent' && agent.hostId === hostId && agent.dir === dir);
+    const due = subjectsOf(nodes, this.plan, this.pending.slice(this.pending.indexOf(step)))
+      .filter(
+        ({ node, purpose }) =>
+          started.some((each) => isSameNode(each, node)) || (follows(node) && purpose !== 'save'),
+      )
+      .filter(({ node }) => sources.recordOf(node));
+    await pMap(due, ({ node }) => admit(scene, node, follows(node)), { concurrency: NODES_AT_ONCE });
+  }
+}
+
+export const nextStartRule: SafetyRule = {
+  name: 'next-start',
+  async review(ctx) {
+    const { plan, pending } = ctx;
+    if (touchedBy(pending).length === 0 && !pending.some(savesConfig)) return [];
+    const scene = await sceneOf(ctx, plan);
+    return scene.isDeployed ? reviewStarts(scene, subjectsOf(scene.nodes, plan, pending)) : [];
+  },
+  hooks: (plan, _hasBegun, wasDone) =>
+    new StartHooks(
+      plan,
+      planSteps(plan).filter(({ key }) => !wasDone(key)),
+    ),
+};

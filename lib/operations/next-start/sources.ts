@@ -1,0 +1,145 @@
+import 'server-only';
+import { readConfigText } from '@/lib/cluster/installations/config-text';
+import { fileOf } from '@/lib/cluster/installations/paths';
+import {
+  belongingTo,
+  parseScan,
+  type ScannedProcess,
+  scanCommand,
+} from '@/lib/cluster/installations/process/process-scan';
+import { unitsCommand } from '@/lib/cluster/installations/process/systemd-scan';
+import { hostOf, runCheck } from '@/lib/cluster/installations/remote';
+import { isWithin } from '@/lib/cluster/installations/sessions/identity';
+import { controllersOf } from '@/lib/cluster/records/layout';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import type { DataRecord } from '@/lib/cluster/records/node-data';
+import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import { configKeyOf, GROUP_KEYS } from '@/lib/cluster/revisions/documents';
+import { readGroup } from '@/lib/cluster/revisions/read-group';
+import { lastApplied } from '@/lib/cluster/revisions/store';
+import { quoteAll } from '@/lib/core/commands/quote';
+import { parameter } from '@/lib/core/config/catalogue';
+import { configFileOf, isLaunched, ROLE_FILES } from '@/lib/core/topology/roles';
+import { settingsOf } from '@/lib/operations/custom-files/named';
+import type { Settings } from '@/lib/operations/metadata-backup/server-items';
+import type { ActionContext } from '@/lib/runs/action';
+import type { PlanStep } from '@/lib/runs/plan';
+import { effectsOf } from '@/lib/runs/registry';
+import { groupConfigOf, raftRestoredBy } from './backup-config';
+import type { Scanned } from './launcher';
+import { putsOn } from './subjects';
+
+/** A config file as a node will read it. */
+export interface ConfigSource {
+  key: string;
+  /** Undefined if the file does not exist. */
+  text: string | undefined;
+  /** Its path, or its name if the Raft group has it. */
+  path: string;
+  /** `stored`: Deck's own copy, because the file's owner does not respond. */
+  from: 'host' | 'group' | 'plan' | 'backup' | 'stored';
+}
+
+export interface InstallationScan extends Scanned {
+  processes: ScannedProcess[];
+  login: string;
+  /** The host's clock, in seconds. */
+  now: number;
+  /** When each config file last changed, on that clock. */
+  changed: Map<string, number>;
+}
+
+/** Returns a node's settings under their current names. Its command line overrides its file. Pure. */
+export function effectiveSettings(node: NodeArgs, text: string | undefined, command: string[]): Settings {
+  const all = settingsOf({ ...node, start: { command } }, [{ key: configKeyOf(node), text: text ?? '' }]);
+  const current = (name: string): string =>
+    name === 'streamingHADir' ? 'streamingHALogDir' : (parameter(name)?.name ?? name);
+  return Object.fromEntries(all.map(({ name, value }) => [current(name), value]));
+}
+
+/** Reads what decides the starts of a cluster's nodes. One check reads each source once. */
+export class Sources {
+  private readonly read = new Map<string, Promise<unknown>>();
+
+  constructor(
+    readonly ctx: ActionContext,
+    readonly cluster: ResolvedCluster,
+    readonly records: DataRecord[],
+    /** The only controller, whose files the data nodes get their settings from. Undefined with a Raft group. */
+    private readonly soleController: NodeArgs | undefined = cluster.spec.ha
+      ? undefined
+      : controllersOf(cluster)[0],
+  ) {}
+
+  once<T>(key: string, load: () => Promise<T>): Promise<T> {
+    if (!this.read.has(key)) this.read.set(key, load());
+    return this.read.get(key) as Promise<T>;
+  }
+
+  recordOf({ alias, hostId }: NodeArgs): DataRecord | undefined {
+    return this.records.find((each) => each.alias === alias && each.hostId === hostId);
+  }
+
+  scan(node: NodeArgs): Promise<InstallationScan> {
+    return this.once(`scan ${node.hostId} ${node.dir}`, async () => {
+      const names = [...Object.values(ROLE_FILES).map(({ config }) => config), ...GROUP_KEYS];
+      const command = [
+        `stat -L -c 'CHANGED %.3Z %n' -- ${quoteAll(names.map((name) => fileOf(node, name)))} 2>/dev/null`,
+        unitsCommand(node),
+        `echo "LOGIN $(id -un)"; date +'NOW %s.%N'; read -r u _ </proc/uptime; echo "UPTIME $u"`,
+        scanCommand(node),
+      ].join('\n');
+      const output = await runCheck(await hostOf(this.ctx, node.hostId), command, 'list processes');
+      const login = /^LOGIN (.*)$/m.exec(output)?.[1] ?? '';
+      const changed = [...output.matchAll(/^CHANGED (\S+) (.*)$/gm)];
+      return {
+        output,
+        login,
+        root: login === 'root',
+        now: Number(/^NOW (.*)$/m.exec(output)?.[1]),
+        changed: new Map(changed.map(([, at = '', path = '']) => [path, Number(at.replace(',', '.'))])),
+        processes: belongingTo(parseScan(output)),
+      };
+    });
+  }
+
+  /** Returns the config files that a node reads after these steps. The first has its settings. */
+  async configOf(node: NodeArgs, changes: PlanStep[]): Promise<ConfigSource[]> {
+    if (!isLaunched(node)) return [await this.clusterCfg(changes)];
+    const own = await this.file(node, configKeyOf(node), configFileOf(node), changes);
+    const isRaft = effectiveSettings(node, own.text, []).dfsHAMode?.toLowerCase() === 'raft';
+    const shared = node.role === 'controller' && !isRaft ? GROUP_KEYS : [];
+    return [own, ...(await Promise.all(shared.map((key) => this.file(node, key, key, changes))))];
+  }
+
+  private async file(node: NodeArgs, key: string, name: string, changes: PlanStep[]): Promise<ConfigSource> {
+    const path = fileOf(node, name);
+    const textAt = (file: string): Promise<string | undefined> =>
+      this.once(`file ${node.hostId} ${file}`, async () =>
+        readConfigText(await hostOf(this.ctx, node.hostId), file),
+      );
+    const put = putsOn(node.hostId, changes).findLast((each) => isWithin(path, each.path));
+    if (put?.text !== undefined) return { key, path, text: put.text, from: 'plan' };
+    const copy =
+      put?.from && put.from.replace('<run>', this.ctx.runId || 'none') + path.slice(put.path.length);
+    const older = copy ? await textAt(copy) : undefined;
+    if (copy && older !== undefined) return { key, path: copy, text: older, from: 'backup' };
+    return { key, path, text: await textAt(path), from: 'host' };
+  }
+
+  private async clusterCfg(changes: PlanStep[]): Promise<ConfigSource> {
+    const key = 'cluster.cfg';
+    const { cluster, soleController } = this;
+    const as = (from: ConfigSource['from'], text?: string): ConfigSource => ({ key, path: key, text, from });
+    const stored = (): Promise<ConfigSource> =>
+      this.once('stored', async () =>
+        as('stored', (await lastApplied(cluster.id)).documents.find((each) => each.key === key)?.text ?? ''),
+      );
+    if (soleController) return this.file(soleController, key, key, changes).catch(stored);
+    const saved = changes.flatMap((step) => effectsOf(step).saves).findLast((each) => each.key === key);
+    if (saved) return as('plan', saved.text);
+    const backupId = raftRestoredBy(changes);
+    if (backupId) return as('backup', await this.once('backup', () => groupConfigOf(cluster.id, backupId)));
+    return this.once('group', () => readGroup(cluster).then(({ texts }) => as('group', texts[key]), stored));
+  }
+}

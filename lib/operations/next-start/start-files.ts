@@ -1,0 +1,164 @@
+// Tests on a host whether the files that a node needs at its start are there, and open to its user.
+import { posix } from 'node:path';
+import { fileOf, logOf, pathsOf } from '@/lib/cluster/installations/paths';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { isServer, type ServerProcess, valueAfter } from '@/lib/core/commands/processes';
+import { quote, shell } from '@/lib/core/commands/quote';
+import { configFileOf, isLaunched } from '@/lib/core/topology/roles';
+import type { Launch } from './launcher';
+import type { InstallationScan } from './sources';
+
+/** `option`: a path on the command line leads somewhere else. `swapped`: the executable is not the one that runs. */
+export type FileFault =
+  | 'executable'
+  | 'library'
+  | 'swapped'
+  | 'option'
+  | 'denied'
+  | 'full'
+  | 'no-logs'
+  | 'no-certificate'
+  | 'half-certificate'
+  | 'wrong-key';
+
+export interface StartFiles {
+  faults: { fault: FileFault; subject: string }[];
+  licence?: { path: string; changed: number; bytes: Buffer };
+}
+
+export interface FileCheck {
+  node: NodeArgs;
+  last: Launch;
+  next: Launch;
+  process: ServerProcess | undefined;
+  /** Directories that the node writes to, or creates. */
+  written: string[];
+  /** The directory of its certificate, if it serves HTTPS. */
+  keys: string | undefined;
+}
+
+const SAY = `say() { printf 'FAULT\\t%s\\t%s\\n' "$1" "$2"; }`;
+
+function executableOf({
+  node,
+  next: {
+    by,
+    command: [first = ''],
+    cwd,
+  },
+}: FileCheck): string {
+  return by && first.includes('/') ? posix.resolve(cwd, first) : pathsOf(node).binary;
+}
+
+function optionLines({ node, last, next }: FileCheck): string[] {
+  const { data, programs } = pathsOf(node);
+  const own: [option: string, path: string, fallback: string][] = [
+    ['-home', data, programs],
+    ['-config', fileOf(node, configFileOf(node)), 'dolphindb.cfg'],
+    ['-clusterConfig', fileOf(node, 'cluster.cfg'), 'cluster.cfg'],
+    ['-nodesFile', fileOf(node, 'cluster.nodes'), 'cluster.nodes'],
+  ];
+  return own.flatMap(([option, path, fallback]) => {
+    const [was, now] = [last, next].map(({ command, cwd }) =>
+      posix.resolve(cwd, valueAfter(command, option) ?? fallback),
+    );
+    const isUnset = [last, next].every(({ command }) => !command.includes(option));
+    return isUnset || now === was || now === path
+      ? []
+      : shell`[ ${now ?? ''} -ef ${path} ] || say option ${option}`;
+  });
+}
+
+function programLines(check: FileCheck): string[] {
+  const { process, node, next } = check;
+  const { programs, data, binary } = pathsOf(node);
+  const exe = executableOf(check);
+  const script = valueAfter(next.command, '-script');
+  const places = script ? [data, next.cwd, programs].map((dir) => posix.resolve(dir, script)) : [];
+  const lines = [
+    shell`[ -f ${exe} ] && [ -s ${exe} ] && [ -x ${exe} ] || say executable ${exe}`,
+    shell`[ ! -e ${exe} ] || [ ${exe} -ef ${binary} ] || say option ${exe}`,
+    ...(script
+      ? [
+          `${places.map((path) => shell`[ -f ${path} ]`).join(' || ')} || say library ${quote(places.at(-1) ?? '')}`,
+        ]
+      : []),
+  ];
+  if (!process?.exe || !isServer(process)) return lines;
+  const proc = `/proc/${process.pid}`;
+  return [
+    ...lines,
+    shell`[ ${`${proc}/exe`} -ef ${exe} ] || { cmp -s ${`${proc}/exe`} ${exe}; [ $? != 1 ] || say swapped ${exe}; }`,
+    // A process keeps running with libraries that were deleted.
+    `for f in $(awk '$7 == "(deleted)" && $6 ~ /[.]so/ && !seen[$6]++ {print $6}' ${proc}/maps); do [ -e "$f" ] || [ ! "\${f%/*}" -ef ${quote(programs)} ] || say library "$f"; done`,
+  ];
+}
+
+/** The private key stays on the host. */
+function certificateLines(dir: string): string[] {
+  return [
+    shell`c=${`${dir}/server.crt`} k=${`${dir}/serverPrivate.key`}`,
+    'if [ -e "$c" ] && [ -e "$k" ]; then',
+    '  [ ! -r "$k" ] || ! p=$(openssl x509 -noout -pubkey -in "$c") || [ "$p" = "$(openssl pkey -pubout -passin pass: -in "$k")" ] || say wrong-key "$k"',
+    'elif [ -e "$c" ]; then say half-certificate "$k"; elif [ -e "$k" ]; then say half-certificate "$c"; else say no-certificate "$c"; fi',
+  ];
+}
+
+function accessLines(check: FileCheck, { root, login }: InstallationScan): string[] {
+  const { node, next, written, keys } = check;
+  const user = node.project ? 'root' : next.user;
+  const read = [
+    ...(isLaunched(node) ? [fileOf(node, configFileOf(node))] : []),
+    ...(keys ? [`${keys}/serverPrivate.key`] : []),
+  ];
+  const exe = executableOf(check);
+  const tests = [
+    shell`for f in "$licence" ${read}; do [ ! -e "$f" ] || [ -r "$f" ] || say denied "$f"; done`,
+    shell`[ ! -f ${exe} ] || [ -x ${exe} ] || say denied ${exe}`,
+    `for d in ${shell`${[...written, logOf(node)]}`}; do while [ ! -e "\${d:-/}" ]; do d=\${d%/*}; done; [ -w "\${d:-/}" ] || say denied "\${d:-/}"; done`,
+  ].join('\n');
+  if (user === login) return [tests];
+  if (!user || !root) return [];
+  // Unlike su, chroot changes the user without opening a login session.
+  return [
+    shell`u=${user}; licence=$licence chroot --userspec="$(id -u "$u"):$(id -g "$u")" --groups="$(id -G "$u" | tr ' ' ,)" / sh -c ${`${SAY}\n${tests}`}`,
+  ];
+}
+
+export function startFilesCommand(check: FileCheck, scan: InstallationScan): string {
+  const { node, next, written, keys } = check;
+  const { data, programs } = pathsOf(node);
+  const logs = posix.dirname(logOf(node));
+  // The server searches its home, its working directory and the directory of its executable.
+  const searched = node.project
+    ? [programs]
+    : [isLaunched(node) ? data : `${data}/${node.alias}`, next.cwd, programs];
+  return [
+    SAY,
+    'PATH=$PATH:/usr/sbin:/sbin',
+    shell`for licence in ${searched.map((dir) => `${dir}/dolphindb.lic`)}; do [ ! -e "$licence" ] || break; done`,
+    `stat -L --printf 'LICENCE\\t%n\\t%.3Z\\t' "$licence" && head -c 65536 "$licence" | base64 -w0; echo`,
+    ...(node.project
+      ? []
+      : [...programLines(check), ...optionLines(check), shell`[ -d ${logs} ] || say no-logs ${logs}`]),
+    ...(keys ? certificateLines(keys) : []),
+    ...accessLines(check, scan),
+    shell`stat -f --printf 'SPACE\\t%n\\t%b\\t%a\\t%c\\t%d\\n' -- ${[...written, logs]}`,
+  ].join('\n');
+}
+
+export function parseStartFiles(rows: string[][]): StartFiles {
+  const faults = rows.flatMap(([tag, first = '', ...rest]): StartFiles['faults'] => {
+    if (tag === 'FAULT') return [{ fault: first as FileFault, subject: rest.join(' ') }];
+    const [blocks, freeBlocks, inodes, freeInodes] = rest.map(Number);
+    const isFull = tag === 'SPACE' && ((blocks && freeBlocks === 0) || (inodes && freeInodes === 0));
+    return isFull ? [{ fault: 'full', subject: first }] : [];
+  });
+  const [, path, changed = '', content = ''] = rows.find(([tag]) => tag === 'LICENCE') ?? [];
+  const licence = path && {
+    path,
+    changed: Number(changed.replace(',', '.')),
+    bytes: Buffer.from(content, 'base64'),
+  };
+  return { faults, ...(licence && { licence }) };
+}
