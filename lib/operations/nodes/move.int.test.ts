@@ -97,6 +97,20 @@ test('a move can be reverted with no rows lost when the new host dies after the 
   registerAction(replaceFiles);
   expect(await outcome(beginAccepting(operate('start'), { clusterId: id }, admin))).toBe('SETUP-SWITCHED');
   const { half } = await setupView(id);
+  const { findings } = await review(
+    nodes,
+    nodes.input.parse({
+      clusterId: id,
+      ...nothing,
+      start: true,
+      restart: 'later',
+      note: '',
+      undoes: half?.origin,
+    }),
+  );
+  expect(findings.filter(({ rule, accept }) => accept && /^RESTORE-|MOVE-STARTED/.test(rule))).toMatchObject([
+    { rule: 'RESTORE-UNCHECKED', covers: ['node2'] },
+  ]);
   expect((await ended(await change({ undoes: half?.origin }))).error).toBeUndefined();
   await expectRows(one);
   const { half: left, spec } = await setupView(id);

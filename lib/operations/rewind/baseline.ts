@@ -71,11 +71,7 @@ export const baselineHooks: RunHooksFactory = (plan, _hasBegun, wasDone) => {
     const isRetaken = earlier && first.args.consistency === 'stopped';
     if (!isRetaken && (await isCopied(ctx))) return;
     const controllers = controllersOf(await resolveCluster(ctx.clusterId));
-    const now = await readSnapshot(
-      ctx,
-      controllers,
-      late.includes(stage) ? { placement: earlier?.placement } : {},
-    );
+    const now = await readSnapshot(ctx, controllers, late.includes(stage) ? earlier?.placement : undefined);
     if (now) await saveObservation(ctx.runId, name, now);
   });
 };

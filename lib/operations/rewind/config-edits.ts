@@ -37,6 +37,7 @@ async function editsOf(
     const file = posix.join(item.path, path);
     const subject = `${remote.conn.address}:${file}`;
     const own = planned.get(file);
+    if (target.reverts && file === fileOf(copy, 'cluster.nodes')) return [];
     if (!target.restores && own === undefined) return [];
     if (own === undefined && !/\.(cfg|nodes)$/.test(path))
       return [{ subject, detail: saved.has(path) ? 'edited' : 'added' }];

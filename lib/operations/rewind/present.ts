@@ -3,7 +3,7 @@ import { ControllersArgs } from '@/lib/cluster/installations/args';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { runningOf } from '@/lib/cluster/rollout/running';
 import type { Finding } from '@/lib/core/finding';
-import { holdsData, holdsMetadata } from '@/lib/core/topology/roles';
+import { holdsMetadata } from '@/lib/core/topology/roles';
 import type { ActionContext } from '@/lib/runs/action';
 import { observation, saveObservation } from '@/lib/runs/observations';
 import type { PlanStep } from '@/lib/runs/plan';
@@ -71,11 +71,8 @@ async function ask(
   target: Target,
   placement: Snapshot['placement'],
 ): Promise<Snapshot | undefined> {
-  // New controllers get Deck's account before their data nodes start. A rejected password would not be sent again.
-  const online =
-    target.restores || placement ? undefined : stoppedNodes(stepsIn(target.window.stages)).filter(holdsData);
   for (const controllers of controllerSets(target)) {
-    const snapshot = await readSnapshot(ctx, controllers, { placement, online });
+    const snapshot = await readSnapshot(ctx, controllers, placement);
     if (snapshot) return snapshot;
   }
   return undefined;
@@ -151,7 +148,7 @@ export async function comparePresent(
   if (ran.length > 0) return { findings: [nodesRan(target, ran)] };
 
   const hasBegun = pending.length < stepsIn(target.window.stages).length;
-  const mayLead = target.metadata && due.some(holdsMetadata);
+  const mayLead = target.metadata && target.maySignIn && due.some(holdsMetadata);
   const live = mayLead ? await ask(ctx, target, hasBegun ? last?.snapshot.placement : undefined) : undefined;
   const mark = writeMark(listings);
   const reading = live ? { snapshot: live, mark } : last;

@@ -80,11 +80,11 @@ test('a restore names what was dropped, and its failure offers an undo that work
     'RESTORE-AWAY',
   ]);
 
+  await dropTable('dfs://dropped');
   await onHost(0, `echo 'chunkMetaDir=/opt/dolphindb/other' >> ${work}/config/cluster.cfg`);
   expect((await review(restore, input)).findings.map(({ rule }) => rule)).toContain('BACKUP-PLACES');
   await onHost(0, `sed -i '$d' ${work}/config/cluster.cfg`);
 
-  await dropTable('dfs://dropped');
   expect(questions(await review(restore, input))['RESTORE-CHUNKS-GONE']).toMatch(/^dfs:\/\/dropped: /);
   const failed = await ended(await beginAccepting(restore, input, admin));
   const undo = restore.input.parse({ clusterId, ...undoOf(await getRunPlan(failed.id))?.restore });

@@ -52,22 +52,16 @@ async function placementOf(session: DdbSession, count: number): Promise<Snapshot
   };
 }
 
-interface Options {
-  /** Kept from before the data nodes stopped, because a leader need not list the replicas of offline nodes. */
-  placement?: Snapshot['placement'];
-  /** Signs in only if one of these nodes is online. */
-  online?: NodeArgs[] | undefined;
-}
-
-/** Reads the cluster from the leader of these controllers. Returns undefined at once if there is none. */
+/**
+ * Reads the cluster from the leader of these controllers. Returns undefined at once if there is none. Pass the
+ * `placement` from before the data nodes stopped, because a leader need not list the replicas of offline nodes.
+ */
 export async function readSnapshot(
   ctx: ActionContext,
   controllers: NodeArgs[],
-  { placement, online }: Options = {},
+  placement?: Snapshot['placement'],
 ): Promise<Snapshot | undefined> {
-  const { leader, nodes } = await askControllers(controllers);
-  const isOffline = ({ alias }: NodeArgs): boolean => !nodes.some((row) => row.alias === alias && row.online);
-  if (!leader || online?.every(isOffline)) return undefined;
+  if (!(await askControllers(controllers)).leader) return undefined;
   const read = async (session: DdbSession): Promise<Snapshot> => {
     const { databases } = await readDataState(session, background);
     const count = databases.reduce((sum, { chunks }) => sum + chunks, 0);

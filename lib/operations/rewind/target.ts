@@ -6,6 +6,7 @@ import { metadataKinds } from '@/lib/operations/metadata-backup/kinds';
 import type { BackupItem, BackupManifest } from '@/lib/operations/metadata-backup/manifest';
 import { restoreBackup } from '@/lib/operations/metadata-backup/restore-backup';
 import { takeBackup } from '@/lib/operations/metadata-backup/take-backup';
+import { restoreAccounts } from '@/lib/operations/nodes/rebuild-metadata';
 import { recordSetup } from '@/lib/operations/nodes/record-setup';
 import { db } from '@/lib/platform/db/client';
 import type { ActionContext } from '@/lib/runs/action';
@@ -37,6 +38,10 @@ export interface Target {
   copies: Copy[];
   /** False if an old controller returns with the metadata that it kept. */
   restores: boolean;
+  /** The plan reverts another run's change of nodes. */
+  reverts: boolean;
+  /** False while new controllers lack Deck's account. Once rejected, its password would not be sent again. */
+  maySignIn: boolean;
   metadata: boolean;
   configuration: boolean;
   /** The plan of the run that took the backup. */
@@ -53,10 +58,16 @@ async function planOfRun(id: string | null | undefined): Promise<Plan | undefine
   return run ? storedPlan(run) : undefined;
 }
 
+async function lacksAccounts(runId: string): Promise<boolean> {
+  const where = { runId, key: restoreAccounts.name, status: { notIn: ['succeeded', 'skipped'] } };
+  return (await db().runStep.count({ where })) > 0;
+}
+
 export async function targetOf(ctx: ActionContext, plan: Plan, window: StopWindow): Promise<Target> {
   const restoring = stepsOf(plan, restoreBackup, lenient);
   const restores = restoring.length > 0;
-  const undone = await planOfRun(stepsOf(plan, recordSetup, lenient)[0]?.args.undoes);
+  const undoes = stepsOf(plan, recordSetup, lenient)[0]?.args.undoes;
+  const undone = await planOfRun(undoes);
   const steps = restores ? restoring : stepsOf(undone ?? plan, takeBackup, lenient);
   const backupId = steps[0]?.args.id ?? '';
   const copies = await Promise.all(
@@ -84,6 +95,8 @@ export async function targetOf(ctx: ActionContext, plan: Plan, window: StopWindo
     takenAt: (upgrade ?? row)?.createdAt,
     copies: copies.flat(),
     restores,
+    reverts: undone !== undefined,
+    maySignIn: !undoes || !(await lacksAccounts(undoes)),
     metadata: !restores || hasMetadata(items),
     configuration: items.some(({ kind }) => kind === 'configuration'),
     origin,
