@@ -47,7 +47,7 @@ const perhapsFaulty = new Set(hosts);
 export const killEverything = `
 for u in /etc/systemd/system/ddb*.service; do
   [ -f "$u" ] || continue
-  systemctl disable "\${u##*/}" 2>/dev/null; rm -f "$u"; systemctl daemon-reload; systemctl reset-failed 2>/dev/null
+  systemctl disable "\${u##*/}" 2>/dev/null; rm -rf "$u" "$u.d"; systemctl daemon-reload; systemctl reset-failed 2>/dev/null
 done
 for i in 1 2 3 4 5 6 7 8 9 10; do
   found=$(find /proc/[0-9]*/exe -maxdepth 0 -lname '*/server/dolphindb*' 2>/dev/null)

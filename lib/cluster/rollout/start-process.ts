@@ -2,6 +2,7 @@ import { NodeStepArgs } from '@/lib/cluster/installations/args';
 import { portTaken } from '@/lib/cluster/installations/host-facts';
 import { shownCommand } from '@/lib/cluster/installations/launch/own-commands';
 import { watchOwnOutput } from '@/lib/cluster/installations/launch/own-output';
+import { remnantsOn } from '@/lib/cluster/installations/launch/remnants';
 import {
   type ConfirmStart,
   defaultStartCommand,
@@ -17,6 +18,7 @@ import {
   collectEvidence,
   markOutputs,
   startError,
+  startedAsOther,
 } from '@/lib/cluster/installations/process/start-failure';
 import { hostOf } from '@/lib/cluster/installations/remote';
 import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
@@ -56,7 +58,10 @@ export async function startUnlessRunning(
     return undefined;
   }
   const [owner] = await portOwners(ctx, [node.port]);
-  if (owner) throw await portTaken(node, owner);
+  if (owner) {
+    const [remnant] = await remnantsOn(ctx, [node]);
+    throw remnant?.unit && remnant.process ? startedAsOther(remnant) : await portTaken(node, owner);
+  }
   const service = serviceOf(node);
   if (!service) return startProcess(ctx, node);
   await startService(ctx, node, service);

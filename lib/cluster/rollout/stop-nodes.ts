@@ -14,8 +14,9 @@ import { calledOn, errorLine } from '@/lib/runs/log-words';
 import { StopNodesArgs } from './args';
 import { withRoundSince } from './plan-time';
 import { askedAgain, stillOpen } from './round-steps';
-import { dueOf, type Running, runningOf } from './running';
+import { type Running, runningOf } from './running';
 import { stopNodesPreflight } from './stop-preflight';
+import { checkStopped, finishStop } from './stop-remnants';
 
 /** How long the leader gets to stop the nodes before Deck stops the processes directly. */
 const LEADER_MS = 30_000;
@@ -98,22 +99,22 @@ export const stopNodesAction: Action<StopNodesArgs> = {
       '# wait until their processes are gone',
     ],
   }),
-  async check(ctx, { nodes, round }) {
-    return (await dueOf(ctx, nodes, round)).length === 0 ? 'done' : 'needed';
-  },
+  check: (ctx, { nodes, round }) => checkStopped(ctx, nodes, round),
   async apply(ctx, args) {
     if (!args.again) await stillOpen(ctx, args.round);
     const until = deadlineOf(ctx);
     const running = await runningOf(ctx, args.nodes);
-    const asked = await askLeader(ctx, args, running);
+    const asked = running.length > 0 && (await askLeader(ctx, args, running));
     const after = asked
       ? await waitUntilGone(ctx, running, Math.min(until, performance.now() + LEADER_MS))
       : running;
     await terminateAll(ctx, after);
     const [first] = await waitUntilGone(ctx, after, until);
-    if (!first)
-      return ctx.log({ en: `${namesOf(args.nodes)}: stopped`, zh: `${namesOf(args.nodes, 'zh')}：已停止` });
-    const { output } = await collectEvidence(await hostOf(ctx, first.node.hostId), first.node);
-    throw stillRunning(first.node, first.process.pid, output.slice(-1500));
+    if (first) {
+      const { output } = await collectEvidence(await hostOf(ctx, first.node.hostId), first.node);
+      throw stillRunning(first.node, first.process.pid, output.slice(-1500));
+    }
+    await finishStop(ctx, args.nodes, until);
+    ctx.log({ en: `${namesOf(args.nodes)}: stopped`, zh: `${namesOf(args.nodes, 'zh')}：已停止` });
   },
 };

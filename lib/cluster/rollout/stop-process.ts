@@ -13,8 +13,9 @@ import type { Action, HostContext } from '@/lib/runs/action';
 import { type StopArgs, stopStepType } from './args';
 import { withRoundSince } from './plan-time';
 import { askedAgain, stillOpen } from './round-steps';
-import { dueOf, runningOf } from './running';
+import { runningOf } from './running';
 import { stopProcessPreflight } from './stop-preflight';
+import { checkStopped, finishStop } from './stop-remnants';
 
 async function stopContainer(ctx: HostContext, node: NodeArgs, process: ServerProcess): Promise<boolean> {
   await stopService(ctx, node, process);
@@ -39,18 +40,19 @@ function stopAction(role: 'controller' | 'agent'): Action<StopArgs> {
         '# wait until it is gone',
       ],
     }),
-    async check(ctx, { node, round }) {
-      return (await dueOf(ctx, [node], round)).length === 0 ? 'done' : 'needed';
-    },
+    check: (ctx, { node, round }) => checkStopped(ctx, [node], round),
     async apply(ctx, { node, round }) {
+      const until = deadlineOf(ctx);
       await stillOpen(ctx, round);
       const remote = await hostOf(ctx);
       const [running] = await runningOf(ctx, [node]);
-      if (!running) return;
-      const gone = await (serviceOf(node) ? stopContainer : stopProcess)(remote, node, running.process);
-      if (gone) return ctx.log({ en: `${node.alias} has stopped`, zh: `${node.alias} 已停止` });
-      const { output } = await collectEvidence(remote, node);
-      throw stillRunning(node, running.process.pid, output.slice(-1500));
+      const stop = serviceOf(node) ? stopContainer : stopProcess;
+      if (running && !(await stop(remote, node, running.process))) {
+        const { output } = await collectEvidence(remote, node);
+        throw stillRunning(node, running.process.pid, output.slice(-1500));
+      }
+      await finishStop(ctx, [node], until);
+      ctx.log({ en: `${node.alias} has stopped`, zh: `${node.alias} 已停止` });
     },
   };
 }

@@ -31,6 +31,8 @@ import { type HeldDirectory, standaloneInstallations } from './standalone-instal
 import { markerOf, scriptsOf } from './to-installations';
 
 const READ_MS = 10_000;
+/** A take-over by another Deck leaves no trace on the hosts, so a removal counts only for this long. */
+const JUST_REMOVED_MS = 60 * 60_000;
 
 export interface Seen {
   hosts: SeenHost[];
@@ -44,6 +46,8 @@ export interface Seen {
   /** Inventory hosts by the host names that the servers resolve to them. */
   named: Record<string, HostAt>;
   known: Known[];
+  /** The ids of the clusters that this Deck has just removed. */
+  justRemoved?: string[];
 }
 
 /** Scans a host for clusters. Read-only. */
@@ -125,6 +129,16 @@ function entriesOfServer(rows: Host[]): Map<string, string[]> {
   return new Map(groups.flatMap((same) => same.map(({ id }) => [id, same.map((host) => host.id)] as const)));
 }
 
+async function justRemoved(): Promise<string[]> {
+  const where = {
+    action: 'cluster.delete',
+    outcome: 'ok',
+    at: { gt: new Date(Date.now() - JUST_REMOVED_MS) },
+  };
+  const entries = await db().auditEntry.findMany({ where, select: { objectId: true } });
+  return entries.flatMap(({ objectId }) => objectId ?? []);
+}
+
 /** Finds clusters on inventory hosts by their running processes. Read-only. An unreachable host becomes a finding. Throws NOT-FOUND. */
 export async function discoverClusters(hostIds: readonly string[]): Promise<Seen> {
   const installations = { select: { hostId: true, dir: true } };
@@ -165,6 +179,7 @@ export async function discoverClusters(hostIds: readonly string[]): Promise<Seen
     clusters,
     findings: [...unreached, ...noticesOf(hosts, clusters)],
     known,
+    justRemoved: await justRemoved(),
     others: all.filter((host) => !chosen.includes(host)).map(({ address }) => address),
   };
 }

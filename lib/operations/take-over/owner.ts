@@ -38,7 +38,7 @@ function readMarker(text: string | undefined): Marker['cluster'][] {
   }
 }
 
-/** Even a cluster that this Deck released may since have been taken over by another Deck. */
+/** A cluster that this Deck removed some time ago may since have been taken over by another Deck. */
 function replaces(names: string[]): Finding {
   const name = [...new Set(names)].join(', ');
   return finding.warning('TAKE-DECK', {
@@ -103,7 +103,11 @@ function heldByServer({ name, serverPort, installations }: Known): Finding {
 }
 
 /** Determines which Deck owns a cluster, from the records on its hosts and this Deck's inventory. Pure. */
-export function ownerOf(cluster: FoundCluster, clusters: readonly Known[]): Owner {
+export function ownerOf(
+  cluster: FoundCluster,
+  clusters: readonly Known[],
+  justRemoved: readonly string[] = [],
+): Owner {
   const markers = cluster.installations.flatMap(({ host, at }) => readMarker(host.files[markerOf(at)]));
   const ids = [...new Set(markers.map(({ id }) => id))];
   const here = clusters.find(({ id, deployedAt, installations }) =>
@@ -116,13 +120,15 @@ export function ownerOf(cluster: FoundCluster, clusters: readonly Known[]): Owne
   if (here?.serverPort && !isStandalone(cluster.spec)) return { findings: [heldByServer(here)] };
   if (here) return { here: { id: here.id, name: here.name }, findings: [] };
   const [id] = ids;
+  const foreign = markers.filter((marker) => !justRemoved.includes(marker.id));
   // Installations that were copied with their records must not share one id.
   const isFree = ids.length === 1 && !clusters.some((each) => each.id === id);
   return {
     ...(isFree && id && { id }),
     ...(markers[0] && { name: markers[0].name }),
     findings: [
-      ...(markers.length > 0 ? [replaces(markers.map(({ name }) => name)), lost] : []),
+      ...(foreign.length > 0 ? [replaces(foreign.map(({ name }) => name))] : []),
+      ...(markers.length > 0 ? [lost] : []),
       ...damagedMarkers(cluster),
       ...heldServices(cluster),
     ],

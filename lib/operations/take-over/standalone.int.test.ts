@@ -100,6 +100,10 @@ test('a removed server is taken over again with its own id, backups and GBK conf
     beginAccepting(backup('manual'), { clusterId, mode: 'stop', programs: false, note: '' }, admin),
   );
   await deleteCluster({ id: clusterId, typed: 's8910' }, admin);
+  const rules = async () => (await scan(8910))?.findings.map(({ rule }) => rule);
+  expect(await rules()).not.toContain('TAKE-DECK');
+  await db().auditEntry.updateMany({ where: { action: 'cluster.delete' }, data: { at: new Date(0) } });
+  expect(await rules(), 'long after the removal').toContain('TAKE-DECK');
   expect(await take(8910)).toBe(clusterId);
   expect(await db().backup.count({ where: { clusterId } })).toBe(1);
   expect(JSON.stringify(await db().configRevision.findMany({ where: { clusterId } }))).toContain(

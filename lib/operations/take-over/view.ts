@@ -48,9 +48,9 @@ export interface DiscoveryView {
 /** Returns the findings that block a take-over or need confirmation. Pure. */
 export function validate(
   cluster: FoundCluster,
-  seen: Parameters<typeof validateFound>[1] & Pick<Seen, 'known'>,
+  seen: Parameters<typeof validateFound>[1] & Pick<Seen, 'known' | 'justRemoved'>,
 ) {
-  return [...validateFound(cluster, seen), ...ownerOf(cluster, seen.known).findings];
+  return [...validateFound(cluster, seen), ...ownerOf(cluster, seen.known, seen.justRemoved).findings];
 }
 
 const startedBy = (start: Start | undefined): StartedBy => {

@@ -43,7 +43,7 @@ async function waitForExit(
   return gone === true;
 }
 
-async function isAlive(ctx: HostContext, pid: number): Promise<boolean> {
+export async function isAlive(ctx: HostContext, pid: number): Promise<boolean> {
   const options = { timeoutMs: 20_000, signal: ctx.signal, check: false };
   return (await ctx.conn.exec(`grep -qas . /proc/${pid}/cmdline`, options)).exitCode === 0;
 }

@@ -5,8 +5,9 @@ import type { ServerProcess } from '@/lib/core/commands/processes';
 export const STAT_FILES = `stat -L -c 'FILE %d:%i %n' --`;
 
 /** Prints each `-config`, each `-home` and its parent, as `pathOf` spells them. */
-const NAMED_PATHS = String.raw`{i = index($0, ":"); p = substr($0, 1, i - 9); v = substr($0, i + 1)}
-p == q && (k == "-home" || k == "-config") {f = v ~ /^\// ? v : p "/cwd/" v; print f; if (k == "-home" && sub(/\/+[^\/]+\/*$/, "", f)) print f}
+const NAMED_PATHS = String.raw`function show(f) {print f; if (k == "-home" && sub(/\/+[^\/]+\/*$/, "", f)) print f}
+{i = index($0, ":"); p = substr($0, 1, i - 9); v = substr($0, i + 1)}
+p == q && (k == "-home" || k == "-config") {if (v ~ /^\//) {show(v); show(p "/root" v)} else show(p "/cwd/" v)}
 {k = v; q = p}`;
 /** Joins processes' sockets to the listeners from `ss` or from /proc/net/tcp, which is slower on a host with much memory. */
 const LISTENING = `function show(port, inode) {if (("socket:[" inode "]") in of) print "PORT " port of["socket:[" inode "]"]}
@@ -42,16 +43,18 @@ export const parsePorts = (output: string, pid: number): number[] =>
 export interface NamedPath {
   /** Resolved against the working directory, without following links. */
   absolute: string;
-  /** As `identityCommand` printed it. */
-  printed: string;
+  /** As `identityCommand` printed it. An absolute path is also followed from the process's root, which may be a chroot. */
+  printed: string[];
 }
 
-export const pathOf = ({ pid, cwd }: ServerProcess, given: string): NamedPath => ({
+export const pathOf = ({ pid, cwd, container }: ServerProcess, given: string): NamedPath => ({
   absolute: posix.resolve('/', cwd, given),
-  printed: given.startsWith('/') ? given : `/proc/${pid}/cwd/${given}`,
+  printed: given.startsWith('/')
+    ? [given, ...(container ? [] : [`/proc/${pid}/root${given}`])]
+    : [`/proc/${pid}/cwd/${given}`],
 });
 
 export const parentOf = ({ absolute, printed }: NamedPath): NamedPath => ({
   absolute: posix.dirname(absolute),
-  printed: printed.replace(/\/+[^/]+\/*$/, ''),
+  printed: printed.map((path) => path.replace(/\/+[^/]+\/*$/, '')),
 });

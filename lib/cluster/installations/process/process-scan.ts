@@ -91,7 +91,7 @@ export function parseScan(output: string): ProcessScan {
   const data = valueFor('DATA');
   const files = parseFiles(output);
   const isFile = ({ absolute, printed }: NamedPath, path: string) =>
-    absolute === path || (files.has(path) && files.get(printed) === files.get(path));
+    absolute === path || (files.has(path) && printed.some((each) => files.get(each) === files.get(path)));
   const hasHome = (process: ServerProcess): boolean => {
     const given = valueAfter(process.args, '-home');
     // Without -home, a server keeps its files beside its executable.

@@ -7,6 +7,7 @@ import { AppError } from '@/lib/core/errors';
 import type { Text } from '@/lib/core/text';
 import { redactLine } from '@/lib/protocols/dolphindb/redact';
 import type { HostContext } from '@/lib/runs/action';
+import { type Remnant, remnantsOn } from '../launch/remnants';
 import { runCheck } from '../remote';
 import { describeOwner } from './port-scan';
 import { portOwners, processOf } from './processes';
@@ -44,6 +45,8 @@ export interface Evidence {
   owners: string[];
   /** Mount points of the full disks that it writes to. */
   fullDisks: string[];
+  /** What runs in the node's place. */
+  remnant?: Remnant | undefined;
   /** The node was started on metadata that a newer version wrote. */
   newerMetadata?: boolean;
 }
@@ -62,7 +65,8 @@ export async function collectEvidence(ctx: HostContext, node: NodeArgs, before?:
   const owners = await portOwners(ctx, [node.port]);
   const fullDisks = parseFullDisks(await runCheck(ctx, fullDisksCommand(node), 'check for full disks'));
   const newer = 'newerMetadata' in Object(ctx.step.args) && ON_NEWER_METADATA;
-  return { output, owners: owners.map(describeOwner), fullDisks, ...newer };
+  const [remnant] = await remnantsOn(ctx, [node]);
+  return { output, owners: owners.map(describeOwner), fullDisks, remnant, ...newer };
 }
 
 /** Returns the last lines, without those that the start script's output repeats. */
@@ -93,10 +97,27 @@ const generalRemedy: Text = {
   zh: '请查看节点日志，排除原因后继续执行。',
 };
 
+/** Returns the error for a server that runs in a node's place with other paths or another port. */
+export function startedAsOther({ node, unit, seen }: Remnant): AppError {
+  const how = unit ? `“systemctl stop ${unit.unit}”` : 'SIGTERM';
+  return new AppError('START-UNIDENTIFIED', {
+    en: `A server is running in place of ${node.alias} on ${node.address}, but its executable, home directory, config file or port is not the node’s. It may have no data and accept the default password.`,
+    zh: `${node.address} 上有服务器进程代替 ${node.alias} 在运行，但其可执行文件、主目录、配置文件或端口与该节点不符。它可能没有数据，并且接受默认密码。`,
+    seen,
+    remedy: {
+      en: `Stop that process on the host with ${how}. Correct the unit, script or config file that starts the node, then resume the run. After editing a unit, run “systemctl daemon-reload”.`,
+      zh: `请在主机上用 ${how} 停止该进程，更正启动该节点的 unit、脚本或配置文件，再继续执行任务。修改 unit 后须执行“systemctl daemon-reload”。`,
+    },
+  });
+}
+
 /** Returns the error for a node that did not start, with the known cause's code and remedy if there is one. */
 export function startError(node: NodeArgs, failure: Failure, evidence: Evidence): AppError {
   const line = diagnose(evidence.output);
   const found = diskFull(evidence.fullDisks) ?? (evidence.newerMetadata ? onNewerMetadata(line) : line);
+  const { remnant } = evidence;
+  // A known cause, such as a taken port, shows that the node's own process did exit.
+  if (remnant?.process && (remnant.unit || !found)) return startedAsOther(remnant);
   const { code, text } = failures[failure];
   const cause = found?.cause;
   const told = line?.line.slice(0, 300);

@@ -52,12 +52,16 @@ async function clusterOf(
       cluster: { select: { name: true, spec: true } },
     },
   });
-  const here = all.filter(({ dir, places }) => isWithin(home, (places as InstallPaths | null)?.data ?? dir));
+  const own = all.find((each) => each.hostId === hostId && each.dir === ownDir);
+  // In a chroot, a node can report the path that its own cluster has on other hosts.
+  const here = all.filter(
+    ({ clusterId, dir, places }) =>
+      clusterId !== own?.clusterId && isWithin(home, (places as InstallPaths | null)?.data ?? dir),
+  );
   const other = here.find(({ cluster: { spec } }) =>
     ClusterSpec.safeParse(spec).data?.nodes.some((node) => node.host === address && node.port === port),
   );
   if (!other) return undefined;
-  const own = all.find((each) => each.hostId === hostId && each.dir === ownDir);
   return own && (await hasLimitedReaders(own.clusterId)) ? '' : other.cluster.name;
 }
 

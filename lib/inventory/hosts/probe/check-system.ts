@@ -4,7 +4,7 @@ import { sudoRemedy } from '@/lib/protocols/ssh/errors';
 import { clockAdvice } from './clock-advice';
 import type { HostFacts } from './facts-schema';
 import { MIN_PROCESSES } from './fix-commands';
-import { checkLogout } from './logout';
+import { checkLogout, checkSharedMemory } from './logout';
 import type { PlannedUse } from './planned-use';
 
 const GB = 1024 ** 3;
@@ -20,7 +20,14 @@ export function checkSystem(facts: HostFacts, plan: PlannedUse): Finding[] {
     ...checkKernel(facts),
     ...checkMemory(facts),
     // For containers, the engine sets these limits, and nodes do not run in Deck's session.
-    ...(plan.containers ? [] : [...checkOpenFiles(facts), ...checkProcesses(facts), ...checkLogout(facts)]),
+    ...(plan.containers
+      ? []
+      : [
+          ...checkOpenFiles(facts),
+          ...checkProcesses(facts),
+          ...checkLogout(facts),
+          ...checkSharedMemory(facts),
+        ]),
     ...checkClock(facts),
     ...checkRights(facts),
   ];

@@ -69,6 +69,8 @@ export const HostFacts = z.object({
   processes: z.object({ soft: z.number().nullable(), hard: z.number().nullable() }).optional(),
   /** Set if systemd-logind stops the processes of the login user when its session ends. */
   killedAtLogout: z.object({ user: z.string(), linger: z.boolean(), setting: z.string() }).optional(),
+  /** The login's user, if logind's `RemoveIPC` is on and that user does not linger. */
+  removesIpcOf: z.string().optional(),
   /** Offset of the host's clock from Deck's, with the bound of its error. */
   clock: z.object({
     offsetMs: z.number(),

@@ -9,9 +9,10 @@ import type { HostFacts } from './facts-schema';
 export const LOGOUT = [
   "_u=$(sed -n 's|.*/user-\\([0-9]*\\)\\.slice/session-.*|\\1|p' /proc/self/cgroup 2>/dev/null | head -n 1)",
   'if [ -n "$_u" ]; then _u=$(getent passwd "$_u" | cut -d: -f1); echo "SessionUser=$_u"',
+  '[ -e "/var/lib/systemd/linger/$_u" ] && echo StaysLoggedIn=yes',
   // Linger helps only if the user has a systemd of their own, which CentOS 7 lacks.
   '[ -e "/var/lib/systemd/linger/$_u" ] && XDG_RUNTIME_DIR=/run/user/$(id -u) timeout 5 systemd-run --user --scope --quiet true && echo Linger=yes',
-  "loginctl --version | sed -n 's/^systemd /Version=/p'; timeout 5 loginctl show-session | grep ^Kill; fi 2>/dev/null",
+  "loginctl --version | sed -n 's/^systemd /Version=/p'; timeout 5 loginctl show-session | grep -e ^Kill -e ^RemoveIPC; fi 2>/dev/null",
 ].join('\n');
 
 /** Parses the output of `LOGOUT`. Returns undefined unless logind stops the user's processes at logout; see logind.conf(5). */
@@ -30,6 +31,33 @@ export function parseLogout(text: string): HostFacts['killedAtLogout'] {
     linger: value('Linger') === 'yes',
     setting: only ? `KillOnlyUsers=${only}` : 'KillUserProcesses=yes',
   };
+}
+
+/** logind spares system users. */
+const FIRST_ORDINARY_UID = 1000;
+
+/** Parses the output of `LOGOUT`. Returns the session's user if `RemoveIPC` is on and that user does not linger. */
+export function parseRemoveIpc(text: string): string | undefined {
+  const removes = /^RemoveIPC=yes$/m.test(text) && !/^StaysLoggedIn=yes$/m.test(text);
+  return removes ? /^SessionUser=(.+)$/m.exec(text)?.[1] : undefined;
+}
+
+/** A note, because it is the default on many systems and few clusters use shared memory. */
+export function* checkSharedMemory({ removesIpcOf, user: { name, uid } }: HostFacts): Iterable<Finding> {
+  if (removesIpcOf !== name || uid < FIRST_ORDINARY_UID) return;
+  yield finding.info('H-SES-02', {
+    en: `systemd-logind deletes the shared memory of ${name} at that user’s last logout, which may be Deck’s.`,
+    zh: `systemd-logind 会在用户 ${name} 的最后一个会话（包括 Deck 的会话）结束时删除其共享内存。`,
+    seen: 'RemoveIPC=yes',
+    why: {
+      en: 'Tables made with createIPCInMemoryTable are kept in shared memory.',
+      zh: 'createIPCInMemoryTable 创建的表保存在共享内存中。',
+    },
+    remedy: {
+      en: `If you use such tables, run “sudo loginctl enable-linger ${name}” on the host.`,
+      zh: `如使用此类表，请在该主机上执行“sudo loginctl enable-linger ${name}”。`,
+    },
+  });
 }
 
 /** Reports that logind stops processes at logout: a note if Deck can start nodes outside its session, else a warning. */

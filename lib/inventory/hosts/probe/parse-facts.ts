@@ -3,7 +3,7 @@ import { parsePorts } from '@/lib/core/commands/ports';
 import { isServer, parseProcesses } from '@/lib/core/commands/processes';
 import { usableCores } from './cores';
 import type { HostFacts } from './facts-schema';
-import { parseLogout } from './logout';
+import { parseLogout, parseRemoveIpc } from './logout';
 import { sections } from './script';
 
 type Parsed = Omit<HostFacts, 'gatheredAt' | 'clock' | 'root'> & {
@@ -32,6 +32,7 @@ export function parseFacts(userOutput: string, rootOutput?: string): Parsed {
     openFiles: { soft: parseLimit(soft), hard: parseLimit(hard) },
     processes: softThreads ? { soft: parseLimit(softThreads), hard: parseLimit(hardThreads) } : undefined,
     killedAtLogout: parseLogout(text('logout')),
+    removesIpcOf: parseRemoveIpc(text('logout')),
     clock: parseClock(text('timezone')),
     user: { name, uid: Number.parseInt(uid, 10) || 0, home },
     tools: lines(text('tools')),

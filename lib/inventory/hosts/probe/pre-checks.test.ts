@@ -96,6 +96,13 @@ test.each<[string, Partial<HostFacts>, PlannedUse, string[]]>([
   ['few open files', { openFiles: { soft: 1024, hard: 4096 } }, {}, ['warning V-RES-12 raise-nofile']],
   ['few processes', { processes: { soft: 4096, hard: 63_000 } }, {}, ['warning H-LIM-01 raise-nproc']],
   ['unlimited processes', { processes: { soft: null, hard: null } }, {}, []],
+  [
+    'shared memory deleted at logout',
+    { removesIpcOf: 'ddb', user: { name: 'ddb', uid: 1000, home: '/' } },
+    {},
+    ['info H-SES-02'],
+  ],
+  ['the same for a system user', { removesIpcOf: 'ddb', user: { name: 'ddb', uid: 999, home: '/' } }, {}, []],
   ['processes killed at logout, with sudo', { killedAtLogout }, {}, ['info H-SES-01']],
   ['the same without sudo', { killedAtLogout, root: 'no' }, {}, ['warning H-SES-01', 'info H-SUD-01']],
   [

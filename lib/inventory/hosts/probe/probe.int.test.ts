@@ -153,19 +153,24 @@ describe('remedies', () => {
   test('warns that logind stops a user’s processes at logout, until the remedy is followed', async () => {
     const dir = '/etc/systemd/logind.conf.d';
     const restart = 'systemctl restart systemd-logind';
-    await onHost(0, `mkdir -p ${dir}; printf '[Login]\\nKillOnlyUsers=ops\\n' >${dir}/kill.conf; ${restart}`);
+    await onHost(
+      0,
+      `mkdir -p ${dir}; printf '[Login]\\nKillOnlyUsers=ops\\nRemoveIPC=yes\\n' >${dir}/kill.conf; ${restart}`,
+    );
     afterTest(
       0,
       `loginctl disable-linger ops; systemctl stop user@$(id -u ops); systemctl mask -q user@.service; rm ${dir}/kill.conf; ${restart}`,
     );
-    const found = async (user: 'ops' | 'dba') =>
+    const found = async (user: 'ops' | 'dba', code = 'H-SES-01') =>
       preChecks(await closeAfter(await connectAs(0, user), (conn) => gatherFacts(conn))).find(
-        ({ rule }) => rule === 'H-SES-01',
+        ({ rule }) => rule === code,
       );
     expect(await found('dba')).toBeUndefined();
+    expect(await found('ops', 'H-SES-02')).toMatchObject({ seen: 'RemoveIPC=yes' });
     const warning = await found('ops');
     expect(warning).toMatchObject({ severity: 'warning', seen: 'KillOnlyUsers=ops' });
     await onHost(0, /“(.*)”/.exec(warning?.remedy?.en ?? '')?.[1] ?? 'false');
+    expect(await found('ops', 'H-SES-02')).toBeUndefined();
     // The sandbox has no user services until they are unmasked.
     expect(await found('ops')).toMatchObject({ severity: 'warning' });
     await onHost(0, 'systemctl unmask -q user@.service; systemctl start user@$(id -u ops)');

@@ -1,0 +1,73 @@
+// Completes every stop step: the node's port must be closed, and its unit must no longer run.
+import { oneAtATime } from '@/lib/cluster/installations/launch/host-mutex';
+import { type Remnant, remnantsOn } from '@/lib/cluster/installations/launch/remnants';
+import { isAlive } from '@/lib/cluster/installations/launch/stop';
+import { disarm, removeOverride, stopUnit } from '@/lib/cluster/installations/launch/units';
+import { stillRunning, terminate } from '@/lib/cluster/installations/process/terminate';
+import { hostOf } from '@/lib/cluster/installations/remote';
+import { poll } from '@/lib/cluster/installations/wait';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { AppError } from '@/lib/core/errors';
+import { groupBy } from '@/lib/core/group-by';
+import type { ActionContext, HostContext } from '@/lib/runs/action';
+import type { RoundArgs } from './args';
+import { dueOf } from './running';
+
+async function remnantsOf(ctx: ActionContext, nodes: NodeArgs[]): Promise<Remnant[]> {
+  const hosts = [...groupBy(nodes, ({ hostId }) => hostId)];
+  return (await Promise.all(hosts.map(async ([id, own]) => remnantsOn(await hostOf(ctx, id), own)))).flat();
+}
+
+/** The `check` of a stop step. */
+export async function checkStopped(
+  ctx: ActionContext,
+  nodes: NodeArgs[],
+  round?: RoundArgs,
+): Promise<'done' | 'needed'> {
+  if ((await dueOf(ctx, nodes, round)).length > 0) return 'needed';
+  return (await remnantsOf(ctx, nodes)).length > 0 ? 'needed' : 'done';
+}
+
+function notStopped({ node, unit, seen }: Remnant): AppError {
+  return new AppError('STOP-UNIDENTIFIED', {
+    en: `${node.alias} on ${node.address} may still be running: a process ${unit ? `runs in ${unit.unit}` : `listens on port ${node.port}`}. Deck cannot confirm that it is this node, and has left it alone.`,
+    zh: `${node.address} 上的 ${node.alias} 可能仍在运行：${unit ? `${unit.unit} 中仍有进程` : `仍有进程在监听端口 ${node.port}`}。Deck 无法确认它就是该节点，因此未停止它。`,
+    seen,
+    remedy: {
+      en: `Check that process on the host, and stop it with ${unit ? `“systemctl stop ${unit.unit}”` : 'SIGTERM'}. Then resume the run.`,
+      zh: `请在主机上核实该进程，并用${unit ? `“systemctl stop ${unit.unit}”` : ' SIGTERM '}将其停止，再继续执行任务。`,
+    },
+  });
+}
+
+async function stopOwn(
+  ctx: HostContext,
+  { node, unit, process, seen }: Remnant,
+  until: number,
+): Promise<void> {
+  ctx.log({
+    en: `no process has the stored paths of ${node.alias}, so Deck stops what its service still runs (${seen})`,
+    zh: `没有进程与 ${node.alias} 已记录的路径相符，Deck 将停止其系统服务中仍在运行的内容（${seen}）`,
+  });
+  if (unit && !unit.gentle) await disarm(ctx, node, unit);
+  if (unit) await stopUnit(ctx, unit, !process);
+  if (process) {
+    if (process.pid !== unit?.mainPid) await terminate(ctx, [process]);
+    const gone = await poll(ctx, until, async () => ((await isAlive(ctx, process.pid)) ? undefined : true));
+    if (!gone) throw stillRunning(node, process.pid, seen);
+    if (unit) await stopUnit(ctx, unit, true);
+  }
+  if (unit && !unit.gentle) await removeOverride(ctx, unit);
+}
+
+/** Stops what the nodes' own units still run. Throws STOP-UNIDENTIFIED if anything else may be one of the nodes. */
+export async function finishStop(ctx: ActionContext, nodes: NodeArgs[], until: number): Promise<void> {
+  const found = await remnantsOf(ctx, nodes);
+  if (found.length === 0) return;
+  for (const remnant of found.filter(({ own }) => own))
+    await oneAtATime(remnant.node, async () =>
+      stopOwn(await hostOf(ctx, remnant.node.hostId), remnant, until),
+    );
+  const [left] = await remnantsOf(ctx, nodes);
+  if (left) throw notStopped(left);
+}
