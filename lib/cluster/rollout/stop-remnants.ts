@@ -34,8 +34,8 @@ function notStopped({ node, unit, seen }: Remnant): AppError {
     zh: `${node.address} 上的 ${node.alias} 可能仍在运行：${unit ? `${unit.unit} 中仍有进程` : `仍有进程在监听端口 ${node.port}`}。Deck 无法确认它就是该节点，因此未停止它。`,
     seen,
     remedy: {
-      en: `Check that process on the host, and stop it with ${unit ? `“systemctl stop ${unit.unit}”` : 'SIGTERM'}. Then resume the run.`,
-      zh: `请在主机上核实该进程，并用${unit ? `“systemctl stop ${unit.unit}”` : ' SIGTERM '}将其停止，再继续执行任务。`,
+      en: `Check that process on the host, and stop it with ${unit ? `“systemctl stop ${unit.unit}”` : 'SIGTERM'}. ${unit ? '' : 'If it belongs to another cluster, take that cluster over instead. '}Then resume the run.`,
+      zh: `请在主机上核实该进程，并用${unit ? `“systemctl stop ${unit.unit}”` : ' SIGTERM '}将其停止。${unit ? '' : '若它属于其他集群，请改为接管该集群。'}然后继续执行任务。`,
     },
   });
 }

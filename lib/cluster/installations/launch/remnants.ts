@@ -10,7 +10,7 @@ import { portOwners, scanProcesses } from '../process/processes';
 import { unitStateCommand } from '../process/systemd-scan';
 import { unitName } from '../process/systemd-unit';
 import { briefly } from '../remote';
-import { homeOf } from '../sessions/open-node';
+import { identityAt } from '../sessions/open-node';
 import { witness } from '../sessions/port-verifier';
 import { viewHost } from './inspect';
 import { canBeOwnUnit, serversIn, type UnitFacts } from './launcher';
@@ -92,9 +92,10 @@ async function onPort({ node, owner, table, processes, alike }: Sighting): Promi
   );
   if (isAlike && ofAgent?.alias === alias) return { ...remnant, own: true };
   if (await answers(node).catch(() => false)) return remnant;
-  const home = await homeOf({ alias, host, port }, ANSWER_MS);
-  if (home && (await witness()?.clusterOf(node, { alias, home })) !== undefined) return undefined;
-  return isAlike || (home && !owner.pid) ? remnant : undefined;
+  const told = await identityAt({ alias, host, port }, ANSWER_MS);
+  if (told && (told.alias !== alias || (await witness()?.clusterOf(node, told)) !== undefined))
+    return undefined;
+  return isAlike || (told && !owner.pid) ? remnant : undefined;
 }
 
 async function remnantOf(ctx: HostContext, node: NodeArgs, names: string[]): Promise<Remnant | undefined> {

@@ -29,15 +29,23 @@ async function queryIdentity(session: DdbSession, timeoutMs: number): Promise<Re
   return configured?.startsWith('/') ? { alias, home: configured } : { alias };
 }
 
-/** Returns the home directory that a node reports, for a host without SSH. Undefined if a different node responds, or none. */
-export async function homeOf({ alias, host, port }: Site, timeoutMs: number): Promise<string | undefined> {
+/** Returns what the server on a port says about itself, unverified. Undefined if none responds. */
+export async function identityAt(
+  { host, port }: Site,
+  timeoutMs: number,
+): Promise<ReportedIdentity | undefined> {
   try {
     const session = await openSession({ host, port, timeoutMs });
-    const found = await queryIdentity(session, timeoutMs).finally(() => session.close());
-    return found.alias === alias ? found.home : undefined;
+    return await queryIdentity(session, timeoutMs).finally(() => session.close());
   } catch {
     return undefined;
   }
+}
+
+/** Returns the home directory that a node reports, for a host without SSH. Undefined if a different node responds, or none. */
+export async function homeOf(site: Site, timeoutMs: number): Promise<string | undefined> {
+  const found = await identityAt(site, timeoutMs);
+  return found?.alias === site.alias ? found?.home : undefined;
 }
 
 function stranger(node: NodeArgs, found: ReportedIdentity, cluster: string | undefined): DdbError {
