@@ -108,9 +108,8 @@ test('a move can be reverted with no rows lost when the new host dies after the 
       undoes: half?.origin,
     }),
   );
-  expect(findings.filter(({ rule, accept }) => accept && /^RESTORE-|MOVE-STARTED/.test(rule))).toMatchObject([
-    { rule: 'RESTORE-UNCHECKED', covers: ['node2'] },
-  ]);
+  // Controllers have run on the new hosts, but nothing was written.
+  expect(findings.map(({ rule }) => rule)).not.toContain('SETUP-MOVE-STARTED');
   expect((await ended(await change({ undoes: half?.origin }))).error).toBeUndefined();
   await expectRows(one);
   const { half: left, spec } = await setupView(id);
