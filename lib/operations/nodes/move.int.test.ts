@@ -134,7 +134,7 @@ test('a move to three servers handles mount points, a link and an interruption, 
     },
   });
   const cut = await ended(await change(nodeChange));
-  expect(cut.status).toBe('cancelled');
+  expect(cut.status, JSON.stringify(cut.error)).toBe('cancelled');
   registerAction(moveNodeData);
   await resumeRun({ runId: cut.id, actor: admin });
   expect((await ended(cut.id)).error).toBeUndefined();

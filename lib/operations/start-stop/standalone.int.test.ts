@@ -1,10 +1,11 @@
 import { beforeAll, expect, test } from 'vitest';
 import { lastApplied } from '@/lib/cluster/revisions/store';
 import { configView } from '@/lib/cluster/revisions/view';
+import { addLicence } from '@/lib/inventory/licences/licences';
 import { db } from '@/lib/platform/db/client';
 import { askNode } from '@/lib/testing/data';
 import { ended } from '@/lib/testing/runs/plans';
-import { addresses } from '@/lib/testing/sandbox';
+import { addresses, licenceFile } from '@/lib/testing/sandbox';
 import { onHost, until } from '@/lib/testing/ssh/sandbox';
 import { deployStandalone } from '@/lib/testing/standalone';
 import { admin, beginAccepting, logOf, withWorld } from '@/lib/testing/world';
@@ -91,7 +92,7 @@ test('a file that a second server reads gets no new data directory, and other ch
     });
     return findings.find(({ rule }) => rule === 'CONFIG-SHARED-FILE')?.severity;
   }
-  const { id: licenceId } = await db().licence.findFirstOrThrow();
+  const licenceId = await addLicence({ fileName: 'dolphindb.lic', bytes: licenceFile('enterprise') }, admin);
   const licenceRules = async () =>
     (await review(licence, { clusterId, licenceId, restart: 'full' })).findings.map(({ rule }) => rule);
   expect(await licenceRules()).not.toContain('LICENCE-SHARED');
