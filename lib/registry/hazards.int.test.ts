@@ -1,0 +1,200 @@
+// @needs hosts=0
+// Crosses hazards with every operation and layout. The checks' commands run on real files and processes.
+import { appendFileSync, cpSync, existsSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { beforeAll, describe, expect, test, vi } from 'vitest';
+import { fileOf, pathsOf, startScriptOf } from '@/lib/cluster/installations/paths';
+import { controllersOf, dataHoldersOf, nodesIn } from '@/lib/cluster/records/layout';
+import * as group from '@/lib/cluster/revisions/read-group';
+import { AppError } from '@/lib/core/errors';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { configFileOf, launchedRoleOf } from '@/lib/core/topology/roles';
+import { standaloneSpec } from '@/lib/core/topology/standalone';
+import { observe } from '@/lib/operations/next-start/next-start';
+import { nextStartRule } from '@/lib/operations/next-start/rule';
+import { Sources } from '@/lib/operations/next-start/sources';
+import { planSteps } from '@/lib/runs/plan-schema';
+import { effectsOf } from '@/lib/runs/registry';
+import { withSharedAnswers } from '@/lib/runs/shared-answers';
+import { hosts } from '@/lib/testing/hosts';
+import { homeOf, licenceUntil, localCluster, put } from '@/lib/testing/local-cluster';
+import { localContext, localHost } from '@/lib/testing/local-host';
+import { STOPPING_PLANS } from '@/lib/testing/operations/stopping-plans';
+import { withDatabase } from '@/lib/testing/runs/with-database';
+import { operations } from './kinds';
+import { registerOperations } from './register';
+
+withDatabase();
+beforeAll(() => {
+  registerOperations();
+  // The first controller's copy stands for the Raft group.
+  vi.spyOn(group, 'readGroup').mockImplementation(async (cluster) => ({
+    texts: { 'cluster.cfg': readFileSync(fileOf(controllersOf(cluster)[0], 'cluster.cfg'), 'utf8') },
+  }));
+});
+
+const small = { dataNodesPerHost: 2, computeNodesPerHost: 0 };
+const LAYOUTS = {
+  standalone: () => localCluster(standaloneSpec(hosts(1)[0], 8848)),
+  'one controller': () => localCluster(defaultHaSpec(hosts(1), { ...small, ha: false })),
+  'high availability': () => localCluster(defaultHaSpec(hosts(1), { ...small, controllers: 3 })),
+  containers: () => localCluster(defaultHaSpec(hosts(1), { ...small, ha: false }), true),
+};
+
+function toolsFor(cluster) {
+  const [keeper] = controllersOf(cluster);
+  const [holder] = dataHoldersOf(cluster);
+  const own = fileOf(keeper, configFileOf(keeper));
+  return {
+    keeper,
+    storage: `${homeOf(holder)}/storage`,
+    disk: `${cluster.installDir}-disk`,
+    edit: (change) => put(own, change(readFileSync(own, 'utf8'))),
+    set: (line) =>
+      appendFileSync(
+        fileOf(keeper, configFileOf(holder)),
+        `${holder === keeper ? '' : `${holder.alias}.`}${line}\n`,
+      ),
+  };
+}
+
+const copy = (from, to) => cpSync(from, to, { recursive: true });
+const RESTORED = { restore: 'the backup repairs it', 'upgrade-rollback': 'the backup repairs it' };
+const REPLACED = {
+  containers: 'the executable is in the image',
+  upgrade: 'the new package repairs it',
+  'continue-upgrade': 'the new package repairs it',
+  'upgrade-rollback': 'the backup repairs it',
+};
+const MISSING = /START-DATA-MISSING|RESTORE-STORAGE-MOVED/;
+
+/** Each hazard with its finding, and the operations and layouts that must stay silent, with the reason. */
+const HAZARDS = [
+  ['nothing', undefined, () => {}],
+  [
+    'the same data through a link',
+    undefined,
+    ({ set, storage, disk }) => {
+      symlinkSync(storage, disk);
+      set(`volumes=${disk}`);
+    },
+  ],
+  [
+    'a complete copy and a further volume',
+    undefined,
+    ({ set, storage, disk }) => {
+      copy(storage, disk);
+      set(`volumes=${disk},${disk}2`);
+    },
+  ],
+  ['a disk that is not mounted', /START-DATA-MISSING/, ({ storage }) => rmSync(storage, { recursive: true })],
+  ['a new first volume', MISSING, ({ set, storage, disk }) => set(`volumes=${disk},${storage}`), RESTORED],
+  ['an empty redo directory', MISSING, ({ set, disk }) => set(`redoLogDir=${disk}`), RESTORED],
+  [
+    'an empty dfsMetaDir',
+    MISSING,
+    ({ edit, disk }) => edit((text) => `${text}dfsMetaDir=${disk}\n`),
+    RESTORED,
+  ],
+  [
+    'a stale copy',
+    /START-DATA-STALE|RESTORE-STORAGE-MOVED/,
+    ({ set, storage, disk }) => {
+      copy(storage, disk);
+      put(`${storage}/CHUNKS/prices/2/t/price.col`, 'new rows');
+      set(`volumes=${disk}`);
+    },
+    RESTORED,
+  ],
+  ['a blank first line', /START-CONFIG/, ({ edit }) => edit((text) => `\n${text}`), RESTORED],
+  [
+    'another alias',
+    /CONFIG-IDENTITY/,
+    ({ edit, keeper }) => edit((text) => text.replace(keeper.alias, 'other')),
+    RESTORED,
+  ],
+  [
+    'an expired licence',
+    /START-LICENCE/,
+    ({ keeper }) => put(pathsOf(keeper).licence, licenceUntil('2020.01.01')),
+    { licence: 'the new licence repairs it' },
+  ],
+  ['a deleted executable', /START-INSTALLATION/, ({ keeper }) => rmSync(pathsOf(keeper).binary), REPLACED],
+  [
+    'a certificate without its key',
+    /START-CERTIFICATE/,
+    ({ edit, keeper }) => {
+      put(`${homeOf(keeper)}/keys/server.crt`, '');
+      edit((text) => `${text}enableHTTPS=true\n`);
+    },
+    RESTORED,
+  ],
+  [
+    'another home in the launcher',
+    /LAUNCH-OPTIONS/,
+    ({ keeper, disk }) =>
+      put(
+        `${pathsOf(keeper).work}/${startScriptOf(launchedRoleOf(keeper))}`,
+        `nohup ${pathsOf(keeper).binary} -home ${disk} &`,
+      ),
+    { containers: 'a container has no start script' },
+  ],
+];
+
+function plansOf(cluster) {
+  return Object.entries(STOPPING_PLANS).flatMap(([kind, planned]) => {
+    const stages = typeof planned === 'string' ? planned : planned(cluster);
+    return typeof stages === 'string' ? [] : [{ version: 1, kind, stages }];
+  });
+}
+
+function contextOf(cluster) {
+  const conn = withSharedAnswers(localHost());
+  return { ...localContext(), runId: '', clusterId: cluster.id, connect: async () => conn };
+}
+
+const review = (ctx, plan) => nextStartRule.review({ ...ctx, plan, pending: planSteps(plan) });
+
+test('every operation has a plan or a reason', () => {
+  expect(Object.keys(STOPPING_PLANS).sort()).toEqual(Object.keys(operations).sort());
+});
+
+describe.each(Object.entries(LAYOUTS))('%s', (layout, create) => {
+  test.for(HAZARDS)('%s', async ([, rule, plant, silent = {}]) => {
+    const cluster = await create();
+    const sources = new Sources(contextOf(cluster), cluster, []);
+    for (const node of cluster.installations.flatMap(nodesIn)) await observe(sources, node);
+    for (const { path, from } of plansOf(cluster)
+      .flatMap(planSteps)
+      .flatMap((step) => effectsOf(step).puts))
+      if (from?.includes('/backups/') && existsSync(path)) copy(path, from);
+    plant(toolsFor(cluster));
+    const ctx = contextOf(cluster);
+    for (const plan of plansOf(cluster).toSorted(
+      (a, b) => Number(a.kind === 'start') - Number(b.kind === 'start'),
+    )) {
+      const { kind } = plan;
+      if (kind === 'start') await cluster.stop();
+      const found = await review(kind === 'start' ? contextOf(cluster) : ctx, plan);
+      if (!rule || silent[kind] || silent[layout]) expect.soft(found, kind).toEqual([]);
+      else {
+        const firmness = kind === 'stop' ? { severity: 'warning', accept: 'read' } : { severity: 'error' };
+        expect
+          .soft(
+            found.find((each) => rule.test(each.rule)),
+            kind,
+          )
+          .toMatchObject(firmness);
+      }
+    }
+  });
+
+  test('a host that cannot be checked', async () => {
+    const cluster = await create();
+    const connect = () => Promise.reject(new AppError('SSH-TIMEOUT', { en: 'No answer.', zh: '无响应。' }));
+    for (const plan of plansOf(cluster)) {
+      const found = await review({ ...contextOf(cluster), connect }, plan);
+      const asked = [...new Set(found.map(({ rule, accept }) => `${rule} ${accept}`))];
+      expect.soft(asked, plan.kind).toEqual(plan.kind === 'stop' ? [] : ['START-UNCHECKED word']);
+    }
+  });
+});

@@ -1,0 +1,138 @@
+// A plan of every operation that stops or starts nodes, or the reason why it has none.
+import { readFileSync } from 'node:fs';
+import { nodesIn } from '@/lib/cluster/records/layout';
+import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import { documentOf } from '@/lib/cluster/revisions/documents';
+import { fileLocations } from '@/lib/cluster/revisions/file-locations';
+import { withHighAvailability } from '@/lib/core/topology/high-availability';
+import { capabilitiesOf } from '@/lib/core/topology/roles';
+import { type Kind, operations } from '@/lib/registry/kinds';
+import type { PlanStage } from '@/lib/runs/plan';
+import { hosts } from '../hosts';
+import { decideNodes } from '../nodes';
+import { knownCluster, pulledImage, terms, zipOf } from './known';
+
+type Planned = string | ((cluster: ResolvedCluster) => PlanStage[] | string);
+
+const from = { version: '3.00.1', variant: '' };
+const aliasesOf = ({ installations }: ResolvedCluster): string[] =>
+  installations.flatMap(nodesIn).map(({ alias }) => alias);
+const running = (cluster: ResolvedCluster): object => ({
+  leader: null,
+  controllersUp: [],
+  online: aliasesOf(cluster),
+});
+const packageOf = ({ containerized }: ResolvedCluster): typeof pulledImage =>
+  containerized ? pulledImage : zipOf('3.00.2');
+
+/** Plans with the operation's own function. The facts are only those that plans read. */
+const planned =
+  (kind: Kind, input: object = {}, more: (cluster: ResolvedCluster) => object = () => ({})): Planned =>
+  (cluster) => {
+    const { plan, requires } = operations[kind];
+    if (requires && !capabilitiesOf(cluster.spec)[requires]) return 'the layout does not have this operation';
+    const settings = { ha: cluster.spec.ha, documents: [] };
+    const facts = {
+      ...running(cluster),
+      settings,
+      version: '',
+      prune: [],
+      method: 'own',
+      package: packageOf(cluster),
+      seen: { from, installations: [], hosts: [], leader: null },
+      backup: { id: 'b', settings, places: [] },
+      upgrade: { backupId: 'b', fromVersion: from.version, fromVariant: '' },
+      ...more(cluster),
+    };
+    return plan({
+      id: 'new',
+      at: '2026-01-01T00:00:00.000Z',
+      cluster,
+      input: { upgradeId: 'u', ...input },
+      facts,
+    } as never);
+  };
+
+/** Adds two controllers on new hosts, which needs a full stop. */
+function moreControllers(cluster: ResolvedCluster): PlanStage[] | string {
+  const { spec } = cluster;
+  if (!capabilitiesOf(spec).scaling) return 'the layout does not have this operation';
+  const joining = hosts(3).slice(1);
+  const add = joining.map(({ address }, at) => ({
+    alias: `added${at}`,
+    role: 'controller' as const,
+    host: address,
+    port: 8800,
+  }));
+  const known = knownCluster(spec, joining);
+  const all = { ...known, cluster, hosts: [...cluster.hosts, ...known.hosts], package: packageOf(cluster) };
+  const change = spec.ha ? { hosts: joining, add } : withHighAvailability(spec, joining);
+  const documents = fileLocations(cluster.installations).map(({ key, path }) =>
+    documentOf(key, readFileSync(path, 'utf8')),
+  );
+  const { plan, findings } = decideNodes(all, change, {
+    input: { rehearse: !spec.ha },
+    facts: { documents },
+  });
+  if (plan.stages.length === 0) throw new Error(findings.map(({ rule }) => rule).join());
+  return plan.stages;
+}
+
+const ONLINE = 'it works through running nodes';
+const FILES = 'it only reads, copies or deletes backups';
+const LATER = 'it restarts nothing; the restart that follows is checked';
+
+export const STOPPING_PLANS: Record<Kind, Planned> = {
+  deploy: 'its nodes have never run',
+  start: planned('start'),
+  stop: planned('stop'),
+  restart: planned('restart'),
+  'rolling-restart': planned('rolling-restart'),
+  configure: planned('configure', {}, (cluster) => ({
+    number: 2,
+    changes: [],
+    copies: [],
+    marked: [],
+    review: { restart: [] },
+    rolling: { seen: running(cluster) },
+  })),
+  'set-online': ONLINE,
+  setup: moreControllers,
+  'move-finalize': 'it deletes the copies that moved nodes left behind',
+  'restore-replicas': ONLINE,
+  'repair-replicas': ONLINE,
+  rebalance: ONLINE,
+  licence: planned('licence', { licenceId: 'l', restart: 'full' }, (cluster) => ({
+    sha256: 'a'.repeat(64),
+    candidate: terms,
+    prediction: { nodes: aliasesOf(cluster).map((alias) => ({ alias, way: 'restart' })) },
+    restart: running(cluster),
+  })),
+  backup: planned('backup', { mode: 'stop', programs: false, note: '' }),
+  'offsite-copy': FILES,
+  'offsite-fetch': FILES,
+  'verify-backup': FILES,
+  'delete-backup': FILES,
+  restore: planned('restore', { what: ['metadata', 'configuration'] }),
+  'table-restore': ONLINE,
+  'restore-drill': ONLINE,
+  'drop-kept-table': ONLINE,
+  'table-backup': ONLINE,
+  'delete-restore-point': FILES,
+  'verify-restore-point': FILES,
+  rehearse: ONLINE,
+  'server-move-backup': ONLINE,
+  'server-move-restore': ONLINE,
+  'services-install': LATER,
+  'services-enable': LATER,
+  'services-disable': LATER,
+  'services-remove': LATER,
+  'launch-commands': LATER,
+  'install-plugin': LATER,
+  'revert-plugin': LATER,
+  upgrade: planned('upgrade', { method: 'own' }),
+  'continue-upgrade': planned('continue-upgrade'),
+  'upgrade-rollback': planned('upgrade-rollback'),
+  'upgrade-finalize': FILES,
+  'upgrade-end': LATER,
+};
