@@ -47,7 +47,7 @@ function toolsFor(cluster) {
   return {
     keeper,
     storage: `${homeOf(holder)}/storage`,
-    disk: `${cluster.installDir}-disk`,
+    disk: `${cluster.installDir}/disk`,
     edit: (change) => put(own, change(readFileSync(own, 'utf8'))),
     set: (line) =>
       appendFileSync(
@@ -103,6 +103,12 @@ const HAZARDS = [
       put(`${storage}/CHUNKS/prices/2/t/price.col`, 'new rows');
       set(`volumes=${disk}`);
     },
+    RESTORED,
+  ],
+  [
+    'data in the spill directory',
+    /V-PTH-14/,
+    ({ set, storage }) => set(`tempResultsSpillDir=${storage}`),
     RESTORED,
   ],
   ['a blank first line', /START-CONFIG/, ({ edit }) => edit((text) => `\n${text}`), RESTORED],

@@ -35,7 +35,7 @@ export interface DataRecord {
   hostId: string;
   directories: DataDirectory[];
   /** The node's last process. `startedAt` is in seconds on its host's clock, and `settings` name its directories. */
-  ran?: { process: string; startedAt: number; user: string; settings: Record<string, string> };
+  ran?: { process: string; startedAt: number; settings: Record<string, string> };
 }
 
 export async function dataRecords(clusterId: string): Promise<DataRecord[]> {

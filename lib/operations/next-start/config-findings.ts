@@ -1,6 +1,8 @@
 // Applies the config checks to the files that nodes will start with.
 import 'server-only';
+import { posix } from 'node:path';
 import { about } from '@/lib/cluster/installations/launch/finding-subject';
+import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import { documentOf } from '@/lib/cluster/revisions/documents';
 import { findingsOf, newErrors } from '@/lib/cluster/revisions/findings';
 import { lastApplied, revisionAt } from '@/lib/cluster/revisions/store';
@@ -10,6 +12,7 @@ import { parseOwnSite, siteOf } from '@/lib/core/config/site';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { isLaunched } from '@/lib/core/topology/roles';
+import { filesIn } from './directories';
 import type { NextStart } from './next-start';
 import type { ConfigSource, Sources } from './sources';
 
@@ -34,6 +37,23 @@ export function identityFindings({ node, settings, config: [file] }: NextStart):
         en: `Set localSite back to port ${node.port} and alias ${node.alias}, in the listed file or the node’s start command. If the file is in a backup, choose another backup.`,
         zh: `请在所列文件或节点的启动命令中，将 localSite 的端口改回 ${node.port}、别名改回 ${node.alias}。若该文件位于备份中，请选择其他备份。`,
       },
+    }),
+  ];
+}
+
+/** The server empties this directory at every start. Pure. */
+export function spillFindings({ node, settings, found }: NextStart): Finding[] {
+  const spill = settings.tempResultsSpillDir ?? '';
+  const wiped = spill.startsWith('/')
+    ? found.map(filesIn).filter((path) => isWithin(path, posix.resolve(spill)))
+    : [];
+  if (wiped.length === 0) return [];
+  return [
+    finding.error('V-PTH-14', {
+      en: `${node.alias} empties tempResultsSpillDir at every start, and its data is in that directory.`,
+      zh: `${node.alias} 每次启动都会清空 tempResultsSpillDir，而其数据就在该目录中。`,
+      ...about(node),
+      seen: wiped.join('\n'),
     }),
   ];
 }

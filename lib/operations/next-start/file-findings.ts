@@ -135,11 +135,11 @@ export function licenceFindings(start: NextStart, licensed: Licensed): Finding[]
   return [
     finding.error('START-LICENCE', {
       en: `${node.alias} would not start, because its licence file on ${node.address} ${fault.en}.`,
-      zh: `${node.alias} 将无法启动：${node.address} 上的许可证文件${fault.zh}。`,
+      zh: `${node.alias} 将无法启动：${node.address} 上的授权许可文件${fault.zh}。`,
       ...evidence(start, [], [path]),
       remedy: {
         en: 'Replace the cluster’s licence in Deck, or put a valid licence at the listed path.',
-        zh: '请在 Deck 中更换集群的许可证，或将有效的许可证文件放到所列路径。',
+        zh: '请在 Deck 中更换集群的授权许可，或将有效的授权许可文件放到所列路径。',
       },
     }),
   ];

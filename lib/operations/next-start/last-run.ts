@@ -57,7 +57,6 @@ export async function lastRun(
   const ran = (settings: Settings): DataRecord['ran'] => ({
     process,
     startedAt,
-    user: running.user,
     settings: remembered(settings),
   });
   // An agent passes all settings on the command line.

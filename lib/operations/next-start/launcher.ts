@@ -1,4 +1,5 @@
 // The command line, user and working directory with which a node's launcher would start it.
+
 import { posix } from 'node:path';
 import { readConfigText } from '@/lib/cluster/installations/config-text';
 import { ownRecord } from '@/lib/cluster/installations/launch/records';
@@ -6,13 +7,14 @@ import { fromBytes } from '@/lib/cluster/installations/launch/settings';
 import { routeFor } from '@/lib/cluster/installations/launch/start-route';
 import { systemctl } from '@/lib/cluster/installations/launch/units';
 import { pathsOf, startScriptOf } from '@/lib/cluster/installations/paths';
+import { isRole, type ScannedProcess } from '@/lib/cluster/installations/process/process-scan';
 import { parseUnits } from '@/lib/cluster/installations/process/systemd-scan';
 import { usualCommand } from '@/lib/cluster/installations/process/systemd-unit';
 import { runCheck } from '@/lib/cluster/installations/remote';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import type { ServerProcess } from '@/lib/core/commands/processes';
 import { isLaunched, launchedRoleOf } from '@/lib/core/topology/roles';
 import type { HostContext } from '@/lib/runs/action';
+import type { InstallationScan } from './sources';
 
 export interface Launch {
   /** Values may be secret. */
@@ -41,21 +43,16 @@ const valueIn = (unit: string, key: string): string | undefined =>
     .at(-1)?.[1]
     ?.trim();
 
-/** What the process scan of an installation printed. */
-export interface Scanned {
-  output: string;
-  root: boolean;
-}
-
 /** Returns how a node last ran and how it would start now. A launcher that Deck cannot read counts as unchanged. */
 export async function launchesOf(
   ctx: HostContext,
   node: NodeArgs,
-  process: ServerProcess | undefined,
-  { output, root }: Scanned,
+  process: ScannedProcess | undefined,
+  { output, root, now, changed, processes }: InstallationScan,
 ): Promise<{ last: Launch; next: Launch }> {
   const { work } = pathsOf(node);
-  if (!isLaunched(node)) return unchanged({ command: [], cwd: work, user: process?.user });
+  if (!isLaunched(node))
+    return unchanged({ command: [], cwd: work, user: processes.find(isRole('agent'))?.user });
   if (node.project) return unchanged({ command: process?.args ?? [], cwd: work });
   const record = await ownRecord(ctx, node);
   const last: Launch = {
@@ -72,7 +69,9 @@ export async function launchesOf(
     uptime: 0,
   });
   const script = `${work}/${startScriptOf(launchedRoleOf(node))}`;
+  const startedAt = process ? now - process.ageMs / 1000 : (record?.settings.startedAt ?? 0);
   const fromScript = async (): Promise<Partial<Launch>> => {
+    if ((changed.get(script) ?? 0) <= startedAt) return {};
     const command = commandIn((await readConfigText(ctx, script).catch(() => undefined)) ?? '');
     return command ? { command, by: script } : {};
   };

@@ -1,5 +1,4 @@
 import { beforeAll, expect, test } from 'vitest';
-import { Client } from '@/e2e/simulator/testing/client';
 import { examineIntent } from '@/lib/change-control/subject';
 import { dataRecords, forgetData } from '@/lib/cluster/records/node-data';
 import { stopNodesAction } from '@/lib/cluster/rollout/stop-nodes';
@@ -35,8 +34,8 @@ const rows = async () =>
 
 /** Saves a line as DolphinDB's own console does. */
 async function saveOutside(line) {
-  const client = await Client.connect(`${(await leader()).host}:8800`);
-  await client.ask('saveClusterNodesConfigs', [...(await groupLines()), line]).finally(() => client.close());
+  const lines = JSON.stringify([...(await groupLines()), line]);
+  await askNode((await leader()).host, 8800, `saveClusterNodesConfigs(${lines})\n1`);
 }
 
 beforeAll(async () => {

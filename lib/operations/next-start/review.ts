@@ -9,7 +9,7 @@ import { consentKeys, type Finding, isAccepted } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
-import { configFindings, identityFindings } from './config-findings';
+import { configFindings, identityFindings, spillFindings } from './config-findings';
 import { dataFindings, lossLine } from './data-findings';
 import { accessFindings, licenceFindings, optionFindings, programFindings } from './file-findings';
 import { remembered } from './last-run';
@@ -35,6 +35,7 @@ export const unchecked = (node: NodeArgs, error: AppError): Finding =>
 /** Returns the hazards that make a start harmful. The others only make it fail. */
 export const harmsOf = ({ plan }: Scene, start: NextStart): Finding[] => [
   ...identityFindings(start),
+  ...spillFindings(start),
   ...optionFindings(start),
   ...dataFindings(start, rewinds(plan)),
 ];

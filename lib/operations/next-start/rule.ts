@@ -1,12 +1,15 @@
 // A node stops or starts only if its next start would work and find its data (docs/adr/063-data-safety.md).
 import 'server-only';
 import pMap from 'p-map';
+import { fileOf } from '@/lib/cluster/installations/paths';
+import { findNode } from '@/lib/cluster/installations/process/process-scan';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { dataRecords, forgetData, saveDataRecord } from '@/lib/cluster/records/node-data';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { downtimesOf } from '@/lib/cluster/workloads/downtimes';
 import { isAppError } from '@/lib/core/errors';
 import { isLaunched } from '@/lib/core/topology/roles';
+import { reloadConfig } from '@/lib/operations/configure/reload-config';
 import type { ActionContext } from '@/lib/runs/action';
 import type { Hook, RunHooks } from '@/lib/runs/hooks';
 import type { Plan, PlanStep } from '@/lib/runs/plan';
@@ -36,6 +39,21 @@ async function admit(scene: Scene, node: NodeArgs, isFollower: boolean): Promise
   if (!start || start.isRunning) return;
   await requireAccepted(runId, harmsOf(scene, start));
   await saveDataRecord(clusterId, { ...start.record, directories: start.found });
+}
+
+/** A single controller starts nodes with the cluster.cfg that it last loaded, which must be the file that was checked. */
+async function reloadIfEdited({ sources }: Scene): Promise<void> {
+  const { ctx, soleController: node } = sources;
+  if (!node) return;
+  try {
+    const { now, changed, processes } = await sources.scan(node);
+    const startedAt = now - (findNode(processes, node)?.ageMs ?? 0) / 1000;
+    if ((changed.get(fileOf(node, 'cluster.cfg')) ?? 0) > startedAt)
+      await reloadConfig.apply(ctx, { clusterId: ctx.clusterId, controllers: [node] });
+  } catch (error) {
+    if (!isAppError(error)) throw error;
+    ctx.log(error.text, 'err');
+  }
 }
 
 class StartHooks implements RunHooks {
@@ -134,6 +152,7 @@ class StartHooks implements RunHooks {
       )
       .filter(({ node }) => sources.recordOf(node));
     await pMap(due, ({ node }) => admit(scene, node, follows(node)), { concurrency: NODES_AT_ONCE });
+    if (!started.every(isLaunched)) await reloadIfEdited(scene);
   }
 }
 

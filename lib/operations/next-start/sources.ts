@@ -1,6 +1,6 @@
 import 'server-only';
 import { readConfigText } from '@/lib/cluster/installations/config-text';
-import { fileOf } from '@/lib/cluster/installations/paths';
+import { fileOf, pathsOf } from '@/lib/cluster/installations/paths';
 import {
   belongingTo,
   parseScan,
@@ -26,7 +26,6 @@ import type { ActionContext } from '@/lib/runs/action';
 import type { PlanStep } from '@/lib/runs/plan';
 import { effectsOf } from '@/lib/runs/registry';
 import { groupConfigOf, raftRestoredBy } from './backup-config';
-import type { Scanned } from './launcher';
 import { putsOn } from './subjects';
 
 /** A config file as a node will read it. */
@@ -40,12 +39,14 @@ export interface ConfigSource {
   from: 'host' | 'group' | 'plan' | 'backup' | 'stored';
 }
 
-export interface InstallationScan extends Scanned {
+export interface InstallationScan {
+  output: string;
+  root: boolean;
   processes: ScannedProcess[];
   login: string;
   /** The host's clock, in seconds. */
   now: number;
-  /** When each config file last changed, on that clock. */
+  /** When each config file and start script last changed, on that clock. */
   changed: Map<string, number>;
 }
 
@@ -66,9 +67,7 @@ export class Sources {
     readonly cluster: ResolvedCluster,
     readonly records: DataRecord[],
     /** The only controller, whose files the data nodes get their settings from. Undefined with a Raft group. */
-    private readonly soleController: NodeArgs | undefined = cluster.spec.ha
-      ? undefined
-      : controllersOf(cluster)[0],
+    readonly soleController: NodeArgs | undefined = cluster.spec.ha ? undefined : controllersOf(cluster)[0],
   ) {}
 
   once<T>(key: string, load: () => Promise<T>): Promise<T> {
@@ -83,8 +82,9 @@ export class Sources {
   scan(node: NodeArgs): Promise<InstallationScan> {
     return this.once(`scan ${node.hostId} ${node.dir}`, async () => {
       const names = [...Object.values(ROLE_FILES).map(({ config }) => config), ...GROUP_KEYS];
+      const scripts = Object.values(ROLE_FILES).map(({ script }) => `${pathsOf(node).work}/${script}`);
       const command = [
-        `stat -L -c 'CHANGED %.3Z %n' -- ${quoteAll(names.map((name) => fileOf(node, name)))} 2>/dev/null`,
+        `stat -L -c 'CHANGED %.3Z %n' -- ${quoteAll([...names.map((name) => fileOf(node, name)), ...scripts])} 2>/dev/null`,
         unitsCommand(node),
         `echo "LOGIN $(id -un)"; date +'NOW %s.%N'; read -r u _ </proc/uptime; echo "UPTIME $u"`,
         scanCommand(node),
