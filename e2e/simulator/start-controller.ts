@@ -115,6 +115,7 @@ function soloGroup(node: Node, dfsMeta: string): SoloGroup {
  * kept.
  */
 function writeBackFiles(node: Node, next: GroupState, before: GroupState): void {
+  if (JSON.stringify(next.databases) !== JSON.stringify(before.databases)) return;
   const { nodes, clusterConfig } = node.files;
   if (nodes && next.nodes.join('\n') !== before.nodes.join('\n')) writeDurably(nodes, nodesText(next.nodes));
   const onDisk =
