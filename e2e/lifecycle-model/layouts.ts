@@ -1,0 +1,31 @@
+// The smallest cluster of each layout.
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
+import { standaloneSpec } from '@/lib/core/topology/standalone';
+import { addresses } from '@/lib/testing/sandbox';
+
+/** Only the patch can run beside the first version. The next one converts the metadata. */
+export const VERSIONS = { first: '3.00.2', patch: '3.00.2.1', next: '3.00.3' };
+export const SERVERS = addresses.slice(0, 3).map((address, at) => ({ name: `P${at + 1}`, address }));
+
+function onThreeHosts(): ClusterSpec {
+  const spec = defaultHaSpec(SERVERS, { computeNodesPerHost: 0 });
+  // The third host has room for a data node to move to.
+  return { ...spec, nodes: spec.nodes.filter(({ alias }) => !['agent3', 'datanode3'].includes(alias)) };
+}
+
+/** Successive seeds of a layout take its `long` steps in turn, so that 20 seeds cover all of them. */
+export const LAYOUTS = [
+  { name: 'standalone', spec: () => standaloneSpec(SERVERS[0]!), long: ['upgrade', 'restore'] },
+  {
+    name: 'one controller',
+    spec: () => defaultHaSpec(SERVERS.slice(0, 2), { computeNodesPerHost: 0 }),
+    long: ['restore', 'rehearseHa', 'enableHa', 'upgrade', 'grow'],
+  },
+  { name: 'HA', spec: onThreeHosts, long: ['upgrade', 'grow', 'move', 'restore'] },
+  {
+    name: 'HA on one host',
+    spec: () => defaultHaSpec(SERVERS.slice(0, 1), { ha: true }),
+    long: ['move', 'upgrade', 'move', 'restore'],
+  },
+] as const;

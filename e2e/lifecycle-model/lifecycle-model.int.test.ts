@@ -1,0 +1,89 @@
+import { beforeAll, describe, expect, test } from 'vitest';
+import { setBackupStore } from '@/lib/operations/metadata-backup/backup-store';
+import { backupRecords } from '@/lib/operations/metadata-backup/store';
+import { learnCluster } from '@/lib/operations/next-start/learn';
+import { db } from '@/lib/platform/db/client';
+import { buildPackage, packageOf } from '@/lib/testing/packages';
+import { deployCluster, giveProgram, withNodesWorld } from '@/lib/testing/world';
+import { picker } from '../hand-built/random';
+import { Administrator } from './administrator';
+import { Hosts } from './hosts';
+import { LAYOUTS, VERSIONS } from './layouts';
+import { Model } from './model';
+import { type Step, steps } from './steps';
+
+/** Such as `7` or `1-20,25`. */
+const seeds = (process.env.LIFECYCLE_SEEDS ?? '2').split(',').flatMap((range) => {
+  const [from = 0, to = from] = range.split('-').map(Number);
+  return Array.from({ length: to - from + 1 }, (_, at) => from + at);
+});
+const rounds = Number(process.env.LIFECYCLE_ROUNDS ?? 1);
+const SHORT: Step[] = ['restart', 'configure', 'stopAndStart', 'rollingRestart', 'reboot'];
+
+const inTurn = <T>(values: readonly T[], turn: number): T => values[turn % values.length] as T;
+
+async function deploy({ spec }: (typeof LAYOUTS)[number]): Promise<string> {
+  setBackupStore(backupRecords);
+  const first = packageOf(VERSIONS.first);
+  const clusterId = await deployCluster('demo', '/opt/dolphindb', spec(), first);
+  await giveProgram(clusterId, first);
+  for (const { id, version, fileName, sha256 = null } of [VERSIONS.patch, VERSIONS.next].map(packageOf))
+    await db().package.create({
+      data: { id, version, fileName, sha256, source: 'upload', createdBy: 'anna' },
+    });
+  return clusterId;
+}
+
+async function furnish(admin: Administrator): Promise<void> {
+  const { clients, hosts, model, pick } = admin;
+  await admin.listNodes();
+  const missingChunks = pick(['refuse', 'start']);
+  model.note(`nodes with missing chunks: ${missingChunks}`);
+  await hosts.each(
+    hosts.dataNodes(),
+    () => `echo '${JSON.stringify({ missingChunks })}' > simulator-chunks.json`,
+  );
+  await clients.create('olap', 'OLAP');
+  await clients.create('tsdb', 'TSDB');
+  await clients.create('spare', 'OLAP');
+  hosts.hasUnits = pick([true, false, false]) && process.env.SANDBOX_LEVEL === '1';
+  if (hosts.hasUnits) await admin.run({ kind: 'services-install' });
+}
+
+beforeAll(() => {
+  for (const version of Object.values(VERSIONS)) buildPackage(version);
+});
+
+describe.each(seeds)('seed %i', (seed) => {
+  const layout = inTurn(LAYOUTS, seed - 1);
+  const hosts = new Hosts();
+  withNodesWorld(() => hosts.tidy());
+
+  test(`no run loses rows, succeeds without the data or causes a foreseeable outage (${layout.name})`, async () => {
+    const model = new Model();
+    const admin = new Administrator(await deploy(layout), hosts, model, picker(seed));
+    const story = (end: string) => [`Seed ${seed} (${layout.name}): ${end}`, ...model.history].join('\n');
+    try {
+      await furnish(admin);
+      admin.succeeded = 0;
+      for (let round = 0; round < rounds; round++) {
+        const long = inTurn<Step>(layout.long, Math.floor((seed - 1) / LAYOUTS.length) + round);
+        const pair = [inTurn(SHORT, seed - 1 + round), long];
+        for (const step of admin.pick([pair, pair.toReversed()])) {
+          // Deck's background jobs do not run in this process.
+          await learnCluster(admin.clusterId);
+          await admin.setWriter(true);
+          await steps[step](admin);
+        }
+      }
+      await admin.setWriter(false);
+      await admin.requireAllRows();
+      expect(admin.succeeded, 'runs that Deck let through').toBeGreaterThan(0);
+    } catch (cause) {
+      throw new Error(story((cause as Error).message), { cause });
+    } finally {
+      await admin.clients.stopWriter();
+    }
+    console.log(story('passed'));
+  });
+});
