@@ -99,7 +99,7 @@ export const installUnit = hostAction<InstallArgs>({
   describe: ({ node, unit, content, shutdown, disabled }) => ({
     commands: [
       shell`# if the node was started outside Deck, save its user, environment and limits in ${settingsFiles(unit).dropIn}`,
-      shell`# list the directories in which Deck has seen data in ${guardPaths(node).list}, and their mounts in ${guardPaths(node).disks}`,
+      shell`# list the directories in which Deck has seen data in ${guardPaths(node, unit).list}, and their mounts in ${guardPaths(node, unit).disks}`,
       'systemctl daemon-reload',
       ...(disabled ? [] : [shell`systemctl enable ${unit}`]),
       ...(shutdown ? activateCommands(unit) : []),
@@ -107,7 +107,7 @@ export const installUnit = hostAction<InstallArgs>({
     files: [
       { path: unitPath(unit), content, mode: 0o644 },
       ...(shutdown ? shutdownFiles(unit, shutdown) : []),
-      ...guardFiles(node).map((file) => ({ ...file, mode: 0o644 })),
+      ...guardFiles(node, unit).map((file) => ({ ...file, mode: 0o644 })),
     ],
   }),
   async check(ctx, args) {
@@ -187,7 +187,7 @@ export const removeUnit = switchAction(
   ({ node, unit }) => {
     const { dir, dropIn, script } = settingsFiles(unit);
     return [
-      ...removeGuardCommands(node),
+      ...removeGuardCommands(node, unit),
       ...(node.role === 'agent' ? removeShutdownCommands(unit) : []),
       shell`systemctl disable ${unit}`,
       shell`rm -f ${unitPath(unit)} ${dropIn} ${script}`,

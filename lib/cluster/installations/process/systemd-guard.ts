@@ -17,29 +17,32 @@ export interface GuardFile {
   content: string;
 }
 
-export function guardPaths(node: NodeArgs): GuardInputs & Record<'dropIn' | 'script' | 'disks', string> {
-  const dir = `${unitPath(unitName(node))}.d`;
+export function guardPaths(
+  node: NodeArgs,
+  unit = unitName(node),
+): GuardInputs & Record<'dropIn' | 'script' | 'disks', string> {
+  const dir = `${unitPath(unit)}.d`;
   return {
     dropIn: `${dir}/deck-guard.conf`,
     script: `${dir}/deck-guard.sh`,
     disks: `${dir}/deck-disks.conf`,
     list: `${dir}/deck-data.list`,
     noted: `${dir}/deck-data.noted`,
-    override: `/run/${unitName(node)}.start-anyway`,
+    override: `/run/${unit}.start-anyway`,
   };
 }
 
 /** Returns the files that do not depend on where the data is, in the order in which to write them. */
-export function guardFiles(node: NodeArgs): GuardFile[] {
-  const paths = guardPaths(node);
-  const shutdown = shutdownPaths(unitName(node));
+export function guardFiles(node: NodeArgs, unit = unitName(node)): GuardFile[] {
+  const paths = guardPaths(node, unit);
+  const shutdown = shutdownPaths(unit);
   const noteFirst = {
     path: `${shutdown.file}.d/deck-guard.conf`,
     content: `[Service]\nExecStop=\nExecStop=-/usr/bin/timeout 30 /bin/sh ${paths.script} note\nExecStop=/bin/sh ${shutdown.script} stop\n`,
   };
   return [
     { path: paths.script, content: guardScript(node, paths) },
-    exemptionOf(unitName(node)),
+    exemptionOf(unit),
     ...(node.role === 'agent' ? [noteFirst] : []),
     {
       path: paths.dropIn,
@@ -93,23 +96,23 @@ export function dataFiles(
   ];
 }
 
-function allPaths(node: NodeArgs): string[] {
-  const { disks, list } = guardPaths(node);
-  return [disks, list, ...guardFiles(node).map(({ path }) => path)];
+function allPaths(node: NodeArgs, unit = unitName(node)): string[] {
+  const { disks, list } = guardPaths(node, unit);
+  return [disks, list, ...guardFiles(node, unit).map(({ path }) => path)];
 }
 
 /** Returns a read-only command that prints the hashes of the guards' files. */
 export const guardsCommand = (nodes: NodeArgs[]): string =>
-  shell`sha256sum /dev/null ${nodes.flatMap(allPaths)} 2>/dev/null; true`;
+  shell`sha256sum /dev/null ${nodes.flatMap((node) => allPaths(node))} 2>/dev/null; true`;
 
 /** Returns the files that are missing or different in the output of `guardsCommand`. */
 export const outdatedIn = (output: string, files: GuardFile[]): GuardFile[] =>
   files.filter(({ path, content }) => !output.includes(`${sha256(content)}  ${path}`));
 
-export function removeGuardCommands(node: NodeArgs): string[] {
-  const { noted, override } = guardPaths(node);
+export function removeGuardCommands(node: NodeArgs, unit = unitName(node)): string[] {
+  const { noted, override } = guardPaths(node, unit);
   return [
-    shell`rm -f ${allPaths(node)} ${noted} ${override}`,
+    shell`rm -f ${allPaths(node, unit)} ${noted} ${override}`,
     `{ [ -e ${NEEDRESTART}/needrestart.conf ] || rmdir ${NEEDRESTART}/conf.d ${NEEDRESTART} 2>/dev/null || true; }`,
   ];
 }
