@@ -32,7 +32,7 @@ async function updateUnits(clusterId: string): Promise<void> {
   const sent = singleton('next-start-guarded', () => new Map<string, string>());
   const records = await dataRecords(clusterId);
   const paths = records.flatMap(({ hostId, directories }) =>
-    directories.map(({ path }) => `${hostId} ${path}`),
+    directories.map(({ path, essential }) => `${hostId} ${path} ${essential}`),
   );
   const all = paths.sort().join('\n');
   if (sent.get(clusterId) !== all) await syncBootGuards(clusterId);
@@ -57,7 +57,7 @@ export async function learnCluster(clusterId: string): Promise<void> {
       ).catch(skipHost),
     { concurrency: 4 },
   );
-  await updateUnits(clusterId);
+  await syncBootGuards(clusterId);
 }
 
 export function startDataLocationJob(): void {
