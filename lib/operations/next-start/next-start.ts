@@ -2,7 +2,6 @@
 import 'server-only';
 import { posix } from 'node:path';
 import { pathsOf } from '@/lib/cluster/installations/paths';
-import { findNode } from '@/lib/cluster/installations/process/process-scan';
 import { hostOf, runCheck } from '@/lib/cluster/installations/remote';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { type DataDirectory, type DataRecord, saveDataRecord } from '@/lib/cluster/records/node-data';
@@ -21,7 +20,6 @@ import { isRefilled, putsOn, type Subject } from './subjects';
 const COMPARE_MS = 60_000;
 
 export interface NextStart extends Subject, StartFiles {
-  isRunning: boolean;
   last: Launch;
   next: Launch;
   config: ConfigSource[];
@@ -45,7 +43,7 @@ export async function observe(
 ): Promise<{ record: DataRecord; list: Listing; rows: string[][] }> {
   const { alias, hostId } = node;
   const stored = sources.recordOf(node);
-  const process = findNode((await sources.scan(node)).processes, node);
+  const process = await sources.processOf(node);
   const ran = process && (await lastRun(sources, node, process));
   const used = ran ? directoriesOf(node, ran.settings) : [];
   const all = [...used.flat(), ...further, ...(stored?.directories ?? [])];
@@ -106,7 +104,7 @@ export async function nextStart(sources: Sources, subject: Subject): Promise<Nex
   const { node, changes } = subject;
   const remote = await hostOf(sources.ctx, node.hostId);
   const [scan, config] = await Promise.all([sources.scan(node), sources.configOf(node, changes)]);
-  const process = findNode(scan.processes, node);
+  const process = await sources.processOf(node);
   const stored = sources.recordOf(node);
   const launches = await launchesOf(remote, node, process, scan);
   const { last, next } = launches;
@@ -131,7 +129,6 @@ export async function nextStart(sources: Sources, subject: Subject): Promise<Nex
     ...subject,
     ...parseStartFiles(rows),
     ...launches,
-    isRunning: process !== undefined,
     config,
     settings,
     record,

@@ -76,11 +76,10 @@ async function addedBySave({ sources }: Scene, subject: Subject): Promise<Findin
 async function findingsOn(scene: Scene, subject: Subject): Promise<Finding[]> {
   const { purpose } = subject;
   if (purpose === 'save') return addedBySave(scene, subject);
+  const isRunning = (await scene.sources.processOf(subject.node)) !== undefined;
+  if (isRunning ? purpose === 'start' || purpose === 'follow' : purpose === 'stop') return [];
   const start = await nextStart(scene.sources, subject);
-  if (purpose === 'move') return dataFindings(start, false);
-  if (purpose === 'restart') return hazardsOf(scene, start);
-  if (start.isRunning !== (purpose === 'stop')) return [];
-  if (purpose === 'follow') return dataFindings(start, false);
+  if (purpose === 'move' || purpose === 'follow') return dataFindings(start, false);
   const hazards = await hazardsOf(scene, start);
   // A stop may be urgent, and is often the first step of a repair.
   const remedy = {

@@ -2,7 +2,6 @@
 import 'server-only';
 import pMap from 'p-map';
 import { fileOf } from '@/lib/cluster/installations/paths';
-import { findNode } from '@/lib/cluster/installations/process/process-scan';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { dataRecords, forgetData, saveDataRecord } from '@/lib/cluster/records/node-data';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
@@ -29,14 +28,17 @@ const touchedBy = (steps: PlanStep[]): string[] =>
 /** The last check, on the files as they are now. It leaves the record as the node will find things. */
 async function admit(scene: Scene, node: NodeArgs, isFollower: boolean): Promise<void> {
   const { runId, clusterId, signal } = scene.sources.ctx;
-  const start = await nextStart(scene.sources, { node, purpose: 'start', changes: [] }).catch(
-    async (error: unknown) => {
+  const start = await scene.sources
+    .processOf(node)
+    .then((process) =>
+      process ? undefined : nextStart(scene.sources, { node, purpose: 'start', changes: [] }),
+    )
+    .catch(async (error: unknown) => {
       signal.throwIfAborted();
       if (!isAppError(error)) throw error;
       if (!isFollower && (await openFindings(runId, [unchecked(node, error)])).length > 0) throw error;
-    },
-  );
-  if (!start || start.isRunning) return;
+    });
+  if (!start) return;
   await requireAccepted(runId, harmsOf(scene, start));
   await saveDataRecord(clusterId, { ...start.record, directories: start.found });
 }
@@ -46,8 +48,8 @@ async function reloadIfEdited({ sources }: Scene): Promise<void> {
   const { ctx, soleController: node } = sources;
   if (!node) return;
   try {
-    const { now, changed, processes } = await sources.scan(node);
-    const startedAt = now - (findNode(processes, node)?.ageMs ?? 0) / 1000;
+    const { now, changed } = await sources.scan(node);
+    const startedAt = now - ((await sources.processOf(node))?.ageMs ?? 0) / 1000;
     if ((changed.get(fileOf(node, 'cluster.cfg')) ?? 0) > startedAt)
       await reloadConfig.apply(ctx, { clusterId: ctx.clusterId, controllers: [node] });
   } catch (error) {
@@ -150,7 +152,7 @@ class StartHooks implements RunHooks {
         ({ node, purpose }) =>
           started.some((each) => isSameNode(each, node)) || (follows(node) && purpose !== 'save'),
       )
-      .filter(({ node }) => sources.recordOf(node));
+      .filter(({ node }) => sources.recordOf(node)?.directories.length);
     await pMap(due, ({ node }) => admit(scene, node, follows(node)), { concurrency: NODES_AT_ONCE });
     if (!started.every(isLaunched)) await reloadIfEdited(scene);
   }

@@ -3,6 +3,7 @@ import { readConfigText } from '@/lib/cluster/installations/config-text';
 import { fileOf, pathsOf } from '@/lib/cluster/installations/paths';
 import {
   belongingTo,
+  findNode,
   parseScan,
   type ScannedProcess,
   scanCommand,
@@ -101,6 +102,10 @@ export class Sources {
         processes: belongingTo(parseScan(output)),
       };
     });
+  }
+
+  async processOf(node: NodeArgs): Promise<ScannedProcess | undefined> {
+    return findNode((await this.scan(node)).processes, node);
   }
 
   /** Returns the config files that a node reads after these steps. The first has its settings. */
