@@ -1,6 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { enterClusterPassword } from '@/lib/cluster/installations/sessions/fix-login';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
+import { setSources, sources } from '@/lib/cluster/records/sources';
 import { forbids } from '@/lib/core/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { withHighAvailability } from '@/lib/core/topology/high-availability';
@@ -164,6 +165,8 @@ test('enabling HA keeps the data and survives losing the leader, and reverting k
 
   const { revertible } = await setupView(id);
   await expect.poll(leaders, { timeout: 60_000 }).toBeTruthy();
+  // Steps use the stored password from here on, not the sandbox's fixed one.
+  setSources({ ...sources(), consoleAccount });
   const { password } = await consoleAccount(id, []);
   await askNode(
     (await leaders())?.host,
