@@ -88,7 +88,8 @@ class Counter {
     // Last, so that whatever left a node in the meantime is known as dropped or moved.
     await this.on(leader, (session) => this.askLeader(session, leader));
     if (!this.found.catalogue) this.found.nodes = {};
-    if (before && this.found.readErrors.length > 0) this.found.down = await notRunning(holders);
+    const bare = totalOf(this.found.catalogue?.withoutReplica ?? {});
+    if (before && this.found.readErrors.length + bare > 0) this.found.down = await notRunning(holders);
     return this.found;
   }
 
@@ -112,7 +113,9 @@ class Counter {
     const { found, scope } = this;
     await this.noting(node, this.countHeld(session, node));
     if (!session.open || !(isFirst || scope.before)) return;
-    const which = { all: scope.allTables && isFirst, before: scope.before?.reads };
+    const held = found.nodes[node.alias]?.held;
+    const chunks = held ? totalOf(held) : Number.POSITIVE_INFINITY;
+    const which = { all: scope.allTables && isFirst, chunks, before: scope.before?.reads };
     const { readable, errors, skipped } = await readTables(session, which, this.options);
     found.failures.push(...skipped);
     found.readErrors.push(...errors);
@@ -128,7 +131,11 @@ class Counter {
     const { found, options, scope } = this;
     const held = await heldCounts(session, options);
     const isOwn = scope.aliases.includes(alias);
-    found.kept[alias] = await heldAmong(session, idsOf(scope.before?.nodes[alias]), options);
+    found.kept[alias] = await heldAmong(
+      session,
+      [scope.before?.nodes[alias], scope.before?.catalogue].flatMap(idsOf),
+      options,
+    );
     found.nodes[alias] = {
       held,
       listed: {},

@@ -95,12 +95,20 @@ async function settledRecount(
 ): Promise<Comparison> {
   let last = await recount(ctx, cluster, round, FULL_MS);
   let sightings = 0;
-  await poll(ctx, performance.now() + SETTLE_MS, async () => {
+  let until = performance.now() + SETTLE_MS;
+  const bare = (): number => totalOf(last.now.catalogue?.withoutReplica ?? {});
+  await poll(ctx, performance.now() + FULL_MS, async () => {
+    const unreported = bare();
     if (sightings++ > 0) last = await recount(ctx, cluster, round, FULL_MS);
+    // The nodes of a large cluster take a while to report their chunks.
+    if (bare() < unreported) until = performance.now() + SETTLE_MS;
+    if (performance.now() > until) return true;
     const halting = compare(last).filter(({ accept }) => accept);
     const open = await openFindings(ctx.runId, halting);
     if (open.length === 0) return halting.length > 0 || !mayPass(last) || undefined;
-    const isLoss = open.some(({ rule }) => rule !== 'DATA-UNREADABLE' && rule !== 'DATA-UNCHECKED');
+    const isLoss = open.some(
+      ({ rule }) => !['DATA-UNREADABLE', 'DATA-UNCHECKED', 'DATA-NO-REPLICA'].includes(rule),
+    );
     return (sightings >= SIGHTINGS && (isLoss || !mayPass(last))) || undefined;
   });
   return last;

@@ -63,6 +63,12 @@ test.each([
   ['consent for another node', 'halt NODE-INCOMPLETE', { now: empty, accepted: ['START-DATA-MISSING|h|d2'] }],
   ['empty metadata', 'halt METADATA-LOST', { now: nothing, returned }],
   ['stale metadata', 'halt METADATA-LOST', { now: older, returned }],
+  ['metadata without the newest chunks', 'halt METADATA-LOST', { now: { listed: [] }, returned }],
+  [
+    'chunks that no node reports',
+    'halt NO-REPLICA',
+    { now: { catalogue: catalogue(counts(9), { withoutReplica: counts(2) }) }, rewinds: true },
+  ],
   ['older metadata after a rewind', '', { now: older, returned, rewinds: true }],
   ['a drop around a full restart', 'warn FEWER', { before: { catalogue: catalogue(two) }, returned }],
   ['a drop before a crash', '', { before: { catalogue: catalogue(two, { atStop: false }) }, returned }],

@@ -96,9 +96,10 @@ function catalogueFindings(it: Comparison): Finding[] {
   const listed = byId(it.now.listed);
   // Other controllers have rebuilt the metadata, and their versions cannot be compared.
   const sample = it.controllers.includes(was.leader) ? was.sample : [];
+  const onNodes = byId(Object.values(it.now.kept).flat());
   const lost = [
     ...sample
-      .filter(({ id, version }) => (listed.get(id)?.version ?? version) < version)
+      .filter(({ id, version }) => (listed.get(id)?.version ?? (onNodes.has(id) ? -1 : version)) < version)
       .map(({ database }) => database),
     ...gone.filter((name) => isAllGone || Object.values(nodes).some(({ held }) => held[name])),
   ];
@@ -114,6 +115,14 @@ function newReadErrors(it: Comparison): Failure[] {
   return it.now.readErrors.filter(({ subject }) => !known.has(subject));
 }
 
+/** Returns the databases that have more chunks without a replica than before, although all data nodes run. */
+function newlyBare(it: Comparison): string[] {
+  const was = it.before.catalogue;
+  const is = it.now.catalogue;
+  if (!was?.leader || !is || it.now.down.length > 0 || isIntended(it)) return [];
+  return shrunk(is.withoutReplica, was.withoutReplica);
+}
+
 function tableFindings(it: Comparison): Finding[] {
   const { readErrors, down, catalogue } = it.now;
   const wasRead = new Set(it.before.reads?.atStop ? it.before.reads.readable : []);
@@ -121,6 +130,11 @@ function tableFindings(it: Comparison): Finding[] {
   if (broken.length > 0) return [unreadable(broken, down)];
   if (readErrors.length > 0) return [asWarning(unreadable(readErrors, down))];
   const bare = catalogue?.withoutReplica ?? {};
+  const covers = newlyBare(it);
+  if (covers.length > 0)
+    return [
+      haltIf(it.before.reads?.atStop, { ...withoutReplica(bare), severity: 'error', accept: 'word', covers }),
+    ];
   return isIntended(it) && totalOf(bare) > 0 ? [withoutReplica(bare)] : [];
 }
 
@@ -161,6 +175,7 @@ export function compare(it: Comparison): Finding[] {
 export function mayPass(it: Comparison): boolean {
   const { failures, down } = it.now;
   return (
-    newReadErrors(it).length > 0 || (down.length === 0 && failures.some(({ code }) => PASSING.includes(code)))
+    newReadErrors(it).length + newlyBare(it).length > 0 ||
+    (down.length === 0 && failures.some(({ code }) => PASSING.includes(code)))
   );
 }

@@ -1,10 +1,12 @@
 import { type AppError, isAppError } from '@/lib/core/errors';
 import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import type { CallOptions, DdbSession } from '@/lib/protocols/dolphindb/session';
-import { countRows, isTooWide, type TableName, topRows } from '@/lib/protocols/dolphindb/tables';
+import { countRows, isTooWide, probeTable, type TableName } from '@/lib/protocols/dolphindb/tables';
 import type { Failure, Reads } from './types';
 
 const SAMPLE = 5;
+/** On a node with more chunks, a query of all partitions could take minutes and fill its memory. */
+const FEW_CHUNKS = 500;
 
 export interface TableReads {
   readable: string[];
@@ -20,7 +22,9 @@ export const failureOf = (subject: string, { code, detail, text }: AppError): Fa
 });
 
 const saysNothing = (error: AppError): boolean =>
-  /<ChunkInRecovery>/.test(error.detail.seen ?? '') || isTooWide(error) || error.code === 'DDB-NO-PRIVILEGE';
+  /<ChunkInRecovery>|out of memory|bad_alloc/i.test(error.detail.seen ?? '') ||
+  isTooWide(error) ||
+  error.code === 'DDB-NO-PRIVILEGE';
 
 const fullName = ({ database, name }: TableName): string => `${database}/${name}`;
 
@@ -31,12 +35,13 @@ async function listTables(session: DdbSession, options: CallOptions): Promise<Ta
     .sort((a, b) => a.rank - b.rank);
 }
 
-/** Reads a row of a few tables, preferably the same as before. With `all`, reads every table and also counts it, which needs every partition. */
+/** Reads a value of a few tables, preferably the same as before. With `all`, reads every table and, on a small node, counts it. */
 export async function readTables(
   session: DdbSession,
-  { all, before }: { all: boolean; before: Reads | undefined },
+  { all, chunks, before }: { all: boolean; chunks: number; before: Reads | undefined },
   options: CallOptions,
 ): Promise<TableReads> {
+  const isLarge = chunks > FEW_CHUNKS;
   const tried = new Set([...(before?.readable ?? []), ...(before?.unreadable ?? [])]);
   const rank = (table: TableName): number => (tried.has(fullName(table)) ? 0 : 1);
   const tables = (await listTables(session, options)).sort((a, b) => rank(a) - rank(b));
@@ -44,8 +49,8 @@ export async function readTables(
   for (const table of all ? tables : tables.slice(0, SAMPLE)) {
     const subject = fullName(table);
     try {
-      await topRows(session, table, 1, options);
-      if (all) await countRows(session, table, options);
+      await probeTable(session, table, isLarge, options);
+      if (all && !isLarge) await countRows(session, table, options);
       found.readable.push(subject);
     } catch (error) {
       // A name that cannot be quoted is refused before any request.

@@ -128,7 +128,11 @@ function licenceFault({ node, licence, record }: NextStart, { version, nodes }: 
 export function licenceFindings(start: NextStart, licensed: Licensed): Finding[] {
   const { node, changes, settings } = start;
   const path = start.licence?.path ?? pathsOf(node).licence;
-  if (isOn(settings.useLicenseServer) || putsOn(node.hostId, changes).some((put) => put.path === path))
+  if (
+    isOn(settings.useLicenseServer) ||
+    settings.licenseServerSite ||
+    putsOn(node.hostId, changes).some((put) => put.path === path)
+  )
     return [];
   const fault = licenceFault(start, licensed);
   if (!fault) return [];

@@ -12,11 +12,16 @@ function seenNode(files = 3) {
   const dir = dirForTest('deck-data-');
   const sh = (line) =>
     execFileSync('sh', ['-c', `${line}\ntrue`], { cwd: dir, encoding: 'utf8', stdio: 'pipe' });
-  sh(`mkdir -p v/CHUNKS/db m/CHUNK_METADATA; for n in $(seq ${files}); do echo rows > v/CHUNKS/db/$n; done
+  sh(`mkdir -p v/CHUNKS/db m/CHUNK_METADATA TSDBMeta; echo index > TSDBMeta/log
+    for n in $(seq ${files}); do echo rows > v/CHUNKS/db/$n; done
     echo edits > m/CHUNK_METADATA/log; find . -type f | xargs touch -d '1 hour ago'`);
   let known = [];
   function look(volumes = 'v', meta = 'm') {
-    const settings = { volumes: volumes.replace(/[^,]+/g, `${dir}/$&`), chunkMetaDir: `${dir}/${meta}` };
+    const settings = {
+      volumes: volumes.replace(/[^,]+/g, `${dir}/$&`),
+      chunkMetaDir: `${dir}/${meta}`,
+      TSDBRedoLogDir: `${dir}/redo`,
+    };
     const used = directoriesOf(nodeOf('n1', 'datanode', dir), settings);
     const all = [...used.flat(), ...known];
     const rows = sh(listingCommand(all))
@@ -46,6 +51,7 @@ test.each([
   ['a move to another disk', 'cp -r v w; rm -r v', ['w'], ''],
   ['volumes in another order', 'true', ['w,v'], ''],
   ['deleted chunks', 'rm -r v/CHUNKS/db', [], 'volumes missing'],
+  ['deleted TSDB metadata', 'rm TSDBMeta/log', [], 'TSDBMeta missing'],
   ['a removed volume', 'mkdir -p w/CHUNKS', ['w'], 'volumes missing'],
   ['another node’s volume', 'mkdir -p w/CHUNKS; echo rows > w/CHUNKS/other', ['w'], 'volumes missing'],
   ['an incomplete move', 'cp -a v w; rm -r v w/CHUNKS/db/2', ['w'], 'volumes stale'],

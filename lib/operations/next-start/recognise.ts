@@ -52,7 +52,7 @@ function wasDropped(dir: DataDirectory, all: DataDirectory[], list: Listing): bo
   );
 }
 
-const METADATA = ['dfsMetaDir', 'chunkMetaDir', 'raft'];
+const METADATA = ['dfsMetaDir', 'chunkMetaDir', 'raft', 'TSDBMeta', 'PKEYMetaLogDir', 'TDEKeyDir'];
 
 const seenAt = (dir: DataDirectory, now: Contents, final: boolean): DataDirectory => ({
   ...dir,

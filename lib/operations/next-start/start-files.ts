@@ -129,10 +129,10 @@ export function startFilesCommand(check: FileCheck, scan: InstallationScan): str
   const { node, next, written, keys } = check;
   const { data, programs } = pathsOf(node);
   const logs = posix.dirname(logOf(node));
-  // The server searches its home, its working directory and the directory of its executable.
+  // The licence belongs beside the executable. The server may also search where it looks for its other files.
   const searched = node.project
     ? [programs]
-    : [isLaunched(node) ? data : `${data}/${node.alias}`, next.cwd, programs];
+    : [programs, isLaunched(node) ? data : `${data}/${node.alias}`, next.cwd];
   return [
     SAY,
     'PATH=$PATH:/usr/sbin:/sbin',

@@ -116,9 +116,11 @@ export async function countRows(
   }
 }
 
+const PLAIN_NAME = /^\p{L}[\p{L}\p{N}_]*$/u;
+
 /** Returns the condition that selects one VALUE partition, given its directory name. */
 function valueCondition(column: string, type: string, value: string): string | undefined {
-  if (!/^\p{L}[\p{L}\p{N}_]*$/u.test(column)) return undefined;
+  if (!PLAIN_NAME.test(column)) return undefined;
   if (/^(SYMBOL|STRING)$/.test(type))
     return /["'\\]/.test(value) ? undefined : `${column} == ${quoted(value)}`;
   if (/^(SHORT|INT|LONG)$/.test(type)) return /^-?\d+$/.test(value) ? `${column} == ${value}` : undefined;
@@ -159,6 +161,25 @@ export async function topRows(
     if (conditions.length === 0) throw error;
     return session.run(`${script} where ${conditions.join(', ')}`, options);
   }
+}
+
+/** Reads one value of a table. The server loads whole columns for that, so `narrow` limits it to a partition of this node. */
+export async function probeTable(
+  session: DdbSession,
+  table: TableName,
+  narrow: boolean,
+  options: CallOptions,
+): Promise<void> {
+  const { columns } = await tableSchema(session, table, options);
+  const column = columns.find(({ name }) => PLAIN_NAME.test(name))?.name ?? '*';
+  const conditions = narrow ? await onePartition(session, table, options) : [];
+  const where = conditions.length > 0 ? ` where ${conditions.join(', ')}` : '';
+  await session
+    .run(`select top 1 ${column} from ${loaded(table)}${where}`, options)
+    .catch((error: unknown) => {
+      if (narrow || !isTooWide(error)) throw error;
+      return probeTable(session, table, true, options);
+    });
 }
 
 /** Identifies a table's partitions among all chunks by their path. */

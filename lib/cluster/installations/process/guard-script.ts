@@ -43,8 +43,11 @@ override=${word(override)}
 home=${word(pathsOf(node).data)}
 members=${isAgent ? word(fileOf(node, 'cluster.nodes')) : ''}
 
-# A directory that cannot be listed is not known to be empty.
-filled() { [ -d "$1" ] && [ -n "$(find "$1/" -mindepth 1 -maxdepth 1 ! -name lost+found -print -quit 2>&1)" ]; }
+# filled DIRECTORY PARAMETER. One that cannot be listed is not known to be empty. dfsMetaDir may also hold nodes' homes.
+filled() {
+  kind=; [ "$2" != dfsMetaDir ] || kind='! -type d'
+  [ -d "$1" ] && [ -n "$(find "$1/" -mindepth 1 -maxdepth 1 $kind ! -name lost+found -print -quit 2>&1)" ]
+}
 
 option() { tr '\0' '\n' 2>/dev/null <"$1/cmdline" | sed -n "/^-$2\$/{n;p;q;}"; }
 
@@ -70,22 +73,26 @@ moved() {
   [ "$1" -nt "$list" ] || return 1
   now=$(setting "$1" "$2" "$3")
   [ -n "$now" ] || [ "$3" != chunkMetaDir ] || now=$(setting "$1" "$2" volumes | head -n 1)
+  [ "$3" != TSDBMeta ] || now=$(setting "$1" "$2" TSDBRedoLogDir | sed 's|[^/]*/*$|TSDBMeta|')
   [ -n "$now" ] || return 1
   printf '%s\n' "$now" | while IFS= read -r dir; do
     case $dir in /*) ;; *) dir=$home/$dir ;; esac
     case $(readlink -m "$4")/ in "$(readlink -m "$dir")"/*) exit 1 ;; esac
-    filled "$dir" || exit 1
+    filled "$dir" "$3" || exit 1
   done
 }
 
 check() {
-  if filled "$3" || running "$1" || removed "$1"; then return; fi
+  if filled "$3" "$2" || running "$1" || removed "$1"; then return; fi
   for config in ${configs.map(word).join(' ')}; do moved "$config" "$@" && return; done
   printf '%s had data in %s (%s), but that directory is missing or empty.\n' "$1" "$3" "$2"
   refused=1
 }
 
-note() { running "$1" && printf '%s.%s=%s\n' "$1" "$2" "$(option "$proc" "$2")" "$1" volumes "$(option "$proc" volumes)"; }
+note() {
+  running "$1" || return
+  for name in "$2" volumes TSDBRedoLogDir; do printf '%s.%s=%s\n' "$1" "$name" "$(option "$proc" "$name")"; done
+}
 
 [ -r "$list" ] || exit 0
 if [ "$1" = note ]; then
