@@ -33,6 +33,8 @@ const [first, ...others] = addresses.slice(0, 3).map((address, at) => ({ name: `
 const plain = defaultHaSpec(first ? [first] : [], { controllers: 3, dataNodesPerHost: 4 });
 const one = {
   ...plain,
+  // The simulator pairs nodes by name, so the two that stay share their chunks.
+  nodes: plain.nodes.map((node) => (node.alias === 'node4' ? { ...node, alias: 'node1b' } : node)),
   nodeSettings: [...plain.nodeSettings, { name: 'startup', value: '/opt/site/startup.dos' }],
 };
 const nothing = { hosts: [], add: [], remove: [] };
@@ -139,7 +141,7 @@ test('a move to three servers handles mount points, a link and an interruption, 
   await resumeRun({ runId: cut.id, actor: admin });
   expect((await ended(cut.id)).error).toBeUndefined();
   await expectRows(three);
-  expect(String(await logOf(cut.id))).toMatch(/node[14] → node[23]: \d+ chunk/);
+  expect(String(await logOf(cut.id))).toMatch(/node1b? → node[23]: \d+ chunk/);
   expect(await onHost(1, `readlink -e ${chunks}`)).toBe(disk);
   expect(await onHost(0, `ls -d ${disk}*`)).toBe(`${disk}.deck-moved`);
   const files = await everywhere(`cat ${custom.join(' ')}`);
@@ -151,7 +153,7 @@ test('a move to three servers handles mount points, a link and an interruption, 
   await expect
     .poll(async () => (await findLeader(sites, { timeoutMs: 3000 })).leader?.host, { timeout: 120_000 })
     .toSatisfy((host) => others.some(({ address }) => address === host));
-  // node1 and node4 were both on the lost server.
+  // node1 and node1b were both on the lost server.
   await expect
     .poll(() => ask(three, 'node2', 'exec sum(v) from loadTable("dfs://kept", "pt")'), { timeout: 60_000 })
     .toBe(36);
