@@ -1,4 +1,4 @@
-import type { AppError } from '@/lib/core/errors';
+import { type AppError, findingOf, refusalOf } from '@/lib/core/errors';
 import type { ActionContext } from './action';
 import type { Plan, PlanStep } from './plan';
 
@@ -20,7 +20,7 @@ export type RunHooksFactory = (
   wasDone: (stepKey: string) => boolean,
 ) => RunHooks | undefined;
 
-/** Runs the hooks in order before a step, and in reverse order at the end. The problem of the earliest rule counts. */
+/** Runs the hooks in order before a step, and in reverse order at the end. The earliest rule's problem leads the warning. */
 export function combineHooks(all: RunHooks[]): RunHooks {
   return {
     before(step) {
@@ -35,9 +35,12 @@ export function combineHooks(all: RunHooks[]): RunHooks {
       };
     },
     async after(ctx) {
-      let problem: AppError | undefined;
-      for (const each of all.toReversed()) problem = (await each.after?.(ctx)) ?? problem;
-      return problem;
+      const problems: AppError[] = [];
+      for (const each of all.toReversed()) {
+        const problem = await each.after?.(ctx);
+        if (problem) problems.unshift(problem);
+      }
+      return problems.length > 1 ? refusalOf(problems.map(findingOf)) : problems[0];
     },
   };
 }
