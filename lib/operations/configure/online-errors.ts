@@ -26,11 +26,10 @@ export function onlineErrors(
   });
   const before = findingsOf(spec, documents, context).filter(({ severity }) => severity === 'error');
   // No file changes, so there is no line to point at.
-  return newErrors(before, findingsOf(spec, after, context, documents)).map(
-    ({ file: _file, line: _line, ...error }) =>
-      // The value may be a first step towards correcting an error that the cluster already has.
-      before.some(({ rule, host }) => rule === error.rule && host === error.host)
-        ? { ...error, accept: 'read' }
-        : error,
+  return newErrors(before, findingsOf(spec, after, context)).map(({ file: _file, line: _line, ...error }) =>
+    // The value may be a first step towards correcting an error that the cluster already has.
+    before.some(({ rule, host }) => rule === error.rule && host === error.host)
+      ? { ...error, accept: 'read' }
+      : error,
   );
 }

@@ -12,9 +12,8 @@ import { CompareContentsArgs, NoteContentsArgs } from './args';
 import { type Contents, contentsNow, missingOf, uncountedOf } from './contents';
 import { accountsIn, copiesOf } from './saved-config';
 
-/** The counts taken before the old controller stopped, and those verified on the new ones. */
+/** The counts taken before the old controller stopped. */
 export const noteOf = (folder: string): string => `${folder}/contents.json`;
-export const proofOf = (folder: string): string => `${folder}/proven.json`;
 
 /** Returns the cluster contents that a run recorded, or undefined if it did not get that far. */
 export async function readNote(
@@ -113,9 +112,6 @@ export const compareContents: Action<CompareContentsArgs> = {
       }
     });
     if (!now) throw lacks(missing);
-    const conn = await ctx.connect(args.at.hostId);
-    const options = { timeoutMs: CHECK_MS, signal: ctx.signal, mode: 0o600 };
-    await conn.writeFile(proofOf(copiesOf(args.at, args.of ?? ctx.runId)), JSON.stringify(now), options);
     const tables = uncountedOf(before, now);
     if (tables.length > 0) {
       const warning = uncounted(tables);
