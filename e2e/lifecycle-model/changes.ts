@@ -93,11 +93,12 @@ const whileStopped: Record<string, Change> = {
   'unmounted disks of the controllers': unmounted('controllers'),
 };
 
+/** A standalone server's command has no `-home` to replace. */
 const withUnits: Record<string, Change> = {
   'another home in the units': onHosts(
     'controllers',
-    editUnits(`s# >> # -home ${WRONG} >> #`),
-    editUnits(`s# -home ${WRONG}##`),
+    editUnits(`{s#-home data#-home ${WRONG}#;t;s# >> # -home ${WRONG} >> #}`),
+    editUnits(`{s# -home ${WRONG} >># >>#;s#${WRONG}#data#}`),
   ),
 };
 

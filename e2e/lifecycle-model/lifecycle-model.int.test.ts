@@ -62,7 +62,7 @@ describe.each(seeds)('seed %i', (seed) => {
   test(`no run loses rows, succeeds without the data or causes a foreseeable outage (${layout.name})`, async () => {
     const model = new Model();
     const admin = new Administrator(await deploy(layout), hosts, model, picker(seed));
-    const story = (end: string) => [`Seed ${seed} (${layout.name}): ${end}`, ...model.history].join('\n');
+    model.note(`seed ${seed} (${layout.name})`);
     try {
       await furnish(admin);
       admin.succeeded = 0;
@@ -80,10 +80,9 @@ describe.each(seeds)('seed %i', (seed) => {
       await admin.requireAllRows();
       expect(admin.succeeded, 'runs that Deck let through').toBeGreaterThan(0);
     } catch (cause) {
-      throw new Error(story((cause as Error).message), { cause });
+      throw new Error([(cause as Error).message, ...model.history].join('\n'), { cause });
     } finally {
       await admin.clients.stopWriter();
     }
-    console.log(story('passed'));
   });
 });

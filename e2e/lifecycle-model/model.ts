@@ -24,6 +24,8 @@ export class Model {
   note(event: string): void {
     const seconds = String(Math.round((Date.now() - this.began) / 1000));
     this.history.push(`${seconds.padStart(4)} s  ${event}`);
+    // At once, so that a test that hangs has a history too.
+    process.stdout.write(`${this.history.at(-1)}\n`);
   }
 
   tables = (): string[] => [...this.rows.keys()];
