@@ -81,6 +81,7 @@ async function reviewWithoutHosts(): Promise<void> {
     lone: { count: 0, examples: [] },
   });
   vi.spyOn(preflight, 'preflightPlan').mockResolvedValue([]);
+  vi.spyOn(preflight, 'reviewResume').mockResolvedValue([]);
   vi.spyOn(workReview, 'reviewWork').mockResolvedValue([]);
 }
 

@@ -1,8 +1,10 @@
 // @needs hosts=0
 // Crosses hazards with every operation and layout. The checks' commands run on real files and processes.
+
 import { appendFileSync, cpSync, existsSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { beforeAll, describe, expect, test, vi } from 'vitest';
 import { fileOf, pathsOf, startScriptOf } from '@/lib/cluster/installations/paths';
+import { usualCommand } from '@/lib/cluster/installations/process/systemd-unit';
 import { controllersOf, dataHoldersOf, nodesIn } from '@/lib/cluster/records/layout';
 import * as group from '@/lib/cluster/revisions/read-group';
 import { AppError } from '@/lib/core/errors';
@@ -47,7 +49,7 @@ function toolsFor(cluster) {
   return {
     keeper,
     storage: `${homeOf(holder)}/storage`,
-    disk: `${cluster.installDir}/disk`,
+    disk: `${holder.dir}/disk`,
     edit: (change) => put(own, change(readFileSync(own, 'utf8'))),
     set: (line) =>
       appendFileSync(
@@ -140,7 +142,7 @@ const HAZARDS = [
     ({ keeper, disk }) =>
       put(
         `${pathsOf(keeper).work}/${startScriptOf(launchedRoleOf(keeper))}`,
-        `nohup ${pathsOf(keeper).binary} -home ${disk} &`,
+        `nohup ${pathsOf(keeper).binary} ${usualCommand(keeper).slice(1).join(' ')} -home ${disk} &`,
       ),
     { containers: 'a container has no start script' },
   ],

@@ -59,13 +59,15 @@ function optionLines({ node, last, next }: FileCheck): string[] {
     ['-nodesFile', fileOf(node, 'cluster.nodes'), 'cluster.nodes'],
   ];
   return own.flatMap(([option, path, fallback]) => {
-    const [was, now] = [last, next].map(({ command, cwd }) =>
-      posix.resolve(cwd, valueAfter(command, option) ?? fallback),
-    );
-    const isUnset = [last, next].every(({ command }) => !command.includes(option));
-    return isUnset || now === was || now === path
-      ? []
-      : shell`[ ${now ?? ''} -ef ${path} ] || say option ${option}`;
+    // DolphinDB does not document which of two equal options counts.
+    const paths = ({ command, cwd }: Launch): string[] =>
+      (command.includes(option) ? command.filter((_, at) => command[at - 1] === option) : [fallback]).map(
+        (value) => posix.resolve(cwd, value),
+      );
+    if ([last, next].every(({ command }) => !command.includes(option))) return [];
+    return paths(next)
+      .filter((now) => now !== path && !paths(last).includes(now))
+      .map((now) => shell`[ ${now} -ef ${path} ] || say option ${option}`);
   });
 }
 
