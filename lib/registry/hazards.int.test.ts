@@ -206,3 +206,16 @@ describe.each(Object.entries(LAYOUTS))('%s', (layout, create) => {
     }
   });
 });
+
+test('running controllers that do not give their configuration need a confirmation, and stopped ones none', async () => {
+  const cluster = await LAYOUTS['high availability']();
+  const restart = plansOf(cluster).find(({ kind }) => kind === 'restart');
+  const silent = () => Promise.reject(new AppError('GROUP-SILENT', { en: 'No answer.', zh: '无响应。' }));
+  await vi.mocked(group.readGroup).withImplementation(silent, async () => {
+    expect(await review(contextOf(cluster), restart)).toContainEqual(
+      expect.objectContaining({ rule: 'START-UNCHECKED' }),
+    );
+    await cluster.stop();
+    expect(await review(contextOf(cluster), restart)).toEqual([]);
+  });
+});

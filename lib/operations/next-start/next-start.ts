@@ -104,6 +104,7 @@ export async function nextStart(sources: Sources, subject: Subject): Promise<Nex
   const { node, changes } = subject;
   const remote = await hostOf(sources.ctx, node.hostId);
   const [scan, config] = await Promise.all([sources.scan(node), sources.configOf(node, changes)]);
+  if (config[0]?.unread) throw config[0].unread;
   const process = await sources.processOf(node);
   const stored = sources.recordOf(node);
   const launches = await launchesOf(remote, node, process, scan);

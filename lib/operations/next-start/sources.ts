@@ -20,9 +20,11 @@ import { readGroup } from '@/lib/cluster/revisions/read-group';
 import { lastApplied } from '@/lib/cluster/revisions/store';
 import { quoteAll } from '@/lib/core/commands/quote';
 import { parameter } from '@/lib/core/config/catalogue';
+import { type AppError, isAppError } from '@/lib/core/errors';
 import { configFileOf, isLaunched, ROLE_FILES } from '@/lib/core/topology/roles';
 import { settingsOf } from '@/lib/operations/custom-files/named';
 import type { Settings } from '@/lib/operations/metadata-backup/server-items';
+import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import type { ActionContext } from '@/lib/runs/action';
 import type { PlanStep } from '@/lib/runs/plan';
 import { effectsOf } from '@/lib/runs/registry';
@@ -38,6 +40,8 @@ export interface ConfigSource {
   path: string;
   /** `stored`: Deck's own copy, because the file's owner does not respond. */
   from: 'host' | 'group' | 'plan' | 'backup' | 'stored';
+  /** The controllers run, and may start nodes with a text that they did not give Deck. */
+  unread?: AppError;
 }
 
 export interface InstallationScan {
@@ -145,6 +149,26 @@ export class Sources {
     if (saved) return as('plan', saved.text);
     const backupId = raftRestoredBy(changes);
     if (backupId) return as('backup', await this.once('backup', () => groupConfigOf(cluster.id, backupId)));
-    return this.once('group', () => readGroup(cluster).then(({ texts }) => as('group', texts[key]), stored));
+    const ask = async (triesLeft: number): Promise<ConfigSource> => {
+      try {
+        return as('group', (await readGroup(cluster)).texts[key]);
+      } catch (error) {
+        if (!isSilence(error) || !(await this.hasMajority())) return stored();
+        return triesLeft > 0 ? ask(triesLeft - 1) : { ...(await stored()), unread: error };
+      }
+    };
+    return this.once('group', () => ask(2));
+  }
+
+  private async hasMajority(): Promise<boolean> {
+    const found = await Promise.all(
+      controllersOf(this.cluster).map((node) => this.processOf(node).catch(() => undefined)),
+    );
+    return found.filter(Boolean).length * 2 > found.length;
   }
 }
+
+const isSilence = (error: unknown): error is AppError =>
+  isAppError(error) &&
+  error.code === 'GROUP-SILENT' &&
+  (!error.cause || isDdbError(error.cause, 'DDB-TIMEOUT', 'DDB-CLOSED'));
