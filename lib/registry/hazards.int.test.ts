@@ -2,7 +2,7 @@
 // Crosses hazards with every operation and layout. The checks' commands run on real files and processes.
 
 import { appendFileSync, cpSync, existsSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
-import { beforeAll, describe, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { fileOf, pathsOf, startScriptOf } from '@/lib/cluster/installations/paths';
 import { usualCommand } from '@/lib/cluster/installations/process/systemd-unit';
 import { controllersOf, dataHoldersOf, nodesIn } from '@/lib/cluster/records/layout';
@@ -26,6 +26,7 @@ import { operations } from './kinds';
 import { registerOperations } from './register';
 
 withDatabase();
+afterAll(() => vi.restoreAllMocks());
 beforeAll(() => {
   registerOperations();
   // The first controller's copy stands for the Raft group.
