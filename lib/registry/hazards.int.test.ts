@@ -220,3 +220,16 @@ test('running controllers that do not give their configuration need a confirmati
     expect(await review(contextOf(cluster), restart)).toEqual([]);
   });
 });
+
+test.each([
+  ['cluster.nodes', /.*datanode2.*\n/, '', 'does not list datanode2'],
+  ['controller.cfg', '10.0.0.80', '10.0.0.81', 'another address'],
+])('a valid %s that describes other nodes holds back a restart', async (name, from, to, words) => {
+  const cluster = await LAYOUTS['one controller']();
+  const restart = plansOf(cluster).find(({ kind }) => kind === 'restart');
+  const file = fileOf(controllersOf(cluster)[0], name);
+  put(file, readFileSync(file, 'utf8').replace(from, to));
+  expect(await review(contextOf(cluster), restart)).toMatchObject([
+    { rule: 'START-CONFIG', message: { en: expect.stringContaining(words) } },
+  ]);
+});

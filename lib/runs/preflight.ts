@@ -93,9 +93,11 @@ export function preflightPlan(
   deps: RunDeps = productDeps(),
 ): Promise<Finding[]> {
   const steps = planSteps(plan);
-  return reviewed({ clusterId, runId: '', plan }, deps, async (ctx) =>
-    (await Promise.all([preflight(ctx, plan, steps), hazards(ctx, plan, steps)])).flat(),
-  );
+  // In turn, or the preflight check would take the rules' commands for other users of the files.
+  return reviewed({ clusterId, runId: '', plan }, deps, async (ctx) => [
+    ...(await preflight(ctx, plan, steps)),
+    ...(await hazards(ctx, plan, steps)),
+  ]);
 }
 
 /** Returns the hazards of the remaining steps of a run that nobody has accepted yet. */

@@ -7,10 +7,13 @@ import { documentOf } from '@/lib/cluster/revisions/documents';
 import { findingsOf, newErrors } from '@/lib/cluster/revisions/findings';
 import { lastApplied, revisionAt } from '@/lib/cluster/revisions/store';
 import type { ConfigDocument } from '@/lib/core/config/document';
+import { parseNodes } from '@/lib/core/config/nodes-file';
 import { hideSecrets } from '@/lib/core/config/secret-values';
 import { parseOwnSite, siteOf } from '@/lib/core/config/site';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
+import type { Text } from '@/lib/core/text';
+import { isWorker } from '@/lib/core/topology/nodes';
 import { isLaunched } from '@/lib/core/topology/roles';
 import { filesIn } from './directories';
 import type { NextStart } from './next-start';
@@ -96,13 +99,38 @@ async function errorsIn(
   ];
 }
 
+type Fault = Text & { id: string };
+
+/** Finds files that are valid, but no longer describe the nodes that Deck starts. */
+async function strangers(sources: Sources, { node, config, settings, last }: NextStart): Promise<Fault[]> {
+  const { id, spec } = sources.cluster;
+  const list = config.find(({ key }) => key === 'cluster.nodes')?.text ?? config[0]?.members;
+  const listed = list && parseNodes(list).rows.map(({ site }) => site?.alias);
+  const faults = (isLaunched(node) ? spec.nodes.filter(isWorker) : [node])
+    .filter(({ alias }) => listed && !listed.includes(alias))
+    .map(({ alias }) => ({
+      id: alias,
+      en: `cluster.nodes does not list ${alias}`,
+      zh: `cluster.nodes 中没有 ${alias}`,
+    }));
+  const host = isLaunched(node) && parseOwnSite(settings.localSite ?? '')?.host;
+  if (!host || host === node.address || host === 'localhost') return faults;
+  const { documents } = await sources.once('applied', () => lastApplied(id));
+  const known = [documents.find(({ key }) => key === config[0]?.key)?.text, ...last.command];
+  if (known.some((text) => text?.includes(`${host}:${node.port}`))) return faults;
+  return [
+    ...faults,
+    { id: host, en: `localSite has another address, ${host}`, zh: `localSite 的地址已变为 ${host}` },
+  ];
+}
+
 export async function configFindings(
   sources: Sources,
   start: NextStart,
   check: ConfigCheck,
 ): Promise<Finding[]> {
   const { node, config } = start;
-  const faults: { id: string; en: string; zh: string }[] = [];
+  const faults = check.isSettled ? await strangers(sources, start) : [];
   for (const file of config) {
     const { key, path, text } = file;
     if (text === undefined) {

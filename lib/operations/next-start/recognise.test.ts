@@ -14,7 +14,7 @@ function seenNode(files = 3) {
     execFileSync('sh', ['-c', `${line}\ntrue`], { cwd: dir, encoding: 'utf8', stdio: 'pipe' });
   sh(`mkdir -p v/CHUNKS/db m/CHUNK_METADATA TSDBMeta; echo index > TSDBMeta/log
     for n in $(seq ${files}); do echo rows > v/CHUNKS/db/$n; done
-    echo edits > m/CHUNK_METADATA/log; find . -type f | xargs touch -d '1 hour ago'`);
+    echo edits | tee m/CHUNK_METADATA/base > m/CHUNK_METADATA/log; find . -type f | xargs touch -d '1 hour ago'`);
   let known = [];
   function look(volumes = 'v', meta = 'm') {
     const settings = {
@@ -52,6 +52,8 @@ test.each([
   ['volumes in another order', 'true', ['w,v'], ''],
   ['deleted chunks', 'rm -r v/CHUNKS/db', [], 'volumes missing'],
   ['deleted TSDB metadata', 'rm TSDBMeta/log', [], 'TSDBMeta missing'],
+  ['a deleted edit log', 'rm m/CHUNK_METADATA/log', [], 'chunkMetaDir missing'],
+  ['an emptied edit log', ': > m/CHUNK_METADATA/log', [], 'chunkMetaDir missing'],
   ['a removed volume', 'mkdir -p w/CHUNKS', ['w'], 'volumes missing'],
   ['another node’s volume', 'mkdir -p w/CHUNKS; echo rows > w/CHUNKS/other', ['w'], 'volumes missing'],
   ['an incomplete move', 'cp -a v w; rm -r v w/CHUNKS/db/2', ['w'], 'volumes stale'],

@@ -16,14 +16,29 @@ export interface Match {
 const newest = ({ files }: Contents): number => Math.max(0, ...files.map(([, , modified]) => modified));
 const bytes = (files: SeenFile[]): number => files.reduce((sum, [, size]) => sum + size, 0);
 
+/** A server removes or empties a metadata file only after it has written another, such as a checkpoint. */
+function lostMetadata(was: Contents, now: Contents): boolean {
+  const sizes = new Map(now.files.map(([name, size]) => [name, size]));
+  const lost = was.files
+    .filter(
+      ([name, size]) =>
+        !/tmp|old|part|bak/i.test(name) && (!sizes.has(name) || (size > 0 && sizes.get(name) === 0)),
+    )
+    .map(([name]) => name);
+  const known = new Set(was.files.map(String));
+  return lost.length > 0 && now.files.every((file) => lost.includes(file[0]) || known.has(String(file)));
+}
+
 /** The node may have run since Deck looked, so files may have come, grown or gone. They never get older. */
-function verdictOn({ essential, contents: was }: DataDirectory, now: Contents | undefined): Verdict {
+function verdictOn(dir: DataDirectory, now: Contents | undefined): Verdict {
+  const { essential, contents: was } = dir;
   if (!now) return 'missing';
   if (!was?.files.length) return 'same';
   const isOriginal = was.id === now.id;
   if (!essential && isOriginal && !was.final) return 'same';
   if (now.files.length === 0) return 'missing';
   if (!essential) return 'same';
+  if (isOriginal && !isVolume(dir) && lostMetadata(was, now)) return 'missing';
   const present = new Map(now.files.map((file) => [file[0], file]));
   const kept = was.files.filter(([name]) => present.has(name));
   const keptNow = kept.flatMap(([name]): SeenFile[] => [present.get(name) ?? [name, 0, 0]]);

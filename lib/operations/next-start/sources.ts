@@ -42,6 +42,8 @@ export interface ConfigSource {
   from: 'host' | 'group' | 'plan' | 'backup' | 'stored';
   /** The controllers run, and may start nodes with a text that they did not give Deck. */
   unread?: AppError;
+  /** The Raft group's cluster.nodes. */
+  members?: string;
 }
 
 export interface InstallationScan {
@@ -151,7 +153,8 @@ export class Sources {
     if (backupId) return as('backup', await this.once('backup', () => groupConfigOf(cluster.id, backupId)));
     const ask = async (triesLeft: number): Promise<ConfigSource> => {
       try {
-        return as('group', (await readGroup(cluster)).texts[key]);
+        const { texts } = await readGroup(cluster);
+        return { ...as('group', texts[key]), members: texts['cluster.nodes'] };
       } catch (error) {
         if (!isSilence(error) || !(await this.hasMajority())) return stored();
         return triesLeft > 0 ? ask(triesLeft - 1) : { ...(await stored()), unread: error };

@@ -33,6 +33,8 @@ export interface FileCheck {
   process: ServerProcess | undefined;
   /** Directories that the node writes to, or creates. */
   written: string[];
+  /** Files in them that it changes. */
+  metadata: string[];
   /** The directory of its certificate, if it serves HTTPS. */
   keys: string | undefined;
 }
@@ -117,7 +119,7 @@ function accessLines(check: FileCheck, { root, login }: InstallationScan): strin
   const tests = [
     shell`for f in "$licence" ${read}; do [ ! -e "$f" ] || [ -r "$f" ] || say denied "$f"; done`,
     shell`[ ! -f ${exe} ] || [ -x ${exe} ] || say denied ${exe}`,
-    `for d in ${shell`${[...written, logOf(node)]}`}; do while [ ! -e "\${d:-/}" ]; do d=\${d%/*}; done; [ -w "\${d:-/}" ] || say denied "\${d:-/}"; done`,
+    `for d in ${shell`${[...written, ...check.metadata, logOf(node)]}`}; do while [ ! -e "\${d:-/}" ]; do d=\${d%/*}; done; [ -w "\${d:-/}" ] || say denied "\${d:-/}"; done`,
   ].join('\n');
   if (user === login) return [tests];
   if (!user || !root) return [];
