@@ -20,6 +20,9 @@ export const noConsent: Consent = { read: false, answered: [], word: '' };
 type Asked = Pick<Review<unknown>, 'findings' | 'word'>;
 
 const questionsOf = ({ findings }: Asked) => findings.filter(({ accept }) => accept === 'answer');
+/** A restart asks for the name anyway, so typing it must not also accept a node's hazard. */
+const hazardsOf = ({ findings }: Asked): Finding[] =>
+  findings.filter(({ accept, covers, alias }) => accept === 'word' && covers && alias);
 const asksToRead = ({ findings }: Asked) => findings.some(({ accept }) => accept === 'read');
 
 /** Returns the findings to list. Questions have their own fields, and StartFields shows those of change control. */
@@ -29,7 +32,10 @@ export const notesOf = ({ findings }: Asked): Finding[] =>
 /** Returns why the operation cannot start yet, or undefined if it can. */
 export function whyNotYet(review: Asked, { read, answered, word }: Consent): Text | undefined {
   if (review.findings.some(forbids)) return { en: 'Fix the errors above first.', zh: '请先修正上述错误。' };
-  if ((!read && asksToRead(review)) || questionsOf(review).some((each) => !answered.includes(keyOf(each))))
+  if (
+    (!read && asksToRead(review)) ||
+    [...questionsOf(review), ...hazardsOf(review)].some((each) => !answered.includes(keyOf(each)))
+  )
     return { en: 'First tick each confirmation above.', zh: '请先勾选上述确认项。' };
   if (!review.word || review.word === word) return undefined;
   return { en: `Type ${review.word} first.`, zh: `请先输入 ${review.word}。` };
@@ -45,6 +51,9 @@ interface Props {
 export function ConsentFields({ review, consent, onChange }: Props) {
   const t = useT();
   const questions = questionsOf(review);
+  const hazards = hazardsOf(review);
+  const keys = hazards.map(keyOf);
+  const nodes = [...new Set(hazards.map(({ alias }) => alias))];
   return (
     <>
       {questions.length > 0 ? (
@@ -74,6 +83,23 @@ export function ConsentFields({ review, consent, onChange }: Props) {
       {asksToRead(review) ? (
         <CheckboxField small checked={consent.read} onChange={(read) => onChange({ ...consent, read })}>
           {t({ en: 'I understand what this means.', zh: '我已了解上述影响。' })}
+        </CheckboxField>
+      ) : null}
+      {hazards.length > 0 ? (
+        <CheckboxField
+          small
+          checked={keys.every((key) => consent.answered.includes(key))}
+          onChange={(on) =>
+            onChange({
+              ...consent,
+              answered: [...consent.answered.filter((key) => !keys.includes(key)), ...(on ? keys : [])],
+            })
+          }
+        >
+          {t({
+            en: `I accept that ${nodes.join(', ')} may lose data or stay down.`,
+            zh: `我接受 ${nodes.join('、')} 可能丢失数据或无法启动。`,
+          })}
         </CheckboxField>
       ) : null}
       {review.word ? (

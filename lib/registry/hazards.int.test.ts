@@ -3,13 +3,13 @@
 
 import { appendFileSync, cpSync, existsSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { fileOf, pathsOf, startScriptOf } from '@/lib/cluster/installations/paths';
+import { fileOf, pathsOf } from '@/lib/cluster/installations/paths';
 import { usualCommand } from '@/lib/cluster/installations/process/systemd-unit';
 import { controllersOf, dataHoldersOf, nodesIn } from '@/lib/cluster/records/layout';
 import * as group from '@/lib/cluster/revisions/read-group';
 import { AppError } from '@/lib/core/errors';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
-import { configFileOf, launchedRoleOf } from '@/lib/core/topology/roles';
+import { configFileOf } from '@/lib/core/topology/roles';
 import { standaloneSpec } from '@/lib/core/topology/standalone';
 import { observe } from '@/lib/operations/next-start/next-start';
 import { nextStartRule } from '@/lib/operations/next-start/rule';
@@ -18,7 +18,7 @@ import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
 import { withSharedAnswers } from '@/lib/runs/shared-answers';
 import { hosts } from '@/lib/testing/hosts';
-import { homeOf, licenceUntil, localCluster, put } from '@/lib/testing/local-cluster';
+import { homeOf, licenceUntil, localCluster, put, scriptOf } from '@/lib/testing/local-cluster';
 import { localContext, localHost } from '@/lib/testing/local-host';
 import { STOPPING_PLANS } from '@/lib/testing/operations/stopping-plans';
 import { withDatabase } from '@/lib/testing/runs/with-database';
@@ -127,6 +127,12 @@ const HAZARDS = [
     ({ keeper }) => put(pathsOf(keeper).licence, licenceUntil('2020.01.01')),
     { licence: 'the new licence repairs it' },
   ],
+  [
+    'a deleted start script',
+    /START-ACCESS/,
+    ({ keeper }) => rmSync(scriptOf(keeper)),
+    { containers: 'a container has no start script' },
+  ],
   ['a deleted executable', /START-INSTALLATION/, ({ keeper }) => rmSync(pathsOf(keeper).binary), REPLACED],
   [
     'a certificate without its key',
@@ -142,7 +148,7 @@ const HAZARDS = [
     /LAUNCH-OPTIONS/,
     ({ keeper, disk }) =>
       put(
-        `${pathsOf(keeper).work}/${startScriptOf(launchedRoleOf(keeper))}`,
+        scriptOf(keeper),
         `nohup ${pathsOf(keeper).binary} ${usualCommand(keeper).slice(1).join(' ')} -home ${disk} &`,
       ),
     { containers: 'a container has no start script' },

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { fileOf, logOf, pathsOf } from '@/lib/cluster/installations/paths';
+import { fileOf, logOf, pathsOf, startScriptOf } from '@/lib/cluster/installations/paths';
 import { nodesIn, storedOf } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import {
@@ -13,7 +13,13 @@ import {
   storeInstallations,
 } from '@/lib/cluster/records/resolve-cluster';
 import { documentsOfSpec } from '@/lib/cluster/revisions/documents';
-import { configFileOf, holdsData, holdsMetadata, isLaunched } from '@/lib/core/topology/roles';
+import {
+  configFileOf,
+  holdsData,
+  holdsMetadata,
+  isLaunched,
+  launchedRoleOf,
+} from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { createCredential } from '@/lib/inventory/hosts/credentials';
 import { db } from '@/lib/platform/db/client';
@@ -28,11 +34,14 @@ export function put(path: string, text: string): void {
 
 export const licenceUntil = (date: string): string =>
   `${date},64,16,50,Bank,0,-1,,1\n${Buffer.alloc(256).toString('base64')}\n`;
+export const scriptOf = (node: NodeArgs): string =>
+  `${pathsOf(node).work}/${startScriptOf(launchedRoleOf(node))}`;
 export const homeOf = (node: NodeArgs): string => `${pathsOf(node).data}/${node.alias}`;
 
 function writeData(node: NodeArgs, ha: boolean): void {
   const home = homeOf(node);
   put(logOf(node), '');
+  put(scriptOf(node), 'exit');
   if (holdsMetadata(node))
     put(`${ha || holdsData(node) ? `${home}/dfsMeta` : dirname(home)}/DFSMetaLog.0`, 'databases');
   if (holdsMetadata(node) && ha) put(`${home}/raft/raftWAL1`, 'entries');

@@ -49,15 +49,19 @@ function nodesOf({ nodes }: Census, aliases: string[], atStop: boolean): Census[
 export async function noteBeforeStop(ctx: ActionContext, round: Round): Promise<void> {
   const cluster = await resolveCluster(ctx.clusterId);
   const aliases = aliasesOf(round.downtime?.nodes ?? []);
-  const known = await lastKnown(cluster.id, aliasesOf(round.returned));
+  const known = await lastKnown(cluster.id, [...aliases, ...aliasesOf(round.returned)]);
   const now = await countWithin(ctx, round.rewinds ? 5 * BRIEF_MS : BRIEF_MS, {
     cluster,
     aliases,
     allTables: round.rewinds,
   });
   const atStop = controllersOf(cluster).every(({ alias }) => aliases.includes(alias));
-  const catalogue = now.catalogue && { ...now.catalogue, atStop };
-  const nodes = nodesOf(now, aliases, true);
+  const catalogue = known.catalogue?.missed ? known.catalogue : now.catalogue && { ...now.catalogue, atStop };
+  const nodes = nodesOf(
+    now,
+    aliases.filter((alias) => !known.nodes[alias]?.missed),
+    true,
+  );
   await remember(ctx, { catalogue, nodes, reads: now.reads && { ...now.reads, atStop }, failures: [] });
   await saveBaseline(ctx.runId, round, {
     catalogue: catalogue ?? known.catalogue,
@@ -138,20 +142,37 @@ function summary({ before, now, returned }: Comparison): Text {
   };
 }
 
+async function rememberMissed(ctx: ActionContext, before: Census, open: Finding[]): Promise<void> {
+  if (open.length === 0) return;
+  const isLost = open.some(({ rule }) => rule === 'DATA-METADATA-LOST');
+  const nodes = Object.entries(before.nodes)
+    .filter(([alias]) => open.some((each) => each.alias === alias))
+    .map(([alias, node]) => [alias, { ...node, missed: true }]);
+  const catalogue = isLost && before.catalogue ? { ...before.catalogue, missed: true } : undefined;
+  await remember(ctx, { catalogue, nodes: Object.fromEntries(nodes), failures: [] });
+}
+
 /** Checks the data and settings of the nodes that a round has started. Throws the first finding that nobody has accepted. */
 export async function checkRound(ctx: ActionContext, round: Round): Promise<void> {
   const cluster = await resolveCluster(ctx.clusterId);
   const seen = round.returned.some(holdsState) ? await settledRecount(ctx, cluster, round) : undefined;
   const found = [...(seen ? compare(seen) : []), ...(await settingFindings(cluster, round))];
   await saveResult(ctx.runId, round, found);
+  if (seen) await rememberMissed(ctx, seen.before, await openFindings(ctx.runId, found));
   await requireAccepted(ctx.runId, found);
   for (const { message } of found) ctx.log(message, 'err');
   if (!seen) return;
   if (found.length === 0) ctx.log(summary(seen));
-  const { now, returned } = seen;
+  const { before, now, returned, controllers } = seen;
+  const isOpen = before.catalogue?.missed && !controllers.some((alias) => returned.includes(alias));
   // A table that waits for another node is not damaged.
   const reads = now.down.length > 0 ? undefined : now.reads;
-  await remember(ctx, { ...now, reads, nodes: nodesOf(now, returned, false) });
+  await remember(ctx, {
+    ...now,
+    ...(isOpen && { catalogue: undefined }),
+    reads,
+    nodes: nodesOf(now, returned, false),
+  });
 }
 
 /** Returns what still holds of the findings that halted a round. */

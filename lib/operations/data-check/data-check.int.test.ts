@@ -1,4 +1,5 @@
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { forgetData } from '@/lib/cluster/records/node-data';
 import { startNodePolicies } from '@/lib/cluster/records/session-policies';
 import { restartMarks } from '@/lib/cluster/revisions/restart-marks';
 import { configView } from '@/lib/cluster/revisions/view';
@@ -108,4 +109,7 @@ test('a standalone server that an earlier run stopped does not pass without its 
   await run('stop');
   atStart(startController, () => onHost(2, 'cd /opt/dolphindb/server && mv local8848 unmounted'));
   expect(await run('start')).toMatchObject({ status: 'failed', error: { code: 'DATA-METADATA-LOST' } });
+  // Without its record of the directories, only the counts tell Deck that the loss lasts.
+  await forgetData(clusterId, ['local8848']);
+  expect(await run('restart')).toMatchObject({ status: 'failed', error: { code: 'DATA-METADATA-LOST' } });
 });

@@ -36,8 +36,8 @@ export const chunksLost = (alias: string, databases: string[], was: ChunkCounts,
   });
 
 const findMetadata: Text = {
-  en: 'Stop all writers. Check that the disks are mounted, and that the home directory and dfsMetaDir point to the current metadata. Then restart DolphinDB.',
-  zh: '请停止所有写入，确认磁盘已挂载，且主目录和 dfsMetaDir 指向最新的元数据，然后重启 DolphinDB。',
+  en: 'Stop all writers. Check that the disks are mounted, and that the home directory and dfsMetaDir point to the current metadata. Then restart DolphinDB. If the metadata is gone, restore a metadata backup.',
+  zh: '请停止所有写入，确认磁盘已挂载，且主目录和 dfsMetaDir 指向最新的元数据，然后重启 DolphinDB。若元数据已丢失，请从元数据备份恢复。',
 };
 
 export const catalogueLost = (databases: string[], was: ChunkCounts, is: ChunkCounts): Finding =>

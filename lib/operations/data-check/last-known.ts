@@ -53,9 +53,10 @@ export async function lastKnown(clusterId: string, aliases: string[]): Promise<C
   const reads = part<Reads>(READS);
   const nodes = aliases.map((alias) => [alias, part<Holdings>(nodeName(alias))]);
   return {
-    catalogue: ranSince
-      ? catalogueOf(list.databases as unknown as DatabaseEntry[])
-      : part<Catalogue>(CATALOGUE),
+    catalogue:
+      ranSince && !part<Catalogue>(CATALOGUE)?.missed
+        ? catalogueOf(list.databases as unknown as DatabaseEntry[])
+        : part<Catalogue>(CATALOGUE),
     reads: reads && ranSince ? { ...reads, atStop: false } : reads,
     nodes: Object.fromEntries(nodes.filter(([, node]) => node)),
     failures: [],

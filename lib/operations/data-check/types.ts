@@ -3,6 +3,8 @@ import type { ChunkCounts, SampledChunk } from '@/lib/protocols/dolphindb/chunk-
 interface Part {
   /** Taken just before a stop. Otherwise the cluster went on working, and anything may have been dropped since. */
   atStop?: boolean;
+  /** A run found this data missing. Later runs compare with it until it is back or its loss is accepted. */
+  missed?: boolean;
 }
 
 /** What the leader lists. */

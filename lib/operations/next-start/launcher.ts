@@ -23,6 +23,8 @@ export interface Launch {
   user?: string | undefined;
   /** The unit or script that has the command. */
   by?: string;
+  /** The script or program that runs first. */
+  starter?: string | undefined;
 }
 
 /** Returns the one DolphinDB command in a script or a unit's line, unless the shell would have to expand it. Pure. */
@@ -78,7 +80,8 @@ export async function launchesOf(
   if (!('unit' in route)) {
     const runsScript =
       (route.by === 'defaults' || route.by === 'record') && (!node.start || node.start.script);
-    return { last, next: { ...last, ...(runsScript && (await fromScript())) } };
+    const starter = runsScript && route.by === 'defaults' ? script : undefined;
+    return { last, next: { ...last, starter, ...(runsScript && (await fromScript())) } };
   }
   const { unit } = route;
   // The files count, not what systemd has loaded: a stop can reload them.
@@ -91,7 +94,15 @@ export async function launchesOf(
   const plain = (key: string): string | undefined => valueIn(text, key)?.match(/^[^%~]+$/)?.[0];
   const own = command && { command, by: unit.unit, cwd: plain('WorkingDirectory') ?? work };
   const found = own ?? (line.includes(posix.basename(script)) ? await fromScript() : {});
-  return { last, next: { ...last, user: plain('User') ?? last.user, ...found } };
+  return {
+    last,
+    next: {
+      ...last,
+      user: plain('User') ?? last.user,
+      starter: /^\/[\w./+-]+(?= |$)/.exec(line)?.[0],
+      ...found,
+    },
+  };
 }
 
 const unchanged = (launch: Launch): { last: Launch; next: Launch } => ({ last: launch, next: launch });

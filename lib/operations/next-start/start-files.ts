@@ -16,7 +16,7 @@ export type FileFault =
   | 'option'
   | 'denied'
   | 'full'
-  | 'no-logs'
+  | 'absent'
   | 'no-certificate'
   | 'half-certificate'
   | 'wrong-key';
@@ -144,7 +144,10 @@ export function startFilesCommand(check: FileCheck, scan: InstallationScan): str
     `stat -L --printf 'LICENCE\\t%n\\t%.3Z\\t' "$licence" && head -c 65536 "$licence" | base64 -w0; echo`,
     ...(node.project
       ? []
-      : [...programLines(check), ...optionLines(check), shell`[ -d ${logs} ] || say no-logs ${logs}`]),
+      : [...programLines(check), ...optionLines(check), shell`[ -d ${logs} ] || say absent ${logs}`]),
+    ...(next.starter && next.starter !== executableOf(check)
+      ? [shell`[ -s ${next.starter} ] || say absent ${next.starter}`]
+      : []),
     ...(keys ? certificateLines(keys) : []),
     ...accessLines(check, scan),
     shell`stat -f --printf 'SPACE\\t%n\\t%b\\t%a\\t%c\\t%d\\n' -- ${[...written, logs]}`,
