@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { noConsent, whyNotYet } from '@/components/operation/consent-fields';
 import { keyOf } from '@/lib/core/finding';
-import { noConsent, whyNotYet } from './consent-fields';
 
 test('the typed name alone does not accept the hazard of a node', () => {
   const routine = { rule: 'OPERATE-CONFIRM', severity: 'warning', accept: 'word' };
