@@ -14,7 +14,15 @@ const fits = (text: string, pattern: string): boolean =>
 
 async function bytesIn(folder: string): Promise<number> {
   const names = await readdir(folder).catch((): string[] => []);
-  const sizes = await Promise.all(names.map(async (name) => (await stat(join(folder, name))).size));
+  // A write may rename a file between the two calls.
+  const sizes = await Promise.all(
+    names.map((name) =>
+      stat(join(folder, name)).then(
+        ({ size }) => size,
+        () => 0,
+      ),
+    ),
+  );
   return sizes.reduce((sum, size) => sum + size, 0);
 }
 
