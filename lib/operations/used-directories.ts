@@ -49,8 +49,8 @@ const inUse = ({ alias, address }: NodeArgs, dir: string): Finding =>
     host: address,
     accept: 'answer',
     remedy: {
-      en: 'Change the setting to an empty directory. Check where symbolic links lead.',
-      zh: '请将该参数改为空目录，并检查符号链接的实际指向。',
+      en: 'If you have moved this node’s data there, confirm. Otherwise change the setting to an empty directory. Check where symbolic links lead.',
+      zh: '若已将该节点的数据迁移到此处，请确认；否则请将该参数改为空目录，并检查符号链接的实际指向。',
     },
   });
 

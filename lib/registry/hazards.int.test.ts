@@ -111,7 +111,10 @@ const HAZARDS = [
   [
     'data in the spill directory',
     /V-PTH-14/,
-    ({ set, storage }) => set(`tempResultsSpillDir=${storage}`),
+    ({ set, storage, disk }) => {
+      symlinkSync(storage, disk);
+      set(`tempResultsSpillDir=${disk}`);
+    },
     RESTORED,
   ],
   ['a blank first line', /START-CONFIG/, ({ edit }) => edit((text) => `\n${text}`), RESTORED],

@@ -1,8 +1,6 @@
 // Applies the config checks to the files that nodes will start with.
 import 'server-only';
-import { posix } from 'node:path';
 import { about } from '@/lib/cluster/installations/launch/finding-subject';
-import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import { documentOf } from '@/lib/cluster/revisions/documents';
 import { findingsOf, newErrors } from '@/lib/cluster/revisions/findings';
 import { lastApplied, revisionAt } from '@/lib/cluster/revisions/store';
@@ -15,7 +13,6 @@ import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
 import { isWorker } from '@/lib/core/topology/nodes';
 import { isLaunched } from '@/lib/core/topology/roles';
-import { filesIn } from './directories';
 import type { NextStart } from './next-start';
 import type { ConfigSource, Sources } from './sources';
 
@@ -45,11 +42,8 @@ export function identityFindings({ node, settings, config: [file] }: NextStart):
 }
 
 /** The server empties this directory at every start. Pure. */
-export function spillFindings({ node, settings, found }: NextStart): Finding[] {
-  const spill = settings.tempResultsSpillDir ?? '';
-  const wiped = spill.startsWith('/')
-    ? found.map(filesIn).filter((path) => isWithin(path, posix.resolve(spill)))
-    : [];
+export function spillFindings({ node, faults }: NextStart): Finding[] {
+  const wiped = faults.filter(({ fault }) => fault === 'wiped').map(({ subject }) => subject);
   if (wiped.length === 0) return [];
   return [
     finding.error('V-PTH-14', {

@@ -37,8 +37,8 @@ export function dataFindings({ node, losses }: NextStart, isOlder: boolean): Fin
       zh: `${alias} 在 ${address} 上将使用一份较旧或不同的数据启动，其中缺少的数据将会丢失。`,
       ...of(having('stale')),
       remedy: {
-        en: 'Mount the right disk, or set the listed parameters back. To move data, stop the node and copy the directories again with “cp -a”. Confirm only if the node is meant to use this copy.',
-        zh: '请挂载正确的数据盘，或将所列参数改回。如需迁移数据，请停止节点后用“cp -a”重新复制目录。只有确定让该节点使用这份数据时才可确认。',
+        en: 'Mount the right disk, or set the listed parameters back. To move data, stop the node and copy the directories again with “cp -aT OLD NEW”. Confirm only if the node is meant to use this copy.',
+        zh: '请挂载正确的数据盘，或将所列参数改回。如需迁移数据，请停止节点后用“cp -aT 原目录 新目录”重新复制目录。只有确定让该节点使用这份数据时才可确认。',
       },
     }),
     finding.error('RESTORE-STORAGE-MOVED', {

@@ -19,7 +19,9 @@ const ASK_MS = 3000;
 /** Keeps the settings that Deck remembers of a process. None of them is a secret. */
 export const remembered = (settings: Settings): Settings =>
   Object.fromEntries(
-    [...STORAGE_SETTINGS, 'enableHTTPS'].flatMap((name) => (settings[name] ? [[name, settings[name]]] : [])),
+    [...STORAGE_SETTINGS, 'enableHTTPS', 'tempResultsSpillDir'].flatMap((name) =>
+      settings[name] ? [[name, settings[name]]] : [],
+    ),
   );
 
 /** The server decides where the file differs from the revision of the time when it started. */

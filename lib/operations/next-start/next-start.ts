@@ -120,7 +120,16 @@ export async function nextStart(sources: Sources, subject: Subject): Promise<Nex
   const metadata = (stored?.directories ?? [])
     .filter((dir) => dir.essential && written.includes(dir.path))
     .flatMap(({ path, contents }) => contents?.files.map(([name]) => `${path}/${name}`) ?? []);
-  const check = { node, last, next, process, written, metadata, keys: keysOf(sources, node, settings) };
+  const check = {
+    node,
+    last,
+    next,
+    process,
+    written,
+    metadata,
+    spill: settings.tempResultsSpillDir,
+    keys: keysOf(sources, node, settings),
+  };
   const { record, list, rows } = await observe(sources, node, used.flat(), startFilesCommand(check, scan));
   const puts = putsOn(node.hostId, changes);
   const refilled = used.flat().filter((dir) => isRefilled(dir, puts));

@@ -66,10 +66,10 @@ async function addedBySave({ sources }: Scene, subject: Subject): Promise<Findin
   const before = await nextStart(sources, { ...subject, changes: [] });
   const after = await nextStart(sources, subject);
   const losses = after.losses.filter((loss) => !before.losses.map(lossLine).includes(lossLine(loss)));
-  const known = accessFindings(before).flatMap(consentKeys);
+  const known = [...spillFindings(before), ...accessFindings(before)].flatMap(consentKeys);
   return [
     ...dataFindings({ ...after, losses }, false),
-    ...accessFindings(after).filter((each) => !isAccepted(each, known)),
+    ...[...spillFindings(after), ...accessFindings(after)].filter((each) => !isAccepted(each, known)),
   ];
 }
 

@@ -16,6 +16,7 @@ export type FileFault =
   | 'option'
   | 'denied'
   | 'full'
+  | 'wiped'
   | 'absent'
   | 'no-certificate'
   | 'half-certificate'
@@ -37,6 +38,8 @@ export interface FileCheck {
   metadata: string[];
   /** The directory of its certificate, if it serves HTTPS. */
   keys: string | undefined;
+  /** The directory that it empties at every start. */
+  spill: string | undefined;
 }
 
 const SAY = `say() { printf 'FAULT\\t%s\\t%s\\n' "$1" "$2"; }`;
@@ -108,6 +111,14 @@ function certificateLines(dir: string): string[] {
   ];
 }
 
+function spillLines({ spill, written }: FileCheck): string[] {
+  if (!spill?.startsWith('/')) return [];
+  return [
+    shell`s=$(readlink -m ${spill})`,
+    `for d in ${shell`${written}`}; do case $(readlink -e "$d") in '') ;; "$s" | "\${s%/}"/*) say wiped "$d" ;; esac; done`,
+  ];
+}
+
 function accessLines(check: FileCheck, { root, login }: InstallationScan): string[] {
   const { node, next, written, keys } = check;
   const user = node.project ? 'root' : next.user;
@@ -149,6 +160,7 @@ export function startFilesCommand(check: FileCheck, scan: InstallationScan): str
       ? [shell`[ -s ${next.starter} ] || say absent ${next.starter}`]
       : []),
     ...(keys ? certificateLines(keys) : []),
+    ...spillLines(check),
     ...accessLines(check, scan),
     shell`stat -f --printf 'SPACE\\t%n\\t%b\\t%a\\t%c\\t%d\\n' -- ${[...written, logs]}`,
   ].join('\n');
