@@ -28,8 +28,8 @@ export function dataFindings({ node, losses }: NextStart, isOlder: boolean): Fin
       zh: `${alias} 启动后将找不到原有数据：它在 ${address} 上将要使用的目录中没有此前的文件。`,
       ...of(having('missing')),
       remedy: {
-        en: 'Mount the disk, or set the listed parameters back. Add new volumes at the end of the list. To move data, stop the node, copy the directories with “cp -a”, and then change the parameters. Confirm only if the node is meant to lose this data.',
-        zh: '请挂载数据盘，或将所列参数改回。新增数据卷请写在列表末尾。如需迁移数据，请先停止节点，用“cp -a”复制目录，再修改参数。只有确定让该节点放弃这些数据时才可确认。',
+        en: 'Mount the disk, move the files back, or set the listed parameters back. Add new volumes at the end of the list. To move data, stop the node, copy the directories with “cp -a”, and then change the parameters. Confirm only if the node is meant to lose this data.',
+        zh: '请挂载数据盘、将文件移回原处，或将所列参数改回。新增数据卷请写在列表末尾。如需迁移数据，请先停止节点，用“cp -a”复制目录，再修改参数。只有确定让该节点放弃这些数据时才可确认。',
       },
     }),
     finding.error('START-DATA-STALE', {

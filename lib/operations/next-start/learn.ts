@@ -1,4 +1,4 @@
-// Learns where the data of running nodes is: after each run, and periodically.
+// Learns where the data of running nodes is, and passes it on to their units.
 import 'server-only';
 import pMap from 'p-map';
 import { inspectionContext } from '@/lib/cluster/installations/launch/inspection-context';
@@ -24,11 +24,11 @@ const EVERY_MS = 10 * 60_000;
 const ROUND_MS = 3000;
 
 /** A host that does not respond keeps what Deck knows of it. */
-function skipHost(error: unknown): void {
+export function skipHost(error: unknown): undefined {
   if (!isAppError(error)) throw error;
 }
 
-async function updateUnits(clusterId: string): Promise<void> {
+export async function updateUnits(clusterId: string): Promise<void> {
   const sent = singleton('next-start-guarded', () => new Map<string, string>());
   const records = await dataRecords(clusterId);
   const paths = records.flatMap(({ hostId, directories }) =>
@@ -41,11 +41,6 @@ async function updateUnits(clusterId: string): Promise<void> {
 
 const observeAll = (sources: Sources, nodes: NodeArgs[]): Promise<unknown> =>
   pMap(nodes, (node) => observe(sources, node).catch(skipHost), { concurrency: NODES_AT_ONCE });
-
-export async function learn(sources: Sources, nodes: NodeArgs[]): Promise<void> {
-  await observeAll(sources, nodes);
-  await updateUnits(sources.cluster.id);
-}
 
 export async function learnCluster(clusterId: string): Promise<void> {
   const [cluster, records] = await Promise.all([resolveCluster(clusterId), dataRecords(clusterId)]);

@@ -1,6 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { examineIntent } from '@/lib/change-control/subject';
 import { dataRecords, forgetData } from '@/lib/cluster/records/node-data';
+import { startNodesAction } from '@/lib/cluster/rollout/start-nodes';
 import { stopNodesAction } from '@/lib/cluster/rollout/stop-nodes';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { db } from '@/lib/platform/db/client';
@@ -95,4 +96,20 @@ test('moved data starts without a question, and a Raft log from before the move 
   expect(errors(await review(restore, { clusterId, id, what: ['metadata'] }))).toContain(
     'RESTORE-STORAGE-MOVED',
   );
+});
+
+test('a volume that an older copy replaces during the start fails the run, although the node lists its chunks', async () => {
+  registerAction({
+    ...startNodesAction,
+    async apply(ctx, args) {
+      await startNodesAction.apply(ctx, args);
+      await onHost(
+        0,
+        'cd /srv/disk && mv CHUNKS old && cp -a old CHUNKS && find CHUNKS -type f -exec touch -d yesterday {} +',
+      );
+    },
+  });
+  const { id, error } = await run(operate('restart'), one()).finally(() => registerAction(startNodesAction));
+  expect(error).toMatchObject({ code: 'DATA-VOLUME-GONE', seen: '/srv/disk' });
+  expect(await ended(await resumeAccepting(id, admin))).toMatchObject({ status: 'succeeded' });
 });

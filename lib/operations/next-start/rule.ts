@@ -7,7 +7,7 @@ import { dataRecords, forgetData, saveDataRecord } from '@/lib/cluster/records/n
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { downtimesOf } from '@/lib/cluster/workloads/downtimes';
 import { isAppError } from '@/lib/core/errors';
-import { isLaunched } from '@/lib/core/topology/roles';
+import { holdsData, isLaunched } from '@/lib/core/topology/roles';
 import { reloadConfig } from '@/lib/operations/configure/reload-config';
 import type { ActionContext } from '@/lib/runs/action';
 import type { Hook, RunHooks } from '@/lib/runs/hooks';
@@ -16,7 +16,8 @@ import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
 import { openFindings, requireAccepted, type SafetyRule } from '@/lib/runs/rules';
 import { backupTakenBy, noteGroupConfig } from './backup-config';
-import { learn } from './learn';
+import { goneSinceStart, noteAdmitted } from './gone-since-start';
+import { updateUnits } from './learn';
 import { nextStart } from './next-start';
 import { harmsOf, NODES_AT_ONCE, reviewStarts, unchecked } from './review';
 import { type Scene, sceneOf } from './scene';
@@ -41,6 +42,7 @@ async function admit(scene: Scene, node: NodeArgs, isFollower: boolean): Promise
   if (!start) return;
   await requireAccepted(runId, harmsOf(scene, start));
   await saveDataRecord(clusterId, { ...start.record, directories: start.found });
+  await noteAdmitted(runId, node);
 }
 
 /** A single controller starts nodes with the cluster.cfg that it last loaded, which must be the file that was checked. */
@@ -107,10 +109,12 @@ class StartHooks implements RunHooks {
     const touched = touchedBy(steps);
     if (touched.length === 0) return undefined;
     const { sources, nodes } = await sceneOf(ctx, this.plan);
-    await learn(
+    const gone = await goneSinceStart(
       sources,
       nodes.filter(({ alias }) => touched.includes(alias)),
     );
+    await updateUnits(ctx.clusterId);
+    await requireAccepted(ctx.runId, gone);
     return undefined;
   };
 
@@ -162,9 +166,18 @@ export const nextStartRule: SafetyRule = {
   name: 'next-start',
   async review(ctx) {
     const { plan, pending } = ctx;
-    if (touchedBy(pending).length === 0 && !pending.some(savesConfig)) return [];
+    const keys = new Set(pending.map(({ key }) => key));
+    const started = planSteps(plan).flatMap((step) => (keys.has(step.key) ? [] : effectsOf(step).starts));
+    if (touchedBy(pending).length + started.length === 0 && !pending.some(savesConfig)) return [];
     const scene = await sceneOf(ctx, plan);
-    return scene.isDeployed ? reviewStarts(scene, subjectsOf(scene.nodes, plan, pending)) : [];
+    if (!scene.isDeployed) return [];
+    return [
+      ...(await reviewStarts(scene, subjectsOf(scene.nodes, plan, pending))),
+      ...(await goneSinceStart(
+        scene.sources,
+        scene.nodes.filter((node) => holdsData(node) && started.includes(node.alias)),
+      )),
+    ];
   },
   hooks: (plan, _hasBegun, wasDone) =>
     new StartHooks(
