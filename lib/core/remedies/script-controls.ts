@@ -75,6 +75,7 @@ export const controls: Control[] = [
   ['Retire a server', '替换待下线的服务器', 'run setup'],
   ['Revert the change', '撤回', 'run setup undoes'],
   ['Revert to this', '恢复到此修订', `${cluster}/config/revisions/{number}/review-revert`],
+  ['Return to the single controller', '回退到单控制节点', 'run setup undoes'],
   ['Roll back', '回退', 'run upgrade-rollback'],
   ['Run a drill', '恢复演练', 'run restore-drill'],
   ['Schedule and location', '定时与位置', `${cluster}/backup-schedule`],
@@ -94,4 +95,5 @@ export const controls: Control[] = [
   ['Use path-style addressing', '使用路径式寻址', 'location.pathStyle'],
   ['User', '用户名', 'user'],
   ['Verify', '校验', 'run verify-restore-point'],
+  ['Undo the restore', '撤销恢复', 'run restore'],
 ];
