@@ -12,7 +12,7 @@ const OperationDialog = dynamic(() =>
   import('@/components/operation/operation-dialog').then((loaded) => loaded.OperationDialog),
 );
 
-/** Offers the way back from a run that ended after it began to put older files back. */
+/** Offers to undo a run that ended after it began to put older files back. */
 export function UndoNotice({ run, undo, mayOperate }: { run: RunView; undo: Undo; mayOperate: boolean }) {
   const t = useT();
   const [isOpen, setOpen] = useState(false);

@@ -12,7 +12,7 @@ const at = sandbox.install('single', {});
 const inHome = (path: string): string => join(at.server, 'one', path);
 let client: Client | undefined;
 
-/** Starts the server anew. Returns its error if it refuses. */
+/** Restarts the server. Returns its error if it refuses. */
 async function restart(args: string, missingChunks = 'refuse'): Promise<string | undefined> {
   client?.close();
   sandbox.kill(/./, 'SIGKILL');
