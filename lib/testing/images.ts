@@ -4,17 +4,18 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { sha256 } from '@/lib/core/sha256';
 import type { PlannedPackage } from '@/lib/inventory/packages/to-plan-package';
-import { onHost, sandboxEnv } from '@/lib/testing/ssh/sandbox';
+import { sandboxEnv } from '@/lib/testing/ssh/sandbox';
 import { keepPackage } from './packages';
+import { everywhere } from './sandbox';
 
 /** Returns whether the sandbox's hosts have a container engine. */
 export const hasEngine = (): boolean => sandboxEnv('SANDBOX_CAPABILITIES').split(',').includes('docker');
 
-/** Removes all containers and cluster leftovers from the first host. Containers would otherwise restart killed nodes. */
+/** Removes all containers and cluster leftovers from the hosts. Containers would otherwise restart killed nodes. */
 export async function emptyEngine(): Promise<void> {
   if (!hasEngine()) return;
-  await onHost(0, 'while ! docker info >/dev/null 2>&1; do sleep 0.2; done');
-  await onHost(0, 'docker ps -aq | xargs -r docker rm -f; rm -rf /opt/dolphindb*');
+  await everywhere('while ! docker info >/dev/null 2>&1; do sleep 0.2; done');
+  await everywhere('docker ps -aq | xargs -r docker rm -f; rm -rf /opt/dolphindb*');
 }
 
 /** Builds a version's image in the sandbox, for hosts to pull. Returns it in the form that planners take. */

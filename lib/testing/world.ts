@@ -61,13 +61,8 @@ async function addHosts(): Promise<void> {
   }
 }
 
-/** Stores a cluster of the sandbox's hosts in Deck and deploys it as a run; returns its id. */
-export async function deployCluster(
-  name: string,
-  installDir: string,
-  spec: ClusterSpec,
-  pkg = deployInput().package,
-): Promise<string> {
+/** Stores a draft cluster of the sandbox's hosts; returns its id. */
+export async function storeDraft(name: string, installDir: string, spec: ClusterSpec): Promise<string> {
   const { id } = await db().cluster.create({
     data: { name, installDir, spec: json(spec), createdBy: 'anna', consoleUser: 'admin' },
   });
@@ -79,19 +74,27 @@ export async function deployCluster(
   for (const [position, address] of used.entries())
     await db().clusterHost.create({ data: { clusterId: id, hostId: `host-${address}`, position } });
   await storeLayout(db(), id);
+  return id;
+}
+
+/** Stores a cluster of the sandbox's hosts in Deck and deploys it as a run; returns its id. */
+export async function deployCluster(
+  name: string,
+  installDir: string,
+  spec: ClusterSpec,
+  pkg = deployInput().package,
+): Promise<string> {
+  const id = await storeDraft(name, installDir, spec);
   const plan = planDeploy({ ...deployInput({ id, name, installDir, spec }), package: pkg });
   const run = await ended(await createRun({ clusterId: id, kind: 'deploy', plan, actor: anna }));
   if (run.status !== 'succeeded') throw new Error(JSON.stringify(run.error));
   return id;
 }
 
-/** Records the package and licence that a cluster was deployed with, so that hosts can join it. */
-export async function giveProgram(clusterId: string, pkg = deployInput().package): Promise<void> {
+/** Stores the sandbox's enterprise licence, once; returns its id. */
+export async function storeLicence(): Promise<string> {
   const { licence } = deployInput();
-  const { id: packageId, fileName, version, sha256 = null } = pkg;
-  await db().package.create({
-    data: { id: packageId, fileName, version, source: 'upload', sha256, createdBy: 'anna' },
-  });
+  if (await db().licence.count({ where: { id: licence.id } })) return licence.id;
   await db().licence.create({
     data: {
       ...licence,
@@ -106,12 +109,24 @@ export async function giveProgram(clusterId: string, pkg = deployInput().package
       createdBy: 'anna',
     },
   });
-  await db().cluster.update({ where: { id: clusterId }, data: { packageId, licenceId: licence.id } });
+  return licence.id;
+}
+
+/** Records the package and licence that a cluster was deployed with, so that hosts can join it. */
+export async function giveProgram(clusterId: string, pkg = deployInput().package): Promise<void> {
+  const { id: packageId, fileName, version, sha256 = null } = pkg;
+  await db().package.create({
+    data: { id: packageId, fileName, version, source: 'upload', sha256, createdBy: 'anna' },
+  });
+  await db().cluster.update({
+    where: { id: clusterId },
+    data: { packageId, licenceId: await storeLicence() },
+  });
 }
 
 /** Starts Deck's database and engine for the sandbox's hosts. Returns a function that stops both. */
-export async function openWorld(): Promise<() => Promise<void>> {
-  if (addresses.length < 3) throw new Error('needs the sandbox with 3 hosts');
+export async function openWorld(hosts = 3): Promise<() => Promise<void>> {
+  if (addresses.length < hosts) throw new Error(`needs the sandbox with ${hosts} hosts`);
   const close = await freshDatabase();
   setSandboxSources();
   registerOperations();
