@@ -28,6 +28,7 @@ import {
 } from './manifest';
 import { limitRestore } from './package-files';
 import { packageOnly, restoreNeeds } from './preflight';
+import { lostProjectFiles, replaceLostFiles, withoutProject } from './project-files';
 import { changedRoutes, targetFindings } from './restore-links';
 
 /** The installations of a host may link to the same files. */
@@ -138,7 +139,7 @@ export const restoreBackup = hostAction<RestoreBackupArgs>({
     const ctx = await hostOf(base);
     const manifest = (await readManifest(ctx, args.place))?.manifest;
     const all = manifest?.items.filter(({ kind }) => args.items.some((each) => each.kind === kind)) ?? [];
-    const items = await limitRestore(ctx, args, all);
+    const items = await limitRestore(ctx, args, withoutProject(all));
     const changed = await changedRoutes(ctx, items);
     const found = changed ? [{ ...findingOf(changed), host: ctx.conn.address }] : [];
     const limited = items.some(({ owned }) => owned) ? [packageOnly(ctx.conn.address)] : [];
@@ -147,29 +148,37 @@ export const restoreBackup = hostAction<RestoreBackupArgs>({
   describe: (args) => ({
     commands: [
       shell`# compare ${args.place}/files with its manifest; fail if a node of ${args.dir} is running`,
-      ...args.items.flatMap((item) => [
+      ...withoutProject(args.items).flatMap((item) => [
         item.owned || item.only
           ? shell`cd ${item.path} && mv ${item.only ?? 'PACKAGE_FILES'} ${asideOf(args, item)}/`
           : shell`mv ${item.path}/* ${asideOf(args, item)}/`,
         shell`tar -C ${copyOf(args.place, item)} -cf - . | tar -C ${item.path} -xpf -`,
       ]),
+      ...(args.project && args.items.some(({ kind }) => kind === 'configuration')
+        ? ['# restore the Compose files only if they are missing, and keep the current image']
+        : []),
       '# restore the targets of symbolic links in the same way',
       '# compare SHA-256 of every file with the manifest',
     ],
   }),
   async check(ctx, args) {
     if (await isUntouched(ctx, args)) return 'done';
-    const items = await partsToRestore(ctx, args);
-    const left = await differing(ctx, items);
+    const all = await partsToRestore(ctx, args);
+    const items = withoutProject(all);
+    const left = [...(await differing(ctx, items)), ...(await lostProjectFiles(ctx, all))];
     if (left.length === 0 && !(await changedRoutes(ctx, items))) return 'done';
     await requireStopped(ctx, args);
     return 'needed';
   },
   async apply(ctx, args) {
-    const items = await partsToRestore(ctx, args);
+    const all = await partsToRestore(ctx, args);
+    const items = withoutProject(all);
     await requireStopped(ctx, args);
     const changed = await changedRoutes(ctx, items);
     if (changed) throw changed;
-    await withLock(`${ctx.runId} ${ctx.conn.address}`, () => putAllBack(ctx, args, items));
+    await withLock(`${ctx.runId} ${ctx.conn.address}`, async () => {
+      await putAllBack(ctx, args, items);
+      await replaceLostFiles(ctx, args, all);
+    });
   },
 });

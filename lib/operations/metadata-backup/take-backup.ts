@@ -33,6 +33,7 @@ import {
 } from './manifest';
 import { limitBackup } from './package-files';
 import { BACKUP_PROGRAMS, backupPreflight, restoreNeeds } from './preflight';
+import { withoutProject, withWholeProject } from './project-files';
 import { checksums, restoreScript } from './restore-script';
 
 /** Backoff before recopying a part that changed, so that a burst of writes can end. */
@@ -140,7 +141,7 @@ async function finish(ctx: HostContext, args: TakeBackupArgs, items: ManifestIte
   const manifest = { form: 1, id, clusterId, clusterName, host, dir, at, consistency, version, peers, items };
   // These files are large when the backup has many files.
   const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal };
-  const byHand = { SHA256SUMS: checksums(items), 'restore.sh': restoreScript(args, items) };
+  const byHand = { SHA256SUMS: checksums(items), 'restore.sh': restoreScript(args, withoutProject(items)) };
   for (const [name, text] of Object.entries(byHand))
     await ctx.conn.writeFile(`${half(place)}/${name}`, text, { ...options, mode: 0o600 });
   await ctx.conn.writeFile(manifestOf(half(place)), `${JSON.stringify(manifest)}\n`, {
@@ -191,7 +192,7 @@ export const takeBackup = hostAction<TakeBackupArgs>({
     if (missing) throw missing;
     await clear(ctx, place);
     const found: ManifestItem[] = [];
-    const usable = await withUsableKeys(ctx, await limitBackup(ctx, args.dir, args.items));
+    const usable = await withUsableKeys(ctx, await limitBackup(ctx, args.dir, withWholeProject(args.items)));
     for (const { message } of usable.findings) ctx.log(message);
     const followed = await followLinks(ctx, { ...args, items: usable.items });
     if (followed.closed.length > 0)

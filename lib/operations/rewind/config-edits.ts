@@ -4,15 +4,13 @@ import { fileOf } from '@/lib/cluster/installations/paths';
 import { hostOf } from '@/lib/cluster/installations/remote';
 import { copyOf, entriesNow } from '@/lib/operations/metadata-backup/files';
 import type { BackupEntry, ManifestItem } from '@/lib/operations/metadata-backup/manifest';
+import { withoutProject } from '@/lib/operations/metadata-backup/project-files';
 import { ReplaceFilesArgs } from '@/lib/operations/nodes/args';
 import type { ActionContext } from '@/lib/runs/action';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { type Difference, settingChanges, settingsIn } from './compare';
 import { orUnknown } from './snapshot';
 import type { Copy, Target } from './target';
-
-/** These name the image and the services, which the operation itself changes. */
-const COMPOSE_FILES = ['compose.yaml', '.env'];
 
 /** Returns the texts that the reverted run wrote on a host, by path. */
 function plannedOn({ origin }: Target, hostId: string): Map<string, string> {
@@ -55,8 +53,7 @@ async function editsOf(
       : [{ subject, detail: 'comments, order or spacing edited' }];
   };
   const changed = ((await entriesNow(remote, item)) ?? []).filter(
-    ({ type, path, sha256 }) =>
-      type === 'file' && sha256 !== saved.get(path) && !COMPOSE_FILES.includes(path),
+    ({ type, path, sha256 }) => type === 'file' && sha256 !== saved.get(path),
   );
   return (await Promise.all(changed.map(compare))).flat();
 }
@@ -65,7 +62,7 @@ async function editsOf(
 export async function fileEdits(ctx: ActionContext, target: Target): Promise<Difference[]> {
   if (!target.configuration) return [];
   const found = target.copies.flatMap((copy) =>
-    (copy.manifest?.items ?? [])
+    withoutProject(copy.manifest?.items ?? [])
       .filter(({ kind }) => kind === 'configuration')
       .map(async (item) => {
         const unread = { subject: `${copy.manifest?.host}:${item.path}`, detail: 'could not be compared' };

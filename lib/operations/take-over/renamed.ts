@@ -10,7 +10,7 @@ export interface RenamedProcess {
 const ROLES = 'controller|agent|datanode|computenode|single';
 /** These have a node's options on their command line because they started it. */
 const LAUNCHER =
-  /^(sudo|su|runuser|setpriv|(ba|da|z|k)?sh|timeout|time|strace|gdb|screen|tmux|docker(-init)?|tini|dumb-init)$/;
+  /^(sudo|su|runuser|setpriv|(a|ba|da|z|k)?sh|busybox|timeout|time|strace|gdb|screen|tmux|docker(-init)?|tini|dumb-init)$/;
 
 /** Prints the processes that have a node's role as an argument, whatever their name. */
 export const renamedCommand = [
@@ -30,7 +30,7 @@ export function parseRenamed(output: string): RenamedProcess[] {
       ROLES.split('|').includes(mode) &&
       args.some((arg) => /^-(console|home|localSite|logFile|nodesFile)$/.test(arg));
     const launches =
-      LAUNCHER.test(name) ||
+      [name, path.basename(first)].some((each) => LAUNCHER.test(each)) ||
       args.some((arg, at) => path.basename(arg) === 'dolphindb' && args[at - 1] !== '-home');
     if (kind !== 'role' || !isNode || name === 'dolphindb' || launches) return [];
     return [{ pid: Number(pid), executable, mode }];
