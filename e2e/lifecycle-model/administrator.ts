@@ -4,7 +4,7 @@ import { nodesIn } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { Kind } from '@/lib/registry/kinds';
 import type { Pick } from '../hand-built/random';
-import { hazardsOf } from './changes';
+import type { Change, State } from './changes';
 import { Clients, RECOVERY_MS } from './clients';
 import { ask, type Interruption, type Outcome } from './deck';
 import { type Hosts, siteOf } from './hosts';
@@ -26,19 +26,22 @@ export interface Task {
 /** Until a run has stopped the nodes, it has changed none of their files. */
 const afterStop = (keys: string[]): number => keys.indexOf('stop-controllers') + 1;
 
-export class Administrator {
+export class Administrator<H extends Hosts = Hosts> {
   readonly clients: Clients;
   succeeded = 0;
   /** Directories that were moved by hand. */
   readonly relocated = new Set<string>();
+  /** Hazards that come before the random ones. */
+  readonly due = new Set<string>();
   private quiet = false;
   private lastHazard = '';
 
   constructor(
     readonly clusterId: string,
-    readonly hosts: Hosts,
+    readonly hosts: H,
     readonly model: Model,
     readonly pick: Pick,
+    private readonly hazardsIn: (state: State) => [string, Change][],
   ) {
     this.clients = new Clients(model);
   }
@@ -81,6 +84,7 @@ export class Administrator {
     if (status === 'succeeded') this.succeeded++;
     if (task.losesAfter !== undefined) model.giveUpAfter(task.losesAfter);
     await this.listNodes();
+    model.requireFiles(await this.hosts.findFiles());
     if (cutIn || task.kind === 'stop') return outcome;
     const upTo = model.newest;
     const surprised = Boolean(task.rewinds) && upTo > newestBefore;
@@ -94,8 +98,11 @@ export class Administrator {
   /** Tries a task after a change behind Deck's back, and then undoes the change. */
   private async runIntoHazard(task: Task, resumes?: string): Promise<Outcome> {
     const live = this.quiet ? 'running' : 'writing';
-    const hazards = hazardsOf(this.hosts, resumes || task.kind === 'start' ? 'stopped' : live);
-    const [name, change] = this.pick(hazards.filter(([each]) => each !== this.lastHazard));
+    const hazards = this.hazardsIn(resumes || task.kind === 'start' ? 'stopped' : live);
+    const [name, change] =
+      hazards.find(([each]) => this.due.has(each)) ??
+      this.pick(hazards.filter(([each]) => each !== this.lastHazard));
+    this.due.delete(name);
     this.lastHazard = name;
     this.model.note(`behind Deck's back: ${name}`);
     const undo = await change(this.hosts);

@@ -3,10 +3,11 @@ import { readFileSync } from 'node:fs';
 import { configOf, DISK, type Hosts, homeOf, type Node, unitOf } from './hosts';
 
 export type Undo = () => Promise<void>;
-type Change = (hosts: Hosts) => Promise<Undo>;
+export type Change = (hosts: Hosts) => Promise<Undo>;
+export type State = 'writing' | 'running' | 'stopped';
 type Line = (node: Node) => string;
 
-const WRONG = `${DISK}/wrong`;
+export const WRONG = `${DISK}/wrong`;
 
 function onHosts(which: 'controllers' | 'dataNodes', change: Line, undo: Line): Change {
   return async (hosts) => {
@@ -82,7 +83,7 @@ const anyTime: Record<string, Change> = {
   ),
 };
 
-const whileRunning: Record<string, Change> = {
+export const whileRunning: Record<string, Change> = {
   'empty volumes': emptyDirectory('volumes'),
   'an empty chunkMetaDir': emptyDirectory('chunkMetaDir'),
   'a TSDBRedoLogDir without TSDBMeta': emptyDirectory('TSDBRedoLogDir'),
@@ -107,7 +108,7 @@ const whileWriting: Record<string, Change> = {
   'a stale copy as dfsMetaDir': onHosts('controllers', (node) => copyCatalogue(node, WRONG), unset),
 };
 
-export function hazardsOf(hosts: Hosts, state: 'writing' | 'running' | 'stopped'): [string, Change][] {
+export function hazardsOf(hosts: Hosts, state: State): [string, Change][] {
   return Object.entries({
     ...anyTime,
     ...(state === 'stopped' ? whileStopped : whileRunning),

@@ -1,4 +1,4 @@
-// What an administrator does without Deck. A layout with another launcher, such as containers, needs its own `Hosts`.
+// What an administrator does without Deck.
 import { vi } from 'vitest';
 import { addresses, everywhere } from '@/lib/testing/sandbox';
 import { fault, onHost } from '@/lib/testing/ssh/sandbox';
@@ -45,14 +45,16 @@ export class Hosts {
   nodes: Node[] = [];
   hasUnits = false;
 
-  private ofRoles = (...roles: string[]): Node[] => this.nodes.filter(({ role }) => roles.includes(role));
+  ofRoles = (...roles: string[]): Node[] => this.nodes.filter(({ role }) => roles.includes(role));
   controllers = (): Node[] => this.ofRoles('controller', 'single');
   dataNodes = (): Node[] => this.ofRoles('datanode', 'single');
 
-  /** Runs a command in each node's `server` directory. */
+  protected workDir = ({ dir }: Node): string => `${dir}/server`;
+
+  /** Runs a command in each node's working directory. */
   async each(nodes: Node[], line: (node: Node) => string): Promise<void> {
     for (const node of nodes)
-      await onHost(addresses.indexOf(node.host), `cd ${node.dir}/server && { ${line(node)}; }`);
+      await onHost(addresses.indexOf(node.host), `cd ${this.workDir(node)} && { ${line(node)}; }`);
   }
 
   /** Runs a script on whichever controller accepts it. */
@@ -67,7 +69,7 @@ export class Hosts {
     await this.onLeader(`saveClusterNodesConfigs(${JSON.stringify(edit(lines))}); 1`);
   }
 
-  private launch(nodes: Node[]): Promise<void> {
+  protected launch(nodes: Node[]): Promise<void> {
     return this.each(nodes, (node) => {
       const unit = unitOf(node);
       const byUnit = this.hasUnits ? `systemctl start ${unit} && systemctl is-active -q ${unit}` : 'false';
@@ -109,6 +111,11 @@ export class Hosts {
   async reboot(how: 'stop' | 'kill', hosts = this.nodes.map(({ host }) => host)): Promise<void> {
     const indexes = [...new Set(hosts)].map((host) => addresses.indexOf(host));
     for (const step of [how, 'start']) await Promise.all(indexes.map((index) => fault(index, step)));
+  }
+
+  /** Returns those of the users' files that still exist. Only containers get any. */
+  async findFiles(): Promise<string[]> {
+    return [];
   }
 
   async tidy(): Promise<void> {

@@ -1,26 +1,19 @@
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, test } from 'vitest';
 import { setBackupStore } from '@/lib/operations/metadata-backup/backup-store';
 import { backupRecords } from '@/lib/operations/metadata-backup/store';
-import { learnCluster } from '@/lib/operations/next-start/learn';
 import { db } from '@/lib/platform/db/client';
 import { buildPackage, packageOf } from '@/lib/testing/packages';
 import { deployCluster, giveProgram, withNodesWorld } from '@/lib/testing/world';
 import { picker } from '../hand-built/random';
 import { Administrator } from './administrator';
+import { hazardsOf } from './changes';
 import { Hosts } from './hosts';
 import { LAYOUTS, VERSIONS } from './layouts';
+import { inTurn, live, prepareStep, ROUNDS, seedsOr } from './life';
 import { Model } from './model';
 import { type Step, steps } from './steps';
 
-/** Such as `7` or `1-20,25`. */
-const seeds = (process.env.LIFECYCLE_SEEDS ?? '2').split(',').flatMap((range) => {
-  const [from = 0, to = from] = range.split('-').map(Number);
-  return Array.from({ length: to - from + 1 }, (_, at) => from + at);
-});
-const rounds = Number(process.env.LIFECYCLE_ROUNDS ?? 1);
 const SHORT: Step[] = ['restart', 'configure', 'stopAndStart', 'rollingRestart', 'reboot'];
-
-const inTurn = <T>(values: readonly T[], turn: number): T => values[turn % values.length] as T;
 
 async function deploy({ spec }: (typeof LAYOUTS)[number]): Promise<string> {
   setBackupStore(backupRecords);
@@ -54,35 +47,28 @@ beforeAll(() => {
   for (const version of Object.values(VERSIONS)) buildPackage(version);
 });
 
-describe.each(seeds)('seed %i', (seed) => {
+describe.each(seedsOr('2'))('seed %i', (seed) => {
   const layout = inTurn(LAYOUTS, seed - 1);
   const hosts = new Hosts();
   withNodesWorld(() => hosts.tidy());
 
   test(`no run loses rows, succeeds without the data or causes a foreseeable outage (${layout.name})`, async () => {
     const model = new Model();
-    const admin = new Administrator(await deploy(layout), hosts, model, picker(seed));
+    const admin = new Administrator(await deploy(layout), hosts, model, picker(seed), (state) =>
+      hazardsOf(hosts, state),
+    );
     model.note(`seed ${seed} (${layout.name})`);
-    try {
+    await live(admin, async () => {
       await furnish(admin);
       admin.succeeded = 0;
-      for (let round = 0; round < rounds; round++) {
+      for (let round = 0; round < ROUNDS; round++) {
         const long = inTurn<Step>(layout.long, Math.floor((seed - 1) / LAYOUTS.length) + round);
         const pair = [inTurn(SHORT, seed - 1 + round), long];
         for (const step of admin.pick([pair, pair.toReversed()])) {
-          // Deck's background jobs do not run in this process.
-          await learnCluster(admin.clusterId);
-          await admin.setWriter(true);
+          await prepareStep(admin);
           await steps[step](admin);
         }
       }
-      await admin.setWriter(false);
-      await admin.requireAllRows();
-      expect(admin.succeeded, 'runs that Deck let through').toBeGreaterThan(0);
-    } catch (cause) {
-      throw new Error([(cause as Error).message, ...model.history].join('\n'), { cause });
-    } finally {
-      await admin.clients.stopWriter();
-    }
+    });
   });
 });

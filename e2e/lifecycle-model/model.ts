@@ -17,6 +17,8 @@ export class Model {
   private readonly began = Date.now();
   /** Acknowledged rows by table. Rows are numbered in the order in which they were sent. */
   private readonly rows = new Map<string, number[]>();
+  /** Files that users wrote inside containers. The first invariant covers them like rows. */
+  files: string[] = [];
   private sent = 0;
   /** The last acknowledged row. */
   newest = 0;
@@ -47,6 +49,11 @@ export class Model {
         table,
         rows.filter((each) => each <= row),
       );
+  }
+
+  requireFiles(found: string[]): void {
+    const lost = this.files.filter((file) => !found.includes(file));
+    if (lost.length > 0) throw new Error(`Files are neither in their container nor on its host: ${lost}`);
   }
 
   /** `upTo` was the newest row when the reading began. Rows that were never acknowledged may be there or not. */

@@ -13,7 +13,7 @@ import { relocations } from './changes';
 import { DISK, siteOf } from './hosts';
 import { SERVERS, VERSIONS } from './layouts';
 
-const PLAIN = { hazards: 0, interrupted: false };
+export const PLAIN = { hazards: 0, interrupted: false };
 const NO_CHANGE: NodeChange = { hosts: [], add: [], remove: [] };
 const NEWEST = { orderBy: { createdAt: 'desc' } } as const;
 
@@ -64,7 +64,7 @@ async function timePasses(admin: Administrator): Promise<void> {
 }
 
 /** Takes a backup, and returns the task that restores these parts of it. */
-async function backUp(admin: Administrator, what: string[]): Promise<Task | undefined> {
+export async function backUp(admin: Administrator, what: string[]): Promise<Task | undefined> {
   await admin.setWriter(false);
   const losesAfter = what.includes('metadata') ? admin.model.newest : undefined;
   const mode = admin.pick(['running', 'running', 'stop']);
@@ -74,12 +74,12 @@ async function backUp(admin: Administrator, what: string[]): Promise<Task | unde
   return { kind: 'restore', name: `restore ${what}`, input: { id, what }, rewinds: true, losesAfter };
 }
 
-async function endUpgrade(kind: 'upgrade-rollback' | 'upgrade-finalize'): Promise<Task> {
+export async function endUpgrade(kind: 'upgrade-rollback' | 'upgrade-finalize'): Promise<Task> {
   const { id } = await db().upgrade.findFirstOrThrow(NEWEST);
   return { kind, input: { upgradeId: id }, rewinds: true };
 }
 
-async function configuring({ clusterId }: Administrator, name: string, value: string): Promise<Task> {
+export async function configuring({ clusterId }: Administrator, name: string, value: string): Promise<Task> {
   const kinds = ['dolphindb.cfg', name === 'dfsMetaDir' ? 'controller.cfg' : 'cluster.cfg'];
   const documents = (await configView(clusterId, { fresh: true })).documents
     .filter(({ kind }) => kinds.includes(kind))
