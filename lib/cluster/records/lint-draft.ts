@@ -25,6 +25,7 @@ export async function lintContext(clusterId: string, claimsOf: (id: string) => P
     hosts: cluster.package?.image ? facts.map(({ openFiles: _, ...rest }) => rest) : facts,
     ...(cluster.licence ? { licence: cluster.licence.details as unknown as Licence } : {}),
     ...(cluster.package ? { version: cluster.package.version } : {}),
+    containers: cluster.package?.image,
     installDirs: [cluster.installDir],
     // Once deployment has started, a process on one of the cluster's ports may be its own node.
     claims: claims.begun ? ofClusters(claims) : claims,

@@ -1,13 +1,14 @@
 import path from 'node:path';
-import { outermost, writtenBy } from '@/lib/core/config/data-directories';
+import { outermost } from '@/lib/core/config/data-directories';
 import { expandForNode } from '@/lib/core/config/expand';
 import type { Finding, Severity } from '@/lib/core/finding';
 import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/make-finding';
 import { show } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';
+import { directoriesFor, isMountable, whyUnmountable } from '@/lib/core/topology/mountable';
 import { type Project, projectsIn, type Service } from './compose-project';
-import { locationIn, some } from './finding-parts';
+import { inFile, locationIn, some } from './finding-parts';
 import type { Model } from './model';
 
 /** Nodes may need longer than a few seconds to write their caches to disk. */
@@ -15,8 +16,9 @@ const ENOUGH_SECONDS = 60;
 /** The base of relative paths in DolphinDB's images. */
 const PROGRAMS = '/data/ddb/server';
 
-/** Checks the Docker Compose projects next to the configuration: V-CMP-01 to 08. */
+/** Checks the Docker Compose projects next to the configuration: V-CMP-01 to 09. */
 export function* composeRules(model: Model): Iterable<Finding> {
+  if (model.input.containers) yield* unmountable(model);
   for (const { file, project } of projectsIn(model.input.files ?? {})) {
     if (!project) {
       yield finding.error('V-CMP-01', { file, en: 'This is not valid YAML', zh: '不是有效的 YAML' });
@@ -26,6 +28,24 @@ export function* composeRules(model: Model): Iterable<Finding> {
     yield* sharedFolders(project);
     yield* lostPaths(model, project);
   }
+}
+
+function unmountable({ input, controllers, agents, settings, clusterFile }: Model): Finding[] {
+  const all = [
+    ...settings.map((setting) => ({ setting, file: clusterFile })),
+    ...[...controllers, ...agents].flatMap(({ entries, file }) =>
+      [...entries.values()].map((setting) => ({ setting, file })),
+    ),
+  ];
+  const places = all.flatMap(({ setting, file }) =>
+    directoriesFor(setting, '/opt/dolphindb/data').map((dir) => ({
+      dir,
+      ...locationIn(inFile(file, setting.line)),
+    })),
+  );
+  return [...(input.installDirs ?? []).map((dir) => ({ dir })), ...places]
+    .filter(({ dir }) => !isMountable(dir))
+    .map(({ dir, ...location }) => finding.error('V-CMP-09', { ...location, ...whyUnmountable(dir) }));
 }
 
 type Report = (rule: string, severity: Severity, text: Text) => Finding;
@@ -131,7 +151,7 @@ function lostPaths({ controllers, agents, workers, settings }: Model, project: P
       .flatMap(({ alias }) => [...expandForNode(settings, alias).values()]),
   ];
   const mounted = services.flatMap(({ mounts }) => mounts.map(({ target }) => target));
-  const lost = [home, ...all.flatMap((setting) => writtenBy(setting, home))].filter(
+  const lost = [home, ...all.flatMap((setting) => directoriesFor(setting, home))].filter(
     (location) => !mounted.some((target) => location === target || location.startsWith(`${target}/`)),
   );
   const at = { file, line: first.line };

@@ -45,20 +45,52 @@ describe('a Docker Compose project', () => {
     spec.nodeSettings.push(
       { name: 'volumes', value: '/ssd/<ALIAS>,/hdd/$x/<ALIAS>' },
       { qualifier: 'datanode2', name: 'TSDBRedoLogDir', value: '/log/redo' },
+      { qualifier: 'datanode2', name: 'jobLogFile', value: '/jobs/job.log' },
     );
-    const volumes = (host: string) =>
-      parse(renderContainers(spec, at)[`${host}/compose.yaml`] ?? '').services.agent.volumes.filter(
-        (volume: unknown) => typeof volume === 'string',
-      );
-    expect(volumes('P1')).toEqual([
-      '.:/opt/dolphindb',
-      ...['/ssd/datanode1:/ssd/datanode1', '/hdd/$$x/datanode1:/hdd/$$x/datanode1'],
-      ...['/ssd/computenode1:/ssd/computenode1', '/hdd/$$x/computenode1:/hdd/$$x/computenode1'],
-    ]);
-    expect(volumes('P2')).toEqual(
-      expect.arrayContaining(['/log/redo:/log/redo', '/log/TSDBMeta:/log/TSDBMeta']),
+    const volumes = (host: string, service = 'agent') =>
+      parse(renderContainers(spec, at)[`${host}/compose.yaml`] ?? '').services[service].volumes.slice(1, -2);
+    const mount = (path: string) => ({
+      type: 'bind',
+      source: path,
+      target: path,
+      bind: { create_host_path: false },
+    });
+    expect(volumes('P1')).toEqual(
+      ['/ssd/datanode1', '/hdd/$$x/datanode1', '/ssd/computenode1', '/hdd/$$x/computenode1'].map(mount),
+    );
+    expect(volumes('P2')).toEqual(expect.arrayContaining(['/log/redo', '/log/TSDBMeta', '/jobs'].map(mount)));
+    expect(volumes('P2', 'controller')).toEqual([]);
+    expect(renderContainers(spec, at)['P1/compose.yaml']).toContain(
+      "mkdir -p /ssd/datanode1 '/hdd/$x/datanode1'",
     );
     expect(rulesOf(renderContainers(spec, at)).filter((rule) => rule.startsWith('V-CMP'))).toEqual([]);
+  });
+
+  it.each([
+    ['volumes', '/data', '/data/dolphindb'],
+    ['volumes', '/ssd, /data/ddb/', '/data/dolphindb/ddb'],
+    ['coldVolumes', 's3://bucket,file://data', '/data/dolphindb'],
+    ['IMOLTPRedoFilePath', '/data/oltp.redo', '/data/dolphindb'],
+    ['redoLogDir', '/usr', '/data/dolphindb/usr'],
+    ['persistenceDir', '/', '/data/dolphindb'],
+  ])('rejects %s=%s, and names a directory that works', (name, value, instead) => {
+    const specWith = (path: string) => ({
+      ...defaultHaSpec(hosts(3)),
+      nodeSettings: [{ name, value: path }],
+    });
+    const refusals = (path: string, containers = true) =>
+      lintCluster({ spec: specWith(path), containers, now }).filter(({ rule }) => rule === 'V-CMP-09');
+    expect(() => renderContainers(specWith(value), at)).toThrow(`Use ${instead} instead`);
+    expect(refusals(value)[0]?.message.en).toContain(`Use ${instead} instead`);
+    expect([...refusals(`${instead}/x`), ...refusals(value, false)]).toEqual([]);
+  });
+
+  it('rejects an installation directory that would hide the binaries', () => {
+    const spec = defaultHaSpec(hosts(3));
+    expect(() => renderContainers(spec, { ...at, dir: '/data/ddb' })).toThrow('cannot be mounted');
+    expect(
+      lintCluster({ spec, installDirs: ['/data'], containers: true, now }).map(({ rule }) => rule),
+    ).toContain('V-CMP-09');
   });
 });
 

@@ -1,7 +1,9 @@
 import { Document } from 'yaml';
+import { oneLine, quoteAll } from '@/lib/core/commands/quote';
 import { entriesOf, parseCfg } from '@/lib/core/config/cfg';
-import { outermost, writtenBy } from '@/lib/core/config/data-directories';
+import { outermost } from '@/lib/core/config/data-directories';
 import { expandForNode } from '@/lib/core/config/expand';
+import { directoriesFor, IMAGE_PROGRAMS, isMountable, mountablePath, whyUnmountable } from './mountable';
 import { installationDir, isWorker, nodesOn } from './nodes';
 import { type HostInstallations, installationsOf, SpecError } from './render';
 import { isStandalone } from './roles';
@@ -10,8 +12,7 @@ import type { ClusterSpec } from './spec';
 /** While this file exists, the container does not restart the agent but keeps running for its nodes. */
 export const heldAgent = (dir: string): string => `${dir}/.agent-held`;
 
-/** Where DolphinDB's images keep the binaries. */
-export const IMAGE_PROGRAMS = '/data/ddb/server';
+export { IMAGE_PROGRAMS, isMountable, mountablePath };
 
 /** Returns the paths of a container installation, which are the same on the host and in its containers. */
 export const containerPaths = (dir: string) => ({
@@ -71,10 +72,20 @@ const agentScript = (dir: string) => [
 /** Compose interpolates whatever follows a single `$`. */
 const literal = (text: string) => text.replaceAll('$', '$$$$');
 
+/** Docker must not create a missing data directory: the node would start without its data. */
+export const dataMount = (
+  location: string,
+): { type: string; source: string; target: string; bind: object } => ({
+  type: 'bind',
+  source: literal(location),
+  target: literal(location),
+  bind: { create_host_path: false },
+});
+
 function service(
   at: ContainerInstallation,
   role: 'controller' | 'agent',
-  locations: string[],
+  volumes: unknown[],
   after?: string,
 ) {
   const { dir, [role]: node } = at;
@@ -97,7 +108,7 @@ function service(
     working_dir: IMAGE_PROGRAMS,
     entrypoint: ['sh', '-c', literal(script.join('\n')), role],
     command: [...options, ...files, ...(role === 'controller' ? lists : [])].map(literal),
-    volumes: [...locations.map(literal), ...system],
+    volumes: [...volumes, ...system],
     ...(after && { depends_on: [after] }),
     // Nodes flush their caches to disk before they exit.
     stop_grace_period: '5m',
@@ -127,12 +138,13 @@ export function addressesOutside(
     ...[...own(controller, 'controller.cfg'), ...own(agent, 'agent.cfg')],
     ...nodes.flatMap(({ alias }) => [...expandForNode(settings, alias).values()]),
   ];
-  const locations = all.flatMap((setting) => writtenBy(setting, `${dir}/data`));
-  return outermost([dir, ...locations]).filter((location) => location !== dir && location !== '/');
+  const locations = all.flatMap((setting) => directoriesFor(setting, `${dir}/data`));
+  const mountable = outermost([dir, ...locations.filter(isMountable)]).filter((location) => location !== dir);
+  return [...mountable, ...new Set(locations.filter((location) => !isMountable(location)))];
 }
 
 /** Whether mounting this path from the host would hide the image's binaries. */
-export const holdsPrograms = (location: string): boolean => `${IMAGE_PROGRAMS}/`.startsWith(`${location}/`);
+export const holdsPrograms = (location: string): boolean => !isMountable(location);
 
 const nameOf = (dir: string) =>
   dir
@@ -151,23 +163,34 @@ export function composeProject(
   { dir, image, clusterCfg }: { dir: string; image: string; clusterCfg: string },
   installations: readonly ContainerInstallation[],
 ): { 'compose.yaml': string; '.env': string } {
+  // Lint and `renderContainers` reject the directories that cannot be mounted.
+  const mounted = (at: ContainerInstallation, role: 'controller' | 'agent'): string[] =>
+    addressesOutside(
+      { dir: at.dir, files: at.files, [role]: at[role], nodes: role === 'agent' ? at.nodes : [] },
+      clusterCfg,
+    ).filter(isMountable);
   const services = installations.flatMap((at, index) => {
     const name = (role: string) => (installations.length > 1 ? `${role}-${index + 1}` : role);
-    const outside = addressesOutside(at, clusterCfg)
-      .filter((location) => !holdsPrograms(location))
-      .map((location) => `${location}:${location}`);
-    const locations = [`.${at.dir.slice(dir.length)}:${at.dir}`, ...outside];
+    const volumes = (role: 'controller' | 'agent'): unknown[] => [
+      literal(`.${at.dir.slice(dir.length)}:${at.dir}`),
+      ...mounted(at, role).map(dataMount),
+    ];
     const { controller, agent } = at;
     return [
-      ...(controller ? [[name('controller'), service(at, 'controller', locations)]] : []),
-      ...(agent ? [[name('agent'), service(at, 'agent', locations, controller && name('controller'))]] : []),
+      ...(controller ? [[name('controller'), service(at, 'controller', volumes('controller'))]] : []),
+      ...(agent
+        ? [[name('agent'), service(at, 'agent', volumes('agent'), controller && name('controller'))]]
+        : []),
     ];
   });
   const document = new Document(
     { name: nameOf(dir), services: Object.fromEntries(services) },
     { aliasDuplicateObjects: false },
   );
-  document.commentBefore = ABOUT.replace('DIR', dir);
+  const created = installations.flatMap((at) => [...mounted(at, 'controller'), ...mounted(at, 'agent')]);
+  document.commentBefore =
+    ABOUT.replace('DIR', dir) +
+    (created.length > 0 ? `\n Before the first start: mkdir -p ${oneLine(quoteAll(created))}` : '');
   return { 'compose.yaml': document.toString({ lineWidth: 120 }), '.env': `IMAGE=${image}\n` };
 }
 
@@ -226,6 +249,11 @@ export function renderContainers(
     const { host, installations } = on;
     const folder = (number: number) => (installations.length > 1 ? `/${number}` : '');
     const containerized = containersOn(spec, on, (number) => `${dir}${folder(number)}`);
+    const refused = containerized
+      .flatMap((at) => [at.dir, ...addressesOutside(at, clusterCfg)])
+      .filter((location) => !isMountable(location));
+    if (refused.length > 0)
+      throw new SpecError(refused.map((location) => ({ path: host.name, text: whyUnmountable(location) })));
     const project = installations.length > 0 ? composeProject({ dir, image, clusterCfg }, containerized) : {};
     return [
       ...Object.entries(project).map(([name, text]) => [`${host.name}/${name}`, text]),

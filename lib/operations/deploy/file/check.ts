@@ -83,6 +83,7 @@ export async function checkSpec(input: Input): Promise<SpecCheck> {
     licence,
     version,
     claims,
+    containers: input.containers,
     installDirs: [installDir],
     now: new Date(),
   })
