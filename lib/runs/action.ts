@@ -69,6 +69,8 @@ export interface Effects {
   puts?: Put[];
   /** The config files that the step saves in the Raft group. */
   saves?: { key: string; text: string }[];
+  /** Controllers and agents whose container the step removes, after its data was moved to the host. */
+  empties?: string[];
   /** Nodes that join the cluster without being started. */
   joins?: string[];
   /** After this step the change is in force and in Deck's records. */

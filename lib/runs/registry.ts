@@ -71,6 +71,7 @@ export function effectsOf(step: PlanStep): Required<Effects> {
     starts: [],
     awaits: [],
     joins: [],
+    empties: [],
     puts: [],
     saves: [],
     replaces: [],

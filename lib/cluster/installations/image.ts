@@ -5,9 +5,14 @@ import { hashOf } from './hash';
 import { pathsOf } from './paths';
 import { CHECK_MS } from './remote';
 
-/** Returns the name of the image in a project's `.env` as a word of a shell script. */
+const PULL_MS = 30 * 60_000;
+
+/** In Compose's output, a service's command comes before its image. */
+const FIRST_IMAGE = '/^    "/ {own = 0} /-mode/ {own = 1} own && /^      "image":/ && !seen++ {print $4}';
+
+/** Returns the name of the image that Compose gives a project's nodes, as a word of a shell script. */
 const imageOf = (project: string) =>
-  `"$(sed -n 's/^IMAGE=//p' ${quote(`${project}/.env`)} 2>/dev/null | tr -d '\\042\\047\\015' | tail -n 1)"`;
+  `"$({ cd ${quote(project)} && docker compose config --format json; } 2>/dev/null | awk -F '"' '${FIRST_IMAGE}')"`;
 
 const idOf = (image: string) => `docker image inspect -f '{{.Id}}' ${image} 2>/dev/null | sed 's/^sha256://'`;
 
@@ -22,6 +27,19 @@ async function idFrom(ctx: HostContext, command: string): Promise<string | undef
 
 /** Returns the id (hex) of an image; undefined where the host does not have it. */
 export const imageIdOf = (ctx: HostContext, image: string) => idFrom(ctx, idOf(quote(image)));
+
+/** Returns Docker's error if the host neither has the image nor can pull it. */
+export async function pullIfMissing(ctx: HostContext, image: string): Promise<string | undefined> {
+  if (await imageIdOf(ctx, image)) return undefined;
+  const command = `docker pull -q -- ${quote(image)}`;
+  ctx.log(command);
+  const { exitCode, stderr } = await ctx.conn.exec(command, {
+    timeoutMs: PULL_MS,
+    signal: ctx.signal,
+    check: false,
+  });
+  return exitCode === 0 ? undefined : `${command}: ${stderr.trim().slice(-900)}`;
+}
 
 /** Runs `programsCommand`; undefined if there are no binaries. */
 export const programsOf = (ctx: HostContext, at: InstalledAt) =>

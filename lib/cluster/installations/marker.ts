@@ -15,6 +15,8 @@ export const Marker = z.object({
       variant: z.string(),
       sha256: z.string(),
       binarySha256: z.string(),
+      /** The name under which the host ran the image. */
+      image: z.string().optional(),
     })
     .optional(),
 });

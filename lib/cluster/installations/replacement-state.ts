@@ -43,13 +43,14 @@ export async function keepRecord(
   ctx: HostContext,
   at: Pick<NewProgramsArgs, 'dir' | 'places' | 'project' | 'package'>,
   marker: Marker,
+  ran?: Partial<Marker['package']>,
 ): Promise<void> {
   const { oldMarker } = newPathsOf(at.dir);
   const options = { timeoutMs: CHECK_MS, signal: ctx.signal };
   if (!marker.package || isUnpacked(marker, at.package)) return;
   if (isKept(await ctx.conn.readFile(oldMarker, options), marker)) return;
-  const binarySha256 = (await programsOf(ctx, at)) ?? marker.package.binarySha256;
-  const content = `${JSON.stringify({ ...marker, package: { ...marker.package, binarySha256 } }, null, 2)}\n`;
+  const seen = ran ?? { binarySha256: (await programsOf(ctx, at)) ?? marker.package.binarySha256 };
+  const content = `${JSON.stringify({ ...marker, package: { ...marker.package, ...seen } }, null, 2)}\n`;
   await ctx.conn.writeFile(oldMarker, content, { ...options, mode: 0o644 });
 }
 

@@ -1,69 +1,107 @@
+import { parse, parseDocument } from 'yaml';
 import { ProjectArgs } from '@/lib/cluster/installations/args';
 import { writtenFile } from '@/lib/cluster/installations/config-files';
-import { hashesOf } from '@/lib/cluster/installations/hash';
+import {
+  readComposeFile,
+  withMounts,
+  writeComposeFile,
+} from '@/lib/cluster/installations/containers/add-mounts';
+import { setImage } from '@/lib/cluster/installations/containers/env-file';
+import { removeIfEmpty } from '@/lib/cluster/installations/containers/held-files';
+import { composeError, readProject, servicesOf } from '@/lib/cluster/installations/containers/project';
 import { programsOf } from '@/lib/cluster/installations/image';
 import { clearForWriting } from '@/lib/cluster/installations/leftovers';
 import { isUnpacked } from '@/lib/cluster/installations/marker';
 import { isRole } from '@/lib/cluster/installations/process/process-scan';
 import { processesOf } from '@/lib/cluster/installations/process/processes';
-import { CHECK_MS, hostAction } from '@/lib/cluster/installations/remote';
+import { briefly, hostAction } from '@/lib/cluster/installations/remote';
 import { recordPrograms } from '@/lib/cluster/installations/replacement-state';
 import { shell } from '@/lib/core/commands/quote';
-import { sha256 } from '@/lib/core/sha256';
 import { ownMarkerIn } from '@/lib/operations/on-host';
 import type { HostContext } from '@/lib/runs/action';
 
-const COMPOSE_MS = 60_000;
-const MODE = 0o644;
-
-const filesOf = ({ project, files }: ProjectArgs) =>
-  files.map(({ name, content }) => ({ path: `${project}/${name}`, content, mode: MODE }));
-
-const servicesIn = ({ files }: ProjectArgs): string[] => {
-  const text = files.find(({ name }) => name === 'compose.yaml')?.content ?? '';
-  return [...text.matchAll(/^ {2}(controller|agent):$/gm)].map(([, name = '']) => name);
-};
-
-/** Containers keep the settings they were created with; idle ones are recreated at the next start. */
-const removing = ({ project }: ProjectArgs, services: string[]) =>
-  shell`cd ${project} && docker compose rm -sf ${services}`;
-
-async function removeIdle(ctx: HostContext, args: ProjectArgs): Promise<void> {
-  const running = await processesOf(ctx, args);
-  const controller = running.find(isRole('controller'));
-  const isBusy = (service: string) =>
-    service === 'controller' ? controller !== undefined : running.some((process) => process !== controller);
-  const idle = servicesIn(args).filter((service) => !isBusy(service));
-  if (idle.length === 0) return;
-  const options = { timeoutMs: COMPOSE_MS, signal: ctx.signal, label: 'docker compose rm' };
-  await ctx.conn.exec(removing(args, idle), options);
+interface Planned {
+  volumes?: (string | { source: string; read_only?: boolean })[];
+  healthcheck?: { test: string[] };
 }
 
-/** Writes the Docker Compose project of one installation, and records which image it runs. */
+const textOf = ({ files }: ProjectArgs): string =>
+  files.find(({ name }) => name === 'compose.yaml')?.content ?? '';
+const servicesIn = (text: string): [string, Planned][] => Object.entries(parse(text)?.services ?? {});
+
+const directoriesOf = ({ volumes = [] }: Planned): string[] =>
+  volumes.flatMap((each) =>
+    typeof each === 'string' || each.read_only ? [] : each.source.replaceAll('$$', '$'),
+  );
+
+/** Returns an existing Compose file with the planned services, ports and mounts. Everything else in it stays. Pure. */
+export function mergedProject(present: string, planned: string): string {
+  const document = parseDocument(present);
+  if (document.errors.length > 0) return present;
+  if (!document.has('services')) return planned;
+  const before = String(document);
+  for (const [name, service] of servicesIn(planned)) {
+    const probe = ['services', name, 'healthcheck', 'test', (service.healthcheck?.test.length ?? 1) - 1];
+    if (!document.hasIn(['services', name])) document.setIn(['services', name], document.createNode(service));
+    else if (document.hasIn(probe)) document.setIn(probe, service.healthcheck?.test.at(-1));
+  }
+  return servicesIn(planned).reduce(
+    (text, [name, service]) => withMounts(text, name, directoriesOf(service)) ?? text,
+    String(document) === before ? present : document.toString({ lineWidth: 120 }),
+  );
+}
+
+/** Containers keep the settings they were created with. */
+async function removeOutdated(ctx: HostContext, args: ProjectArgs): Promise<void> {
+  const project = await readProject(ctx, args.project);
+  if (project.error) throw composeError(ctx.conn.address, args.project, project.error);
+  const running = await processesOf(ctx, args);
+  for (const [name, { present }] of servicesOf(project, args)) {
+    const isBusy = running.some((process) => isRole('controller')(process) === (name === 'controller'));
+    if (present?.isOutdated && !isBusy) await removeIfEmpty(ctx, args.dir, present);
+  }
+}
+
+async function isRecorded(ctx: HostContext, args: ProjectArgs): Promise<boolean> {
+  const marker = await ownMarkerIn(ctx, args.dir, args);
+  return !!marker && isUnpacked(marker, args.package) && (await programsOf(ctx, args)) !== undefined;
+}
+
+/** Writes or extends the Docker Compose project of one installation, and records which image it runs. */
 export const writeProject = hostAction<ProjectArgs>({
   name: 'write-project',
   impact: 'disruptive',
   args: ProjectArgs,
-  describe: (args) => ({ commands: [removing(args, servicesIn(args))], files: filesOf(args) }),
+  describe: (args) => ({
+    commands: [
+      ...servicesIn(textOf(args)).flatMap(([, each]) =>
+        directoriesOf(each).map((dir) => shell`mkdir -p ${dir}`),
+      ),
+      '# an existing project keeps its own settings',
+    ],
+    files: args.files.map(({ name, content }) => ({ path: `${args.project}/${name}`, content, mode: 0o644 })),
+  }),
   async check(ctx, args) {
-    const { dir, package: pkg } = args;
-    const files = filesOf(args);
-    const found = await hashesOf(
-      ctx,
-      files.map(({ path }) => path),
-    );
-    if (files.some(({ path, content }) => found.get(path) !== sha256(content))) return 'needed';
-    const marker = await ownMarkerIn(ctx, dir, args);
-    const isRecorded = marker !== undefined && isUnpacked(marker, pkg);
-    return isRecorded && marker.package?.binarySha256 === (await programsOf(ctx, args)) ? 'done' : 'needed';
+    const present = await readComposeFile(ctx, args.project);
+    return mergedProject(present, textOf(args)) === present && (await isRecorded(ctx, args))
+      ? 'done'
+      : 'needed';
   },
   async apply(ctx, args) {
-    await clearForWriting(ctx, args.project);
-    for (const { path, content, mode } of filesOf(args)) {
-      await ctx.conn.writeFile(path, content, { timeoutMs: CHECK_MS, mode, signal: ctx.signal });
-      ctx.log(writtenFile(path, content));
-    }
-    await removeIdle(ctx, args);
-    await recordPrograms(ctx, args, args.package.sha256 ?? '');
+    const { project, package: pkg } = args;
+    await clearForWriting(ctx, project);
+    const present = await readComposeFile(ctx, project);
+    const wasRecorded = await isRecorded(ctx, args);
+    // If a directory that is mounted already does not exist, its disk may be missing.
+    const created = servicesIn(textOf(args))
+      .flatMap(([, each]) => directoriesOf(each))
+      .filter((dir) => !wasRecorded || !present.includes(`${dir}\n`));
+    if (created.length > 0) await ctx.conn.exec(shell`mkdir -p ${created}`, briefly(ctx));
+    const text = mergedProject(present, textOf(args));
+    await writeComposeFile(ctx, project, text);
+    ctx.log(writtenFile(`${project}/compose.yaml`, text));
+    if (!wasRecorded) await setImage(ctx, project, pkg.fileName);
+    await removeOutdated(ctx, args);
+    if (!wasRecorded) await recordPrograms(ctx, args, pkg.sha256 ?? '');
   },
 });

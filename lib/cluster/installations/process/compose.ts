@@ -3,6 +3,7 @@ import type { ServerProcess } from '@/lib/core/commands/processes';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { heldAgent } from '@/lib/core/topology/compose';
 import type { HostContext } from '@/lib/runs/action';
+import { composeError, containerOfProcess } from '../containers/project';
 import { isLed } from './process-scan';
 import { processesOf } from './processes';
 import { terminate } from './terminate';
@@ -26,16 +27,17 @@ export const upCommand = ({ dir }: Pick<NodeArgs, 'dir'>, { service, project }: 
 /** Starts the container of a controller or agent, without waiting for the node. */
 export async function startService(ctx: HostContext, node: NodeArgs, service: Service): Promise<void> {
   const command = upCommand(node, service);
-  await ctx.conn.exec(command, { timeoutMs: START_MS, signal: ctx.signal, label: `start ${node.alias}` });
   ctx.log(command);
+  const options = { timeoutMs: START_MS, signal: ctx.signal, label: `start ${node.alias}`, check: false };
+  const { exitCode, stderr } = await ctx.conn.exec(command, options);
+  if (exitCode !== 0) throw composeError(node.address, service.project, stderr);
 }
 
 /**
- * Requests a controller or agent to stop, without waiting. An agent's container stays up if data nodes still run in
+ * Stops the container of a controller or agent. An agent's container stays up if data nodes still run in
  * it, because stopping it would stop them too.
  */
 export async function stopService(ctx: HostContext, node: NodeArgs, running: ServerProcess): Promise<void> {
-  const { service, project } = serviceOf(node) as Service;
   const options = { timeoutMs: 30_000, signal: ctx.signal, label: `stop ${node.alias}` };
   if (node.role === 'agent' && (await processesOf(ctx, node)).some(isLed)) {
     await ctx.conn.exec(`: > ${quote(heldAgent(node.dir))}`, options);
@@ -45,7 +47,12 @@ export async function stopService(ctx: HostContext, node: NodeArgs, running: Ser
       zh: `已向进程 ${running.pid} 发送 SIGTERM。其容器中还有其他节点，因此容器保持运行`,
     });
   }
-  const command = shell`cd ${project} && setsid nohup docker compose stop ${service}`;
-  await ctx.conn.exec(`{ ${command} & } </dev/null >/dev/null 2>&1`, options);
+  // By its ID, so that a stop works whatever the Compose files say by now. An agent has nothing to flush.
+  const seconds = node.role === 'agent' ? 30 : 300;
+  const command = `docker stop -t ${seconds} ${containerOfProcess(running.pid)}`;
   ctx.log(command);
+  await ctx.conn.exec(`${command} || [ ! -e /proc/${running.pid} ]`, {
+    ...options,
+    timeoutMs: (seconds + 60) * 1000,
+  });
 }

@@ -10,33 +10,18 @@ import { isUnpacked } from '@/lib/cluster/installations/marker';
 import { readyPackage } from '@/lib/cluster/installations/new-programs';
 import { ownPathsOf } from '@/lib/cluster/installations/paths';
 import { hostOf } from '@/lib/cluster/installations/remote';
-import { quote, shell } from '@/lib/core/commands/quote';
+import { shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import { formatBytes } from '@/lib/core/format/units';
 import type { Text } from '@/lib/core/text';
 import { buildFits } from '@/lib/inventory/packages/name';
 import { noSpace } from '@/lib/operations/metadata-backup/errors';
-import { ownMarkerIn, readOnlyStep, succeeds } from '@/lib/operations/on-host';
-import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
+import { ownMarkerIn, readOnlyStep } from '@/lib/operations/on-host';
+import type { Action, ActionContext } from '@/lib/runs/action';
 import { CheckUpgradeArgs } from '../args';
 
 const TOOLS = ['sha256sum', 'setsid', 'find', 'awk'];
 const toolsFor = ({ project }: CheckUpgradeArgs) => [project ? 'docker' : 'unzip', ...TOOLS];
-
-/** An upgrade writes the new image to `.env`, so an image hard-coded in the project would not change. */
-async function requireOpenImage(ctx: HostContext, project: string): Promise<void> {
-  const names = ['compose.yaml', 'compose.yml', 'docker-compose.yaml', 'docker-compose.yml'];
-  const command = `cd ${quote(project)} && grep -qsE '[$][{]?IMAGE' ${names.join(' ')} && grep -q '^IMAGE=' .env`;
-  if (await succeeds(ctx, command)) return;
-  throw new AppError('UPGRADE-IMAGE-FIXED', {
-    en: `The Compose project in ${project} on ${ctx.conn.address} does not take its container image from the IMAGE variable in the .env file.`,
-    zh: `${ctx.conn.address} 上的 Compose 项目 ${project} 未通过 .env 文件中的 IMAGE 变量指定镜像。`,
-    remedy: {
-      en: 'In the Compose project’s .env file, set IMAGE to the container image that the nodes use now. In each service of the Compose file, use “image: $IMAGE”.',
-      zh: '请在 .env 中以 IMAGE=… 写明当前镜像，并在各服务中使用 image: $IMAGE。',
-    },
-  });
-}
 
 /**
  * A package left by an earlier upgrade is the installed one. So without a known hash, any other package counts as
@@ -53,7 +38,6 @@ async function inspect(ctx: ActionContext, args: CheckUpgradeArgs): Promise<Text
   if (!marker?.package) throw occupied(remote.conn.address, dir, 'not installed by Deck');
   const facts = await quickFacts(remote, dir, toolsFor(args));
   if (facts.missingTools.length > 0) throw toolsMissing(remote.conn.address, facts.missingTools);
-  if (args.project) await requireOpenImage(remote, args.project);
   if (pkg.arch && facts.machine && pkg.arch !== facts.machine)
     throw wrongArchitecture(remote.conn.address, facts.machine, pkg.arch);
   if (!buildFits(marker.package.variant, pkg))

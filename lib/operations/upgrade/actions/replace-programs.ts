@@ -1,7 +1,7 @@
 import { NewProgramsArgs } from '@/lib/cluster/installations/args';
 import { KEPT, newPathsOf, readyPackage, upgradeNoSpace } from '@/lib/cluster/installations/new-programs';
 import { ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
-import { hostAction } from '@/lib/cluster/installations/remote';
+import { hostAction, hostOf } from '@/lib/cluster/installations/remote';
 import {
   isReplaced,
   keepRecord,
@@ -16,7 +16,7 @@ import { applyEdits } from '@/lib/operations/custom-files/keep-edits';
 import { ownMarkerIn, run, tryLong } from '@/lib/operations/on-host';
 import type { HostContext } from '@/lib/runs/action';
 import { keptLinks, type LinkedFile, linkPreflight, writeThroughLines } from './linked-programs';
-import { describeReplacement, replaceImage } from './replace-image';
+import { describeReplacement, pinnedImages, replaceImage } from './replace-image';
 
 /** Renames file by file, so each file is always whole and an interrupted step can resume. */
 function replaceCommand(at: InstalledAt, linked: LinkedFile[]): string {
@@ -68,7 +68,8 @@ export const replacePrograms = hostAction<NewProgramsArgs>({
       ? { programs: ['docker'], writable: [args.project] }
       : { programs: ['find', 'sha256sum'], writable: [pathsOf(args).programs, args.dir] },
   ],
-  preflight: linkPreflight,
+  preflight: async (ctx, args) =>
+    args.project ? pinnedImages(await hostOf(ctx), args, args.package.fileName) : linkPreflight(ctx, args),
   describe: (args) => ({
     commands: [
       shell`# check that no process of ${args.dir} is running`,

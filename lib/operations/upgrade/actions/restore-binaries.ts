@@ -2,7 +2,7 @@ import { programsCommand, programsName, programsOf } from '@/lib/cluster/install
 import { Marker, writeMarker } from '@/lib/cluster/installations/marker';
 import { newPathsOf } from '@/lib/cluster/installations/new-programs';
 import { ownPathsOf } from '@/lib/cluster/installations/paths';
-import { CHECK_MS, hostAction, linesOf } from '@/lib/cluster/installations/remote';
+import { CHECK_MS, hostAction, hostOf, linesOf } from '@/lib/cluster/installations/remote';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import { restoreLinkedCommand } from '@/lib/operations/custom-files/linked';
@@ -10,7 +10,7 @@ import { ownMarkerIn, run, runLong } from '@/lib/operations/on-host';
 import { restoreAllCommand } from '@/lib/operations/plugins/commands';
 import type { HostContext } from '@/lib/runs/action';
 import { OldProgramsArgs } from '../args';
-import { recallImage } from './replace-image';
+import { oldImageFindings, oldImageOf, switchImage } from './replace-image';
 
 interface Before {
   marker?: Marker | undefined;
@@ -41,6 +41,12 @@ export const restoreBinaries = hostAction<OldProgramsArgs>({
   impact: 'disruptive',
   args: OldProgramsArgs,
   effects: ({ dir }) => ({ replaces: [dir] }),
+  async preflight(ctx, args) {
+    if (!args.project) return [];
+    const remote = await hostOf(ctx);
+    const { package: before } = await packageBefore(remote, args);
+    return before?.version === args.version ? oldImageFindings(remote, args, before) : [];
+  },
   describe: (args) => ({
     commands: [
       programsCommand(args) + shell`   # must match the hash recorded for ${args.version}`,
@@ -51,7 +57,8 @@ export const restoreBinaries = hostAction<OldProgramsArgs>({
   async apply(ctx, args) {
     const { dir, version, project } = args;
     const { marker, package: before, kept } = await packageBefore(ctx, args);
-    if (project) await recallImage(ctx, project, version);
+    if (project && before?.version === version)
+      await switchImage(ctx, args, project, await oldImageOf(ctx, project, before));
     const now = await programsOf(ctx, args);
     if (before?.version !== version || !now || (kept && now !== before.binarySha256))
       throw new AppError('ROLLBACK-PROGRAMS', {
