@@ -27,6 +27,8 @@ export interface DataDirectory {
   /** Patterns of the node's files, if the directory also holds others. */
   only?: string[];
   contents?: Contents;
+  /** The path is not on the host, but in this container. `pid` is its first process. */
+  container?: { id: string; pid: number };
 }
 
 /** Where a node's data was when Deck last saw it. */
@@ -34,6 +36,8 @@ export interface DataRecord {
   alias: string;
   hostId: string;
   directories: DataDirectory[];
+  /** The image in which the node last ran. */
+  image?: { image: string; imageId?: string | undefined } | undefined;
   /** The node's last process. `startedAt` is in seconds on its host's clock, and `settings` name its directories. */
   ran?: { process: string; startedAt: number; settings: Record<string, string> };
 }

@@ -48,7 +48,12 @@ function problemOf(error: unknown): Text {
 
 /** Runs `work` on one host, over the connection shared by the pages' short reads. Throws connection errors. */
 export async function onHost<T>(hostId: string, work: (conn: HostConnection) => Promise<T>): Promise<T> {
-  return closeAfter(await pool().get(await targetFor(hostId), { timeoutMs: READ_MS }), work);
+  return closeAfter(await pooledConnection(hostId), work);
+}
+
+/** The caller closes it. */
+export async function pooledConnection(hostId: string): Promise<HostConnection> {
+  return pool().get(await targetFor(hostId), { timeoutMs: READ_MS });
 }
 
 async function readHost(hostId: string, locations: FileLocation[]): Promise<FileContent[]> {

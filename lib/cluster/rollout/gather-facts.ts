@@ -21,17 +21,23 @@ interface FactsInput {
   operation: Operation;
   /** Nodes of the operation; absent = all. */
   aliases?: string[] | undefined;
+  together?: string[][];
   account: () => Promise<{ user: string; password: string }>;
 }
 
-/** A rolling restart stops one node at a time; other operations stop them together. */
-function loneOf(
+/** A rolling restart stops one node or container at a time; other operations stop them together. */
+async function loneOf(
   session: DdbSession,
-  { operation, aliases, spec }: FactsInput,
+  { operation, aliases, spec, together = [] }: FactsInput,
   online: string[],
 ): Promise<LoneChunks> {
   const data = nodesOf(spec, 'datanode').map(({ alias }) => alias);
   const away = aliases ? data.filter((alias) => aliases.includes(alias)) : data;
+  for (const group of operation === 'rolling-restart' ? together : []) {
+    const own = away.filter((alias) => group.includes(alias));
+    const lone = own.length > 1 && (await loneChunks(session, own, online, { timeoutMs: dataMs }));
+    if (lone && lone.count > 0) return lone;
+  }
   const ask = operation === 'rolling-restart' ? loneOneByOne : loneChunks;
   return ask(session, away, online, { timeoutMs: dataMs });
 }

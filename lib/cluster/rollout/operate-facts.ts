@@ -25,4 +25,6 @@ export interface OperateFacts {
   held?: true;
   /** An agent waits for a restart with a setting that its nodes inherit. */
   agentsFirst?: true;
+  /** Groups of an agent and its nodes that go down together, so that their container can be replaced. */
+  together?: string[][];
 }

@@ -98,6 +98,8 @@ interface RollingFacts {
   /** The user accepted that data whose last replica is on a node is unavailable while it restarts. */
   confirmed?: boolean;
   agentsFirst?: boolean | undefined;
+  /** Aliases that share a round, which is named after the first. */
+  together?: string[][] | undefined;
 }
 
 /**
@@ -108,12 +110,16 @@ interface RollingFacts {
 export function rollingRestartStages(
   context: ClusterContext,
   aliases: string[],
-  { since, leader, confirmed = false, agentsFirst = false }: RollingFacts,
+  { since, leader, confirmed = false, agentsFirst = false, together = [] }: RollingFacts,
 ): PlanStage[] {
   const chosen = allNodes(context).filter(({ alias }) => aliases.includes(alias));
   if (!capabilitiesOf({ nodes: chosen }).rolling)
     return [...stopStages(context, chosen), ...startStages(context, chosen, since)];
-  const rounds = chosen.map((node) => ({ name: node.alias, nodes: [node], since, confirmed }));
+  const rounds = chosen.flatMap((node) => {
+    const [name = node.alias, ...others] = together.find((group) => group.includes(node.alias)) ?? [];
+    const beside = others.flatMap((alias) => chosen.filter((each) => each.alias === alias));
+    return name === node.alias ? { name, nodes: [node, ...beside], since, confirmed } : [];
+  });
   const steps = ({ name, ...round }: Round) =>
     roundStages(context, { name, ...round }).flatMap((each) =>
       each.steps.map((step) => ({ ...step, key: `${step.action}@${name}` })),
@@ -122,7 +128,7 @@ export function rollingRestartStages(
   const stages = [...groups]
     .sort((a, b) => rank(a) - rank(b))
     .flatMap(({ role, title }) => {
-      const own = rounds.filter(({ nodes }) => nodes.some((node) => node.role === role));
+      const own = rounds.filter(({ nodes }) => nodes[0]?.role === role);
       return stageOf(`rolling-${role}s`, title, leaderLast(own, leader).flatMap(steps), 1);
     });
   return chosen.some(({ role }) => role === 'datanode') ? [...stages, settleStage(context)] : stages;

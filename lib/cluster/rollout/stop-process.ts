@@ -36,7 +36,7 @@ function stopAction(role: 'controller' | 'agent'): Action<StopArgs> {
         ...(serviceOf(node) ? [] : ['# record its launcher, user, environment and limits']),
         commands
           ? shownCommand(node, commands, 'stop')
-          : shell`kill -s TERM <process of ${pathsOf(node).binary} with -mode ${node.role}, port ${node.port} and its home and config file>   # or systemctl, supervisorctl or docker compose stop`,
+          : shell`kill -s TERM <process of ${pathsOf(node).binary} with -mode ${node.role}, port ${node.port} and its home and config file>   # or systemctl, supervisorctl or docker stop`,
         '# wait until it is gone',
       ],
     }),

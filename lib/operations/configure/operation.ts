@@ -23,7 +23,6 @@ import { counted } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
 import type { Case, Operation } from '../operation';
 import { usedDirectories } from '../used-directories';
-import { unmountedPaths } from './container-paths';
 import { lossyLines, overriddenFindings, unresolvedMasks } from './findings';
 import { type DocumentChange, type FileChange, onlineStages, writeStages } from './plan';
 import { gatherRestartFacts, type RestartFacts, restartOf } from './restart';
@@ -131,7 +130,11 @@ async function gatherFacts(cluster: ResolvedCluster, request: ConfigChange): Pro
     },
     errors,
     marked: effect.restart.map(({ alias }) => alias),
-    rolling: await gatherRestartFacts(cluster, aliases),
+    rolling: await gatherRestartFacts(
+      cluster,
+      aliases,
+      changes.find(({ key }) => key === 'cluster.cfg')?.text,
+    ),
   };
 }
 
@@ -196,10 +199,6 @@ function validate({ facts, ...it }: It): Finding[] {
     ...changes.flatMap(unresolvedMasks),
     ...overriddenFindings(review.overridden),
     ...(it.cluster.spec.ha ? changes.filter(({ key }) => isGroupKey(key)).flatMap(lossyLines) : []),
-    ...unmountedPaths(
-      [it.cluster.installations, view.documents],
-      [it.cluster.installations, withChanges(view.documents, changes)],
-    ),
     ...(rolling ? restartOf(it.cluster).validate({ ...it, input, facts: rolling.seen }) : []),
   ];
 }

@@ -4,6 +4,7 @@ import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { processesOn } from '@/lib/cluster/revisions/process-starts';
 import type { OperateFacts } from '@/lib/cluster/rollout/operate-facts';
 import { capabilitiesOf } from '@/lib/core/topology/roles';
+import { gatherOperateFacts } from '@/lib/operations/start-stop/facts';
 import { operate } from '@/lib/operations/start-stop/operation';
 
 export interface RestartFacts {
@@ -30,11 +31,14 @@ async function gatherWhole(cluster: ResolvedCluster): Promise<RestartFacts | und
 export async function gatherRestartFacts(
   cluster: ResolvedCluster,
   aliases: string[],
+  clusterCfg?: string,
 ): Promise<RestartFacts | undefined> {
   if (aliases.length === 0) return undefined;
   if (!capabilitiesOf(cluster.spec).rolling) return gatherWhole(cluster);
-  const seen = await restartOf(cluster).gatherFacts(cluster, { clusterId: cluster.id, aliases });
+  const seen = await gatherOperateFacts('rolling-restart', cluster, aliases, clusterCfg);
   const up = [...seen.online, ...seen.controllersUp];
   const running = seen.leader ? aliases.filter((alias) => up.includes(alias)) : aliases;
-  return running.length < aliases.length ? gatherRestartFacts(cluster, running) : { aliases, seen };
+  return running.length < aliases.length
+    ? gatherRestartFacts(cluster, running, clusterCfg)
+    : { aliases, seen };
 }

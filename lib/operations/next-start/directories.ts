@@ -42,7 +42,7 @@ export const isVolume = ({ parameter }: DataDirectory): boolean => parameter ===
 
 /** Returns the directory whose files count. A volume also holds metadata, which a restore replaces. */
 export const filesIn = (dir: DataDirectory): string =>
-  isVolume(dir) ? posix.join(dir.path, 'CHUNKS') : dir.path;
+  posix.join(dir.container ? `/proc/${dir.container.pid}/root` : '', dir.path, isVolume(dir) ? 'CHUNKS' : '');
 
 /** Returns every directory that a node uses with these settings. */
 export function directoriesOf(node: NodeArgs, settings: Settings): Candidates[] {

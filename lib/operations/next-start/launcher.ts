@@ -12,8 +12,11 @@ import { parseUnits } from '@/lib/cluster/installations/process/systemd-scan';
 import { usualCommand } from '@/lib/cluster/installations/process/systemd-unit';
 import { runCheck } from '@/lib/cluster/installations/remote';
 import type { NodeArgs } from '@/lib/cluster/records/node';
+import { startAmong } from '@/lib/cluster/records/node';
+import { IMAGE_PROGRAMS } from '@/lib/core/topology/mountable';
 import { isLaunched, launchedRoleOf } from '@/lib/core/topology/roles';
 import type { HostContext } from '@/lib/runs/action';
+import type { NextContainer } from './containers/next-container';
 import type { InstallationScan } from './sources';
 
 export interface Launch {
@@ -51,11 +54,17 @@ export async function launchesOf(
   node: NodeArgs,
   process: ScannedProcess | undefined,
   { output, root, now, changed, processes }: InstallationScan,
+  container?: NextContainer,
 ): Promise<{ last: Launch; next: Launch }> {
   const { work } = pathsOf(node);
   if (!isLaunched(node))
     return unchanged({ command: [], cwd: work, user: processes.find(isRole('agent'))?.user });
-  if (node.project) return unchanged({ command: process?.args ?? [], cwd: work });
+  if (node.project) {
+    const usual = startAmong(pathsOf(node), node.role === 'agent' ? 'agent' : 'controller').command ?? [];
+    const last = { command: process?.args ?? usual, cwd: IMAGE_PROGRAMS };
+    const { command = [] } = container?.kept ?? container?.next ?? {};
+    return { last, next: command.length > 0 ? { ...last, command, by: `Compose (${node.project})` } : last };
+  }
   const record = await ownRecord(ctx, node);
   const last: Launch = {
     command:

@@ -1,12 +1,9 @@
 // Learns where the data of running nodes is, and passes it on to their units.
 import 'server-only';
 import pMap from 'p-map';
-import { inspectionContext } from '@/lib/cluster/installations/launch/inspection-context';
 import { nodesIn } from '@/lib/cluster/records/layout';
-import type { NodeArgs } from '@/lib/cluster/records/node';
 import { dataRecords } from '@/lib/cluster/records/node-data';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { onHost } from '@/lib/cluster/revisions/read-files';
 import { isAppError } from '@/lib/core/errors';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { startJob } from '@/lib/core/scheduler/scheduler';
@@ -15,8 +12,8 @@ import { syncBootGuards } from '@/lib/operations/services/boot-guard';
 import { db } from '@/lib/platform/db/client';
 import { activeStatuses } from '@/lib/runs/transitions';
 import { observe } from './next-start';
+import { withSources } from './outside-run';
 import { NODES_AT_ONCE } from './review';
-import { Sources } from './sources';
 
 const TICK_MS = 30_000;
 const EVERY_MS = 10 * 60_000;
@@ -39,18 +36,11 @@ export async function updateUnits(clusterId: string): Promise<void> {
   sent.set(clusterId, all);
 }
 
-const observeAll = (sources: Sources, nodes: NodeArgs[]): Promise<unknown> =>
-  pMap(nodes, (node) => observe(sources, node).catch(skipHost), { concurrency: NODES_AT_ONCE });
-
 export async function learnCluster(clusterId: string): Promise<void> {
-  const [cluster, records] = await Promise.all([resolveCluster(clusterId), dataRecords(clusterId)]);
-  await pMap(
-    cluster.installations.filter(({ watchedOnly }) => !watchedOnly),
-    (at) =>
-      onHost(at.hostId, (conn) =>
-        observeAll(new Sources(inspectionContext(clusterId, conn), cluster, records), nodesIn(at)),
-      ).catch(skipHost),
-    { concurrency: 4 },
+  const cluster = await resolveCluster(clusterId);
+  const nodes = cluster.installations.filter(({ watchedOnly }) => !watchedOnly).flatMap(nodesIn);
+  await withSources(cluster, (sources) =>
+    pMap(nodes, (node) => observe(sources, node).catch(skipHost), { concurrency: NODES_AT_ONCE }),
   );
   await syncBootGuards(clusterId);
 }

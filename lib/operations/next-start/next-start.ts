@@ -8,6 +8,8 @@ import { type DataDirectory, type DataRecord, saveDataRecord } from '@/lib/clust
 import { isLaunched } from '@/lib/core/topology/roles';
 import type { Settings } from '@/lib/operations/metadata-backup/server-items';
 import type { HostContext } from '@/lib/runs/action';
+import { nextContainer } from './containers/next-container';
+import { containerOf, placed } from './containers/state';
 import { type Candidates, directoriesOf, filesIn, isVolume } from './directories';
 import { lastRun } from './last-run';
 import { type Launch, launchesOf } from './launcher';
@@ -44,8 +46,9 @@ export async function observe(
   const { alias, hostId } = node;
   const stored = sources.recordOf(node);
   const process = await sources.processOf(node);
-  const ran = process && (await lastRun(sources, node, process));
-  const used = ran ? directoriesOf(node, ran.settings) : [];
+  const { present, foreign } = (process && (await containerOf(sources, node))) ?? {};
+  const ran = process && !foreign ? await lastRun(sources, node, process) : undefined;
+  const used = ran ? placed(directoriesOf(node, ran.settings), present?.mounts, present) : [];
   const all = [...used.flat(), ...further, ...(stored?.directories ?? [])];
   const command = `{\n${listingCommand(all)}\n${tests}\ntrue\n} 2>/dev/null`;
   const remote = await hostOf(sources.ctx, hostId);
@@ -60,6 +63,10 @@ export async function observe(
     hostId,
     directories: ran ? learned(known, used, list) : known,
     ...(ran && { ran }),
+    // A node that crashes in the wrong image never opens its port.
+    ...(ran &&
+      present &&
+      process?.ports.includes(node.port) && { image: { image: present.image, imageId: present.imageId } }),
   };
   if (ran || stored) await saveDataRecord(sources.cluster.id, record, stored);
   return { record, list, rows };
@@ -107,15 +114,20 @@ export async function nextStart(sources: Sources, subject: Subject): Promise<Nex
   if (config[0]?.unread) throw config[0].unread;
   const process = await sources.processOf(node);
   const stored = sources.recordOf(node);
-  const launches = await launchesOf(remote, node, process, scan);
+  const container = await nextContainer(sources, subject);
+  const launches = await launchesOf(remote, node, process, scan, container);
   const { last, next } = launches;
   const settings = effectiveSettings(node, config[0]?.text, next.command);
-  const own = directoriesOf(node, settings);
+  const directoriesWith = (values: Settings): Candidates[] =>
+    placed(directoriesOf(node, values), container?.mounts, container?.kept);
+  const own = directoriesWith(settings);
   // Deck's copy may be out of date. The check is repeated once the controllers are up.
   const isGuess = config[0]?.from === 'stored';
-  const used = isGuess && stored?.ran ? [...own, ...directoriesOf(node, stored.ran.settings)] : own;
+  const used = isGuess && stored?.ran ? [...own, ...directoriesWith(stored.ran.settings)] : own;
   const written = (isGuess ? [] : own).flatMap(([dir, other]) =>
-    dir && (!other || !settings[dir.parameter]) && dir.parameter !== 'TDEKeyDir' ? [filesIn(dir)] : [],
+    dir && !dir.container && (!other || !settings[dir.parameter]) && dir.parameter !== 'TDEKeyDir'
+      ? [filesIn(dir)]
+      : [],
   );
   const metadata = (stored?.directories ?? [])
     .filter((dir) => dir.essential && written.includes(dir.path))
@@ -133,8 +145,15 @@ export async function nextStart(sources: Sources, subject: Subject): Promise<Nex
   const { record, list, rows } = await observe(sources, node, used.flat(), startFilesCommand(check, scan));
   const puts = putsOn(node.hostId, changes);
   const refilled = used.flat().filter((dir) => isRefilled(dir, puts));
+  // A stopped container cannot be listed, but it keeps its files.
+  const inside = record.directories.filter(
+    (dir) =>
+      dir.container &&
+      (container?.isEmptied ||
+        used.flat().some((at) => at.path === dir.path && at.container?.id === dir.container?.id)),
+  );
   const known = record.directories.filter(
-    (dir) => !refilled.some(({ parameter }) => parameter === dir.parameter),
+    (dir) => !inside.includes(dir) && !refilled.some(({ parameter }) => parameter === dir.parameter),
   );
   const found = await Promise.all(matches(known, used, list).map((each) => compared(remote, each, list)));
   const isRepair = returnsToData(known, used, list);
@@ -146,6 +165,6 @@ export async function nextStart(sources: Sources, subject: Subject): Promise<Nex
     settings,
     record,
     losses: found.filter(({ verdict }) => verdict === 'missing' || (verdict === 'stale' && !isRepair)),
-    found: recognised(found, list),
+    found: [...recognised(found, list), ...inside],
   };
 }

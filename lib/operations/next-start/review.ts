@@ -5,18 +5,19 @@ import pMap from 'p-map';
 import { about } from '@/lib/cluster/installations/launch/finding-subject';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { type AppError, isAppError } from '@/lib/core/errors';
-import { consentKeys, type Finding, isAccepted } from '@/lib/core/finding';
+import { consentKeys, type Finding, forbids, isAccepted } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
 import { configFindings, identityFindings, spillFindings } from './config-findings';
+import { containerFindings } from './containers/review';
 import { dataFindings, lossLine } from './data-findings';
 import { accessFindings, licenceFindings, optionFindings, programFindings } from './file-findings';
 import { remembered } from './last-run';
 import { type NextStart, nextStart } from './next-start';
 import type { Scene } from './scene';
 import { effectiveSettings } from './sources';
-import { rewinds, type Subject } from './subjects';
+import { isSameNode, rewinds, type Subject } from './subjects';
 
 export const NODES_AT_ONCE = 12;
 
@@ -73,21 +74,32 @@ async function addedBySave({ sources }: Scene, subject: Subject): Promise<Findin
   ];
 }
 
-async function findingsOn(scene: Scene, subject: Subject): Promise<Finding[]> {
+async function startFindings(scene: Scene, subject: Subject): Promise<Finding[]> {
   const { purpose } = subject;
   if (purpose === 'save') return addedBySave(scene, subject);
   const isRunning = (await scene.sources.processOf(subject.node)) !== undefined;
   if (isRunning ? purpose === 'start' || purpose === 'follow' : purpose === 'stop') return [];
   const start = await nextStart(scene.sources, subject);
   if (purpose === 'move' || purpose === 'follow') return dataFindings(start, false);
-  const hazards = await hazardsOf(scene, start);
+  return hazardsOf(scene, start);
+}
+
+async function findingsOn(scene: Scene, subject: Subject): Promise<Finding[]> {
+  const { purpose, node } = subject;
+  const hasRun = scene.nodes.some((each) => isSameNode(each, node));
+  const hazards = [
+    ...(await containerFindings(scene, subject)),
+    ...(hasRun ? await startFindings(scene, subject) : []),
+  ];
   // A stop may be urgent, and is often the first step of a repair.
   const remedy = {
     en: 'You can stop the node now. Deck checks this again before it starts the node.',
     zh: '现在仍可停止该节点。Deck 会在启动它之前再次检查。',
   };
   return purpose === 'stop'
-    ? hazards.map((each) => ({ ...each, severity: 'warning', accept: 'read', remedy }))
+    ? hazards.map((each) =>
+        each.accept || forbids(each) ? { ...each, severity: 'warning', accept: 'read', remedy } : each,
+      )
     : hazards;
 }
 
@@ -101,5 +113,7 @@ export async function reviewStarts(scene: Scene, subjects: Subject[]): Promise<F
         ? []
         : [unchecked(subject.node, error)];
     });
-  return (await pMap(subjects, check, { concurrency: NODES_AT_ONCE })).flat();
+  const found = (await pMap(subjects, check, { concurrency: NODES_AT_ONCE })).flat();
+  // The nodes of one container report its hazards alike.
+  return [...new Map(found.map((each) => [`${each.rule} ${each.message.en}`, each])).values()];
 }

@@ -2,6 +2,7 @@
 import 'server-only';
 import pMap from 'p-map';
 import { fileOf } from '@/lib/cluster/installations/paths';
+import { nodesIn } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { dataRecords, forgetData, saveDataRecord } from '@/lib/cluster/records/node-data';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
@@ -16,11 +17,13 @@ import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
 import { openFindings, requireAccepted, type SafetyRule } from '@/lib/runs/rules';
 import { backupTakenBy, noteGroupConfig } from './backup-config';
+import { fetchImages, mountAhead, prepareContainer } from './containers/prepare';
 import { goneSinceStart, noteAdmitted } from './gone-since-start';
 import { updateUnits } from './learn';
 import { nextStart } from './next-start';
 import { harmsOf, NODES_AT_ONCE, reviewStarts, unchecked } from './review';
 import { type Scene, sceneOf } from './scene';
+import type { Subject } from './subjects';
 import { isRefilled, isSameNode, nodesThat, putsOn, savesConfig, subjectsOf } from './subjects';
 
 const touchedBy = (steps: PlanStep[]): string[] =>
@@ -82,10 +85,10 @@ class StartHooks implements RunHooks {
   }
 
   before(step: PlanStep): Hook | undefined {
-    const { starts, puts, joins } = effectsOf(step);
+    const { starts, puts, joins, replaces, empties } = effectsOf(step);
     const group = this.groups.find(({ steps }) => steps.includes(step));
     const backupId = group || backupTakenBy([step]) ? backupTakenBy(this.pending) : undefined;
-    if (!group && !backupId && starts.length + puts.length + joins.length === 0) return undefined;
+    if (!group && !backupId && [starts, puts, joins, replaces, empties].flat().length === 0) return undefined;
     return async (ctx) => {
       if (backupId)
         this.noted ??= resolveCluster(ctx.clusterId).then((cluster) =>
@@ -121,19 +124,37 @@ class StartHooks implements RunHooks {
   private async review(ctx: ActionContext, step: PlanStep, only?: string[]): Promise<void> {
     const scene = await sceneOf(ctx, this.plan);
     if (!scene.isDeployed) return;
-    const nodes = scene.nodes.filter(({ alias }) => only?.includes(alias) ?? true);
+    const nodes = [...scene.nodes, ...scene.joining].filter(({ alias }) => only?.includes(alias) ?? true);
     const subjects = subjectsOf(nodes, this.plan, this.pending.slice(this.pending.indexOf(step)));
-    await requireAccepted(ctx.runId, await reviewStarts(scene, subjects));
+    const current = await this.withImages(scene, subjects);
+    await requireAccepted(ctx.runId, await reviewStarts(current, subjects));
+    if (savesConfig(step)) await mountAhead(current, subjects);
+  }
+
+  private async withImages(scene: Scene, subjects: Subject[]): Promise<Scene> {
+    return (await fetchImages(scene, subjects)) ? sceneOf(scene.sources.ctx, this.plan) : scene;
   }
 
   /** What the run itself replaces is not compared with its earlier content. */
   private async forget({ clusterId }: ActionContext, step: PlanStep): Promise<void> {
     await forgetData(clusterId, effectsOf(step).joins);
-    if (effectsOf(step).puts.length === 0) return;
+    const { puts, replaces, empties } = effectsOf(step);
+    if (puts.length + replaces.length + empties.length === 0) return;
+    const installations = (await resolveCluster(clusterId)).installations;
+    const upgraded = installations
+      .filter(({ hostId, dir }) => hostId === step.hostId && replaces.includes(dir))
+      .flatMap(nodesIn);
+    const led = installations.flatMap(({ agent, nodes }) =>
+      agent && empties.includes(agent.alias) ? nodes : [],
+    );
+    const emptied = [...empties, ...led.map(({ alias }) => alias)];
     for (const record of await dataRecords(clusterId)) {
-      const directories = record.directories.filter((dir) => !isRefilled(dir, putsOn(record.hostId, [step])));
-      if (directories.length < record.directories.length)
-        await saveDataRecord(clusterId, { ...record, directories });
+      const directories = record.directories.filter((dir) =>
+        dir.container ? !emptied.includes(record.alias) : !isRefilled(dir, putsOn(record.hostId, [step])),
+      );
+      const image = upgraded.some(({ alias }) => alias === record.alias) ? undefined : record.image;
+      if (directories.length < record.directories.length || image !== record.image)
+        await saveDataRecord(clusterId, { ...record, directories, image });
     }
   }
 
@@ -158,6 +179,12 @@ class StartHooks implements RunHooks {
       )
       .filter(({ node }) => sources.recordOf(node)?.directories.length);
     await pMap(due, ({ node }) => admit(scene, node, follows(node)), { concurrency: NODES_AT_ONCE });
+    const contained = started.filter((node) => node.project && !(isNew(node) && isLaunched(node)));
+    const current = await this.withImages(
+      scene,
+      contained.map((node) => ({ node, purpose: 'start', changes: [] })),
+    );
+    await pMap(contained, (node) => prepareContainer(current, node), { concurrency: NODES_AT_ONCE });
     if (!started.every(isLaunched)) await reloadIfEdited(scene);
   }
 }
@@ -172,7 +199,7 @@ export const nextStartRule: SafetyRule = {
     const scene = await sceneOf(ctx, plan);
     if (!scene.isDeployed) return [];
     return [
-      ...(await reviewStarts(scene, subjectsOf(scene.nodes, plan, pending))),
+      ...(await reviewStarts(scene, subjectsOf([...scene.nodes, ...scene.joining], plan, pending))),
       ...(await goneSinceStart(
         scene.sources,
         scene.nodes.filter((node) => holdsData(node) && started.includes(node.alias)),

@@ -3,6 +3,7 @@ import { nodesIn } from '@/lib/cluster/records/layout';
 import { NodeArgs } from '@/lib/cluster/records/node';
 import { dataRecords } from '@/lib/cluster/records/node-data';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { isLaunched } from '@/lib/core/topology/roles';
 import { db } from '@/lib/platform/db/client';
 import type { ActionContext } from '@/lib/runs/action';
 import type { Plan } from '@/lib/runs/plan';
@@ -18,6 +19,8 @@ export interface Scene extends ConfigCheck {
   sources: Sources;
   /** The nodes that have run before, on hosts that Deck can log in to. */
   nodes: NodeArgs[];
+  /** New data and compute nodes, which may start in an existing container. */
+  joining: NodeArgs[];
   isDeployed: boolean;
 }
 
@@ -64,6 +67,7 @@ export async function sceneOf(ctx: ActionContext, plan: Plan): Promise<Scene> {
     plan,
     sources,
     nodes: [...members, ...former],
+    joining: others.filter((node) => node.project && !isLaunched(node)),
     version: row?.package?.version,
     isDeployed: Boolean(row?.deployedAt),
     isSettled: !commits && !rewinds(plan),

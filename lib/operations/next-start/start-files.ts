@@ -153,9 +153,8 @@ export function startFilesCommand(check: FileCheck, scan: InstallationScan): str
     'PATH=$PATH:/usr/sbin:/sbin',
     shell`for licence in ${searched.map((dir) => `${dir}/dolphindb.lic`)}; do [ ! -e "$licence" ] || break; done`,
     `stat -L --printf 'LICENCE\\t%n\\t%.3Z\\t' "$licence" && head -c 65536 "$licence" | base64 -w0; echo`,
-    ...(node.project
-      ? []
-      : [...programLines(check), ...optionLines(check), shell`[ -d ${logs} ] || say absent ${logs}`]),
+    ...optionLines(check),
+    ...(node.project ? [] : [...programLines(check), shell`[ -d ${logs} ] || say absent ${logs}`]),
     ...(next.starter && next.starter !== executableOf(check)
       ? [shell`[ -s ${next.starter} ] || say absent ${next.starter}`]
       : []),

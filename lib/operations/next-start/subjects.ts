@@ -20,6 +20,8 @@ export interface Subject {
   purpose: Purpose;
   /** The steps that change files before the node starts. */
   changes: PlanStep[];
+  /** All pending steps before it starts. */
+  before?: PlanStep[];
 }
 
 const isBeside = (a: NodeArgs, b: NodeArgs): boolean => a.hostId === b.hostId && a.dir === b.dir;
@@ -60,7 +62,7 @@ export function subjectsOf(nodes: NodeArgs[], plan: Plan, pending: PlanStep[]): 
     const first = (steps: NodeArgs[][], is: (other: NodeArgs) => boolean): number =>
       steps.findIndex((each) => each.some(is));
     const subject = (purpose: Purpose, at?: number): Subject[] => [
-      { node, purpose, changes: pending.slice(0, at).filter(changesFiles) },
+      { node, purpose, changes: pending.slice(0, at).filter(changesFiles), before: pending.slice(0, at) },
     ];
     const stop = first(stops, (other) => isSameNode(other, node));
     const start = first(starts, (other) => isSameNode(other, node));

@@ -28,12 +28,9 @@ test('a new host gets the image and its own Compose project', () => {
   expect(there).not.toContain('unpack-package');
 });
 
-test('adding a node on an existing host needs no Compose change, but its paths must be mounted in the container', () => {
+test('adding a node on an existing host needs no Compose change', () => {
   const add = [suggestNode(spec, 'datanode', '10.0.0.80')];
   expect(decided({ add }).steps.map(({ action }) => action)).not.toContain('write-project');
-  const elsewhere = structuredClone(known);
-  elsewhere.cluster.spec.nodeSettings.push({ name: 'volumes', value: '/ssd/<ALIAS>' });
-  expect(decided({ add }, elsewhere).rules).toEqual(['CONTAINER-PLACE']);
 });
 
 test('a controller added to an agent’s host gets a service in the same Compose project', () => {

@@ -2,8 +2,6 @@ import type { ResolvedInstallation } from '@/lib/cluster/records/layout';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { type Finding, forbids } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import { changedDocuments } from '@/lib/core/topology/change-nodes-files';
-import { unmountedPaths } from '@/lib/operations/configure/container-paths';
 import type { SetupFacts } from './gather-facts';
 import { changedCluster } from './target-cluster';
 
@@ -17,21 +15,6 @@ export function needsService(cluster: ResolvedCluster, at: ResolvedInstallation)
   return Boolean((at.controller && !there.controller) || (at.agent && !there.agent));
 }
 
-/**
- * Returns an installation with only the nodes that run in existing containers. New containers are created with
- * everything that they need.
- */
-function inOldContainers(cluster: ResolvedCluster, at: ResolvedInstallation): ResolvedInstallation {
-  const { controller, agent, nodes, ...location } = at;
-  const there = before(cluster, at);
-  return {
-    ...location,
-    ...(there?.controller && controller && { controller }),
-    ...(there?.agent && agent && { agent }),
-    nodes: there?.agent ? nodes : [],
-  };
-}
-
 const shared = ({ address, project = '' }: ResolvedInstallation) =>
   finding.error('CONTAINER-SHARED', {
     en: `Deck cannot add a container on ${address}, because several DolphinDB installations there share one Docker Compose project (${project}).`,
@@ -42,15 +25,8 @@ const shared = ({ address, project = '' }: ResolvedInstallation) =>
 
 /** Returns the findings specific to containers. Pure. */
 export function containerFindings(facts: SetupFacts): Finding[] {
-  const { cluster, nodeChange, documents, joining, earlier, findings } = facts;
+  const { cluster, nodeChange, joining, earlier, findings } = facts;
   if (!cluster.containerized || findings.some(forbids)) return [];
   const after = changedCluster(cluster, nodeChange, [...cluster.hosts, ...joining], earlier);
-  const changed = changedDocuments(documents, cluster.spec, nodeChange);
-  return [
-    ...after.installations.filter((at) => at.project !== at.dir && needsService(cluster, at)).map(shared),
-    ...unmountedPaths(
-      [cluster.installations, documents],
-      [after.installations.map((at) => inOldContainers(cluster, at)), changed],
-    ),
-  ];
+  return after.installations.filter((at) => at.project !== at.dir && needsService(cluster, at)).map(shared);
 }

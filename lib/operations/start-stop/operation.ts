@@ -1,11 +1,8 @@
 import { z } from 'zod';
-import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { type ClusterContext, controllersOf } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { contextOf } from '@/lib/cluster/records/resolve-cluster';
-import { agentsMustGoFirst } from '@/lib/cluster/revisions/restart-marks';
 import { controllersDownFindings, recoveryFindings } from '@/lib/cluster/rollout/gate-findings';
-import { operateFacts } from '@/lib/cluster/rollout/gather-facts';
 import { operateNotices } from '@/lib/cluster/rollout/notices';
 import type { OperateFacts, Operation as Verb } from '@/lib/cluster/rollout/operate-facts';
 import {
@@ -21,12 +18,13 @@ import { startStages } from '@/lib/cluster/rollout/start-stages';
 import { agentFor, allNodes, checkStage } from '@/lib/cluster/rollout/steps';
 import { releaseStage, stopStages } from '@/lib/cluster/rollout/stop-stages';
 import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
 import { isWorker } from '@/lib/core/topology/nodes';
 import type { PlanStage } from '@/lib/runs/plan';
 import type { RunPolicy } from '@/lib/runs/policy';
-import { isHeldByRestore } from '../metadata-backup/unfinished-restore';
 import type { Case, Operation } from '../operation';
+import { gatherOperateFacts, isWhole } from './facts';
 
 const Input = z.object({
   clusterId: z.string().max(64),
@@ -58,7 +56,7 @@ function unique(nodes: NodeArgs[]): NodeArgs[] {
 
 function scopeOf(verb: Verb, it: It): Scope {
   const context = contextOf(it.cluster);
-  const chosen = it.input.aliases && new Set(it.input.aliases);
+  const chosen = it.input.aliases && new Set([...it.input.aliases, ...(it.facts.together ?? []).flat()]);
   const nodes = allNodes(context).filter(({ alias }) => !chosen || chosen.has(alias));
   const known = new Set([...it.facts.online, ...nodes.map(({ alias }) => alias)]);
   const starting = verb === 'stop' ? [] : nodes.filter(isWorker);
@@ -66,9 +64,25 @@ function scopeOf(verb: Verb, it: It): Scope {
   return { verb, it, context, nodes, agents: agents.filter(({ alias }) => !known.has(alias)) };
 }
 
-/** The whole cluster goes down and comes up in the safe order, without regard to quorum and replicas. */
-const isWhole = (verb: Verb, { input, cluster }: Pick<It, 'input' | 'cluster'>): boolean =>
-  (!input.aliases || cluster.spec.nodes.length === 1) && verb !== 'rolling-restart';
+/** Names the nodes that restart although they were not chosen. */
+function neighbourFindings({ input, facts }: It): Finding[] {
+  const covers = (facts.together ?? []).flatMap(([, ...led]) =>
+    led.filter((alias) => input.aliases?.includes(alias) === false),
+  );
+  if (covers.length === 0) return [];
+  return [
+    finding.warning('CONTAINER-NEIGHBOURS', {
+      en: `A container must be replaced to mount a directory, so these nodes in it restart too: ${covers.join(', ')}.`,
+      zh: `挂载目录需要替换容器，因此其中的这些节点也会重启：${covers.join('、')}。`,
+      covers,
+      accept: 'read',
+      remedy: {
+        en: 'Choose a time when these nodes can be interrupted.',
+        zh: '请选择这些节点可以中断的时间。',
+      },
+    }),
+  ];
+}
 
 function quorumRefusals({ verb, it, context, nodes }: Scope): Finding[] {
   const all = controllersOf(context);
@@ -134,7 +148,7 @@ function validate(verb: Verb, it: It): Finding[] {
   const known = new Set(nodes.map(({ alias }) => alias));
   const missing = it.input.aliases?.filter((alias) => !known.has(alias)) ?? [];
   if (missing.length > 0 || nodes.length === 0) return [goneRefusal(missing)];
-  if (isWhole(verb, it)) return [];
+  if (isWhole(verb, it.cluster, it.input.aliases)) return [];
   const lone = loneOf(scope);
   const noQuorum = quorumRefusals(scope);
   const notices = operateNotices(verb === 'start' ? [] : nodes, it.facts);
@@ -143,6 +157,7 @@ function validate(verb: Verb, it: It): Finding[] {
     ...(lone ? [loneRefusal(ofRole(nodes, 'datanode'), lone)] : []),
     ...startRefusals(scope),
     ...notices,
+    ...neighbourFindings(it),
   ];
 }
 
@@ -174,18 +189,27 @@ function plan(verb: Verb, it: It): PlanStage[] {
   if (verb === 'rolling-restart') {
     const aliases = nodes.map(({ alias }) => alias);
     const agentsFirst = it.input.agentsFirst || it.facts.agentsFirst;
-    const rolling = { since: it.at, leader: it.facts.leader, confirmed, agentsFirst };
+    const rolling = {
+      since: it.at,
+      leader: it.facts.leader,
+      confirmed,
+      agentsFirst,
+      together: it.facts.together,
+    };
     return [check, ...startStages(context, agents), ...rollingRestartStages(context, aliases, rolling)];
   }
   const since = verb === 'restart' ? it.at : undefined;
   // A node must not be stopped before the agent that will start it again is known to work.
   const early = verb === 'restart' && it.facts.leader ? agents : [];
+  const stopped = nodes.filter(
+    ({ alias }) => verb !== 'start' || it.facts.together?.some(([agent]) => agent === alias),
+  );
   const late = early.length > 0 ? [] : agents;
   return [
-    ...(isWhole(verb, it) ? [] : [check]),
+    ...(isWhole(verb, it.cluster, it.input.aliases) ? [] : [check]),
     ...(it.facts.held ? [releaseStage(context, nodes)] : []),
     ...startStages(context, early).map(withOwnKeys),
-    ...(verb === 'start' ? [] : stopStages(context, nodes)),
+    ...(stopped.length > 0 ? stopStages(context, stopped) : []),
     ...(verb === 'stop' ? [] : startStages(context, [...late, ...nodes], since)),
   ];
 }
@@ -231,22 +255,7 @@ export const operate = (verb: Verb): Operation<Input, OperateFacts> => ({
   requires: verb === 'rolling-restart' ? 'rolling' : undefined,
   input: Input,
   title: (it) => titleOf(verb, it),
-  async gatherFacts(cluster, input) {
-    const isHeld = (verb === 'start' || verb === 'restart') && (await isHeldByRestore(cluster.id));
-    const held = isHeld && { held: true as const };
-    if (isWhole(verb, { input, cluster })) return { leader: null, controllersUp: [], online: [], ...held };
-    const controllers = controllersOf(cluster);
-    const account = () => consoleAccount(cluster.id, controllers);
-    const facts = await operateFacts({
-      spec: cluster.spec,
-      controllers,
-      operation: verb,
-      aliases: input.aliases,
-      account,
-    });
-    const agentsFirst = verb === 'rolling-restart' && (await agentsMustGoFirst(cluster));
-    return { ...facts, ...held, ...(agentsFirst && { agentsFirst }) };
-  },
+  gatherFacts: (cluster, { aliases }) => gatherOperateFacts(verb, cluster, aliases),
   validate: (it) => validate(verb, it),
   plan: (it) => plan(verb, it),
 });

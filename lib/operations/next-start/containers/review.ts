@@ -1,0 +1,65 @@
+// Decides which hazards of a container count for a node's next start.
+import 'server-only';
+import { composeError } from '@/lib/cluster/installations/containers/project';
+import { about } from '@/lib/cluster/installations/launch/finding-subject';
+import { findingOf } from '@/lib/core/errors';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { isLaunched } from '@/lib/core/topology/roles';
+import { planSteps } from '@/lib/runs/plan';
+import { backupTakenBy } from '../backup-config';
+import type { Scene } from '../scene';
+import { rewinds, type Subject } from '../subjects';
+import { insideFindings, placeFindings, sourceFindings } from './mount-findings';
+import { type NextContainer, nextContainer } from './next-container';
+import { fileFindings, imageFindings, settingsFindings, tryOut } from './replace-findings';
+
+export const foreignFinding = ({ node, foreign, project }: NextContainer): Finding =>
+  finding.error('CONTAINER-FOREIGN', {
+    en: `${node.alias} or one of its nodes runs in the container ${foreign} on ${node.address}, which is not part of the cluster’s Compose project ${project}. It may serve an old copy of the data.`,
+    zh: `${node.alias} 或其节点运行在 ${node.address} 上的容器 ${foreign} 中，该容器不属于集群的 Compose 项目 ${project}，可能在使用旧的数据副本。`,
+    ...about(node),
+    remedy: {
+      en: `Stop all writers, and save any rows that they wrote to that container. Run “docker stop -t 300 ${foreign}” on the host, then start the cluster in Deck. If you renamed the project, undo that instead.`,
+      zh: `请停止所有写入，并保存已写入该容器的数据。在该主机上执行“docker stop -t 300 ${foreign}”，再在 Deck 中启动集群。如果只是修改了项目名称，请改回。`,
+    },
+  });
+
+/** Returns the hazards of starting a controller's or agent's container. */
+export async function ownerFindings({ sources }: Scene, container: NextContainer): Promise<Finding[]> {
+  const { node, error, project, isIdle, kept } = container;
+  if (error) return [{ ...findingOf(composeError(node.address, project, error)), host: node.address }];
+  if (!isIdle) return [];
+  return [
+    ...(await imageFindings(sources, container)),
+    ...sourceFindings(container),
+    ...(kept ? [] : settingsFindings(container)),
+  ];
+}
+
+export async function containerFindings(scene: Scene, subject: Subject): Promise<Finding[]> {
+  const { sources, plan } = scene;
+  const { node, purpose } = subject;
+  const container = await nextContainer(sources, subject);
+  if (!container) return [];
+  if (container.foreign) return [foreignFinding(container)];
+  const usesMetadata = purpose === 'move' || rewinds(plan) || backupTakenBy(planSteps(plan)) !== undefined;
+  const standing = insideFindings(container, usesMetadata);
+  const isRunning = container.running.includes(node.alias);
+  const starts =
+    purpose === 'restart' || (isRunning ? purpose === 'stop' : purpose === 'start' || purpose === 'follow');
+  if (!starts) return standing;
+  const found = [
+    ...standing,
+    ...(purpose === 'follow' && !container.isIdle ? [] : placeFindings(container, node)),
+  ];
+  if (!isLaunched(node)) return found;
+  const isReplaced = !container.error && !container.kept && purpose !== 'stop';
+  return [
+    ...found,
+    ...(await ownerFindings(scene, container)),
+    ...(isReplaced
+      ? [...(await tryOut(sources, container)), ...(await fileFindings(sources, container))]
+      : []),
+  ];
+}

@@ -1,0 +1,41 @@
+import { consoleAccount } from '@/lib/cluster/records/console-account';
+import { controllersOf } from '@/lib/cluster/records/layout';
+import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import { agentsMustGoFirst } from '@/lib/cluster/revisions/restart-marks';
+import { operateFacts } from '@/lib/cluster/rollout/gather-facts';
+import type { OperateFacts, Operation as Verb } from '@/lib/cluster/rollout/operate-facts';
+import { containerGroups } from '@/lib/operations/next-start/containers/inspect';
+import { isHeldByRestore } from '../metadata-backup/unfinished-restore';
+
+/** The whole cluster goes down and comes up in the safe order, without regard to quorum and replicas. */
+export const isWhole = (verb: Verb, { spec }: ResolvedCluster, aliases: string[] | undefined): boolean =>
+  (!aliases || spec.nodes.length === 1) && verb !== 'rolling-restart';
+
+/** `clusterCfg` is saved before the nodes start. */
+export async function gatherOperateFacts(
+  verb: Verb,
+  cluster: ResolvedCluster,
+  aliases: string[] | undefined,
+  clusterCfg?: string,
+): Promise<OperateFacts> {
+  const { id, spec } = cluster;
+  const held = (verb === 'start' || verb === 'restart') && (await isHeldByRestore(id));
+  const mayRemount = cluster.containerized && verb !== 'stop' && (verb !== 'restart' || aliases);
+  const chosen = aliases ?? spec.nodes.map(({ alias }) => alias);
+  const together = mayRemount
+    ? await containerGroups(cluster, chosen, { clusterCfg, onlyStarts: verb === 'start' })
+    : [];
+  const common = { ...(held && { held }), ...(together.length > 0 && { together }) };
+  if (isWhole(verb, cluster, aliases)) return { leader: null, controllersUp: [], online: [], ...common };
+  const controllers = controllersOf(cluster);
+  const facts = await operateFacts({
+    spec,
+    controllers,
+    operation: verb,
+    aliases: aliases && [...aliases, ...together.flat()],
+    together,
+    account: () => consoleAccount(id, controllers),
+  });
+  const agentsFirst = verb === 'rolling-restart' && (await agentsMustGoFirst(cluster));
+  return { ...facts, ...common, ...(agentsFirst && { agentsFirst }) };
+}
