@@ -6,7 +6,7 @@ import { findingOf } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { isLaunched } from '@/lib/core/topology/roles';
-import { planSteps } from '@/lib/runs/plan';
+import { planSteps } from '@/lib/runs/plan-schema';
 import { backupTakenBy } from '../backup-config';
 import type { Scene } from '../scene';
 import { rewinds, type Subject } from '../subjects';
