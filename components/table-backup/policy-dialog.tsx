@@ -59,8 +59,24 @@ const defaults = ({ nodes, directory }: PolicyChoices, timeZone: string): Policy
   offsiteTargetId: '',
 });
 
+/** A suggested directory follows the node, because a container mounts only its own installation. */
+function onNode(
+  { nodes }: PolicyChoices,
+  { directory }: PolicyInput,
+  nodeAlias: string,
+): Partial<PolicyInput> {
+  const isSuggested = nodes.some((node) => node.directory === directory);
+  const own = nodes.find(({ alias }) => alias === nodeAlias)?.directory;
+  return { nodeAlias, directory: isSuggested && own ? own : directory };
+}
+
 const editTitle = { en: 'Edit backup policy', zh: '编辑备份策略' };
 const newTitle = { en: 'New backup policy', zh: '新建备份策略' };
+
+const directoryHelp = {
+  en: 'The directory needs space for two full backups of the tables, plus later incremental backups. A separate disk is best. For a node in a container, the directory must be mounted.',
+  zh: '该目录需能容纳两份全量备份及之后的增量备份，建议使用独立的磁盘。节点在容器中运行时，该目录须已挂载。',
+};
 
 const includeSettingsLabel = {
   en: 'Include users, permissions and function views (stored functions)',
@@ -109,7 +125,12 @@ export default function PolicyDialog({ clusterId, row, choices, save, onClose }:
           {t(includeSettingsLabel)}
         </CheckboxField>
         <div className="grid grid-cols-3 gap-x-4 gap-y-3">
-          <SelectField required label={t({ en: 'Data node', zh: '数据节点' })} {...text('nodeAlias')}>
+          <SelectField
+            required
+            label={t({ en: 'Data node', zh: '数据节点' })}
+            {...text('nodeAlias')}
+            onChange={({ target }) => set(onNode(choices, policy, target.value))}
+          >
             {choices.nodes.some(({ alias }) => alias === policy.nodeAlias) ? null : (
               <option value={policy.nodeAlias}>–</option>
             )}
@@ -122,10 +143,7 @@ export default function PolicyDialog({ clusterId, row, choices, save, onClose }:
             required
             className="col-span-2"
             label={t({ en: 'Directory on the node’s host', zh: '该节点主机上的目录' })}
-            help={t({
-              en: 'The directory needs space for two full backups of the tables, plus later incremental backups. A separate disk is best.',
-              zh: '该目录需能容纳两份全量备份及之后的增量备份，建议使用独立的磁盘。',
-            })}
+            help={t(directoryHelp)}
             {...text('directory')}
           />
           <ScheduleField

@@ -4,7 +4,6 @@ import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { type Finding, keyOf } from '@/lib/core/finding';
 import { begin, type Operation, review } from '@/lib/operations/operation';
 import { auditRefused, createRun } from '@/lib/runs/create';
-import { offsiteFetch } from '@/lib/table-backups/offsite/fetch';
 
 vi.mock('@/lib/cluster/records/resolve-cluster');
 vi.mock('@/lib/cluster/compatibility/check', () => ({ compatibilityFindings: async () => [] }));
@@ -135,8 +134,7 @@ test('blocks a plan with a step on a host that Deck has no login for, and names 
   });
 });
 
-test('a cluster in containers cannot fetch an off-site copy, which it could not restore or delete', async () => {
+test('a cluster in containers rejects an operation that does not declare support for it', async () => {
   vi.mocked(resolveCluster).mockResolvedValue({ id: 'c', installations: [], containerized: true } as never);
-  const fetch = { ...input, sourceClusterId: 'c', copyId: 'o', nodeAlias: 'dn1', directory: '/data/backups' };
-  await expect(review(offsiteFetch, fetch)).rejects.toMatchObject({ code: 'CONTAINER-NOT-YET' });
+  await expect(review(operation, input)).rejects.toMatchObject({ code: 'CONTAINER-NOT-YET' });
 });

@@ -100,15 +100,15 @@ test('a new schedule does not hide that a policy’s last backup could not start
   }
 });
 
-test('a cluster in containers gets no backup policy, because it could never run', async () => {
+test('a cluster in containers can have a backup policy', async () => {
   const { clusterId } = await storeTarget('boxed', 3);
   await db().installation.updateMany({
     where: { clusterId },
     data: { start: { agent: { service: 'agent', project: '/opt/dolphindb' } } },
   });
   expect(await post(`/clusters/${clusterId}/backup-policies`, policyInput({}))).toHaveProperty(
-    'error.code',
-    'CONTAINER-NOT-YET',
+    'name',
+    'nightly',
   );
 });
 

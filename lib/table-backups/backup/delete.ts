@@ -194,6 +194,7 @@ export const deletePoint: Operation<z.infer<typeof Input>, Facts> = {
     allowedDuring: ['open-upgrade'],
     lane: 'background',
   },
+  supportsContainers: true,
   input: Input,
   title: ({ input: { pointId } }) => ({ en: `Delete restore point ${pointId}`, zh: `删除恢复点 ${pointId}` }),
   async gatherFacts({ id: clusterId }, { pointId }) {

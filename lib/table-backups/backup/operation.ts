@@ -104,6 +104,7 @@ export const tableBackup: Operation<z.infer<typeof Input>, BackupFacts, BackupRe
     allowedDuring: ['open-upgrade'],
     lane: 'background',
   },
+  supportsContainers: true,
   input: Input,
   title: ({ cluster, facts: { policy } }) => ({
     en: `Back up tables of ${cluster.name} (${policy.name})`,

@@ -2,6 +2,7 @@ import { shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import type { Action } from '@/lib/runs/action';
 import { databaseFolder, workDir } from '@/lib/table-backups/restore-points/layout';
+import { mountFindings } from '@/lib/table-backups/restore-points/mounted';
 import { PrepareArgs, stagingDir } from './args';
 import { onBackupHost } from './disk';
 
@@ -27,6 +28,7 @@ export const prepareBackup: Action<PrepareArgs> = {
   args: PrepareArgs,
   describe: (args) => ({ commands: [script(args)] }),
   needs: ({ root }) => [{ programs: ['find', 'xargs', 'awk', 'sha256sum'], writable: [root] }],
+  preflight: (ctx, { node, root }) => mountFindings(ctx, node, root),
   async apply(ctx, args) {
     if (!(await onBackupHost(ctx, args, 'prepare the backup directory', script(args))).includes('no-links'))
       return;

@@ -9,6 +9,7 @@ import { scalar } from '@/lib/protocols/dolphindb/values';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { MINUTE } from '@/lib/runs/steps';
 import { SETTINGS_FILE } from '@/lib/table-backups/restore-points/layout';
+import { homeFindings, requireMounted } from '@/lib/table-backups/restore-points/mounted';
 import { SettingsArgs, stagingDir } from './args';
 
 const MAX_BYTES = 256 * 2 ** 20;
@@ -18,7 +19,9 @@ function fetchSettings(ctx: ActionContext, { controllers }: SettingsArgs): Promi
   return onLeader(ctx, ctx.clusterId, controllers, async (session) => {
     const alias = String(scalar(await session.call('getNodeAlias')));
     const file = `${scalar(await session.call('getHomeDir'))}/deck-${SETTINGS_FILE}`;
-    const conn = await ctx.connect(controllers.find((node) => node.alias === alias)?.hostId ?? '');
+    const leader = controllers.find((node) => node.alias === alias);
+    if (leader) await requireMounted(ctx, leader, file);
+    const conn = await ctx.connect(leader?.hostId ?? '');
     const remove = () => conn.exec(shell`rm -f ${file}`, briefly(ctx));
     await remove();
     try {
@@ -51,6 +54,7 @@ export const saveSettings: Action<SettingsArgs> = {
   describe: (args) => ({
     commands: [shell`# backupSettings(FILE), then FILE is moved to ${stagingDir(args)}/${SETTINGS_FILE}`],
   }),
+  preflight: (ctx, { controllers }) => homeFindings(ctx, controllers),
   async apply(ctx, args) {
     const content = await fetchSettings(ctx, args).catch((error: unknown) => {
       if (!isDdbError(error, 'DDB-UNKNOWN-FUNCTION')) throw error;

@@ -68,6 +68,7 @@ function asRestore(it: Case<Input, Facts>): RestoreCase {
 export const moveRestore: Operation<Input, Facts, RestorePreview | undefined> = {
   kind: tableRestore.kind,
   policy: tableRestore.policy,
+  supportsContainers: true,
   input: Input,
   title: ({ cluster, facts: { manifest } }) => ({
     en: `Restore ${manifest.cluster.name} into ${cluster.name}`,

@@ -4,6 +4,7 @@ import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { type Access, visibleClusters } from '@/lib/core/access';
 import { db } from '@/lib/platform/db/client';
 import { type Condition, conditionOf, type Damage } from '@/lib/table-backups/restore-points/evidence';
+import { defaultDirectory } from '@/lib/table-backups/restore-points/layout';
 import type { DatabaseSummary } from '@/lib/table-backups/restore-points/manifest';
 import { evidenceOf } from './damage';
 import { listTargetNames } from './targets';
@@ -99,7 +100,6 @@ export async function offsiteView(
       policyName: policy?.name ?? '',
     })),
     dataNodes: nodes.map(({ alias }) => alias),
-    // Upgrades and node changes leave `.deck` alone.
-    directory: points[0]?.policy?.directory ?? `${nodes[0]?.dir ?? installDir}/.deck/table-backups`,
+    directory: points[0]?.policy?.directory ?? defaultDirectory(nodes[0]?.dir ?? installDir),
   };
 }

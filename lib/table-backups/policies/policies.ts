@@ -3,18 +3,16 @@ import { changeSetting } from '@/lib/change-control/setting-requests';
 import { requireStorable } from '@/lib/change-control/settings';
 import { dataHoldersOf } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { requireSupport } from '@/lib/operations/layout-support';
 import { requireReach } from '@/lib/operations/reach';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { invalidPolicy, storePolicy } from '@/lib/table-backups/restore-points/policy-store';
 import { getPoint, getPolicy } from '@/lib/table-backups/restore-points/store';
-import { tableBackup } from '../backup/operation';
 import { type PolicyInput, policyProblems } from './policy-input';
 
 // Where a cluster needs approval, a change that protects less throws CHANGE-REQUESTED and waits for a second user.
 
-/** Creates a policy, or changes the one with `policyId`, and returns its id. Throws BACKUP-POLICY-INVALID, CONTAINER-NOT-YET and NOT-FOUND. */
+/** Creates a policy, or changes the one with `policyId`, and returns its id. Throws BACKUP-POLICY-INVALID and NOT-FOUND. */
 export async function savePolicy(
   { clusterId, policyId }: { clusterId: string; policyId?: string | undefined },
   policy: PolicyInput,
@@ -23,8 +21,7 @@ export async function savePolicy(
   const destination = { clusterId, directory: policy.directory };
   if (actor.access) await requireReach(actor.access, destination);
   const cluster = await resolveCluster(clusterId);
-  if (policyId === undefined) requireSupport(tableBackup, cluster);
-  else await getPolicy(clusterId, policyId);
+  if (policyId !== undefined) await getPolicy(clusterId, policyId);
   const problems = policyProblems(
     policy,
     dataHoldersOf(cluster).map(({ alias }) => alias),

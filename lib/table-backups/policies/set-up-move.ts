@@ -7,7 +7,6 @@ import { requireSupport } from '@/lib/operations/layout-support';
 import { requireReach } from '@/lib/operations/reach';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
-import { moveRestore } from '../move/restore';
 import { moveTargets } from '../move/view';
 import { invalidPolicy, storePolicy } from '../restore-points/policy-store';
 import { policiesOf } from '../restore-points/store';
@@ -58,7 +57,6 @@ export async function setUpMove(access: Access, input: MoveInput, actor: Actor):
         zh: '请选择其他集群，或先部署一个集群。',
       },
     });
-  requireSupport(moveRestore, await resolveCluster(targetId));
   const policy = await movePolicy(input);
   const directory = directoryProblem(policy.directory);
   if (directory) throw invalidPolicy({ directory });

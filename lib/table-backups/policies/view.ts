@@ -7,6 +7,7 @@ import type { Text } from '@/lib/core/text';
 import type { DatabaseEntry } from '@/lib/protocols/dolphindb/database-tree';
 import { within } from '@/lib/protocols/dolphindb/deadline';
 import { listTargetNames } from '@/lib/table-backups/offsite-storage/targets';
+import { defaultDirectory } from '@/lib/table-backups/restore-points/layout';
 import { knownDatabases, refreshDatabases } from './known-databases';
 import type { PolicyInput } from './policy-input';
 import { type Attempt, type PolicyState, type Protection, protectionOf } from './state';
@@ -32,7 +33,7 @@ export interface PolicyRow {
 
 /** The data nodes that can hold backups, and a suggested directory. */
 export interface Destinations {
-  nodes: { alias: string; address: string }[];
+  nodes: { alias: string; address: string; directory: string }[];
   directory: string;
 }
 
@@ -40,9 +41,8 @@ export async function destinationsOf(clusterId: string): Promise<Destinations> {
   const cluster = await resolveCluster(clusterId);
   const nodes = dataHoldersOf(cluster);
   return {
-    nodes: nodes.map(({ alias, address }) => ({ alias, address })),
-    // Upgrades and node changes leave `.deck` alone.
-    directory: `${nodes[0]?.dir ?? cluster.installDir}/.deck/table-backups`,
+    nodes: nodes.map(({ alias, address, dir }) => ({ alias, address, directory: defaultDirectory(dir) })),
+    directory: defaultDirectory(nodes[0]?.dir ?? cluster.installDir),
   };
 }
 

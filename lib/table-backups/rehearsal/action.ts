@@ -24,6 +24,7 @@ import { type Engine, engines } from '@/lib/protocols/dolphindb/scratch-tables';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { MINUTE } from '@/lib/runs/steps';
 import { onRestoreNode } from '@/lib/table-backups/restore/source';
+import { mountFindings } from '@/lib/table-backups/restore-points/mounted';
 import { RehearseArgs } from './args';
 import { Checklist } from './checklist';
 import { removeScratch, scratchDirIn, withLock } from './clean-up';
@@ -104,6 +105,7 @@ export const rehearseAction: Action<RehearseArgs> = {
       '# drop the scratch databases and delete that directory',
     ],
   }),
+  preflight: (ctx, { node, directory }) => mountFindings(ctx, node, scratchDirIn(directory, ctx.clusterId)),
   async check({ clusterId }, args) {
     const rehearsal = await storedRehearsal(clusterId);
     const isCurrent = !args.requested && rehearsal?.result?.version === args.version;

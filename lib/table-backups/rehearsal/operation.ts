@@ -41,6 +41,7 @@ export const rehearse: Operation<z.infer<typeof Input>, Facts> = {
     allowedDuring: ['open-upgrade'],
     lane: 'background',
   },
+  supportsContainers: true,
   input: Input,
   title: ({ cluster: { name } }) => ({
     en: `Rehearse backup and restore on ${name}`,

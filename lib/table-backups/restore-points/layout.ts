@@ -27,6 +27,9 @@ export function databaseFolder(database: string): string {
   return `${name.slice(0, 60)}-${sha256(database).slice(0, 8)}`;
 }
 
+/** Upgrades and node changes leave `.deck` alone, and containers always mount their installation. */
+export const defaultDirectory = (installationDir: string): string => `${installationDir}/.deck/table-backups`;
+
 export const policyRoot = (policy: { id: string; directory: string }): string =>
   `${policy.directory}/${policy.id}`;
 

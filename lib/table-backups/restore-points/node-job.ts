@@ -10,6 +10,7 @@ import { type JobRequest, jobResult, jobsOn, submitJob } from '@/lib/protocols/d
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import type { DdbValue } from '@/lib/protocols/dolphindb/value';
 import type { ActionContext } from '@/lib/runs/action';
+import { requireMounted } from './mounted';
 
 /** How long a step waits for a node that is down, and for a partition that is locked. */
 const TIMEOUT_MS = 15 * 60_000;
@@ -19,9 +20,11 @@ const MAX_LOST = 3;
 const LOCKED = /S00002|ChunkInTransaction/;
 const UNAVAILABLE = /NotAvail|NotReady|NotLeader|UnknownLeader|ChunkInRecovery|S0100[58]|S01012/;
 
-type Context = Pick<ActionContext, 'clusterId' | 'signal' | 'log'>;
+type Context = Pick<ActionContext, 'clusterId' | 'signal' | 'log' | 'connect'>;
 
 interface Job extends JobRequest {
+  /** The directory on the node's host below which the call reads and writes. */
+  resource: string;
   /** Runs just before every submission, also after a retry. It throws to keep the call from running. */
   beforeSubmit?: () => Promise<void>;
 }
@@ -52,6 +55,8 @@ function jobFailed(alias: string, seen: string): AppError {
 /** A step's signed-in connection to one node. It waits for the node to come back after a restart. Close it with `closeAfter`. */
 export class NodeLink {
   private session: DdbSession | undefined;
+  /** The directories checked during this session. After a restart, the node may be in another container. */
+  private readonly mounted = new Set<string>();
 
   constructor(
     private readonly ctx: Context,
@@ -92,7 +97,7 @@ export class NodeLink {
   /**
    * Runs a call as a server job and returns its result. The call must be safe to repeat: it is submitted again after a restart of the node or a lock conflict.
    * A job left by an earlier attempt is awaited first. Aborting cancels the job, and so does an error from `onPoll`. Throws SERVER-JOB-FAILED,
-   * SERVER-JOB-DISK-FULL and as `ask`.
+   * SERVER-JOB-DISK-FULL, and as `ask` and `requireMounted`.
    */
   async runJob(job: Job, onPoll?: () => Promise<void>, onAttempt?: () => void): Promise<DdbValue> {
     const { alias } = this.node;
@@ -144,6 +149,8 @@ export class NodeLink {
     try {
       for (let pause = 20; ; pause = Math.min(pause * 1.5, 2000)) {
         const outcome = await this.ask(async (session) => {
+          if (!this.mounted.has(job.resource)) await requireMounted(this.ctx, this.node, job.resource);
+          this.mounted.add(job.resource);
           const jobs = await jobsOn(session, job);
           if (id === undefined) {
             const running = jobs.filter(({ ended }) => !ended);
@@ -170,6 +177,7 @@ export class NodeLink {
   private async connect(): Promise<DdbSession> {
     if (this.session?.open) return this.session;
     this.session = undefined;
+    this.mounted.clear();
     const account = await consoleAccount(this.ctx.clusterId, [this.node]);
     this.session = await openSignedIn(this.node, account, CALL_MS, this.ctx.signal);
     return this.session;

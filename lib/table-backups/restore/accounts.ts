@@ -13,6 +13,7 @@ import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { addSettings } from '@/lib/protocols/dolphindb/table-restore';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { SETTINGS_FILE } from '@/lib/table-backups/restore-points/layout';
+import { homeFindings, requireMounted } from '@/lib/table-backups/restore-points/mounted';
 import { NodeLink } from '@/lib/table-backups/restore-points/node-job';
 import { RightsArgs, SettingsArgs, type TableRight } from './args';
 import { isKeptTable, originalName } from './names';
@@ -121,6 +122,7 @@ export const restoreUsers: Action<SettingsArgs> = {
       ...(format ? [shell`# with serverVersion ${format}`] : []),
     ],
   }),
+  preflight: (ctx, { controllers }) => homeFindings(ctx, controllers),
   async apply(ctx, { node, workspace, controllers, format }) {
     const source = `${workspace}/${SETTINGS_FILE}`;
     const options = { ...briefly(ctx), maxBytes: MAX_SETTINGS_BYTES };
@@ -136,6 +138,7 @@ export const restoreUsers: Action<SettingsArgs> = {
       const conn = await ctx.connect(leader.hostId);
       const { data } = pathsOf(leader);
       const file = `${data}/deck-restored-settings`;
+      await requireMounted(ctx, leader, file);
       await conn.writeFile(file, content, { ...briefly(ctx), mode: 0o600 });
       try {
         await conn.exec(`chown --reference=${quote(data)} ${quote(file)}`, { ...briefly(ctx), check: false });

@@ -8,6 +8,7 @@ import type { Action, ActionContext } from '@/lib/runs/action';
 import { isStopError } from '@/lib/runs/stop';
 import { reportDamage } from '@/lib/table-backups/restore-points/examine';
 import { damagedPoint, summarise } from '@/lib/table-backups/restore-points/manifest';
+import { mountFindings } from '@/lib/table-backups/restore-points/mounted';
 import { NodeLink } from '@/lib/table-backups/restore-points/node-job';
 import { DrillArgs } from './args';
 import { type DrillResult, recordResult } from './drill-report';
@@ -94,6 +95,7 @@ export const drillOneDatabase: Action<DrillArgs> = {
     ],
   }),
   needs: workspaceNeeds,
+  preflight: (ctx, { node, workspace }) => mountFindings(ctx, node, workspace),
   async apply(ctx, args) {
     const result: DrillResult = { database: args.database, startedAt: new Date().toISOString() };
     try {

@@ -46,6 +46,7 @@ const harmless = finding.info('DRILL-SCRATCH', {
 export const restoreDrill: Operation<DrillInput, Source> = {
   kind: 'restore-drill',
   policy: { effect: 'none', resumeAfter: ['none', 'start-stop'], allowedDuring: [], lane: 'background' },
+  supportsContainers: true,
   input: DrillInput,
   title: ({ cluster: { name } }) => ({ en: `Restore drill on ${name}`, zh: `${name} 的恢复演练` }),
   gatherFacts: gatherSource,

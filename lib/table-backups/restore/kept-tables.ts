@@ -127,6 +127,7 @@ export const dropKeptTable: Operation<Input, Facts> = {
     allowedDuring: ['open-upgrade'],
     lane: 'background',
   },
+  supportsContainers: true,
   input: Input,
   title: ({ input: { database, table } }) => ({
     en: `Drop ${database}/${table}`,

@@ -34,6 +34,7 @@ export const tableRestore: Operation<RestoreInput, RestoreFacts, RestorePreview>
     allowedDuring: ['open-upgrade'],
     lane: 'background',
   },
+  supportsContainers: true,
   input: RestoreInput,
   title({ cluster, input: { database, table, partitions } }) {
     const what = database && (table ? `${database}/${table}` : database);

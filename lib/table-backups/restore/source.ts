@@ -21,6 +21,7 @@ import type { Damage } from '@/lib/table-backups/restore-points/evidence';
 import { noticingDamage } from '@/lib/table-backups/restore-points/examine';
 import { readManifest } from '@/lib/table-backups/restore-points/files';
 import type { Manifest } from '@/lib/table-backups/restore-points/manifest';
+import { mountFindings } from '@/lib/table-backups/restore-points/mounted';
 import type { WorkspaceArgs } from './args';
 import type { SourceInput } from './input';
 import { type OwnAccount, ownAccount } from './own-rights';
@@ -103,6 +104,15 @@ function measure(node: NodeArgs, path: string): Promise<TempDirectory> {
   });
 }
 
+/** A restore point can be in a directory that the node's container does not have, for example after a fetch. */
+function isMounted(node: NodeArgs, path: string): Promise<boolean> {
+  const signal = AbortSignal.timeout(MANIFEST_MS);
+  return closeAfter(new PreviewHosts(productDeps(), signal), async (hosts) => {
+    const found = await mountFindings({ signal, connect: (hostId) => hosts.get(hostId, signal) }, node, path);
+    return found.length === 0;
+  });
+}
+
 function noNode(alias: string | undefined): AppError {
   return new AppError('RESTORE-NO-NODE', {
     en: alias ? `${alias} is not a running data node of this cluster.` : 'No data node is running.',
@@ -150,7 +160,8 @@ export async function gatherSource(
   // The disk that holds the backups usually has more free space than the installation's.
   const isBeside = row.clusterId === cluster.id && node.hostId === hostId && /\/points\/[^/]+$/.test(path);
   const own = pathsOf(node).data;
-  const first = input.directory ?? (isBeside ? posix.join(path, '../../restore') : own);
+  const beside = posix.join(path, '../../restore');
+  const first = input.directory ?? (isBeside && (await isMounted(node, beside)) ? beside : own);
   const fallbacks = input.directory || first === own ? [] : [await measure(node, own)];
   return {
     point,

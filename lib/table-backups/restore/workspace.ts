@@ -9,6 +9,7 @@ import { noticingDamage } from '@/lib/table-backups/restore-points/examine';
 import { readFileList, readManifest } from '@/lib/table-backups/restore-points/files';
 import { MANIFEST_FILE } from '@/lib/table-backups/restore-points/layout';
 import { damagedPoint, type Manifest, type PointFile } from '@/lib/table-backups/restore-points/manifest';
+import { mountFindings } from '@/lib/table-backups/restore-points/mounted';
 import { CopyArgs, WorkspaceArgs } from './args';
 import { filesOfPart } from './select';
 import { watchingDisks } from './space-watch';
@@ -164,6 +165,7 @@ export const copyRestorePoint: Action<CopyArgs> = {
   args: CopyArgs,
   describe: (args) => ({ commands: copyCommands(args) }),
   needs: workspaceNeeds,
+  preflight: (ctx, { node, workspace }) => mountFindings(ctx, node, workspace),
   async apply(ctx, args) {
     await watchingDisks(
       ctx,

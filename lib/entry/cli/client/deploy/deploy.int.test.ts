@@ -56,7 +56,11 @@ test('an invalid file, a low role and a dry run change nothing', async () => {
     ['Password: {file: secret}', 'Password: {file: lost}', /:4: adminPassword/],
     [/ssh: .*/, '', /:7: hosts.0: .*ssh login/],
     ['maxConnections', 'maxConections', /:9: nodeSettings.maxConections: .*maxConnections/],
-    [/package: .*/, IMAGE, /:11: backupPolicies: .*containers/],
+    [
+      /package: .*/,
+      IMAGE,
+      /:11: backupPolicies: .*containers.*Use \/srv\/not-writable\/\.deck\/table-backups/,
+    ],
     ['/backup', '/backup, offsiteTarget: s3', /:11: backupPolicies.0.offsiteTarget/],
   ];
   for (const [from, to, message] of faults)
@@ -64,9 +68,12 @@ test('an invalid file, a low role and a dry run change nothing', async () => {
   await expect(run(FILE, {}, 'operator')).rejects.toMatchObject(failed('DEPLOY-ROLE'));
   expect(await run(FILE, { 'dry-run': true })).toBe(0);
   expect(
-    await run(FILE.replace(/package: .*\n.*/, IMAGE).replace(/backupPolicies.*/, ''), {
-      'dry-run': true,
-    }),
+    await run(
+      FILE.replace(/package: .*\n.*/, IMAGE).replace('/backup', '/srv/not-writable/.deck/table-backups'),
+      {
+        'dry-run': true,
+      },
+    ),
   ).toBe(0);
   expect(await db().auditEntry.count()).toBe(before);
 });

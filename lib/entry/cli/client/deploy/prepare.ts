@@ -1,6 +1,9 @@
 import { CreateDraftInput } from '@/lib/cluster/records/schemas';
+import { installationDir } from '@/lib/core/topology/nodes';
+import { installationsOf } from '@/lib/core/topology/render';
 import { isStandalone } from '@/lib/core/topology/roles';
 import type { Draft } from '@/lib/entry/api/routes/drafts';
+import { defaultDirectory } from '@/lib/table-backups/restore-points/layout';
 import { hostsWithLogins } from '../../cluster-file/logins';
 import type { Context } from '../context';
 import { ensureHosts, findHosts, type WantedHost } from '../ensure-hosts';
@@ -41,6 +44,20 @@ async function checkedHosts(wanted: Wanted, context: Context): Promise<WantedHos
   return hosts;
 }
 
+/** New containers mount only their installation and its data, so a policy elsewhere would fail at its first backup. */
+function requireMountedPolicies({ spec, policies, source }: Wanted, installDir: string): void {
+  for (const { nodeAlias, directory } of policies) {
+    const address = spec.nodes.find(({ alias }) => alias === nodeAlias)?.host;
+    const all = installationsOf(spec).find(({ host }) => host.address === address)?.installations ?? [];
+    const dir = installationDir(installDir, all.find(({ agent }) => agent)?.number ?? 1, all.length);
+    if (`${directory}/`.startsWith(`${dir}/`)) continue;
+    throw source.error('backupPolicies', {
+      en: `new containers do not mount ${directory}. Use ${defaultDirectory(dir)}. You can mount another directory after the deployment`,
+      zh: `新建的容器不会挂载 ${directory}。请改用 ${defaultDirectory(dir)}，部署完成后可再挂载其他目录`,
+    });
+  }
+}
+
 /** Checks the rest of the file against Deck, and changes nothing. Throws `UsageError`. */
 export async function checkAgainstDeck(
   wanted: Wanted,
@@ -51,11 +68,6 @@ export async function checkAgainstDeck(
   // Once a run has started, what the file leaves open stays as it was chosen.
   const begun = existing?.lastRun && existing;
   const pack = await locate(wanted.package, begun?.packageId, wanted, context);
-  if (pack.image && wanted.policies.length > 0 && !begun)
-    throw wanted.source.error('backupPolicies', {
-      en: 'Deck cannot back up the tables of a cluster in containers. Remove this key, or use a ZIP package',
-      zh: 'Deck 无法备份容器中集群的表数据。请删除此键，或改用 ZIP 安装包',
-    });
   const ofImage = pack.image && wanted.licence.omitted && !begun?.licenceId;
   const licence = ofImage ? wanted.licence : await locate(wanted.licence, begun?.licenceId, wanted, context);
   return { ...wanted, hosts, package: pack, licence, installDir: wanted.installDir ?? begun?.installDir };
@@ -86,6 +98,7 @@ export async function showPlan(
   await findTargets(checked, existing?.id, context);
   // The stored facts of a host may be older than the user's last repair.
   const { installDir, warnings } = await lint(checked, { draftId: existing?.id, hostFacts: false }, context);
+  if (pack.image && !existing?.lastRun) requireMountedPolicies(checked, installDir);
   out.table([
     [{ en: 'Name', zh: '名称' }, name],
     [{ en: 'Package', zh: '安装包' }, pack.label],
