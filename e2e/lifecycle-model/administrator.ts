@@ -74,7 +74,8 @@ export class Administrator<H extends Hosts = Hosts> {
     const intent: Intent = resumes
       ? { kind: 'resume', input: { runId: resumes } }
       : { kind: task.kind, input: { clusterId, ...task.input } };
-    const outcome = await ask(intent, interruption);
+    // This question promises a copy, so confirming it gives up no file.
+    const outcome = await ask(intent, interruption, model.files.length > 0 ? [/^CONTAINER-FILES$/] : []);
     const { status, detail, cutIn } = outcome;
     const how = cutIn
       ? `${interruption?.when} a step of ${cutIn}`

@@ -66,17 +66,23 @@ function arm({ stages }: Plan, { by, when, stage }: Interruption): () => Promise
   };
 }
 
-/** Reviews an operation or a resume. If it asks only routine questions, runs it to its end. */
-export async function ask(intent: Intent, interruption?: Interruption): Promise<Outcome> {
+/** Reviews an operation or a resume. If it asks only routine or expected questions, runs it to its end. */
+export async function ask(
+  intent: Intent,
+  interruption?: Interruption,
+  expected: RegExp[] = [],
+): Promise<Outcome> {
   let disarm: ReturnType<typeof arm> | undefined;
   try {
     const subject = await examineIntent(intent, admin);
     const { findings, word } = subject.review;
     const open = findings.filter(
-      (each) => forbids(each) || (each.accept && !ROUTINE.some((code) => code.test(each.rule))),
+      (each) =>
+        forbids(each) || (each.accept && ![...ROUTINE, ...expected].some((code) => code.test(each.rule))),
     );
     const codes = [...new Set(open.map(({ rule }) => rule))];
-    if (open[0]) return { status: 'refused', detail: `${codes.join(' ')}: ${open[0].message.en}` };
+    if (open[0])
+      return { status: 'refused', detail: `${codes.join(' ')}: ${open[0].message.en} ${open[0].seen ?? ''}` };
     await subject.requireConsent({ accepted: findings.map(keyOf), word }, admin);
     disarm = interruption && arm(subject.plan, interruption);
     const { id, status, error } = await ended(await subject.start(admin, {}, async () => {}));
