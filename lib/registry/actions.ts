@@ -66,6 +66,7 @@ import {
   endContainers,
   lendAddresses,
 } from '@/lib/operations/take-over/old-containers';
+import { keepSettings } from '@/lib/operations/take-over/settings/keep-settings';
 import { checkPlugins } from '@/lib/operations/upgrade/actions/check-plugins';
 import { checkRollback, checkWritten } from '@/lib/operations/upgrade/actions/check-rollback';
 import { checkUpgradeHost } from '@/lib/operations/upgrade/actions/check-upgrade';
@@ -188,6 +189,7 @@ export const allActions: readonly Action<unknown>[] = [
   recordLaunch,
   checkContainers,
   endContainers,
+  keepSettings,
   copyContainers,
   lendAddresses,
 ];

@@ -14,6 +14,7 @@ import type { ClusterSpec } from '@/lib/core/topology/spec';
 import type { SeenProcess } from './foreign-containers';
 import type { FoundInstallation, Started } from './installations';
 import type { RenamedProcess } from './renamed';
+import type { SeenContainer } from './settings/scan';
 import type { ProcessEvidence } from './standalone-processes';
 
 export interface HostAt {
@@ -63,6 +64,8 @@ export interface SeenHost extends HostAt {
   offsets?: Record<number, string>;
   /** Docker Compose services that run them, by their pids. */
   services: Record<number, { service: string; project: string; image?: string; container?: string }>;
+  /** The containers that Deck would recreate, by the same pids. */
+  containers?: Record<number, SeenContainer>;
   /** Directories that Deck needs to write to but cannot, or needs to create but that already exist. */
   closed: string[];
 }

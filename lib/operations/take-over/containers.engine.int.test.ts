@@ -10,6 +10,7 @@ import { renderContainers } from '@/lib/core/topology/compose';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { clustersIn } from '@/lib/operations/take-over/clusters';
 import { seeHost } from '@/lib/operations/take-over/discover';
+import { takeOverPlan } from '@/lib/operations/take-over/plan';
 import { storedFrom } from '@/lib/operations/take-over/to-installations';
 import { validateFound } from '@/lib/operations/take-over/validate';
 import { isDataNodeReady, startNodes } from '@/lib/protocols/dolphindb/nodes';
@@ -44,6 +45,26 @@ async function dataNode(conn: HostConnection, at: InstalledAt): Promise<number |
   return belongingTo(parseScan(stdout)).find(({ localSite }) => localSite?.endsWith(':datanode1'))?.pid;
 }
 
+/** Takes the project over while its `.env` names an image that does not run. */
+async function takeOverEdited(conn: HostConnection, context: ClusterContext): Promise<void> {
+  const inProject = (command: string) => onHost(0, `cd ${dir} && ${command}`);
+  const files = 'cat .env compose*';
+  const before = await inProject(
+    `sed -i.old 's/:v.*/:v9.00.9/' .env && echo 'services: {}' > compose.override.yaml && ${files}`,
+  );
+  const version = sandboxEnv('SANDBOX_VERSION');
+  const plan = takeOverPlan(context, { id: '', fileName: version, version, variant: '' });
+  await mustRun(
+    { ...plan, stages: plan.stages.filter(({ key }) => key !== 'backups') },
+    { connect: async () => conn },
+  );
+  expect(await inProject(files)).toBe(before);
+  const running = await inProject(
+    `mv .env.old .env && docker inspect -f '{{.Image}}' $(docker compose ps -q agent)`,
+  );
+  expect(`sha256:${JSON.parse(await inProject('cat .deck.json')).package.binarySha256}`).toBe(running.trim());
+}
+
 /** Does what Deck does after a take-over: finds the cluster, restarts the agent while its node runs, then stops and starts everything. */
 async function asDeck(): Promise<void> {
   const host = { id: 'h1', name: 'P1', address: sandboxHost(0) };
@@ -55,6 +76,7 @@ async function asDeck(): Promise<void> {
     expect(validateFound(cluster, { hosts: [seen], others: [] })).toEqual([]);
     const installations = resolveInstallations(storedFrom(cluster), cluster.spec, [host]);
     const context: ClusterContext = { owner: { clusterId: 'c1', clusterName: 'demo' }, installations };
+    await takeOverEdited(conn, context);
     const title = { en: 'again', zh: '重启' };
     const again = (nodes?: NodeArgs[]) => {
       const stages = [...stopStages(context, nodes), ...startStages(context, nodes)];

@@ -26,6 +26,7 @@ import { readTexts } from './read-texts';
 import { parseRenamed, renamedCommand } from './renamed';
 import type { TakeOverFinding } from './repairs';
 import { resolveNames } from './resolve-names';
+import { scanContainers } from './settings/scan';
 import { readEvidence } from './standalone-evidence';
 import { type HeldDirectory, standaloneInstallations } from './standalone-installations';
 import { markerOf, scriptsOf } from './to-installations';
@@ -82,6 +83,7 @@ export async function seeHost(
   const projects = await readTexts(conn, projectFilesOf(seen));
   const host = atHost({
     ...seen,
+    containers: await scanContainers(conn, installations, seen.services),
     canBecome: root === 'yes',
     files: { ...servers.files, ...read.files, ...projects.files },
     evidence: servers.evidence,

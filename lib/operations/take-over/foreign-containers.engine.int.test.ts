@@ -36,6 +36,8 @@ interface Project {
   controllers: number[];
   /** Ports of its data nodes by their aliases. */
   nodes: Record<string, number>;
+  /** It has the settings of `OWN_FILES`. */
+  isCustom?: true;
 }
 
 /** Starts them as a user would in the controller's web console. */
@@ -68,10 +70,89 @@ async function inspect(conn: HostConnection) {
   return { cluster, findings: validateFound(cluster, { hosts: [seen], others: [] }) };
 }
 
-async function takeOver(conn: HostConnection): Promise<void> {
+const SECRET = 'pa$$ "w0rd" $HOME #';
+const OWN_FILES = {
+  'secret.env': `TOKEN='${SECRET}'\n`,
+  'start$up.dos': '// mine',
+  'docker-compose.override.yml': `services:
+  ddb_agent1:
+    environment: {TZ: Asia/Shanghai, SINCE: "2024-01-01", EMPTY: ""}
+    env_file: secret.env
+    hostname: licensed
+    init: true
+    mem_limit: 6g
+    shm_size: 128m
+    ulimits: {memlock: -1, nofile: 200000}
+    extra_hosts: ["feed:127.0.0.9"]
+    cap_add: [SYS_PTRACE]
+    labels: {team: quant}
+    logging: {driver: local}
+    sysctls: {net.core.somaxconn: 2048}
+    ports: ["18711:8711"]
+    pull_policy: missing
+    tmpfs: ["/scratch:size=1m"]
+    volumes: ["./backup:/backup", "./start$$up.dos:/startup.dos:ro", "imports:/imports", /anonymous, "./jobs:/data/ddb/jobs"]
+  ddb_controller:
+    volumes: ["./scripts:${dir}/config"]
+volumes: {imports: {}}`,
+};
+const MODULE = '/data/ddb/server/modules/mine.dos';
+const WRITTEN = ['/backup/b', '/imports/i', '/data/ddb/jobs/j'];
+
+async function addFiles(): Promise<void> {
+  await compose(
+    old,
+    `exec -T ddb_agent1 sh -c 'for f in ${WRITTEN.join(' ')} /anonymous/a ${MODULE}; do echo $f > $f; done'`,
+  );
+  await onHost(0, `echo script > ${old}/scripts/post.dos`);
+}
+
+async function expectOwnSettings(): Promise<void> {
+  const [agent] = JSON.parse(await onHost(0, `cd ${dir} && docker inspect $(docker compose ps -q agent)`));
+  expect(agent.Config.Env).toEqual(
+    expect.arrayContaining(['TZ=Asia/Shanghai', `TOKEN=${SECRET}`, 'SINCE=2024-01-01', 'EMPTY=']),
+  );
+  expect(agent.Config).toMatchObject({ Hostname: 'licensed', Labels: { team: 'quant' } });
+  expect(agent.Mounts).toContainEqual(expect.objectContaining({ Source: `${old}/start$up.dos`, RW: false }));
+  expect(agent.HostConfig).toMatchObject({
+    Init: true,
+    ShmSize: 128 * 2 ** 20,
+    ExtraHosts: ['feed:127.0.0.9'],
+    CapAdd: [expect.stringContaining('SYS_PTRACE')],
+    LogConfig: { Type: 'local' },
+    RestartPolicy: { Name: 'always' },
+    Tmpfs: { '/scratch': 'size=1m' },
+    Ulimits: expect.arrayContaining([
+      { Name: 'memlock', Soft: -1, Hard: -1 },
+      { Name: 'nofile', Soft: 200_000, Hard: 200_000 },
+    ]),
+  });
+  expect(await compose(dir, 'config')).toContain(`mem_limit: "${6 * 2 ** 30}"`);
+  expect(await compose(dir, `exec -T agent cat ${WRITTEN.join(' ')}`)).toContain(WRITTEN.join('\n'));
+  const files = `cat saved/*/anonymous/a saved/*${MODULE} config/post.dos; stat -c %a compose.override.yaml`;
+  expect(await onHost(0, `cd ${dir} && ${files}`)).toContain(`/anonymous/a\n${MODULE}\nscript\n600`);
+}
+
+const OWN_FINDINGS = [
+  {
+    rule: 'TAKE-NOT-KEPT',
+    seen: [
+      `volumes ${old}/jobs:/data/ddb/jobs`,
+      'ports 18711:8711/tcp',
+      'sysctls net.core.somaxconn',
+      'pull_policy',
+    ]
+      .map((each) => `ddb_agent1: ${each}`)
+      .join('\n'),
+  },
+  { rule: 'TAKE-OTHER-FILES', seen: expect.stringContaining(MODULE) },
+];
+
+async function takeOver(conn: HostConnection, { isCustom }: Project): Promise<void> {
   const { cluster: seen, findings } = await inspect(conn);
   expect(findings.filter(({ severity, accept }) => severity === 'error' || accept)).toMatchObject([
     { rule: 'TAKE-REMADE' },
+    ...(isCustom ? OWN_FINDINGS : []),
   ]);
   const { group } = await askFound(seen, { user: 'admin', password: '123456' });
   const cluster = group ? withGroup(seen, groupAtHost(seen, group)) : seen;
@@ -83,13 +164,20 @@ async function takeOver(conn: HostConnection): Promise<void> {
   const plan = takeOverPlan(context, found, recreationOf(cluster, found));
   // Deck's own list of backups is in its database.
   const stages = plan.stages.filter(({ key }) => key !== 'backups');
-  await mustRun({ ...plan, stages }, { connect: async () => conn });
+  const log: string[] = [];
+  await mustRun({ ...plan, stages }, { connect: async () => conn, onLog: (line) => log.push(line) });
+  expect(JSON.stringify([findings, plan, log])).not.toContain('w0rd');
 }
 
 const image = () => imageOf(sandboxEnv('SANDBOX_VERSION')).fileName;
 const projects: Record<string, () => Project> = {
-  'with one controller': () => ({
-    files: quickProject(image()),
+  'with one controller, its own settings': () => ({
+    files: {
+      ...quickProject(image()),
+      ...OWN_FILES,
+      'cfg/cluster.cfg': 'maxMemSize=5\nlanCluster=0\nbatchJobDir=/data/ddb/jobs\n',
+    },
+    isCustom: true,
     controllers: [8900],
     nodes: { 'P1-node1': 8711 },
   }),
@@ -121,7 +209,9 @@ db.createPartitionedTable(t, "t", "k").append!(t)`),
 
     const conn = await connectAs(0, 'root', { sudo: 'none' });
     try {
-      await takeOver(conn);
+      if (project.isCustom) await addFiles();
+      await takeOver(conn, project);
+      if (project.isCustom) await expectOwnSettings();
       expect(await sum(project)).toBe(33);
       expect(await onHost(0, `cat ${dir}*/config/*`)).not.toContain('10.5.0');
       const { cluster, findings } = await inspect(conn);

@@ -93,6 +93,11 @@ test('blocks recreation for an occupied directory, data in the container layer, 
   expect(rules([host(texts, { closed: [dir] })], 'error')).toEqual(['TAKE-OCCUPIED']);
   const layer = { ...texts, 'cfg/cluster.cfg': 'persistenceDir=/data/ddb\n' };
   expect(rules([host(layer)], 'error')).toEqual(['TAKE-LAYER']);
+  const meta = { ...texts, 'cfg/controller.cfg': `${texts['cfg/controller.cfg']}dfsMetaDir=/data\n` };
+  expect(rules([host(meta)], 'error')).toEqual(['TAKE-LAYER']);
+  expect(rules([host(texts, { containers: { 1: { error: 'timed out' } } })], 'error')).toEqual([
+    'TAKE-DOCKER',
+  ]);
   const both = host(texts);
   const [at] = both.installations;
   if (at) both.installations.push({ ...at, programs: `${dir}_2`, started: [], workers: [] });
@@ -109,5 +114,7 @@ test('a Raft group on three servers can be recreated without blocking findings',
     }),
   );
   expect(rules(hosts, 'error')).toEqual([]);
-  expect(rules(hosts)).toEqual(expect.arrayContaining(['TAKE-REMADE', 'V-CMP-03', 'V-FIL-07', 'V-FIL-08']));
+  expect(rules(hosts)).toEqual(
+    expect.arrayContaining(['TAKE-REMADE', 'TAKE-LAYER', 'V-CMP-03', 'V-FIL-07', 'V-FIL-08']),
+  );
 });

@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import { PackageArgs } from '@/lib/cluster/installations/args';
-import { programsCommand, programsOf } from '@/lib/cluster/installations/image';
-import { inspectDirectory, type Marker } from '@/lib/cluster/installations/marker';
+import { readProject } from '@/lib/cluster/installations/containers/project';
+import { programsCommand, programsName, programsOf } from '@/lib/cluster/installations/image';
+import { inspectDirectory, type Marker, writeMarker } from '@/lib/cluster/installations/marker';
 import { ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
 import { hostOf } from '@/lib/cluster/installations/remote';
-import { recordPrograms } from '@/lib/cluster/installations/replacement-state';
 import { versionOf } from '@/lib/cluster/installations/sessions/version';
 import { InstalledAt, NodeArgs } from '@/lib/cluster/records/node';
 import { quote, shell } from '@/lib/core/commands/quote';
@@ -24,6 +24,13 @@ export type MarkArgs = z.infer<typeof MarkArgs>;
 async function markerIn(ctx: HostContext, dir: string): Promise<Marker | undefined> {
   const state = await inspectDirectory(ctx, dir);
   return state.kind === 'marked' ? state.marker : undefined;
+}
+
+/** A project's files may name another image than its containers run. */
+async function runningPrograms(ctx: HostContext, args: MarkArgs): Promise<string> {
+  const project = args.project ? await readProject(ctx, args.project) : undefined;
+  const container = project?.services[args.node.start?.service ?? '']?.present;
+  return container?.imageId ?? (await programsOf(ctx, args)) ?? '';
 }
 
 function otherVersion(alias: string, found: string, wanted: string): AppError {
@@ -54,8 +61,7 @@ export const markInstallation: Action<MarkArgs> = {
     const remote = await hostOf(ctx);
     const marker = await markerIn(remote, dir);
     if (marker?.cluster.id !== clusterId || marker.package?.version !== pkg.version) return 'needed';
-    const now = await programsOf(remote, args);
-    return (now ?? '') === marker.package.binarySha256 ? 'done' : 'needed';
+    return (await runningPrograms(remote, args)) === marker.package.binarySha256 ? 'done' : 'needed';
   },
   async apply(ctx, args) {
     const { dir, node, package: pkg } = args;
@@ -64,6 +70,13 @@ export const markInstallation: Action<MarkArgs> = {
     const remote = await hostOf(ctx);
     const before = (await markerIn(remote, dir))?.package;
     await run(remote, `mkdir -p ${quote(ownPathsOf(dir).staging)}`);
-    await recordPrograms(remote, args, before?.version === found ? before.sha256 : '');
+    const { fileName, version, variant } = pkg;
+    const sha256 = before?.version === found ? before.sha256 : '';
+    const binarySha256 = await runningPrograms(remote, args);
+    await writeMarker(remote, dir, {
+      cluster: { id: args.clusterId, name: args.clusterName },
+      package: { fileName, version, variant, sha256, binarySha256 },
+    });
+    ctx.log(`${args.project ?? programsName(args)}: ${fileName}, SHA-256 ${binarySha256}`);
   },
 };

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { occupied } from '@/lib/cluster/installations/claim';
+import { hostPathOf } from '@/lib/cluster/installations/containers/mounts';
 import { ownPathsOf } from '@/lib/cluster/installations/paths';
 import { isRole, type ScannedProcess } from '@/lib/cluster/installations/process/process-scan';
 import { processesOf } from '@/lib/cluster/installations/process/processes';
@@ -17,6 +18,8 @@ import { requireSpace } from '@/lib/operations/metadata-backup/files';
 import { readOnlyStep, run, succeeds } from '@/lib/operations/on-host';
 import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
 import { IMAGE_LICENCE } from './foreign-containers';
+import { copyOtherFiles, otherFiles } from './settings/other-files';
+import { readContainers } from './settings/read';
 
 /** Steps that copy data from the old containers to the new ones and keep the old ones for a revert. */
 
@@ -37,6 +40,8 @@ export const CopyContainersArgs = InstalledAt.extend({
   copies: z.array(Copy).min(1),
   /** The container that has its own licence. */
   licence: Container.optional(),
+  /** What the containers hold outside these paths is copied too. Plans of earlier releases lack it. */
+  own: z.object({ inside: Path, outside: z.array(Path) }).optional(),
 });
 export type CopyContainersArgs = z.infer<typeof CopyContainersArgs>;
 
@@ -50,7 +55,7 @@ const weighing = ({ dir, copies }: CopyContainersArgs) =>
       const taken = `[ -z "$(ls -A ${here} 2>/dev/null)" ] || printf 'taken\\t%s\\n' ${here}`;
       return [
         `f=/proc/$(${inspected('{{.State.Pid}}', container)})/root${quote(from)}`,
-        `if [ -d "$f" ] && ! [ "$f" -ef ${here} ]; then`,
+        `if [ -e "$f" ] && ! [ "$f" -ef ${here} ]; then`,
         `  printf 'bytes\\t%s\\t%s\\n' "$(du -sk "$f" | cut -f1)" "$(stat -L -c %d:%i "$f")"`,
         ...(isWithin(to, dir) ? [] : [`  ${taken}`]),
         'fi',
@@ -58,10 +63,19 @@ const weighing = ({ dir, copies }: CopyContainersArgs) =>
     })
     .join('\n');
 
+const idsIn = ({ copies }: CopyContainersArgs): string[] => [
+  ...new Set(copies.map(({ container }) => container)),
+];
+
 async function requireRoom(ctx: ActionContext, args: CopyContainersArgs): Promise<Text> {
   const remote = await hostOf(ctx);
   const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label: 'size of the containers' };
-  const lines = (await remote.conn.exec(weighing(args), options)).stdout
+  const copies = [...args.copies];
+  for (const container of await readContainers(remote, idsIn(args))) {
+    const others = args.own ? await otherFiles(remote, container, args.own) : [];
+    copies.push(...others.map((from) => ({ container: container.id, from, to: args.dir })));
+  }
+  const lines = (await remote.conn.exec(weighing({ ...args, copies }), options)).stdout
     .split('\n')
     .map((line) => line.split('\t'));
   const taken = lines.flatMap(([word, path = '']) => (word === 'taken' ? [path] : []));
@@ -179,23 +193,17 @@ const copying = ({ container, from, to }: Copy) =>
 const copyLicence = (dir: string, container: string) =>
   shell`docker cp -L ${`${container}:${IMAGE_LICENCE}`} ${`${dir}/dolphindb.lic`}`;
 
-const Mounts = z.array(z.object({ Source: z.string(), Destination: z.string() }));
-
-/** Returns the host path of a container's directory, if it is on a volume. */
-async function sourceOf(ctx: HostContext, { container, from }: Copy) {
-  const stdout = await run(ctx, inspected('{{json .Mounts}}', container));
-  const mounts = Mounts.parse(JSON.parse(stdout)).filter(({ Destination }) => isWithin(from, Destination));
-  const [nearest] = mounts.sort((a, b) => b.Destination.length - a.Destination.length);
-  return nearest && `${nearest.Source}${from.slice(nearest.Destination.length)}`;
-}
-
 /** Copies the stopped containers' data to the new containers' locations. The old containers keep their data. */
 export const copyContainers = hostAction<CopyContainersArgs>({
   name: 'copy-containers',
   impact: 'disruptive',
   args: CopyContainersArgs,
-  describe: ({ dir, copies, licence }) => ({
-    commands: [...copies.map(copying), ...(licence ? [copyLicence(dir, licence)] : [])],
+  describe: ({ dir, copies, licence, own }) => ({
+    commands: [
+      ...copies.map(copying),
+      ...(licence ? [copyLicence(dir, licence)] : []),
+      ...(own ? [shell`# copy the containers’ other files to ${dir}`] : []),
+    ],
   }),
   async check(ctx, args) {
     return (await succeeds(ctx, `[ -e ${quote(doneFile(args))} ]`)) ? 'done' : 'needed';
@@ -203,9 +211,10 @@ export const copyContainers = hostAction<CopyContainersArgs>({
   async apply(ctx, args) {
     await requireStopped(ctx, args);
     const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label: 'docker cp' };
+    const containers = await readContainers(ctx, idsIn(args));
     const done = new Set<string>();
     for (const copy of args.copies) {
-      const source = await sourceOf(ctx, copy);
+      const source = hostPathOf(containers.find(({ id }) => id === copy.container)?.mounts ?? [], copy.from);
       // Containers may share a folder with each other, or with the host under the same path.
       if (source === copy.to || (source && done.has(`${source} ${copy.to}`))) continue;
       const { exitCode, stderr } = await ctx.conn.exec(copying(copy), { ...options, check: false });
@@ -224,6 +233,8 @@ export const copyContainers = hostAction<CopyContainersArgs>({
       );
     }
     if (args.licence) await ctx.conn.exec(copyLicence(args.dir, args.licence), options);
+    if (args.own)
+      for (const container of containers) await copyOtherFiles(ctx, args.dir, container, args.own);
     await ctx.conn.exec(`sync; : > ${quote(doneFile(args))}`, options);
   },
 });

@@ -12,7 +12,7 @@ import { knownOf, STOP_MS } from '@/lib/cluster/rollout/steps';
 import { stopStages } from '@/lib/cluster/rollout/stop-stages';
 import type { Text } from '@/lib/core/text';
 import { nodeLine } from '@/lib/core/topology/change-nodes-files';
-import { addressesOutside, containerPaths, holdsPrograms } from '@/lib/core/topology/compose';
+import { addressesOutside, containerPaths, isMountable } from '@/lib/core/topology/compose';
 import { compareStage, noteStage } from '@/lib/operations/nodes/plan-controllers';
 import { replaceFiles } from '@/lib/operations/nodes/replace-files';
 import { saveRowsAction } from '@/lib/operations/nodes/save-rows';
@@ -32,12 +32,15 @@ import {
   lendAddresses,
 } from './old-containers';
 import type { Old, Remake } from './recreation-spec';
+import { keepSettings } from './settings/keep-settings';
 
 const COPY_MS = 12 * 60 * MINUTE;
 
 interface Pair {
   at: ResolvedInstallation;
   old: Old;
+  /** The configured directories outside the installation. The review reports those that cannot be mounted. */
+  outside: string[];
 }
 
 const on = ({ en, zh }: Text, { address }: ResolvedInstallation): Text => ({
@@ -64,7 +67,7 @@ function endStage(pairs: Pair[], role: EndContainersArgs['role'], title: Text): 
  * Returns the directories that nodes have written to, in containers or on volumes, with their destinations for the
  * new containers.
  */
-function copiesOf({ at, old }: Pair, pairs: Pair[], clusterCfg: string): CopyContainersArgs['copies'] {
+function copiesOf({ at, old, outside }: Pair, pairs: Pair[]): CopyContainersArgs['copies'] {
   const now = containerPaths(old.inside);
   const then = pathsOf(at);
   const all = [
@@ -76,31 +79,44 @@ function copiesOf({ at, old }: Pair, pairs: Pair[], clusterCfg: string): CopyCon
     (other) => other.at !== at && other.old.hostId === at.hostId && other.old.inside === old.inside,
   );
   const own = isShared ? [{ from: `${now.data}/${alias}`, to: `${then.data}/${alias}` }] : all;
-  const outside = addressesOutside(at, clusterCfg)
-    .filter((location) => !holdsPrograms(location))
-    .map((location) => ({ from: location, to: location }));
+  const unmoved = outside.map((location) => ({ from: location, to: location }));
   const of = (container: string, copies: typeof all) =>
-    [...copies, ...outside].map((copy) => ({ container, ...copy }));
+    [...copies, ...unmoved].map((copy) => ({ container, ...copy }));
   return [
     ...(old.controller ? of(old.controller, own) : []),
     ...old.agents.flatMap((agent) => of(agent, all)),
   ];
 }
 
-function copyStage(
-  pairs: Pair[],
-  clusterCfg: string,
-  action: Plannable<CopyContainersArgs>,
-  title: Text,
-): PlanStage {
+function copyStage(pairs: Pair[], action: Plannable<CopyContainersArgs>, title: Text): PlanStage {
   const steps = pairs.map((pair) => {
-    const { at, old } = pair;
+    const { at, old, outside } = pair;
     const licence = old.licence ? (old.controller ?? old.agents[0]) : undefined;
-    const copies = copiesOf(pair, pairs, clusterCfg);
-    const args: CopyContainersArgs = { ...installedAt(at), copies, ...(licence && { licence }) };
+    const copies = copiesOf(pair, pairs);
+    const args: CopyContainersArgs = {
+      ...installedAt(at),
+      copies,
+      own: { inside: old.inside, outside },
+      ...(licence && { licence }),
+    };
     return stepOn(at, action, on(title, at), args, COPY_MS);
   });
   return stage(action.name, title, steps);
+}
+
+function settingsStage(pairs: Pair[]): PlanStage {
+  const title = { en: 'Keep the containers’ own settings', zh: '保留容器原有的设置' };
+  const steps = pairs.map(({ at, old: { inside, controller, agents }, outside }) => {
+    const services = { controller: controller ? [controller] : [], agent: agents };
+    return stepOn(
+      at,
+      keepSettings,
+      on(title, at),
+      { project: at.dir, inside, outside, services },
+      5 * MINUTE,
+    );
+  });
+  return stage('settings', title, steps);
 }
 
 /** New projects are written while the old ones run. */
@@ -183,13 +199,15 @@ function asNow(context: ClusterContext, pairs: Pair[]): ClusterContext {
 
 /** Plans recreating containers in Deck's layout: prepare new projects, stop the old containers in order, copy their data, and start new ones from the same image. Pure. */
 export function recreateStages(context: ClusterContext, remake: Remake): PlanStage[] {
+  const clusterCfg = remake.documents.find(({ key }) => key === 'cluster.cfg')?.text ?? '';
   const pairs = context.installations.flatMap((at) => {
     const old = remake.old.find(({ hostId, dir }) => hostId === at.hostId && dir === at.dir);
-    return old ? [{ at, old }] : [];
+    if (!old) return [];
+    const configured = addressesOutside({ ...at, files: filesWith(remake.documents, at) }, clusterCfg);
+    return [{ at, old, outside: configured.filter(isMountable) }];
   });
   const leading = pairs.find(({ at }) => at.controller)?.at;
   if (!leading) return [];
-  const clusterCfg = remake.documents.find(({ key }) => key === 'cluster.cfg')?.text ?? '';
   const running = ledOf(context).filter(({ alias }) => remake.workers.includes(alias));
   const now = asNow(context, pairs);
   const noted: CompareContentsArgs = {
@@ -201,12 +219,13 @@ export function recreateStages(context: ClusterContext, remake: Remake): PlanSta
   const copy = { en: 'Copy data from the old containers', zh: '复制原容器写入的数据' };
   return [
     ...prepareStages({ ...context, installations: pairs.map(({ at }) => at) }, remake),
-    copyStage(pairs, clusterCfg, checkContainers, room),
+    settingsStage(pairs),
+    copyStage(pairs, checkContainers, room),
     noteStage({ ...noted, ...knownOf(now), contentsOnly: true }),
     ...(running.length > 0 ? stopStages(now, running) : []),
     ...endStage(pairs, 'agent', { en: 'Stop the agents', zh: '停止代理节点' }),
     ...endStage(pairs, 'controller', { en: 'Stop the controllers', zh: '停止控制节点' }),
-    copyStage(pairs, clusterCfg, copyContainers, copy),
+    copyStage(pairs, copyContainers, copy),
     ...regroupStages(context, remake),
     ...startStages(context),
     compareStage(noted),

@@ -1,7 +1,10 @@
 import type { PackageArgs } from '@/lib/cluster/installations/args';
+import { ownKey } from '@/lib/cluster/revisions/documents';
 import type { ConfigDocument } from '@/lib/core/config/document';
+import { addressesOutside } from '@/lib/core/topology/compose';
+import { isWorker } from '@/lib/core/topology/nodes';
 import type { PlannedPackage } from '@/lib/inventory/packages/to-plan-package';
-import { allMembers, type FoundCluster, imageOf } from './clusters';
+import { allMembers, type FoundCluster, imageOf, type NamedInstallation } from './clusters';
 import { ownSite, spareSites } from './container-files';
 
 /** The ids of one installation's current containers. */
@@ -33,6 +36,24 @@ export interface Remake extends Pick<FoundCluster, 'spec' | 'documents'> {
   /** Aliases of the running data and compute nodes. */
   workers: string[];
   group?: PrivateGroup;
+}
+
+/** Returns the directories outside an installation that its nodes are configured to write to. Pure. */
+export function configuredPaths(
+  { spec, documents }: Pick<FoundCluster, 'spec' | 'documents'>,
+  { host, at, members }: NamedInstallation,
+): string[] {
+  const textOf = (key: string): string => documents.find((each) => each.key === key)?.text ?? '';
+  const [controller, agent] = ['controller', 'agent'].map(
+    (role) => members.find(({ started }) => started.role === role)?.site,
+  );
+  const files = {
+    'controller.cfg': textOf(ownKey('controller.cfg', controller?.alias ?? '')),
+    'agent.cfg': textOf(ownKey('agent.cfg', agent?.alias ?? '')),
+  };
+  const nodes = spec.nodes.filter((node) => agent && isWorker(node) && node.host === host.address);
+  const own = { ...(controller && { controller }), ...(agent && { agent }) };
+  return addressesOutside({ dir: at.programs, ...own, nodes, files }, textOf('cluster.cfg'));
 }
 
 function oldOf({ host, at, members }: FoundCluster['installations'][number]): Old[] {

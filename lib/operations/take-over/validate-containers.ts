@@ -1,12 +1,13 @@
-import { entriesIn } from '@/lib/core/config/edit';
+import { entriesIn, removeEntry } from '@/lib/core/config/edit';
 import { siteOf } from '@/lib/core/config/site';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import { addressesOutside, holdsPrograms } from '@/lib/core/topology/compose';
-import { isWorker } from '@/lib/core/topology/nodes';
+import { isMountable } from '@/lib/core/topology/compose';
 import type { FoundCluster, NamedInstallation } from './clusters';
 import { projectFindings, spareSites } from './container-files';
 import { misfits } from './paths';
+import { configuredPaths } from './recreation-spec';
+import { settingsFindings } from './settings/findings';
 
 /** Deck needs the directory for itself. Any contents belong to another or a former installation. */
 function occupied({ host, at: { programs } }: NamedInstallation): Finding[] {
@@ -82,23 +83,38 @@ function oneAddress({ installations }: FoundCluster): Finding[] {
   });
 }
 
-/** Data stored among the image's binaries cannot be carried over to the new containers. */
-function amongPrograms({ spec, documents }: FoundCluster, { host, at }: NamedInstallation): Finding[] {
-  const nodes = spec.nodes.filter((node) => isWorker(node) && node.host === host.address);
-  const clusterCfg = documents.find(({ key }) => key === 'cluster.cfg')?.text ?? '';
-  const locations = addressesOutside({ dir: at.programs, nodes, files: {} }, clusterCfg).filter(
-    holdsPrograms,
+/** Reports the configured directories that the new containers cannot mount. */
+function unmountable(cluster: FoundCluster, installation: NamedInstallation): Finding[] {
+  const { host, at } = installation;
+  const pathsIn = (documents: FoundCluster['documents']): string[] =>
+    configuredPaths({ ...cluster, documents }, installation).filter((path) => !isMountable(path));
+  // DolphinDB's own projects set this for the controllers, which hold no stream tables.
+  const withData = pathsIn(
+    cluster.documents.map((each) =>
+      each.key === 'cluster.cfg'
+        ? each
+        : { ...each, text: removeEntry('controller.cfg', each.text, 'persistenceDir') },
+    ),
   );
-  return locations.map((location) => {
-    const message = {
-      en: `Deck must recreate the containers to manage this cluster, but it cannot copy the data in ${location} (set in cluster.cfg). That directory is not on a Docker volume, and it also contains the container image’s binaries.`,
-      zh: `Deck 须重建容器才能管理该集群，但无法复制 ${location}（在 cluster.cfg 中设置）中的数据：该目录不在 Docker 卷上，且包含镜像自带的程序。`,
+  return [...new Set([...withData, ...pathsIn(cluster.documents)])].map((path) => {
+    const about = {
+      en: `The configuration names the directory ${path}, which the new containers on ${host.name} cannot mount. Whatever nodes write there would stay inside a container.`,
+      zh: `配置中使用了目录 ${path}，但 ${host.name} 上的新容器无法挂载它，节点写入其中的内容将只留在容器内。`,
+      host: host.address,
     };
+    if (!withData.includes(path))
+      return finding.warning('TAKE-LAYER', {
+        ...about,
+        remedy: {
+          en: 'After the take-over, remove persistenceDir from controller.cfg and agent.cfg on the Config tab.',
+          zh: '接管后，请在“配置”页从 controller.cfg 和 agent.cfg 中删除 persistenceDir。',
+        },
+      });
     const remedy = {
-      en: `In cluster.cfg, change each setting that names this directory (such as volumes) to a directory under ${at.programs}/data. Then restart the data nodes and scan again.`,
-      zh: `请在 cluster.cfg 中将数据节点的写入路径改为 ${at.programs}/data 下的目录，重启数据节点后重新扫描。`,
+      en: `Stop the nodes that use it, without removing their containers. Copy their files to a directory under ${at.apart}/data in the container, and change the setting (such as volumes) to that directory. Start the nodes, check their data and scan again.`,
+      zh: `请停止使用该目录的节点（不要删除容器），将其文件复制到容器内 ${at.apart}/data 下的目录，并把相应参数（如 volumes）改为该目录。启动节点并核对数据后，重新扫描。`,
     };
-    return finding.error('TAKE-LAYER', { ...message, host: host.address, remedy });
+    return finding.error('TAKE-LAYER', { ...about, remedy });
   });
 }
 
@@ -116,8 +132,8 @@ function remade(apart: NamedInstallation[]): Finding[] {
       accept: 'read',
       seen: locations.join('\n'),
       why: {
-        en: 'Recreating the containers also fixes the Docker Compose problems below whose codes start with V-CMP.',
-        zh: '重建容器也会解决下方代码以 V-CMP 开头的 Docker Compose 问题。',
+        en: 'The new containers have new names and use the host’s network. Recreating the containers also fixes the Docker Compose problems below whose codes start with V-CMP.',
+        zh: '新容器使用新的名称和主机网络。重建容器也会解决下方代码以 V-CMP 开头的 Docker Compose 问题。',
       },
       remedy: {
         en: 'Deck stops the original containers but keeps them and their files, so you can return to those containers later.',
@@ -134,10 +150,11 @@ export function validateContainers(cluster: FoundCluster): Finding[] {
   return [
     ...apart.flatMap(occupied),
     ...samePorts(cluster),
-    ...apart.flatMap((at) => amongPrograms(cluster, at)),
+    ...apart.flatMap((at) => unmountable(cluster, at)),
     ...mixed(cluster),
     ...oneAddress(cluster),
     ...remade(apart.filter((at) => misfits(at).length === 0)),
+    ...settingsFindings(cluster),
     ...projectFindings(cluster),
   ];
 }
