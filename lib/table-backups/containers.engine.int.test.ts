@@ -97,7 +97,6 @@ test('another directory is rejected, also on a schedule, until Restart applies t
   });
   await succeed(operate('restart'), { clusterId });
   await succeed(tableBackup, { clusterId, policyId });
-  await succeed(restoreDrill, { clusterId, pointId: await pointOf(policyId) });
 
   // Docker still lists the mount, but the container keeps the old directory.
   await onHost(0, `mv ${DISK} ${DISK}-old && mkdir ${DISK}`);
