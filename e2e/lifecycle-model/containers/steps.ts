@@ -82,7 +82,7 @@ export const steps = {
   },
   async down(admin) {
     await docker(admin, 'compose down');
-    await complete(admin, START);
+    await complete(admin, START, UNINTERRUPTED);
   },
   async downAndUp(admin) {
     await docker(admin, 'compose down -v');
