@@ -3,7 +3,7 @@
 
 import { appendFileSync, cpSync, existsSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { fileOf, pathsOf } from '@/lib/cluster/installations/paths';
+import { fileOf, ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
 import { usualCommand } from '@/lib/cluster/installations/process/systemd-unit';
 import { controllersOf, dataHoldersOf, nodesIn } from '@/lib/cluster/records/layout';
 import * as group from '@/lib/cluster/revisions/read-group';
@@ -19,6 +19,7 @@ import { effectsOf } from '@/lib/runs/registry';
 import { withSharedAnswers } from '@/lib/runs/shared-answers';
 import { hosts } from '@/lib/testing/hosts';
 import { homeOf, licenceUntil, localCluster, put, scriptOf } from '@/lib/testing/local-cluster';
+import { localDocker } from '@/lib/testing/local-docker';
 import { localContext, localHost } from '@/lib/testing/local-host';
 import { STOPPING_PLANS } from '@/lib/testing/operations/stopping-plans';
 import { withDatabase } from '@/lib/testing/runs/with-database';
@@ -40,7 +41,18 @@ const LAYOUTS = {
   standalone: () => localCluster(standaloneSpec(hosts(1)[0], 8848)),
   'one controller': () => localCluster(defaultHaSpec(hosts(1), { ...small, ha: false })),
   'high availability': () => localCluster(defaultHaSpec(hosts(1), { ...small, controllers: 3 })),
-  containers: () => localCluster(defaultHaSpec(hosts(1), { ...small, ha: false }), true),
+  async containers() {
+    const cluster = await localCluster(defaultHaSpec(hosts(1), { ...small, ha: false }), true);
+    const [at] = cluster.installations;
+    const docker = localDocker(at);
+    const { image: fileName, imageId: binarySha256 } = docker.services.agent.next;
+    const installed = { fileName, binarySha256, version: '', variant: '', sha256: '' };
+    put(
+      ownPathsOf(at.dir).marker,
+      JSON.stringify({ cluster: { id: cluster.id, name: '' }, package: installed }),
+    );
+    return { ...cluster, docker };
+  },
 };
 
 function toolsFor(cluster) {
@@ -49,6 +61,14 @@ function toolsFor(cluster) {
   const own = fileOf(keeper, configFileOf(keeper));
   return {
     keeper,
+    docker: cluster.docker,
+    // An image that the host lacks keeps the review from trying the settings in a real container.
+    override(change) {
+      for (const { next, present } of Object.values(cluster.docker.services)) {
+        Object.assign(next, { imageId: undefined }, change(next));
+        present.isOutdated = true;
+      }
+    },
     storage: `${homeOf(holder)}/storage`,
     disk: `${holder.dir}/disk`,
     edit: (change) => put(own, change(readFileSync(own, 'utf8'))),
@@ -158,6 +178,86 @@ const HAZARDS = [
   ],
 ];
 
+const mounting = (mount) => (next) => ({
+  mounts: [...next.mounts, { type: 'bind', readOnly: false, ...mount }],
+});
+const KEEPS = {
+  'rolling-restart': 'restarted one by one, the nodes keep their container',
+  configure: 'restarted one by one, the nodes keep their container',
+};
+const NEW_IMAGE = { ...REPLACED, containers: undefined };
+
+/** The same for containers alone. A hazard that only warns has its firmness last. */
+const CONTAINER_HAZARDS = [
+  ['a harmless override', undefined, ({ override }) => override(() => ({ environment: { MINE: '1' } }))],
+  ['a Compose error', /CONTAINER-COMPOSE/, ({ docker }) => Object.assign(docker, { error: 'mem_limt' })],
+  [
+    'another image',
+    /CONTAINER-IMAGE/,
+    ({ override }) => override(() => ({ image: 'dolphindb:v2' })),
+    NEW_IMAGE,
+  ],
+  [
+    'another home in the command',
+    /LAUNCH-OPTIONS/,
+    ({ override, disk }) => override(({ command }) => ({ command: [...command, '-home', disk] })),
+  ],
+  [
+    'a mount that hides the data',
+    MISSING,
+    ({ override, disk, storage }) => override(mounting({ source: disk, target: storage })),
+    KEEPS,
+  ],
+  [
+    'a read-only home',
+    /CONTAINER-PLACE/,
+    ({ override, keeper }) =>
+      override(mounting({ source: homeOf(keeper), target: homeOf(keeper), readOnly: true })),
+  ],
+  [
+    'a directory that cannot be mounted',
+    /CONTAINER-PLACE/,
+    ({ set }) => set('persistenceDir=/data'),
+    RESTORED,
+  ],
+  [
+    'a mount without its source',
+    /CONTAINER-SOURCE/,
+    ({ docker, disk }) => {
+      for (const each of Object.values(docker.services.controller))
+        Object.assign(each, mounting({ source: disk, target: '/backup' })(each));
+    },
+  ],
+  [
+    'a private network',
+    /CONTAINER-SETTINGS/,
+    ({ override }) => override(() => ({ hostNetwork: false })),
+    {},
+    () => ({ accept: expect.any(String) }),
+  ],
+  [
+    'files in a container that is replaced',
+    /CONTAINER-FILES/,
+    ({ docker, override }) => {
+      docker.held = ['/data/backup'];
+      override(() => ({}));
+    },
+    { stop: 'a stop removes no container' },
+    () => ({ seen: '/data/backup' }),
+  ],
+  [
+    'data inside the container',
+    /CONTAINER-DATA-INSIDE/,
+    ({ docker, set }) => {
+      docker.held = ['/data/streams'];
+      set('persistenceDir=/data');
+    },
+    {},
+    // The others keep the container, and need no copy of the metadata.
+    (kind) => ({ severity: /upgrade|backup|restore|setup/.test(kind) ? 'error' : 'warning' }),
+  ],
+];
+
 function plansOf(cluster) {
   return Object.entries(STOPPING_PLANS).flatMap(([kind, planned]) => {
     const stages = typeof planned === 'string' ? planned : planned(cluster);
@@ -177,7 +277,8 @@ test('every operation has a plan or a reason', () => {
 });
 
 describe.each(Object.entries(LAYOUTS))('%s', (layout, create) => {
-  test.for(HAZARDS)('%s', async ([, rule, plant, silent = {}]) => {
+  const hazards = layout === 'containers' ? [...HAZARDS, ...CONTAINER_HAZARDS] : HAZARDS;
+  test.for(hazards)('%s', async ([, rule, plant, silent = {}, firmnessIn]) => {
     const cluster = await create();
     const sources = new Sources(contextOf(cluster), cluster, []);
     for (const node of cluster.installations.flatMap(nodesIn)) await observe(sources, node);
@@ -201,7 +302,7 @@ describe.each(Object.entries(LAYOUTS))('%s', (layout, create) => {
             found.find((each) => rule.test(each.rule)),
             kind,
           )
-          .toMatchObject(firmness);
+          .toMatchObject(firmnessIn?.(kind) ?? firmness);
       }
     }
   });

@@ -54,8 +54,8 @@ export function loneRefusal(away: { alias: string }[], lone: { count: number; ex
 export function fullStopRefusal({ name, spec }: { name: string; spec: ClusterSpec }): Finding {
   if (isStandalone(spec)) return { ...downtimeNotice(), accept: 'word', remedy: typeName(name) };
   return finding.warning('OPERATE-CONFIRM', {
-    en: 'Deck safely shuts down the data and compute nodes, then the agents, then the controllers. This can take several minutes. Clients cannot read or write until you start the cluster again.',
-    zh: 'Deck 会先安全关闭数据节点和计算节点，再关闭代理节点，最后关闭控制节点，可能需要数分钟。再次启动集群之前，客户端无法读写数据。',
+    en: 'Deck safely shuts down the data and compute nodes, then the agents, then the controllers. This can take several minutes. Clients cannot read or write until the cluster is running again.',
+    zh: 'Deck 会先安全关闭数据节点和计算节点，再关闭代理节点，最后关闭控制节点，可能需要数分钟。集群重新运行之前，客户端无法读写数据。',
     accept: 'word',
     remedy: typeName(name),
   });

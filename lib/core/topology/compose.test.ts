@@ -10,6 +10,9 @@ const now = new Date('2026-01-15T12:00:00Z');
 const rulesOf = (files: Record<string, string>) =>
   lintCluster({ files, now }).flatMap(({ rule, severity }) => (severity === 'info' ? [] : rule));
 
+const saying = (words: string) =>
+  expect.objectContaining({ detail: expect.objectContaining({ seen: expect.stringContaining(words) }) });
+
 describe('a Docker Compose project', () => {
   it('uses the same paths and ports in the container as on the host, and has no lint findings', () => {
     const files = renderContainers(defaultHaSpec(hosts(3)), at);
@@ -80,14 +83,14 @@ describe('a Docker Compose project', () => {
     });
     const refusals = (path: string, containers = true) =>
       lintCluster({ spec: specWith(path), containers, now }).filter(({ rule }) => rule === 'V-CMP-09');
-    expect(() => renderContainers(specWith(value), at)).toThrow(`Use ${instead} instead`);
+    expect(() => renderContainers(specWith(value), at)).toThrow(saying(`Use ${instead} instead`));
     expect(refusals(value)[0]?.message.en).toContain(`Use ${instead} instead`);
     expect([...refusals(`${instead}/x`), ...refusals(value, false)]).toEqual([]);
   });
 
   it('rejects an installation directory that would hide the binaries', () => {
     const spec = defaultHaSpec(hosts(3));
-    expect(() => renderContainers(spec, { ...at, dir: '/data/ddb' })).toThrow('cannot be mounted');
+    expect(() => renderContainers(spec, { ...at, dir: '/data/ddb' })).toThrow(saying('cannot be mounted'));
     expect(
       lintCluster({ spec, installDirs: ['/data'], containers: true, now }).map(({ rule }) => rule),
     ).toContain('V-CMP-09');

@@ -49,7 +49,12 @@ export async function stopService(ctx: HostContext, node: NodeArgs, running: Ser
   }
   // By its ID, so that a stop works whatever the Compose files say by now. An agent has nothing to flush.
   const seconds = node.role === 'agent' ? 30 : 300;
-  const command = `docker stop -t ${seconds} ${containerOfProcess(running.pid)}`;
+  const command = [
+    `c=${containerOfProcess(running.pid)}`,
+    // With `always`, Docker would start a stopped container at the next boot, even in the middle of a restore.
+    `[ "$(docker inspect -f '{{.HostConfig.RestartPolicy.Name}}' "$c")" != always ] || docker update --restart=unless-stopped "$c"`,
+    `docker stop -t ${seconds} "$c"`,
+  ].join('; ');
   ctx.log(command);
   await ctx.conn.exec(`${command} || [ ! -e /proc/${running.pid} ]`, {
     ...options,

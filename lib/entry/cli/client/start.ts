@@ -22,8 +22,9 @@ const startOptions = (flags: Flags): StartOptions => ({
 
 function printReview({ title, findings, needsApproval }: Review, { out }: Context): void {
   out.progress(title);
-  for (const { severity, rule, message, remedy } of findings) {
+  for (const { severity, rule, message, seen, remedy } of findings) {
     out.progress(`  ${severityWords[out.locale][severity]} ${rule}: ${out.t(message)}`);
+    if (seen) out.progress(seen.replace(/^/gm, '      '));
     if (remedy) out.progress(`    ${out.t(remedy)}`);
   }
   if (needsApproval)

@@ -1,11 +1,11 @@
 import { chmodSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { containerPaths } from '@/lib/core/topology/compose';
-import { writeProject } from '@/lib/operations/deploy/write-project';
+import { parse } from 'yaml';
+import { containerPaths, dataMount } from '@/lib/core/topology/compose';
+import { mergedProject, writeProject } from '@/lib/operations/deploy/write-project';
 import { localContext } from '@/lib/testing/local-host';
 import { dirForFile } from '@/lib/testing/temp-dir';
-import { checkUpgradeHost } from './check-upgrade';
 import { replacePrograms } from './replace-programs';
 import { restoreBinaries } from './restore-binaries';
 
@@ -14,11 +14,17 @@ const dir = join(base, "it's");
 const text = (name: string) => readFileSync(join(dir, name), 'utf8');
 const record = () => JSON.parse(text('.deck.json')).package;
 
-/** A minimal fake Docker for these steps. Its images are the files in a folder, and it records what is removed. */
+const command = ['-mode', 'agent', '-home', `${dir}/data`];
+const config = JSON.stringify({ name: 'demo', services: { agent: { command, image: '$IMAGE' } } }, null, 2);
+
+/** A minimal fake Docker without containers. Its images are the files in a folder. */
 const docker = `#!/bin/sh
+for last; do :; done
 case "$1 $2" in
-"image inspect") [ -e "${base}/images/\${5##*:}" ] && echo "sha256:$(printf %s "$5" | sha256sum | cut -c1-64)" ;;
-"compose rm") echo "$*" >> "${base}/removed" ;;
+"image inspect") [ -e "${base}/images/\${last##*:}" ] && echo "sha256:$(printf %s "$last" | sha256sum | cut -c1-64)" ;;
+"compose config") [ "$IMAGE" ] || . ./.env; [ ! -e pinned ] || IMAGE=x:v3.00.4; cat <<END
+${config}
+END
 esac`;
 
 const owner = { clusterId: 'c1', clusterName: 'demo' };
@@ -36,7 +42,7 @@ const project = {
   package: old,
   files: [
     { name: 'compose.yaml' as const, content: compose },
-    { name: '.env' as const, content: `IMAGE=${old.fileName}\nMINE=1\n` },
+    { name: '.env' as const, content: `IMAGE=${old.fileName}\n` },
   ],
 };
 const upgrade = { ...owner, ...at, zip: '', package: fresh };
@@ -60,23 +66,22 @@ test('records an installation’s image, replaces it without changing other sett
   expect(await writeProject.check?.(ctx, project)).toBe('needed');
   await writeProject.apply(ctx, project);
   expect(await writeProject.check?.(ctx, project)).toBe('done');
+  writeFileSync(join(dir, '.env'), `export IMAGE="${old.fileName}"\nMINE=1`);
   const before = record();
   expect(before).toMatchObject({ version: '3.00.4', binarySha256: expect.stringMatching(/^[0-9a-f]{64}$/) });
 
   expect(await replacePrograms.check?.(ctx, upgrade)).toBe('needed');
   await replacePrograms.apply(ctx, upgrade);
-  expect(text('.env')).toBe(`IMAGE=${fresh.fileName}\nMINE=1\n`);
+  expect(text('.env')).toBe(`MINE=1\nIMAGE=${fresh.fileName}\n`);
   expect(record()).toMatchObject({ version: '3.00.5', fileName: fresh.fileName });
   expect(await replacePrograms.check?.(ctx, upgrade)).toBe('done');
   // A run interrupted before the step was recorded repeats it.
   await replacePrograms.apply(ctx, upgrade);
 
   await restoreBinaries.apply(ctx, { ...owner, ...at, version: '3.00.4' });
-  expect(text('.env')).toBe(`IMAGE=${old.fileName}\nMINE=1\n`);
+  expect(text('.env')).toBe(`MINE=1\nIMAGE=${old.fileName}\n`);
   expect(record()).toEqual(before);
   expect(existsSync(join(dir, '.deck/upgrade'))).toBe(false);
-  const removed = readFileSync(join(base, 'removed'), 'utf8').trim().split('\n');
-  expect(removed).toEqual(['compose rm -sf controller agent', ...Array(3).fill('compose rm -sf')]);
 });
 
 test('fails without recording a replacement if the image is missing on the host or hard-coded in compose.yaml', async () => {
@@ -87,9 +92,20 @@ test('fails without recording a replacement if the image is missing on the host 
   await restoreBinaries.apply(ctx, { ...owner, ...at, version: '3.00.4' });
   expect(text('.env')).toContain(old.fileName);
 
-  const inspect = () =>
-    checkUpgradeHost.check?.(ctx, { ...owner, dir, project: dir, package: fresh, needBytes: 0 });
-  expect(await inspect()).toBe('needed');
-  writeFileSync(join(dir, 'compose.yaml'), 'services: {agent: {image: "x:v3.00.4"}}\n');
-  await expect(inspect()).rejects.toMatchObject({ code: 'UPGRADE-IMAGE-FIXED' });
+  expect(await replacePrograms.preflight(ctx, upgrade)).toEqual([]);
+  writeFileSync(join(dir, 'pinned'), '');
+  expect(await replacePrograms.preflight(ctx, upgrade)).toMatchObject([{ rule: 'UPGRADE-IMAGE-FIXED' }]);
+});
+
+test('a project that gains a service keeps its own settings, and its data mounts stop creating directories', () => {
+  const present =
+    '# mine\nservices:\n  agent:\n    mem_limit: 8g\n    volumes:\n      - /ssd:/ssd\n      - ./a:/a\n';
+  const services = { controller: { image: 'x' }, agent: { volumes: ['/ssd', '/hdd'].map(dataMount) } };
+  const merged = mergedProject(present, JSON.stringify({ services }));
+  expect(merged).toContain('# mine');
+  expect(parse(merged).services).toEqual({
+    controller: { image: 'x' },
+    agent: { mem_limit: '8g', volumes: [dataMount('/ssd'), './a:/a', dataMount('/hdd')] },
+  });
+  expect(mergedProject(merged, JSON.stringify({ services }))).toBe(merged);
 });
