@@ -1,8 +1,11 @@
 // Stored clusters in containers, for test files that declare `@needs docker`.
+
 import { afterAll, beforeAll } from 'vitest';
 import { storeLayout } from '@/lib/cluster/records/resolve-cluster';
 import { defaultHaSpec, type LayoutOptions } from '@/lib/core/topology/defaults';
 import { deploy } from '@/lib/operations/deploy/operation';
+import { setBackupStore } from '@/lib/operations/metadata-backup/backup-store';
+import { backupRecords } from '@/lib/operations/metadata-backup/store';
 import type { Operation } from '@/lib/operations/operation';
 import { db } from '@/lib/platform/db/client';
 import { ended } from '@/lib/testing/runs/plans';
@@ -27,6 +30,7 @@ export function withContainerWorld(): void {
     await emptyEngine();
     await emptyHosts();
     close = await openWorld(1);
+    setBackupStore(backupRecords);
   });
   afterAll(async () => {
     await close();

@@ -143,9 +143,6 @@ export function addressesOutside(
   return [...mountable, ...new Set(locations.filter((location) => !isMountable(location)))];
 }
 
-/** Whether mounting this path from the host would hide the image's binaries. */
-export const holdsPrograms = (location: string): boolean => !isMountable(location);
-
 const nameOf = (dir: string) =>
   dir
     .toLowerCase()
