@@ -230,6 +230,7 @@ function questions({ documents, fileId, licenceId, packageId }: Known) {
       operation('begin', 'server-move-backup', { targetClusterId: solo.id }),
       operation('begin', 'server-move-restore', { sourceClusterId: solo.id }),
       operation('begin', 'move-finalize'),
+      operation('begin', 'container-repair'),
       operation('begin', 'drop-kept-table', { database: 'dfs://none', table: 't_before_20260101_000000' }),
       operation('begin', 'restore', { ...noBackup, what: ['metadata'] }),
       operation('begin', 'revert-plugin', { installRunId: 'none' }),

@@ -7,6 +7,7 @@ import { useAction } from '@/components/form/use-action';
 import { useCapabilities } from '@/components/live/capabilities';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
+import { FindingList } from '@/components/ui/finding-list';
 import { Notice } from '@/components/ui/notice';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { Spinner } from '@/components/ui/spinner';
@@ -30,6 +31,7 @@ export function DriftView() {
   const capabilities = useCapabilities();
   const { data, error } = useDrift(clusterId);
   const take = (report: DriftReport) => client.setQueryData(['config-drift', clusterId], report);
+  const takeItems = (report: DriftReport) => take({ ...data, ...report });
   const checking = useMutation({
     mutationFn: () => fetchJson<DriftReport>(driftAddress(clusterId), { body: {} }),
     onSuccess: take,
@@ -71,9 +73,10 @@ export function DriftView() {
           </ul>
         </Notice>
       ) : null}
+      {data?.images ? <FindingList findings={data.images} /> : null}
       <OverrideNotice overrides={view?.overrides ?? []} />
       {!data && !failed ? <Spinner label={t({ en: 'Loading…', zh: '正在读取…' })} /> : null}
-      {data?.checkedAt && open.length === 0 && !isUnread ? (
+      {data?.checkedAt && open.length === 0 && !isUnread && !data.images ? (
         <Panel>
           <EmptyState title={<span className="text-running">{t({ en: 'No drift', zh: '没有漂移' })}</span>}>
             {capabilities.controllers
@@ -89,7 +92,7 @@ export function DriftView() {
         </Panel>
       ) : null}
       {[...groupBy(open, ({ key }) => key)].map(([key, items]) => (
-        <DocumentDrift key={key} documentKey={key} items={items} onReport={take} />
+        <DocumentDrift key={key} documentKey={key} items={items} onReport={takeItems} />
       ))}
       {ignored.length > 0 ? (
         <details>
@@ -97,7 +100,7 @@ export function DriftView() {
           <div className="flex flex-col gap-3 pt-2">
             {[...groupBy(ignored, ({ key }) => key)].map(([key, items]) => (
               <Panel key={key} title={<span className="font-mono text-[13px]">{key}</span>}>
-                <IgnoredDrift items={items} onReport={take} />
+                <IgnoredDrift items={items} onReport={takeItems} />
               </Panel>
             ))}
           </div>

@@ -16,9 +16,10 @@ export function SubTabs({ sections }: { sections: NavSection[] }) {
   const { clusterId, drafts } = useConfig();
   const { controllers } = useCapabilities();
   const edited = Object.keys(drafts).map((key) => (controllers && PAGE_OF_FILE[key]) || 'controller');
+  const drift = useDrift(clusterId).data;
   const counts: Record<string, number | undefined> = {
     revisions: useRevisions(clusterId).data?.revisions.length,
-    drift: useDrift(clusterId).data?.items.filter((item) => !item.ignored).length,
+    drift: drift && drift.items.filter((item) => !item.ignored).length + (drift.images?.length ?? 0),
   };
   const markOf = (href: string) => {
     const page = href.replace(`/clusters/${clusterId}/config/`, '');

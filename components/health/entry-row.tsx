@@ -61,7 +61,16 @@ function Statements({
 }
 
 /** A problem with its evidence, its remedy and the button that leads to the fix. `children` are further buttons. */
-export function EntryRow({ entry, children }: { entry: HealthEntry; children?: ReactNode }): ReactNode {
+export function EntryRow({
+  entry,
+  ownFix,
+  children,
+}: {
+  entry: HealthEntry;
+  /** Replaces the link to the fix. */
+  ownFix?: ReactNode;
+  children?: ReactNode;
+}): ReactNode {
   const t = useT();
   const when = useWhen();
   const { key, level, area, evidence, omitted, fix, accepted } = entry;
@@ -114,9 +123,13 @@ export function EntryRow({ entry, children }: { entry: HealthEntry; children?: R
         </p>
       </div>
       <div className="flex shrink-0 flex-wrap items-start gap-2 md:w-48 md:flex-col md:items-stretch">
-        <Link href={fix.href} className={buttonClass('plain', true)}>
-          {t(fix.label)}
-        </Link>
+        {ownFix === undefined ? (
+          <Link href={fix.href} className={buttonClass('plain', true)}>
+            {t(fix.label)}
+          </Link>
+        ) : (
+          ownFix
+        )}
         {children}
       </div>
     </li>

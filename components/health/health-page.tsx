@@ -6,6 +6,7 @@ import { type Action, useAction } from '@/components/form/use-action';
 import { Badge } from '@/components/ui/badge';
 import { Button, type ButtonKind } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
+import { lazily } from '@/components/ui/lazily';
 import { Panel } from '@/components/ui/panel';
 import { Spinner } from '@/components/ui/spinner';
 import { useT } from '@/lib/core/i18n/client';
@@ -17,6 +18,8 @@ import { AreaList } from './area-list';
 import { EntryRow } from './entry-row';
 import { healthTones } from './tones';
 import { useHealth } from './use-health';
+
+const MoveDataDialog = lazily(async () => ({ default: (await import('./move-data-dialog')).MoveDataDialog }));
 
 interface Props {
   clusterId: string;
@@ -49,14 +52,25 @@ export function HealthPage({ clusterId, actions }: Props): ReactNode {
   const t = useT();
   const { data: health, error, refetch } = useHealth(clusterId);
   const [accepting, setAccepting] = useState<HealthEntry>();
+  const [isMoving, setMoving] = useState(false);
   const checking = <Spinner label={t({ en: 'Checking…', zh: '正在检查…' })} />;
   // An old list could show a failing cluster as healthy.
   if (error) return <ErrorNotice error={shownError(error)} />;
   if (!health) return checking;
+  const moveButton = ({ fix }: HealthEntry): ReactNode =>
+    actions ? (
+      <Button small onClick={() => setMoving(true)}>
+        {t(fix.label)}
+      </Button>
+    ) : null;
   const rows = (label: string, entries: HealthEntry[]) => (
     <ul aria-label={label} className="divide-y divide-line">
       {entries.map((entry) => (
-        <EntryRow key={entry.key} entry={entry}>
+        <EntryRow
+          key={entry.key}
+          entry={entry}
+          ownFix={entry.key === 'CONTAINER-DATA-INSIDE' ? moveButton(entry) : undefined}
+        >
           {actions && entry.accepted ? (
             <SendButton
               kind="quiet"
@@ -118,6 +132,7 @@ export function HealthPage({ clusterId, actions }: Props): ReactNode {
         </Panel>
       ) : null}
       <AreaList health={health} />
+      {isMoving ? <MoveDataDialog clusterId={clusterId} onClose={() => setMoving(false)} /> : null}
       {actions && accepting ? (
         <AcceptDialog
           clusterId={clusterId}

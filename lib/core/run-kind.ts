@@ -30,6 +30,7 @@ export type RunKind =
   | 'rehearse'
   | `services-${'install' | 'enable' | 'disable' | 'remove'}`
   | 'launch-commands'
+  | 'container-repair'
   | 'install-plugin'
   | 'revert-plugin'
   | 'upgrade'

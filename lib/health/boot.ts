@@ -1,12 +1,14 @@
 import 'server-only';
 import { onShutdown } from '@/lib/core/async/shutdown';
-import { startJob } from '@/lib/core/scheduler/scheduler';
+import { type Job, startJob } from '@/lib/core/scheduler/scheduler';
 import { onStatusChange } from '@/lib/monitoring/status/status';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
+import { containerReport } from '@/lib/operations/container-repair/report';
 import { db } from '@/lib/platform/db/client';
 import { onRunEvent } from '@/lib/runs/events';
 import { activeStatuses } from '@/lib/runs/transitions';
 import { checkDue, mayCheck } from './check-now';
+import { startContainerJob } from './container-job';
 import { memoryOf } from './memory';
 import type { CheckName } from './problem';
 
@@ -16,11 +18,12 @@ const ROUNDS = 100;
 
 /** The kinds of run that can change each result. The other checks follow runs by themselves. */
 const CHANGED_BY: [CheckName, RegExp][] = [
+  ['containers', /./],
   ['services', /services|configure|setup|restart/],
   ['inspection', /upgrade|plugin|configure|setup|restore$|restart/],
 ];
 
-async function afterRun(runId: string): Promise<void> {
+async function afterRun(runId: string, containers: Job): Promise<void> {
   const run = await db().run.findFirst({
     where: { id: runId, status: { notIn: [...activeStatuses] } },
     select: { clusterId: true, kind: true },
@@ -29,6 +32,7 @@ async function afterRun(runId: string): Promise<void> {
   const memory = memoryOf(run.clusterId);
   for (const [name, kinds] of CHANGED_BY) if (kinds.test(run.kind)) memory.outdated.add(name);
   memory.triedAt = 0;
+  if (containerReport(run.clusterId).at || /deploy|take-over/.test(run.kind)) containers.runSoon();
 }
 
 const isWhole = ({ source, nodes }: ClusterStatus): boolean =>
@@ -36,6 +40,7 @@ const isWhole = ({ source, nodes }: ClusterStatus): boolean =>
 
 /** Keeps the results on the Health pages current, a few clusters at a time. */
 export function startHealthChecks(clusterIds: () => string[]): void {
+  const containers = startContainerJob();
   const job = startJob({
     name: 'health-checks',
     title: { en: 'Check the health of clusters', zh: '检查集群健康状况' },
@@ -50,11 +55,16 @@ export function startHealthChecks(clusterIds: () => string[]): void {
   });
   onShutdown(
     onRunEvent('*', ({ runId, what }) => {
-      if (what === 'changed') afterRun(runId).catch((error: unknown) => job.report(error));
+      if (what === 'changed') afterRun(runId, containers).catch((error: unknown) => job.report(error));
     }),
   );
   // What could not be read while a node was down can be read now.
   onStatusChange((status, before) => {
-    if (before && isWhole(status) && !isWhole(before)) memoryOf(status.clusterId).triedAt = 0;
+    if (!before || !isWhole(status) || isWhole(before)) return;
+    const memory = memoryOf(status.clusterId);
+    memory.triedAt = 0;
+    // The nodes may have come back in other containers.
+    memory.outdated.add('containers');
+    if (containerReport(status.clusterId).at) containers.runSoon();
   });
 }

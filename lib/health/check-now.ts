@@ -10,6 +10,7 @@ import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { checkHosts } from '@/lib/inventory/hosts/check-hosts';
 import { statusSummaries } from '@/lib/monitoring/status/status';
+import { checkContainers } from '@/lib/operations/container-repair/report';
 import { checkReplicas } from '@/lib/operations/replicas/health/check';
 import { checkBoot } from '@/lib/operations/services/boot-check';
 import { db } from '@/lib/platform/db/client';
@@ -40,6 +41,7 @@ async function listDatabases(clusterId: string): Promise<void> {
 
 /** They run one at a time, so that a wrong password is tried once and not by all checks together. */
 const RUNNERS: [CheckName, (clusterId: string) => Promise<unknown>][] = [
+  ['containers', checkContainers],
   ['services', checkBoot],
   ['hosts', checkClusterHosts],
   ['clocks', (id) => sampleClocks([id])],

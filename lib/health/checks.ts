@@ -12,6 +12,7 @@ const CHECKS: Record<CheckName, { everyMs: number; href: string }> = {
   licence: { everyMs: HOUR, href: 'licence' },
   hosts: { everyMs: 6 * HOUR, href: '/hosts' },
   clocks: { everyMs: 11 * MINUTE, href: '/hosts' },
+  containers: { everyMs: 15 * MINUTE, href: '/hosts' },
   configuration: { everyMs: 24 * HOUR, href: 'config/drift' },
   backups: { everyMs: HOUR, href: 'backups/tables' },
   replicas: { everyMs: 15 * MINUTE, href: 'data/replicas' },

@@ -9,6 +9,8 @@ import type { Rule, Scene } from '@/lib/alerts/types';
 import { storedReport } from '@/lib/cluster/compatibility/check';
 import type { CompatibilityReport } from '@/lib/cluster/compatibility/report';
 import { hasPublishedPassword } from '@/lib/cluster/records/console-account';
+import { isContainerized } from '@/lib/cluster/records/layout';
+import { rowsOf } from '@/lib/cluster/records/resolve-cluster';
 import { clusterFindings } from '@/lib/cluster/revisions/cluster-findings';
 import { driftReport } from '@/lib/cluster/revisions/drift';
 import type { DriftReport } from '@/lib/cluster/revisions/types';
@@ -20,6 +22,7 @@ import { capabilitiesOf } from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { forNodes } from '@/lib/inventory/hosts/node-address';
 import { statusOf } from '@/lib/monitoring/status/status';
+import { type ContainerHealth, containerReport } from '@/lib/operations/container-repair/report';
 import type { BootReport } from '@/lib/operations/services/boot-check';
 import { db } from '@/lib/platform/db/client';
 import type { Alert } from '@/lib/platform/db/generated/client';
@@ -49,6 +52,8 @@ export interface HealthFacts {
   drift: DriftReport;
   /** Absent while no log pattern applies. */
   logScan?: LogScan;
+  /** Absent unless the nodes run in containers. */
+  containers?: ContainerHealth;
   boot?: BootReport;
   compatibility?: CompatibilityReport;
   inspection?: InspectedCheck[];
@@ -76,6 +81,7 @@ export async function readHealthFacts(clusterId: string, now: number): Promise<H
       spec: true,
       updatedAt: true,
       serviceCheck: true,
+      installations: true,
       alerts: { where: { clearedAt: null }, orderBy: { raisedAt: 'asc' } },
       upgrades: { where: { state: { notIn: overStates } }, select: { toVersion: true, state: true } },
       hosts: { select: { host: { omit: { facts: true } } }, orderBy: { host: { name: 'asc' } } },
@@ -111,6 +117,7 @@ export async function readHealthFacts(clusterId: string, now: number): Promise<H
     ]),
     drift,
     logScan: await logScanOf(clusterId),
+    containers: rowsOf(cluster).some(isContainerized) ? containerReport(clusterId) : undefined,
     boot: cluster.serviceCheck?.report as BootReport | undefined,
     compatibility: await storedReport(clusterId),
     inspection: await storedInspection(clusterId),

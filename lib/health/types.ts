@@ -11,6 +11,7 @@ export type Verdict = (typeof verdicts)[number];
 export const areas = [
   'nodes',
   'hosts',
+  'containers',
   'configuration',
   'backups',
   'replicas',

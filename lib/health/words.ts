@@ -18,6 +18,7 @@ export const levelWords: Record<Level, Text> = {
 export const areaWords: Record<Area, Text> = {
   nodes: { en: 'Nodes', zh: '节点' },
   hosts: { en: 'Hosts', zh: '主机' },
+  containers: { en: 'Containers', zh: '容器' },
   configuration: { en: 'Configuration', zh: '配置' },
   backups: { en: 'Backups', zh: '备份' },
   replicas: { en: 'Replicas', zh: '副本' },

@@ -11,6 +11,7 @@ import { hasRole, type RoleName } from '@/lib/core/roles';
 import { sha256 } from '@/lib/core/sha256';
 import { claimsOn, serverOf } from '@/lib/core/topology/claims';
 import { usableHosts } from '@/lib/inventory/hosts/visible';
+import { changedImages, checkContainers } from './container-repair/report';
 import type { SetupView } from './nodes/schemas';
 import { setupView } from './nodes/view';
 
@@ -73,5 +74,8 @@ export async function shownDrift(
   reader: RoleName,
   { now = false } = {},
 ): Promise<DriftReport> {
-  return seenBy(reader, await (now ? checkDrift(clusterId) : driftReport(clusterId)));
+  const report = await (now ? checkDrift(clusterId) : driftReport(clusterId));
+  if (now) await checkContainers(clusterId);
+  const images = changedImages(clusterId);
+  return seenBy(reader, { ...report, ...(images.length > 0 && { images }) });
 }

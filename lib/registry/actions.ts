@@ -18,6 +18,7 @@ import { replaceFile } from '@/lib/operations/configure/replace-file';
 import { saveGroupConfig } from '@/lib/operations/configure/save-group-config';
 import { setOnlineAction } from '@/lib/operations/configure/set-online';
 import { verifyBase } from '@/lib/operations/configure/verify-base';
+import { copyContainerData, mountContainerData } from '@/lib/operations/container-repair/actions';
 import { copyFiles } from '@/lib/operations/custom-files/copy-files';
 import { saveEdits } from '@/lib/operations/custom-files/keep-edits';
 import { loadImage, pullImage } from '@/lib/operations/deploy/bring-image';
@@ -142,6 +143,8 @@ export const allActions: readonly Action<unknown>[] = [
   verifyBase,
   keepingComments(saveGroupConfig),
   replaceFile,
+  copyContainerData,
+  mountContainerData,
   reloadConfig,
   readBack,
   recordRevision,

@@ -1,5 +1,6 @@
 import { setOnline } from '@/lib/operations/configure/online';
 import { configure } from '@/lib/operations/configure/operation';
+import { containerRepair } from '@/lib/operations/container-repair/operation';
 import { deploy } from '@/lib/operations/deploy/operation';
 import { launchCommands } from '@/lib/operations/launch-commands/operation';
 import { licence } from '@/lib/operations/licence/operation';
@@ -67,6 +68,7 @@ export const operations = {
   'services-disable': services('disable'),
   'services-remove': services('remove'),
   'launch-commands': launchCommands,
+  'container-repair': containerRepair,
   'install-plugin': installPlugin,
   'revert-plugin': revertPlugin,
   upgrade,

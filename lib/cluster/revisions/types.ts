@@ -86,6 +86,8 @@ export interface DriftReport {
   items: DriftItem[];
   /** Why the comparison is incomplete. */
   problems: Text[];
+  /** The containers whose image is not the recorded one. */
+  images?: Finding[];
 }
 
 /** Preview of adopting drift. */

@@ -51,6 +51,7 @@ export const controls: Control[] = [
   ['Keep the current metadata', '保留当前元数据', 'keepMetadata'],
   ['Limit', '阈值', 'threshold'],
   ['Move', '迁移', 'run setup'],
+  ['Move data to the host', '将数据迁移到主机', 'run container-repair'],
   ['No longer needed', '不再需要', `${cluster}/streams/dismiss-lost`, /Subscribe/],
   ['No longer needed', '不再需要', `${cluster}/streams/dismiss-missing`],
   ['Node ports', '节点端口', 'nodePorts'],

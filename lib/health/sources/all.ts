@@ -2,6 +2,7 @@ import type { HealthFacts } from '../facts';
 import type { Source } from '../problem';
 import { alertProblems } from './alerts';
 import { backupSource } from './backups';
+import { containerSource } from './containers';
 import { compatibilitySource, configSource, hostSource, inspectionSource, serviceSource } from './findings';
 import { nodeSource } from './nodes';
 import { recordSource } from './records';
@@ -10,6 +11,7 @@ import { watchSource } from './watches';
 const SOURCES = [
   nodeSource,
   hostSource,
+  containerSource,
   configSource,
   backupSource,
   watchSource,

@@ -1,6 +1,7 @@
 import 'server-only';
 import { clusterFindings } from '@/lib/cluster/revisions/cluster-findings';
 import type { DriftItem } from '@/lib/cluster/revisions/types';
+import { changedImages } from '@/lib/operations/container-repair/report';
 import { db } from '@/lib/platform/db/client';
 import { overStates } from '@/lib/platform/db/upgrade-states';
 
@@ -32,7 +33,7 @@ export async function clusterAttention(clusterId: string): Promise<ClusterAttent
     ...(drift
       ? {
           drift: {
-            count: items.filter(({ ignored }) => !ignored).length,
+            count: items.filter(({ ignored }) => !ignored).length + changedImages(clusterId).length,
             checkedAt: drift.checkedAt.toISOString(),
           },
         }

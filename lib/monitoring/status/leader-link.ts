@@ -51,6 +51,8 @@ export class LeaderLink {
   private session: DdbSession | undefined;
   private site: Site | undefined;
   private closed = false;
+  /** How many it has opened. After a new one, the leader may run another version. */
+  sessions = 0;
 
   constructor(private readonly controllers: NodeArgs[]) {}
 
@@ -148,6 +150,7 @@ export class LeaderLink {
     this.hangUp();
     try {
       this.session = await opener(this.controllers)(leader, DISCOVER_MS);
+      this.sessions++;
       if (this.closed) this.session.close();
       const alias = leader.alias ?? known?.alias;
       this.site = { ...leader, ...(alias && { alias }) };

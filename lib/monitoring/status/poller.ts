@@ -156,7 +156,8 @@ export class ClusterPoller {
     if (inspection.source === 'none')
       void this.processes.round(this.cluster.nodes, this.cluster.nodeArgs, () => this.soon());
     if (this.status) this.hooks.confirmed(this.status);
-    if (inspection.source === 'leader' && inspection.leader) void this.askFacts(siteKey(inspection.leader));
+    if (inspection.source === 'leader' && inspection.leader)
+      void this.askFacts(`${siteKey(inspection.leader)} ${link.sessions}`);
   }
 
   private take(inspection: Inspection): void {

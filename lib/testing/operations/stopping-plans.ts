@@ -128,6 +128,7 @@ export const STOPPING_PLANS: Record<Kind, Planned> = {
   'services-disable': LATER,
   'services-remove': LATER,
   'launch-commands': LATER,
+  'container-repair': 'it has a plan only while data is inside a container, which its own tests set up',
   'install-plugin': LATER,
   'revert-plugin': LATER,
   upgrade: planned('upgrade', { method: 'own' }),

@@ -5,6 +5,7 @@ import type { ClusterSummary } from '@/lib/cluster/records/schemas';
 import { AppError } from '@/lib/core/errors';
 import { statusOf } from '@/lib/monitoring/status/status';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
+import { containerReport } from '@/lib/operations/container-repair/report';
 import { shownCluster } from '@/lib/operations/mask-secrets';
 import { Paging, pageList, pageOf } from '../paging';
 import { type ApiRoute, route } from '../route';
@@ -14,7 +15,15 @@ const Health = named(
   'Health',
   z.object({
     at: Time.describe('When Deck last confirmed this status.'),
-    healthy: z.boolean().describe('True if every node is running and the cluster has a leader controller.'),
+    healthy: z
+      .boolean()
+      .describe(
+        'True if every node is running, the cluster has a leader controller, and `critical` is absent.',
+      ),
+    critical: z
+      .array(Text)
+      .optional()
+      .describe('Present if data is inside a container, or a node runs in another project’s container.'),
     running: z.number().describe('The number of running nodes.'),
     unreachable: z
       .number()
@@ -37,7 +46,7 @@ const Cluster = named(
     ha: z.boolean().describe('High availability: the controllers form a Raft group.'),
     hosts: z.number(),
     nodes: z.number(),
-    version: z.string().optional(),
+    version: z.string().optional().describe('The version that runs, or else the recorded one.'),
     activeRun: z.string().optional().describe('The id of a run that is in progress.'),
     health: Health.nullable().describe(
       'Null if the cluster is not deployed yet, or if Deck has not polled its status yet.',
@@ -74,10 +83,14 @@ export type Status = z.infer<typeof Status>;
 
 function statusView({ at, leader, nodes, ...rest }: ClusterStatus): Status {
   const running = nodes.filter(({ health }) => health === 'running').length;
+  const critical = containerReport(rest.clusterId).findings.flatMap(({ severity, message }) =>
+    severity === 'error' ? [message] : [],
+  );
   return {
     ...rest,
     at: new Date(at).toISOString(),
-    healthy: running === nodes.length && leader !== null,
+    healthy: running === nodes.length && leader !== null && critical.length === 0,
+    ...(critical.length > 0 && { critical }),
     running,
     unreachable: nodes.filter(({ health }) => health === 'unreachable').length,
     total: nodes.length,
@@ -88,7 +101,13 @@ function statusView({ at, leader, nodes, ...rest }: ClusterStatus): Status {
 
 function withHealth<C extends ClusterSummary>(cluster: C): C & Pick<Cluster, 'health'> {
   const status = statusOf(cluster.id);
-  return { ...cluster, health: status ? statusView(status) : null };
+  // The recorded name also has the build, such as JIT.
+  const isRecorded = !status?.version || status.version === cluster.version?.split('_')[0];
+  return {
+    ...cluster,
+    ...(!isRecorded && { version: status?.version }),
+    health: status ? statusView(status) : null,
+  };
 }
 
 export async function currentStatus(clusterId: string): Promise<Status> {

@@ -7,7 +7,7 @@ import { db } from '@/lib/platform/db/client';
 import { numberCursor, Paging, pageOf, toPage } from '../paging';
 import { invalidField } from '../parse';
 import { type ApiRoute, route } from '../route';
-import { FileDiff, named, Text, Time } from '../schemas';
+import { FileDiff, Finding, named, Text, Time } from '../schemas';
 import { existingCluster } from './existing-cluster';
 
 const Document = z.object({
@@ -76,6 +76,7 @@ const Drift = z.object({
     }),
   ),
   problems: z.array(Text),
+  images: z.array(Finding).optional().describe('The containers whose image is not the recorded one.'),
 });
 
 async function revisionPage(clusterId: string, paging: Paging) {

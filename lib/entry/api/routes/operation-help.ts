@@ -93,6 +93,10 @@ export const operationHelp: Record<Kind, [summary: string, input?: string]> = {
     'Set start and stop commands',
     'Each entry of `nodes` replaces what is stored for that controller or agent. `accepted` takes the keys of the questions in the review’s `details`. The token needs the operator role on all clusters.',
   ],
+  'container-repair': [
+    'Move node data from inside containers to their hosts',
+    'Stops the affected nodes for the copy. A parameter whose path cannot be mounted gets a new path.',
+  ],
   upgrade: [
     'Upgrade DolphinDB',
     '`packageId` is an id from `/packages`. With the `method` `own`, Deck stops the cluster and replaces the binaries. `rolling` keeps the cluster running. `script-online` and `script-offline` use DolphinDB’s upgrade script.',

@@ -27,6 +27,7 @@ function stateOf({ deployed, health }: Cluster): Text {
   if (!health) return healthWords.unknown;
   if (health.healthy) return { en: 'healthy', zh: '正常' };
   if (health.running === 0 && health.unreachable > 0) return healthWords.unreachable;
+  if (health.critical && health.running > 0) return { en: 'critical', zh: '严重' };
   return health.running === 0 ? { en: 'down', zh: '不可用' } : { en: 'degraded', zh: '部分异常' };
 }
 
@@ -46,6 +47,9 @@ function printClusters(clusters: Cluster[], { out }: Context): void {
       return [name, stateOf(cluster), running, health?.leader ?? '-', version ?? '-', activeRun ?? '-'];
     }),
   ]);
+  for (const { name, health } of clusters)
+    for (const { en, zh } of health?.critical ?? [])
+      out.line({ en: `${name}: ${en} See the Health page.`, zh: `${name}：${zh}详见“健康状况”页。` });
 }
 
 function printNodes({ nodes, problems }: Status, { out }: Context): void {

@@ -11,6 +11,7 @@ import { AppError } from '@/lib/core/errors';
 import { singleton } from '@/lib/core/singleton';
 import type { Text } from '@/lib/core/text';
 import { ClusterSpec } from '@/lib/core/topology/spec';
+import { changedImages, checkContainers } from '@/lib/operations/container-repair/report';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { storedHeading } from '@/lib/runs/stored-plan';
@@ -46,12 +47,16 @@ export async function outsideEdits({
   if (!deployed) return { drift: [], unchecked: [] };
   const asked = new Date().toISOString();
   const { items, problems, checkedAt = '' } = await checkDrift(id);
+  await checkContainers(id);
   const busy = {
     en: 'A run is in progress, so the config files on the hosts were not read.',
     zh: '有任务正在执行，因此未读取主机上的配置文件。',
   };
   return {
-    drift: items.filter(({ ignored }) => !ignored).map(({ key, name }) => `${key}: ${name}`),
+    drift: [
+      ...items.filter(({ ignored }) => !ignored).map(({ key, name }) => `${key}: ${name}`),
+      ...changedImages(id).map(({ alias, seen }) => `${alias}: ${seen}`),
+    ],
     unchecked: checkedAt < asked ? [busy] : hideSecrets(problems),
   };
 }

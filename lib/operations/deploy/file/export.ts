@@ -11,6 +11,7 @@ import { parameter } from '@/lib/core/config/catalogue';
 import type { Text } from '@/lib/core/text';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { forNodes } from '@/lib/inventory/hosts/node-address';
+import { changedImages, containerReport } from '@/lib/operations/container-repair/report';
 import { db } from '@/lib/platform/db/client';
 import { outsideEdits } from './compare';
 import { exportedSpec } from './export-spec';
@@ -63,6 +64,12 @@ function hostsOf(spec: ClusterSpec, stored: Stored, withLogins: boolean): object
     return { ...host, hostKey: row.hostKey ?? undefined, ...(!dequal(ssh, {}) && { ssh }) };
   });
   return { ssh: withLogins && first ? loginOf(first, 1) : undefined, hosts };
+}
+
+/** Returns the image that all containers have, if it is not the recorded one. */
+function imageInUse({ id, package: pack }: Stored): string | undefined {
+  const [image, other] = containerReport(id).images;
+  return !other && image !== pack?.fileName && changedImages(id).length > 0 ? image : undefined;
 }
 
 function packageOf({ package: pack }: Stored): ClusterFile['package'] {
@@ -134,7 +141,7 @@ function settingNotes(spec: ClusterSpec): Text[] {
 }
 
 /** Returns what the running cluster has beyond its spec. */
-async function liveNotes(cluster: ClusterView): Promise<Text[]> {
+async function liveNotes(cluster: ClusterView, stored: Stored): Promise<Text[]> {
   if (!cluster.deployed) return [];
   const { installations } = await resolveCluster(cluster.id);
   const [{ drift, unchecked }, overrides] = await Promise.all([
@@ -142,10 +149,12 @@ async function liveNotes(cluster: ClusterView): Promise<Text[]> {
     readOverrides(installations.flatMap(nodesIn)),
   ]);
   const revision = await newestApplied(cluster.id);
+  const image = imageInUse(stored);
+  const lacking = drift.filter((entry) => !image || !entry.includes(`→ ${image}`));
   const partial = revision && !nextSpec(cluster.spec, revision.documents)?.complete;
   return [
     ...unchecked,
-    ...listing(drift, {
+    ...listing(lacking, {
       en: 'The file lacks these edits, which were made outside Deck',
       zh: '文件不包含以下在 Deck 之外所做的修改',
     }),
@@ -178,9 +187,11 @@ export async function exportCluster(
     ...cluster.spec,
     hosts: cluster.spec.hosts.map((host, at) => (rename ? { ...host, name: `P${at + 1}` } : host)),
   };
+  const live = await liveNotes(cluster, stored);
+  const image = imageInUse(stored);
   const file = ClusterFile.parse({
     name,
-    package: packageOf(stored),
+    package: image ? { image } : packageOf(stored),
     licence: stored.licence ? { sha256: stored.licence.sha256 } : undefined,
     adminPassword: { env: PASSWORD_VARIABLE },
     installDir: canBeOwn(installDir) ? InstallDir.safeParse(installDir).data : undefined,
@@ -205,7 +216,7 @@ export async function exportCluster(
           },
         ]),
     ...settingNotes(spec),
-    ...(await liveNotes(cluster)),
+    ...live,
   ];
   return { file, notes };
 }

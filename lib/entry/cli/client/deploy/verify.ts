@@ -38,7 +38,7 @@ function notRunning(name: string, status: Status | undefined, { out }: Context):
     seen:
       [
         ...down.map(({ alias, health }) => `${alias}: ${health}`),
-        ...(status?.problems ?? []).map((text) => out.t(text)),
+        ...[...(status?.critical ?? []), ...(status?.problems ?? [])].map((text) => out.t(text)),
       ].join('\n') || undefined,
     remedy: {
       en: `See "deck status ${quote(name)}". To start what is stopped, use "deck run start --cluster ${quote(name)} --wait".`,
