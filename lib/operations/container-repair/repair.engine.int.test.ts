@@ -86,7 +86,7 @@ describe.runIf(hasEngine())('a cluster whose directories were never mounted', ()
     await succeed(operate('start'), { clusterId });
     await appendRows('dfs://kept');
     await resumeRun({ runId, actor: admin });
-    expect((await ended(runId)).error).toBeNull();
+    expect(await ended(runId)).toMatchObject({ status: 'succeeded' });
     expect(await rowsIn('dfs://kept')).toBe(24);
     expect(await problems()).toEqual([]);
     expect(await statusWhileRunning()).toMatchObject({ healthy: true });
