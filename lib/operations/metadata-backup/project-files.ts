@@ -59,7 +59,8 @@ export async function lostProjectFiles(ctx: HostContext, items: ManifestItem[]):
 
 async function currentImage(ctx: HostContext, { dir, place }: RestoreBackupArgs): Promise<string> {
   const state = await inspectDirectory(ctx, dir);
-  if (state.kind === 'marked' && state.marker.package) return state.marker.package.fileName;
+  const known = state.kind === 'marked' ? state.marker.package : undefined;
+  if (known) return known.image ?? known.fileName;
   const cluster = await db().cluster.findUnique({ where: { id: ctx.clusterId }, select: { package: true } });
   if (cluster?.package) return cluster.package.fileName;
   throw new AppError('RESTORE-IMAGE', {

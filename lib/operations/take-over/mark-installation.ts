@@ -27,10 +27,14 @@ async function markerIn(ctx: HostContext, dir: string): Promise<Marker | undefin
 }
 
 /** A project's files may name another image than its containers run. */
-async function runningPrograms(ctx: HostContext, args: MarkArgs): Promise<string> {
+async function runningPrograms(
+  ctx: HostContext,
+  args: MarkArgs,
+): Promise<{ binarySha256: string; image?: string }> {
   const project = args.project ? await readProject(ctx, args.project) : undefined;
   const container = project?.services[args.node.start?.service ?? '']?.present;
-  return container?.imageId ?? (await programsOf(ctx, args)) ?? '';
+  if (container?.imageId) return { binarySha256: container.imageId, image: container.image };
+  return { binarySha256: (await programsOf(ctx, args)) ?? '' };
 }
 
 function otherVersion(alias: string, found: string, wanted: string): AppError {
@@ -61,7 +65,9 @@ export const markInstallation: Action<MarkArgs> = {
     const remote = await hostOf(ctx);
     const marker = await markerIn(remote, dir);
     if (marker?.cluster.id !== clusterId || marker.package?.version !== pkg.version) return 'needed';
-    return (await runningPrograms(remote, args)) === marker.package.binarySha256 ? 'done' : 'needed';
+    return (await runningPrograms(remote, args)).binarySha256 === marker.package.binarySha256
+      ? 'done'
+      : 'needed';
   },
   async apply(ctx, args) {
     const { dir, node, package: pkg } = args;
@@ -72,11 +78,11 @@ export const markInstallation: Action<MarkArgs> = {
     await run(remote, `mkdir -p ${quote(ownPathsOf(dir).staging)}`);
     const { fileName, version, variant } = pkg;
     const sha256 = before?.version === found ? before.sha256 : '';
-    const binarySha256 = await runningPrograms(remote, args);
+    const running = await runningPrograms(remote, args);
     await writeMarker(remote, dir, {
       cluster: { id: args.clusterId, name: args.clusterName },
-      package: { fileName, version, variant, sha256, binarySha256 },
+      package: { fileName, version, variant, sha256, ...running },
     });
-    ctx.log(`${args.project ?? programsName(args)}: ${fileName}, SHA-256 ${binarySha256}`);
+    ctx.log(`${args.project ?? programsName(args)}: ${fileName}, SHA-256 ${running.binarySha256}`);
   },
 };

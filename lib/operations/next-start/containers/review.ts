@@ -2,11 +2,15 @@
 import 'server-only';
 import { composeError } from '@/lib/cluster/installations/containers/project';
 import { about } from '@/lib/cluster/installations/launch/finding-subject';
+import { hostOf } from '@/lib/cluster/installations/remote';
+import { shell } from '@/lib/core/commands/quote';
 import { findingOf } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { isLaunched } from '@/lib/core/topology/roles';
+import { succeeds } from '@/lib/operations/on-host';
 import { planSteps } from '@/lib/runs/plan-schema';
+import { effectsOf } from '@/lib/runs/registry';
 import { backupTakenBy } from '../backup-config';
 import type { Scene } from '../scene';
 import { rewinds, type Subject } from '../subjects';
@@ -37,12 +41,25 @@ export async function ownerFindings({ sources }: Scene, container: NextContainer
   ];
 }
 
+/** True if the project has lost a file that the plan restores, and the plan stops no node of the container. */
+async function regainsProject(
+  { sources, plan }: Scene,
+  { node, project, running }: NextContainer,
+): Promise<boolean> {
+  const puts = planSteps(plan).flatMap((step) => effectsOf(step).puts);
+  if (running.length > 0 || !puts.some(({ path, from }) => from && path === `${project}/.env`)) return false;
+  const isLost = shell`[ ! -e ${project}/.env ] || [ ! -e ${project}/compose.yaml ]`;
+  return succeeds(await hostOf(sources.ctx, node.hostId), isLost);
+}
+
 export async function containerFindings(scene: Scene, subject: Subject): Promise<Finding[]> {
   const { sources, plan } = scene;
   const { node, purpose } = subject;
   const container = await nextContainer(sources, subject);
   if (!container) return [];
-  if (container.foreign) return [foreignFinding(container)];
+  // A take-over ends the old containers, and a restore brings lost files back. Each start is checked again.
+  if (container.foreign && plan.kind !== 'take-over') return [foreignFinding(container)];
+  if (container.error && (await regainsProject(scene, container))) return [];
   const usesMetadata = purpose === 'move' || rewinds(plan) || backupTakenBy(planSteps(plan)) !== undefined;
   const standing = insideFindings(container, usesMetadata);
   const isRunning = container.running.includes(node.alias);

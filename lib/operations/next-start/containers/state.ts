@@ -16,7 +16,7 @@ import { hostOf, linesOf, runCheck } from '@/lib/cluster/installations/remote';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { shell } from '@/lib/core/commands/quote';
-import { directoriesFor } from '@/lib/core/topology/mountable';
+import { directoriesFor, isMountable } from '@/lib/core/topology/mountable';
 import { isLaunched } from '@/lib/core/topology/roles';
 import type { PlanStep } from '@/lib/runs/plan';
 import { type Candidates, STORAGE_SETTINGS } from '../directories';
@@ -125,7 +125,11 @@ export function writtenWith(node: NodeArgs, settings: Record<string, string | un
     ['home', config],
     ['log', log],
   ] as const;
-  return [...own, ...named].map(([parameter, path]) => ({ alias, parameter, path }));
+  // DolphinDB's own projects set persistenceDir=/data/ddb for the controllers, which hold no stream tables.
+  const used = named.filter(
+    ([name, path]) => name !== 'persistenceDir' || !isLaunched(node) || isMountable(path),
+  );
+  return [...own, ...used].map(([parameter, path]) => ({ alias, parameter, path }));
 }
 
 /** Returns the directories that these nodes write to after these steps. */
