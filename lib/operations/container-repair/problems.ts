@@ -43,8 +43,8 @@ const inOtherProject = ({ node, foreign }: ContainerReport): Finding =>
     ...about(node),
     seen: foreign,
     remedy: {
-      en: `On ${node.address}, stop the listed container with “docker stop -t 300”. Then start the cluster in Deck. Rows that were written in the meantime stay with that container.`,
-      zh: `请在 ${node.address} 上用“docker stop -t 300”停止所列容器，然后在 Deck 中启动集群。在此期间写入的数据仍留在该容器一侧。`,
+      en: `On ${node.address}, stop the listed container with “docker stop -t 300”. Then start the cluster in Deck. Rows that were written in the meantime stay with that container. If you only renamed the project, undo that instead.`,
+      zh: `请在 ${node.address} 上用“docker stop -t 300”停止所列容器，然后在 Deck 中启动集群。在此期间写入的数据仍留在该容器一侧。如果只是修改了项目名称，请改回。`,
     },
   });
 

@@ -92,7 +92,7 @@ describe.runIf(hasEngine())('a cluster whose directories were never mounted', ()
     expect(await statusWhileRunning()).toMatchObject({ healthy: true });
     expect(await db().restartMark.count()).toBe(0);
     expect(await inProject('ls saved/*')).toBe('notes.txt');
-    expect(await onHost(0, `find ${moved} -name dolphindb`)).toBe('');
+    expect(await onHost(0, `find ${moved} -mindepth 1 -name dolphindb`)).toBe('');
     expect(await inProject('docker compose exec -T agent ls /data/CHUNKS')).toBe(
       await onHost(0, `ls ${moved}/CHUNKS`),
     );
