@@ -3,7 +3,7 @@ import { oneLine, quoteAll } from '@/lib/core/commands/quote';
 import { entriesOf, parseCfg } from '@/lib/core/config/cfg';
 import { outermost } from '@/lib/core/config/data-directories';
 import { expandForNode } from '@/lib/core/config/expand';
-import { directoriesFor, IMAGE_PROGRAMS, isMountable, mountablePath, whyUnmountable } from './mountable';
+import { directoriesFor, IMAGE_PROGRAMS, isMountable, whyUnmountable } from './mountable';
 import { installationDir, isWorker, nodesOn } from './nodes';
 import { type HostInstallations, installationsOf, SpecError } from './render';
 import { isStandalone } from './roles';
@@ -12,7 +12,7 @@ import type { ClusterSpec } from './spec';
 /** While this file exists, the container does not restart the agent but keeps running for its nodes. */
 export const heldAgent = (dir: string): string => `${dir}/.agent-held`;
 
-export { IMAGE_PROGRAMS, isMountable, mountablePath };
+export { IMAGE_PROGRAMS };
 
 /** Returns the paths of a container installation, which are the same on the host and in its containers. */
 export const containerPaths = (dir: string) => ({

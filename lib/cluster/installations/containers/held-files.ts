@@ -3,7 +3,7 @@ import 'server-only';
 import { posix } from 'node:path';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { outermost } from '@/lib/core/config/data-directories';
-import { IMAGE_PROGRAMS } from '@/lib/core/topology/compose';
+import { IMAGE_PROGRAMS } from '@/lib/core/topology/mountable';
 import type { HostContext } from '@/lib/runs/action';
 import { type CheckContext, linesOf, runCheck } from '../remote';
 import { isWithin } from '../sessions/identity';

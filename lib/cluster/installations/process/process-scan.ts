@@ -9,7 +9,7 @@ import {
   valueAfter,
 } from '@/lib/core/commands/processes';
 import { quote, quoteAll } from '@/lib/core/commands/quote';
-import { IMAGE_PROGRAMS } from '@/lib/core/topology/compose';
+import { IMAGE_PROGRAMS } from '@/lib/core/topology/mountable';
 import { isLaunched } from '@/lib/core/topology/roles';
 import { fileOf, pathsOf } from '../paths';
 import { isWithin } from '../sessions/identity';
