@@ -1,21 +1,35 @@
 // The rows of the hazard table.
+
 import { appendFileSync, cpSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { expect } from 'vitest';
+import type { ContainerSettings } from '@/lib/cluster/installations/containers/project';
 import { fileOf, pathsOf } from '@/lib/cluster/installations/paths';
 import { usualCommand } from '@/lib/cluster/installations/process/systemd-unit';
 import { controllersOf, dataHoldersOf } from '@/lib/cluster/records/layout';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { configFileOf } from '@/lib/core/topology/roles';
 import { homeOf, licenceUntil, put, scriptOf } from '@/lib/testing/local-cluster';
+import type { LocalDocker } from './local-docker';
 
-export function toolsFor(cluster) {
-  const [keeper] = controllersOf(cluster);
-  const [holder] = dataHoldersOf(cluster);
+type Override = (next: ContainerSettings) => Partial<ContainerSettings>;
+type Hazard = [
+  name: string,
+  rule: RegExp | undefined,
+  plant: (tools: ReturnType<typeof toolsFor>) => unknown,
+  silent?: Record<string, string | undefined>,
+  firmnessIn?: (kind: string) => object,
+];
+
+export function toolsFor(cluster: ResolvedCluster & { docker: LocalDocker }) {
+  const [keeper] = controllersOf(cluster) as [NodeArgs];
+  const [holder] = dataHoldersOf(cluster) as [NodeArgs];
   const own = fileOf(keeper, configFileOf(keeper));
   return {
     keeper,
     docker: cluster.docker,
     // An image that the host lacks keeps the review from trying the settings in a real container.
-    override(change) {
+    override(change: Override) {
       for (const { next, present } of Object.values(cluster.docker.services)) {
         Object.assign(next, { imageId: undefined }, change(next));
         present.isOutdated = true;
@@ -23,8 +37,8 @@ export function toolsFor(cluster) {
     },
     storage: `${homeOf(holder)}/storage`,
     disk: `${holder.dir}/disk`,
-    edit: (change) => put(own, change(readFileSync(own, 'utf8'))),
-    set: (line) =>
+    edit: (change: (text: string) => string) => put(own, change(readFileSync(own, 'utf8'))),
+    set: (line: string) =>
       appendFileSync(
         fileOf(keeper, configFileOf(holder)),
         `${holder === keeper ? '' : `${holder.alias}.`}${line}\n`,
@@ -32,7 +46,7 @@ export function toolsFor(cluster) {
   };
 }
 
-export const copy = (from, to) => cpSync(from, to, { recursive: true });
+export const copy = (from: string, to: string) => cpSync(from, to, { recursive: true });
 const RESTORED = { restore: 'the backup repairs it', 'upgrade-rollback': 'the backup repairs it' };
 const REPLACED = {
   containers: 'the executable is in the image',
@@ -43,7 +57,7 @@ const REPLACED = {
 const MISSING = /START-DATA-MISSING|RESTORE-STORAGE-MOVED/;
 
 /** Each hazard with its finding, and the operations and layouts that must stay silent, with the reason. */
-export const HAZARDS = [
+export const HAZARDS: Hazard[] = [
   ['nothing', undefined, () => {}],
   [
     'the same data through a link',
@@ -130,9 +144,11 @@ export const HAZARDS = [
   ],
 ];
 
-const mounting = (mount) => (next) => ({
-  mounts: [...next.mounts, { type: 'bind', readOnly: false, ...mount }],
-});
+const mounting =
+  (mount: { source: string; target: string; readOnly?: boolean }): Override =>
+  (next) => ({
+    mounts: [...next.mounts, { type: 'bind', readOnly: false, ...mount }],
+  });
 const KEEPS = {
   'rolling-restart': 'restarted one by one, the nodes keep their container',
   configure: 'restarted one by one, the nodes keep their container',
@@ -140,7 +156,7 @@ const KEEPS = {
 const NEW_IMAGE = { ...REPLACED, containers: undefined };
 
 /** The same for containers alone. A hazard that only warns has its firmness last. */
-export const CONTAINER_HAZARDS = [
+export const CONTAINER_HAZARDS: Hazard[] = [
   ['a harmless override', undefined, ({ override }) => override(() => ({ environment: { MINE: '1' } }))],
   ['a Compose error', /CONTAINER-COMPOSE/, ({ docker }) => Object.assign(docker, { error: 'mem_limt' })],
   [

@@ -8,11 +8,11 @@ import { CHECK_MS } from './remote';
 const PULL_MS = 30 * 60_000;
 
 /** In Compose's output, a service's command comes before its image. */
-const FIRST_IMAGE = '/^    "/ {own = 0} /-mode/ {own = 1} own && /^      "image":/ && !seen++ {print $4}';
+const FIRST_IMAGE = '/ -mode( |$)/ {own = 1} own && $1 == "image:" && !seen++ {print $2}';
 
 /** Returns the name of the image that Compose gives a project's nodes, as a word of a shell script. */
 const imageOf = (project: string) =>
-  `"$({ cd ${quote(project)} && docker compose config --format json; } 2>/dev/null | awk -F '"' '${FIRST_IMAGE}')"`;
+  `"$({ cd ${quote(project)} && docker compose config; } 2>/dev/null | awk '${FIRST_IMAGE}')"`;
 
 const idOf = (image: string) => `docker image inspect -f '{{.Id}}' ${image} 2>/dev/null | sed 's/^sha256://'`;
 

@@ -12,8 +12,6 @@ import type { ClusterSpec } from './spec';
 /** While this file exists, the container does not restart the agent but keeps running for its nodes. */
 export const heldAgent = (dir: string): string => `${dir}/.agent-held`;
 
-export { IMAGE_PROGRAMS };
-
 /** Returns the paths of a container installation, which are the same on the host and in its containers. */
 export const containerPaths = (dir: string) => ({
   programs: dir,

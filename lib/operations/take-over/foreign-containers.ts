@@ -3,7 +3,7 @@ import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import { canBeOwn } from '@/lib/cluster/records/layout';
 import type { ServerProcess } from '@/lib/core/commands/processes';
 import { quote } from '@/lib/core/commands/quote';
-import { IMAGE_PROGRAMS } from '@/lib/core/topology/compose';
+import { IMAGE_PROGRAMS } from '@/lib/core/topology/mountable';
 
 /** The licence path in DolphinDB's images. */
 export const IMAGE_LICENCE = `${IMAGE_PROGRAMS}/dolphindb.lic`;

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { occupied } from '@/lib/cluster/installations/claim';
+import { NOT_IN_CONTAINER } from '@/lib/cluster/installations/containers/held-files';
 import { hostPathOf } from '@/lib/cluster/installations/containers/mounts';
 import { ownPathsOf } from '@/lib/cluster/installations/paths';
 import { isRole, type ScannedProcess } from '@/lib/cluster/installations/process/process-scan';
@@ -219,7 +220,7 @@ export const copyContainers = hostAction<CopyContainersArgs>({
       if (source === copy.to || (source && done.has(`${source} ${copy.to}`))) continue;
       const { exitCode, stderr } = await ctx.conn.exec(copying(copy), { ...options, check: false });
       // A node may not have written to every directory.
-      if (exitCode !== 0 && !/could not find the file/i.test(stderr))
+      if (exitCode !== 0 && !NOT_IN_CONTAINER.test(stderr))
         throw copyFailed(ctx.conn.address, copy.to, stderr);
       if (source) done.add(`${source} ${copy.to}`);
       const from = copy.container.slice(0, 12);

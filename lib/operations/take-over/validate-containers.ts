@@ -2,7 +2,7 @@ import { entriesIn, removeEntry } from '@/lib/core/config/edit';
 import { siteOf } from '@/lib/core/config/site';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import { isMountable } from '@/lib/core/topology/compose';
+import { isMountable } from '@/lib/core/topology/mountable';
 import type { FoundCluster, NamedInstallation } from './clusters';
 import { projectFindings, spareSites } from './container-files';
 import { misfits } from './paths';

@@ -1,5 +1,7 @@
 // Reads what `docker compose config` and `docker inspect` print. Pure.
+
 import { posix } from 'node:path';
+import { parseDocument } from 'yaml';
 import { z } from 'zod';
 import type { Mount } from './mounts';
 
@@ -41,7 +43,7 @@ const Config = z.object({
     z.string(),
     z.object({
       image: z.string().default(''),
-      environment: z.record(z.string(), z.string().nullable()).nullish(),
+      environment: z.record(z.string(), z.coerce.string().nullable()).nullish(),
       entrypoint: Words,
       command: Words,
       tmpfs: Words,
@@ -68,13 +70,21 @@ const inMemory = (option: string): Mount => ({
   readOnly: false,
 });
 
+/**
+ * Reads the YAML of `docker compose config`, whose JSON differs between versions. Compose doubles every `$`. Returns
+ * undefined instead of a syntax error, which would quote secrets.
+ */
+export function composeYaml(text: string): unknown {
+  const document = parseDocument(text.replaceAll('$$', '$'));
+  return document.errors.length > 0 ? undefined : document.toJS();
+}
+
 /** `volumes` has the directories of the host's volumes by name. */
 export function parseConfig(
-  json: string,
+  text: string,
   volumes: Map<string, string>,
 ): { name: string; services: Record<string, ContainerSettings> } {
-  // Compose prints a file that it can read again, so it doubles every `$`.
-  const config = Config.parse(JSON.parse(json.replaceAll('$$', '$')));
+  const config = Config.parse(composeYaml(text));
   const placeOf = (type: string, source: string): Pick<Mount, 'type' | 'source'> => {
     if (type === 'bind') return { type, source: Path.parse(source) };
     if (type !== 'volume') return { type: 'tmpfs', source: '' };

@@ -3,6 +3,7 @@ import 'server-only';
 import { posix } from 'node:path';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { outermost } from '@/lib/core/config/data-directories';
+import { AppError } from '@/lib/core/errors';
 import { IMAGE_PROGRAMS } from '@/lib/core/topology/mountable';
 import type { HostContext } from '@/lib/runs/action';
 import { type CheckContext, linesOf, runCheck } from '../remote';
@@ -77,6 +78,26 @@ export async function heldBytes(ctx: CheckContext, container: Container): Promis
   ].join('\n');
   const sizes = linesOf(await runCheck(ctx, command, `measure the files in ${container.name}`, LIST_MS));
   return sizes.reduce((sum, line) => sum + (Number.parseInt(line, 10) || 0), 0);
+}
+
+/** What `docker cp` says of a missing path. Docker 20.10 uses the second form. */
+export const NOT_IN_CONTAINER = /could not find the file|no such container:path/i;
+
+/** Returns whether a container has a path. Throws CONTAINER-UNREADABLE if Docker cannot copy from it. */
+export async function existsIn(ctx: CheckContext, { id, name }: Container, path: string): Promise<boolean> {
+  const command = shell`{ docker cp ${`${id}:${path}`} - | head -c 1 | wc -c; } 2>&1`;
+  const said = await runCheck(ctx, command, `look into ${name}`, DOCKER_MS);
+  if (/^ *1$/m.test(said)) return true;
+  if (NOT_IN_CONTAINER.test(said)) return false;
+  throw new AppError('CONTAINER-UNREADABLE', {
+    en: `Docker on ${ctx.conn.address} cannot copy ${path} out of the container ${name}.`,
+    zh: `${ctx.conn.address} 上的 Docker 无法从容器 ${name} 中复制 ${path}。`,
+    seen: said.replace(/^ *0$/m, '').trim(),
+    remedy: {
+      en: 'Make “docker cp” work for that container, for example by mounting a missing disk. Do not remove the container.',
+      zh: '请先让“docker cp”能读取该容器（例如挂载缺失的磁盘），不要删除该容器。',
+    },
+  });
 }
 
 /** Copies a file or directory out of a container, with its owners and times. `to` appears complete or not at all, and must not exist. */

@@ -42,16 +42,16 @@ const projectCommand = (dir: string, image?: string): string => String.raw`
 ${image ? `export IMAGE=${quote(image)}` : ''}
 d=${quote(dir)}; compose() { (cd "$d" && docker compose "$@"); }
 echo '#error'; v=$(docker volume ls --format '{{.Name}} {{.Mountpoint}}' 2>&1) || { printf '%s\n' "$v"; exit 0; }
-c=$(compose config --format json 2>/dev/null) || { c=; compose config -q 2>&1; }
+c=$(compose config 2>/dev/null) || { c=; compose config -q 2>&1; }
 printf '#volumes\n%s\n#config\n%s\n#images\n' "$v" "$c"
-value() { printf '%s\n' "$c" | sed -n "s/^$1: \"\([^\"]*\)\",*$/\1/p" | sort -u; }
+value() { printf '%s\n' "$c" | sed -n "s/^$1: [\"']*\([^\"' ]*\)[\"']*$/\1/p" | sort -u; }
 {
-for i in $(value '      "image"'); do echo "$i $(docker image inspect -f '{{.Id}}' -- "$i")"; done
-if [ "$c" ]; then ids=$(${ps(`project="$(value '  "name"')"`)}); else ids=$(${ps('project.working_dir="$d"')}); fi
+for i in $(value ' *image'); do echo "$i $(docker image inspect -f '{{.Id}}' -- "$i")"; done
+if [ "$c" ]; then ids=$(${ps(`project="$(value name)"`)}); else ids=$(${ps('project.working_dir="$d"')}); fi
 [ "$ids" ] || exit 0
 echo '#containers'; docker container inspect $ids
 echo '#hashes'; compose config --hash '*'
-case $c in *'"environment"'*) printf '%s\n' "$c" | compose -f - config --hash '*' ;; esac
+case $c in *environment:*) printf '%s\n' "$c" | compose -f - config --hash '*' ;; esac
 } 2>/dev/null; true`;
 
 /** Reads the output of `projectCommand`. Pure. */

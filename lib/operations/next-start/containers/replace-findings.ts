@@ -1,13 +1,12 @@
 // Says what changes, and what would be lost, when a container is replaced.
 import 'server-only';
 import { dequal } from 'dequal';
-import { heldBytes, savedDirOf } from '@/lib/cluster/installations/containers/held-files';
+import { existsIn, heldBytes, savedDirOf } from '@/lib/cluster/installations/containers/held-files';
 import { isLasting } from '@/lib/cluster/installations/containers/mounts';
-import { composeError, DOCKER_MS } from '@/lib/cluster/installations/containers/project';
+import { composeError } from '@/lib/cluster/installations/containers/project';
+import { trySettings } from '@/lib/cluster/installations/containers/try-settings';
 import { about } from '@/lib/cluster/installations/launch/finding-subject';
-import { pathsOf } from '@/lib/cluster/installations/paths';
-import { hostOf, runCheck } from '@/lib/cluster/installations/remote';
-import { shell } from '@/lib/core/commands/quote';
+import { hostOf } from '@/lib/cluster/installations/remote';
 import { findingOf } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { formatBytes } from '@/lib/core/format/units';
@@ -86,22 +85,13 @@ export function settingsFindings({ node, present, next, project }: NextContainer
   ];
 }
 
-/** Compose accepts settings that Docker then refuses, such as more CPUs than the host has. A throwaway container shows them. */
 export async function tryOut(sources: Sources, container: NextContainer): Promise<Finding[]> {
   const { node, present, next, absent, project, service } = container;
   if (!present?.isOutdated || !next?.imageId) return [];
   // Compose may create a missing source, which a review must not do.
   if (absent.some((path) => !sources.ctx.runId || present.mounts.some(({ source }) => source === path)))
     return [];
-  const { data } = pathsOf(node);
-  const test = shell`ls ./dolphindb >/dev/null && { [ -w ${data} ] || { echo "cannot write to" ${data}; false; }; } && { [ -w . ] || [ ! -f ${node.dir}/dolphindb.lic ] || { echo "cannot link the licence in $PWD"; false; }; }`;
-  const command = shell`cd ${project} && o=$(docker compose run --rm --no-deps -T --entrypoint sh ${service} -c ${test} 2>&1 </dev/null) || printf 'exit %s: %s' $? "$o"`;
-  const said = await runCheck(
-    await hostOf(sources.ctx, node.hostId),
-    command,
-    `try the settings of ${service}`,
-    DOCKER_MS,
-  );
+  const said = await trySettings(await hostOf(sources.ctx, node.hostId), project, service, node.dir);
   return said
     ? [{ ...findingOf(composeError(node.address, project, said)), ...about(node), accept: 'word' }]
     : [];
@@ -113,6 +103,8 @@ export async function fileFindings(sources: Sources, container: NextContainer): 
   const held = isEmptied ? [] : await heldIn(sources, container);
   if (!present || held.length === 0) return [];
   const remote = await hostOf(sources.ctx, node.hostId);
+  // If Docker cannot copy from the container, that must show before the stop.
+  await existsIn(remote, present, held[0] ?? '');
   const bytes = await heldBytes(remote, present);
   const saved = savedDirOf(node.dir, present);
   return [

@@ -1,6 +1,6 @@
 // The container of a controller, or of an agent and its nodes, as Docker reports it.
 import 'server-only';
-import { heldFiles } from '@/lib/cluster/installations/containers/held-files';
+import { existsIn, heldFiles } from '@/lib/cluster/installations/containers/held-files';
 import { hostPathOf, type Mount } from '@/lib/cluster/installations/containers/mounts';
 import {
   type Container,
@@ -154,14 +154,8 @@ export async function dataInside(sources: Sources, state: ContainerState): Promi
   const held = all.length > 0 ? await heldIn(sources, state) : [];
   const found: Written[] = [];
   for (const each of new Map(all.map((dir) => [JSON.stringify(dir), dir])).values()) {
-    const exists = async (): Promise<boolean> => {
-      const command = shell`docker cp ${`${present.id}:${each.path}`} - 2>/dev/null | head -c 1 | wc -c`;
-      return (
-        Number(
-          await runCheck(await hostOf(sources.ctx, state.node.hostId), command, 'look into the container'),
-        ) > 0
-      );
-    };
+    const exists = async (): Promise<boolean> =>
+      existsIn(await hostOf(sources.ctx, state.node.hostId), present, each.path);
     if (
       held.some((path) => isWithin(path, each.path)) ||
       (held.some((path) => isWithin(each.path, path)) && (await exists()))

@@ -3,7 +3,7 @@ import { shell } from '@/lib/core/commands/quote';
 import type { Finding } from '@/lib/core/finding';
 import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/make-finding';
-import { isMountable } from '@/lib/core/topology/compose';
+import { isMountable } from '@/lib/core/topology/mountable';
 import { type FoundCluster, imageOf, type NamedInstallation, type SeenHost } from '../clusters';
 import { configuredPaths } from '../recreation-spec';
 import { isCarried } from './mounts';

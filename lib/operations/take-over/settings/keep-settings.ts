@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { readProject } from '@/lib/cluster/installations/containers/project';
+import { trySettings } from '@/lib/cluster/installations/containers/try-settings';
 import { briefly, hostAction } from '@/lib/cluster/installations/remote';
 import { shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
@@ -47,7 +48,9 @@ export const keepSettings = hostAction<KeepSettingsArgs>({
     const file = fileOf(args);
     // The user may have corrected the file before resuming.
     if (!(await succeeds(ctx, shell`[ -e ${file} ]`))) await write(ctx, args);
-    const { error } = await readProject(ctx, args.project);
+    let { error } = await readProject(ctx, args.project);
+    for (const service of Object.keys(args.services))
+      error ||= await trySettings(ctx, args.project, service, args.project);
     if (!error) return;
     throw new AppError('TAKE-OVERRIDE', {
       en: `Docker Compose on ${ctx.conn.address} rejects the settings that Deck kept in ${file}. The old containers are still running.`,

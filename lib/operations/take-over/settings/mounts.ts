@@ -2,7 +2,8 @@
 import { posix } from 'node:path';
 import { hostPathOf, isLasting, type Mount } from '@/lib/cluster/installations/containers/mounts';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
-import { containerPaths, IMAGE_PROGRAMS } from '@/lib/core/topology/compose';
+import { containerPaths } from '@/lib/core/topology/compose';
+import { IMAGE_PROGRAMS } from '@/lib/core/topology/mountable';
 import { IMAGE_LICENCE } from '../foreign-containers';
 import { type Fields, fieldsOf, listOf, type OldContainer } from './read';
 

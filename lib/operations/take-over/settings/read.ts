@@ -1,7 +1,12 @@
 // Asks Docker about a container that a take-over replaces.
+
 import { posix } from 'node:path';
 import { z } from 'zod';
-import { type Container, parseContainers } from '@/lib/cluster/installations/containers/docker-output';
+import {
+  type Container,
+  composeYaml,
+  parseContainers,
+} from '@/lib/cluster/installations/containers/docker-output';
 import { DOCKER_MS } from '@/lib/cluster/installations/containers/project';
 import { type CheckContext, runCheck } from '@/lib/cluster/installations/remote';
 import { shell } from '@/lib/core/commands/quote';
@@ -46,7 +51,7 @@ function configCommand({ labels }: Container): string {
     ...files('-f', labels['project.config_files']),
     ...files('--env-file', labels['project.environment_file']),
   ];
-  return shell`docker compose ${options} config --format json`;
+  return shell`docker compose ${options} config`;
 }
 
 export const readContainers = async (ctx: CheckContext, ids: string[]): Promise<Container[]> =>
@@ -76,6 +81,6 @@ export async function readOldContainer(ctx: CheckContext, id: string): Promise<O
     mountDetails: listOf(inspected.Mounts).map(fieldsOf),
     imageConfig: fieldsOf(jsonIn(image)),
     isRetagged: named.trim() !== inspected.Image,
-    project: fieldsOf(jsonIn(project.replaceAll('$$', '$'))),
+    project: fieldsOf(composeYaml(project)),
   };
 }

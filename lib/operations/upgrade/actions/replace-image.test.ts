@@ -1,7 +1,7 @@
 import { chmodSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { parse } from 'yaml';
+import { parse, stringify } from 'yaml';
 import { containerPaths, dataMount } from '@/lib/core/topology/compose';
 import { mergedProject, writeProject } from '@/lib/operations/deploy/write-project';
 import { localContext } from '@/lib/testing/local-host';
@@ -15,7 +15,7 @@ const text = (name: string) => readFileSync(join(dir, name), 'utf8');
 const record = () => JSON.parse(text('.deck.json')).package;
 
 const command = ['-mode', 'agent', '-home', `${dir}/data`];
-const config = JSON.stringify({ name: 'demo', services: { agent: { command, image: '$IMAGE' } } }, null, 2);
+const config = stringify({ name: 'demo', services: { agent: { command, image: '$IMAGE' } } });
 
 /** A minimal fake Docker without containers. Its images are the files in a folder. */
 const docker = `#!/bin/sh
