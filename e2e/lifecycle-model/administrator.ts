@@ -19,6 +19,8 @@ export interface Task {
   rewinds?: boolean;
   /** Its routine confirmation names the loss of everything after this row. */
   losesAfter?: number;
+  /** Further questions that it rightly asks on a sound cluster. */
+  asks?: RegExp[];
   /** Returns the task that takes back an unfinished run. */
   revert?(): Promise<Task>;
 }
@@ -75,7 +77,8 @@ export class Administrator<H extends Hosts = Hosts> {
       ? { kind: 'resume', input: { runId: resumes } }
       : { kind: task.kind, input: { clusterId, ...task.input } };
     // This question promises a copy, so confirming it gives up no file.
-    const outcome = await ask(intent, interruption, model.files.length > 0 ? [/^CONTAINER-FILES$/] : []);
+    const aboutFiles = model.files.length > 0 ? [/^CONTAINER-FILES$/] : [];
+    const outcome = await ask(intent, interruption, [...aboutFiles, ...(task.asks ?? [])]);
     const { status, detail, cutIn } = outcome;
     const how = cutIn
       ? `${interruption?.when} a step of ${cutIn}`

@@ -32,7 +32,7 @@ const LIVES: { steps: Step[]; hazards: Hazard[] }[] = [
       'a missing data disk',
     ],
   },
-  { steps: ['addDisk', 'downAndUp', 'restore'], hazards: ['an anonymous volume that hides the metadata'] },
+  { steps: ['restore', 'addDisk', 'downAndUp'], hazards: ['an anonymous volume that hides the metadata'] },
   {
     steps: ['rollingRestart', 'reboot'],
     hazards: ['a newer image in .env', 'a reboot without the data disk'],

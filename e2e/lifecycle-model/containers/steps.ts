@@ -26,6 +26,11 @@ async function complete(admin: Admin, ...[task, options]: Parameters<Admin['carr
   expect(await admin.carryOut(task, options), `${task.name ?? task.kind} was completed`).toBe(true);
 }
 
+/** If all data nodes share a container, even a rolling restart must stop them together to replace it. */
+function replacing({ hosts }: Admin, task: Task): Task {
+  return hosts.ofRoles('agent').length === 1 ? { ...task, asks: [/^OPERATE-LAST-REPLICA$/] } : task;
+}
+
 /** Files in a container that the administrator removes are not Deck's loss. */
 async function docker({ hosts, model }: Admin, command: string): Promise<void> {
   const line = `docker ${command}`;
@@ -78,7 +83,7 @@ export const steps = {
     await writeFiles(admin);
     await editHarmlessly(admin);
     const aliases = admin.hosts.nodes.map(({ alias }) => alias);
-    await complete(admin, { kind: 'rolling-restart', input: { aliases } });
+    await complete(admin, replacing(admin, { kind: 'rolling-restart', input: { aliases } }));
   },
   async down(admin) {
     await docker(admin, 'compose down');
@@ -103,7 +108,8 @@ export const steps = {
     await writeFiles(admin);
     await everywhere(`mkdir -p ${SECOND_DISK}`);
     const first = hosts.volumeOf({ ...hosts.dataNodes()[0]!, alias: '<ALIAS>' });
-    await complete(admin, await configuring(admin, 'volumes', `${first},${SECOND_DISK}/<ALIAS>`));
+    const task = await configuring(admin, 'volumes', `${first},${SECOND_DISK}/<ALIAS>`);
+    await complete(admin, replacing(admin, task));
     await clients.create('later', 'OLAP');
     const chunks = await everywhere(`find ${SECOND_DISK} -type f -path '*/later/*'`);
     expect(chunks.join(''), "new chunks on the host's second disk").not.toBe('');
