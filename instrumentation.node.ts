@@ -23,7 +23,6 @@ import { clearPartialUploads } from '@/lib/inventory/packages/receive';
 import { startStatus } from '@/lib/monitoring/status/manager';
 import { onStatusChange, statusOf, statusSummaries } from '@/lib/monitoring/status/status';
 import { startStreams } from '@/lib/monitoring/streams/job';
-import { startDataLocationJob } from '@/lib/operations/next-start/learn';
 import { startReplicaJob } from '@/lib/operations/replicas/health/job';
 import { wireSources } from '@/lib/operations/sources';
 import { startAuditIndex } from '@/lib/platform/audit/search-index';
@@ -84,7 +83,6 @@ async function initialize(): Promise<void> {
   await startAlerts({ clusterIds, statusOf, onStatusChange });
   startDatabaseWatch();
   startConfigurationJob();
-  startDataLocationJob();
   startCompatibilityJob();
   startReplicaJob(() => statusSummaries().flatMap(({ clusterId, leader }) => (leader ? [clusterId] : [])));
   startProtection();

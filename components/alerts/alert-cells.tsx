@@ -32,7 +32,11 @@ const backups: Text = { en: 'Backups', zh: '备份' };
 const runs: Text = { en: 'Runs', zh: '任务' };
 const connections: Text = { en: 'Connections', zh: '连接' };
 const streams: Text = { en: 'Streams', zh: '流数据' };
+const health: Text = { en: 'Health', zh: '健康' };
 const pages: Partial<Record<AlertRow['rule'], Text>> = {
+  'start-at-risk': health,
+  'directory-unwritable': health,
+  'peer-unreachable': health,
   'login-rejected': connections,
   'certificate-changed': connections,
   'backup-missing': backups,

@@ -1,6 +1,6 @@
 // What the seeds of packages and of containers share.
 import { expect } from 'vitest';
-import { learnCluster } from '@/lib/operations/next-start/learn';
+import { learnCluster } from '@/lib/testing/learn-cluster';
 import type { Administrator } from './administrator';
 
 export const ROUNDS = Number(process.env.LIFECYCLE_ROUNDS ?? 1);

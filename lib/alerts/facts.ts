@@ -4,6 +4,7 @@ import type { DriftItem } from '@/lib/cluster/revisions/types';
 import { missingWork } from '@/lib/cluster/workloads/missing';
 import { forNodes } from '@/lib/inventory/hosts/node-address';
 import { HostFacts } from '@/lib/inventory/hosts/probe/facts-schema';
+import { probeResults } from '@/lib/monitoring/probes/results';
 import { streamsOf } from '@/lib/monitoring/streams/store';
 import { scheduleState } from '@/lib/operations/metadata-backup/schedule-state';
 import { storedReplicaReport } from '@/lib/operations/replicas/health/check';
@@ -46,6 +47,7 @@ export async function readFacts(clusterId: string, now: number): Promise<Facts |
     protection: await protectionOf(clusterId, now),
     replicas: await storedReplicaReport(clusterId),
     streams: await streamsOf(clusterId),
+    probes: probeResults(clusterId),
     missingWork: await missingWork(clusterId),
     ...(failedJobs && { failedJobs }),
     ...(logHits && { logHits }),

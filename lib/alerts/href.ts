@@ -1,4 +1,5 @@
 import { lineHead } from '@/lib/monitoring/logs/format';
+import { probeOf } from '@/lib/monitoring/probes/results';
 import type { AlertRow } from './view';
 
 type Linked = Pick<AlertRow, 'rule' | 'subject' | 'seen' | 'hostId'> & { cluster: { id: string } | null };
@@ -18,6 +19,7 @@ export function subjectHref(alert: Linked): string | undefined {
   if (rule === 'login-rejected' || rule === 'certificate-changed') return '/connections';
   if (rule === 'deck-job-failing') return '/settings/health';
   if (rule === 'channel-failing') return '/alerts/channels';
+  if (cluster && probeOf(rule)) return `/clusters/${cluster.id}/health`;
   if (hostId) return `/hosts/${hostId}`;
   if (!cluster) return undefined;
   if (rule === 'config-drift') return `/clusters/${cluster.id}/config/controller`;

@@ -4,6 +4,7 @@ import { connectionKinds } from './kinds-connections';
 import { deckKinds } from './kinds-deck';
 import { offsiteKinds } from './kinds-offsite';
 import { protectionKinds } from './kinds-protection';
+import { readinessKinds } from './kinds-readiness';
 import { streamKinds } from './kinds-streams';
 import type { AlertKind, Rule } from './types';
 
@@ -266,6 +267,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   },
   ...streamKinds,
   ...connectionKinds,
+  ...readinessKinds,
   ...protectionKinds,
   ...offsiteKinds,
   ...deckKinds,

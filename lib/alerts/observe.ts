@@ -18,6 +18,7 @@ import { observeJobs, observeMissedJobs } from './observe-jobs';
 import { observeLogLines } from './observe-log-lines';
 import { observeDisk, observeDown, observeHosts, observeMemory, observeRestarts } from './observe-nodes';
 import { observeOffsite } from './observe-offsite';
+import { isProbed, observeProbe } from './observe-probes';
 import { observeProtection } from './observe-protection';
 import { observeReplicationLag, observeReplicationStop } from './observe-replication';
 import { observeDamage, observeRehearsal, observeRowLoss, observeUnverified } from './observe-restore-points';
@@ -39,6 +40,9 @@ const observers: Record<AlertKind, (scene: Scene, rule: Rule) => Iterable<Observ
   'no-leader': observeLeader,
   'quorum-lost': observeQuorumLost,
   'quorum-at-risk': observeQuorumRisk,
+  'start-at-risk': observeProbe,
+  'directory-unwritable': observeProbe,
+  'peer-unreachable': observeProbe,
   'memory-high': observeMemory,
   'disk-low': observeDisk,
   'replica-damaged': ({ facts }) => observeReplicas(facts.replicas),
@@ -124,7 +128,10 @@ export function observeGone(scene: Scene, open: { kind: AlertKind; subject: stri
   const present = new Set(status.nodes.flatMap(({ alias, host }) => [alias, host]));
   return open
     .filter(
-      ({ kind, subject }) => isEvent(kind, scene.facts) || (isNamed(kind, subject) && !present.has(subject)),
+      ({ kind, subject }) =>
+        isEvent(kind, scene.facts) ||
+        isProbed(kind, subject, scene.facts) ||
+        (isNamed(kind, subject) && !present.has(subject)),
     )
     .map(({ kind, subject }) => ({
       kind,

@@ -1,6 +1,7 @@
 import type { ConnectionProblem } from '@/lib/cluster/records/connection-problems';
 import type { MissingWork } from '@/lib/cluster/workloads/missing';
 import type { Text } from '@/lib/core/text';
+import type { ProbeResults } from '@/lib/monitoring/probes/results';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
 import type { ClusterStreams } from '@/lib/monitoring/streams/state';
 import type { ScheduleState } from '@/lib/operations/metadata-backup/types';
@@ -19,6 +20,9 @@ export const alertKinds = [
   'no-leader',
   'quorum-lost',
   'quorum-at-risk',
+  'start-at-risk',
+  'directory-unwritable',
+  'peer-unreachable',
   'memory-high',
   'disk-low',
   'replica-damaged',
@@ -122,6 +126,8 @@ export interface Facts {
   failedJobs?: FailedJob[];
   /** The live state, which is newer than the other facts. */
   streams?: ClusterStreams;
+  /** Live as well. */
+  probes?: ProbeResults;
   missingWork?: MissingWork[];
   /** Absent while a run is under way. */
   lastRun?: EndedRun;
@@ -161,6 +167,8 @@ export interface Observation {
   seen: string;
   /** What the message lists. An open alert follows this list, and is sent again when it grows. */
   names?: string[];
+  /** Replaces the rule's remedy on the Health page. */
+  remedy?: Text | undefined;
 }
 
 /** An observation before its rule is known; without a subject it is about the cluster itself. */

@@ -35,6 +35,7 @@ function sound() {
       {},
       {
         drift: [],
+        probes: { readiness: { at: now, everyMs: 60_000, problems: [], gaps: [] } },
         failedJobs: [],
         backups: { on: true, everyHours: 24, setAt: now, lastGoodAt: now },
         streams: newCluster('c', [read]),

@@ -10,6 +10,7 @@ import { activeStatuses } from '@/lib/runs/transitions';
 import { checkDue, mayCheck } from './check-now';
 import { startContainerJob } from './container-job';
 import { memoryOf } from './memory';
+import { probeSoon, startProbes } from './probes/rounds';
 import type { CheckName } from './problem';
 
 const TICK_MS = 15_000;
@@ -26,9 +27,10 @@ const CHANGED_BY: [CheckName, RegExp][] = [
 async function afterRun(runId: string, containers: Job): Promise<void> {
   const run = await db().run.findFirst({
     where: { id: runId, status: { notIn: [...activeStatuses] } },
-    select: { clusterId: true, kind: true },
+    select: { clusterId: true, kind: true, lane: true },
   });
   if (!run) return;
+  if (run.lane === 'exclusive' || run.lane === 'urgent') probeSoon(run.clusterId);
   const memory = memoryOf(run.clusterId);
   for (const [name, kinds] of CHANGED_BY) if (kinds.test(run.kind)) memory.outdated.add(name);
   memory.triedAt = 0;
@@ -40,6 +42,7 @@ const isWhole = ({ source, nodes }: ClusterStatus): boolean =>
 
 /** Keeps the results on the Health pages current, a few clusters at a time. */
 export function startHealthChecks(clusterIds: () => string[]): void {
+  startProbes(clusterIds);
   const containers = startContainerJob();
   const job = startJob({
     name: 'health-checks',

@@ -20,6 +20,7 @@ import { readHealthFacts } from './facts';
 import { sourcesOf } from './health';
 import { inspectCluster } from './inspection/inspect';
 import { memoryOf } from './memory';
+import { runProbe } from './probes/rounds';
 import type { CheckName, CheckState } from './problem';
 
 const RETRY_MS = 5 * 60_000;
@@ -43,6 +44,7 @@ async function listDatabases(clusterId: string): Promise<void> {
 const RUNNERS: [CheckName, (clusterId: string) => Promise<unknown>][] = [
   ['containers', checkContainers],
   ['services', checkBoot],
+  ['readiness', (id) => runProbe('readiness', id, true)],
   ['hosts', checkClusterHosts],
   ['clocks', (id) => sampleClocks([id])],
   ['configuration', checkDrift],

@@ -9,6 +9,7 @@ const HOUR = 60 * MINUTE;
 /** How often each check should run, and its page. Most have a job of their own that runs sooner. */
 const CHECKS: Record<CheckName, { everyMs: number; href: string }> = {
   nodes: { everyMs: HOUR, href: '' },
+  readiness: { everyMs: 2 * MINUTE, href: '/hosts' },
   licence: { everyMs: HOUR, href: 'licence' },
   hosts: { everyMs: 6 * HOUR, href: '/hosts' },
   clocks: { everyMs: 11 * MINUTE, href: '/hosts' },
@@ -34,13 +35,14 @@ const remedy: Text = {
 
 export const areaOf = (name: CheckName): Area => (name === 'clocks' ? 'hosts' : name);
 
-export const isDue = ({ name, at, gaps }: CheckState, now: number): boolean =>
-  at === undefined || gaps.length > 0 || now - at > CHECKS[name].everyMs;
+/** A check with its own interval also has its own rounds. */
+export const isDue = ({ name, at, gaps, everyMs }: CheckState, now: number): boolean =>
+  at === undefined || (!everyMs && (gaps.length > 0 || now - at > CHECKS[name].everyMs));
 
-function gapsOf({ name, at, gaps }: CheckState, now: number): Gap[] {
+function gapsOf({ name, at, gaps, everyMs = 0 }: CheckState, now: number): Gap[] {
   if (gaps.length > 0) return gaps;
   if (at === undefined) return [{ subject: '', why: never }];
-  return now - at > LIFETIME * CHECKS[name].everyMs ? [{ subject: '', why: expired }] : [];
+  return now - at > LIFETIME * Math.max(everyMs, CHECKS[name].everyMs) ? [{ subject: '', why: expired }] : [];
 }
 
 /** Returns what a check cannot vouch for. */

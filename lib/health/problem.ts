@@ -25,6 +25,8 @@ export interface Gap {
 export interface CheckState {
   name: CheckName;
   at?: number;
+  /** If it differs from the usual interval. */
+  everyMs?: number | undefined;
   gaps: Gap[];
 }
 

@@ -12,6 +12,8 @@ export const PART_OF: Record<string, string[]> = {
   'replica-recovering': ['replica-damaged'],
   'run-failed': ['upgrade-unfinished'],
   'INSPECT-DISK-FILLING': ['disk-low'],
+  'CONTAINER-COMPOSE': ['start-at-risk'],
+  'V-FIL-01': ['start-at-risk'],
   'V-FIL-06': ['config-drift'],
   'V-NET-10': ['clock-skew'],
 };

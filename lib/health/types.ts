@@ -10,6 +10,7 @@ export type Verdict = (typeof verdicts)[number];
 
 export const areas = [
   'nodes',
+  'readiness',
   'hosts',
   'containers',
   'configuration',

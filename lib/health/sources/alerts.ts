@@ -3,6 +3,7 @@ import { kinds } from '@/lib/alerts/kinds';
 import { observe, observeGone } from '@/lib/alerts/observe';
 import type { AlertKind, Observation, Severity } from '@/lib/alerts/types';
 import type { Text } from '@/lib/core/text';
+import { probeOf } from '@/lib/monitoring/probes/results';
 import { areaOf } from '../checks';
 import type { HealthFacts } from '../facts';
 import type { CheckName, CheckState, Problem } from '../problem';
@@ -22,6 +23,9 @@ const READS: [RegExp, CheckName | 'runs'][] = [
 /** An alert links to its evidence. These are fixed elsewhere. */
 const FIX_PAGES: Partial<Record<AlertKind, string>> = {
   'node-down': '',
+  'start-at-risk': '/hosts',
+  'directory-unwritable': '/hosts',
+  'peer-unreachable': '/hosts',
   'disk-low': 'data',
   'memory-high': 'work',
   'replica-damaged': 'data/replicas',
@@ -72,8 +76,8 @@ function observed({ scene, rules, alerts }: HealthFacts): Seen[] {
 /** Returns what the alert rules find now. */
 export function alertProblems(facts: HealthFacts, checks: CheckState[]): Problem[] {
   const { clusterId, scene, rules, hosts } = facts;
-  return observed(facts).map(({ kind, subject, severity, message, seen, names, at }): Problem => {
-    const check = READS.find(([pattern]) => pattern.test(kind))?.[1] ?? 'nodes';
+  return observed(facts).map(({ kind, subject, severity, message, seen, names, at, remedy }): Problem => {
+    const check = probeOf(kind) ?? READS.find(([pattern]) => pattern.test(kind))?.[1] ?? 'nodes';
     const hostId = hosts.find(({ address }) => address === subject)?.id;
     return {
       key: kind,
@@ -86,7 +90,7 @@ export function alertProblems(facts: HealthFacts, checks: CheckState[]): Problem
       // The message already has the node's state, in the user's language.
       seen: kind === 'node-down' ? undefined : seen,
       at: at ?? checks.find(({ name }) => name === check)?.at ?? scene.now,
-      remedy: kinds[kind].remedy,
+      remedy: remedy ?? kinds[kind].remedy,
       href:
         FIX_PAGES[kind] ??
         subjectHref({ cluster: { id: clusterId }, rule: kind, subject, seen, hostId }) ??

@@ -5,11 +5,13 @@ import { backupSource } from './backups';
 import { containerSource } from './containers';
 import { compatibilitySource, configSource, hostSource, inspectionSource, serviceSource } from './findings';
 import { nodeSource } from './nodes';
+import { probeSource } from './probes';
 import { recordSource } from './records';
 import { watchSource } from './watches';
 
 const SOURCES = [
   nodeSource,
+  probeSource,
   hostSource,
   containerSource,
   configSource,

@@ -9,6 +9,7 @@ import { registerAction } from '@/lib/runs/registry';
 import { resumeAccepting } from '@/lib/testing/case';
 import { groupLines, leader } from '@/lib/testing/configured';
 import { askNode } from '@/lib/testing/data';
+import { learnCluster } from '@/lib/testing/learn-cluster';
 import { ended } from '@/lib/testing/runs/plans';
 import { addresses, deployInput, everywhere } from '@/lib/testing/sandbox';
 import { onHost } from '@/lib/testing/ssh/sandbox';
@@ -21,7 +22,6 @@ import { restore } from '../metadata-backup/restore';
 import { backupRecords } from '../metadata-backup/store';
 import { review } from '../operation';
 import { operate } from '../start-stop/operation';
-import { learnCluster } from './learn';
 
 withWorld(() => everywhere('rm -rf /srv/disk'));
 let clusterId = '';

@@ -24,6 +24,8 @@ const COMPARE_MS = 60_000;
 export interface NextStart extends Subject, StartFiles {
   last: Launch;
   next: Launch;
+  /** The command that found the faults. */
+  tests: string;
   config: ConfigSource[];
   settings: Settings;
   /** What Deck knows of the node, including what it has just seen. */
@@ -131,7 +133,8 @@ export async function nextStart(sources: Sources, subject: Subject): Promise<Nex
   );
   const metadata = (stored?.directories ?? [])
     .filter((dir) => dir.essential && written.includes(dir.path))
-    .flatMap(({ path, contents }) => contents?.files.map(([name]) => `${path}/${name}`) ?? []);
+    .flatMap(({ path, contents }) => contents?.files.map(([name]) => `${path}/${name}`) ?? [])
+    .sort();
   const check = {
     node,
     last,
@@ -142,7 +145,8 @@ export async function nextStart(sources: Sources, subject: Subject): Promise<Nex
     spill: settings.tempResultsSpillDir,
     keys: keysOf(sources, node, settings),
   };
-  const { record, list, rows } = await observe(sources, node, used.flat(), startFilesCommand(check, scan));
+  const tests = startFilesCommand(check, scan);
+  const { record, list, rows } = await observe(sources, node, used.flat(), tests);
   const puts = putsOn(node.hostId, changes);
   const refilled = used.flat().filter((dir) => isRefilled(dir, puts));
   // A stopped container cannot be listed, but it keeps its files.
@@ -161,6 +165,7 @@ export async function nextStart(sources: Sources, subject: Subject): Promise<Nex
     ...subject,
     ...parseStartFiles(rows),
     ...launches,
+    tests,
     config,
     settings,
     record,

@@ -41,7 +41,7 @@ export const harmsOf = ({ plan }: Scene, start: NextStart): Finding[] => [
   ...dataFindings(start, rewinds(plan)),
 ];
 
-async function hazardsOf(scene: Scene, start: NextStart): Promise<Finding[]> {
+export async function hazardsOf(scene: Scene, start: NextStart): Promise<Finding[]> {
   const { sources, version } = scene;
   const nodes = sources.cluster.spec.nodes.filter(({ role }) => role !== 'agent').length;
   // No node is stopped for a start that is certain to fail.

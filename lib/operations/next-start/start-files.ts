@@ -15,6 +15,7 @@ export type FileFault =
   | 'swapped'
   | 'option'
   | 'denied'
+  | 'unwritable'
   | 'full'
   | 'wiped'
   | 'absent'
@@ -130,7 +131,8 @@ function accessLines(check: FileCheck, { root, login }: InstallationScan): strin
   const tests = [
     shell`for f in "$licence" ${read}; do [ ! -e "$f" ] || [ -r "$f" ] || say denied "$f"; done`,
     shell`[ ! -f ${exe} ] || [ -x ${exe} ] || say denied ${exe}`,
-    `for d in ${shell`${[...written, ...check.metadata, logOf(node)]}`}; do while [ ! -e "\${d:-/}" ]; do d=\${d%/*}; done; [ -w "\${d:-/}" ] || say denied "\${d:-/}"; done`,
+    `for d in ${shell`${[...written, ...check.metadata, logOf(node)]}`}; do while [ ! -e "\${d:-/}" ]; do d=\${d%/*}; done; [ -w "\${d:-/}" ] || say unwritable "\${d:-/}"; done`,
+    shell`for v in ${written.filter((dir) => dir.endsWith('/CHUNKS'))}; do for d in "$v"/*; do [ ! -d "$d" ] || [ -w "$d" ] || [ "$d" = "$v/lost+found" ] || say unwritable "$d"; done; done`,
   ].join('\n');
   if (user === login) return [tests];
   if (!user || !root) return [];
@@ -168,8 +170,9 @@ export function startFilesCommand(check: FileCheck, scan: InstallationScan): str
 export function parseStartFiles(rows: string[][]): StartFiles {
   const faults = rows.flatMap(([tag, first = '', ...rest]): StartFiles['faults'] => {
     if (tag === 'FAULT') return [{ fault: first as FileFault, subject: rest.join(' ') }];
-    const [blocks, freeBlocks, inodes, freeInodes] = rest.map(Number);
-    const isFull = tag === 'SPACE' && ((blocks && freeBlocks === 0) || (inodes && freeInodes === 0));
+    const [blocks, freeBlocks = 0, inodes, freeInodes = 0] = rest.map(Number);
+    // Writes fail before the last few blocks are used.
+    const isFull = tag === 'SPACE' && ((blocks && freeBlocks < 16) || (inodes && freeInodes < 4));
     return isFull ? [{ fault: 'full', subject: first }] : [];
   });
   const [, path, changed = '', content = ''] = rows.find(([tag]) => tag === 'LICENCE') ?? [];

@@ -11,9 +11,9 @@ import { effectsOf } from '@/lib/runs/registry';
 
 /**
  * What a plan does to a node. `follow`: it starts the node's agent, after which the controller may start the node.
- * `save`: it only changes config files.
+ * `save`: it only changes config files. `watch`: there is no plan.
  */
-export type Purpose = 'restart' | 'start' | 'follow' | 'move' | 'stop' | 'save';
+export type Purpose = 'restart' | 'start' | 'follow' | 'move' | 'stop' | 'save' | 'watch';
 
 export interface Subject {
   node: NodeArgs;

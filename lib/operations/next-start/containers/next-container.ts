@@ -45,7 +45,7 @@ export function becomesIdle(
     if (up.length === 0) break;
     up = [...up, ...starts.filter((alias) => members.some((each) => each.alias === alias))];
   }
-  return up.length === 0 || purpose === 'save' || purpose === 'stop';
+  return up.length === 0 || ['save', 'stop', 'watch'].includes(purpose);
 }
 
 /** Compares the mounts with the host's files. */

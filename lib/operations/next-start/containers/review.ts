@@ -64,14 +64,16 @@ export async function containerFindings(scene: Scene, subject: Subject): Promise
   const standing = insideFindings(container, usesMetadata);
   const isRunning = container.running.includes(node.alias);
   const starts =
-    purpose === 'restart' || (isRunning ? purpose === 'stop' : purpose === 'start' || purpose === 'follow');
+    purpose === 'restart' ||
+    purpose === 'watch' ||
+    (isRunning ? purpose === 'stop' : purpose === 'start' || purpose === 'follow');
   if (!starts) return standing;
   const found = [
     ...standing,
     ...(purpose === 'follow' && !container.isIdle ? [] : placeFindings(container, node)),
   ];
   if (!isLaunched(node)) return found;
-  const isReplaced = !container.error && !container.kept && purpose !== 'stop';
+  const isReplaced = !container.error && !container.kept && purpose !== 'stop' && purpose !== 'watch';
   return [
     ...found,
     ...(await ownerFindings(scene, container)),

@@ -1,0 +1,123 @@
+// Can every node write, reach the others and start again? A round repeats the whole check only if something has changed.
+import 'server-only';
+import { dequal } from 'dequal';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { readGroup } from '@/lib/cluster/revisions/read-group';
+import { readWorkloads } from '@/lib/cluster/workloads/read';
+import { noteFault } from '@/lib/core/scheduler/faults';
+import { sha256 } from '@/lib/core/sha256';
+import { singleton } from '@/lib/core/singleton';
+import type { ProbeOutcome } from '@/lib/monitoring/probes/results';
+import { statusOf } from '@/lib/monitoring/status/status';
+import { skipHost } from '@/lib/operations/next-start/learn';
+import { digestOf, type Outlook, outlooksOf } from '@/lib/operations/next-start/outlook';
+import { withSources } from '@/lib/operations/next-start/outside-run';
+import type { Sources } from '@/lib/operations/next-start/sources';
+import { workFindings } from '@/lib/operations/work-review/review';
+import { memoryOf } from '../memory';
+import { type Answers, askHosts, type Question } from './host-round';
+import { blockedPaths, type PeerQuestion, peerProblems, peerQuestions } from './peers';
+import { hostProblems } from './start-problems';
+import { WATCHES } from './watches';
+
+/** Dates pass and jobs are scheduled without any change that a round sees. */
+const MOST_ROUNDS = 10;
+
+/** A directory's time changes when a unit in it is enabled, disabled or masked. */
+const UNITS = `cd /etc/systemd/system && stat -c '%n %z' . *.wants *.service *.service.d/* | cksum`;
+
+interface Checked {
+  outlooks: Outlook[];
+  files: Question[];
+  peers: PeerQuestion[];
+  digest?: string;
+  rounds: number;
+}
+
+/** Deck cannot read a job's code, so a plugin that may be needed is only a warning. */
+const PLUGINS: Record<string, 'error' | 'warning'> = {
+  'WORK-PLUGIN-FILES': 'error',
+  'WORK-PLUGIN': 'warning',
+};
+
+async function checkWhole(sources: Sources): Promise<Checked> {
+  const { cluster } = sources;
+  const outlooks = await outlooksOf(sources);
+  const running = outlooks.flatMap(({ node, isRunning }) => (isRunning ? node : []));
+  const work = await workFindings(cluster, await readWorkloads(cluster.id, running)).catch(skipHost);
+  for (const found of work ?? []) {
+    const severity = PLUGINS[found.rule];
+    if (severity)
+      outlooks.find(({ node }) => node.alias === found.alias)?.hazards.push({ ...found, severity });
+  }
+  const hostIds = new Set(outlooks.map(({ node }) => node.hostId));
+  const files = [
+    ...outlooks.map(({ node: { hostId }, command }) => ({ hostId, command })),
+    ...[...hostIds].map((hostId) => ({ hostId, command: UNITS })),
+  ];
+  return { outlooks, files, peers: peerQuestions(running), rounds: 0 };
+}
+
+function gapsOf({ cluster }: Sources, { outlooks }: Checked, { errors }: Answers): ProbeOutcome['gaps'] {
+  const noLogin = { en: 'Deck has no SSH login for this host.', zh: 'Deck 没有该主机的 SSH 凭据。' };
+  const whys = new Map([
+    ...cluster.installations.flatMap(({ address, watchedOnly }) =>
+      watchedOnly ? [[address, noLogin] as const] : [],
+    ),
+    ...outlooks.flatMap(({ node, error = errors.get(node.hostId) }) =>
+      error ? [[node.address, error.text] as const] : [],
+    ),
+  ]);
+  return [...whys].map(([subject, why]) => ({ subject, why }));
+}
+
+async function probe(sources: Sources, full: boolean): Promise<ProbeOutcome> {
+  const { cluster, ctx } = sources;
+  const all = singleton('readiness', () => new Map<string, Checked>());
+  const watches = (await Promise.all(WATCHES.map((list) => list(cluster)))).flat();
+  const group = cluster.spec.ha && (await readGroup(cluster).catch(skipHost))?.texts;
+  const states = statusOf(cluster.id)?.nodes.map(({ alias, health }) => `${alias} ${health}`);
+  const ask = async ({ files, peers }: Checked): Promise<[Answers, digest: string]> => {
+    const answers = await askHosts(ctx, [...files, ...peers, ...watches]);
+    const seen = files.map((each) => digestOf(answers.outputs.get(each) ?? ''));
+    return [answers, sha256(JSON.stringify([seen, group, states]))];
+  };
+  const last = full ? undefined : all.get(cluster.id);
+  let checked = last ?? (await checkWhole(sources));
+  let [answers, digest] = await ask(checked);
+  const mayWork = last?.outlooks.some(({ node, error }) => error && !answers.errors.has(node.hostId));
+  if (last && (digest !== last.digest || mayWork || ++last.rounds >= MOST_ROUNDS)) {
+    if (last.digest && digest !== last.digest) recheckFiles(cluster.id);
+    checked = await checkWhole(sources);
+    // With the same questions, the answers from before the check also catch a change during it.
+    if (!dequal([checked.files, checked.peers], [last.files, last.peers]))
+      [answers, digest] = await ask(checked);
+    else checked = { ...checked, files: last.files, peers: last.peers };
+  }
+  all.set(cluster.id, { ...checked, digest });
+  for (const watch of watches) {
+    const output = answers.outputs.get(watch);
+    if (output !== undefined) await watch.read(output).catch(skipHost).catch(noteFault);
+  }
+  // A node may have stopped or started between the hosts' attempts.
+  const blocked = blockedPaths(checked.peers, answers);
+  const still = blocked.length > 0 ? blockedPaths(checked.peers, await askHosts(ctx, checked.peers)) : [];
+  return {
+    problems: [
+      ...hostProblems(checked.outlooks),
+      ...peerProblems(still.filter((path) => blocked.includes(path))),
+    ],
+    gaps: gapsOf(sources, checked, answers),
+  };
+}
+
+/** These checks read the same files, but have longer intervals. */
+function recheckFiles(clusterId: string): void {
+  const memory = memoryOf(clusterId);
+  for (const name of ['configuration', 'services', 'containers'] as const) memory.outdated.add(name);
+  memory.triedAt = 0;
+}
+
+export async function probeReadiness(clusterId: string, { full }: { full: boolean }): Promise<ProbeOutcome> {
+  return withSources(await resolveCluster(clusterId), (sources) => probe(sources, full));
+}

@@ -1,0 +1,101 @@
+// Probes every cluster once per round.
+import 'server-only';
+import { keyedMutex } from '@/lib/core/async/keyed-mutex';
+import { isAppError, toAppError } from '@/lib/core/errors';
+import { noteFault } from '@/lib/core/scheduler/faults';
+import { startJob } from '@/lib/core/scheduler/scheduler';
+import { singleton } from '@/lib/core/singleton';
+import { type ProbeName, type ProbeOutcome, probeResults } from '@/lib/monitoring/probes/results';
+import { db } from '@/lib/platform/db/client';
+import { activeStatuses } from '@/lib/runs/transitions';
+import { memoryOf } from '../memory';
+import { probeReadiness } from './readiness';
+
+const TICK_MS = 5000;
+
+/** With `full`, a probe relies on nothing that it remembers. */
+type Probe = (clusterId: string, options: { full: boolean }) => Promise<ProbeOutcome>;
+
+const PROBES: Record<ProbeName, Probe> = { readiness: probeReadiness };
+
+/** A minute for up to 50 hosts. Beyond that, Deck probes no more hosts per minute. */
+export const roundMs = (hosts: number): number => Math.max(60_000, hosts * 1200);
+
+const state = () =>
+  singleton('probe-rounds', () => ({
+    everyMs: roundMs(0),
+    inTurn: keyedMutex(),
+    beganAt: new Map<string, number>(),
+    running: new Set<string>(),
+    afterRun: new Set<string>(),
+  }));
+
+/** Whether a run changes the cluster, or has since this time. Its nodes and files are then in between. */
+async function isChanging(clusterId: string, since: Date): Promise<boolean> {
+  const OR = [{ status: { in: activeStatuses } }, { endedAt: { gte: since, lte: new Date() } }];
+  return (await db().run.count({ where: { clusterId, lane: { in: ['exclusive', 'urgent'] }, OR } })) > 0;
+}
+
+/** Runs one probe and keeps its result, unless a run has got in between. */
+export function runProbe(name: ProbeName, clusterId: string, full: boolean): Promise<void> {
+  return state().inTurn(`${name} ${clusterId}`, async () => {
+    const began = new Date();
+    if (await isChanging(clusterId, began)) return;
+    const outcome = await PROBES[name](clusterId, { full }).catch((error: unknown): ProbeOutcome => {
+      if (!isAppError(error)) noteFault(error);
+      return { problems: [], gaps: [{ subject: '', why: toAppError(error).text }] };
+    });
+    if (await isChanging(clusterId, began)) return;
+    probeResults(clusterId)[name] = { ...outcome, at: Date.now(), everyMs: state().everyMs };
+    memoryOf(clusterId).last = undefined;
+  });
+}
+
+/** Gives a cluster the next turn, with a full check. */
+export function probeSoon(clusterId: string): void {
+  state().beganAt.delete(clusterId);
+  state().afterRun.add(clusterId);
+}
+
+async function turn(clusterId: string): Promise<void> {
+  const { beganAt, running, afterRun } = state();
+  const full = afterRun.delete(clusterId);
+  beganAt.set(clusterId, performance.now());
+  const probe = async (name: ProbeName): Promise<void> => {
+    // A hung disk delays one probe of one cluster, and nothing else.
+    const key = `${name} ${clusterId}`;
+    if (running.has(key)) return;
+    running.add(key);
+    await runProbe(name, clusterId, full).catch(noteFault);
+    running.delete(key);
+  };
+  await Promise.all((Object.keys(PROBES) as ProbeName[]).map(probe));
+}
+
+export function startProbes(clusterIds: () => string[]): void {
+  const last = (id: string): number => state().beganAt.get(id) ?? (state().afterRun.has(id) ? -2e15 : -1e15);
+  /** Turns that may begin now. They are spread over the round. */
+  let turns = 0;
+  startJob({
+    // The label under which it is published. The probes also learn where the data is.
+    name: 'data-locations',
+    title: { en: 'Check that nodes can serve, write and restart', zh: '检查节点能否读写和重启' },
+    firstMs: TICK_MS,
+    everyMs: TICK_MS,
+    async run(round) {
+      const all = clusterIds();
+      const everyMs = roundMs(
+        await db().clusterHost.count({ where: { cluster: { deployedAt: { not: null } } } }),
+      );
+      state().everyMs = everyMs;
+      const perTick = (all.length * TICK_MS) / everyMs;
+      turns = Math.min(turns + Math.max(perTick, everyMs > roundMs(0) ? 0 : 1), perTick + 1);
+      const due = all
+        .filter((id) => performance.now() - last(id) >= everyMs - TICK_MS / 2)
+        .sort((a, b) => last(a) - last(b))
+        .slice(0, Math.floor(turns));
+      turns -= due.length;
+      await Promise.all(due.map((id) => round.waitBriefly(turn(id))));
+    },
+  });
+}

@@ -1,0 +1,11 @@
+// Other checks that share the round's one command per host.
+import 'server-only';
+import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import type { Question } from './host-round';
+
+export interface HostWatch extends Question {
+  /** Not called if the host does not respond. */
+  read(output: string): Promise<unknown>;
+}
+
+export const WATCHES: ((cluster: ResolvedCluster) => Promise<HostWatch[]>)[] = [];

@@ -1,0 +1,50 @@
+// The last results of the probes. Alerts and Health both read them.
+import { singleton } from '@/lib/core/singleton';
+import type { Text } from '@/lib/core/text';
+
+/** The alert rules that each probe decides. */
+export const PROBE_RULES = {
+  readiness: ['start-at-risk', 'directory-unwritable', 'peer-unreachable'],
+} as const;
+
+export type ProbeName = keyof typeof PROBE_RULES;
+export type ProbeRule = (typeof PROBE_RULES)[ProbeName][number];
+
+/** At most one per rule and subject. */
+export interface ProbeProblem {
+  rule: ProbeRule;
+  /** An alias, an address, or empty for the cluster. */
+  subject: string;
+  message: Text;
+  seen: string;
+  /** These two replace the rule's own. */
+  remedy?: Text | undefined;
+  severity?: 'warning';
+  /** What the message lists. An alert is sent again when this grows. */
+  names?: string[];
+}
+
+export interface ProbeOutcome {
+  problems: ProbeProblem[];
+  /** What the probe could not check. Open alerts about these subjects stand; an empty one stands for all. */
+  gaps: { subject: string; why: Text }[];
+}
+
+export interface ProbeResult extends ProbeOutcome {
+  at: number;
+  /** The length of a round, which grows with the fleet. */
+  everyMs: number;
+}
+
+export type ProbeResults = Partial<Record<ProbeName, ProbeResult>>;
+
+/** Returns the live object, so that cached facts see new results. */
+export function probeResults(clusterId: string): ProbeResults {
+  const all = singleton('probe-results', () => new Map<string, ProbeResults>());
+  const results = all.get(clusterId) ?? {};
+  all.set(clusterId, results);
+  return results;
+}
+
+export const probeOf = (rule: string): ProbeName | undefined =>
+  (Object.keys(PROBE_RULES) as ProbeName[]).find((name) => PROBE_RULES[name].some((each) => each === rule));
