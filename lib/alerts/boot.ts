@@ -9,7 +9,7 @@ import { SWEEP_MS } from '@/lib/monitoring/streams/pace';
 import { db } from '@/lib/platform/db/client';
 import { onRunEvent } from '@/lib/runs/events';
 import { requireWorkingChannels } from './channel-health';
-import { sampleClocks } from './clocks';
+import { sampleClocks } from '@/lib/inventory/hosts/clocks';
 import { DeckEvaluator } from './deck-evaluator';
 import { deliverDue } from './deliver';
 import { Evaluator } from './evaluator';

@@ -14,7 +14,7 @@ import { activeStatuses } from '@/lib/runs/transitions';
 import type { RunError, RunStatus } from '@/lib/runs/view';
 import { offsiteStates } from '@/lib/table-backups/policies/offsite';
 import { protectionOf } from '@/lib/table-backups/policies/state';
-import { clocksOf } from './clocks';
+import { clocksOf } from '@/lib/inventory/hosts/clocks';
 import { failedJobsOf } from './failed-jobs';
 import { logHitsOf } from './log-lines';
 import type { Facts } from './types';

@@ -1,6 +1,6 @@
 // Runs the existing checks again. Each stores its own result, as it does when its page or job starts it.
 import 'server-only';
-import { sampleClocks } from '@/lib/alerts/clocks';
+import { sampleClocks } from '@/lib/inventory/hosts/clocks';
 import { requireAccount, sampleFailedJobs } from '@/lib/alerts/failed-jobs';
 import { sampleLogLines } from '@/lib/alerts/log-lines';
 import { checkCompatibility } from '@/lib/cluster/compatibility/check';

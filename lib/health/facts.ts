@@ -1,5 +1,5 @@
 import 'server-only';
-import { clocksReadAt } from '@/lib/alerts/clocks';
+import { clocksReadAt } from '@/lib/inventory/hosts/clocks';
 import { coverageOf } from '@/lib/alerts/coverage';
 import { readFacts } from '@/lib/alerts/facts';
 import { type LogScan, logScanOf } from '@/lib/alerts/log-lines';
