@@ -1,6 +1,7 @@
 import { channelMetricsText } from '@/lib/alerts/channel-metrics';
 import { toResponse } from '@/lib/core/http/http';
 import { jobMetricsText } from '@/lib/core/scheduler/metrics';
+import { verdictMetricsText } from '@/lib/health/metrics';
 import { ownMetricsText } from '@/lib/monitoring/status/own-metrics';
 import { metricsText, metricsType } from '@/lib/monitoring/status/prometheus';
 import { streamMetricsText } from '@/lib/monitoring/streams/metrics';
@@ -25,6 +26,7 @@ export async function GET(request: Request): Promise<Response> {
       await channelMetricsText(),
       await forwardingMetricsText(),
       await metricsText(),
+      await verdictMetricsText(),
       await streamMetricsText(),
       await replicaMetricsText(),
       await protectionMetricsText(),

@@ -9,6 +9,7 @@ import { Badge } from '@/components/ui/badge';
 import { Link } from '@/components/ui/link';
 import { useWhen } from '@/components/ui/time';
 import { useT } from '@/lib/core/i18n/client';
+import type { HealthSummary } from '@/lib/health/types';
 import { isPlanned, isStopped, leadership, nodesState } from '@/lib/monitoring/overview/cluster-state';
 import { isOutOfReach } from '@/lib/monitoring/status/reach';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
@@ -18,6 +19,7 @@ import { Fact } from './fact';
 interface Props {
   clusterId: string;
   name: string;
+  verdict: HealthSummary | undefined;
   /** Buttons for the whole cluster. */
   actions?: ReactNode;
 }
@@ -70,7 +72,7 @@ function NodesBadge({ status, planned }: { status: ClusterStatus; planned: boole
 }
 
 /** Name and state of a cluster on every one of its pages. It wraps only where a warning would be cut off. */
-export function ClusterHeader({ clusterId, name, actions }: Props) {
+export function ClusterHeader({ clusterId, name, verdict, actions }: Props) {
   const t = useT();
   const { controllers } = useCapabilities();
   const status = useLiveCluster(clusterId);
@@ -83,7 +85,7 @@ export function ClusterHeader({ clusterId, name, actions }: Props) {
       <h1 title={name} className="max-w-full truncate font-semibold text-xl md:max-w-72">
         {name}
       </h1>
-      <HealthBadge clusterId={clusterId} />
+      <HealthBadge clusterId={clusterId} initial={verdict} />
       {status ? <NodesBadge status={status} planned={planned} /> : null}
       {status && !isResting && !isOutOfReach(status.nodes) ? (
         <dl className="flex flex-wrap gap-x-3 gap-y-1.5">

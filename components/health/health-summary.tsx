@@ -3,17 +3,18 @@
 import type { ReactNode } from 'react';
 import { lazily } from '@/components/ui/lazily';
 import { useT } from '@/lib/core/i18n/client';
+import type { VerdictProps } from './verdict-line';
 
 const VerdictLine = lazily(() => import('./verdict-line'));
 
 /** The verdict, and what a new cluster still needs. It keeps its height while it loads, so that the page does not jump. */
-export function HealthSummary({ clusterId }: { clusterId: string }): ReactNode {
+export function HealthSummary(props: VerdictProps): ReactNode {
   return (
     <section
       aria-label={useT()({ en: 'Verdict', zh: '健康结论' })}
       className="flex min-h-10 flex-wrap items-center gap-x-3 gap-y-1 rounded border border-line bg-panel px-4 py-1.5 xl:flex-nowrap"
     >
-      <VerdictLine clusterId={clusterId} />
+      <VerdictLine {...props} />
     </section>
   );
 }

@@ -5,15 +5,22 @@ import { QueriesProvider } from '@/components/form/queries-provider';
 import { Badge } from '@/components/ui/badge';
 import { Link } from '@/components/ui/link';
 import { useT } from '@/lib/core/i18n/client';
+import type { Health } from '@/lib/health/types';
 import { countWords, verdictWords } from '@/lib/health/words';
 import { healthTones } from './tones';
 import { useHealth } from './use-health';
 
 const link = 'text-accent underline';
 
-function Line({ clusterId }: { clusterId: string }): ReactNode {
+export interface VerdictProps {
+  clusterId: string;
+  /** Shown until the first request returns. */
+  initial: Health | undefined;
+}
+
+function Line({ clusterId, initial }: VerdictProps): ReactNode {
   const t = useT();
-  const { data: health, error } = useHealth(clusterId);
+  const { data: health = initial, error } = useHealth(clusterId);
   if (!health || error) return <span className="text-muted">{t({ en: 'No verdict', zh: '暂无结论' })}</span>;
   const steps = health.entries.filter(({ nextStep, accepted }) => nextStep && !accepted);
   return (
@@ -40,10 +47,10 @@ function Line({ clusterId }: { clusterId: string }): ReactNode {
   );
 }
 
-export default function VerdictLine({ clusterId }: { clusterId: string }): ReactNode {
+export default function VerdictLine(props: VerdictProps): ReactNode {
   return (
     <QueriesProvider>
-      <Line clusterId={clusterId} />
+      <Line {...props} />
     </QueriesProvider>
   );
 }

@@ -11,9 +11,14 @@ import { countWords, verdictWords } from '@/lib/health/words';
 import { healthTones } from './tones';
 import { watchVerdict } from './verdict-store';
 
-export default function VerdictLink({ clusterId }: { clusterId: string }): ReactNode {
+interface Props {
+  clusterId: string;
+  initial?: HealthSummary | undefined;
+}
+
+export default function VerdictLink({ clusterId, initial }: Props): ReactNode {
   const t = useT();
-  const [summary, setSummary] = useState<HealthSummary>();
+  const [summary, setSummary] = useState(initial);
   const state = liveState(useLiveSummary(clusterId));
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new live state calls for a new verdict
   useEffect(() => watchVerdict(clusterId, setSummary), [clusterId, state]);

@@ -58,8 +58,8 @@ export function NewPassword({ clusterId, user, rules, renew }: Props) {
           <PasswordField user={user} value={password ?? ''} onChange={setPassword} />
           <p>
             {t({
-              en: `Applications that sign in as ${user} will need the new password.`,
-              zh: `以 ${user} 登录的程序需改用新密码。`,
+              en: `Applications and start-up scripts that sign in as ${user} will need the new password. Update scripts such as startup.dos before the next restart.`,
+              zh: `以 ${user} 登录的程序和启动脚本需改用新密码。请在下次重启前更新 startup.dos 等脚本。`,
             })}
           </p>
           <DialogFooter onClose={close} {...(error && { error })}>

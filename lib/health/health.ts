@@ -9,7 +9,7 @@ import { worstOf } from '@/lib/table-backups/policies/verdict';
 import { assess, type Risk } from './assess';
 import { type HealthFacts, readHealthFacts } from './facts';
 import { liveState } from './live-state';
-import { memoryOf } from './memory';
+import { type Memory, memoryOf } from './memory';
 import type { Source } from './problem';
 import { allSources } from './sources/all';
 import type { Health, HealthSummary, Level } from './types';
@@ -48,31 +48,44 @@ export async function healthOf(clusterId: string, now = Date.now()): Promise<Hea
   const databases = facts.scene.facts.protection?.databases ?? [];
   const backups = worstOf(databases.flatMap(({ exists, verdict }) => (exists ? [verdict] : [])));
   const health = assess(clusterId, sourcesOf(facts), await risksOf(clusterId), now);
-  const { verdict, counts } = health;
-  memoryOf(clusterId).last = { summary: { clusterId, verdict, counts, backups, at: now }, state };
+  const { verdict, counts, entries } = health;
+  memoryOf(clusterId).last = { summary: { clusterId, verdict, counts, backups, at: now }, entries, state };
   return health;
 }
 
-function kept(live: StatusSummary): HealthSummary | undefined {
+/** As `healthOf`, for callers that must work without a verdict too. */
+export const healthIfKnown = (clusterId: string): Promise<Health | undefined> =>
+  healthOf(clusterId).catch((err: unknown): undefined => {
+    memoryOf(clusterId).last = undefined;
+    logger().warn({ err, clusterId }, 'cannot assess health');
+  });
+
+type Kept = NonNullable<Memory['last']>;
+
+function kept(live: StatusSummary): Kept | undefined {
   const { last } = memoryOf(live.clusterId);
-  return last?.state === liveState(live) && Date.now() - last.summary.at < EXPIRES_MS
-    ? last.summary
-    : undefined;
+  const age = Date.now() - (last?.summary.at ?? 0);
+  return last?.state === liveState(live) && age >= 0 && age < EXPIRES_MS ? last : undefined;
 }
 
-/** Returns the verdicts of the clusters that a user sees. Those that there is no time for are left for the next call. */
-export async function verdictsFor(access: Access, clusterId?: string): Promise<HealthSummary[]> {
-  const listed = () =>
-    statusSummaries().filter(({ clusterId: id }) => (clusterId ?? id) === id && can(access, 'viewer', id));
+/** Returns recent results for a list of clusters. Those that there is no time for are left for the next call. */
+export async function recentHealth(isListed: (id: string) => boolean, budgetMs: number): Promise<Kept[]> {
   const began = Date.now();
-  const all = listed().map((live) => ({ id: live.clusterId, at: kept(live)?.at ?? 0 }));
-  for (const { id, at } of all.sort((a, b) => a.at - b.at)) {
-    if (began - at < REUSE_MS * all.length || Date.now() - began > BUDGET_MS) break;
-    await healthOf(id).catch((err: unknown) => {
-      memoryOf(id).last = undefined;
-      logger().warn({ err, clusterId: id }, 'cannot assess health');
-    });
+  const all = statusSummaries()
+    .filter(({ clusterId }) => isListed(clusterId))
+    .map((live) => ({ id: live.clusterId, last: kept(live) }));
+  const ageOf = ({ last }: (typeof all)[number]): number => began - (last?.summary.at ?? 0);
+  for (const each of all.toSorted((a, b) => ageOf(b) - ageOf(a))) {
+    if (ageOf(each) < REUSE_MS * all.length || Date.now() - began > budgetMs) break;
+    await healthIfKnown(each.id);
+    each.last = memoryOf(each.id).last;
     await setImmediate();
   }
-  return listed().flatMap((live) => kept(live) ?? []);
+  return all.flatMap(({ last }) => last ?? []);
+}
+
+/** Returns the verdicts of the clusters that a user sees, as far as a page can wait for them. */
+export async function verdictsFor(access: Access, clusterId?: string): Promise<HealthSummary[]> {
+  const isListed = (id: string): boolean => (clusterId ?? id) === id && can(access, 'viewer', id);
+  return (await recentHealth(isListed, BUDGET_MS)).map(({ summary }) => summary);
 }

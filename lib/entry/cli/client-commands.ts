@@ -4,7 +4,8 @@ import { UsageError } from './usage-error';
 type Flag = keyof Flags;
 
 export const connectionFlags: Flag[] = ['url', 'token-file', 'ca'];
-const start: Flag[] = ['note', 'start-at', 'override-freeze', 'idempotency-key', 'wait', 'timeout'];
+const follow: Flag[] = ['timeout', 'fail-on-warning'];
+const start: Flag[] = ['note', 'start-at', 'override-freeze', 'idempotency-key', 'wait', ...follow];
 const review: Flag[] = [...start, 'accept', 'confirm', 'dry-run'];
 const ssh: Flag[] = ['host-key', 'known-hosts', 'retry-login'];
 const login: Flag[] = ['ssh-user', 'ssh-key', 'ssh-password-file', 'sudo', 'work-as', 'credential', 'via'];
@@ -27,10 +28,10 @@ export const clientFlags = {
     'accept',
     'dry-run',
     'wait',
-    'timeout',
+    ...follow,
   ],
   run: ['cluster', 'set', 'input', ...review],
-  'runs wait': ['timeout'],
+  'runs wait': follow,
   'runs resume': [...start, 'accept', 'confirm'],
   'runs pause': [],
   'runs cancel': [],

@@ -9,7 +9,7 @@ export const USAGE = `usage: deck serve [--data DIR] [--host ADDRESS] [--port PO
        deck reset-two-factor USER [--data DIR]  remove a user's second factor (stop Deck first)
        deck approval-off CLUSTER --reason TEXT [--data DIR]   turn off second approval in an emergency
 
-       deck status [CLUSTER]                    show the health of all clusters, or the nodes of one
+       deck status [CLUSTER]                    show the verdict and problems of all clusters, or of one with its nodes
        deck deploy FILE [--name NAME] [--dry-run] [--fix] [--force] [--wait]   deploy a cluster file (docs/cluster-file.md)
        deck export CLUSTER [--out FILE [--force]]   write a cluster's file, without secrets
        deck upload FILE [--cluster NAME] [--dry-run]   add a package, licence or plugin, and print its id
@@ -26,7 +26,7 @@ export const USAGE = `usage: deck serve [--data DIR] [--host ADDRESS] [--port PO
                        DECK_CA_FILE or --ca FILE for a private certificate authority
            for SSH:    [--host-key SHA256:...]... [--known-hosts FILE] [--retry-login]
            to start:   [--accept RULE]... [--confirm WORD] [--note TEXT] [--start-at TIME]
-                       [--override-freeze REASON] [--idempotency-key KEY] [--timeout SECONDS]
+                       [--override-freeze REASON] [--idempotency-key KEY] [--timeout SECONDS] [--fail-on-warning]
            these commands also take --json and --lang en|zh (docs/api.md)
 
        deck lint DIR [--json] [--lang en|zh]    check the configuration files below DIR
@@ -73,6 +73,7 @@ export const FLAGS = {
   base: { type: 'string' },
   online: { type: 'boolean' },
   'dry-run': { type: 'boolean' },
+  'fail-on-warning': { type: 'boolean' },
   wait: { type: 'boolean' },
   'host-key': { type: 'string', multiple: true },
   'known-hosts': { type: 'string' },

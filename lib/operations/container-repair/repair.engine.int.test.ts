@@ -1,11 +1,9 @@
 // @needs hosts=1 docker
 
-import { describe, expect, test, vi } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { forbids } from '@/lib/core/finding';
 import { mountablePath } from '@/lib/core/topology/mountable';
-import { currentStatus, type Status } from '@/lib/entry/api/routes/clusters';
 import { healthOf } from '@/lib/health/health';
-import { statusHub } from '@/lib/monitoring/status/hub';
 import { db } from '@/lib/platform/db/client';
 import { resumeRun } from '@/lib/runs/resume';
 import { deployContainers, imagePackage, succeed, withContainerWorld } from '@/lib/testing/container-cluster';
@@ -36,12 +34,6 @@ async function blockers(operation, input = {}): Promise<string[]> {
   return (await review(operation, { clusterId, ...input })).findings.filter(forbids).map(({ rule }) => rule);
 }
 
-function statusWhileRunning(): Promise<Status> {
-  const status = { clusterId, at: 0, leader: { alias: 'controller1' }, nodes: [] };
-  vi.spyOn(statusHub().pollers, 'get').mockReturnValueOnce({ status } as never);
-  return currentStatus(clusterId);
-}
-
 async function startByHand(command: string): Promise<void> {
   await inProject(command);
   const started = () => askNode(undefined, 8800, 'startDataNode(["datanode1"])').catch(() => undefined);
@@ -65,7 +57,7 @@ describe.runIf(hasEngine())('a cluster whose directories were never mounted', ()
     await createTable('dfs://kept');
     await inProject("docker compose exec -T agent sh -c 'echo mine > /notes.txt'");
     expect(await problems()).toEqual(['CONTAINER-DATA-INSIDE critical', 'CONTAINER-FILES warning']);
-    expect(await statusWhileRunning()).toMatchObject({ healthy: false, critical: { length: 2 } });
+    expect((await healthOf(clusterId)).verdict).toBe('critical');
     expect(await blockers(upgrade, await newer())).toContain('CONTAINER-DATA-INSIDE');
   });
 
@@ -89,7 +81,6 @@ describe.runIf(hasEngine())('a cluster whose directories were never mounted', ()
     expect(await ended(runId)).toMatchObject({ status: 'succeeded' });
     expect(await rowsIn('dfs://kept')).toBe(24);
     expect(await problems()).toEqual([]);
-    expect(await statusWhileRunning()).toMatchObject({ healthy: true });
     expect(await db().restartMark.count()).toBe(0);
     expect(await inProject('ls saved/*')).toBe('notes.txt');
     expect(await onHost(0, `find ${moved} -mindepth 1 -name dolphindb`)).toBe('');

@@ -6,6 +6,7 @@ import { httpsAliases } from '@/lib/cluster/records/certificates';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { clusterOr404 } from './cluster';
+import { initialVerdict } from './verdict';
 
 export const metadata: Metadata = { title: 'Cluster · 集群' };
 
@@ -17,7 +18,7 @@ export default async function ClusterPage({ params }: { params: Promise<{ cluste
   const { ha, hosts, nodes } = cluster.spec;
   return (
     <>
-      <HealthSummary clusterId={cluster.id} />
+      <HealthSummary clusterId={cluster.id} initial={await initialVerdict(cluster.id)} />
       <LiveOverview
         clusterId={cluster.id}
         spec={{ ha, hosts, nodes }}

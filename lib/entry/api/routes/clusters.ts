@@ -3,9 +3,10 @@ import { z } from 'zod';
 import { listClusters } from '@/lib/cluster/records/queries';
 import type { ClusterSummary } from '@/lib/cluster/records/schemas';
 import { AppError } from '@/lib/core/errors';
+import { healthIfKnown, recentHealth } from '@/lib/health/health';
+import { type Health as Assessed, levels, verdicts } from '@/lib/health/types';
 import { statusOf } from '@/lib/monitoring/status/status';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
-import { containerReport } from '@/lib/operations/container-repair/report';
 import { shownCluster } from '@/lib/operations/mask-secrets';
 import { Paging, pageList, pageOf } from '../paging';
 import { type ApiRoute, route } from '../route';
@@ -17,13 +18,11 @@ const Health = named(
     at: Time.describe('When Deck last confirmed this status.'),
     healthy: z
       .boolean()
-      .describe(
-        'True if every node is running, the cluster has a leader controller, and `critical` is absent.',
-      ),
-    critical: z
-      .array(Text)
-      .optional()
-      .describe('Present if data is inside a container, or a node runs in another project’s container.'),
+      .describe('True if every node is running and the cluster has a leader controller. See also `verdict`.'),
+    verdict: z.enum(verdicts).describe('The verdict on the Health page.'),
+    reasons: z
+      .array(z.object({ key: z.string(), level: z.enum(levels), title: Text, messages: z.array(Text) }))
+      .describe('The problems that count in the verdict, worst first, each with its first three messages.'),
     running: z.number().describe('The number of running nodes.'),
     unreachable: z
       .number()
@@ -81,16 +80,27 @@ const Node = named(
 const Status = named('Status', Health.extend({ nodes: z.array(Node) }));
 export type Status = z.infer<typeof Status>;
 
-function statusView({ at, leader, nodes, ...rest }: ClusterStatus): Status {
+type Judged = Pick<Status, 'verdict' | 'reasons'>;
+type Polled = Omit<Status, keyof Judged>;
+
+const judged = (health: Pick<Assessed, 'verdict' | 'entries'> | undefined): Judged => ({
+  verdict: health?.verdict ?? 'unknown',
+  reasons: (health?.entries ?? [])
+    .filter(({ level, accepted }) => level !== 'info' && !accepted)
+    .map(({ key, level, title, evidence }) => ({
+      key,
+      level,
+      title,
+      messages: evidence.slice(0, 3).map(({ message }) => message),
+    })),
+});
+
+function statusView({ at, leader, nodes, ...rest }: ClusterStatus): Polled {
   const running = nodes.filter(({ health }) => health === 'running').length;
-  const critical = containerReport(rest.clusterId).findings.flatMap(({ severity, message }) =>
-    severity === 'error' ? [message] : [],
-  );
   return {
     ...rest,
     at: new Date(at).toISOString(),
-    healthy: running === nodes.length && leader !== null && critical.length === 0,
-    ...(critical.length > 0 && { critical }),
+    healthy: running === nodes.length && leader !== null,
     running,
     unreachable: nodes.filter(({ health }) => health === 'unreachable').length,
     total: nodes.length,
@@ -99,18 +109,18 @@ function statusView({ at, leader, nodes, ...rest }: ClusterStatus): Status {
   };
 }
 
-function withHealth<C extends ClusterSummary>(cluster: C): C & Pick<Cluster, 'health'> {
+function withHealth<C extends ClusterSummary>(cluster: C, verdict: Judged): C & Pick<Cluster, 'health'> {
   const status = statusOf(cluster.id);
   // The recorded name also has the build, such as JIT.
   const isRecorded = !status?.version || status.version === cluster.version?.split('_')[0];
   return {
     ...cluster,
     ...(!isRecorded && { version: status?.version }),
-    health: status ? statusView(status) : null,
+    health: status ? { ...statusView(status), ...verdict } : null,
   };
 }
 
-export async function currentStatus(clusterId: string): Promise<Status> {
+export async function currentStatus(clusterId: string): Promise<Polled> {
   const status = statusOf(clusterId);
   if (status) return statusView(status);
   if (!(await shownCluster(clusterId)).deployed)
@@ -140,7 +150,12 @@ export const clusterRoutes: ApiRoute[] = [
     async handle({ query, actor }) {
       const clusters = (await listClusters(actor.access)).filter(({ name }) => name === (query.name ?? name));
       const page = pageList(clusters, query, ({ name }) => name);
-      return { ...page, items: page.items.map(withHealth) };
+      const ids = new Set(page.items.map(({ id }) => id));
+      const recent = await recentHealth((id) => ids.has(id), Number.POSITIVE_INFINITY);
+      const byId = new Map(
+        recent.map(({ summary, entries }) => [summary.clusterId, { ...summary, entries }]),
+      );
+      return { ...page, items: page.items.map((each) => withHealth(each, judged(byId.get(each.id)))) };
     },
   }),
   route({
@@ -153,7 +168,10 @@ export const clusterRoutes: ApiRoute[] = [
       packageId: z.string().optional(),
       licenceId: z.string().optional(),
     }),
-    handle: async ({ params }) => withHealth(await shownCluster(params.clusterId)),
+    async handle({ params }) {
+      const cluster = await shownCluster(params.clusterId);
+      return withHealth(cluster, judged(cluster.deployed ? await healthIfKnown(cluster.id) : undefined));
+    },
   }),
   route({
     ...read,
@@ -161,7 +179,10 @@ export const clusterRoutes: ApiRoute[] = [
     path: '/clusters/{clusterId}/status',
     summary: 'Get the latest status of a cluster and its nodes',
     response: Status,
-    handle: ({ params }) => currentStatus(params.clusterId),
+    handle: async ({ params }) => ({
+      ...(await currentStatus(params.clusterId)),
+      ...judged(await healthIfKnown(params.clusterId)),
+    }),
   }),
   route({
     ...read,

@@ -20,6 +20,8 @@ let texts: Record<string, string>;
 let starts: { key: unknown; documents: { key: string; text: string; baseHash: string }[] }[];
 let reviewed: unknown;
 let dropResponses: number;
+let warning: object | undefined;
+let health: object;
 let dir: string;
 let connection: Flags;
 
@@ -47,8 +49,10 @@ function answer(url: string, key: unknown, body: string): object {
   }
   if (url.endsWith('/setup/review')) reviewed = JSON.parse(body).input;
   if (url.endsWith('/review')) return { title: { en: 'Configure', zh: '' }, findings: [slow] };
-  if (url.includes('/runs/')) return { status: 'succeeded', active: false, stages: [] };
-  if (!url.endsWith('/start')) return { items: [{ id: 'c1', name: 'prod' }], next: null };
+  if (url.includes('/runs/')) return { status: 'succeeded', active: false, stages: [], warning };
+  if (url.endsWith('/status')) return { ...health, nodes: [] };
+  if (!url.endsWith('/start'))
+    return { items: [{ id: 'c1', name: 'prod', deployed: true, health }], next: null };
   const { documents = [] } = JSON.parse(body).input;
   starts.push({ key, documents });
   for (const each of documents) texts[each.key] = each.text.replace(/(?<=Token=).*/, '***');
@@ -90,6 +94,7 @@ const read = (file: string) => readFileSync(path.join(dir, file), 'utf8');
 const write = (file: string, content: string | Buffer) => writeFileSync(path.join(dir, file), content);
 
 beforeEach(async () => {
+  warning = undefined;
   texts = { 'cluster.cfg': 'workerNum=4\n', 'agent.cfg:agent1': 'mode=agent\r\nmetricsToken=***\r\n' };
   [starts, dropResponses, dir] = [[], 0, mkdtempSync(path.join(work, 'config-'))];
   writeFileSync(path.join(work, 'token'), `\uFEFF${token}\r\n`);
@@ -220,4 +225,33 @@ test.each([
 test('--input converts values to the types of the operation’s fields', async () => {
   await runWith('{"add": [{"port": "8802", "alias": 7}, {"port": "88o2"}]}');
   expect(reviewed).toEqual({ add: [{ port: 8802, alias: '7' }, { port: '88o2' }] });
+});
+
+test.each([
+  [true, 'critical', 1, 'Critical'],
+  [true, 'warning', 0, 'Needs attention'],
+  [true, 'unknown', 0, 'Not fully checked'],
+  [false, 'warning', 1, 'degraded'],
+  [true, undefined, 0, 'running'],
+])('status with all nodes up: %s and the verdict %s exits with %i', async (healthy, verdict, code, word) => {
+  const reasons = verdict && [{ key: 'slow', level: verdict, title: slow.message, messages: [slow.remedy] }];
+  health = { healthy, verdict, reasons, running: 1, total: 1, problems: [] };
+  for (const line of ['status', 'status prod']) {
+    const result = await deck(line);
+    expect(result).toEqual({ code, output: expect.stringContaining(word) });
+    expect(result.output).not.toMatch(/healthy/i);
+    expect(result.output.includes('This is slow (slow)\n  Wait.')).toBe(verdict !== undefined);
+  }
+});
+
+test('--fail-on-warning changes only the exit code of a run with a warning', async () => {
+  const strict = { 'fail-on-warning': true };
+  expect((await deck('runs wait r1', strict)).code).toBe(0);
+  warning = { code: 'WORK-MISSING', text: slow.message };
+  expect(await deck('runs wait r1')).toEqual({ code: 0, output: expect.stringContaining('with a warning') });
+  expect((await deck('run setup', { ...strict, cluster: 'prod', wait: true })).code).toBe(1);
+  await expect(deck('run setup', { ...strict, cluster: 'prod' })).rejects.toThrow('needs --wait');
+  write('agent-agent1.cfg', 'mode=agent\nmetricsToken=Fresh-secret\n');
+  expect((await deck('config apply', strict)).code).toBe(1);
+  expect(read('agent-agent1.cfg')).not.toContain('Fresh-secret');
 });

@@ -7,6 +7,8 @@ export interface Context {
   api: Api;
   out: Output;
   flags: Flags;
+  /** Called when a run that the command followed has a warning. */
+  onWarning?: () => void;
 }
 
 /** Returns the exit code. `argument` is empty if none was given. */

@@ -50,6 +50,8 @@ const endings: Partial<Record<Run['status'], Text>> = {
   paused: { en: 'is paused', zh: '已暂停' },
 };
 
+const withWarning: Text = { en: 'succeeded with a warning', zh: '已完成，有警告' };
+
 /** Prints each step as it finishes, and then how the run ended. */
 export async function followRun(
   id: string,
@@ -73,7 +75,9 @@ export async function followRun(
   );
   const problem = run.error ?? run.warning;
   if (problem) out.problem(problem);
-  const { en, zh } = endings[run.status] ?? { en: 'is still in progress', zh: '仍在执行' };
+  if (run.warning) context.onWarning?.();
+  const ending = run.status === 'succeeded' && run.warning ? withWarning : endings[run.status];
+  const { en, zh } = ending ?? { en: 'is still in progress', zh: '仍在执行' };
   out.line({ en: `Run ${id} ${en}.`, zh: `任务 ${id} ${zh}。` });
   if (run.canResume)
     out.line({

@@ -11,7 +11,7 @@ import { connectionOf } from './connection';
 import type { ClientCommand } from './context';
 import { deploy } from './deploy/main';
 import { exportCluster } from './export';
-import { Failure } from './failure';
+import { EXIT, Failure } from './failure';
 import { Output } from './output';
 import { run } from './run';
 import { cancel, pause, resume, wait } from './runs';
@@ -43,6 +43,8 @@ function checkFlags(name: Name, flags: Flags): void {
     if (!allowed.includes(flag)) throw new UsageError(`${name} does not take --${flag} (see --help)`);
     if (value === '') throw new UsageError(`--${flag} needs a value`);
   }
+  const returnsAtOnce = (name === 'run' || name === 'runs resume') && !flags.wait && !flags['dry-run'];
+  if (flags['fail-on-warning'] && returnsAtOnce) throw new UsageError('--fail-on-warning needs --wait');
   if (flags.timeout !== undefined && !/^\d{1,8}$/.test(flags.timeout))
     throw new UsageError('--timeout must be a whole number of seconds');
   if (!/^[ -~]{1,200}$/.test(flags['idempotency-key'] ?? '-'))
@@ -74,7 +76,13 @@ export async function runClient(words: string[], flags: Flags, locale: Locale): 
       zh: '警告：令牌以明文发送，请改用 https://。',
     });
   try {
-    return await command(argument, { api: new Api(connection), out, flags });
+    // A warning changes only the exit code, so that the command still does what follows a successful run.
+    let success: number = EXIT.ok;
+    const onWarning = (): void => {
+      if (flags['fail-on-warning']) success = EXIT.problem;
+    };
+    const code = await command(argument, { api: new Api(connection), out, flags, onWarning });
+    return code === EXIT.ok ? success : code;
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
     out.problem(error.problem);

@@ -1,5 +1,7 @@
 import type { Text } from '@/lib/core/text';
 import type { Cluster, Status } from '@/lib/entry/api/routes/clusters';
+import { type Level, levels } from '@/lib/health/types';
+import { levelWords, verdictWords } from '@/lib/health/words';
 import type { Context } from './context';
 import { EXIT } from './failure';
 
@@ -25,9 +27,8 @@ const chineseRoles: Record<string, string> = {
 function stateOf({ deployed, health }: Cluster): Text {
   if (!deployed) return { en: 'draft', zh: '草稿' };
   if (!health) return healthWords.unknown;
-  if (health.healthy) return { en: 'healthy', zh: '正常' };
+  if (health.healthy) return healthWords.running;
   if (health.running === 0 && health.unreachable > 0) return healthWords.unreachable;
-  if (health.critical && health.running > 0) return { en: 'critical', zh: '严重' };
   return health.running === 0 ? { en: 'down', zh: '不可用' } : { en: 'degraded', zh: '部分异常' };
 }
 
@@ -40,16 +41,50 @@ function printClusters(clusters: Cluster[], { out }: Context): void {
       'LEADER',
       { en: 'VERSION', zh: '版本' },
       { en: 'ACTIVE RUN', zh: '当前任务' },
+      { en: 'HEALTH', zh: '健康状况' },
     ],
     ...clusters.map((cluster) => {
       const { name, health, version, activeRun } = cluster;
       const running = health ? `${health.running}/${health.total}` : '-';
-      return [name, stateOf(cluster), running, health?.leader ?? '-', version ?? '-', activeRun ?? '-'];
+      const verdict = health?.verdict ? verdictWords[health.verdict] : '-';
+      return [
+        name,
+        stateOf(cluster),
+        running,
+        health?.leader ?? '-',
+        version ?? '-',
+        activeRun ?? '-',
+        verdict,
+      ];
     }),
   ]);
-  for (const { name, health } of clusters)
-    for (const { en, zh } of health?.critical ?? [])
-      out.line({ en: `${name}: ${en} See the Health page.`, zh: `${name}：${zh}详见“健康状况”页。` });
+}
+
+/** An older Deck sends no verdict and no reasons. */
+export function reasonLines(
+  name: string,
+  health: Cluster['health'],
+  shown: readonly Level[] = levels,
+): Text[] {
+  return (health?.reasons ?? [])
+    .filter(({ level }) => shown.includes(level))
+    .map(({ key, level, title, messages }) => {
+      const text = (locale: keyof Text): string =>
+        [
+          `${name} [${levelWords[level][locale]}] ${title[locale]} (${key})`,
+          ...new Set(messages.map((message) => message[locale])),
+        ].join('\n  ');
+      return { en: text('en'), zh: text('zh') };
+    });
+}
+
+/** Prints the problems, and returns the exit code. */
+function conclude(clusters: Cluster[], { out }: Context): number {
+  const lines = clusters.flatMap(({ name, health }) => reasonLines(name, health));
+  if (lines.length > 0) for (const line of ['', ...lines]) out.line(line);
+  const passes = ({ deployed, health }: Cluster): boolean =>
+    !deployed || (health?.healthy === true && health.verdict !== 'critical');
+  return clusters.every(passes) ? EXIT.ok : EXIT.problem;
 }
 
 function printNodes({ nodes, problems }: Status, { out }: Context): void {
@@ -78,7 +113,7 @@ function printNodes({ nodes, problems }: Status, { out }: Context): void {
   for (const problem of problems) out.line(problem);
 }
 
-/** Shows all clusters, or one with its nodes. Exits with 1 unless every deployed cluster shown is healthy. */
+/** Shows all clusters, or one with its nodes. Exits with 1 if a node or the leader is missing, or a verdict is critical. */
 export async function status(argument: string, context: Context): Promise<number> {
   const { api, out, flags } = context;
   const name = argument || flags.cluster;
@@ -88,11 +123,11 @@ export async function status(argument: string, context: Context): Promise<number
     printClusters([{ ...cluster, health }], context);
     printNodes({ ...health, nodes }, context);
     out.result({ cluster: { ...cluster, health }, nodes });
-    return health.healthy ? EXIT.ok : EXIT.problem;
+    return conclude([{ ...cluster, health }], context);
   }
   const clusters = await api.list<Cluster>('/clusters');
   if (clusters.length > 0) printClusters(clusters, context);
   else out.line({ en: 'The token does not have access to any cluster.', zh: '该令牌没有可访问的集群。' });
   out.result({ clusters });
-  return clusters.every(({ deployed, health }) => !deployed || health?.healthy) ? EXIT.ok : EXIT.problem;
+  return conclude(clusters, context);
 }

@@ -4,6 +4,7 @@ import { AppError } from '@/lib/core/errors';
 import type { Status } from '@/lib/entry/api/routes/clusters';
 import type { Context } from '../context';
 import { EXIT, Failure, failure } from '../failure';
+import { reasonLines } from '../status';
 import { differs, type Existing } from './compare';
 import type { Wanted } from './wanted';
 
@@ -38,7 +39,7 @@ function notRunning(name: string, status: Status | undefined, { out }: Context):
     seen:
       [
         ...down.map(({ alias, health }) => `${alias}: ${health}`),
-        ...[...(status?.critical ?? []), ...(status?.problems ?? [])].map((text) => out.t(text)),
+        ...(status?.problems ?? []).map((text) => out.t(text)),
       ].join('\n') || undefined,
     remedy: {
       en: `See "deck status ${quote(name)}". To start what is stopped, use "deck run start --cluster ${quote(name)} --wait".`,
@@ -63,6 +64,7 @@ export async function verify(
   if (!status?.healthy) throw notRunning(name, status, context);
   const { nodes, ...health } = status;
   for (const { en, zh } of unchecked) out.progress({ en: `Not checked: ${en}`, zh: `未检查：${zh}` });
+  for (const line of reasonLines(name, health, ['critical'])) out.progress(line);
   const stale = nodes.flatMap(({ alias, restartFor }) => (restartFor ? [alias] : [])).join(', ');
   if (stale)
     out.progress({

@@ -1,0 +1,25 @@
+import 'server-only';
+import { Gauge, Registry } from 'prom-client';
+import { statusHub } from '@/lib/monitoring/status/hub';
+import { recentHealth } from './health';
+import { verdicts } from './types';
+
+/** By default, Prometheus waits ten seconds for the whole page. */
+const BUDGET_MS = 3000;
+
+/** Returns every cluster's verdict as Prometheus text. */
+export async function verdictMetricsText(): Promise<string> {
+  const register = new Registry();
+  const gauge = new Gauge({
+    name: 'dolphindb_cluster_verdict',
+    help: '1 for the verdict on the Health page, and 0 for the others.',
+    labelNames: ['cluster', 'verdict'],
+    registers: [register],
+  });
+  const recent = await recentHealth(() => true, BUDGET_MS);
+  const known = new Map(recent.map(({ summary }) => [summary.clusterId, summary.verdict]));
+  for (const [id, { name }] of statusHub().pollers)
+    for (const verdict of verdicts)
+      gauge.set({ cluster: name, verdict }, Number(verdict === (known.get(id) ?? 'unknown')));
+  return `${await register.metrics()}\n`;
+}
