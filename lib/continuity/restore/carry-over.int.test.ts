@@ -225,3 +225,17 @@ test('migrates a backup only if its version cannot store what is carried over', 
   expect(await users()).toEqual(['admin administrator', 'otto viewer', 'vera viewer']);
   expect((await items()).map(({ kind }) => kind)).toEqual(['clean-up', 'deck-backups']);
 });
+
+test('a message that was sent after the backup is not sent again', async () => {
+  const { id: channelId } = await db().alertChannel.findFirstOrThrow();
+  await db().announcement.deleteMany();
+  await db().announcement.createMany({
+    data: ['sent', 'unsent'].map((id) => ({ id, channelId, content: {} })),
+  });
+  const file = await backUp();
+  await db().announcement.update({ where: { id: 'sent' }, data: { deliveredAt: new Date() } });
+  await restore(file);
+  expect(await db().announcement.findMany({ where: { deliveredAt: null } })).toMatchObject([
+    { id: 'unsent' },
+  ]);
+});

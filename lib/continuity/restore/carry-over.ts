@@ -8,6 +8,7 @@ import { unpackBackup } from '@/lib/platform/db/unpack-backup';
 import type { RestoreHold } from '@/lib/platform/settings/restore-hold';
 import { carryAudit } from './carry-audit';
 import { carryControls } from './carry-controls';
+import { carryMessages } from './carry-messages';
 import { carryUsers, wasDeleted } from './carry-users';
 import { type Keys, type Merge, update } from './merge';
 import {
@@ -124,6 +125,7 @@ async function mergeInto(sql: PlainSql, { file, keys, backupAt }: Source): Promi
   await carryTokens(merge);
   await carryRequests(merge);
   await carryControls(merge);
+  await carryMessages(merge, file);
   const hasWholeLog = await carryAudit(merge, file);
   // An unconfirmed restore may itself lack what happened after its backup.
   const isWhole =
