@@ -54,7 +54,7 @@ test('a cluster gets its own channel and limit, and a printable report says what
   await dialog.getByLabel('Language').selectOption('zh');
   await dialog.getByLabel('on call').check();
   await press('Save');
-  await expect(page.getByText('Every day at 08:00')).toBeVisible();
+  await expect(page.getByText('Every day at 08:07')).toBeVisible();
   await press('Create now');
   await expect(page.getByRole('table')).toContainText('on call sent', { timeout: 90_000 });
   const { text } = JSON.parse(sink.posted.find(({ body }) => body.includes('健康报告'))?.body ?? '');

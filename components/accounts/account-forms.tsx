@@ -91,8 +91,8 @@ export function ResetPassword(props: {
     >
       <p>
         {t({
-          en: `The old password stops working immediately. Clients that sign in as ${name} must use the new one.`,
-          zh: `旧密码将立即失效，以 ${name} 登录的客户端须改用新密码。`,
+          en: `The old password stops working immediately. Clients and start-up scripts that sign in as ${name} must use the new one.`,
+          zh: `旧密码将立即失效，以 ${name} 登录的客户端和启动脚本须改用新密码。`,
         })}
       </p>
       <PasswordField value={password} onChange={setPassword} />

@@ -36,7 +36,8 @@ export function ScheduleForm({
 }): ReactNode {
   const t = useT();
   const defaults = {
-    cron: '0 8 * * *',
+    // Feishu limits messages on the hour.
+    cron: '7 8 * * *',
     timeZone: typedForm(useZone()),
     language: useLocale(),
     channelIds: [],

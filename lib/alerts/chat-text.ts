@@ -36,6 +36,10 @@ function escaped(service: ChatService, raw: string): string {
 
 const TITLE_BYTES = 300;
 
+/** Returns whether a service takes a message with nothing left out. */
+export const fitsChat = (service: ChatService, { text }: Notice): boolean =>
+  Buffer.byteLength(escaped(service, text)) + TITLE_BYTES <= textBytes[service];
+
 /** Returns the text for a chat service. To fit its limit, whole alerts are left out and counted; the title and the link stay. */
 export function chatText(service: ChatService, { text, outline }: Notice, reservedBytes = 0): string {
   const max = textBytes[service] - reservedBytes;

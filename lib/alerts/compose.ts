@@ -136,7 +136,10 @@ export function composeAnnouncement(
     link: new URL(path, base).href,
   }));
   const heads = events.map(({ title, cluster }) => [`[${title}]`, cluster?.name].filter(Boolean).join(' '));
-  const paragraphs = events.map(({ message }, at) => `${heads[at]}\n${message}`);
+  const hasOwnLinks = items.length > 1 && items.every(({ isReport }) => isReport);
+  const paragraphs = events.map(({ message, link }, at) =>
+    [heads[at], message, ...(hasOwnLinks ? [link] : [])].join('\n'),
+  );
   const links = new Set(events.map(({ link }) => link));
   const link = (links.size === 1 && events[0]?.link) || new URL('/', base).href;
   const subject = [KEYWORD, heads[0], ...moreAlerts(events.length - 1, locale)].join(' ');

@@ -3,17 +3,18 @@ import { groupBy } from '@/lib/core/group-by';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
 import { retryAfterMs } from './backoff';
-import { type Outcome, WebhookConfig } from './channel-schemas';
+import type { Outcome } from './channel-schemas';
+import { fitsChat } from './chat-text';
+import { combine } from './combine';
+import { composeAnnouncement } from './compose';
 import { dropNeedlessRepeats } from './follow-ups';
 import { isReport, pending, type Queued, readQueue, updateQueued, updateRetries } from './queue';
-import type { Channel } from './send';
+import { alertsLink, type Channel } from './send';
 import { forgetRecipients, rejectionOf, sendAlerts, sendAnnouncements } from './send-alerts';
+import { chatServiceOf, takeTurn } from './turns';
 
 /** The maximum number of events per message. The rest go in another message. */
 const AT_ONCE = { alert: 200, announcement: 20 };
-
-/** DingTalk and WeCom accept 20 messages a minute, and DingTalk blocks a faster robot for ten minutes. */
-const CHAT_GAP_MS = 5000;
 
 /** Picks what is due, with the earlier events of the same subjects, so that "resolved" never overtakes its alert. */
 function dueOf(queue: Queued[], now: Date): Set<Queued> {
@@ -21,23 +22,27 @@ function dueOf(queue: Queued[], now: Date): Set<Queued> {
   return new Set(queue.filter((row, at) => at <= (lastDue.get(row.key) ?? -1)));
 }
 
-/** Returns the first events, as far as they fit into one message. */
-function firstMessage(rows: Queued[]): Queued[] {
-  const kind = rows[0]?.kind ?? 'alert';
-  const end = rows.findIndex((row, at) => row.kind !== kind || (at > 0 && isReport(row)));
-  return rows.slice(0, Math.min(end < 0 ? rows.length : end, AT_ONCE[kind]));
+/** A JSON webhook is read by a program, which gets every event as it comes. */
+const isReadByPeople = (channel: Channel): boolean =>
+  channel.kind === 'email' || chatServiceOf(channel) !== undefined;
+
+function reportsFit(channel: Channel, rows: Queued[]): boolean {
+  if (!isReadByPeople(channel) || !rows.every(isReport)) return false;
+  const service = chatServiceOf(channel);
+  const items = rows.flatMap((row) => (row.kind === 'announcement' ? row.item : []));
+  // A report has its own language, whatever the channel's is.
+  return !service || fitsChat(service, composeAnnouncement(items, 'en', alertsLink(), new Date()));
 }
 
-/** When each chat channel was last sent to, in ms. */
-const lastSent = () => singleton('alert-last-sent', () => new Map<string, number>());
-
-/** Reserves a channel's next send. Returns false if a chat service received a message too recently. */
-function takeTurn({ id, config }: Channel, now: Date): boolean {
-  if ((WebhookConfig.safeParse(config).data?.preset ?? 'json') === 'json') return true;
-  // A clock that was set back must not silence the channel.
-  if (Math.abs(now.getTime() - (lastSent().get(id) ?? Number.NEGATIVE_INFINITY)) < CHAT_GAP_MS) return false;
-  lastSent().set(id, now.getTime());
-  return true;
+/** Returns the first events, as far as they fit into one message. */
+function firstMessage(channel: Channel, all: Queued[]): Queued[] {
+  const kind = all[0]?.kind ?? 'alert';
+  const rows = all.slice(0, AT_ONCE[kind]);
+  const end = rows.findIndex(
+    (row, at) =>
+      row.kind !== kind || (at > 0 && isReport(row) && !reportsFit(channel, rows.slice(0, at + 1))),
+  );
+  return end < 0 ? rows : rows.slice(0, end);
 }
 
 /** Channels with a send in progress. */
@@ -76,7 +81,8 @@ function afterFailure({ id, attempts }: Queued, lastError: string, now: Date) {
 async function sendNext(channelId: string, now: Date): Promise<boolean> {
   const channel = await db().alertChannel.findUnique({ where: { id: channelId } });
   if (channel) await dropNeedlessRepeats(channel, now);
-  const queue = await readQueue(channelId);
+  const stored = await readQueue(channelId);
+  const queue = channel?.enabled && isReadByPeople(channel) ? await combine(channelId, stored, now) : stored;
   const due = dueOf(queue, now);
   if (!channel?.enabled || due.size === 0) {
     stuck().delete(channelId);
@@ -87,6 +93,7 @@ async function sendNext(channelId: string, now: Date): Promise<boolean> {
   const wasStuck = stuck().has(channelId);
   const [oldestDue] = due;
   const batch = firstMessage(
+    channel,
     wasStuck
       ? [...due].filter(({ kind }) => kind === oldestDue?.kind)
       : queue.filter((row) => due.has(row) || row.attempts > 0),

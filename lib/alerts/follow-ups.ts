@@ -49,6 +49,10 @@ async function owed(tx: Reader, now: Date) {
   const alerts = channels.length > 0 ? await unattendedAlerts(tx, now) : [];
   if (alerts.length === 0) return [];
   const last = await lastDeliveries(tx);
+  const covered = await tx.alertDelivery.findMany({ where: { alert: unattended, event: 'covered' } });
+  // The message about its cause stands for such an alert, and only the cause is repeated.
+  for (const key of covered.map(({ alertId, channelId }) => `${alertId} ${channelId}`))
+    if (!last.has(key)) last.set(key, Number.POSITIVE_INFINITY);
   return channels.flatMap((channel) => {
     const { repeatMinutes } = routingOf(channel);
     return alerts.flatMap((alert) => {

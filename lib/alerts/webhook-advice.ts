@@ -36,7 +36,14 @@ const chatServices: Symptom[] = [
     },
   ],
   [
-    /:(130101|660026|45009)\b|^HTTP 429/,
+    /:400102\b/,
+    {
+      en: 'The robot is disabled. Turn it on in the settings of its group.',
+      zh: '该机器人已停用，请在群设置中启用。',
+    },
+  ],
+  [
+    /:(130101|410100|660026|45009|11232)\b|^HTTP 429/,
     {
       en: 'The receiver limits how often it accepts messages. Wait a few minutes, and give Deck a robot of its own.',
       zh: '接收方限制了发送频率。请等待几分钟，并为 Deck 单独创建一个机器人。',

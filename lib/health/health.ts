@@ -1,9 +1,9 @@
 import 'server-only';
 import { setImmediate } from 'node:timers/promises';
-import { type Access, can } from '@/lib/core/access';
+import type { Access } from '@/lib/core/access';
 import { logger } from '@/lib/core/logger';
+import { statusHub } from '@/lib/monitoring/status/hub';
 import { statusSummaries } from '@/lib/monitoring/status/status';
-import type { StatusSummary } from '@/lib/monitoring/status/types';
 import { db } from '@/lib/platform/db/client';
 import { worstOf } from '@/lib/table-backups/policies/verdict';
 import { assess, type Risk } from './assess';
@@ -62,18 +62,17 @@ export const healthIfKnown = (clusterId: string): Promise<Health | undefined> =>
 
 type Kept = NonNullable<Memory['last']>;
 
-function kept(live: StatusSummary): Kept | undefined {
-  const { last } = memoryOf(live.clusterId);
+function kept(id: string): Kept | undefined {
+  const { last } = memoryOf(id);
+  const live = statusHub().summaries.get(id);
   const age = Date.now() - (last?.summary.at ?? 0);
   return last?.state === liveState(live) && age >= 0 && age < EXPIRES_MS ? last : undefined;
 }
 
 /** Returns recent results for a list of clusters. Those that there is no time for are left for the next call. */
-export async function recentHealth(isListed: (id: string) => boolean, budgetMs: number): Promise<Kept[]> {
+export async function recentHealth(ids: string[], budgetMs: number): Promise<Kept[]> {
   const began = Date.now();
-  const all = statusSummaries()
-    .filter(({ clusterId }) => isListed(clusterId))
-    .map((live) => ({ id: live.clusterId, last: kept(live) }));
+  const all = ids.map((id) => ({ id, last: kept(id) }));
   const ageOf = ({ last }: (typeof all)[number]): number => began - (last?.summary.at ?? 0);
   for (const each of all.toSorted((a, b) => ageOf(b) - ageOf(a))) {
     if (ageOf(each) < REUSE_MS * all.length || Date.now() - began > budgetMs) break;
@@ -86,6 +85,6 @@ export async function recentHealth(isListed: (id: string) => boolean, budgetMs: 
 
 /** Returns the verdicts of the clusters that a user sees, as far as a page can wait for them. */
 export async function verdictsFor(access: Access, clusterId?: string): Promise<HealthSummary[]> {
-  const isListed = (id: string): boolean => (clusterId ?? id) === id && can(access, 'viewer', id);
-  return (await recentHealth(isListed, BUDGET_MS)).map(({ summary }) => summary);
+  const ids = statusSummaries(access).flatMap(({ clusterId: id }) => ((clusterId ?? id) === id ? id : []));
+  return (await recentHealth(ids, BUDGET_MS)).map(({ summary }) => summary);
 }

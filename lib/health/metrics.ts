@@ -16,7 +16,7 @@ export async function verdictMetricsText(): Promise<string> {
     labelNames: ['cluster', 'verdict'],
     registers: [register],
   });
-  const recent = await recentHealth(() => true, BUDGET_MS);
+  const recent = await recentHealth([...statusHub().pollers.keys()], BUDGET_MS);
   const known = new Map(recent.map(({ summary }) => [summary.clusterId, summary.verdict]));
   for (const [id, { name }] of statusHub().pollers)
     for (const verdict of verdicts)

@@ -1,4 +1,6 @@
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { checkNow } from '@/lib/health/check-now';
+import { verdictMetricsText } from '@/lib/health/metrics';
 import { statusHub } from '@/lib/monitoring/status/hub';
 import { type WatchedCluster, watchedClusters } from '@/lib/monitoring/status/inventory';
 import { ClusterPoller } from '@/lib/monitoring/status/poller';
@@ -105,6 +107,21 @@ test('a script switches automatic restarts and inspects the cluster', async () =
   expect(await api('/kept-tables')).toEqual({ tables: [] });
   expect((await api('/licence-files')).hosts[0].file.name).toBe('dolphindb.lic');
   expect(await api('/compatibility/check', {})).toEqual(await api('/compatibility'));
+
+  await expect.poll(async () => (await api('/status')).healthy, patiently).toBe(true);
+  await checkNow(id);
+  const critical = async () =>
+    (await api('/status')).reasons.filter(({ level }: { level: string }) => level === 'critical');
+  expect(await critical()).toEqual([]);
+  const state = { expected: [], missing: [{ kind: 'engine', name: 'bars' }] };
+  await db().nodeWork.deleteMany();
+  await db().nodeWork.create({ data: { clusterId: id, alias: 'datanode1', runId: 'r', state } });
+  expect(await critical()).toMatchObject([{ key: 'work-missing' }]);
+  const [listed] = (await api('/../../clusters')).items;
+  for (const health of [await api('/status'), (await api('')).health, listed.health])
+    expect(health).toMatchObject({ healthy: true, verdict: 'critical' });
+  expect((await verdictMetricsText()).match(/verdict="\w+"\} 1/g)).toEqual(['verdict="critical"} 1']);
+  await db().nodeWork.deleteMany();
 });
 
 test('a script creates a report, accepts a risk and downloads a support bundle', async () => {

@@ -22,7 +22,7 @@ export interface Announcement {
 export type AnnouncedEvent = Required<Announcement> & {
   id: string;
   at: string;
-  /** Gets a message of its own, after everything else that waits. */
+  /** Is sent after everything else that waits, and shares a message only with other reports. */
   isReport?: true;
 };
 

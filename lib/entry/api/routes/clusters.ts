@@ -150,8 +150,8 @@ export const clusterRoutes: ApiRoute[] = [
     async handle({ query, actor }) {
       const clusters = (await listClusters(actor.access)).filter(({ name }) => name === (query.name ?? name));
       const page = pageList(clusters, query, ({ name }) => name);
-      const ids = new Set(page.items.map(({ id }) => id));
-      const recent = await recentHealth((id) => ids.has(id), Number.POSITIVE_INFINITY);
+      const ids = page.items.flatMap(({ id }) => (statusOf(id) ? id : []));
+      const recent = await recentHealth(ids, Number.POSITIVE_INFINITY);
       const byId = new Map(
         recent.map(({ summary, entries }) => [summary.clusterId, { ...summary, entries }]),
       );
