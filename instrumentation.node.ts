@@ -18,6 +18,7 @@ import { startHealthChecks } from '@/lib/health/boot';
 import { startReports } from '@/lib/health/reports/boot';
 import { announceSetupToken } from '@/lib/identity/auth/setup-token';
 import { startUserChecks } from '@/lib/identity/sign-in/check-users';
+import { clockHold, differingHostTime } from '@/lib/inventory/hosts/clocks';
 import { startNodePorts } from '@/lib/inventory/hosts/node-ports';
 import { clearPartialUploads } from '@/lib/inventory/packages/receive';
 import { startStatus } from '@/lib/monitoring/status/manager';
@@ -88,7 +89,7 @@ async function initialize(): Promise<void> {
   startProtection();
   startHealthChecks(clusterIds);
   startReports();
-  startDailyBackup();
+  startDailyBackup({ clockHold, differingHostTime });
   startRestoreReminder();
   startAuditForwarding();
   startAuditIndex();

@@ -12,6 +12,7 @@ import { type PinPoint, PointActions } from './point-actions';
 
 const reasons: Record<KeepReason, Text> = {
   pinned: { en: 'pinned', zh: '已锁定' },
+  future: { en: 'dated in the future', zh: '日期在未来' },
   latest: { en: 'newest', zh: '最新' },
   drilled: { en: 'newest restore point that passed a drill (test restore)', zh: '最近通过演练' },
   recent: { en: 'under 24 hours old', zh: '不足 24 小时' },
@@ -53,12 +54,13 @@ function Damaged({ databases, seen }: NonNullable<PointRow['damage']>) {
   );
 }
 
-function State({ point: { status, condition, damage, checkedAt, drilled } }: { point: PointRow }) {
+function State({ point: { status, condition, damage, checkedAt, drilled, isFuture } }: { point: PointRow }) {
   const t = useT();
   const when = useWhen();
   if (status === 'deleting')
     return <Badge tone="stopped">{t({ en: 'partly deleted', zh: '删除未完成' })}</Badge>;
   if (damage) return <Damaged {...damage} />;
+  if (isFuture) return <Badge tone="attention">{t(reasons.future)}</Badge>;
   const good = drilled ? { en: 'passed a drill', zh: '已通过演练' } : { en: 'verified', zh: '已校验' };
   return (
     <>

@@ -114,6 +114,11 @@ describe.each(RELEASES)('the data directory of %s', (commit) => {
     for (let day = 2; day <= 7; day++) cpSync(fileOn(1), fileOn(day));
     await passDay(8);
     expect(daily()).toEqual([2, 3, 4, 5, 6, 7, 8].map(nameOn));
+    // A clock that is ahead deletes nothing, and its backup displaces none afterwards.
+    await backUpWhenDue(new Date('2031-01-01T03:00:00Z'), true);
+    expect(daily()).toHaveLength(8);
+    await passDay(9);
+    expect(daily()).toEqual([...[3, 4, 5, 6, 7, 8, 9].map(nameOn), 'deck-daily-20310101T030000Z.zip']);
   });
 
   test('reports why its daily backup failed', async () => {

@@ -3,13 +3,13 @@ import { setImmediate, setTimeout } from 'node:timers/promises';
 import { onShutdown } from '@/lib/core/async/shutdown';
 import { logger } from '@/lib/core/logger';
 import { startJob } from '@/lib/core/scheduler/scheduler';
+import { sampleClocks, watchForJumps } from '@/lib/inventory/hosts/clocks';
 import { showAlerts } from '@/lib/monitoring/status/manager';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
 import { SWEEP_MS } from '@/lib/monitoring/streams/pace';
 import { db } from '@/lib/platform/db/client';
 import { onRunEvent } from '@/lib/runs/events';
 import { requireWorkingChannels } from './channel-health';
-import { sampleClocks } from '@/lib/inventory/hosts/clocks';
 import { DeckEvaluator } from './deck-evaluator';
 import { deliverDue } from './deliver';
 import { Evaluator } from './evaluator';
@@ -38,6 +38,8 @@ const tickMs = 5000;
 /** Hosts and clusters that are down each use up their timeouts. */
 const samplingMs = 2 * 3_600_000;
 const clockMs = 10 * 60_000;
+/** A jump of Deck's own clock is compared with the hosts this soon. */
+const jumpMs = 15_000;
 const logsMs = 60_000;
 const pruneMs = 24 * 3_600_000;
 
@@ -122,13 +124,19 @@ const isRuleOn = async (kind: AlertKind): Promise<boolean> =>
   (await currentRules()).some((rule) => rule.kind === kind && rule.enabled);
 
 function startSampling({ clusterIds }: AlertSources): void {
+  const hasJumped = watchForJumps();
+  let clocksDueAt = 0;
   startJob({
     name: 'host-clocks',
     title: { en: 'Compare the hosts’ clocks', zh: '比对主机时钟' },
     firstMs: 60_000,
-    everyMs: clockMs,
+    everyMs: jumpMs,
     hangsAfterMs: samplingMs,
-    run: () => sampleClocks(clusterIds()),
+    run: async (round) => {
+      if (!hasJumped() && performance.now() < clocksDueAt) return round.skip();
+      clocksDueAt = performance.now() + clockMs;
+      await sampleClocks(clusterIds());
+    },
   });
   startJob({
     name: 'failed-jobs',

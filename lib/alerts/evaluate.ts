@@ -36,9 +36,9 @@ export const openOf = (memory: Memory) =>
 export const subjectsOf = (memory: Memory): Set<string> =>
   new Set([...memory.keys()].map((key) => fromKey(key).subject));
 
-/** Shifts the timers by the unobserved time. */
+/** Shifts the timers by the unobserved time, or by a jump of the clock. */
 function paused(watch: Watch, now: number): Watch {
-  const gap = Math.max(0, now - watch.at);
+  const gap = now - watch.at;
   return {
     ...watch,
     at: now,
@@ -48,7 +48,7 @@ function paused(watch: Watch, now: number): Watch {
 }
 
 function evaluated(before: Watch | undefined, state: Observation['state'], now: number): Watch {
-  const watch = before && now - before.at > unseenMs ? paused(before, now) : before;
+  const watch = before && Math.abs(now - before.at) > unseenMs ? paused(before, now) : before;
   const open = watch?.open ?? false;
   if (state === 'bad') return { open, at: now, bad: watch?.bad ?? now };
   if (state === 'good') return { open, at: now, good: watch?.good ?? now };

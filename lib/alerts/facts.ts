@@ -2,6 +2,8 @@ import 'server-only';
 import { connectionProblems } from '@/lib/cluster/records/connection-problems';
 import type { DriftItem } from '@/lib/cluster/revisions/types';
 import { missingWork } from '@/lib/cluster/workloads/missing';
+import { latestCredible } from '@/lib/core/clock';
+import { clocksOf } from '@/lib/inventory/hosts/clocks';
 import { forNodes } from '@/lib/inventory/hosts/node-address';
 import { HostFacts } from '@/lib/inventory/hosts/probe/facts-schema';
 import { probeResults } from '@/lib/monitoring/probes/results';
@@ -14,7 +16,6 @@ import { activeStatuses } from '@/lib/runs/transitions';
 import type { RunError, RunStatus } from '@/lib/runs/view';
 import { offsiteStates } from '@/lib/table-backups/policies/offsite';
 import { protectionOf } from '@/lib/table-backups/policies/state';
-import { clocksOf } from '@/lib/inventory/hosts/clocks';
 import { failedJobsOf } from './failed-jobs';
 import { logHitsOf } from './log-lines';
 import type { Facts } from './types';
@@ -37,12 +38,12 @@ export async function readFacts(clusterId: string, now: number): Promise<Facts |
   const failedJobs = failedJobsOf(clusterId);
   const logHits = logHitsOf(clusterId);
   const expires = licence?.expiration.replaceAll('.', '-');
-  const lastRun = await lastRunOf(clusterId);
+  const lastRun = await lastRunOf(clusterId, now);
   return {
     ...(lastRun && { lastRun }),
     ...(expires && day.test(expires) ? { licenceExpires: expires } : {}),
     connections: await connectionProblems(clusterId),
-    backups: await scheduleState(clusterId),
+    backups: await scheduleState(clusterId, now),
     offsite: await offsiteStates(clusterId),
     protection: await protectionOf(clusterId, now),
     replicas: await storedReplicaReport(clusterId),
@@ -64,9 +65,13 @@ export async function readFacts(clusterId: string, now: number): Promise<Facts |
   };
 }
 
-async function lastRunOf(clusterId: string): Promise<Facts['lastRun']> {
+async function lastRunOf(clusterId: string, now: number): Promise<Facts['lastRun']> {
   const run = await db().run.findFirst({
-    where: { clusterId, kind: { notIn: ['scheduled-backup', 'table-backup'] } },
+    where: {
+      clusterId,
+      kind: { notIn: ['scheduled-backup', 'table-backup'] },
+      createdAt: { lte: latestCredible(now) },
+    },
     orderBy: { createdAt: 'desc' },
     select: { status: true, plan: true, createdAt: true, endedAt: true, error: true },
   });

@@ -22,6 +22,7 @@ export function subjectHref(alert: Linked): string | undefined {
   if (cluster && probeOf(rule)) return `/clusters/${cluster.id}/health`;
   if (hostId) return `/hosts/${hostId}`;
   if (!cluster) return undefined;
+  if (rule === 'clock-skew') return '/hosts';
   if (rule === 'config-drift') return `/clusters/${cluster.id}/config/controller`;
   if (rule === 'log-line') return lineHref(cluster.id, alert);
   if (rule === 'offsite-behind' || (rule === 'backup-damaged' && subject))

@@ -94,12 +94,12 @@ export const protectionKinds = {
   'backup-unverified': {
     name: { en: 'Table backup not verified', zh: '库表备份未校验' },
     explanation: {
-      en: 'Some files of a database’s newest restore point have not been read for 30 days.',
-      zh: '某个数据库的最新恢复点中有文件已 30 天未被读取。',
+      en: 'Some files of a database’s newest restore point have not been read for 30 days, or a restore point is dated in the future.',
+      zh: '某个数据库的最新恢复点中有文件已 30 天未被读取，或某个恢复点的日期在未来。',
     },
     remedy: {
-      en: 'Choose “Verify” beside the restore point on the cluster’s Backups tab. If Deck cannot read it, the run says why.',
-      zh: '请在集群的“备份”页选择该恢复点旁的“校验”。若无法读取，任务会说明原因。',
+      en: 'Choose “Verify” beside the restore point on the cluster’s Backups tab. If Deck cannot read it, the run says why. For a future date, check Deck’s clock. If that is right, back up again and delete the misdated restore point.',
+      zh: '请在集群的“备份”页选择该恢复点旁的“校验”。若无法读取，任务会说明原因。若日期在未来，请检查 Deck 的时钟；时钟无误时，请重新备份并删除日期有误的恢复点。',
     },
     standard: warning,
   },

@@ -156,12 +156,12 @@ export const kinds: Record<AlertKind, KindInfo> = {
   'clock-skew': {
     name: { en: 'Clock skew', zh: '时钟偏差' },
     explanation: {
-      en: 'A host’s clock differs from the other hosts’ clocks by more than the limit set in this rule. Deck compares clocks every ten minutes.',
-      zh: '某台主机与其他主机的时钟偏差超过本规则设定的阈值。Deck 每十分钟比较一次时钟。',
+      en: 'A host’s clock differs from the other hosts’ clocks by more than the limit set in this rule, or Deck’s own clock is over an hour from theirs. Deck compares clocks every ten minutes.',
+      zh: '某台主机与其他主机的时钟偏差超过本规则设定的阈值，或 Deck 自身的时钟与主机相差超过一小时。Deck 每十分钟比较一次时钟。',
     },
     remedy: {
-      en: 'Synchronise all hosts with chrony or NTP.',
-      zh: '请用 chrony 或 NTP 同步所有主机的时钟。',
+      en: 'Synchronise all hosts and Deck’s own machine with chrony or NTP.',
+      zh: '请用 chrony 或 NTP 同步所有主机及 Deck 所在机器的时钟。',
     },
     limit: { unit: seconds, min: 0.1, max: 3600, step: 0.1 },
     standard: standard('warning', 900, 900, 1),

@@ -1,3 +1,4 @@
+import { hostsAheadBy } from '@/lib/core/clock';
 import { licenceDaysLeft } from '@/lib/core/licence-days';
 import { counted } from '@/lib/core/text';
 import { isOutOfReach, outOfReach } from '@/lib/monitoring/status/reach';
@@ -103,8 +104,35 @@ export function* observeLicenceExpired(scene: Scene): Iterable<Observed> {
 
 const seconds = (ms: number) => `${ms >= 0 ? '+' : ''}${(ms / 1000).toFixed(1)} s`;
 
+/** The subject of the alert about Deck's own clock. */
+export const OWN_CLOCK = 'Deck';
+
+function observeOwnClock({ facts }: Scene): Observed[] {
+  const offsets = Object.values(facts.clocks).map(({ offsetMs }) => offsetMs);
+  if (offsets.length === 0) return [];
+  const behindMs = hostsAheadBy(offsets) ?? 0;
+  const hours = Math.round(Math.abs(behindMs) / 3_600_000);
+  const days = Math.round(hours / 24);
+  const by =
+    hours < 48
+      ? { en: counted(hours, 'hour'), zh: `${hours} 小时` }
+      : { en: `${days} days`, zh: `${days} 天` };
+  const message = {
+    en: `Deck’s own clock is about ${by.en} ${behindMs > 0 ? 'behind' : 'ahead of'} the hosts’ clocks. Deck deletes none of this cluster’s old backups until they agree.`,
+    zh: `Deck 自身的时钟比主机${behindMs > 0 ? '慢' : '快'}约 ${by.zh}。时钟一致之前，Deck 不会删除该集群的旧备份。`,
+  };
+  return [
+    { subject: OWN_CLOCK, state: behindMs ? 'bad' : 'good', message, seen: `Deck ${seconds(-behindMs)}` },
+  ];
+}
+
+export const observeClocks = (scene: Scene, rule: Rule): Observed[] => [
+  ...observeHostClocks(scene, rule),
+  ...observeOwnClock(scene),
+];
+
 /** Compares each host's clock with the median of all. */
-export function observeClocks({ facts }: Scene, { threshold }: Rule): Observed[] {
+function observeHostClocks({ facts }: Scene, { threshold }: Rule): Observed[] {
   const clocks = Object.entries(facts.clocks).sort(([, a], [, b]) => a.offsetMs - b.offsetMs);
   const middle = clocks[Math.floor((clocks.length - 1) / 2)]?.[1];
   if (!middle || clocks.length < 2) return [];

@@ -1,3 +1,4 @@
+import { hostsAheadBy, isFuture } from '@/lib/core/clock';
 import { groupBy } from '@/lib/core/group-by';
 import { isUsable } from '@/lib/table-backups/restore-points/retention';
 import { rowLosses } from '@/lib/table-backups/restore-points/row-loss';
@@ -28,7 +29,22 @@ export function observeRehearsal({ facts: { protection } }: Scene): Observed[] {
   return aboutAll(rehearsal ? [rehearsal.state] : [], (state) => rehearsal?.text ?? state);
 }
 
-export function observeUnverified({ facts: { protection } }: Scene): Observed[] {
+function observeFuture({ facts: { protection, clocks }, now }: Scene): Observed[] {
+  const ids = protection?.points.filter(({ takenAt }) => isFuture(takenAt, now)).map(({ id }) => id) ?? [];
+  // While Deck's clock is behind, the dates may be right. That has its own alert.
+  if (ids.length === 0 || hostsAheadBy(Object.values(clocks).map(({ offsetMs }) => offsetMs))) return [];
+  return aboutAll(ids, ({ en, zh }) => ({
+    en: `These restore points are dated in the future, so they do not count as backups: ${en}.`,
+    zh: `以下恢复点的日期在未来，因此不计为有效备份：${zh}。`,
+  })).map((each) => ({ ...each, subject: 'future' }));
+}
+
+export const observeUnverified = (scene: Scene): Observed[] => [
+  ...observeUnread(scene),
+  ...observeFuture(scene),
+];
+
+function observeUnread({ facts: { protection } }: Scene): Observed[] {
   if (!protection?.inUse) return [];
   return aboutAll(
     protection.databases.filter(({ expired }) => expired).map(({ path }) => path),
@@ -41,7 +57,9 @@ export function observeUnverified({ facts: { protection } }: Scene): Observed[] 
 
 /** One alert for each table, so that acknowledging an intended loss does not hide the next one. */
 export function observeRowLoss({ facts: { protection }, now }: Scene): Observed[] {
-  const points = protection?.points.filter(({ status }) => status !== 'deleting') ?? [];
+  const points =
+    protection?.points.filter(({ status, takenAt }) => status !== 'deleting' && !isFuture(takenAt, now)) ??
+    [];
   const byPolicy = [...groupBy(points, ({ policyId }) => policyId ?? '').values()];
   // Of several losses in one table, the oldest comes last and is the one shown.
   const recent = (usable: typeof isUsable) =>

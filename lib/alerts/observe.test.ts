@@ -108,10 +108,22 @@ test('reports clock skew only beyond the measurement uncertainty', () => {
       {},
       { clocks: Object.fromEntries(offsets.map((offsetMs, i) => [`h${i}`, { offsetMs, uncertaintyMs }])) },
     );
-  expect(reports('clock-skew', clocks([0, 10, 1500]))).toEqual(['h0 good', 'h1 good', 'h2 bad']);
-  expect(reports('clock-skew', clocks([0, 10, 1500], 400))).toEqual(['h0 good', 'h1 good', 'h2 between']);
-  expect(reports('clock-skew', clocks([-3000, 20, 10]))).toEqual(['h0 bad', 'h2 good', 'h1 good']);
-  expect(reports('clock-skew', clocks([5000]))).toEqual([]);
+  expect(reports('clock-skew', clocks([0, 10, 1500]))).toEqual(['h0 good', 'h1 good', 'h2 bad', 'Deck good']);
+  expect(reports('clock-skew', clocks([0, 10, 1500], 400))).toEqual([
+    'h0 good',
+    'h1 good',
+    'h2 between',
+    'Deck good',
+  ]);
+  expect(reports('clock-skew', clocks([-3000, 20, 10]))).toEqual([
+    'h0 bad',
+    'h2 good',
+    'h1 good',
+    'Deck good',
+  ]);
+  expect(reports('clock-skew', clocks([5000]))).toEqual(['Deck good']);
+  expect(reports('clock-skew', clocks([0, 0, 4e6]))).toContain('Deck good');
+  expect(reports('clock-skew', clocks([4e6, 4e6]))).toEqual(['h0 good', 'h1 good', 'Deck bad']);
 });
 
 test('reports a status snapshot as stale once it exceeds the age limit, allowing for the polling interval', () => {

@@ -4,6 +4,7 @@ import { protectionKinds } from './kinds-protection';
 import { streamKinds } from './kinds-streams';
 import { observeBackups } from './observe-backups';
 import {
+  OWN_CLOCK,
   observeAge,
   observeClocks,
   observeDrift,
@@ -125,7 +126,7 @@ const isEvent = (
 export function observeGone(scene: Scene, open: { kind: AlertKind; subject: string }[]): Observation[] {
   const { status } = scene;
   if (!status || status.nodes.length === 0) return [];
-  const present = new Set(status.nodes.flatMap(({ alias, host }) => [alias, host]));
+  const present = new Set([OWN_CLOCK, ...status.nodes.flatMap(({ alias, host }) => [alias, host])]);
   return open
     .filter(
       ({ kind, subject }) =>

@@ -1,4 +1,5 @@
 import 'server-only';
+import { clockHold } from '@/lib/inventory/hosts/clocks';
 import { channelsFor } from '@/lib/platform/announcements/announce';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { Alert } from '@/lib/platform/db/generated/client';
@@ -125,6 +126,7 @@ const keptRepeatsMs = 8 * 86_400_000;
 
 /** Removes alerts, silences and announcements that ended over a year ago. */
 export async function pruneAlerts(now: Date): Promise<void> {
+  if (await clockHold()) return;
   const clearedAt = { lt: new Date(now.getTime() - keptDays * 86_400_000) };
   await db().alert.deleteMany({ where: { clearedAt } });
   // An ignored alert adds hundreds of rows a day. A channel's health counts only the last week's.

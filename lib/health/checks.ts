@@ -1,3 +1,4 @@
+import { isFuture } from '@/lib/core/clock';
 import type { Text } from '@/lib/core/text';
 import type { CheckName, CheckState, Gap, Problem } from './problem';
 import type { Area } from './types';
@@ -37,12 +38,14 @@ export const areaOf = (name: CheckName): Area => (name === 'clocks' ? 'hosts' : 
 
 /** A check with its own interval also has its own rounds. */
 export const isDue = ({ name, at, gaps, everyMs }: CheckState, now: number): boolean =>
-  at === undefined || (!everyMs && (gaps.length > 0 || now - at > CHECKS[name].everyMs));
+  at === undefined || (!everyMs && (gaps.length > 0 || isFuture(at, now) || now - at > CHECKS[name].everyMs));
 
 function gapsOf({ name, at, gaps, everyMs = 0 }: CheckState, now: number): Gap[] {
   if (gaps.length > 0) return gaps;
   if (at === undefined) return [{ subject: '', why: never }];
-  return now - at > LIFETIME * Math.max(everyMs, CHECKS[name].everyMs) ? [{ subject: '', why: expired }] : [];
+  return Math.abs(now - at) > LIFETIME * Math.max(everyMs, CHECKS[name].everyMs)
+    ? [{ subject: '', why: expired }]
+    : [];
 }
 
 /** Returns what a check cannot vouch for. */

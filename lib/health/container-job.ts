@@ -14,7 +14,7 @@ const EVERY_MS = 5 * 60_000;
 async function checkIfDue({ id }: { id: string }): Promise<void> {
   const memory = memoryOf(id);
   const { at = 0 } = containerReport(id);
-  if (!memory.outdated.delete('containers') && Date.now() - at < EVERY_MS) return;
+  if (!memory.outdated.delete('containers') && Math.abs(Date.now() - at) < EVERY_MS) return;
   await checkContainers(id).catch(noteFault);
   memory.last = undefined;
 }

@@ -153,22 +153,30 @@ export function listBackups(dataDir, kind) {
 }
 
 /**
- * Writes a backup into the backup directory, then removes the oldest of its kind unless a restore is unconfirmed. Returns its path.
+ * Writes a backup into the backup directory, then removes the oldest of its kind unless `keepAll` is set or a restore is unconfirmed. Returns its path.
  * @param {string} dataDir
  * @param {Exclude<BackupKind, 'manual'>} kind
  */
-export async function writeAutomaticBackup(dataDir, kind, now = new Date(), root = process.cwd()) {
+export async function writeAutomaticBackup(
+  dataDir,
+  kind,
+  now = new Date(),
+  root = process.cwd(),
+  keepAll = false,
+) {
   const keep = Math.max(backupsToKeep(), 1);
   const directory = backupDirectory(dataDir);
   await mkdir(directory, { recursive: true, mode: 0o700 });
   const target = path.join(/* turbopackIgnore: true */ directory, `deck-${kind}-${timestamp(now)}.zip`);
   let isHeld = false;
   const inspect = async (/** @type {string} */ copy) => {
-    isHeld = await isPruningHeld(copy);
+    isHeld = keepAll || (await isPruningHeld(copy));
   };
   await writeBackup(dataDir, target, { root, inspect });
-  // After the clock was set back, the new backup does not sort first.
-  const older = isHeld ? [] : listBackups(dataDir, kind).filter(({ file }) => file !== target);
+  // A backup dated in the future stays, and does not take the place of a real one.
+  const older = isHeld
+    ? []
+    : listBackups(dataDir, kind).filter(({ file, at }) => file !== target && at <= now);
   const abandoned = namesIn(directory)
     .filter((name) => name.startsWith(PARTIAL))
     .map((name) => path.join(/* turbopackIgnore: true */ directory, name))

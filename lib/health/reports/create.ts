@@ -7,6 +7,7 @@ import type { Actor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { checkNow } from '../check-now';
 import { healthOf } from '../health';
+import { recomputeReports } from './schedule';
 import { storeReport } from './store';
 
 /** After this, the report takes the results that there are, each with its time. */
@@ -44,13 +45,14 @@ export function createReport(clusterId: string, actor?: Actor): Promise<void> {
 
 function mustWait(clusterId: string, dueAt: Date, now: number): boolean {
   const { failure } = attemptOf(clusterId);
-  if (failure && now - failure.at < RETRY_MS) return true;
+  if (failure && Math.abs(now - failure.at) < RETRY_MS) return true;
   const run = statusSummaries().find((each) => each.clusterId === clusterId)?.activeRun;
   return Boolean(run && !run.background) && now - dueAt.getTime() < WAIT_FOR_RUN_MS;
 }
 
 /** Creates one report for each cluster that is due, however many times it missed. Throws while one of them fails. */
 export async function createDueReports(now = Date.now()): Promise<void> {
+  await recomputeReports(new Date(now));
   const due = await db().reportSchedule.findMany({
     where: { dueAt: { lte: new Date(now) }, cluster: { deployedAt: { not: null } } },
     select: { clusterId: true, dueAt: true },

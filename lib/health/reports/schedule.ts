@@ -8,7 +8,7 @@ import type { Text } from '@/lib/core/text';
 import { routingOf } from '@/lib/platform/announcements/routing';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
-import { cronProblem, nextOccurrence } from '@/lib/table-backups/restore-points/schedule';
+import { correctedNext, cronProblem, nextOccurrence } from '@/lib/table-backups/restore-points/schedule';
 import type { ReportChannel, ReportSettings } from './types';
 
 export const ScheduleInput = z.object({
@@ -31,6 +31,17 @@ export async function scheduleOf(
 ): Promise<{ settings: ReportSettings; dueAt: number } | undefined> {
   const row = await tx.reportSchedule.findUnique({ where: { clusterId } });
   return row ? { settings: row.settings as ReportSettings, dueAt: row.dueAt.getTime() } : undefined;
+}
+
+/** Brings back the times that were stored while Deck's clock was ahead. */
+export async function recomputeReports(now: Date): Promise<void> {
+  for (const { clusterId, dueAt, settings } of await db().reportSchedule.findMany({
+    orderBy: { clusterId: 'asc' },
+  })) {
+    const { cron, timeZone } = settings as ReportSettings;
+    const next = correctedNext(dueAt, cron, timeZone, now);
+    if (next) await db().reportSchedule.updateMany({ where: { clusterId, dueAt }, data: { dueAt: next } });
+  }
 }
 
 /** Returns the chosen channels, and the others whose cluster filter allows this cluster. */

@@ -2,6 +2,8 @@ import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { nudgeDeliveries } from '@/lib/alerts/events';
 import { notVisible } from '@/lib/core/access';
+import { latestCredible } from '@/lib/core/clock';
+import { clockHold } from '@/lib/inventory/hosts/clocks';
 import { queueReport } from '@/lib/platform/announcements/announce';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
@@ -18,7 +20,7 @@ const KEPT_PER_CLUSTER = 1000;
 
 async function dropSurplus(tx: Tx, clusterId: string): Promise<void> {
   const surplus = await tx.healthReport.findMany({
-    where: { clusterId },
+    where: { clusterId, createdAt: { lte: latestCredible() } },
     select: { id: true },
     orderBy: { createdAt: 'desc' },
     skip: KEPT_PER_CLUSTER,
@@ -41,7 +43,10 @@ export async function storeReport(health: Health, actor?: Actor): Promise<void> 
         data: { dueAt: nextDue(schedule.settings, createdAt) },
       });
     else if (!actor) return;
-    const row = await tx.healthReport.findFirst({ where: { clusterId }, orderBy: { createdAt: 'desc' } });
+    const row = await tx.healthReport.findFirst({
+      where: { clusterId, createdAt: { lte: latestCredible(createdAt) } },
+      orderBy: { createdAt: 'desc' },
+    });
     const last = row?.content as unknown as Report | undefined;
     const chosen = schedule?.settings.channelIds ?? [];
     const report: Report = {
@@ -68,5 +73,6 @@ export async function storeReport(health: Health, actor?: Actor): Promise<void> 
 }
 
 export async function pruneReports(now: number): Promise<void> {
+  if (await clockHold()) return;
   await db().healthReport.deleteMany({ where: { createdAt: { lt: new Date(now - KEPT_MS) } } });
 }

@@ -95,18 +95,22 @@ async function deleteBlocks(tier: Tier, before: number): Promise<boolean> {
   return where !== undefined;
 }
 
-/** Applies the retention settings as of `now` (epoch seconds), until nothing is left to do or the signal aborts. */
-export async function thinHistory(now = Date.now() / 1000, signal?: AbortSignal): Promise<void> {
+/** Applies the retention settings as of `now` (epoch seconds), until nothing is left to do or the signal aborts. With `isHeld`, it only packs, which loses nothing. */
+export async function thinHistory(
+  now = Date.now() / 1000,
+  signal?: AbortSignal,
+  isHeld = false,
+): Promise<void> {
   const { minutesH, historyD } = statusSettings();
   const expired = now - historyD * 86_400;
+  // Only earlier versions wrote ten-minute rows.
+  const packing = [() => packRows(TEN_MINUTES, now), () => packRows(MINUTES, now - SETTLE_S)];
   // The order matters: a block must have all its samples before their mean is taken.
   const steps = [
     ...TIERS.flatMap((tier) => [() => deleteRows(tier, expired), () => deleteBlocks(tier, expired)]),
-    // Only earlier versions wrote ten-minute rows.
-    () => packRows(TEN_MINUTES, now),
-    () => packRows(MINUTES, now - SETTLE_S),
+    ...packing,
     () => thinBlocks(MINUTES, TEN_MINUTES, now - minutesH * 3600),
     () => thinBlocks(TEN_MINUTES, HOURS, now - WEEK_S),
   ];
-  for (const step of steps) await inSteps(step, signal);
+  for (const step of isHeld ? packing : steps) await inSteps(step, signal);
 }

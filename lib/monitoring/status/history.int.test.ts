@@ -47,6 +47,7 @@ test('polled metrics are averaged per minute, later per ten minutes and per hour
   expect(fine.at).toHaveLength(20);
   expect(fine.values.cpuUsage).toEqual([...Array(10).fill(10), ...Array(10).fill(30)]);
 
+  await thinHistory(start + 393 * 86_400, undefined, true);
   await thinHistory(start + 600 + 24 * 3600);
   expect([await rows(60), await rows(600)]).toEqual([10, 1]);
   await thinHistory(start + 4200 + 24 * 3600);

@@ -2,6 +2,7 @@ import 'server-only';
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { startJob } from '@/lib/core/scheduler/scheduler';
 import { singleton } from '@/lib/core/singleton';
+import { clockHold } from '@/lib/inventory/hosts/clocks';
 import { db } from '@/lib/platform/db/client';
 import { insertSamples } from '@/lib/platform/db/insert-samples';
 import { clusterTotals } from './cluster-totals';
@@ -75,7 +76,10 @@ export function startHistory(): () => void {
     firstMs: MINUTE_S * 1500,
     everyMs: 600_000,
     hangsAfterMs: 6 * 3_600_000,
-    run: () => thinHistory(nowS(), AbortSignal.timeout(PASS_MS)),
+    run: async () => {
+      const isHeld = Boolean(await clockHold());
+      await thinHistory(nowS(), AbortSignal.timeout(PASS_MS), isHeld);
+    },
   });
   return () => {
     saving.stop();

@@ -1,4 +1,5 @@
 import 'server-only';
+import { latestCredible } from '@/lib/core/clock';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { isReached } from '@/lib/inventory/hosts/check-hosts';
@@ -9,6 +10,7 @@ import { activeStatuses } from '@/lib/runs/transitions';
 import type { ListedBackup } from './plan';
 import { recordBackup } from './record-backup';
 import { listBackups } from './store';
+import { surplusOf } from './surplus';
 import { backupsOf, resumableRestore, unfinishedRestore } from './unfinished-restore';
 
 /** States of an upgrade that can still be rolled back, for which its backup is needed. */
@@ -63,7 +65,9 @@ export async function tooMany(clusterId: string, keep: number): Promise<ListedBa
   const restores = await Promise.all([unfinishedRestore(clusterId), resumableRestore(clusterId)]);
   const needed = new Set([...open.map(({ backupId }) => backupId), ...restores.flatMap(backupsOf)]);
   const scheduled = (await listBackups(clusterId)).filter(({ kind }) => kind === 'scheduled');
-  const old = scheduled.slice(Math.max(0, keep - 1)).filter(({ id }) => !needed.has(id));
+  const old = (await surplusOf(clusterId, scheduled, Math.max(0, keep - 1))).filter(
+    ({ id }) => !needed.has(id),
+  );
   return Promise.all(old.map(onKnownHosts));
 }
 
@@ -102,6 +106,7 @@ export async function leftBehind(clusterId: string): Promise<ListedBackup[]> {
       clusterId,
       kind: { in: ['backup', 'scheduled-backup'] },
       status: { notIn: [...activeStatuses] },
+      createdAt: { lte: latestCredible() },
     },
     orderBy: { createdAt: 'desc' },
     take: RECENT_RUNS,

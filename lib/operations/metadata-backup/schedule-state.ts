@@ -1,4 +1,5 @@
 import 'server-only';
+import { isFuture, latestCredible } from '@/lib/core/clock';
 import { db } from '@/lib/platform/db/client';
 import { activeStatuses } from '@/lib/runs/transitions';
 import type { RunError } from '@/lib/runs/view';
@@ -10,19 +11,20 @@ import type { ScheduleState } from './types';
 const kind = 'scheduled-backup';
 
 /** Returns the status of a cluster's scheduled backups. Cancelled runs are ignored. */
-export async function scheduleState(clusterId: string): Promise<ScheduleState> {
+export async function scheduleState(clusterId: string, now = Date.now()): Promise<ScheduleState> {
   const row = await db().setting.findUnique({ where: { key: keyOf(clusterId) } });
   const settings = BackupSettings.safeParse(row?.value);
   if (!row || !settings.success || !settings.data.enabled) return { on: false };
   const newestFirst = { createdAt: 'desc' } as const;
+  const createdAt = { lte: latestCredible(now) };
   const [last, good] = await Promise.all([
     db().run.findFirst({
-      where: { clusterId, kind, status: { not: 'cancelled' } },
+      where: { clusterId, kind, createdAt, status: { not: 'cancelled' } },
       orderBy: newestFirst,
       select: { status: true, createdAt: true, endedAt: true, error: true },
     }),
     db().run.findFirst({
-      where: { clusterId, kind, status: 'succeeded' },
+      where: { clusterId, kind, createdAt, status: 'succeeded' },
       orderBy: newestFirst,
       select: { createdAt: true, endedAt: true },
     }),
@@ -32,7 +34,8 @@ export async function scheduleState(clusterId: string): Promise<ScheduleState> {
   return {
     on: true,
     everyHours: settings.data.everyHours,
-    setAt: row.updatedAt.getTime(),
+    // A future date must not put off the deadline.
+    setAt: isFuture(row.updatedAt, now) ? 0 : row.updatedAt.getTime(),
     active,
     ...(good && { lastGoodAt: endOf(good) }),
     ...(last && !active && last.status !== 'succeeded' && { failed: failureOf(last) }),

@@ -1,4 +1,5 @@
 import 'server-only';
+import { latestCredible } from '@/lib/core/clock';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { BackupSettings } from './schemas';
@@ -52,10 +53,14 @@ function nextAfter({ everyHours, startAt }: BackupSettings, last: number): numbe
   return last < first ? first : first + (Math.floor((last - first) / interval) + 1) * interval;
 }
 
-async function dueAt(clusterId: string, settings: BackupSettings): Promise<number | undefined> {
+async function dueAt(
+  clusterId: string,
+  settings: BackupSettings,
+  now = new Date(),
+): Promise<number | undefined> {
   if (!settings.enabled) return undefined;
   const last = await db().run.findFirst({
-    where: { clusterId, kind: 'scheduled-backup' },
+    where: { clusterId, kind: 'scheduled-backup', createdAt: { lte: latestCredible(now) } },
     orderBy: { createdAt: 'desc' },
     select: { createdAt: true },
   });
@@ -75,7 +80,7 @@ export async function dueClusters(now: Date): Promise<string[]> {
   for (const { key, value } of rows) {
     const clusterId = key.slice('backups:'.length);
     const settings = BackupSettings.safeParse(value);
-    const at = settings.success ? await dueAt(clusterId, settings.data) : undefined;
+    const at = settings.success ? await dueAt(clusterId, settings.data, now) : undefined;
     if (at === undefined || at > now.getTime() || (await isChanging(clusterId))) continue;
     if ((await db().cluster.count({ where: { id: clusterId } })) > 0) due.push(clusterId);
   }

@@ -6,6 +6,7 @@ import { auditRunEffect, json } from '@/lib/runs/store';
 import type { CopyBackupArgs } from './args';
 import type { BackupStore } from './backup-store';
 import { baselineName } from './data-state';
+import { noteHostTime } from './surplus';
 import type { BackupView, Verification } from './types';
 
 /** Returns a row with its JSON columns typed. */
@@ -42,6 +43,7 @@ export async function getBackup(clusterId: string, id: string): Promise<BackupVi
 const record: BackupStore['record'] = async (backup) => {
   const { id, clusterId, kind, consistency, version, note, runId, places, at } = backup;
   const sizeBytes = places.reduce((sum, location) => sum + location.sizeBytes, 0);
+  if (kind === 'scheduled') await noteHostTime(clusterId, runId);
   await db().$transaction(async (tx) => {
     const run = await tx.run.findUniqueOrThrow({
       where: { id: runId },

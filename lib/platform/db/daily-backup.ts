@@ -24,12 +24,12 @@ export interface DailyBackupState {
 export const dailyBackupState = (): DailyBackupState => singleton('daily-backup', () => ({}));
 
 /** Returns the path of the new backup. */
-function runBackup(now: Date): Promise<string> {
+function runBackup(now: Date, keepAll: boolean): Promise<string> {
   const script = path.join(/* turbopackIgnore: true */ process.cwd(), 'server/database/daily-backup.mjs');
   return new Promise((resolve, reject) => {
     execFile(
       process.execPath,
-      [script, dataPath(), now.toISOString()],
+      [script, dataPath(), now.toISOString(), ...(keepAll ? ['keep-all'] : [])],
       { timeout: DAY_MS / 2 },
       (error, output) => (error ? reject(new Error(output.trim() || error.message)) : resolve(output.trim())),
     );
@@ -41,13 +41,13 @@ const newestAt = (now: Date): Date | undefined =>
   listBackups(dataPath(), 'daily').find(({ at }) => at <= now)?.at;
 
 /** Backs Deck up when the newest daily backup is a day old. A failure is logged and shown, never thrown. */
-export async function backUpWhenDue(now = new Date()): Promise<void> {
+export async function backUpWhenDue(now = new Date(), keepAll = false): Promise<void> {
   const state = dailyBackupState();
   try {
     state.lastAt = newestAt(now);
     const isDue = !state.lastAt || now.getTime() - state.lastAt.getTime() >= DAY_MS;
     if (isDue && (await db().user.count()) > 0) {
-      logger().info({ file: await runBackup(now) }, 'Deck backed itself up');
+      logger().info({ file: await runBackup(now, keepAll) }, 'Deck backed itself up');
       state.lastAt = now;
     }
     state.failure = undefined;
@@ -57,8 +57,17 @@ export async function backUpWhenDue(now = new Date()): Promise<void> {
   }
 }
 
-async function backUpOrThrow(): Promise<void> {
-  await backUpWhenDue();
+/** How Deck's clock compares with the hosts', which this layer cannot reach. */
+interface ClockCheck {
+  clockHold(): Promise<unknown>;
+  differingHostTime(): Promise<Date | undefined>;
+}
+
+async function backUpOrThrow({ clockHold, differingHostTime }: ClockCheck): Promise<void> {
+  const isHeld = Boolean(await clockHold());
+  const hostTime = isHeld ? await differingHostTime() : undefined;
+  // Named by a slow clock, the newest backup would later be the first to go.
+  await backUpWhenDue(new Date(Math.max(Date.now(), hostTime?.getTime() ?? 0)), isHeld);
   const { failure } = dailyBackupState();
   if (failure)
     throw new AppError('DECK-BACKUP-FAILED', {
@@ -73,7 +82,7 @@ async function backUpOrThrow(): Promise<void> {
 }
 
 /** Starts the daily backup unless DECK_BACKUP_KEEP is 0; throws when that is not a number. */
-export function startDailyBackup(): void {
+export function startDailyBackup(clock: ClockCheck): void {
   if (backupsToKeep() === 0) return;
   try {
     dailyBackupState().lastAt = newestAt(new Date());
@@ -86,6 +95,6 @@ export function startDailyBackup(): void {
     firstMs: FIRST_MS,
     everyMs: CHECK_MS,
     hangsAfterMs: DAY_MS / 4,
-    run: backUpOrThrow,
+    run: () => backUpOrThrow(clock),
   });
 }

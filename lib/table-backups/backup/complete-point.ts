@@ -3,6 +3,7 @@ import { closeAfter } from '@/lib/core/async/closing';
 import { shell } from '@/lib/core/commands/quote';
 import { isAppError } from '@/lib/core/errors';
 import { formatBytes } from '@/lib/core/format/units';
+import { differingHostTime } from '@/lib/inventory/hosts/clocks';
 import { about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { version } from '@/lib/protocols/dolphindb/nodes';
@@ -72,6 +73,7 @@ export async function completePoint(ctx: ActionContext, args: CompletePointArgs)
     link.ask((session) => version(session)),
   );
   const { cluster, requestedBy } = await runOf(ctx);
+  const hostTime = (await differingHostTime(ctx.clusterId))?.toISOString();
   const manifest = Manifest.parse({
     format: 'dolphindb-deck-restore-point',
     version: 1,
@@ -88,7 +90,7 @@ export async function completePoint(ctx: ActionContext, args: CompletePointArgs)
       sha256: hash,
       newBytes: parts.reduce((sum, { newBytes }) => sum + newBytes, 0),
     },
-    databases,
+    databases: databases.map((database) => ({ ...database, hostTime })),
     ...(leftOut.length > 0 && { leftOut }),
   });
   await markReplacedTables(ctx, manifest);

@@ -7,6 +7,7 @@ import { AppError, isAppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { counted, type Text } from '@/lib/core/text';
+import { clockHold } from '@/lib/inventory/hosts/clocks';
 import { runLong } from '@/lib/operations/on-host';
 import type { Operation } from '@/lib/operations/operation';
 import { about, writeAudit } from '@/lib/platform/audit/write';
@@ -113,8 +114,11 @@ export const applyRetention: Action<z.infer<typeof RetentionArgs>> = {
     if (!policy) return;
     await confirmPresent(ctx, await pointsOf({ clusterId: ctx.clusterId, policyId }));
     if (await isHeld('retention', policyId)) return ctx.log(deletionHeld, 'err');
+    const hold = await clockHold(ctx.clusterId);
+    if (hold) return ctx.log(hold, 'err');
+    const now = new Date();
     const points = await pointsOf({ clusterId: ctx.clusterId, policyId });
-    const kept = keepReasons(points, policy, new Date());
+    const kept = keepReasons(points, policy, now);
     for (const point of points.filter(({ id }) => !kept.has(id))) {
       if ((await pointsInUse([point.id], true)).size > 0) continue;
       await removePoint(ctx, point).catch((error: unknown) => {

@@ -1,4 +1,5 @@
 import 'server-only';
+import { isFuture } from '@/lib/core/clock';
 import type { ActionContext } from '@/lib/runs/action';
 import { readManifest } from '@/lib/table-backups/restore-points/files';
 import type { Manifest, ManifestTable } from '@/lib/table-backups/restore-points/manifest';
@@ -20,7 +21,10 @@ export async function markReplacedTables(ctx: ActionContext, manifest: Manifest)
     manifest.databases.flatMap(({ path, tables }) => tables.map((table) => [`${path}/${table.name}`, table])),
   );
   let reads = 0;
-  for (const point of await pointsOf({ clusterId: ctx.clusterId, policyId: manifest.policy.id })) {
+  const points = await pointsOf({ clusterId: ctx.clusterId, policyId: manifest.policy.id });
+  // One that a wrong clock dated must not stay the last backup for ever.
+  const rank = ({ takenAt }: { takenAt: Date }): number => Number(isFuture(takenAt, Date.now()));
+  for (const point of points.sort((a, b) => rank(a) - rank(b))) {
     const hasPending = point.databases.some(({ path, tables }) =>
       tables.some(({ name }) => pending.has(`${path}/${name}`)),
     );

@@ -1,4 +1,5 @@
 import 'server-only';
+import { latestCredible } from '@/lib/core/clock';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { db } from '@/lib/platform/db/client';
 import type { ActionContext } from '@/lib/runs/action';
@@ -69,7 +70,13 @@ async function linkBase(
   { root, node, database }: DatabaseArgs,
 ): Promise<string | undefined> {
   const points = await db().restorePoint.findMany({
-    where: { clusterId, hostId: node.hostId, status: 'verified', path: { startsWith: `${root}/` } },
+    where: {
+      clusterId,
+      hostId: node.hostId,
+      status: 'verified',
+      takenAt: { lte: latestCredible() },
+      path: { startsWith: `${root}/` },
+    },
     orderBy: { takenAt: 'desc' },
     select: { path: true, databases: true },
     take: 5,

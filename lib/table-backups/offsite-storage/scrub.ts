@@ -1,5 +1,6 @@
 import 'server-only';
 import { onShutdown } from '@/lib/core/async/shutdown';
+import { isFuture, latestCredible } from '@/lib/core/clock';
 import { isAppError } from '@/lib/core/errors';
 import { logger } from '@/lib/core/logger';
 import { about, scheduleActor, writeAudit } from '@/lib/platform/audit/write';
@@ -56,7 +57,8 @@ async function readNext(store: Store, folder: Folder, reading: Reading, now: Dat
   );
   const where = cursorOf(folder);
   const cursor = await db().scrubCursor.findUnique({ where });
-  const start = cursor?.after ? cursor : { after: '', passStartedAt: now };
+  const start =
+    cursor?.after && !isFuture(cursor.passStartedAt, now) ? cursor : { after: '', passStartedAt: now };
   const lastAt = cursor?.lastAt ?? new Date(0);
   const data = { after: start.after, passStartedAt: start.passStartedAt, lastAt };
   await db().scrubCursor.upsert({ where, create: { ...where, ...data }, update: data });
@@ -93,7 +95,14 @@ async function scrub(folder: Folder, now: Date, budget: Budget, signal: AbortSig
       if (pass && (await moveCursor(folder, pass.cursor, ''))) {
         const checkedAt = pass.cursor.passStartedAt;
         await db().offsiteCopy.updateMany({
-          where: { id: { in: pass.ids }, OR: [{ checkedAt: null }, { checkedAt: { lt: checkedAt } }] },
+          where: {
+            id: { in: pass.ids },
+            OR: [
+              { checkedAt: null },
+              { checkedAt: { lt: checkedAt } },
+              { checkedAt: { gt: latestCredible() } },
+            ],
+          },
           data: { checkedAt },
         });
       }

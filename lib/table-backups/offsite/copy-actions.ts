@@ -2,6 +2,7 @@ import 'server-only';
 import { z } from 'zod';
 import { formatBytes } from '@/lib/core/format/units';
 import type { Text } from '@/lib/core/text';
+import { clockHold } from '@/lib/inventory/hosts/clocks';
 import { db } from '@/lib/platform/db/client';
 import { deletionHeld, isHeld } from '@/lib/platform/settings/restore-hold';
 import type { Action } from '@/lib/runs/action';
@@ -132,6 +133,9 @@ export const pruneTarget: Action<z.infer<typeof PruneArgs>> = {
     const policy = (await policiesOf(ctx.clusterId)).find(({ id }) => id === policyId);
     if (!policy) return;
     if (await isHeld('retention', policyId)) return ctx.log(deletionHeld, 'err');
+    const hold = await clockHold(ctx.clusterId);
+    if (hold) return ctx.log(hold, 'err');
+    const now = new Date();
     const target = await targetById(targetId, ctx.clusterId);
     const folder = { targetId, policyId };
     const onRemoved = ({ removed }: Pruned): Promise<void> =>
@@ -144,7 +148,7 @@ export const pruneTarget: Action<z.infer<typeof PruneArgs>> = {
       withStore(target, ctx, async (store) => {
         // First, so that a good copy does not expire in favour of an unreadable one.
         await markLostCopies(store, folder);
-        const expiredOf = await expiryFor(policy, targetId, new Date());
+        const expiredOf = await expiryFor(policy, targetId, now);
         const pointIds = (await copiesOf(folder)).map((copy) => copy.pointId);
         const beingFetched = await pointsInUse(pointIds, false);
         const leaving = (ids: string[]): string[] =>

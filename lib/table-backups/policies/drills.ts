@@ -1,4 +1,5 @@
 import 'server-only';
+import { latestCredible } from '@/lib/core/clock';
 import type { AppError } from '@/lib/core/errors';
 import { scheduleActor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
@@ -23,7 +24,10 @@ async function recordRefusal(
   const { id: policyId, clusterId } = policy;
   const { id, takenAt, manifestSha256, databases } = point;
   await db().$transaction(async (tx) => {
-    const last = await tx.restoreDrill.findFirst({ where: { policyId }, orderBy: { startedAt: 'desc' } });
+    const last = await tx.restoreDrill.findFirst({
+      where: { policyId, startedAt: { lte: latestCredible(now) } },
+      orderBy: { startedAt: 'desc' },
+    });
     if (last && !last.runId && last.restorePointId === id) return;
     const { name: clusterName } = await tx.cluster.findUniqueOrThrow({
       where: { id: clusterId },

@@ -1,4 +1,5 @@
 import 'server-only';
+import { latestCredible } from '@/lib/core/clock';
 import { db } from '@/lib/platform/db/client';
 import type { DrillReport } from '@/lib/table-backups/restore/drill-report';
 import type { Policy } from '@/lib/table-backups/restore-points/store';
@@ -17,9 +18,13 @@ async function passedWithin(id: string): Promise<string[]> {
 }
 
 /** Returns the drill that decides a policy's state: its newest, unless that passed and an earlier one failed on one of `databases` that has not passed since. */
-export async function decidingDrill(policy: Policy, databases: string[]): Promise<DrillRow | undefined> {
+export async function decidingDrill(
+  policy: Policy,
+  databases: string[],
+  now: number,
+): Promise<DrillRow | undefined> {
   const drills = await db().restoreDrill.findMany({
-    where: { clusterId: policy.clusterId, policyId: policy.id },
+    where: { clusterId: policy.clusterId, policyId: policy.id, startedAt: { lte: latestCredible(now) } },
     orderBy: { startedAt: 'desc' },
     select: { id: true, status: true, runId: true, databases: true, restorePointId: true },
     take: DRILLS,

@@ -1,4 +1,5 @@
 import 'server-only';
+import { isFuture } from '@/lib/core/clock';
 import { groupBy } from '@/lib/core/group-by';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
@@ -26,8 +27,9 @@ export async function scrubDueCopies(now: Date): Promise<void> {
     const cursor = await db().scrubCursor.findUnique({ where: { place } });
     const lastAt = cursor?.lastAt.getTime() ?? Math.min(...evidence.map(({ checkedAt = 0 }) => checkedAt));
     const isDue =
-      Math.abs(now.getTime() - lastAt) >= EVERY_MS ||
-      evidence.some(({ damage }) => damage && damage.at > lastAt);
+      now.getTime() - lastAt >= EVERY_MS ||
+      isFuture(lastAt, now) ||
+      evidence.some(({ damage }) => damage && damage.at > lastAt && !isFuture(damage.at, now));
     if (!first || !isDue || Math.abs(now.getTime() - (failedAt.get(place) ?? 0)) < RETRY_MS) continue;
     const folder = { targetId: first.targetId, policyId: first.policyId };
     await scrubFolder(folder, now).catch((err: unknown) => {

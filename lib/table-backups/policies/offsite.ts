@@ -1,5 +1,6 @@
 import 'server-only';
 import { Gauge, Registry } from 'prom-client';
+import { latestCredible } from '@/lib/core/clock';
 import { messageAndRemedy } from '@/lib/core/errors';
 import type { Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
@@ -63,12 +64,12 @@ export async function offsiteStates(clusterId?: string): Promise<OffsiteState[]>
   for (const { id: policyId, name, offsiteTargetId, cluster } of policies) {
     const targetId = offsiteTargetId ?? '';
     const copy = await db().offsiteCopy.findFirst({
-      where: { targetId, policyId, takenAt: { lte: new Date() } },
+      where: { targetId, policyId, takenAt: { lte: latestCredible() } },
       select: { takenAt: true, checkedAt: true, damage: true },
       orderBy: { takenAt: 'desc' },
     });
     const newer = await db().restorePoint.findMany({
-      where: { policyId, status: 'verified', ...(copy && { takenAt: { gt: copy.takenAt } }) },
+      where: { policyId, status: 'verified', takenAt: { gt: copy?.takenAt, lte: latestCredible() } },
       select: { id: true, takenAt: true },
       orderBy: { takenAt: 'desc' },
     });

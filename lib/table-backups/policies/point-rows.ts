@@ -1,4 +1,5 @@
 import 'server-only';
+import { isFuture } from '@/lib/core/clock';
 import { db } from '@/lib/platform/db/client';
 import { type Condition, conditionOf, type Damage } from '@/lib/table-backups/restore-points/evidence';
 import { type KeepReason, keepReasons } from '@/lib/table-backups/restore-points/retention';
@@ -10,6 +11,7 @@ const LISTED = 30;
 export interface PointRow {
   id: string;
   takenAt: number;
+  isFuture: boolean;
   status: string;
   condition: Condition;
   /** Every file has been read since then; 0 if Deck has never read them. */
@@ -66,6 +68,7 @@ export async function pointRows(clusterId: string): Promise<PointRow[]> {
       pinned,
       drilled,
       takenAt: point.takenAt.getTime(),
+      isFuture: isFuture(point.takenAt, now),
       policy: policies.find((policy) => policy.id === point.policyId)?.name,
       location: `${hosts.find((host) => host.id === point.hostId)?.address ?? point.nodeAlias}:${point.path}`,
       sizeBytes: Number(point.sizeBytes),

@@ -1,4 +1,5 @@
 import 'server-only';
+import { latestCredible } from '@/lib/core/clock';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { startJob } from '@/lib/core/scheduler/scheduler';
@@ -27,7 +28,9 @@ async function runScheduledTasks(): Promise<void> {
 }
 
 async function refreshAll(): Promise<void> {
-  const stale = { checkedAt: { lt: new Date(Date.now() - IDLE_REFRESH_MS) } };
+  const stale = {
+    NOT: { checkedAt: { gte: new Date(Date.now() - IDLE_REFRESH_MS), lte: latestCredible() } },
+  };
   const clusters = await db().cluster.findMany({
     where: {
       deployedAt: { not: null },

@@ -73,13 +73,14 @@ async function attemptOf(runId: string | null): Promise<Attempt | undefined> {
   return { state: 'failed', runId: run.id, error: (run.error as unknown as RunError | null) ?? undefined };
 }
 
-async function policyState(policy: Policy, databases: KnownDatabase[]): Promise<PolicyState> {
+async function policyState(policy: Policy, databases: KnownDatabase[], now: number): Promise<PolicyState> {
   const error = policy.startError as unknown as RunError | null;
   const backup = error ? { state: 'failed' as const, error } : await attemptOf(policy.lastRunId);
   const covered = databases.filter((database) => selectedTables(policy.selection, database).length > 0);
   const last = await decidingDrill(
     policy,
     covered.map(({ path }) => path),
+    now,
   );
   if (!last) return { policy, backup };
   const run = await attemptOf(last.runId);
@@ -126,7 +127,7 @@ export async function protectionOf(clusterId: string, now = Date.now()): Promise
     : [[], new Map<string, Text>(), GRACE_HOURS];
   const states = await Promise.all(
     policies.map(async (policy) => ({
-      ...(await policyState(policy, known?.databases ?? [])),
+      ...(await policyState(policy, known?.databases ?? [], now)),
       obstacle: obstacles.get(policy.id),
       missing: known && missingFrom(policy.selection, known.databases),
     })),

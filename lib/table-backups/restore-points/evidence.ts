@@ -1,3 +1,4 @@
+import { isFuture } from '@/lib/core/clock';
 import type { DatabaseSummary } from './manifest';
 
 /** "Verified" expires when a file of the restore point or off-site copy has not been read for this long. */
@@ -33,5 +34,6 @@ export function conditionOf(
   database?: DatabaseSummary['path'],
 ): Condition {
   if (damage && (!database || !damage.databases || damage.databases.includes(database))) return 'damaged';
-  return checkedAt !== undefined && now - checkedAt <= VERIFIED_DAYS * 86_400_000 ? 'verified' : 'expired';
+  if (checkedAt === undefined || isFuture(checkedAt, now)) return 'expired';
+  return now - checkedAt <= VERIFIED_DAYS * 86_400_000 ? 'verified' : 'expired';
 }

@@ -48,6 +48,8 @@ const Database = z.object({
   whole: z.boolean(),
   /** When the final call began. Every write acknowledged before then is included. */
   takenAt: z.iso.datetime(),
+  /** The hosts' time at the end of the backup, if Deck's clock was over an hour from it. */
+  hostTime: z.iso.datetime().optional(),
   /** How long the final call blocked writes. */
   lockMs: Count.optional(),
   tables: z.array(Table),
@@ -94,14 +96,16 @@ export interface DatabaseSummary {
   path: string;
   whole: boolean;
   lockMs?: number | undefined;
+  hostTime?: string | undefined;
   tables: { name: string; partitions: number; rows: number; bytes: number; since?: string | undefined }[];
 }
 
 export function summarise({ databases }: Pick<Manifest, 'databases'>): DatabaseSummary[] {
-  return databases.map(({ path, whole, lockMs, tables }) => ({
+  return databases.map(({ path, whole, lockMs, hostTime, tables }) => ({
     path,
     whole,
     lockMs,
+    ...(hostTime && { hostTime }),
     tables: tables.map(({ name, partitions, since }) => ({
       name,
       ...(since && { since }),

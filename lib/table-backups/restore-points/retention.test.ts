@@ -123,3 +123,11 @@ test('a restore point that lacks a database does not take the place of one that 
   const points = [point('2026-01-30'), point('2026-01-31', { databases: [] }), point('2026-03-01')];
   expect(kept(points, { keepMonthly: 2 })).toEqual(['2026-01-30', '2026-01-31', '2026-03-01']);
 });
+
+test('a restore point that a slow clock dated expires by the hosts’ time', () => {
+  const slow = point('2001-01-01');
+  for (const database of slow.databases) database.hostTime = '2026-03-17T00:00Z';
+  const points = [slow, point('2026-03-16'), point('2026-03-18')];
+  expect(kept(points, { keepDaily: 2 })).toEqual(['2001-01-01', '2026-03-16', '2026-03-18']);
+  expect(kept([...points, point('2026-03-19')], { keepDaily: 2 })).toEqual(['2026-03-18', '2026-03-19']);
+});

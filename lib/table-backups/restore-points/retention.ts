@@ -1,3 +1,4 @@
+import { isFuture } from '@/lib/core/clock';
 import { intlZone } from '@/lib/core/format/offset-zone';
 import type { Damage } from './evidence';
 import type { DatabaseSummary } from './manifest';
@@ -30,6 +31,7 @@ export interface RetainedPoint {
 
 export type KeepReason =
   | 'pinned'
+  | 'future'
   | 'latest'
   | 'drilled'
   | 'recent'
@@ -53,21 +55,21 @@ export const isUsable = (
 ): boolean =>
   status === 'verified' || (status === 'damaged' && damage?.databases?.includes(database) === false);
 
-/**
- * Returns why each restore point of one policy is kept. A point that is absent from the result may be deleted. Days, weeks and months count only if they have a
- * restore point, so a pause in backups expires nothing.
- */
-export function keepReasons(all: RetainedPoint[], rules: Retention, now: Date): Map<string, KeepReason[]> {
+function reasonsByDate(all: RetainedPoint[], rules: Retention, now: Date): Map<string, KeepReason[]> {
   const reasons = new Map<string, KeepReason[]>();
   const keep = (point: RetainedPoint | undefined, reason: KeepReason) => {
     if (point && !reasons.get(point.id)?.includes(reason))
       reasons.set(point.id, [...(reasons.get(point.id) ?? []), reason]);
   };
   const age = ({ takenAt }: RetainedPoint) => now.getTime() - takenAt.getTime();
-  const points = all.filter(({ status }) => status !== 'deleting').sort((a, b) => age(a) - age(b));
+  const present = all.filter(({ status }) => status !== 'deleting');
+  const points = present.filter(({ takenAt }) => !isFuture(takenAt, now)).sort((a, b) => age(a) - age(b));
   const verified = points.filter(({ status }) => status === 'verified');
 
-  for (const point of points) if (point.pinned) keep(point, 'pinned');
+  for (const point of present) {
+    if (point.pinned) keep(point, 'pinned');
+    if (isFuture(point.takenAt, now)) keep(point, 'future');
+  }
   keep(verified[0], 'latest');
   keep(
     verified.find(({ drilled }) => drilled),
@@ -136,4 +138,19 @@ export function keepReasons(all: RetainedPoint[], rules: Retention, now: Date): 
     }
   }
   return reasons;
+}
+
+/**
+ * Returns why each restore point of one policy is kept. A point that is absent from the result may be deleted. Days, weeks and months count only if they have a
+ * restore point, so a pause in backups expires nothing.
+ */
+export function keepReasons(all: RetainedPoint[], rules: Retention, now: Date): Map<string, KeepReason[]> {
+  const byDeck = reasonsByDate(all, rules, now);
+  if (!all.some(({ databases }) => databases[0]?.hostTime)) return byDeck;
+  // Deck cannot tell which clock was wrong, so a point must have expired by both.
+  const redated = all.map((point) => ({
+    ...point,
+    takenAt: new Date(point.databases[0]?.hostTime ?? point.takenAt),
+  }));
+  return new Map([...reasonsByDate(redated, rules, now), ...byDeck]);
 }

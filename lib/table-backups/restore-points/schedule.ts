@@ -1,4 +1,5 @@
 import { Cron } from 'croner';
+import { latestCredible } from '@/lib/core/clock';
 import { intlZone } from '@/lib/core/format/offset-zone';
 import type { Text } from '@/lib/core/text';
 
@@ -13,6 +14,17 @@ export function nextOccurrence(cron: string | null, timeZone: string, after: Dat
   } catch {
     return null;
   }
+}
+
+/** Returns the real next time if the stored one lies beyond it, as after the clock was set back. A small correction repeats nothing. */
+export function correctedNext(
+  stored: Date | null,
+  cron: string | null,
+  timeZone: string,
+  now: Date,
+): Date | null {
+  const latest = stored && nextOccurrence(cron, timeZone, latestCredible(now));
+  return latest && stored > latest ? nextOccurrence(cron, timeZone, now) : null;
 }
 
 /** Returns why a typed cron expression cannot be saved. */

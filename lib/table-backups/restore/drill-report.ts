@@ -1,4 +1,5 @@
 import 'server-only';
+import { latestCredible } from '@/lib/core/clock';
 import type { Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
 import type { RestorePoint } from '@/lib/platform/db/generated/client';
@@ -66,7 +67,10 @@ export async function recordResult(id: string, result: DrillResult): Promise<voi
 /** Returns the restore point that a drill tests by default. */
 export function newestPoint(where: { clusterId: string; policyId?: string }): Promise<RestorePoint | null> {
   const orderBy = [{ takenAt: 'desc' as const }, { id: 'desc' as const }];
-  return db().restorePoint.findFirst({ where: { ...where, status: 'verified' }, orderBy });
+  return db().restorePoint.findFirst({
+    where: { ...where, status: 'verified', takenAt: { lte: latestCredible() } },
+    orderBy,
+  });
 }
 
 /** Returns a cluster's drills, newest first. */

@@ -1,5 +1,6 @@
 import 'server-only';
 import { onShutdown } from '@/lib/core/async/shutdown';
+import { CLOCK_LIMIT_MS } from '@/lib/core/clock';
 import { isAppError } from '@/lib/core/errors';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
@@ -22,7 +23,7 @@ function warn(err: unknown): void {
 /** Checks the clusters that are due, one at a time. */
 async function checkDue(clusterIds: string[]): Promise<void> {
   const later = await db().replicaCheck.findMany({
-    where: { dueAt: { gt: new Date() } },
+    where: { dueAt: { gt: new Date(), lt: new Date(Date.now() + CLOCK_LIMIT_MS) } },
     select: { clusterId: true },
     orderBy: { clusterId: 'asc' },
   });

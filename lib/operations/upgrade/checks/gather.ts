@@ -1,5 +1,6 @@
 import 'server-only';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import { latestCredible } from '@/lib/core/clock';
 import { AppError, isAppError } from '@/lib/core/errors';
 import { isStandalone } from '@/lib/core/topology/roles';
 import { uploadedFile } from '@/lib/inventory/packages/receive';
@@ -67,7 +68,10 @@ export async function gather(
     pluginsOf(to),
     gatherEdits(resolved, from, to),
     fitsServer(from.version, to.version) ? undefined : clusterPlugins(cluster),
-    db().backup.findFirst({ where: { clusterId }, orderBy: { createdAt: 'desc' } }),
+    db().backup.findFirst({
+      where: { clusterId, createdAt: { lte: latestCredible() } },
+      orderBy: { createdAt: 'desc' },
+    }),
   ]);
   const now = new Date();
   const seen = {
