@@ -6,6 +6,7 @@ const benches: Record<string, () => Promise<void>> = {
   offsite: async () => (await import('./offsite')).benchOffsite(),
   status: async () => (await import('./status')).benchStatus(),
   upgrade: async () => (await import('./upgrade')).benchUpgrade(),
+  probes: async () => (await import('./probes')).benchProbes(),
   restart: async () => (await import('./restart')).benchRestart(),
   database: async () => (await import('./database')).benchDatabase(),
   explain: async () => (await import('./explain')).benchExplain(),

@@ -1,8 +1,8 @@
 // One side of the restart benchmark. `@/` is the checkout in the working directory, which may be the baseline.
+
 import { seconds } from '@/bench/measure';
 import { benchData } from '@/bench/status-deck';
 import { deployed } from '@/bench/status-deploy';
-import { Client } from '@/e2e/simulator/testing/client';
 import { arrange, readyDraft } from '@/e2e/support/arrange';
 import { until } from '@/e2e/support/poll';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
@@ -12,6 +12,7 @@ import { db } from '@/lib/platform/db/client';
 import { startEngine } from '@/lib/runs/boot';
 import { stopEngine } from '@/lib/runs/shutdown';
 import { beginAccepting } from '@/lib/testing/case';
+import { createTables } from './sample-tables';
 
 export interface Times {
   reviews: number[];
@@ -22,18 +23,6 @@ const ROUNDS = Number(process.env.BENCH_ROUNDS ?? 3);
 const REVIEWS_PER_ROUND = 5;
 const RESTART_MS = 600_000;
 const rolling = operate('rolling-restart');
-
-async function createTables(site: string, password: string): Promise<void> {
-  const client = await Client.connect(site, password);
-  for (const [n, engine] of ['OLAP', 'OLAP', 'TSDB', 'TSDB'].entries()) {
-    const sorted = engine === 'TSDB' ? ', sortColumns="v"' : '';
-    await client.script(`rows = table(take(1..25, 1000) as k, 1..1000 as v)
-      db = database("dfs://bench${n}", VALUE, 1..25, engine="${engine}")
-      for (name in ["a", "b"]) db.createPartitionedTable(rows, name, "k"${sorted}).append!(rows)
-      1`);
-  }
-  client.close();
-}
 
 /** Returns the run's duration in seconds. */
 async function restart(clusterId: string): Promise<number> {

@@ -19,6 +19,7 @@ const BENCHES = {
   status: { hosts: 3, env: {}, server: true, debian: [] },
   // Runs in its own process, because a process has only one database.
   upgrade: { hosts: 3, env: { DECK_BENCH: 'upgrade' }, client: true, debian: [] },
+  probes: { hosts: 3, env: { DECK_BENCH: 'probes' }, client: true, debian: [] },
   restart: { hosts: 3, env: { DECK_BENCH: 'restart' }, client: true, debian: [] },
   database: { hosts: 0, env: {}, client: true, debian: [] },
   explain: { hosts: 0, env: {}, debian: [] },

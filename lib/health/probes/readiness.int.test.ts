@@ -1,0 +1,134 @@
+// Problems planted on real hosts appear in an ordinary round, and go when they are fixed.
+import { execFileSync } from 'node:child_process';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import * as remote from '@/lib/cluster/installations/remote';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { probeResults } from '@/lib/monitoring/probes/results';
+import { createTable, script } from '@/lib/testing/data';
+import { licenceUntil } from '@/lib/testing/local-cluster';
+import { addresses, deployInput } from '@/lib/testing/sandbox';
+import { onHost, sandboxEnv } from '@/lib/testing/ssh/sandbox';
+import { deployCluster, withWorld } from '@/lib/testing/world';
+import { healthOf } from '../health';
+import { memoryOf } from '../memory';
+import { runProbe } from './rounds';
+
+withWorld();
+afterAll(() => vi.restoreAllMocks());
+let clusterId = '';
+const STORAGE = 'clusterDemo/data/datanode2/storage';
+const sh = (command: string) => onHost(1, `set -e; cd /opt/dolphindb/server; ${command}`);
+const away = (path: string) => [`mv ${path} away`, `mv away ${path}`];
+
+async function round(full = false) {
+  await runProbe('readiness', clusterId, full);
+  const { problems, gaps } = probeResults(clusterId).readiness;
+  expect(gaps).toEqual([]);
+  return problems;
+}
+
+beforeAll(async () => {
+  const spec = defaultHaSpec(deployInput().cluster.spec.hosts.slice(0, 2), {
+    ha: false,
+    computeNodesPerHost: 0,
+  });
+  spec.nodeSettings.push({ name: 'preloadModules', value: 'plugins::mysql' });
+  clusterId = await deployCluster('demo', '/opt/dolphindb', spec);
+  await createTable('dfs://a');
+});
+
+test('a round of a sound cluster finds nothing, with one command per host', async () => {
+  expect(await round()).toEqual([]);
+  await script('loadTable("dfs://a", "t").append!(table(1..12 as k, 1..12 as v))');
+  const commands = vi.spyOn(remote, 'runCheck');
+  expect(await round()).toEqual([]);
+  expect(commands.mock.calls.map(([{ conn }]) => conn.address).sort()).toEqual(addresses.slice(0, 2));
+});
+
+test.each([
+  [
+    'a deleted executable',
+    'start-at-risk',
+    'START-INSTALLATION',
+    'cp -p dolphindb away; rm dolphindb',
+    'mv away dolphindb',
+  ],
+  ['a deleted licence', 'start-at-risk', 'START-LICENCE', ...away('dolphindb.lic')],
+  [
+    'an expired licence',
+    'start-at-risk',
+    'START-LICENCE',
+    `cp -p dolphindb.lic away; echo '${licenceUntil('2020.01.01')}' > dolphindb.lic`,
+    'mv away dolphindb.lic',
+  ],
+  ['a removed plugin', 'start-at-risk', 'WORK-PLUGIN-FILES', ...away('plugins/mysql')],
+  [
+    'a broken agent.cfg',
+    'start-at-risk',
+    'START-CONFIG',
+    "sed -i '1s/^/\\n/' clusterDemo/config/agent.cfg",
+    'sed -i 1d clusterDemo/config/agent.cfg',
+  ],
+  ['a missing volume', 'start-at-risk', 'START-DATA-MISSING', ...away(`${STORAGE}/CHUNKS`)],
+  [
+    'read-only storage',
+    'directory-unwritable',
+    'CHUNKS',
+    `mount --bind -o ro ${STORAGE} ${STORAGE}`,
+    `umount -l ${STORAGE}`,
+  ],
+  [
+    'a database of another user',
+    'directory-unwritable',
+    'CHUNKS/a',
+    `chown root: ${STORAGE}/CHUNKS/a`,
+    `chown ddb: ${STORAGE}/CHUNKS/a`,
+  ],
+  [
+    'a full log disk',
+    'directory-unwritable',
+    'log',
+    'mount -t tmpfs -o size=1m none clusterDemo/log; fallocate -l 1m clusterDemo/log/x || :',
+    'umount -l clusterDemo/log',
+  ],
+  [
+    'no free inodes',
+    'directory-unwritable',
+    'log',
+    'mount -t tmpfs -o nr_inodes=1 none clusterDemo/log',
+    'umount -l clusterDemo/log',
+  ],
+])('%s', async (_, rule, words, plant, fix) => {
+  await sh(plant);
+  const problems = await round().finally(() => sh(fix));
+  expect(problems).toMatchObject([{ rule, subject: addresses[1], seen: expect.stringContaining(words) }]);
+  expect((await healthOf(clusterId)).entries).toContainEqual(
+    expect.objectContaining({ key: rule, level: 'critical' }),
+  );
+  expect(await round()).toEqual([]);
+});
+
+test('a port that is closed between hosts', async () => {
+  const fault = (...args: string[]) =>
+    execFileSync('bash', [sandboxEnv('SANDBOX_SH'), 'fault', addresses[1], ...args]);
+  fault('firewall', '8802', 'reject');
+  const problems = await round().finally(() => fault('unfirewall', '8802'));
+  expect(problems).toMatchObject([
+    { rule: 'peer-unreachable', seen: `${addresses[0]} → datanode2 (${addresses[1]}:8802)` },
+  ]);
+  expect(await round()).toEqual([]);
+});
+
+test('a changed unit makes the check of the services due', async () => {
+  memoryOf(clusterId).outdated.clear();
+  await sh('ln -s /dev/null /etc/systemd/system/masked.service');
+  await round().finally(() => sh('rm /etc/systemd/system/masked.service'));
+  expect(memoryOf(clusterId).outdated).toContain('services');
+});
+
+test('a job beside a plugin that was loaded by hand is a warning', async () => {
+  await script('loadPlugin("hdf5")\nscheduleJob("j", "j", now, 03:00m, 2020.01.01, 2099.01.01, \'D\')');
+  expect(await round(true)).toMatchObject([
+    { rule: 'start-at-risk', severity: 'warning', seen: 'WORK-PLUGIN: datanode2' },
+  ]);
+});
