@@ -177,6 +177,23 @@ export const CONTAINER_HAZARDS: Hazard[] = [
     KEEPS,
   ],
   [
+    'a mount inside a volume',
+    MISSING,
+    ({ override, disk, storage }) => override(mounting({ source: disk, target: `${storage}/CHUNKS` })),
+    KEEPS,
+  ],
+  [
+    'config files from elsewhere',
+    /CONTAINER-OTHER-CONFIG/,
+    ({ override, disk, keeper }) => override(mounting({ source: disk, target: pathsOf(keeper).config })),
+  ],
+  [
+    'the host’s processes',
+    /CONTAINER-PID/,
+    ({ override }) => override(() => ({ sharesProcesses: true })),
+    KEEPS,
+  ],
+  [
     'a read-only home',
     /CONTAINER-PLACE/,
     ({ override, keeper }) =>

@@ -8,7 +8,7 @@ import { type DataDirectory, type DataRecord, saveDataRecord } from '@/lib/clust
 import { isLaunched } from '@/lib/core/topology/roles';
 import type { Settings } from '@/lib/operations/metadata-backup/server-items';
 import type { HostContext } from '@/lib/runs/action';
-import { nextContainer } from './containers/next-container';
+import { hiddenByMounts, nextContainer } from './containers/next-container';
 import { containerOf, placed } from './containers/state';
 import { type Candidates, directoriesOf, filesIn, isVolume } from './directories';
 import { lastRun } from './last-run';
@@ -169,7 +169,10 @@ export async function nextStart(sources: Sources, subject: Subject): Promise<Nex
     config,
     settings,
     record,
-    losses: found.filter(({ verdict }) => verdict === 'missing' || (verdict === 'stale' && !isRepair)),
+    losses: [
+      ...found.filter(({ verdict }) => verdict === 'missing' || (verdict === 'stale' && !isRepair)),
+      ...hiddenByMounts(known, container),
+    ],
     found: [...recognised(found, list), ...inside],
   };
 }

@@ -16,6 +16,8 @@ export interface ContainerSettings {
   command: string[];
   user: string;
   hostNetwork: boolean;
+  /** It sees the processes of the host or of another container. */
+  sharesProcesses?: boolean;
 }
 
 export interface Container extends ContainerSettings {
@@ -48,6 +50,7 @@ const Config = z.object({
       command: Words,
       tmpfs: Words,
       user: z.string().default(''),
+      pid: z.string().optional(),
       network_mode: z.string().optional(),
       volumes: z
         .array(
@@ -107,6 +110,7 @@ export function parseConfig(
         entrypoint,
         command,
         user,
+        sharesProcesses: Boolean(service.pid),
         hostNetwork: service.network_mode === 'host',
         mounts: [...mounts, ...service.tmpfs.map(inMemory)],
         environment: Object.fromEntries(
@@ -131,7 +135,11 @@ const Inspected = z.object({
     Cmd: Words,
     Labels: z.record(z.string(), z.string()).nullish(),
   }),
-  HostConfig: z.object({ NetworkMode: z.string(), Tmpfs: z.record(z.string(), z.string()).nullish() }),
+  HostConfig: z.object({
+    NetworkMode: z.string(),
+    PidMode: z.string().optional(),
+    Tmpfs: z.record(z.string(), z.string()).nullish(),
+  }),
   Mounts: z
     .array(
       z.object({
@@ -172,6 +180,7 @@ export function parseContainers(json: string): Container[] {
       entrypoint: config.Entrypoint,
       command: config.Cmd,
       user: config.User,
+      sharesProcesses: Boolean(HostConfig.PidMode),
       hostNetwork: HostConfig.NetworkMode === 'host',
       environment: Object.fromEntries(
         config.Env.filter((each) => each.includes('=')).map((each) => each.split(/=(.*)/s)),

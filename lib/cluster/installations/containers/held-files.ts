@@ -124,6 +124,12 @@ export async function copyOut(
 export const savedDirOf = (dir: string, { name, id }: Container): string =>
   `${dir}/saved/${name}-${id.slice(0, 12)}`;
 
+/** Stops a container in which no node runs. In a shared process namespace it would pass SIGTERM on to everything. */
+export async function stopIdle(ctx: HostContext, { id, running, sharesProcesses }: Container): Promise<void> {
+  const command = sharesProcesses ? shell`docker kill ${id}` : shell`docker stop -t 30 ${id}`;
+  if (running) await ctx.conn.exec(command, { timeoutMs: DOCKER_MS, signal: ctx.signal });
+}
+
 /** Removes a container in which no node runs, after copying what it holds to the host. `except` names paths that the caller has copied. */
 export async function removeContainer(
   ctx: HostContext,
@@ -133,7 +139,7 @@ export async function removeContainer(
 ): Promise<void> {
   const { id, name } = container;
   const options = { timeoutMs: DOCKER_MS, signal: ctx.signal, label: `remove the container ${name}` };
-  if (container.running) await ctx.conn.exec(shell`docker stop -t 30 ${id}`, options);
+  await stopIdle(ctx, container);
   const held = (await heldFiles(ctx, container)).filter((path) => !except.some((own) => isWithin(path, own)));
   const saved = savedDirOf(dir, container);
   // An earlier attempt's copy may be older than what the container holds now.

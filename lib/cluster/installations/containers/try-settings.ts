@@ -15,8 +15,9 @@ export function trySettings(
 ): Promise<string> {
   const test = [
     'ls ./dolphindb >/dev/null || exit',
-    shell`d=${dir}/data; [ -e "$d" ] || d=${dir}; [ -w "$d" ] || { echo "cannot write to $d"; exit 1; }`,
-    shell`[ -w . ] || [ ! -f ${dir}/dolphindb.lic ] || { echo "cannot link the licence in $PWD"; exit 1; }`,
+    // BusyBox takes everything for writable by root.
+    shell`d=${dir}/data; [ -e "$d" ] || d=${dir}; touch -c "$d" || { echo "cannot write to $d"; exit 1; }`,
+    shell`[ ! -f ${dir}/dolphindb.lic ] || cmp -s ${dir}/dolphindb.lic dolphindb.lic || touch -c . || { echo "cannot link the licence in $PWD"; exit 1; }`,
   ].join('\n');
   const command = shell`cd ${project} && o=$(docker compose run --rm --no-deps -T --entrypoint sh ${service} -c ${test} 2>&1 </dev/null) || printf 'exit %s: %s' $? "$o"`;
   return runCheck(ctx, command, `try the settings of ${service}`, DOCKER_MS);

@@ -53,6 +53,10 @@ export async function stopService(ctx: HostContext, node: NodeArgs, running: Ser
     `c=${containerOfProcess(running.pid)}`,
     // With `always`, Docker would start a stopped container at the next boot, even in the middle of a restore.
     `[ "$(docker inspect -f '{{.HostConfig.RestartPolicy.Name}}' "$c")" != always ] || docker update --restart=unless-stopped "$c"`,
+    // In a shared process namespace, the agent's first process would pass SIGTERM on to everything.
+    ...(node.role === 'agent'
+      ? [`[ -z "$(docker inspect -f '{{.HostConfig.PidMode}}' "$c")" ] || docker kill "$c"`]
+      : []),
     `docker stop -t ${seconds} "$c"`,
   ].join('; ');
   ctx.log(command);

@@ -63,6 +63,7 @@ describe.runIf(hasEngine())('a cluster in containers', () => {
   test.each([
     ['mem_limt: 8g', 'CONTAINER-COMPOSE', 'mem_limt'],
     ['devices: [/dev/none]', 'CONTAINER-COMPOSE', '/dev/none'],
+    ['read_only: true', 'CONTAINER-COMPOSE', 'cannot link the licence'],
     ['user: "1000"', 'CONTAINER-COMPOSE', 'cannot write'],
     [`image: "${NEW}"`, 'CONTAINER-IMAGE', NEW],
     ['volumes: ["/tmp:/mnt/vol/datanode1"]', 'START-DATA-MISSING', '/mnt/vol/datanode1 → /tmp'],

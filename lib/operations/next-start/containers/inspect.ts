@@ -84,7 +84,7 @@ export function containerGroups(
       ).some(({ path }) => isMountable(path));
     const isDue =
       members.some((each) => each !== node && isChosen(each.alias) && lacks(each)) ||
-      (!onlyStarts && present.isOutdated && running.every(isChosen));
+      (present.isOutdated && (onlyStarts || running.every(isChosen)));
     const aliases = members.map(({ alias }) => alias);
     return isDue
       ? aliases.filter((alias, at) => at === 0 || running.includes(alias) || isChosen(alias))

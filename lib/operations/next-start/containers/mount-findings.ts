@@ -1,10 +1,13 @@
 // Says which directories of a container would not be the host's. Pure.
+
 import { hostPathOf, mountOf } from '@/lib/cluster/installations/containers/mounts';
 import { about } from '@/lib/cluster/installations/launch/finding-subject';
+import { fileOf, pathsOf } from '@/lib/cluster/installations/paths';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import { isMountable, whyUnmountable } from '@/lib/core/topology/mountable';
+import { IMAGE_PROGRAMS, isMountable, whyUnmountable } from '@/lib/core/topology/mountable';
+import type { Put } from '@/lib/runs/action';
 import type { NextContainer } from './next-container';
 import { isStorage, type Written } from './state';
 
@@ -81,6 +84,34 @@ export function insideFindings(container: NextContainer, usesMetadata: boolean):
       },
     }),
   ].filter(({ seen }) => seen);
+}
+
+/** Deck reads and writes a node's config files and licence in the installation directory. */
+export function configFindings({ node, mounts, project }: NextContainer, puts: Put[]): Finding[] {
+  const names = node.role === 'agent' ? ['agent.cfg'] : ['controller.cfg', 'cluster.cfg', 'cluster.nodes'];
+  const { licence } = pathsOf(node);
+  const licences = puts.some(({ path }) => path === licence)
+    ? [licence, `${IMAGE_PROGRAMS}/dolphindb.lic`]
+    : [];
+  const covers = [...names.map((name) => fileOf(node, name)), ...licences].flatMap((path) => {
+    const source = mounts && hostPathOf(mounts, path);
+    return source && source !== path ? `${path} ← ${source}` : [];
+  });
+  if (covers.length === 0) return [];
+  return [
+    finding.error('CONTAINER-OTHER-CONFIG', {
+      en: `The container of ${node.alias} mounts the listed files from other paths on ${node.address}. Deck cannot check them, and changes made in Deck would have no effect.`,
+      zh: `${node.alias} 的容器从 ${node.address} 上的其他路径挂载所列文件。Deck 无法检查这些文件，在 Deck 中所做的修改也不会生效。`,
+      ...about(node),
+      seen: covers.join('\n'),
+      covers,
+      accept: 'word',
+      remedy: {
+        en: `Copy the files to the installation directory, remove those mounts from the Compose files in ${project}, and restart the cluster.`,
+        zh: `请将这些文件复制到安装目录，从 ${project} 的 Compose 文件中删除这些挂载，然后重启集群。`,
+      },
+    }),
+  ];
 }
 
 /** Returns the missing directories that the container has had, or may have had. A new mount's source is Compose's matter. */

@@ -1,13 +1,18 @@
 // In which container a node will start next: the present one, or a new one from `docker compose config`.
 import 'server-only';
+import { dequal } from 'dequal';
 import { hasShortMount, readComposeFile } from '@/lib/cluster/installations/containers/add-mounts';
 import { hostPathOf, type Mount, mountOf } from '@/lib/cluster/installations/containers/mounts';
 import type { Container } from '@/lib/cluster/installations/containers/project';
 import { hostOf, linesOf, runCheck } from '@/lib/cluster/installations/remote';
+import { isWithin } from '@/lib/cluster/installations/sessions/identity';
+import type { DataDirectory } from '@/lib/cluster/records/node-data';
 import { shell } from '@/lib/core/commands/quote';
 import { outermost } from '@/lib/core/config/data-directories';
 import { isMountable } from '@/lib/core/topology/mountable';
 import { effectsOf } from '@/lib/runs/registry';
+import { filesIn } from '../directories';
+import type { Match } from '../recognise';
 import type { Sources } from '../sources';
 import type { Subject } from '../subjects';
 import { type ContainerState, containerOf, dataInside, type Written, writtenAfter } from './state';
@@ -127,4 +132,25 @@ export async function nextContainer(sources: Sources, subject: Subject): Promise
     absent: having('ABSENT'),
     detached: isIdle ? [] : having('DETACHED'),
   };
+}
+
+/** A mount inside a data directory replaces part of it, which the directory on the host does not show. Pure. */
+export function hiddenByMounts(known: DataDirectory[], container: NextContainer | undefined): Match[] {
+  const moved = (all: Mount[] = []): Mount[] => all.filter(({ source, target }) => source !== target);
+  const was = moved(container?.present?.mounts);
+  const will = moved(container?.mounts);
+  return known.flatMap((dir): Match[] => {
+    const files = (dir.contents?.files ?? []).map(([name]) => `${filesIn(dir)}/${name}`);
+    const isInner = ({ target }: Mount): boolean => target !== dir.path && isWithin(target, filesIn(dir));
+    const hides = ({ target }: Mount): boolean => files.some((file) => isWithin(file, target));
+    const lacks = (all: Mount[], mount: Mount): boolean => !all.some((each) => dequal(each, mount));
+    const mount =
+      will
+        .filter(isInner)
+        .find((each) => hides(each) || (!dir.only && container?.present && lacks(was, each))) ??
+      was.filter(isInner).find((each) => !dir.only && !hides(each) && lacks(will, each));
+    return mount
+      ? [{ known: dir, verdict: 'missing', at: { ...dir, path: `${mount.source}:${mount.target}` } }]
+      : [];
+  });
 }

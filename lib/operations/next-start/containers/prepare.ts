@@ -2,8 +2,8 @@
 import 'server-only';
 import pMap from 'p-map';
 import { addMounts } from '@/lib/cluster/installations/containers/add-mounts';
-import { removeContainer } from '@/lib/cluster/installations/containers/held-files';
-import { composeError, DOCKER_MS } from '@/lib/cluster/installations/containers/project';
+import { removeContainer, stopIdle } from '@/lib/cluster/installations/containers/held-files';
+import { composeError } from '@/lib/cluster/installations/containers/project';
 import { pullIfMissing } from '@/lib/cluster/installations/image';
 import { briefly, hostOf } from '@/lib/cluster/installations/remote';
 import type { NodeArgs } from '@/lib/cluster/records/node';
@@ -64,6 +64,5 @@ export async function prepareContainer(scene: Scene, node: NodeArgs): Promise<vo
   await addMounts(remote, container, added);
   if (present && !kept) await removeContainer(remote, node.dir, present);
   // A container sees the host's disks as they were at its start.
-  else if (present?.running)
-    await remote.conn.exec(shell`docker stop -t 30 ${present.id}`, { ...briefly(ctx), timeoutMs: DOCKER_MS });
+  else if (present) await stopIdle(remote, present);
 }

@@ -54,6 +54,22 @@ export async function imageFindings(sources: Sources, container: NextContainer):
   ];
 }
 
+/** An agent's container stops by signalling every process that it sees. Pure. */
+export function processFindings({ node, next, project }: NextContainer): Finding[] {
+  if (node.role !== 'agent' || !next?.sharesProcesses) return [];
+  return [
+    finding.error('CONTAINER-PID', {
+      en: `With the setting “pid”, stopping the container of ${node.alias} would also stop other processes on ${node.address}.`,
+      zh: `使用“pid”设置时，停止 ${node.alias} 的容器会连带终止 ${node.address} 上的其他进程。`,
+      ...about(node),
+      remedy: {
+        en: `Remove “pid” from the Compose files in ${project}. If the container already runs with it, stop it only through Deck.`,
+        zh: `请从 ${project} 的 Compose 文件中删除“pid”。如果容器已在该设置下运行，请只通过 Deck 停止它。`,
+      },
+    }),
+  ];
+}
+
 /** Other settings, such as limits, are applied without a question. Pure. */
 export function settingsFindings({ node, present, next, project }: NextContainer): Finding[] {
   if (!next) return [];

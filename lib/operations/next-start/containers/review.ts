@@ -13,10 +13,10 @@ import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
 import { backupTakenBy } from '../backup-config';
 import type { Scene } from '../scene';
-import { rewinds, type Subject } from '../subjects';
-import { insideFindings, placeFindings, sourceFindings } from './mount-findings';
+import { putsOn, rewinds, type Subject } from '../subjects';
+import { configFindings, insideFindings, placeFindings, sourceFindings } from './mount-findings';
 import { type NextContainer, nextContainer } from './next-container';
-import { fileFindings, imageFindings, settingsFindings, tryOut } from './replace-findings';
+import { fileFindings, imageFindings, processFindings, settingsFindings, tryOut } from './replace-findings';
 
 export const foreignFinding = ({ node, foreign, project }: NextContainer): Finding =>
   finding.error('CONTAINER-FOREIGN', {
@@ -37,6 +37,7 @@ export async function ownerFindings({ sources }: Scene, container: NextContainer
   return [
     ...(await imageFindings(sources, container)),
     ...sourceFindings(container),
+    ...processFindings(container),
     ...(kept ? [] : settingsFindings(container)),
   ];
 }
@@ -61,7 +62,10 @@ export async function containerFindings(scene: Scene, subject: Subject): Promise
   if (container.foreign && plan.kind !== 'take-over') return [foreignFinding(container)];
   if (container.error && (await regainsProject(scene, container))) return [];
   const usesMetadata = purpose === 'move' || rewinds(plan) || backupTakenBy(planSteps(plan)) !== undefined;
-  const standing = insideFindings(container, usesMetadata);
+  const standing = [
+    ...insideFindings(container, usesMetadata),
+    ...configFindings(container, putsOn(node.hostId, subject.changes)),
+  ];
   const isRunning = container.running.includes(node.alias);
   const starts =
     purpose === 'restart' ||
