@@ -129,10 +129,9 @@ export const steps = {
   async upgradeAndRestoreConfiguration(admin) {
     const restore = await restoreOf(admin, ['configuration']);
     await admin.setWriter(true);
-    await upgrade(
-      admin,
-      admin.hosts.controllers().length > 1 ? admin.pick(['own', 'rolling'] as const) : 'own',
-    );
+    // A rolling upgrade stops a whole host at a time.
+    const canRoll = new Set(admin.hosts.controllers().map(({ host }) => host)).size > 1;
+    await upgrade(admin, canRoll ? admin.pick(['own', 'rolling'] as const) : 'own');
     await complete(admin, await endUpgrade('upgrade-finalize'), PLAIN);
     await complete(admin, { ...restore, rewinds: false }, PLAIN);
   },
