@@ -78,11 +78,11 @@ test.each([
     `umount -l ${STORAGE}`,
   ],
   [
-    'a database of another user',
+    'one read-only database',
     'directory-unwritable',
     'CHUNKS/a',
-    `chown root: ${STORAGE}/CHUNKS/a`,
-    `chown ddb: ${STORAGE}/CHUNKS/a`,
+    `mount --bind -o ro ${STORAGE}/CHUNKS/a ${STORAGE}/CHUNKS/a`,
+    `umount -l ${STORAGE}/CHUNKS/a`,
   ],
   [
     'a full log disk',
