@@ -222,6 +222,7 @@ function questions({ documents, fileId, licenceId, packageId }: Known) {
         },
       ],
       ['withdrawRiskAction', { key: 'none' }],
+      ['setWriteProbeAction', { enabled: false }],
       ['createReportAction'],
       ['saveReportScheduleAction', { cron: '', timeZone: 'UTC', language: 'en', channelIds: [] }],
       ['collectBundleAction', { aliases: ['datanode1'], range: { minutes: 60 } }],

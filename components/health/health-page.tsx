@@ -23,6 +23,7 @@ const MoveDataDialog = lazily(async () => ({ default: (await import('./move-data
 
 interface Props {
   clusterId: string;
+  children?: ReactNode;
   /** Absent for viewers. */
   actions?: {
     check: Action<{ clusterId: string }, HealthView>;
@@ -48,7 +49,7 @@ function SendButton(props: {
   );
 }
 
-export function HealthPage({ clusterId, actions }: Props): ReactNode {
+export function HealthPage({ clusterId, actions, children }: Props): ReactNode {
   const t = useT();
   const { data: health, error, refetch } = useHealth(clusterId);
   const [accepting, setAccepting] = useState<HealthEntry>();
@@ -132,6 +133,7 @@ export function HealthPage({ clusterId, actions }: Props): ReactNode {
         </Panel>
       ) : null}
       <AreaList health={health} />
+      {children}
       {isMoving ? <MoveDataDialog clusterId={clusterId} onClose={() => setMoving(false)} /> : null}
       {actions && accepting ? (
         <AcceptDialog

@@ -1,5 +1,7 @@
 import 'server-only';
+import { listCertificates } from '@/lib/cluster/records/certificates';
 import { connectionProblems } from '@/lib/cluster/records/connection-problems';
+import { probeNote } from '@/lib/cluster/records/probe-notes';
 import type { DriftItem } from '@/lib/cluster/revisions/types';
 import { missingWork } from '@/lib/cluster/workloads/missing';
 import { latestCredible } from '@/lib/core/clock';
@@ -44,6 +46,8 @@ export async function readFacts(clusterId: string, now: number): Promise<Facts |
     ...(expires && day.test(expires) ? { licenceExpires: expires } : {}),
     connections: await connectionProblems(clusterId),
     backups: await scheduleState(clusterId, now),
+    certificates: await listCertificates(clusterId),
+    starts: (await probeNote(clusterId, 'starts')) ?? [],
     offsite: await offsiteStates(clusterId),
     protection: await protectionOf(clusterId, now),
     replicas: await storedReplicaReport(clusterId),

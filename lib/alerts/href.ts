@@ -16,7 +16,7 @@ export const nodeOf = (subject: string): string => subject.split(' ', 1)[0] as s
 /** Returns the page that shows what an alert is about. */
 export function subjectHref(alert: Linked): string | undefined {
   const { cluster, rule, hostId, subject } = alert;
-  if (rule === 'login-rejected' || rule === 'certificate-changed') return '/connections';
+  if (rule === 'login-rejected' || rule.startsWith('certificate-')) return '/connections';
   if (rule === 'deck-job-failing') return '/settings/health';
   if (rule === 'channel-failing') return '/alerts/channels';
   if (cluster && probeOf(rule)) return `/clusters/${cluster.id}/health`;

@@ -5,6 +5,7 @@ import { deckKinds } from './kinds-deck';
 import { offsiteKinds } from './kinds-offsite';
 import { protectionKinds } from './kinds-protection';
 import { readinessKinds } from './kinds-readiness';
+import { serviceKinds } from './kinds-service';
 import { streamKinds } from './kinds-streams';
 import type { AlertKind, Rule } from './types';
 
@@ -268,6 +269,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
   ...streamKinds,
   ...connectionKinds,
   ...readinessKinds,
+  ...serviceKinds,
   ...protectionKinds,
   ...offsiteKinds,
   ...deckKinds,

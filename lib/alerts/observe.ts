@@ -24,6 +24,7 @@ import { observeProtection } from './observe-protection';
 import { observeReplicationLag, observeReplicationStop } from './observe-replication';
 import { observeDamage, observeRehearsal, observeRowLoss, observeUnverified } from './observe-restore-points';
 import { observeEndedRun, observeFailedRun } from './observe-runs';
+import { observeCertificates, observeUnplannedRestarts } from './observe-service';
 import {
   observeBacklog,
   observeEngines,
@@ -44,6 +45,10 @@ const observers: Record<AlertKind, (scene: Scene, rule: Rule) => Iterable<Observ
   'start-at-risk': observeProbe,
   'directory-unwritable': observeProbe,
   'peer-unreachable': observeProbe,
+  'read-failed': observeProbe,
+  'write-failed': observeProbe,
+  'databases-missing': observeProbe,
+  'node-restarted': observeUnplannedRestarts,
   'memory-high': observeMemory,
   'disk-low': observeDisk,
   'replica-damaged': ({ facts }) => observeReplicas(facts.replicas),
@@ -80,6 +85,7 @@ const observers: Record<AlertKind, (scene: Scene, rule: Rule) => Iterable<Observ
   'log-line': observeLogLines,
   'login-rejected': observeConnections,
   'certificate-changed': observeConnections,
+  'certificate-expiring': observeCertificates,
   // Not about a cluster: see deck-evaluator.ts.
   'deck-job-failing': () => [],
   'channel-failing': () => [],
@@ -110,10 +116,12 @@ const isNamed = (kind: AlertKind, subject: string): boolean =>
 /** Returns whether this kind is event-based and its events were read, so that no event means the alert can clear. */
 const isEvent = (
   kind: AlertKind,
-  { failedJobs, logHits, protection, connections, missingWork }: Scene['facts'],
+  { failedJobs, logHits, protection, connections, missingWork, starts, certificates }: Scene['facts'],
 ) =>
   (kind === 'job-failed' && failedJobs) ||
   (kind === 'work-missing' && missingWork) ||
+  (kind === 'node-restarted' && starts) ||
+  (kind === 'certificate-expiring' && certificates) ||
   kind === 'offsite-behind' ||
   (kind === 'log-line' && logHits) ||
   (kind in protectionKinds && protection) ||

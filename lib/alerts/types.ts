@@ -1,4 +1,6 @@
+import type { CertificateRow } from '@/lib/cluster/records/certificates';
 import type { ConnectionProblem } from '@/lib/cluster/records/connection-problems';
+import type { NodeStarts } from '@/lib/cluster/records/probe-notes';
 import type { MissingWork } from '@/lib/cluster/workloads/missing';
 import type { Text } from '@/lib/core/text';
 import type { ProbeResults } from '@/lib/monitoring/probes/results';
@@ -23,6 +25,10 @@ export const alertKinds = [
   'start-at-risk',
   'directory-unwritable',
   'peer-unreachable',
+  'read-failed',
+  'write-failed',
+  'databases-missing',
+  'node-restarted',
   'memory-high',
   'disk-low',
   'replica-damaged',
@@ -59,6 +65,7 @@ export const alertKinds = [
   'log-line',
   'login-rejected',
   'certificate-changed',
+  'certificate-expiring',
   'deck-job-failing',
   'channel-failing',
 ] as const;
@@ -133,6 +140,8 @@ export interface Facts {
   lastRun?: EndedRun;
   logHits?: LogHit[];
   connections?: ConnectionProblem[];
+  certificates?: CertificateRow[];
+  starts?: NodeStarts[];
   /** Installed memory in bytes, by address. */
   hostMemory: Record<string, number>;
   /** By address. */

@@ -35,7 +35,10 @@ function sound() {
       {},
       {
         drift: [],
-        probes: { readiness: { at: now, everyMs: 60_000, problems: [], gaps: [] } },
+        probes: {
+          tables: { at: now, everyMs: 60_000, problems: [], gaps: [] },
+          readiness: { at: now, everyMs: 60_000, problems: [], gaps: [] },
+        },
         failedJobs: [],
         backups: { on: true, everyHours: 24, setAt: now, lastGoodAt: now },
         streams: newCluster('c', [read]),

@@ -1,6 +1,5 @@
 // Runs the existing checks again. Each stores its own result, as it does when its page or job starts it.
 import 'server-only';
-import { sampleClocks } from '@/lib/inventory/hosts/clocks';
 import { requireAccount, sampleFailedJobs } from '@/lib/alerts/failed-jobs';
 import { sampleLogLines } from '@/lib/alerts/log-lines';
 import { checkCompatibility } from '@/lib/cluster/compatibility/check';
@@ -9,6 +8,7 @@ import { AppError, toAppError } from '@/lib/core/errors';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { checkHosts } from '@/lib/inventory/hosts/check-hosts';
+import { sampleClocks } from '@/lib/inventory/hosts/clocks';
 import { statusSummaries } from '@/lib/monitoring/status/status';
 import { checkContainers } from '@/lib/operations/container-repair/report';
 import { checkReplicas } from '@/lib/operations/replicas/health/check';
@@ -45,6 +45,7 @@ const RUNNERS: [CheckName, (clusterId: string) => Promise<unknown>][] = [
   ['containers', checkContainers],
   ['services', checkBoot],
   ['readiness', (id) => runProbe('readiness', id, true)],
+  ['tables', (id) => runProbe('tables', id, true)],
   ['hosts', checkClusterHosts],
   ['clocks', (id) => sampleClocks([id])],
   ['configuration', checkDrift],

@@ -11,6 +11,7 @@ const HOUR = 60 * MINUTE;
 const CHECKS: Record<CheckName, { everyMs: number; href: string }> = {
   nodes: { everyMs: HOUR, href: '' },
   readiness: { everyMs: 2 * MINUTE, href: '/hosts' },
+  tables: { everyMs: 2 * MINUTE, href: 'data' },
   licence: { everyMs: HOUR, href: 'licence' },
   hosts: { everyMs: 6 * HOUR, href: '/hosts' },
   clocks: { everyMs: 11 * MINUTE, href: '/hosts' },

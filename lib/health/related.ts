@@ -4,6 +4,8 @@ const DOWN = ['host-unreachable', 'node-down', 'node-stopped'];
 export const PART_OF: Record<string, string[]> = {
   'quorum-at-risk': DOWN,
   'no-leader': ['quorum-lost'],
+  'read-failed': ['databases-missing', 'peer-unreachable'],
+  'write-failed': ['directory-unwritable', 'peer-unreachable'],
   'stream-backlog': ['stream-stuck'],
   'stream-queue-full': ['stream-stuck'],
   'restore-drill-overdue': ['restore-drill-failed'],

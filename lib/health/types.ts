@@ -11,6 +11,7 @@ export type Verdict = (typeof verdicts)[number];
 export const areas = [
   'nodes',
   'readiness',
+  'tables',
   'hosts',
   'containers',
   'configuration',

@@ -18,6 +18,7 @@ export const levelWords: Record<Level, Text> = {
 export const areaWords: Record<Area, Text> = {
   nodes: { en: 'Nodes', zh: '节点' },
   readiness: { en: 'Start files, disks and network', zh: '启动文件、磁盘与网络' },
+  tables: { en: 'Table access', zh: '库表读写' },
   hosts: { en: 'Hosts', zh: '主机' },
   containers: { en: 'Containers', zh: '容器' },
   configuration: { en: 'Configuration', zh: '配置' },

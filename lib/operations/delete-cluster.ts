@@ -1,4 +1,5 @@
 import 'server-only';
+import { deleteProbeNotes } from '@/lib/cluster/records/probe-notes';
 import { requireName } from '@/lib/cluster/records/typed-name';
 import { changeLock } from '@/lib/core/change-lock';
 import { AppError } from '@/lib/core/errors';
@@ -25,6 +26,7 @@ export async function deleteCluster(
     }
     await requireNoneOpen(id, tx);
     await tx.cluster.delete({ where: { id } });
+    await deleteProbeNotes(id, tx);
     await writeAudit(tx, actor, { action: 'cluster.delete', ...about('cluster', id, cluster.name) });
   });
 }

@@ -140,6 +140,10 @@ test('a script creates a report, accepts a risk and downloads a support bundle',
   });
   expect(await accepted()).toMatchObject({ reason: 'CHG-3' });
   await api('/health/risks/withdraw', { key });
+  for (const enabled of [true, false]) {
+    await api('/health/write-probe', { enabled });
+    expect(await api('/health/write-probe')).toEqual({ enabled });
+  }
   expect(await accepted()).toBeUndefined();
 
   await api('/support/bundles', { aliases: ['datanode1'], range: { minutes: 5 } });

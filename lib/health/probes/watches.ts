@@ -2,10 +2,11 @@
 import 'server-only';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { Question } from './host-round';
+import { restartWatches } from './restarts';
 
 export interface HostWatch extends Question {
   /** Not called if the host does not respond. */
   read(output: string): Promise<unknown>;
 }
 
-export const WATCHES: ((cluster: ResolvedCluster) => Promise<HostWatch[]>)[] = [];
+export const WATCHES: ((cluster: ResolvedCluster) => Promise<HostWatch[]>)[] = [restartWatches];

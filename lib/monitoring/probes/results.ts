@@ -5,6 +5,7 @@ import type { Text } from '@/lib/core/text';
 /** The alert rules that each probe decides. */
 export const PROBE_RULES = {
   readiness: ['start-at-risk', 'directory-unwritable', 'peer-unreachable'],
+  tables: ['read-failed', 'write-failed', 'databases-missing'],
 } as const;
 
 export type ProbeName = keyof typeof PROBE_RULES;

@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { heldSessionIds } from '@/lib/cluster/installations/sessions/held';
 import { DdbString } from '@/lib/protocols/dolphindb/client';
 import { openAnyone } from '@/lib/protocols/dolphindb/leader';
 import { fakePeer } from '@/lib/testing/dolphindb/fake-peer';
 import { CallWatch } from './calls';
-import { heldSessionIds } from './held-sessions';
 
 async function watchedNode() {
   const node = { halted: false, connections: 0 };

@@ -1,14 +1,6 @@
-import { singleton } from '@/lib/core/singleton';
+import { everyHeld } from '@/lib/cluster/installations/sessions/held';
 import { isDdbError, type Site } from '@/lib/protocols/dolphindb/errors';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
-
-/** The sessions that monitoring keeps open, which users' lists leave out. */
-export const everyHeld = (): Set<DdbSession> =>
-  singleton('status-held-sessions', () => new Set<DdbSession>());
-
-/** Returns the ids of the sessions that the live status keeps open on a node (`host:port`). */
-export const heldSessionIds = (site: string): string[] =>
-  [...everyHeld()].filter((session) => session.open && session.site === site).map(({ id }) => id);
 
 /** Guest sessions that stay open, by alias. DolphinDB logs every new connection, so frequent calls reuse one. */
 export class HeldSessions {

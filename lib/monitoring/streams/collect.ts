@@ -1,5 +1,6 @@
 import 'server-only';
 import pMap from 'p-map';
+import { everyHeld } from '@/lib/cluster/installations/sessions/held';
 import { openSignedIn } from '@/lib/cluster/installations/sessions/login-session';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import type { NodeArgs } from '@/lib/cluster/records/node';
@@ -10,7 +11,6 @@ import { singleton } from '@/lib/core/singleton';
 import type { Text } from '@/lib/core/text';
 import { isStandalone } from '@/lib/core/topology/roles';
 import { messageCleaner } from '@/lib/monitoring/logs/clean';
-import { everyHeld } from '@/lib/monitoring/status/held-sessions';
 import { statusHub } from '@/lib/monitoring/status/hub';
 import type { WatchedCluster } from '@/lib/monitoring/status/inventory';
 import { db } from '@/lib/platform/db/client';

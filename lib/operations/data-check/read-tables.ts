@@ -1,5 +1,5 @@
 import { type AppError, isAppError } from '@/lib/core/errors';
-import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
+import { type DatabaseEntry, databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import type { CallOptions, DdbSession } from '@/lib/protocols/dolphindb/session';
 import { countRows, isTooWide, probeTable, type TableName } from '@/lib/protocols/dolphindb/tables';
 import type { Failure, Reads } from './types';
@@ -21,19 +21,22 @@ export const failureOf = (subject: string, { code, detail, text }: AppError): Fa
   seen: (detail.seen ?? text.en).slice(0, 300),
 });
 
-const saysNothing = (error: AppError): boolean =>
+export const saysNothing = (error: AppError): boolean =>
   /<ChunkInRecovery>|out of memory|bad_alloc/i.test(error.detail.seen ?? '') ||
   isTooWide(error) ||
   error.code === 'DDB-NO-PRIVILEGE';
 
-const fullName = ({ database, name }: TableName): string => `${database}/${name}`;
+export const fullName = ({ database, name }: TableName): string => `${database}/${name}`;
 
 /** Returns the first table of every database, then the second, and so on. */
-async function listTables(session: DdbSession, options: CallOptions): Promise<TableName[]> {
-  return (await databaseTree(session, options))
+export function interleaved(databases: DatabaseEntry[]): TableName[] {
+  return databases
     .flatMap(({ path, tables }) => tables.map((name, rank) => ({ database: path, name, rank })))
     .sort((a, b) => a.rank - b.rank);
 }
+
+const listTables = async (session: DdbSession, options: CallOptions): Promise<TableName[]> =>
+  interleaved(await databaseTree(session, options));
 
 /** Reads a value of a few tables, preferably the same as before. With `all`, reads every table and, on a small node, counts it. */
 export async function readTables(

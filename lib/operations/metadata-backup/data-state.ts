@@ -1,3 +1,4 @@
+import { WRITE_PROBE } from '@/lib/protocols/dolphindb/dfs-path';
 import type { CallOptions, DdbSession } from '@/lib/protocols/dolphindb/session';
 import { records } from '@/lib/protocols/dolphindb/values';
 
@@ -47,7 +48,11 @@ export async function readDataState(session: DdbSession, options: CallOptions = 
     versions: Number(versions ?? 0),
     identity: Number(identity ?? 0),
   }));
-  return { databases: databases.sort((a, b) => (a.database < b.database ? -1 : 1)) };
+  return {
+    databases: databases
+      .filter(({ database }) => database !== WRITE_PROBE)
+      .sort((a, b) => (a.database < b.database ? -1 : 1)),
+  };
 }
 
 const isSame = (a: DataState['databases'][number], b: DataState['databases'][number]) =>

@@ -85,6 +85,8 @@ const sentences = {
   },
   'cluster.create-draft': { en: 'Create draft {name}', zh: '创建草稿 {name}' },
   'cluster.delete': { en: 'Delete cluster {name}', zh: '删除集群 {name}' },
+  'cluster.write-probe-on': { en: 'Turn on the write probe of {name}', zh: '开启 {name} 的写入探测' },
+  'cluster.write-probe-off': { en: 'Turn off the write probe of {name}', zh: '关闭 {name} 的写入探测' },
   'cluster.password-mismatch': {
     en: 'Compare {name} with a file that has a different password',
     zh: '将 {name} 与密码不同的文件比较',

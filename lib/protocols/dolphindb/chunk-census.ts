@@ -1,5 +1,7 @@
 // Each of these scans all chunks. They use an ordinary worker, and return only sums or a sample.
+
 import { holds } from './chunks';
+import { WRITE_PROBE } from './dfs-path';
 import { among } from './replicas';
 import type { CallOptions, DdbSession } from './session';
 import type { Cell } from './value';
@@ -38,7 +40,8 @@ export const databaseOf = (path: string): string => `dfs://${path.replace(/^(dfs
 export const totalOf = (counts: ChunkCounts): number => Object.values(counts).reduce((sum, n) => sum + n, 0);
 
 async function rowsOf(session: DdbSession, script: string, options: CallOptions): Promise<Row[]> {
-  return records(await session.run(script, { ...options, page: WHOLE }));
+  const rows = records(await session.run(script, { ...options, page: WHOLE }));
+  return rows.filter((row) => databaseOf(String(row.folder ?? row.file ?? row.dfsPath)) !== WRITE_PROBE);
 }
 
 function countsOf(rows: Row[], column: string): ChunkCounts {

@@ -1,4 +1,5 @@
 import { SYSTEM_TABLES } from './capabilities';
+import { WRITE_PROBE } from './dfs-path';
 import { isDdbError } from './errors';
 import { version } from './nodes';
 import { hasArrived } from './releases';
@@ -53,6 +54,7 @@ async function treeOf(session: DdbSession, args: boolean[], options: CallOptions
     const database = path.slice(0, cut);
     tree.set(database, [...(tree.get(database) ?? []), path.slice(cut + 1)]);
   }
+  tree.delete(WRITE_PROBE);
   return [...tree]
     .map(([path, names]) => ({ path, tables: names.sort() }))
     .sort((a, b) => (a.path < b.path ? -1 : 1));

@@ -23,13 +23,16 @@ export interface TabletSum {
   example: string;
 }
 
+export const isQuotable = (text: string): boolean => !/["'\\\p{Cc}]/u.test(text);
+
 /** Returns a string literal for a script. Rejects names that would need escaping. */
-function quoted(text: string): string {
-  if (/["'\\\p{Cc}]/u.test(text)) throw new Error(`not a name: ${text}`);
+export function quoted(text: string): string {
+  if (!isQuotable(text)) throw new Error(`not a name: ${text}`);
   return `"${text}"`;
 }
 
-const loaded = ({ database, name }: TableName) => `loadTable(${quoted(database)}, ${quoted(name)})`;
+export const loaded = ({ database, name }: TableName): string =>
+  `loadTable(${quoted(database)}, ${quoted(name)})`;
 
 /** Returns the rows and bytes that a data node holds per table. The node reads the size of every file. */
 export async function tabletSums(
@@ -116,13 +119,12 @@ export async function countRows(
   }
 }
 
-const PLAIN_NAME = /^\p{L}[\p{L}\p{N}_]*$/u;
+export const PLAIN_NAME = /^\p{L}[\p{L}\p{N}_]*$/u;
 
 /** Returns the condition that selects one VALUE partition, given its directory name. */
 function valueCondition(column: string, type: string, value: string): string | undefined {
   if (!PLAIN_NAME.test(column)) return undefined;
-  if (/^(SYMBOL|STRING)$/.test(type))
-    return /["'\\]/.test(value) ? undefined : `${column} == ${quoted(value)}`;
+  if (/^(SYMBOL|STRING)$/.test(type)) return isQuotable(value) ? `${column} == ${quoted(value)}` : undefined;
   if (/^(SHORT|INT|LONG)$/.test(type)) return /^-?\d+$/.test(value) ? `${column} == ${value}` : undefined;
   const [, year, month, day] = /^(\d{4})(\d\d)(?:M|(\d\d))$/.exec(value) ?? [];
   if (!year) return undefined;
@@ -134,11 +136,19 @@ async function onePartition(session: DdbSession, table: TableName, options: Call
   const path = pathOf(table.database);
   const script = `exec dfsPath from getTabletsMeta(${quoted(`${path}/%`)}, ${quoted(table.name)}, false, 1)`;
   const [example = ''] = texts(await session.run(script, options));
+  return conditionsFor(table, await tableSchema(session, table, options), example);
+}
+
+/** Returns the conditions on the VALUE levels of the partition with this path. */
+export function conditionsFor(
+  table: TableName,
+  { partitionedBy, columns }: TableSchema,
+  example: string,
+): string[] {
   const values = example
     .replace(/^\/+/, '/')
-    .slice(path.length + 1)
+    .slice(pathOf(table.database).length + 1)
     .split('/');
-  const { partitionedBy, columns } = await tableSchema(session, table, options);
   return partitionedBy.flatMap(({ column, scheme }, level) => {
     const type = columns.find(({ name }) => name === column)?.type;
     const value = values[level];

@@ -1,6 +1,7 @@
 import 'server-only';
 import pMap from 'p-map';
 import { requireFeature } from '@/lib/cluster/compatibility/check';
+import { heldSessionIds } from '@/lib/cluster/installations/sessions/held';
 import { onNode } from '@/lib/cluster/installations/sessions/login-session';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import type { NodeArgs } from '@/lib/cluster/records/node';
@@ -9,7 +10,6 @@ import { nodesByAlias } from '@/lib/cluster/records/resolve-nodes';
 import { changeLock, outcomeAfter } from '@/lib/core/change-lock';
 import { toAppError } from '@/lib/core/errors';
 import { type Clean, messageCleaner } from '@/lib/monitoring/logs/clean';
-import { heldSessionIds } from '@/lib/monitoring/status/held-sessions';
 import { workingNodes } from '@/lib/monitoring/status/working-nodes';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';

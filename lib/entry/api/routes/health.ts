@@ -3,9 +3,11 @@ import { z } from 'zod';
 import { acceptRisk, RiskInput, RiskKey, withdrawRisk } from '@/lib/health/risks';
 import { areas, type HealthView, levels, verdicts } from '@/lib/health/types';
 import { healthView } from '@/lib/health/view';
+import { isWriteProbeOn, setWriteProbe, WriteProbeInput } from '@/lib/health/write-probe';
 import { forward } from '../forward';
 import { type ApiRoute, route } from '../route';
 import { Text, Time } from '../schemas';
+import { existingCluster } from './existing-cluster';
 
 export const Health = z.object({
   verdict: z
@@ -100,5 +102,28 @@ export const healthRoutes: ApiRoute[] = [
     actions: ['withdrawRiskAction'],
     input: RiskKey,
     run: withdrawRisk,
+  }),
+  route({
+    id: 'getWriteProbe',
+    method: 'GET',
+    path: '/clusters/{clusterId}/health/write-probe',
+    tag: 'Health',
+    summary: 'Get whether the write probe is on',
+    role: 'viewer',
+    response: z.object({ enabled: z.boolean() }),
+    async handle({ params }) {
+      await existingCluster(params);
+      return { enabled: await isWriteProbeOn(params.clusterId) };
+    },
+  }),
+  forward({
+    id: 'setWriteProbe',
+    path: '/clusters/{clusterId}/health/write-probe',
+    tag: 'Health',
+    summary: 'Turn the write probe on or off',
+    role: 'admin',
+    actions: ['setWriteProbeAction'],
+    input: WriteProbeInput,
+    run: setWriteProbe,
   }),
 ];

@@ -1,4 +1,5 @@
 import 'server-only';
+import { heldSessionIds } from '@/lib/cluster/installations/sessions/held';
 import { askLeader, onProvenLeader, strangerIn } from '@/lib/cluster/installations/sessions/leader';
 import { onNode } from '@/lib/cluster/installations/sessions/login-session';
 import { versionOf } from '@/lib/cluster/installations/sessions/version';
@@ -45,11 +46,14 @@ async function nodesNow(all: NodeArgs[], view: LeaderView): Promise<NodeFacts[]>
 }
 
 async function jobsOn(session: DdbSession, alias: string): Promise<{ node: string; what: string }[]> {
+  const own = heldSessionIds(session.site);
   const console = records(await session.call('getConsoleJobs', [], { timeoutMs: ASK_MS }));
+  own.push(...heldSessionIds(session.site));
   const batch = await unfinishedJobs(session, { timeoutMs: ASK_MS });
   const running = batch.filter((job) => job.startTime !== null);
   // This query itself runs as a job.
   const queries = console
+    .filter((job) => !own.includes(String(job.sessionId)))
     .map((job) => String(job.desc ?? ''))
     .filter((desc) => !/^getConsoleJobs\b/.test(desc));
   const named = [...queries, ...running.map((job) => job.jobDesc)];

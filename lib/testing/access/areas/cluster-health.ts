@@ -2,6 +2,7 @@ import type { Area } from '../rules';
 
 const risks = ['acceptRiskAction', 'withdrawRiskAction'];
 const checks = ['checkHealthAction', 'API POST /clusters/{clusterId}/health/check'];
+const writeProbe = ['setWriteProbeAction', 'API POST /clusters/{clusterId}/health/write-probe'];
 
 export default {
   rules: {
@@ -10,10 +11,12 @@ export default {
       'page /clusters/[clusterId]/health',
       'GET /api/clusters/[clusterId]/health',
       'API GET /clusters/{clusterId}/health',
+      'API GET /clusters/{clusterId}/health/write-probe',
     ],
     'operator on cluster': [...risks, ...checks],
+    'admin on cluster': writeProbe,
   },
-  changes: { 'deck-only': risks, reads: checks },
+  changes: { 'deck-only': risks, reads: checks, locked: writeProbe },
   inputs: {
     acceptRiskAction: () => ({
       key: 'no-channel',
@@ -22,6 +25,7 @@ export default {
       reason: 'test',
       endsAt: new Date(Date.now() + 60_000).toISOString(),
     }),
+    setWriteProbeAction: () => ({ enabled: false }),
     withdrawRiskAction: () => ({ key: 'no-channel' }),
   },
 } satisfies Area;

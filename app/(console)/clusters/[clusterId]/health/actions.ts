@@ -3,6 +3,7 @@
 import { OfCluster } from '@/lib/cluster/records/schemas';
 import { acceptRisk, RiskInput, RiskKey, withdrawRisk } from '@/lib/health/risks';
 import { healthView } from '@/lib/health/view';
+import { setWriteProbe, WriteProbeInput } from '@/lib/health/write-probe';
 import { defineAction } from '@/lib/identity/auth/action';
 
 export const checkHealthAction = defineAction(
@@ -24,4 +25,8 @@ export const withdrawRiskAction = defineAction(
   RiskKey,
   (input, { actor }) => withdrawRisk(input, actor),
   { exempt: 'deck-only' },
+);
+
+export const setWriteProbeAction = defineAction('admin', WriteProbeInput, (input, { actor }) =>
+  setWriteProbe(input, actor),
 );

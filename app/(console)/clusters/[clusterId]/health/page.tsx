@@ -1,10 +1,12 @@
 import type { Metadata } from 'next';
 import { QueriesProvider } from '@/components/form/queries-provider';
 import { HealthPage } from '@/components/health/health-page';
+import { WriteProbe } from '@/components/health/write-probe';
 import { hasRole } from '@/lib/core/roles';
+import { isWriteProbeOn } from '@/lib/health/write-probe';
 import { pageUser } from '@/lib/identity/auth/session';
 import { clusterOr404 } from '../cluster';
-import { acceptRiskAction, checkHealthAction, withdrawRiskAction } from './actions';
+import { acceptRiskAction, checkHealthAction, setWriteProbeAction, withdrawRiskAction } from './actions';
 
 export const metadata: Metadata = { title: 'Health · 健康状况' };
 
@@ -14,7 +16,14 @@ export default async function Page({ params }: { params: Promise<{ clusterId: st
   const actions = { check: checkHealthAction, accept: acceptRiskAction, withdraw: withdrawRiskAction };
   return (
     <QueriesProvider>
-      <HealthPage clusterId={id} actions={hasRole(user.role, 'operator') ? actions : undefined} />
+      <HealthPage clusterId={id} actions={hasRole(user.role, 'operator') ? actions : undefined}>
+        <WriteProbe
+          clusterId={id}
+          enabled={await isWriteProbeOn(id)}
+          save={setWriteProbeAction}
+          mayChange={hasRole(user.role, 'admin')}
+        />
+      </HealthPage>
     </QueriesProvider>
   );
 }

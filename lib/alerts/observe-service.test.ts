@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { observeCertificates, observeUnplannedRestarts } from './observe-service';
+import type { Rule, Scene } from './types';
+
+const now = Date.parse('2027-01-01T00:00:00Z');
+const sceneOf = (facts: object) => ({ now, facts }) as Scene;
+
+test.each([
+  ['one restart', [1], false, 1],
+  ['an old restart', [16], false, 0],
+  ['the end of a reported outage', [1], true, 0],
+  ['a crash loop', [20, 14], true, 1],
+  ['a date from a wrong clock', [-600], false, 0],
+])('restart alerts for %s', (_, minutesAgo, endedOutage, alerts) => {
+  const starts = [{ alias: 'a', endedOutage, restarts: minutesAgo.map((ago) => now - ago * 60_000) }];
+  expect(observeUnplannedRestarts(sceneOf({ starts }))).toHaveLength(alerts);
+});
+
+test('judges the certificate that a node serves now', () => {
+  const until = (day: string) => ({ validTo: `${day} 00:00:00 2027 GMT` });
+  const certificates = [
+    { alias: 'soon', trusted: until('Jan 20') },
+    { alias: 'over', trusted: until('Jan  1') },
+    { alias: 'renewed', trusted: until('Jan 20'), offered: until('Feb 20') },
+    { alias: 'plain', trusted: 'plain' },
+  ];
+  expect(observeCertificates(sceneOf({ certificates }), { threshold: 30 } as Rule)).toMatchObject([
+    { names: ['soon', 'over', 'over expired'] },
+  ]);
+});

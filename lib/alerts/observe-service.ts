@@ -1,0 +1,52 @@
+import { namesOf } from '@/lib/core/topology/nodes';
+import { minuteOf } from './format-minute';
+import type { Observed, Rule, Scene } from './types';
+
+/** A restart counts for this long, so that a crash loop is one alert. */
+export const RESTARTS_MS = 15 * 60_000;
+const DAY_MS = 86_400_000;
+
+export function observeUnplannedRestarts({ facts, now }: Scene): Observed[] {
+  return (facts.starts ?? []).flatMap(({ alias, restarts, endedOutage }): Observed[] => {
+    const isRecent = restarts.some((at) => Math.abs(now - at) < RESTARTS_MS);
+    if (!isRecent || (restarts.length === 1 && endedOutage)) return [];
+    const message =
+      restarts.length === 1
+        ? {
+            en: `${alias} has restarted, and Deck did not cause it.`,
+            zh: `${alias} 发生了重启，且并非由 Deck 发起。`,
+          }
+        : {
+            en: `${alias} has restarted at least ${restarts.length} times, and Deck did not cause it.`,
+            zh: `${alias} 已至少重启 ${restarts.length} 次，且并非由 Deck 发起。`,
+          };
+    return [{ subject: alias, state: 'bad', message, seen: restarts.map((at) => minuteOf(at)).join('\n') }];
+  });
+}
+
+/** One alert for the cluster, because its nodes usually share certificates. */
+export function observeCertificates({ facts, now }: Scene, { threshold }: Rule): Observed[] {
+  const ending = (facts.certificates ?? [])
+    .flatMap(({ alias, trusted, offered: served = trusted }) =>
+      typeof served === 'object' ? { alias, endsAt: Date.parse(served.validTo) } : [],
+    )
+    .filter(({ endsAt }) => endsAt - now <= (threshold ?? 0) * DAY_MS);
+  if (ending.length === 0) return [];
+  const expired = ending.filter(({ endsAt }) => endsAt <= now);
+  const message =
+    expired.length > 0
+      ? {
+          en: `The HTTPS certificate of ${namesOf(expired)} has expired.`,
+          zh: `${namesOf(expired)} 的 HTTPS 证书已过期。`,
+        }
+      : {
+          en: `The HTTPS certificate of ${namesOf(ending)} expires soon.`,
+          zh: `${namesOf(ending)} 的 HTTPS 证书即将到期。`,
+        };
+  const seen = ending
+    .slice(0, 20)
+    .map(({ alias, endsAt }) => `${alias}: ${minuteOf(endsAt)}`)
+    .join('\n');
+  const names = [...ending.map(({ alias }) => alias), ...expired.map(({ alias }) => `${alias} expired`)];
+  return [{ state: 'bad', message, seen, names }];
+}

@@ -1,0 +1,56 @@
+// What the probes keep about a cluster across restarts of Deck.
+import 'server-only';
+import { db, type Tx } from '@/lib/platform/db/client';
+import { json } from '@/lib/runs/store';
+
+/** Times are in ms since 1970, on Deck's clock. */
+export interface NodeStarts {
+  alias: string;
+  process: string;
+  startedAt: number;
+  /** When Deck noticed the latest restarts that it did not cause. */
+  restarts: number[];
+  /** The last one ended an outage that had its own alert. */
+  endedOutage?: boolean;
+}
+
+/** The last list from which nothing had been lost. */
+export interface SeenData {
+  at: number;
+  databases: string[];
+  /** The data nodes that had partitions. */
+  holders: string[];
+  /** The nodes that have returned without that data. */
+  empty: string[];
+}
+
+interface Notes {
+  starts: NodeStarts[];
+  data: SeenData;
+  writes: { enabled: boolean };
+}
+
+const keyOf = (clusterId: string, name = ''): string => `probe:${clusterId}:${name}`;
+
+export async function probeNote<K extends keyof Notes>(
+  clusterId: string,
+  name: K,
+): Promise<Notes[K] | undefined> {
+  const row = await db().setting.findUnique({ where: { key: keyOf(clusterId, name) } });
+  return row?.value as Notes[K] | undefined;
+}
+
+export async function saveProbeNote<K extends keyof Notes>(
+  clusterId: string,
+  name: K,
+  note: Notes[K],
+  tx: Tx = db(),
+): Promise<void> {
+  const key = keyOf(clusterId, name);
+  const value = json(note);
+  await tx.setting.upsert({ where: { key }, create: { key, value }, update: { value } });
+}
+
+export async function deleteProbeNotes(clusterId: string, tx: Tx): Promise<void> {
+  await tx.setting.deleteMany({ where: { key: { startsWith: keyOf(clusterId) } } });
+}

@@ -1,0 +1,95 @@
+// Notices restarts by the nodes' processes, so that one between two polls counts too.
+import 'server-only';
+import { RESTARTS_MS } from '@/lib/alerts/observe-service';
+import { nodesIn } from '@/lib/cluster/records/layout';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { type DataRecord, dataRecords } from '@/lib/cluster/records/node-data';
+import { type NodeStarts, probeNote, saveProbeNote } from '@/lib/cluster/records/probe-notes';
+import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import { groupBy } from '@/lib/core/group-by';
+import { stoppedByRuns } from '@/lib/monitoring/outages/by-run';
+import { db } from '@/lib/platform/db/client';
+import { activeStatuses } from '@/lib/runs/transitions';
+import type { Question } from './host-round';
+
+/** Hosts tell the time in whole seconds. */
+const ROUNDING_MS = 2000;
+
+/** The earliest and the latest time at which a process may have started. */
+export type Span = [from: number, to: number];
+
+/** Returns the status of each run that was changing the cluster then. */
+export async function runsDuring(clusterId: string, [from, to]: Span): Promise<string[]> {
+  const runs = await db().run.findMany({
+    where: {
+      clusterId,
+      lane: { in: ['exclusive', 'urgent'] },
+      createdAt: { lte: new Date(to) },
+      OR: [{ status: { in: activeStatuses } }, { steps: { some: { endedAt: { gte: new Date(from) } } } }],
+    },
+    select: { status: true },
+  });
+  return runs.map(({ status }) => status);
+}
+
+async function isPlanned(clusterId: string, last: NodeStarts, span: Span): Promise<boolean> {
+  if ((await runsDuring(clusterId, span)).length > 0) return true;
+  const stop = (await stoppedByRuns(clusterId)).get(last.alias);
+  return stop !== undefined && !stop.died && (stop.at ?? 0) > last.startedAt;
+}
+
+async function withRestart(
+  clusterId: string,
+  node: NodeArgs,
+  last: NodeStarts,
+  [from]: Span,
+): Promise<NodeStarts> {
+  const now = Date.now();
+  const alerts = await db().alert.count({
+    where: {
+      clusterId,
+      rule: { in: ['node-down', 'host-unreachable'] },
+      subject: { in: [node.alias, node.address] },
+      OR: [{ clearedAt: null }, { clearedAt: { gte: new Date(from) } }],
+    },
+  });
+  const recent = last.restarts.filter((at) => Math.abs(now - at) < RESTARTS_MS);
+  return { ...last, restarts: [...recent, now], endedOutage: alerts > 0 };
+}
+
+/** The round has updated the nodes' records before it passes on the answers. The host's time gives their age. */
+export async function restartWatches({
+  id,
+  installations,
+}: ResolvedCluster): Promise<(Question & { read(output: string): Promise<void> })[]> {
+  const askedAt = Date.now();
+  const all = installations.filter(({ watchedOnly }) => !watchedOnly).flatMap(nodesIn);
+  const known = new Map((await probeNote(id, 'starts'))?.map((each) => [each.alias, each]));
+  let records: DataRecord[] | undefined;
+  async function read(nodes: NodeArgs[], hostSeconds: number): Promise<void> {
+    records ??= await dataRecords(id);
+    let hasChanged = false;
+    for (const node of nodes) {
+      const { alias, hostId } = node;
+      const ran = records.find((each) => each.alias === alias && each.hostId === hostId)?.ran;
+      let last = known.get(alias);
+      if (!ran || !hostSeconds || ran.process === last?.process) continue;
+      const ageMs = (hostSeconds - ran.startedAt) * 1000;
+      const span: Span = [askedAt - ageMs - ROUNDING_MS, Date.now() - ageMs + ROUNDING_MS];
+      if (last && !(await isPlanned(id, last, span))) last = await withRestart(id, node, last, span);
+      known.set(alias, { restarts: [], ...last, alias, process: ran.process, startedAt: askedAt - ageMs });
+      hasChanged = true;
+    }
+    if (hasChanged)
+      await saveProbeNote(
+        id,
+        'starts',
+        all.flatMap(({ alias }) => known.get(alias) ?? []),
+      );
+  }
+  return [...groupBy(all, ({ hostId }) => hostId)].map(([hostId, nodes]) => ({
+    hostId,
+    command: 'date +%s',
+    read: (output) => read(nodes, Number(output)),
+  }));
+}

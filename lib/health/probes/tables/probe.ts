@@ -1,0 +1,64 @@
+// Does the cluster have its databases, and can clients read and write?
+import 'server-only';
+import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { isAppError } from '@/lib/core/errors';
+import type { ProbeOutcome } from '@/lib/monitoring/probes/results';
+import { statusOf } from '@/lib/monitoring/status/status';
+import { hasTablets } from '@/lib/protocols/dolphindb/table-probes';
+import { type Listing, missingData } from './missing';
+import { type NodeError, onEach, type Reader, withReaders } from './readers';
+import { listDatabases, probeReads } from './reads';
+import { probeWrites } from './writes';
+
+/** After a start or an election, the nodes have yet to report their chunks. */
+const SETTLE_MS = 30_000;
+
+function isSettled(clusterId: string): boolean {
+  const { nodes = [], leaderSince = 0 } = statusOf(clusterId) ?? {};
+  const changes = nodes.flatMap(({ witnessed, since }) => (witnessed ? since : []));
+  return [leaderSince, ...changes].every((at) => Math.abs(Date.now() - at) > SETTLE_MS);
+}
+
+/** One part's error must not hide what the others found. */
+function asGap(error: unknown): ProbeOutcome {
+  if (!isAppError(error)) throw error;
+  return { problems: [], gaps: [{ subject: '', why: error.text }] };
+}
+
+const probeMissing = (cluster: ResolvedCluster, now?: Listing): Promise<ProbeOutcome> =>
+  missingData(cluster, now).then((problems) => ({ problems, gaps: [] }), asGap);
+
+async function probe(
+  cluster: ResolvedCluster,
+  readers: Reader[],
+  absent: NodeError[],
+  full: boolean,
+): Promise<ProbeOutcome[]> {
+  const at = Date.now();
+  const holds = new Map<string, boolean>();
+  const errors = await onEach(readers, async ({ alias, session }) =>
+    holds.set(alias, await hasTablets(session)),
+  );
+  const open = readers.filter(({ session }) => session.open);
+  const unasked = [...absent, ...errors];
+  if (open.length === 0) {
+    const rejected = absent.find(({ error }) => error.code === 'DDB-AUTH');
+    return rejected
+      ? [asGap(rejected.error), await probeMissing(cluster)]
+      : unasked.slice(0, 1).map(({ error }) => asGap(error));
+  }
+  const databases = await listDatabases(open[0]);
+  const isWhole = absent.length === 0 && open.length === readers.length && (full || isSettled(cluster.id));
+  return [
+    { problems: [], gaps: unasked.map(({ alias, error }) => ({ subject: alias, why: error.text })) },
+    await probeMissing(cluster, { at, holds, databases: databases.map(({ path }) => path) }),
+    await probeReads(cluster.id, open, databases, { full, isWhole }).catch(asGap),
+    await probeWrites(cluster.id, open, isWhole),
+  ];
+}
+
+export async function probeTables(clusterId: string, { full }: { full: boolean }): Promise<ProbeOutcome> {
+  const cluster = await resolveCluster(clusterId);
+  const parts = await withReaders(cluster, (readers, absent) => probe(cluster, readers, absent, full));
+  return { problems: parts.flatMap(({ problems }) => problems), gaps: parts.flatMap(({ gaps }) => gaps) };
+}

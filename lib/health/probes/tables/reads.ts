@@ -1,0 +1,145 @@
+// Reads a few tables through every data node.
+import 'server-only';
+import { randomInt } from 'node:crypto';
+import { singleton } from '@/lib/core/singleton';
+import { counted } from '@/lib/core/text';
+import type { ProbeOutcome, ProbeProblem } from '@/lib/monitoring/probes/results';
+import { failureOf, fullName, interleaved } from '@/lib/operations/data-check/read-tables';
+import { type DatabaseEntry, treeWithoutSystemTables } from '@/lib/protocols/dolphindb/database-tree';
+import { PROBE_CALL, readColumn, someTablets, type Tablet } from '@/lib/protocols/dolphindb/table-probes';
+import {
+  conditionsFor,
+  isQuotable,
+  isTooWide,
+  type TableName,
+  type TableSchema,
+  tableSchema,
+} from '@/lib/protocols/dolphindb/tables';
+import { userDatabases } from '@/lib/table-backups/restore-points/selection';
+import { beforeRetry, isFailure, type NodeError, onEach, type Reader } from './readers';
+import { affordable, BUDGETS, type Budget, inTurn } from './sample';
+
+/** No further table is begun after this long. */
+const MOST_MS = 30_000;
+const MOST_FAILING = 5;
+const SHOWN = 12;
+
+/** Repeating a read asks for the same partitions. */
+interface Read {
+  table: TableName;
+  budget: Budget;
+  pick: number;
+}
+type Tried = Read & { errors: NodeError[] };
+
+export const listDatabases = async ({ session }: Reader): Promise<DatabaseEntry[]> =>
+  userDatabases(await treeWithoutSystemTables(session, PROBE_CALL));
+
+async function attempt(all: Reader[], isWhole: boolean, read: Read): Promise<Tried> {
+  const { table, budget, pick } = read;
+  const held = new Map<string, Tablet[]>();
+  let described: Promise<TableSchema> | undefined;
+  const unlisted = await onEach(all, async ({ alias, session }) => {
+    described ??= tableSchema(session, table, PROBE_CALL);
+    await described;
+    held.set(alias, await someTablets(session, table));
+  });
+  if (!described || held.size === 0) return { ...read, errors: unlisted };
+  const schema = await described;
+  const allowed = affordable(
+    [...held.values()],
+    ({ path }) => conditionsFor(table, schema, path).join(),
+    budget,
+  );
+  const errors = await onEach(
+    all.filter(({ alias }) => held.has(alias)),
+    async ({ alias, session }) => {
+      const own = (held.get(alias) ?? []).filter(({ path }) => allowed === 'whole' || allowed.has(path));
+      const [tablet] = inTurn(own, pick, 1);
+      try {
+        if (allowed === 'whole' && isWhole && unlisted.length === 0)
+          return await readColumn(session, table, schema);
+      } catch (error) {
+        if (!isTooWide(error)) throw error;
+      }
+      if (tablet) await readColumn(session, table, schema, tablet);
+    },
+  );
+  return { ...read, errors: [...unlisted, ...errors] };
+}
+
+const hasFailed = ({ errors }: Tried): boolean => errors.some(({ error }) => isFailure(error));
+const isAmong = (tables: TableName[], table: TableName): boolean =>
+  tables.some((each) => fullName(each) === fullName(table));
+
+function problemOf(failed: Tried[]): ProbeProblem {
+  const names = failed.map(({ table }) => fullName(table)).sort();
+  const lines = failed.flatMap(({ table, errors }) =>
+    errors
+      .slice(0, 3)
+      .map(({ alias, error }) => `${alias}, ${fullName(table)}: ${failureOf(alias, error).seen}`),
+  );
+  const message = {
+    en: `Deck could not read ${counted(names.length, 'table')} of those that it tried.`,
+    zh: `Deck 抽查的表中有 ${names.length} 张无法读取。`,
+  };
+  return { rule: 'read-failed', subject: '', message, seen: lines.slice(0, SHOWN).join('\n'), names };
+}
+
+/** Unless `isWhole`, a node that is down or has just started may explain an error. */
+export async function probeReads(
+  clusterId: string,
+  readers: Reader[],
+  databases: DatabaseEntry[],
+  { full, isWhole }: { full: boolean; isWhole: boolean },
+): Promise<ProbeOutcome> {
+  const memory = singleton('read-probe', () => new Map<string, { turn: number; failing: Read[] }>());
+  const { turn = 0, failing = [] } = memory.get(clusterId) ?? {};
+  const budget = full ? BUDGETS.full : BUDGETS.round;
+  const tables = interleaved(databases).filter((table) => isQuotable(fullName(table)));
+  const again = failing.filter(({ table }) => isAmong(tables, table));
+  const isKnown = (table: TableName): boolean =>
+    isAmong(
+      again.map((each) => each.table),
+      table,
+    );
+  const fresh = inTurn(tables, turn, budget.tables).filter((table) => !isKnown(table));
+  const end = performance.now() + MOST_MS;
+  const tried: Tried[] = [];
+  for (const read of again) tried.push(await attempt(readers, isWhole, read));
+  for (const table of fresh)
+    if (performance.now() < end && tried.filter(hasFailed).length < MOST_FAILING)
+      tried.push(await attempt(readers, isWhole, { table, budget, pick: randomInt(1e6) }));
+  const doubtful = tried.filter((read) => isWhole && hasFailed(read));
+  let results = tried.filter((read) => !doubtful.includes(read));
+  if (doubtful.length > 0) {
+    await beforeRetry();
+    for (const read of doubtful) results.push(await attempt(readers, isWhole, read));
+    const undropped = interleaved(
+      await listDatabases(readers.find(({ session }) => session.open) ?? readers[0]),
+    );
+    results = results.filter(({ table }) => isAmong(undropped, table));
+  }
+  const failed = results.filter((read) => isWhole && hasFailed(read));
+  const unsure = results.filter((read) => read.errors.length > 0 && !failed.includes(read));
+  const standing = isWhole ? unsure.filter(({ table }) => isKnown(table)) : again;
+  memory.set(clusterId, { turn: turn + 1, failing: [...failed, ...standing] });
+  const gaps = unsure.flatMap(({ table, errors }) =>
+    errors
+      // Another table has shown that the node serves.
+      .filter(
+        ({ error }) =>
+          unsure.length === results.length || !(error.code === 'DDB-NO-PRIVILEGE' || isTooWide(error)),
+      )
+      .slice(0, 1)
+      .map(({ error }) => ({ subject: fullName(table), why: error.text })),
+  );
+  const why = {
+    en: 'Deck could not repeat a query that failed earlier.',
+    zh: 'Deck 未能重新执行此前失败的查询。',
+  };
+  return {
+    problems: failed.length > 0 ? [problemOf(failed)] : [],
+    gaps: standing.length > 0 ? [...gaps, { subject: '', why }] : gaps,
+  };
+}

@@ -1,0 +1,109 @@
+// The write probe. Its database lasts only for a moment, so that no metadata backup, rollback or move depends on its chunks.
+import 'server-only';
+import { probeNote } from '@/lib/cluster/records/probe-notes';
+import { type AppError, isAppError } from '@/lib/core/errors';
+import type { Text } from '@/lib/core/text';
+import type { ProbeOutcome } from '@/lib/monitoring/probes/results';
+import { failureOf } from '@/lib/operations/data-check/read-tables';
+import { db } from '@/lib/platform/db/client';
+import { overStates } from '@/lib/platform/db/upgrade-states';
+import { isHeld } from '@/lib/platform/settings/restore-hold';
+import { WRITE_PROBE } from '@/lib/protocols/dolphindb/dfs-path';
+import { fromServerText } from '@/lib/protocols/dolphindb/errors';
+import {
+  createProbeTable,
+  dropProbeTable,
+  PROBE_TABLE,
+  readProbeRows,
+  someTablets,
+  writeProbeRow,
+} from '@/lib/protocols/dolphindb/table-probes';
+import { activeStatuses } from '@/lib/runs/transitions';
+import { isFrozen } from '@/lib/table-backups/policies/waiting';
+import { beforeRetry, isFailure, onEach, type Reader } from './readers';
+
+/** The controller chooses where a partition goes, so Deck adds some until every node has one. */
+const MOST_PASSES = 8;
+const NOTHING: ProbeOutcome = { problems: [], gaps: [] };
+
+const gap = (why: Text): ProbeOutcome => ({ problems: [], gaps: [{ subject: WRITE_PROBE, why }] });
+
+async function awaited(clusterId: string, isWhole: boolean): Promise<Text | undefined> {
+  if (!isWhole) return { en: 'all data nodes are ready', zh: '所有数据节点就绪' };
+  if (await isFrozen(clusterId)) return { en: 'the freeze ends', zh: '冻结结束' };
+  if (await db().upgrade.count({ where: { clusterId, state: { notIn: overStates } } }))
+    return { en: 'the upgrade is finalized or rolled back', zh: '升级确认完成或回退' };
+  if (await isHeld('clean-up', clusterId))
+    return {
+      en: 'this cluster is confirmed on the “Review after restore” page',
+      zh: '管理员于“恢复后确认”页确认该集群',
+    };
+  const OR = [{ lane: { in: ['exclusive', 'urgent'] } }, { kind: { in: ['backup', 'scheduled-backup'] } }];
+  const runs = await db().run.count({ where: { clusterId, status: { in: activeStatuses }, OR } });
+  return runs > 0 ? { en: 'the run ends', zh: '任务结束' } : undefined;
+}
+
+/** Writes through every node, and returns those that stored nothing. */
+async function write(readers: Reader[]): Promise<string[]> {
+  const [{ session: first }] = readers;
+  await dropProbeTable(first);
+  await createProbeTable(first, readers.length * MOST_PASSES);
+  const unreached = new Set(readers);
+  let rows = 0;
+  for (let pass = 0; pass < MOST_PASSES && unreached.size > 0; pass++) {
+    for (const { session } of readers) await writeProbeRow(session, rows++);
+    for (const reader of unreached)
+      if ((await someTablets(reader.session, PROBE_TABLE)).length > 0) unreached.delete(reader);
+  }
+  const read = await readProbeRows(first);
+  if (read !== rows) throw fromServerText(`${read} of ${rows} written rows`, []);
+  return [...unreached].map(({ alias }) => alias);
+}
+
+/** If this fails, the next round begins with it. */
+async function remove(readers: Reader[]): Promise<AppError | undefined> {
+  const open = readers.filter(({ session }) => session.open).slice(0, 1);
+  return (await onEach(open, ({ session }) => dropProbeTable(session)))[0]?.error;
+}
+
+async function attempt(readers: Reader[]): Promise<ProbeOutcome> {
+  try {
+    const unreached = await write(readers);
+    if (unreached.length === 0) return NOTHING;
+    return gap({
+      en: `The controller placed none of the write probe’s partitions on ${unreached.join(', ')}.`,
+      zh: `控制节点未将写入探测的任何分区分配到 ${unreached.join('、')}。`,
+    });
+  } catch (error) {
+    if (!isAppError(error)) throw error;
+    if (!isFailure(error)) return gap(error.text);
+    const message = {
+      en: 'Deck could not write test rows and read them back.',
+      zh: 'Deck 无法写入并读回测试数据。',
+    };
+    const { subject, seen } = failureOf(WRITE_PROBE, error);
+    return { problems: [{ rule: 'write-failed', subject, message, seen }], gaps: [] };
+  } finally {
+    await remove(readers);
+  }
+}
+
+export async function probeWrites(
+  clusterId: string,
+  readers: Reader[],
+  isWhole: boolean,
+): Promise<ProbeOutcome> {
+  const setting = await probeNote(clusterId, 'writes');
+  if (!setting) return NOTHING;
+  const until = await awaited(clusterId, isWhole);
+  if (!setting.enabled) {
+    const error = until ? undefined : await remove(readers);
+    return error ? gap(error.text) : NOTHING;
+  }
+  if (until)
+    return gap({ en: `The write probe waits until ${until.en}.`, zh: `写入探测将在${until.zh}后继续。` });
+  const outcome = await attempt(readers);
+  if (outcome.problems.length === 0) return outcome;
+  await beforeRetry();
+  return attempt(readers);
+}

@@ -1,0 +1,67 @@
+// The queries of the regular read and write probes.
+import { pathOf, WRITE_PROBE } from './dfs-path';
+import type { DdbSession } from './session';
+import { conditionsFor, loaded, PLAIN_NAME, quoted, type TableName, type TableSchema } from './tables';
+import { records, scalar, texts, WHOLE } from './values';
+
+export const PROBE_CALL = { timeoutMs: 15_000 };
+export const MOST_TABLETS = 256;
+
+export interface Tablet {
+  path: string;
+  rows: number;
+}
+
+/** Returns the first partitions that a data node has of a table. */
+export async function someTablets(session: DdbSession, { database, name }: TableName): Promise<Tablet[]> {
+  const script = `select dfsPath, rowNum from getTabletsMeta(${quoted(`${pathOf(database)}/%`)}, ${quoted(name)}, false, ${MOST_TABLETS})`;
+  const rows = records(await session.run(script, { ...PROBE_CALL, page: WHOLE }));
+  return rows.map(({ dfsPath, rowNum }) => ({ path: String(dfsPath), rows: Number(rowNum ?? 0) }));
+}
+
+export async function hasTablets(session: DdbSession): Promise<boolean> {
+  return (
+    texts(await session.run('exec dfsPath from getTabletsMeta(diskUsage=false, top=1)', PROBE_CALL)).length >
+    0
+  );
+}
+
+/** Reads one column: of the whole table, or only where its VALUE keys are those of `tablet`. */
+export async function readColumn(
+  session: DdbSession,
+  table: TableName,
+  schema: TableSchema,
+  tablet?: Tablet,
+): Promise<void> {
+  const plain = schema.columns.filter(({ name, type }) => PLAIN_NAME.test(name) && !/\[|BLOB|ANY/.test(type));
+  // The server may know a partition's key without opening a file.
+  const { name } =
+    plain.find((each) => schema.partitionedBy.every(({ column }) => column !== each.name)) ?? plain[0] ?? {};
+  const conditions = tablet ? conditionsFor(table, schema, tablet.path) : [];
+  const where = conditions.length > 0 ? ` where ${conditions.join(', ')}` : '';
+  const what = name && !tablet ? `count(${name})` : `top 1 ${name ?? '*'}`;
+  await session.run(`select ${what} from ${loaded(table)}${where}`, PROBE_CALL);
+}
+
+export const PROBE_TABLE: TableName = { database: WRITE_PROBE, name: 'probe' };
+
+export async function createProbeTable(session: DdbSession, partitions: number): Promise<void> {
+  await session.run(
+    `probeDb = database("${WRITE_PROBE}", VALUE, 0..${partitions})
+probeTable = createPartitionedTable(probeDb, table(1:0, ["k", "v"], [INT, INT]), "${PROBE_TABLE.name}", "k")`,
+    PROBE_CALL,
+  );
+}
+
+/** Writes one row into a new partition. */
+export async function writeProbeRow(session: DdbSession, key: number): Promise<void> {
+  await session.run(`tableInsert(${loaded(PROBE_TABLE)}, table([${key}] as k, [1] as v))`, PROBE_CALL);
+}
+
+export async function readProbeRows(session: DdbSession): Promise<number> {
+  return Number(scalar(await session.run(`exec sum(v) from ${loaded(PROBE_TABLE)}`, PROBE_CALL)));
+}
+
+export async function dropProbeTable(session: DdbSession): Promise<void> {
+  await session.run(`if (existsDatabase("${WRITE_PROBE}")) { dropDatabase("${WRITE_PROBE}") }`, PROBE_CALL);
+}
