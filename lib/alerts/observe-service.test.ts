@@ -6,14 +6,13 @@ const now = Date.parse('2027-01-01T00:00:00Z');
 const sceneOf = (facts: object) => ({ now, facts }) as Scene;
 
 test.each([
-  ['one restart', [1], false, 1],
-  ['an old restart', [16], false, 0],
-  ['the end of a reported outage', [1], true, 0],
-  ['a crash loop', [20, 14], true, 1],
-  ['a date from a wrong clock', [-600], false, 0],
-])('restart alerts for %s', (_, minutesAgo, endedOutage, alerts) => {
-  const starts = [{ alias: 'a', endedOutage, restarts: minutesAgo.map((ago) => now - ago * 60_000) }];
-  expect(observeUnplannedRestarts(sceneOf({ starts }))).toHaveLength(alerts);
+  ['one restart', [1], [{ names: ['a'] }]],
+  ['an old restart', [16], []],
+  ['a crash loop', [20, 14], [{ names: ['a', 'a repeatedly'] }]],
+  ['a date from a wrong clock', [-600], []],
+])('restart alerts for %s', (_, minutesAgo, alerts) => {
+  const starts = [{ alias: 'a', restarts: minutesAgo.map((ago) => now - ago * 60_000) }];
+  expect(observeUnplannedRestarts(sceneOf({ starts }))).toMatchObject(alerts);
 });
 
 test('judges the certificate that a node serves now', () => {

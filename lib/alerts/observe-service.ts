@@ -7,9 +7,9 @@ export const RESTARTS_MS = 15 * 60_000;
 const DAY_MS = 86_400_000;
 
 export function observeUnplannedRestarts({ facts, now }: Scene): Observed[] {
-  return (facts.starts ?? []).flatMap(({ alias, restarts, endedOutage }): Observed[] => {
+  return (facts.starts ?? []).flatMap(({ alias, restarts }): Observed[] => {
     const isRecent = restarts.some((at) => Math.abs(now - at) < RESTARTS_MS);
-    if (!isRecent || (restarts.length === 1 && endedOutage)) return [];
+    if (!isRecent) return [];
     const message =
       restarts.length === 1
         ? {
@@ -20,7 +20,11 @@ export function observeUnplannedRestarts({ facts, now }: Scene): Observed[] {
             en: `${alias} has restarted at least ${restarts.length} times, and Deck did not cause it.`,
             zh: `${alias} 已至少重启 ${restarts.length} 次，且并非由 Deck 发起。`,
           };
-    return [{ subject: alias, state: 'bad', message, seen: restarts.map((at) => minuteOf(at)).join('\n') }];
+    // A crash loop is sent once more.
+    const names = restarts.length > 1 ? [alias, `${alias} repeatedly`] : [alias];
+    return [
+      { subject: alias, state: 'bad', message, names, seen: restarts.map((at) => minuteOf(at)).join('\n') },
+    ];
   });
 }
 

@@ -10,8 +10,6 @@ export interface NodeStarts {
   startedAt: number;
   /** When Deck noticed the latest restarts that it did not cause. */
   restarts: number[];
-  /** The last one ended an outage that had its own alert. */
-  endedOutage?: boolean;
 }
 
 /** The last list from which nothing had been lost. */

@@ -38,23 +38,8 @@ async function isPlanned(clusterId: string, last: NodeStarts, span: Span): Promi
   return stop !== undefined && !stop.died && (stop.at ?? 0) > last.startedAt;
 }
 
-async function withRestart(
-  clusterId: string,
-  node: NodeArgs,
-  last: NodeStarts,
-  [from]: Span,
-): Promise<NodeStarts> {
-  const now = Date.now();
-  const alerts = await db().alert.count({
-    where: {
-      clusterId,
-      rule: { in: ['node-down', 'host-unreachable'] },
-      subject: { in: [node.alias, node.address] },
-      OR: [{ clearedAt: null }, { clearedAt: { gte: new Date(from) } }],
-    },
-  });
-  const recent = last.restarts.filter((at) => Math.abs(now - at) < RESTARTS_MS);
-  return { ...last, restarts: [...recent, now], endedOutage: alerts > 0 };
+function withRestart(last: NodeStarts, now: number): NodeStarts {
+  return { ...last, restarts: [...last.restarts.filter((at) => Math.abs(now - at) < RESTARTS_MS), now] };
 }
 
 /** The round has updated the nodes' records before it passes on the answers. The host's time gives their age. */
@@ -69,14 +54,13 @@ export async function restartWatches({
   async function read(nodes: NodeArgs[], hostSeconds: number): Promise<void> {
     records ??= await dataRecords(id);
     let hasChanged = false;
-    for (const node of nodes) {
-      const { alias, hostId } = node;
+    for (const { alias, hostId } of nodes) {
       const ran = records.find((each) => each.alias === alias && each.hostId === hostId)?.ran;
       let last = known.get(alias);
       if (!ran || !hostSeconds || ran.process === last?.process) continue;
       const ageMs = (hostSeconds - ran.startedAt) * 1000;
       const span: Span = [askedAt - ageMs - ROUNDING_MS, Date.now() - ageMs + ROUNDING_MS];
-      if (last && !(await isPlanned(id, last, span))) last = await withRestart(id, node, last, span);
+      if (last && !(await isPlanned(id, last, span))) last = withRestart(last, Date.now());
       known.set(alias, { restarts: [], ...last, alias, process: ran.process, startedAt: askedAt - ageMs });
       hasChanged = true;
     }

@@ -66,7 +66,9 @@ async function emptyNodes(sources: Sources, was: SeenData, gone: string[], now?:
     ({ alias }) => was.holders.includes(alias) && !(now?.holds.get(alias) ?? !was.empty.includes(alias)),
   );
   const empty = new Set<string>();
-  for (const node of [...forgetful, ...(await returned(sources, bare, was, askedAt))])
+  // Other nodes answer while a data node starts, so its process may be older than the last list.
+  const unconfirmed = await returned(sources, bare, { ...was, at: 0 }, askedAt);
+  for (const node of [...forgetful, ...unconfirmed])
     if (was.empty.includes(node.alias) || (await lacksFiles(sources, node))) empty.add(node.alias);
   return [...empty];
 }
