@@ -29,7 +29,7 @@ test('a restart of a hanging node offers stack traces, which a bundle shows and 
     await button('Rolling restart of all…').click();
     await dialog.getByRole('link', { name: 'Take a stack trace of datanode1' }).click({ timeout: 60_000 });
     await trace();
-    await expect(page.getByText('apt-get install gdb')).toBeVisible();
+    await expect(page.getByText('apt-get install elfutils gdb')).toBeVisible();
     await onHost(
       host,
       `printf '#!/bin/sh\\necho "#0  0x01 in wait ()"' > /usr/local/bin/pstack; chmod +x /usr/local/bin/pstack`,

@@ -37,6 +37,7 @@ const pages: Partial<Record<AlertRow['rule'], Text>> = {
   'start-at-risk': health,
   'directory-unwritable': health,
   'peer-unreachable': health,
+  'removed-node-running': health,
   'read-failed': health,
   'write-failed': health,
   'databases-missing': health,

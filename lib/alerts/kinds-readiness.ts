@@ -38,4 +38,16 @@ export const readinessKinds = {
     },
     standard,
   },
+  'removed-node-running': {
+    name: { en: 'Removed node is running', zh: '已移除的节点仍在运行' },
+    explanation: {
+      en: 'A node that was removed or moved runs at its old address. Its files still point to this cluster, and clients can still connect to it.',
+      zh: '已移除或迁走的节点在原地址上运行。其配置仍指向本集群，客户端也仍能连接它。',
+    },
+    remedy: {
+      en: 'On that host, stop the listed nodes and disable whatever starts them.',
+      zh: '请在该主机上停止所列节点，并禁用其自动启动。',
+    },
+    standard: { ...standard, severity: 'warning' },
+  },
 } as const;

@@ -45,6 +45,7 @@ const observers: Record<AlertKind, (scene: Scene, rule: Rule) => Iterable<Observ
   'start-at-risk': observeProbe,
   'directory-unwritable': observeProbe,
   'peer-unreachable': observeProbe,
+  'removed-node-running': observeProbe,
   'read-failed': observeProbe,
   'write-failed': observeProbe,
   'databases-missing': observeProbe,

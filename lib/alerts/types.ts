@@ -25,6 +25,7 @@ export const alertKinds = [
   'start-at-risk',
   'directory-unwritable',
   'peer-unreachable',
+  'removed-node-running',
   'read-failed',
   'write-failed',
   'databases-missing',

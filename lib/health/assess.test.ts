@@ -123,6 +123,7 @@ test.each([
   ['backup-selection', set('scene.facts.protection.policies.0.missing', ['dfs://trdes'])],
   ['backup-blocked', set('scene.facts.protection.policies.0.obstacle', text('Its node is gone'))],
   ['no-channel', set('coverage.channels', [])],
+  ['metadata-not-copied', set('loneMetadata', { alias: 'c1', host: 'h1', days: 7 })],
   ['alerts-unsent', set('coverage.unsent', ['node-down'])],
   ['channel-failing', set('coverage.channels.0.failing', true)],
   ['upgrade-open', set('upgrade', { toVersion: '3.00.3', state: 'verify-needed' })],
@@ -130,6 +131,13 @@ test.each([
   const health = healthWith(change);
   expect(keys(health)).toEqual([key]);
   expect(health.verdict).toMatch(/critical|warning/);
+});
+
+test('what a deployment found on a shared host is not this cluster’s problem', () => {
+  const planned = ['H-FST-01', 'H-DSK-02', 'H-EXE-01', 'H-CNT-05'].map((rule) =>
+    finding.warning(rule, text('/opt/solo')),
+  );
+  expect(keys(healthWith(set('hosts.0.findings', planned)))).toEqual([]);
 });
 
 test('one problem is one entry, whichever hosts and checks report it, and the worst comes first', () => {

@@ -1,5 +1,4 @@
 import 'server-only';
-import { clocksReadAt } from '@/lib/inventory/hosts/clocks';
 import { coverageOf } from '@/lib/alerts/coverage';
 import { readFacts } from '@/lib/alerts/facts';
 import { type LogScan, logScanOf } from '@/lib/alerts/log-lines';
@@ -20,9 +19,11 @@ import { singleton } from '@/lib/core/singleton';
 import type { Text } from '@/lib/core/text';
 import { capabilitiesOf } from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
+import { clocksReadAt } from '@/lib/inventory/hosts/clocks';
 import { forNodes } from '@/lib/inventory/hosts/node-address';
 import { statusOf } from '@/lib/monitoring/status/status';
 import { type ContainerHealth, containerReport } from '@/lib/operations/container-repair/report';
+import { type LoneMetadata, loneMetadata } from '@/lib/operations/metadata-backup/lone-metadata';
 import type { BootReport } from '@/lib/operations/services/boot-check';
 import { db } from '@/lib/platform/db/client';
 import type { Alert } from '@/lib/platform/db/generated/client';
@@ -60,6 +61,7 @@ export interface HealthFacts {
   coverage: Awaited<ReturnType<typeof coverageOf>>;
   upgrade?: { toVersion: string; state: string };
   hasDefaultPassword: boolean;
+  loneMetadata?: LoneMetadata;
 }
 
 const linted = () => singleton('health-findings', () => new Map<string, { key: string; found: Finding[] }>());
@@ -124,5 +126,6 @@ export async function readHealthFacts(clusterId: string, now: number): Promise<H
     coverage: await coverageOf(clusterId),
     upgrade: cluster.upgrades[0],
     hasDefaultPassword: await hasPublishedPassword(clusterId),
+    loneMetadata: await loneMetadata(clusterId, cluster.spec as unknown as ClusterSpec, now),
   };
 }

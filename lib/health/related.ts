@@ -14,6 +14,7 @@ export const PART_OF: Record<string, string[]> = {
   'replica-recovering': ['replica-damaged'],
   'run-failed': ['upgrade-unfinished'],
   'INSPECT-DISK-FILLING': ['disk-low'],
+  'H-DSK-02': ['directory-unwritable'],
   'CONTAINER-COMPOSE': ['start-at-risk'],
   'V-FIL-01': ['start-at-risk'],
   'V-FIL-06': ['config-drift'],

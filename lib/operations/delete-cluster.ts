@@ -6,6 +6,7 @@ import { AppError } from '@/lib/core/errors';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { activeStatuses } from '@/lib/runs/transitions';
+import { removedNodesKey } from './nodes/removed-nodes';
 import { requireNoneOpen } from './upgrade/queries';
 
 /** Removes a cluster and its runs from Deck without touching the hosts. Throws CLUSTER-CONFIRM unless its name was typed, CLUSTER-BUSY during a run, and UPGRADE-OPEN until an upgrade is finalized or rolled back. */
@@ -26,6 +27,7 @@ export async function deleteCluster(
     }
     await requireNoneOpen(id, tx);
     await tx.cluster.delete({ where: { id } });
+    await tx.setting.deleteMany({ where: { key: removedNodesKey(id) } });
     await deleteProbeNotes(id, tx);
     await writeAudit(tx, actor, { action: 'cluster.delete', ...about('cluster', id, cluster.name) });
   });

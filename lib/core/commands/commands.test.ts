@@ -86,6 +86,10 @@ describe('files', () => {
 });
 
 describe('directories', () => {
+  test('a file system that counts no inodes has not run out of them', () => {
+    expect(parseDirectories(sh(describeDirectories(['/proc'])).stdout)[0]?.freeInodes).toBeNull();
+  });
+
   test('describes a directory, its contents and the nearest existing parent of a missing path', () => {
     const deep = path.join(root, 'x', 'y z');
     mkdirSync(deep, { recursive: true });

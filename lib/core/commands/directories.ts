@@ -15,6 +15,7 @@ export interface DirectoryState {
   /** The user may create the directory or write to it. */
   nearestWritable: boolean;
   freeBytes: number | null;
+  /** Null also where there is no fixed number, as on btrfs. */
   freeInodes: number | null;
   fsType: string | null;
   /** The file system is mounted noexec. */
@@ -30,7 +31,7 @@ export function describeDirectories(paths: string[]): string {
     '_n=$1; while [ ! -d "$_n" ] && [ "$_n" != / ] && [ "$_n" != . ]; do _n=$(dirname -- "$_n"); done',
     '_e=no; [ -e "$1" ] && _e=other; [ -d "$1" ] && _e=dir',
     '_w=no; [ -w "$1" ] && _w=yes; _nw=no; [ -w "$_n" ] && _nw=yes',
-    '_f=$(LC_ALL=C df -Pk -- "$_n" 2>/dev/null | awk \'NR==2{print $4}\'); _i=$(LC_ALL=C df -Pi -- "$_n" 2>/dev/null | awk \'NR==2{print $4}\')',
+    '_f=$(LC_ALL=C df -Pk -- "$_n" 2>/dev/null | awk \'NR==2{print $4}\'); _i=$(LC_ALL=C df -Pi -- "$_n" 2>/dev/null | awk \'NR==2&&$2>0{print $4}\')',
     '_t=$(LC_ALL=C df -PT -- "$_n" 2>/dev/null | awk \'NR==2{print $2}\')',
     '_m=$(LC_ALL=C df -P -- "$_n" 2>/dev/null | awk \'NR==2{print $6}\'); _x=$(awk -v m="$_m" \'$2==m{o=$4} END{print o}\' /proc/mounts 2>/dev/null)',
     'case ,$_x, in *,noexec,*) _x=noexec;; *) _x=exec;; esac',

@@ -58,6 +58,7 @@ describe('messages without a code', () => {
     ['LOG-NO-CONTROLLER', '<ControllerNotAvail>No leading controller is available.'],
     ['LOG-REPLICAS-MISSING', '<DataNodeNotAvail>1 data nodes are online'],
     ['LOG-NODE-NOT-READY', '<DataNodeNotReady>'],
+    ['LOG-NODE-NOT-READY', "The data node [local8848] isn't ready for service [getClusterDFSDatabases] yet."],
     ['LOG-CONNECTIONS', 'Maximum connections 512 reached.'],
     ['LOG-VERSIONS-DIFFER', 'Incompatible server versions.'],
     ['LOG-ELECTION', '<Raft> Group DFSMaster election timeout, controller2 became candidate at term 3'],

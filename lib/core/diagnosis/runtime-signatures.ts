@@ -114,14 +114,14 @@ export const runtimeSignatures: Signature[] = [
   sign(
     'LOG-NODE-NOT-READY',
     'runtime',
-    /<DataNodeNotReady>/,
+    /<DataNodeNotReady>|The data node \S+ isn't ready for service/,
     {
-      en: 'The data node is still loading its metadata or replaying its redo log.',
-      zh: '数据节点仍在加载元数据或回放 redo log。',
+      en: 'The data node is not ready. It is still loading its metadata or replaying its redo log, or one of these has failed.',
+      zh: '数据节点尚未就绪：仍在加载元数据或回放 redo log，或其中某一步已失败。',
     },
     {
-      en: 'Wait until the data node’s log shows that startup is complete.',
-      zh: '请等待其日志显示启动完成。',
+      en: 'Wait until the data node’s log shows that startup is complete. If the message keeps coming, read the first errors after the node’s last start.',
+      zh: '请等待其日志显示启动完成。若该消息持续出现，请查看节点上次启动后最早的几条错误。',
     },
   ),
   sign(

@@ -23,6 +23,7 @@ import { nodeRowRules } from './node-row-rules';
 import { pathRules } from './path-rules';
 import { replicationRules } from './replication-rules';
 import { resourceRules } from './resource-rules';
+import { securityRules } from './security-rules';
 import { sharingRules } from './sharing-rules';
 import { withServerRemedy } from './standalone-remedies';
 import { sharedAddresses, standaloneRules } from './standalone-rules';
@@ -48,6 +49,7 @@ const CLUSTER_RULES: Rules[] = [
   resourceRules,
   licenceRules,
   networkRules,
+  securityRules,
   streamingRules,
 ];
 

@@ -189,7 +189,15 @@ const FAULTS: [string, Edit, string[]?][] = [
   ['V-RES-19', every('cluster.cfg', 'workerNum=4', 'workerNum=')],
   ['V-NET-01', every('agent.cfg', 'lanCluster=0\n', '')],
   ['V-NET-03', add('cluster.cfg', '%.publicName=127.0.0.1')],
-  ['V-NET-03', add('controller.cfg', 'enableHTTPS=true', 'publicName=19.56.128.21')],
+  [
+    'V-NET-03',
+    add('controller.cfg', 'enableHTTPS=true', 'publicName=19.56.128.21'),
+    ['V-NET-03', 'V-SEC-01'],
+  ],
+  ['V-SEC-01', on('P3/controller.cfg', /$/, 'enableClientAuth=true\n')],
+  ['V-SEC-01', on('P1/controller.cfg', /$/, 'passwordMinLength=12\n')],
+  ['V-SEC-01', add('controller.cfg', 'enableHTTPS=true')],
+  ['V-SEC-01', add('cluster.cfg', 'datanode2.enableShellFunction=true')],
   ['V-NET-04', add('cluster.cfg', 'enableRpcSSL=true')],
   ['V-NET-05', add('cluster.cfg', 'enableRDMA=true')],
   ['V-NET-06', add('controller.cfg', 'raftElectionTick=400')],
@@ -249,6 +257,22 @@ describe('lintCluster on files', () => {
       'P1/cluster.nodes': (single['P1/cluster.nodes'] ?? '').replace(/.*controller1,controller\n/, ''),
     };
     expect(rules({ files: unlisted })).toEqual(['V-REP-04', 'V-TOP-16']);
+  });
+
+  it('compares security settings by their meaning, and shows no secret', () => {
+    const files = good();
+    all(
+      add('controller.cfg', 'enableHTTPS=true', 'enableClientAuth=true'),
+      add('agent.cfg', 'enableHTTPS=1'),
+      on('P2/controller.cfg', 'enableClientAuth=true', 'enableClientAuth=1\npasswordMinLength=6'),
+    )(files);
+    expect(rules({ files })).toEqual([]);
+    on('P3/controller.cfg', 'enableClientAuth=true', 'metricsToken=hunter2')(files);
+    const found = lintCluster({ files, now }).filter(({ rule }) => rule === 'V-SEC-01');
+    expect(found.map(({ message }) => message.en.split(': ')[1])).toEqual([
+      'true on controller1, controller2; false on controller3',
+      'not set on controller1, controller2; *** on controller3',
+    ]);
   });
 
   it('suggests the correct name for a misspelled parameter', () => {

@@ -1,7 +1,9 @@
+import { checkDisk } from '@/lib/inventory/hosts/probe/check-storage';
 import { connectionFindings } from './connections';
 import { checkCoreFiles, debuggingNotes } from './core-files';
 import { checkDisks } from './disk-forecast';
 import type { InspectionFacts } from './gather-facts';
+import { checkLogGrowth } from './log-growth';
 import { openFilesFindings } from './open-files';
 import { evaluate, gapsOf } from './outcome';
 import { checkPartitions } from './partitions';
@@ -93,6 +95,25 @@ export const CHECKS: Check[] = [
     title: { en: 'Partition sizes', zh: '分区大小' },
     page: 'query',
     run: ({ nodes }) => checkPartitionSizes(nodes.flatMap(({ tablets }) => tablets ?? [])),
+  },
+  {
+    id: 'log-growth',
+    title: { en: 'Log retention', zh: '日志保留期限' },
+    page: 'config/nodes',
+    run: ({ directories, nodes }) =>
+      checkLogGrowth(
+        directories,
+        nodes.map(({ version }) => version),
+      ),
+  },
+  {
+    id: 'file-systems',
+    title: { en: 'File systems', zh: '文件系统' },
+    page: '/hosts',
+    run: ({ directories }) =>
+      evaluate(directories, ({ host, homes }) =>
+        homes.flatMap(checkDisk).map((found) => ({ ...found, host })),
+      ),
   },
   {
     id: 'core-files',

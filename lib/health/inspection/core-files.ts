@@ -111,13 +111,13 @@ export function debuggingNotes(cores: HostCores): InspectedFinding[] {
   if (!cores.hasDebugger)
     notes.push(
       finding.info('INSPECT-NO-DEBUGGER', {
-        en: 'The host has neither gdb nor pstack. You need one for the stack traces of a node that hangs.',
-        zh: '主机上没有 gdb 和 pstack。节点卡住时，需要用它们获取堆栈。',
+        en: 'The host has none of eu-stack, gdb and pstack. You need one for the stack traces of a node that hangs.',
+        zh: '主机上没有 eu-stack、gdb 和 pstack。节点卡住时，需要用它们获取堆栈。',
         host,
-        seen: 'gdb, pstack: command not found',
+        seen: 'eu-stack, gdb, pstack: command not found',
         remedy: {
-          en: 'Run “yum install gdb” or “apt-get install gdb” as root.',
-          zh: '请以 root 身份执行“yum install gdb”或“apt-get install gdb”。',
+          en: 'Run “yum install elfutils gdb” or “apt-get install elfutils gdb” as root.',
+          zh: '请以 root 身份执行“yum install elfutils gdb”或“apt-get install elfutils gdb”。',
         },
       }),
     );

@@ -2,6 +2,8 @@ import 'server-only';
 import { setMaxListeners } from 'node:events';
 import pMap from 'p-map';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { resolveNodes } from '@/lib/cluster/records/resolve-nodes';
 import { groupBy } from '@/lib/core/group-by';
 import { noteFault } from '@/lib/core/scheduler/faults';
@@ -9,9 +11,10 @@ import { isStandalone } from '@/lib/core/topology/roles';
 import { messageCleaner } from '@/lib/monitoring/logs/clean';
 import { statusOf } from '@/lib/monitoring/status/status';
 import type { HostCores } from './core-files';
-import { valuesOf } from './outcome';
+import { gapsOf, valuesOf } from './outcome';
 import type { Scheme } from './partitions';
 import { type LeaderFacts, readLeader, readSchemes } from './read-catalogue';
+import { type HostDirectories, readDirectories } from './read-directories';
 import { readHost } from './read-host';
 import { type MetricFacts, type NodeFacts, readMetrics, readNode } from './read-node';
 import { attempt, type Round } from './reader';
@@ -33,6 +36,7 @@ interface ServerFacts extends LeaderFacts {
 export interface InspectionFacts extends ServerFacts, MetricFacts {
   standalone: boolean;
   hosts: Reading<HostCores>[];
+  directories: Reading<HostDirectories>[];
 }
 
 async function readServers(within: (ms: number) => Round): Promise<ServerFacts> {
@@ -46,12 +50,25 @@ async function readServers(within: (ms: number) => Round): Promise<ServerFacts> 
   return { ...leader, schemes, nodes };
 }
 
-const readHosts = (round: Round): Promise<Reading<HostCores>[]> =>
+const eachHost = <T>(
+  round: Round,
+  read: (nodes: [NodeArgs, ...NodeArgs[]], signal: AbortSignal) => Promise<T>,
+): Promise<Reading<T>[]> =>
   pMap(
     groupBy(round.nodes, ({ address }) => address),
-    ([address, nodes]) => attempt(round, address, () => readHost(nodes, round.signal)),
+    ([address, nodes]) => attempt(round, address, () => read(nodes, round.signal)),
     PARALLEL,
   );
+
+async function readHosts(round: Round): Promise<Pick<InspectionFacts, 'hosts' | 'directories'>> {
+  const { spec } = await resolveCluster(round.clusterId);
+  const hosts = await eachHost(round, readHost);
+  // A host that has just failed is not waited for again.
+  const gaps = gapsOf(hosts);
+  const nodes = round.nodes.filter(({ address }) => !gaps.some(({ source }) => source === address));
+  const read = await eachHost({ ...round, nodes }, (own, signal) => readDirectories(spec, own, signal));
+  return { hosts, directories: [...gaps, ...read] };
+}
 
 /** Takes at most five minutes. Throws only if Deck cannot read its own record of the cluster. */
 export async function gatherFacts(clusterId: string): Promise<InspectionFacts> {
@@ -76,5 +93,5 @@ export async function gatherFacts(clusterId: string): Promise<InspectionFacts> {
     readMetrics(within(NODES_MS)),
     readHosts(within(NODES_MS)),
   ]);
-  return { ...servers, ...metrics, hosts, standalone: isStandalone({ nodes }) };
+  return { ...servers, ...metrics, ...hosts, standalone: isStandalone({ nodes }) };
 }

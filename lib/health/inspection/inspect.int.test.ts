@@ -50,8 +50,10 @@ async function inspect() {
   return {
     checks,
     notes: findings.filter(({ severity }) => severity === 'info').map(({ rule }) => rule),
-    // The machine decides the sandbox's open files limit.
-    problems: findings.filter(({ severity, rule }) => severity !== 'info' && rule !== 'INSPECT-OPEN-FILES'),
+    // The machine decides the sandbox's open files limit and file system.
+    problems: findings.filter(
+      ({ severity, rule }) => severity !== 'info' && !/^(INSPECT-OPEN-FILES|H-)/.test(rule),
+    ),
     unread: checks.flatMap(({ id, notChecked }) => (notChecked ? [`${id} ${notChecked.en}`] : [])),
   };
 }
@@ -82,7 +84,7 @@ afterAll(() => {
 test('a fresh cluster has no problem and no forecast', async () => {
   expect(await storedInspection(poller.inventory.id)).toBeUndefined();
   const { checks, notes } = await expectProblems([]);
-  expect(checks).toHaveLength(13);
+  expect(checks).toHaveLength(15);
   expect(notes).toContain('INSPECT-DISK-HISTORY');
   expect(notes).not.toContain('INSPECT-CORE-DIRECTORY');
 });
@@ -97,6 +99,8 @@ db.createPartitionedTable(t, "t", "day", , ["id", "day"]).append!(t)`);
   await onLeader(`simulatorDamageReplica(${id}, "${bad}", "diverged")`);
   const [tablet] = records(await run('getTabletsMeta()', good));
   await everywhere(`truncate -s 2G ${tablet?.path}/padding; touch ${SERVER}/clusterDemo/core.42`);
+  const archive = `${SERVER}/clusterDemo/log/20260101120000datanode1_job.log`;
+  await everywhere(`truncate -s 3G ${archive}`);
   await setConditions({ indexBytes: 2 ** 29 });
   const account = await consoleAccount();
   const held = await Promise.all(
@@ -111,13 +115,14 @@ db.createPartitionedTable(t, "t", "day", , ["id", "day"]).append!(t)`);
     ...addresses.map((host) => ({ rule: 'INSPECT-INDEX-CACHE', host })),
     { rule: 'INSPECT-SORT-KEYS', subject: 'dfs://ticks/t' },
     { rule: 'INSPECT-PARTITION-SIZE', subject: 'dfs://ticks/t' },
+    { rule: 'INSPECT-LOGS-GROWING', alias: 'datanode1', subject: 'jobLogRetentionTime' },
     ...addresses.map((host) => ({ rule: 'INSPECT-CORE-FILE', host })),
   ]);
   const remedy = (at: number, pattern: RegExp) => pattern.exec(problems.at(at)?.remedy?.en ?? '')?.[0] ?? '';
   await run(remedy(0, /addRange.*/));
   await run(`setMaxConnections(${remedy(1, /\d+/)})`, 'datanode2');
   await onLeader(remedy(2, /deleteReplicas.*?\)/).replace('ALIAS', String(bad)));
-  await everywhere(`rm -f ${tablet?.path}/padding; ${remedy(-1, /mkdir.*/)}`);
+  await everywhere(`rm -f ${archive} ${tablet?.path}/padding; ${remedy(-1, /mkdir.*/)}`);
   await vi.waitUntil(() => statusOf('datanode2')?.figures.maxConnections === 512, patience);
 
   const copyUntil = async (status: string) => {

@@ -88,10 +88,14 @@ async function scan(nodes: [NodeArgs, ...NodeArgs[]], runAll: RunAll): Promise<H
   };
 }
 
-/** Reads the core files and process limits of the host of these nodes. Uses root if the login has it. */
-export async function readHost(nodes: [NodeArgs, ...NodeArgs[]], signal: AbortSignal): Promise<HostCores> {
-  const connection = await pool().get(await targetFor(nodes[0].hostId), { timeoutMs: CONNECT_MS });
-  const options = { timeoutMs: COMMAND_MS, signal, label: 'find core files' };
+/** Runs commands on a node's host. Uses root if the login has it. */
+export async function onHostOf<T>(
+  { hostId }: NodeArgs,
+  call: { signal: AbortSignal; label: string },
+  work: (runAll: RunAll) => Promise<T>,
+): Promise<T> {
+  const connection = await pool().get(await targetFor(hostId), { timeoutMs: CONNECT_MS });
+  const options = { timeoutMs: COMMAND_MS, ...call };
   let root = true;
   const runAll: RunAll = async (commands) => {
     const script = commands.map((command) => `{ ${command}\n} 2>/dev/null; printf '\\0NEXT\\0'`).join('\n');
@@ -103,5 +107,9 @@ export async function readHost(nodes: [NodeArgs, ...NodeArgs[]], signal: AbortSi
       return runAll(commands);
     }
   };
-  return closeAfter(connection, () => scan(nodes, runAll));
+  return closeAfter(connection, () => work(runAll));
 }
+
+/** Reads the core files and process limits of the host of these nodes. */
+export const readHost = (nodes: [NodeArgs, ...NodeArgs[]], signal: AbortSignal): Promise<HostCores> =>
+  onHostOf(nodes[0], { signal, label: 'find core files' }, (runAll) => scan(nodes, runAll));

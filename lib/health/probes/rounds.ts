@@ -10,6 +10,7 @@ import { db } from '@/lib/platform/db/client';
 import { activeStatuses } from '@/lib/runs/transitions';
 import { memoryOf } from '../memory';
 import { probeReadiness } from './readiness';
+import { withRemovedNodes } from './removed-nodes';
 import { probeTables } from './tables/probe';
 
 const TICK_MS = 5000;
@@ -17,7 +18,10 @@ const TICK_MS = 5000;
 /** With `full`, a probe relies on nothing that it remembers. */
 type Probe = (clusterId: string, options: { full: boolean }) => Promise<ProbeOutcome>;
 
-const PROBES: Record<ProbeName, Probe> = { readiness: probeReadiness, tables: probeTables };
+const PROBES: Record<ProbeName, Probe> = {
+  readiness: (id, options) => withRemovedNodes(id, probeReadiness(id, options)),
+  tables: probeTables,
+};
 
 /** A minute for up to 50 hosts. Beyond that, Deck probes no more hosts per minute. */
 export const roundMs = (hosts: number): number => Math.max(60_000, hosts * 1200);

@@ -26,6 +26,7 @@ const FIX_PAGES: Partial<Record<AlertKind, string>> = {
   'start-at-risk': '/hosts',
   'directory-unwritable': '/hosts',
   'peer-unreachable': '/hosts',
+  'removed-node-running': '/hosts',
   'read-failed': 'logs',
   'write-failed': 'logs',
   'databases-missing': '',

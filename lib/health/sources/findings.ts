@@ -7,8 +7,8 @@ import { holdsData } from '@/lib/core/topology/roles';
 import type { HealthFacts } from '../facts';
 import { type CheckState, fromFinding, oldest, type Source } from '../problem';
 
-/** These only say whether a new installation would fit. */
-const BEFORE_DEPLOYMENT = /^(H-(DIR|PRT|PRC|FWL|SEL)-|H-NET-01|H-DSK-01|H-TLS-03|V-PTH-)/;
+/** These are about the last installation that was planned on the host, which may be another cluster's. */
+const BEFORE_DEPLOYMENT = /^(H-(DIR|PRT|PRC|FWL|SEL|DSK|FST|EXE|CNT)-|H-NET-01|H-TLS-03|V-PTH-|V-UPG-08)/;
 /** The inspection and the licence alerts report these from newer evidence. */
 const REPORTED_ELSEWHERE = ['V-RES-12', 'V-LIC-01', 'V-LIC-02'];
 

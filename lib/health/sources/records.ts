@@ -1,4 +1,4 @@
-// What Deck's own records show: who gets alerts, an open upgrade and the default password.
+// What Deck's own records show: who gets alerts, an open upgrade, metadata without a copy and the default password.
 import { kinds } from '@/lib/alerts/kinds';
 import type { HealthFacts } from '../facts';
 import type { Problem, Source } from '../problem';
@@ -96,10 +96,36 @@ const defaultPassword: Found = {
   nextStep: true,
 };
 
-export function recordSource({ coverage, upgrade, hasDefaultPassword, scene }: HealthFacts): Source {
+const uncopied = ({ alias, host, days }: NonNullable<HealthFacts['loneMetadata']>): Found => ({
+  key: 'metadata-not-copied',
+  area: 'backups',
+  subject: alias,
+  title: {
+    en: 'The only controller’s metadata has no copy elsewhere',
+    zh: '唯一控制节点的元数据没有异机副本',
+  },
+  message: {
+    en: `No other host has a backup of the metadata of ${alias} from the last ${days} days. If ${host} is lost, no DFS table can be read.`,
+    zh: `其他主机上没有 ${alias} 最近 ${days} 天的元数据备份。一旦 ${host} 损坏，所有分布式表都将无法读取。`,
+  },
+  remedy: {
+    en: 'Under Backups → Metadata, turn on the schedule and set “Also copy to” to another host. Then take a backup.',
+    zh: '请在“备份 → 元数据”中开启定时备份，将“同时复制到”设为另一台主机，然后创建一份备份。',
+  },
+  href: 'backups',
+});
+
+export function recordSource({
+  loneMetadata,
+  coverage,
+  upgrade,
+  hasDefaultPassword,
+  scene,
+}: HealthFacts): Source {
   const found = [
     ...channelGaps(coverage),
     ...(upgrade ? [openUpgrade(upgrade)] : []),
+    ...(loneMetadata ? [uncopied(loneMetadata)] : []),
     ...(hasDefaultPassword ? [defaultPassword] : []),
   ];
   return {

@@ -31,11 +31,20 @@ const cut: Text = {
 /** The node being traced in each cluster. Pausing two at once could cost a quorum. */
 const tracing = () => singleton('stack-tracing', () => new Map<string, ResolvedNode>());
 
-async function capture(conn: HostConnection, node: ResolvedNode, secrets: string[]): Promise<Stored> {
+async function capture(
+  conn: HostConnection,
+  node: ResolvedNode,
+  secrets: string[],
+  hangs: boolean,
+): Promise<Stored> {
   const process = await surveyNode({ conn, signal: AbortSignal.timeout(TIMEOUT_MS) }, node);
   if (!process) throw noProcess(node);
   const run = (root: boolean) =>
-    execWhole(conn, traceCommand(process), { timeoutMs: TIMEOUT_MS, root, label: 'take a stack trace' });
+    execWhole(conn, traceCommand({ ...process, hangs }), {
+      timeoutMs: TIMEOUT_MS,
+      root,
+      label: 'take a stack trace',
+    });
   const { stdout } = await run(true).catch((error: unknown) =>
     isNoRoot(error) ? run(false) : Promise.reject(error),
   );
@@ -60,7 +69,8 @@ async function capture(conn: HostConnection, node: ResolvedNode, secrets: string
 export async function takeStackTrace({ clusterId, alias }: TraceInput, actor: Actor): Promise<void> {
   // Change control protects a node that still serves. One that hangs has nothing to lose.
   const health = statusOf(clusterId)?.nodes.find((each) => each.alias === alias)?.health;
-  if (health !== 'unresponsive' && health !== 'starting') await changeLock()?.beforeChange(clusterId);
+  const hangs = health === 'unresponsive' || health === 'starting';
+  if (!hangs) await changeLock()?.beforeChange(clusterId);
   const { name } = await resolveCluster(clusterId);
   const [node] = (await nodesByAlias(clusterId, [alias])) as [ResolvedNode];
   const { secrets } = await knownSecrets(clusterId);
@@ -73,7 +83,7 @@ export async function takeStackTrace({ clusterId, alias }: TraceInput, actor: Ac
       ...about('cluster', clusterId, name),
       details: { alias },
     } as const;
-    const content = await onHost(node.hostId, (conn) => capture(conn, node, secrets)).catch(
+    const content = await onHost(node.hostId, (conn) => capture(conn, node, secrets, hangs)).catch(
       async (error: unknown) => {
         await writeAudit(db(), actor, {
           ...record,

@@ -11,9 +11,11 @@ const GO_ON = `go_on=$(timeout -s KILL 3 gdb -nx -batch -ex 'help thread apply a
  * process group of its own, so the node also resumes if the connection or Deck is lost.
  */
 export function traceCommand(
-  { pid, startedAt }: { pid: number; startedAt: string },
+  { pid, startedAt, hangs }: { pid: number; startedAt: string; hangs?: boolean },
   seconds = limits.traceSeconds,
 ): string {
+  // gdb shows all threads at one moment, but its pause can outlast a heartbeat. eu-stack pauses one thread at a time.
+  const preferred = hangs ? 'gdb eu-stack' : 'eu-stack gdb';
   const script = `trap '' HUP
 p=${pid}; export DEBUGINFOD_URLS=
 same() { [ "$(sed 's/.*) //' /proc/$p/stat 2>/dev/null | cut -d' ' -f20)" = ${quote(startedAt)} ]; }
@@ -23,7 +25,7 @@ same || { echo gone; exit; }
 ! traced || { echo traced; exit; }
 was=running; ! stopped || was=stopped
 end=$(($(date +%s) + ${seconds})); result=no-tool; used=-; out=; errors=
-for tool in gdb eu-stack gstack pstack; do
+for tool in ${preferred} gstack pstack; do
   command -v $tool >/dev/null 2>&1 && same || continue
   case $tool in gdb) ${GO_ON}; set -- ${GDB};; eu-stack) set -- eu-stack -p;; *) set -- $tool;; esac
   left=$((end - $(date +%s))); [ $left -gt 0 ] || left=1

@@ -49,8 +49,8 @@ export function traceError(
       en: `${address} has no tool for stack traces. Deck needs gdb, eu-stack, gstack or pstack, and the timeout command.`,
       zh: `${address} 上没有采集堆栈的工具。Deck 需要 gdb、eu-stack、gstack 或 pstack 之一，以及 timeout 命令。`,
       remedy: {
-        en: 'On the host, run “yum install gdb” or “apt-get install gdb” as root, then try again. The node needs no restart.',
-        zh: '请在主机上以 root 执行“yum install gdb”或“apt-get install gdb”后重试，无需重启节点。',
+        en: 'On the host, run “yum install elfutils gdb” or “apt-get install elfutils gdb” as root, then try again. The node needs no restart.',
+        zh: '请在主机上以 root 执行“yum install elfutils gdb”或“apt-get install elfutils gdb”后重试，无需重启节点。',
       },
     });
   if (hasFrames) return undefined;

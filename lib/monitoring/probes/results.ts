@@ -4,7 +4,7 @@ import type { Text } from '@/lib/core/text';
 
 /** The alert rules that each probe decides. */
 export const PROBE_RULES = {
-  readiness: ['start-at-risk', 'directory-unwritable', 'peer-unreachable'],
+  readiness: ['start-at-risk', 'directory-unwritable', 'peer-unreachable', 'removed-node-running'],
   tables: ['read-failed', 'write-failed', 'databases-missing'],
 } as const;
 

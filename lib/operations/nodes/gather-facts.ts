@@ -16,7 +16,6 @@ import { toAppError } from '@/lib/core/errors';
 import { type Finding, forbids } from '@/lib/core/finding';
 import { movedNodes, type NodeChange, removedNodes } from '@/lib/core/topology/change-nodes';
 import { changeFindings } from '@/lib/core/topology/change-nodes-findings';
-import { goneFindings } from '@/lib/core/topology/change-nodes-gone';
 import type { NodesRestore } from '@/lib/core/topology/change-nodes-restore';
 import type { Role } from '@/lib/core/topology/spec';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
@@ -28,6 +27,7 @@ import { surveyCustomFiles } from './custom-files';
 import { ASK_MS, controllerFindings, lintFindings, listFindings, restartFindings } from './findings';
 import { type HaFacts, haFacts, offlineFindings } from './high-availability';
 import { hostFindings, joiningHosts } from './joining';
+import { goneWithRemedies } from './removed-nodes';
 import { replicaFindings } from './replicas';
 import { backOf } from './restore-revision';
 import type { StartedMove } from './revert-move';
@@ -159,13 +159,13 @@ export async function gatherFacts(known: ResolvedCluster, input: SetupInput): Pr
   ]);
   // Returning nodes have their own files and metadata, so no other node needs to be queried.
   if (home || nodeChange.ha === false) {
-    const gone = goneFindings(spec, nodeChange, { silent, online: [], returns: home !== undefined });
+    const gone = goneWithRemedies(cluster, nodeChange, { silent, online: [], returns: home !== undefined });
     return { ...facts, home, silent, account, works, findings: [...quick, ...gone] };
   }
   const findings = [
     ...quick,
     ...(nodeChange.ha ? offlineFindings(cluster, online) : []),
-    ...goneFindings(spec, nodeChange, { silent, online }),
+    ...goneWithRemedies(cluster, nodeChange, { silent, online }),
     ...listFindings(spec, nodeChange, documents),
     ...controllerFindings(cluster, nodeChange, live, silent),
     ...(input.restart === 'rolling' ? await restartFindings(cluster, nodeChange, live, silent) : []),

@@ -14,6 +14,7 @@ import { ClusterSpec } from '@/lib/core/topology/spec';
 import { about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { json, requesterOf } from '@/lib/runs/store';
+import { noteRemovedNodes } from './removed-nodes';
 import type { SetupRecord, SetupStore } from './setup-store';
 import { changedCluster, changesOf } from './target-cluster';
 
@@ -103,7 +104,10 @@ async function record(change: SetupRecord): Promise<number> {
   const made = changedCluster(before, nodeChange, change.hosts);
   const after = returns ? { ...made, spec: nextSpec(made.spec, documents)?.spec ?? made.spec } : made;
   const changes = changesOf([before, last.documents], [after, documents]);
-  const number = await db().$transaction((tx) => store(tx, change, after, { documents, changes }));
+  const number = await db().$transaction(async (tx) => {
+    await noteRemovedNodes(tx, before, after);
+    return store(tx, change, after, { documents, changes });
+  });
   forgetView(clusterId);
   await inventoryChanged();
   return number;

@@ -5,6 +5,7 @@ import type { HostFacts } from './facts-schema';
 import { isOwn, type PlannedUse } from './planned-use';
 
 type Directory = HostFacts['directories'][number];
+export const NETWORK_FILE_SYSTEM = /^(nfs|cifs|smb|fuse\.sshfs)/;
 const GB = 1024 ** 3;
 const gb = (bytes: number) => `${(bytes / GB).toFixed(1)} GB`;
 
@@ -20,9 +21,16 @@ export function checkStorage(facts: HostFacts, plan: PlannedUse): Finding[] {
     ...checkWritable(facts, directory),
     ...checkSpace(directory, plan),
     ...checkExecutable(directory),
-    ...checkFileSystem(facts, directory),
+    ...checkNetworkDrive(facts, directory),
+    ...checkDisk(directory),
   ];
 }
+
+/** The checks that also apply after the deployment. */
+export const checkDisk = (directory: Directory): Finding[] => [
+  ...checkInodes(directory),
+  ...checkFileSystem(directory),
+];
 
 /** Warns that the directory was not checked, because no finding would look like a pass. */
 function notSeen(installDir: string): Finding {
@@ -98,10 +106,7 @@ function* checkWritable({ user, root }: HostFacts, directory: Directory): Iterab
   });
 }
 
-function* checkSpace(
-  { path, freeBytes, freeInodes }: Directory,
-  { needBytes }: PlannedUse,
-): Iterable<Finding> {
+function* checkSpace({ path, freeBytes }: Directory, { needBytes }: PlannedUse): Iterable<Finding> {
   if (needBytes !== undefined && freeBytes !== null && freeBytes < needBytes) {
     yield finding.error('H-DSK-01', {
       en: `${path} has ${gb(freeBytes)} free, but ${gb(needBytes)} is needed.`,
@@ -117,18 +122,21 @@ function* checkSpace(
       },
     });
   }
-  if (freeInodes !== null && freeInodes > 0 && freeInodes < 100_000) {
-    yield finding.warning('H-DSK-02', {
-      en: `Only ${freeInodes} inodes are free at ${path}.`,
-      zh: `${path} 仅剩 ${freeInodes} 个可用 inode。`,
+}
+
+function* checkInodes({ path, freeInodes }: Directory): Iterable<Finding> {
+  if (freeInodes !== null && freeInodes < 100_000) {
+    yield finding[freeInodes === 0 ? 'error' : 'warning']('H-DSK-02', {
+      en: `${freeInodes === 0 ? 'No' : `Only ${freeInodes}`} inodes are free at ${path}.`,
+      zh: freeInodes === 0 ? `${path} 的 inode 已耗尽。` : `${path} 仅剩 ${freeInodes} 个可用 inode。`,
       seen: `${freeInodes} inodes`,
       why: {
         en: 'Each partition uses several files. A database cannot write once the inodes run out.',
         zh: '每个分区由多个文件组成，inode 用尽后数据库将无法写入。',
       },
       remedy: {
-        en: 'Use a file system with more inodes, such as xfs.',
-        zh: '请使用 inode 充足的文件系统（如 xfs）。',
+        en: 'Delete files that you do not need, or use a file system with more inodes, such as xfs.',
+        zh: '请删除不需要的文件，或使用 inode 充足的文件系统（如 xfs）。',
       },
     });
   }
@@ -151,9 +159,8 @@ function* checkExecutable({ path, noexec }: Directory): Iterable<Finding> {
   });
 }
 
-function* checkFileSystem({ user }: HostFacts, { path, fsType }: Directory): Iterable<Finding> {
-  if (!fsType) return;
-  if (/^(nfs|cifs|smb|fuse\.sshfs)/.test(fsType)) {
+function* checkNetworkDrive({ user }: HostFacts, { path, fsType }: Directory): Iterable<Finding> {
+  if (fsType && NETWORK_FILE_SYSTEM.test(fsType)) {
     yield finding.warning('V-PTH-10', {
       en: `${path} is on a network file system.`,
       zh: `${path} 位于网络文件系统上。`,
@@ -167,9 +174,11 @@ function* checkFileSystem({ user }: HostFacts, { path, fsType }: Directory): Ite
           ? { en: 'A local disk is recommended.', zh: '建议使用本地磁盘。' }
           : { en: 'Use a local disk.', zh: '请使用本地磁盘。' },
     });
-    return;
   }
-  if (/^(xfs|ext4|overlay|btrfs|zfs)$/.test(fsType)) return;
+}
+
+function* checkFileSystem({ path, fsType }: Directory): Iterable<Finding> {
+  if (!fsType || NETWORK_FILE_SYSTEM.test(fsType) || /^(xfs|ext4|overlay|btrfs|zfs)$/.test(fsType)) return;
   yield finding[fsType === 'tmpfs' ? 'warning' : 'info']('H-FST-01', {
     en: `${path} is on ${fsType}. The recommended file systems are xfs and ext4.`,
     zh: `${path} 所在文件系统为 ${fsType}，建议使用 xfs 或 ext4。`,

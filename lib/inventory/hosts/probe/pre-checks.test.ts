@@ -81,6 +81,8 @@ test.each<[string, Partial<HostFacts>, PlannedUse, string[]]>([
   ['a missing directory that can be made', dir({ exists: false, writable: false }), {}, []],
   ['too little space', dir({ freeBytes: 1000 }), {}, ['error H-DSK-01']],
   ['too few inodes', dir({ freeInodes: 50 }), {}, ['warning H-DSK-02']],
+  ['no inodes', dir({ freeInodes: 0 }), {}, ['error H-DSK-02']],
+  ['no inode limit', dir({ freeInodes: null }), {}, []],
   ['a network file system', dir({ fsType: 'nfs4' }), {}, ['warning V-PTH-10']],
   ['memory as disk', dir({ fsType: 'tmpfs' }), {}, ['warning H-FST-01']],
   ['another architecture', { arch: 'aarch64' }, {}, ['error V-UPG-08']],

@@ -1,0 +1,147 @@
+// Large logs that DolphinDB would delete if a parameter told it to.
+import { posix } from 'node:path';
+import { logOf, pathsOf } from '@/lib/cluster/installations/paths';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import { quote } from '@/lib/core/commands/quote';
+import { parameter } from '@/lib/core/config/catalogue';
+import { expandForNode } from '@/lib/core/config/expand';
+import { formatBytes } from '@/lib/core/format/units';
+import { below } from '@/lib/core/lint/version';
+import { finding } from '@/lib/core/make-finding';
+import { isWorker } from '@/lib/core/topology/nodes';
+import { runsQueries } from '@/lib/core/topology/roles';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
+import { gapsOf, valuesOf } from './outcome';
+import type { InspectedFinding, Outcome, Reading } from './types';
+import type { NodeVersion } from './versions';
+
+/** Only archives expire, and the current file alone can reach 1 GB. */
+const LARGE_BYTES = 2 * 1024 ** 3;
+const MOST_FILES = 200_000;
+
+/** The files that one retention parameter covers. */
+interface Logs {
+  name: string;
+  /** The first version that is known to have the parameter. */
+  since: string;
+  dir: string;
+  patterns: string[];
+}
+
+export interface KeptLogs extends Logs {
+  node: NodeArgs;
+}
+
+export interface MeasuredLogs extends KeptLogs {
+  /** Absent if the directory is closed to Deck. */
+  bytes: number | undefined;
+}
+
+function settingsOf(spec: ClusterSpec, node: NodeArgs): Record<string, string | undefined> {
+  const { alias, role } = node;
+  if (isWorker(node))
+    return Object.fromEntries(
+      [...expandForNode(spec.nodeSettings, alias)].map(([name, { value }]) => [name, value]),
+    );
+  return {
+    ...(role === 'controller' && spec.controllerSettings),
+    ...(role === 'agent' && spec.agentSettings),
+    ...spec.nodes.find((each) => each.alias === alias)?.settings,
+  };
+}
+
+/** An archive has a time in front of the name. */
+const withArchives = (dir: string, ...names: string[]): Pick<Logs, 'dir' | 'patterns'> => ({
+  dir,
+  patterns: names.flatMap((name) => [name, `[0-9]*[0-9._-]${name}`]),
+});
+
+/** Returns a node's logs that its configuration keeps for ever. */
+export function keptLogs(spec: ClusterSpec, node: NodeArgs): KeptLogs[] {
+  const { alias } = node;
+  const settings = settingsOf(spec, node);
+  const { data, log } = pathsOf(node);
+  const home = isWorker(node) ? `${data}/${alias}` : data;
+  const pathOf = (name: string, standard: string): string =>
+    posix.resolve(home, settings[name]?.replaceAll('<ALIAS>', alias).replace('<HomeDir>', home) || standard);
+  const own = posix.parse(logOf(node));
+  const jobs = posix.parse(pathOf('jobLogFile', `${log}/${alias}_job.log`));
+  const ofQueries: Logs[] = [
+    { name: 'jobLogRetentionTime', since: '3.00.1', ...withArchives(jobs.dir, jobs.base) },
+    { name: 'queryLogRetentionTime', since: '3.00.1.2', ...withArchives(jobs.dir, `${alias}_query.log`) },
+    {
+      name: 'rawScriptLogRetentionTime',
+      since: '3.00.2.6',
+      ...withArchives(own.dir, `${alias}_rawScript.log`),
+    },
+    {
+      name: 'auditLogRetentionTime',
+      since: '3.00.2',
+      ...withArchives(own.dir, `${alias}_audit.*`, `${alias}_aclAudit.*`),
+    },
+    {
+      name: 'batchJobFileRetentionTime',
+      since: '3.00.1',
+      dir: pathOf('batchJobDir', 'batchJobs'),
+      patterns: ['*.msg', '*.obj*'],
+    },
+    {
+      name: 'resourceSamplingLogRetentionTime',
+      since: '3.00.1',
+      dir: pathOf('resourceSamplingLogDir', 'resource'),
+      patterns: ['*.log*'],
+    },
+  ];
+  return [
+    { name: 'logRetentionTime', since: '2.00.8', ...withArchives(own.dir, own.base) },
+    ...(runsQueries(node) ? ofQueries : []),
+  ]
+    .filter(({ name }) => Number(settings[name] || parameter(name)?.default) <= 0)
+    .map((logs) => ({ ...logs, node }));
+}
+
+/** Prints the files' total size, or nothing if they cannot be listed. */
+export function sizeCommand({ dir, patterns }: Logs): string {
+  const path = quote(`${dir}/`);
+  const names = patterns.map((pattern) => `-name ${quote(pattern)}`).join(' -o ');
+  return `{ [ -e ${path} ] && [ ! -r ${path} ]; } || find ${path} -maxdepth 1 -type f \\( ${names} \\) -printf '%s\\n' |
+head -n ${MOST_FILES} | awk '{ sum += $1 } END { printf "%.0f", sum }'`;
+}
+
+function growing({ node, name, dir, patterns, bytes }: MeasuredLogs): InspectedFinding {
+  const { alias, address: host, role } = node;
+  const file = isWorker(node) ? 'cluster.cfg' : role === 'single' ? 'dolphindb.cfg' : `${role}.cfg`;
+  const found = finding.warning('INSPECT-LOGS-GROWING', {
+    en: `${alias} has ${formatBytes(bytes)} of logs that are never deleted, because ${name} sets no limit.`,
+    zh: `${name} 未设置保留期限，${alias} 已有 ${formatBytes(bytes)} 日志且不会被清理。`,
+    alias,
+    host,
+    seen: `${dir}/${patterns[0]}`,
+    remedy: {
+      en: `Copy any old logs or job results that you must keep. Then set ${name}=30 (days) in ${file}, and restart the node.`,
+      zh: `请先复制需要留存的旧日志或作业结果，再在 ${file} 中设置 ${name}=30（天），并重启该节点。`,
+    },
+  });
+  return { ...found, subject: name, sources: [host, alias] };
+}
+
+export function checkLogGrowth(
+  hosts: Reading<{ logs: MeasuredLogs[] }>[],
+  versions: Reading<NodeVersion>[],
+): Outcome {
+  const outcome: Outcome = { findings: [], gaps: gapsOf(hosts) };
+  for (const logs of valuesOf(hosts).flatMap((host) => host.logs)) {
+    const { node, bytes, since, dir } = logs;
+    const version = versions.find(({ source }) => source === node.alias);
+    if (!version || (bytes !== undefined && bytes < LARGE_BYTES)) continue;
+    if ('why' in version) outcome.gaps.push(version);
+    else if (below(version.value.version, since)) continue;
+    else if (bytes !== undefined) outcome.findings.push(growing(logs));
+    else
+      outcome.gaps.push({
+        source: node.alias,
+        why: { en: `Deck may not read ${dir}.`, zh: `Deck 无权读取 ${dir}。` },
+      });
+  }
+  return outcome;
+}
