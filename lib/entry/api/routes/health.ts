@@ -121,7 +121,7 @@ export const healthRoutes: ApiRoute[] = [
     path: '/clusters/{clusterId}/health/write-probe',
     tag: 'Health',
     summary: 'Turn the write probe on or off',
-    role: 'admin',
+    role: 'administrator',
     actions: ['setWriteProbeAction'],
     input: WriteProbeInput,
     run: setWriteProbe,

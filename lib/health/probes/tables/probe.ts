@@ -47,7 +47,7 @@ async function probe(
       ? [asGap(rejected.error), await probeMissing(cluster)]
       : unasked.slice(0, 1).map(({ error }) => asGap(error));
   }
-  const databases = await listDatabases(open[0]);
+  const databases = await listDatabases(open);
   const isWhole = absent.length === 0 && open.length === readers.length && (full || isSettled(cluster.id));
   return [
     { problems: [], gaps: unasked.map(({ alias, error }) => ({ subject: alias, why: error.text })) },

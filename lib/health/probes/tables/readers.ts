@@ -34,6 +34,10 @@ export const isFailure = (error: AppError): boolean =>
   !saysNothing(error) &&
   !PASSING.test(error.detail.seen ?? '');
 
+/** Needs at least one reader. A timeout closes a session. */
+export const anySession = (readers: Reader[]): DdbSession =>
+  ((readers.find(({ session }) => session.open) ?? readers[0]) as Reader).session;
+
 export const beforeRetry = (): Promise<void> => sleep(RETRY_MS);
 
 /** Does work for each node, and returns the errors. */

@@ -16,7 +16,7 @@ import {
   tableSchema,
 } from '@/lib/protocols/dolphindb/tables';
 import { userDatabases } from '@/lib/table-backups/restore-points/selection';
-import { beforeRetry, isFailure, type NodeError, onEach, type Reader } from './readers';
+import { anySession, beforeRetry, isFailure, type NodeError, onEach, type Reader } from './readers';
 import { affordable, BUDGETS, type Budget, inTurn } from './sample';
 
 /** No further table is begun after this long. */
@@ -32,8 +32,8 @@ interface Read {
 }
 type Tried = Read & { errors: NodeError[] };
 
-export const listDatabases = async ({ session }: Reader): Promise<DatabaseEntry[]> =>
-  userDatabases(await treeWithoutSystemTables(session, PROBE_CALL));
+export const listDatabases = async (readers: Reader[]): Promise<DatabaseEntry[]> =>
+  userDatabases(await treeWithoutSystemTables(anySession(readers), PROBE_CALL));
 
 async function attempt(all: Reader[], isWhole: boolean, read: Read): Promise<Tried> {
   const { table, budget, pick } = read;
@@ -115,9 +115,7 @@ export async function probeReads(
   if (doubtful.length > 0) {
     await beforeRetry();
     for (const read of doubtful) results.push(await attempt(readers, isWhole, read));
-    const undropped = interleaved(
-      await listDatabases(readers.find(({ session }) => session.open) ?? readers[0]),
-    );
+    const undropped = interleaved(await listDatabases(readers));
     results = results.filter(({ table }) => isAmong(undropped, table));
   }
   const failed = results.filter((read) => isWhole && hasFailed(read));

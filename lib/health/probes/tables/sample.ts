@@ -11,7 +11,7 @@ export type Budget = typeof BUDGETS.round;
 
 /** Returns `count` items, and the following ones at the next turn. */
 export const inTurn = <T>(items: T[], turn: number, count: number): T[] =>
-  items.slice(0, count).map((_, at) => items[(turn * count + at) % items.length]);
+  items.slice(0, count).map((_, at) => items[(turn * count + at) % items.length] as T);
 
 /**
  * Returns `whole` for a small table, or else the partitions that are cheap to read. `held` is what each node listed.

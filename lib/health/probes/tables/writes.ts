@@ -20,7 +20,7 @@ import {
 } from '@/lib/protocols/dolphindb/table-probes';
 import { activeStatuses } from '@/lib/runs/transitions';
 import { isFrozen } from '@/lib/table-backups/policies/waiting';
-import { beforeRetry, isFailure, onEach, type Reader } from './readers';
+import { anySession, beforeRetry, isFailure, onEach, type Reader } from './readers';
 
 /** The controller chooses where a partition goes, so Deck adds some until every node has one. */
 const MOST_PASSES = 8;
@@ -45,7 +45,7 @@ async function awaited(clusterId: string, isWhole: boolean): Promise<Text | unde
 
 /** Writes through every node, and returns those that stored nothing. */
 async function write(readers: Reader[]): Promise<string[]> {
-  const [{ session: first }] = readers;
+  const first = anySession(readers);
   await dropProbeTable(first);
   await createProbeTable(first, readers.length * MOST_PASSES);
   const unreached = new Set(readers);

@@ -14,7 +14,7 @@ export default {
       'API GET /clusters/{clusterId}/health/write-probe',
     ],
     'operator on cluster': [...risks, ...checks],
-    'admin on cluster': writeProbe,
+    'administrator on cluster': writeProbe,
   },
   changes: { 'deck-only': risks, reads: checks, locked: writeProbe },
   inputs: {

@@ -27,6 +27,6 @@ export const withdrawRiskAction = defineAction(
   { exempt: 'deck-only' },
 );
 
-export const setWriteProbeAction = defineAction('admin', WriteProbeInput, (input, { actor }) =>
+export const setWriteProbeAction = defineAction('administrator', WriteProbeInput, (input, { actor }) =>
   setWriteProbe(input, actor),
 );

@@ -21,7 +21,7 @@ export default async function Page({ params }: { params: Promise<{ clusterId: st
           clusterId={id}
           enabled={await isWriteProbeOn(id)}
           save={setWriteProbeAction}
-          mayChange={hasRole(user.role, 'admin')}
+          mayChange={hasRole(user.role, 'administrator')}
         />
       </HealthPage>
     </QueriesProvider>
