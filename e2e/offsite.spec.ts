@@ -46,7 +46,11 @@ async function addTarget(
   await dialog.getByLabel('Used by').selectOption('all');
   await more?.();
   await dialog.getByRole('button', { name: 'Test' }).click();
-  await expect(dialog).toContainText('Deck wrote, listed, read and deleted a test file.');
+  await expect(dialog).toContainText(
+    type === 'host'
+      ? /Deck wrote, listed and read a test file.*do not count as off-site/
+      : 'Deck wrote, listed, read and deleted a test file.',
+  );
   await dialog.getByRole('button', { name: 'Save' }).click();
   await expect(dialog).toBeHidden();
 }

@@ -16,10 +16,12 @@ const heads = [
   { en: 'State', zh: '状态' },
 ];
 
-function badgeOf({ pendingPointId, copiedUpTo, condition, attempt }: OffsiteState): [Tone, Text] {
+function badgeOf({ pendingPointId, copiedUpTo, condition, attempt, isSameHost }: OffsiteState): [Tone, Text] {
   if (condition === 'damaged') return ['failed', { en: 'newest copy damaged', zh: '最新副本已损坏' }];
   if (condition === 'expired' && !pendingPointId)
     return ['attention', { en: 'newest copy not verified', zh: '最新副本待校验' }];
+  if (isSameHost && !pendingPointId)
+    return ['attention', { en: 'on the cluster’s own host', zh: '位于本集群主机' }];
   if (!pendingPointId)
     return copiedUpTo
       ? ['running', { en: 'up to date', zh: '已是最新' }]

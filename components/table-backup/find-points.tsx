@@ -8,6 +8,7 @@ import { DialogFooter } from '@/components/ui/dialog-footer';
 import { NamedOptions, SelectField, TextField } from '@/components/ui/field';
 import { Form } from '@/components/ui/form';
 import { Notice } from '@/components/ui/notice';
+import { groupBy } from '@/lib/core/group-by';
 import { useT } from '@/lib/core/i18n/client';
 import type { FoundPoints } from '@/lib/table-backups/policies/find-points';
 
@@ -19,16 +20,26 @@ interface Props {
   find: Action<{ clusterId: string; hostId: string; directory: string }, FoundPoints>;
 }
 
-function Result({ added, known, unreadable, more }: FoundPoints) {
+function Result({ added, known, moved, unreadable, more }: FoundPoints) {
   const t = useT();
   return (
-    <Notice kind={added > 0 && unreadable.length === 0 && !more ? 'ok' : 'warning'}>
+    <Notice kind={added + moved.length > 0 && unreadable.length === 0 && !more ? 'ok' : 'warning'}>
       <p>
         {t({
           en: `Restore points added to Deck: ${added}. Restore points that Deck already had: ${known}.`,
           zh: `新增 ${added} 个恢复点，另有 ${known} 个已在列表中。`,
         })}
       </p>
+      {[...groupBy(moved, ({ cluster }) => cluster.id)].map(([id, points]) => (
+        <p key={id}>
+          <a className="underline" href={`/clusters/${id}/backups/points`}>
+            {t({
+              en: `Restore points of ${points[0]?.cluster.name} that Deck now reads from this directory: ${points.length}.`,
+              zh: `${points[0]?.cluster.name} 的 ${points.length} 个恢复点已改为从该目录读取。`,
+            })}
+          </a>
+        </p>
+      ))}
       {more ? (
         <p>
           {t({
@@ -74,8 +85,8 @@ export function FindPoints({ clusterId, hosts, usual, find }: Props) {
         <Form onSubmit={() => run({ clusterId, hostId, directory })}>
           <p className="text-muted">
             {t({
-              en: 'Search for restore points that are missing from the list, for example after you reinstall Deck. Deck keeps any restore points that it finds until you delete them.',
-              zh: '查找列表中缺少的恢复点，例如在重新安装 Deck 或重新接管集群之后。找到的恢复点会一直保留，直到手动删除。',
+              en: 'Search for restore points that are missing from the list, for example after you reinstall Deck. Deck keeps any restore points that it finds until you delete them. If a backup disk has moved here, Deck records the new location of its restore points.',
+              zh: '查找列表中缺少的恢复点，例如在重新安装 Deck 或重新接管集群之后。找到的恢复点会一直保留，直到手动删除。若备份磁盘已移至此处，Deck 会记录其中恢复点的新位置。',
             })}
           </p>
           <SelectField

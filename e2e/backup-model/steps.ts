@@ -16,12 +16,14 @@ import { anna, ended } from '@/lib/testing/runs/plans';
 import { onHost } from '@/lib/testing/ssh/sandbox';
 import { beginAccepting, logOf } from '@/lib/testing/world';
 import { type Model, PARTITIONS, sorted, split, TABLES, type Table } from './model';
-import { ask, corrupt, DIRECTORY, list, passDays, rowsOf, VAULT, write } from './scene';
+import { ask, corrupt, list, passDays, rowsOf, VAULT, write } from './scene';
 
 export interface World {
   clusterId: string;
   policyId: string;
   targetId: string;
+  /** Where the backup disk is mounted now. */
+  directory: string;
   model: Model;
   pick: <T>(options: readonly T[]) => T;
 }
@@ -55,7 +57,7 @@ async function backUp(world: World): Promise<void> {
   const before = (await ownPoints(world)).map(({ id }) => id);
   expect(await attempt(tableBackup, { clusterId, policyId })).toBe('succeeded');
   const after = (await pointRows(clusterId)).map(({ id }) => id);
-  model.backUp(after[0] as string);
+  model.backUp(after.find((id) => !before.includes(id)) as string);
   expect(after).toEqual(expect.arrayContaining(model.lastBeforeLosses().filter((id) => before.includes(id))));
 }
 
@@ -173,14 +175,14 @@ export const steps = {
     await passDays(days);
     model.day += days;
   },
-  corrupt: async ({ pick }) =>
-    void (await corrupt(0, DIRECTORY, pick(['*/points/*', '*/points/*.col', '*.col']), pick(numbers(997)))),
+  corrupt: async ({ pick, directory }) =>
+    void (await corrupt(0, directory, pick(['*/points/*', '*/points/*.col', '*.col']), pick(numbers(997)))),
   corruptCopy: async ({ pick }) => void (await corrupt(1, VAULT, '*/files/*', pick(numbers(997)))),
   async loseDirectory(world) {
     const { policyId, pick } = world;
     const points = (await ownPoints(world)).map(({ id }) => `points/${id}`);
     const lost = pick(['', 'work', ...points, ...points.map((point) => `${point}/data/market-*`)]);
-    await onHost(0, `rm -rf ${DIRECTORY}/${policyId}/${lost}`);
+    await onHost(0, `rm -rf ${world.directory}/${policyId}/${lost}`);
   },
   async copy(world) {
     const { clusterId, targetId } = world;

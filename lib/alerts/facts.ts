@@ -12,6 +12,7 @@ import { probeResults } from '@/lib/monitoring/probes/results';
 import { streamsOf } from '@/lib/monitoring/streams/store';
 import { scheduleState } from '@/lib/operations/metadata-backup/schedule-state';
 import { storedReplicaReport } from '@/lib/operations/replicas/health/check';
+import { scheduleActor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { storedHeading } from '@/lib/runs/stored-plan';
 import { activeStatuses } from '@/lib/runs/transitions';
@@ -73,7 +74,9 @@ async function lastRunOf(clusterId: string, now: number): Promise<Facts['lastRun
   const run = await db().run.findFirst({
     where: {
       clusterId,
+      // These have alerts of their own, which another policy's run does not clear.
       kind: { notIn: ['scheduled-backup', 'table-backup'] },
+      NOT: { kind: 'offsite-copy', requestedBy: scheduleActor.userName },
       createdAt: { lte: latestCredible(now) },
     },
     orderBy: { createdAt: 'desc' },

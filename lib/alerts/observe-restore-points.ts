@@ -1,5 +1,13 @@
 import { hostsAheadBy, isFuture } from '@/lib/core/clock';
 import { groupBy } from '@/lib/core/group-by';
+import {
+  directoryKey,
+  directoryOf,
+  isGone,
+  lostDirectory,
+  mountRemedy,
+  type Trouble,
+} from '@/lib/table-backups/restore-points/directories';
 import { isUsable } from '@/lib/table-backups/restore-points/retention';
 import { rowLosses } from '@/lib/table-backups/restore-points/row-loss';
 import { aboutAll } from './observe-protection';
@@ -7,19 +15,37 @@ import type { Observed, Scene } from './types';
 
 const LOSS_MS = 7 * 86_400_000;
 
+/** Puts the cause first, in the same alert. */
+function withCause(observed: Observed, lost: Trouble[]): Observed {
+  if (lost.length === 0) return observed;
+  const texts = [...lost.map(lostDirectory), ...(observed.state === 'bad' ? [observed.message] : [])];
+  return {
+    ...observed,
+    state: 'bad',
+    message: { en: texts.map(({ en }) => en).join(' '), zh: texts.map(({ zh }) => zh).join('') },
+    names: [...(observed.names ?? []), ...lost.map(({ address, directory }) => `${address}:${directory}`)],
+    remedy: mountRemedy,
+  };
+}
+
 export function observeDamage({ facts: { protection } }: Scene): Observed[] {
   if (!protection?.inUse) return [];
   const points = protection.points.filter(({ damage }) => damage).map(({ id }) => id);
   const copies = protection.copies.filter(({ damage }) => damage).map(({ pointId }) => pointId);
+  const lost = protection.directories?.filter(isGone) ?? [];
+  const local = lost.filter((at) =>
+    protection.points.some((point) => directoryKey(directoryOf(point)) === directoryKey(at)),
+  );
+  const away = lost.filter((at) => !local.includes(at));
   return [
     ...aboutAll(points, ({ en, zh }) => ({
       en: `These restore points have bad or missing files: ${en}.`,
       zh: `以下恢复点的文件已损坏或缺失：${zh}。`,
-    })),
+    })).map((each) => withCause(each, local)),
     ...aboutAll(copies, ({ en, zh }) => ({
       en: `The off-site copies of these restore points have bad or missing files: ${en}.`,
       zh: `以下恢复点的异地副本中有文件已损坏或缺失：${zh}。`,
-    })).map((each) => ({ ...each, subject: 'off-site' })),
+    })).map((each) => ({ ...withCause(each, away), subject: 'off-site' })),
   ];
 }
 

@@ -36,3 +36,11 @@ test('a copy that cannot start is retried later, and newer backups do not reset 
       ?.state;
   expect([alertAt(11.9), alertAt(12)]).toEqual(['good', 'bad']);
 });
+
+test('a failed copy is reported for its policy until a copy succeeds', () => {
+  const stateOf = (status?: string) => {
+    const offsite = [status ? { pendingPointId: 'p', attempt: { status, runId: 'r' } } : {}];
+    return observeOffsite({ facts: { offsite }, now: 0 } as Scene, standardRule('offsite-behind'))[0]?.state;
+  };
+  expect([stateOf('failed'), stateOf('running'), stateOf()]).toEqual(['bad', 'between', 'good']);
+});

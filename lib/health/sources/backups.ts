@@ -3,6 +3,7 @@ import { aboutAll } from '@/lib/alerts/observe-protection';
 import type { Text } from '@/lib/core/text';
 import type { Protection } from '@/lib/table-backups/policies/state';
 import type { Verdict } from '@/lib/table-backups/policies/verdict';
+import { lostDirectory } from '@/lib/table-backups/restore-points/directories';
 import type { HealthFacts } from '../facts';
 import type { Problem, Source } from '../problem';
 
@@ -86,6 +87,17 @@ function* tableGaps({ policies, databases }: Protection): Iterable<Found> {
       databases.filter(({ verdict }) => verdict === found.key).map(({ path }) => path),
     ))
       yield { ...found, ...each };
+  const near = databases.filter(({ offsite }) => offsite === 'same-host');
+  for (const each of affected(near.map(({ path }) => path)))
+    yield {
+      ...each,
+      key: 'offsite-same-host',
+      title: { en: 'Off-site copies are on the cluster’s own host', zh: '异地副本位于本集群的主机上' },
+      remedy: {
+        en: 'Edit the backup policy, and choose a target in S3 or on a host outside the cluster.',
+        zh: '请编辑备份策略，改用 S3 或集群之外主机上的存储目标。',
+      },
+    };
   const unscheduled = databases.filter((each) => each.policies.length > 0 && each.backupDueAt === undefined);
   for (const each of affected(unscheduled.map(({ path }) => path)))
     yield {
@@ -108,6 +120,8 @@ const noMetadataSchedule: Found = {
 export function backupSource({ scene: { facts, now } }: HealthFacts): Source {
   const { protection, backups } = facts;
   const found = [...(protection ? tableGaps(protection) : []), ...(backups.on ? [] : [noMetadataSchedule])];
+  const silent = protection?.directories?.filter(({ state }) => state === 'silent') ?? [];
+  const gaps = silent.map((each) => ({ subject: each.address, why: lostDirectory(each) }));
   return {
     problems: found.map((each) => ({
       area: 'backups',
@@ -117,6 +131,6 @@ export function backupSource({ scene: { facts, now } }: HealthFacts): Source {
       href: 'backups/tables',
       ...each,
     })),
-    checks: [{ name: 'backups', at: protection?.checkedAt, gaps: [] }],
+    checks: [{ name: 'backups', at: protection?.checkedAt, gaps }],
   };
 }

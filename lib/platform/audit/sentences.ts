@@ -38,6 +38,10 @@ const sentences = {
   'health-report.schedule': { en: 'Change the report schedule of {name}', zh: '修改 {name} 的健康报告计划' },
   'server-move.create': { en: 'Set up a move into a cluster', zh: '创建到集群的迁移' },
   'server-move.close': { en: 'Close the move into a cluster', zh: '关闭到集群的迁移' },
+  'restore-point.move': {
+    en: 'Record the new location of restore point {point}',
+    zh: '记录恢复点 {point} 的新位置',
+  },
   'restore-point.create': { en: 'Create restore point {point}', zh: '创建恢复点 {point}' },
   'restore-point.delete': { en: 'Delete restore point {point}', zh: '删除恢复点 {point}' },
   'restore-point.pin': { en: 'Pin restore point {point}', zh: '锁定恢复点 {point}' },

@@ -168,6 +168,16 @@ export async function physicalIndexes(
   );
 }
 
+/** Returns the physical indexes of a database's tables by name. */
+export async function indexesByTable(
+  session: DdbSession,
+  database: string,
+  options: CallOptions,
+): Promise<Record<string, string>> {
+  const names = await physicalIndexes(session, database, options);
+  return Object.fromEntries([...names].map(([index, name]) => [name, index]));
+}
+
 /** Writes the committed rows in a data node's cache engine to disk. The server refuses if that cache is not configured. */
 export async function flushCache(session: DdbSession, engine: string, options: CallOptions): Promise<void> {
   if (engine === 'OLAP') await session.call('flushOLAPCache', [], options);

@@ -262,7 +262,7 @@ test('a Deck that has lost its records finds the restore points on the host', as
   await onHost(0, `truncate -s 100 ${older.path}/manifest.json`);
   const search = () =>
     findPoints({ clusterId, nodeAlias: 'datanode1', directory: '/opt/dolphindb/备份' }, anna);
-  expect(await search()).toEqual({ added: 1, known: 0, unreadable: [older.path], more: false });
+  expect(await search()).toEqual({ added: 1, known: 0, moved: [], unreadable: [older.path], more: false });
   expect(await pointsOf({ clusterId, id: latest.id })).toEqual([
     { ...latest, policyId: null, runId: null, checkedAt: new Date(0) },
   ]);

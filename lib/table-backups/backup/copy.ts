@@ -13,6 +13,7 @@ import { type Batch, obsoleteTables, planBatches } from './batches';
 import { takeCensus } from './census';
 import { expectedChunks } from './chunk-census';
 import { definitionOf } from './definition';
+import { requireRoot } from './directory';
 import { onBackupHost, requireSpace, spaceWatch } from './disk';
 import { keepsChanging } from './errors';
 import { flushCaches, liveTables } from './inventory';
@@ -47,7 +48,11 @@ export class DatabaseCopy {
     const onSubmit = () => {
       began = performance.now();
     };
-    await this.link.runJob({ call, resource: this.args.root }, this.watch, onSubmit);
+    const beforeSubmit = async (): Promise<void> => {
+      await requireRoot(this.ctx, this.args);
+      onSubmit();
+    };
+    await this.link.runJob({ call, resource: this.args.root, beforeSubmit }, this.watch, onSubmit);
     return Math.round(performance.now() - began);
   }
 
@@ -168,6 +173,7 @@ export const copyDatabase: Action<DatabaseArgs> = {
   apply: (ctx, args) =>
     orLeaveOut(ctx, args, () =>
       closeAfter(new NodeLink(ctx, args.node), async (link) => {
+        await requireRoot(ctx, args);
         const { copied } = await readWorkState(ctx, args);
         const copy = new DatabaseCopy(ctx, link, args, { pointId: args.pointId, copied });
         await copy.copyBatches();

@@ -5,13 +5,14 @@ import { serverAccounts, serverGroups } from '@/lib/protocols/dolphindb/accounts
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { partitionScheme } from '@/lib/protocols/dolphindb/partition-scheme';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
+import { indexesByTable } from '@/lib/protocols/dolphindb/table-backups';
 import type { ActionContext } from '@/lib/runs/action';
 import { MINUTE } from '@/lib/runs/steps';
 import type { ManifestDatabase, ManifestRight } from '@/lib/table-backups/restore-points/manifest';
 import type { NodeLink } from '@/lib/table-backups/restore-points/node-job';
 
 /** What a restore needs to know of a database besides its tables. */
-export type Definition = Pick<ManifestDatabase, 'scheme' | 'rights'>;
+export type Definition = Pick<ManifestDatabase, 'scheme' | 'rights' | 'indexes'>;
 
 async function rightsOn(session: DdbSession, wanted: Set<string>): Promise<ManifestRight[]> {
   const holders = [...(await serverAccounts(session)), ...(await serverGroups(session))];
@@ -31,10 +32,15 @@ export async function definitionOf(
 ): Promise<Definition> {
   if (tables.length === 0) return {};
   const scheme = await link.ask((session) => partitionScheme(session, database, { timeoutMs: MINUTE }));
+  const indexes = await link.ask((session) => indexesByTable(session, database, { timeoutMs: MINUTE }));
   const objects = new Set([database, ...tables.map((name) => `${database}/${name}`)]);
   const storage = storageOf(await resolveCluster(ctx.clusterId));
   try {
-    return { scheme, rights: await onStorageLeader(storage, (session) => rightsOn(session, objects)) };
+    return {
+      scheme,
+      indexes,
+      rights: await onStorageLeader(storage, (session) => rightsOn(session, objects)),
+    };
   } catch (error) {
     // The rows matter more than the permissions.
     if (!isDdbError(error)) throw error;
@@ -42,6 +48,6 @@ export async function definitionOf(
       en: `Deck could not read the permissions on ${database}, so the restore point does not list them. ${error.text.en}`,
       zh: `无法读取 ${database} 的权限，恢复点将不包含这些权限。${error.text.zh}`,
     });
-    return { scheme };
+    return { scheme, indexes };
   }
 }

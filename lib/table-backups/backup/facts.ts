@@ -2,6 +2,7 @@ import 'server-only';
 import { dataHoldersOf } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import type { Finding } from '@/lib/core/finding';
 import { placementsOf } from '@/lib/core/topology/replicas';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { db } from '@/lib/platform/db/client';
@@ -15,6 +16,8 @@ import {
   type TableSize,
   tableSizes,
 } from '@/lib/protocols/dolphindb/table-backups';
+import { sameHostTargets } from '@/lib/table-backups/restore-points/directories';
+import { directoryFindings } from '@/lib/table-backups/restore-points/identity';
 import { policyRoot } from '@/lib/table-backups/restore-points/layout';
 import type { DatabaseSummary } from '@/lib/table-backups/restore-points/manifest';
 import { missingFrom, selectedTables, userDatabases } from '@/lib/table-backups/restore-points/selection';
@@ -46,7 +49,9 @@ export interface BackupFacts {
   node?: NodeArgs | undefined;
   /** Absent if that node is down. */
   server?: ServerFacts | undefined;
-  disk?: (Disk & { holdsNode: boolean }) | undefined;
+  disk?: (Disk & { holdsNode: boolean; findings: Finding[] }) | undefined;
+  /** The policy has a target outside the cluster's hosts. */
+  isCopiedAway?: boolean;
   /** The newest restore point in the same location. */
   previous: DatabaseSummary[];
   /** The hosts that have restore points of the policy. */
@@ -127,13 +132,17 @@ async function serverFacts(
 async function diskFacts(
   cluster: ResolvedCluster,
   node: NodeArgs,
-  root: string,
+  policy: Policy,
 ): Promise<BackupFacts['disk']> {
   if (cluster.installations.some(({ hostId, watchedOnly }) => watchedOnly && hostId === node.hostId))
     return undefined;
   return withHost(node.hostId, async (conn) => {
-    const [disk, own] = await Promise.all([diskOf(conn, root), diskOf(conn, node.places?.data ?? node.dir)]);
-    return { ...disk, holdsNode: disk.device === own.device };
+    const [disk, own] = await Promise.all([
+      diskOf(conn, policyRoot(policy)),
+      diskOf(conn, node.places?.data ?? node.dir),
+    ]);
+    const findings = await directoryFindings(conn, { hostId: node.hostId, directory: policy.directory });
+    return { ...disk, findings, holdsNode: disk.device === own.device };
   });
 }
 
@@ -145,7 +154,7 @@ export async function gatherBackupFacts(cluster: ResolvedCluster, policyId: stri
   const [server, disk, points] = await Promise.all([
     serverFacts(cluster, node, policy),
     // The preflight check reports a host that cannot be reached.
-    diskFacts(cluster, node, root).catch(() => undefined),
+    diskFacts(cluster, node, policy).catch(() => undefined),
     pointsOf({ clusterId: cluster.id, policyId }),
   ]);
   const previous = points.find(
@@ -162,6 +171,8 @@ export async function gatherBackupFacts(cluster: ResolvedCluster, policyId: stri
     node,
     server,
     disk,
+    isCopiedAway:
+      !!policy.offsiteTargetId && !(await sameHostTargets(cluster.id)).includes(policy.offsiteTargetId),
     previous: previous?.databases ?? [],
     hostIds: hosts.map(({ id }) => id),
   };

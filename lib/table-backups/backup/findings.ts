@@ -78,7 +78,10 @@ function contentFindings({ databases, missing, unsupported, down }: ServerFacts)
   ].filter((each) => each !== false);
 }
 
-function diskFindings({ policy, node, disk, previous }: BackupFacts, server: ServerFacts): Finding[] {
+function diskFindings(
+  { policy, node, disk, previous, isCopiedAway }: BackupFacts,
+  server: ServerFacts,
+): Finding[] {
   if (!disk || !node) return [];
   const needed = neededBytes(estimate(server.databases, previous)) + disk.reserveBytes;
   const dir = policy.directory;
@@ -99,10 +102,10 @@ function diskFindings({ policy, node, disk, previous }: BackupFacts, server: Ser
     en: `${dir} is on the same disk as node ${node.alias}, so one disk failure can destroy both the node’s data and the backups. Use another disk or an off-site copy.`,
     zh: `${dir} 与节点 ${node.alias} 位于同一块磁盘，磁盘故障时节点数据和备份可能同时丢失。建议改用其他磁盘或配置异地副本。`,
   });
-  return disk.holdsNode && !policy.offsiteTargetId ? [shared] : [];
+  return disk.holdsNode && !isCopiedAway ? [shared] : [];
 }
 
-/** No finding asks for consent, because scheduled backups have no one to give it. */
+/** Only a changed directory asks for consent. A scheduled backup has no one to give it, and so does not start. */
 export function backupFindings(cluster: ResolvedCluster, facts: BackupFacts): Finding[] {
   const { policy, node, server } = facts;
   const alias = policy.nodeAlias;
@@ -133,6 +136,7 @@ export function backupFindings(cluster: ResolvedCluster, facts: BackupFacts): Fi
     ...versionFindings(server),
     ...contentFindings(server),
     ...tableFindings(server),
+    ...(facts.disk?.findings ?? []),
     ...diskFindings(facts, server),
     ...(obstacle ? [finding.info('TABLE-BACKUP-NO-SETTINGS', obstacle)] : []),
   ];

@@ -4,6 +4,7 @@ import type { Action } from '@/lib/runs/action';
 import { databaseFolder, workDir } from '@/lib/table-backups/restore-points/layout';
 import { mountFindings } from '@/lib/table-backups/restore-points/mounted';
 import { PrepareArgs, stagingDir } from './args';
+import { claimRoot } from './directory';
 import { onBackupHost } from './disk';
 
 function script(args: PrepareArgs): string {
@@ -30,6 +31,7 @@ export const prepareBackup: Action<PrepareArgs> = {
   needs: ({ root }) => [{ programs: ['find', 'xargs', 'awk', 'sha256sum'], writable: [root] }],
   preflight: (ctx, { node, root }) => mountFindings(ctx, node, root),
   async apply(ctx, args) {
+    await claimRoot(ctx, args);
     if (!(await onBackupHost(ctx, args, 'prepare the backup directory', script(args))).includes('no-links'))
       return;
     throw new AppError('TABLE-BACKUP-NO-LINKS', {

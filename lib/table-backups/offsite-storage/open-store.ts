@@ -1,5 +1,6 @@
 import 'server-only';
 import { randomBytes, randomUUID } from 'node:crypto';
+import { refusalOf } from '@/lib/core/errors';
 import { singleton } from '@/lib/core/singleton';
 import type { Text } from '@/lib/core/text';
 import { targetFor } from '@/lib/inventory/hosts/target';
@@ -8,6 +9,7 @@ import { db } from '@/lib/platform/db/client';
 import { connectHost } from '@/lib/protocols/ssh/connect';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { ActionContext } from '@/lib/runs/action';
+import { directoryFindings } from '@/lib/table-backups/restore-points/identity';
 import { EncryptedStore } from './encrypted-store';
 import { notVerified, unreachable } from './errors';
 import { HostStore } from './host-store';
@@ -31,22 +33,27 @@ function limitOf({ id, rateLimit }: Target): RateLimit {
   return limit;
 }
 
-/** Opens a target for the duration of `work`. */
+/** Opens a target for the duration of `work`. Throws BACKUP-DIRECTORY-CHANGED for an empty mount point, and if `unattended` also for another disk. */
 export async function withStore<T>(
   target: Target,
   {
     signal,
     connect,
     retryMs,
+    unattended,
     limit = limitOf(target),
-  }: Connector & { retryMs?: number[]; limit?: RateLimit },
+  }: Connector & { retryMs?: number[]; limit?: RateLimit; unattended?: boolean },
   work: Work<T>,
 ): Promise<T> {
   const { location } = target;
   const secret = encryptionSecretOf(target);
   const use = (raw: Store): Promise<T> => work(secret ? new EncryptedStore(raw, secret) : raw, raw);
-  if (location.kind === 'host')
-    return use(new HostStore(await connect(location.hostId), location.directory, signal, '077', limit));
+  if (location.kind === 'host') {
+    const conn = await connect(location.hostId);
+    const changed = await directoryFindings(conn, location, { signal, readOnly: !unattended });
+    if (changed.length > 0) throw refusalOf(changed);
+    return use(new HostStore(conn, location.directory, signal, '077', limit));
+  }
   const client = new S3Client(location, secretKeyFor(target, location), signal, retryMs, limit);
   try {
     return await use(new S3Store(client, location.prefix));
@@ -103,6 +110,19 @@ async function tryFiles(store: Store): Promise<Removal> {
   return store.remove(paths);
 }
 
+async function sameHostNotes({ location }: Target): Promise<Text[]> {
+  if (location.kind !== 'host') return [];
+  const clusters = await db().cluster.findMany({
+    where: { hosts: { some: { hostId: location.hostId } } },
+    select: { name: true },
+    orderBy: { name: 'asc' },
+  });
+  return clusters.map(({ name }) => ({
+    en: `${name} runs on this host, so its copies here do not count as off-site.`,
+    zh: `${name} 运行在该主机上，因此它存放于此的副本不算异地副本。`,
+  }));
+}
+
 /** Writes, lists, reads and deletes small files in a target that need not be saved yet. Returns warnings. Throws the error of the first step that fails. */
 export async function testTarget(input: TargetInput, actor: Actor): Promise<Text[]> {
   const target = await targetOf(input);
@@ -110,7 +130,10 @@ export async function testTarget(input: TargetInput, actor: Actor): Promise<Text
   try {
     const { refused, isVersioned } = await withStoreBriefly(target, 30_000, tryFiles);
     outcome = 'ok';
-    return removalNotes({ isProtected: refused.length > 0, isVersioned });
+    return [
+      ...removalNotes({ isProtected: refused.length > 0, isVersioned }),
+      ...(await sameHostNotes(target)),
+    ];
   } finally {
     await writeAudit(db(), actor, {
       action: 'offsite-target.test',

@@ -88,7 +88,7 @@ async function scrub(folder: Folder, now: Date, budget: Budget, signal: AbortSig
   const target = await targetById(folder.targetId);
   const reading = new Reading();
   const sources = await withConnector(signal, (connector) =>
-    withStore(target, connector, async (store) => {
+    withStore(target, { ...connector, unattended: true }, async (store) => {
       const pass = await recordingDamage(store, folder, reading, () =>
         readNext(store, folder, reading, now, budget),
       );

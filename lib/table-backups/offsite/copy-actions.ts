@@ -29,6 +29,7 @@ import type { Store } from '@/lib/table-backups/offsite-storage/store';
 import { targetById } from '@/lib/table-backups/offsite-storage/targets';
 import { uploadPoint } from '@/lib/table-backups/offsite-storage/upload';
 import { noticingDamage } from '@/lib/table-backups/restore-points/examine';
+import { claimDirectory, requireDirectory } from '@/lib/table-backups/restore-points/identity';
 import { PointId } from '@/lib/table-backups/restore-points/manifest';
 import { getPoint, pointsInUse, policiesOf } from '@/lib/table-backups/restore-points/store';
 import { auditStep, TargetArgs } from './shared';
@@ -62,6 +63,8 @@ export const uploadCopy: Action<z.infer<typeof UploadArgs>> = {
     const row = await getPoint(ctx.clusterId, pointId);
     const local = new HostStore(await ctx.connect(hostId), row.path, ctx.signal);
     const point = await noticingDamage(pointId, () => readLocalPoint(local, row.manifestSha256));
+    if (target.location.kind === 'host')
+      await claimDirectory(ctx, target.location, { writerId: targetId, umask: '077' });
     const folder = { targetId, policyId: point.manifest.policy.id };
     const reading = new Reading();
     const onProgress = (done: number, total: number): void => ctx.progress(done, total, 'bytes');
@@ -137,6 +140,7 @@ export const pruneTarget: Action<z.infer<typeof PruneArgs>> = {
     if (hold) return ctx.log(hold, 'err');
     const now = new Date();
     const target = await targetById(targetId, ctx.clusterId);
+    if (target.location.kind === 'host') await requireDirectory(ctx, target.location);
     const folder = { targetId, policyId };
     const onRemoved = ({ removed }: Pruned): Promise<void> =>
       db().$transaction(async (tx) => {

@@ -7,6 +7,7 @@ import { db } from '@/lib/platform/db/client';
 import { Prisma } from '@/lib/platform/db/generated/client';
 import { clusterStage } from '@/lib/runs/steps';
 import { type TargetName, targetById } from '@/lib/table-backups/offsite-storage/targets';
+import { reviewDirectory } from '@/lib/table-backups/restore-points/identity';
 import { getPoint, type Point } from '@/lib/table-backups/restore-points/store';
 import { pruneTarget, uploadCopy } from './copy-actions';
 import { inBackground, TRANSFER_MS, targetArgs } from './shared';
@@ -19,9 +20,10 @@ interface Facts {
   point: Point;
   target: TargetName;
   isCopied: boolean;
+  directory: Finding[];
 }
 
-function validate({ cluster, facts: { point, target, isCopied } }: Case<Input, Facts>): Finding[] {
+function validate({ cluster, facts: { point, target, isCopied, directory } }: Case<Input, Facts>): Finding[] {
   if (point.status !== 'verified' || !point.policyId)
     return [
       finding.error('OFFSITE-POINT', {
@@ -38,7 +40,11 @@ function validate({ cluster, facts: { point, target, isCopied } }: Case<Input, F
     en: 'This restore point is already in the off-site storage. Deck will check the files stored there and replace any that are damaged.',
     zh: '异地存储中已有该恢复点。Deck 将校验已存储的文件，并替换其中损坏的文件。',
   });
-  return [...(cluster.hosts.some(({ id }) => id === hostId) ? [near] : []), ...(isCopied ? [again] : [])];
+  return [
+    ...directory,
+    ...(cluster.hosts.some(({ id }) => id === hostId) ? [near] : []),
+    ...(isCopied ? [again] : []),
+  ];
 }
 
 /** Copies a restore point to an off-site target, or verifies and repairs the copy that is there. */
@@ -54,7 +60,8 @@ export const offsiteCopy: Operation<Input, Facts> = {
   async gatherFacts({ id: clusterId }, { pointId, targetId }) {
     const { id, name, location } = await targetById(targetId, clusterId);
     const isCopied = (await db().offsiteCopy.count({ where: { targetId, pointId } })) > 0;
-    return { point: await getPoint(clusterId, pointId), target: { id, name, location }, isCopied };
+    const directory = location.kind === 'host' ? await reviewDirectory(location) : [];
+    return { point: await getPoint(clusterId, pointId), target: { id, name, location }, isCopied, directory };
   },
   validate,
   plan({ facts: { point, isCopied, ...facts } }) {

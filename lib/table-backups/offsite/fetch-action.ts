@@ -22,6 +22,7 @@ import type { Store } from '@/lib/table-backups/offsite-storage/store';
 import { targetById } from '@/lib/table-backups/offsite-storage/targets';
 import { damageOf } from '@/lib/table-backups/restore-points/damaged-files';
 import { verifyFiles } from '@/lib/table-backups/restore-points/files';
+import { claimDirectory } from '@/lib/table-backups/restore-points/identity';
 import { pointDir, SETTINGS_FILE } from '@/lib/table-backups/restore-points/layout';
 import { damagedPoint, PointId } from '@/lib/table-backups/restore-points/manifest';
 import { nodeDirectoriesOn, refuseReservedLinks } from './fetch-directory';
@@ -103,6 +104,7 @@ export const downloadCopy: Action<Args> = {
       [incoming, path],
       await nodeDirectoriesOn(node.hostId),
     );
+    await claimDirectory(ctx, { hostId: node.hostId, directory: posix.dirname(root) });
     // An earlier attempt may have stopped after the rename but before recording it.
     await conn.exec(shell`[ ! -e ${path} ] || mv -T ${path} ${incoming}`, briefly(ctx));
     const local = new HostStore(conn, incoming, ctx.signal, '022');

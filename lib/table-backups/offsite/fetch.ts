@@ -13,6 +13,7 @@ import { evidenceOf, isLost } from '@/lib/table-backups/offsite-storage/damage';
 import { totalBytes } from '@/lib/table-backups/offsite-storage/store';
 import { type TargetName, targetById } from '@/lib/table-backups/offsite-storage/targets';
 import { conditionOf } from '@/lib/table-backups/restore-points/evidence';
+import { reviewDirectory } from '@/lib/table-backups/restore-points/identity';
 import { pointId } from '@/lib/table-backups/restore-points/layout';
 import type { DatabaseSummary } from '@/lib/table-backups/restore-points/manifest';
 import { downloadCopy } from './fetch-action';
@@ -37,6 +38,7 @@ interface Facts {
   target: TargetName;
   node: NodeArgs | undefined;
   directories: NodeDirectories[];
+  changed: Finding[];
 }
 
 const trimmed = (directory: string): string => directory.replace(/\/+$/, '');
@@ -104,7 +106,7 @@ export const offsiteFetch: Operation<z.infer<typeof Input>, Facts> = {
     en: `Fetch restore point ${copy.pointId} from ${target.name}`,
     zh: `从 ${target.name} 取回恢复点 ${copy.pointId}`,
   }),
-  async gatherFacts({ id: clusterId, installations }, { copyId, sourceClusterId, nodeAlias }) {
+  async gatherFacts({ id: clusterId, installations }, { copyId, sourceClusterId, nodeAlias, directory }) {
     const copy = await getCopy(copyId, sourceClusterId);
     const { id, name, location } = await targetById(copy.targetId, clusterId);
     const node = dataHoldersOf({ installations }).find(({ alias }) => alias === nodeAlias);
@@ -112,10 +114,11 @@ export const offsiteFetch: Operation<z.infer<typeof Input>, Facts> = {
       copy,
       target: { id, name, location },
       node,
+      changed: node ? await reviewDirectory({ hostId: node.hostId, directory }) : [],
       directories: node ? await nodeDirectoriesOn(node.hostId) : [],
     };
   },
-  validate({ input, facts: { node, copy, directories } }) {
+  validate({ input, facts: { node, copy, directories, changed } }) {
     if (!node)
       return [
         finding.error('OFFSITE-NODE', {
@@ -127,7 +130,7 @@ export const offsiteFetch: Operation<z.infer<typeof Input>, Facts> = {
       return [finding.error('OFFSITE-DIRECTORY', directoryRule)];
     const reserved = reservedDirectory(rootOf(input.directory), directories);
     if (reserved) return [reserved];
-    return selectionFindings(copy, input.databases);
+    return [...changed, ...selectionFindings(copy, input.databases)];
   },
   plan({ id, input, facts: { copy, target, node } }) {
     if (!node) return [];

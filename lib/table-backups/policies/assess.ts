@@ -1,3 +1,4 @@
+import { isFuture } from '@/lib/core/clock';
 import { isUsable } from '@/lib/table-backups/restore-points/retention';
 import { nextOccurrence } from '@/lib/table-backups/restore-points/schedule';
 import { selectedTables } from '@/lib/table-backups/restore-points/selection';
@@ -53,6 +54,8 @@ export interface ProtectionInput {
   points: (Backup & Pick<Point, 'status'>)[];
   /** The off-site copies in each policy's current target. */
   copies: Backup[];
+  /** The ids of the targets on the cluster's own hosts. */
+  sameHost: string[];
   now: number;
   drills: PassedDrill[];
 }
@@ -66,14 +69,25 @@ export function assess({
   policies,
   points,
   copies,
+  sameHost,
   drills,
   now,
 }: ProtectionInput): DatabaseProtection[] {
   const kept = points.filter(({ status }) => status !== 'deleting');
   // A fetched or found restore point may be of another cluster, whose tables only share their names.
   const own = kept.filter(({ policyId }) => policies.some(({ id }) => id === policyId));
-  const local = evidenceByTable(own, now);
-  const copied = evidenceByTable(copies, now);
+  const local = evidenceByTable(own, databases, now);
+  const targeted = policies.flatMap((policy) => {
+    if (!policy.enabled || !policy.offsiteTargetId) return [];
+    const of = (all: Backup[]) =>
+      evidenceByTable(
+        all.filter(({ policyId }) => policyId === policy.id),
+        databases,
+        now,
+      );
+    return { policy, isAway: !sameHost.includes(policy.offsiteTargetId), taken: of(own), copied: of(copies) };
+  });
+  const isPast = (at: number): boolean => !isFuture(at, now);
   const backups = kept.map((point) => ({
     policyId: point.policyId,
     at: point.takenAt.getTime(),
@@ -98,24 +112,32 @@ export function assess({
     const timesOf = (events: PassedDrill[], policy?: Policy) =>
       events
         .filter((event) => event.databases.includes(path) && (!policy || event.policyId === policy.id))
-        .map(({ at }) => at);
+        .map(({ at }) => at)
+        .filter(isPast);
     const dueAt = (events: PassedDrill[], schedule: 'cron' | 'drillCron') =>
       earliest(
         covering.flatMap((policy) =>
           nextAfter(
             policy[schedule],
             policy.timeZone,
-            Math.max(since, policy.scheduledSince.getTime(), ...timesOf(events, policy)),
+            latest([since, policy.scheduledSince.getTime(), ...timesOf(events, policy)].filter(isPast)) ??
+              now,
           ),
         ),
       );
     const of = (name: string) => local.get(`${path}/${name}`);
     const good = tables.flatMap((name) => of(name)?.good ?? []);
-    const offsite = covering
-      .flatMap(({ selection, offsiteTargetId }) =>
-        offsiteTargetId ? selectedTables(selection, database) : [],
-      )
-      .map((name) => offsiteCondition(copied.get(`${path}/${name}`), of(name)));
+    const copying = targeted.map((each) => ({
+      ...each,
+      names: new Set(selectedTables(each.policy.selection, database)),
+    }));
+    const offsite = tables.flatMap((name): OffsiteCondition[] => {
+      const all = copying.filter(({ names }) => names.has(name));
+      const away = all.filter(({ isAway }) => isAway);
+      if (all.length > 0 && away.length === 0) return ['same-host'];
+      const key = `${path}/${name}`;
+      return away.map(({ copied, taken }) => offsiteCondition(copied.get(key), taken.get(key)));
+    });
     return {
       path,
       exists: tables.length > 0,

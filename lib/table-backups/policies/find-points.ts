@@ -9,10 +9,13 @@ import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { columnsFrom } from '@/lib/table-backups/restore-points/columns';
-import { placeKey, placeOf } from '@/lib/table-backups/restore-points/examine';
+import { directoryOf, setIdentity } from '@/lib/table-backups/restore-points/directories';
+import { examineSoon, type Place, placeKey, placeOf } from '@/lib/table-backups/restore-points/examine';
 import { readWhole } from '@/lib/table-backups/restore-points/files';
+import { expectedIn } from '@/lib/table-backups/restore-points/identity';
 import { MANIFEST_FILE } from '@/lib/table-backups/restore-points/layout';
 import { PointId } from '@/lib/table-backups/restore-points/manifest';
+import { hasMoved, relink } from './moved-points';
 import { directoryProblem } from './policy-input';
 
 const options = { timeoutMs: 30_000 };
@@ -22,6 +25,8 @@ const BUDGET_MS = 60_000;
 export interface FoundPoints {
   added: number;
   known: number;
+  /** Those of the known ones that Deck now reads from here, each with the cluster that lists it. */
+  moved: { id: string; cluster: { id: string; name: string } }[];
   /** Directories whose manifest is damaged, or of a newer format. */
   unreadable: string[];
   /** Time ran out. Searching again continues with the rest. */
@@ -49,7 +54,7 @@ async function hostOf(
   return host ? { hostId, alias: host.name } : undefined;
 }
 
-/** Adds the restore points that are in a directory of a host and that Deck does not list. Throws RESTORE-POINT-SEARCH and SSH errors. */
+/** Adds the restore points that are in a directory of a host and that Deck does not list, and follows those that have moved there. Throws RESTORE-POINT-SEARCH and SSH errors. */
 export async function findPoints(input: Search, actor: Actor): Promise<FoundPoints> {
   const { clusterId, directory } = input;
   const cluster = await resolveCluster(clusterId);
@@ -64,16 +69,34 @@ export async function findPoints(input: Search, actor: Actor): Promise<FoundPoin
   return withHost(node.hostId, async (conn) => {
     const search = shell`find -H ${directory} -maxdepth 4 -type f -path ${`*/points/*/${MANIFEST_FILE}`} 2>/dev/null | sort -r`;
     const paths = linesOf((await conn.exec(search, options)).stdout).map((file) => posix.dirname(file));
-    const found: FoundPoints = { added: 0, known: 0, unreadable: [], more: false };
+    const found: FoundPoints = { added: 0, known: 0, moved: [], unreadable: [], more: false };
+    const deadHosts = new Set<string>();
+    const places = new Map<string, Place>();
     for (const path of paths) {
       const id = posix.basename(path);
       if (!PointId.safeParse(id).success || !path.endsWith(`/points/${id}`)) continue;
-      if ((await db().restorePoint.count({ where: { id } })) > 0) {
+      const here = { hostId: node.hostId, path };
+      const known = await db().restorePoint.findUnique({ where: { id } });
+      if (known?.hostId === node.hostId && posix.normalize(known.path) === posix.normalize(path)) {
         found.known++;
         continue;
       }
-      if (performance.now() - began > BUDGET_MS) return { ...found, more: true };
+      found.more = performance.now() - began > BUDGET_MS;
+      if (found.more) break;
       try {
+        // An identity from an earlier use of this path says nothing about the disk that is there now.
+        if (!(await expectedIn(directoryOf(here)))) await setIdentity(directoryOf(here), undefined);
+        if (known) {
+          if (await hasMoved(conn, path, known, deadHosts)) {
+            const holder = await hostOf(await resolveCluster(known.clusterId), { ...input, ...here });
+            const to = { ...here, nodeAlias: (holder ?? node).alias };
+            found.moved.push({ id, cluster: await relink(known, to, actor) });
+            const place = placeOf({ ...known, ...to });
+            places.set(placeKey(place), place);
+          }
+          found.known++;
+          continue;
+        }
         const columns = columnsFrom(
           (await readWhole(conn, `${path}/${MANIFEST_FILE}`, options)).toString('utf8'),
         );
@@ -102,6 +125,7 @@ export async function findPoints(input: Search, actor: Actor): Promise<FoundPoin
         found.unreadable.push(path);
       }
     }
+    await Promise.all([...places.values()].map((place) => examineSoon(place)));
     return found;
   });
 }

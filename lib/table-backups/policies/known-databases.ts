@@ -1,14 +1,24 @@
 import 'server-only';
 import { dataHoldersOf } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { isFuture } from '@/lib/core/clock';
+import { groupBy } from '@/lib/core/group-by';
 import { db } from '@/lib/platform/db/client';
 import { type DatabaseEntry, treeWithoutSystemTables } from '@/lib/protocols/dolphindb/database-tree';
+import { isDdbError } from '@/lib/protocols/dolphindb/errors';
+import type { DdbSession } from '@/lib/protocols/dolphindb/session';
+import { indexesByTable } from '@/lib/protocols/dolphindb/table-backups';
 import { json } from '@/lib/runs/store';
 import { ifRunning } from '@/lib/table-backups/backup/inventory';
-import { userDatabases } from '@/lib/table-backups/restore-points/selection';
+import { selectedTables, userDatabases } from '@/lib/table-backups/restore-points/selection';
+import { type Point, type Policy, policiesOf } from '@/lib/table-backups/restore-points/store';
 
 /** `since` is when Deck first saw the database, in ms since 1970. */
-export type KnownDatabase = DatabaseEntry & { since: number };
+export type KnownDatabase = DatabaseEntry & {
+  since: number;
+  /** The tables' physical indexes. Read only for databases that a policy selects. */
+  indexes?: Record<string, string> | undefined;
+};
 
 export async function knownDatabases(
   clusterId: string,
@@ -19,18 +29,56 @@ export async function knownDatabases(
     : undefined;
 }
 
+/** Adds what each policy's newest backup has seen since the list was read. `points` are newest first. */
+export function withBackedUp(
+  known: Awaited<ReturnType<typeof knownDatabases>>,
+  points: Point[],
+  now: number,
+): KnownDatabase[] {
+  const all = new Map(known?.databases.map((each) => [each.path, each]));
+  const later = points.filter(
+    ({ policyId, takenAt }) => policyId && (!known || takenAt > known.checkedAt) && !isFuture(takenAt, now),
+  );
+  const newest = [...groupBy(later, ({ policyId }) => policyId).values()].flatMap((own) => own.slice(0, 1));
+  for (const { databases, takenAt } of newest.reverse())
+    for (const { path, tables, indexes } of databases) {
+      const before = all.get(path);
+      all.set(path, {
+        path,
+        tables: [...new Set([...(before?.tables ?? []), ...tables.map(({ name }) => name)])].sort(),
+        since: before?.since ?? takenAt.getTime(),
+        indexes,
+      });
+    }
+  return [...all.values()];
+}
+
+async function listOn(session: DdbSession, policies: Policy[]): Promise<Omit<KnownDatabase, 'since'>[]> {
+  const databases: Omit<KnownDatabase, 'since'>[] = userDatabases(await treeWithoutSystemTables(session));
+  for (const database of databases) {
+    if (!policies.some(({ selection }) => selectedTables(selection, database).length > 0)) continue;
+    database.indexes = await indexesByTable(session, database.path, {}).catch((error: unknown) => {
+      // One database that cannot be opened must not hide the others.
+      if (!isDdbError(error, 'DDB-ERROR', 'DDB-NO-PRIVILEGE', 'DDB-UNKNOWN-FUNCTION')) throw error;
+      return undefined;
+    });
+  }
+  return databases;
+}
+
 /** Lists the cluster's databases and stores the list. Returns false if no data node responds. Throws sign-in errors. */
 export async function refreshDatabases(clusterId: string): Promise<boolean> {
+  const policies = await policiesOf(clusterId);
   for (const node of dataHoldersOf(await resolveCluster(clusterId))) {
-    const tree = await ifRunning(clusterId, node, (session) => treeWithoutSystemTables(session));
+    const tree = await ifRunning(clusterId, node, (session) => listOn(session, policies));
     if (!tree) continue;
     const checkedAt = new Date();
     const known = new Map(
       (await knownDatabases(clusterId))?.databases.map(({ path, since }) => [path, since]),
     );
-    const databases = userDatabases(tree).map((entry) => ({
+    const databases = tree.map((entry) => ({
       ...entry,
-      since: known.get(entry.path) ?? checkedAt.getTime(),
+      since: Math.min(known.get(entry.path) ?? Number.POSITIVE_INFINITY, checkedAt.getTime()),
     }));
     const data = { databases: json(databases), checkedAt };
     await db().knownDatabases.upsert({ where: { clusterId }, create: { clusterId, ...data }, update: data });

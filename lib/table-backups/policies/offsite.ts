@@ -7,6 +7,7 @@ import { db } from '@/lib/platform/db/client';
 import { activeStatuses } from '@/lib/runs/transitions';
 import { offsiteCopy } from '@/lib/table-backups/offsite/copy';
 import { evidenceOf } from '@/lib/table-backups/offsite-storage/damage';
+import { isGone, sameHostTargets, troubledTargets } from '@/lib/table-backups/restore-points/directories';
 import { type Condition, conditionOf } from '@/lib/table-backups/restore-points/evidence';
 import { startScheduled } from './start';
 import { runTask, type Task } from './task';
@@ -20,6 +21,8 @@ export interface OffsiteState {
   policyId: string;
   policyName: string;
   targetId: string;
+  /** The target is on one of the cluster's hosts, so it is not off site. */
+  isSameHost?: boolean;
   /** The newest verified restore point, if the target does not have it. */
   pendingPointId?: string;
   /** When the oldest restore point that is newer than every copy was taken. */
@@ -61,6 +64,7 @@ export async function offsiteStates(clusterId?: string): Promise<OffsiteState[]>
     orderBy: [{ clusterId: 'asc' }, { name: 'asc' }],
   });
   const states: OffsiteState[] = [];
+  const troubled = policies.length > 0 ? await troubledTargets() : undefined;
   for (const { id: policyId, name, offsiteTargetId, cluster } of policies) {
     const targetId = offsiteTargetId ?? '';
     const copy = await db().offsiteCopy.findFirst({
@@ -80,10 +84,13 @@ export async function offsiteStates(clusterId?: string): Promise<OffsiteState[]>
       policyId,
       policyName: name,
       targetId,
+      isSameHost: (await sameHostTargets(cluster.id)).includes(targetId),
       pendingPointId: pointId,
       behindSince: newer.at(-1)?.takenAt.getTime(),
       copiedUpTo: copy?.takenAt.getTime(),
-      ...(copy && { condition: conditionOf(evidenceOf(copy), Date.now()) }),
+      ...(copy && {
+        condition: isGone(troubled?.get(targetId)) ? 'damaged' : conditionOf(evidenceOf(copy), Date.now()),
+      }),
       attempt: pointId ? await attemptOf({ policyId, targetId, pointId }) : undefined,
     });
   }

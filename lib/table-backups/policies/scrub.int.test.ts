@@ -2,10 +2,10 @@
 import { spawnSync } from 'node:child_process';
 import { linkSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { dataPath } from '@/lib/core/env';
 import { db } from '@/lib/platform/db/client';
-import { noticingDamage, reportDamage } from '@/lib/table-backups/restore-points/examine';
+import { examineSoon, noticingDamage, reportDamage } from '@/lib/table-backups/restore-points/examine';
 import { databaseFolder } from '@/lib/table-backups/restore-points/layout';
 import { damagedPoint } from '@/lib/table-backups/restore-points/manifest';
 import { pointsOf } from '@/lib/table-backups/restore-points/store';
@@ -37,6 +37,7 @@ let root: string;
 let now: number;
 
 withDatabase();
+afterEach(() => vi.useRealTimers());
 beforeEach(async () => {
   await db().cluster.deleteMany();
   clusterId = await newCluster();
@@ -89,6 +90,7 @@ const states = async () =>
 
 function scrubAfter(days: number) {
   now += days * DAY;
+  vi.useFakeTimers({ toFake: ['Date'], now });
   return scrubRestorePoints(new Date(now));
 }
 
@@ -116,6 +118,28 @@ test('damage that a restore sees in one restore point marks the others at once',
   const read = () => Promise.reject(damagedPoint(`${SHARED}: FAILED\nsha256sum: WARNING: 1 did NOT match`));
   await expect(noticingDamage(first.pointId, read)).rejects.toThrow('RESTORE-POINT-DAMAGED');
   expect(await states()).toEqual([[A], [A], 'verified']);
+});
+
+test('repairing the known bad file does not end the mark while another file is bad', async () => {
+  const [first] = await threePoints();
+  await scrubAfter(0);
+  writeFileSync(`${first.dir}/${SHARED}`, 'pr1ces');
+  writeFileSync(`${first.dir}/${OTHER}`, '0ne');
+  await reportDamage(first.pointId, { seen: '', files: [OTHER] });
+  writeFileSync(`${first.dir}/${OTHER}`, 'one');
+  await examineSoon({ clusterId, hostId: clusterId, dir: `${root}/points` });
+  expect(await states()).toEqual([[A], [A], 'verified']);
+});
+
+test('a scrub under a clock that ran ahead is repeated once the clock is right', async () => {
+  await threePoints();
+  await scrubAfter(400);
+  await scrubAfter(-400);
+  expect((await pointsOf({ clusterId })).map(({ checkedAt }) => checkedAt.getTime())).toEqual([
+    now,
+    now,
+    now,
+  ]);
 });
 
 test('matching hashes do not end damage that DolphinDB found', async () => {

@@ -1,4 +1,5 @@
 import 'server-only';
+import { isFuture } from '@/lib/core/clock';
 import { groupBy } from '@/lib/core/group-by';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
@@ -48,9 +49,13 @@ const isDue = (points: Point[], lastAt: number, now: number): boolean =>
 
 async function scrub(place: Place, points: Point[], now: Date): Promise<void> {
   const where = { place: placeKey(place) };
-  const cursor = await db().scrubCursor.findUnique({ where });
-  const lastAt = cursor?.lastAt.getTime() ?? Math.min(...points.map(({ checkedAt }) => checkedAt.getTime()));
-  const hasNewDamage = points.some(({ damage }) => damage && damage.at > lastAt);
+  const stored = await db().scrubCursor.findUnique({ where });
+  // A date from a clock that ran ahead proves nothing, so the pass starts again.
+  const credible = (at: Date): number =>
+    isFuture(at, Math.max(now.getTime(), Date.now())) ? 0 : at.getTime();
+  const cursor = stored && credible(stored.lastAt) && credible(stored.passStartedAt) ? stored : null;
+  const lastAt = cursor?.lastAt.getTime() ?? Math.min(...points.map(({ checkedAt }) => credible(checkedAt)));
+  const hasNewDamage = points.some(({ damage }) => damage && credible(new Date(damage.at)) > lastAt);
   const isScheduled = isDue(points, lastAt, now.getTime());
   if (!isScheduled && !hasNewDamage) return;
   if ((await isBusy(place.clusterId)) || (await isFrozen(place.clusterId))) return;
@@ -69,7 +74,9 @@ async function scrub(place: Place, points: Point[], now: Date): Promise<void> {
   const after = unusable.size === points.length ? range.after : isWhole ? '' : range.until;
   const data = { after, passStartedAt, lastAt: new Date(Math.max(now.getTime(), Date.now())) };
   await db().scrubCursor.upsert({ where, create: { ...where, ...data }, update: data });
-  const read = points.filter(({ id, checkedAt }) => !unusable.has(id) && checkedAt < passStartedAt);
+  const read = points.filter(
+    ({ id, checkedAt }) => !unusable.has(id) && credible(checkedAt) < passStartedAt.getTime(),
+  );
   if (isWhole)
     await db().restorePoint.updateMany({
       where: { id: { in: read.map(({ id }) => id) } },
@@ -90,7 +97,7 @@ export async function scrubRestorePoints(now = new Date()): Promise<void> {
   for (const { clusterId } of clusters) {
     const kept = (await pointsOf({ clusterId })).filter(({ status }) => status !== 'deleting');
     for (const [key, points] of groupBy(kept, (point) => placeKey(placeOf(point)))) {
-      if (now.getTime() - (failedAt.get(key) ?? 0) < RETRY_MS) continue;
+      if (Math.abs(now.getTime() - (failedAt.get(key) ?? 0)) < RETRY_MS) continue;
       const place = placeOf(points[0] as Point);
       const isKnown = (await db().host.count({ where: { id: place.hostId } })) > 0;
       await (isKnown ? scrub(place, points, now) : markUnreachable(points)).catch((err: unknown) => {

@@ -20,9 +20,9 @@ beforeEach(async () => {
   await db().knownDatabases.create({ data: { clusterId, databases, checkedAt: new Date(now) } });
 });
 
-async function policy(): Promise<string> {
+async function policy(change = {}): Promise<string> {
   const data = {
-    ...policyInput(),
+    ...policyInput(change),
     timeZone: 'UTC',
     clusterId,
     createdBy: 'anna',
@@ -130,4 +130,52 @@ test('a policy lists what it selects but the cluster lacks, once the databases a
   expect(await missing()).toEqual(['dfs://a/u', 'dfs://typo']);
   await db().knownDatabases.deleteMany();
   expect(await missing()).toBeUndefined();
+});
+
+test('a backup that is dated in the future is no evidence, and delays no overdue backup', async () => {
+  const policyId = await policy({ cron: '0 2 * * *' });
+  now += 9000 * HOUR;
+  await point(policyId, ['dfs://a', 'dfs://b']);
+  now -= 9000 * HOUR;
+  expect(await verdicts()).toEqual(['not-backed-up', 'not-backed-up']);
+  now += 9 * HOUR;
+  expect(await verdicts()).toEqual(['overdue', 'overdue']);
+});
+
+test('a database that is newer than the list is dropped only if a later list lacks it', async () => {
+  now += HOUR;
+  await point(await policy(), ['dfs://new']);
+  expect((await verdicts())[2]).toBe('backed-up');
+  await db().knownDatabases.updateMany({ data: { checkedAt: new Date(now + 1) } });
+  expect((await verdicts())[2]).toBe('dropped');
+});
+
+test('each policy is judged against its own target, and the cluster’s own host is not off site', async () => {
+  const credential = { create: { name: 'own', username: 'root', kind: 'password' } };
+  await db().host.create({ data: { id: 'own', name: 'own', address: 'own', credential } });
+  await db().clusterHost.create({ data: { clusterId, hostId: 'own', position: 0 } });
+  const offsite = async () => (await protectionOf(clusterId, now)).databases[0]?.offsite;
+  const backUp = async (name: string, isCopied: boolean) => {
+    now += HOUR;
+    const location = { kind: 'host', hostId: name, directory: '/vault' };
+    await db().offsiteTarget.create({ data: { id: name, name, location } });
+    const policyId = await policy({ name, offsiteTargetId: name });
+    const { id: pointId, takenAt, databases } = await point(policyId, ['dfs://a']);
+    const names = {
+      policyName: '',
+      sourceClusterId: '',
+      sourceName: '',
+      serverVersion: '',
+      manifestSha256: '',
+    };
+    const copy = { ...names, targetId: name, policyId, pointId, takenAt, hasSettings: false, sizeBytes: 1 };
+    if (isCopied) await db().offsiteCopy.create({ data: { ...copy, databases, checkedAt: takenAt } });
+    return offsite();
+  };
+  expect([await backUp('own', true), (await verdicts())[0]]).toEqual(['same-host', 'offsite-behind']);
+  expect(await backUp('far', true)).toBe('verified');
+  now += HOUR;
+  await point(await policy({ name: 'local' }), ['dfs://a']);
+  expect(await offsite()).toBe('verified');
+  expect([await backUp('broken', false), await backUp('sound', true)]).toEqual(['missing', 'missing']);
 });

@@ -8,13 +8,21 @@ import type { Run } from '@/lib/platform/db/generated/client';
 import { isHeld } from '@/lib/platform/settings/restore-hold';
 import { activeStatuses } from '@/lib/runs/transitions';
 import type { RunError, RunStatus } from '@/lib/runs/view';
+import {
+  directoryOf,
+  isGone,
+  sameHostTargets,
+  type Trouble,
+  troubledTargets,
+  troublesOf,
+} from '@/lib/table-backups/restore-points/directories';
 import type { Damage } from '@/lib/table-backups/restore-points/evidence';
 import type { DatabaseSummary } from '@/lib/table-backups/restore-points/manifest';
 import { missingFrom, selectedTables } from '@/lib/table-backups/restore-points/selection';
 import { type Point, type Policy, pointsOf, policiesOf } from '@/lib/table-backups/restore-points/store';
 import { assess, type DatabaseProtection, GRACE_HOURS, type PassedDrill } from './assess';
 import { decidingDrill } from './failed-drill';
-import { type KnownDatabase, knownDatabases } from './known-databases';
+import { type KnownDatabase, knownDatabases, withBackedUp } from './known-databases';
 import { obstaclesOf } from './obstacles';
 import { willResume } from './resume';
 import type { Backup } from './tables';
@@ -43,8 +51,10 @@ export interface PolicyState {
 export interface Protection {
   databases: (DatabaseProtection & { verdict: Verdict })[];
   points: Point[];
-  copies: (Backup & { pointId: string })[];
+  copies: (Backup & { pointId: string; targetId: string })[];
   policies: PolicyState[];
+  /** The directories of those restore points and copies that are not in order. */
+  directories?: Trouble[];
   /** Why the rehearsal does not vouch for these backups. */
   rehearsal?: ReturnType<typeof rehearsalProblem>;
   /** The cluster has a policy or a restore point. Only then does Deck alert on unprotected databases. */
@@ -125,11 +135,22 @@ export async function protectionOf(clusterId: string, now = Date.now()): Promise
   const [copies, obstacles, grace] = inUse
     ? await Promise.all([copiesOf(policies), obstaclesOf(clusterId, policies, points), graceHours(clusterId)])
     : [[], new Map<string, Text>(), GRACE_HOURS];
+  const targets = copies.length > 0 ? await troubledTargets() : new Map<string, Trouble>();
+  const directories = await troublesOf([
+    ...points.filter(({ status }) => status !== 'deleting').map(directoryOf),
+    ...copies.flatMap(({ targetId }) => targets.get(targetId) ?? []),
+  ]);
+  for (const copy of copies)
+    if (isGone(targets.get(copy.targetId))) copy.damage = { at: now, files: [], databases: null, seen: '' };
+  const sameHost = policies.some(({ offsiteTargetId }) => offsiteTargetId)
+    ? await sameHostTargets(clusterId)
+    : [];
+  const listed = withBackedUp(known, points, now);
   const states = await Promise.all(
     policies.map(async (policy) => ({
-      ...(await policyState(policy, known?.databases ?? [], now)),
+      ...(await policyState(policy, listed, now)),
       obstacle: obstacles.get(policy.id),
-      missing: known && missingFrom(policy.selection, known.databases),
+      missing: known && missingFrom(policy.selection, listed),
     })),
   );
   const names = (has: (state: PolicyState) => unknown) => states.filter(has).map(({ policy }) => policy.name);
@@ -140,12 +161,13 @@ export async function protectionOf(clusterId: string, now = Date.now()): Promise
     backupFailed: names(({ backup }) => backup?.state === 'failed'),
     drillFailed: names(({ drill }) => drill?.state === 'failed'),
   };
-  const databases = assess({ databases: known?.databases ?? [], policies, points, copies, drills, now });
+  const databases = assess({ databases: listed, policies, points, copies, sameHost, drills, now });
   return {
     databases: databases.map((each) => ({ ...each, verdict: verdictOf(each, problems, grace, now) })),
     points,
     copies,
     policies: states,
+    directories,
     rehearsal,
     inUse,
     checkedAt: known?.checkedAt.getTime(),

@@ -1,5 +1,7 @@
+import { isFuture } from '@/lib/core/clock';
 import { type Condition, conditionOf, type Damage } from '@/lib/table-backups/restore-points/evidence';
 import type { DatabaseSummary } from '@/lib/table-backups/restore-points/manifest';
+import type { KnownDatabase } from './known-databases';
 
 /** A restore point or an off-site copy. */
 export interface Backup {
@@ -23,14 +25,27 @@ export interface TableEvidence {
   since: string | undefined;
 }
 
-/** Returns the evidence by `DATABASE/TABLE`. */
-export function evidenceByTable(backups: Backup[], now: number): Map<string, TableEvidence> {
+/** Returns the evidence by `DATABASE/TABLE`. A backup of an earlier table with the same name is none, and neither is one dated in the future. */
+export function evidenceByTable(
+  backups: Backup[],
+  live: KnownDatabase[],
+  now: number,
+): Map<string, TableEvidence> {
+  const liveIndexes = new Map(live.map(({ path, indexes }) => [path, indexes]));
   const found = new Map<string, TableEvidence>();
+  const replaced = new Set<string>();
   for (const backup of backups.toSorted((a, b) => b.takenAt.getTime() - a.takenAt.getTime())) {
-    const checkedAt = backup.checkedAt?.getTime();
-    for (const { path, tables } of backup.databases) {
+    if (isFuture(backup.takenAt, now)) continue;
+    const checkedAt =
+      backup.checkedAt && !isFuture(backup.checkedAt, now) ? backup.checkedAt.getTime() : undefined;
+    for (const { path, tables, indexes } of backup.databases) {
       const condition = conditionOf({ checkedAt, damage: backup.damage }, now, path);
       for (const { name, since } of tables) {
+        const saved = indexes?.[name];
+        const current = liveIndexes.get(path)?.[name];
+        if (saved && current && saved !== current) replaced.add(`${path}/${name}`);
+        // Backups that record no index are older still.
+        if (replaced.has(`${path}/${name}`) && saved !== current) continue;
         const table = found.get(`${path}/${name}`) ?? { newest: condition, drilled: false, since };
         found.set(`${path}/${name}`, table);
         if (condition === 'damaged' || since !== table.since) continue;
@@ -43,7 +58,7 @@ export function evidenceByTable(backups: Backup[], now: number): Map<string, Tab
 }
 
 /** From worst to best. */
-export const OFFSITE_STATES = ['damaged', 'missing', 'behind', 'expired', 'verified'] as const;
+export const OFFSITE_STATES = ['damaged', 'same-host', 'missing', 'behind', 'expired', 'verified'] as const;
 export type OffsiteCondition = (typeof OFFSITE_STATES)[number];
 
 /** Compares a table's off-site copies with its restore points. */

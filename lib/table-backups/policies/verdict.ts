@@ -55,7 +55,7 @@ export function verdictOf(
     'not-backed-up': database.notBackedUp.length > 0,
     uncovered: database.uncovered.length > 0,
     expired: database.expired,
-    'offsite-behind': offsite === 'missing' || offsite === 'behind',
+    'offsite-behind': offsite === 'missing' || offsite === 'behind' || offsite === 'same-host',
     'offsite-expired': offsite === 'expired',
     'drill-overdue': isOverdue(database.drillDueAt, graceHours.drill, now),
     'backed-up': !database.tested,

@@ -1,7 +1,7 @@
 import 'server-only';
 import { posix } from 'node:path';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
-import { isAppError } from '@/lib/core/errors';
+import { AppError, isAppError } from '@/lib/core/errors';
 import { singleton } from '@/lib/core/singleton';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { db } from '@/lib/platform/db/client';
@@ -12,7 +12,7 @@ import type { ConnectOptions, HostConnection } from '@/lib/protocols/ssh/types';
 import { json } from '@/lib/runs/store';
 import { damageOf } from './damaged-files';
 import type { Damage } from './evidence';
-import { type Inspection, inspectFiles, type Reading } from './inspect-files';
+import { ABSENT, type Inspection, inspectFiles, type Reading } from './inspect-files';
 import { databaseFolder } from './layout';
 import { type Point, pointsOf } from './store';
 
@@ -64,20 +64,57 @@ function suspects({ damage, databases }: Point): string[] {
   return isComplete ? damage.files : [...folders, 'settings.bin'];
 }
 
+/** Returns whether the restore point was not on its disk when Deck last looked. */
+export const isAbsent = (damage: Damage | null | undefined): boolean =>
+  damage?.seen.endsWith(ABSENT) ?? false;
+
 function damageFrom(point: Point, { bad, unusable }: Inspection): Damage | undefined {
   const { id, databases, damage: earlier } = point;
   const why = unusable.get(id);
   const files = bad.get(id);
   if (why !== undefined) return damageOf(databases, { seen: why }, earlier);
-  if (!files) return earlier?.lasting ? earlier : undefined;
+  if (!files && !earlier?.lasting) return undefined;
+  if (!files) return earlier && isAbsent(earlier) ? { ...earlier, seen: 'checkBackup' } : earlier;
   const seen = files.slice(0, 10).map((file) => `${file}: FAILED`);
   const found = damageOf(databases, { files, seen: seen.join('\n') }, earlier?.lasting ? earlier : null);
   return { ...found, at: earlier?.at ?? found.at };
 }
 
+/** What has damaged one file may have damaged others. A disk that was only away keeps its earlier verification. */
+function needsWholeReading({ damage: before, databases }: Point, after: Damage | undefined): boolean {
+  if (!before || (isAbsent(before) && before.files.length === 0)) return false;
+  const hit = (damage: Damage): string[] => damage.databases ?? databases.map(({ path }) => path);
+  return !after || hit(before).some((path) => !hit(after).includes(path));
+}
+
+/** `unread` are the restore points that look better now, but keep their mark until all their files are read. */
+async function examineOnce(
+  conn: Pick<HostConnection, 'exec'>,
+  place: Place,
+  reading: Reading,
+  options: ConnectOptions,
+): Promise<{ found: Inspection; unread: string[] }> {
+  const points = await pointsAt(place);
+  const names = [...new Set([...(reading.names ?? []), ...points.flatMap(suspects)])];
+  const found = await inspectFiles(conn, place.dir, points, { ...reading, names }, options);
+  const now = new Map((await pointsAt(place)).map(({ id, damage }) => [id, JSON.stringify(damage)]));
+  const { range, pointId, pointIds = [pointId] } = reading;
+  const unread: string[] = [];
+  for (const point of points) {
+    const damage = damageFrom(point, found);
+    const before = JSON.stringify(point.damage);
+    // Damage that was reported during the reading is newer evidence. It gets its own examination.
+    if (now.get(point.id) !== before || JSON.stringify(damage) === before) continue;
+    const isRead = pointIds.includes(point.id) || (range?.after === '' && range.until === 'ffff');
+    if (!isRead && needsWholeReading(point, damage)) unread.push(point.id);
+    else await setDamage(point.id, damage);
+  }
+  return { found, unread };
+}
+
 /**
- * Checks every restore point of a place and records what is damaged now. Files that were bad are always read again,
- * so damage ends only on evidence. Throws SSH errors.
+ * Checks every restore point of a place and records what is damaged now. Damage ends only when the whole restore
+ * point has been read. Throws SSH errors.
  */
 export async function examine(
   conn: Pick<HostConnection, 'exec' | 'address'>,
@@ -86,17 +123,19 @@ export async function examine(
   options: ConnectOptions,
 ): Promise<Inspection> {
   const work = singleton('examine-turns', keyedMutex)(placeKey(place), async () => {
-    const points = await pointsAt(place);
-    const names = [...new Set([...(reading.names ?? []), ...points.flatMap(suspects)])];
-    const found = await inspectFiles(conn, place.dir, points, { ...reading, names }, options);
-    const now = new Map((await pointsAt(place)).map(({ id, damage }) => [id, JSON.stringify(damage)]));
-    for (const point of points) {
-      const damage = damageFrom(point, found);
-      const before = JSON.stringify(point.damage);
-      // Damage that was reported during the reading is newer evidence. It gets its own examination.
-      if (now.get(point.id) === before && JSON.stringify(damage) !== before)
-        await setDamage(point.id, damage);
-    }
+    let { found, unread } = await examineOnce(conn, place, reading, options);
+    if (unread.length === 0) return found;
+    const again = async (pointIds: string[]): Promise<void> => {
+      const next = (await examineOnce(conn, place, { pointIds, repair: reading.repair }, options)).found;
+      found = {
+        ...next,
+        readBytes: found.readBytes + next.readBytes,
+        repaired: found.repaired + next.repaired,
+      };
+    };
+    await again(unread);
+    // Marks the other restore points that share the bad files.
+    if (unread.some((id) => found.bad.has(id))) await again([]);
     return found;
   });
   // The deadline includes the wait for a scrub of the same place.
@@ -108,14 +147,22 @@ export async function examine(
     : timedOut(conn.address, label, options.timeoutMs);
 }
 
-/** Has the other restore points of a place checked for files that were seen to be bad. A failure is left to the scrub. */
-export async function examineSoon(place: Place, names: string[] = []): Promise<void> {
-  const work = withHost(place.hostId, (conn) => examine(conn, place, { names }, { timeoutMs: EXAMINE_MS }));
-  await within(
-    work.catch(() => {}),
-    WAIT_MS,
+/** Examines a place over a connection of its own. A failure is left to the scrub. */
+export async function examineAlone(place: Place, names: string[] = []): Promise<void> {
+  await withHost(place.hostId, (conn) => examine(conn, place, { names }, { timeoutMs: EXAMINE_MS })).catch(
+    () => {},
   );
 }
+
+/** Has the other restore points of a place checked for files that were seen to be bad. */
+export async function examineSoon(place: Place, names: string[] = []): Promise<void> {
+  await within(examineAlone(place, names), WAIT_MS);
+}
+
+const findElsewhere = {
+  en: 'Check that the host is running and that Deck can reach it. If it is lost, attach its backup disk to another host and search that host for restore points, or fetch an off-site copy.',
+  zh: '请确认主机正在运行且 Deck 可以访问。若主机已损毁，请将其备份磁盘挂载到另一台主机并在该主机上查找恢复点，或取回异地副本。',
+};
 
 /** Records damage that was seen in one restore point, and marks the others that share the files. */
 export async function reportDamage(id: string, report: Parameters<typeof damageOf>[1]): Promise<void> {
@@ -131,6 +178,8 @@ export async function noticingDamage<T>(id: string, work: () => Promise<T>): Pro
   try {
     return await work();
   } catch (error) {
+    if (isAppError(error) && error.code === 'SSH-UNREACHABLE')
+      throw new AppError(error.code, { ...error.text, ...error.detail, remedy: findElsewhere });
     if (!isAppError(error) || error.code !== 'RESTORE-POINT-DAMAGED') throw error;
     const seen = error.detail.seen ?? '';
     const named = [...seen.matchAll(/^(settings\.bin|data\/.+?): /gm)].map(([, path = '']) => path);

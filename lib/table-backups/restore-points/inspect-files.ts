@@ -5,6 +5,9 @@ import { FILE_LIST, MANIFEST_FILE, SPARE_DIR } from './layout';
 /** Beyond this many bad files in one restore point, only their database folders are named. */
 const NAMED_FILES = 100;
 
+/** The end of the reason for a restore point that is not there at all. */
+export const ABSENT = `${MANIFEST_FILE}: not found`;
+
 /** Which files to read. All others are only checked for presence and size. */
 export interface Reading {
   /** Files whose SHA-256 starts with four digits that come after `after`, up to and including `until`. */
@@ -13,6 +16,8 @@ export interface Reading {
   names?: string[] | undefined;
   /** All files of this restore point. */
   pointId?: string | undefined;
+  /** The same for several. */
+  pointIds?: string[] | undefined;
   /** Replaces each bad file for which the working copy, the spare directory or another restore point has the right content. */
   repair?: boolean | undefined;
 }
@@ -30,7 +35,7 @@ export interface Inspection {
 const COMPARE = `FILENAME == ARGV[1] { if ($1 == "NAME") named[$2] = 1; next }
 FILENAME == ARGV[2] { size[$3] = $1; inode[$3] = $2; next }
 !($3 in size) || size[$3] != $2 { print $1 FS id FS $3 >> (t "/bad"); next }
-{ key = "x" substr($1, 1, 4); read = id == all || (key > "x" after && key <= "x" until) || ($3 in named)
+{ key = "x" substr($1, 1, 4); read = index(" " all " ", " " id " ") || (key > "x" after && key <= "x" until) || ($3 in named)
 for (n = split($3, part, "/"); !read && n > 0; n--) read = part[n] in named
 if (read) print $1 FS id FS $3 FS $2 FS inode[$3] }`;
 
@@ -42,7 +47,8 @@ FILENAME == ARGV[2] { if (FNR in failed) bad[$1 FS $5] = 1; next }
 const REPORT = `++count[$2] <= ${NAMED_FILES} { print "BAD" FS $2 FS $3; next }
 { split($3, part, "/"); folder = $2 FS "data/" part[2] "/"; if (part[1] != "data") print "BAD" FS $2 FS $3; else if (!seen[folder]++) print "BAD" FS folder }`;
 
-const FIND_BAD = String.raw`describes() { cd "$dir/$1" && echo "$2  ${MANIFEST_FILE}" | sha256sum -c --quiet && list=$(sha256sum ${FILE_LIST}) || return 1
+const FIND_BAD = String.raw`describes() { [ -e "$dir/$1/${MANIFEST_FILE}" ] || { echo "$dir/$1/${ABSENT}"; return 1; }
+  cd "$dir/$1" && echo "$2  ${MANIFEST_FILE}" | sha256sum -c --quiet && list=$(sha256sum ${FILE_LIST}) || return 1
   grep -qF "$(echo "$list" | cut -c1-64)" ${MANIFEST_FILE} || { echo '${FILE_LIST}: FAILED'; return 1; }; }
 : > "$t/bad"; : > "$t/read"
 while read -r kind id sum; do
@@ -73,11 +79,11 @@ tab=$(printf '\t'); mended=; spare=../.repair; umask 022; mv "$t/bad" "$t/found"
 while IFS=$tab read -r sum id path; do mend 2>/dev/null || printf '%s\t%s\t%s\n' "$sum" "$id" "$path" >> "$t/bad"; done < "$t/found"
 rm -f "$spare" 2>/dev/null || true`;
 
-function script(dir: string, { range, pointId = '', repair }: Reading): string {
+function script(dir: string, { range, pointId = '', pointIds = [pointId], repair }: Reading): string {
   return [
     'set -e; export LC_ALL=C; t=$(mktemp -d); trap \'rm -rf "$t"\' EXIT; trap \'exit 1\' TERM HUP; cat > "$t/in"',
     '{ renice -n 10 -p $$; ionice -c 2 -n 7 -p $$; } > /dev/null 2>&1 || true',
-    shell`dir=${dir}; all=${pointId}; after=${range?.after ?? ''}; until=${range?.until ?? ''}`,
+    shell`dir=${dir}; all=${pointIds.join(' ')}; after=${range?.after ?? ''}; until=${range?.until ?? ''}`,
     FIND_BAD,
     ...(repair ? [REPAIR] : []),
     `awk -F '\\t' ${quote(REPORT)} "$t/bad"`,

@@ -1,6 +1,7 @@
 import { sha256 } from '@/lib/core/sha256';
 
 /*
+ * DIRECTORY/IDENTITY_FILE a random id, which tells the disk from an empty mount point
  * DIRECTORY/POLICY-ID/
  *   work/DATABASE/        written by the server, and overwritten by every backup
  *   spare/                files from an off-site copy, during a repair
@@ -11,6 +12,7 @@ import { sha256 } from '@/lib/core/sha256';
  *     data/DATABASE/      the `backupDir` of one database
  */
 
+export const IDENTITY_FILE = '.deck-directory';
 export const MANIFEST_FILE = 'manifest.json';
 export const FILE_LIST = 'files.tsv';
 export const SETTINGS_FILE = 'settings.bin';

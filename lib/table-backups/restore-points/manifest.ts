@@ -57,6 +57,8 @@ const Database = z.object({
   scheme: z.array(PartitionLevel).optional(),
   /** The permissions on the database and on these tables, which DolphinDB deletes with them. Absent if unknown. */
   rights: z.array(Right).optional(),
+  /** Each table's physical index, by name. A table that is created again gets another. */
+  indexes: z.record(z.string(), z.string()).optional(),
 });
 
 /** A database that the policy selected but that could not be backed up, with the code and details of the error. */
@@ -97,15 +99,17 @@ export interface DatabaseSummary {
   whole: boolean;
   lockMs?: number | undefined;
   hostTime?: string | undefined;
+  indexes?: Record<string, string> | undefined;
   tables: { name: string; partitions: number; rows: number; bytes: number; since?: string | undefined }[];
 }
 
 export function summarise({ databases }: Pick<Manifest, 'databases'>): DatabaseSummary[] {
-  return databases.map(({ path, whole, lockMs, hostTime, tables }) => ({
+  return databases.map(({ path, whole, lockMs, hostTime, indexes, tables }) => ({
     path,
     whole,
     lockMs,
     ...(hostTime && { hostTime }),
+    ...(indexes && { indexes }),
     tables: tables.map(({ name, partitions, since }) => ({
       name,
       ...(since && { since }),

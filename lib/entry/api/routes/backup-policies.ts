@@ -141,6 +141,11 @@ export const backupPolicyRoutes: ApiRoute[] = [
     response: z.object({
       added: z.number(),
       known: z.number(),
+      moved: z
+        .array(z.object({ id: z.string(), cluster: z.object({ id: z.string(), name: z.string() }) }))
+        .describe(
+          'The known restore points that Deck now reads from this directory. Each stays with its cluster.',
+        ),
       unreadable: z.array(z.string()),
       more: z.boolean().describe('True if time ran out. Repeat the request to continue.'),
     }),
