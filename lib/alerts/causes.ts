@@ -1,13 +1,15 @@
 // Which alerts of a cluster follow from which. A rule that is no effect here, such as start-at-risk, is always sent.
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import type { NodeSpec } from '@/lib/core/topology/spec';
-import { type Severity, severities } from './types';
+import { type AlertKind, type Severity, severities } from './types';
 
 export type PlacedNode = Pick<NodeSpec, 'alias' | 'host' | 'role'>;
 
+/** A rule. A log alert adds its pattern. */
+type Topic = AlertKind | `log-line ${string}`;
+
 export interface Occurrence {
-  /** The rule. A log alert adds its pattern. */
-  topic: string;
+  topic: Topic;
   severity: Severity;
   /** The nodes that its subject names. */
   nodes: PlacedNode[];
@@ -15,7 +17,7 @@ export interface Occurrence {
 }
 
 type Condition = (cause: Occurrence, effect: Occurrence, all: PlacedNode[]) => boolean;
-type Link = [causes: string[], effects: string[], Condition];
+type Link = [causes: Topic[], effects: Topic[], Condition];
 
 const SOON_MS = 15 * 60_000;
 
@@ -31,15 +33,15 @@ const soonAfter: Condition = (cause, effect) => effect.raisedAt - cause.raisedAt
 const mildAfterWorker: Condition = (cause, effect, all) =>
   effect.severity !== 'critical' && aWorker(cause, effect, all) && soonAfter(cause, effect, all);
 
-const DOWN = ['host-unreachable', 'node-down'];
-const LEADERLESS = ['quorum-lost', 'no-leader'];
-const QUERIES = ['read-failed', 'write-failed'];
+const DOWN: Topic[] = ['host-unreachable', 'node-down'];
+const LEADERLESS: Topic[] = ['quorum-lost', 'no-leader'];
+const QUERIES: Topic[] = ['read-failed', 'write-failed'];
 const FULL_IN_LOG = 'log-line disk-full';
 
 /** The effect adds nothing to the news of its cause. */
 const FOLLOWS: Link[] = [
   [['host-unreachable'], ['node-down'], sameNodes],
-  [DOWN, ['node-restarted', ...QUERIES], sameNodes],
+  [DOWN, ['node-restarted'], sameNodes],
   [DOWN, ['quorum-at-risk'], aController],
   [DOWN, ['status-stale', ...QUERIES], allControllers],
   [DOWN, ['stream-lost', 'stream-backlog', 'replica-damaged'], mildAfterWorker],
@@ -87,7 +89,7 @@ export function headStartMs({ topic }: Occurrence): number {
 export const lagMs = ({ topic }: Occurrence): number => (topic === 'node-down' ? 30_000 : 180_000);
 
 export function locateAlert(
-  rule: string,
+  rule: AlertKind,
   subject: string,
   all: PlacedNode[],
 ): Pick<Occurrence, 'topic' | 'nodes'> {

@@ -5,7 +5,7 @@ import { locateAlert, type PlacedNode } from './causes';
 import { type Member, type Timing, timeMessages } from './incidents';
 import { isReport, pending, type Queued } from './queue';
 import { currentRules } from './rules';
-import type { Severity } from './types';
+import type { AlertKind, Severity } from './types';
 
 /** An alert that cleared longer ago explains nothing. */
 const RECENT_MS = 3_600_000;
@@ -27,7 +27,7 @@ async function timingOf(channelId: string, clusterId: string, now: Date): Promis
     .filter(({ deliveries }) => deliveries.length > 0)
     .map(
       ({ rule, subject, severity, raisedAt, clearedAt, deliveries }): Member => ({
-        ...locateAlert(rule, subject, nodes),
+        ...locateAlert(rule as AlertKind, subject, nodes),
         severity: severity as Severity,
         raisedAt: raisedAt.getTime(),
         clearedAt: clearedAt?.getTime(),

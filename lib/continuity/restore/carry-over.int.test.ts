@@ -227,7 +227,17 @@ test('migrates a backup only if its version cannot store what is carried over', 
 });
 
 test('a message that was sent after the backup is not sent again', async () => {
-  const { id: channelId } = await db().alertChannel.findFirstOrThrow();
+  const { id: channelId } = await db().alertChannel.create({
+    data: {
+      id: 'ops',
+      name: 'ops',
+      kind: 'webhook',
+      enabled: true,
+      severity: 'info',
+      language: 'en',
+      config: {},
+    },
+  });
   await db().announcement.deleteMany();
   await db().announcement.createMany({
     data: ['sent', 'unsent'].map((id) => ({ id, channelId, content: {} })),

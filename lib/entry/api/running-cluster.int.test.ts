@@ -110,6 +110,16 @@ test('a script switches automatic restarts and inspects the cluster', async () =
 
   await expect.poll(async () => (await api('/status')).healthy, patiently).toBe(true);
   await checkNow(id);
+  // The tutorial's memory limits are more than most test machines have.
+  const { entries } = await api('/health');
+  for (const { key, level, subjects } of entries.filter((each: { key: string }) => each.key === 'V-RES-02'))
+    await api('/health/risks', {
+      key,
+      level,
+      subjects,
+      reason: 'test',
+      endsAt: new Date(Date.now() + 3_600_000),
+    });
   const critical = async () =>
     (await api('/status')).reasons.filter(({ level }: { level: string }) => level === 'critical');
   expect(await critical()).toEqual([]);
