@@ -21,6 +21,7 @@ const blank = {
   includeSettings: false,
   includeGrants: true,
   keepReplaced: true,
+  withoutRehearsal: false,
 };
 type Draft = typeof blank;
 
@@ -40,6 +41,7 @@ function toInput(draft: Draft, { clusterId, pointId }: PointDialogProps): Restor
     includeSettings: draft.includeSettings,
     includeGrants: draft.includeGrants,
     discardReplaced: !draft.keepReplaced,
+    withoutRehearsal: draft.withoutRehearsal || undefined,
   };
 }
 
@@ -123,6 +125,13 @@ function Fields({
       </CheckboxField>
       <CheckboxField small checked={draft.includeGrants} onChange={(includeGrants) => set({ includeGrants })}>
         {t({ en: 'Give recreated tables the grants that they had', zh: '为重建的表恢复原有授权' })}
+      </CheckboxField>
+      <CheckboxField
+        small
+        checked={draft.withoutRehearsal}
+        onChange={(withoutRehearsal) => set({ withoutRehearsal })}
+      >
+        {t({ en: 'Do not wait for a rehearsal if the database is new', zh: '目标库不存在时，不等待预演' })}
       </CheckboxField>
       {choices.hasSettings ? (
         <CheckboxField

@@ -110,7 +110,9 @@ function isChanging(clusterId: string): boolean {
 }
 
 export const mayCheck = (clusterId: string): boolean =>
-  Date.now() - memoryOf(clusterId).triedAt > RETRY_MS && !isChecking(clusterId) && !isChanging(clusterId);
+  Math.abs(Date.now() - memoryOf(clusterId).triedAt) > RETRY_MS &&
+  !isChecking(clusterId) &&
+  !isChanging(clusterId);
 
 /** Runs the checks whose result is missing, incomplete or old. Never throws. */
 export async function checkDue(clusterId: string): Promise<void> {

@@ -6,6 +6,7 @@ export const CHECKS = [
   'backup',
   'swap',
   'values',
+  'added-column',
   'second-backup',
   'partitions',
   'scheme',
@@ -34,6 +35,8 @@ export interface RehearsalResult {
   at: string;
   version: string;
   runId?: string | undefined;
+  /** The engines that it covers. Earlier versions of Deck rehearsed all, and stored no list. */
+  engines?: string[] | undefined;
   checks: CheckResult[];
 }
 
@@ -62,7 +65,10 @@ interface About {
 }
 
 const everyRestore: Omit<About, 'title'> = {
-  disables: (engine) => ({ en: `restores and drills of ${engine} tables`, zh: `${engine} 表的恢复和演练` }),
+  disables: (engine) => ({
+    en: `restores and drills of ${engine} tables, except confirmed ones into a new database`,
+    zh: `${engine} 表的恢复和演练（经确认后恢复到新数据库的除外）`,
+  }),
   affects: (restore, engine) => restore.engine === engine,
 };
 const intoExisting: Omit<About, 'title'> = {
@@ -85,8 +91,16 @@ export const checks: Record<Check, About> = {
   backup: { title: { en: 'Full and incremental backup', zh: '全量备份与增量备份' }, ...everyRestore },
   swap: { title: { en: 'Replacing a table', zh: '替换整张表' }, ...ofEngineIntoExisting },
   values: {
-    title: { en: 'Restored values after an update and an added column', zh: '更新数据、添加列后恢复的值' },
+    title: { en: 'Restored values after an update', zh: '更新数据后恢复的值' },
     ...everyRestore,
+  },
+  'added-column': {
+    title: { en: 'Restored values after an added column', zh: '添加列后恢复的值' },
+    disables: (engine) => ({
+      en: `unconfirmed restores of ${engine} tables`,
+      zh: `未经确认的 ${engine} 表恢复`,
+    }),
+    affects: everyRestore.affects,
   },
   'second-backup': {
     title: { en: 'Backup of a restored table', zh: '再次备份已恢复的表' },
@@ -104,8 +118,8 @@ export const checks: Record<Check, About> = {
   'odd-values': {
     title: { en: 'Partition values with /, % or ?', zh: '含 /、% 或 ? 的分区值' },
     disables: () => ({
-      en: 'restores and drills of tables with such partition values',
-      zh: '含此类分区值的表的恢复和演练',
+      en: 'restores and drills of tables with such partition values, except confirmed ones into a new database',
+      zh: '含此类分区值的表的恢复和演练（经确认后恢复到新数据库的除外）',
     }),
     affects: ({ oddValues }) => oddValues,
   },
@@ -119,6 +133,11 @@ export const failuresFor = (rehearsal: Rehearsal | undefined, restores: RestoreK
   failuresOf(rehearsal).filter(({ check, engine }) =>
     restores.some((restore) => checks[check].affects(restore, engine)),
   );
+
+/** Returns whether a user may restore in spite of a failure: nothing is overwritten, or only the user knows whether a table gained a column. */
+export const isConfirmable = ({ check, engine }: CheckResult, restores: RestoreKind[]): boolean =>
+  check === 'added-column' ||
+  restores.every((restore) => restore.into === 'new-database' || !checks[check].affects(restore, engine));
 
 /** Returns what failed and what that disables. */
 export function describeFailure({ check, engine }: CheckResult): Text {

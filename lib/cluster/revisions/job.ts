@@ -1,5 +1,6 @@
 import 'server-only';
 import { onShutdown } from '@/lib/core/async/shutdown';
+import { isFuture } from '@/lib/core/clock';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { startJob } from '@/lib/core/scheduler/scheduler';
@@ -24,7 +25,11 @@ async function due(): Promise<string[]> {
     where: { deployedAt: { not: null } },
     select: { id: true, drift: { select: { checkedAt: true } } },
   });
-  return clusters.filter(({ drift }) => !drift || drift.checkedAt.getTime() <= before).map(({ id }) => id);
+  return clusters
+    .filter(
+      ({ drift }) => !drift || drift.checkedAt.getTime() <= before || isFuture(drift.checkedAt, Date.now()),
+    )
+    .map(({ id }) => id);
 }
 
 async function checkDue(): Promise<void> {

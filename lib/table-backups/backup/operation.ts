@@ -116,7 +116,11 @@ export const tableBackup: Operation<z.infer<typeof Input>, BackupFacts, BackupRe
   prerequisites: ({ cluster, facts: { node, policy, server } }) =>
     node &&
     server &&
-    rehearsalGate(cluster.id, { node, directory: policy.directory, version: server.version, restores: [] }),
+    rehearsalGate(
+      cluster.id,
+      { node, directory: policy.directory, version: server.version, restores: [] },
+      { backedUp: server.tables.flatMap(({ engine }) => engine ?? []) },
+    ),
   show({ facts: { policy, node, server, disk, previous } }) {
     const databases = estimate(server?.databases ?? [], previous);
     const destination = `${node?.address ?? policy.nodeAlias}:${policy.directory}`;

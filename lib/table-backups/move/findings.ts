@@ -91,6 +91,21 @@ export const tableClashes = (names: string[]): Finding[] =>
     }),
   );
 
+export const targetWrites = (names: string[]): Finding[] =>
+  ifAny(
+    names,
+    finding.warning('SERVER-MOVE-TARGET-WRITTEN', {
+      en: `These tables have changed on the cluster since the last restore: ${some(names)}. This restore replaces them, so those changes will be only in the tables that it keeps as …_before_….`,
+      zh: `上次恢复之后，目标集群上的以下表发生了变化：${some(names)}。本次恢复会替换这些表，这些变化将只保留在另存的 …_before_… 表中。`,
+      accept: 'read',
+      covers: names,
+      remedy: {
+        en: 'If clients already use the cluster, do not restore again: copy the old server’s missing rows yourself. Continue only if the changes were tests.',
+        zh: '若客户端已在使用目标集群，请勿再次恢复，而应自行从原单节点补齐缺少的数据。仅当这些变化只是测试时才继续。',
+      },
+    }),
+  );
+
 /** It always asks, because a writer may only be pausing. */
 export const writerFindings = (written: string[]): Finding[] => [
   ...ifAny(

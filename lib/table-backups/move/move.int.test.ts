@@ -178,6 +178,8 @@ test('repeating the move catches up, and still names what only the cluster has k
     restore: undefined,
     comparison: undefined,
   });
+  const { findings } = await review(moveRestore, restore());
+  expect(findings.find(({ rule }) => rule === 'SERVER-MOVE-TARGET-WRITTEN')?.covers).toEqual([`${DB}/codes`]);
   await succeeds(beginAccepting(moveRestore, restore(), anna));
   expect(states(await compare())).toEqual({
     ticks: 'same',

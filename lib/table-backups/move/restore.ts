@@ -9,9 +9,17 @@ import { json } from '@/lib/runs/store';
 import { gatherRestoreFacts, objectOf, type RestoreFacts } from '../restore/facts';
 import type { RestoreCase } from '../restore/findings';
 import { SourceInput } from '../restore/input';
+import { writtenSinceMove } from '../restore/moved-tables';
 import { type RestorePreview, tableRestore } from '../restore/operation';
 import { writtenBetween } from './differences';
-import { accountClashes, carriesAccounts, leftOutFindings, staleFindings, versionFindings } from './findings';
+import {
+  accountClashes,
+  carriesAccounts,
+  leftOutFindings,
+  staleFindings,
+  targetWrites,
+  versionFindings,
+} from './findings';
 import { onData, sharedAccounts, tableVersions, unread } from './read';
 import { getMove, pointOfMove } from './store';
 import type { TableVersion } from './types';
@@ -26,6 +34,8 @@ interface Facts extends RestoreFacts {
   versions: TableVersion[];
   /** Tables that the backup skipped. */
   leftOut: string[];
+  /** Tables that have changed on the cluster since a move restored them. */
+  writtenOnTarget: string[];
   /** Absent if the old server could not be read. */
   live?: { written: string[]; users: string[]; groups: string[] } | undefined;
 }
@@ -54,7 +64,9 @@ async function gatherFacts(target: ResolvedCluster, input: Input): Promise<Facts
   ]);
   const saved = new Set(facts.targets.map(({ to }) => objectOf(to)));
   const leftOut = versions.map(({ name }) => name).filter((name) => !saved.has(name));
-  return { ...facts, live, leftOut, versions, backupRunId: move.backupRunId };
+  const replaced = facts.targets.filter(({ exists }) => exists).map(({ to }) => to);
+  const writtenOnTarget = (await writtenSinceMove(target.id, replaced)).map(objectOf);
+  return { ...facts, writtenOnTarget, live, leftOut, versions, backupRunId: move.backupRunId };
 }
 
 function asRestore(it: Case<Input, Facts>): RestoreCase {
@@ -82,6 +94,7 @@ export const moveRestore: Operation<Input, Facts, RestorePreview | undefined> = 
     return [
       ...versions,
       ...leftOutFindings(leftOut),
+      ...targetWrites(it.facts.writtenOnTarget),
       ...staleFindings(live?.written),
       ...accountClashes(live ? [...live.users, ...live.groups] : []),
       ...tableRestore.validate(asRestore(it)),

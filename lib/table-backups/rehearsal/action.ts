@@ -7,11 +7,12 @@ import {
   updateRehearsal,
 } from '@/lib/cluster/compatibility/check';
 import {
-  type CheckResult,
+  type Check,
   describeFailure,
   failuresFor,
   failuresOf,
   type Reason,
+  type RehearsalResult,
 } from '@/lib/cluster/compatibility/rehearsal';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { oneLine } from '@/lib/core/commands/quote';
@@ -19,8 +20,7 @@ import { AppError, refusalOf } from '@/lib/core/errors';
 import { storageOf } from '@/lib/operations/replicas/health/snapshot';
 import { requireAllDataNodes } from '@/lib/operations/replicas/health/unseen-nodes';
 import { version } from '@/lib/protocols/dolphindb/nodes';
-import { hasArrived } from '@/lib/protocols/dolphindb/releases';
-import { type Engine, engines } from '@/lib/protocols/dolphindb/scratch-tables';
+import type { Engine } from '@/lib/protocols/dolphindb/scratch-tables';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { MINUTE } from '@/lib/runs/steps';
 import { onRestoreNode } from '@/lib/table-backups/restore/source';
@@ -29,14 +29,31 @@ import { RehearseArgs } from './args';
 import { Checklist } from './checklist';
 import { removeScratch, scratchDirIn, withLock } from './clean-up';
 import { checkEngine } from './engine-checks';
+import { dueEngines, enginesInUse, rehearsable } from './engines';
 import { couldNotRun, failedFinding, reasonOf, tooSlow } from './errors';
 import { checkOddValues } from './odd-values';
 
 /** Shorter than the step's deadline, so that a backup still runs after a rehearsal that hangs. */
 const LIMIT_MS = 20 * MINUTE;
 
-const enginesOf = (server: string): Engine[] =>
-  (Object.keys(engines) as Engine[]).filter((engine) => hasArrived(server, engines[engine].since));
+const restoredEngines = ({ restores }: RehearseArgs): string[] => restores.map(({ engine }) => engine);
+
+/** Returns the engines to rehearse now, and the stored result that theirs is added to. */
+async function scopeOf(
+  clusterId: string,
+  args: RehearseArgs,
+  server: string,
+): Promise<{ due: Set<Engine>; earlier: RehearsalResult | undefined }> {
+  const stored = (await storedRehearsal(clusterId))?.result;
+  const earlier = !args.requested && stored?.version === server ? stored : undefined;
+  const used =
+    args.restores.length > 0
+      ? restoredEngines(args)
+      : await onRestoreNode(clusterId, args.node, enginesInUse);
+  // A resumed run tries again what stopped it.
+  const failed = failuresFor({ result: earlier }, args.restores).map(({ engine }) => engine);
+  return { due: new Set([...dueEngines(earlier, used, server), ...rehearsable(failed, server)]), earlier };
+}
 
 async function runChecks(step: ActionContext, args: RehearseArgs, signal: AbortSignal): Promise<void> {
   const { clusterId, runId } = step;
@@ -51,20 +68,31 @@ async function runChecks(step: ActionContext, args: RehearseArgs, signal: AbortS
   // The messages of the inner steps would read as if they were about the user's tables.
   const ctx: ActionContext = { ...step, signal, log: () => undefined, progress: () => undefined };
   const tag = randomBytes(4).toString('hex');
-  const checks: CheckResult[] = [];
-  for (const engine of enginesOf(server)) {
+  const { due, earlier } = await scopeOf(clusterId, args, server);
+  const place = { ctx, cluster, node, dir };
+  const checks = earlier?.checks.filter(({ engine }) => !due.has(engine as Engine)) ?? [];
+  // Two checks hold for all engines, so they run once.
+  const lacks = (name: Check): boolean => !checks.some(({ check }) => check === name);
+  for (const engine of due) {
     step.log({ en: `Rehearsing with the ${engine} engine.`, zh: `正在预演 ${engine} 引擎。` });
-    const list = new Checklist({ ctx, cluster, node, dir }, tag, engine);
-    await checkEngine(list, engine);
+    const list = new Checklist(place, tag, engine);
+    await checkEngine(list, engine, lacks('scheme'));
     const [backup] = list.results;
-    // Every server has this engine, so something else is in the way.
-    if (engine === 'OLAP' && backup?.state === 'unavailable' && backup.reason)
-      throw new AppError(backup.reason.code, { ...backup.reason.text, seen: backup.reason.seen });
-    if (engine === 'OLAP' && backup?.state === 'passed')
-      await list.check('odd-values', () => checkOddValues(list));
+    if (backup?.state === 'unavailable' && backup.reason) {
+      // Every server has OLAP. If it rejects that too, something else is in the way.
+      if (engine === 'OLAP')
+        throw new AppError(backup.reason.code, { ...backup.reason.text, seen: backup.reason.seen });
+      if (lacks('backup')) due.add('OLAP');
+    }
     checks.push(...list.results);
+    if (backup?.state !== 'passed' || !lacks('odd-values')) continue;
+    const odd = new Checklist(place, tag, 'OLAP');
+    await odd.check('odd-values', () => checkOddValues(odd));
+    checks.push(...odd.results);
   }
-  const result = { at: new Date().toISOString(), version: server, runId, checks };
+  const before = earlier ? earlier.engines : [];
+  const engines = before && [...new Set([...before, ...due])];
+  const result = { at: new Date().toISOString(), version: server, runId, engines, checks };
   await updateRehearsal(clusterId, { result, incomplete: undefined });
 }
 
@@ -77,8 +105,9 @@ async function rehearseNow(ctx: ActionContext, args: RehearseArgs): Promise<Reas
   } catch (error) {
     ctx.signal.throwIfAborted();
     const reason = reasonOf(limit.aborted ? tooSlow() : error);
-    // An earlier result for this version still holds.
-    if ((await storedRehearsal(ctx.clusterId))?.result?.version !== args.version)
+    // An earlier result for this version still holds, unless the run needed another engine.
+    const earlier = (await storedRehearsal(ctx.clusterId))?.result;
+    if (earlier?.version !== args.version || (earlier.engines && !args.requested))
       await updateRehearsal(ctx.clusterId, {
         incomplete: { at: new Date().toISOString(), runId: ctx.runId, reason },
       });
@@ -98,9 +127,9 @@ export const rehearseAction: Action<RehearseArgs> = {
   name: 'rehearse',
   impact: 'routine',
   args: RehearseArgs,
-  describe: ({ node, directory, version: server }) => ({
+  describe: ({ node, directory }) => ({
     commands: [
-      `# ${oneLine(`on ${node.alias}, for ${enginesOf(server).join(', ')}: create dfs://deck_rehearsal_… with a few rows`)}`,
+      `# ${oneLine(`on ${node.alias}, for each storage engine in use: create dfs://deck_rehearsal_… with a few rows`)}`,
       `# ${oneLine(`back up to ${directory}/deck-rehearsal-…, restore, and compare all values`)}`,
       '# drop the scratch databases and delete that directory',
     ],
@@ -108,8 +137,11 @@ export const rehearseAction: Action<RehearseArgs> = {
   preflight: (ctx, { node, directory }) => mountFindings(ctx, node, scratchDirIn(directory, ctx.clusterId)),
   async check({ clusterId }, args) {
     const rehearsal = await storedRehearsal(clusterId);
-    const isCurrent = !args.requested && rehearsal?.result?.version === args.version;
-    return isCurrent && failuresFor(rehearsal, args.restores).length === 0 ? 'done' : 'needed';
+    if (args.requested || rehearsal?.result?.version !== args.version) return 'needed';
+    // Only the server knows which engines a backup meets.
+    if (args.restores.length === 0 && rehearsal.result.engines) return 'needed';
+    const due = dueEngines(rehearsal.result, restoredEngines(args), args.version);
+    return due.length + failuresFor(rehearsal, args.restores).length === 0 ? 'done' : 'needed';
   },
   async apply(ctx, args) {
     const obstacle = await withLock(ctx.clusterId, () => rehearseNow(ctx, args));

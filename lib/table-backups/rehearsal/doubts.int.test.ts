@@ -1,6 +1,8 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { storedRehearsal } from '@/lib/cluster/compatibility/check';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { createByDay, type Engine } from '@/lib/protocols/dolphindb/scratch-tables';
+import { withNode } from '@/lib/testing/data';
 import { buildPackage, packageOf } from '@/lib/testing/packages';
 import { failedChecks, setDoubts } from '@/lib/testing/rehearsal';
 import { anna, ended } from '@/lib/testing/runs/plans';
@@ -38,6 +40,10 @@ describe.runIf(VERSION)('every doubt about the server', () => {
     buildPackage(VERSION);
     const spec = defaultHaSpec([{ name: 'P1', address: addresses[0] ?? '' }], { computeNodesPerHost: 0 });
     clusterId = await deployCluster('main', '/opt/dolphindb', spec, packageOf(VERSION));
+    for (const engine of ALL as Engine[])
+      await withNode(8802, (session) =>
+        createByDay(session, `dfs://used_${engine}`, { engine, buckets: 2, tables: ['t'] }),
+      );
   });
 
   test.each(matrix)('%s', async (doubt, failed) => {

@@ -31,7 +31,7 @@ interface Backups {
   /** Of `main` alone. */
   first: ScratchPoint;
   firstRows: string[];
-  /** Of both tables, after an update and an added column. */
+  /** Of both tables, after an update and a new row. */
   second: ScratchPoint;
   secondRows: string[];
   otherRows: string[];
@@ -58,15 +58,28 @@ async function takeBackups(list: Checklist, engine: Engine): Promise<Backups> {
     return [rows, await readRows(session, other)];
   });
   const first = await backUp(list.place, database, { tables: [main.name] });
-  // The update, the new row and the partition that only gains a column are in three different partitions.
+  // The update and the new row are in different partitions.
   const secondRows = await list.arrange(async (session) => {
     await updateQty(session, main, 1, 11);
-    await addNote(session, main);
-    await appendRows(session, main, [{ ...row(7, SECOND_DAY), note: 'added' }]);
+    await appendRows(session, main, [row(7, SECOND_DAY)]);
     return readRows(session, main);
   });
   const second = await backUp(list.place, database, { base: first });
   return { main, other, first, firstRows, second, secondRows, otherRows };
+}
+
+/** One partition gets a value in the new column. The others only gain the column. */
+async function checkAddedColumn(list: Checklist, { main, second }: Backups): Promise<void> {
+  const { database, name: table } = main;
+  const rows = await list.arrange(async (session) => {
+    await addNote(session, main);
+    await appendRows(session, main, [{ ...row(11, SECOND_DAY), note: 'added' }]);
+    return readRows(session, main);
+  });
+  const point = await backUp(list.place, database, { base: second });
+  const newDatabase = list.database('wider');
+  await restore(list.place, point, { database, table, newDatabase });
+  await list.expectRows({ ...main, database: newDatabase }, rows);
 }
 
 /** Returns the table in which a restore kept the replaced rows. */
@@ -93,10 +106,10 @@ async function checkPartition(list: Checklist, { main }: Backups, point: Scratch
 }
 
 /** Either Deck's review or the server must reject the restore. */
-async function checkScheme(list: Checklist, { main, first }: Backups): Promise<void> {
+async function checkScheme(list: Checklist, { main, first }: Backups, engine: Engine): Promise<void> {
   const newDatabase = list.database('rehashed');
   await list.arrange((session) =>
-    createByDay(session, newDatabase, { engine: 'OLAP', buckets: BUCKETS + 1, tables: ['other'] }),
+    createByDay(session, newDatabase, { engine, buckets: BUCKETS + 1, tables: ['other'] }),
   );
   try {
     await restore(list.place, first, { database: main.database, newDatabase });
@@ -108,16 +121,18 @@ async function checkScheme(list: Checklist, { main, first }: Backups): Promise<v
 }
 
 /** Rehearses every kind of restore for one storage engine. */
-export async function checkEngine(list: Checklist, engine: Engine): Promise<void> {
+export async function checkEngine(list: Checklist, engine: Engine, withScheme: boolean): Promise<void> {
   const backups = (await list.check('backup', () => takeBackups(list, engine)))?.value;
   if (!backups) return;
   const { main, other, first, second } = backups;
   const { database, name: table } = main;
   const otherIsIntact = () => list.check('other-tables', () => list.expectRows(other, backups.otherRows));
+  await list.check('added-column', () => checkAddedColumn(list, backups));
   const swapped = await list.check('swap', async () => {
+    const replaced = await list.rows(main);
     await restore(list.place, first, { database, table });
     await list.expectRows(main, backups.firstRows);
-    await list.expectRows(await keptTable(list, main), backups.secondRows);
+    await list.expectRows(await keptTable(list, main), replaced);
   });
   const isIntact = await otherIsIntact();
   await list.check('values', async () => {
@@ -128,7 +143,7 @@ export async function checkEngine(list: Checklist, engine: Engine): Promise<void
   });
   // The remaining checks concern restores that these two failures have already disabled.
   if (!swapped || !isIntact) return;
-  if (engine === 'OLAP') await list.check('scheme', () => checkScheme(list, backups));
+  if (withScheme) await list.check('scheme', () => checkScheme(list, backups, engine));
   const third = await list.check('second-backup', async () => {
     await list.ask((session) => appendRows(session, main, [row(9, SECOND_DAY)]));
     const rows = await list.rows(main);

@@ -1,4 +1,9 @@
-import { type CheckResult, describeFailure, type Reason } from '@/lib/cluster/compatibility/rehearsal';
+import {
+  type CheckResult,
+  checks,
+  describeFailure,
+  type Reason,
+} from '@/lib/cluster/compatibility/rehearsal';
 import { AppError, isAppError, toAppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
@@ -68,8 +73,22 @@ export function failedFinding(failure: CheckResult): Finding {
     zh: `${zh}${text?.zh ?? ''}`,
     ...(seen && { seen }),
     remedy: {
-      en: 'Open Compatibility on the Maintenance → Upgrade page to see which restores are disabled. Fix the cause or upgrade DolphinDB, then choose “Rehearse…” there.',
-      zh: '请在“运维 → 兼容性”中查看已停用的恢复方式。排除原因或升级 DolphinDB 后，在该页点击“预演…”。',
+      en: 'Open Compatibility on the Maintenance → Upgrade page to see which restores are disabled. Fix the cause or upgrade DolphinDB, then choose “Rehearse…” there. To get your data now, start a new restore into a new database and confirm its warning.',
+      zh: '请在“运维 → 兼容性”中查看已停用的恢复方式。排除原因或升级 DolphinDB 后，在该页点击“预演…”。如需立即取回数据，请重新发起恢复，恢复到新的数据库并确认警告。',
+    },
+  });
+}
+
+export function doubtfulFinding(failures: CheckResult[]): Finding {
+  const en = failures.map(({ check, engine }) => `“${checks[check].title.en}” (${engine})`).join(', ');
+  const zh = failures.map(({ check, engine }) => `“${checks[check].title.zh}”（${engine}）`).join('、');
+  return finding.warning('REHEARSAL-FAILED', {
+    en: `The restored values may be wrong, because these rehearsal checks failed on this server: ${en}.`,
+    zh: `以下预演检查项在此服务器上未通过，恢复后的值可能有误：${zh}。`,
+    accept: 'read',
+    remedy: {
+      en: 'Check the restored values before you use them.',
+      zh: '使用恢复的数据之前，请先核对其中的值。',
     },
   });
 }

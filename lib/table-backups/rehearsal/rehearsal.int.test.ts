@@ -4,7 +4,9 @@ import { reportFile } from '@/lib/cluster/compatibility/download';
 import { forbids } from '@/lib/core/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { review } from '@/lib/operations/operation';
+import { db } from '@/lib/platform/db/client';
 import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
+import { createByDay } from '@/lib/protocols/dolphindb/scratch-tables';
 import { tableBackup } from '@/lib/table-backups/backup/operation';
 import { refreshDatabases } from '@/lib/table-backups/policies/known-databases';
 import { savePolicy } from '@/lib/table-backups/policies/policies';
@@ -84,9 +86,28 @@ test('a rehearsal that passes enables them again', async () => {
   const runId = await beginAccepting(rehearse, { clusterId }, anna);
   expect((await ended(runId)).status, await logOf(runId)).toBe('succeeded');
   const checks = (await storedRehearsal(clusterId))?.result?.checks ?? [];
-  expect(checks.map(({ state }) => state)).toEqual(Array(14).fill('passed'));
+  expect(checks.map(({ engine, state }) => `${engine} ${state}`)).toEqual(Array(9).fill('OLAP passed'));
   expect([await blockers(), await verdicts()]).toEqual([[], [`${DB} backed-up`]]);
   await expectNoScratch();
+});
+
+test('an engine is rehearsed when it comes into use, and the other results stay', async () => {
+  const database = 'dfs://sorted';
+  await withNode(8802, (session) =>
+    createByDay(session, database, { engine: 'TSDB', buckets: 2, tables: ['t'] }),
+  );
+  await setDoubts(['missesUpdates']);
+  await backUp();
+  const { engines, checks = [] } = (await storedRehearsal(clusterId))?.result ?? {};
+  expect([engines, checks.length]).toEqual([['OLAP', 'TSDB'], 16]);
+  expect(await failedChecks(clusterId)).toEqual(['added-column TSDB', 'values TSDB']);
+  expect(await firstStage()).not.toBe('rehearse');
+  expect(await blockers({ database })).toEqual(['REHEARSAL-FAILED']);
+  await ask(`dropDatabase("${database}")`);
+  const runId = await beginAccepting(tableRestore, await restoreInput({ database }), anna);
+  expect((await ended(runId)).status, await logOf(runId)).toBe('succeeded');
+  await ask(`dropDatabase("${database}")`);
+  await db().restorePoint.delete({ where: { id: (await restoreInput()).pointId } });
 });
 
 test('after an upgrade it is due again, and a full disk is neither a pass nor a failure', async () => {

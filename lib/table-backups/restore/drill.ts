@@ -81,12 +81,16 @@ export const restoreDrill: Operation<DrillInput, Source> = {
     });
   },
   prerequisites: (it) =>
-    rehearsalGate(it.cluster.id, {
-      node: it.facts.node,
-      directory: directoryFor(it.facts, 0).path,
-      version: it.facts.serverVersion,
-      restores: databasesOf(it).flatMap((database) => restoreKinds(database, 'new-database')),
-    }),
+    rehearsalGate(
+      it.cluster.id,
+      {
+        node: it.facts.node,
+        directory: directoryFor(it.facts, 0).path,
+        version: it.facts.serverVersion,
+        restores: databasesOf(it).flatMap((database) => restoreKinds(database, 'new-database')),
+      },
+      { isDrill: true },
+    ),
   async record(tx, it, run) {
     const { point, policyId, manifest, node, serverVersion } = it.facts;
     const report: DrillReport = {

@@ -32,5 +32,7 @@ export const RestoreInput = SourceInput.extend({
   includeGrants: z.boolean().optional(),
   /** Do not keep the replaced data in a separate table. */
   discardReplaced: z.boolean().optional(),
+  /** Do not wait for a rehearsal that is due. Only for a restore into databases that do not exist. */
+  withoutRehearsal: z.boolean().optional(),
 });
 export type RestoreInput = z.infer<typeof RestoreInput>;

@@ -47,20 +47,29 @@ export const tableRestore: Operation<RestoreInput, RestoreFacts, RestorePreview>
   gatherFacts: gatherRestoreFacts,
   validate: restoreFindings,
   plan: planRestore,
-  prerequisites: ({ cluster, facts, facts: { node, serverVersion, manifest, targets, databases, part } }) =>
-    rehearsalGate(cluster.id, {
-      node,
-      directory: directoryOf(facts),
-      version: serverVersion,
-      restores: targets.flatMap(({ from, table, to, exists }) => {
-        const existing = part.partitions ? 'partitions' : exists ? 'table' : 'new-table';
-        const scheme = manifest.databases.find(({ path }) => path === from)?.scheme;
-        return restoreKinds(
-          { tables: [table], scheme },
-          to.database in databases ? existing : 'new-database',
-        );
-      }),
-    }),
+  prerequisites: ({
+    cluster,
+    input,
+    facts,
+    facts: { node, serverVersion, manifest, targets, databases, part },
+  }) =>
+    rehearsalGate(
+      cluster.id,
+      {
+        node,
+        directory: directoryOf(facts),
+        version: serverVersion,
+        restores: targets.flatMap(({ from, table, to, exists }) => {
+          const existing = part.partitions ? 'partitions' : exists ? 'table' : 'new-table';
+          const scheme = manifest.databases.find(({ path }) => path === from)?.scheme;
+          return restoreKinds(
+            { tables: [table], scheme },
+            to.database in databases ? existing : 'new-database',
+          );
+        }),
+      },
+      { withoutRehearsal: input.withoutRehearsal },
+    ),
   show: (it) => ({
     nodeAlias: it.facts.node.alias,
     directory: directoryOf(it.facts),

@@ -10,6 +10,7 @@ import type { Action, ActionContext } from '@/lib/runs/action';
 import { NodeLink } from '@/lib/table-backups/restore-points/node-job';
 import { DropArgs, SwapArgs } from './args';
 import { certainState, requireUnreplicated } from './guard';
+import { noteMovedTable } from './moved-tables';
 import { isStagingTable } from './names';
 import { wholeOf } from './table-state';
 
@@ -97,6 +98,7 @@ export const swapTables: Action<SwapArgs> = {
       for (const table of tables) {
         await whenUnlocked(ctx, link, (session) => swap(ctx, session, target, table));
         const { name, replaced } = table;
+        await noteMovedTable(ctx, { database: target, name });
         ctx.log({
           en: `${target}/${name} now holds the restored data.${replaced ? ` The previous table was renamed to ${replaced}.` : ''}`,
           zh: `${target}/${name} 现为恢复后的数据。${replaced ? `原表已更名为 ${replaced}。` : ''}`,
