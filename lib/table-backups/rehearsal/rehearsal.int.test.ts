@@ -31,6 +31,8 @@ let clusterId: string;
 let policyId: string;
 
 const ask = (script: string) => askNode(addresses[0], 8802, script);
+const leaveStaged = () =>
+  ask(`database("${DB}").createPartitionedTable(table(1..3 as k), "${STAGED}", "k", sortColumns=["k"])`);
 const restoreInput = async (more = {}) => {
   const [point] = await pointsOf({ clusterId });
   return { clusterId, pointId: point?.id ?? '', database: DB, ...more };
@@ -60,17 +62,17 @@ withWorld();
 beforeAll(async () => {
   const spec = defaultHaSpec([{ name: 'P1', address: addresses[0] ?? '' }], { computeNodesPerHost: 0 });
   clusterId = await deployCluster('main', '/opt/dolphindb', spec);
-  await ask(`db = database("${DB}", VALUE, 1..3)
+  await ask(`db = database("${DB}", VALUE, 1..3, engine="TSDB")
 t = table(1..3 as k, 1..3 as v)
-db.createPartitionedTable(t, "t", "k").append!(t)
-db.createPartitionedTable(t, "${STAGED}", "k")`);
+db.createPartitionedTable(t, "t", "k", sortColumns=["k"]).append!(t)`);
+  await leaveStaged();
   policyId = await savePolicy({ clusterId }, policyInput({ includeSettings: false }), anna);
 });
 
 test('the first backup rehearses, and a failure disables only the restores that it affects', async () => {
   await setDoubts(['hidesScheme']);
   await backUp();
-  expect(await failedChecks(clusterId)).toEqual(['scheme OLAP']);
+  expect(await failedChecks(clusterId)).toEqual(['scheme TSDB']);
   expect(await pointsOf({ clusterId })).toHaveLength(1);
   expect(await verdicts()).toEqual([`${DB} rehearsal-failed`]);
   expect(await blockers()).toEqual(['REHEARSAL-FAILED']);
@@ -86,27 +88,31 @@ test('a rehearsal that passes enables them again', async () => {
   const runId = await beginAccepting(rehearse, { clusterId }, anna);
   expect((await ended(runId)).status, await logOf(runId)).toBe('succeeded');
   const checks = (await storedRehearsal(clusterId))?.result?.checks ?? [];
-  expect(checks.map(({ engine, state }) => `${engine} ${state}`)).toEqual(Array(9).fill('OLAP passed'));
+  expect(checks.map(({ engine, state }) => `${engine} ${state}`)).toEqual([
+    ...Array(8).fill('TSDB passed'),
+    'OLAP passed',
+  ]);
   expect([await blockers(), await verdicts()]).toEqual([[], [`${DB} backed-up`]]);
   await expectNoScratch();
 });
 
 test('an engine is rehearsed when it comes into use, and the other results stay', async () => {
-  const database = 'dfs://sorted';
+  const database = 'dfs://later';
   await withNode(8802, (session) =>
-    createByDay(session, database, { engine: 'TSDB', buckets: 2, tables: ['t'] }),
+    createByDay(session, database, { engine: 'OLAP', buckets: 2, tables: ['t'] }),
   );
   await setDoubts(['missesUpdates']);
   await backUp();
   const { engines, checks = [] } = (await storedRehearsal(clusterId))?.result ?? {};
-  expect([engines, checks.length]).toEqual([['OLAP', 'TSDB'], 16]);
-  expect(await failedChecks(clusterId)).toEqual(['added-column TSDB', 'values TSDB']);
+  expect([engines, checks.length]).toEqual([['TSDB', 'OLAP'], 16]);
+  expect(await failedChecks(clusterId)).toEqual(['added-column OLAP', 'values OLAP']);
   expect(await firstStage()).not.toBe('rehearse');
   expect(await blockers({ database })).toEqual(['REHEARSAL-FAILED']);
   await ask(`dropDatabase("${database}")`);
   const runId = await beginAccepting(tableRestore, await restoreInput({ database }), anna);
   expect((await ended(runId)).status, await logOf(runId)).toBe('succeeded');
   await ask(`dropDatabase("${database}")`);
+  await leaveStaged();
   await db().restorePoint.delete({ where: { id: (await restoreInput()).pointId } });
 });
 
@@ -127,7 +133,7 @@ test('a restore stops before it changes anything if its rehearsal loses another 
   await setDoubts(['dropsOtherTables']);
   const run = await ended(await beginAccepting(tableRestore, await restoreInput(), anna));
   expect([run.status, run.error?.code]).toEqual(['failed', 'REHEARSAL-FAILED']);
-  expect(await failedChecks(clusterId)).toContain('other-tables OLAP');
+  expect(await failedChecks(clusterId)).toContain('other-tables TSDB');
   await expectNoScratch();
 });
 
