@@ -62,7 +62,7 @@ export const operationHelp: Record<Kind, [summary: string, input?: string]> = {
   ],
   'table-restore': [
     'Restore tables from a restore point',
-    `${point} To restore only part of the restore point, set \`database\`, \`table\` or \`partitions\`. Without \`newDatabase\` or \`newTable\`, the restore replaces the current data. With \`includeGrants\`, recreated tables get the grants that they had. If the restore point belongs to another cluster, give that cluster’s id in \`sourceClusterId\`.`,
+    `${point} To restore only part of the restore point, set \`database\`, \`table\` or \`partitions\`. Without \`newDatabase\` or \`newTable\`, the restore replaces the current data. With \`includeGrants\`, recreated tables get the grants that they had. With \`withoutRehearsal\`, a restore into new databases does not wait for a rehearsal. If the restore point belongs to another cluster, give that cluster’s id in \`sourceClusterId\`.`,
   ],
   'drop-kept-table': [
     'Drop a table that a restore has left',
