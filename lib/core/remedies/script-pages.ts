@@ -10,6 +10,7 @@ export const pages: [page: RegExp, target: string][] = [
   [/Alerts → Channels/, 'GET /channels'],
   [/Alerts → Rules/, 'GET /alert-rules'],
   [/Audit page/, 'GET /audit'],
+  [/Health page/, `GET ${cluster}/health`],
   [/Backups (tab|→ Metadata)/, `GET ${cluster}/backups`],
   [/Backups (tab|→ Protection)/, `GET ${cluster}/backup-policies`],
   [/Backups → Off-site/, 'GET /offsite-copies'],
