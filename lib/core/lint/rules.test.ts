@@ -259,22 +259,6 @@ describe('lintCluster on files', () => {
     expect(rules({ files: unlisted })).toEqual(['V-REP-04', 'V-TOP-16']);
   });
 
-  it('compares security settings by their meaning, and shows no secret', () => {
-    const files = good();
-    all(
-      add('controller.cfg', 'enableHTTPS=true', 'enableClientAuth=true'),
-      add('agent.cfg', 'enableHTTPS=1'),
-      on('P2/controller.cfg', 'enableClientAuth=true', 'enableClientAuth=1\npasswordMinLength=6'),
-    )(files);
-    expect(rules({ files })).toEqual([]);
-    on('P3/controller.cfg', 'enableClientAuth=true', 'metricsToken=hunter2')(files);
-    const found = lintCluster({ files, now }).filter(({ rule }) => rule === 'V-SEC-01');
-    expect(found.map(({ message }) => message.en.split(': ')[1])).toEqual([
-      'true on controller1, controller2; false on controller3',
-      'not set on controller1, controller2; *** on controller3',
-    ]);
-  });
-
   it('suggests the correct name for a misspelled parameter', () => {
     const remedy = (key: string) =>
       lintCluster({ files: { 'controller.cfg': `mode=controller\n${key}=1\n` }, now }).find(
