@@ -11,12 +11,18 @@ import { StopError } from './stop';
 
 const CONNECT_MS = 20_000;
 
-/** Returns the logins of a run's hosts, each read once. Rejects with the first error. */
+/** Returns the logins of a run's hosts, each read once. Rejects with the first error, except for the `optional` hosts. */
 export async function loadTargets(
   hostIds: string[],
   deps: Pick<RunDeps, 'targetFor'>,
+  optional: string[] = [],
 ): Promise<Map<string, SshTarget>> {
-  return new Map(await Promise.all(hostIds.map(async (id) => [id, await deps.targetFor(id)] as const)));
+  const load = async (id: string): Promise<[string, SshTarget]> => [id, await deps.targetFor(id)];
+  const others = await Promise.allSettled(optional.filter((id) => !hostIds.includes(id)).map(load));
+  return new Map([
+    ...(await Promise.all(hostIds.map(load))),
+    ...others.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : [])),
+  ]);
 }
 
 /** A host and its jump hosts. */

@@ -1,4 +1,5 @@
 import 'server-only';
+import { db } from '@/lib/platform/db/client';
 import { loadTargets, RunConnections, runRedactor } from './connections';
 import type { RunDeps } from './deps';
 import { type Redact, runError } from './error-view';
@@ -26,6 +27,12 @@ interface End {
   error?: RunError;
 }
 
+/** The safety rules also look at hosts on which the plan has no step. */
+async function hostsOf(clusterId: string): Promise<string[]> {
+  const rows = await db().clusterHost.findMany({ where: { clusterId }, select: { hostId: true } });
+  return rows.map(({ hostId }) => hostId);
+}
+
 /** Claims a queued run, executes its stored plan from the first step that is not done, and stores how it ended. */
 export async function executeRun(runId: string, signal: AbortSignal, deps: RunDeps): Promise<void> {
   const run = await claimRun(runId);
@@ -35,7 +42,7 @@ export async function executeRun(runId: string, signal: AbortSignal, deps: RunDe
   try {
     const plan = storedPlan(run);
     const [targets, secrets] = await Promise.all([
-      loadTargets(planHosts(plan), deps),
+      hostsOf(run.clusterId).then((others) => loadTargets(planHosts(plan), deps, others)),
       deps.clusterSecrets(run.clusterId),
     ]);
     redact = runRedactor(targets.values(), secrets, plan);

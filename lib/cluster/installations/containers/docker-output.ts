@@ -18,6 +18,9 @@ export interface ContainerSettings {
   hostNetwork: boolean;
   /** It sees the processes of the host or of another container. */
   sharesProcesses?: boolean;
+  /** These two only if the Compose files set them. */
+  name?: string | undefined;
+  replicas?: number | undefined;
 }
 
 export interface Container extends ContainerSettings {
@@ -50,6 +53,9 @@ const Config = z.object({
       command: Words,
       tmpfs: Words,
       user: z.string().default(''),
+      container_name: z.string().optional(),
+      scale: z.number().optional(),
+      deploy: z.object({ replicas: z.number().optional() }).nullish(),
       pid: z.string().optional(),
       network_mode: z.string().optional(),
       volumes: z
@@ -110,6 +116,8 @@ export function parseConfig(
         entrypoint,
         command,
         user,
+        name: service.container_name,
+        replicas: service.deploy?.replicas ?? service.scale,
         sharesProcesses: Boolean(service.pid),
         hostNetwork: service.network_mode === 'host',
         mounts: [...mounts, ...service.tmpfs.map(inMemory)],

@@ -64,6 +64,7 @@ describe.runIf(hasEngine())('a cluster in containers', () => {
     ['mem_limt: 8g', 'CONTAINER-COMPOSE', 'mem_limt'],
     ['devices: [/dev/none]', 'CONTAINER-COMPOSE', '/dev/none'],
     ['read_only: true', 'CONTAINER-COMPOSE', 'cannot link the licence'],
+    ['container_name: opt-dolphindb-controller-1', 'CONTAINER-COMPOSE', 'in use'],
     ['user: "1000"', 'CONTAINER-COMPOSE', 'cannot write'],
     [`image: "${NEW}"`, 'CONTAINER-IMAGE', NEW],
     ['volumes: ["/tmp:/mnt/vol/datanode1"]', 'START-DATA-MISSING', '/mnt/vol/datanode1 → /tmp'],

@@ -6,7 +6,8 @@ import { isLasting } from '@/lib/cluster/installations/containers/mounts';
 import { composeError } from '@/lib/cluster/installations/containers/project';
 import { trySettings } from '@/lib/cluster/installations/containers/try-settings';
 import { about } from '@/lib/cluster/installations/launch/finding-subject';
-import { hostOf } from '@/lib/cluster/installations/remote';
+import { hostOf, runCheck } from '@/lib/cluster/installations/remote';
+import { shell } from '@/lib/core/commands/quote';
 import { findingOf } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { formatBytes } from '@/lib/core/format/units';
@@ -107,7 +108,14 @@ export async function tryOut(sources: Sources, container: NextContainer): Promis
   // Compose may create a missing source, which a review must not do.
   if (absent.some((path) => !sources.ctx.runId || present.mounts.some(({ source }) => source === path)))
     return [];
-  const said = await trySettings(await hostOf(sources.ctx, node.hostId), project, service, node.dir);
+  const remote = await hostOf(sources.ctx, node.hostId);
+  // A throwaway container has a name of its own, and is always one.
+  const { name = present.name, replicas = 1 } = next;
+  const taken = shell`docker container inspect -f 'container_name: {{.Name}} is in use' -- ${name} 2>/dev/null; true`;
+  const said =
+    (replicas !== 1 && `${service}: replicas must be 1`) ||
+    (name !== present.name && (await runCheck(remote, taken, 'check the name')).trim()) ||
+    (await trySettings(remote, project, service, node.dir));
   return said
     ? [{ ...findingOf(composeError(node.address, project, said)), ...about(node), accept: 'word' }]
     : [];

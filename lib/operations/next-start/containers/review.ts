@@ -56,6 +56,8 @@ async function regainsProject(
 export async function containerFindings(scene: Scene, subject: Subject): Promise<Finding[]> {
   const { sources, plan } = scene;
   const { node, purpose } = subject;
+  // A host that is down must not hold up a save that writes nothing to it.
+  if (purpose === 'save' && !rewinds(plan) && putsOn(node.hostId, subject.changes).length === 0) return [];
   const container = await nextContainer(sources, subject);
   if (!container) return [];
   // A take-over ends the old containers, and a restore brings lost files back. Each start is checked again.
