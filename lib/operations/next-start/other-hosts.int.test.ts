@@ -21,5 +21,5 @@ test('a save is checked on hosts on which the plan has no step', async () => {
     { key, baseHash: hash, text: `${text}datanode2.persistenceDir=/opt/dolphindb/streams\n` },
   ];
   const runId = await beginAccepting(configure, configure.input.parse({ clusterId, documents }), admin);
-  expect(await ended(runId)).toMatchObject({ status: 'succeeded', error: null });
+  expect(await ended(runId)).toMatchObject({ status: 'succeeded' });
 });
