@@ -12,6 +12,7 @@ import { LAYOUTS, VERSIONS } from './layouts';
 import { inTurn, live, prepareStep, ROUNDS, seedsOr } from './life';
 import { Model } from './model';
 import { type Step, steps } from './steps';
+import { endWithFault, FAULTS } from './verdict';
 
 const SHORT: Step[] = ['restart', 'configure', 'stopAndStart', 'rollingRestart', 'reboot'];
 
@@ -70,5 +71,6 @@ describe.each(seedsOr('2'))('seed %i', (seed) => {
         }
       }
     });
+    await endWithFault(admin, inTurn(FAULTS, seed + Math.floor((seed - 1) / LAYOUTS.length)));
   });
 });

@@ -1,4 +1,4 @@
-// What the cluster must hold, and the three invariants. This file imports nothing.
+// What the cluster must hold, and the four invariants. This file imports nothing.
 
 /** Each table's rows, or the error of reading it. */
 export type Reading = Record<string, number[] | string>;
@@ -80,4 +80,10 @@ export function requireService({ status, servedBefore, surprised }: EndedRun, re
   if (status === 'succeeded') throw new Error(`The run succeeded, but a table is unreadable. ${error}`);
   if (servedBefore && !surprised)
     throw new Error(`The run left a serving cluster down for a cause that was there before it. ${error}`);
+}
+
+/** `critical` is what Health lists after "Check now", on a cluster that is either sound or out of service. */
+export function requireVerdict(works: boolean, critical: string[]): void {
+  if (works && critical.length > 0) throw new Error(`A sound cluster is critical: ${critical.join(', ')}`);
+  if (!works && critical.length === 0) throw new Error('Reads or writes fail, but nothing is critical.');
 }

@@ -1,4 +1,5 @@
 // The steps of a cluster's life. Each is one operation, or several that belong together.
+
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { configView } from '@/lib/cluster/revisions/view';
 import { setEntry } from '@/lib/core/config/edit';
@@ -12,6 +13,7 @@ import type { Administrator, Task } from './administrator';
 import { relocations } from './changes';
 import { DISK, siteOf } from './hosts';
 import { SERVERS, VERSIONS } from './layouts';
+import { judgeVerdict } from './verdict';
 
 export const PLAIN = { hazards: 0, interrupted: false };
 const NO_CHANGE: NodeChange = { hosts: [], add: [], remove: [] };
@@ -110,6 +112,7 @@ export const steps = {
   },
   async reboot(admin) {
     await admin.reboot();
+    if (!admin.hosts.hasUnits) await judgeVerdict(admin);
     // Units start nodes by themselves, and then no run is to blame for a hazard.
     await admin.carryOut({ kind: 'start' }, admin.hosts.hasUnits ? PLAIN : {});
   },

@@ -34,6 +34,16 @@ export async function runsDuring(clusterId: string, [from, to]: Span): Promise<s
 
 async function isPlanned(clusterId: string, last: NodeStarts, span: Span): Promise<boolean> {
   if ((await runsDuring(clusterId, span)).length > 0) return true;
+  // Whoever has acknowledged an outage is expected to end it.
+  const OR = [{ clearedAt: null }, { clearedAt: { gte: new Date(span[0]) } }];
+  const where = {
+    clusterId,
+    rule: 'node-down',
+    subject: last.alias,
+    acknowledgedAt: { gt: new Date(last.startedAt) },
+    OR,
+  };
+  if ((await db().alert.count({ where })) > 0) return true;
   const stop = (await stoppedByRuns(clusterId)).get(last.alias);
   return stop !== undefined && !stop.died && (stop.at ?? 0) > last.startedAt;
 }

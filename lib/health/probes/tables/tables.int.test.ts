@@ -134,6 +134,24 @@ describe('a standalone server', () => {
     expect([await restarts(), await restarts(), await probe()]).toEqual([1, 1, SOUND]);
   });
 
+  test('expects one start after an acknowledged outage', async () => {
+    const now = new Date();
+    await db().alert.create({
+      data: {
+        clusterId,
+        rule: 'node-down',
+        subject: 'local8848',
+        severity: 'critical',
+        message: {},
+        seen: '',
+        raisedAt: now,
+        acknowledgedAt: now,
+      },
+    });
+    await crash();
+    expect(await restarts()).toBe(1);
+  });
+
   test('reports an empty start, also without a login, until the files are back', async () => {
     await crash('mv local8848 unmounted');
     await ask('changePwd("123456", "Another-1")');
@@ -145,8 +163,8 @@ describe('a standalone server', () => {
   test('reports an empty start until it is confirmed by a restart in Deck', async () => {
     await crash('mv local8848 unmounted');
     for (let round = 0; round < 2; round++) expect((await probe()).problems).toMatchObject(missing);
-    const before = await restarts();
+    expect(await restarts()).toBe(2);
     expect((await run('restart')).status).toBe('succeeded');
-    expect([await restarts(), await probe()]).toEqual([before, SOUND]);
+    expect([await restarts(), await probe()]).toEqual([2, SOUND]);
   });
 });
