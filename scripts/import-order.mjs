@@ -21,7 +21,7 @@ const ORDER = {
     'table-backups',
     within('table-backups', 'offsite-storage', 'restore-points'),
     within('workspace', 'jobs', 'data', 'query', 'accounts'),
-    within('monitoring', 'streams', 'overview', 'outages', 'status', 'logs'),
+    within('monitoring', 'streams', 'overview', 'outages', 'status', 'logs', 'probes'),
     'operations',
     within('cluster', 'workloads', 'rollout', 'revisions', 'compatibility', 'installations', 'records'),
     'runs',
