@@ -13,6 +13,7 @@ export interface Occurrence {
   severity: Severity;
   /** The nodes that its subject names. */
   nodes: PlacedNode[];
+  seen: string;
   raisedAt: number;
 }
 
@@ -24,6 +25,9 @@ const SOON_MS = 15 * 60_000;
 const always: Condition = () => true;
 const sameNodes: Condition = (cause, { nodes }) =>
   nodes.length > 0 && nodes.every((node) => cause.nodes.includes(node));
+/** The alert lists one restart per line. A crash loop is worse than one crash. */
+const oneRestart: Condition = (cause, effect, all) =>
+  sameNodes(cause, effect, all) && !effect.seen.includes('\n');
 const aController: Condition = ({ nodes }) => nodes.some(holdsMetadata);
 const allControllers: Condition = ({ nodes }, _, all) =>
   nodes.length > 0 && all.filter(holdsMetadata).every((node) => nodes.includes(node));
@@ -41,7 +45,7 @@ const FULL_IN_LOG = 'log-line disk-full';
 /** The effect adds nothing to the news of its cause. */
 const FOLLOWS: Link[] = [
   [['host-unreachable'], ['node-down'], sameNodes],
-  [DOWN, ['node-restarted'], sameNodes],
+  [DOWN, ['node-restarted'], oneRestart],
   [DOWN, ['quorum-at-risk'], aController],
   [DOWN, ['status-stale', ...QUERIES], allControllers],
   [DOWN, ['stream-lost', 'stream-backlog', 'replica-damaged'], mildAfterWorker],

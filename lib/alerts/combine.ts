@@ -26,9 +26,10 @@ async function timingOf(channelId: string, clusterId: string, now: Date): Promis
   const members = alerts
     .filter(({ deliveries }) => deliveries.length > 0)
     .map(
-      ({ rule, subject, severity, raisedAt, clearedAt, deliveries }): Member => ({
+      ({ rule, subject, severity, seen, raisedAt, clearedAt, deliveries }): Member => ({
         ...locateAlert(rule as AlertKind, subject, nodes),
         severity: severity as Severity,
+        seen,
         raisedAt: raisedAt.getTime(),
         clearedAt: clearedAt?.getTime(),
         clearMs: (rules.find(({ kind }) => kind === rule)?.clearS ?? 0) * 1000,

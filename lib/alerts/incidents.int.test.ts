@@ -135,6 +135,14 @@ test.each([
   expect(await play(story)).toEqual(story.split(', '));
 });
 
+test('a crash loop is sent, although its first crash was', async () => {
+  await webhook('slack');
+  expect(await play('15 +node-down d1, 40 -node-down d1, 50 +node-restarted d1')).toHaveLength(2);
+  const loop = { subject: 'd1', message: { en: 'twice', zh: '' }, seen: '10:00\n10:01', isWorse: true };
+  await storeEvents(clusterId, [{ type: 'change', kind: 'node-restarted', ...loop }], second(110));
+  expect(await play('110')).toEqual(['110 +twice']);
+});
+
 test('a cause that the channel does not receive hides nothing', async () => {
   await webhook('slack', 'ops', { rules: ['node-down'] });
   expect(await play(POWER_CUT)).toEqual(['615 +node-down d1', '730 -node-down d1']);
