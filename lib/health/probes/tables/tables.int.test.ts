@@ -134,8 +134,7 @@ describe('a standalone server', () => {
     expect([await restarts(), await restarts(), await probe()]).toEqual([1, 1, SOUND]);
   });
 
-  test('expects one start after an acknowledged outage', async () => {
-    const now = new Date();
+  test('expects a start after an acknowledged outage', async () => {
     await db().alert.create({
       data: {
         clusterId,
@@ -144,12 +143,13 @@ describe('a standalone server', () => {
         severity: 'critical',
         message: {},
         seen: '',
-        raisedAt: now,
-        acknowledgedAt: now,
+        // Deck knows the last start only to the second.
+        acknowledgedAt: new Date(Date.now() + 5000),
       },
     });
     await crash();
     expect(await restarts()).toBe(1);
+    await db().alert.deleteMany();
   });
 
   test('reports an empty start, also without a login, until the files are back', async () => {
