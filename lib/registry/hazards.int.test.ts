@@ -139,3 +139,13 @@ test.each([
     { rule: 'START-CONFIG', message: { en: expect.stringContaining(words) } },
   ]);
 });
+
+test('a backup of running nodes asks if a container takes their metadata from another path', async () => {
+  const cluster = await LAYOUTS.containers();
+  const { stages } = plansOf(cluster).find(({ kind }) => kind === 'backup');
+  const plan = { stages: stages.filter(({ steps }) => steps.some(({ action }) => action === 'take-backup')) };
+  expect(await review(contextOf(cluster), plan)).toEqual([]);
+  const { data } = pathsOf(cluster.installations[0]);
+  cluster.docker.services.agent.present.mounts.push({ type: 'bind', source: '/srv', target: data });
+  expect(await review(contextOf(cluster), plan)).toMatchObject([{ rule: 'CONTAINER-ELSEWHERE' }]);
+});

@@ -206,7 +206,12 @@ describe('deck', () => {
   it('writes projects for Docker Compose, and lints them', () => {
     const spec = write('contained.json', JSON.stringify({ hosts }));
     const out = path.join(work, 'contained');
-    const compose = ['--runtime', 'compose', '--image', 'registry.local:5000/ddb:v1', '--dir', '/data/ddb/'];
+    const compose = ['--runtime', 'compose', '--image', 'registry.local:5000/ddb:v1', '--dir', '/srv/ddb/'];
+    // A mount there would hide the image's binaries.
+    expect(deck('render', spec, '--out', out, ...compose.with(-1, '/data/ddb/'))).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('/data/dolphindb/ddb'),
+    });
     expect(deck('render', spec, '--out', out, ...compose)).toMatchObject({ code: 0, err: '' });
     expect(readFileSync(path.join(out, 'P3/.env'), 'utf8')).toBe('IMAGE=registry.local:5000/ddb:v1\n');
     expect(deck('lint', out).code).toBe(0);

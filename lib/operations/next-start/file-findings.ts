@@ -77,7 +77,7 @@ export function accessFindings(start: NextStart): Finding[] {
       zh: `${alias} 可能无法启动：${address} 上的所列路径不存在、只读，或节点的运行用户无权访问。`,
       ...evidence(start, ['denied', 'unwritable', 'absent']),
       remedy: {
-        en: 'Check that their disks are mounted and writable. Put back what is missing, and give the paths to the node’s user with chown.',
+        en: 'Check that their disks are mounted and writable. Put back what is missing, and give the paths to the node’s user with “chown -R”.',
         zh: '请确认所在磁盘已挂载且可写。补回缺少的文件或目录，并用 chown 将这些路径交给节点的运行用户。',
       },
     }),

@@ -28,6 +28,8 @@ export interface Launch {
   by?: string;
   /** The script or program that runs first. */
   starter?: string | undefined;
+  /** Further paths without which the launcher starts nothing. */
+  required?: string[];
 }
 
 /** Returns the one DolphinDB command in a script or a unit's line, unless the shell would have to expand it. Pure. */
@@ -47,6 +49,20 @@ const valueIn = (unit: string, key: string): string | undefined =>
   [...unit.replace(/\\\n/g, ' ').matchAll(new RegExp(`^\\s*${key}\\s*=[\\s-]*?([^\\s-].*)$`, 'gm'))]
     .at(-1)?.[1]
     ?.trim();
+
+/** Returns the paths that systemd needs for a unit. A leading `-` makes one optional, and an empty value resets its list. Pure. */
+export function requiredBy(unit: string): string[] {
+  const inRoot = valueIn(unit, 'RootDirectory') ? [] : ['ExecStartPre', 'ExecStartPost', 'WorkingDirectory'];
+  return ['EnvironmentFile', ...inRoot].flatMap((key) => {
+    const values = [...unit.matchAll(new RegExp(`^[ \\t]*${key}[ \\t]*=(.*)$`, 'gm'))].map(([, value = '']) =>
+      value.trim(),
+    );
+    const path = key.startsWith('Exec') ? /^[+!]*(\/[\w./+-]+)( |$)/ : /^(\/(?!run\/)[\w./+-]+)$/;
+    return values
+      .slice(key === 'WorkingDirectory' ? -1 : values.lastIndexOf('') + 1)
+      .flatMap((value) => path.exec(value)?.[1] ?? []);
+  });
+}
 
 /** Returns how a node last ran and how it would start now. A launcher that Deck cannot read counts as unchanged. */
 export async function launchesOf(
@@ -109,6 +125,7 @@ export async function launchesOf(
       ...last,
       user: plain('User') ?? last.user,
       starter: /^\/[\w./+-]+(?= |$)/.exec(line)?.[0],
+      required: requiredBy(text),
       ...found,
     },
   };

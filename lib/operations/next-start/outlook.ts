@@ -86,7 +86,6 @@ export async function outlooksOf(sources: Sources): Promise<Outlook[]> {
     plan: { version: 1, kind: 'restart', title: sources.ctx.step.title, stages: [] },
     sources,
     nodes: installations.filter(({ watchedOnly }) => !watchedOnly).flatMap(nodesIn),
-    joining: [],
     version: row?.package?.version,
     isDeployed: true,
     isSettled: true,

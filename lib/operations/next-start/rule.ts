@@ -18,6 +18,7 @@ import { effectsOf } from '@/lib/runs/registry';
 import { openFindings, requireAccepted, type SafetyRule } from '@/lib/runs/rules';
 import { backupTakenBy, noteGroupConfig } from './backup-config';
 import { fetchImages, mountAhead, prepareContainer } from './containers/prepare';
+import { backupFindings } from './containers/review';
 import { goneSinceStart, noteAdmitted } from './gone-since-start';
 import { updateUnits } from './learn';
 import { nextStart } from './next-start';
@@ -28,6 +29,9 @@ import { isRefilled, isSameNode, nodesThat, putsOn, savesConfig, subjectsOf } fr
 
 const touchedBy = (steps: PlanStep[]): string[] =>
   steps.map(effectsOf).flatMap(({ stops, starts }) => [...stops, ...starts]);
+
+const onlyBacksUp = (plan: Plan): boolean =>
+  backupTakenBy(planSteps(plan)) !== undefined && touchedBy(planSteps(plan)).length === 0;
 
 /** The last check, on the files as they are now. It leaves the record as the node will find things. */
 async function admit(scene: Scene, node: NodeArgs, isFollower: boolean): Promise<void> {
@@ -90,10 +94,7 @@ class StartHooks implements RunHooks {
     const backupId = group || backupTakenBy([step]) ? backupTakenBy(this.pending) : undefined;
     if (!group && !backupId && [starts, puts, joins, replaces, empties].flat().length === 0) return undefined;
     return async (ctx) => {
-      if (backupId)
-        this.noted ??= resolveCluster(ctx.clusterId).then((cluster) =>
-          noteGroupConfig(ctx.runId, cluster, backupId),
-        );
+      if (backupId) this.noted ??= this.beforeBackup(ctx, backupId);
       if (group && !this.checks.has(group.steps[0]))
         this.checks.set(
           group.steps[0],
@@ -124,11 +125,20 @@ class StartHooks implements RunHooks {
   private async review(ctx: ActionContext, step: PlanStep, only?: string[]): Promise<void> {
     const scene = await sceneOf(ctx, this.plan);
     if (!scene.isDeployed) return;
-    const nodes = [...scene.nodes, ...scene.joining].filter(({ alias }) => only?.includes(alias) ?? true);
+    const nodes = [...scene.nodes, ...scene.sources.joining].filter(
+      ({ alias }) => only?.includes(alias) ?? true,
+    );
     const subjects = subjectsOf(nodes, this.plan, this.pending.slice(this.pending.indexOf(step)));
     const current = await this.withImages(scene, subjects);
     await requireAccepted(ctx.runId, await reviewStarts(current, subjects));
     if (savesConfig(step)) await mountAhead(current, subjects);
+  }
+
+  private async beforeBackup(ctx: ActionContext, backupId: string): Promise<void> {
+    const cluster = await resolveCluster(ctx.clusterId);
+    if (cluster.containerized && onlyBacksUp(this.plan))
+      await requireAccepted(ctx.runId, await backupFindings(await sceneOf(ctx, this.plan)));
+    await noteGroupConfig(ctx.runId, cluster, backupId);
   }
 
   private async withImages(scene: Scene, subjects: Subject[]): Promise<Scene> {
@@ -195,11 +205,12 @@ export const nextStartRule: SafetyRule = {
     const { plan, pending } = ctx;
     const keys = new Set(pending.map(({ key }) => key));
     const started = planSteps(plan).flatMap((step) => (keys.has(step.key) ? [] : effectsOf(step).starts));
+    if (onlyBacksUp(plan)) return backupFindings(await sceneOf(ctx, plan));
     if (touchedBy(pending).length + started.length === 0 && !pending.some(savesConfig)) return [];
     const scene = await sceneOf(ctx, plan);
     if (!scene.isDeployed) return [];
     return [
-      ...(await reviewStarts(scene, subjectsOf([...scene.nodes, ...scene.joining], plan, pending))),
+      ...(await reviewStarts(scene, subjectsOf([...scene.nodes, ...scene.sources.joining], plan, pending))),
       ...(await goneSinceStart(
         scene.sources,
         scene.nodes.filter((node) => holdsData(node) && started.includes(node.alias)),

@@ -19,8 +19,6 @@ export interface Scene extends ConfigCheck {
   sources: Sources;
   /** The nodes that have run before, on hosts that Deck can log in to. */
   nodes: NodeArgs[];
-  /** New data and compute nodes, which may start in an existing container. */
-  joining: NodeArgs[];
   isDeployed: boolean;
 }
 
@@ -59,6 +57,8 @@ export async function sceneOf(ctx: ActionContext, plan: Plan): Promise<Scene> {
   const others = planSteps(plan)
     .flatMap((step) => nodesThat(step, 'starts'))
     .filter((node) => !isMember(node));
+  // They may start in an existing container.
+  sources.joining = others.filter((node) => node.project && !isLaunched(node));
   // A former controller returns with the metadata that it left.
   const former =
     first && !second && rewinds(plan) ? others.filter((node) => isSameNode(node, first)).slice(0, 1) : [];
@@ -67,7 +67,6 @@ export async function sceneOf(ctx: ActionContext, plan: Plan): Promise<Scene> {
     plan,
     sources,
     nodes: [...members, ...former],
-    joining: others.filter((node) => node.project && !isLaunched(node)),
     version: row?.package?.version,
     isDeployed: Boolean(row?.deployedAt),
     isSettled: !commits && !rewinds(plan),

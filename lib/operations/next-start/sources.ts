@@ -69,6 +69,9 @@ export function effectiveSettings(node: NodeArgs, text: string | undefined, comm
 export class Sources {
   private readonly read = new Map<string, Promise<unknown>>();
 
+  /** Nodes that a plan adds to the stored ones. */
+  joining: NodeArgs[] = [];
+
   constructor(
     readonly ctx: ActionContext,
     readonly cluster: ResolvedCluster,

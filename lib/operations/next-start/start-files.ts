@@ -132,7 +132,11 @@ function accessLines(check: FileCheck, { root, login }: InstallationScan): strin
     shell`for f in "$licence" ${read}; do [ ! -e "$f" ] || [ -r "$f" ] || say denied "$f"; done`,
     shell`[ ! -f ${exe} ] || [ -x ${exe} ] || say denied ${exe}`,
     `for d in ${shell`${[...written, ...check.metadata, logOf(node)]}`}; do while [ ! -e "\${d:-/}" ]; do d=\${d%/*}; done; [ -w "\${d:-/}" ] || say unwritable "\${d:-/}"; done`,
-    shell`for v in ${written.filter((dir) => dir.endsWith('/CHUNKS'))}; do for d in "$v"/*; do [ ! -d "$d" ] || [ -w "$d" ] || [ "$d" = "$v/lost+found" ] || say unwritable "$d"; done; done`,
+    shell`for v in ${written.filter((dir) => dir.endsWith('/CHUNKS'))}; do`,
+    '  for d in "$v"/*; do [ ! -d "$d" ] || [ -w "$d" ] || [ "$d" = "$v/lost+found" ] || say unwritable "$d"; done',
+    // A sample shows files that another user has written, as after a start by root.
+    `  [ -z "$(find -L "$v" -name lost+found -prune -o \\( -uid -"$(id -u)" -o -uid +"$(id -u)" \\) ! -writable -printf '%U\\n' -o -printf '\\n' | head -n 500)" ] || say unwritable "$v"`,
+    'done',
   ].join('\n');
   if (user === login) return [tests];
   if (!user || !root) return [];
@@ -159,6 +163,12 @@ export function startFilesCommand(check: FileCheck, scan: InstallationScan): str
     ...(node.project ? [] : [...programLines(check), shell`[ -d ${logs} ] || say absent ${logs}`]),
     ...(next.starter && next.starter !== executableOf(check)
       ? [shell`[ -s ${next.starter} ] || say absent ${next.starter}`]
+      : []),
+    ...(next.required ?? []).map(
+      (path) => shell`[ -e ${path} ] || ! ls -L ${path} 2>&1 | grep -q 'No such' || say absent ${path}`,
+    ),
+    ...(next.user && next.user !== check.last.user && !/^\d+$/.test(next.user)
+      ? [shell`id ${next.user} >/dev/null || say absent ${`User=${next.user}`}`]
       : []),
     ...(keys ? certificateLines(keys) : []),
     ...spillLines(check),

@@ -106,7 +106,9 @@ const roomFor = (each: Handed) =>
 
 /** A mount point on either host is handed over separately. Mounts deeper inside it cannot be. */
 function withMounts(move: Move, mounted: string[]): { move: Move; deep: string[] } {
-  const within = mounted.filter((path) => move.paths.some((own) => isWithin(path, own)));
+  // Containers mount the directories outside their installation, and do not start without them.
+  const bound = move.paths.filter((path) => move.from.project && !isWithin(path, move.from.dir));
+  const within = [...mounted, ...bound].filter((path) => move.paths.some((own) => isWithin(path, own)));
   const near = (path: string) => move.paths.some((own) => own === path || own === posix.dirname(path));
   const mounts = [...new Set(within.filter(near))];
   const paths = [...new Set([...move.paths, ...mounts])];

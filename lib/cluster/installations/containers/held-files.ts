@@ -49,7 +49,7 @@ const anonymous = ({ mounts }: Container): Container['mounts'] =>
 
 /** A directory also counts as changed after a file has come and gone, and the licence is usually a link to the host's. */
 const filesOnly = (id: string): string =>
-  shell`while IFS= read -r l; do case $l in 'C '* | ${`A ${LICENCE}`}) case $(docker cp ${id}:"$(printf %s "$l" | cut -c3-)" - 2>/dev/null | head -c 4096 | tar -tvf - 2>/dev/null) in [dl]*) continue ;; esac ;; esac; printf '%s\\n' "$l"; done`;
+  shell`while IFS= read -r l; do case $l in 'C '* | ${`A ${LICENCE}`}) case $(docker cp ${id}:"$(printf %s "$l" | cut -c3-)" - 2>/dev/null | head -c 4096 | tar -tvf - 2>/dev/null) in [dl]*) continue ;; '') [ "$(printf %s "$l" | cut -c3-)" != ${LICENCE} ] || continue ;; esac ;; esac; printf '%s\\n' "$l"; done`;
 
 /** Returns the outermost paths of the files in a container's writable layer and anonymous volumes. Throws if Docker cannot list them. */
 export async function heldFiles(ctx: CheckContext, container: Container): Promise<string[]> {

@@ -3,6 +3,7 @@
 import { hostPathOf, mountOf } from '@/lib/cluster/installations/containers/mounts';
 import { about } from '@/lib/cluster/installations/launch/finding-subject';
 import { fileOf, pathsOf } from '@/lib/cluster/installations/paths';
+import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
@@ -55,12 +56,18 @@ export function placeFindings(container: NextContainer, node: NodeArgs): Finding
   ];
 }
 
-/** `usesMetadata`: the plan backs metadata up or restores it, which it does at the configured paths on the host. */
-export function insideFindings(container: NextContainer, usesMetadata: boolean): Finding[] {
-  const { node, inside, isUpgraded, written, mounts = [] } = container;
-  const elsewhere = written.filter(
-    (each) => usesMetadata && isStorage(each) && (hostPathOf(mounts, each.path) ?? each.path) !== each.path,
-  );
+/** `usesMetadata`: the plan backs metadata up or restores it, which it does at the configured paths on the host. So does a move of the node `moving`. */
+export function insideFindings(container: NextContainer, usesMetadata: boolean, moving?: string): Finding[] {
+  const { node, inside, isUpgraded, written, mounts, present } = container;
+  const isElsewhere = ({ path }: Written): boolean =>
+    [mounts, present?.mounts].some((each) => each && (hostPathOf(each, path) ?? path) !== path);
+  // Only the first volume holds metadata.
+  const hasMetadata = (dir: Written): boolean =>
+    !/volumes/i.test(dir.parameter) ||
+    dir === written.find(({ alias, parameter }) => alias === dir.alias && parameter === 'volumes');
+  const isUsed = (dir: Written): boolean =>
+    moving ? dir.alias === moving : usesMetadata && hasMetadata(dir);
+  const elsewhere = written.filter((each) => isStorage(each) && isUsed(each) && isElsewhere(each));
   return [
     finding[isUpgraded || usesMetadata ? 'error' : 'warning']('CONTAINER-DATA-INSIDE', {
       en: `The listed data exists only inside the container of ${node.alias} on ${node.address}. Deck cannot back it up, and will not replace that container.`,
@@ -73,17 +80,44 @@ export function insideFindings(container: NextContainer, usesMetadata: boolean):
       },
     }),
     finding.error('CONTAINER-ELSEWHERE', {
-      en: `The container of ${node.alias} mounts the listed directories from other paths on ${node.address}. Metadata in them is left out of backups, restores and rollbacks.`,
-      zh: `${node.alias} 的容器从 ${node.address} 上的其他路径挂载所列目录，其中的元数据不会被备份、恢复或回退。`,
+      en: `The container of ${node.alias} mounts the listed directories from other paths on ${node.address}. ${moving ? `A move would not copy the data of ${moving}` : 'A metadata backup, restore or rollback would miss their files, or use an old copy'}.`,
+      zh: `${node.alias} 的容器从 ${node.address} 上的其他路径挂载所列目录，${moving ? `迁移不会复制 ${moving} 的数据` : '元数据备份、恢复或回退会遗漏其中的文件，或使用旧的副本'}。`,
       ...about(node),
       ...listed(elsewhere),
-      accept: 'word',
+      ...(!moving && { accept: 'word' }),
       remedy: {
-        en: 'Stop the nodes and make the files available at the listed paths on the host. Then remove those mounts from the Compose files, and start the nodes.',
-        zh: '请停止节点，将文件放到主机上的所列路径，再从 Compose 文件中删除这些挂载，然后启动节点。',
+        en: 'Stop the nodes and make the files available at the listed paths on the host, for example with a bind mount in /etc/fstab. Then remove those mounts from the Compose files, and start the nodes.',
+        zh: '请停止节点，将文件放到主机上的所列路径（例如在 /etc/fstab 中配置 bind 挂载），再从 Compose 文件中删除这些挂载，然后启动节点。',
       },
     }),
   ].filter(({ seen }) => seen);
+}
+
+/** Only a node's data and configuration move with it. */
+export function leftBehindFindings({ next, written, project }: NextContainer, node: NodeArgs): Finding[] {
+  const own = (next?.mounts ?? []).filter(
+    ({ target }) =>
+      !/^\/etc\/(localtime|machine-id)$/.test(target) && !written.some(({ path }) => isWithin(path, target)),
+  );
+  const covers = [
+    ...own.map(({ target }) => `volumes: ${target}`),
+    ...Object.keys(next?.environment ?? {}).map((name) => `environment: ${name}`),
+  ];
+  if (covers.length === 0) return [];
+  return [
+    finding.warning('CONTAINER-LEFT-BEHIND', {
+      en: `The listed settings of the Compose project ${project} on ${node.address} do not move with ${node.alias}.`,
+      zh: `${node.address} 上 Compose 项目 ${project} 的所列设置不会随 ${node.alias} 迁移。`,
+      ...about(node),
+      seen: covers.join('\n'),
+      covers,
+      accept: 'read',
+      remedy: {
+        en: 'If the node needs them, first add an agent on the new host. Copy the mounted files there, and put the settings in its compose.override.yaml.',
+        zh: '如果节点需要这些设置，请先在新主机上添加代理节点，复制所挂载的文件，并将设置写入其 compose.override.yaml。',
+      },
+    }),
+  ];
 }
 
 /** Deck reads and writes a node's config files and licence in the installation directory. */

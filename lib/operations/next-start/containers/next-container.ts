@@ -88,8 +88,10 @@ export async function nextContainer(sources: Sources, subject: Subject): Promise
   if (!state) return undefined;
   const { node, next, present, members, project, service } = state;
   const { changes, before = [] } = subject;
-  const isJoining = !members.some(({ alias }) => alias === subject.node.alias);
-  const named = await writtenAfter(sources, isJoining ? [...members, subject.node] : members, changes);
+  const joining = sources.joining.filter(
+    ({ hostId, dir }) => node.role === 'agent' && hostId === node.hostId && dir === node.dir,
+  );
+  const named = await writtenAfter(sources, [...members, ...joining], changes);
   const rows = await onHost(sources, state, named);
   const having = (tag: string): string[] => rows.flatMap(([own, path = '']) => (own === tag ? path : []));
   const written = named.flatMap((each) => {

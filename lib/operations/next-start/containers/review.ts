@@ -3,6 +3,7 @@ import 'server-only';
 import { composeError } from '@/lib/cluster/installations/containers/project';
 import { about } from '@/lib/cluster/installations/launch/finding-subject';
 import { hostOf } from '@/lib/cluster/installations/remote';
+import type { NodeArgs } from '@/lib/cluster/records/node';
 import { shell } from '@/lib/core/commands/quote';
 import { findingOf } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
@@ -12,9 +13,16 @@ import { succeeds } from '@/lib/operations/on-host';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
 import { backupTakenBy } from '../backup-config';
+import { skipHost } from '../learn';
 import type { Scene } from '../scene';
 import { putsOn, rewinds, type Subject } from '../subjects';
-import { configFindings, insideFindings, placeFindings, sourceFindings } from './mount-findings';
+import {
+  configFindings,
+  insideFindings,
+  leftBehindFindings,
+  placeFindings,
+  sourceFindings,
+} from './mount-findings';
 import { type NextContainer, nextContainer } from './next-container';
 import { fileFindings, imageFindings, processFindings, settingsFindings, tryOut } from './replace-findings';
 
@@ -65,7 +73,8 @@ export async function containerFindings(scene: Scene, subject: Subject): Promise
   if (container.error && (await regainsProject(scene, container))) return [];
   const usesMetadata = purpose === 'move' || rewinds(plan) || backupTakenBy(planSteps(plan)) !== undefined;
   const standing = [
-    ...insideFindings(container, usesMetadata),
+    ...insideFindings(container, usesMetadata, purpose === 'move' ? node.alias : undefined),
+    ...(purpose === 'move' ? leftBehindFindings(container, node) : []),
     ...configFindings(container, putsOn(node.hostId, subject.changes)),
   ];
   const isRunning = container.running.includes(node.alias);
@@ -87,4 +96,13 @@ export async function containerFindings(scene: Scene, subject: Subject): Promise
       ? [...(await tryOut(sources, container)), ...(await fileFindings(sources, container))]
       : []),
   ];
+}
+
+/** A backup of running nodes stops nothing, but must find their metadata on the hosts too. */
+export async function backupFindings({ sources, nodes }: Scene): Promise<Finding[]> {
+  const check = async (node: NodeArgs): Promise<Finding[]> => {
+    const container = await nextContainer(sources, { node, purpose: 'start', changes: [] }).catch(skipHost);
+    return container ? insideFindings(container, true) : [];
+  };
+  return (await Promise.all(nodes.filter(isLaunched).map(check))).flat();
 }

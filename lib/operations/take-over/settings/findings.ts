@@ -93,8 +93,8 @@ function findingsOn({ name, address }: SeenHost, all: Lists[]): Finding[] {
         zh: '新容器以 root 身份在主机网络上运行，使用 Deck 的启动命令和镜像中的程序。所列挂载中的节点数据会复制到主机上，路径与容器内相同。',
       },
       remedy: {
-        en: 'Check that the cluster and its clients work without them. Put any listed server options in the config files before the take-over.',
-        zh: '请确认集群及其客户端不依赖这些设置。若其中有 DolphinDB 的启动参数，请在接管前将其写入配置文件。',
+        en: 'Check that the cluster and its clients work without them. Put any listed server options in the config files before the take-over. Data on a listed mount may end up on another disk: to keep it where it is, first bind-mount its directory on the host at the path that it has in the container.',
+        zh: '请确认集群及其客户端不依赖这些设置。若其中有 DolphinDB 的启动参数，请在接管前将其写入配置文件。所列挂载中的数据可能会被复制到另一块磁盘；如需留在原磁盘，请先在主机上将其目录 bind 挂载到与容器内相同的路径。',
       },
     }),
     finding.warning('TAKE-OTHER-FILES', {
