@@ -8,7 +8,7 @@ const sceneOf = (facts: object) => ({ now, facts }) as Scene;
 test.each([
   ['one restart', [1], [{ names: ['a'] }]],
   ['an old restart', [16], []],
-  ['a crash loop', [20, 14], [{ names: ['a', 'a repeatedly'] }]],
+  ['a crash loop', [20, 14], [{ names: ['a', 'repeatedly'] }]],
   ['a date from a wrong clock', [-600], []],
 ])('restart alerts for %s', (_, minutesAgo, alerts) => {
   const starts = [{ alias: 'a', restarts: minutesAgo.map((ago) => now - ago * 60_000) }];

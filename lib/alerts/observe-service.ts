@@ -21,7 +21,7 @@ export function observeUnplannedRestarts({ facts, now }: Scene): Observed[] {
             zh: `${alias} 已至少重启 ${restarts.length} 次，且并非由 Deck 发起。`,
           };
     // A crash loop is sent once more.
-    const names = restarts.length > 1 ? [alias, `${alias} repeatedly`] : [alias];
+    const names = restarts.length > 1 ? [alias, 'repeatedly'] : [alias];
     return [
       { subject: alias, state: 'bad', message, names, seen: restarts.map((at) => minuteOf(at)).join('\n') },
     ];

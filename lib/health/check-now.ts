@@ -14,6 +14,7 @@ import { checkContainers } from '@/lib/operations/container-repair/report';
 import { checkReplicas } from '@/lib/operations/replicas/health/check';
 import { checkBoot } from '@/lib/operations/services/boot-check';
 import { db } from '@/lib/platform/db/client';
+import { compareNewestSizes } from '@/lib/table-backups/policies/compare-sizes';
 import { refreshDatabases } from '@/lib/table-backups/policies/known-databases';
 import { isDue } from './checks';
 import { readHealthFacts } from './facts';
@@ -40,8 +41,11 @@ async function listDatabases(clusterId: string): Promise<void> {
   });
 }
 
+const checkBackups = (clusterId: string, full: boolean): Promise<void> =>
+  listDatabases(clusterId).finally(() => (full ? compareNewestSizes(clusterId) : undefined));
+
 /** They run one at a time, so that a wrong password is tried once and not by all checks together. */
-const RUNNERS: [CheckName, (clusterId: string) => Promise<unknown>][] = [
+const runners = (full: boolean): [CheckName, (clusterId: string) => Promise<unknown>][] => [
   ['containers', checkContainers],
   ['services', checkBoot],
   ['readiness', (id) => runProbe('readiness', id, true)],
@@ -50,17 +54,21 @@ const RUNNERS: [CheckName, (clusterId: string) => Promise<unknown>][] = [
   ['clocks', (id) => sampleClocks([id])],
   ['configuration', checkDrift],
   ['compatibility', checkCompatibility],
-  ['backups', listDatabases],
+  ['backups', (id) => checkBackups(id, full)],
   ['replicas', (id) => checkReplicas(id, { full: false })],
   ['streams', (id) => sampleFailedJobs([id])],
   ['logs', (id) => sampleLogLines([id])],
   ['inspection', inspectCluster],
 ];
 
-async function runChecks(clusterId: string, isWanted: (check: CheckState) => boolean): Promise<void> {
+async function runChecks(
+  clusterId: string,
+  isWanted: (check: CheckState) => boolean,
+  full: boolean,
+): Promise<void> {
   const memory = memoryOf(clusterId);
   const { checks } = sourcesOf(await readHealthFacts(clusterId, Date.now()));
-  for (const [name, run] of RUNNERS) {
+  for (const [name, run] of runners(full)) {
     if (!checks.some((check) => check.name === name && isWanted(check))) continue;
     memory.outdated.delete(name);
     try {
@@ -74,10 +82,10 @@ async function runChecks(clusterId: string, isWanted: (check: CheckState) => boo
   }
 }
 
-function start(clusterId: string, isWanted: (check: CheckState) => boolean): Promise<void> {
+function start(clusterId: string, isWanted: (check: CheckState) => boolean, full = false): Promise<void> {
   const memory = memoryOf(clusterId);
   memory.triedAt = Date.now();
-  memory.running = runChecks(clusterId, isWanted)
+  memory.running = runChecks(clusterId, isWanted, full)
     .catch((err: unknown) => {
       noteFault(err);
       logger().warn({ err, clusterId }, 'the health checks failed');
@@ -93,7 +101,7 @@ export function checkNow(clusterId: string): Promise<void> {
   const memory = memoryOf(clusterId);
   memory.waiting ??= Promise.resolve(memory.running).then(() => {
     memory.waiting = undefined;
-    return start(clusterId, () => true);
+    return start(clusterId, () => true, true);
   });
   return memory.waiting;
 }

@@ -11,7 +11,14 @@ const JOBS = 'log/20260101120000node1_job.log';
 test.each([
   ['a job log', JOBS, {}, '3.00.2', ['jobLogRetentionTime']],
   ['a job log with a limit', JOBS, { jobLogRetentionTime: '30' }, '3.00.2', []],
-  ['a version without the parameter', JOBS, {}, '2.00.11', []],
+  ['a version without the parameter', JOBS, {}, '2.00.11', ['jobLogRetentionTime']],
+  [
+    'raw scripts without the parameter',
+    'log/node1_rawScript.log',
+    {},
+    '3.00.3',
+    ['rawScriptLogRetentionTime'],
+  ],
   ['another node’s log', 'log/20260101120000datanode1_job.log', {}, '3.00.2', []],
   ['the default limit', 'log/20260101_node1.log', {}, '3.00.2', []],
   [
@@ -22,7 +29,7 @@ test.each([
     ['logRetentionTime'],
   ],
   ['job results', 'data/node1/a.obj', { batchJobDir: '../<ALIAS>' }, '3.00.2', ['batchJobFileRetentionTime']],
-])('3 GB and %s', (_, file, settings, version, expected) => {
+])('3 GB and %s', (title, file, settings, version, expected) => {
   const dir = mkdtempSync(`${tmpdir()}/log growth-`);
   onTestFinished(() => rmSync(dir, { recursive: true }));
   const sh = (command: string) =>
@@ -36,8 +43,9 @@ truncate -s 1G log/node1_query.log && truncate -s 3G ${file}`);
     bytes: Number(sh(sizeCommand(each))),
   }));
   const versions = [{ source: 'node1', value: { alias: 'node1', host: 'h', version } }];
+  const remedy = { en: expect.stringContaining(title.includes('without') ? 'Delete the old' : '=30') };
   expect(checkLogGrowth([{ source: 'h', value: { logs } }], versions)).toMatchObject({
-    findings: expected.map((subject) => ({ subject })),
+    findings: expected.map((subject) => ({ subject, remedy })),
     gaps: [],
   });
 });

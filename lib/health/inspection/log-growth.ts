@@ -1,4 +1,4 @@
-// Large logs that DolphinDB would delete if a parameter told it to.
+// Large logs that DolphinDB never deletes.
 import { posix } from 'node:path';
 import { logOf, pathsOf } from '@/lib/cluster/installations/paths';
 import type { NodeArgs } from '@/lib/cluster/records/node';
@@ -71,7 +71,7 @@ export function keptLogs(spec: ClusterSpec, node: NodeArgs): KeptLogs[] {
     { name: 'queryLogRetentionTime', since: '3.00.1.2', ...withArchives(jobs.dir, `${alias}_query.log`) },
     {
       name: 'rawScriptLogRetentionTime',
-      since: '3.00.2.6',
+      since: '3.00.3.1',
       ...withArchives(own.dir, `${alias}_rawScript.log`),
     },
     {
@@ -108,7 +108,10 @@ export function sizeCommand({ dir, patterns }: Logs): string {
 head -n ${MOST_FILES} | awk '{ sum += $1 } END { printf "%.0f", sum }'`;
 }
 
-function growing({ node, name, dir, patterns, bytes }: MeasuredLogs): InspectedFinding {
+function growing(
+  { node, name, dir, patterns, bytes, since }: MeasuredLogs,
+  version: string,
+): InspectedFinding {
   const { alias, address: host, role } = node;
   const file = isWorker(node) ? 'cluster.cfg' : role === 'single' ? 'dolphindb.cfg' : `${role}.cfg`;
   const found = finding.warning('INSPECT-LOGS-GROWING', {
@@ -121,6 +124,14 @@ function growing({ node, name, dir, patterns, bytes }: MeasuredLogs): InspectedF
       en: `Copy any old logs or job results that you must keep. Then set ${name}=30 (days) in ${file}, and restart the node.`,
       zh: `请先复制需要留存的旧日志或作业结果，再在 ${file} 中设置 ${name}=30（天），并重启该节点。`,
     },
+    ...(below(version, since) && {
+      en: `${alias} has ${formatBytes(bytes)} of logs that are never deleted.`,
+      zh: `${alias} 已有 ${formatBytes(bytes)} 日志且不会被清理。`,
+      remedy: {
+        en: `Delete the old log archives or job results in ${dir} that you no longer need. Keep the files in use. From DolphinDB ${since}, ${name} can do this for you.`,
+        zh: `请删除 ${dir} 中不再需要的旧日志归档或作业结果，保留正在使用的文件。自 DolphinDB ${since} 起，可用 ${name} 自动清理。`,
+      },
+    }),
   });
   return { ...found, subject: name, sources: [host, alias] };
 }
@@ -131,12 +142,11 @@ export function checkLogGrowth(
 ): Outcome {
   const outcome: Outcome = { findings: [], gaps: gapsOf(hosts) };
   for (const logs of valuesOf(hosts).flatMap((host) => host.logs)) {
-    const { node, bytes, since, dir } = logs;
+    const { node, bytes, dir } = logs;
     const version = versions.find(({ source }) => source === node.alias);
     if (!version || (bytes !== undefined && bytes < LARGE_BYTES)) continue;
     if ('why' in version) outcome.gaps.push(version);
-    else if (below(version.value.version, since)) continue;
-    else if (bytes !== undefined) outcome.findings.push(growing(logs));
+    else if (bytes !== undefined) outcome.findings.push(growing(logs, version.value.version));
     else
       outcome.gaps.push({
         source: node.alias,

@@ -12,9 +12,13 @@ export interface Tablet {
   rows: number;
 }
 
-/** Returns the first partitions that a data node has of a table. */
-export async function someTablets(session: DdbSession, { database, name }: TableName): Promise<Tablet[]> {
-  const script = `select dfsPath, rowNum from getTabletsMeta(${quoted(`${pathOf(database)}/%`)}, ${quoted(name)}, false, ${MOST_TABLETS})`;
+/** Returns some partitions that a data node has of a table, in no order. */
+export async function someTablets(
+  session: DdbSession,
+  { database, name }: TableName,
+  pattern = '%',
+): Promise<Tablet[]> {
+  const script = `select dfsPath, rowNum from getTabletsMeta(${quoted(`${pathOf(database)}/${pattern}`)}, ${quoted(name)}, false, ${MOST_TABLETS})`;
   const rows = records(await session.run(script, { ...PROBE_CALL, page: WHOLE }));
   return rows.map(({ dfsPath, rowNum }) => ({ path: String(dfsPath), rows: Number(rowNum ?? 0) }));
 }

@@ -65,6 +65,8 @@ export interface TableSchema {
   columns: { name: string; type: string; comment: string }[];
   /** Empty for a dimension table. */
   partitionedBy: { column: string; scheme: string }[];
+  /** From 3.00.1: what turns each level's column into its key. `asis` means nothing does. */
+  partitionFunctions?: string[];
   sortColumns: string[];
   comment: string;
   /** Its partitions have their own paths, not shared with other tables in the database. */
@@ -96,6 +98,7 @@ export async function tableSchema(
       comment: String(column.comment ?? ''),
     })),
     partitionedBy: list(told.partitionColumnName).map((column, i) => ({ column, scheme: schemes[i] ?? '' })),
+    ...(told.partitionFunction ? { partitionFunctions: list(told.partitionFunction) } : {}),
     sortColumns: list(told.sortColumns),
     ownChunks: told.chunkGranularity === 'TABLE',
   };
@@ -139,22 +142,33 @@ async function onePartition(session: DdbSession, table: TableName, options: Call
   return conditionsFor(table, await tableSchema(session, table, options), example);
 }
 
-/** Returns the conditions on the VALUE levels of the partition with this path. */
-export function conditionsFor(
+/** Returns the directories in a partition's path, each with the condition that selects it, if there is one. */
+function levelsOf(
   table: TableName,
-  { partitionedBy, columns }: TableSchema,
+  { partitionedBy, partitionFunctions, columns }: TableSchema,
   example: string,
-): string[] {
+): { value: string; condition: string | undefined }[] {
   const values = example
     .replace(/^\/+/, '/')
     .slice(pathOf(table.database).length + 1)
     .split('/');
-  return partitionedBy.flatMap(({ column, scheme }, level) => {
+  return values.map((value, level) => {
+    const { column = '', scheme } = partitionedBy[level] ?? {};
     const type = columns.find(({ name }) => name === column)?.type;
-    const value = values[level];
-    return (scheme === 'VALUE' && type && value && valueCondition(column, type, value)) || [];
+    const isPlain = scheme === 'VALUE' && (partitionFunctions?.[level] || 'asis') === 'asis';
+    return { value, condition: isPlain && type && value ? valueCondition(column, type, value) : undefined };
   });
 }
+
+/** Returns the conditions on the VALUE levels of the partition with this path. */
+export const conditionsFor = (table: TableName, schema: TableSchema, example: string): string[] =>
+  levelsOf(table, schema, example).flatMap(({ condition }) => condition ?? []);
+
+/** Returns a pattern, below the database, for all partitions that those conditions select. */
+export const patternFor = (table: TableName, schema: TableSchema, example: string): string =>
+  levelsOf(table, schema, example)
+    .map(({ value, condition }) => (condition ? value : '%'))
+    .join('/');
 
 /** Returns the first rows of a table. If it has too many partitions for one query, they come from one partition. */
 export async function topRows(

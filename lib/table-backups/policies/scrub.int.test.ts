@@ -12,6 +12,7 @@ import { pointsOf } from '@/lib/table-backups/restore-points/store';
 import { writePoint } from '@/lib/testing/restore-point-files';
 import { newCluster } from '@/lib/testing/runs/database';
 import { withDatabase } from '@/lib/testing/runs/with-database';
+import { compareNewestSizes } from './compare-sizes';
 import { pointRows } from './point-rows';
 import { nextRange, scrubRestorePoints } from './scrub';
 
@@ -99,6 +100,14 @@ test('"verified" expires, and a scrub renews it', async () => {
   expect(await states()).toEqual(['expired', 'expired', 'expired']);
   await scrubAfter(0);
   expect(await states()).toEqual(['verified', 'verified', 'verified']);
+});
+
+test('comparing sizes finds a truncated file in the newest restore point', async () => {
+  const [, , newest] = await threePoints();
+  await scrubAfter(0);
+  writeFileSync(`${newest.dir}/${OTHER}`, '');
+  await compareNewestSizes(clusterId);
+  expect(await states()).toEqual(['verified', 'verified', [B]]);
 });
 
 test('a bad file marks its database in every restore point that shares it, until it is good again', async () => {

@@ -21,7 +21,15 @@ const Health = named(
       .describe('True if every node is running and the cluster has a leader controller. See also `verdict`.'),
     verdict: z.enum(verdicts).describe('The verdict on the Health page.'),
     reasons: z
-      .array(z.object({ key: z.string(), level: z.enum(levels), title: Text, messages: z.array(Text) }))
+      .array(
+        z.object({
+          key: z.string(),
+          level: z.enum(levels),
+          title: Text,
+          messages: z.array(Text),
+          omitted: z.number().optional().describe('The number of further messages, if any.'),
+        }),
+      )
       .describe('The problems that count in the verdict, worst first, each with its first three messages.'),
     running: z.number().describe('The number of running nodes.'),
     unreachable: z
@@ -87,11 +95,12 @@ const judged = (health: Pick<Assessed, 'verdict' | 'entries'> | undefined): Judg
   verdict: health?.verdict ?? 'unknown',
   reasons: (health?.entries ?? [])
     .filter(({ level, accepted }) => level !== 'info' && !accepted)
-    .map(({ key, level, title, evidence }) => ({
+    .map(({ key, level, title, evidence, omitted }) => ({
       key,
       level,
       title,
       messages: evidence.slice(0, 3).map(({ message }) => message),
+      ...(evidence.length > 3 && { omitted: evidence.length - 3 + omitted }),
     })),
 });
 

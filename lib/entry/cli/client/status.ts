@@ -68,11 +68,13 @@ export function reasonLines(
 ): Text[] {
   return (health?.reasons ?? [])
     .filter(({ level }) => shown.includes(level))
-    .map(({ key, level, title, messages }) => {
+    .map(({ key, level, title, messages, omitted }) => {
+      const more = { en: `… and ${omitted} more`, zh: `……另有 ${omitted} 条` };
       const text = (locale: keyof Text): string =>
         [
           `${name} [${levelWords[level][locale]}] ${title[locale]} (${key})`,
           ...new Set(messages.map((message) => message[locale])),
+          ...(omitted ? [more[locale]] : []),
         ].join('\n  ');
       return { en: text('en'), zh: text('zh') };
     });

@@ -1,13 +1,15 @@
 // Does the cluster have its databases, and can clients read and write?
 import 'server-only';
+import { probeNote } from '@/lib/cluster/records/probe-notes';
 import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { isAppError } from '@/lib/core/errors';
 import type { ProbeOutcome } from '@/lib/monitoring/probes/results';
 import { statusOf } from '@/lib/monitoring/status/status';
 import { hasTablets } from '@/lib/protocols/dolphindb/table-probes';
+import { forgetList, listDatabases, recentList } from './listing';
 import { type Listing, missingData } from './missing';
 import { type NodeError, onEach, type Reader, withReaders } from './readers';
-import { listDatabases, probeReads } from './reads';
+import { probeReads } from './reads';
 import { probeWrites } from './writes';
 
 /** After a start or an election, the nodes have yet to report their chunks. */
@@ -17,6 +19,13 @@ function isSettled(clusterId: string): boolean {
   const { nodes = [], leaderSince = 0 } = statusOf(clusterId) ?? {};
   const changes = nodes.flatMap(({ witnessed, since }) => (witnessed ? since : []));
   return [leaderSince, ...changes].every((at) => Math.abs(Date.now() - at) > SETTLE_MS);
+}
+
+/** Changes with a restart, an election, or a node that has lost its partitions. */
+async function stateOf(clusterId: string, holds: Listing['holds']): Promise<string> {
+  const { nodes = [], leaderSince } = statusOf(clusterId) ?? {};
+  const restarts = (await probeNote(clusterId, 'starts'))?.map((each) => each.restarts);
+  return JSON.stringify([leaderSince, nodes.map(({ since }) => since), restarts, [...holds].sort()]);
 }
 
 /** One part's error must not hide what the others found. */
@@ -34,7 +43,6 @@ async function probe(
   absent: NodeError[],
   full: boolean,
 ): Promise<ProbeOutcome[]> {
-  const at = Date.now();
   const holds = new Map<string, boolean>();
   const errors = await onEach(readers, async ({ alias, session }) =>
     holds.set(alias, await hasTablets(session)),
@@ -42,13 +50,17 @@ async function probe(
   const open = readers.filter(({ session }) => session.open);
   const unasked = [...absent, ...errors];
   if (open.length === 0) {
+    forgetList(cluster.id);
     const rejected = absent.find(({ error }) => error.code === 'DDB-AUTH');
     return rejected
       ? [asGap(rejected.error), await probeMissing(cluster)]
       : unasked.slice(0, 1).map(({ error }) => asGap(error));
   }
-  const databases = await listDatabases(open);
   const isWhole = absent.length === 0 && open.length === readers.length && (full || isSettled(cluster.id));
+  if (full || !isWhole || errors.length > 0) forgetList(cluster.id);
+  const { at, databases } = await recentList(cluster.id, await stateOf(cluster.id, holds), () =>
+    listDatabases(open),
+  );
   return [
     { problems: [], gaps: unasked.map(({ alias, error }) => ({ subject: alias, why: error.text })) },
     await probeMissing(cluster, { at, holds, databases: databases.map(({ path }) => path) }),
@@ -60,5 +72,6 @@ async function probe(
 export async function probeTables(clusterId: string, { full }: { full: boolean }): Promise<ProbeOutcome> {
   const cluster = await resolveCluster(clusterId);
   const parts = await withReaders(cluster, (readers, absent) => probe(cluster, readers, absent, full));
+  if (parts.some(({ problems }) => problems.length > 0)) forgetList(clusterId);
   return { problems: parts.flatMap(({ problems }) => problems), gaps: parts.flatMap(({ gaps }) => gaps) };
 }

@@ -5,19 +5,20 @@ import { singleton } from '@/lib/core/singleton';
 import { counted } from '@/lib/core/text';
 import type { ProbeOutcome, ProbeProblem } from '@/lib/monitoring/probes/results';
 import { failureOf, fullName, interleaved } from '@/lib/operations/data-check/read-tables';
-import { type DatabaseEntry, treeWithoutSystemTables } from '@/lib/protocols/dolphindb/database-tree';
+import type { DatabaseEntry } from '@/lib/protocols/dolphindb/database-tree';
 import { PROBE_CALL, readColumn, someTablets, type Tablet } from '@/lib/protocols/dolphindb/table-probes';
 import {
   conditionsFor,
   isQuotable,
   isTooWide,
+  patternFor,
   type TableName,
   type TableSchema,
   tableSchema,
 } from '@/lib/protocols/dolphindb/tables';
-import { userDatabases } from '@/lib/table-backups/restore-points/selection';
-import { anySession, beforeRetry, isFailure, type NodeError, onEach, type Reader } from './readers';
-import { affordable, BUDGETS, type Budget, inTurn } from './sample';
+import { forgetList, listDatabases } from './listing';
+import { beforeRetry, isFailure, type NodeError, onEach, type Reader } from './readers';
+import { affordable, BUDGETS, type Budget, DIMENSION_ROWS, inTurn, isCut } from './sample';
 
 /** No further table is begun after this long. */
 const MOST_MS = 30_000;
@@ -32,8 +33,21 @@ interface Read {
 }
 type Tried = Read & { errors: NodeError[] };
 
-export const listDatabases = async (readers: Reader[]): Promise<DatabaseEntry[]> =>
-  userDatabases(await treeWithoutSystemTables(anySession(readers), PROBE_CALL));
+/** A cut list may show only part of what a query would read, so every node lists that again. */
+async function readIfSmall(
+  readers: Reader[],
+  { table, budget }: Read,
+  schema: TableSchema,
+  path: string,
+): Promise<NodeError[]> {
+  const held: Tablet[][] = [];
+  const unlisted = await onEach(readers, async ({ session }) =>
+    held.push(await someTablets(session, table, patternFor(table, schema, path))),
+  );
+  const tablet = held.flat().find((each) => each.path === path);
+  if (unlisted.length > 0 || !tablet || affordable(held, () => '', budget) !== 'whole') return unlisted;
+  return onEach(readers, ({ session }) => readColumn(session, table, schema, tablet));
+}
 
 async function attempt(all: Reader[], isWhole: boolean, read: Read): Promise<Tried> {
   const { table, budget, pick } = read;
@@ -46,11 +60,19 @@ async function attempt(all: Reader[], isWhole: boolean, read: Read): Promise<Tri
   });
   if (!described || held.size === 0) return { ...read, errors: unlisted };
   const schema = await described;
+  const lists = [...held.values()];
+  const isDimension = schema.partitionedBy.length === 0;
+  if (isDimension && lists.flat().length === 0) return { ...read, errors: unlisted };
   const allowed = affordable(
-    [...held.values()],
+    lists,
     ({ path }) => conditionsFor(table, schema, path).join(),
-    budget,
+    isDimension ? { ...budget, rows: DIMENSION_ROWS } : budget,
   );
+  if (allowed !== 'whole' && isCut(lists)) {
+    const [path] = inTurn([...allowed].sort(), pick, 1);
+    const isSized = path && isWhole && unlisted.length === 0;
+    return { ...read, errors: isSized ? await readIfSmall(all, read, schema, path) : unlisted };
+  }
   const errors = await onEach(
     all.filter(({ alias }) => held.has(alias)),
     async ({ alias, session }) => {
@@ -113,6 +135,7 @@ export async function probeReads(
   const doubtful = tried.filter((read) => isWhole && hasFailed(read));
   let results = tried.filter((read) => !doubtful.includes(read));
   if (doubtful.length > 0) {
+    forgetList(clusterId);
     await beforeRetry();
     for (const read of doubtful) results.push(await attempt(readers, isWhole, read));
     const undropped = interleaved(await listDatabases(readers));

@@ -9,6 +9,11 @@ export const BUDGETS = {
 };
 export type Budget = typeof BUDGETS.round;
 
+/** Any query loads a dimension table whole into the node's memory. */
+export const DIMENSION_ROWS = 10_000;
+
+export const isCut = (held: Tablet[][]): boolean => held.some(({ length }) => length >= MOST_TABLETS);
+
 /** Returns `count` items, and the following ones at the next turn. */
 export const inTurn = <T>(items: T[], turn: number, count: number): T[] =>
   items.slice(0, count).map((_, at) => items[(turn * count + at) % items.length] as T);
@@ -16,6 +21,7 @@ export const inTurn = <T>(items: T[], turn: number, count: number): T[] =>
 /**
  * Returns `whole` for a small table, or else the partitions that are cheap to read. `held` is what each node listed.
  * A query reads all partitions with the same `filterOf`, and the whole table if that is empty.
+ * If a list is cut, the partitions are only candidates.
  */
 export function affordable(
   held: Tablet[][],
@@ -25,7 +31,7 @@ export function affordable(
   const all = [...new Map(held.flat().map((tablet) => [tablet.path, tablet])).values()];
   const fits = (tablets: Tablet[]): boolean =>
     tablets.length <= budget.partitions && tablets.reduce((sum, { rows }) => sum + rows, 0) <= budget.rows;
-  if (held.every(({ length }) => length < MOST_TABLETS) && fits(all)) return 'whole';
+  if (!isCut(held) && fits(all)) return 'whole';
   const cheap = [...groupBy(all, filterOf)].filter(([filter, tablets]) => filter && fits(tablets));
   return new Set(cheap.flatMap(([, tablets]) => tablets.map(({ path }) => path)));
 }

@@ -8,6 +8,8 @@ import { db } from '@/lib/platform/db/client';
 import { heldCounts } from '@/lib/protocols/dolphindb/chunk-census';
 import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import { WRITE_PROBE } from '@/lib/protocols/dolphindb/dfs-path';
+import { DdbError } from '@/lib/protocols/dolphindb/errors';
+import * as queries from '@/lib/protocols/dolphindb/table-probes';
 import * as waiting from '@/lib/table-backups/policies/waiting';
 import { askNode, createTable, dropTable, script, withNode } from '@/lib/testing/data';
 import { ended } from '@/lib/testing/runs/plans';
@@ -71,6 +73,15 @@ describe('a cluster', () => {
     ]);
     await inChunks(1, 'cd ../CHUNK_METADATA && mv aside editlog.0');
     expect(await probe()).toEqual(SOUND);
+  });
+
+  test('leaves the drop to the next round after a write timed out', async () => {
+    vi.spyOn(queries, 'writeProbeRow').mockRejectedValueOnce(
+      new DdbError('DDB-TIMEOUT', { en: 'late', zh: 'late' }),
+    );
+    expect(await probe()).toMatchObject({ problems: [], gaps: [{ subject: WRITE_PROBE }] });
+    expect(await exists()).toBe(true);
+    expect([await probe(), await exists()]).toEqual([SOUND, false]);
   });
 
   test('does not count what an interrupted probe left as data, and removes it when turned off', async () => {

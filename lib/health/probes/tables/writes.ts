@@ -9,7 +9,7 @@ import { db } from '@/lib/platform/db/client';
 import { overStates } from '@/lib/platform/db/upgrade-states';
 import { isHeld } from '@/lib/platform/settings/restore-hold';
 import { WRITE_PROBE } from '@/lib/protocols/dolphindb/dfs-path';
-import { fromServerText } from '@/lib/protocols/dolphindb/errors';
+import { fromServerText, isDdbError } from '@/lib/protocols/dolphindb/errors';
 import {
   createProbeTable,
   dropProbeTable,
@@ -67,6 +67,7 @@ async function remove(readers: Reader[]): Promise<AppError | undefined> {
 }
 
 async function attempt(readers: Reader[]): Promise<ProbeOutcome> {
+  let mayBeWriting = false;
   try {
     const unreached = await write(readers);
     if (unreached.length === 0) return NOTHING;
@@ -75,6 +76,7 @@ async function attempt(readers: Reader[]): Promise<ProbeOutcome> {
       zh: `控制节点未将写入探测的任何分区分配到 ${unreached.join('、')}。`,
     });
   } catch (error) {
+    mayBeWriting = isDdbError(error, 'DDB-TIMEOUT', 'DDB-CLOSED', 'DDB-CANCELLED');
     if (!isAppError(error)) throw error;
     if (!isFailure(error)) return gap(error.text);
     const message = {
@@ -84,7 +86,8 @@ async function attempt(readers: Reader[]): Promise<ProbeOutcome> {
     const { subject, seen } = failureOf(WRITE_PROBE, error);
     return { problems: [{ rule: 'write-failed', subject, message, seen }], gaps: [] };
   } finally {
-    await remove(readers);
+    // Dropping a database during a write can hang the cluster.
+    if (!mayBeWriting) await remove(readers);
   }
 }
 

@@ -1,0 +1,72 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import * as queries from '@/lib/protocols/dolphindb/table-probes';
+import * as tables from '@/lib/protocols/dolphindb/tables';
+import { forgetList, recentList } from './listing';
+import { probeReads } from './reads';
+
+afterEach(() => vi.restoreAllMocks());
+
+const tablets = (length: number, rows: number, pathAt: (at: number) => string) =>
+  Array.from({ length }, (_, at) => ({ path: `/db/${pathAt(at)}/2`, rows }));
+const byDay = {
+  partitionedBy: [
+    { column: 'day', scheme: 'VALUE' },
+    { column: 'id', scheme: 'HASH' },
+  ],
+};
+
+async function isRead(schema: object, listed: Record<string, queries.Tablet[]>): Promise<boolean> {
+  vi.spyOn(tables, 'tableSchema').mockResolvedValue({
+    columns: [{ name: 'day', type: 'DATE' }],
+    ...schema,
+  } as never);
+  vi.spyOn(queries, 'someTablets').mockImplementation(async (_, __, pattern = '%') => listed[pattern] ?? []);
+  const run = vi.fn();
+  const readers = [{ alias: 'a', session: { run } as never }];
+  await probeReads('c', readers, [{ path: 'dfs://db', tables: ['t'] }], { full: false, isWhole: true });
+  return run.mock.calls.length > 0;
+}
+
+test.each([
+  [10_000, true],
+  [10_001, false],
+])('a dimension table of %i rows is read: %s', async (rows, expected) => {
+  expect(await isRead({ partitionedBy: [] }, { '%': tablets(1, rows, () => '__t') })).toBe(expected);
+});
+
+test.each([
+  [2, true],
+  [50, false],
+  [0, false],
+])('a day of %i buckets in a cut list is read: %s', async (buckets, expected) => {
+  const listed = {
+    '%': tablets(256, 1e6, (at) => `${at ? 20240102 : 20240101}/Key${at}`),
+    '20240101/%/%': tablets(buckets, 1e6, (at) => `20240101/Key${at}`),
+  };
+  expect(await isRead(byDay, listed)).toBe(expected);
+});
+
+test.each([
+  ['asis', true],
+  ['weekBegin', false],
+])('a level with the function %s narrows a query: %s', async (name, expected) => {
+  const listed = { '%': tablets(3, 1e6, (at) => `2024011${at}/Key0`) };
+  expect(await isRead({ ...byDay, partitionFunctions: [name, 'asis'] }, listed)).toBe(expected);
+});
+
+test('only a slow list is reused, for ten rounds or until something changes', async () => {
+  let now = 0;
+  vi.spyOn(performance, 'now').mockImplementation(() => now);
+  async function listings(rounds: number, ms: number, state = ''): Promise<number> {
+    const list = vi.fn(async () => {
+      now += ms;
+      return [];
+    });
+    for (let round = 0; round < rounds; round++) await recentList('c', state, list);
+    return list.mock.calls.length;
+  }
+  expect([await listings(3, 5), await listings(10, 2000), await listings(1, 2000)]).toEqual([3, 1, 1]);
+  expect(await listings(2, 2000, 'restarted')).toBe(1);
+  forgetList('c');
+  expect(await listings(2, 2000, 'restarted')).toBe(1);
+});
