@@ -6,6 +6,8 @@ import { defaultHaSpec, type LayoutOptions } from '@/lib/core/topology/defaults'
 import { deploy } from '@/lib/operations/deploy/operation';
 import { setBackupStore } from '@/lib/operations/metadata-backup/backup-store';
 import { backupRecords } from '@/lib/operations/metadata-backup/store';
+import { setupRecords } from '@/lib/operations/nodes/record';
+import { setSetupStore } from '@/lib/operations/nodes/setup-store';
 import type { Operation } from '@/lib/operations/operation';
 import { db } from '@/lib/platform/db/client';
 import { ended } from '@/lib/testing/runs/plans';
@@ -31,6 +33,7 @@ export function withContainerWorld(): void {
     await emptyHosts();
     close = await openWorld(1);
     setBackupStore(backupRecords);
+    setSetupStore(setupRecords);
   });
   afterAll(async () => {
     await close();

@@ -189,7 +189,7 @@ class StartHooks implements RunHooks {
       )
       .filter(({ node }) => sources.recordOf(node)?.directories.length);
     await pMap(due, ({ node }) => admit(scene, node, follows(node)), { concurrency: NODES_AT_ONCE });
-    const contained = started.filter((node) => node.project && !(isNew(node) && isLaunched(node)));
+    const contained = started.filter(({ project }) => project);
     const current = await this.withImages(
       scene,
       contained.map((node) => ({ node, purpose: 'start', changes: [] })),

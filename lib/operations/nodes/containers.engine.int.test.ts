@@ -13,7 +13,7 @@ import { nodes } from './operation';
 describe.runIf(hasEngine())('a node in a container, with a volume of its own', () => {
   withContainerWorld();
 
-  test('moves to another host, unless the volume is mounted from another path', async () => {
+  test('moves to another host, and its old container starts again', async () => {
     await everywhere('rm -rf /mnt/own');
     const clusterId = await deployContainers({
       hosts: 2,
@@ -29,23 +29,13 @@ describe.runIf(hasEngine())('a node in a container, with a volume of its own', (
       { aliases: ['datanode1'], hosts: [spec.hosts[1]] },
     );
     const move = { clusterId, ...change, start: true, restart: 'later', note: '' };
-    const found = async (operation, input) =>
-      Object.fromEntries((await review(operation, input)).findings.map((each) => [each.rule, each]));
-
-    const file = '/opt/dolphindb/compose.override.yaml';
     await onHost(
       0,
-      `echo 'services: {agent: {environment: [MINE=1], volumes: ["/srv:/mnt/own/datanode1"]}}' > ${file}`,
+      "echo 'services: {agent: {environment: [MINE=1]}}' > /opt/dolphindb/compose.override.yaml",
     );
-    const hazards = await found(nodes, move);
-    expect(hazards).toMatchObject({
-      'CONTAINER-ELSEWHERE': { severity: 'error' },
-      'CONTAINER-LEFT-BEHIND': { seen: 'environment: MINE' },
-    });
-    await expect(succeed(nodes, move)).rejects.toThrow();
-    await onHost(0, `rm ${file}`);
-
-    expect(Object.keys(await found(nodes, move)).filter((rule) => rule.startsWith('CONTAINER'))).toEqual([]);
+    expect(
+      (await review(nodes, move)).findings.filter(({ rule }) => rule.startsWith('CONTAINER')),
+    ).toMatchObject([{ rule: 'CONTAINER-LEFT-BEHIND', seen: 'environment: MINE' }]);
     await succeed(nodes, move);
     expect(await rowsIn('dfs://kept')).toBe(12);
     expect(await onHost(0, 'ls -A /mnt/own/datanode1')).toBe('.deck-moved');

@@ -6,14 +6,17 @@ import { removeContainer, stopIdle } from '@/lib/cluster/installations/container
 import { composeError } from '@/lib/cluster/installations/containers/project';
 import { pullIfMissing } from '@/lib/cluster/installations/image';
 import { briefly, hostOf } from '@/lib/cluster/installations/remote';
+import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { shell } from '@/lib/core/commands/quote';
 import { isLaunched } from '@/lib/core/topology/roles';
+import { planSteps } from '@/lib/runs/plan-schema';
 import { requireAccepted } from '@/lib/runs/rules';
 import { skipHost } from '../learn';
 import { NODES_AT_ONCE } from '../review';
 import type { Scene } from '../scene';
 import type { Subject } from '../subjects';
+import { putsOn } from '../subjects';
 import { lostSources, placeFindings } from './mount-findings';
 import { type NextContainer, nextContainer } from './next-container';
 import { foreignFinding, ownerFindings } from './review';
@@ -54,12 +57,18 @@ export async function prepareContainer(scene: Scene, node: NodeArgs): Promise<vo
   const container = await nextContainer(scene.sources, { node, purpose: 'start', changes: [] });
   if (container?.foreign) await requireAccepted(ctx.runId, [foreignFinding(container)]);
   if (!container || container.running.includes(node.alias)) return;
-  const own = isLaunched(node) ? await ownerFindings(scene, container) : [];
+  // The run itself may have moved a mounted directory aside.
+  const puts = putsOn(node.hostId, planSteps(scene.plan)).filter(({ from }) => !from);
+  const isCleared = (path: string): boolean => puts.some((put) => isWithin(path, put.path));
+  const absent = container.absent.filter((path) => !isCleared(path));
+  const own = isLaunched(node) ? await ownerFindings(scene, { ...container, absent }) : [];
   await requireAccepted(ctx.runId, [...own, ...placeFindings(container, node)]);
   const { present, kept, added, isIdle } = container;
   if (!isLaunched(node) || !isIdle) return;
   const remote = await hostOf(ctx, node.hostId);
-  const empty = lostSources(container).filter((path) => !path.startsWith('/etc/'));
+  const empty = [...lostSources(container), ...container.absent.filter(isCleared)].filter(
+    (path) => !path.startsWith('/etc/'),
+  );
   if (empty.length > 0) await remote.conn.exec(shell`mkdir -p ${empty}`, briefly(ctx));
   await addMounts(remote, container, added);
   if (present && !kept) await removeContainer(remote, node.dir, present);
