@@ -19,6 +19,7 @@ interface Options extends LayoutOptions {
   name?: string;
   dir?: string;
   version?: string;
+  dfsMetaDir?: string;
   /** How many of the sandbox's hosts to use. */
   hosts?: number;
   /** Added to cluster.cfg. */
@@ -69,6 +70,7 @@ export async function deployContainers(options: Options = {}): Promise<string> {
     ...spec.nodeSettings.filter((setting) => !(setting.name in nodeSettings)),
     ...Object.entries(nodeSettings).map(([name, value]) => ({ name, value })),
   ];
+  if (options.dfsMetaDir) spec.controllerSettings.dfsMetaDir = options.dfsMetaDir;
   const clusterId = await storeDraft(name, dir, spec);
   const data = { packageId: await imagePackage(version), licenceId: await storeLicence() };
   await db().cluster.update({ where: { id: clusterId }, data });
