@@ -68,6 +68,12 @@ test('eleven problems are listed once each, and their buttons and remedies lead 
     await page.goto(`${cluster}/health`);
     await press(page, 'Check now');
   };
+  // An open Health page would poll between the two sessions.
+  const openAs = async (user?) => {
+    await page.goto('about:blank');
+    await signIn(page, user);
+    await page.goto(`${cluster}/health`);
+  };
   await plant();
   await signIn(page);
 
@@ -108,12 +114,10 @@ test('eleven problems are listed once each, and their buttons and remedies lead 
     await expect(entries(page, 'Accepted risks')).toContainText(
       /by admin until .*<b>Prometheus<\/b> pages us/,
     );
-    await signIn(page, viewer);
-    await page.reload();
+    await openAs(viewer);
     await expect(entries(page, 'Accepted risks')).toHaveCount(1);
     await expect(page.getByRole('button', { name: /accept|Check now/i })).toHaveCount(0);
-    await signIn(page);
-    await page.reload();
+    await openAs();
     await press(page, 'Stop accepting');
     await expect.poll(() => keys(page)).toContain('no-channel');
   });
