@@ -116,19 +116,24 @@ const start: Cut[] = [
 ];
 
 /** Commands left on the hosts by a dead server exit by themselves: sshd closes the sessions, and each command watches its session. */
-const nothingRunsOnTheHosts = () =>
+const nothingRunsOnTheHosts = (except?: RegExp) =>
   until('the hosts are left with their own processes', async () => {
-    const found = await strangers();
+    const found = (await strangers()).filter((line) => !except?.test(line));
     if (found.length > 0) throw new Error(found.join('\n'));
     return true;
   });
 
-async function expectWholeAndOnce(): Promise<void> {
+/** The probes of a deployed cluster keep an SSH connection open until Deck stops. */
+const OPEN_CONNECTION = /^\S+ \d+ (sshd|sshd-session|sftp-server) /;
+
+async function expectWholeAndOnce(deck: Deck): Promise<void> {
   const { leaders, online } = await wholeCluster();
   expect({ online, leaders: leaders.length }).toEqual({ online: 12, leaders: 1 });
   expect(await starts()).toEqual(eachStartedOnce());
   expect(await clashes()).toEqual([]);
   expect(await partialFiles()).toEqual([]);
+  await nothingRunsOnTheHosts(OPEN_CONNECTION);
+  expect(await deck.stop()).toBe(0);
   await nothingRunsOnTheHosts();
 }
 
@@ -260,5 +265,5 @@ test('Deck finishes a deployment without repeating work after being stopped, kil
   expect(packages.size).toBe(hosts.length);
   await killInEach({ page, deck }, () => startRun(page, clusterId), start);
   expect(await packagesOnHosts()).toEqual(packages);
-  await expectWholeAndOnce();
+  await expectWholeAndOnce(deck);
 });
