@@ -21,8 +21,8 @@ export const readinessKinds = {
       zh: '数据、元数据或日志目录已满、inode 耗尽、只读，或节点的运行用户无权写入。',
     },
     remedy: {
-      en: 'On the host, check the listed paths with “df -h”, “df -i”, “findmnt -T” and “ls -ld”. Free some space, mount the disk for writing, or give the paths back to the node’s user with “chown -R”.',
-      zh: '请在主机上用“df -h”、“df -i”、“findmnt -T”和“ls -ld”检查所列路径，然后清理空间、以可写方式挂载磁盘，或用“chown -R”将属主改回节点的运行用户。',
+      en: 'On the host, check the listed paths with “df -h”, “df -i”, “findmnt -T” and “ls -ld”. Free some space, mount the disk for writing, or give the paths back to the node’s user with “chown -R”. Create any that do not exist.',
+      zh: '请在主机上用“df -h”、“df -i”、“findmnt -T”和“ls -ld”检查所列路径，然后清理空间、以可写方式挂载磁盘，或用“chown -R”将属主改回节点的运行用户。不存在的路径请先创建。',
     },
     standard,
   },

@@ -1,14 +1,17 @@
 // Problems planted on real hosts appear in an ordinary round, and go when they are fixed.
+
 import { execFileSync } from 'node:child_process';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import * as remote from '@/lib/cluster/installations/remote';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { probeResults } from '@/lib/monitoring/probes/results';
+import { operations } from '@/lib/registry/kinds';
 import { createTable, script } from '@/lib/testing/data';
 import { licenceUntil } from '@/lib/testing/local-cluster';
+import { ended } from '@/lib/testing/runs/plans';
 import { addresses, deployInput } from '@/lib/testing/sandbox';
 import { onHost, sandboxEnv } from '@/lib/testing/ssh/sandbox';
-import { deployCluster, withWorld } from '@/lib/testing/world';
+import { admin, beginAccepting, deployCluster, withWorld } from '@/lib/testing/world';
 import { healthOf } from '../health';
 import { memoryOf } from '../memory';
 import { runProbe } from './rounds';
@@ -69,6 +72,13 @@ test.each([
     "sed -i '1s/^/\\n/' clusterDemo/config/agent.cfg",
     'sed -i 1d clusterDemo/config/agent.cfg',
   ],
+  [
+    'a log that cannot be created',
+    'directory-unwritable',
+    'log/agent.log',
+    'mount -t tmpfs -o ro none clusterDemo/log',
+    'umount -l clusterDemo/log',
+  ],
   ['a missing volume', 'start-at-risk', 'START-DATA-MISSING', ...away(`${STORAGE}/CHUNKS`)],
   [
     'read-only storage',
@@ -124,6 +134,18 @@ test('a changed unit makes the check of the services due', async () => {
   await sh('ln -s /dev/null /etc/systemd/system/masked.service');
   await round().finally(() => sh('rm /etc/systemd/system/masked.service'));
   expect(memoryOf(clusterId).outdated).toContain('services');
+});
+
+test('a unit that requires a missing unit or file', async () => {
+  await ended(await beginAccepting(operations['services-install'], { clusterId }, admin));
+  const dropIn = '$(ls /etc/systemd/system/ddbagent*.service).d';
+  await sh(
+    `mkdir -p ${dropIn}; printf '[Unit]\\nRequires=none.mount\\n[Service]\\nEnvironmentFile=/none\\n' > ${dropIn}/own.conf; systemctl daemon-reload`,
+  );
+  const problems = await round().finally(() => sh(`rm -r ${dropIn}; systemctl daemon-reload`));
+  expect(problems).toMatchObject([{ seen: 'START-ACCESS: agent2\n/none\nRequires=none.mount' }]);
+  expect(await round()).toEqual([]);
+  await ended(await beginAccepting(operations['services-remove'], { clusterId }, admin));
 });
 
 test('a job beside a plugin that was loaded by hand is a warning', async () => {

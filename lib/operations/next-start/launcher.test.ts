@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { requiredBy } from './launcher';
+import { requiredBy, unitsRequiredBy } from './launcher';
 
 test.each([
   ['EnvironmentFile=/etc/a\nEnvironmentFile=-/etc/b\n#EnvironmentFile=/etc/c', ['/etc/a']],
@@ -8,4 +8,11 @@ test.each([
   ['RootDirectory=/jail\nWorkingDirectory=/opt', []],
 ])('the unit %j needs %j', (unit, paths) => {
   expect(requiredBy(unit)).toEqual(paths);
+});
+
+test('a unit needs the units that it requires, but not those that it wants', () => {
+  expect(unitsRequiredBy('Requires=a.mount b@%i.service\nWants=c.service\nBindsTo=d.service')).toEqual([
+    'a.mount',
+    'd.service',
+  ]);
 });

@@ -30,6 +30,8 @@ export interface Launch {
   starter?: string | undefined;
   /** Further paths without which the launcher starts nothing. */
   required?: string[];
+  /** The same for other units. */
+  units?: string[];
 }
 
 /** Returns the one DolphinDB command in a script or a unit's line, unless the shell would have to expand it. Pure. */
@@ -63,6 +65,12 @@ export function requiredBy(unit: string): string[] {
       .flatMap((value) => path.exec(value)?.[1] ?? []);
   });
 }
+
+/** Names with specifiers are left out. Pure. */
+export const unitsRequiredBy = (unit: string): string[] =>
+  [...unit.matchAll(/^[ \t]*(?:Requires|Requisite|BindsTo)[ \t]*=(.*)$/gm)]
+    .flatMap(([, names = '']) => names.split(/\s+/))
+    .filter((name) => name.includes('.') && !name.includes('%'));
 
 /** Returns how a node last ran and how it would start now. A launcher that Deck cannot read counts as unchanged. */
 export async function launchesOf(
@@ -126,6 +134,7 @@ export async function launchesOf(
       user: plain('User') ?? last.user,
       starter: /^\/[\w./+-]+(?= |$)/.exec(line)?.[0],
       required: requiredBy(text),
+      units: unitsRequiredBy(text),
       ...found,
     },
   };

@@ -131,7 +131,8 @@ function accessLines(check: FileCheck, { root, login }: InstallationScan): strin
   const tests = [
     shell`for f in "$licence" ${read}; do [ ! -e "$f" ] || [ -r "$f" ] || say denied "$f"; done`,
     shell`[ ! -f ${exe} ] || [ -x ${exe} ] || say denied ${exe}`,
-    `for d in ${shell`${[...written, ...check.metadata, logOf(node)]}`}; do while [ ! -e "\${d:-/}" ]; do d=\${d%/*}; done; [ -w "\${d:-/}" ] || say unwritable "\${d:-/}"; done`,
+    // The path itself is named, because the remedy must not be applied to a parent such as /.
+    `for p in ${shell`${[...written, ...check.metadata, logOf(node)]}`}; do d=$p; while [ ! -e "\${d:-/}" ]; do d=\${d%/*}; done; [ -w "\${d:-/}" ] || say unwritable "$p"; done`,
     shell`for v in ${written.filter((dir) => dir.endsWith('/CHUNKS'))}; do`,
     '  for d in "$v"/*; do [ ! -d "$d" ] || [ -w "$d" ] || [ "$d" = "$v/lost+found" ] || say unwritable "$d"; done',
     // A sample shows files that another user has written, as after a start by root.
@@ -166,6 +167,10 @@ export function startFilesCommand(check: FileCheck, scan: InstallationScan): str
       : []),
     ...(next.required ?? []).map(
       (path) => shell`[ -e ${path} ] || ! ls -L ${path} 2>&1 | grep -q 'No such' || say absent ${path}`,
+    ),
+    ...(next.units ?? []).map(
+      (unit) =>
+        shell`! systemctl show -p LoadState -- ${unit} | grep -qE 'not-found|masked' || say absent ${`Requires=${unit}`}`,
     ),
     ...(next.user && next.user !== check.last.user && !/^\d+$/.test(next.user)
       ? [shell`id ${next.user} >/dev/null || say absent ${`User=${next.user}`}`]
