@@ -48,8 +48,8 @@ export const keepSettings = hostAction<KeepSettingsArgs>({
     const file = fileOf(args);
     // The user may have corrected the file before resuming.
     if (!(await succeeds(ctx, shell`[ -e ${file} ]`))) await write(ctx, args);
-    let { error } = await readProject(ctx, args.project);
-    for (const service of Object.keys(args.services))
+    let { error, services } = await readProject(ctx, args.project);
+    for (const service of Object.keys(services))
       error ||= await trySettings(ctx, args.project, service, args.project);
     if (!error) return;
     throw new AppError('TAKE-OVERRIDE', {
