@@ -54,7 +54,7 @@ const FIND_BAD = String.raw`describes() { [ -e "$dir/$1/${MANIFEST_FILE}" ] || {
 while read -r kind id sum; do
   [ "$kind" = POINT ] || continue
   if ! why=$(describes "$id" "$sum" 2>&1); then printf 'UNUSABLE\t%s\t%s\n' "$id" "$(echo "$why" | head -n 1)"; continue; fi
-  (cd "$dir/$id"; find -L . -type f -printf '%s\t%D:%i\t%P\n' 2>/dev/null || true) > "$t/present"
+  (cd "$dir/$id"; find -L . -type f -readable -printf '%s\t%D:%i\t%P\n' 2>/dev/null || true) > "$t/present"
   awk -F '\t' -v t="$t" -v id="$id" -v all="$all" -v after="$after" -v until="$until" ${quote(COMPARE)} "$t/in" "$t/present" "$dir/$id/${FILE_LIST}" >> "$t/read"
 done < "$t/in"
 cd "$dir" 2>/dev/null || exit 0
