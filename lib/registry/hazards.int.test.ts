@@ -3,7 +3,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { fileOf, ownPathsOf } from '@/lib/cluster/installations/paths';
+import { fileOf, ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
 import { controllersOf, nodesIn } from '@/lib/cluster/records/layout';
 import * as group from '@/lib/cluster/revisions/read-group';
 import { AppError } from '@/lib/core/errors';

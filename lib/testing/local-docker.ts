@@ -37,5 +37,6 @@ export function localDocker(at: InstalledAt): LocalDocker {
   vi.spyOn(projects, 'readProject').mockImplementation(async () => docker);
   vi.spyOn(heldFiles, 'heldFiles').mockImplementation(async () => docker.held);
   vi.spyOn(heldFiles, 'heldBytes').mockResolvedValue(1);
+  vi.spyOn(heldFiles, 'existsIn').mockResolvedValue(true);
   return docker;
 }

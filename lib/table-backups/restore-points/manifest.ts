@@ -127,7 +127,7 @@ export function damagedPoint(seen: string): AppError {
     seen,
     remedy: {
       en: 'Use another restore point or an off-site copy. Check the disk that holds the backups, and that the node’s user can read the files.',
-      zh: '请改用其他恢复点或异地副本，并检查存放备份的磁盘，并确认节点的运行用户能读取这些文件。',
+      zh: '请改用其他恢复点或异地副本，检查存放备份的磁盘，并确认节点的运行用户能读取这些文件。',
     },
   });
 }
