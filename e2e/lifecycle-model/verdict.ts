@@ -62,7 +62,7 @@ export async function judgeVerdict({ clusterId, clients, hosts, model }: Adminis
   return works;
 }
 
-/** Judges the cluster as its life has left it, and then breaks it for good. */
+/** Checks the verdict on the final state, and then breaks the cluster permanently. */
 export async function endWithFault(admin: Administrator, [name, command]: [string, string]): Promise<void> {
   expect(await judgeVerdict(admin), 'the applications work').toBe(true);
   admin.model.note(`behind Deck's back: ${name}`);

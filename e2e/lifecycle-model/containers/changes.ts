@@ -18,7 +18,7 @@ function overridden(settings: Parameters<ContainerHosts['writeOverrides']>[0]): 
   };
 }
 
-/** Comments out a variable and sets it anew. If Deck has replaced the new value since, its value stays. */
+/** Comments out a variable and sets it again. If Deck has replaced the new value since, its value stays. */
 function inEnv(name: string, value: () => string): ContainerChange {
   return async (hosts) => {
     const line = `${name}=${value()}`;

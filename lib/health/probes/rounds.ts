@@ -56,7 +56,7 @@ export function runProbe(name: ProbeName, clusterId: string, full: boolean): Pro
   });
 }
 
-/** Gives a cluster the next turn, with a full check. */
+/** Schedules a full check of a cluster before the others. */
 export function probeSoon(clusterId: string): void {
   state().beganAt.delete(clusterId);
   state().afterRun.add(clusterId);

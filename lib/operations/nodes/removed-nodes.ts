@@ -43,7 +43,7 @@ export async function noteRemovedNodes(
   await tx.setting.upsert({ where: { key }, create: { key, value }, update: { value } });
 }
 
-/** Returns how to stop these nodes of one host for good. */
+/** Returns how to stop these nodes of one host permanently. */
 export function howToDisable(nodes: NodeArgs[]): Text {
   const launched = nodes.filter(isLaunched);
   const units = launched.flatMap((node) => (serviceOf(node) ? [] : (node.start?.unit ?? unitName(node))));

@@ -57,7 +57,7 @@ export async function onEach<N extends { alias: string }>(
   return (await pMap(nodes, attempt, { ...AT_ONCE, stopOnError: false })).flat();
 }
 
-/** Signs in to every data node anew, as a client would. */
+/** Signs in to every data node each time, as a client would. */
 export async function withReaders<T>(
   cluster: ResolvedCluster,
   use: (readers: Reader[], absent: NodeError[]) => Promise<T>,
