@@ -64,17 +64,18 @@ export const healthIfKnown = (clusterId: string): Promise<Health | undefined> =>
 
 type Kept = NonNullable<Memory['last']>;
 
-function kept(id: string): Kept | undefined {
+/** Returns the last result, unless it is too old or the cluster's nodes, alerts or runs have changed. */
+export function keptHealth(id: string, maxAgeMs = EXPIRES_MS): Kept | undefined {
   const { last } = memoryOf(id);
   const live = statusHub().summaries.get(id);
   const age = Date.now() - (last?.summary.at ?? 0);
-  return last?.state === liveState(live) && age >= 0 && age < EXPIRES_MS ? last : undefined;
+  return last?.state === liveState(live) && age >= 0 && age < maxAgeMs ? last : undefined;
 }
 
 /** Returns recent results for a list of clusters. Those that there is no time for are left for the next call. */
 export async function recentHealth(ids: string[], budgetMs: number): Promise<Kept[]> {
   const began = Date.now();
-  const all = ids.map((id) => ({ id, last: kept(id) }));
+  const all = ids.map((id) => ({ id, last: keptHealth(id) }));
   const ageOf = ({ last }: (typeof all)[number]): number => began - (last?.summary.at ?? 0);
   for (const each of all.toSorted((a, b) => ageOf(b) - ageOf(a))) {
     if (ageOf(each) < REUSE_MS * all.length || Date.now() - began > budgetMs) break;

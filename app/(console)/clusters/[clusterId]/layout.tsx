@@ -26,7 +26,7 @@ import type { ClusterLayoutProps } from '../../page-props';
 import { deleteClusterAction, renewAccountAction } from '../actions';
 import { clusterOr404 } from './cluster';
 import { ServerWarnings } from './feature-gate';
-import { initialVerdict } from './verdict';
+import { headerVerdict } from './verdict';
 
 export default async function ClusterLayout({ children, params }: ClusterLayoutProps) {
   const user = await pageUser('viewer', params);
@@ -63,7 +63,7 @@ export default async function ClusterLayout({ children, params }: ClusterLayoutP
           <ClusterHeader
             clusterId={clusterId}
             name={cluster.name}
-            verdict={await initialVerdict(clusterId)}
+            verdict={await headerVerdict(clusterId)}
             actions={
               mayOperate ? (
                 <ClusterActions

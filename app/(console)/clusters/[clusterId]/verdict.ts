@@ -1,6 +1,6 @@
 import { cache } from 'react';
-import { healthIfKnown } from '@/lib/health/health';
-import type { Health } from '@/lib/health/types';
+import { healthIfKnown, keptHealth } from '@/lib/health/health';
+import type { Health, HealthSummary } from '@/lib/health/types';
 
 /** Returns the verdict and the next steps for the first HTML, read once per request. */
 export const initialVerdict = cache(async (clusterId: string): Promise<Health | undefined> => {
@@ -11,3 +11,9 @@ export const initialVerdict = cache(async (clusterId: string): Promise<Health | 
   );
   return { ...health, entries, areas: [] };
 });
+
+/** No older than the badge of an open page, which also asks again as soon as it loads. */
+const HEADER_AGE_MS = 10_000;
+
+export const headerVerdict = async (clusterId: string): Promise<HealthSummary | undefined> =>
+  keptHealth(clusterId, HEADER_AGE_MS)?.summary ?? initialVerdict(clusterId);
