@@ -88,6 +88,16 @@ test('a sound cluster has no entry', () => {
 });
 
 test.each([
+  ['node-down', down(0)],
+  ['node-stopped', all(down(0), set('scene.stopped', new Set(['d1'])))],
+  ['quorum-lost', all(down(2), set('scene.status.quorum.alive', 1))],
+])('%s does not advise a start that Deck would refuse', (key, change) => {
+  const blocker = finding.error('UPGRADE-UNFINISHED', { ...text('Unfinished.'), remedy: text('Roll back.') });
+  const { entries } = healthWith(all(change, set('startBlocker', blocker)));
+  expect(entries.find((entry) => entry.key === key).evidence[0].remedy.en).toBe('Unfinished. Roll back.');
+});
+
+test.each([
   ['nodes', 'scene.status.at', now - 120_000],
   ['nodes', 'scene.status.source', 'probes'],
   ['nodes', 'scene.status.nodes.0.health', 'starting'],

@@ -25,6 +25,7 @@ import { statusOf } from '@/lib/monitoring/status/status';
 import { type ContainerHealth, containerReport } from '@/lib/operations/container-repair/report';
 import { type LoneMetadata, loneMetadata } from '@/lib/operations/metadata-backup/lone-metadata';
 import type { BootReport } from '@/lib/operations/services/boot-check';
+import { startBlocker } from '@/lib/operations/start-blocker';
 import { db } from '@/lib/platform/db/client';
 import type { Alert } from '@/lib/platform/db/generated/client';
 import { overStates } from '@/lib/platform/db/upgrade-states';
@@ -60,6 +61,8 @@ export interface HealthFacts {
   inspection?: InspectedCheck[];
   coverage: Awaited<ReturnType<typeof coverageOf>>;
   upgrade?: { toVersion: string; state: string };
+  /** Why Deck would not start the nodes that are down. */
+  startBlocker?: Finding | null;
   hasDefaultPassword: boolean;
   loneMetadata?: LoneMetadata;
 }
@@ -104,6 +107,7 @@ export async function readHealthFacts(clusterId: string, now: number): Promise<H
   });
   const drift = await driftReport(clusterId);
   const status = statusOf(clusterId);
+  const isAnyDown = status?.nodes.some(({ health }) => health !== 'running');
   const tracked = new Set(cluster.alerts.map(({ subject }) => subject));
   return {
     clusterId,
@@ -125,6 +129,7 @@ export async function readHealthFacts(clusterId: string, now: number): Promise<H
     inspection: await storedInspection(clusterId),
     coverage: await coverageOf(clusterId),
     upgrade: cluster.upgrades[0],
+    startBlocker: isAnyDown ? await startBlocker(clusterId) : null,
     hasDefaultPassword: await hasPublishedPassword(clusterId),
     loneMetadata: await loneMetadata(clusterId, cluster.spec as unknown as ClusterSpec, now),
   };
