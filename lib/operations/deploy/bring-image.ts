@@ -9,6 +9,7 @@ import { AppError } from '@/lib/core/errors';
 import type { Text } from '@/lib/core/text';
 import { ownMarkerIn, readText } from '@/lib/operations/on-host';
 import type { HostContext } from '@/lib/runs/action';
+import { needsPackageFile } from './package-file';
 
 async function areClaimed(ctx: HostContext, args: ImageArgs): Promise<boolean> {
   const markers = [];
@@ -95,6 +96,13 @@ export const pullImage = hostAction<ImageArgs>({
 const loadedPath = ({ dirs, package: { sha256 } }: ImageArgs) =>
   `${ownPathsOf(dirs[0] ?? '').staging}/image-${sha256?.slice(0, 12)}`;
 
+async function isLoaded(ctx: HostContext, args: ImageArgs): Promise<boolean> {
+  if (!(await areClaimed(ctx, args))) return false;
+  const loaded = await readText(ctx, loadedPath(args));
+  const id = await imageIdOf(ctx, args.package.fileName);
+  return Boolean(id) && loaded?.trim() === id;
+}
+
 /** Sends a saved image to one host and loads it into the container engine. */
 export const loadImage = hostAction<ImageArgs>({
   name: 'load-image',
@@ -108,12 +116,8 @@ export const loadImage = hostAction<ImageArgs>({
       shell`docker load -i ${file} && rm ${file}`,
     ],
   }),
-  async check(ctx, args) {
-    if (!(await areClaimed(ctx, args))) return 'needed';
-    const loaded = await readText(ctx, loadedPath(args));
-    const id = await imageIdOf(ctx, args.package.fileName);
-    return id && loaded?.trim() === id ? 'done' : 'needed';
-  },
+  preflight: needsPackageFile(isLoaded),
+  check: async (ctx, args) => ((await isLoaded(ctx, args)) ? 'done' : 'needed'),
   async apply(ctx, args) {
     const { file = '', dirs } = args;
     const saved = await sources().packageFile(args.package.id);

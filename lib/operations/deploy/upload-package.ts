@@ -10,6 +10,7 @@ import { AppError } from '@/lib/core/errors';
 import { temporaryName } from '@/lib/protocols/ssh/files';
 import { pipeHostToHost } from '@/lib/protocols/ssh/host-to-host-copy';
 import type { HostContext } from '@/lib/runs/action';
+import { needsPackageFile } from './package-file';
 
 function changedPackage(fileName: string, expected: string, seen: string): AppError {
   return new AppError('DEPLOY-PACKAGE-CHANGED', {
@@ -66,6 +67,7 @@ export const uploadPackage = hostAction<PackageOnHostArgs>({
       ],
     };
   },
+  preflight: needsPackageFile(packagePresent),
   async check(ctx, args) {
     return (await packagePresent(ctx, args)) ? 'done' : 'needed';
   },

@@ -5,6 +5,7 @@ import { killEverything, onHost } from '@/e2e/support/hosts';
 import { askLeader } from '@/lib/cluster/installations/sessions/leader';
 import { controllersOf } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { setSources, sources } from '@/lib/cluster/records/sources';
 import { forbids } from '@/lib/core/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { healthOf } from '@/lib/health/health';
@@ -13,6 +14,7 @@ import { hostFactsCommand, parseHostFacts } from '@/lib/monitoring/outages/colle
 import { diagnoseOutage } from '@/lib/monitoring/outages/diagnose';
 import { review } from '@/lib/operations/operation';
 import { problemsIn, storageOf, takeSnapshot } from '@/lib/operations/replicas/health/snapshot';
+import { wireSources } from '@/lib/operations/sources';
 import { db } from '@/lib/platform/db/client';
 import { operations } from '@/lib/registry/kinds';
 import { registerAction } from '@/lib/runs/registry';
@@ -158,6 +160,10 @@ test('a data disk and the encryption keys must be back first, and are then used 
   await onHost(host, `mv ${DATA}/keys/master ${DATA}`);
   expect(await asked()).toEqual(['REBUILD-TDE-KEYS']);
   await onHost(host, `mv ${DATA}/master ${DATA}/keys`);
+  // This Deck's data directory has no package file, as after its own restore.
+  const withPackage = sources();
+  wireSources();
+  expect(await asked().finally(() => setSources(withPackage))).toContain('PACKAGE-GONE');
   const chunks = () => onHost(host, `find ${DATA}/*/moved/CHUNKS -type f -printf '%i %p\\n' | sort`);
   const before = [await chunks(), await pidsOfFirst()];
   expect(await asked()).toEqual(['REBUILD-EMPTY']);
