@@ -55,7 +55,7 @@ export class CallWatch {
       return ANSWERS;
     } catch (error) {
       if (!isDdbError(error)) throw error;
-      return answerOf(error);
+      return answerOf(error) ?? (error.code === 'DDB-NOT-READY' ? undefined : { result: 'fails' });
     }
   }
 
@@ -67,10 +67,11 @@ export class CallWatch {
 
   /** Drops results that are too old or predate a change of the port's state. */
   expire(ports: ReadonlyMap<string, PortSeen>, now = Date.now()): void {
-    for (const [alias, { at }] of this.seen) {
+    for (const [alias, { at, result }] of this.seen) {
       const port = ports.get(alias);
-      if (now - at > VALID_MS || (port && (port.result !== 'accepts' || at < port.since)))
-        this.seen.delete(alias);
+      // Failures must add up, however far apart the rounds are.
+      const isOld = now - at > VALID_MS && result !== 'fails';
+      if (isOld || (port && (port.result !== 'accepts' || at < port.since))) this.seen.delete(alias);
     }
   }
 
@@ -124,7 +125,8 @@ export class CallWatch {
     const now = Date.now();
     const first = nodes.filter(({ alias }) => {
       const seen = this.seen.get(alias);
-      if (seen?.result === 'silent') return seen.times < 2 || now - seen.at >= SILENT_AGAIN_MS;
+      if (seen?.result === 'silent' || (seen?.result === 'fails' && suspect(alias)))
+        return seen.times < 2 || now - seen.at >= SILENT_AGAIN_MS;
       return suspect(alias) && (!seen || now - seen.at >= AGAIN_MS);
     });
     const urgent = new Set(first);

@@ -17,9 +17,9 @@ export interface PortSeen {
   acceptedAt?: number;
 }
 
-/** The result of a small call to the node. `other` means a different node responded. */
+/** The result of a small call to the node. `other` means a different node responded, and `fails` any other error. */
 export interface CallSeen {
-  result: 'answers' | 'silent' | 'other';
+  result: 'answers' | 'silent' | 'other' | 'fails';
   who?: Text;
   at: number;
   /** How many times in a row this result occurred. */
@@ -133,23 +133,35 @@ function online(all: Evidence): Decision {
   return mayBeRecent ? silentPort(all) : contradicted('gets no response', '没有应答');
 }
 
+const failing = because(
+  'unresponsive',
+  'The leader controller reports the node as offline, and requests to its port fail. Another program may be using the port.',
+  'leader 认为该节点离线，且对其端口的调用均失败。该端口可能已被其他程序占用。',
+);
+
 /** The port accepts connections, but no table reports the node as in service. */
 function accepting(all: Evidence): Decision {
   const { call, process, row, before } = all;
   if (process?.state === 'frozen') return frozen;
   if (isSilent(call, 1)) return noAnswer(row);
   if (call?.result === 'other') return takenBy(call.who, all);
+  // A node that is just stopping fails one call too.
+  if (call?.result === 'fails' && call.times >= SILENT_TIMES) {
+    if (process?.state === 'none') return noProcess;
+    if (row) return failing;
+  }
+  const answers = call?.result === 'answers';
   const notListed = because(
     'starting',
     'The node responds, but the leader controller does not report it as online yet.',
     '节点有应答，但 leader 尚未将其计为在线。',
   );
   if (row) {
-    if (call) return notListed;
+    if (answers) return notListed;
     return before === 'running' || before === 'unresponsive' ? { health: before } : notListed;
   }
   // An open port alone does not identify the process behind it.
-  return { health: call || process?.state === 'running' ? 'running' : (before ?? 'unknown') };
+  return { health: answers || process?.state === 'running' ? 'running' : (before ?? 'unknown') };
 }
 
 const noProcess = because(
