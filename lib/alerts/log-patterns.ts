@@ -35,7 +35,7 @@ export interface LogPattern extends Omit<PatternInput, 'id' | 'name'> {
 const names: Record<string, Text> = {
   'disk-full': { en: 'Disk full', zh: '磁盘已满' },
   'out-of-memory': { en: 'Out of memory', zh: '内存不足' },
-  'raft-damaged': { en: 'Raft files damaged', zh: 'Raft 文件损坏' },
+  'raft-damaged': { en: 'Controller failed to start', zh: '控制节点启动失败' },
   errors: { en: 'Any error', zh: '任意错误' },
 };
 
