@@ -85,11 +85,15 @@ function stamped(file, value, make) {
   writeFileSync(stamp, value);
 }
 
-export function installPackages() {
+/** @param {{ logLevel?: 'error' | 'info' }} [options] With `info`, npm prints each download and install script. */
+export function installPackages({ logLevel = 'error' } = {}) {
   const lock = readFileSync(path.join(root, 'package-lock.json'), 'utf8');
   stamped('node_modules/.deck-installed', digest([lock]), () => {
     console.log('deck: installing packages (once)…');
-    run('npm', ['ci', '--no-audit', '--no-fund', '--loglevel=error', '--include=dev']);
+    run('npm', ['ci', '--no-audit', '--no-fund', `--loglevel=${logLevel}`, '--include=dev'], {
+      // Prisma would download an engine that Deck does not use, from a host that a closed network cannot reach.
+      env: { PRISMA_SCHEMA_ENGINE_BINARY: '/bin/true', ...process.env },
+    });
   });
 }
 

@@ -17,7 +17,7 @@ function report(problem) {
 const programs = () => report(installPrograms(words.length > 0 ? words : PROGRAMS).join('\n'));
 
 const STEPS = {
-  packages: installPackages,
+  packages: () => installPackages({ logLevel: 'info' }),
   client: generateClient,
   debian: () => (words.length > 0 ? report(installWithoutServices(words)) : programs()),
   programs,

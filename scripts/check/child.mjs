@@ -1,12 +1,15 @@
 // Child processes of a check. Each has its own process group and its own log file.
 import { spawn } from 'node:child_process';
-import { closeSync, existsSync, fstatSync, openSync, readFileSync } from 'node:fs';
+import { appendFileSync, closeSync, existsSync, fstatSync, openSync, readFileSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
 import { root } from '../prepare.mjs';
 
 const GRACE_MS = 15_000;
 /** A program that prints nothing for this long is hung, however busy the machine is. */
 const SILENCE_MINUTES = 20;
+const DOWNLOAD = { attempts: 3, silenceMinutes: 5 };
+
+/** @typedef {{ log: string, signal: AbortSignal, env?: Record<string, string | undefined> }} ChildOptions */
 
 /** The kernel signals the child when its parent dies, so a killed check leaves nothing behind. */
 const guard = existsSync('/usr/bin/setpriv') ? ['/usr/bin/setpriv', '--pdeathsig', 'TERM', '--'] : [];
@@ -14,10 +17,10 @@ const guard = existsSync('/usr/bin/setpriv') ? ['/usr/bin/setpriv', '--pdeathsig
 /**
  * Runs a program with standard input closed, until it exits, falls silent or `signal` aborts.
  * @param {string[]} args
- * @param {{ log: string, signal: AbortSignal, env?: Record<string, string | undefined> }} options
+ * @param {ChildOptions & { silenceMinutes?: number }} options
  * @returns {Promise<string | undefined>} why it did not exit with 0
  */
-export async function runChild(args, { log, signal, env }) {
+export async function runChild(args, { log, signal, env, silenceMinutes = SILENCE_MINUTES }) {
   if (signal.aborted) return String(signal.reason);
   const [command = '', ...rest] = [...guard, ...args];
   const output = openSync(log, 'a');
@@ -37,8 +40,8 @@ export async function runChild(args, { log, signal, env }) {
   const onAbort = () => stop(String(signal.reason));
   signal.addEventListener('abort', onAbort);
   const watch = setInterval(() => {
-    if (Date.now() - fstatSync(output).mtimeMs > SILENCE_MINUTES * 60_000)
-      stop(`printed nothing for ${SILENCE_MINUTES} minutes`);
+    if (Date.now() - fstatSync(output).mtimeMs > silenceMinutes * 60_000)
+      stop(`printed nothing for ${silenceMinutes} minutes`);
   }, 10_000);
 
   const problem = await new Promise((resolve) => {
@@ -53,6 +56,20 @@ export async function runChild(args, { log, signal, env }) {
   closeSync(output);
   signalGroup(child, 'SIGKILL');
   return stopping?.reason ?? problem;
+}
+
+/**
+ * Like `runChild`, but tries again, because a registry can fail or stall. The program must print its progress.
+ * @param {string[]} args
+ * @param {ChildOptions} options
+ * @returns {Promise<string | undefined>} why the last attempt failed
+ */
+export async function runDownload(args, options) {
+  for (let attempt = 1; ; attempt++) {
+    const problem = await runChild(args, { ...options, silenceMinutes: DOWNLOAD.silenceMinutes });
+    if (!problem || options.signal.aborted || attempt === DOWNLOAD.attempts) return problem;
+    appendFileSync(options.log, `${problem}, trying again\n`);
+  }
 }
 
 /**

@@ -5,6 +5,7 @@ import { tailOf } from './child.mjs';
 
 const SLOWEST_SHOWN = 5;
 const FAILURES_SHOWN = 3;
+const FILES_SHOWN = 10;
 const LOG_LINES = 40;
 
 /** @type {(title: string, lines: string[]) => string} */
@@ -15,21 +16,20 @@ const nameOf = ({ file, test: { setup } }) => (setup.variant ? `${file} (${setup
 const failuresOf = ({ failures, notRun }) => (notRun ? [notRun] : failures.slice(0, FAILURES_SHOWN));
 
 /**
- * Lists the files that did not run, by reason.
+ * Lists the files that did not run, by reason. A long list of failed files is cut, to keep its reason in view.
  * @param {Result[]} results
  * @param {'skipped' | 'failed'} outcome
  */
 function notRunSections(results, outcome) {
   const left = results.filter((result) => result.notRun && result[outcome] > 0);
-  return [...new Set(left.map(({ notRun }) => notRun))].map((reason) =>
-    section(
-      `${outcome}: ${reason}`,
-      left
-        .filter(({ notRun }) => notRun === reason)
-        .map(nameOf)
-        .sort(),
-    ),
-  );
+  return [...new Set(left.map(({ notRun }) => notRun))].map((reason) => {
+    const names = left
+      .filter(({ notRun }) => notRun === reason)
+      .map(nameOf)
+      .sort();
+    const more = outcome === 'failed' ? names.splice(FILES_SHOWN).length : 0;
+    return section(`${outcome}: ${reason}`, more > 0 ? [...names, `and ${more} more`] : names);
+  });
 }
 
 /**

@@ -2,7 +2,7 @@
 import { rmSync } from 'node:fs';
 import path from 'node:path';
 import { root } from '../prepare.mjs';
-import { runChild, tailOf } from './child.mjs';
+import { runChild, runDownload, tailOf } from './child.mjs';
 import { inSandbox, testCommand } from './commands.mjs';
 import { missingPrograms } from './programs.mjs';
 import { readReport, resultsOf } from './results.mjs';
@@ -30,7 +30,7 @@ export class Machine {
   }
 
   /**
-   * Runs a step of the preparation once. Returns the end of its log if it failed.
+   * Runs a step of the preparation once. If it fails, returns why, with the end of its log.
    * @param {string} name
    * @param {string[]} command
    */
@@ -39,8 +39,9 @@ export class Machine {
     const run = async () => {
       progress(`preparing ${name}`);
       const log = path.join(folder, `${name}.log`);
-      const problem = await runChild(command, { log, signal, env: { NODE_OPTIONS } });
-      return problem && (tailOf(log, 30) || problem);
+      const start = name === 'packages' ? runDownload : runChild;
+      const problem = await start(command, { log, signal, env: { NODE_OPTIONS } });
+      return problem && `Preparing ${name}: ${problem}\n${tailOf(log, 30)}`.trimEnd();
     };
     if (!this.#steps.has(name)) this.#steps.set(name, run());
     return this.#steps.get(name);

@@ -104,3 +104,10 @@ test('a broken build and an interruption never count as passed', async () => {
     '0 passed, 0 failed, 1 skipped',
   );
 });
+
+test('a reason that fails every file is not buried under their names', async () => {
+  const obstacle = { reason: 'No packages', isFault: true };
+  const { line, report } = await check(Array.from({ length: 500 }, (_, n) => ({ file: `f${n}`, obstacle })));
+  expect(line).toBe('0 passed, 500 failed');
+  expect(report).toMatch(/^failed: No packages(\n +f\d+){10}\n +and 490 more$/);
+});
