@@ -60,6 +60,8 @@ function State({ point: { status, condition, damage, checkedAt, drilled, isFutur
   if (status === 'deleting')
     return <Badge tone="stopped">{t({ en: 'partly deleted', zh: '删除未完成' })}</Badge>;
   if (damage) return <Damaged {...damage} />;
+  if (condition === 'unreachable')
+    return <Badge tone="attention">{t({ en: 'unreachable', zh: '无法访问' })}</Badge>;
   if (isFuture) return <Badge tone="attention">{t(reasons.future)}</Badge>;
   const good = drilled ? { en: 'passed a drill', zh: '已通过演练' } : { en: 'verified', zh: '已校验' };
   return (

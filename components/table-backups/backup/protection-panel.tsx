@@ -12,6 +12,7 @@ import { VerdictBadge } from './verdict-badge';
 
 const offsiteStates: Record<OffsiteCondition, [Tone, Text]> = {
   damaged: ['failed', { en: 'damaged', zh: '已损坏' }],
+  unreachable: ['attention', { en: 'unreachable', zh: '无法访问' }],
   'same-host': ['attention', { en: 'on the cluster’s own host', zh: '位于本集群主机' }],
   missing: ['attention', { en: 'no copy yet', zh: '尚无副本' }],
   behind: ['attention', { en: 'behind', zh: '滞后' }],

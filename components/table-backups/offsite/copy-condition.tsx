@@ -9,6 +9,7 @@ import { type Damage, VERIFIED_DAYS } from '@/lib/table-backups/restore-points/e
 
 function badgeOf({ condition, checkedAt }: CopyRow): [Tone, Text] {
   if (condition === 'damaged') return ['failed', { en: 'damaged', zh: '已损坏' }];
+  if (condition === 'unreachable') return ['attention', { en: 'unreachable', zh: '无法访问' }];
   if (condition === 'verified') return ['running', { en: 'verified', zh: '已校验' }];
   return [
     'attention',

@@ -18,6 +18,8 @@ const heads = [
 
 function badgeOf({ pendingPointId, copiedUpTo, condition, attempt, isSameHost }: OffsiteState): [Tone, Text] {
   if (condition === 'damaged') return ['failed', { en: 'newest copy damaged', zh: '最新副本已损坏' }];
+  if (condition === 'unreachable' && !pendingPointId)
+    return ['attention', { en: 'unreachable', zh: '无法访问' }];
   if (condition === 'expired' && !pendingPointId)
     return ['attention', { en: 'newest copy not verified', zh: '最新副本待校验' }];
   if (isSameHost && !pendingPointId)

@@ -118,7 +118,8 @@ async function probe(sources: Sources, full: boolean): Promise<ProbeOutcome> {
   all.set(cluster.id, { ...checked, digest });
   for (const watch of watches) {
     const output = answers.outputs.get(watch);
-    if (output !== undefined) await watch.read(output).catch(skipHost).catch(noteFault);
+    if (output === undefined) await watch.unanswered?.().catch(noteFault);
+    else await watch.read(output).catch(skipHost).catch(noteFault);
   }
   // A node may have stopped or started between the hosts' attempts.
   const blocked = blockedPaths(checked.peers, answers);

@@ -6,8 +6,9 @@ import type { Question } from './host-round';
 import { restartWatches } from './restarts';
 
 export interface HostWatch extends Question {
-  /** Not called if the host does not respond. */
   read(output: string): Promise<unknown>;
+  /** Called instead of `read` if the host does not respond. */
+  unanswered?(): Promise<unknown>;
 }
 
 export const WATCHES: ((cluster: ResolvedCluster) => Promise<HostWatch[]>)[] = [

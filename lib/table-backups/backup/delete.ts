@@ -68,8 +68,12 @@ async function removePoint(ctx: ActionContext, point: Point): Promise<boolean> {
   return true;
 }
 
-/** Checks that the restore points are still on their disks, so that a lost one never takes the place of a good one. */
-async function confirmPresent(ctx: ActionContext, points: Point[]): Promise<void> {
+/**
+ * Checks that the restore points are still on their disks, so that a lost one never takes the place of a good one.
+ * Returns the keys of the places that it could not check.
+ */
+async function confirmPresent(ctx: ActionContext, points: Point[]): Promise<Set<string>> {
+  const unchecked = new Set<string>();
   for (const place of new Map(points.map(placeOf).map((each) => [placeKey(each), each])).values()) {
     try {
       const options = { timeoutMs: 30 * MINUTE, signal: ctx.signal };
@@ -97,8 +101,10 @@ async function confirmPresent(ctx: ActionContext, points: Point[]): Promise<void
       if (!isAppError(error) || ctx.signal.aborted) throw error;
       const { en, zh } = error.text;
       ctx.log({ en: `Could not check ${place.dir}. ${en}`, zh: `无法检查 ${place.dir}。${zh}` }, 'err');
+      unchecked.add(placeKey(place));
     }
   }
+  return unchecked;
 }
 
 /** `hosts` lets the run connect to wherever the policy's restore points are. */
@@ -112,12 +118,13 @@ export const applyRetention: Action<z.infer<typeof RetentionArgs>> = {
   async apply(ctx, { policyId }) {
     const policy = (await policiesOf(ctx.clusterId)).find(({ id }) => id === policyId);
     if (!policy) return;
-    await confirmPresent(ctx, await pointsOf({ clusterId: ctx.clusterId, policyId }));
+    const unchecked = await confirmPresent(ctx, await pointsOf({ clusterId: ctx.clusterId, policyId }));
     if (await isHeld('retention', policyId)) return ctx.log(deletionHeld, 'err');
     const hold = await clockHold(ctx.clusterId);
     if (hold) return ctx.log(hold, 'err');
     const now = new Date();
     const points = await pointsOf({ clusterId: ctx.clusterId, policyId });
+    for (const point of points) point.isUnreachable ||= unchecked.has(placeKey(placeOf(point)));
     const kept = keepReasons(points, policy, now);
     for (const point of points.filter(({ id }) => !kept.has(id))) {
       if ((await pointsInUse([point.id], true)).size > 0) continue;
@@ -203,14 +210,15 @@ export const deletePoint: Operation<z.infer<typeof Input>, Facts> = {
   title: ({ input: { pointId } }) => ({ en: `Delete restore point ${pointId}`, zh: `删除恢复点 ${pointId}` }),
   async gatherFacts({ id: clusterId }, { pointId }) {
     const point = await getPoint(clusterId, pointId);
-    const verified = await db().restorePoint.count({
-      where: { clusterId, policyId: point.policyId, status: 'verified' },
-    });
+    const good = (await pointsOf({ clusterId })).filter(
+      ({ policyId, status, isUnreachable }) =>
+        policyId === point.policyId && status === 'verified' && !isUnreachable,
+    );
     return {
       point,
       hostKnown: (await db().host.count({ where: { id: point.hostId } })) > 0,
       inUse: (await pointsInUse([pointId], false)).size > 0,
-      isOnlyOne: point.status === 'verified' && verified === 1,
+      isOnlyOne: point.status === 'verified' && good.every(({ id }) => id === point.id),
     };
   },
   validate: ({ cluster, facts }) => validate(cluster.name, facts),

@@ -3,6 +3,7 @@ import { dataHoldersOf } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { type Access, visibleClusters } from '@/lib/core/access';
 import { db } from '@/lib/platform/db/client';
+import { troubledTargets } from '@/lib/table-backups/restore-points/directories';
 import { type Condition, conditionOf, type Damage } from '@/lib/table-backups/restore-points/evidence';
 import { defaultDirectory } from '@/lib/table-backups/restore-points/layout';
 import type { DatabaseSummary } from '@/lib/table-backups/restore-points/manifest';
@@ -75,6 +76,7 @@ export async function offsiteView(
   });
   const { installations, installDir } = await resolveCluster(clusterId);
   const nodes = dataHoldersOf({ installations });
+  const troubled = await troubledTargets();
   return {
     sources,
     sourceId,
@@ -91,7 +93,7 @@ export async function offsiteView(
         databases: (copy.databases as unknown as DatabaseSummary[]).map(({ path }) => path),
         sizeBytes: Number(copy.sizeBytes),
         ...evidenceOf(copy),
-        condition: conditionOf(evidenceOf(copy), Date.now()),
+        condition: conditionOf({ ...evidenceOf(copy), isUnreachable: troubled.has(target.id) }, Date.now()),
       }),
     ),
     points: points.map(({ id, takenAt, policy }) => ({

@@ -34,6 +34,8 @@ export interface DatabaseProtection {
   damaged: string[];
   /** The newest restore point of a table has not been read for too long. */
   expired: boolean;
+  /** Deck cannot reach the newest restore point of a table. */
+  unreachable: boolean;
   /** Every table is in an intact restore point that passed a drill. */
   tested: boolean;
   /** The worst off-site copy of its tables. Absent if none of its policies has a target. */
@@ -91,9 +93,10 @@ export function assess({
   const backups = kept.map((point) => ({
     policyId: point.policyId,
     at: point.takenAt.getTime(),
+    isUnreachable: point.isUnreachable,
     databases: point.databases.map(({ path }) => path).filter((path) => isUsable(point, path)),
   }));
-  const dropped = [...new Set(backups.flatMap((backup) => backup.databases))]
+  const dropped = [...new Set(backups.flatMap((backup) => (backup.isUnreachable ? [] : backup.databases)))]
     .filter((path) => !databases.some((each) => each.path === path))
     .map((path) => ({ path, tables: [], since: 0 }));
   // Evaluating a cron expression is slow, and most databases share their last backup.
@@ -147,6 +150,7 @@ export function assess({
       notBackedUp: [...covered].filter((name) => !of(name)),
       damaged: tables.filter((name) => of(name)?.newest === 'damaged'),
       expired: tables.some((name) => of(name)?.newest === 'expired'),
+      unreachable: tables.some((name) => of(name)?.isUnreachable),
       tested: tables.every((name) => of(name)?.drilled),
       offsite: OFFSITE_STATES.find((state) => offsite.includes(state)),
       lastBackupAt:

@@ -90,7 +90,9 @@ export async function offsiteStates(clusterId?: string): Promise<OffsiteState[]>
       behindSince: newer.at(-1)?.takenAt.getTime(),
       copiedUpTo: copy?.takenAt.getTime(),
       ...(copy && {
-        condition: isGone(troubled?.get(targetId)) ? 'damaged' : conditionOf(evidenceOf(copy), Date.now()),
+        condition: isGone(troubled?.get(targetId))
+          ? 'damaged'
+          : conditionOf({ ...evidenceOf(copy), isUnreachable: troubled?.has(targetId) }, Date.now()),
       }),
       attempt: pointId ? await attemptOf({ policyId, targetId, pointId }) : undefined,
     });

@@ -58,7 +58,7 @@ export async function pointRows(clusterId: string): Promise<PointRow[]> {
     const { damage } = point;
     const checkedAt = point.checkedAt.getTime();
     return {
-      condition: conditionOf({ checkedAt, damage }, now.getTime()),
+      condition: conditionOf({ ...point, checkedAt }, now.getTime()),
       checkedAt,
       damage: damage && { databases: damage.databases, seen: damage.seen },
       id,

@@ -142,6 +142,7 @@ export async function protectionOf(clusterId: string, now = Date.now()): Promise
   ]);
   for (const copy of copies)
     if (isGone(targets.get(copy.targetId))) copy.damage = { at: now, files: [], databases: null, seen: '' };
+    else copy.isUnreachable = targets.has(copy.targetId);
   const sameHost = policies.some(({ offsiteTargetId }) => offsiteTargetId)
     ? await sameHostTargets(clusterId)
     : [];

@@ -9,6 +9,7 @@ export interface Backup {
   takenAt: Date;
   checkedAt: Date | null;
   damage: Damage | undefined;
+  isUnreachable?: boolean;
   databases: DatabaseSummary[];
   drilledDatabases?: string[];
 }
@@ -17,6 +18,8 @@ export interface Backup {
 export interface TableEvidence {
   /** The condition of the newest backup that has the table. */
   newest: Condition;
+  /** Of that backup. Apart from `newest`, because its verification can expire meanwhile. */
+  isUnreachable: boolean;
   /** The newest backup in which the table is not damaged. Times are in ms since 1970. */
   good?: { takenAt: number; checkedAt: number | undefined };
   /** The table passed a drill from a backup in which it is still intact. */
@@ -39,6 +42,7 @@ export function evidenceByTable(
     if (isFuture(backup.takenAt, now)) continue;
     const checkedAt =
       backup.checkedAt && !isFuture(backup.checkedAt, now) ? backup.checkedAt.getTime() : undefined;
+    const { isUnreachable = false } = backup;
     for (const { path, tables, indexes, sampledChunks } of backup.databases) {
       const condition = conditionOf({ checkedAt, damage: backup.damage }, now, path);
       for (const { name, since } of tables) {
@@ -50,11 +54,16 @@ export function evidenceByTable(
         // Older backups hold an earlier table too, unless theirs has been renamed back.
         const isBack = saved === current && saved !== replaced.get(`${path}/${name}`);
         if (replaced.has(`${path}/${name}`) && !isBack) continue;
-        const table = found.get(`${path}/${name}`) ?? { newest: condition, drilled: false, since };
+        const table = found.get(`${path}/${name}`) ?? {
+          newest: condition,
+          isUnreachable,
+          drilled: false,
+          since,
+        };
         found.set(`${path}/${name}`, table);
         if (condition === 'damaged' || since !== table.since) continue;
         table.good ??= { takenAt: backup.takenAt.getTime(), checkedAt };
-        table.drilled ||= backup.drilledDatabases?.includes(path) ?? false;
+        if (!isUnreachable) table.drilled ||= backup.drilledDatabases?.includes(path) ?? false;
       }
     }
   }
@@ -62,7 +71,15 @@ export function evidenceByTable(
 }
 
 /** From worst to best. */
-export const OFFSITE_STATES = ['damaged', 'same-host', 'missing', 'behind', 'expired', 'verified'] as const;
+export const OFFSITE_STATES = [
+  'damaged',
+  'unreachable',
+  'same-host',
+  'missing',
+  'behind',
+  'expired',
+  'verified',
+] as const;
 export type OffsiteCondition = (typeof OFFSITE_STATES)[number];
 
 /** Compares a table's off-site copies with its restore points. */
@@ -72,5 +89,6 @@ export function offsiteCondition(
 ): OffsiteCondition {
   if (!copied) return 'missing';
   if (copied.newest === 'damaged') return 'damaged';
+  if (copied.isUnreachable) return 'unreachable';
   return (copied.good?.takenAt ?? 0) < (local?.good?.takenAt ?? 0) ? 'behind' : copied.newest;
 }

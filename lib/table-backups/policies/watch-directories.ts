@@ -11,7 +11,9 @@ import {
   directoryOf,
   hostTargets,
   identityOf,
+  isGone,
   setTrouble,
+  type Trouble,
   troublesOf,
 } from '@/lib/table-backups/restore-points/directories';
 import type { Damage } from '@/lib/table-backups/restore-points/evidence';
@@ -34,6 +36,7 @@ interface DirectoryWatch {
   hostId: string;
   command: string;
   read(output: string): Promise<void>;
+  unanswered(): Promise<void>;
 }
 
 /** An examination can wait hours for a scrub, and later rounds must not queue behind it. */
@@ -46,10 +49,20 @@ async function examineOnce(point: Watched): Promise<void> {
   running.delete(key);
 }
 
+/** What an earlier round saw of the disk still stands. */
+async function noteNoResponse(trouble: Trouble): Promise<void> {
+  const [before] = await troublesOf([trouble]);
+  if (!isGone(before)) await setTrouble(trouble, trouble);
+}
+
 async function watchOf(at: Directory, points: Watched[]): Promise<DirectoryWatch[]> {
   const host = await db().host.findUnique({ where: { id: at.hostId }, select: { address: true } });
-  const expected = host && (await expectedIn(at));
-  if (!host || !expected) {
+  if (!host) {
+    await setTrouble(at, { ...at, address: '', state: 'unreachable' });
+    return [];
+  }
+  const expected = await expectedIn(at);
+  if (!expected) {
     await setTrouble(at, undefined);
     return [];
   }
@@ -61,20 +74,33 @@ async function watchOf(at: Directory, points: Watched[]): Promise<DirectoryWatch
     // A run has claimed the directory since the question.
     if (!dequal(await identityOf(at), expected.identity)) return;
     const missing = /^([01]*)\.$/m.exec(output)?.[1];
-    const state = missing === undefined ? 'silent' : matchOf(output, expected);
+    if (missing === undefined) return noteNoResponse({ ...at, ...host, state: 'silent' });
+    const state = matchOf(output, expected);
     const [before] = await troublesOf([at]);
-    if (state === 'silent' && before) return;
     await setTrouble(at, state === 'same' ? undefined : { ...at, ...host, state });
     const changed = points.filter(({ damage }, index) => {
-      const seen = missing?.[index];
+      const seen = missing[index];
       return seen
         ? (seen === '1') !== isAbsent(damage as Damage | null)
         : missing && state !== (before?.state ?? 'same');
     });
     await within(Promise.all(changed.map(examineOnce)), WAIT_MS);
   };
+  const unanswered = (): Promise<void> => noteNoResponse({ ...at, ...host, state: 'unreachable' });
   // A hung network disk must not hold up the round's other questions.
-  return [{ hostId: at.hostId, command: shell`timeout -s KILL 10 sh -c ${script}`, read }];
+  return [{ hostId: at.hostId, command: shell`timeout -s KILL 10 sh -c ${script}`, read, unanswered }];
+}
+
+/** Returns the off-site targets on hosts that a cluster copies to, or that still hold its copies. */
+async function targetsOf(clusterId: string): Promise<Directory[]> {
+  const used: Directory[] = [];
+  for (const [targetId, at] of await hostTargets()) {
+    const uses =
+      (await db().backupPolicy.count({ where: { clusterId, offsiteTargetId: targetId } })) ||
+      (await db().offsiteCopy.count({ where: { targetId, sourceClusterId: clusterId } }));
+    if (uses > 0) used.push(at);
+  }
+  return used;
 }
 
 export async function watchBackupDirectories({ id: clusterId }: { id: string }): Promise<DirectoryWatch[]> {
@@ -83,16 +109,7 @@ export async function watchBackupDirectories({ id: clusterId }: { id: string }):
     select: { clusterId: true, hostId: true, path: true, damage: true },
     orderBy: { id: 'desc' },
   });
-  const policies = await db().backupPolicy.findMany({
-    where: { clusterId, offsiteTargetId: { not: null } },
-    select: { offsiteTargetId: true },
-    orderBy: { id: 'asc' },
-  });
-  const targets = policies.length > 0 ? await hostTargets() : undefined;
-  const all = [
-    ...points.map(directoryOf),
-    ...policies.flatMap(({ offsiteTargetId }) => targets?.get(offsiteTargetId ?? '') ?? []),
-  ];
+  const all = [...points.map(directoryOf), ...(await targetsOf(clusterId))];
   const watches: DirectoryWatch[] = [];
   for (const [key, at] of new Map(all.map((each) => [directoryKey(each), each]))) {
     const own = points.filter((point) => directoryKey(directoryOf(point)) === key);

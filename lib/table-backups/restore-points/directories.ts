@@ -22,10 +22,10 @@ export interface Identity {
   writerId?: string | undefined;
 }
 
-/** A directory that was not in order at the last round. A `silent` one did not respond. */
+/** A directory that was not in order at the last round. A `silent` one hangs, and `unreachable` refers to its host. */
 export interface Trouble extends Directory {
   address: string;
-  state: 'empty' | 'other' | 'silent';
+  state: 'empty' | 'other' | 'silent' | 'unreachable';
 }
 
 export const directoryKey = ({ hostId, directory }: Directory): string =>
@@ -91,7 +91,8 @@ export async function troubledTargets(): Promise<Map<string, Trouble>> {
   return found;
 }
 
-export const isGone = (trouble: Trouble | undefined): boolean => !!trouble && trouble.state !== 'silent';
+export const isGone = (trouble: Trouble | undefined): boolean =>
+  trouble?.state === 'empty' || trouble?.state === 'other';
 
 export function lostDirectory({ directory, address, state }: Trouble): Text {
   const what = {
@@ -104,6 +105,7 @@ export function lostDirectory({ directory, address, state }: Trouble): Text {
       zh: '不是 Deck 上次写入的目录，该位置可能挂载了另一块磁盘',
     },
     silent: { en: 'does not respond', zh: '无响应' },
+    unreachable: { en: 'cannot be reached', zh: '无法访问' },
   }[state];
   return {
     en: `The backup directory ${directory} on ${address} ${what.en}.`,

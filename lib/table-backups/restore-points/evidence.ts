@@ -23,17 +23,21 @@ export interface Evidence {
   /** Every file has been read since then, in ms since 1970. */
   checkedAt: number | undefined;
   damage: Damage | undefined;
+  /** Deck could not get at its directory in the last round. */
+  isUnreachable?: boolean | undefined;
 }
 
-export type Condition = 'verified' | 'expired' | 'damaged';
+export const CONDITIONS = ['verified', 'expired', 'damaged', 'unreachable'] as const;
+export type Condition = (typeof CONDITIONS)[number];
 
 /** Returns whether it would restore today: as a whole, or only `database`. */
 export function conditionOf(
-  { checkedAt, damage }: Evidence,
+  { checkedAt, damage, isUnreachable }: Evidence,
   now: number,
   database?: DatabaseSummary['path'],
 ): Condition {
   if (damage && (!database || !damage.databases || damage.databases.includes(database))) return 'damaged';
+  if (isUnreachable) return 'unreachable';
   if (checkedAt === undefined || isFuture(checkedAt, now)) return 'expired';
   return now - checkedAt <= VERIFIED_DAYS * 86_400_000 ? 'verified' : 'expired';
 }

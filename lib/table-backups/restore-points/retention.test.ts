@@ -131,3 +131,14 @@ test('a restore point that a slow clock dated expires by the hosts’ time', () 
   expect(kept(points, { keepDaily: 2 })).toEqual(['2001-01-01', '2026-03-16', '2026-03-18']);
   expect(kept([...points, point('2026-03-19')], { keepDaily: 2 })).toEqual(['2026-03-18', '2026-03-19']);
 });
+
+test('a restore point that Deck cannot reach never takes the place of one that it can', () => {
+  const points = [
+    point('2026-03-16'),
+    point('2026-03-17', {}, ['t', 'dropped']),
+    point('2026-03-18', { isUnreachable: true }, ['t', 'dropped']),
+    point('2026-03-19'),
+  ];
+  for (const rules of [{ keepDaily: 2 }, { keepMonthly: 1 }])
+    expect(kept(points, rules)).toEqual(['2026-03-17', '2026-03-18', '2026-03-19']);
+});

@@ -27,6 +27,7 @@ export interface RetainedPoint {
   drilledDatabases?: string[];
   databases: DatabaseSummary[];
   damage?: Damage | undefined;
+  isUnreachable?: boolean;
 }
 
 export type KeepReason =
@@ -140,11 +141,7 @@ function reasonsByDate(all: RetainedPoint[], rules: Retention, now: Date): Map<s
   return reasons;
 }
 
-/**
- * Returns why each restore point of one policy is kept. A point that is absent from the result may be deleted. Days, weeks and months count only if they have a
- * restore point, so a pause in backups expires nothing.
- */
-export function keepReasons(all: RetainedPoint[], rules: Retention, now: Date): Map<string, KeepReason[]> {
+function reasonsByBothClocks(all: RetainedPoint[], rules: Retention, now: Date): Map<string, KeepReason[]> {
   const byDeck = reasonsByDate(all, rules, now);
   if (!all.some(({ databases }) => databases[0]?.hostTime)) return byDeck;
   // Deck cannot tell which clock was wrong, so a point must have expired by both.
@@ -153,4 +150,16 @@ export function keepReasons(all: RetainedPoint[], rules: Retention, now: Date): 
     takenAt: new Date(point.databases[0]?.hostTime ?? point.takenAt),
   }));
   return new Map([...reasonsByDate(redated, rules, now), ...byDeck]);
+}
+
+/**
+ * Returns why each restore point of one policy is kept. A point that is absent from the result may be deleted. Days, weeks and months count only if they have a
+ * restore point, so a pause in backups expires nothing.
+ */
+export function keepReasons(all: RetainedPoint[], rules: Retention, now: Date): Map<string, KeepReason[]> {
+  const kept = reasonsByBothClocks(all, rules, now);
+  const reachable = all.filter(({ isUnreachable }) => !isUnreachable);
+  if (reachable.length === all.length) return kept;
+  // A host may come back or not, so a point must have expired in both cases.
+  return new Map([...reasonsByBothClocks(reachable, rules, now), ...kept]);
 }

@@ -4,6 +4,7 @@ import { groupBy } from '@/lib/core/group-by';
 import { db } from '@/lib/platform/db/client';
 import type { BackupPolicy, RestorePoint } from '@/lib/platform/db/generated/client';
 import { activeStatuses } from '@/lib/runs/transitions';
+import { directoryKey, directoryOf, isGone, troublesOf } from './directories';
 import type { Damage } from './evidence';
 import type { DatabaseSummary } from './manifest';
 import type { Selection } from './selection';
@@ -17,6 +18,8 @@ export type Point = Omit<RestorePoint, 'databases' | 'checkedAt' | 'damage'> & {
   /** Every file has been read since then. A backup reads all of its own files. */
   checkedAt: Date;
   damage: Damage | undefined;
+  /** Its host or disk did not respond in the last round. */
+  isUnreachable: boolean;
 };
 
 /** A restore that failed longer ago than this no longer protects its restore point. */
@@ -53,6 +56,8 @@ export async function pointsOf(where: {
     select: { restorePointId: true, databases: true },
   });
   const drillsOf = groupBy(drills, ({ restorePointId }) => restorePointId ?? '');
+  const troubles = await troublesOf(points.map(directoryOf));
+  const unreachable = new Set(troubles.filter((each) => !isGone(each)).map(directoryKey));
   return points.map((point) => {
     const databases = point.databases as unknown as DatabaseSummary[];
     const passed = new Set(drillsOf.get(point.id)?.flatMap((drill) => drill.databases as string[]));
@@ -62,6 +67,7 @@ export async function pointsOf(where: {
       drilled:
         passed.size > 0 && databases.every(({ path, tables }) => tables.length === 0 || passed.has(path)),
       drilledDatabases: [...passed].sort(),
+      isUnreachable: unreachable.has(directoryKey(directoryOf(point))),
       checkedAt: point.checkedAt ?? point.takenAt,
       damage:
         point.status === 'damaged' ? ((point.damage as Damage | null) ?? undescribed(point)) : undefined,

@@ -3,7 +3,8 @@ import { z } from 'zod';
 import { wantedClusters } from '@/lib/core/access';
 import { db } from '@/lib/platform/db/client';
 import { evidenceOf } from '@/lib/table-backups/offsite-storage/damage';
-import { conditionOf } from '@/lib/table-backups/restore-points/evidence';
+import { troubledTargets } from '@/lib/table-backups/restore-points/directories';
+import { CONDITIONS, conditionOf } from '@/lib/table-backups/restore-points/evidence';
 import type { DatabaseSummary } from '@/lib/table-backups/restore-points/manifest';
 import { olderThanCursor, Paging, pageOf, toPage } from '../paging';
 import { type ApiRoute, route } from '../route';
@@ -22,7 +23,7 @@ const OffsiteCopy = z.object({
   sizeBytes: z.number(),
   takenAt: Time,
   databases: z.array(z.string()),
-  condition: z.enum(['verified', 'expired', 'damaged']),
+  condition: z.enum(CONDITIONS),
   checkedAt: Time.optional().describe('Every file has been read back since then.'),
   damagedDatabases: z.array(z.string()),
 });
@@ -48,9 +49,10 @@ export const offsiteRoutes: ApiRoute[] = [
         take: query.limit + 1,
       });
       const now = Date.now();
+      const troubled = await troubledTargets();
       const copies = rows.map((row) => {
         const databases = (row.databases as unknown as DatabaseSummary[]).map(({ path }) => path);
-        const evidence = evidenceOf(row);
+        const evidence = { ...evidenceOf(row), isUnreachable: troubled.has(row.targetId) };
         return {
           ...row,
           databases,
