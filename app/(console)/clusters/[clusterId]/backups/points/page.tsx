@@ -13,6 +13,7 @@ import { pageUser } from '@/lib/identity/auth/session';
 import { searchableHosts } from '@/lib/table-backups/policies/find-points';
 import { pointRows } from '@/lib/table-backups/policies/point-rows';
 import { destinationsOf } from '@/lib/table-backups/policies/view';
+import { policiesOf } from '@/lib/table-backups/restore-points/store';
 import { clusterOr404 } from '../../cluster';
 import { findRestorePointsAction, pinRestorePointAction } from '../tables/actions';
 
@@ -26,7 +27,7 @@ export default async function RestorePointsPage({ params }: { params: Promise<{ 
     <FindPoints
       clusterId={id}
       hosts={await searchableHosts(id)}
-      usual={(await destinationsOf(id)).directory}
+      usual={(await policiesOf(id))[0]?.directory ?? (await destinationsOf(id)).directory}
       find={findRestorePointsAction}
     />
   );
