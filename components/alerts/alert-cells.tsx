@@ -84,7 +84,7 @@ export function AlertWords({ alert, remedy }: { alert: AlertRow; remedy?: boolea
       <p className="font-medium">{t(alert.message)}</p>
       {seen ? <p className="whitespace-pre-line font-mono text-[12px] text-muted">{seen}</p> : null}
       {alert.withheld ? <Badge>{t({ en: 'silenced, not sent', zh: '已静默，未发送' })}</Badge> : null}
-      {remedy ? <p className="text-[13px]">→ {t(kinds[alert.rule].remedy)}</p> : null}
+      {remedy ? <p className="text-[13px]">→ {t(alert.remedy ?? kinds[alert.rule].remedy)}</p> : null}
       <p className="flex flex-wrap gap-x-3 text-[13px] text-muted max-md:leading-9">
         <ClusterLink cluster={alert.cluster} />
         <SubjectLink alert={alert} />

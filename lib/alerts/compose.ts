@@ -17,6 +17,8 @@ export interface NoticeItem {
   cluster: { id: string; name: string } | null;
   subject: string;
   message: Text;
+  /** Replaces the rule's remedy. */
+  remedy?: Text | undefined;
   seen: string;
   raisedAt: string;
   clearedAt: string | null;
@@ -62,7 +64,7 @@ function paragraph(item: NoticeItem, locale: Locale): string {
       ? [raised, ...(item.clearedAt ? [line(untilWord, formatTime(item.clearedAt, locale))] : [])]
       : [
           ...(seen ? [line(seenWord, seen)] : []),
-          line(remedyWord, pick(kinds[item.rule].remedy, locale)),
+          line(remedyWord, pick(item.remedy ?? kinds[item.rule].remedy, locale)),
           raised,
         ];
   return [headline(item, locale), pick(item.message, locale), ...more].join('\n');
@@ -118,7 +120,7 @@ export function composeNotice(items: NoticeItem[], locale: Locale, link: string,
     ...item,
     name: pick(kinds[item.rule].name, locale),
     message: pick(item.message, locale),
-    remedy: pick(kinds[item.rule].remedy, locale),
+    remedy: pick(item.remedy ?? kinds[item.rule].remedy, locale),
   }));
   const isUrgent = current.some(({ event, severity }) => event === 'raised' && severity === 'critical');
   return { subject, text, outline, isUrgent, body: { ...envelope(sentAt), subject, text, link, alerts } };

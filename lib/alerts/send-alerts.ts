@@ -5,6 +5,7 @@ import type { Locale } from '@/lib/core/text';
 import type { AnnouncedEvent } from '@/lib/platform/announcements/announce';
 import { EmailConfig, type Outcome } from './channel-schemas';
 import { composeAnnouncement, composeNotice, type Notice, type NoticeItem } from './compose';
+import { remedySetter } from './remedies';
 import { alertsLink, type Channel, send } from './send';
 
 /** An event to be delivered to one channel. */
@@ -67,11 +68,15 @@ async function sendTogether<T>(
   return result;
 }
 
-export const sendAlerts = (
+export async function sendAlerts(
   channel: Channel,
   deliveries: Delivery<NoticeItem>[],
   now: Date,
-): Promise<Outcome> => sendTogether(composeNotice, channel, deliveries, now);
+): Promise<Outcome> {
+  const withRemedy = await remedySetter(deliveries.map(({ item }) => item));
+  const current = deliveries.map(({ id, item }) => ({ id, item: withRemedy(item) }));
+  return sendTogether(composeNotice, channel, current, now);
+}
 
 export const sendAnnouncements = (
   channel: Channel,

@@ -12,6 +12,8 @@ export interface AlertRow {
   /** The inventory host, if the subject is one. */
   hostId?: string;
   message: Text;
+  /** Replaces the rule's remedy. */
+  remedy?: Text | undefined;
   seen: string;
   raisedAt: string;
   clearedAt?: string;

@@ -97,6 +97,17 @@ test.each([
   expect(entries.find((entry) => entry.key === key).evidence[0].remedy.en).toBe('Unfinished. Roll back.');
 });
 
+test('hosts that changed outside Deck are a problem, and come first in the remedy for a missing node', () => {
+  const health = healthWith(all(down(0), set('unknownHosts', ['spare'])));
+  expect(keys(health)).toEqual(['node-down', 'hosts-changed']);
+  for (const { evidence } of health.entries) expect(evidence[0].remedy.targets).toContain('operation rescan');
+});
+
+test.each(['unreachable', 'offsite-unreachable'])('the verdict %s is a warning', (verdict) => {
+  const health = healthWith(set('scene.facts.protection.databases.0.verdict', verdict));
+  expect([health.verdict, ...keys(health)]).toEqual(['warning', verdict]);
+});
+
 test.each([
   ['nodes', 'scene.status.at', now - 120_000],
   ['nodes', 'scene.status.source', 'probes'],

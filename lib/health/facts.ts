@@ -3,6 +3,7 @@ import { coverageOf } from '@/lib/alerts/coverage';
 import { readFacts } from '@/lib/alerts/facts';
 import { type LogScan, logScanOf } from '@/lib/alerts/log-lines';
 import { expectations } from '@/lib/alerts/planned-stops';
+import { type RemedyFacts, unknownHostsOf } from '@/lib/alerts/remedies';
 import { rulesFor } from '@/lib/alerts/rules';
 import type { Rule, Scene } from '@/lib/alerts/types';
 import { storedReport } from '@/lib/cluster/compatibility/check';
@@ -43,7 +44,7 @@ export interface CheckedHost {
 }
 
 /** The last results of all checks of one cluster. */
-export interface HealthFacts {
+export interface HealthFacts extends RemedyFacts {
   clusterId: string;
   scene: Scene;
   rules: Rule[];
@@ -61,8 +62,6 @@ export interface HealthFacts {
   inspection?: InspectedCheck[];
   coverage: Awaited<ReturnType<typeof coverageOf>>;
   upgrade?: { toVersion: string; state: string };
-  /** Why Deck would not start the nodes that are down. */
-  startBlocker?: Finding | null;
   hasDefaultPassword: boolean;
   loneMetadata?: LoneMetadata;
 }
@@ -130,6 +129,7 @@ export async function readHealthFacts(clusterId: string, now: number): Promise<H
     coverage: await coverageOf(clusterId),
     upgrade: cluster.upgrades[0],
     startBlocker: isAnyDown ? await startBlocker(clusterId) : null,
+    unknownHosts: await unknownHostsOf(clusterId, cluster.spec as unknown as ClusterSpec),
     hasDefaultPassword: await hasPublishedPassword(clusterId),
     loneMetadata: await loneMetadata(clusterId, cluster.spec as unknown as ClusterSpec, now),
   };

@@ -1,7 +1,7 @@
 import { subjectsAway } from '@/lib/alerts/maintenance';
-import { joinTexts } from '@/lib/core/text';
+import { currentRemedy } from '@/lib/alerts/remedies';
 import type { HealthFacts } from '../facts';
-import type { Problem, Source } from '../problem';
+import type { Source } from '../problem';
 import { alertProblems } from './alerts';
 import { backupSource } from './backups';
 import { containerSource } from './containers';
@@ -27,15 +27,6 @@ const SOURCES = [
   recordSource,
 ];
 
-const FIXED_BY_START = ['node-down', 'node-stopped', 'no-leader', 'quorum-lost', 'quorum-at-risk'];
-
-/** While Deck refuses to start nodes, advice to start them would lead to a start by hand. */
-function withBlocker(problems: Problem[], { startBlocker }: HealthFacts): Problem[] {
-  if (!startBlocker?.remedy) return problems;
-  const remedy = joinTexts(startBlocker.message, startBlocker.remedy);
-  return problems.map((each) => (FIXED_BY_START.includes(each.key) ? { ...each, remedy } : each));
-}
-
 /** Returns every problem in these facts, and the state of every check. */
 export function allSources(facts: HealthFacts): Source {
   const results = SOURCES.map((source) => source(facts));
@@ -45,5 +36,6 @@ export function allSources(facts: HealthFacts): Source {
     .flatMap((result) => result.checks)
     .map((check) => ({ ...check, gaps: check.gaps.filter(({ subject }) => !away.includes(subject)) }));
   const found = [...alertProblems(facts, checks), ...results.flatMap(({ problems }) => problems)];
-  return { problems: withBlocker(found, facts), checks };
+  const problems = found.map((each) => ({ ...each, remedy: currentRemedy(each.key, each.remedy, facts) }));
+  return { problems, checks };
 }

@@ -1,6 +1,7 @@
-// What Deck's own records show: who gets alerts, an open upgrade, metadata without a copy and the default password.
+// What Deck's own records show: who gets alerts, an open upgrade, unknown hosts, metadata without a copy and the default password.
 
 import { kinds } from '@/lib/alerts/kinds';
+import { hostsChanged, scanRemedy } from '@/lib/alerts/remedies';
 import type { HealthFacts } from '../facts';
 import type { Problem, Source } from '../problem';
 import { alertRemedy } from './alert-remedy';
@@ -118,7 +119,18 @@ const uncopied = ({ alias, host, days }: NonNullable<HealthFacts['loneMetadata']
   href: 'backups',
 });
 
+const outdated = (hosts: string[]): Found => ({
+  key: 'hosts-changed',
+  area: 'hosts',
+  title: { en: 'The cluster’s hosts have changed', zh: '集群的主机已变更' },
+  message: hostsChanged(hosts),
+  names: hosts,
+  remedy: scanRemedy,
+  href: '/hosts',
+});
+
 export function recordSource({
+  unknownHosts = [],
   loneMetadata,
   coverage,
   upgrade,
@@ -126,6 +138,7 @@ export function recordSource({
   scene,
 }: HealthFacts): Source {
   const found = [
+    ...(unknownHosts.length > 0 ? [outdated(unknownHosts)] : []),
     ...channelGaps(coverage),
     ...(upgrade ? [openUpgrade(upgrade)] : []),
     ...(loneMetadata ? [uncopied(loneMetadata)] : []),
