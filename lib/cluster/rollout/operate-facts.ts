@@ -25,8 +25,15 @@ export interface OperateFacts {
   held?: true;
   /** Hosts whose nodes a maintenance keeps down. */
   maintained?: { name: string; aliases: string[] }[];
+  /** Hosts that a start of the whole cluster leaves out. */
+  lost?: LostHost[];
   /** An agent waits for a restart with a setting that its nodes inherit. */
   agentsFirst?: true;
   /** Groups of an agent and its nodes that go down together, so that their container can be replaced. */
   together?: string[][];
+}
+
+export interface LostHost {
+  address: string;
+  aliases: string[];
 }

@@ -7,6 +7,7 @@ import { operateFacts } from '@/lib/cluster/rollout/gather-facts';
 import type { OperateFacts, Operation as Verb } from '@/lib/cluster/rollout/operate-facts';
 import { containerGroups } from '@/lib/operations/next-start/containers/inspect';
 import { isHeldByRestore } from '../metadata-backup/unfinished-restore';
+import { hostsToSkip } from './lost-hosts';
 
 /** The whole cluster goes down and comes up in the safe order, without regard to quorum and replicas. */
 export const isWhole = (verb: Verb, { spec }: ResolvedCluster, aliases: string[] | undefined): boolean =>
@@ -27,12 +28,18 @@ export async function gatherOperateFacts(
     verb === 'stop' ? host.phase === 'down' : keepsDown(host),
   );
   const away = maintained.flatMap((host) => host.aliases);
-  const chosen = (aliases ?? spec.nodes.map(({ alias }) => alias)).filter((alias) => !away.includes(alias));
+  // A restore's hold must end on all hosts together.
+  const lost = verb === 'start' && !aliases && !held ? await hostsToSkip(cluster, away) : [];
+  const skipped = [...away, ...lost.flatMap((host) => host.aliases)];
+  const chosen = (aliases ?? spec.nodes.map(({ alias }) => alias)).filter(
+    (alias) => !skipped.includes(alias),
+  );
   const together = mayRemount
     ? await containerGroups(cluster, chosen, { clusterCfg, onlyStarts: verb === 'start' })
     : [];
   const common = {
     ...(away.length > 0 && { maintained }),
+    ...(lost.length > 0 && { lost }),
     ...(held && { held }),
     ...(together.length > 0 && { together }),
   };

@@ -25,6 +25,7 @@ import type { PlanStage } from '@/lib/runs/plan';
 import type { RunPolicy } from '@/lib/runs/policy';
 import type { Case, Operation } from '../operation';
 import { gatherOperateFacts, isWhole } from './facts';
+import { skippedHost } from './lost-hosts';
 import { maintenanceFindings } from './maintenance';
 
 const Input = z.object({
@@ -58,7 +59,8 @@ function unique(nodes: NodeArgs[]): NodeArgs[] {
 function scopeOf(verb: Verb, it: It): Scope {
   const context = contextOf(it.cluster);
   const chosen = it.input.aliases && new Set([...it.input.aliases, ...(it.facts.together ?? []).flat()]);
-  const away = it.facts.maintained?.flatMap(({ aliases }) => aliases) ?? [];
+  const { maintained = [], lost = [] } = it.facts;
+  const away = [...maintained, ...lost].flatMap(({ aliases }) => aliases);
   const nodes = allNodes(context).filter(({ alias }) => chosen?.has(alias) ?? !away.includes(alias));
   const known = new Set([...it.facts.online, ...nodes.map(({ alias }) => alias)]);
   const starting = verb === 'stop' ? [] : nodes.filter(isWorker);
@@ -147,8 +149,8 @@ function gateFindings({ verb, it: { facts }, context, nodes }: Scope): Finding[]
 function validate(verb: Verb, it: It): Finding[] {
   const scope = scopeOf(verb, it);
   const { nodes } = scope;
-  const maintenance = maintenanceFindings(verb, it, nodes);
-  if (maintenance.length > 0) return maintenance;
+  const ofHosts = [...maintenanceFindings(verb, it, nodes), ...(it.facts.lost ?? []).map(skippedHost)];
+  if (ofHosts.length > 0) return ofHosts;
   const known = new Set(nodes.map(({ alias }) => alias));
   const missing = it.input.aliases?.filter((alias) => !known.has(alias)) ?? [];
   if (missing.length > 0 || nodes.length === 0) return [goneRefusal(missing)];

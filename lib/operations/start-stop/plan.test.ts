@@ -225,3 +225,12 @@ describe('notices', () => {
     );
   });
 });
+
+test('a start leaves out a lost host only with its own confirmation', () => {
+  const aliases = everything.filter((alias) => alias.endsWith('3'));
+  const result = plan({ operation: 'start' }, { lost: [{ address: 'gone', aliases }] });
+  expect(result.findings).toMatchObject([{ rule: 'START-HOST-SKIPPED', host: 'gone', accept: 'answer' }]);
+  expect(keys(result).filter((key) => key.startsWith('start-'))).toHaveLength(
+    keys(plan({ operation: 'start' })).filter((key) => key.startsWith('start-')).length - 2,
+  );
+});
