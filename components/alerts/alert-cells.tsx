@@ -51,6 +51,7 @@ const pages: Partial<Record<AlertRow['rule'], Text>> = {
   'database-unprotected': backups,
   'backup-rehearsal-failed': { en: 'Compatibility', zh: '兼容性' },
   'backup-damaged': backups,
+  'backup-unreachable': backups,
   'backup-unverified': backups,
   'table-rows-lost': backups,
   'stream-engine-failed': streams,

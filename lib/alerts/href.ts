@@ -44,6 +44,8 @@ export function subjectHref(alert: Linked): string | undefined {
   if (rule === 'clock-skew') return '/hosts';
   if (rule === 'config-drift') return `/clusters/${cluster.id}/config/controller`;
   if (rule === 'log-line') return lineHref(cluster.id, alert);
+  if (rule === 'backup-unreachable')
+    return `/clusters/${cluster.id}/backups/${subject ? 'offsite' : 'points'}`;
   if (rule === 'offsite-behind' || (rule === 'backup-damaged' && subject))
     return `/clusters/${cluster.id}/backups/offsite`;
   if (/^(backup-damaged|backup-unverified|table-rows-lost)$/.test(rule))

@@ -91,6 +91,19 @@ export const protectionKinds = {
     },
     standard: { ...warning, severity: 'critical' },
   },
+  'backup-unreachable': {
+    name: { en: 'Table backup unreachable', zh: '库表备份无法访问' },
+    explanation: {
+      en: 'Deck cannot reach the host or disk that holds a database’s newest restore point or off-site copy.',
+      zh: 'Deck 无法访问存放某个数据库最新恢复点或异地副本的主机或磁盘。',
+    },
+    remedy: {
+      en: 'Check the host, its SSH login and its disk. If it is lost, choose another node or off-site target in the backup policy, and back up now. If Deck itself was restored, “Find on a host…” lists newer restore points.',
+      zh: '请检查该主机及其 SSH 登录和磁盘。若已无法恢复，请在备份策略中改用其他节点或异地存储目标，并立即备份。若 Deck 自身刚从备份恢复，可用“在主机上查找…”列出更新的恢复点。',
+    },
+    // Longer than a reboot, or one failed round.
+    standard: { ...warning, forS: 300 },
+  },
   'backup-unverified': {
     name: { en: 'Table backup not verified', zh: '库表备份未校验' },
     explanation: {

@@ -49,6 +49,35 @@ export function observeDamage({ facts: { protection } }: Scene): Observed[] {
   ];
 }
 
+export function observeUnreachable({ facts: { protection } }: Scene): Observed[] {
+  if (!protection?.inUse) return [];
+  const { databases, points, directories = [] } = protection;
+  const local = new Set(
+    points.flatMap((point) => (point.isUnreachable ? directoryKey(directoryOf(point)) : [])),
+  );
+  const places = (isLocal: boolean): string =>
+    directories
+      .filter((at) => !isGone(at) && at.address && local.has(directoryKey(at)) === isLocal)
+      .map(({ address, directory }) => `${address}:${directory}`)
+      .join(', ');
+  return [
+    ...aboutAll(
+      databases.flatMap(({ path, unreachable }) => (unreachable ? path : [])),
+      ({ en, zh }) => ({
+        en: `Deck cannot reach the newest restore point of these databases: ${en}.`,
+        zh: `Deck 无法访问以下数据库的最新恢复点：${zh}。`,
+      }),
+    ).map((each) => ({ ...each, seen: places(true) })),
+    ...aboutAll(
+      databases.flatMap(({ path, offsite }) => (offsite === 'unreachable' ? path : [])),
+      ({ en, zh }) => ({
+        en: `Deck cannot reach the off-site copies of these databases: ${en}.`,
+        zh: `Deck 无法访问以下数据库的异地副本：${zh}。`,
+      }),
+    ).map((each) => ({ ...each, seen: places(false), subject: 'off-site' })),
+  ];
+}
+
 export function observeRehearsal({ facts: { protection } }: Scene): Observed[] {
   if (!protection?.inUse) return [];
   const { rehearsal } = protection;

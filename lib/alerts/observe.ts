@@ -23,7 +23,13 @@ import { observeOffsite } from './observe-offsite';
 import { isProbed, observeProbe } from './observe-probes';
 import { observeProtection } from './observe-protection';
 import { observeReplicationLag, observeReplicationStop } from './observe-replication';
-import { observeDamage, observeRehearsal, observeRowLoss, observeUnverified } from './observe-restore-points';
+import {
+  observeDamage,
+  observeRehearsal,
+  observeRowLoss,
+  observeUnreachable,
+  observeUnverified,
+} from './observe-restore-points';
 import { observeEndedRun, observeFailedRun } from './observe-runs';
 import { observeCertificates, observeUnplannedRestarts } from './observe-service';
 import {
@@ -68,6 +74,7 @@ const observers: Record<AlertKind, (scene: Scene, rule: Rule) => Iterable<Observ
   'database-unprotected': observeProtection,
   'backup-rehearsal-failed': observeRehearsal,
   'backup-damaged': observeDamage,
+  'backup-unreachable': observeUnreachable,
   'backup-unverified': observeUnverified,
   'table-rows-lost': observeRowLoss,
   'offsite-behind': observeOffsite,

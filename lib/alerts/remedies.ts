@@ -44,8 +44,8 @@ export const scanRemedy: Text = {
 };
 
 const replacedHost: Text = {
-  en: 'Do not start DolphinDB on a host that has been replaced. For any other host:',
-  zh: '切勿在已被替换的主机上启动 DolphinDB。对于其他主机：',
+  en: 'They may have replaced the missing nodes, which must then never start again. Only if they have not:',
+  zh: '缺失的节点可能已被这些主机取代，此时切勿再启动。确认未被取代后：',
 };
 
 /** Returns the remedy for an alert rule or a Health problem. */

@@ -48,6 +48,7 @@ export const alertKinds = [
   'database-unprotected',
   'backup-rehearsal-failed',
   'backup-damaged',
+  'backup-unreachable',
   'backup-unverified',
   'table-rows-lost',
   'offsite-behind',

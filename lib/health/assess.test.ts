@@ -99,13 +99,23 @@ test.each([
 
 test('hosts that changed outside Deck are a problem, and come first in the remedy for a missing node', () => {
   const health = healthWith(all(down(0), set('unknownHosts', ['spare'])));
-  expect(keys(health)).toEqual(['node-down', 'hosts-changed']);
-  for (const { evidence } of health.entries) expect(evidence[0].remedy.targets).toContain('operation rescan');
+  const entries = health.entries.filter(({ level }) => level !== 'unknown');
+  expect(keys({ entries })).toEqual(['node-down', 'hosts-changed']);
+  for (const { evidence } of entries) expect(evidence[0].remedy.targets).toContain('operation rescan');
 });
 
-test.each(['unreachable', 'offsite-unreachable'])('the verdict %s is a warning', (verdict) => {
-  const health = healthWith(set('scene.facts.protection.databases.0.verdict', verdict));
-  expect([health.verdict, ...keys(health)]).toEqual(['warning', verdict]);
+test('the files are not judged against an outdated list of hosts', () => {
+  const found = set('findings', [finding.error('V-AGT-06', text('Add the agent.'))]);
+  expect(keys(healthWith(found))).toContain('V-AGT-06');
+  expect(keys(healthWith(all(found, set('unknownHosts', ['spare']))))).not.toContain('V-AGT-06');
+});
+
+test('a worse verdict does not hide unreachable backups', () => {
+  const state = { verdict: 'cannot-run', unreachable: true, offsite: 'unreachable' };
+  const { entries } = healthWith(({ scene }) => Object.assign(scene.facts.protection.databases[0], state));
+  expect(entries).toMatchObject([
+    { key: 'backup-unreachable', level: 'warning', subjects: ['dfs://a', 'off-site dfs://a'] },
+  ]);
 });
 
 test.each([

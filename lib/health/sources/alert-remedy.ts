@@ -21,6 +21,7 @@ const TARGETS: Partial<Record<Kind, Target[]>> = {
   'database-unprotected': ['page metadata-backups', 'page backup-policies'],
   'backup-rehearsal-failed': ['operation rehearse', 'page upgrade'],
   'backup-damaged': ['operation verify-restore-point'],
+  'backup-unreachable': ['operation table-backup', 'page backup-policies', 'page restore-points'],
   'backup-unverified': ['operation verify-restore-point', 'page metadata-backups', 'page backup-policies'],
   'certificate-expiring': ['page connections'],
   'work-missing': ['POST /clusters/{clusterId}/streams/dismiss-missing'],

@@ -16,24 +16,6 @@ const backUpNow: Text = {
 
 const BY_VERDICT: (Omit<Found, 'message'> & { key: Verdict })[] = [
   {
-    key: 'unreachable',
-    title: { en: 'Deck cannot reach the newest backup', zh: 'Deck 无法访问最新的备份' },
-    remedy: {
-      en: 'Check the host that stores it, its SSH login and its disk. If the host is lost, back up now on another node.',
-      zh: '请检查存放该备份的主机及其 SSH 登录和磁盘。若主机已无法恢复，请立即在其他节点上备份。',
-    },
-    href: 'backups/points',
-  },
-  {
-    key: 'offsite-unreachable',
-    title: { en: 'Deck cannot reach the off-site copies', zh: 'Deck 无法访问异地副本' },
-    remedy: {
-      en: 'Check the target’s host, its SSH login and its disk. If the host is lost, choose another target in the backup policy.',
-      zh: '请检查存储目标所在的主机及其 SSH 登录和磁盘。若主机已无法恢复，请在备份策略中改用其他存储目标。',
-    },
-    href: 'backups/offsite',
-  },
-  {
     key: 'not-backed-up',
     title: { en: 'Tables not backed up yet', zh: '有表尚未备份' },
     remedy: backUpNow,

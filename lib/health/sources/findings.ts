@@ -1,4 +1,5 @@
 // The stored findings about hosts, configuration, services, compatibility and the inspection.
+import { hostsChanged } from '@/lib/alerts/remedies';
 import { featureState, featuresOf } from '@/lib/cluster/compatibility/features';
 import { disabledFindings, oldVersionFindings } from '@/lib/cluster/compatibility/findings';
 import { groupBy } from '@/lib/core/group-by';
@@ -44,8 +45,14 @@ export function hostSource({ hosts }: HealthFacts): Source {
   };
 }
 
-export function configSource({ findings, drift }: HealthFacts): Source {
+export function configSource({ findings, drift, unknownHosts = [] }: HealthFacts): Source {
   const at = timeOf(drift.checkedAt);
+  // With the files of a replaced host among them, the checks would advise adding it back.
+  if (unknownHosts.length > 0)
+    return {
+      problems: [],
+      checks: [{ name: 'configuration', at, gaps: [{ subject: '', why: hostsChanged(unknownHosts) }] }],
+    };
   return {
     problems: findings
       // The other notes explain the files. This one says that a disk failure loses data.

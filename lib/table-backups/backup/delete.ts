@@ -177,6 +177,19 @@ function validate(name: string, { point, hostKnown, inUse, isOnlyOne }: Facts): 
       }),
     ];
   }
+  if (point.isUnreachable && hostKnown) {
+    return [
+      finding.error('RESTORE-POINT-UNREACHABLE', {
+        en: 'Deck cannot reach the host or disk that holds this restore point.',
+        zh: 'Deck 无法访问存放该恢复点的主机或磁盘。',
+        remedy: {
+          en: 'Try again when it is back. If the host is lost, replace it and remove it from the Hosts page first.',
+          zh: '请在其恢复后重试。若主机已损毁，请先替换该主机，并将其从“主机”页移除。',
+          targets: ['page hosts'],
+        },
+      }),
+    ];
+  }
   const only = finding.warning('RESTORE-POINT-LAST', {
     en: 'This is the only verified restore point of its backup policy.',
     zh: '这是该策略唯一通过校验的恢复点。',
@@ -218,7 +231,7 @@ export const deletePoint: Operation<z.infer<typeof Input>, Facts> = {
       point,
       hostKnown: (await db().host.count({ where: { id: point.hostId } })) > 0,
       inUse: (await pointsInUse([pointId], false)).size > 0,
-      isOnlyOne: point.status === 'verified' && good.every(({ id }) => id === point.id),
+      isOnlyOne: good.length === 1 && good[0]?.id === point.id,
     };
   },
   validate: ({ cluster, facts }) => validate(cluster.name, facts),

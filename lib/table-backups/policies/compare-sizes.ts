@@ -18,7 +18,9 @@ async function compare(point: Point): Promise<void> {
 
 /** Compares the file sizes of each policy's newest undamaged restore point with its list. Throws SSH errors. */
 export async function compareNewestSizes(clusterId: string): Promise<void> {
-  const sound = (await pointsOf({ clusterId })).filter(({ status }) => status === 'verified');
+  const sound = (await pointsOf({ clusterId })).filter(
+    ({ status, isUnreachable }) => status === 'verified' && !isUnreachable,
+  );
   const newest = [...groupBy(sound, ({ policyId }) => policyId ?? '')].flatMap(([, own]) => own.slice(0, 1));
   const errors: unknown[] = [];
   await pMap(newest, (point) => compare(point).catch((error: unknown) => errors.push(error)), {

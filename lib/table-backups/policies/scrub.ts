@@ -8,14 +8,12 @@ import { singleton } from '@/lib/core/singleton';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { db } from '@/lib/platform/db/client';
 import { repairFromCopies } from '@/lib/table-backups/offsite-storage/repair-points';
-import { damageOf } from '@/lib/table-backups/restore-points/damaged-files';
 import {
   EXAMINE_MS,
   examine,
   type Place,
   placeKey,
   placeOf,
-  setDamage,
 } from '@/lib/table-backups/restore-points/examine';
 import { type Point, pointsOf } from '@/lib/table-backups/restore-points/store';
 import { isBusy, isFrozen } from './waiting';
@@ -85,12 +83,6 @@ async function scrub(place: Place, points: Point[], now: Date): Promise<void> {
     });
 }
 
-async function markUnreachable(points: Point[]): Promise<void> {
-  const seen = 'its host has been removed from Deck';
-  for (const { id, databases, damage } of points)
-    if (damage?.seen !== seen) await setDamage(id, damageOf(databases, { seen }, damage));
-}
-
 /** Rereads the next part of every backup directory that is due, one directory at a time. */
 export async function scrubRestorePoints(now = new Date()): Promise<void> {
   const failedAt = singleton('scrub-failures', () => new Map<string, number>());
@@ -103,8 +95,8 @@ export async function scrubRestorePoints(now = new Date()): Promise<void> {
     for (const [key, points] of groupBy(kept, (point) => placeKey(placeOf(point)))) {
       if (Math.abs(now.getTime() - (failedAt.get(key) ?? 0)) < RETRY_MS) continue;
       const place = placeOf(points[0] as Point);
-      const isKnown = (await db().host.count({ where: { id: place.hostId } })) > 0;
-      await (isKnown ? scrub(place, points, now) : markUnreachable(points)).catch((err: unknown) => {
+      if ((await db().host.count({ where: { id: place.hostId } })) === 0) continue;
+      await scrub(place, points, now).catch((err: unknown) => {
         noteFault(err);
         failedAt.set(key, now.getTime());
         logger().warn({ err, clusterId, dir: place.dir }, 'cannot verify the restore points');

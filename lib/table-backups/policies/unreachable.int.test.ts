@@ -1,6 +1,8 @@
 // @needs hosts=0
+
 import { beforeEach, expect, test } from 'vitest';
 import { db } from '@/lib/platform/db/client';
+import { deletePoint } from '@/lib/table-backups/backup/delete';
 import { troubledTargets } from '@/lib/table-backups/restore-points/directories';
 import { newPoint } from '@/lib/testing/restore-point-files';
 import { newCluster } from '@/lib/testing/runs/database';
@@ -9,6 +11,7 @@ import { policyInput } from '@/lib/testing/table-backups';
 import { protectionMetricsText } from './metrics';
 import { offsiteStates } from './offsite';
 import { pointRows } from './point-rows';
+import { scrubRestorePoints } from './scrub';
 import { protectionOf } from './state';
 import { watchBackupDirectories } from './watch-directories';
 
@@ -93,4 +96,19 @@ test('an off-site copy follows its host, even after the policy has left the targ
   await db().backupPolicy.updateMany({ data: { offsiteTargetId: null } });
   await round({ a: PRESENT, b: PRESENT });
   expect((await troubledTargets()).size).toBe(0);
+});
+
+test('it can be deleted only once its host is removed, which does not make it damaged', async () => {
+  const { id: pointId } = await backUp('a');
+  const cluster = { id: clusterId, name: 'prod' };
+  const review = async () =>
+    deletePoint
+      .validate({ cluster, facts: await deletePoint.gatherFacts(cluster, { pointId }) })
+      .map(({ rule }) => rule);
+  await round({});
+  expect.soft(await review()).toEqual(['RESTORE-POINT-UNREACHABLE']);
+  await db().host.delete({ where: { id: 'a' } });
+  await scrubRestorePoints();
+  expect(await round({})).toEqual(['unreachable', 'unreachable']);
+  expect(await review()).toEqual(['RESTORE-POINT-NO-HOST', 'RESTORE-POINT-DELETE']);
 });
