@@ -42,7 +42,8 @@ export const skippedHost = ({ address, aliases }: LostHost): Finding =>
     host: address,
     accept: 'answer',
     remedy: {
-      en: 'Confirm to start the other nodes now. Start the cluster again when the host is back, or replace the host.',
-      zh: '确认后将立即启动其余节点。请在该主机恢复后再次启动集群，或替换该主机。',
+      en: 'Confirm to start the other nodes now. Start the cluster again when the host is back, or replace the host. If it has already been replaced, choose “Scan again…” on the cluster’s Overview instead.',
+      zh: '确认后将立即启动其余节点。请在该主机恢复后再次启动集群，或替换该主机。若该主机已被替换，请改为在集群的概览页选择“重新扫描…”。',
+      targets: ['operation rescan'],
     },
   });
