@@ -61,7 +61,7 @@ export const kinds: Record<AlertKind, KindInfo> = {
       zh: '主机上所有节点的端口均无响应。无法从 DolphinDB 获取状态时，Deck 会先尝试通过 SSH 连接该主机，连接失败才告警。',
     },
     remedy: {
-      en: 'Check the host’s power and network, and any firewall between the host and Deck. If the host is lost for good, replace it: see “On call” in the manual.',
+      en: 'Check the host’s power and network, and any firewall between the host and Deck. If the host is permanently lost, replace it: see “On call” in the manual.',
       zh: '请检查主机电源与网络，以及主机与 Deck 之间的防火墙。若主机已无法恢复，请按手册中的“值班手册”替换该主机。',
     },
     standard: standard('critical', 30, 30),
