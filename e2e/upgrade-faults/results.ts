@@ -25,12 +25,12 @@ export class Store {
   }
 
   note(cell: Cell, outcome: Outcome): void {
-    Object.assign(this.kept.results, this.read().results);
     this.kept.results[keyOf(cell)] = outcome;
     this.save();
   }
 
   save(): void {
+    this.kept.results = { ...this.read().results, ...this.kept.results };
     mkdirSync(path.dirname(this.file), { recursive: true });
     writeFileSync(`${this.file}.part`, JSON.stringify(this.kept, null, 1));
     renameSync(`${this.file}.part`, this.file);
