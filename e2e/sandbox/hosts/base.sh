@@ -1,6 +1,6 @@
 # The Debian root file system under all hosts: made once, kept in the cache, never written to later.
 
-HOST_PACKAGES=openssh-server,unzip,wget,curl,procps,systemd,systemd-sysv,dbus,libpam-systemd,sudo,iproute2,iptables,nftables,iputils-ping,lsof,libstdc++6,python3,tcsh,supervisor,cron,tmux,screen,runit,numactl,locales,gawk
+HOST_PACKAGES=openssh-server,unzip,wget,curl,procps,systemd,systemd-sysv,dbus,libpam-systemd,sudo,iproute2,iptables,nftables,iputils-ping,lsof,libstdc++6,python3,tcsh,supervisor,cron,tmux,screen,runit,numactl,locales,gawk,rsync
 [ "$SANDBOX_SUITE" != trixie ] || HOST_PACKAGES+=,sudo-rs
 # what the simulator runs on: here, so that its packages are small
 readonly HOST_NODE=/usr/lib/simulator/node
