@@ -1,7 +1,7 @@
 import { ownMarker } from '@/lib/cluster/installations/claim';
 import { readConfigText } from '@/lib/cluster/installations/config-text';
 import { inspectDirectory } from '@/lib/cluster/installations/marker';
-import { CHECK_MS } from '@/lib/cluster/installations/remote';
+import { CHECK_MS, longRunning } from '@/lib/cluster/installations/remote';
 import type { Text } from '@/lib/core/text';
 import type { ActionContext, HostContext } from '@/lib/runs/action';
 
@@ -10,14 +10,14 @@ export async function run(ctx: HostContext, command: string, label?: string) {
   return (await ctx.conn.exec(command, { timeoutMs: CHECK_MS, signal: ctx.signal, label })).stdout;
 }
 
-/** Like `run`, but with the step's full timeout. */
+/** Like `run`, but times out only when it makes no progress. */
 export async function runLong(ctx: HostContext, command: string, label?: string) {
-  return (await ctx.conn.exec(command, { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label })).stdout;
+  return (await ctx.conn.exec(command, longRunning(ctx, label))).stdout;
 }
 
 /** Like `runLong`, but returns the exit code instead of throwing. `seen` is the tail of stderr, or of stdout if stderr is empty. */
 export async function tryLong(ctx: HostContext, command: string, label: string) {
-  const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label, check: false };
+  const options = { ...longRunning(ctx, label), check: false };
   const { exitCode, stdout, stderr } = await ctx.conn.exec(command, options);
   return { exitCode, stdout, seen: (stderr || stdout).trim().slice(-1000) };
 }

@@ -12,6 +12,14 @@ export const briefly = ({ signal }: Pick<ActionContext, 'signal'>, label?: strin
   label,
 });
 
+/** Returns the `exec` options for work that grows with the data. Command and step time out only without progress. */
+export const longRunning = ({ signal, step }: Pick<ActionContext, 'signal' | 'step'>, label?: string) => ({
+  timeoutMs: step.timeoutMs,
+  untilStalled: true,
+  signal,
+  label,
+});
+
 /** Returns whether a command failed because the credential does not let it become root. */
 export const isNoRoot = (error: unknown): error is AppError =>
   isAppError(error) && ['SSH-NO-SUDO', 'SSH-SUDO-PASSWORD'].includes(error.code);
@@ -26,10 +34,10 @@ export async function runCheck(
   ctx: CheckContext,
   command: string,
   label: string,
-  timeoutMs = CHECK_MS,
+  limit: number | Pick<ExecOptions, 'timeoutMs' | 'untilStalled'> = CHECK_MS,
 ): Promise<string> {
   const { conn } = ctx;
-  const options = { ...briefly(ctx, label), timeoutMs };
+  const options = { ...briefly(ctx), ...(typeof limit === 'number' ? { timeoutMs: limit } : limit), label };
   if (!withoutRoot.has(conn)) {
     try {
       return (await conn.exec(command, { ...options, root: true })).stdout;

@@ -31,6 +31,8 @@ export interface ConnectOptions {
 
 export interface ExecOptions {
   timeoutMs: number;
+  /** For work that grows with the data: `timeoutMs` starts again whenever the command makes progress. */
+  untilStalled?: boolean;
   /** Run as root through sudo where the credential allows; throws SSH-NO-SUDO otherwise. */
   root?: boolean;
   /**
