@@ -1,7 +1,7 @@
 import { ownMarker } from '@/lib/cluster/installations/claim';
 import { readConfigText } from '@/lib/cluster/installations/config-text';
 import { inspectDirectory } from '@/lib/cluster/installations/marker';
-import { CHECK_MS, longRunning } from '@/lib/cluster/installations/remote';
+import { briefly, CHECK_MS, longRunning } from '@/lib/cluster/installations/remote';
 import type { Text } from '@/lib/core/text';
 import type { ActionContext, HostContext } from '@/lib/runs/action';
 
@@ -22,11 +22,9 @@ export async function tryLong(ctx: HostContext, command: string, label: string) 
   return { exitCode, stdout, seen: (stderr || stdout).trim().slice(-1000) };
 }
 
-/** Returns whether a read-only command exits with 0. */
-export async function succeeds(ctx: HostContext, command: string) {
-  return (
-    (await ctx.conn.exec(command, { timeoutMs: CHECK_MS, signal: ctx.signal, check: false })).exitCode === 0
-  );
+/** Returns whether a read-only command exits with 0. Throws if it did not finish, which is not a "no". */
+export async function succeeds(ctx: HostContext, command: string): Promise<boolean> {
+  return (await ctx.conn.exec(command, { ...briefly(ctx), check: false })).exitCode === 0;
 }
 
 /** Returns the text of a small file; undefined if it does not exist. */

@@ -81,6 +81,20 @@ export function timedOut(
   return new RemoteCommandError('SSH-TIMEOUT', message, address, label, null, stderrTail);
 }
 
+/** Returns SSH-TIMEOUT for a command that may run for as long as it makes progress. */
+export function stalled(
+  address: string,
+  label: string,
+  timeoutMs: number,
+  stderrTail: string,
+): RemoteCommandError {
+  const message = text(
+    `“${label}” on ${address} made no progress for ${seconds(timeoutMs)} s and was stopped.`,
+    `${address} 上的“${label}”已 ${seconds(timeoutMs)} 秒没有进展，已被终止。`,
+  );
+  return new RemoteCommandError('SSH-TIMEOUT', message, address, label, null, stderrTail);
+}
+
 /** Returns SSH-CANCELLED. */
 export function cancelled(address: string, label: string): RemoteCommandError {
   const message = text(`“${label}” on ${address} was cancelled.`, `${address} 上的“${label}”已取消。`);

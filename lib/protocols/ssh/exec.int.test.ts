@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { watchProgress } from '@/lib/core/async/progress';
 import { faultInTest } from '@/lib/testing/faults';
 import { outcome } from '@/lib/testing/outcome';
 import { connectAs, fault, onHost, sandboxTarget, short, until } from '@/lib/testing/ssh/sandbox';
@@ -41,7 +42,7 @@ describe('a terminal', () => {
     const running = ddb.exec('sleep 9048.5 & read x', {
       timeoutMs: 60_000,
       signal: stop.signal,
-      check: false,
+      partial: true,
       terminal: () => {},
     });
     await until(async () => (await sleepers(0, 9048.5)) > 0, 'sleep 9048.5');
@@ -51,7 +52,46 @@ describe('a terminal', () => {
   });
 });
 
+test.each(['ddb', 'dba'])(
+  'a long script of %s gets its input through sudo, and is not logged',
+  async (user) => {
+    const conn = await connectAs(0, user);
+    const command = `id -un; cat; echo "\${SSH_CONNECTION##* }" # ${'unlogged '.repeat(3000)}`;
+    const options = { ...short, root: true, stdin: '输入\n', label: `long script of ${user}` };
+    const result = await conn.exec(command, options).finally(() => conn.close());
+    expect(result).toMatchObject({ stdout: 'root\n输入\n22\n', stderr: '' });
+    const log = () => onHost(0, 'journalctl -t sudo --no-pager');
+    await expect.poll(log).toContain(options.label);
+    expect(await log()).not.toContain('unlogged');
+  },
+);
+
+describe('work that grows with the data', () => {
+  const options = { timeoutMs: 5000, untilStalled: true };
+
+  test.each([false, true])('outlasts its time limit while it works silently (root: %s)', async (root) => {
+    let read = 0;
+    const command = 'for i in 1 2 3 4 5 6 7; do head -c 1000000 /dev/zero >/dev/null; sleep 1; done';
+    const note = (bytes = 0) => {
+      read = Math.max(read, bytes);
+    };
+    const result = await watchProgress(note, () => ddb.exec(command, { ...options, root }));
+    expect(result).toMatchObject({ exitCode: 0, stderr: '' });
+    expect(read).toBeGreaterThan(2_000_000);
+  });
+
+  test('is stopped when it hangs', async () => {
+    await expect(ddb.exec('sleep 9039.5', options)).rejects.toThrow(/SSH-TIMEOUT.*made no progress/);
+    await gone(0, 9039.5);
+  });
+});
+
 describe('terminating commands', () => {
+  test('a command that did not finish is an error, even where any exit code is an answer', async () => {
+    await expect(ddb.exec('sleep 9040.5', { timeoutMs: 1000, check: false })).rejects.toThrow('SSH-TIMEOUT');
+    await expect(ddb.exec('kill -9 $$', { ...short, check: false })).rejects.toThrow('SSH-COMMAND');
+  });
+
   test('a timeout kills the command and its children', async () => {
     const error = await ddb
       .exec('sleep 9041.5 & sh -c "sleep 9041.5; true"', { timeoutMs: 1000 })
@@ -65,7 +105,7 @@ describe('terminating commands', () => {
     const running = ddb.exec('trap "" TERM; sleep 9042.5 & sleep 9042.5; sleep 9042.5', {
       timeoutMs: 60_000,
       signal: stop.signal,
-      check: false,
+      partial: true,
     });
     await until(async () => (await sleepers(0, 9042.5)) === 2, 'both running');
     stop.abort();
@@ -90,7 +130,7 @@ describe('terminating commands', () => {
   });
 
   test('a command killed by a signal is not a success', async () => {
-    const result = await ddb.exec('kill -9 $$', { ...short, check: false });
+    const result = await ddb.exec('kill -9 $$', { ...short, partial: true });
     expect(result.exitCode).not.toBe(0);
   });
 

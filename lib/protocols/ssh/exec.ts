@@ -1,8 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { progressReporter } from '@/lib/core/async/progress';
 import { untilAborted } from '@/lib/core/async/until-aborted';
 import { currentLease } from '@/lib/core/lease';
-import { cancelled, commandFailed, sudoPassword, timedOut } from './errors';
+import { cancelled, commandFailed, stalled, sudoPassword, timedOut } from './errors';
 import type { Ending, ExecChannel } from './exec-channel';
 import { endRemote } from './kill';
 import type { Link } from './link';
@@ -12,7 +13,7 @@ import { awaitSudo, startRun } from './start-run';
 import { Stop } from './stop';
 import { NOEXEC, noSudo } from './sudo-errors';
 import type { ExecResult } from './types';
-import { shellMark, type WrapOptions, wrap } from './wrap';
+import { shellMark, type WrapOptions, type Wrapped, wrap, wrapQuietly } from './wrap';
 
 /** Commands with a longer deadline also watch their own SSH session and exit with it. For a short check, that would be half of the work. */
 const WATCH_FROM_MS = 20_000;
@@ -26,16 +27,22 @@ export async function runRemote(link: Link, command: string, options: FeedOption
     const how = link.becoming(options.root);
     const { as } = how;
     const nonce = `deck-${randomBytes(6).toString('hex')}`;
-    const line = wrap(command, {
+    const wrapping: WrapOptions = {
       nonce,
       ...how,
       watch: options.timeoutMs > WATCH_FROM_MS,
+      reportsActivity: options.untilStalled && !options.printsProgress,
       lease: currentLease(),
       keepEnvironment: options.keepEnvironment,
-    });
+    };
+    // A terminal would echo the script, and cut its lines.
+    const { line, script }: Wrapped = options.terminal
+      ? { line: wrap(command, wrapping) }
+      : wrapQuietly(command, label, wrapping);
+    const feeding = { ...options, script, onProgress: options.untilStalled ? renewing(stop) : undefined };
     const open = () => unlessStopped(link.openExec(line, stop.signal, options.terminal !== undefined), stop);
     const release = await link.slots.acquire(stop.signal);
-    const { run, code, signal } = await startRun(link, open, { nonce, as }, options, stop.signal)
+    const { run, code, signal } = await startRun(link, open, { nonce, as }, feeding, stop.signal)
       .then(async (run) => ({ run, ...(await waitForEnd(link, run, stop, options.root === true)) }))
       .finally(release);
     const result = {
@@ -46,7 +53,7 @@ export async function runRemote(link: Link, command: string, options: FeedOption
       stderr: run.err.text(),
     };
     if (!run.process && !stop.reason) throw notStarted(link, run, { ...how, nonce }, label, result);
-    if (!run.process && result.timedOut && options.check !== false)
+    if (!run.process && result.timedOut && !options.partial)
       throw startTimedOut(link.target, label, options.timeoutMs, progressOf(link, run, nonce));
     if (as !== 'plain' && code === 126 && NOEXEC.test(result.stderr))
       throw noSudo(link.address, link.target.username, how.user, NOEXEC.exec(result.stderr)?.[0]);
@@ -62,12 +69,18 @@ export async function runRemote(link: Link, command: string, options: FeedOption
   }
 }
 
+/** Returns the function that restarts the command's time limit, and those of its callers. */
+function renewing(stop: Stop): (bytesRead?: number) => void {
+  const report = progressReporter();
+  return (bytesRead) => {
+    stop.renew();
+    report(bytesRead);
+  };
+}
+
 /** Runs a command that receives a file. The caller checks the exit code. Throws SSH-CANCELLED and SSH-TIMEOUT. */
 export async function runReceiver(link: Link, command: string, options: FeedOptions & { label: string }) {
-  const result = await runRemote(link, command, { ...options, check: false });
-  if (result.cancelled) throw cancelled(link.address, options.label);
-  if (result.timedOut) throw timedOut(link.address, options.label, options.timeoutMs);
-  return result;
+  return runRemote(link, command, { ...options, check: false });
 }
 
 /** A channel that opens after the caller gave up is closed at once. */
@@ -125,7 +138,10 @@ function emptyResult(stop: Stop): ExecResult {
 function progressOf(link: Link, run: RemoteRun, nonce: string): { isSwitching: boolean; seen: string } {
   const [before = '', after] = Buffer.from(run.noise, 'latin1').toString().split(shellMark(nonce));
   const printed = after === undefined ? `${before}\n${run.refusal}` : run.refusal || after;
-  return { isSwitching: after !== undefined, seen: link.redact(printed.trim()).slice(-TAIL_CHARS) };
+  return {
+    isSwitching: after !== undefined && !run.isScriptSent,
+    seen: link.redact(printed.trim()).slice(-TAIL_CHARS),
+  };
 }
 
 function notStarted(
@@ -142,11 +158,12 @@ function notStarted(
 }
 
 function check(link: Link, label: string, options: FeedOptions, result: ExecResult): void {
-  if (options.check === false) return;
+  if (options.partial) return;
   const tail = link.redact(result.stderr.slice(-TAIL_CHARS)).trim();
   if (result.cancelled) throw cancelled(link.address, label);
-  if (result.timedOut) throw timedOut(link.address, label, options.timeoutMs, tail);
-  if (result.exitCode === 0) return;
+  if (result.timedOut)
+    throw (options.untilStalled ? stalled : timedOut)(link.address, label, options.timeoutMs, tail);
+  if (result.exitCode === 0 || (options.check === false && result.exitCode !== null)) return;
   const how = result.signal ?? (result.exitCode === null ? 'no exit status' : `exit ${result.exitCode}`);
   throw commandFailed(link.address, label, how, result.exitCode, tail);
 }

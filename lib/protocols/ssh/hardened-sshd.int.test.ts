@@ -77,7 +77,7 @@ describe('MaxSessions 1', () => {
     const target = await serve(sshd('MaxSessions 1'));
     const conn = await connect(target);
     const stop = new AbortController();
-    const cancelled = conn.exec('sleep 9051.5', { ...long, signal: stop.signal, check: false });
+    const cancelled = conn.exec('sleep 9051.5', { ...long, signal: stop.signal, partial: true });
     await until(async () => (await sleepers(9051.5)) === 1, 'running');
     stop.abort();
     expect((await cancelled).cancelled).toBe(true);

@@ -74,7 +74,7 @@ async function prepare(
 ): Promise<Way | undefined> {
   const options = {
     timeoutMs: CHECK_MS,
-    check: false,
+    partial: true,
     ...(signal && { signal }),
     label: 'prepare a host-to-host copy',
   };
@@ -98,7 +98,7 @@ async function prepare(
 
 /** Removes the copy's files and key from the hosts. If that fails, the key expires by itself. */
 async function forget(source: HostConnection, target: HostConnection, way: Way): Promise<void> {
-  const options = { timeoutMs: CHECK_MS, check: false, label: 'clean up after a host-to-host copy' };
+  const options = { timeoutMs: CHECK_MS, partial: true, label: 'clean up after a host-to-host copy' };
   const remove = (dir: string) => (dir ? `rm -rf ${quote(dir)}` : 'true');
   await Promise.allSettled([
     source.exec(remove(way.source), options),
@@ -110,7 +110,9 @@ async function forget(source: HostConnection, target: HostConnection, way: Way):
 const sending = (command: string, { source, ssh }: Way) =>
   [
     `d=${quote(source)}`,
-    '( while sleep 1; do [ ! -s "$d/pid" ] || sed -n "s/^wchar: /deck-sent /p" "/proc/$(cat "$d/pid")/io" 2>/dev/null || exit; done ) & p=$!',
+    '( while sleep 1; do [ -s "$d/pid" ] || continue',
+    'now=$(sed -n "s/^wchar: /deck-sent /p" "/proc/$(cat "$d/pid")/io" 2>/dev/null) || exit',
+    '[ "$now" = "$last" ] || echo "$now"; last=$now; done ) & p=$!',
     `{ ( ${command}\n); echo $? > "$d/read"; } | sh -c 'echo $$ > "$0/pid"; exec dd bs=65536 2>/dev/null' "$d" | ${ssh} go; r=$?`,
     'kill $p 2>/dev/null; [ "$r" -eq 0 ] || exit "$r"; exit "$(cat "$d/read")"',
   ].join('\n');
@@ -130,6 +132,7 @@ export async function pipeHostToHost(
   try {
     await from.conn.exec(sending(from.command, way), {
       ...options,
+      printsProgress: true,
       ...(from.stdin !== undefined && { stdin: from.stdin }),
       onLine: (_, line) => {
         const sent = /^deck-sent (\d+)$/.exec(line)?.[1];

@@ -8,7 +8,7 @@ export interface End {
   stdin?: string;
 }
 
-export type PipeOptions = Pick<ExecOptions, 'timeoutMs' | 'signal' | 'label'> & {
+export type PipeOptions = Pick<ExecOptions, 'timeoutMs' | 'untilStalled' | 'signal' | 'label'> & {
   onBytes(sent: number): void;
 };
 

@@ -2,15 +2,20 @@ import { Readable, type Writable } from 'node:stream';
 import { StringDecoder } from 'node:string_decoder';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClientChannel } from 'ssh2';
+import { ActivityReader } from './activity';
 import type { Ending, ExecChannel } from './exec-channel';
 import type { Link } from './link';
 import { BoundedOutput, LineSplitter } from './output';
 import type { ExecOptions } from './types';
-import { type RemoteProcess, readAnnouncement, sudoPrompt, type WrapOptions } from './wrap';
+import { type RemoteProcess, readAnnouncement, scriptRequest, sudoPrompt, type WrapOptions } from './wrap';
 
 export interface FeedOptions extends ExecOptions {
   /** Alternative to `stdin`: called once the command is running and ready for input. */
   feed?: (stdin: ClientChannel) => void;
+  /** See `Wrapped`. */
+  script?: string;
+  /** Called when the command prints or reports activity. */
+  onProgress?: (bytesRead?: number) => void;
 }
 
 const NOISE_BYTES = 16 * 1024;
@@ -25,6 +30,9 @@ export class RemoteRun {
   /** Output that preceded the command's start marker. */
   noise = '';
   prompts = 0;
+  /** sudo has let the shell in, and the shell has asked for its script. */
+  isScriptSent = false;
+  private readonly activity?: ActivityReader;
   private pendingErr = '';
   private bytes = 0;
   private closed = false;
@@ -62,6 +70,7 @@ export class RemoteRun {
     private readonly as: WrapOptions['as'],
     private readonly options: FeedOptions,
   ) {
+    if (options.onProgress) this.activity = new ActivityReader(nonce, options.onProgress);
     channel.stream.on('data', (chunk: Buffer) => this.onOut(chunk));
     channel.stream.stderr.on('data', (chunk: Buffer) => this.onErr(chunk));
     channel.listen(
@@ -93,6 +102,7 @@ export class RemoteRun {
 
   private waitForAnnouncement(chunk: Buffer): void {
     this.noise += chunk.toString('latin1');
+    this.sendScriptOnRequest();
     const start = this.noise.search(`${this.nonce} \\d`);
     const end = start < 0 ? -1 : this.noise.indexOf('\n', start);
     if (end < 0) {
@@ -106,6 +116,14 @@ export class RemoteRun {
     this.noise = '';
     this.begin();
     if (rest.length > 0) this.take('out', rest);
+  }
+
+  private sendScriptOnRequest(): void {
+    const { script } = this.options;
+    if (!script || this.isScriptSent || !this.noise.includes(scriptRequest(this.nonce))) return;
+    this.noise = this.noise.replace(scriptRequest(this.nonce), '');
+    this.isScriptSent = true;
+    this.channel.stream.write(script);
   }
 
   private begin(): void {
@@ -122,7 +140,7 @@ export class RemoteRun {
 
   private onErr(chunk: Buffer): void {
     this.bytes += chunk.length;
-    if (this.process || this.as !== 'sudo-password') this.take('err', chunk);
+    if (this.process || this.as !== 'sudo-password') this.take('err', this.activity?.read(chunk) ?? chunk);
     else this.answerSudo(chunk);
   }
 
@@ -158,6 +176,8 @@ export class RemoteRun {
   }
 
   private take(stream: 'out' | 'err', chunk: Buffer): void {
+    if (chunk.length === 0) return;
+    this.options.onProgress?.();
     const { into } = this.options;
     if (stream === 'out' && into) {
       this.pour(chunk, into);

@@ -23,6 +23,11 @@ export class Stop {
     return this.signal.aborted ? this.signal.reason : undefined;
   }
 
+  /** Starts the time limit again. */
+  renew(): void {
+    if (!this.reason) this.timer.refresh();
+  }
+
   /** Must be called when the work is over. */
   clear(): void {
     clearTimeout(this.timer);

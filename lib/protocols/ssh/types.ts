@@ -33,6 +33,8 @@ export interface ExecOptions {
   timeoutMs: number;
   /** For work that grows with the data: `timeoutMs` starts again whenever the command makes progress. */
   untilStalled?: boolean;
+  /** Only output counts as progress, not CPU time and I/O. For a command with a polling loop, which never looks idle. */
+  printsProgress?: boolean;
   /** Run as root through sudo where the credential allows; throws SSH-NO-SUDO otherwise. */
   root?: boolean;
   /**
@@ -49,8 +51,10 @@ export interface ExecOptions {
   terminal?: (text: string, type: (keys: string) => void) => void;
   /** Called for each complete line of output. */
   onLine?: (stream: 'out' | 'err', line: string) => void;
-  /** Throw RemoteCommandError unless the exit code is 0; default true. */
+  /** With false, any exit code is a result. A command that did not finish still throws: it has given no answer. */
   check?: boolean;
+  /** Returns the result however the command ended, also after a timeout or a cancel. */
+  partial?: boolean;
   /** What to call the command in errors; default its first line, shortened. */
   label?: string;
 }

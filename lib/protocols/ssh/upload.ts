@@ -42,7 +42,15 @@ export async function uploadFile(
   const feed = (channel: ClientChannel) => {
     stdin = channel;
   };
-  const result = await runReceiver(link, command, { timeoutMs, signal, root, label, onLine, feed });
+  const result = await runReceiver(link, command, {
+    timeoutMs,
+    untilStalled: true,
+    signal,
+    root,
+    label,
+    onLine,
+    feed,
+  });
   if (localError) throw localError;
   if (result.exitCode === 0) return;
   const [word, value = ''] = lastLine.split(' ');

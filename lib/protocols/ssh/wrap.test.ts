@@ -1,6 +1,6 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { wrap } from './wrap';
+import { wrap, wrapQuietly } from './wrap';
 
 const odd = `printf '%s|' "it's" 'a!b' 'c\\n\\\\0101' '$HOME' "控制" \`echo x\`\necho "two
 lines"`;
@@ -23,3 +23,14 @@ test.each([true, false])(
     expect(output.join('\n')).toBe(execFileSync('sh', ['-c', odd], { encoding: 'utf8' }));
   },
 );
+
+test('a long script stays off the command line of sudo, and runs only if it arrives whole', () => {
+  const command = `${odd}\n# ${'x'.repeat(20_000)}`;
+  const { line, script } = wrapQuietly(command, 'read $(id)', { nonce: 'deck-1', as: 'sudo', watch: false });
+  expect(line.length).toBeLessThan(600);
+  const run = (input) =>
+    spawnSync('sh', ['-c', line.replace(/sudo .*?-- /, '')], { input, encoding: 'utf8' });
+  expect(run(script).stdout).toContain(execFileSync('sh', ['-c', odd], { encoding: 'utf8' }));
+  for (const length of [0, 500, script.lastIndexOf('\n'), script.length - 1])
+    expect(run(script.slice(0, length))).toMatchObject({ status: 74, stdout: 'deck-1:deck-1-script' });
+});

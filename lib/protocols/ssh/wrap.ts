@@ -1,5 +1,6 @@
 import { quote } from '@/lib/core/commands/quote';
 import type { Lease } from '@/lib/core/lease';
+import { reportActivity } from './activity';
 import { fenceLines } from './fence';
 
 /** A remote command's pid, process group and start time (`/proc/<pid>/stat` field 22). The start time detects a reused pid. */
@@ -18,6 +19,8 @@ export interface WrapOptions {
   user?: string;
   /** Kill the process group when its SSH session closes. For long-running commands. */
   watch: boolean;
+  /** Also report on standard error how much work the command has done. */
+  reportsActivity?: boolean;
   /** Set when a standby may take over. */
   lease?: Lease | undefined;
   /** See `ExecOptions`. */
@@ -40,6 +43,8 @@ const PREDICTABLE = [
   '{ [ -z "$LC_ALL" ] || export LC_CTYPE="$LC_ALL"; export LC_MESSAGES=C LC_TIME=C LC_NUMERIC=C LC_COLLATE=C',
   'unset LC_ALL LANGUAGE; } 2>/dev/null',
   '[ ! -O / ] || umask 022',
+  // sudo drops this variable, and a copy between hosts needs it.
+  '[ -z "$3" ] || export SSH_CONNECTION="$3"',
 ];
 
 /** Undoes the LC_ALL=C that sudo needs for its own messages, and passes on. `$2` is the login's value. */
@@ -51,13 +56,20 @@ export const shellMark = (nonce: string): string => `${nonce}:`;
 /** Returns sudo's prompt. It must not occur in the command, which sudo repeats when it refuses. */
 export const sudoPrompt = (nonce: string): string => `${nonce}-password`;
 
-/** The session's sshd is our parent; where /proc hides it (hidepid) there is nothing to watch. */
-const WATCH = [
-  'if [ -d "/proc/$_p" ]; then ( while [ -d "/proc/$_p" ] && [ -d "/proc/$$" ]; do sleep 1; done',
+/** Returns what the shell prints once sudo has let it in, to ask for its script. */
+export const scriptRequest = (nonce: string): string => `${nonce}-script`;
+
+/** The session's sshd is our parent. Where /proc hides it (hidepid), only the command itself is watched. */
+const watched = (eachSecond: string): string[] => [
+  '[ -d "/proc/$_p" ] || _p=$$',
+  `( while [ -d "/proc/$_p" ] && [ -d "/proc/$$" ]; do sleep 1 3>&-; ${eachSecond} >&3; done`,
   '[ -d "/proc/$$" ] || exit 0',
-  'trap "" TERM; kill -s TERM -- "-$_g"; sleep 5; kill -s KILL -- "-$_g" ) </dev/null >/dev/null 2>&1 & _w=$!; fi',
-  '/bin/sh -c "$_c"; _r=$?; [ -z "$_w" ] || kill "$_w" 2>/dev/null; exit "$_r"',
+  'trap "" TERM; kill -s TERM -- "-$_g"; sleep 5; kill -s KILL -- "-$_g" ) 3>&2 </dev/null >/dev/null 2>&1 & _w=$!',
+  '/bin/sh -c "$_c"; _r=$?; kill "$_w" 2>/dev/null; exit "$_r"',
 ];
+
+/** sudo logs every command line in full. A longer script goes to standard input. */
+const LOGGED_BYTES = 1024;
 
 /** Escapes the characters that csh and fish treat differently inside quotes. `printf %b` decodes the result. */
 const portable = (text: string) =>
@@ -76,37 +88,60 @@ function becoming({ as, user, nonce }: Pick<WrapOptions, 'as' | 'user' | 'nonce'
   return `PATH=$PATH:/usr/local/bin:/usr/bin:/bin; exec env LC_ALL=C sudo ${ask} ${user ? `-H -u ${user} ` : ''}-- `;
 }
 
-/**
- * Returns the SSH command line for `command`. It prints its process details first (earlier login shell output is
- * noise), then runs the command with /bin/sh. sshd makes each session the leader of a new process group and passes
- * the line to the user's login shell, which may be csh or fish.
- */
-export function wrap(
-  command: string,
-  { nonce, as, user, watch, lease, keepEnvironment }: WrapOptions,
-): string {
+/** The script prints its process details first (earlier login shell output is noise), then runs the command. */
+function scriptOf(command: string, options: WrapOptions): string {
+  const { nonce, as, user, watch, reportsActivity, lease, keepEnvironment } = options;
   const announce = `printf '%s %s %s %s\\n' ${quote(nonce)} "$$" "\${_g:-$$}" "\${_s:-0}"`;
-  const run = watch ? WATCH : ['shift "$#"; eval "$_c"'];
+  const eachSecond = reportsActivity ? reportActivity(nonce) : ':';
+  const run = watch || reportsActivity ? watched(eachSecond) : ['shift "$#"; eval "$_c"'];
   // The target user may have no access to the login user's directory, which makes `find` fail.
   const home = user ? ['cd "$HOME" 2>/dev/null || cd /'] : [];
   const fence = lease ? fenceLines(lease, READ_STAT) : [];
   const kept = as === 'plain' ? [] : [LOGIN_LOCALE];
   const environment = keepEnvironment ? kept : PREDICTABLE;
-  const script = [
-    `_c=${quote(command)}`,
-    ...environment,
-    ...home,
-    ...ANNOUNCE,
-    announce,
-    ...fence,
-    ...run,
-  ].join('\n');
+  return [`_c=${quote(command)}`, ...environment, ...home, ...ANNOUNCE, announce, ...fence, ...run].join(
+    '\n',
+  );
+}
+
+/**
+ * sshd makes each session the leader of a new process group and passes the line to the user's login shell, which may
+ * be csh or fish.
+ */
+function lineOf(script: string, { as, user, nonce }: WrapOptions): string {
   const other = becoming({ as, user, nonce });
   // Reuse the shell for the login user, which saves a process on every command.
   const start = other
-    ? `printf %s: ${nonce}; ${other}/bin/sh -c "$(printf %b "$1")" deck "$PPID" "$LC_ALL"`
+    ? `printf %s: ${nonce}; ${other}/bin/sh -c "$(printf %b "$1")" deck "$PPID" "$LC_ALL" "$SSH_CONNECTION"`
     : 'set -- "$PPID" "$(printf %b "$1")"; eval "$2"';
   return `exec /bin/sh -c '${start}' deck ${portable(script)}`;
+}
+
+/** Returns the SSH command line that runs `command` with /bin/sh. */
+export const wrap = (command: string, options: WrapOptions): string =>
+  lineOf(scriptOf(command, options), options);
+
+export interface Wrapped {
+  line: string;
+  /** To be sent on standard input after `scriptRequest`. Any earlier, sudo would take it for the password. */
+  script?: string;
+}
+
+/** Like `wrap`, but sudo's log gets the label instead of a long script. The script runs only if it arrives whole. */
+export function wrapQuietly(command: string, label: string, options: WrapOptions): Wrapped {
+  const body = scriptOf(command, options);
+  if (options.as === 'plain' || Buffer.byteLength(body) <= LOGGED_BYTES)
+    return { line: lineOf(body, options) };
+  const end = `#${options.nonce}`;
+  const script = `${body}\n${end}`;
+  const loader = [
+    // Process scans recognise Deck's own commands by this name.
+    `_c=${quote(label.replace(/[^\w ./:-]/g, '').slice(0, 80))}`,
+    `printf ${scriptRequest(options.nonce)}`,
+    `_t=$(PATH=$PATH:/usr/bin:/bin head -c ${Buffer.byteLength(script)})`,
+    `case $_t in *"${end}") eval "$_t";; *) echo incomplete script >&2; exit 74;; esac`,
+  ];
+  return { line: lineOf(loader.join('; '), options), script };
 }
 
 /** Parses the line with the process details. Returns undefined for any other line. */

@@ -43,7 +43,7 @@ export async function converse(
     timeoutMs: ctx.step.timeoutMs,
     signal: AbortSignal.any([ctx.signal, stop.signal]),
     label: 'upgrade.sh',
-    check: false,
+    partial: true,
     terminal(text: string, type: (keys: string) => void) {
       waitForQuiet();
       const answer = dialogue.hear(text);
