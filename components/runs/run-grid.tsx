@@ -5,9 +5,10 @@ import { cx } from '@/components/ui/cx';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Progress } from '@/components/ui/progress';
 import { Table, Td, Th } from '@/components/ui/table';
-import { formatBytes, formatDuration } from '@/lib/core/format/units';
+import { formatProgress } from '@/lib/core/format/progress';
+import { formatDuration } from '@/lib/core/format/units';
 import { useT } from '@/lib/core/i18n/client';
-import type { RunView, StageView, StepProgress, StepView } from '@/lib/runs/view';
+import type { RunView, StageView, StepView } from '@/lib/runs/view';
 import { leftOutWords, stepWords } from './words';
 
 interface Props {
@@ -91,11 +92,6 @@ function StageRow({ stage, hosts, ...rest }: { stage: StageView; hosts: string[]
   );
 }
 
-function progressText({ done, total, unit, rate }: StepProgress): string {
-  if (unit !== 'bytes') return `${done} / ${total}`;
-  return `${formatBytes(done)} / ${formatBytes(total)}${rate ? ` · ${formatBytes(rate)}/s` : ''}`;
-}
-
 const silenceShownMs = 5000;
 
 function StepCell({
@@ -130,8 +126,10 @@ function StepCell({
       {alone ? null : <span className="text-[13px]">{t(step.title)}</span>}
       {step.progress && step.status === 'running' ? (
         <span className="w-full">
-          <Progress value={step.progress.done} max={step.progress.total} label={t(step.title)} />
-          <span className="text-[12px] text-muted">{progressText(step.progress)}</span>
+          {step.progress.total > 0 ? (
+            <Progress value={step.progress.done} max={step.progress.total} label={t(step.title)} />
+          ) : null}
+          <span className="text-[12px] text-muted">{formatProgress(step.progress)}</span>
           {step.progress.partitions ? (
             <span className="block text-[12px] text-muted">
               {t({ en: 'Partitions: ', zh: '分区：' })}

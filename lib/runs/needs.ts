@@ -31,7 +31,7 @@ function needsCommand(all: readonly Needs[]): string {
       .flatMap(({ space = [] }) => space)
       .map(
         ({ dir, bytes }) =>
-          `${nearest(dir)}; printf 'space\\t%s\\t${Math.ceil(bytes)}\\t%s\\n' "$d" "$(stat -L -c %d "$d") $(stat -f -c '%a %S' "$d")"`,
+          `${nearest(dir)}; printf 'space\\t%s\\t${Math.ceil(bytes)}\\t%s\\n' "$d" "$(stat -L -c %d "$d" 2>&1) $(stat -f -c '%a %S' "$d" 2>&1)"`,
       ),
   ].join('\n');
 }
@@ -92,10 +92,23 @@ const noRoot = (host: string, { seen, remedy }: AppError['detail']): Finding =>
     ...(seen && remedy && { seen, remedy }),
   });
 
+const spaceUnknown = (host: string, dir: string, seen: string): Finding =>
+  finding.error('PREFLIGHT-SPACE', {
+    en: `Deck could not tell how much space is free in ${dir} on ${host}.`,
+    zh: `Deck 无法确定 ${host} 上 ${dir} 的可用空间。`,
+    host,
+    seen,
+    remedy: {
+      en: 'Check on the host that df works for this directory, then try again.',
+      zh: '请在该主机上确认 df 能正常查询此目录，然后重试。',
+    },
+  });
+
 /** Directories on one file system share its free space. */
 function spaceFindings(host: string, rows: string[][]): Finding[] {
   const disks = new Map<string, { dir: string; needed: number; free: number }>();
   for (const [dir = '', bytes, stats = ''] of rows) {
+    if (!/^\d+ \d+ \d+$/.test(stats)) return [spaceUnknown(host, dir, stats)];
     const [device = '', blocks, blockSize] = stats.split(' ');
     const disk = disks.get(device) ?? { dir, needed: 0, free: Number(blocks) * Number(blockSize) };
     disks.set(device, { ...disk, needed: disk.needed + Number(bytes) });

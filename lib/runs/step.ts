@@ -2,6 +2,7 @@ import type { Text } from '@/lib/core/text';
 import { errorLine } from './log-words';
 import type { RunWatch } from './watch';
 import 'server-only';
+import { watchProgress } from '@/lib/core/async/progress';
 import { isAppError } from '@/lib/core/errors';
 import type { ActionContext, WaitRunner } from './action';
 import type { RunConnections } from './connections';
@@ -13,6 +14,7 @@ import { logOut } from './log-out';
 import type { PlanStep } from './plan';
 import { bindStep } from './registry';
 import { stored } from './retry-write';
+import { type ProgressTracker, trackProgress } from './step-progress';
 import { isStopError, StopError, settledOrLeft, stopScope } from './stop';
 import { endStep, startStep } from './store';
 import type { RunError } from './view';
@@ -80,9 +82,11 @@ export async function runHook(run: RunScope, step: PlanStep, hook?: Hook): Promi
 
 async function performed(run: RunScope, step: PlanStep): Promise<Performed> {
   const scope = stopScope(run.signal, step.timeoutMs);
+  const tracker = trackProgress((progress) => touchStep(run.runId, step.key, progress), scope.renew);
+  const ctx = contextOf(run, step, scope.signal, tracker);
   try {
     const status = await settledOrLeft(
-      scope.run(() => checkedOrApplied(run, step, scope.signal)),
+      scope.run(() => watchProgress(tracker.onActivity, () => checkedOrApplied(run, ctx))),
       scope.signal,
       run.stopGraceMs,
     );
@@ -94,15 +98,10 @@ async function performed(run: RunScope, step: PlanStep): Promise<Performed> {
   }
 }
 
-async function checkedOrApplied(
-  run: RunScope,
-  step: PlanStep,
-  signal: AbortSignal,
-): Promise<'succeeded' | 'skipped'> {
-  const bound = bindStep(step);
-  const ctx = contextOf(run, step, signal);
+async function checkedOrApplied(run: RunScope, ctx: ActionContext): Promise<'succeeded' | 'skipped'> {
+  const bound = bindStep(ctx.step);
   const isDone = (await bound.check?.(ctx)) === 'done';
-  if (!isDone) signal.throwIfAborted();
+  if (!isDone) ctx.signal.throwIfAborted();
   await run.watch.around(ctx, isDone ? undefined : () => bound.apply(ctx));
   return isDone ? 'skipped' : 'succeeded';
 }
@@ -120,13 +119,18 @@ function runContext(run: RunScope, signal: AbortSignal): Omit<ActionContext, 'st
   };
 }
 
-function contextOf(run: RunScope, step: PlanStep, signal: AbortSignal): ActionContext {
+function contextOf(
+  run: RunScope,
+  step: PlanStep,
+  signal: AbortSignal,
+  tracker: ProgressTracker,
+): ActionContext {
   return {
     ...runContext(run, signal),
     step,
     log: (text, stream = 'info') => run.log.write(step.key, text, stream),
     progress: (done, total, unit, partitions) =>
-      touchStep(run.runId, step.key, { done, total, unit, ...(partitions && { partitions }) }),
+      tracker.onCount({ done, total, unit, ...(partitions && { partitions }) }),
   };
 }
 

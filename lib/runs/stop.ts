@@ -1,4 +1,5 @@
 import { setMaxListeners } from 'node:events';
+import { watchProgress } from '@/lib/core/async/progress';
 import { AppError, isAppError } from '@/lib/core/errors';
 import { timerBesideScans } from '@/lib/protocols/dolphindb/scan-time';
 
@@ -38,7 +39,10 @@ const sentences = {
 /** Longest delay that setTimeout accepts. */
 const MAX_MS = 2 ** 31 - 1;
 
-/** Returns a signal that follows `parent` and aborts by itself after `timeoutMs`; call `end` when the work is over. Chunk scans inside `run` do not count. */
+/**
+ * Returns a signal that follows `parent` and aborts by itself after `timeoutMs`; call `end` when the work is over.
+ * Inside `run`, chunk scans do not count, and the progress of a long-running command starts the time again.
+ */
 export function stopScope(parent: AbortSignal, timeoutMs: number) {
   const own = new AbortController();
   setMaxListeners(0, own.signal);
@@ -52,7 +56,8 @@ export function stopScope(parent: AbortSignal, timeoutMs: number) {
     timer.end();
     parent.removeEventListener('abort', follow);
   };
-  return { signal: own.signal, run: timer.run, end };
+  const run = <T>(work: () => T): T => watchProgress(timer.renew, () => timer.run(work));
+  return { signal: own.signal, run, renew: timer.renew, end };
 }
 
 /** Returns the work's result. If it has not settled `graceMs` after the signal aborted, rejects with the signal's reason and abandons the work. */

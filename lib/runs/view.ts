@@ -32,6 +32,7 @@ export interface RunError {
 /** Progress of a running step in its own units. */
 export interface StepProgress {
   done: number;
+  /** 0 if it is not known. */
   total: number;
   unit: 'bytes' | 'nodes' | 'files' | 'chunks';
   /** For a copy that counts partitions as well as bytes. */

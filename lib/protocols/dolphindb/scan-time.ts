@@ -38,8 +38,14 @@ export class ScanMeter {
   }
 }
 
+interface Timer extends Pick<ScanMeter, 'run'> {
+  /** Starts the time again, unless the timer has ended. */
+  renew(): void;
+  end(): void;
+}
+
 /** Calls `expire` after `ms`. Scans inside `run` do not count, because each has a limit of its own. */
-export function timerBesideScans(ms: number, expire: () => void): Pick<ScanMeter, 'run'> & { end(): void } {
+export function timerBesideScans(ms: number, expire: () => void): Timer {
   const meter = new ScanMeter();
   let granted = 0;
   const check = (): void => {
@@ -49,7 +55,20 @@ export function timerBesideScans(ms: number, expire: () => void): Pick<ScanMeter
     else expire();
   };
   let timer = setTimeout(check, ms);
-  return { run: meter.run, end: () => clearTimeout(timer) };
+  let hasEnded = false;
+  return {
+    run: meter.run,
+    renew() {
+      if (hasEnded) return;
+      clearTimeout(timer);
+      granted = meter.waitedMs;
+      timer = setTimeout(check, ms);
+    },
+    end() {
+      hasEnded = true;
+      clearTimeout(timer);
+    },
+  };
 }
 
 /** Gives `work` a signal like `AbortSignal.timeout(ms)`, for which scans do not count. */

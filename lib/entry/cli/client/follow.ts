@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RequestSummary, Started } from '@/lib/change-control/schemas';
 import { stateNames } from '@/lib/change-control/state-names';
+import { formatProgress } from '@/lib/core/format/progress';
 import type { Text } from '@/lib/core/text';
 import type { DryRun, Review } from '@/lib/entry/api/routes/operations';
 import type { Run } from '@/lib/entry/api/routes/runs';
@@ -9,6 +10,7 @@ import { EXIT, Failure } from './failure';
 import { openWaits, waitNews } from './waits';
 
 const POLL_MS = 1000;
+const PROGRESS_MS = 15_000;
 /** Long enough for Deck to restart, or for its standby to take over. */
 const OUTAGE_MS = 120_000;
 
@@ -58,6 +60,19 @@ export const resumeHint = (id: string): Text => ({
   zh: `如需继续：deck runs resume ${id} --wait`,
 });
 
+/** Returns the function that prints how far the long steps have come, at intervals. */
+function progressPrinter({ out }: Context): (run: Run) => void {
+  const due = new Map<string, number>();
+  return ({ stages }) => {
+    const now = performance.now();
+    for (const { key, title, host, progress } of stages.flatMap(({ steps }) => steps)) {
+      if (!progress || now < (due.get(key) ?? 0)) continue;
+      if (due.has(key)) out.progress(`  ${out.step(title, host)}  ${formatProgress(progress)}`);
+      due.set(key, now + PROGRESS_MS);
+    }
+  };
+}
+
 /** Prints each step as it finishes, and then how the run ended. */
 export async function followRun(
   id: string,
@@ -67,6 +82,7 @@ export async function followRun(
   const { out } = context;
   const printed = new Set<string>();
   const news = waitNews();
+  const printProgress = progressPrinter(context);
   const run = await poll<Run>(`/runs/${encodeURIComponent(id)}`, context, deadline, (now) => {
     const { stages, total, active } = now;
     for (const { key, status, title, host } of stages.flatMap(({ steps }) => steps)) {
@@ -74,6 +90,7 @@ export async function followRun(
       printed.add(key);
       out.progress(`[${printed.size}/${total}] ${out.step(title, host)}`);
     }
+    printProgress(now);
     for (const line of news(now)) out.progress(line);
     return !active;
   });
