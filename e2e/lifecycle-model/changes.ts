@@ -135,7 +135,8 @@ export const relocations: Record<string, (hosts: Hosts) => Promise<void>> = {
     await hosts.stop();
     await hosts.each(
       nodes,
-      (node) => `mkdir -p ${RIGHT}/${node.alias}; mv ${homeOf(node)}/storage ${RIGHT}/${node.alias}/volumes`,
+      (node) =>
+        `mkdir -p ${RIGHT}/${node.alias}; mv ${homeOf(node)}/storage ${RIGHT}/${node.alias}/volumes; ln -s ${RIGHT}/${node.alias}/volumes ${homeOf(node)}/storage`,
     );
     await hosts.start();
   },

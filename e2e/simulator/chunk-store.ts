@@ -1,4 +1,4 @@
-import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, realpathSync, rmSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ChunkDirectories } from './directories.ts';
@@ -9,7 +9,9 @@ interface Written {
   rows: number;
   engine?: string;
 }
-type Edit = Written | { dropped: string };
+/** `volume` is the absolute path under which the chunk was created. */
+type Stored = Written & { volume?: string | undefined };
+type Edit = Stored | { dropped: string };
 
 const LOG = 'editlog.0';
 
@@ -30,11 +32,14 @@ function forget(chunks: Map<string, unknown>, dropped: string): void {
 
 /**
  * The replicas that a data node has, by their path below a volume. Files alone are no replica: the node must also
- * have found it in its metadata when it started.
+ * have found it in its metadata when it started. It opens a replica at the absolute path that the metadata holds,
+ * whatever `volumes` says now.
  */
 export class ChunkStore {
-  private readonly held = new Map<string, { engine?: string }>();
+  private readonly held = new Map<string, Stored>();
   private readonly volumes = new Map<string, string>();
+  /** The volumes of the chunks whose files were not at their path. */
+  private readonly unopened = new Map<string, string>();
 
   constructor(readonly directories: ChunkDirectories) {}
 
@@ -47,10 +52,11 @@ export class ChunkStore {
     }
     const known = new Set(Object.values(engines).flatMap(readLog));
     const missing: string[] = [];
-    for (const [path, { engine }] of this.held) {
-      const volume = this.search(path);
-      if (volume) this.volumes.set(path, volume);
-      const lacking = volume ? !known.has(path) && this.engineDir(engine) : volumes.join();
+    for (const [path, { engine, volume = this.search(path) }] of this.held) {
+      const isThere = volume !== undefined && existsSync(join(volume, path));
+      if (isThere) this.volumes.set(path, volume);
+      else if (volume) this.unopened.set(path, volume);
+      const lacking = isThere ? !known.has(path) && this.engineDir(engine) : (volume ?? volumes.join());
       if (!lacking) continue;
       missing.push(`The chunk [${path}] is missing in ${lacking}`);
       this.held.delete(path);
@@ -59,11 +65,15 @@ export class ChunkStore {
   }
 
   has = (path: string): boolean => this.held.has(path);
+  lists = (path: string): boolean => this.held.has(path) || this.unopened.has(path);
   engineOf = (path: string): string | undefined => this.held.get(path)?.engine;
 
   /** Returns the absolute folder of a replica. */
   folder(path: string): string {
-    return join(this.volumes.get(path) ?? (this.directories.volumes[0] as string), path);
+    return join(
+      this.volumes.get(path) ?? this.unopened.get(path) ?? (this.directories.volumes[0] as string),
+      path,
+    );
   }
 
   /** Returns the folder to write to. New replicas go to each volume in turn. */
@@ -76,7 +86,7 @@ export class ChunkStore {
 
   /** Returns the moves of these replicas that give each volume about the same number. */
   evenOut(movable: string[]): { path: string; from: string; to: string }[] {
-    const placed = new Map(this.volumes);
+    const placed = new Map([...this.volumes].map(([path, volume]) => [path, this.search(path) ?? volume]));
     const count = (volume: string): number => [...placed.values()].filter((each) => each === volume).length;
     return movable.flatMap((path) => {
       const from = placed.get(path);
@@ -89,25 +99,34 @@ export class ChunkStore {
 
   relocate(path: string, volume: string): void {
     const old = this.folder(path);
-    cpSync(old, join(volume, path), { recursive: true });
+    const target = join(volume, path);
+    // The old path may be a link to this volume.
+    const isInPlace = existsSync(target) && realpathSync(target) === realpathSync(old);
+    if (!isInPlace) cpSync(old, target, { recursive: true });
     this.volumes.set(path, volume);
-    rmSync(old, { recursive: true });
+    const written = this.held.get(path);
+    if (written) this.record(written);
+    if (!isInPlace) rmSync(old, { recursive: true });
   }
 
   record(written: Written): void {
     const engineDir = this.engineDir(written.engine);
     if (engineDir && this.engineOf(written.path) !== written.engine) appendLog(engineDir, written.path);
-    appendLog(this.directories.metadata, JSON.stringify(written));
+    appendLog(
+      this.directories.metadata,
+      JSON.stringify({ ...written, volume: this.volumes.get(written.path) }),
+    );
     this.held.set(written.path, written);
   }
 
   async drop(path: string): Promise<void> {
     // Log first: the metadata may list less than is on disk, but never more.
     appendLog(this.directories.metadata, JSON.stringify({ dropped: path }));
+    const volumes = new Set([...this.directories.volumes, ...this.volumes.values()]);
     forget(this.held, path);
     forget(this.volumes, path);
-    for (const volume of this.directories.volumes)
-      await rm(join(volume, path), { recursive: true, force: true });
+    forget(this.unopened, path);
+    for (const volume of volumes) await rm(join(volume, path), { recursive: true, force: true });
   }
 
   private search(path: string): string | undefined {

@@ -1,5 +1,13 @@
 // @needs hosts=0
-import { appendFileSync, cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  existsSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { initialState } from './group.ts';
@@ -56,7 +64,6 @@ test.each(['-chunkMetaDir new', '-volumes b,a'])('with %s, a node has none of it
 });
 
 test.each([
-  ['-volumes a', [], 3],
   ['-TSDBRedoLogDir ssd/redo', ['olap', 'pkey'], 4],
   ['-PKEYMetaLogDir ssd/pkey', ['olap', 'tsdb'], 4],
 ])('with %s, a node refuses to start, or starts with unreadable chunks', async (args, readable, tablets) => {
@@ -65,8 +72,12 @@ test.each([
   expect(await contents()).toEqual({ readable, tablets });
 });
 
-test('a node finds its data under other paths, and creates the directories that it is given', async () => {
-  cpSync(inHome('b'), inHome('c'), { recursive: true });
+test('a node finds a moved volume only through its former path, and creates the directories that it is given', async () => {
+  renameSync(inHome('b'), inHome('c'));
+  expect(await restart('-volumes a,c')).toContain(`is missing in ${inHome('b')}`);
+  await restart('-volumes a,c', 'start');
+  expect(await contents()).toEqual({ readable: [], tablets: 3 });
+  symlinkSync('c', inHome('b'));
   await restart('-volumes c,a,d -chunkMetaDir a -batchJobDir jobs -recoverLogDir recover');
   expect(await contents()).toEqual({ readable: ['olap', 'tsdb', 'pkey'], tablets: 6 });
   for (const dir of ['d', 'jobs', 'recover']) expect(existsSync(inHome(dir)), dir).toBe(true);

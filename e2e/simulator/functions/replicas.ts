@@ -45,7 +45,7 @@ builtin('getChunksMeta chunkPath top', async (args, site) => {
       ].map((chunk) => ({ ...chunk, folder: chunkFolder(database.url, chunk.partition, chunk.table) })),
     )
     .filter((chunk) => chunk.replicas.includes(alias) && faultOf(chunk, alias) !== 'absent')
-    .filter(({ folder, rows }) => rows === 0 || chunks.has(folder))
+    .filter(({ folder, rows }) => rows === 0 || chunks.lists(folder))
     .filter(({ file }) => like(stringVector([file]), pattern).data[0] === 1)
     .slice(0, top < 0 ? undefined : top);
   return table({
