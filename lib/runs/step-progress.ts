@@ -1,4 +1,4 @@
-import type { ProgressListener } from '@/lib/core/async/progress';
+import { type ProgressListener, progressReporter } from '@/lib/core/async/progress';
 import type { StepProgress } from './view';
 
 export interface ProgressTracker {
@@ -24,7 +24,11 @@ export function trackProgress(show: (progress?: StepProgress) => void, renew: ()
 
   return {
     onCount(progress) {
-      if (hasAdvanced(progress)) renew();
+      if (hasAdvanced(progress)) {
+        renew();
+        // The waits inside the step have limits of their own.
+        progressReporter()();
+      }
       last = progress;
       show(progress);
     },

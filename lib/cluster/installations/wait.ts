@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { watchProgress } from '@/lib/core/async/progress';
 import type { ActionContext } from '@/lib/runs/action';
 
 /**
@@ -16,7 +17,10 @@ export function deadlineOf(ctx: ActionContext): number {
 /** Each poll starts processes on busy hosts, so polls slow down as a wait grows. That adds at most a tenth to the wait. */
 const RAREST_MS = 3000;
 
-/** Calls `ask` until it returns a value. Returns undefined once `until` has passed. Rejects immediately if the step is aborted. */
+/**
+ * Calls `ask` until it returns a value. Returns undefined once `until` has passed. The wait starts again whenever `ask`
+ * advances the step's count of chunks, files or bytes. Rejects immediately if the step is aborted.
+ */
 export async function poll<T>(
   ctx: ActionContext,
   until: number,
@@ -24,13 +28,17 @@ export async function poll<T>(
   everyMs = 500,
 ): Promise<T | undefined> {
   const began = performance.now();
+  let deadline = until;
+  const renew = (): void => {
+    deadline = until + performance.now() - began;
+  };
   for (;;) {
     ctx.signal.throwIfAborted();
-    const found = await ask();
+    const found = await watchProgress(renew, ask);
     if (found !== undefined) return found;
     const now = performance.now();
     const pause = Math.max(everyMs, Math.min((now - began) / 10, RAREST_MS));
-    if (now + pause > until) return undefined;
+    if (now + pause > deadline) return undefined;
     await sleep(pause, undefined, { signal: ctx.signal });
   }
 }
