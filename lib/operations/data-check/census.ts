@@ -9,6 +9,7 @@ import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { toAppError } from '@/lib/core/errors';
 import {
+  databasesBeyond,
   heldCounts,
   heldSample,
   listedCounts,
@@ -29,6 +30,8 @@ export interface CensusScope {
   /** The nodes that stop or have returned. */
   aliases: string[];
   allTables: boolean;
+  /** Otherwise, how long to read tables. */
+  readMs: number;
   before?: Census;
   signal: AbortSignal;
 }
@@ -36,7 +39,7 @@ export interface CensusScope {
 const idsOf = (part: { sample: SampledChunk[] } | undefined): string[] =>
   part?.sample.map(({ id }) => id) ?? [];
 
-async function notRunning(nodes: NodeArgs[]): Promise<string[]> {
+export async function notRunning(nodes: NodeArgs[]): Promise<string[]> {
   const ask = async (node: NodeArgs): Promise<string[]> => {
     const session = await openNode(node, CONNECT_MS).catch(() => undefined);
     session?.close();
@@ -87,7 +90,13 @@ class Counter {
     await this.on(leader, (session) => this.askLeader(session, leader));
     if (!this.found.catalogue) this.found.nodes = {};
     const bare = totalOf(this.found.catalogue?.withoutReplica ?? {});
-    if (before && this.found.readErrors.length + bare > 0) this.found.down = await notRunning(holders);
+    const errors = this.found.readErrors.length;
+    if (errors > 0 || (before && bare > 0)) this.found.down = await notRunning(holders);
+    const up = holders.map(({ alias }) => alias).filter((alias) => !this.found.down.includes(alias));
+    if (errors > 0 && up.length > 0 && up.length < holders.length)
+      await this.on(leader, async (session) => {
+        this.found.waiting = await databasesBeyond(session, up, this.options);
+      });
     return this.found;
   }
 
@@ -114,8 +123,14 @@ class Counter {
     const held = found.nodes[node.alias]?.held;
     const chunks = held ? totalOf(held) : Number.POSITIVE_INFINITY;
     const changed = scope.before?.catalogue?.sample.flatMap(({ path }) => path ?? []);
-    const which = { all: scope.allTables && isFirst, chunks, before: scope.before?.reads, changed };
-    const { readable, errors, skipped } = await readTables(session, which, this.options);
+    const which = {
+      all: scope.allTables && isFirst,
+      forMs: isFirst ? scope.readMs : 0,
+      chunks,
+      before: scope.before?.reads,
+      changed,
+    };
+    const { readable, errors, skipped, isWhole } = await readTables(session, which, this.options);
     found.failures.push(...skipped);
     found.readErrors.push(...errors);
     const unreadable = new Set(found.readErrors.map(({ subject }) => subject));
@@ -123,6 +138,7 @@ class Counter {
     found.reads = {
       readable: [...read].filter((name) => !unreadable.has(name)),
       unreadable: [...unreadable],
+      isWhole: isWhole || found.reads?.isWhole === true,
     };
   }
 

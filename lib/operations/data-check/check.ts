@@ -1,6 +1,6 @@
 import 'server-only';
 import { poll } from '@/lib/cluster/installations/wait';
-import { controllersOf } from '@/lib/cluster/records/layout';
+import { controllersOf, dataHoldersOf } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { confirmRestarts } from '@/lib/cluster/revisions/restart-marks';
@@ -11,8 +11,8 @@ import { acceptedFor } from '@/lib/runs/accepted';
 import type { ActionContext } from '@/lib/runs/action';
 import { openFindings, requireAccepted } from '@/lib/runs/rules';
 import { stopScope } from '@/lib/runs/stop';
-import { type CensusScope, takeCensus } from './census';
-import { type Comparison, compare, mayPass } from './compare';
+import { type CensusScope, notRunning, takeCensus } from './census';
+import { type Comparison, compare, mayPass, readsAfter } from './compare';
 import { asWarning, settingsNotApplied, settingsUnconfirmed } from './findings';
 import { lastKnown, remember } from './last-known';
 import { holdsState, type Round } from './rounds';
@@ -21,7 +21,10 @@ import type { Census, Recount } from './types';
 
 /** A node that hangs must not hold up its own restart, or the review of a resume. */
 const BRIEF_MS = 60_000;
-const FULL_MS = 20 * 60_000;
+/** In a run, each call has a deadline, so the check lasts only while the nodes keep answering. */
+const FULL_MS = Number.POSITIVE_INFINITY;
+/** How long one census reads tables. */
+const READ_MS = 20_000;
 /** Longer than an election and the nodes' next heartbeat. */
 const SETTLE_MS = 30_000;
 /** Nodes and leader are not counted at the same instant, so a difference has to show this often. */
@@ -32,10 +35,10 @@ const aliasesOf = (nodes: NodeArgs[]): string[] => nodes.filter(holdsState).map(
 async function countWithin(
   ctx: ActionContext,
   ms: number,
-  scope: Omit<CensusScope, 'signal'>,
+  scope: Omit<CensusScope, 'signal' | 'readMs'>,
 ): Promise<Recount> {
   const { signal, run, end } = stopScope(ctx.signal, ms);
-  const census = await run(() => takeCensus({ ...scope, signal })).finally(end);
+  const census = await run(() => takeCensus({ ...scope, readMs: READ_MS, signal })).finally(end);
   ctx.signal.throwIfAborted();
   return census;
 }
@@ -62,19 +65,33 @@ export async function noteBeforeStop(ctx: ActionContext, round: Round): Promise<
     aliases.filter((alias) => !known.nodes[alias]?.missed),
     true,
   );
-  await remember(ctx, { catalogue, nodes, reads: now.reads && { ...now.reads, atStop }, failures: [] });
+  const reads = readsAfter(known.reads, now);
+  await remember(ctx, { catalogue, nodes, reads: reads && { ...reads, atStop }, failures: [] });
   await saveBaseline(ctx.runId, round, {
     catalogue: catalogue ?? known.catalogue,
     nodes: { ...known.nodes, ...nodes },
-    reads: now.reads ? { ...now.reads, atStop: true } : known.reads,
+    reads: reads ? { ...reads, atStop: true } : known.reads,
     failures: now.down.length > 0 ? [] : now.failures.filter(({ code }) => code !== 'DDB-UNREACHABLE'),
   });
 }
 
+/** If all data nodes run, what is unreadable now is not the fault of the coming start. */
+async function readIfServing(ctx: ActionContext): Promise<Recount | undefined> {
+  const cluster = await resolveCluster(ctx.clusterId);
+  if ((await notRunning(dataHoldersOf(cluster))).length > 0) return undefined;
+  return countWithin(ctx, BRIEF_MS, { cluster, aliases: [], allTables: false });
+}
+
 /** Keeps what Deck last knew, before a background job replaces it with what the started nodes report. */
-export async function noteBeforeStart({ runId, clusterId }: ActionContext, round: Round): Promise<void> {
-  if (await baselineOf(runId, round)) return;
-  await saveBaseline(runId, round, await lastKnown(clusterId, aliasesOf(round.returned)));
+export async function noteBeforeStart(ctx: ActionContext, round: Round): Promise<void> {
+  if (await baselineOf(ctx.runId, round)) return;
+  const aliases = aliasesOf(round.returned);
+  const known = await lastKnown(ctx.clusterId, aliases);
+  const current = aliases.length === 0 || known.reads?.lost?.length ? undefined : await readIfServing(ctx);
+  await saveBaseline(ctx.runId, round, {
+    ...known,
+    reads: (current && readsAfter(known.reads, current)) ?? known.reads,
+  });
 }
 
 async function recount(
@@ -101,11 +118,14 @@ async function settledRecount(
   let sightings = 0;
   let until = performance.now() + SETTLE_MS;
   const bare = (): number => totalOf(last.now.catalogue?.withoutReplica ?? {});
-  await poll(ctx, performance.now() + FULL_MS, async () => {
-    const unreported = bare();
+  let fewest = Number.POSITIVE_INFINITY;
+  await poll(ctx, FULL_MS, async () => {
     if (sightings++ > 0) last = await recount(ctx, cluster, round, FULL_MS);
     // The nodes of a large cluster take a while to report their chunks.
-    if (bare() < unreported) until = performance.now() + SETTLE_MS;
+    if (bare() > 0 && bare() < fewest) {
+      fewest = bare();
+      until = performance.now() + SETTLE_MS;
+    }
     if (performance.now() > until) return true;
     const halting = compare(last).filter(({ accept }) => accept);
     const open = await openFindings(ctx.runId, halting);
@@ -136,9 +156,10 @@ async function settingFindings(
 function summary({ before, now, returned }: Comparison): Text {
   const chunks = totalOf(now.catalogue?.chunks ?? {});
   const tables = now.reads?.readable.length ?? 0;
+  const isCut = now.reads?.isWhole === false;
   return {
-    en: `data check after the start of ${returned.join(', ')}: signed in, counted ${counted(chunks, 'chunk')} and read from ${counted(tables, 'table')}${before.catalogue ? '' : '. There are no earlier counts to compare with'}`,
-    zh: `${returned.join('、')} 启动后的数据检查：已登录，共 ${chunks} 个 chunk，已读取 ${tables} 张表${before.catalogue ? '' : '。没有可供比对的历史统计'}`,
+    en: `data check after the start of ${returned.join(', ')}: signed in, counted ${counted(chunks, 'chunk')} and read from ${counted(tables, 'table')}${isCut ? ' (there was no time for the others)' : ''}${before.catalogue ? '' : '. There are no earlier counts to compare with'}`,
+    zh: `${returned.join('、')} 启动后的数据检查：已登录，共 ${chunks} 个 chunk，已读取 ${tables} 张表${isCut ? '（其余的表因时间所限未读取）' : ''}${before.catalogue ? '' : '。没有可供比对的历史统计'}`,
   };
 }
 
@@ -149,7 +170,9 @@ async function rememberMissed(ctx: ActionContext, before: Census, open: Finding[
     .filter(([alias]) => open.some((each) => each.alias === alias))
     .map(([alias, node]) => [alias, { ...node, missed: true }]);
   const catalogue = isLost && before.catalogue ? { ...before.catalogue, missed: true } : undefined;
-  await remember(ctx, { catalogue, nodes: Object.fromEntries(nodes), failures: [] });
+  const lost = open.find(({ rule }) => rule === 'DATA-UNREADABLE')?.covers;
+  const reads = lost && { readable: [], unreadable: [], ...before.reads, lost };
+  await remember(ctx, { catalogue, reads, nodes: Object.fromEntries(nodes), failures: [] });
 }
 
 /** Checks the data and settings of the nodes that a round has started. Throws the first finding that nobody has accepted. */
@@ -165,12 +188,10 @@ export async function checkRound(ctx: ActionContext, round: Round): Promise<void
   if (found.length === 0) ctx.log(summary(seen));
   const { before, now, returned, controllers } = seen;
   const isOpen = before.catalogue?.missed && !controllers.some((alias) => returned.includes(alias));
-  // A table that waits for another node is not damaged.
-  const reads = now.down.length > 0 ? undefined : now.reads;
   await remember(ctx, {
     ...now,
     ...(isOpen && { catalogue: undefined }),
-    reads,
+    reads: readsAfter(before.reads, now),
     nodes: nodesOf(now, returned, false),
   });
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { compare, mayPass } from './compare';
+import { compare, mayPass, readsAfter } from './compare';
 
 const A = 'dfs://a';
 const chunk = (more = {}) => ({ id: '1', database: A, version: 3, holders: ['d1', 'd2'], ...more });
@@ -85,6 +85,24 @@ test.each([
   ],
   ['earlier damage', 'warn UNREADABLE', { before: damaged, now: broken, rewinds: true }],
   ['a partial start', 'warn UNREADABLE', { now: { ...broken, down: ['d2'] } }],
+  [
+    'a stop outside Deck',
+    'halt UNREADABLE',
+    { before: { reads: { readable: [`${A}/t`], unreadable: [] } }, now: broken },
+  ],
+  [
+    'a table that is newer than the last run',
+    'halt UNREADABLE',
+    { before: { reads: undefined }, now: broken },
+  ],
+  ['damage from before a crash', 'warn UNREADABLE', { before: damaged, now: broken }],
+  ['a confirmed start on a copy', 'halt UNREADABLE', { now: broken, accepted: ['START-DATA-STALE|h|d1'] }],
+  [
+    'a table that needs a stopped node',
+    'warn UNREADABLE',
+    { now: { ...broken, down: ['d2'], waiting: [A] } },
+  ],
+  ['a table that does not need it', 'halt UNREADABLE', { now: { ...broken, down: ['d2'], waiting: [] } }],
   ['an accepted loss', 'warn UNREADABLE', { now: broken, accepted: ['SETUP-DATA-LOST||'] }],
   ['a rejected password', 'halt LOGIN', { now: rejected }],
   ['a password that was rejected before', 'warn LOGIN', { before: rejected, now: rejected }],
@@ -108,4 +126,10 @@ test('the check waits only for what waiting can change', () => {
   expect(mayPass(comparison({ now: { failures: failure('DDB-NOT-LEADER'), down: ['c2', 'c3'] } }))).toBe(
     false,
   );
+});
+
+test('a table that waits for a node is not remembered as damaged, unless it was', () => {
+  const { now } = comparison({ now: { ...damaged, down: ['d2'] } });
+  expect(readsAfter(undefined, now).unreadable).toEqual([]);
+  expect(readsAfter(damaged.reads, now).unreadable).toEqual([`${A}/t`]);
 });

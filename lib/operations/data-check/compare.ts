@@ -1,5 +1,10 @@
 import type { Finding } from '@/lib/core/finding';
-import { type ChunkCounts, type SampledChunk, totalOf } from '@/lib/protocols/dolphindb/chunk-census';
+import {
+  type ChunkCounts,
+  databaseOf,
+  type SampledChunk,
+  totalOf,
+} from '@/lib/protocols/dolphindb/chunk-census';
 import {
   asWarning,
   catalogueLost,
@@ -10,7 +15,7 @@ import {
   unreadable,
   withoutReplica,
 } from './findings';
-import type { Census, Failure, Holdings, Recount } from './types';
+import type { Census, Failure, Holdings, Reads, Recount } from './types';
 
 export interface Comparison {
   before: Census;
@@ -108,11 +113,33 @@ function catalogueFindings(it: Comparison): Finding[] {
     : doubt;
 }
 
-/** Returns the read errors that neither earlier damage, stopped nodes nor a user's choice explains. */
-function newReadErrors(it: Comparison): Failure[] {
-  if (it.now.down.length > 0 || isIntended(it)) return [];
-  const known = new Set(it.before.reads?.unreadable);
-  return it.now.readErrors.filter(({ subject }) => !known.has(subject));
+const awaitsNode = ({ down, waiting }: Recount, table: string): boolean =>
+  down.length > 0 && (waiting?.includes(databaseOf(table)) ?? true);
+
+/** Returns what is known after a census. A table that waits for a node, or was not tried, stays as it was. */
+export function readsAfter(known: Reads | undefined, now: Recount): Reads | undefined {
+  if (!now.reads) return undefined;
+  const { readable, unreadable, isWhole } = now.reads;
+  const read = new Set(readable);
+  const earlier = (known?.unreadable ?? []).filter((table) =>
+    isWhole ? unreadable.includes(table) : !read.has(table),
+  );
+  const damaged = new Set([...earlier, ...unreadable.filter((table) => !awaitsNode(now, table))]);
+  return {
+    ...now.reads,
+    readable: [...readable, ...unreadable.filter((table) => !damaged.has(table))],
+    unreadable: [...damaged],
+  };
+}
+
+/** These name the data that is given up. Consent to start on other files does not: replicas may have been expected to cover it. */
+const GIVES_UP_DATA = /^(SETUP-DATA-LOST|RECOVERY-LAST-REPLICAS|RECOVERY-TABLES-LOST)\|/;
+
+/** Returns the read errors that neither earlier damage, stopped nodes nor an accepted loss explains. */
+function newReadErrors({ before, now, accepted }: Comparison): Failure[] {
+  if (accepted.some((key) => GIVES_UP_DATA.test(key))) return [];
+  const known = new Set(before.reads?.unreadable);
+  return now.readErrors.filter(({ subject }) => !known.has(subject) && !awaitsNode(now, subject));
 }
 
 /** Returns the databases that have more chunks without a replica than before, although all data nodes run. */
@@ -125,8 +152,10 @@ function newlyBare(it: Comparison): string[] {
 
 function tableFindings(it: Comparison): Finding[] {
   const { readErrors, down, catalogue } = it.now;
-  const wasRead = new Set(it.before.reads?.atStop ? it.before.reads.readable : []);
-  const broken = newReadErrors(it).filter(({ subject }) => it.rewinds || wasRead.has(subject));
+  const { reads } = it.before;
+  // A table for which there was no time before the stop may have been damaged all along.
+  const wasRead = reads?.atStop && !reads.isWhole && !it.rewinds ? new Set(reads.readable) : undefined;
+  const broken = newReadErrors(it).filter(({ subject }) => wasRead?.has(subject) ?? true);
   if (broken.length > 0) return [unreadable(broken, down)];
   if (readErrors.length > 0) return [asWarning(unreadable(readErrors, down))];
   const bare = catalogue?.withoutReplica ?? {};

@@ -1,8 +1,11 @@
 import { X509Certificate } from 'node:crypto';
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { makeCertificate } from '@/e2e/simulator/certificates';
+import { onNode } from '@/lib/cluster/installations/sessions/old-tables';
 import { listCertificates } from '@/lib/cluster/records/certificates';
+import { controllersOf } from '@/lib/cluster/records/layout';
 import { forgetData } from '@/lib/cluster/records/node-data';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { startNodePolicies } from '@/lib/cluster/records/session-policies';
 import { restartMarks } from '@/lib/cluster/revisions/restart-marks';
 import { configView } from '@/lib/cluster/revisions/view';
@@ -10,6 +13,7 @@ import { startNodesAction } from '@/lib/cluster/rollout/start-nodes';
 import { startController } from '@/lib/cluster/rollout/start-process';
 import { setEntry } from '@/lib/core/config/edit';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { databasesBeyond } from '@/lib/protocols/dolphindb/chunk-census';
 import { registerAction } from '@/lib/runs/registry';
 import { resumeAccepting } from '@/lib/testing/case';
 import { changeOf } from '@/lib/testing/configured';
@@ -65,6 +69,13 @@ describe('a cluster', () => {
     const { id, status, warning } = await run('restart', ['datanode1']);
     expect([status, warning?.code]).toEqual(['succeeded', undefined]);
     expect(await logOf(id)).toContain('read from 1 table');
+  });
+
+  test('tells which databases need a node that is down', async () => {
+    const [leader] = controllersOf(await resolveCluster(clusterId));
+    const beyond = (alias: string) =>
+      onNode(clusterId, leader, (session) => databasesBeyond(session, [alias], {}));
+    expect([await beyond('datanode2'), await beyond('other')]).toEqual([[], ['dfs://kept']]);
   });
 
   test('halts at the first node that returns empty, until that is confirmed', async () => {
@@ -144,8 +155,35 @@ describe('a cluster', () => {
   });
 });
 
-test('a standalone server that an earlier run stopped does not pass without its databases', async () => {
+test('a start on an older copy fails, although Deck saw neither the table nor the stop', async () => {
   clusterId = await deployStandalone({ address: addresses[2] });
+  const ask = (script: string) => askNode(addresses[2], 8848, script);
+  const inHome = (command: string) => onHost(2, `cd /opt/dolphindb/server/local8848 && ${command}`);
+  const stop =
+    'p=$(ss -Hltnp sport = :8848 | grep -oPm1 "(?<=pid=)[0-9]+"); kill $p; while [ -e /proc/$p/exe ]; do sleep 0.1; done';
+  const tables = [...'abcdefg'].map((name) => `db.createPartitionedTable(t, "${name}", "k").append!(t)`);
+  await ask(['t = table(1..3 as k)', 'db = database("dfs://many", VALUE, 1..3)', ...tables, '1'].join('\n'));
+  await inHome('cp -a storage /tmp/older');
+  await ask('loadTable("dfs://many", "g").append!(table([3] as k)); 1');
+  await inHome(`${stop}; mv storage /tmp/latest; mv /tmp/older storage`);
+  const error = { code: 'DATA-UNREADABLE', seen: expect.stringMatching(/^dfs:\/\/many\/g: /) };
+  const failed = await run('start');
+  expect(failed).toMatchObject({ status: 'failed', error });
+  expect(await ended(await resumeAccepting(failed.id, admin))).toMatchObject({
+    status: 'succeeded',
+    warning: error,
+  });
+
+  await inHome(stop);
+  expect(await run('start')).toMatchObject({ status: 'succeeded', warning: error });
+  await run('stop');
+  await inHome('rm -r storage; mv /tmp/latest storage');
+  const { status, warning } = await run('start');
+  expect([status, warning?.code]).toEqual(['succeeded', undefined]);
+  expect(Number(await ask('exec count(*) from loadTable("dfs://many", "g")'))).toBe(4);
+});
+
+test('a standalone server that an earlier run stopped does not pass without its databases', async () => {
   const create =
     't = table(1..3 as k)\ndatabase("dfs://a", VALUE, 1..3).createPartitionedTable(t, "t", "k").append!(t)\n1';
   await askNode(addresses[2], 8848, create);

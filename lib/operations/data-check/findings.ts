@@ -77,8 +77,8 @@ export const loginRejected = (failures: Failure[]): Finding =>
   });
 
 const repair: Text = {
-  en: 'Start any data nodes that are down, and check their logs and disks. If the data is lost, restore the tables from a table backup.',
-  zh: '请启动已停止的数据节点，并检查其日志和磁盘。若数据已丢失，请从表备份恢复。',
+  en: 'Start any data nodes that are down, and check their logs and disks. If a node started on an older copy or another disk, stop it, put its latest data back and start it again. If the data is lost, restore the tables from a table backup.',
+  zh: '请启动已停止的数据节点，并检查其日志和磁盘。若节点是在旧副本或其他磁盘上启动的，请先停止该节点，放回最新的数据后再启动。若数据已丢失，请从表备份恢复。',
 };
 
 export function unreadable(errors: Failure[], down: string[]): Finding {

@@ -6,6 +6,7 @@ import type { DatabaseEntry } from '@/lib/protocols/dolphindb/database-tree';
 import type { ActionContext } from '@/lib/runs/action';
 import { saveObservation } from '@/lib/runs/observations';
 import { stored } from '@/lib/runs/retry-write';
+import { clearProbed, withProbed } from './probed-tables';
 import type { Catalogue, Census, Holdings, Reads } from './types';
 
 const PREFIX = 'data-known:';
@@ -21,7 +22,10 @@ export async function remember(
     Object.entries(nodes).map(([alias, node]) => [nodeName(alias), node]),
   );
   if (catalogue) parts.set(CATALOGUE, catalogue);
-  if (reads) parts.set(READS, reads);
+  if (reads) {
+    parts.set(READS, reads);
+    clearProbed(clusterId);
+  }
   const where = { run: { clusterId }, name: { in: [...parts.keys()] } };
   await stored(() => db().runObservation.deleteMany({ where }));
   for (const [name, part] of parts) await saveObservation(runId, name, part);
@@ -29,6 +33,7 @@ export async function remember(
 
 /** Forgets these nodes, or the whole cluster. */
 export async function forget(clusterId: string, aliases?: string[]): Promise<void> {
+  if (!aliases) clearProbed(clusterId);
   const name = aliases ? { in: aliases.map(nodeName) } : { startsWith: PREFIX };
   await stored(() => db().runObservation.deleteMany({ where: { run: { clusterId }, name } }));
 }
@@ -50,7 +55,7 @@ export async function lastKnown(clusterId: string, aliases: string[]): Promise<C
   const list = await db().knownDatabases.findUnique({ where: { clusterId } });
   const run = byName.get(CATALOGUE)?.run;
   const ranSince = list && (!run || (run.endedAt !== null && list.checkedAt > run.endedAt));
-  const reads = part<Reads>(READS);
+  const reads = await withProbed(clusterId, part<Reads>(READS));
   const nodes = aliases.map((alias) => [alias, part<Holdings>(nodeName(alias))]);
   return {
     catalogue:

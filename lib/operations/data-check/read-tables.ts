@@ -14,6 +14,7 @@ export interface TableReads {
   errors: Failure[];
   /** Tables that Deck may not or cannot query, which says nothing about their data. */
   skipped: Failure[];
+  isWhole: boolean;
 }
 
 export const failureOf = (subject: string, { code, detail, text }: AppError): Failure => ({
@@ -41,28 +42,39 @@ const listTables = async (session: DdbSession, options: CallOptions): Promise<Ta
 
 interface Selection {
   all: boolean;
+  /** Without `all`, tables beyond the first few are begun for this long. */
+  forMs: number;
   chunks: number;
   before: Reads | undefined;
   /** The chunks written last before the stop. Older metadata may name files of theirs that are gone. */
   changed?: string[] | undefined;
 }
 
-/** Reads a value of a few tables, preferably the same as before. With `all`, reads every table and, on a small node, counts it. */
+/** Reads a value of each table, first of those that were tried before. Given time, it also counts them on a small node. */
 export async function readTables(
   session: DdbSession,
-  { all, chunks, before, changed = [] }: Selection,
+  { all, forMs, chunks, before, changed = [] }: Selection,
   options: CallOptions,
 ): Promise<TableReads> {
   const isLarge = chunks > FEW_CHUNKS;
-  const tried = new Set([...(before?.readable ?? []), ...(before?.unreadable ?? [])]);
+  const tried = new Set([
+    ...(before?.readable ?? []),
+    ...(before?.unreadable ?? []),
+    ...(before?.lost ?? []),
+  ]);
   const rank = (table: TableName): number => (tried.has(fullName(table)) ? 0 : 1);
   const tables = (await listTables(session, options)).sort((a, b) => rank(a) - rank(b));
-  const found: TableReads = { readable: [], errors: [], skipped: [] };
-  for (const table of all ? tables : tables.slice(0, SAMPLE)) {
+  const found: TableReads = { readable: [], errors: [], skipped: [], isWhole: true };
+  const until = performance.now() + forMs;
+  for (const [at, table] of tables.entries()) {
+    if (!all && at >= SAMPLE && performance.now() >= until) {
+      found.isWhole = false;
+      break;
+    }
     const subject = fullName(table);
     try {
       await probeTable(session, table, isLarge, options);
-      if (all && !isLarge) await countRows(session, table, options);
+      if (forMs > 0 && !isLarge) await countRows(session, table, options);
       if (all) await readPartitions(session, table, { paths: changed, isLarge }, options);
       found.readable.push(subject);
     } catch (error) {

@@ -26,6 +26,10 @@ export interface Holdings extends Part {
 export interface Reads extends Part {
   readable: string[];
   unreadable: string[];
+  /** There was time to try every table. */
+  isWhole?: boolean;
+  /** A start failed for these tables. Repeating it fails too, until they are back or their loss is accepted. */
+  lost?: string[];
 }
 
 /** A request that failed. */
@@ -51,4 +55,6 @@ export interface Recount extends Census {
   readErrors: Failure[];
   /** Nodes that are not running, if that explains a missing leader or an unreadable table. */
   down: string[];
+  /** The databases that need one of those nodes. If absent, any may. */
+  waiting?: string[];
 }

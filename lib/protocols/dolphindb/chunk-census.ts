@@ -1,6 +1,6 @@
 // Each of these scans all chunks. They return only sums or a sample.
 
-import { holds } from './chunks';
+import { currentOnAny, holds } from './chunks';
 import { WRITE_PROBE } from './dfs-path';
 import { among } from './replicas';
 import type { CallOptions, DdbSession } from './session';
@@ -95,6 +95,17 @@ export async function listedCounts(
   };
 }
 
+/** Returns the databases that have a chunk without a current replica on these nodes. Call on the leader. */
+export async function databasesBeyond(
+  session: DdbSession,
+  aliases: string[],
+  options: CallOptions,
+): Promise<string[]> {
+  const script = `select count(*) as n, sum(iif(${currentOnAny(aliases)}, 1, 0)) as served from getClusterChunksStatus() group by ${folder('file')} as folder`;
+  const rows = await rowsOf(session, script, options);
+  return rows.filter(({ n, served }) => Number(served ?? 0) < Number(n)).map((row) => `dfs://${row.folder}`);
+}
+
 const LISTED = 'string(chunkId) as id, file, version, replicas, lastUpdated from getClusterChunksStatus()';
 
 /** Returns the leader's most recently written chunks. Older metadata differs in these first. */
@@ -127,4 +138,20 @@ export async function heldSample(
   return (await rowsOf(session, `select top ${SAMPLE} ${HELD} and state == 0${spread}`, options)).map(
     chunkOf,
   );
+}
+
+/** Partitions of one database in one volume: a single one with its id, or all the others with an empty id. */
+export type VolumeChunks = [database: string, volume: string, id: string, count: number];
+
+/** Counts a data node's partitions by volume, and lists one in `stride` of them. */
+export async function chunksByVolume(
+  session: DdbSession,
+  stride: number,
+  options: CallOptions,
+): Promise<VolumeChunks[]> {
+  const id =
+    stride > 1 ? `iif(hashBucket(string(chunkId), ${stride}) == 0, string(chunkId), "")` : 'string(chunkId)';
+  const script = `select count(*) as n from ${LOCAL_TABLETS} group by ${folder('dfsPath')} as folder, regexReplace(path, "/+CHUNKS/.*", "") as root, ${id} as id`;
+  const rows = await rowsOf(session, script, options);
+  return rows.map((row) => [`dfs://${row.folder}`, String(row.root), String(row.id ?? ''), Number(row.n)]);
 }

@@ -97,7 +97,7 @@ const isCurrent = (alias: string): string => `(${versionOn(alias)} >= version - 
 
 const anyOf = (conditions: string[]) => `(${conditions.join(' || ') || 'false'})`;
 const holdsAny = (aliases: string[]) => anyOf(aliases.map(holds));
-const currentOnAny = (aliases: string[]) => anyOf(aliases.map(isCurrent));
+export const currentOnAny = (aliases: string[]): string => anyOf(aliases.map(isCurrent));
 
 /**
  * Returns the condition that matches chunks that are incomplete, have a corrupted replica or one with a different

@@ -4,6 +4,7 @@ import { randomInt } from 'node:crypto';
 import { singleton } from '@/lib/core/singleton';
 import { counted } from '@/lib/core/text';
 import type { ProbeOutcome, ProbeProblem } from '@/lib/monitoring/probes/results';
+import { noteProbed } from '@/lib/operations/data-check/probed-tables';
 import { failureOf, fullName, interleaved } from '@/lib/operations/data-check/read-tables';
 import type { DatabaseEntry } from '@/lib/protocols/dolphindb/database-tree';
 import { isPausing } from '@/lib/protocols/dolphindb/scan-budget';
@@ -148,6 +149,9 @@ export async function probeReads(
   const failed = results.filter((read) => isWhole && hasFailed(read));
   const unsure = results.filter((read) => read.errors.length > 0 && !failed.includes(read));
   const standing = isWhole ? unsure.filter(({ table }) => isKnown(table)) : again;
+  if (isWhole)
+    for (const read of results.filter((each) => !unsure.includes(each)))
+      noteProbed(clusterId, fullName(read.table), !failed.includes(read));
   memory.set(clusterId, { turn: turn + 1, failing: [...failed, ...standing] });
   const gaps = unsure.flatMap(({ table, errors }) =>
     errors
