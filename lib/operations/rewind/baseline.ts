@@ -1,6 +1,6 @@
 import 'server-only';
 import { hostOf } from '@/lib/cluster/installations/remote';
-import { controllersOf } from '@/lib/cluster/records/layout';
+import { controllersOf, dataHoldersOf } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { baselineName } from '@/lib/operations/metadata-backup/data-state';
 import { readManifest } from '@/lib/operations/metadata-backup/files';
@@ -13,8 +13,9 @@ import { observation, saveObservation } from '@/lib/runs/observations';
 import type { PlanStage } from '@/lib/runs/plan';
 import type { Snapshot } from './compare';
 import { jobsName, readJobs } from './jobs';
-import { orUnknown, readSnapshot } from './snapshot';
+import { readSnapshot } from './snapshot';
 import { afterDataStops, windowBefore } from './stop-window';
+import { Unknowns } from './unknown';
 
 /** Returns the newest observation of this name in any run of the cluster. */
 export async function lastObserved<T>(clusterId: string, name: string): Promise<T | undefined> {
@@ -56,26 +57,42 @@ export function beforeStages(
 }
 
 /** Records the cluster just before a run backs it up. A record from after the copy would hide writes. */
-export const baselineHooks: RunHooksFactory = (plan, _hasBegun, wasDone) => {
+export const baselineHooks: RunHooksFactory = (plan, hasBegun, wasDone) => {
   const copies = stepsOf(plan, takeBackup, { skipInvalid: true });
   const [first] = copies;
   const window = first && windowBefore(plan, ({ key }) => key === first.key);
   if (!first || !window || copies.some(({ key }) => wasDone(key))) return undefined;
   const name = baselineName(first.args.id);
-  const isCopied = async (ctx: ActionContext): Promise<boolean> => {
-    const found = copies.map(async ({ hostId, args }) => readManifest(await hostOf(ctx, hostId), args.place));
-    return (await Promise.all(found.map((each) => orUnknown(ctx, each)))).some(Boolean);
+  const mayBeCopied = async (ctx: ActionContext): Promise<boolean> => {
+    const unknowns = new Unknowns(ctx);
+    const found = copies.map(async ({ key, hostId, args }) => {
+      const read = hostOf(ctx, hostId).then((remote) => readManifest(remote, args.place));
+      return (await unknowns.attempt(key, read.then(Boolean))) ?? hasBegun(key);
+    });
+    return (await Promise.all(found)).includes(true);
   };
   const late = afterDataStops(window).slice(0, 1);
   return beforeStages([...window.stages.slice(0, 1), ...late], async (ctx, stage) => {
     const earlier = await observation<Snapshot>(ctx.runId, name);
     const isRetaken = earlier && first.args.consistency === 'stopped';
-    if (!isRetaken && (await isCopied(ctx))) return;
-    const controllers = controllersOf(await resolveCluster(ctx.clusterId));
-    const now = await readSnapshot(ctx, controllers, late.includes(stage) ? earlier?.placement : undefined);
-    if (!now) return;
-    await saveObservation(ctx.runId, name, now);
-    const jobs = earlier || late.includes(stage) ? undefined : await orUnknown(ctx, readJobs(ctx.clusterId));
+    if (!isRetaken && (await mayBeCopied(ctx))) return;
+    const cluster = await resolveCluster(ctx.clusterId);
+    const unknowns = new Unknowns(ctx);
+    const isLate = late.includes(stage);
+    const sources = {
+      controllers: controllersOf(cluster),
+      holders: dataHoldersOf(cluster),
+      earlier: isLate ? earlier : undefined,
+    };
+    const now = await readSnapshot(ctx, sources, unknowns);
+    if (now) await saveObservation(ctx.runId, name, now);
+    if (earlier || isLate) return;
+    const jobs = now && (await unknowns.attempt('jobs', readJobs(ctx.clusterId)));
     if (jobs) await saveObservation(ctx.runId, jobsName(first.args.id), jobs);
+    for (const { subject, detail } of unknowns.reasons)
+      ctx.log({
+        en: `Deck could not record all of the cluster’s state with this backup (${subject}: ${detail})`,
+        zh: `Deck 未能随本次备份完整记录集群状态（${subject}：${detail}）`,
+      });
   });
 };

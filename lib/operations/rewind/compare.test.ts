@@ -9,6 +9,7 @@ import {
   settingsIn,
 } from './compare';
 import { newerFiles, stateOf } from './metadata-files';
+import type { Structure } from './structure';
 
 /** A database whose chunks, by id, are on these nodes. */
 const cluster = (chunks: Record<string, string>, versions = 1): Snapshot => ({
@@ -104,4 +105,44 @@ test('a half-restored directory does not look as if a node had run', () => {
   const item = { key: 'n1', kind: 'chunkMeta', path: '/m' } as const;
   expect(newerFiles([{ item, saved, now: [saved.slice(5)] }])).toEqual([]);
   expect(newerFiles([{ item, saved, now: [directory('old', 'rows')] }])).toEqual(['n1 editlog.1 rows']);
+});
+
+test('a host that did not answer leaves its node unknown', () => {
+  expect(stateOf({ saved, now: [saved], reason: 'timed out' })).toBe('unknown');
+});
+
+const structured = (structure: Partial<Structure>): Snapshot => ({
+  ...before,
+  structure: { volumes: {}, unread: [], ...structure },
+});
+
+test('names new columns and empty databases, although no chunk has changed', () => {
+  const table = (...columns: string[]) => ({
+    database: 'dfs://a',
+    table: 't',
+    hash: columns.join(),
+    columns,
+  });
+  const was = structured({ definitions: [{ database: 'dfs://a' }, table('k INT')] });
+  const is = structured({
+    definitions: [{ database: 'dfs://a' }, table('k INT', 'v LONG'), { database: 'dfs://b' }],
+  });
+  expect(dataChanges(was, was, files('changed'))).toEqual(nothing);
+  expect(dataChanges(was, is, files('same')).written).toEqual([
+    { subject: 'table dfs://a/t', detail: 'schema changed (v LONG added)' },
+    { subject: 'database dfs://b', detail: 'created' },
+  ]);
+  expect(dataChanges(is, was, files('changed')).gone).toMatchObject([{ subject: 'database dfs://b' }]);
+  expect(dataChanges(was, structured({}), files('changed'))).toEqual(nothing);
+});
+
+test.each([
+  ['x', '1 chunk changed volume (/v1 → /v2)'],
+  ['', '1 chunk left the volume /v1'],
+])('names chunks that changed volume, also outside the sample (%#)', (id, detail) => {
+  const on = (volume: string) => structured({ volumes: { n1: [['dfs://a', volume, id, 1]] } });
+  expect(dataChanges(on('/v1'), on('/v1'), files('changed'))).toEqual(nothing);
+  expect(dataChanges(on('/v1'), on('/v2'), files('same')).gone).toEqual([
+    { subject: 'dfs://a on n1', detail },
+  ]);
 });

@@ -5,6 +5,8 @@ import { shownValue } from '@/lib/core/config/secret-values';
 import { groupBy } from '@/lib/core/group-by';
 import { counted } from '@/lib/core/text';
 import { type DataState, type NewData, newDataSince } from '@/lib/operations/metadata-backup/data-state';
+import type { DataChanges, Difference } from './difference';
+import { type Structure, withStructure } from './structure';
 
 export type Pairs = [name: string, value: string][];
 
@@ -20,24 +22,18 @@ export interface Snapshot extends DataState {
   accounts?: Pairs | undefined;
   /** The leader's cluster.cfg, with secrets masked. */
   settings?: Pairs | undefined;
-}
-
-/** One difference. A confirmation covers its subject, so the detail may grow. */
-export interface Difference {
-  subject: string;
-  detail: string;
+  /** Earlier releases did not record this. */
+  structure?: Structure | undefined;
+  /** Why the leader's parts are absent. */
+  unread?: Difference[];
 }
 
 /** How a data node's chunk metadata on disk compares with the backup. */
 export interface NodeFiles {
   alias: string;
   state: 'same' | 'changed' | 'unknown';
-}
-
-export interface DataChanges {
-  written: Difference[];
-  gone: Difference[];
-  unchecked: Difference[];
+  /** Why it is unknown. */
+  reason?: string | undefined;
 }
 
 export function settingsIn(name: string, text: string): Pairs {
@@ -101,13 +97,15 @@ function displaced(before: Placement, now: Placement): Difference[] {
 }
 
 /** Compares the leader's reports, or the data nodes' files where a report is missing. */
-export function dataChanges(
+function chunkChanges(
   before: Snapshot | undefined,
   now: Snapshot | undefined,
   files: NodeFiles[],
 ): DataChanges {
   const nodes = (wanted: NodeFiles['state'], detail: string): Difference[] =>
-    files.filter(({ state }) => state === wanted).map(({ alias }) => ({ subject: alias, detail }));
+    files
+      .filter(({ state }) => state === wanted)
+      .map(({ alias, reason }) => ({ subject: alias, detail: reason ? `${detail}. ${reason}` : detail }));
   if (!before || !now)
     return {
       written: nodes('changed', 'chunk metadata changed (a write, move or drop)'),
@@ -127,4 +125,19 @@ export function dataChanges(
     gone: [...(moved ?? []), ...shrunk.map(described)],
     unchecked: moved ? [] : [{ subject: 'replicas', detail: 'locations unknown' }],
   };
+}
+
+export function dataChanges(
+  before: Snapshot | undefined,
+  now: Snapshot | undefined,
+  files: NodeFiles[],
+): DataChanges {
+  const changes = chunkChanges(before, now, files);
+  if (!before?.structure || !now?.structure) return changes;
+  return withStructure(
+    changes,
+    before.structure,
+    now.structure,
+    files.some(({ state }) => state !== 'same'),
+  );
 }

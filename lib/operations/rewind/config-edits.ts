@@ -10,9 +10,10 @@ import { ReplaceFilesArgs } from '@/lib/operations/nodes/args';
 import type { ActionContext } from '@/lib/runs/action';
 import { stepsOf } from '@/lib/runs/find-steps';
 import { planSteps } from '@/lib/runs/plan-schema';
-import { type Difference, settingChanges, settingsIn } from './compare';
-import { orUnknown } from './snapshot';
+import { settingChanges, settingsIn } from './compare';
+import type { Difference } from './difference';
 import type { Copy, Target } from './target';
+import { Unknowns } from './unknown';
 
 /** Returns the texts that the reverted run wrote on a host, by path. */
 function plannedOn({ origin }: Target, hostId: string): Map<string, string> {
@@ -68,13 +69,18 @@ async function editsOf(
 /** Returns the edits of the hosts' config files that the plan would undo. */
 export async function fileEdits(ctx: ActionContext, target: Target): Promise<Difference[]> {
   if (!target.configuration) return [];
+  const unknowns = new Unknowns(ctx);
   const found = target.copies.flatMap((copy) =>
     withoutProject(copy.manifest?.items ?? [])
       .filter(({ kind }) => kind === 'configuration')
-      .map(async (item) => {
-        const unread = { subject: `${copy.manifest?.host}:${item.path}`, detail: 'could not be compared' };
-        return (await orUnknown(ctx, editsOf(ctx, target, copy, item))) ?? [unread];
-      }),
+      .map((item) =>
+        unknowns.attempt(`${copy.manifest?.host}:${item.path}`, editsOf(ctx, target, copy, item)),
+      ),
   );
-  return (await Promise.all(found)).flat();
+  const edits = (await Promise.all(found)).flatMap((each) => each ?? []);
+  const unread = [...unknowns.reasons, ...target.copies.flatMap((copy) => copy.unread)];
+  return [
+    ...edits,
+    ...unread.map(({ subject, detail }) => ({ subject, detail: `could not be compared. ${detail}` })),
+  ];
 }

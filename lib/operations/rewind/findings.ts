@@ -3,7 +3,7 @@ import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { holdsData, holdsMetadata } from '@/lib/core/topology/roles';
 import { enginesStay } from '@/lib/operations/metadata-backup/kinds';
-import type { Difference } from './compare';
+import type { Difference } from './difference';
 import { starts, stepsIn } from './stop-window';
 import type { Target } from './target';
 
@@ -25,25 +25,25 @@ export function dataWritten(target: Target, differences: Difference[]): Finding 
   const details = { ...named(differences), accept: 'word', why: enginesStay } as const;
   if (isRollback(target))
     return finding.error('ROLLBACK-NEW-DATA', {
-      en: 'Data has been written since the upgrade started. A rollback loses everything written after the pre-upgrade backup.',
-      zh: '自升级开始以来有新数据写入。回退会丢失备份之后写入的数据。',
+      en: 'Data or schemas have changed since the upgrade started. A rollback loses the new rows, columns, tables and databases. Updates and deletes may not be undone, and can leave older rows of their partitions unreadable.',
+      zh: '自升级开始以来，数据或表结构有变更。回退会丢失新增的行、列、表和数据库。更新和删除不一定能撤销，还可能导致所在分区中较早的数据无法读取。',
       ...details,
       remedy: {
-        en: 'Stop your writers and export the new data, then type the cluster name to accept the loss. To keep the data and the new version, finalize or close the upgrade instead.',
-        zh: '请停止写入并导出新数据，再输入集群名称以接受丢失。如需保留数据和新版本，请改为确认完成或强制结束升级。',
+        en: 'Stop your writers and back up the listed tables, then type the cluster name to accept the loss. To keep the data and the new version, finalize or close the upgrade instead.',
+        zh: '请停止写入并备份所列的库表，再输入集群名称以接受丢失。如需保留数据和新版本，请改为确认完成或强制结束升级。',
         targets: ['field consent.word'],
       },
     });
   if (!target.restores)
     return finding.error('SETUP-HA-WRITTEN', {
-      en: 'Data has been written since high availability was enabled. The single controller has only its old metadata, so the new data will be lost, and its tables may become unreadable.',
-      zh: '启用高可用后有数据写入。原控制节点只有旧的元数据，因此新数据将丢失，相关的表也可能无法读取。',
+      en: 'Data or schemas have changed since high availability was enabled. The single controller has only its old metadata, so the new data will be lost, and its tables may become unreadable.',
+      zh: '启用高可用后，数据或表结构有变更。原控制节点只有旧的元数据，因此新数据将丢失，相关的表也可能无法读取。',
       ...details,
     });
   if (target.plan.kind === 'setup')
     return finding.error('SETUP-MOVE-STARTED', {
-      en: 'Nodes have run and written data since the move began. If you revert the move, you lose that data.',
-      zh: '迁移开始后，节点运行过并写入了数据。撤回迁移将丢失这些数据。',
+      en: 'Data or schemas have changed since the move began. If you revert the move, you lose those changes. Updates and deletes may not be undone, and can leave older rows of their partitions unreadable.',
+      zh: '迁移开始后，数据或表结构有变更。撤回迁移将丢失这些变更。更新和删除不一定能撤销，还可能导致所在分区中较早的数据无法读取。',
       ...details,
       remedy: {
         en: 'To keep the data, resume the interrupted move, and move the nodes back afterwards. If you cannot resume it, export the new data before you accept the loss.',
@@ -51,12 +51,12 @@ export function dataWritten(target: Target, differences: Difference[]): Finding 
       },
     });
   return finding.error('RESTORE-NEW-DATA', {
-    en: 'Data has been written since this backup. The restore loses that data.',
-    zh: '该备份之后有数据写入，恢复将丢失这些数据。',
+    en: 'Data or schemas have changed since this backup. The restore loses the new rows, columns, tables and databases. Updates and deletes may not be undone, and can leave older rows of their partitions unreadable.',
+    zh: '该备份之后，数据或表结构有变更。恢复会丢失新增的行、列、表和数据库。更新和删除不一定能撤销，还可能导致所在分区中较早的数据无法读取。',
     ...details,
     remedy: {
-      en: 'Choose a newer backup. Or stop your writers and export the new data, then type the cluster name to accept the loss.',
-      zh: '请选择更新的备份；或停止写入并导出新数据，再输入集群名称以接受丢失。',
+      en: 'Choose a newer backup. Or stop your writers and back up the listed tables, then type the cluster name to accept the loss.',
+      zh: '请选择更新的备份；或停止写入并备份所列的库表，再输入集群名称以接受丢失。',
       targets: ['field consent.word'],
     },
   });
@@ -74,16 +74,28 @@ export const chunksGone = (differences: Difference[]): Finding =>
     },
   });
 
-export const dataUnchecked = (differences: Difference[]): Finding =>
+export const dataUnchecked = (differences: Difference[], reasons: Difference[]): Finding =>
   finding.error('RESTORE-UNCHECKED', {
     en: 'Deck cannot tell whether data has been written, moved or dropped since the backup. Such data would be lost or unreadable.',
     zh: 'Deck 无法判断备份之后是否写入、迁移或删除过数据。如有，这些数据将丢失或无法读取。',
     ...named(differences),
+    seen: named([...differences, ...reasons]).seen,
     accept: 'word',
     remedy: {
       en: 'If a host is down, bring it back and review again. Otherwise type the cluster name to accept the risk.',
       zh: '如有主机宕机，请恢复后重新检查；否则请输入集群名称以接受此风险。',
       targets: ['field consent.word'],
+    },
+  });
+
+export const structureUnchecked = (reasons: Difference[]): Finding =>
+  finding.warning('RESTORE-SCHEMAS-UNCHECKED', {
+    en: 'Deck could not compare all schemas and volumes with the backup. Columns, tables and databases that were added since would be lost. Chunks that changed volume may become unreadable.',
+    zh: 'Deck 未能将全部表结构和数据卷与备份比对。此后新增的列、表和数据库将会丢失，换过数据卷的 chunk 可能无法读取。',
+    seen: named(reasons).seen,
+    remedy: {
+      en: 'If you have changed schemas or balanced volumes since the backup, back up those tables before you continue.',
+      zh: '若备份之后修改过表结构或均衡过数据卷，请先备份相关的表再继续。',
     },
   });
 
@@ -100,15 +112,17 @@ export const accountsUndone = (differences: Difference[]): Finding =>
     },
   });
 
-export const accountsUnchecked: Finding = finding.warning('RESTORE-ACCOUNTS-UNCHECKED', {
-  en: 'Deck could not compare the accounts, or the settings that the controllers store. Any changes to them since the backup will be undone.',
-  zh: 'Deck 未能比对账户以及控制节点保存的配置。备份之后对它们的修改都将被撤销。',
-  remedy: {
-    en: 'Afterwards, check the Data → Accounts and Config → Drift pages.',
-    zh: '完成后，请检查“数据 → 账户”和“配置 → 配置漂移”页。',
-    targets: ['page drift', 'page accounts'],
-  },
-});
+export const accountsUnchecked = (reasons: Difference[]): Finding =>
+  finding.warning('RESTORE-ACCOUNTS-UNCHECKED', {
+    en: 'Deck could not compare the accounts, or the settings that the controllers store. Any changes to them since the backup will be undone.',
+    zh: 'Deck 未能比对账户以及控制节点保存的配置。备份之后对它们的修改都将被撤销。',
+    seen: named(reasons).seen,
+    remedy: {
+      en: 'Afterwards, check the Data → Accounts and Config → Drift pages.',
+      zh: '完成后，请检查“数据 → 账户”和“配置 → 配置漂移”页。',
+      targets: ['page drift', 'page accounts'],
+    },
+  });
 
 export const editsUndone = (differences: Difference[]): Finding =>
   finding.warning('RESTORE-EDITS', {

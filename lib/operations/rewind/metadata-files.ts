@@ -8,15 +8,17 @@ import type { BackupEntry, BackupItem } from '@/lib/operations/metadata-backup/m
 import type { ActionContext } from '@/lib/runs/action';
 import { planHosts } from '@/lib/runs/plan-schema';
 import type { NodeFiles } from './compare';
-import { orUnknown } from './snapshot';
 import { stepsIn, stoppedNodes } from './stop-window';
 import type { Target } from './target';
+import { Unknowns } from './unknown';
 
 /** A metadata directory as it is now, on every host that has it, and as it was backed up. */
 export interface Listing {
   item: BackupItem;
   now: BackupEntry[][];
   saved: BackupEntry[] | undefined;
+  /** Why one of them could not be read. */
+  reason?: string | undefined;
 }
 
 export function listMetadata(
@@ -28,17 +30,19 @@ export function listMetadata(
   const reached = planHosts(plan);
   const list = async (hostId: string, item: BackupItem): Promise<BackupEntry[] | undefined> =>
     reached.includes(hostId) ? entriesNow(await hostOf(ctx, hostId), item) : undefined;
-  const listings = copies.flatMap(({ hostId, items, manifest }) =>
+  const listings = copies.flatMap(({ hostId, items, manifest, unread }) =>
     (manifest?.items ?? items)
       .filter(({ kind }) => kinds.includes(kind))
       .map(async (item): Promise<Listing> => {
         // A moved node has the same paths on its new host.
         const hosts = nodes.filter(({ alias }) => alias === item.alias).map((node) => node.hostId);
+        const unknowns = new Unknowns(ctx);
         const found = await Promise.all(
-          [...new Set([hostId, ...hosts])].map((id) => orUnknown(ctx, list(id, item))),
+          [...new Set([hostId, ...hosts])].map((id) => unknowns.attempt(item.key, list(id, item))),
         );
         const saved = manifest?.items.find(({ key }) => key === item.key)?.entries;
-        return { item, saved, now: found.filter((entries) => entries !== undefined) };
+        const reason = [...unread, ...unknowns.reasons][0]?.detail;
+        return { item, saved, reason, now: found.filter((entries) => entries !== undefined) };
       }),
   );
   return Promise.all(listings);
@@ -56,9 +60,10 @@ const editsOf = (entries: BackupEntry[]): string =>
 const chunkListings = (listings: Listing[]): Listing[] =>
   listings.filter(({ item }) => item.kind === 'chunkMeta');
 
-export function stateOf({ now, saved }: Omit<Listing, 'item'>): NodeFiles['state'] {
+export function stateOf({ now, saved, reason }: Omit<Listing, 'item'>): NodeFiles['state'] {
   if (!saved || (now.length === 0 && saved.length > 0)) return 'unknown';
-  return now.every((entries) => editsOf(entries) === editsOf(saved)) ? 'same' : 'changed';
+  if (now.some((entries) => editsOf(entries) !== editsOf(saved))) return 'changed';
+  return reason ? 'unknown' : 'same';
 }
 
 /** Compares each data node's chunk metadata with the backup. */
@@ -66,6 +71,7 @@ export function nodeFiles({ window }: Target, listings: Listing[]): NodeFiles[] 
   const found = chunkListings(listings).map((each) => ({
     alias: each.item.alias ?? each.item.key,
     state: stateOf(each),
+    reason: each.reason,
   }));
   if (found.length > 0) return found;
   return stoppedNodes(stepsIn(window.stages))

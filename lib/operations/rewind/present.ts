@@ -3,21 +3,15 @@ import { ControllersArgs } from '@/lib/cluster/installations/args';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { runningOf } from '@/lib/cluster/rollout/running';
 import type { Finding } from '@/lib/core/finding';
-import { holdsMetadata } from '@/lib/core/topology/roles';
+import { holdsData, holdsMetadata } from '@/lib/core/topology/roles';
 import type { ActionContext } from '@/lib/runs/action';
 import { observation, saveObservation } from '@/lib/runs/observations';
-import type { PlanStep } from '@/lib/runs/plan';
+import type { Plan, PlanStep } from '@/lib/runs/plan';
+import { planHosts } from '@/lib/runs/plan-schema';
 import { lastObserved } from './baseline';
-import {
-  accountChanges,
-  type DataChanges,
-  type Difference,
-  dataChanges,
-  type NodeFiles,
-  type Snapshot,
-  settingChanges,
-} from './compare';
+import { accountChanges, dataChanges, type NodeFiles, type Snapshot, settingChanges } from './compare';
 import { fileEdits } from './config-edits';
+import type { DataChanges, Difference } from './difference';
 import {
   accountsUnchecked,
   accountsUndone,
@@ -26,11 +20,14 @@ import {
   dataWritten,
   editsUndone,
   nodesRan,
+  structureUnchecked,
 } from './findings';
 import { type Listing, listMetadata, newerFiles, nodeFiles, writeMark } from './metadata-files';
-import { orUnknown, readSnapshot } from './snapshot';
+import { readSnapshot } from './snapshot';
 import { siteKey, stepsIn, stoppedNodes } from './stop-window';
+import { atBackup, structureGaps } from './structure';
 import type { Target } from './target';
+import { Unknowns } from './unknown';
 
 /** The last report of a leader in this attempt, with the data nodes' files from just before it. */
 export interface Reading {
@@ -69,10 +66,12 @@ function controllerSets({ window }: Target): NodeArgs[][] {
 async function ask(
   ctx: ActionContext,
   target: Target,
-  placement: Snapshot['placement'],
+  earlier: Snapshot | undefined,
+  unknowns: Unknowns,
 ): Promise<Snapshot | undefined> {
+  const holders = stoppedNodes(stepsIn(target.window.stages)).filter(holdsData);
   for (const controllers of controllerSets(target)) {
-    const snapshot = await readSnapshot(ctx, controllers, placement);
+    const snapshot = await readSnapshot(ctx, { controllers, holders, earlier }, unknowns);
     if (snapshot) return snapshot;
   }
   return undefined;
@@ -81,10 +80,18 @@ async function ask(
 const changedSince = ({ files }: AtRest, listings: Listing[]): string[] =>
   newerFiles(listings).flatMap((mark) => (files.includes(mark) ? [] : mark.split(' ', 1)));
 
-/** Returns the nodes that run although the plan will not stop them again. */
-async function restarted(ctx: ActionContext, all: NodeArgs[], due: NodeArgs[]): Promise<string[]> {
-  const down = all.filter(({ alias }) => !due.some((node) => node.alias === alias));
-  return ((await orUnknown(ctx, runningOf(ctx, down))) ?? []).map(({ node }) => node.alias);
+/** Asks each host of the plan by itself, so that one without an answer does not hide the others' nodes. */
+export async function runningAmong(
+  ctx: ActionContext,
+  plan: Plan,
+  nodes: NodeArgs[],
+  unknowns: Unknowns,
+): Promise<NodeArgs[]> {
+  const found = planHosts(plan).map((id) => {
+    const own = nodes.filter(({ hostId }) => hostId === id);
+    return unknowns.attempt(`processes on ${own[0]?.address}`, runningOf(ctx, own));
+  });
+  return (await Promise.all(found)).flatMap((running) => running?.map(({ node }) => node) ?? []);
 }
 
 const ifAny = (differences: Difference[], make: (differences: Difference[]) => Finding): Finding[] =>
@@ -105,19 +112,29 @@ function metadataFindings(
   now: Snapshot | undefined,
   files: NodeFiles[],
   late: boolean,
+  { ofHosts, ofLeader }: Record<'ofHosts' | 'ofLeader', Unknowns>,
 ): Finding[] {
   const { written, gone, unchecked } = changesOf(target, now, files);
-  const accounts = target.baseline?.accounts;
+  const { baseline } = target;
+  const accounts = baseline?.accounts;
+  const reasons = [
+    ...(accounts || baseline?.unread
+      ? atBackup(baseline?.unread)
+      : [{ subject: 'backup', detail: 'has no record of accounts and replicas' }]),
+    ...(now ? (now.unread ?? []) : ofLeader.reasons),
+  ];
+  // Definitions are chunks too, so data nodes whose metadata is unchanged have the same ones.
+  const isUntouched = !now && files.every(({ state }) => state === 'same');
   // No database can be named for these, so any consent to lose new data covers them.
   const unnamed = { subject: 'chunk metadata', detail: 'changed while the nodes were stopping' };
   return [
     ...ifAny(written, (each) => dataWritten(target, each)),
     ...(late && written.length === 0 ? [{ ...dataWritten(target, [unnamed]), covers: [] }] : []),
     ...ifAny(gone, chunksGone),
-    ...ifAny(unchecked, dataUnchecked),
-    ...(accounts && now?.accounts
-      ? ifAny(accountChanges(accounts, now.accounts), accountsUndone)
-      : [accountsUnchecked]),
+    ...ifAny([...unchecked, ...ofHosts.reasons], (each) => dataUnchecked(each, reasons)),
+    ...ifAny(isUntouched ? [] : structureGaps(baseline?.structure, now?.structure), structureUnchecked),
+    ...ifAny(accounts && now?.accounts ? accountChanges(accounts, now.accounts) : [], accountsUndone),
+    ...([baseline, now].every((each) => each?.accounts && each.settings) ? [] : [accountsUnchecked(reasons)]),
   ];
 }
 
@@ -139,17 +156,21 @@ export async function comparePresent(
   const due = stoppedNodes(pending);
   const own = await observation<AtRest>(ctx.runId, restName(target));
   const rest = own ?? (await lastObserved<AtRest>(ctx.clusterId, restName(target)));
+  const unknowns = { ofHosts: new Unknowns(ctx), ofLeader: new Unknowns(ctx) };
+  const down = all.filter(({ alias }) => !due.some((node) => node.alias === alias));
   const [listings, running, edits] = await Promise.all([
     listMetadata(ctx, target, rest || due.length === 0 ? undefined : ['chunkMeta']),
-    restarted(ctx, all, due),
+    runningAmong(ctx, target.plan, down, unknowns.ofHosts),
     fileEdits(ctx, target),
   ]);
-  const ran = [...running, ...(own ? changedSince(own, listings) : [])];
+  const ran = [...running.map(({ alias }) => alias), ...(own ? changedSince(own, listings) : [])];
   if (ran.length > 0) return { findings: [nodesRan(target, ran)] };
 
   const hasBegun = pending.length < stepsIn(target.window.stages).length;
   const mayLead = target.metadata && target.maySignIn && due.some(holdsMetadata);
-  const live = mayLead ? await ask(ctx, target, hasBegun ? last?.snapshot.placement : undefined) : undefined;
+  const live = mayLead
+    ? await ask(ctx, target, hasBegun ? last?.snapshot : undefined, unknowns.ofLeader)
+    : undefined;
   const mark = writeMark(listings);
   const reading = live ? { snapshot: live, mark } : last;
   const kept = !reading && rest && changedSince(rest, listings).length === 0 ? rest : undefined;
@@ -159,7 +180,9 @@ export async function comparePresent(
   const late = Boolean(kept?.late || (await observation(ctx.runId, LATE)));
   return {
     findings: [
-      ...(target.metadata ? metadataFindings(target, snapshot, nodeFiles(target, listings), late) : []),
+      ...(target.metadata
+        ? metadataFindings(target, snapshot, nodeFiles(target, listings), late, unknowns)
+        : []),
       ...ifAny([...edits, ...groupEdits(target, snapshot)], editsUndone),
     ],
     reading,

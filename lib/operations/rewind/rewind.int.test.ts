@@ -5,6 +5,7 @@ import { stopNodesAction } from '@/lib/cluster/rollout/stop-nodes';
 import type { Finding } from '@/lib/core/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { setBackupStore } from '@/lib/operations/metadata-backup/backup-store';
+import { baselineName } from '@/lib/operations/metadata-backup/data-state';
 import { backup } from '@/lib/operations/metadata-backup/operation';
 import { restore } from '@/lib/operations/metadata-backup/restore';
 import { restoreBackup } from '@/lib/operations/metadata-backup/restore-backup';
@@ -15,6 +16,7 @@ import { upgrade } from '@/lib/operations/upgrade/operation';
 import { rollback } from '@/lib/operations/upgrade/rollback';
 import { db } from '@/lib/platform/db/client';
 import type { Action } from '@/lib/runs/action';
+import { saveObservation } from '@/lib/runs/observations';
 import { getRunPlan } from '@/lib/runs/queries';
 import { registerAction } from '@/lib/runs/registry';
 import { resumeAccepting } from '@/lib/testing/case';
@@ -24,6 +26,7 @@ import { ended } from '@/lib/testing/runs/plans';
 import { addresses } from '@/lib/testing/sandbox';
 import { onHost, until } from '@/lib/testing/ssh/sandbox';
 import { admin, beginAccepting, cancelAt, deployCluster, giveProgram, withWorld } from '@/lib/testing/world';
+import type { Snapshot } from './compare';
 import { undoOf } from './undo';
 
 const NEXT = '2.00.12.1';
@@ -92,6 +95,33 @@ test('a restore names what was dropped, and its failure offers an undo that work
   await askNode(addresses[0], 8802, `scheduleJob("eod", "eod", now, 03:00m, 2020.01.01, 2099.01.01, 'D')`);
   expect(questions(await review(restore, input))['RESTORE-NEW-JOBS']).toBe('datanode1: eod');
   await askNode(addresses[0], 8802, 'deleteScheduledJob("eod")');
+
+  const gaps = async () =>
+    (await review(restore, input)).findings.filter(({ rule }) => /^RESTORE.*UNCHECKED/.test(rule));
+  expect(await gaps()).toEqual([]);
+  await askNode(
+    addresses[0],
+    8802,
+    'addColumn(loadTable("dfs://dropped", "t"), "w", INT); database("dfs://empty", VALUE, 1..3); 1',
+  );
+  const lost = questions(await review(restore, input))['RESTORE-NEW-DATA'];
+  expect(lost).toContain('dfs://dropped/t: schema changed (w INT added)');
+  expect(lost).toContain('dfs://empty');
+  await dropTable('dfs://empty');
+
+  // From here on, the backup is one of an earlier release.
+  const { runId, name, value } = await db().runObservation.findFirstOrThrow({
+    where: { name: baselineName(input.id) },
+  });
+  const { structure, ...earlier } = value as Snapshot;
+  expect(structure.volumes.datanode1).toContainEqual([
+    'dfs://kept',
+    `${work}/data/datanode1/storage`,
+    expect.any(String),
+    1,
+  ]);
+  await saveObservation(runId, name, earlier);
+  expect(await gaps()).toMatchObject([{ rule: 'RESTORE-SCHEMAS-UNCHECKED' }]);
 
   await dropTable('dfs://dropped');
   await onHost(0, `echo 'chunkMetaDir=/opt/dolphindb/other' >> ${work}/config/cluster.cfg`);

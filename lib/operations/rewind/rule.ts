@@ -1,6 +1,5 @@
 import 'server-only';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { runningOf } from '@/lib/cluster/rollout/running';
 import { refusalOf, toAppError } from '@/lib/core/errors';
 import { type Finding, forbids } from '@/lib/core/finding';
 import { holdsMetadata } from '@/lib/core/topology/roles';
@@ -15,8 +14,7 @@ import { openFindings, type RuleContext, type SafetyRule } from '@/lib/runs/rule
 import { baselineHooks, beforeStages, lastObserved } from './baseline';
 import { otherControllers } from './findings';
 import { type JobsByNode, jobsLost, jobsName, readJobs } from './jobs';
-import { comparePresent, type Reading, restName } from './present';
-import { orUnknown } from './snapshot';
+import { comparePresent, type Reading, restName, runningAmong } from './present';
 import { startAgain } from './start-again';
 import {
   afterDataStops,
@@ -31,6 +29,7 @@ import {
   windowBefore,
 } from './stop-window';
 import { type Target, targetOf } from './target';
+import { Unknowns } from './unknown';
 
 /** A rehearsal first creates the state that it later leaves. */
 const changesFirst = ({ earlier }: StopWindow): boolean => stepsIn(earlier).some(starts);
@@ -52,7 +51,9 @@ async function askedAgain({ runId }: RuleContext, target: Target, findings: Find
 async function jobFindings(ctx: RuleContext, target: Target): Promise<Finding[]> {
   if (!target.metadata || !target.restores || !target.maySignIn) return [];
   const before = await lastObserved<JobsByNode>(ctx.clusterId, jobsName(target.backupId));
-  return before ? jobsLost(before, (await orUnknown(ctx, readJobs(ctx.clusterId))) ?? []) : [];
+  if (!before) return [];
+  // The review of the nodes' work reports those that do not list their jobs (WORK-UNKNOWN).
+  return jobsLost(before, (await new Unknowns(ctx).attempt('jobs', readJobs(ctx.clusterId))) ?? []);
 }
 
 async function review(ctx: RuleContext): Promise<Finding[]> {
@@ -109,8 +110,7 @@ const compareHooks: RunHooksFactory = (plan, hasBegun, wasDone) => {
       serving = [];
       await saveObservation(ctx.runId, restName(target), present.atRest);
     } else if (stage === first && !next.steps.some(({ key }) => hasBegun(key))) {
-      const running = await orUnknown(ctx, runningOf(ctx, stoppedNodes(stepsIn(stages))));
-      serving = running?.map(({ node }) => node) ?? [];
+      serving = await runningAmong(ctx, plan, stoppedNodes(stepsIn(stages)), new Unknowns(ctx));
     }
   });
 };

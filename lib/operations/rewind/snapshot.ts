@@ -3,8 +3,6 @@ import { askControllers, onLeader } from '@/lib/cluster/installations/sessions/c
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { groupTexts } from '@/lib/cluster/revisions/read-group';
 import { shownValue } from '@/lib/core/config/secret-values';
-import { isAppError } from '@/lib/core/errors';
-import { logger } from '@/lib/core/logger';
 import { sha256 } from '@/lib/core/sha256';
 import { holdsData } from '@/lib/core/topology/roles';
 import { readDataState } from '@/lib/operations/metadata-backup/data-state';
@@ -13,19 +11,11 @@ import { listChunks, replicasByNode } from '@/lib/protocols/dolphindb/replicas';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import type { ActionContext } from '@/lib/runs/action';
 import { type Pairs, type Snapshot, settingsIn } from './compare';
+import { readStructure } from './read-structure';
+import { Unknowns } from './unknown';
 
 /** Of a larger cluster, only the totals are kept. */
 const MAX_CHUNKS = 10_000;
-
-/** Returns undefined if a host or node does not give the answer. */
-export function orUnknown<T>({ signal }: ActionContext, work: Promise<T>): Promise<T | undefined> {
-  return work.catch((error: unknown) => {
-    signal.throwIfAborted();
-    if (!isAppError(error)) throw error;
-    logger().warn({ code: error.code, why: error.text.en }, 'cannot compare with a backup');
-    return undefined;
-  });
-}
 
 async function accountsOf(session: DdbSession): Promise<Pairs> {
   return [...(await serverAccounts(session)), ...(await serverGroups(session))].map((account) => {
@@ -53,25 +43,41 @@ async function placementOf(session: DdbSession, count: number): Promise<Snapshot
   };
 }
 
-/**
- * Reads the cluster from the leader of these controllers. Returns undefined at once if there is none. Pass the
- * `placement` from before the data nodes stopped, because a leader need not list the replicas of offline nodes.
- */
+/** A power of two, so that the sample of a grown cluster is part of the earlier one. */
+const strideFor = (count: number): number => 2 ** Math.max(0, Math.ceil(Math.log2(count / MAX_CHUNKS)));
+
+const chunksIn = ({ databases }: Snapshot): number => databases.reduce((sum, { chunks }) => sum + chunks, 0);
+
+interface Sources {
+  controllers: NodeArgs[];
+  holders: NodeArgs[];
+  /** From before the data nodes stopped. They no longer answer, and a leader need not list their replicas. */
+  earlier?: Snapshot | undefined;
+}
+
+/** Reads the cluster. Without an answer from a leader, returns undefined and notes why in `unknowns`. */
 export async function readSnapshot(
   ctx: ActionContext,
-  controllers: NodeArgs[],
-  placement?: Snapshot['placement'],
+  { controllers, holders, earlier }: Sources,
+  unknowns: Unknowns,
 ): Promise<Snapshot | undefined> {
-  if (!(await askControllers(controllers)).leader) return undefined;
+  if (!(await askControllers(controllers)).leader) return unknowns.note('leader', 'none answers');
   const read = async (session: DdbSession): Promise<Snapshot> => {
-    const { databases } = await readDataState(session);
-    const count = databases.reduce((sum, { chunks }) => sum + chunks, 0);
+    const state = await readDataState(session);
+    const parts = new Unknowns(ctx);
     return {
-      databases,
-      accounts: await orUnknown(ctx, accountsOf(session)),
-      settings: controllers.some(holdsData) ? [] : await orUnknown(ctx, settingsOf(session)),
-      placement: placement ?? (await orUnknown(ctx, placementOf(session, count))),
+      ...state,
+      accounts: await parts.attempt('accounts', accountsOf(session)),
+      settings: controllers.some(holdsData) ? [] : await parts.attempt('cluster.cfg', settingsOf(session)),
+      placement:
+        earlier?.placement ?? (await parts.attempt('replicas', placementOf(session, chunksIn(state)))),
+      unread: parts.reasons,
     };
   };
-  return orUnknown(ctx, onLeader(ctx, ctx.clusterId, controllers, read));
+  const found = await unknowns.attempt('leader', onLeader(ctx, ctx.clusterId, controllers, read));
+  if (!found) return undefined;
+  return {
+    ...found,
+    structure: earlier?.structure ?? (await readStructure(ctx, holders, strideFor(chunksIn(found)))),
+  };
 }

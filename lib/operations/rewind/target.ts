@@ -16,8 +16,9 @@ import { planHosts } from '@/lib/runs/plan-schema';
 import { storedPlan } from '@/lib/runs/stored-plan';
 import { baselineOf } from './baseline';
 import type { Snapshot } from './compare';
-import { orUnknown } from './snapshot';
+import type { Difference } from './difference';
 import type { StopWindow } from './stop-window';
+import { Unknowns } from './unknown';
 
 /** One installation's part of the backup. */
 export interface Copy extends InstalledAt {
@@ -26,6 +27,8 @@ export interface Copy extends InstalledAt {
   items: BackupItem[];
   /** Absent if it cannot be read. */
   manifest: BackupManifest | undefined;
+  /** Why it could not be read. */
+  unread: Difference[];
 }
 
 /** The earlier state that a plan returns to. */
@@ -72,10 +75,15 @@ export async function targetOf(ctx: ActionContext, plan: Plan, window: StopWindo
   const backupId = steps[0]?.args.id ?? '';
   const copies = await Promise.all(
     steps.map(async ({ hostId = '', args }): Promise<Copy[]> => {
-      const remote = planHosts(plan).includes(hostId) ? await orUnknown(ctx, hostOf(ctx, hostId)) : undefined;
-      const manifest = remote && (await orUnknown(ctx, readManifest(remote, args.place)))?.manifest;
+      const unknowns = new Unknowns(ctx);
+      const isReached = planHosts(plan).includes(hostId);
+      const read = async (): Promise<BackupManifest | undefined> =>
+        (await readManifest(await hostOf(ctx, hostId), args.place))?.manifest;
+      const manifest = isReached ? await unknowns.attempt(args.place, read()) : undefined;
+      const unread = unknowns.reasons;
+      const isAbsent = isReached && !manifest && unread.length === 0;
       // A host that a rolling upgrade never reached keeps what it has.
-      return remote && !manifest && 'untouched' in args ? [] : [{ ...args, hostId, manifest }];
+      return isAbsent && 'untouched' in args ? [] : [{ ...args, hostId, manifest, unread }];
     }),
   );
   const row = await db().backup.findUnique({

@@ -6,8 +6,8 @@ export type Evidence = 'none' | 'written' | 'asked' | 'unknown' | 'never-started
 /** The notes of a rollback that loses no data. */
 export const messages: Partial<Record<Evidence, Text>> = {
   none: {
-    en: 'DolphinDB reports no writes since the upgrade started. During the rollback, Deck checks for writes again before and after it stops the nodes. Before you roll back, stop all clients that write data.',
-    zh: 'DolphinDB 确认自升级开始以来没有新数据写入。Deck 会在停止节点前后再次检查。回退前，请先停止所有写入数据的客户端。',
+    en: 'DolphinDB reports no new rows since the upgrade started. Schemas and volumes are checked separately. During the rollback, Deck checks for writes again before and after it stops the nodes. Before you roll back, stop all clients that write data.',
+    zh: 'DolphinDB 确认自升级开始以来没有新增数据行。表结构和数据卷另行检查。Deck 会在停止节点前后再次检查。回退前，请先停止所有写入数据的客户端。',
   },
   'not-replaced': {
     en: 'No binaries were replaced, so there is nothing to restore and no data is lost. Deck will start any stopped nodes on the old version.',

@@ -1,0 +1,26 @@
+import { isAppError } from '@/lib/core/errors';
+import { undetermined } from '@/lib/core/undetermined';
+import type { ActionContext } from '@/lib/runs/action';
+import type { Difference } from './difference';
+
+/** Collects what hosts and nodes did not answer, with the reasons. */
+export class Unknowns {
+  readonly reasons: Difference[] = [];
+
+  constructor(private readonly ctx: Pick<ActionContext, 'signal'>) {}
+
+  note(subject: string, detail: string): undefined {
+    this.reasons.push({ subject, detail });
+    return undefined;
+  }
+
+  /** Returns undefined if the work fails. */
+  attempt<T>(subject: string, work: Promise<T>): Promise<T | undefined> {
+    return work.catch((error: unknown) => {
+      this.ctx.signal.throwIfAborted();
+      if (!isAppError(error)) throw error;
+      const { because, seen = '' } = undetermined(error);
+      return this.note(subject, `${because.en} ${seen.slice(-300)}`.replaceAll(/\s+/g, ' ').trim());
+    });
+  }
+}
