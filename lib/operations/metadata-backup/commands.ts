@@ -1,3 +1,5 @@
+import { EVICT_FILES, flush } from '@/lib/core/commands/flush';
+import { isHidden, requireVisible } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import type { BackupEntry, BackupItem, LinkedItem } from './manifest';
@@ -16,10 +18,12 @@ function anyPath(paths: readonly string[]): string {
 /** No package has these names, and a server creates them when it starts. */
 const TRACES = ['CHUNKS', 'CHUNK_METADATA', 'dfsMeta', 'sysmgmt', 'dolphindb.log', 'single.nohup'];
 
-/** Returns a command that prints where servers have left files in a part. */
+/** Returns a command that prints where servers have left files in a part, and `find: …` for what it could not search. */
 export function serverTraces({ path, except = [] }: Part): string {
   const names = TRACES.map((name) => `-name ${name}`).join(' -o ');
-  return `( cd ${quote(path)} && ${FIND} -maxdepth 4 ${anyPath(except)} -prune -o \\( ${names} \\) -prune -printf '%P\\n' ) 2>/dev/null`;
+  const dir = quote(path);
+  const search = `${FIND} -maxdepth 4 ${anyPath([...except, 'lost+found'])} -prune -o \\( ${names} \\) -prune -printf '%P\\n'`;
+  return `if ${isHidden(quote(`${path}/.`))}; then printf 'find: %s\\n' "$_why"; elif [ -d ${dir} ]; then ( cd ${dir} && ${search} ) 2>&1 || printf 'find: cannot search all of %s\\n' ${dir}; fi`;
 }
 
 /** Returns the start of a `find` command that selects a part's entries. It must run in the part's directory. */
@@ -36,15 +40,17 @@ export function chosen({ only, except, owned }: Omit<Part, 'path'>, shallow = fa
 
 /**
  * Returns a command that prints `none`, or one tab-separated line per entry followed by the SHA-256 of every file.
- * `parseEntries` parses the output.
+ * `parseEntries` parses the output. With `uncached`, flushed files are read from the disk.
  */
-export function listEntries(part: Part): string {
+export function listEntries(part: Part, { uncached = false } = {}): string {
   const find = chosen(part);
   return [
+    requireVisible(quote(part.path)),
     `[ -d ${quote(part.path)} ] || { echo none; exit 0; }`,
     `cd ${quote(part.path)} || exit 72`,
     `${find} -printf '%y\\t%m\\t%s\\t%P\\t%l\\n' || exit 74`,
-    // A file that vanishes here has no hash, which the comparison detects.
+    ...(uncached ? [`${find} -type f -size +0 -readable -exec ${EVICT_FILES} {} + || exit 74`] : []),
+    // A file that vanishes here or cannot be read has no hash, which the comparison detects.
     `${find} -type f -print0 | xargs -0 -r sha256sum -b -- 2>/dev/null; true`,
   ].join('\n');
 }
@@ -133,7 +139,7 @@ export function unreadableOfPart(part: Part): string {
   const path = quote(part.path);
   const first = `${chosen(part)} ! -type l ! -readable -printf '%P' -quit`;
   const inside = `f=$(cd ${path} && ${first} 2>/dev/null); [ -z "$f" ] || printf '%s/%s\\n' ${path} "$f"`;
-  return `if [ -r ${path} ] && [ -x ${path} ]; then ${inside}; elif [ -e ${path} ]; then printf '%s\\n' ${path}; fi`;
+  return `if [ -r ${path} ] && [ -x ${path} ]; then ${inside}; elif [ -e ${path} ] || ${isHidden(path)}; then printf '%s\\n' ${path}; fi`;
 }
 
 /** Returns a command that prints the first socket, pipe or device of a part. */
@@ -154,10 +160,11 @@ export function recreateDirectory({ path, rootLink }: Pick<LinkedItem, 'path' | 
   return [...(rootLink ? [link] : []), `mkdir -p "$(readlink -m ${dir})"`].join('\n');
 }
 
-/** Returns a command whose output is the same for two parts with the same entries. `from` is a shell word. */
+/** Returns a command whose output is the same for two parts with the same entries, and differs if either cannot be read. `from` is a shell word. */
 export function fingerprint(part: Omit<Part, 'path'>, from: string): string {
   const find = chosen(part);
-  return `( cd ${from} && ${find} -printf '%y %m %P %l\\n' && ${find} -type f -exec sha256sum {} + ) 2>/dev/null | LC_ALL=C sort | sha256sum`;
+  const failed = `printf 'unread %s\\n' ${from}`;
+  return `( cd ${from} && ${find} -printf '%y %m %P %l\\n' && ${find} -type f -exec sha256sum {} + || [ ! -e ${from} ] || ${failed} ) 2>/dev/null | { LC_ALL=C sort || ${failed}; } | sha256sum`;
 }
 
 /** Returns the command that copies a part with modes, times and links into an empty directory. */
@@ -182,7 +189,7 @@ export function copyWords(part: Omit<Part, 'path'>, from: string, to: string): s
     `mkdir -p ${to}`,
     `cd ${from}`,
     `${chosen(part)} -print0 | tar --null --no-recursion -T - -cf - | tar -C ${to} -xpf -`,
-    `sync -f ${to} 2>/dev/null || sync`,
+    flush(to),
   ].join('\n');
 }
 
@@ -206,6 +213,7 @@ const moveBelow = (to: string): string =>
 /** Like `moveEntries`, but `to` is a shell word. */
 export function moveEntriesTo(part: Part, to: string): string {
   return [
+    requireVisible(quote(part.path)),
     `[ -d ${quote(part.path)} ] || exit 0`,
     `cd ${quote(part.path)} || exit 72`,
     part.owned ? `${chosen(part)} ${moveBelow(to)}` : `${chosen(part, true)} -exec mv -t ${to} -- {} +`,
@@ -221,7 +229,7 @@ export function moveInto(from: string, to: string, owned?: string[]): string {
     owned
       ? `${chosen({ owned })} ${moveBelow(quote(to))}\nfind . -mindepth 1 -type d -empty -delete`
       : `find . -mindepth 1 -maxdepth 1 -exec mv -n -t ${quote(to)} -- {} +`,
-    `sync -f ${quote(to)} 2>/dev/null || sync`,
+    flush(quote(to)),
     `rmdir ${quote(from)}`,
   ].join('\n');
 }

@@ -1,8 +1,9 @@
 import { basename } from 'node:path/posix';
 import { hostAction } from '@/lib/cluster/installations/remote';
+import { requireVisible } from '@/lib/core/commands/hidden-path';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
-import { runLong, succeeds } from '@/lib/operations/on-host';
+import { run, runLong } from '@/lib/operations/on-host';
 import type { Action } from '@/lib/runs/action';
 import { DeleteBackupArgs, ForgetBackupArgs } from './args';
 import { backupStore } from './backup-store';
@@ -16,7 +17,8 @@ export const deleteBackup = hostAction<DeleteBackupArgs>({
   describe: ({ place }) => ({ commands: [shell`mv -T ${place} ${place}.part && rm -rf ${place}.part`] }),
   async check(ctx, { place }) {
     const isThere = `[ -e ${quote(place)} ] || [ -e ${quote(`${place}.part`)} ]`;
-    return (await succeeds(ctx, isThere)) ? 'needed' : 'done';
+    const said = await run(ctx, `${requireVisible(quote(place))}; ${isThere} || echo gone`, `check ${place}`);
+    return said.includes('gone') ? 'done' : 'needed';
   },
   async apply(ctx, { id, place }) {
     const found = await readManifest(ctx, place);

@@ -1,6 +1,7 @@
 import { posix } from 'node:path';
 import { ownPathsOf } from '@/lib/cluster/installations/paths';
 import { hostOf, linesOf } from '@/lib/cluster/installations/remote';
+import { isHidden } from '@/lib/core/commands/hidden-path';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { counted } from '@/lib/core/text';
 import { run } from '@/lib/operations/on-host';
@@ -26,9 +27,20 @@ async function backupsOn(ctx: ActionContext, clusterId: string, own: [Installati
     ...own.map((at) => quote(folderOf(at))),
     ...new Set(own.map(({ dir }) => quote(posix.dirname(dir)) + folderOf({ dir: '/*' }))),
   ];
-  const command = `for m in ${folders.map((each) => `${each}/*/manifest.json`).join(' ')}; do [ ! -r "$m" ] || printf '%s\\n' "$m"; done`;
+  const command = `for m in ${folders.map((each) => `${each}/*/manifest.json`).join(' ')}; do if [ -r "$m" ]; then printf '%s\\n' "$m"; elif [ -e "$m" ] || ${isHidden('"$m"')}; then printf 'closed %s\\n' "$m"; fi; done`;
   const found = new Map<string, Found>();
   for (const file of new Set(linesOf(await run(remote, command, 'list backups')))) {
+    if (file.startsWith('closed ')) {
+      const where = `${host.address}:${file.slice('closed '.length)}`;
+      ctx.log(
+        {
+          en: `the SSH user cannot read ${where}, so backups there are not listed`,
+          zh: `SSH 用户无法读取 ${where}，其中的备份不会列出`,
+        },
+        'err',
+      );
+      continue;
+    }
     const [, path = '', dir = '', id] =
       /^((.*)\/\.deck\/backups\/([\w-]+))\/manifest\.json$/.exec(file) ?? [];
     const read = id ? await readManifest(remote, path) : undefined;

@@ -73,3 +73,15 @@ export function backupGone(address: string, path: string): AppError {
     zh: `${address} 上的 ${path} 没有完整的备份。`,
   });
 }
+
+export function cannotRead(address: string, lines: string[]): AppError {
+  return new AppError('PREFLIGHT-READ', {
+    en: `The SSH user on ${address} cannot read all the files to back up.`,
+    zh: `${address} 上的 SSH 用户无权读取部分待备份的文件。`,
+    seen: lines.slice(0, 10).join('\n'),
+    remedy: {
+      en: 'Give the SSH user permission to read the files, or change the host’s credential so that Deck logs in as the files’ owner.',
+      zh: '请为该用户授予读权限，或为该主机改用文件属主的凭据。',
+    },
+  });
+}

@@ -2,11 +2,12 @@ import { inspectDirectory } from '@/lib/cluster/installations/marker';
 import { newPathsOf } from '@/lib/cluster/installations/new-programs';
 import { findNode } from '@/lib/cluster/installations/process/process-scan';
 import { processesOf } from '@/lib/cluster/installations/process/processes';
-import { execWhole, runCheck } from '@/lib/cluster/installations/remote';
+import { execWhole, longRunning, runCheck } from '@/lib/cluster/installations/remote';
 import type { InstalledAt } from '@/lib/cluster/records/node';
 import { freeKilobytes } from '@/lib/core/commands/files';
+import { requireVisible } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
-import { run, succeeds } from '@/lib/operations/on-host';
+import { run, succeeds, tryLong } from '@/lib/operations/on-host';
 import type { HostContext } from '@/lib/runs/action';
 import type { RestoreBackupArgs, TakeBackupArgs } from './args';
 import { copyPart, listAndCopyPart, listEntries, type Part, parseEntries } from './commands';
@@ -29,9 +30,26 @@ export const manifestOf = (place: string): string => `${place}/manifest.json`;
 export const copyOf = (place: string, { key }: Pick<BackupItem, 'key'>): string => `${place}/files/${key}`;
 
 /** Lists a part's directory. Returns undefined if it does not exist. */
-export async function entriesNow(ctx: HostContext, part: Part): Promise<BackupEntry[] | undefined> {
-  const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label: `list ${part.path}` };
-  return parseEntries((await execWhole(ctx.conn, listEntries(part), options)).stdout);
+export async function entriesNow(
+  ctx: HostContext,
+  part: Part,
+  how?: { uncached: boolean },
+): Promise<BackupEntry[] | undefined> {
+  const options = longRunning(ctx, `list ${part.path}`);
+  return parseEntries((await execWhole(ctx.conn, listEntries(part, how), options)).stdout);
+}
+
+/** Lists the copy of a part as it is on the disk. The page cache would hide a write that failed. */
+export const entriesOfCopy = async (
+  ctx: HostContext,
+  { owned }: Part,
+  path: string,
+): Promise<BackupEntry[]> => (await entriesNow(ctx, { path, owned }, { uncached: true })) ?? [];
+
+/** Runs a command that writes to `path`, and throws like `copy`. */
+export async function write(ctx: HostContext, command: string, path: string): Promise<void> {
+  const { exitCode, seen } = await tryLong(ctx, command, `write ${path}`);
+  if (exitCode !== 0) throw copyFailed(ctx.conn.address, path, seen || `exit ${exitCode}`);
 }
 
 /** Copies a part; throws BACKUP-COPY and BACKUP-NO-SPACE. */
@@ -55,9 +73,7 @@ async function runCopy(
   to: string,
 ): Promise<string> {
   const { exitCode, stdout, stderr } = await execWhole(ctx.conn, command, {
-    timeoutMs: ctx.step.timeoutMs,
-    signal: ctx.signal,
-    label: `copy ${path}`,
+    ...longRunning(ctx, `copy ${path}`),
     check: false,
   });
   ctx.signal.throwIfAborted();
@@ -84,7 +100,7 @@ export async function requireSpace(
   entries: readonly BackupEntry[],
 ): Promise<void> {
   const need = entries.reduce((sum, { size }) => sum + Math.ceil(size / BLOCK) * BLOCK, SPARE_BYTES);
-  const stdout = await run(ctx, `mkdir -p ${quote(at)} && ${freeKilobytes(at)}`, 'free space');
+  const stdout = await run(ctx, `mkdir -p ${quote(at)} && ${freeKilobytes(at)} | grep .`, 'free space');
   const free = Number(stdout.trim()) * 1024;
   if (!(free >= need)) throw noSpace(ctx.conn.address, at, need, free || 0);
 }
@@ -126,7 +142,7 @@ export async function wrongCopies(
   for (const [done, item] of items.entries()) {
     ctx.progress(done, items.length, 'files');
     if (!item.present) continue;
-    const seen = (await entriesNow(ctx, { path: folder(item), owned: item.owned })) ?? [];
+    const seen = await entriesOfCopy(ctx, item, folder(item));
     wrong.push(differences(item.entries, seen).map((line) => `${item.key}/${line}`));
   }
   return wrong.flat();
@@ -144,10 +160,14 @@ export interface PartState {
 }
 
 /** Compares one part with the backup. */
-export async function partState(ctx: HostContext, item: ManifestItem): Promise<PartState> {
+export async function partState(
+  ctx: HostContext,
+  item: ManifestItem,
+  how?: { uncached: boolean },
+): Promise<PartState> {
   const { key, kind, alias, present } = item;
   const part = { key, kind, ...(alias !== undefined && { alias }) };
-  const now = await entriesNow(ctx, item);
+  const now = await entriesNow(ctx, item, how);
   if (!now) return { ...part, state: present ? 'missing' : 'same', changed: [] };
   const changed = differences(item.entries, now);
   if (changed.length === 0) return { ...part, state: 'same', changed };
@@ -171,7 +191,7 @@ export async function compareWithBackup(
 /** True once an upgrade has started replacing this installation's binaries. */
 export async function isReplacing(ctx: HostContext, dir: string): Promise<boolean> {
   const { oldMarker } = newPathsOf(dir);
-  const line = `[ -e ${quote(oldMarker)} ] && echo begun || echo not`;
+  const line = `${requireVisible(quote(oldMarker))}; [ -e ${quote(oldMarker)} ] && echo begun || echo not`;
   return (await runCheck(ctx, line, `check ${oldMarker}`)).trim() !== 'not';
 }
 

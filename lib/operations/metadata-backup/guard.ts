@@ -1,6 +1,7 @@
 import 'server-only';
 import { holdPath } from '@/lib/cluster/installations/process/systemd-unit';
 import { CHECK_MS } from '@/lib/cluster/installations/remote';
+import { isHidden } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import type { RunKind } from '@/lib/core/run-kind';
@@ -19,7 +20,10 @@ type HoldReader = (hostId: string, file: string) => Promise<boolean | undefined>
 const readHold: HoldReader = (hostId, file) =>
   withHost(hostId, async (conn) => {
     const options = { timeoutMs: CHECK_MS, signal: AbortSignal.timeout(2 * CHECK_MS) };
-    const { stdout } = await conn.exec(`[ -e ${quote(file)} ] || echo released`, options);
+    const { stdout } = await conn.exec(
+      `[ -e ${quote(file)} ] || ${isHidden(quote(file))} || echo released`,
+      options,
+    );
     return !stdout.includes('released');
   }).catch(() => undefined);
 

@@ -1,4 +1,5 @@
 import { CHECK_MS, linesOf } from '@/lib/cluster/installations/remote';
+import { isHidden } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
@@ -19,7 +20,7 @@ export async function withUsableKeys(
   const commands = pairs.map(({ path }) => {
     const all = (test: string) =>
       KEY_FILES.map((name) => `[ ${test} ${quote(`${path}/${name}`)} ]`).join(' && ');
-    const closed = `{ ${all('-e')}; } || { [ -d ${quote(path)} ] && [ ! -x ${quote(path)} ]; }`;
+    const closed = `{ ${all('-e')}; } || ${isHidden(quote(`${path}/.`))}`;
     return `if ${all('-r')}; then echo usable; elif ${closed}; then echo closed; else echo absent; fi`;
   });
   const options = { timeoutMs: CHECK_MS, signal, label: 'check the RSA keys' };

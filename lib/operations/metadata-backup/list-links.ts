@@ -37,7 +37,7 @@ export async function rowsOf(
   label = 'check symbolic links',
 ): Promise<string[][]> {
   if (commands.length === 0) return [];
-  const options = { timeoutMs: LIST_MS, label, ...(signal && { signal }) };
+  const options = { timeoutMs: LIST_MS, untilStalled: true, label, ...(signal && { signal }) };
   const { stdout } = await execWhole(conn, `${commands.join('\n')}\ntrue`, options);
   return stdout.split('\n').flatMap((line) => (line === '' ? [] : [line.split('\t')]));
 }

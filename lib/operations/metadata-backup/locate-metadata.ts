@@ -65,7 +65,10 @@ export async function locateMetadata(remote: Remote, node: NodeArgs, clues: Clue
   const chunks = quoteAll(volumesOf(node, running).map((dir) => `${dir}/CHUNKS/`));
   const data = await rowsOf(
     remote,
-    [`find ${chunks} -type f -print -quit 2>/dev/null`],
+    // A volume that cannot be searched may hold data, unless the server says that it has none.
+    [
+      `LC_ALL=C find ${chunks} -type f -print -quit ${clues.hasDatabases === false ? '2>/dev/null' : `2>&1 | grep -v ': No such file or directory$'`}`,
+    ],
     'search for table data',
   );
   // If nothing is where Deck expects it, only the server can say that it is empty.

@@ -103,6 +103,7 @@ export function differences(wanted: readonly BackupEntry[], seen: readonly Backu
   const wrong = wanted.flatMap((entry) => {
     const now = found.get(entry.path);
     if (!now) return [`${entry.path}: missing`];
+    if (now.type === 'file' && !now.sha256) return [`${entry.path}: could not be read`];
     if (stepTitle(now) === stepTitle(entry)) return [];
     if (now.sha256 !== entry.sha256) return [`${entry.path}: SHA-256 ${now.sha256 ?? '-'}`];
     return [`${entry.path}: ${stepTitle(now)}`];

@@ -5,6 +5,7 @@ import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import type { InstalledAt } from '@/lib/cluster/records/node';
 import { shell } from '@/lib/core/commands/quote';
 import { type Part, serverTraces } from './commands';
+import { cannotRead } from './errors';
 import { type Remote, rowsOf } from './list-links';
 import type { BackupItem, ManifestItem } from './manifest';
 import { isOwned, ownedList } from './owned';
@@ -12,9 +13,12 @@ import { isOwned, ownedList } from './owned';
 /** What every package has, besides its libraries. */
 export const CORE_FILES: string[] = ['dolphindb', 'dolphindb.dos', 'web/*'];
 
-/** Returns the paths in a part at which a server, running or not, has left its data or its log. */
+/** Returns the paths in a part at which a server, running or not, has left its data or its log. Throws PREFLIGHT-READ if it cannot tell. */
 export async function tracesIn(remote: Remote, part: Part): Promise<string[]> {
-  return (await rowsOf(remote, [serverTraces(part)], 'search for data among the binaries')).flat();
+  const lines = (await rowsOf(remote, [serverTraces(part)], 'search for data among the binaries')).flat();
+  const traces = lines.filter((line) => !line.startsWith('find: '));
+  if (traces.length === 0 && lines.length > 0) throw cannotRead(remote.conn.address, lines);
+  return traces;
 }
 
 /** The files that the current or last upgrade writes. Without an upgrade, the core files and the libraries. */
@@ -24,7 +28,7 @@ async function packageFiles(remote: Remote, dir: string, programs: string): Prom
   const commands = [
     shell`if [ -s ${manifest} ]; then cut -c69- ${manifest} || exit 74`,
     // The manifest lacks links, and files into which edits were merged.
-    shell`find ${server} ${root}/unmerged ! -type d -printf '%P\\n' 2>/dev/null`,
+    shell`for d in ${server} ${root}/unmerged; do [ ! -d "$d" ] || find "$d" ! -type d -printf '%P\\n' || exit 74; done`,
     `${libraries} -type l -printf '%P\\n'`,
     shell`else printf '%s\\n' ${CORE_FILES}`,
     `${libraries} ! -type d -printf '%P\\n'; fi`,

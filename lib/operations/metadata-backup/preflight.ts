@@ -7,6 +7,7 @@ import type { Needs, PreflightContext } from '@/lib/runs/action';
 import { unmetNeeds } from '@/lib/runs/needs';
 import type { RestoreBackupArgs, TakeBackupArgs } from './args';
 import { bytesOfPart, oddFile, oddOfPart, unreadableOfPart } from './commands';
+import { cannotRead } from './errors';
 import { followLinks } from './follow-links';
 import { withUsableKeys } from './keys';
 import { missingMetadata } from './locate-metadata';
@@ -60,6 +61,7 @@ export async function backupPreflight(ctx: PreflightContext, args: TakeBackupArg
   const print = async (commands: string[]): Promise<string[]> => {
     const options = {
       timeoutMs: 3 * CHECK_MS,
+      untilStalled: true,
       signal: ctx.signal,
       check: false,
       label: 'measure the backup size',
@@ -80,17 +82,5 @@ export async function backupPreflight(ctx: PreflightContext, args: TakeBackupArg
   if (odd) found.push({ ...findingOf(oddFile(odd)), host });
   const unreadable = [...closed, ...(await print(items.map(unreadableOfPart)))];
   if (unreadable.length === 0) return found;
-  return [
-    ...found,
-    finding.error('PREFLIGHT-READ', {
-      en: `The SSH user on ${host} cannot read all the files to back up.`,
-      zh: `${host} 上的 SSH 用户无权读取部分待备份的文件。`,
-      host,
-      seen: unreadable.slice(0, 10).join('\n'),
-      remedy: {
-        en: 'Give the SSH user permission to read the files, or change the host’s credential so that Deck logs in as the files’ owner.',
-        zh: '请为该用户授予读权限，或为该主机改用文件属主的凭据。',
-      },
-    }),
-  ];
+  return [...found, { ...findingOf(cannotRead(host, unreadable)), host }];
 }

@@ -17,6 +17,7 @@ import {
   readManifest,
   requireSpace,
   requireStopped,
+  write,
   wrongCopies,
 } from './files';
 import {
@@ -80,7 +81,9 @@ async function partsToRestore(ctx: HostContext, args: RestoreBackupArgs): Promis
 
 async function differing(ctx: HostContext, items: ManifestItem[]): Promise<ManifestItem[]> {
   const left: ManifestItem[] = [];
-  for (const item of items) if ((await partState(ctx, item)).state !== 'same') left.push(item);
+  // Uncached, because an earlier attempt may have restored files that never reached the disk.
+  for (const item of items)
+    if ((await partState(ctx, item, { uncached: true })).state !== 'same') left.push(item);
   return left;
 }
 
@@ -99,8 +102,8 @@ async function putBack(ctx: HostContext, args: RestoreBackupArgs, item: Manifest
   if (item.present) await runLong(ctx, recreateDirectory(item), `create ${item.path}`);
   await runLong(ctx, moveEntries(item, aside), `move ${item.path} aside`);
   await runLong(ctx, `rmdir ${quote(aside)} 2>/dev/null; true`, 'nothing was there');
-  if (item.present) await runLong(ctx, moveInto(staging, item.path, item.owned), `put ${item.path} back`);
-  const { changed, state } = await partState(ctx, item);
+  if (item.present) await write(ctx, moveInto(staging, item.path, item.owned), item.path);
+  const { changed, state } = await partState(ctx, item, { uncached: true });
   if (state !== 'same' && (item.present || changed.length > 0))
     throw copyFailed(ctx.conn.address, item.path, changed.slice(0, 20).join('\n'));
   ctx.log({

@@ -44,7 +44,7 @@ function checks(item: ManifestItem, all: readonly ManifestItem[]): string {
   if (item.linkOf || item.rootLink) lines.push(`${ifDue(item)} writable ${quote(item.path)}; fi`);
   if (item.kind === 'programs' && !item.linkOf && !item.owned)
     lines.push(
-      `[ -z "$( ${serverTraces(item)})" ] || { echo "another server now keeps files among the binaries: roll back in Deck, or copy the binaries from files/programs" >&2; exit 1; }`,
+      `traces=$( ${serverTraces(item)})\n[ -z "$traces" ] || { printf '%s\\n' "$traces" "another server now keeps files among the binaries, or they cannot be searched: roll back in Deck, or copy the binaries from files/programs" >&2; exit 1; }`,
     );
   return lines.length > 0 ? `case $wanted in *' ${wordOf(item)} '*)\n${lines.join('\n')} ;;\nesac\n` : '';
 }

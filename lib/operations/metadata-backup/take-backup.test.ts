@@ -1,14 +1,15 @@
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { localContext } from '@/lib/testing/local-host';
 import { dirForTest } from '@/lib/testing/temp-dir';
 import type { TakeBackupArgs } from './args';
-import { compareWithBackup } from './files';
+import { compareWithBackup, entriesNow } from './files';
 import { KEY_FILES } from './items';
 import type { BackupItem, BackupManifest } from './manifest';
+import { tracesIn } from './package-files';
 import { restoreBackup } from './restore-backup';
 import { takeBackup } from './take-backup';
 
@@ -162,4 +163,38 @@ describe('RSA keys', () => {
     await restoreOverNewer(withKeys(), args({ items: [...args({}).items, other] }));
     expect(contents()).toEqual(['new', 'new', 'new']);
   });
+});
+
+test.each(['*/files/*', '*/b1'])('a failed flush of %s leaves no backup', async (pattern) => {
+  command(
+    'sync',
+    `case "$*" in --help) echo -f ;; ${pattern}) echo 'Input/output error' >&2; exit 1 ;; esac`,
+  );
+  await expect(takeBackup.apply(localContext(), args({}))).rejects.toMatchObject({
+    code: 'BACKUP-COPY',
+    detail: { seen: 'Input/output error' },
+  });
+  expect(await takeBackup.check?.(localContext(), args({}))).toBe('needed');
+});
+
+test('a copy is compared after it has left the cache', async () => {
+  writeFileSync(at('part', 'editlog.0'), 'rows');
+  command('python3', '[ -z "$3" ] || printf lost > "$3"');
+  await expect(takeBackup.apply(localContext(), args({}))).rejects.toMatchObject({ code: 'BACKUP-COPY' });
+});
+
+test('files that could not be hashed are not equal', async () => {
+  writeFileSync(at('part', 'editlog.0'), 'rows');
+  command('sha256sum', 'exit 1');
+  await expect(takeBackup.apply(localContext(), args({}))).rejects.toMatchObject({
+    detail: { seen: 'editlog.0: could not be read' },
+  });
+});
+
+test('a directory that cannot be inspected is neither absent nor free of data', async () => {
+  symlinkSync('loop', at('loop'));
+  const part = { path: at('loop', 'meta') };
+  await expect(entriesNow(localContext(), part)).rejects.toThrow('symbolic links');
+  await expect(tracesIn(localContext(), part)).rejects.toMatchObject({ code: 'PREFLIGHT-READ' });
+  expect(await entriesNow(localContext(), { path: at('absent', 'meta') })).toBeUndefined();
 });

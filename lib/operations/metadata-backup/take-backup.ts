@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { hostAction } from '@/lib/cluster/installations/remote';
 import { recordedData } from '@/lib/cluster/records/sources';
+import { flush } from '@/lib/core/commands/flush';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { counted } from '@/lib/core/text';
 import { runLong } from '@/lib/operations/on-host';
@@ -14,12 +15,14 @@ import {
   copy,
   copyOf,
   entriesNow,
+  entriesOfCopy,
   isReplacing,
   listAndCopy,
   manifestOf,
   readManifest,
   requireSpace,
   requireStopped,
+  write,
 } from './files';
 import { followLinks } from './follow-links';
 import { withUsableKeys } from './keys';
@@ -55,7 +58,7 @@ async function keepStopped(ctx: HostContext, item: ManifestItem, to: string): Pr
   if (!item.present) return item;
   await runLong(ctx, `rm -rf ${quote(to)}`);
   await copy(ctx, item, to);
-  const wrong = differences(item.entries, (await entriesNow(ctx, { path: to, owned: item.owned })) ?? []);
+  const wrong = differences(item.entries, await entriesOfCopy(ctx, item, to));
   if (wrong.length > 0) throw copyFailed(ctx.conn.address, item.path, wrong.slice(0, 10).join('\n'));
   return item;
 }
@@ -107,7 +110,7 @@ async function keepQuiet(ctx: HostContext, item: ManifestItem, to: string): Prom
     const begun = await beginningsOf(ctx, item.path, files);
     const entries = await listAndCopy(ctx, item, to);
     if (!entries) return { ...item, present: false, entries: [] };
-    const seen = (await entriesNow(ctx, { path: to, owned: item.owned })) ?? [];
+    const seen = await entriesOfCopy(ctx, item, to);
     const wrong = differences(entries, seen);
     const longer = longerFiles(entries, seen);
     const where = { source: item.path, copy: to };
@@ -150,8 +153,10 @@ async function finish(ctx: HostContext, args: TakeBackupArgs, items: ManifestIte
     ...options,
     mode: 0o600,
   });
-  const rename = `mv -T ${quote(half(place))} ${quote(place)} && { sync -f ${quote(place)} 2>/dev/null || sync; }`;
-  await runLong(ctx, rename, 'rename the finished backup');
+  const from = quote(half(place));
+  const to = quote(place);
+  // Under its final name, a resume would take a backup that did not reach the disk for done.
+  await write(ctx, `mv -T ${from} ${to} && { ${flush(to)} || { mv -T ${to} ${from}; exit 1; }; }`, place);
 }
 
 /** Copies one installation's metadata, configuration and binaries into a directory with a manifest of hashes. */

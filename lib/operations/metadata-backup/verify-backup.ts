@@ -21,6 +21,7 @@ async function prove(ctx: HostContext, place: string, { items }: BackupManifest)
   const remove = () =>
     ctx.conn.exec(`rm -rf ${quote(scratch)}`, {
       timeoutMs: ctx.step.timeoutMs,
+      untilStalled: true,
       label: 'remove the scratch directory',
     });
   await remove();
