@@ -229,9 +229,12 @@ export async function awaitGate(
   let told = { seen: { en: '', zh: '' }, at: 0 };
   let stalled: string[] = [];
   const timer = new GateTimer(args);
+  const patienceMs = until - performance.now();
+  let deadline = until;
+  let fewest = Number.POSITIVE_INFINITY;
   const open = await poll(
     ctx,
-    until,
+    Number.POSITIVE_INFINITY,
     async () => {
       const began = performance.now();
       const found = await inspectAt(ctx, args);
@@ -249,7 +252,13 @@ export async function awaitGate(
         ctx.log(observed.seen);
       }
       timer.record(observed);
-      return steady >= needed && stalled.length === 0 ? true : undefined;
+      // Recovery takes as long as the data is large. The single check before a stop shares its step's time.
+      if (checks > 1 && chunks && chunks.incomplete > 0 && chunks.incomplete < fewest) {
+        fewest = chunks.incomplete;
+        deadline = performance.now() + patienceMs;
+      }
+      if (steady >= needed && stalled.length === 0) return true;
+      return performance.now() > deadline ? false : undefined;
     },
     POLL_EVERY_MS,
   );

@@ -9,6 +9,7 @@ import { restartInterval } from '@/lib/protocols/dolphindb/dynamic-config';
 import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { scalar } from '@/lib/protocols/dolphindb/values';
+import { FailedQueries } from './failed-queries';
 import type { OperateFacts, Operation } from './operate-facts';
 import { strangerRefusal } from './refusals';
 
@@ -56,23 +57,25 @@ const restartUnknown = { restartUnknown: true } as const;
 async function dataFacts(
   input: FactsInput,
   view: LeaderView,
-): Promise<Pick<OperateFacts, 'lone' | 'chunks' | 'restart' | 'restartUnknown'>> {
+): Promise<Pick<OperateFacts, 'lone' | 'chunks' | 'restart' | 'restartUnknown' | 'unanswered'>> {
   if (!view.leader || input.operation === 'start' || !capabilitiesOf(input.spec).replicas) return {};
   const online = view.nodes.filter((row) => row.online && row.role === 'datanode').map(({ alias }) => alias);
   const options = { timeoutMs: askMs, electionMs: askMs };
+  const failed = new FailedQueries();
   // Report whatever cannot be queried as unknown; the plan's own check queries it again.
-  return onProvenLeader(
+  const found = await onProvenLeader(
     input.controllers,
     await input.account(),
     async (session) => {
-      const lone = await loneOf(session, input, online).catch(() => undefined);
-      const restart = await restartOf(session).catch(() => restartUnknown);
+      const lone = await loneOf(session, input, online).catch(failed.note);
+      const restart = (await restartOf(session).catch(failed.note)) ?? restartUnknown;
       const chunks =
-        input.operation === 'rolling-restart' ? await chunkState(session).catch(() => undefined) : undefined;
+        input.operation === 'rolling-restart' ? await chunkState(session).catch(failed.note) : undefined;
       return { ...(lone && { lone }), ...(chunks && { chunks }), ...restart };
     },
     options,
-  ).catch(() => restartUnknown);
+  ).catch(failed.note);
+  return { ...(found ?? restartUnknown), ...failed.facts() };
 }
 
 /**

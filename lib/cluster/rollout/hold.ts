@@ -1,14 +1,16 @@
 import { ownPathsOf } from '@/lib/cluster/installations/paths';
 import { holdPath } from '@/lib/cluster/installations/process/systemd-unit';
-import { CHECK_MS, hostOf } from '@/lib/cluster/installations/remote';
+import { briefly, CHECK_MS, hostOf } from '@/lib/cluster/installations/remote';
+import { requireVisible } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { HoldArgs } from './args';
 
 async function isHeld(ctx: ActionContext, dir: string): Promise<boolean> {
   const { conn } = await hostOf(ctx);
-  const options = { timeoutMs: CHECK_MS, signal: ctx.signal, check: false };
-  return (await conn.exec(`[ -e ${quote(holdPath(dir))} ]`, options)).exitCode === 0;
+  const file = quote(holdPath(dir));
+  const command = `${requireVisible(file)}; [ ! -e ${file} ] || echo held`;
+  return (await conn.exec(command, briefly(ctx, `check ${holdPath(dir)}`))).stdout.includes('held');
 }
 
 async function run(ctx: ActionContext, command: string): Promise<void> {
@@ -20,7 +22,10 @@ const holding = (dir: string) => `mkdir -p ${quote(ownPathsOf(dir).staging)} && 
 /** Returns the command that lets an installation's services start its nodes again. */
 export const releasing = (dir: string) => `rm -f ${quote(holdPath(dir))}`;
 
-/** Keeps an installation's services from starting its nodes, at boot or through systemd's own restart. Running nodes are left alone. */
+/**
+ * Keeps an installation's services from starting its nodes. Running nodes are left alone. Newer systemd skips a unit's
+ * conditions when it restarts a crashed process, so the unit's guard script checks the file too.
+ */
 export const holdServices: Action<HoldArgs> = {
   name: 'hold-services',
   impact: 'disruptive',

@@ -8,15 +8,19 @@ import type { OperateFacts } from './operate-facts';
 const are = (nodes: NodeArgs[], role: NodeArgs['role']) => nodes.filter((node) => node.role === role);
 
 /** Returns the notice if it applies. */
-const notice = (applies: boolean, rule: string, message: Text & Pick<Finding, 'routine'>): Finding[] =>
-  applies ? [finding.warning(rule, { accept: 'read', ...message })] : [];
+const notice = (
+  applies: boolean,
+  rule: string,
+  message: Text & Pick<Finding, 'routine' | 'seen'>,
+): Finding[] => (applies ? [finding.warning(rule, { accept: 'read', ...message })] : []);
 
-function restartNotice({ restart, restartUnknown }: OperateFacts): Finding[] {
+function restartNotice({ restart, restartUnknown, unanswered }: OperateFacts): Finding[] {
   if (restartUnknown)
     return [
       finding.warning('OPERATE-INTERVAL', {
         en: 'Deck could not read the datanodeRestartInterval parameter. If it is set, the leader controller may automatically restart the nodes that you stop.',
         zh: 'Deck 无法读取 datanodeRestartInterval 参数。如果设置了该参数，leader 可能会自动重启您停止的节点。',
+        seen: unanswered,
       }),
     ];
   if (!restart || restart.seconds <= 0) return [];
@@ -99,7 +103,10 @@ export function operateNotices(away: NodeArgs[], facts: OperateFacts, staysDown:
   if (away.length === 0) return [];
   const led = staysDown && away.some(isWorker);
   return [
-    ...notice(!facts.lone && are(away, 'datanode').length > 0, 'OPERATE-REPLICAS', loneUnknown),
+    ...notice(!facts.lone && are(away, 'datanode').length > 0, 'OPERATE-REPLICAS', {
+      ...loneUnknown,
+      seen: facts.unanswered,
+    }),
     ...(led ? restartNotice(facts) : []),
   ];
 }

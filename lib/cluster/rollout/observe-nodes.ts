@@ -65,7 +65,9 @@ export const observeNodes: NodeObserver = async ({ plan, ...run }) => {
     if (!view.leader) return seen.unknown.add(alias);
     const isOnline = view.nodes.some((row) => row.alias === alias && row.online);
     // A new leader lists a node as offline until its first heartbeat.
-    if (isOnline || (await answers(node).catch(() => false))) seen.running.set(alias, undefined);
+    const runs = isOnline || (await answers(node).catch(() => undefined));
+    if (runs) seen.running.set(alias, undefined);
+    if (runs === undefined) seen.unknown.add(alias);
   };
   await pMap(open, ask, { concurrency: HOSTS_AT_ONCE });
   return seen;

@@ -21,6 +21,8 @@ export interface OperateFacts {
   restart?: { seconds: number; level: 'CRASH' | 'OFFLINE' };
   /** The leader did not respond to the query about automatic restarts. */
   restartUnknown?: true;
+  /** The errors of the queries that failed. */
+  unanswered?: string;
   /** An abandoned restore may have left the services suspended. */
   held?: true;
   /** Hosts whose nodes a maintenance keeps down. */
