@@ -1,9 +1,10 @@
 import type { InstalledAt } from '@/lib/cluster/records/node';
+import { requireVisible } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import type { HostContext } from '@/lib/runs/action';
 import { ownPathsOf, pathsOf } from './paths';
-import { runCheck } from './remote';
+import { longRunning, runCheck } from './remote';
 
 /** Where an upgrade stages the new binaries. */
 export interface NewPaths {
@@ -42,14 +43,21 @@ export function unzipLines(dir: string, zip: string): string[] {
     `for f in dolphindb dolphindb.dos; do [ -s ${quote(server)}/$f ] || { echo server/$f; exit 5; }; done`,
     `rm -rf ${KEPT.map(at).join(' ')}`,
     `chmod +x ${at('dolphindb')}`,
-    `cd ${quote(server)} && find . -type f -print0 | LC_ALL=C sort -z | xargs -0 -r sha256sum > ${quote(manifest)} || exit 6`,
+    `cd ${quote(server)} && find . -type f -exec sha256sum {} + > ${quote(manifest)} || exit 6`,
+    `LC_ALL=C sort -k 2 -o ${quote(manifest)} ${quote(manifest)} || exit 6`,
   ];
 }
 
 /** Returns the SHA-256 of the staged package, if there is one. */
 export async function readyPackage(ctx: HostContext, dir: string): Promise<string | undefined> {
   const { ready } = newPathsOf(dir);
-  const text = (await runCheck(ctx, `cat ${quote(ready)} 2>/dev/null || true`, `read ${ready}`)).trim();
+  const text = (
+    await runCheck(
+      ctx,
+      `${requireVisible(quote(ready))}; [ ! -e ${quote(ready)} ] || cat ${quote(ready)}`,
+      `read ${ready}`,
+    )
+  ).trim();
   return /^[0-9a-f]{64}$/.test(text) ? text : undefined;
 }
 
@@ -57,15 +65,14 @@ export async function readyPackage(ctx: HostContext, dir: string): Promise<strin
 export async function misplaced(ctx: HostContext, at: InstalledAt): Promise<string[] | undefined> {
   const { manifest } = newPathsOf(at.dir);
   const { programs } = pathsOf(at);
-  const { exitCode, stdout } = await ctx.conn.exec(
-    `[ -s ${quote(manifest)} ] || exit 3; cd ${quote(programs)} && { LC_ALL=C sha256sum -c --quiet ${quote(manifest)} 2>/dev/null || true; echo @@compared; }`,
-    { timeoutMs: 300_000, signal: ctx.signal, label: 'compare the binaries', check: false },
+  const { exitCode, stdout, stderr } = await ctx.conn.exec(
+    `${requireVisible(quote(manifest))}; [ -s ${quote(manifest)} ] || exit 3; cd ${quote(programs)} && LC_ALL=C sha256sum -c --strict --quiet ${quote(manifest)}`,
+    { ...longRunning(ctx, 'compare the binaries'), check: false },
   );
   if (exitCode === 3) return undefined;
-  const lines = stdout.split('\n').filter(Boolean);
-  // An interrupted comparison proves nothing.
-  if (lines.at(-1) !== '@@compared') return ['the comparison did not finish', ...lines.slice(0, 10)];
-  return lines.slice(0, -1).slice(0, 10);
+  const lines = stdout.split('\n').filter(Boolean).slice(0, 10);
+  if (exitCode === 0 || lines.length > 0) return lines;
+  return [`the comparison did not finish: ${stderr.trim().slice(-300) || `exit ${exitCode}`}`];
 }
 
 /** Returns the error for a full disk, with a remedy. */

@@ -13,7 +13,7 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 // @ts-expect-error yazl has no types
 import yazl from 'yazl';
 import { sha256 } from '@/lib/core/sha256';
@@ -272,4 +272,19 @@ test('the pre-upgrade inspection checks the backup directory, or its nearest exi
     base: { writable: true, same: true, freeBytes: free },
   });
   expect((await inspect('/proc/deck')).base).toMatchObject({ same: false });
+});
+
+test.each([unpackNew, replacePrograms])('$name fails if the disk does, and resumes', async (action) => {
+  const ctx = localContext();
+  if (action !== unpackNew) await unpackNew.apply(ctx, args());
+  writeFileSync(join(base, 'sync'), '#!/bin/sh\ncase $1 in --help) echo -f ;; -f) exit 1 ;; esac\n', {
+    mode: 0o755,
+  });
+  vi.stubEnv('PATH', `${base}:${process.env.PATH}`);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  await expect(action.apply(ctx, args())).rejects.toMatchObject({ code: 'UPGRADE-WRITE' });
+  expect(await action.check?.(ctx, args())).toBe('needed');
+  rmSync(join(base, 'sync'));
+  await action.apply(ctx, args());
+  expect(await action.check?.(ctx, args())).toBe('done');
 });

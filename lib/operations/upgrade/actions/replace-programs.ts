@@ -15,6 +15,7 @@ import { quote, shell } from '@/lib/core/commands/quote';
 import { applyEdits } from '@/lib/operations/custom-files/keep-edits';
 import { ownMarkerIn, run, tryLong } from '@/lib/operations/on-host';
 import type { HostContext } from '@/lib/runs/action';
+import { flushPrograms } from './flush-programs';
 import { keptLinks, type LinkedFile, linkPreflight, writeThroughLines } from './linked-programs';
 import { describeReplacement, pinnedImages, replaceImage } from './replace-image';
 
@@ -29,7 +30,6 @@ function replaceCommand(at: InstalledAt, linked: LinkedFile[]): string {
     ...writeThroughLines(linked),
     `find . ! -type d | while IFS= read -r f; do mv -f -T "$f" ${quote(to)}/"$f"; done`,
     `chmod +x ${quote(`${to}/dolphindb`)}`,
-    'sync',
   ].join('\n');
 }
 
@@ -51,6 +51,7 @@ async function replaceFiles(ctx: HostContext, args: NewProgramsArgs): Promise<vo
   const { exitCode, seen } = await tryLong(ctx, command, 'replace the binaries');
   if (exitCode !== 0 && /No space left/i.test(seen)) throw upgradeNoSpace(ctx.conn.address, seen);
   if (exitCode !== 0 && seen) ctx.log(seen, 'err');
+  await flushPrograms(ctx, dir, pathsOf(args).programs);
   await requireInPlace(ctx, args);
   await applyEdits(ctx, args, args.package.version);
   await recordPrograms(ctx, args, sha256);

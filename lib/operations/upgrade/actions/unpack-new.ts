@@ -14,6 +14,7 @@ import { quote, shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import { saveLinkedCommand } from '@/lib/operations/custom-files/linked';
 import { ownMarkerIn, run, runLong, tryLong } from '@/lib/operations/on-host';
+import { verifyStaged } from './flush-programs';
 import { closedLinks } from './linked-programs';
 
 /** Unpacks on the same file system as the old binaries, so that each file can be renamed into place. */
@@ -67,6 +68,7 @@ export const unpackNew = hostAction<NewProgramsArgs>({
         ? upgradeNoSpace(ctx.conn.address, seen)
         : badPackage(ctx.conn.address, seen || `exit ${exitCode}`);
     }
+    await verifyStaged(ctx, dir);
     const closed = await closedLinks(ctx, args, true);
     if (closed) throw closed;
     const installed = (await ownMarkerIn(ctx, dir, args))?.package?.version ?? '';

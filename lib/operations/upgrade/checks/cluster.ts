@@ -46,13 +46,14 @@ function versions({ nodes, from }: UpgradeFacts): Finding[] {
     );
 }
 
-function chunks({ chunks: seen, leader }: UpgradeFacts): Finding[] {
+function chunks({ chunks: seen, leader, unanswered }: UpgradeFacts): Finding[] {
   if (!leader) return [];
   if (!seen)
     return [
       finding.warning('V-UPG-03', {
         en: 'Could not check whether chunks are recovering',
         zh: '无法查询是否有 chunk 正在恢复',
+        seen: unanswered,
       }),
       ask('UPGRADE-ASK-CHUNKS', 'No chunks are being recovered.', '没有正在恢复的 chunk。'),
     ];
@@ -66,7 +67,7 @@ function chunks({ chunks: seen, leader }: UpgradeFacts): Finding[] {
   ];
 }
 
-function work({ jobs, streams, leader }: UpgradeFacts): Finding[] {
+function work({ jobs, streams, leader, unanswered }: UpgradeFacts): Finding[] {
   if (!leader) return [];
   const unknown = jobs === undefined || streams === undefined;
   const findings: Finding[] = [];
@@ -93,6 +94,7 @@ function work({ jobs, streams, leader }: UpgradeFacts): Finding[] {
       finding.info('V-OPS-01', {
         en: `Could not check for ${[jobs === undefined ? 'running jobs' : '', streams === undefined ? 'stream subscriptions' : ''].filter(Boolean).join(' or ')}`,
         zh: `无法查询：${[jobs === undefined ? '运行中的作业' : '', streams === undefined ? '流订阅' : ''].filter(Boolean).join('、')}`,
+        seen: unanswered,
       }),
     );
   // Ask even on an idle cluster, so that a query started after the review does not cause the upgrade to be

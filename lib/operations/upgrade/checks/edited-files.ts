@@ -2,6 +2,7 @@ import 'server-only';
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import { nodesIn, type ResolvedInstallation } from '@/lib/cluster/records/layout';
 import { installedAt } from '@/lib/cluster/records/node';
+import { FailedQueries } from '@/lib/cluster/rollout/failed-queries';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
@@ -24,6 +25,8 @@ export interface EditedFiles {
   /** Absolute. If not `compared`: the files modified after the installation. */
   edited: string[];
   compared: boolean;
+  /** Why the search failed. */
+  unanswered?: string;
 }
 
 type Version = { version: string; variant: string };
@@ -51,15 +54,15 @@ export async function gatherEdits(
       ...(to.source === 'download' && url && { url }),
       dirs: installations.flatMap((each) => (each.hostId === hostId ? [each.dir] : [])),
     };
-    // The host checks report a host that does not respond; the run compares again.
+    const failed = new FailedQueries();
     const found = await withHost(hostId, (conn) => findEdits({ conn, timeoutMs: FIND_MS }, at, args)).catch(
-      () => undefined,
+      failed.note,
     );
     if (found?.original && found.edited.length + found.others.length === 0) return [];
     const edited = (found?.edited ?? []).map((path) => `${pathsOf(at).programs}/${path}`);
     // Where files look edited, it is worth trying a download that may fail.
     if (!found?.original && edited.length > 0 && registeredUrl) args.url ??= registeredUrl;
-    return [{ hostId, address, args, edited, compared: found?.original !== undefined }];
+    return [{ hostId, address, args, edited, compared: found?.original !== undefined, ...failed.facts() }];
   };
   return (await Promise.all(installations.filter((at) => !at.project && !at.watchedOnly).map(find))).flat();
 }
@@ -98,6 +101,15 @@ function uncompared(all: EditedFiles[]): Finding[] {
     : [finding.info(rule, { ...message, ...details })];
 }
 
+const unsearched = ({ address, unanswered }: EditedFiles): Finding =>
+  finding.warning('UPGRADE-EDITS-UNCHECKED', {
+    en: `Deck could not search ${address} for edits to DolphinDB’s files. The run searches again before it replaces them`,
+    zh: `Deck 未能在 ${address} 上检查 DolphinDB 自带文件是否被修改。任务会在替换这些文件前再次检查`,
+    host: address,
+    seen: unanswered,
+    remedy: { en: 'Fix the error shown, and check again.', zh: '请排除所示错误后重新检查。' },
+  });
+
 /** Returns the upgrade review's findings about edited package files. */
 export function editFindings(all: EditedFiles[] = []): Finding[] {
   const edited = pathsIn(all.filter(({ compared }) => compared));
@@ -110,7 +122,11 @@ export function editFindings(all: EditedFiles[] = []): Finding[] {
       zh: '若您对模块或词典文件的修改与新版本冲突，Deck 会原样保留您的文件；若 dolphindb.dos 发生冲突，则需要您手动合并。冲突位置见任务日志。',
     },
   });
-  return [...(edited.length > 0 ? [kept] : []), ...uncompared(all.filter(({ compared }) => !compared))];
+  return [
+    ...(edited.length > 0 ? [kept] : []),
+    ...uncompared(all.filter(({ compared, unanswered }) => !compared && !unanswered)),
+    ...all.filter(({ unanswered }) => unanswered).map(unsearched),
+  ];
 }
 
 /** These must match the server's version, and the package has its own. */

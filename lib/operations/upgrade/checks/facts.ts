@@ -41,7 +41,7 @@ export interface InstallationFacts {
   licenceExpires?: string;
   licenceSha256?: string;
   /** Why the installation could not be inspected. */
-  error?: { code: string; text: { en: string; zh: string } };
+  error?: { code: string; text: Text; seen?: string; remedy?: Text };
 }
 
 /** One node's response. */
@@ -84,6 +84,8 @@ export interface UpgradeFacts {
   streams?: number;
   /** Seconds after which the leader restarts an offline node; 0 = never. */
   restartInterval?: number;
+  /** The errors of the queries that failed. */
+  unanswered?: string;
   /** ISO time of the last backup; null = none. */
   lastBackup: string | null;
   now: string;

@@ -7,6 +7,7 @@ import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { controllersOf, nodesIn } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import { FailedQueries } from '@/lib/cluster/rollout/failed-queries';
 import { isAppError, messageAndRemedy } from '@/lib/core/errors';
 import { nodesOf, nodesOn } from '@/lib/core/topology/nodes';
 import { capabilitiesOf, runsQueries } from '@/lib/core/topology/roles';
@@ -28,18 +29,14 @@ const ASK_MS = 4000;
 type Account = { user: string; password: string };
 type ClusterPart = Pick<
   UpgradeFacts,
-  'nodes' | 'leader' | 'stranger' | 'chunks' | 'jobs' | 'streams' | 'restartInterval'
+  'nodes' | 'leader' | 'stranger' | 'chunks' | 'jobs' | 'streams' | 'restartInterval' | 'unanswered'
 >;
 
-async function quietly<T>(work: () => Promise<T>): Promise<T | undefined> {
-  return work().catch(() => undefined);
-}
-
-async function nodesNow(all: NodeArgs[], view: LeaderView): Promise<NodeFacts[]> {
+async function nodesNow(all: NodeArgs[], view: LeaderView, failed: FailedQueries): Promise<NodeFacts[]> {
   const online = new Set(view.nodes.filter((row) => row.online).map(({ alias }) => alias));
   return Promise.all(
     all.map(async (node): Promise<NodeFacts> => {
-      const number = online.has(node.alias) ? await quietly(() => versionOf(node, ASK_MS)) : undefined;
+      const number = online.has(node.alias) ? await versionOf(node, ASK_MS).catch(failed.note) : undefined;
       return { alias: node.alias, online: online.has(node.alias), ...(number && { version: number }) };
     }),
   );
@@ -68,17 +65,17 @@ async function subscriptionsOn(session: DdbSession): Promise<number> {
 
 type Work = Pick<UpgradeFacts, 'jobs' | 'streams'>;
 
-async function workOn(node: NodeArgs, account: Account): Promise<Work> {
+async function workOn(node: NodeArgs, account: Account, failed: FailedQueries): Promise<Work> {
   return onNode(node, account, ASK_MS, async (session) => {
-    const jobs = await quietly(() => jobsOn(session, node.alias));
-    const streams = session.open ? await quietly(() => subscriptionsOn(session)) : undefined;
+    const jobs = await jobsOn(session, node.alias).catch(failed.note);
+    const streams = session.open ? await subscriptionsOn(session).catch(failed.note) : undefined;
     return { ...(jobs && { jobs }), ...(streams !== undefined && { streams }) };
   });
 }
 
 /** Returns the running work on all online data and compute nodes; unknown if any of them does not report it. */
-async function workOf(nodes: NodeArgs[], account: Account): Promise<Work> {
-  const found = await Promise.all(nodes.map((node) => quietly(() => workOn(node, account))));
+async function workOf(nodes: NodeArgs[], account: Account, failed: FailedQueries): Promise<Work> {
+  const found = await Promise.all(nodes.map((node) => workOn(node, account, failed).catch(failed.note)));
   const jobs = found.every((work) => work?.jobs) ? found.flatMap((work) => work?.jobs ?? []) : undefined;
   const streams = found.every((work) => work?.streams !== undefined)
     ? found.reduce((sum, work) => sum + (work?.streams ?? 0), 0)
@@ -91,7 +88,8 @@ export async function gatherCluster({ id, installations }: ResolvedCluster): Pro
   const controllers = controllersOf({ installations });
   const all = installations.flatMap(nodesIn);
   const view = await askLeader(controllers, ASK_MS);
-  const nodes = await nodesNow(all, view);
+  const failed = new FailedQueries();
+  const nodes = await nodesNow(all, view, failed);
   const leader = view.leader?.alias ?? (view.leader ? `${view.leader.host}:${view.leader.port}` : null);
   const stranger = strangerIn(view);
   if (stranger) return { nodes, leader, stranger: messageAndRemedy(stranger) };
@@ -100,24 +98,22 @@ export async function gatherCluster({ id, installations }: ResolvedCluster): Pro
   const online = new Set(nodes.filter((node) => node.online).map(({ alias }) => alias));
   const led = all.filter((node) => runsQueries(node) && online.has(node.alias));
   const [asked, work] = await Promise.all([
-    quietly(() =>
-      onProvenLeader(
-        controllers,
-        signedIn,
-        async (session) => {
-          const chunks = await quietly(() => chunkState(session));
-          const seconds =
-            session.open && capabilitiesOf({ nodes: all }).controllers
-              ? await quietly(() => restartInterval(session))
-              : undefined;
-          return { ...(chunks && { chunks }), ...(seconds && { restartInterval: seconds }) };
-        },
-        { timeoutMs: ASK_MS, electionMs: ASK_MS },
-      ),
-    ),
-    workOf(led, signedIn),
+    onProvenLeader(
+      controllers,
+      signedIn,
+      async (session) => {
+        const chunks = await chunkState(session).catch(failed.note);
+        const seconds =
+          session.open && capabilitiesOf({ nodes: all }).controllers
+            ? await restartInterval(session).catch(failed.note)
+            : undefined;
+        return { ...(chunks && { chunks }), ...(seconds && { restartInterval: seconds }) };
+      },
+      { timeoutMs: ASK_MS, electionMs: ASK_MS },
+    ).catch(failed.note),
+    workOf(led, signedIn, failed),
   ]);
-  return { nodes, leader, ...asked, ...work };
+  return { nodes, leader, ...asked, ...work, ...failed.facts() };
 }
 
 type Hosts = RollingFacts['hosts'];

@@ -75,7 +75,11 @@ export function gatherInstallations(
   return Promise.all(
     installations.map(async (at): Promise<InstallationFacts> => {
       try {
-        const options = { timeoutMs: CHECK_MS, label: 'inspect the host before an upgrade' };
+        const options = {
+          timeoutMs: CHECK_MS,
+          untilStalled: true,
+          label: 'inspect the host before an upgrade',
+        };
         const { stdout } = await withHost(at.hostId, async (conn) =>
           conn.exec(
             `${linksCommand([pathsOf(at).programs])}\n${inspectCommand(at, await ahead(conn, at))}`,
@@ -84,8 +88,9 @@ export function gatherInstallations(
         );
         return { ...factsOf(parseInspection(stdout), at, settings?.baseDir), links: parseLinks(stdout) };
       } catch (error) {
-        const { code, text } = toAppError(error);
-        return { host: at.address, dir: at.dir, missingTools: [], error: { code, text } };
+        const { code, text, detail } = toAppError(error);
+        const { seen, remedy } = detail;
+        return { host: at.address, dir: at.dir, missingTools: [], error: { code, text, seen, remedy } };
       }
     }),
   );

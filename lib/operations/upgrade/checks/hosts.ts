@@ -71,7 +71,14 @@ function tools({ host, missingTools }: InstallationFacts): Finding[] {
 export function hostChecks(facts: UpgradeFacts): Finding[] {
   const perHost = facts.installations.flatMap((at) =>
     at.error
-      ? [finding.error(at.error.code, { ...at.error.text, host: at.host })]
+      ? [
+          finding.error(at.error.code, {
+            ...at.error.text,
+            host: at.host,
+            seen: at.error.seen,
+            remedy: at.error.remedy,
+          }),
+        ]
       : [
           ...ownership(facts, at),
           ...program(facts, at),

@@ -3,6 +3,7 @@ import { newPathsOf } from '@/lib/cluster/installations/new-programs';
 import { ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
 import type { InstalledAt } from '@/lib/cluster/records/node';
 import { freeKilobytes } from '@/lib/core/commands/files';
+import { requireVisible } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
 import { bytesOfPart } from '@/lib/operations/metadata-backup/commands';
 import type { BackupItem } from '@/lib/operations/metadata-backup/manifest';
@@ -43,6 +44,9 @@ const baseLines = (dir: string, baseDir: string) => [
   `echo "@@basefree"; LC_ALL=C df -Pk -- "$b" | awk 'NR==2{print $4}'`,
 ];
 
+const printIfThere = (path: string): string =>
+  `${requireVisible(quote(path))}; [ ! -e ${quote(path)} ] || cat ${quote(path)} || exit 74`;
+
 /** Returns one read-only command that inspects an installation. */
 export function inspectCommand(at: InstalledAt, backup?: BackupAhead): string {
   const { dir } = at;
@@ -56,8 +60,8 @@ export function inspectCommand(at: InstalledAt, backup?: BackupAhead): string {
     ...(backup?.baseDir ? baseLines(dir, backup.baseDir) : []),
     `echo "@@tools"; for t in ${tools.join(' ')}; do command -v $t >/dev/null || echo $t; done`,
     `echo "@@hash"; ${programsCommand(at)}`,
-    `echo "@@marker"; cat ${quote(ownPathsOf(dir).marker)} 2>/dev/null`,
-    `echo; echo "@@before"; cat ${quote(oldMarker)} 2>/dev/null`,
+    `echo "@@marker"; ${printIfThere(ownPathsOf(dir).marker)}`,
+    `echo; echo "@@before"; ${printIfThere(oldMarker)}`,
     `echo; echo "@@licence"; base64 < ${quote(licence)} 2>/dev/null`,
     'true',
   ].join('\n');

@@ -14,8 +14,9 @@ import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { applyEdits } from '@/lib/operations/custom-files/keep-edits';
 import { binariesOf, tracesIn } from '@/lib/operations/metadata-backup/package-files';
-import { ownMarkerIn, run } from '@/lib/operations/on-host';
+import { ownMarkerIn, run, tryLong } from '@/lib/operations/on-host';
 import type { HostContext, PreflightContext } from '@/lib/runs/action';
+import { flushPrograms } from '../actions/flush-programs';
 import { scriptLinkPreflight } from '../actions/linked-programs';
 import { UpgradeScriptArgs } from '../args';
 import { converse } from './script-conversation';
@@ -42,10 +43,11 @@ async function listed(ctx: HostContext, { dir, zip }: UpgradeScriptArgs, sha256:
     ...unzipLines(dir, zip),
     `rm -rf ${quote(server)}`,
   ].join('\n');
-  const options = { timeoutMs: LIST_MS, signal: ctx.signal, label: `list ${zip}`, check: false };
-  const { exitCode } = await ctx.conn.exec(command, options);
-  ctx.signal.throwIfAborted();
-  if (exitCode !== 0) return false;
+  const { exitCode, seen } = await tryLong(ctx, command, `list ${zip}`);
+  if (exitCode !== 0) {
+    ctx.log(`${zip}: ${seen || `exit ${exitCode}`}`, 'err');
+    return false;
+  }
   await ctx.conn.writeFile(ready, `${sha256}\n`, { timeoutMs: CHECK_MS, mode: 0o644, signal: ctx.signal });
   return true;
 }
@@ -142,6 +144,7 @@ export const runUpgradeScript = hostAction<UpgradeScriptArgs>({
     if (!sha256)
       throw unproven(ctx.conn.address, `${args.zip}: ${(await hashOf(ctx, args.zip)) ?? 'no file'}`);
     await run(ctx, `chmod +x ${quote(pathsOf(args).binary)}`, 'chmod');
+    await flushPrograms(ctx, dir, pathsOf(args).programs);
     await requireInPlace(ctx, args);
     await applyEdits(ctx, args, args.package.version);
     await recordPrograms(ctx, args, sha256);
