@@ -1,8 +1,10 @@
 // Opens a released data directory with today's code: on SQLite, or on PostgreSQL with DECK_TEST_DATABASE=postgresql.
+
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { Socket } from 'node:net';
 import path from 'node:path';
-import { afterAll, beforeAll, expect } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, vi } from 'vitest';
 import { refuseOtherKey } from '@/lib/platform/db/check-key';
 import { db } from '@/lib/platform/db/client';
 import { copyToPostgresql } from '@/lib/platform/db/copy-to-postgresql';
@@ -33,6 +35,22 @@ export function releaseOpener(): (commit: string, dir: string) => Promise<void> 
     await refuseOtherKey();
     await sealStored();
   };
+}
+
+/** Fails a test that connects to a fixture's addresses, which may belong to real machines on this network. */
+export function blockFixtureHosts(): void {
+  const blockedHosts: string[] = [];
+  beforeAll(() => {
+    const { connect } = Socket.prototype;
+    vi.spyOn(Socket.prototype, 'connect').mockImplementation(function (this: Socket, ...args: unknown[]) {
+      const [first, second] = args.flat();
+      const host = String((first as { host?: string }).host ?? second);
+      if (!host.startsWith('10.0.0.')) return Reflect.apply(connect, this, args);
+      blockedHosts.push(host);
+      throw new Error(`${host} is a host of the fixture`);
+    });
+  });
+  afterEach(() => expect(blockedHosts.splice(0), 'connections to the hosts').toEqual([]));
 }
 
 /** Counts the rows of each table in an unmigrated data directory, and in the open database. */

@@ -1,9 +1,8 @@
 // @needs hosts=0 unzip
 // The data directory of c3e7e3a, which README.md describes. The tests share one copy, and those that change it come last.
 import { readFileSync } from 'node:fs';
-import { Socket } from 'node:net';
 import path from 'node:path';
-import { afterEach, beforeAll, expect, test, vi } from 'vitest';
+import { beforeAll, expect, test, vi } from 'vitest';
 import { approveRequest } from '@/lib/change-control/decide';
 import { getRequest } from '@/lib/change-control/queries';
 import { processRequests } from '@/lib/change-control/scheduler';
@@ -39,6 +38,7 @@ import { localContext } from '@/lib/testing/local-host';
 import { userNamed } from '@/lib/testing/released-access';
 import { dirForFile } from '@/lib/testing/temp-dir';
 import {
+  blockFixtureHosts,
   expectEveryStepToLoad,
   expectNoRowLost,
   releaseOpener,
@@ -56,19 +56,7 @@ const at = (time: string): number => Date.parse(`2026-12-29T${time}Z`);
 
 const dir = path.join(dirForFile('deck-released-'), COMMIT);
 const openRelease = releaseOpener();
-const blockedHosts: string[] = [];
-
-/** The fixture's addresses may belong to real machines on this network. */
-function blockConnections(): void {
-  const { connect } = Socket.prototype;
-  vi.spyOn(Socket.prototype, 'connect').mockImplementation(function (this: Socket, ...args: unknown[]) {
-    const [first, second] = args.flat();
-    const host = String((first as { host?: string }).host ?? second);
-    if (!host.startsWith('10.0.0.')) return Reflect.apply(connect, this, args);
-    blockedHosts.push(host);
-    throw new Error(`${host} is a host of the fixture`);
-  });
-}
+blockFixtureHosts();
 
 /** Replaces the parts of a review that query the hosts. Plans and their hashes are still computed. */
 async function reviewWithoutHosts(): Promise<void> {
@@ -87,11 +75,9 @@ async function reviewWithoutHosts(): Promise<void> {
 
 beforeAll(async () => {
   vi.useFakeTimers({ toFake: ['Date'], now: at('10:25'), shouldAdvanceTime: true });
-  blockConnections();
   await openRelease(COMMIT, dir);
   await reviewWithoutHosts();
 });
-afterEach(() => expect(blockedHosts.splice(0), 'connections to the hosts').toEqual([]));
 
 test('keeps every row', () => expectNoRowLost(COMMIT, dir));
 
