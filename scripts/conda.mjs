@@ -13,7 +13,9 @@ export const isOnPath = (program) => spawnSync('/bin/sh', ['-c', `command -v ${p
 export function installConda(spec, prefix) {
   if (!isOnPath('micromamba')) return 'micromamba is not installed';
   console.log(`deck: installing ${spec} from conda-forge…`);
-  const args = ['create', '-y', '-q', '-p', prefix, '--override-channels', '-c', 'conda-forge', spec];
+  // A cached index would hide the newest version.
+  const channel = ['--override-channels', '-c', 'conda-forge', '--repodata-ttl', '0'];
+  const args = ['create', '-y', '-q', '-p', prefix, ...channel, spec];
   if (spawnSync('micromamba', args, { stdio: 'inherit' }).status === 0) return undefined;
   // A partial installation would count as a finished one.
   rmSync(prefix, { recursive: true, force: true });

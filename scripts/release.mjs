@@ -10,7 +10,7 @@ import { LICENCE_FILE, writeInventory } from './release/inventory.mjs';
 import { compiledIntoLibsql, systemComponents } from './release/native-components.mjs';
 import { distComponents, packageComponents } from './release/npm-components.mjs';
 import { withDependencies } from './release/packages.mjs';
-import { copyRuntime, findRuntime, oldestGlibc } from './release/runtime.mjs';
+import { copyRuntime, findRuntime, oldestGlibc, warnIfUnpatched } from './release/runtime.mjs';
 import { SBOM_FILE } from './release/sbom.mjs';
 
 const LIMIT_BYTES = 100e6;
@@ -110,4 +110,5 @@ renameSync(tree, path.join(context, 'deck'));
 console.log(
   `deck: ${archive}: ${(size / 1e6).toFixed(1)} MB, Node.js ${runtime.version}, needs glibc ${glibc} or newer`,
 );
+warnIfUnpatched(runtime.version);
 if (size > LIMIT_BYTES) fail(`the archive is larger than ${LIMIT_BYTES / 1e6} MB.`);
