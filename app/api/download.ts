@@ -1,8 +1,9 @@
 import { Readable } from 'node:stream';
+import { webStream } from '@/lib/core/http/web-stream';
 
 /** Returns a response that the browser saves as a text file with this name. */
 export function download(name: string, type: string, text: BodyInit | Readable): Response {
-  const body = text instanceof Readable ? (Readable.toWeb(text) as ReadableStream<Uint8Array>) : text;
+  const body = text instanceof Readable ? webStream(text) : text;
   return new Response(body, {
     headers: {
       'Content-Type': `${type}; charset=utf-8`,

@@ -6,6 +6,7 @@ import { notVisible } from '@/lib/core/access';
 import { AppError } from '@/lib/core/errors';
 import { readJson } from '@/lib/core/http/body';
 import { toResponse } from '@/lib/core/http/http';
+import { webStream } from '@/lib/core/http/web-stream';
 import { forScripts } from '@/lib/core/remedies/for-scripts';
 import { withRemedies } from '@/lib/core/remedies/remedies';
 import { auditIfDenied } from '@/lib/identity/auth/denials';
@@ -146,7 +147,7 @@ async function dispatch(request: Request, headers: Headers): Promise<Response> {
       }),
     });
     if (route.download && result instanceof Readable)
-      return new Response(Readable.toWeb(result) as ReadableStream, {
+      return new Response(webStream(result), {
         headers: { 'Content-Type': route.download },
       });
     return Response.json(checkedResponse(route, forScripts(withRemedies(result))), {

@@ -3,6 +3,7 @@ import { Readable } from 'node:stream';
 import { createGzip } from 'node:zlib';
 import { nodesByAlias } from '@/lib/cluster/records/resolve-nodes';
 import { closeOnError } from '@/lib/core/async/closing';
+import { webStream } from '@/lib/core/http/web-stream';
 import { byteCleaner } from './clean';
 import { openLog } from './open';
 import type { LogReader } from './reader';
@@ -47,14 +48,6 @@ async function* cleanedLines(
   if (rest.length > 0) yield clean(rest);
 }
 
-async function* closing(reader: LogReader, parts: AsyncGenerator<Buffer>): AsyncGenerator<Buffer> {
-  try {
-    yield* parts;
-  } finally {
-    reader.close();
-  }
-}
-
 /** An error on the host must fail the browser's download, not truncate it. Reading must stop when the client disconnects. */
 function compressed(lines: Readable): Readable {
   const zip = createGzip();
@@ -76,11 +69,13 @@ export async function logDownload(
   return closeOnError(reader, async () => {
     const { size, file } = await reader.read(0, 0, '');
     const from = Math.max(0, size - MAX_BYTES);
-    const lines = Readable.from(closing(reader, cleanedLines(reader, file, from, size, clean)));
+    const lines = Readable.from(cleanedLines(reader, file, from, size, clean));
+    // Not in the generator, which never starts if the download is cancelled at once.
+    lines.once('close', () => reader.close());
     const gzip = size - from > GZIP_FROM_BYTES;
     const body = gzip ? compressed(lines) : lines;
     return {
-      body: Readable.toWeb(body) as ReadableStream<Uint8Array>,
+      body: webStream(body),
       fileName: `${alias}${kind === 'log' ? '' : `_${kind}`}.log${gzip ? '.gz' : ''}`,
       type: gzip ? 'application/gzip' : 'text/plain; charset=utf-8',
     };

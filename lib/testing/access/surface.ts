@@ -81,10 +81,7 @@ export async function callRoute(
   });
   const { headers } = response;
   if (headers.get('content-type')?.includes('event-stream')) setImmediate(() => left.abort());
-  let text = '';
-  // Downloads stream strings, which Next accepts and `response.text()` does not.
-  for await (const chunk of (response.body ?? []) as AsyncIterable<Uint8Array>)
-    text += Buffer.from(chunk).toString();
+  const text = Buffer.from(await response.arrayBuffer()).toString();
   return { text, headers, code: response.ok ? undefined : JSON.parse(text).error.code };
 }
 
