@@ -19,7 +19,7 @@ function sizes(
   return {
     maxMemSize: String(atMost(memoryGb >= 15 ? 4 : 2, limits.maxMemoryPerNodeGb)),
     workerNum: String(atMost(2, limits.maxCoresPerNode)),
-    OLAPCacheEngineSize: '0.5',
+    OLAPCacheEngineSize: '1',
     TSDBCacheEngineSize: '1',
   };
 }

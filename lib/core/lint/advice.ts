@@ -175,18 +175,14 @@ function caches(spec: ClusterSpec, limits: Limits): Suggestion[] {
   if (memory === UNLIMITED || (limits.hosts.size === 0 && limits.memoryGb === UNLIMITED)) return [];
   // From 3.00.3, a transaction may fill only a fifth of a cache, so small nodes give it a larger part.
   const gb = Math.min(Math.max(memory / 8, Math.min(memory / 4, 2)), MOST_CACHE_GB);
+  // 3.00.5 reads a TSDB size of 0.5 as zero, and no document says that a config file's OLAP size differs.
   const whole = Math.max(1, Math.floor(gb));
   const reason = {
     en: `Fits the node’s memory limit of ${memory} GB`,
     zh: `与节点 ${memory} GB 的内存上限相匹配`,
   };
-  // Only the OLAP cache takes fractions of a gigabyte.
-  const sizes = {
-    OLAPCacheEngineSize: gb < 2 ? Math.max(0.1, rounded(gb)) : whole,
-    TSDBCacheEngineSize: whole,
-  };
-  return Object.entries(sizes)
-    .map(([name, value]) => ({ file, name, value: String(value), reason }))
+  return ['OLAPCacheEngineSize', 'TSDBCacheEngineSize']
+    .map((name) => ({ file, name, value: String(whole), reason }))
     .filter((each) => Number(valueNow(spec, each)) > 0);
 }
 
