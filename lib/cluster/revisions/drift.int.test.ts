@@ -38,7 +38,7 @@ import { withNode } from '@/lib/testing/data';
 import { outcome } from '@/lib/testing/outcome';
 import { anna, ended } from '@/lib/testing/runs/plans';
 import { onHost, until } from '@/lib/testing/ssh/sandbox';
-import { beginAccepting, bert, cancelAt } from '@/lib/testing/world';
+import { beginAccepting, bert, cancelAt, giveProgram } from '@/lib/testing/world';
 import { checkDrift, ignoreDrift } from './drift';
 import { listRevisions } from './history';
 import { restartMarks } from './restart-marks';
@@ -145,6 +145,7 @@ describe('configuration drift', () => {
   });
 
   test('enabling auto-restart marks every controller for restart on a version that cannot set it online', async () => {
+    await giveProgram(id);
     expect(await comeBackAfter(id)).toBe(0);
     const marked = async () => {
       await checkDrift(id);
@@ -152,10 +153,10 @@ describe('configuration drift', () => {
     };
     const run = await ended(await applyChange(await autoRestartChange(id, true), anna));
     expect(run.error).toBeUndefined();
-    expect(await comeBackAfter(id)).toBe(100);
+    expect(await comeBackAfter(id)).toBe(30);
     expect(await marked()).toEqual(expect.arrayContaining(['controller1', 'controller2', 'controller3']));
     for (const { host, port } of sites) expect(await withNode(port, restartInterval, host)).toBe(0);
-    expect((await controllersToRestart(id, 100)).sort()).toEqual([
+    expect((await controllersToRestart(id, 30)).sort()).toEqual([
       'controller1',
       'controller2',
       'controller3',

@@ -5,6 +5,7 @@ import { isStandalone } from '@/lib/core/topology/roles';
 import { collect } from './collect';
 import { locationIn } from './finding-parts';
 import { type Given, type Model, numberOf, type Process } from './model';
+import { restartOffset } from './restart-interval';
 import { below, hasStricterSettings } from './version';
 
 interface Check {
@@ -113,9 +114,8 @@ const CHECKS: Check[] = [
     name: 'datanodeRestartInterval',
     good: (value, { input: { version } }) =>
       version === undefined ||
-      !below(version, '2.00.9.4') ||
       (numberOf(value) ?? 0) <= 0 ||
-      (numberOf(value) ?? 0) >= 100,
+      (numberOf(value) ?? 0) >= restartOffset(version),
     en: (value) =>
       `datanodeRestartInterval is ${value}. In DolphinDB versions older than 2.00.9.4, this parameter must be the restart delay in seconds plus 100. For example, enter 130 for a delay of 30 s`,
     zh: (value) => `datanodeRestartInterval 当前为 ${value}。在 2.00.9.4 之前的版本中，须设为 100 加等待秒数`,

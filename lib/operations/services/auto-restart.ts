@@ -8,14 +8,13 @@ import { restartMarks } from '@/lib/cluster/revisions/restart-marks';
 import { configView } from '@/lib/cluster/revisions/view';
 import type { ConfigChange } from '@/lib/core/config/document';
 import { entriesIn, setEntry } from '@/lib/core/config/edit';
+import { RESTART, restartDelay, restartSetting } from '@/lib/core/lint/restart-interval';
 import { configure } from '@/lib/operations/configure/operation';
 import { requireCapability } from '@/lib/operations/layout-support';
+import { installedVersion } from '@/lib/operations/metadata-backup/paths';
 import { review } from '@/lib/operations/operation';
 import { restartInterval } from '@/lib/protocols/dolphindb/dynamic-config';
 
-const NAME = 'datanodeRestartInterval';
-/** Versions before 2.00.9.4 reject values below 100. */
-const AFTER_SECONDS = 100;
 const QUERY_MS = 5000;
 
 async function controllerFiles(clusterId: string) {
@@ -23,8 +22,8 @@ async function controllerFiles(clusterId: string) {
   return documents.filter(({ kind }) => kind === 'controller.cfg');
 }
 
-const secondsIn = (text: string) =>
-  Number(entriesIn('controller.cfg', text).findLast(({ key }) => key === NAME)?.value ?? 0) || 0;
+const valueIn = (text: string) =>
+  Number(entriesIn('controller.cfg', text).findLast(({ key }) => key === RESTART)?.value ?? 0) || 0;
 
 /**
  * Returns the seconds after which controllers automatically start data and compute nodes (after their own start or
@@ -32,7 +31,8 @@ const secondsIn = (text: string) =>
  */
 export async function comeBackAfter(clusterId: string): Promise<number> {
   const files = await controllerFiles(clusterId);
-  const seconds = files.map(({ text }) => secondsIn(text));
+  const version = await installedVersion(clusterId);
+  const seconds = files.map(({ text }) => restartDelay(valueIn(text), version));
   return seconds.length === 0 || seconds.includes(0) ? 0 : Math.max(...seconds);
 }
 
@@ -54,13 +54,19 @@ export async function controllersToRestart(clusterId: string, seconds: number): 
 /** Returns the change of every controller.cfg that turns automatic restarts on or off. It also applies to running controllers where their version allows it. */
 export async function autoRestartChange(clusterId: string, on: boolean): Promise<ConfigChange> {
   requireCapability((await resolveCluster(clusterId)).spec, 'controllers');
-  const value = String(on ? AFTER_SECONDS : 0);
+  const value = String(on ? restartSetting(await installedVersion(clusterId)) : 0);
   const documents = (await controllerFiles(clusterId)).map(({ key, kind, text, hash }) => ({
     key,
-    text: setEntry(kind, text, NAME, value),
+    text: setEntry(kind, text, RESTART, value),
     baseHash: hash,
   }));
-  const change = { clusterId, documents, note: `${NAME}=${value}`, restart: 'later', online: true } as const;
+  const change = {
+    clusterId,
+    documents,
+    note: `${RESTART}=${value}`,
+    restart: 'later',
+    online: true,
+  } as const;
   const { findings } = await review(configure, change);
   const online = !findings.some(({ rule }) => rule === 'CONFIG-NOT-ONLINE');
   return { ...change, online };

@@ -1,6 +1,8 @@
+import { OLD_RESTART_OFFSET, RESTART, restartDelay } from '@/lib/core/lint/restart-interval';
 import type { DdbRole } from '@/lib/core/perf-columns';
 import { hasFunction } from './definitions';
 import { isDdbError } from './errors';
+import { version } from './nodes';
 import { type OnlineSetting, onlineSetting } from './online-settings';
 import type { CallOptions, DdbSession } from './session';
 import type { DdbValue } from './value';
@@ -87,5 +89,6 @@ export async function runningValue(
 
 /** Returns after how many seconds this controller restarts an offline node; 0 means never. Needs an administrator. */
 export async function restartInterval(session: DdbSession, options: CallOptions = {}): Promise<number> {
-  return Number(await runningValue(session, 'datanodeRestartInterval', options)) || 0;
+  const value = Number(await runningValue(session, RESTART, options)) || 0;
+  return value < OLD_RESTART_OFFSET ? value : restartDelay(value, (await version(session, options)).number);
 }

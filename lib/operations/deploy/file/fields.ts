@@ -1,15 +1,17 @@
 // A field names a part of a spec whatever its position: `nodes.agent1.port`, `nodeSettings.dn1.workerNum`.
+
 import { sameValue } from '@/lib/core/config/same-value';
 import { secretsIn } from '@/lib/core/config/secret-values';
 import type { Finding } from '@/lib/core/finding';
 import { advice } from '@/lib/core/lint/advice';
 import type { HostFacts, LicenceFacts } from '@/lib/core/lint/facts';
+import { RESTART } from '@/lib/core/lint/restart-interval';
 import { following, type SettingName } from '@/lib/core/lint/suggestion';
 import { isWorker } from '@/lib/core/topology/nodes';
 import { configFileOf, isStandaloneNode } from '@/lib/core/topology/roles';
 import type { ClusterSpec, NodeSetting } from '@/lib/core/topology/spec';
 import { type DeployOptions, RETENTION_DAYS } from '../options/schema';
-import { RESTART, RETENTION } from '../options/settings';
+import { RETENTION } from '../options/settings';
 
 /** An absent side has no such entry. Secrets are masked. */
 export interface Difference {

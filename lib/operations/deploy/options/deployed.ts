@@ -6,6 +6,7 @@ import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/reso
 import { onHost } from '@/lib/cluster/revisions/read-files';
 import { can } from '@/lib/core/access';
 import { isAppError } from '@/lib/core/errors';
+import { RESTART } from '@/lib/core/lint/restart-interval';
 import { isStandalone } from '@/lib/core/topology/roles';
 import { dedicatedUserOf } from '@/lib/inventory/hosts/dedicated-user';
 import { backupSettings } from '@/lib/operations/metadata-backup/settings';
@@ -14,7 +15,7 @@ import type { Actor } from '@/lib/platform/audit/write';
 import { giveCommand } from './directories';
 import { obstacles } from './obstacles';
 import type { DeployOptions } from './schema';
-import { RESTART, RETENTION, retentionIn, valuesIn } from './settings';
+import { RETENTION, retentionIn, valuesIn } from './settings';
 import type { PreparedHost } from './stages';
 import { storedOptions } from './store';
 import { surveyHosts } from './survey';

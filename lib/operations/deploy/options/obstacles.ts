@@ -1,8 +1,9 @@
+import { RESTART } from '@/lib/core/lint/restart-interval';
 import type { Text } from '@/lib/core/text';
 import { isStandalone } from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import type { Obstacle, OptionName } from './schema';
-import { addedSettings, RESTART, retentionIn, valuesIn } from './settings';
+import { addedSettings, retentionIn, valuesIn } from './settings';
 import type { SurveyedHost } from './survey';
 
 export interface Situation {

@@ -1,11 +1,12 @@
 // The two options that are lines in config files. A value that the user has set always stays.
+
 import { parameter } from '@/lib/core/config/catalogue';
+import { RESTART, restartSetting } from '@/lib/core/lint/restart-interval';
 import { below } from '@/lib/core/lint/version';
 import { isStandalone } from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { type DeployOptions, RETENTION_DAYS } from './schema';
 
-export const RESTART = 'datanodeRestartInterval';
 /** Audit logs and the results of jobs have their own parameters, and are kept. */
 export const RETENTION = ['jobLogRetentionTime', 'queryLogRetentionTime', 'rawScriptLogRetentionTime'];
 
@@ -40,8 +41,7 @@ export function addedSettings(spec: ClusterSpec, version: string): Added {
       names.filter((name) => valuesIn(spec, name).length === 0).map((name) => [name, String(value)]),
     );
   return {
-    // Older versions take the seconds plus 100.
-    autoRestart: unset(isStandalone(spec) ? [] : [RESTART], below(version, '2.00.9.4') ? 130 : 30),
+    autoRestart: unset(isStandalone(spec) ? [] : [RESTART], restartSetting(version)),
     logRetention: unset(retentionIn(version), RETENTION_DAYS),
   };
 }
