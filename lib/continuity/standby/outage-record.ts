@@ -25,7 +25,9 @@ function read(): DatabaseOutage | undefined {
   try {
     // The process that wrote it has not seen the database return.
     return { ...(JSON.parse(readFileSync(file(), 'utf8')) as DatabaseOutage), isConfirmed: true };
-  } catch {
+  } catch (err) {
+    if ((err as NodeJS.ErrnoException).code !== 'ENOENT')
+      logger().warn({ err }, 'cannot read the record of the last database outage, so it is not reported');
     return undefined;
   }
 }

@@ -28,8 +28,10 @@ function containerCommands({ launched }: Args): string[] {
     .map(({ project, service }) =>
       [
         shell`set -e; cd ${project}; ids=$(docker compose ps -aq ${service}); for c in $ids; do`,
-        `[ "$(docker inspect -f '{{.HostConfig.RestartPolicy.Name}}' "$c")" != always ] || docker update --restart=unless-stopped "$c"`,
-        `[ -n "$(docker inspect -f '{{.HostConfig.PidMode}}' "$c")" ] || docker stop -t 300 "$c"; done`,
+        `policy=$(docker inspect -f '{{.HostConfig.RestartPolicy.Name}}' "$c")`,
+        `shared=$(docker inspect -f '{{.HostConfig.PidMode}}' "$c")`,
+        '[ "$policy" != always ] || docker update --restart=unless-stopped "$c"',
+        '[ -n "$shared" ] || docker stop -t 300 "$c"; done',
       ].join('\n'),
     );
 }

@@ -6,18 +6,33 @@ import { hostsInMaintenance } from '@/lib/cluster/records/maintenance';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { onHost } from '@/lib/cluster/revisions/read-files';
 import { inMaintenanceRefusal, refused } from '@/lib/cluster/rollout/refusals';
+import { quote } from '@/lib/core/commands/quote';
+import { isAppError } from '@/lib/core/errors';
 
-/** Throws HOST-IN-MAINTENANCE while only Deck would unlock a host's nodes. A lost host does not count. */
+const LOST = ['SSH-UNREACHABLE', 'SSH-HOST-KEY-CHANGED'];
+
+/** A missing lock counts only if the executable can be seen, or is known to be gone. */
+const reportLock = (binary: string): string =>
+  `if ${lockedTest(binary)}; then echo locked; elif ! e=$(stat -L -- ${quote(binary)} 2>&1); then case $e in *'No such file or directory') ;; *) echo "$e" >&2; exit 1;; esac; fi`;
+
+async function isLocked(hostId: string, binaries: string[]): Promise<boolean> {
+  const command = binaries.map(reportLock).join('\n');
+  const options = { timeoutMs: CHECK_MS, label: 'check whether the maintenance has locked the executable' };
+  try {
+    return (await onHost(hostId, (conn) => conn.exec(command, options))).stdout.includes('locked');
+  } catch (error) {
+    if (isAppError(error) && LOST.includes(error.code)) return false;
+    throw error;
+  }
+}
+
+/** Throws HOST-IN-MAINTENANCE while only Deck would unlock a host's nodes, or why it cannot tell. A lost host does not count. */
 export async function requireUnlocked(clusterId: string): Promise<void> {
   for (const host of await hostsInMaintenance(clusterId)) {
-    const own = (await resolveCluster(clusterId)).installations.filter(
-      ({ hostId }) => hostId === host.hostId,
-    );
-    const command = [...own.map((at) => lockedTest(pathsOf(at).binary)), 'false'].join(' || ');
-    const isLocked = await onHost(host.hostId, (conn) => conn.exec(command, { timeoutMs: CHECK_MS })).then(
-      () => true,
-      () => false,
-    );
-    if (isLocked) throw refused(inMaintenanceRefusal(host));
+    const { installations } = await resolveCluster(clusterId);
+    const own = installations.filter(({ hostId, project }) => hostId === host.hostId && !project);
+    const binaries = own.map((at) => pathsOf(at).binary);
+    if (binaries.length > 0 && (await isLocked(host.hostId, binaries)))
+      throw refused(inMaintenanceRefusal(host));
   }
 }

@@ -11,6 +11,7 @@ import { LOCK_FILE, readDecoded } from '../read-files';
 import { UsageError } from '../usage-error';
 import { writeFiles } from '../write-files';
 import type { Context } from './context';
+import { ifMissing } from './if-missing';
 
 /** The cluster's file hashes when the directory last matched them. They are hashes of masked text, so they reveal no secret. */
 const Lock = z.object({ cluster: z.string(), files: z.record(z.string(), z.string()) });
@@ -52,10 +53,6 @@ export function plain(text: string): string {
 /** Lock files of earlier versions hashed a file that had no last newline without one. */
 const isRecorded = (text: string, hash: string | undefined): boolean =>
   hash === sha256(text) || hash === sha256(text.replace(/\n$/, ''));
-
-const ifMissing = (error: NodeJS.ErrnoException): undefined => {
-  if (error.code !== 'ENOENT') throw error;
-};
 
 export async function readLocal(directory: string, file: string): Promise<string | undefined> {
   return (await readDecoded(path.join(directory, file)).catch(ifMissing))?.text;

@@ -8,6 +8,7 @@ import { isSavedImage } from '@/lib/inventory/packages/saved-image';
 import { UsageError } from '../usage-error';
 import type { Context } from './context';
 import { EXIT, Failure, failure } from './failure';
+import { ifMissing } from './if-missing';
 
 const PROGRESS_MS = 5000;
 
@@ -28,7 +29,7 @@ interface Stored {
 }
 
 async function measure(path: string): Promise<{ size: number; sha256: string }> {
-  const found = await stat(path).catch(() => undefined);
+  const found = await stat(path).catch(ifMissing);
   if (!found?.isFile()) throw new UsageError(`${path}: ${found ? 'not a regular file' : 'no such file'}`);
   if (found.size === 0) throw new UsageError(`${path}: the file is empty`);
   const hash = createHash('sha256');

@@ -13,6 +13,11 @@ export async function readKnownHosts(given?: string): Promise<string> {
   const texts = (given ? [given] : DEFAULT_FILES).map((file) =>
     readFile(pathFrom('.', file), 'utf8').catch(({ code }: NodeJS.ErrnoException) => {
       if (given) throw new UsageError(`${file}: cannot read this known_hosts file (${code})`);
+      // It may list or revoke the host's key.
+      if (code !== 'ENOENT' && code !== 'ENOTDIR')
+        process.stderr.write(
+          `deck: ${file} cannot be read (${code}), so host keys are not compared with it\n`,
+        );
       return '';
     }),
   );

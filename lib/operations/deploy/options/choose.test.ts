@@ -90,3 +90,10 @@ test('a value that the user has set stays', () => {
   const own = { ...spec, nodeSettings: [{ name: 'jobLogRetentionTime', value: '0' }] };
   expect(valuesIn(withSettings(own, usual.version, both), 'jobLogRetentionTime')).toEqual(['0']);
 });
+
+test('a host that could not be asked is reported with the reason', () => {
+  const hosts = [{ ...host, unchecked: { because: { en: 'No route.', zh: '无路由。' } } }];
+  expect(choose({ ...usual, hosts }, { recommended: true }, fresh).findings).toMatchObject([
+    { rule: 'DEPLOY-OPTIONS-UNCHECKED', message: { en: expect.stringContaining('No route.') } },
+  ]);
+});

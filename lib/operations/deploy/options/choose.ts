@@ -54,6 +54,22 @@ const needsRoot = ({ address, user }: SurveyedHost): Finding =>
     remedy: { en: 'Choose a ZIP package or another host.', zh: '请改用 ZIP 安装包或其他主机。' },
   });
 
+function uncheckedFindings({ address, unchecked }: SurveyedHost): Finding[] {
+  if (!unchecked) return [];
+  return [
+    finding.warning('DEPLOY-OPTIONS-UNCHECKED', {
+      en: `Deck could not check which options ${address} allows. ${unchecked.because.en}`,
+      zh: `Deck 无法检查 ${address} 支持哪些选项。${unchecked.because.zh}`,
+      host: address,
+      seen: unchecked.seen,
+      remedy: {
+        en: 'Restore the connection to the host, then review the deployment again.',
+        zh: '请恢复与该主机的连接，然后重新检查部署。',
+      },
+    }),
+  ];
+}
+
 /** A recommended option yields to an obstacle, and one that a script asks for is an error. Pure. */
 export function choose(
   situation: Situation,
@@ -63,6 +79,7 @@ export function choose(
   const { spec, version, hosts, containers } = situation;
   const added: Partial<Record<OptionName, object>> = addedSettings(spec, version);
   const findings = containers ? hosts.filter(({ dedicated }) => dedicated).map(needsRoot) : [];
+  findings.push(...hosts.flatMap(uncheckedFindings));
   const remembered: DeployOptions = {};
   const states = OPTION_NAMES.map((name): OptionState => {
     const isLate = earlier.started && !earlier.options[name] && BEFORE_FIRST_START.includes(name);

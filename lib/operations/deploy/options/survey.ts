@@ -7,6 +7,7 @@ import { nodesIn } from '@/lib/cluster/records/layout';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { onHost } from '@/lib/cluster/revisions/read-files';
 import { isAppError } from '@/lib/core/errors';
+import { type Undetermined, undetermined } from '@/lib/core/undetermined';
 import { requireNoBackupCopies } from '@/lib/inventory/hosts/backup-uses';
 import { dedicatedUserOf } from '@/lib/inventory/hosts/dedicated-user';
 import { HostFacts } from '@/lib/inventory/hosts/probe/facts-schema';
@@ -33,6 +34,8 @@ export interface SurveyedHost {
   shared: boolean;
   /** A directory that a dedicated user could not use. */
   closed?: string | undefined;
+  /** Why Deck could not ask the host. The other fields are then assumptions. */
+  unchecked?: Undetermined | undefined;
   installDirs: string[];
   /** Where the nodes and their backups write outside the installations, parents first. */
   dataDirs: string[];
@@ -45,17 +48,25 @@ const PROBE = [
   `find /proc/[0-9]*/exe -maxdepth 0 -lname '*/dolphindb' -printf 'server=%l\\n' 2>/dev/null`,
 ];
 
+interface Probed extends Pick<SurveyedHost, 'unchecked'> {
+  seen: Record<string, string>;
+}
+
 /** A host that does not respond keeps the options of its last check, so that none is dropped unnoticed. */
-async function probe(hostId: string, commands: string[], stored: unknown): Promise<Record<string, string>> {
+async function probe(hostId: string, commands: string[], stored: unknown): Promise<Probed> {
   const options = { timeoutMs: CHECK_MS, root: true, label: 'check the deployment’s options' };
   try {
     const { stdout } = await onHost(hostId, (conn) => conn.exec([...commands, 'true'].join('\n'), options));
-    return Object.fromEntries([...stdout.matchAll(/^(\w+)=(.*)$/gm)].map(([, key, value]) => [key, value]));
+    return {
+      seen: Object.fromEntries([...stdout.matchAll(/^(\w+)=(.*)$/gm)].map(([, key, value]) => [key, value])),
+    };
   } catch (error) {
-    if (!isAppError(error)) throw error;
+    // The host responds, so no other check would report a directory that hangs.
+    if (!isAppError(error) || error.code === 'SSH-TIMEOUT') throw error;
     const facts = HostFacts.safeParse(stored).data;
-    if (isNoRoot(error) || facts?.root === 'no') return {};
-    return { root: 'yes', ...(facts?.tools.includes('systemctl') !== false && { systemd: 'yes' }) };
+    if (isNoRoot(error) || facts?.root === 'no') return { seen: {} };
+    const seen = { root: 'yes', ...(facts?.tools.includes('systemctl') !== false && { systemd: 'yes' }) };
+    return { seen, unchecked: undetermined(error) };
   }
 }
 
@@ -64,7 +75,10 @@ async function isShared(clusterId: string, host: { id: string; name: string }): 
   if ((await db().clusterHost.count({ where: { hostId: host.id, cluster } })) > 0) return true;
   return requireNoBackupCopies(db(), host).then(
     () => false,
-    () => true,
+    (error: unknown) => {
+      if (!isAppError(error)) throw error;
+      return true;
+    },
   );
 }
 
@@ -83,7 +97,7 @@ async function surveyHost(cluster: ResolvedCluster, hostId: string): Promise<Sur
   const closed = [...installDirs, ...dataDirs].map((dir) =>
     closedCommand(dir, DEDICATED_USER, installDirs.includes(dir)),
   );
-  const seen = await probe(hostId, [...PROBE, ...closed], host.facts);
+  const { seen, unchecked } = await probe(hostId, [...PROBE, ...closed], host.facts);
   const { username, workAs } = host.credential;
   const dedicated = workAs ? undefined : await dedicatedUserOf(hostId);
   return {
@@ -97,6 +111,7 @@ async function surveyHost(cluster: ResolvedCluster, hostId: string): Promise<Sur
     capped: 'capped' in seen,
     shared: 'server' in seen || (await isShared(cluster.id, host)),
     closed: seen.closed,
+    ...(unchecked && { unchecked }),
     installDirs,
     dataDirs,
   };

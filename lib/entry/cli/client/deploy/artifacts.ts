@@ -12,6 +12,7 @@ import { isSavedImage } from '@/lib/inventory/packages/saved-image';
 import type { ReadFile } from '../../cluster-file/read';
 import type { Context } from '../context';
 import { ensureUpload } from '../ensure-upload';
+import { ifMissing } from '../if-missing';
 import { pathFrom } from '../secret-source';
 
 type Kind = 'package' | 'licence';
@@ -57,7 +58,7 @@ export const labelOf = ({ fileName, sha256 }: Omit<Stored, 'id'>): string =>
 async function fromFile(kind: Kind, given: string, { source, directory }: ReadFile): Promise<Artifact> {
   const path = pathFrom(directory, given);
   const fileName = basename(path);
-  const found = await stat(path).catch(() => undefined);
+  const found = await stat(path).catch(ifMissing);
   if (!found?.isFile())
     throw source.error(kind, { en: `there is no file ${path}`, zh: `文件 ${path} 不存在` });
   if (kind === 'licence' && found.size > MAX_LICENCE_BYTES)
