@@ -21,7 +21,7 @@ import type { Approved, RequestRef, RequestSummary, Started, StartOptions } from
 import { applySetting } from './setting-requests';
 import { isSetting } from './settings';
 import { closeRequest, GRACE_MS, partiesOf, payloadOf } from './store';
-import { examineIntent, type Subject } from './subject';
+import { examineForCluster, type Subject } from './subject';
 import { blockingFreeze, overrideAt, overrideOf, startTimeOf } from './timing';
 
 const findRequest = ({ clusterId, id }: RequestRef) =>
@@ -43,7 +43,7 @@ const isRequester = (row: ChangeRequest, actor: Actor) => partiesOf(row).request
 async function samePlan(row: ChangeRequest, actor: Actor): Promise<Subject> {
   const { intent, fingerprint } = payloadOf(row);
   try {
-    const subject = await examineIntent(intent, actor);
+    const subject = await examineForCluster(intent, actor);
     if (hasFingerprint(subject, fingerprint)) return subject;
   } catch (thrown) {
     if (!isOutdated(thrown)) throw thrown;

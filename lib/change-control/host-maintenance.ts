@@ -7,6 +7,7 @@ import { AppError, findingOf, refusalOf } from '@/lib/core/errors';
 import { type Finding, forbids } from '@/lib/core/finding';
 import { singleton } from '@/lib/core/singleton';
 import { type ClusterOnHost, hostMaintenance } from '@/lib/operations/maintenance/host-state';
+import { needsEveryCluster } from '@/lib/operations/maintenance/role';
 import { MaintenanceTerms } from '@/lib/operations/maintenance/terms';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
@@ -62,11 +63,7 @@ async function examineHost(
   const { hostId, direction, hours, reason } = request;
   const access = user.access ?? fullAccess;
   const { name: host, clusters, mayChange } = await hostMaintenance(hostId, access);
-  if (!mayChange)
-    throw new AppError('AUTH-FORBIDDEN', {
-      en: 'You need the operator role on every cluster that has nodes on this host.',
-      zh: '您需要拥有该主机上所有集群的操作员角色。',
-    });
+  if (!mayChange) throw needsEveryCluster();
   const parts: Part[] = [];
   const underway: HostOutcome = [];
   for (const { clusterId, name, phase, underway: open } of clusters) {

@@ -6,6 +6,7 @@ import { acceptingKeys, forbids } from '@/lib/core/finding';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { forRole } from '@/lib/core/unconfirmed';
 import { blockingFindings, wordFor } from '@/lib/operations/consent';
+import { requireMaintenanceRole } from '@/lib/operations/maintenance/role';
 import {
   type Consent,
   decide,
@@ -144,11 +145,18 @@ async function resumeSubject(runId: string, user: Actor): Promise<Subject> {
   };
 }
 
-/** Checks and plans an intent within the actor's permissions. Changes nothing. */
-export function examineIntent(intent: Intent, actor: Actor): Promise<Subject> {
+/** As `examineIntent`, for an approver, who answers only for the request's own cluster. */
+export function examineForCluster(intent: Intent, actor: Actor): Promise<Subject> {
   return intent.kind === 'resume'
     ? resumeSubject(intent.input.runId, actor)
     : operationSubject(intent.kind, intent.input, actor);
+}
+
+/** Checks and plans an intent within the actor's permissions. Changes nothing. */
+export async function examineIntent(intent: Intent, actor: Actor): Promise<Subject> {
+  const subject = await examineForCluster(intent, actor);
+  await requireMaintenanceRole(actor.access ?? fullAccess, subject.clusterId, subject.plan);
+  return subject;
 }
 
 /** Returns an input without secrets, as pairs of name and value. */

@@ -26,7 +26,7 @@ import { unlock } from './lock';
 /** These bring back the host that their title names. */
 const RETURNING = ['maintenance-leave', 'rebuild-host'];
 
-function bringsBack(plan: Plan, { address, hostId }: Maintenance): boolean {
+export function bringsBack(plan: Plan, { address, hostId }: Maintenance): boolean {
   // Nothing else can run until an unfinished change of nodes is reverted, not even leaving maintenance.
   if (stepsOf(plan, recordSetup).some(({ args }) => args.undoes !== undefined && args.wish.ha === undefined))
     return true;
@@ -38,7 +38,7 @@ function bringsBack(plan: Plan, { address, hostId }: Maintenance): boolean {
     .some((node) => node.hostId === hostId && holdsMetadata(node));
 }
 
-const startedOn = (plan: Plan, hostId: string): string[] =>
+export const startedOn = (plan: Plan, hostId: string): string[] =>
   planSteps(plan)
     .flatMap((step) => nodesThat(step, 'starts'))
     .flatMap((node) => (node.hostId === hostId ? node.alias : []));

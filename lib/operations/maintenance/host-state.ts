@@ -6,6 +6,7 @@ import { visibleHosts } from '@/lib/inventory/hosts/visible';
 import { db } from '@/lib/platform/db/client';
 import { storedHeading } from '@/lib/runs/stored-plan';
 import { activeStatuses } from '@/lib/runs/transitions';
+import { clustersOn, operatesAll } from './role';
 import { type Direction, maintenanceTitle } from './scope';
 
 export interface ClusterOnHost {
@@ -57,11 +58,7 @@ export async function hostMaintenance(hostId: string, access: Access): Promise<H
     select: { name: true, address: true, nodeAddress: true },
   });
   if (!host) throw notVisible();
-  const all = await db().cluster.findMany({
-    where: { deployedAt: { not: null }, installations: { some: { hostId } } },
-    select: { id: true, name: true },
-    orderBy: { name: 'asc' },
-  });
+  const all = await clustersOn(hostId);
   const clusters: ClusterOnHost[] = [];
   for (const { id, name } of all.filter((each) => can(access, 'viewer', each.id))) {
     const underway = await underwayOn(id, name, host.nodeAddress ?? host.address);
@@ -80,6 +77,6 @@ export async function hostMaintenance(hostId: string, access: Access): Promise<H
     name: host.name,
     address: host.nodeAddress ?? host.address,
     clusters,
-    mayChange: all.every(({ id }) => can(access, 'operator', id)),
+    mayChange: operatesAll(access, all),
   };
 }

@@ -12,6 +12,7 @@ import { kinds } from '@/lib/alerts/kinds';
 import { approveRequest } from '@/lib/change-control/decide';
 import { reviewHostMaintenance, startHostMaintenance } from '@/lib/change-control/host-maintenance';
 import { saveRules } from '@/lib/change-control/save-rules';
+import { examineIntent } from '@/lib/change-control/subject';
 import { hostsInMaintenance } from '@/lib/cluster/records/maintenance';
 import { forbids } from '@/lib/core/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
@@ -164,6 +165,10 @@ test('one cluster’s role, freeze or approval holds back all, and only one of t
   await expect(reviewHostMaintenance(entering(first), limited)).rejects.toMatchObject({
     code: 'AUTH-FORBIDDEN',
   });
+  const alone = (kind: 'maintenance-enter' | 'maintenance-leave', host: string) =>
+    examineIntent({ kind, input: { clusterId, host } }, limited);
+  await expect(alone('maintenance-enter', first)).rejects.toMatchObject({ code: 'AUTH-FORBIDDEN' });
+  expect((await alone('maintenance-enter', second)).plan.stages).not.toEqual([]);
   const flags = { confirm: first, wait: true };
   await expect(maintenance('enter')(first, client({ yes: true }))).rejects.toMatchObject(
     failed('MAINTENANCE-CONFIRM', `--confirm ${first}`),
@@ -194,7 +199,7 @@ test('one cluster’s role, freeze or approval holds back all, and only one of t
   expect(await servers(0)).toBe(4);
   const approved = await approveRequest(
     await db().changeRequest.findFirstOrThrow({ select: { id: true, clusterId: true } }),
-    ada,
+    { ...ada, access: { deck: undefined, clusters: { [solo]: 'operator' } } },
   );
   await succeeds('runId' in approved ? approved.runId : '');
 
@@ -207,6 +212,10 @@ test('one cluster’s role, freeze or approval holds back all, and only one of t
   await expect(deleteCluster({ id: clusterId }, admin)).rejects.toMatchObject({
     code: 'HOST-IN-MAINTENANCE',
   });
+  await expect(alone('maintenance-leave', first)).rejects.toMatchObject({ code: 'AUTH-FORBIDDEN' });
+  await onHost(0, 'cd /opt/dolphindb && mv server hidden && ln -s server server');
+  await expect(deleteCluster({ id: clusterId }, admin)).rejects.toMatchObject({ code: 'SSH-COMMAND' });
+  await onHost(0, 'cd /opt/dolphindb && rm server && mv hidden server');
 
   // With a second host lost, leaving is the way back to a majority.
   await fault(1, 'poweroff');
