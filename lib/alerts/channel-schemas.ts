@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { DisplayName } from '@/lib/core/display-name';
 import { ANNOUNCEMENTS, type Routing } from '@/lib/platform/announcements/routing';
 import { alertKinds, severities } from './types';
 
@@ -20,7 +21,7 @@ const RoutingInput = z.object({
 });
 
 const common = {
-  name: z.string().trim().min(1).max(60),
+  name: DisplayName.min(1),
   enabled: z.boolean(),
   severity: z.enum(severities),
   language: z.enum(['en', 'zh']),

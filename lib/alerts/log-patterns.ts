@@ -1,5 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
+import { DisplayName } from '@/lib/core/display-name';
 import { AppError } from '@/lib/core/errors';
 import type { Text } from '@/lib/core/text';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
@@ -12,7 +13,7 @@ const MAX_COUNT = 100;
 export const PatternInput = z.object({
   /** Absent for a new one. */
   id: z.string().max(60).optional(),
-  name: z.string().trim().min(1).max(60),
+  name: DisplayName.min(1),
   text: z.string().min(1).max(200),
   isRegex: z.boolean(),
   severity: z.enum(severities),

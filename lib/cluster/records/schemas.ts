@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { DisplayName } from '@/lib/core/display-name';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import type { DestroyState } from './destroyed';
 
@@ -9,7 +10,7 @@ export const InstallDir = z
   .regex(/^(\/[A-Za-z0-9._-]+)+$/)
   .refine((dir) => !dir.split('/').some((part) => part === '.' || part === '..'));
 
-export const ClusterName = z.string().trim().min(1).max(60);
+export const ClusterName = DisplayName.min(1);
 
 /** Identifies the cluster that a request is about. */
 export const OfCluster = z.object({ clusterId: z.string().max(100) });

@@ -77,6 +77,7 @@ function ofLeft(error: unknown): AppError | undefined {
 
 /** Translates zod's stock messages. A message that a schema sets itself is kept. */
 function inChinese(issue: ZodError['issues'][number]): string {
+  if (issue.code === 'custom' && issue.params?.zh) return issue.params.zh;
   // The stock message names the input's type, which the issue no longer holds.
   if (issue.code === 'invalid_type') return '该值无效。';
   const raw = { ...issue, input: undefined } as Parameters<ReturnType<typeof en>['localeError']>[0];

@@ -30,7 +30,12 @@ export const LayoutFields = {
   computeNodesPerHost: count(50),
   basePort: z.number().int().min(1).max(60_000).optional(),
 };
-const Short = z.strictObject({ hosts: z.array(HostSpec.strict()).min(1).max(500), ...LayoutFields });
+/** For a spec or cluster file that does not list its nodes. */
+export const MAX_LAID_OUT_HOSTS = 500;
+const Short = z.strictObject({
+  hosts: z.array(HostSpec.strict()).min(1).max(MAX_LAID_OUT_HOSTS),
+  ...LayoutFields,
+});
 
 /**
  * Parses a spec from JSON: either the full form, or `{"hosts": […]}` with layout options for the default cluster

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { DisplayName } from '@/lib/core/display-name';
 import { roles } from '@/lib/core/roles';
 
 export type ProviderId = 'ldap' | 'oidc';
@@ -41,7 +42,7 @@ export type LdapConfig = z.infer<typeof LdapConfig>;
 
 export const OidcConfig = z.object({
   /** The provider's name on the sign-in page. */
-  label: z.string().trim().max(40),
+  label: DisplayName.max(40),
   issuer: Line,
   ca: Certificates,
   clientId: Line,

@@ -1,8 +1,9 @@
 import { z } from 'zod';
+import { DisplayName } from '@/lib/core/display-name';
 import { type RoleName, roles } from '@/lib/core/roles';
 
 export const CreateTokenInput = z.object({
-  name: z.string().trim().min(1).max(60),
+  name: DisplayName.min(1),
   role: z.enum(roles),
   /** Null: every cluster that the owner can access, now or later. */
   clusterIds: z.array(z.string().max(100)).max(1000).nullable(),

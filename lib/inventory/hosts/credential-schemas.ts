@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { DisplayName } from '@/lib/core/display-name';
 
 /** The name of a user on a host. */
 export const UnixUser = z.string().regex(/^[A-Za-z_][A-Za-z0-9_.-]{0,31}$/);
@@ -11,7 +12,7 @@ export const mayBecome = ({ username, sudo }: { username: string; sudo: string }
 export const CredentialInput = z
   .object({
     /** Defaults to the login, with a number if that name is taken. */
-    name: z.string().trim().max(60).optional(),
+    name: DisplayName.optional(),
     username: UnixUser,
     kind: z.enum(['password', 'key']),
     password: secret.optional(),

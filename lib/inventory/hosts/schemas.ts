@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { DisplayName } from '@/lib/core/display-name';
 import type { Finding } from '@/lib/core/finding';
 import type { Text } from '@/lib/core/text';
 import type { HostFacts } from './probe/facts-schema';
@@ -20,7 +21,7 @@ export type AddHostsInput = z.input<typeof AddHostsInput>;
 
 export const UpdateHostInput = z.object({
   id: z.string(),
-  name: z.string().trim().min(1).max(60),
+  name: DisplayName.min(1),
   credentialId: z.string(),
   address: z
     .string()

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { DisplayName } from '@/lib/core/display-name';
 
 const Text = z.string().trim();
 
@@ -23,7 +24,7 @@ export type Location = z.infer<typeof Location>;
 export const TargetInput = z.object({
   /** Omit it for a new target. */
   id: z.string().max(64).optional(),
-  name: Text.min(1).max(60),
+  name: DisplayName.min(1),
   location: Location,
   /** Omit it, or leave it empty, to keep the saved key. */
   secretKey: Text.max(300).optional(),

@@ -39,7 +39,7 @@ export class Output {
   }
 
   table(rows: (Text | string)[][]): void {
-    const cells = rows.map((row) => row.map((cell) => this.t(cell)));
+    const cells = rows.map((row) => row.map((cell) => visible(this.t(cell))));
     const widths = (cells[0] ?? []).map((_, at) => Math.max(...cells.map((row) => widthOf(row[at] ?? ''))));
     const padded = (cell: string, at: number) => cell + ' '.repeat((widths[at] ?? 0) - widthOf(cell));
     for (const row of cells) this.line(row.map(padded).join('  ').trimEnd());

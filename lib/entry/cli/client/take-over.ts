@@ -127,7 +127,9 @@ export const takeOver: ClientCommand = async (lines, context) => {
   const { out, flags } = context;
   const { name } = flags;
   if (ClusterName.safeParse(name).data !== name)
-    throw new UsageError('--name must have at most 60 characters, with no spaces at either end');
+    throw new UsageError(
+      '--name must have at most 60 characters, with no spaces at either end and no line breaks or other control characters',
+    );
   const wanted = hostsIn(lines, flags);
   const followed = await followMovedHosts(wanted, context);
   if (followed !== undefined) return followed;

@@ -206,3 +206,9 @@ test('an export names its secrets and reads back equal, and a comparison masks t
 test('the published schema is what "deck schema" prints', () => {
   expect(JSON.parse(readFileSync('docs/cluster-file.schema.json', 'utf8'))).toEqual(clusterFileSchema());
 });
+
+test('lays out as many hosts as a short spec does, and no more', async () => {
+  const withHosts = (length: number) => open(`hosts: [${Array.from({ length }, (_, at) => `ddb${at}`)}]`);
+  expect((await withHosts(500)).spec.hosts).toHaveLength(500);
+  await expect(withHosts(501)).rejects.toThrow('at most 500 hosts');
+});

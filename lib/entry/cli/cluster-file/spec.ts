@@ -1,6 +1,7 @@
 import { addressProblems, specProblems } from '@/lib/core/topology/check';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { isValue } from '@/lib/core/topology/names';
+import { MAX_LAID_OUT_HOSTS } from '@/lib/core/topology/read-spec';
 import { isStandalone, isStandaloneNode } from '@/lib/core/topology/roles';
 import type { ClusterSpec, HostSpec, NodeSetting, NodeSpec } from '@/lib/core/topology/spec';
 import { standaloneSpec } from '@/lib/core/topology/standalone';
@@ -138,6 +139,11 @@ function rejectUnused({ file, source }: ReadFile): void {
 export async function specOf(read: ReadFile): Promise<FileSpec> {
   const { file, source } = read;
   rejectUnused(read);
+  if (!file.nodes && file.hosts.length > MAX_LAID_OUT_HOSTS)
+    throw source.error('hosts', {
+      en: `Deck lays out nodes on at most ${MAX_LAID_OUT_HOSTS} hosts`,
+      zh: `Deck 最多为 ${MAX_LAID_OUT_HOSTS} 台主机自动分配节点`,
+    });
   const hosts = hostsOf(file).map(({ name, address, publicName }, index) => {
     source.link(`hosts.${address}`, `hosts.${index}`);
     return { name: name ?? `P${index + 1}`, address, ...(publicName !== undefined && { publicName }) };

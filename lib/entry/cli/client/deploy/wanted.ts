@@ -26,8 +26,8 @@ export async function readWanted(path: string, { out, flags }: Context): Promise
   const { data: name } = ClusterName.safeParse(flags.name ?? file.name);
   if (!name)
     throw source.error('name', {
-      en: 'give the cluster a name of at most 60 characters, with this key or --name',
-      zh: '请通过此键或 --name 指定不超过 60 个字符的集群名称',
+      en: 'give the cluster a name of at most 60 characters, with this key or --name. It cannot contain line breaks or other control characters',
+      zh: '请通过此键或 --name 指定不超过 60 个字符的集群名称，名称不能包含换行符或其他控制字符',
     });
   const installDir = file.installDir?.replace(/\/+$/, '');
   if (installDir !== undefined && !(canBeOwn(installDir) && InstallDir.safeParse(installDir).success))
