@@ -3,10 +3,13 @@
 import { redirect } from 'next/navigation';
 import { type PublicError, publicError } from '@/lib/core/http/http';
 import { withRemedies } from '@/lib/core/remedies/remedies';
+import { show } from '@/lib/core/show';
 import { createFirstAdministrator } from '@/lib/identity/auth/create-user';
+import { requestAddress } from '@/lib/identity/auth/session';
 import { requireSafeName } from '@/lib/identity/auth/setup-name';
 import { needsSetupToken, requireSetupToken } from '@/lib/identity/auth/setup-token';
 import { SignInInput, signIn } from '@/lib/identity/sign-in/sign-in';
+import { auditingRefusal } from '@/lib/platform/audit/denied';
 
 export interface AuthFormState {
   error?: PublicError;
@@ -38,10 +41,19 @@ export async function signInAction(_state: AuthFormState, form: FormData): Promi
 
 export async function setupAction(_state: AuthFormState, form: FormData): Promise<AuthFormState> {
   return attempt(form, async (input, fields) => {
-    // The token already blocks cross-site requests, whichever host name Deck was opened under.
-    if (needsSetupToken()) requireSetupToken(fields.get('token'));
-    else await requireSafeName();
-    await createFirstAdministrator(input);
+    // All visitors share one name, and so one limit on audit entries.
+    const visitor = { userName: 'setup page', address: await requestAddress() };
+    const record = {
+      action: 'user.create-first',
+      objectType: 'user',
+      objectName: show(input.username),
+    } as const;
+    await auditingRefusal(visitor, record, async () => {
+      // The token already blocks cross-site requests, whichever host name Deck was opened under.
+      if (needsSetupToken()) requireSetupToken(fields.get('token'));
+      else await requireSafeName();
+      await createFirstAdministrator(input);
+    });
     return signIn(input);
   });
 }

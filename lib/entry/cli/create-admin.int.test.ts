@@ -45,9 +45,10 @@ test('of two commands that race with the first start, one creates an audited adm
   const [account] = query(data, 'SELECT password FROM Account');
   expect(await verifyPassword({ hash: String(account?.password), password })).toBe(true);
   const userName = expect.stringContaining('create-admin (command line');
-  expect(query(data, 'SELECT action, userName FROM AuditEntry ORDER BY id')).toEqual([
-    { action: 'user.create-first', userName },
-    { action: 'api-token.create', userName },
+  expect(query(data, 'SELECT action, userName, outcome FROM AuditEntry ORDER BY id')).toEqual([
+    { action: 'user.create-first', userName, outcome: 'ok' },
+    { action: 'api-token.create', userName, outcome: 'ok' },
+    { action: 'user.create-first', userName, outcome: 'refused' },
   ]);
 });
 
@@ -65,6 +66,7 @@ test('beside a running Deck, bad input leaves no user, and a disabled user still
     status: 2,
     stderr: expect.not.stringContaining(password),
   });
+  expect(await createAdmin('ann --name two\nlines')).toMatchObject({ status: 2, stdout: '' });
   writeFileSync(`${work}/password`, password);
   expect(await createAdmin('ann --password-file password --days 1', '')).toMatchObject({ status: 0 });
   query(data, 'UPDATE User SET disabledAt = createdAt RETURNING id');

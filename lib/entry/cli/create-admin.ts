@@ -5,6 +5,7 @@ import { insertFirstAdministrator, requireNoUser } from '@/lib/identity/auth/cre
 import { UserName } from '@/lib/identity/auth/password';
 import { CreateTokenInput } from '@/lib/identity/tokens/schemas';
 import { insertToken } from '@/lib/identity/tokens/tokens';
+import { auditingRefusal } from '@/lib/platform/audit/denied';
 import { db } from '@/lib/platform/db/client';
 import { isSharedDatabase, LeaseStore } from '@/lib/platform/db/postgresql/lease-store';
 import { dataDirectory, keepOwner } from './data-directory';
@@ -26,7 +27,7 @@ function tokenOf({ name = 'setup', days = '30' }: Flags): CreateTokenInput {
   throw new UsageError(
     token.error.issues[0]?.path[0] === 'days'
       ? '--days must be a whole number from 1 to 365'
-      : '--name must be 1 to 60 characters long',
+      : '--name must be 1 to 60 characters long, without control characters',
   );
 }
 
@@ -55,13 +56,16 @@ export async function createAdmin({ argument: name, flags, locale }: Invocation)
   keepOwner(dataDir);
   process.env.DECK_DATA = dataDir;
   if (!(await prepareDatabase(dataDir))) return 1;
-  await requireNoUser();
-  // Not through auth(), which would create a key: with PostgreSQL, the real one may be on another server.
-  const hash = await hashPassword(await newPassword(locale, flags['password-file']));
   const actor = localActor('create-admin');
-  const { secret } = await db().$transaction(async (tx) => {
-    const ownerId = await insertFirstAdministrator(tx, name, hash, actor);
-    return insertToken(tx, token, { ownerId, access: { deck: 'administrator', clusters: {} } }, actor);
+  const attempt = { action: 'user.create-first', objectType: 'user', objectName: name } as const;
+  const { secret } = await auditingRefusal(actor, attempt, async () => {
+    await requireNoUser();
+    // Not through auth(), which would create a key: with PostgreSQL, the real one may be on another server.
+    const hash = await hashPassword(await newPassword(locale, flags['password-file']));
+    return db().$transaction(async (tx) => {
+      const ownerId = await insertFirstAdministrator(tx, name, hash, actor);
+      return insertToken(tx, token, { ownerId, access: { deck: 'administrator', clusters: {} } }, actor);
+    });
   });
   const where = isSharedDatabase() ? 'PostgreSQL' : dataDir;
   const done = {

@@ -1,11 +1,13 @@
 import { show } from '@/lib/core/show';
 import { updateUser } from '@/lib/identity/auth/update-user';
+import { auditingRefusal } from '@/lib/platform/audit/denied';
 import { db } from '@/lib/platform/db/client';
 import { lockDirectory } from '@/server/database/lock.mjs';
 import { migrate } from '@/server/start.mjs';
 import { existingDataDirectory, keepOwner } from './data-directory';
 import { appDir } from './installation';
 import type { Invocation } from './invocation';
+import { localActor } from './local-actor';
 import { newPassword } from './new-password';
 import { UsageError } from './usage-error';
 
@@ -17,10 +19,16 @@ export async function resetPassword({ argument: name, flags, locale }: Invocatio
   process.env.DECK_DATA = dataDir;
   if (!migrate(appDir, { ...process.env, DECK_DATA: dataDir })) return 1;
   lockDirectory(dataDir);
-  const user = await db().user.findUnique({ where: { username: name.toLowerCase() } });
-  if (!user) throw new UsageError(`There is no user ${show(name)}.`);
-  const password = await newPassword(locale);
-  await updateUser({ id: user.id, password, disabled: false }, { userName: 'reset-password (command line)' });
+  const attempt = { action: 'user.update', objectType: 'user', objectName: show(name) } as const;
+  await auditingRefusal(localActor('reset-password'), attempt, async () => {
+    const user = await db().user.findUnique({ where: { username: name.toLowerCase() } });
+    if (!user) throw new UsageError(`There is no user ${show(name)}.`);
+    const password = await newPassword(locale);
+    await updateUser(
+      { id: user.id, password, disabled: false },
+      { userName: 'reset-password (command line)' },
+    );
+  });
   const done = {
     en: `${name} has a new password and is signed out everywhere.`,
     zh: `已重置 ${name} 的密码，其所有会话均已退出。`,

@@ -1,11 +1,13 @@
 import { show } from '@/lib/core/show';
 import { resetTwoFactor } from '@/lib/identity/sign-in/two-factor/remove';
+import { auditingRefusal } from '@/lib/platform/audit/denied';
 import { db } from '@/lib/platform/db/client';
 import { lockDirectory } from '@/server/database/lock.mjs';
 import { migrate } from '@/server/start.mjs';
 import { existingDataDirectory, keepOwner } from './data-directory';
 import { appDir } from './installation';
 import type { Invocation } from './invocation';
+import { localActor } from './local-actor';
 import { UsageError } from './usage-error';
 
 /** Removes a user's second factor, for when no administrator can sign in. */
@@ -16,9 +18,12 @@ export async function resetSecondFactor({ argument: name, flags, locale }: Invoc
   process.env.DECK_DATA = dataDir;
   if (!migrate(appDir, { ...process.env, DECK_DATA: dataDir })) return 1;
   lockDirectory(dataDir);
-  const user = await db().user.findUnique({ where: { username: name.toLowerCase() } });
-  if (!user) throw new UsageError(`There is no user ${show(name)}.`);
-  await resetTwoFactor(user.id, { userName: 'reset-two-factor (command line)' });
+  const attempt = { action: 'two-factor.reset', objectType: 'user', objectName: show(name) } as const;
+  await auditingRefusal(localActor('reset-two-factor'), attempt, async () => {
+    const user = await db().user.findUnique({ where: { username: name.toLowerCase() } });
+    if (!user) throw new UsageError(`There is no user ${show(name)}.`);
+    await resetTwoFactor(user.id, { userName: 'reset-two-factor (command line)' });
+  });
   const done = {
     en: `Two-factor sign-in has been reset for ${name}. If two-factor sign-in is required, the user must set it up again at their next sign-in.`,
     zh: `已重置 ${name} 的双重认证。如果已强制要求双重认证，该用户下次登录时需重新设置。`,

@@ -162,6 +162,16 @@ test('reset-password sets the password from standard input', async () => {
     "SELECT password FROM Account JOIN User ON userId = User.id WHERE username = 'vera'",
   );
   expect(await verifyPassword({ hash: row?.password ?? '', password: '新的密码-long-enough' })).toBe(true);
+  expect(
+    query(
+      data,
+      "SELECT objectName, outcome FROM AuditEntry WHERE userName LIKE 'reset-password%' ORDER BY id",
+    ),
+  ).toEqual([
+    { objectName: 'nobody', outcome: 'refused' },
+    { objectName: 'vera', outcome: 'refused' },
+    { objectName: 'vera', outcome: 'ok' },
+  ]);
 });
 
 test('approval-off keeps the freeze, needs a reason, and is audited and announced', () => {

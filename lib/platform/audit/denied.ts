@@ -1,4 +1,5 @@
 import 'server-only';
+import { isAppError } from '@/lib/core/errors';
 import { logger } from '@/lib/core/logger';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
@@ -49,5 +50,20 @@ export async function auditDenied(actor: Actor, record: Omit<AuditRecord, 'outco
     await writeAudit(db(), actor, { ...record, outcome: 'refused', details });
   } catch (error) {
     logger().warn({ err: error }, 'could not audit a denied request');
+  }
+}
+
+/** Runs a change that needs no signed-in user, such as a command on Deck's server, and audits it if it is refused. */
+export async function auditingRefusal<T>(
+  actor: Actor,
+  record: Omit<AuditRecord, 'outcome' | 'details'>,
+  change: () => Promise<T>,
+): Promise<T> {
+  try {
+    return await change();
+  } catch (error) {
+    const details = isAppError(error) ? { code: error.code, reason: error.text } : {};
+    await auditDenied(actor, { ...record, details });
+    throw error;
   }
 }
