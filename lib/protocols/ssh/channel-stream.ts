@@ -1,8 +1,10 @@
 import { Duplex } from 'node:stream';
 import type { ClientChannel } from 'ssh2';
+import { closeAtOnce } from './close-at-once';
 
-/** Wraps a forwarded channel to behave like a socket. ssh2's stream closes only when the peer agrees, which a lost host never does, and drops writes until then. */
+/** Wraps a forwarded channel to behave like a socket. ssh2's stream closes only when the peer agrees, which a lost host never does. */
 export function streamOf(channel: ClientChannel): Duplex {
+  closeAtOnce(channel);
   const stream = new Duplex({
     read: () => void channel.resume(),
     write: (chunk, _encoding, done) => void channel.write(chunk, () => done()),

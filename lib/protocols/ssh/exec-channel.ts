@@ -1,4 +1,5 @@
 import type { ClientChannel } from 'ssh2';
+import { closeAtOnce } from './close-at-once';
 
 export interface Ending {
   code: number | null;
@@ -21,6 +22,7 @@ export class ExecChannel {
     /** Resolves when everything that the host has sent so far has arrived. */
     readonly roundTrip: () => Promise<void>,
   ) {
+    closeAtOnce(stream);
     stream.on('error', () => {});
     stream.on('exit', (code: number | null, signal?: string) => {
       this.exit = { code: code ?? null, signal: signal ?? null };
