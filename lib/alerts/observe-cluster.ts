@@ -1,4 +1,4 @@
-import { hostsAheadBy } from '@/lib/core/clock';
+import { CLOCK_LIMIT_MS, hostsAheadBy } from '@/lib/core/clock';
 import { licenceDaysLeft } from '@/lib/core/licence-days';
 import { counted } from '@/lib/core/text';
 import { isOutOfReach, outOfReach } from '@/lib/monitoring/status/reach';
@@ -121,9 +121,22 @@ function observeOwnClock({ facts }: Scene): Observed[] {
     hours < 48
       ? { en: counted(hours, 'hour'), zh: `${hours} 小时` }
       : { en: `${days} days`, zh: `${days} 天` };
+  // Deck is outvoted only by several hosts that agree with each other.
+  const agreeing = offsets.filter((offset) => Math.abs(offset - behindMs) <= CLOCK_LIMIT_MS).length;
+  const host = Object.keys(facts.clocks)[offsets.indexOf(behindMs)];
+  const what =
+    behindMs === 0 || agreeing > (offsets.length + 1) / 2
+      ? {
+          en: `Deck’s own clock is about ${by.en} ${behindMs > 0 ? 'behind' : 'ahead of'} the hosts’ clocks.`,
+          zh: `Deck 自身的时钟比主机${behindMs > 0 ? '慢' : '快'}约 ${by.zh}。`,
+        }
+      : {
+          en: `The clocks of Deck and ${host} disagree by about ${by.en}. Check which one is wrong.`,
+          zh: `Deck 与 ${host} 的时钟相差约 ${by.zh}，请检查哪一方有误。`,
+        };
   const message = {
-    en: `Deck’s own clock is about ${by.en} ${behindMs > 0 ? 'behind' : 'ahead of'} the hosts’ clocks. Deck deletes none of this cluster’s old backups until they agree.`,
-    zh: `Deck 自身的时钟比主机${behindMs > 0 ? '慢' : '快'}约 ${by.zh}。时钟一致之前，Deck 不会删除该集群的旧备份。`,
+    en: `${what.en} Deck deletes none of this cluster’s old backups until they agree.`,
+    zh: `${what.zh}时钟一致之前，Deck 不会删除该集群的旧备份。`,
   };
   return [
     { subject: OWN_CLOCK, state: behindMs ? 'bad' : 'good', message, seen: `Deck ${seconds(-behindMs)}` },
@@ -138,7 +151,11 @@ export const observeClocks = (scene: Scene, rule: Rule): Observed[] => [
 /** Compares each host's clock with the median of all. */
 function observeHostClocks({ facts }: Scene, { threshold }: Rule): Observed[] {
   const clocks = Object.entries(facts.clocks).sort(([, a], [, b]) => a.offsetMs - b.offsetMs);
-  const middle = clocks[Math.floor((clocks.length - 1) / 2)]?.[1];
+  // Of two middle clocks, the one nearer to Deck's is more likely right.
+  const [middle] = clocks
+    .slice(Math.floor((clocks.length - 1) / 2), Math.floor(clocks.length / 2) + 1)
+    .map(([, clock]) => clock)
+    .sort((a, b) => Math.abs(a.offsetMs) - Math.abs(b.offsetMs));
   if (!middle || clocks.length < 2) return [];
   const limitMs = (threshold ?? 0) * 1000;
   const seen = clocks.map(([address, { offsetMs }]) => `${address} ${seconds(offsetMs)}`).join(', ');

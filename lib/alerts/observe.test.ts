@@ -124,6 +124,12 @@ test('reports clock skew only beyond the measurement uncertainty', () => {
   expect(reports('clock-skew', clocks([5000]))).toEqual(['Deck good']);
   expect(reports('clock-skew', clocks([0, 0, 4e6]))).toContain('Deck good');
   expect(reports('clock-skew', clocks([4e6, 4e6]))).toEqual(['h0 good', 'h1 good', 'Deck bad']);
+  expect(reports('clock-skew', clocks([0, -4e6]))).toEqual(['h1 bad', 'h0 good', 'Deck bad']);
+  const said = (offsets: number[]) =>
+    observe(clocks(offsets), [standardRule('clock-skew')]).at(-1)?.message.en;
+  expect(said([4e6, 4e6])).toContain('Deck’s own clock');
+  for (const offsets of [[0, 4e6], [4e6], [-4e6, 4e6]])
+    expect(said(offsets)).toMatch(/Deck and h\d disagree/);
 });
 
 test('reports a status snapshot as stale once it exceeds the age limit, allowing for the polling interval', () => {
