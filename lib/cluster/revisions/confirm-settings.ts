@@ -68,6 +68,14 @@ async function reported(
     .catch(untold);
 }
 
+const canAsk = ({ name }: SettingChange): boolean => Boolean(parameter(name)) && !isSecret(name);
+
+/** Returns the doubts about a node that could not be asked. */
+export const unanswered = (alias: string, changes: SettingChange[]): SettingDoubt[] =>
+  changes
+    .filter(canAsk)
+    .map(({ name, to }) => ({ alias, name, wanted: to ?? '(default)', running: '', verdict: 'silent' }));
+
 /** Returns the changed settings that a restarted node does not confirm. HTTPS is confirmed by the connection itself. */
 export async function settingDoubts(
   { id, spec }: ResolvedCluster,
@@ -75,7 +83,7 @@ export async function settingDoubts(
   changes: SettingChange[],
 ): Promise<SettingDoubt[]> {
   const { alias } = node;
-  const asked = changes.filter(({ name }) => parameter(name) && !isSecret(name));
+  const asked = changes.filter(canAsk);
   if (asked.length === 0) return [];
   const about = ({ name, to }: SettingChange) => ({ alias, name, wanted: to ?? '(default)' });
   const judge = async (session: DdbSession, change: SettingChange): Promise<SettingDoubt> => {
@@ -94,7 +102,7 @@ export async function settingDoubts(
     });
   } catch (error) {
     if (!isAppError(error)) throw error;
-    return asked.map((change) => ({ ...about(change), running: '', verdict: 'silent' }));
+    return unanswered(alias, asked);
   }
   const doubts = all.filter(({ verdict }) => verdict !== 'applied');
   const overrides = doubts.length > 0 ? await readOverrides([node]) : [];

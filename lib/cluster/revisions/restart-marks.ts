@@ -10,7 +10,7 @@ import { groupBy } from '@/lib/core/group-by';
 import { db } from '@/lib/platform/db/client';
 import { runningValue } from '@/lib/protocols/dolphindb/dynamic-config';
 import { json } from '@/lib/runs/store';
-import { type SettingDoubt, settingDoubts } from './confirm-settings';
+import { type SettingDoubt, settingDoubts, unanswered } from './confirm-settings';
 import { overrideOf } from './overrides';
 import { startsOn } from './process-starts';
 import { readOverrides } from './read-overrides';
@@ -123,7 +123,9 @@ export async function confirmRestarts(cluster: ResolvedCluster, nodes: NodeArgs[
   };
   const onHost = async ([hostId, own]: [string, NodeArgs[]]): Promise<SettingDoubt[][]> => {
     const starts = await startsOn(hostId, own).catch(() => undefined);
-    return Promise.all(own.map((node) => confirm(node, starts?.get(node.alias))));
+    if (starts) return Promise.all(own.map((node) => confirm(node, starts.get(node.alias))));
+    const unseen = own.flatMap(({ alias }) => marks.get(alias) ?? []);
+    return Promise.all(unseen.map(async (mark) => unanswered(mark.alias, await changesOf(mark))));
   };
   const marked = nodes.filter(({ alias }) => marks.has(alias));
   return (

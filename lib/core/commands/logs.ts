@@ -22,9 +22,9 @@ function locate({ path: file, identity }: LogFile): string[] {
   return [
     `f=${quote(file)}; d=${quote(path.posix.dirname(file))}; w=${quote(wanted || '-')}; g=$f`,
     `c=$(stat -Lc %d.%i -- "$f" 2>/dev/null) || c=-`,
-    '[ -x "$d" ] || [ ! -e "$d" ] || { echo denied; exit 0; }',
+    `[ "$c" != - ] || case $(stat -L -- "$f" 2>&1) in *'Permission denied') echo denied; exit 0;; *'No such file'*|*'Not a directory') ;; *) stat -L -- "$f" >/dev/null;; esac`,
     wanted
-      ? `if [ "$c" != "$w" ]; then g=$(find "$d" -maxdepth 1 -type f -inum ${inode} 2>/dev/null | head -n 1); [ -n "$g" ] || { echo gone; exit 0; }; fi`
+      ? `if [ "$c" != "$w" ]; then g=$([ ! -d "$d" ] || find "$d/" -maxdepth 1 -ignore_readdir_race -type f -inum ${inode} | head -n 1); [ -n "$g" ] || { echo gone; exit 0; }; fi`
       : '',
     '[ -f "$g" ] || { echo missing; exit 0; }',
     '[ -r "$g" ] || { echo denied; exit 0; }',
@@ -58,7 +58,7 @@ export function readLogParts(file: LogFile, ranges: ByteRange[]): string {
 export function listLogFiles(file: string): string {
   const { dir, base } = path.posix.parse(file);
   const listed = `for f in *${quote(base)}*; do [ -f "$f" ] && stat -Lc 'file %d.%i %Y %n' -- "$f"; done`;
-  return `cd ${quote(dir || '.')} && ${listed}; true`;
+  return `cd ${quote(dir || '.')} && ls -f >/dev/null && { ${listed}; true; }`;
 }
 
 /** DolphinDB puts a date or timestamp before the name. logrotate puts a number or date after it, and may compress the file. */
@@ -165,6 +165,15 @@ export function searchLog(file: LogFile, order: LogSearchOrder): string {
     `printf 'a\\n' | grep -a -b -F -e a >/dev/null 2>&1 || { echo broken; exit 0; }`,
     `from "$x" | head -c $((y - x)) | tr '\\000' '\\n' | ${grep(order)} | cut -d: -f1 | awk -v l=${limit} -v b=$((y - x)) '${awk}'`,
   ].join('\n');
+}
+
+/** A pipeline's exit code is that of its last program, so only their messages show that an earlier one failed. */
+export function logFailure(stderr: string): string | undefined {
+  const failed =
+    /^(gzip|tail|head|tr|grep|cut|od|stat|find): |^Killed|\d Killed|\b(gzip|tail|head|tr|cut|od|stat|find|nice): (command )?not found$/;
+  // `head` closes the pipe once it has enough.
+  const harmless = /Broken pipe|write error$|trailing .* ignored|: warning: /;
+  return stderr.split('\n').find((line) => failed.test(line) && !harmless.test(line));
 }
 
 export interface LogHits {

@@ -19,6 +19,8 @@ export interface HostCores {
   files: CoreFile[];
   /** Directories and stopped containers that could not be searched. */
   unread: string[];
+  /** Directories whose search ended with an error. */
+  failed?: { path: string; failure: string }[];
   unknownCollector: boolean;
   /** The nodes whose core file size is limited to 0. */
   limited: string[];
@@ -63,7 +65,16 @@ export function checkCoreFiles(hosts: Reading<HostCores>[]): Outcome {
         zh: `Deck 无法搜索 ${someOf(unread)}。登录用户需要读权限，容器需处于运行状态。`,
       },
     }));
-  return { findings, gaps: [...gaps, ...partial] };
+  const broken = valuesOf(hosts).flatMap(({ host, failed = [] }) =>
+    failed.map(({ path, failure }) => ({
+      source: host,
+      why: {
+        en: `Deck could not finish searching ${show(path)}: ${failure}.`,
+        zh: `Deck 未能完成对 ${show(path)} 的搜索：${failure}。`,
+      },
+    })),
+  );
+  return { findings, gaps: [...gaps, ...partial, ...broken] };
 }
 
 function directoryNotes({ host, pattern, unwritable }: HostCores): InspectedFinding[] {

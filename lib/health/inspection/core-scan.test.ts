@@ -102,3 +102,10 @@ test.each([
   const [found] = openFilesFindings({ ...sound, openFiles: [1024], sources: [parseSource(output)] });
   expect(found?.remedy?.en.match(/LimitNOFILE|minfds|limits\.d|ulimits/g)).toEqual([word]);
 });
+
+test('a search that fails gives the reason, and a missing directory does not fail', () => {
+  const dir = scratch();
+  sh(`ln -s loop '${dir}/loop'`);
+  expect(scan(`${dir}/loop/core`).failure).toContain('symbolic links');
+  expect(scan(`${dir}/none/core`).failure).toBeUndefined();
+});

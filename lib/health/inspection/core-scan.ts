@@ -50,8 +50,10 @@ export function directoryCommand({ path, glob, depth }: CoreDirectory): string {
     shell`d=${path}`,
     `stat -L --printf 'OWNER %u %g %a\\0' "$d" 2>&1 | sed 's/.*Permission denied$/DENIED/'; printf '\\0'`,
     `[ ! -d "$d" ] || { [ -r "$d" ] && [ -x "$d" ]; } || printf 'DENIED\\0'`,
-    shell`find -H "$d" -maxdepth ${depth} -name ${HANDLED} -prune -o -type f -name ${glob} -mmin ${`-${NEW_MINUTES}`} -printf '%T@ %p\\0' |`,
-    shell`sort -zrn | sed -zn ${`1,${MAX_FILES}s/^[^ ]* //p`} | xargs -0 sh -c ${DESCRIBE} sh`,
+    shell`{ { find -H "$d" -maxdepth ${depth} -name lost+found -prune -o -name ${HANDLED} -prune -o -type f -name ${glob} -mmin ${`-${NEW_MINUTES}`} -printf '%T@ %p\\0' |`,
+    shell`sort -zrn | sed -zn ${`1,${MAX_FILES}s/^[^ ]* //p`} | xargs -0 sh -c ${DESCRIBE} sh; } 2>&1 >&3 |`,
+    // Files may vanish, and an unreadable one is judged by its name.
+    `sed -n '/No such file/d; /^od: .*Permission denied/d; s/.*: /FAILED /p' | tail -n 1 | tr '\\n' '\\0'; } 3>&1`,
   ].join('\n');
 }
 
@@ -65,6 +67,8 @@ export interface ScannedDirectory {
   /** Absent if the directory does not exist. */
   owner?: { uid: number; gid: number; mode: number };
   denied: boolean;
+  /** Why the search is incomplete. */
+  failure?: string;
   files: CoreFile[];
 }
 
@@ -83,7 +87,9 @@ export function parseDirectory(output: string, { shared }: CoreDirectory): Scann
     const isOwn = !shared || own === '1' || name.includes('dolphindb');
     return isCore && isOwn ? [{ path, bytes: Number(bytes), at: Number(seconds) * 1000 }] : [];
   });
+  const failure = records.find((record) => record.startsWith('FAILED '))?.slice('FAILED '.length);
   return {
+    ...(failure && { failure }),
     ...(mode && { owner: { uid: Number(uid), gid: Number(gid), mode: Number.parseInt(mode, 8) } }),
     denied: records.some((record) => record.trim() === 'DENIED'),
     files,

@@ -49,3 +49,8 @@ truncate -s 1G log/node1_query.log && truncate -s 3G ${file}`);
     gaps: [],
   });
 });
+
+test('a directory that cannot be listed has a reason instead of a size', () => {
+  const command = sizeCommand({ name: '', since: '', dir: '/dev/null/log', patterns: ['*'] });
+  expect(execFileSync('sh', ['-c', command], { encoding: 'utf8' })).toBe('Not a directory');
+});

@@ -33,8 +33,9 @@ export interface KeptLogs extends Logs {
 }
 
 export interface MeasuredLogs extends KeptLogs {
-  /** Absent if the directory is closed to Deck. */
+  /** Absent if the directory could not be listed. */
   bytes: number | undefined;
+  failure?: string | undefined;
 }
 
 function settingsOf(spec: ClusterSpec, node: NodeArgs): Record<string, string | undefined> {
@@ -100,12 +101,14 @@ export function keptLogs(spec: ClusterSpec, node: NodeArgs): KeptLogs[] {
     .map((logs) => ({ ...logs, node }));
 }
 
-/** Prints the files' total size, or nothing if they cannot be listed. */
+/** Prints the files' total size, or why they cannot be listed. */
 export function sizeCommand({ dir, patterns }: Logs): string {
   const path = quote(`${dir}/`);
   const names = patterns.map((pattern) => `-name ${quote(pattern)}`).join(' -o ');
-  return `{ [ -e ${path} ] && [ ! -r ${path} ]; } || find ${path} -maxdepth 1 -type f \\( ${names} \\) -printf '%s\\n' |
-head -n ${MOST_FILES} | awk '{ sum += $1 } END { printf "%.0f", sum }'`;
+  // An error comes before the sum, and replaces it.
+  return `{ find ${path} -maxdepth 1 -type f \\( ${names} \\) -printf '%s\\n' | head -n ${MOST_FILES} |
+awk '{ sum += $1 } END { printf "%.0f\\n", sum }'; } 2>&1 |
+awk -F ': ' '/No such file|Broken pipe|write error/ { next } !seen++ { printf "%s", $NF }'`;
 }
 
 function growing(
@@ -142,7 +145,7 @@ export function checkLogGrowth(
 ): Outcome {
   const outcome: Outcome = { findings: [], gaps: gapsOf(hosts) };
   for (const logs of valuesOf(hosts).flatMap((host) => host.logs)) {
-    const { node, bytes, dir } = logs;
+    const { node, bytes, dir, failure = '?' } = logs;
     const version = versions.find(({ source }) => source === node.alias);
     if (!version || (bytes !== undefined && bytes < LARGE_BYTES)) continue;
     if ('why' in version) outcome.gaps.push(version);
@@ -150,7 +153,7 @@ export function checkLogGrowth(
     else
       outcome.gaps.push({
         source: node.alias,
-        why: { en: `Deck may not read ${dir}.`, zh: `Deck 无权读取 ${dir}。` },
+        why: { en: `Deck cannot read ${dir}: ${failure}.`, zh: `Deck 无法读取 ${dir}：${failure}。` },
       });
   }
   return outcome;

@@ -26,6 +26,10 @@ export async function readDirectories(
   return {
     host: nodes[0].address,
     homes: parseDirectories(described),
-    logs: logs.map((each, at) => ({ ...each, bytes: sizes[at] ? Number(sizes[at]) : undefined })),
+    logs: logs.map((each, at) =>
+      /^\d+$/.test(sizes[at] ?? '')
+        ? { ...each, bytes: Number(sizes[at]) }
+        : { ...each, bytes: undefined, failure: sizes[at] },
+    ),
   };
 }

@@ -9,6 +9,7 @@ export interface NodeProcess {
   command: string[];
   /** Read only for its secrets and its time zone. Never part of a bundle. */
   environment: string[];
+  isEnvironmentRead: boolean;
   inContainer: boolean;
 }
 
@@ -17,7 +18,8 @@ export async function surveyNode(ctx: CheckContext, node: NodeArgs): Promise<Nod
   const process = await processOf(ctx, node);
   if (!process) return undefined;
   const { pid, startedAt, args, container } = process;
-  const packed = await runCheck(ctx, `base64 /proc/${pid}/environ 2>/dev/null; true`, 'read the environment');
+  const packed = await runCheck(ctx, `base64 /proc/${pid}/environ || echo '!'`, 'read the environment');
   const environment = Buffer.from(packed, 'base64').toString().split('\0');
-  return { pid, startedAt, command: args, environment, inContainer: container === true };
+  const isEnvironmentRead = !packed.includes('!');
+  return { pid, startedAt, command: args, environment, isEnvironmentRead, inContainer: container === true };
 }

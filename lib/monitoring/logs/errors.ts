@@ -1,4 +1,5 @@
 import { AppError } from '@/lib/core/errors';
+import { show } from '@/lib/core/show';
 
 /** Returns LOG-ROTATED: the file that was being read is no longer there. */
 export function rotated(location: string): AppError {
@@ -50,5 +51,19 @@ export function noServerLog(alias: string): AppError {
   return new AppError('LOG-NO-FILE', {
     en: `DolphinDB reports that node ${alias} has no log file.`,
     zh: `DolphinDB 报告节点 ${alias} 没有日志文件。`,
+  });
+}
+
+/** Returns LOG-READ-FAILED: a program that reads or searches the log has failed. */
+export function readFailed(location: string, address: string, seen: string): AppError {
+  const reason = show(seen.split(': ').at(-1) ?? '');
+  return new AppError('LOG-READ-FAILED', {
+    en: `Deck could not finish reading ${location} or one of its rotated files on ${address}: ${reason}.`,
+    zh: `Deck 未能完整读取 ${address} 上的 ${location} 或其轮转文件：${reason}。`,
+    seen,
+    remedy: {
+      en: 'Fix what the host reports, and try again. Move a damaged rotated file out of the log directory.',
+      zh: '请按主机的报错处理后重试。如果轮转文件已损坏，请将其移出日志目录。',
+    },
   });
 }

@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, renameSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { localHost } from '@/lib/testing/local-host';
 import { longLog, MemoryLog } from '@/lib/testing/logs';
@@ -63,6 +64,22 @@ describe('a log file on a host', () => {
     await expect(new HostLogReader(localHost(), dir).read(0, 1, '')).rejects.toMatchObject({
       code: 'LOG-MISSING',
     });
+  });
+
+  test('is neither empty nor missing if it cannot be read', async () => {
+    const packed = gzipSync(longLog(20_000));
+    writeFileSync(`${dir}/cut.gz`, Buffer.concat([packed.subarray(0, 2000), packed.subarray(-4)]));
+    execFileSync('ln', ['-s', 'loop', `${dir}/loop`]);
+    for (const name of ['cut.gz', 'loop']) {
+      const broken = new HostLogReader(localHost(), `${dir}/${name}`);
+      const search = searchOlder(broken, undefined, {
+        kind: 'log',
+        filter: { ...none, text: 'line 19999' },
+        limit: 1,
+      });
+      await expect(search).rejects.toMatchObject({ code: 'LOG-READ-FAILED' });
+    }
+    await expect(new HostLogReader(localHost(), `${dir}/loop/a.log`).files()).rejects.toThrow();
   });
 
   test('supports jumping to a time', async () => {

@@ -2,6 +2,7 @@ import { gunzipSync } from 'node:zlib';
 import {
   type LogFileState,
   listLogFiles,
+  logFailure,
   parseHits,
   parseLogFiles,
   parseLogState,
@@ -10,7 +11,7 @@ import {
 } from '@/lib/core/commands/logs';
 import { AppError, isAppError } from '@/lib/core/errors';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
-import { denied, missing, rotated, searchSlow } from './errors';
+import { denied, missing, readFailed, rotated, searchSlow } from './errors';
 import type { LogChunk, LogReader, SearchHits, SearchRange } from './reader';
 import { type LogFilter, logLevels } from './types';
 
@@ -26,7 +27,7 @@ export class HostLogReader implements LogReader {
   clock?: { zoneMinutes: number; aheadMs: number };
 
   constructor(
-    private readonly conn: HostConnection,
+    private readonly conn: Pick<HostConnection, 'address' | 'exec' | 'close'>,
     readonly path: string,
     private readonly signal?: AbortSignal,
   ) {}
@@ -77,7 +78,7 @@ export class HostLogReader implements LogReader {
   private async ask(command: string, timeoutMs: number): Promise<{ found: Found; lines: string[] }> {
     const lines: string[] = [];
     const started = Date.now();
-    await this.conn
+    const { stderr } = await this.conn
       .exec(command, {
         timeoutMs,
         signal: this.signal,
@@ -88,6 +89,8 @@ export class HostLogReader implements LogReader {
         const slow = timeoutMs === SEARCH_MS && isAppError(error) && error.code === 'SSH-TIMEOUT';
         throw slow ? searchSlow(this.conn.address, SEARCH_SECONDS) : error;
       });
+    const failure = logFailure(stderr);
+    if (failure) throw readFailed(this.path, this.conn.address, failure);
     const state = parseLogState(lines.shift() ?? '');
     if (state?.state !== 'found') throw this.notFound(state?.state);
     const half = (Date.now() - started) / 2;

@@ -34,6 +34,8 @@ export interface NodeEvidence {
   log: string[];
   /** The login may not read its log. */
   denied?: true;
+  /** Any other error from reading its log. */
+  unreadable?: string;
   /** Its whole installation is gone. */
   missing?: Finding;
   fullDisks: string[];
@@ -45,9 +47,10 @@ export interface NodeEvidence {
 const DATED = /^\d{4}-\d\d-\d\d /;
 const KERNEL_EVENTS = '/dolphindb/ && /segfault|[Oo]ut of memory|oom-kill|[Kk]illed process/';
 
-/** Prints DENIED if the login cannot access the log or a directory above it. */
-function deniedCommand(log: string): string {
-  return `LC_ALL=C head -c 1 ${quote(log)} 2>&1 >/dev/null | grep -q 'Permission denied' && echo DENIED`;
+/** Prints DENIED if the login cannot access the log or a directory above it, or UNREADABLE and any other error. */
+function accessCommand(log: string): string {
+  const verdict = '/No such file/d; s/.*Permission denied$/DENIED/; s/.*: /UNREADABLE /';
+  return `LC_ALL=C tail -c 65536 ${quote(log)} 2>&1 >/dev/null | sed '${verdict}'`;
 }
 
 /** Returns a command that collects evidence of why these nodes of one host stopped. */
@@ -61,7 +64,7 @@ export function hostFactsCommand(nodes: ResolvedNode[]): string {
     hostProcessesCommand(),
     ...nodes.flatMap((node, at) => [
       `echo "NODE ${at} $(stat -c %Y ${quote(logPath(node, 'log') ?? '')} 2>/dev/null || echo 0)"`,
-      deniedCommand(logPath(node, 'log') ?? ''),
+      accessCommand(logPath(node, 'log') ?? ''),
       missingCommand(node),
       pathsCommand(node),
       fullDisksCommand(node),
@@ -81,11 +84,13 @@ function nodeEvidence(
   const wrote = Number(/^\d+ (\d+)/.exec(section)?.[1] ?? 0);
   const pid = findNode(belongingTo(parseScan(`${processes}\n${section}`)), node)?.pid;
   const output = section.split('\n').flatMap((line) => (line.startsWith('| ') ? [line.slice(2)] : []));
+  const unreadable = /^UNREADABLE (.+)$/m.exec(section)?.[1];
   const observed: NodeEvidence = {
     ...(wrote > 0 && { wroteAt: toDeck(wrote) }),
     output,
     log: output.filter((line) => DATED.test(line)),
     ...(/^DENIED$/m.test(section) && { denied: true as const }),
+    ...(unreadable && { unreadable }),
     ...(showsMissing(section) && { missing: installationMissing(node) }),
     fullDisks: parseFullDisks(section),
     ...(pid !== undefined && { pid }),

@@ -124,6 +124,19 @@ export function diagnoseOutage(node: Gone, host: HostEvidence, observed: NodeEvi
   const noticed = node.witnessed ? { at: node.since } : {};
   const living = alive(node, observed);
   if (living) return living;
+  if (observed.unreadable)
+    return {
+      died: false,
+      ...noticed,
+      why: {
+        en: `The cause is unknown, because the host cannot read the node’s log: ${observed.unreadable}.`,
+        zh: `原因未知：主机无法读取该节点的日志（${observed.unreadable}）。`,
+      },
+      remedy: {
+        en: 'Check the log’s path and the disk that holds it.',
+        zh: '请检查日志路径及其所在的磁盘。',
+      },
+    };
   if (observed.missing)
     return { died: false, ...noticed, why: observed.missing.message, remedy: observed.missing.remedy };
   if (observed.denied)

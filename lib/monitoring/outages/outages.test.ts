@@ -126,3 +126,10 @@ test('an unreadable log is reported as a permission problem, not as missing or t
   for (const wrote of [0, 5000])
     expect(why({ wrote, section: ['DENIED'] }).why).toContain('no permission to read the node’s log');
 });
+
+test('a log that cannot be read is no sign of a kill, or of a node that never ran', () => {
+  for (const wrote of [0, 5000])
+    expect(why({ wrote, section: ['UNREADABLE Input/output error'] }).why).toMatch(
+      /unknown.*Input\/output error/,
+    );
+});
