@@ -19,6 +19,7 @@ import { startReports } from '@/lib/health/reports/boot';
 import { announceSetupToken } from '@/lib/identity/auth/setup-token';
 import { startUserChecks } from '@/lib/identity/sign-in/check-users';
 import { clockHold, differingHostTime } from '@/lib/inventory/hosts/clocks';
+import { keepHostConnections } from '@/lib/inventory/hosts/connections';
 import { startNodePorts } from '@/lib/inventory/hosts/node-ports';
 import { clearPartialUploads } from '@/lib/inventory/packages/receive';
 import { startStatus } from '@/lib/monitoring/status/manager';
@@ -79,6 +80,7 @@ async function initialize(): Promise<void> {
   wireSources();
   await startLoginGuard();
   startNodePolicies();
+  keepHostConnections();
   startNodePorts();
   startPortVerifier();
   registerOperations();

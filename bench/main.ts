@@ -7,6 +7,7 @@ const benches: Record<string, () => Promise<void>> = {
   status: async () => (await import('./status')).benchStatus(),
   upgrade: async () => (await import('./upgrade')).benchUpgrade(),
   probes: async () => (await import('./probes')).benchProbes(),
+  idle: async () => (await import('./idle')).benchIdle(),
   cluster: async () => (await import('./cluster')).benchCluster(),
   restart: async () => (await import('./restart')).benchRestart(),
   large: async () => (await import('./large')).benchLarge(),

@@ -1,8 +1,8 @@
-import { setTimeout } from 'node:timers/promises';
 import { arrange, readyDraft } from '@/e2e/support/arrange';
 import { until } from '@/e2e/support/poll';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { roundMs, runProbe } from '@/lib/health/probes/rounds';
+import { keepHostConnections } from '@/lib/inventory/hosts/connections';
 import { PROBE_RULES, type ProbeName, probeResults } from '@/lib/monitoring/probes/results';
 import { startStatus } from '@/lib/monitoring/status/manager';
 import { statusOf } from '@/lib/monitoring/status/status';
@@ -14,8 +14,6 @@ import { deployed } from './status-deploy';
 const HOSTS = 3;
 /** Includes one round with the whole check. */
 const ROUNDS = 10;
-/** Idle SSH connections close after three seconds, so every real round signs in again. */
-const PAUSE_MS = 3500;
 
 /** Measures the CPU time of Health's probes, and scales it to a round of 50 hosts. */
 export async function benchProbes(): Promise<void> {
@@ -23,13 +21,13 @@ export async function benchProbes(): Promise<void> {
   const { clusterId = '' } = await arrange(benchData(), readyDraft);
   const { host, port } = (await deployed(clusterId)).nodes.find(({ role }) => role === 'datanode')!;
   await createTables(`${host}:${port}`, (await consoleAccount(clusterId, [{ address: host }])).password);
+  keepHostConnections();
   await startStatus();
   await until('a leader', async () => statusOf(clusterId)?.leader ?? undefined, 60_000);
   const names = Object.keys(PROBE_RULES) as ProbeName[];
   const used = new Map<string, number>();
   // The first rounds warm up the code.
   for (let round = -3 * ROUNDS; round < ROUNDS; round++) {
-    if (round >= 0) await setTimeout(PAUSE_MS);
     for (const name of names) {
       const before = process.cpuUsage();
       await runProbe(name, clusterId, false);

@@ -20,6 +20,7 @@ const BENCHES = {
   // Runs in its own process, because a process has only one database.
   upgrade: { hosts: 3, env: { DECK_BENCH: 'upgrade' }, client: true, debian: [] },
   probes: { hosts: 3, env: { DECK_BENCH: 'probes' }, client: true, debian: [] },
+  idle: { hosts: 3, env: { DECK_BENCH: 'idle' }, server: true, debian: [], onRequest: true },
   cluster: { hosts: 3, env: { DECK_BENCH: 'cluster' }, server: true, debian: [] },
   restart: { hosts: 3, env: { DECK_BENCH: 'restart' }, client: true, debian: [] },
   large: {

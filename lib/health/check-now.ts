@@ -9,6 +9,7 @@ import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { checkHosts } from '@/lib/inventory/hosts/check-hosts';
 import { sampleClocks } from '@/lib/inventory/hosts/clocks';
+import { renewLogins } from '@/lib/inventory/hosts/connections';
 import { statusSummaries } from '@/lib/monitoring/status/status';
 import { checkContainers } from '@/lib/operations/container-repair/report';
 import { checkReplicas } from '@/lib/operations/replicas/health/check';
@@ -71,6 +72,7 @@ async function runChecks(
   full: boolean,
 ): Promise<void> {
   const memory = memoryOf(clusterId);
+  if (full) await renewLogins(clusterId);
   const { checks } = sourcesOf(await readHealthFacts(clusterId, Date.now()));
   const onlyGaps = !full && (!memory.outdated.has('inspection') || isPausing(clusterId, 'inspection'));
   for (const [name, run] of runners(full, onlyGaps)) {

@@ -12,6 +12,7 @@ import { finding } from '@/lib/core/make-finding';
 import type { RunKind } from '@/lib/core/run-kind';
 import type { Text } from '@/lib/core/text';
 import { forRole } from '@/lib/core/unconfirmed';
+import { renewLogins } from '@/lib/inventory/hosts/connections';
 import type { Actor } from '@/lib/platform/audit/write';
 import type { Tx } from '@/lib/platform/db/client';
 import { steadyNow } from '@/lib/platform/db/steady-clock';
@@ -147,6 +148,7 @@ async function examine<I extends Asked, F, S>(operation: Operation<I, F, S>, inp
   const cluster = await resolveCluster(input.clusterId);
   await requireNotDestroyed(cluster.id, operation.kind);
   requireSupport(operation, cluster);
+  await renewLogins(cluster.id);
   const at = steadyNow().toISOString();
   const it = { id: randomUUID(), at, cluster, input, facts: await operation.gatherFacts(cluster, input) };
   const decided = decide(operation, it);

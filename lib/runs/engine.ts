@@ -1,7 +1,7 @@
 import 'server-only';
 import { setMaxListeners } from 'node:events';
 import { logger } from '@/lib/core/logger';
-import { noteFault } from '@/lib/core/scheduler/faults';
+import { noteFault, outsideJob } from '@/lib/core/scheduler/faults';
 import { type Job, startJob } from '@/lib/core/scheduler/scheduler';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
@@ -115,7 +115,7 @@ async function takeQueued(state: Engine): Promise<void> {
 function launch(state: Engine, runId: string): void {
   const abort = new AbortController();
   setMaxListeners(0, abort.signal);
-  const ended = executeRun(runId, abort.signal, state.deps)
+  const ended = outsideJob(() => executeRun(runId, abort.signal, state.deps))
     .catch((error) => {
       state.job?.report(error);
       logger().error({ err: error, runId }, 'the result of a run could not be saved');

@@ -29,6 +29,23 @@ export type CheckContext = Pick<HostContext, 'conn' | 'signal'>;
 
 const withoutRoot = new WeakSet<HostConnection>();
 
+/** Returns a connection whose commands run as root if the credential allows it. Only for commands that read. */
+export const preferringRoot = (conn: HostConnection): Pick<HostConnection, 'address' | 'exec' | 'close'> => ({
+  address: conn.address,
+  close: () => conn.close(),
+  async exec(command, options) {
+    if (!withoutRoot.has(conn)) {
+      try {
+        return await conn.exec(command, { ...options, root: true });
+      } catch (error) {
+        if (!isNoRoot(error)) throw error;
+        withoutRoot.add(conn);
+      }
+    }
+    return conn.exec(command, options);
+  },
+});
+
 /** Runs a read-only command, as root if the credential allows it: an ordinary user cannot see the owners of other users' processes and ports. */
 export async function runCheck(
   ctx: CheckContext,
@@ -36,17 +53,8 @@ export async function runCheck(
   label: string,
   limit: number | Pick<ExecOptions, 'timeoutMs' | 'untilStalled'> = CHECK_MS,
 ): Promise<string> {
-  const { conn } = ctx;
   const options = { ...briefly(ctx), ...(typeof limit === 'number' ? { timeoutMs: limit } : limit), label };
-  if (!withoutRoot.has(conn)) {
-    try {
-      return (await conn.exec(command, { ...options, root: true })).stdout;
-    } catch (error) {
-      if (!isNoRoot(error)) throw error;
-      withoutRoot.add(conn);
-    }
-  }
-  return (await conn.exec(command, options)).stdout;
+  return (await preferringRoot(ctx.conn).exec(command, options)).stdout;
 }
 
 /** Like `exec`, but returns the complete standard output. `exec` drops the middle of output larger than 1 MiB. */

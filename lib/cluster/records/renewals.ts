@@ -3,9 +3,8 @@ import 'server-only';
 import { X509Certificate } from 'node:crypto';
 import { closeAfter } from '@/lib/core/async/closing';
 import { keyOf } from '@/lib/core/finding';
-import { targetFor } from '@/lib/inventory/hosts/target';
+import { sharedConnection } from '@/lib/inventory/hosts/connections';
 import { db } from '@/lib/platform/db/client';
-import { connectHost } from '@/lib/protocols/ssh/connect';
 
 export const RENEWAL_RULE = 'START-NEW-CERTIFICATE';
 const READ_MS = 5000;
@@ -28,7 +27,7 @@ async function fingerprintOf(next: string): Promise<string | undefined> {
   const [, hostId, path] = /^(\S+) (.+)$/.exec(next) ?? [];
   if (!hostId || !path) return next;
   const options = { timeoutMs: READ_MS };
-  const bytes = await closeAfter(await connectHost(await targetFor(hostId), options), (conn) =>
+  const bytes = await closeAfter(await sharedConnection(hostId, options), (conn) =>
     conn.readFile(path, { ...options, maxBytes: 65_536 }),
   );
   return bytes && new X509Certificate(bytes).fingerprint256;

@@ -3,19 +3,14 @@ import { closeAfter } from '@/lib/core/async/closing';
 import { decodeConfig, type Encoding } from '@/lib/core/encoding/decode';
 import { isAppError, toAppError } from '@/lib/core/errors';
 import { groupBy } from '@/lib/core/group-by';
-import { singleton } from '@/lib/core/singleton';
 import type { Text } from '@/lib/core/text';
-import { targetFor } from '@/lib/inventory/hosts/target';
-import { SshPool } from '@/lib/protocols/ssh/pool';
+import { sharedConnection } from '@/lib/inventory/hosts/connections';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { FileLocation } from './file-locations';
 
 const READ_MS = 6000;
 /** A larger file cannot be a config file. */
 const MAX_BYTES = 2 ** 20;
-
-/** Deck reads the files only occasionally. An SSH session left open in between would raise questions for the hosts' administrators. */
-const pool = () => singleton('config-ssh-pool', () => new SshPool({ idleMs: 3_000 }));
 
 /** The content of a file on a host, or why it could not be read. */
 export interface FileContent extends FileLocation {
@@ -46,14 +41,14 @@ function problemOf(error: unknown): Text {
   return isAppError(error) ? text : { en: `${text.en} (${code})`, zh: `${text.zh}（${code}）` };
 }
 
-/** Runs `work` on one host, over the connection shared by the pages' short reads. Throws connection errors. */
+/** Runs `work` on one host, over its shared connection. Throws connection errors. */
 export async function onHost<T>(hostId: string, work: (conn: HostConnection) => Promise<T>): Promise<T> {
   return closeAfter(await pooledConnection(hostId), work);
 }
 
 /** The caller closes it. */
 export async function pooledConnection(hostId: string): Promise<HostConnection> {
-  return pool().get(await targetFor(hostId), { timeoutMs: READ_MS });
+  return sharedConnection(hostId, { timeoutMs: READ_MS });
 }
 
 async function readHost(hostId: string, locations: FileLocation[]): Promise<FileContent[]> {

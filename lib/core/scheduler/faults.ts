@@ -20,7 +20,7 @@ const OWN_FAULTS = [
   'SECRET-UNREADABLE',
 ];
 
-const current = () => singleton('job-faults', () => new AsyncLocalStorage<Faults>());
+const current = () => singleton('job-faults', () => new AsyncLocalStorage<Faults | undefined>());
 
 /** Returns whether an error lies with Deck. A cluster or host that is down or rejects a login has its own alerts. */
 export function isOwnFault(error: unknown): boolean {
@@ -48,3 +48,9 @@ export function collectFaults<T>(work: (faults: Faults) => T): T {
   const faults: Faults = {};
   return current().run(faults, work, faults);
 }
+
+/** Returns whether a background job started the current work. */
+export const isInJob = (): boolean => current().getStore() !== undefined;
+
+/** Starts work that is no part of the job that happens to start it. */
+export const outsideJob = <T>(work: () => T): T => current().run(undefined, work);

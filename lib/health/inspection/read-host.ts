@@ -7,12 +7,11 @@ import {
   parseScan,
   pathsCommand,
 } from '@/lib/cluster/installations/process/process-scan';
-import { isNoRoot } from '@/lib/cluster/installations/remote';
+import { preferringRoot } from '@/lib/cluster/installations/remote';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { closeAfter } from '@/lib/core/async/closing';
+import { sharedConnection } from '@/lib/inventory/hosts/connections';
 import { CAPPED } from '@/lib/inventory/hosts/probe/fix-commands';
-import { targetFor } from '@/lib/inventory/hosts/target';
-import { pool } from '@/lib/monitoring/status/process-facts';
 import type { HostCores } from './core-files';
 import {
   coreDirectory,
@@ -80,6 +79,7 @@ async function scan(nodes: [NodeArgs, ...NodeArgs[]], runAll: RunAll): Promise<H
       ...scanned.flatMap(({ path, denied }) => (denied ? [path] : [])),
       ...located.flatMap(({ node, pid }) => (node.project && !pid ? [node.alias] : [])),
     ],
+    failed: scanned.flatMap(({ path, denied, failure }) => (failure && !denied ? [{ path, failure }] : [])),
     unknownCollector: located.some(({ target }) => !target),
     limited: running.flatMap(({ alias, rights }) => (rights.mayDump ? [] : [alias])),
     openFiles: running.map(({ rights }) => rights.openFiles),
@@ -100,18 +100,11 @@ export async function onHostOf<T>(
   call: { signal: AbortSignal; label: string },
   work: (runAll: RunAll) => Promise<T>,
 ): Promise<T> {
-  const connection = await pool().get(await targetFor(hostId), { timeoutMs: CONNECT_MS });
+  const connection = await sharedConnection(hostId, { timeoutMs: CONNECT_MS });
   const options = { timeoutMs: COMMAND_MS, ...call };
-  let root = true;
   const runAll: RunAll = async (commands) => {
     const script = commands.map((command) => `{ ${command}\n} 2>/dev/null; printf '\\0NEXT\\0'`).join('\n');
-    try {
-      return (await connection.exec(script, { ...options, root })).stdout.split('\0NEXT\0');
-    } catch (error) {
-      if (!root || !isNoRoot(error)) throw error;
-      root = false;
-      return runAll(commands);
-    }
+    return (await preferringRoot(connection).exec(script, options)).stdout.split('\0NEXT\0');
   };
   return closeAfter(connection, () => work(runAll));
 }

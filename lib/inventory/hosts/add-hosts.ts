@@ -6,6 +6,7 @@ import { type Host, Prisma } from '@/lib/platform/db/generated/client';
 import { locationOf, requireAddress } from './address-range';
 import { chooseCredential } from './allowed-addresses';
 import { clusterAsideOn, requireNoBackupCopies, requireNothingAside } from './backup-uses';
+import { hostPool } from './connections';
 import { parseHostList } from './host-list';
 import { forNodes, isThroughSsh } from './node-address';
 import { forgetRoutes } from './node-ports';
@@ -81,6 +82,7 @@ export async function deleteHost(id: string, actor: Actor): Promise<void> {
     await requireNothingAside(tx, host);
     await tx.host.delete({ where: { id } });
     await writeAudit(tx, actor, { action: 'host.delete', ...about('host', id, host.name) });
+    hostPool().renew([host]);
   });
 }
 
@@ -157,6 +159,7 @@ export async function updateHost(input: UpdateHostInput, actor: Actor): Promise<
         details: { ...(credential && { credential }), ...(moved && { nodeAddress }), ...way, ...endpoint },
       }),
     });
+    hostPool().renew([host]);
   });
   forgetRoutes();
 }

@@ -3,6 +3,7 @@ import { closeAfter } from '@/lib/core/async/closing';
 import { changeLock, outcomeAfter } from '@/lib/core/change-lock';
 import { toAppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
+import { isInJob } from '@/lib/core/scheduler/faults';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { Prisma } from '@/lib/platform/db/generated/client';
@@ -10,6 +11,7 @@ import { connectHost } from '@/lib/protocols/ssh/connect';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { updateHost } from './add-hosts';
 import { checkNodePorts, FIRST_PORT, THROUGH_SSH } from './check-node-ports';
+import { hostPool, sharedConnection } from './connections';
 import { forNodes, isThroughSsh } from './node-address';
 import { engineCommand, engineFindings, parseEngine } from './probe/engine';
 import type { HostFacts } from './probe/facts-schema';
@@ -22,9 +24,11 @@ import { targetFor } from './target';
 const connectMs = 15_000;
 const atOnce = 10;
 
-/** Connects to an inventory host, runs `work`, and always closes the connection. */
+/** Runs `work` on an inventory host: after a new login, or in a background job over the shared connection. */
 export async function withHost<T>(hostId: string, work: (conn: HostConnection) => Promise<T>): Promise<T> {
-  return closeAfter(await connectHost(await targetFor(hostId), { timeoutMs: connectMs }), work);
+  const options = { timeoutMs: connectMs };
+  const conn = isInJob() ? sharedConnection(hostId, options) : connectHost(await targetFor(hostId), options);
+  return closeAfter(await conn, work);
 }
 
 const json = (value: unknown) => JSON.parse(JSON.stringify(value));
@@ -52,6 +56,8 @@ export async function inspectHost(
     where: { id: hostId },
     include: { clusters: true },
   });
+  // An older login has older limits and groups, and would contradict this check later.
+  if (!isInJob()) hostPool().renew([host]);
   const target = await targetFor(hostId);
   return withHost(hostId, async (conn) => {
     const directories = [

@@ -1,12 +1,11 @@
 import 'server-only';
-import { isNoRoot } from '@/lib/cluster/installations/remote';
+import { preferringRoot } from '@/lib/cluster/installations/remote';
 import { type ResolvedNode, resolveNodes } from '@/lib/cluster/records/resolve-nodes';
 import { toAppError } from '@/lib/core/errors';
 import { groupBy } from '@/lib/core/group-by';
 import { singleton } from '@/lib/core/singleton';
-import { targetFor } from '@/lib/inventory/hosts/target';
+import { sharedConnection } from '@/lib/inventory/hosts/connections';
 import { messageCleaner } from '@/lib/monitoring/logs/clean';
-import { pool } from '@/lib/monitoring/status/process-facts';
 import { statusOf } from '@/lib/monitoring/status/status';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
 import { stoppedByRuns } from './by-run';
@@ -30,14 +29,11 @@ interface Away {
 }
 
 async function ask({ hostId }: ResolvedNode, command: string): Promise<string> {
-  const connection = await pool().get(await targetFor(hostId), { timeoutMs: CONNECT_MS });
+  const connection = await sharedConnection(hostId, { timeoutMs: CONNECT_MS, retrySudo: false });
   const options = { timeoutMs: CHECK_MS, label: 'find out why nodes stopped' };
   try {
     // Only root may see all users' processes and, on many systems, the kernel log.
-    return (await connection.exec(command, { ...options, root: true })).stdout;
-  } catch (error) {
-    if (!isNoRoot(error)) throw error;
-    return (await connection.exec(command, options)).stdout;
+    return (await preferringRoot(connection).exec(command, options)).stdout;
   } finally {
     connection.close();
   }

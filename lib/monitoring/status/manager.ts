@@ -16,7 +16,6 @@ import { type AlertCounts, statusHub } from './hub';
 import { type WatchedCluster, watchedClusters } from './inventory';
 import { whenIdle } from './pace';
 import { ClusterPoller } from './poller';
-import { closeProcessConnections } from './process-facts';
 import { isNews, summarizeStatus } from './summary';
 
 /** Picks up changes that raised no event, such as those of another process. */
@@ -170,6 +169,5 @@ export async function startStatus(): Promise<void> {
   onShutdown(() => {
     for (const end of ends) end();
     for (const poller of hub().pollers.values()) poller.stop();
-    closeProcessConnections();
   });
 }

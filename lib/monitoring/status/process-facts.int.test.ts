@@ -2,7 +2,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { fileOf, pathsOf } from '@/lib/cluster/installations/paths';
 import type { Role } from '@/lib/core/topology/spec';
 import { onHost, sandboxTarget } from '@/lib/testing/ssh/sandbox';
-import { closeProcessConnections, processesOn } from './process-facts';
+import { processesOn } from './process-facts';
 
 const dir = '/opt/deck-status';
 const binary = `${dir}/server/dolphindb`;
@@ -11,7 +11,6 @@ const nodes = [node('controller1', 'controller'), node('d1', 'datanode'), node('
 
 describe.skipIf(!process.env.SANDBOX_HOSTS)('node processes inspected over SSH', () => {
   afterAll(async () => {
-    closeProcessConnections();
     await onHost(0, `pkill -9 -x dolphindb; rm -rf ${dir}`);
   });
 

@@ -7,20 +7,16 @@ import {
   parseScan,
   scanCommand,
 } from '@/lib/cluster/installations/process/process-scan';
-import { singleton } from '@/lib/core/singleton';
-import { SshPool } from '@/lib/protocols/ssh/pool';
+import { hostPool } from '@/lib/inventory/hosts/connections';
 import type { SshTarget } from '@/lib/protocols/ssh/types';
 import type { ProcessSeen } from './decide';
 
 const CONNECT_MS = 3000;
 const SCAN_MS = 4000;
 
-/** SSH connections for host checks outside runs. */
-export const pool = () => singleton('status-ssh', () => new SshPool({ idleMs: 60_000 }));
-
 /** Returns the process state of some nodes on one host, by alias. Throws connection and command errors. Takes at most eight seconds. */
 export async function processesOn(host: SshTarget, nodes: NodeArgs[]): Promise<Map<string, ProcessSeen>> {
-  const connection = await pool().get(host, { timeoutMs: CONNECT_MS });
+  const connection = await hostPool().get(host, { timeoutMs: CONNECT_MS });
   const seen = new Map<string, ProcessSeen>();
   try {
     for (const at of oneOfEach(nodes)) {
@@ -36,9 +32,4 @@ export async function processesOn(host: SshTarget, nodes: NodeArgs[]): Promise<M
     connection.close();
   }
   return seen;
-}
-
-/** Closes the pooled connections used for process checks. */
-export function closeProcessConnections(): void {
-  pool().closeAll();
 }

@@ -8,8 +8,11 @@ import type { ConnectOptions, HostConnection, SshTarget } from './types';
 import { uploadFile } from './upload';
 
 /** Opens one connection to a host whose key is pinned; throws SSH-UNREACHABLE, SSH-TIMEOUT, SSH-AUTH, SSH-HOST-KEY-CHANGED, SSH-HOST-KEY-UNKNOWN or SSH-CANCELLED. */
-export async function connectHost(target: SshTarget, options: ConnectOptions): Promise<HostConnection> {
-  const link = new Link(await dial(target, options), target);
+export async function connectHost(
+  target: SshTarget,
+  options: ConnectOptions & { patienceMs?: number },
+): Promise<HostConnection> {
+  const link = new Link(await dial(target, options), target, options.patienceMs);
   await endOrphans(link);
   const sftp = new SftpSessions(link);
   return {

@@ -17,7 +17,7 @@ import type { ConnectOptions, SshTarget } from './types';
 
 const ATTEMPTS = 5;
 
-const carriers = () => singleton('ssh-carriers', () => new Carriers(dial));
+export const carriers = () => singleton('ssh-carriers', () => new Carriers(dial));
 
 /**
  * Opens one authenticated SSH connection, through the jump host if there is one. All of Deck's connections start

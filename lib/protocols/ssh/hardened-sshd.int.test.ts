@@ -94,6 +94,21 @@ describe('MaxSessions 1', () => {
     for (const tunnel of tunnels) tunnel.destroy();
   });
 
+  test('patient commands share two connections', async () => {
+    const conn = await connectHost(await serve(sshd('MaxSessions 1')), { ...long, patienceMs: 60_000 });
+    open.push(conn);
+    const before = await connections();
+    await Promise.all(Array.from({ length: 8 }, () => conn.exec('sleep 0.3', long)));
+    expect(await connections()).toBeLessThanOrEqual(before + 1);
+  });
+
+  test('a command that leaves its input unread frees its session', async () => {
+    const conn = await connect(await serve(sshd('MaxSessions 1')));
+    await onHost(0, 'kill $(systemctl show -p MainPID --value second)');
+    await conn.exec('sleep 0.3', { ...short, stdin: Buffer.alloc(8 * 2 ** 20) });
+    expect((await conn.exec('echo free', short)).stdout).toBe('free\n');
+  });
+
   test('commands take turns if the host accepts no second connection', async () => {
     const conn = await connect(await serve(sshd('MaxSessions 1')));
     await onHost(0, 'kill $(systemctl show -p MainPID --value second)');

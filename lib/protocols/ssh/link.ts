@@ -26,13 +26,18 @@ export class Link {
   constructor(
     client: Client,
     readonly target: SshTarget,
+    patienceMs = 0,
   ) {
     this.redact = makeRedactor([target.password, target.sudoPassword, target.passphrase, target.privateKey]);
-    this.sessions = new Sessions(client, {
-      address: target.address,
-      dial: () => dial(target, { timeoutMs: DIAL_MS }),
-      onLost: (reason) => this.fail(reason),
-    });
+    this.sessions = new Sessions(
+      client,
+      {
+        address: target.address,
+        dial: () => dial(target, { timeoutMs: DIAL_MS }),
+        onLost: (reason) => this.fail(reason),
+      },
+      patienceMs,
+    );
   }
 
   get address(): string {

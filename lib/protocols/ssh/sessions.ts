@@ -5,6 +5,8 @@ import { noSession } from './session-errors';
 const MAX_CONNECTIONS = 12;
 /** After a host has refused another connection, sessions take turns for this long. */
 const REDIAL_MS = 5000;
+/** With two connections, one long command does not hold up the others. */
+const WITHOUT_WAITING = 2;
 
 interface Connection {
   client: Client;
@@ -35,17 +37,20 @@ export class Sessions {
   constructor(
     first: Client,
     private readonly host: { address: string; dial(): Promise<Client>; onLost(reason: string): void },
+    /** How long a session waits for its turn before it causes a third or later login. */
+    private readonly patienceMs = 0,
   ) {
     this.add(first);
   }
 
   /** Opens a session on a connection that has room for it. Throws SSH-NO-SESSION, or the signal's reason. */
   async open<T>(start: Open<T>, signal: AbortSignal): Promise<T> {
+    const patientUntil = performance.now() + this.patienceMs;
     for (;;) {
       signal.throwIfAborted();
       const free = this.connections.find(({ sessions, limit }) => sessions < limit);
       if (!free) {
-        await this.makeRoom(signal);
+        await this.makeRoom(signal, patientUntil);
         continue;
       }
       const others = free.sessions++;
@@ -105,7 +110,7 @@ export class Sessions {
   }
 
   /** Opens another connection if that helps, and waits for any change. Throws if no session can become free. */
-  private async makeRoom(signal: AbortSignal): Promise<void> {
+  private async makeRoom(signal: AbortSignal, patientUntil: number): Promise<void> {
     if (this.isEnded) throw new Error('Not connected');
     const isInUse = this.connections.some(({ sessions }) => sessions > 0);
     const failure = this.dialFailure;
@@ -113,9 +118,11 @@ export class Sessions {
     const canDial = !hasFailed && this.connections.length < MAX_CONNECTIONS;
     if (!canDial && !isInUse) throw hasFailed ? failure.error : noSession(this.host.address);
     const isFreeSoon = this.connections.some(({ closing }) => closing > 0);
-    if (canDial && this.hasOpened && !isFreeSoon && !this.isDialling) void this.dial();
+    const waitMs =
+      isInUse && this.connections.length >= WITHOUT_WAITING ? patientUntil - performance.now() : 0;
+    if (canDial && waitMs <= 0 && this.hasOpened && !isFreeSoon && !this.isDialling) void this.dial();
     await new Promise<void>((resolve) => {
-      const timer = setTimeout(() => done(), REDIAL_MS);
+      const timer = setTimeout(() => done(), waitMs > 0 ? waitMs : REDIAL_MS);
       const done = () => {
         clearTimeout(timer);
         this.waiting.delete(done);

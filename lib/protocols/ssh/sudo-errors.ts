@@ -86,6 +86,10 @@ function causes(login: string, user: string): [RegExp, Cause][] {
   ];
 }
 
+/** Returns whether sudo gave a reason that lasts until someone changes the host. */
+export const isLastingRefusal = ({ code, detail: { seen = '' } }: AppError): boolean =>
+  code === 'SSH-NO-SUDO' && causes('', '').some(([words]) => words.test(seen));
+
 const NOT_USED: Cause = {
   en: 'the credential does not use sudo.',
   zh: '该凭据未启用 sudo。',

@@ -1,8 +1,6 @@
 import type { Client } from 'ssh2';
 import type { ConnectOptions, SshTarget } from './types';
 
-/** How long an idle connection is kept. */
-const IDLE_MS = 30_000;
 /** Minimum login timeout, however short the first caller's own timeout is. */
 const MIN_MS = 15_000;
 
@@ -10,6 +8,7 @@ const MIN_MS = 15_000;
 const BANNED_MS = 15_000;
 
 interface Carrier {
+  host: SshTarget;
   /** As `performance.now()`. */
   since: number;
   client: Promise<Client>;
@@ -17,8 +16,10 @@ interface Carrier {
   timer?: NodeJS.Timeout;
 }
 
-/** Pool of authenticated tunnel connections: one per host, shared by all traffic through it, and closed soon after its last use. */
+/** Pool of authenticated tunnel connections: one per host, shared by all traffic through it, and closed when idle. */
 export class Carriers {
+  /** How long an unused connection is kept. */
+  idleMs = 30_000;
   private readonly all = new Map<string, Carrier>();
 
   constructor(private readonly open: (host: SshTarget, options: ConnectOptions) => Promise<Client>) {}
@@ -34,7 +35,7 @@ export class Carriers {
       if (given) return;
       given = true;
       carrier.users--;
-      if (carrier.users === 0) this.endAfter(IDLE_MS, key, carrier);
+      if (carrier.users === 0) this.endAfter(this.all.get(key) === carrier ? this.idleMs : 0, key, carrier);
     };
     const banned = () => {
       if (performance.now() - carrier.since > BANNED_MS) this.forget(key, carrier);
@@ -42,9 +43,18 @@ export class Carriers {
     return { client: carrier.client, giveBack, banned };
   }
 
+  /** Makes the next tunnel through these hosts sign in again. Open tunnels keep their connection. */
+  renew(isMeant: (host: SshTarget) => boolean, minAgeMs = 0): void {
+    for (const [key, carrier] of this.all) {
+      if (!isMeant(carrier.host) || performance.now() - carrier.since < minAgeMs) continue;
+      this.forget(key, carrier);
+      if (carrier.users === 0) this.endAfter(0, key, carrier);
+    }
+  }
+
   private start(key: string, host: SshTarget, timeoutMs: number): Carrier {
     const client = this.open(host, { timeoutMs: Math.max(timeoutMs, MIN_MS) });
-    const carrier: Carrier = { since: performance.now(), client, users: 0 };
+    const carrier: Carrier = { host, since: performance.now(), client, users: 0 };
     this.all.set(key, carrier);
     client.then(
       (ready) => {

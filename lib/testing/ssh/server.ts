@@ -38,6 +38,10 @@ export interface ForwardingServer {
   asked: string[];
   /** Returns how many clients are signed in. */
   signedIn(): number;
+  /** Returns how many logins have succeeded. */
+  logins(): number;
+  /** Rejects all further logins. */
+  revoke(): void;
   /** Disconnects all clients. */
   cut(): void;
   close(): void;
@@ -47,16 +51,21 @@ export interface ForwardingServer {
 export async function forwardingServer(address: string, { forwards = true } = {}): Promise<ForwardingServer> {
   const asked: string[] = [];
   const clients = new Set<ssh2.Connection>();
+  let logins = 0;
+  let isRevoked = false;
   const password = `of ${address}`;
   const hostKeys = [newKeyPair().private];
   const server = new ssh2.Server({ hostKeys }, (client) => {
     client.on('error', () => undefined);
     client.on('close', () => clients.delete(client));
     client.on('authentication', (ctx) => {
-      if (ctx.method === 'password' && ctx.password === password) ctx.accept();
+      if (ctx.method === 'password' && ctx.password === password && !isRevoked) ctx.accept();
       else ctx.reject(['password']);
     });
-    client.on('ready', () => clients.add(client));
+    client.on('ready', () => {
+      logins++;
+      clients.add(client);
+    });
     if (!forwards) return;
     client.on('tcpip', (accept, reject, { destIP, destPort }) => {
       asked.push(`${destIP}:${destPort}`);
@@ -80,6 +89,10 @@ export async function forwardingServer(address: string, { forwards = true } = {}
     target: { address, port, username: 'deck', password, sudo: 'none', hostKey },
     asked,
     signedIn: () => clients.size,
+    logins: () => logins,
+    revoke: () => {
+      isRevoked = true;
+    },
     cut,
     close: () => {
       cut();

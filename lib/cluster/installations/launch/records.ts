@@ -2,8 +2,7 @@ import { decisionFor, type LaunchDecision } from '@/lib/cluster/records/launch-d
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { closeAfter } from '@/lib/core/async/closing';
 import { isLaunched } from '@/lib/core/topology/roles';
-import { targetFor } from '@/lib/inventory/hosts/target';
-import { connectHost } from '@/lib/protocols/ssh/connect';
+import { sharedConnection } from '@/lib/inventory/hosts/connections';
 import type { ActionContext, HostContext } from '@/lib/runs/action';
 import { pathsOf } from '../paths';
 import { serviceOf } from '../process/compose';
@@ -71,7 +70,7 @@ export interface Template {
 
 /** A run's own connections reach only the hosts of its plan. */
 async function inspectElsewhere(ctx: ActionContext, node: NodeArgs) {
-  const conn = await connectHost(await targetFor(node.hostId), { timeoutMs: 5000, signal: ctx.signal });
+  const conn = await sharedConnection(node.hostId, { timeoutMs: 5000, signal: ctx.signal });
   return closeAfter(conn, () => inspectNode({ ...ctx, conn }, node));
 }
 

@@ -3,11 +3,9 @@ import { hasLimitedReaders } from '@/lib/cluster/records/limited-readers';
 import type { InstallPaths, NodeArgs } from '@/lib/cluster/records/node';
 import { closeAfter } from '@/lib/core/async/closing';
 import { onShutdown } from '@/lib/core/async/shutdown';
-import { singleton } from '@/lib/core/singleton';
 import { ClusterSpec } from '@/lib/core/topology/spec';
-import { targetFor } from '@/lib/inventory/hosts/target';
+import { sharedConnection } from '@/lib/inventory/hosts/connections';
 import { db } from '@/lib/platform/db/client';
-import { SshPool } from '@/lib/protocols/ssh/pool';
 import { listenersCommand, ownersCommand, parseListeners, parseOwners } from '../process/port-scan';
 import { belongingTo, findNode, parseScan, scanCommand } from '../process/process-scan';
 import { isWithin, type ReportedIdentity } from './identity';
@@ -17,13 +15,11 @@ import { forgetVerified, verifyOnce } from './verified-process';
 const CONNECT_MS = 3000;
 const SCAN_MS = 4000;
 
-const pool = () => singleton('witness-ssh', () => new SshPool({ idleMs: 60_000 }));
-
 /** Checks on the host whether the process that holds the node's port is that node. */
 async function ownsPort(node: NodeArgs): Promise<boolean | undefined> {
   const { hostId, port } = node;
   try {
-    const conn = await pool().get(await targetFor(hostId), { timeoutMs: CONNECT_MS });
+    const conn = await sharedConnection(hostId, { timeoutMs: CONNECT_MS, retrySudo: false });
     return await closeAfter(conn, async () => {
       const inspect = async (command: string) => (await conn.exec(command, { timeoutMs: SCAN_MS })).stdout;
       const seen = await inspect(`${scanCommand(node)}\n${listenersCommand}`);
@@ -74,5 +70,4 @@ const onHosts: Witness = {
 export function startPortVerifier(): void {
   setPortVerifier(onHosts);
   onShutdown(forgetVerified);
-  onShutdown(() => pool().closeAll());
 }

@@ -1,0 +1,39 @@
+// The SSH connections that all background jobs and the pages' short reads share (ADR 008). Runs have their own.
+import 'server-only';
+import { onShutdown } from '@/lib/core/async/shutdown';
+import { isInJob } from '@/lib/core/scheduler/faults';
+import { singleton } from '@/lib/core/singleton';
+import { db } from '@/lib/platform/db/client';
+import { carriers } from '@/lib/protocols/ssh/dial';
+import { type PoolOptions, SshPool } from '@/lib/protocols/ssh/pool';
+import type { HostConnection } from '@/lib/protocols/ssh/types';
+import { targetFor } from './target';
+
+/** A host that is needed less often gets fewer than two logins an hour anyway. */
+const KEPT = { hosts: 1000, idleMs: 35 * 60_000 };
+
+export const hostPool = (): SshPool =>
+  singleton('host-pool', () => {
+    // An open connection keeps a process from exiting.
+    const pool = new SshPool({ idleMs: 3000 });
+    onShutdown(() => pool.closeAll());
+    return pool;
+  });
+
+/** Keeps connections open between the rounds of background jobs. Only the server calls it. */
+export function keepHostConnections(): void {
+  hostPool().keep(KEPT);
+  carriers().idleMs = KEPT.idleMs;
+  onShutdown(() => carriers().renew(() => true));
+}
+
+/** The caller closes it. A user's request asks sudo again, because they may just have changed its rules. */
+export async function sharedConnection(hostId: string, options: PoolOptions): Promise<HostConnection> {
+  return hostPool().get(await targetFor(hostId), { retrySudo: !isInJob(), ...options });
+}
+
+/** Makes the next use of a cluster's hosts sign in again, so that it sees what a run would. */
+export async function renewLogins(clusterId: string): Promise<void> {
+  const where = { clusters: { some: { clusterId } } };
+  hostPool().renew(await db().host.findMany({ where, select: { address: true, port: true } }));
+}
