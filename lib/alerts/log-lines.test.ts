@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { MemoryLog } from '@/lib/testing/logs';
-import { linesSince } from './log-lines';
+import { longLog, MemoryLog } from '@/lib/testing/logs';
 import { firstMatch } from './log-match';
+import { linesSince } from './new-log-lines';
 
 const line = (text: string) => `2024-01-05 00:00:00.123456 <INFO> :${text}\n`;
 
@@ -25,4 +25,9 @@ test('matches text and regular expressions case-insensitively, and times out a r
   expect(firstMatch({ text: 'no.space', isRegex: false }, lines)).toBe(-1);
   expect(() => firstMatch({ text: '^(a+)+$', isRegex: true }, [`${'a'.repeat(40)}!`])).toThrow(/timed out/);
   expect(() => firstMatch({ text: '(', isRegex: true }, lines)).toThrow(/regular expression/i);
+});
+
+test('reports the part of a log that it skips', async () => {
+  const { gaps } = await linesSince(new MemoryLog(longLog(60_000)), 0);
+  expect(gaps).toMatchObject([{ en: expect.stringContaining('not scanned') }]);
 });

@@ -8,22 +8,21 @@ import { noteFault } from '@/lib/core/scheduler/faults';
 import { singleton } from '@/lib/core/singleton';
 import type { Text } from '@/lib/core/text';
 import { lineCleaner } from '@/lib/monitoring/logs/clean';
-import { Follower } from '@/lib/monitoring/logs/follower';
-import { signedIn } from '@/lib/monitoring/logs/open';
-import type { LogReader } from '@/lib/monitoring/logs/reader';
 import { maskLikelySecrets } from '@/lib/monitoring/logs/redactor';
-import { ServerLogReader } from '@/lib/monitoring/logs/server-reader';
 import { db } from '@/lib/platform/db/client';
 import { json } from '@/lib/runs/store';
 import { requireAccount } from './failed-jobs';
 import { firstMatch } from './log-match';
 import { type LogPattern, listPatterns } from './log-patterns';
+import { newLogLines } from './new-log-lines';
 import { currentRules } from './rules';
 import { type LogHit, severities } from './types';
 
 const State = z.object({
   /** How far the run log of each node was read, in bytes. */
   read: z.record(z.string(), z.number()),
+  /** The same for nodes that write to a renamed log. */
+  renamed: z.record(z.string(), z.object({ file: z.string(), offset: z.number() })).optional(),
   hits: z.array(
     z.object({
       alias: z.string(),
@@ -37,10 +36,7 @@ const State = z.object({
 });
 type State = z.infer<typeof State>;
 
-const LINE_CHARS = 4000;
 const SHOWN_CHARS = 500;
-/** The maximum number of reads per log and round. The rest is read in the next round. */
-const MAX_STEPS = 16;
 
 /** When a cluster's logs were last scanned, and which could not be read. */
 export interface LogScan {
@@ -71,26 +67,6 @@ async function keep(clusterId: string, now: State): Promise<void> {
   await db().logWatch.upsert({ where: { clusterId }, create: { clusterId, state }, update: { state } });
 }
 
-/** Returns the log entries added since offset `from`, and the new end offset. The first read of a log returns no entries. */
-export async function linesSince(
-  reader: LogReader,
-  from: number | undefined,
-): Promise<{ lines: string[]; end: number }> {
-  if (from === undefined) return { lines: [], end: (await reader.read(0, 0, '')).size };
-  const follower = new Follower(reader, { offset: from, file: '' }, 'log', {
-    levels: [],
-    text: '',
-    ignoreCase: true,
-  });
-  const lines: string[] = [];
-  for (let step = 0; step < MAX_STEPS; step++) {
-    const { entries, more } = await follower.step();
-    lines.push(...entries.map(({ text }) => text.slice(0, LINE_CHARS)));
-    if (!more) break;
-  }
-  return { lines, end: follower.cursor.offset };
-}
-
 /** An expression that times out is not tried again until it is changed. */
 function found(pattern: LogPattern, lines: string[]): string | undefined {
   const { slow } = known();
@@ -103,6 +79,11 @@ function found(pattern: LogPattern, lines: string[]): string | undefined {
     return undefined;
   }
 }
+
+const tooSlow = ({ name }: LogPattern): Text => ({
+  en: `The log pattern “${name.en}” takes too long to match, so Deck skips it. Simplify its regular expression.`,
+  zh: `监控内容“${name.zh}”匹配耗时过长，已被跳过。请简化其正则表达式。`,
+});
 
 const isFor = ({ nodes }: LogPattern, alias: string) => nodes.length === 0 || nodes.includes(alias);
 
@@ -153,28 +134,33 @@ async function inspect(clusterId: string, unread: LogScan['unread']): Promise<vo
     patterns.some((each) => isFor(each, alias)),
   );
   const read: State['read'] = {};
+  const renamed: State['renamed'] = {};
   const fresh: LogHit[] = [];
   for (const node of nodes) {
     const { alias } = node;
+    let position = { end: before.read[alias], renamed: before.renamed?.[alias] };
     try {
-      const reader = new ServerLogReader(await signedIn(node, { clusterId }), alias);
-      const { lines, end } = await linesSince(reader, before.read[alias]).finally(() => reader.close());
-      read[alias] = end;
+      const { lines, gaps, ...next } = await newLogLines(clusterId, node, position);
+      position = { end: next.end, renamed: next.renamed };
+      unread.push(...gaps.map((why) => ({ subject: alias, why })));
       failing().delete(`${clusterId} ${alias}`);
       // Match the masked text, so that a pattern cannot be used to guess a secret.
       fresh.push(...hitsIn(patterns, alias, lines.map(clean)));
     } catch (err) {
-      if (before.read[alias] !== undefined) read[alias] = before.read[alias];
       unread.push({ subject: alias, why: toAppError(err).text });
       warnOnce(`${clusterId} ${alias}`, { err, clusterId, alias });
     }
+    if (position.end !== undefined) read[alias] = position.end;
+    if (position.renamed) renamed[alias] = position.renamed;
   }
+  for (const pattern of patterns)
+    if (known().slow.has(pattern.text)) unread.push({ subject: '', why: tooSlow(pattern) });
   // These lines leave Deck, so anything that looks like a secret goes too.
   for (const hit of fresh) hit.line = maskLikelySecrets(hit.line);
   // A hit may have been acknowledged during the read.
   const all = [...(logHitsOf(clusterId) ?? []), ...fresh];
   const last = new Map(all.map((hit) => [`${hit.alias} ${hit.pattern}`, hit]));
-  await keep(clusterId, { read, hits: [...last.values()] });
+  await keep(clusterId, { read, renamed, hits: [...last.values()] });
 }
 
 /**

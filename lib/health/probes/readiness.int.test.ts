@@ -1,18 +1,30 @@
 // Problems planted on real hosts appear in an ordinary round, and go when they are fixed.
 
 import { execFileSync } from 'node:child_process';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { logHitsOf, logScanOf, sampleLogLines } from '@/lib/alerts/log-lines';
 import * as remote from '@/lib/cluster/installations/remote';
+import { checkDrift } from '@/lib/cluster/revisions/drift';
+import { collectFaults } from '@/lib/core/scheduler/faults';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { checkHost } from '@/lib/inventory/hosts/check-hosts';
+import { sampleClocks } from '@/lib/inventory/hosts/clocks';
+import { keepHostConnections, renewLogins } from '@/lib/inventory/hosts/connections';
 import { probeResults } from '@/lib/monitoring/probes/results';
+import { review } from '@/lib/operations/operation';
+import { checkBoot } from '@/lib/operations/services/boot-check';
+import { db } from '@/lib/platform/db/client';
 import { operations } from '@/lib/registry/kinds';
 import { createTable, script } from '@/lib/testing/data';
 import { licenceUntil } from '@/lib/testing/local-cluster';
 import { ended } from '@/lib/testing/runs/plans';
 import { addresses, deployInput } from '@/lib/testing/sandbox';
+import { watchAuthLog } from '@/lib/testing/ssh/auth-log';
 import { onHost, sandboxEnv } from '@/lib/testing/ssh/sandbox';
 import { admin, beginAccepting, deployCluster, withWorld } from '@/lib/testing/world';
+import { checkNow } from '../check-now';
 import { healthOf } from '../health';
+import { inspectCluster } from '../inspection/inspect';
 import { memoryOf } from '../memory';
 import { runProbe } from './rounds';
 
@@ -168,4 +180,53 @@ test('a job beside a plugin that was loaded by hand is a warning', async () => {
   expect(await round(true)).toMatchObject([
     { rule: 'start-at-risk', severity: 'warning', seen: 'WORK-PLUGIN: datanode2' },
   ]);
+});
+
+test('a log pattern matches while the node writes to a renamed or deleted log', async () => {
+  const log = 'clusterDemo/log/datanode2.log';
+  await sampleLogLines([clusterId]);
+  const rotations = [`mv ${log} ${log}.1; install -o ddb /dev/null ${log}`, `gzip ${log}.1`, `rm ${log}`];
+  for (const [at, rotate] of rotations.entries()) {
+    await sh(rotate);
+    await script(`writeLog("No space left on device ${at}")`);
+    await sampleLogLines([clusterId]);
+    expect((await logScanOf(clusterId))?.unread).toEqual([]);
+    const hits = logHitsOf(clusterId);
+    expect(hits).toMatchObject([{ alias: 'datanode2', line: expect.stringContaining(`device ${at}`) }]);
+    await sampleLogLines([clusterId]);
+    expect(logHitsOf(clusterId)).toEqual(hits);
+  }
+});
+
+test('background jobs share one login and ask sudo once, until a review or “Check now”', async () => {
+  const rules = '/etc/sudoers.d/zz-restricted';
+  await sh(`echo 'ddb ALL=(root) NOPASSWD: !ALL' > ${rules}`);
+  onTestFinished(async () => void (await sh(`rm ${rules}`)));
+  await db().credential.updateMany({ data: { username: 'ddb', sudo: 'nopasswd' } });
+  keepHostConnections();
+  await renewLogins(clusterId);
+  const counts = await watchAuthLog(1);
+  const jobs = () =>
+    collectFaults(async () => {
+      await checkHost(`host-${addresses[1]}`);
+      await round(true);
+      await sampleClocks([clusterId]);
+      await sampleLogLines([clusterId]);
+      await checkDrift(clusterId);
+      await checkBoot(clusterId);
+      await inspectCluster(clusterId, { onlyGaps: false });
+    });
+  await jobs();
+  await jobs();
+  expect(await counts()).toMatchObject({ logins: 1, refusals: 1 });
+  const requests: (() => Promise<unknown>)[] = [
+    () => checkNow(clusterId),
+    () => review(operations['services-install'], { clusterId }),
+  ];
+  for (const request of requests) {
+    const since = await watchAuthLog(1);
+    await collectFaults(request);
+    expect((await since()).logins).toBeGreaterThan(0);
+    expect((await since()).refusals).toBeGreaterThan(0);
+  }
 });

@@ -22,7 +22,7 @@ export class Follower {
   private passing = false;
 
   constructor(
-    private readonly reader: LogReader,
+    private readonly reader: Pick<LogReader, 'read'>,
     public cursor: LogCursor,
     private readonly kind: LogKind,
     private readonly filter: LogFilter,
