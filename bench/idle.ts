@@ -1,6 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
 import { arrange, readyDraft } from '@/e2e/support/arrange';
-import { db } from '@/lib/platform/db/client';
 import { watchAuthLog } from '@/lib/testing/ssh/auth-log';
 import { verdict } from './measure';
 import { benchData, benchDeck } from './status-deck';
@@ -11,9 +10,11 @@ export async function benchIdle(): Promise<void> {
   const minutes = Number(process.env.BENCH_MINUTES ?? 60);
   console.log(`\nan idle Deck with 12 nodes on three hosts, for ${minutes} minutes…`);
   const dataDir = benchData();
-  const { clusterId = '' } = await arrange(dataDir, readyDraft);
+  const { clusterId = '' } = await arrange(dataDir, {
+    ...readyDraft,
+    credential: { username: 'ddb', sudo: 'nopasswd' },
+  });
   await deployed(clusterId);
-  await db().credential.updateMany({ data: { username: 'ddb', sudo: 'nopasswd' } });
   const hosts = await Promise.all([0, 1, 2].map(watchAuthLog));
   const deck = await benchDeck(dataDir);
   await setTimeout(minutes * 60_000);

@@ -12,6 +12,7 @@ import { closeAfter } from '@/lib/core/async/closing';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { sha256 } from '@/lib/core/sha256';
 import { singleton } from '@/lib/core/singleton';
+import { type Undetermined, undetermined } from '@/lib/core/undetermined';
 import type { ProbeOutcome } from '@/lib/monitoring/probes/results';
 import { statusOf } from '@/lib/monitoring/status/status';
 import { skipHost } from '@/lib/operations/next-start/learn';
@@ -37,6 +38,8 @@ interface Checked {
   outlooks: Outlook[];
   files: Question[];
   peers: PeerQuestion[];
+  /** Checks of the whole cluster that could not finish. */
+  unfinished: Undetermined[];
   digest?: string;
   rounds: number;
 }
@@ -51,23 +54,29 @@ async function checkWhole(sources: Sources): Promise<Checked> {
   const { cluster } = sources;
   const outlooks = await outlooksOf(sources);
   const running = outlooks.flatMap(({ node, isRunning }) => (isRunning ? node : []));
-  const work = await workFindings(cluster, await readWorkloads(cluster.id, running)).catch(skipHost);
+  const unfinished: Undetermined[] = [];
+  const note = (error: unknown): undefined => void unfinished.push(undetermined(error));
+  const work = await workFindings(cluster, await readWorkloads(cluster.id, running)).catch(note);
   for (const found of work ?? []) {
     const severity = PLUGINS[found.rule];
     if (severity)
       outlooks.find(({ node }) => node.alias === found.alias)?.hazards.push({ ...found, severity });
   }
-  for (const found of (await unitsTurnedOff(cluster).catch(skipHost)) ?? [])
+  for (const found of (await unitsTurnedOff(cluster).catch(note)) ?? [])
     outlooks.find(({ node }) => node.alias === found.alias)?.hazards.push(found);
   const hostIds = new Set(outlooks.map(({ node }) => node.hostId));
   const files = [
     ...outlooks.map(({ node: { hostId }, command }) => ({ hostId, command })),
     ...[...hostIds].map((hostId) => ({ hostId, command: UNITS })),
   ];
-  return { outlooks, files, peers: peerQuestions(running), rounds: 0 };
+  return { outlooks, files, peers: peerQuestions(running), unfinished, rounds: 0 };
 }
 
-function gapsOf({ cluster }: Sources, { outlooks }: Checked, { errors }: Answers): ProbeOutcome['gaps'] {
+function gapsOf(
+  { cluster }: Sources,
+  { outlooks, unfinished }: Checked,
+  { errors }: Answers,
+): ProbeOutcome['gaps'] {
   const noLogin = { en: 'Deck has no SSH login for this host.', zh: 'Deck 没有该主机的 SSH 凭据。' };
   const whys = new Map([
     ...cluster.installations.flatMap(({ address, watchedOnly }) =>
@@ -77,6 +86,8 @@ function gapsOf({ cluster }: Sources, { outlooks }: Checked, { errors }: Answers
       error ? [[node.address, error.text] as const] : [],
     ),
   ]);
+  // A host that does not respond already explains them.
+  if (whys.size === 0) return unfinished.map(({ because }) => ({ subject: '', why: because }));
   return [...whys].map(([subject, why]) => ({ subject, why }));
 }
 
@@ -106,7 +117,9 @@ async function probe(sources: Sources, full: boolean): Promise<ProbeOutcome> {
   const last = full ? undefined : all.get(cluster.id);
   let checked = last ?? (await checkWhole(sources));
   let [answers, digest] = await ask(checked);
-  const mayWork = last?.outlooks.some(({ node, error }) => error && !answers.errors.has(node.hostId));
+  const mayWork =
+    (last?.unfinished.length && answers.errors.size === 0) ||
+    last?.outlooks.some(({ node, error }) => error && !answers.errors.has(node.hostId));
   if (last && (digest !== last.digest || mayWork || ++last.rounds >= MOST_ROUNDS)) {
     if (last.digest && digest !== last.digest) recheckFiles(cluster.id);
     checked = await checkWhole(sources);
