@@ -64,7 +64,12 @@ export async function noteRun(runId: string, now: number): Promise<void> {
   const { touched, stopped, started } = plannedNodes(storedPlan(run), (step) => begun.has(step));
   const { busy } = memory();
   const isActive = activeStatuses.includes(run.status as (typeof activeStatuses)[number]);
-  if (isActive && touched.length > 0) busy.set(run.clusterId, { runId, aliases: new Set(touched) });
+  // A move can copy for days before it stops its node.
+  const isCopying = run.steps.some(
+    ({ key, status }) => key.startsWith('copy-directory@') && status !== 'succeeded',
+  );
+  if (isActive && !isCopying && touched.length > 0)
+    busy.set(run.clusterId, { runId, aliases: new Set(touched) });
   const work = busy.get(run.clusterId);
   if (!isActive && work?.runId === runId) work.endedAt ??= now;
   if (begun.size > 0 && remember(run.clusterId, stopped, started, now)) await save();

@@ -14,6 +14,7 @@ const DEBIAN = {
   postgresql: { postgresql: 'pg_ctlcluster', openssl: 'openssl' },
   prometheus: { prometheus: 'promtool' },
   python: { python3: 'python3' },
+  rsync: { rsync: 'rsync' },
   rsyslog: { rsyslog: 'rsyslogd', 'rsyslog-gnutls': '/usr/share/doc/rsyslog-gnutls', openssl: 'openssl' },
   sandbox: {
     mmdebstrap: 'mmdebstrap',

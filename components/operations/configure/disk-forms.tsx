@@ -5,6 +5,7 @@ import { OperationDialog } from '@/components/operations/review/operation-dialog
 import { SelectField, TextField } from '@/components/ui/field';
 import { useT } from '@/lib/core/i18n/client';
 import type { Movable } from '@/lib/operations/next-start/named-directories';
+import { InstallRsync } from './install-rsync';
 
 export interface OnNode {
   clusterId: string;
@@ -101,8 +102,11 @@ export function MoveDirectoryDialog({
 }: MoveProps) {
   const t = useT();
   const [field, to] = usePathField(initial);
+  // A new key reviews the move again.
+  const [installs, setInstalls] = useState(0);
   return (
     <OperationDialog
+      key={installs}
       kind="move-directory"
       input={to ? { clusterId, alias, parameter: parameter as Movable, from, to } : undefined}
       title={t({ en: `Move a directory of ${alias}`, zh: `迁移 ${alias} 的目录` })}
@@ -116,6 +120,12 @@ export function MoveDirectoryDialog({
         </>
       }
       {...events}
-    />
+    >
+      {(shown) =>
+        shown?.withoutRsync ? (
+          <InstallRsync hostId={shown.withoutRsync} onInstalled={() => setInstalls(installs + 1)} />
+        ) : null
+      }
+    </OperationDialog>
   );
 }

@@ -20,6 +20,7 @@ export interface OperationActions {
   review: Action<Asked, ControlledReview>;
   dryRun: Action<Asked, PlanPreview>;
   begin: StartAction<Asked & { consent: Consent }>;
+  fixHost: Action<{ hostId: string; fix: string }, void>;
 }
 
 type Operations = OperationActions & { show: (dialog: ReactNode) => void };

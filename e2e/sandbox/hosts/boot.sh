@@ -13,6 +13,9 @@ boot_host() {
   mount_dev "$root/dev"
   mount -t tmpfs -o mode=755 tmpfs "$root/run"
   [ -z "$SANDBOX_ENGINE" ] || engine_storage "$root" "$d"
+  # for tests that need the machine's own file system instead of an overlay
+  mkdir -p "$d/disk" "$root/media/disk"
+  mount --bind "$d/disk" "$root/media/disk"
   mkdir -p "$root/run/sshd" "$root/run/lock"
   cp "$SANDBOX_HOME/hosts/tiny-init.sh" "$root/run/tiny-init.sh"
   hostname "h$id"

@@ -1,7 +1,7 @@
 import { attachVolume, createVolume } from './add-volume';
 import { balanceChunks } from './balance';
 import { deleteOldDirectory } from './finalize';
-import { moveFiles } from './move-files';
+import { copyFiles, inspectMove, moveFiles } from './move-files';
 import { restoreLinks } from './restore-links';
 
 export const diskActions = [
@@ -9,6 +9,8 @@ export const diskActions = [
   createVolume,
   attachVolume,
   balanceChunks,
+  inspectMove,
+  copyFiles,
   moveFiles,
   deleteOldDirectory,
 ];

@@ -68,7 +68,7 @@ export const createVolume = hostAction<Volume>({
 
 export const attachVolume: Action<Volume> = {
   name: 'attach-volume',
-  impact: 'change',
+  impact: 'disruptive',
   args: Volume,
   describe: ({ node, path }) => ({
     commands: [shell`# on ${node.alias}, if it runs: addVolumes("${path}")`],

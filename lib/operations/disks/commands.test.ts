@@ -4,6 +4,9 @@ import { tmpdir } from 'node:os';
 import { expect, onTestFinished, test } from 'vitest';
 import { localContext } from '@/lib/testing/local-host';
 import * as commands from './commands';
+import { completeCopy } from './copy';
+import { passCommand } from './copy-commands';
+import { linkCommand } from './links';
 import { isUsable, pieceOf } from './places';
 
 function host(setup: string) {
@@ -26,13 +29,10 @@ function host(setup: string) {
   async function move(id, ...request) {
     const { piece, findings } = await plan(...request);
     expect(findings.filter(({ severity }) => severity === 'error')).toEqual([]);
-    for (const command of [
-      commands.occupantsCommand,
-      commands.obstaclesCommand,
-      commands.copyCommand,
-      commands.switchCommand,
-    ])
+    for (const command of [commands.occupantsCommand, commands.obstaclesCommand])
       expect(sh(command(id, piece)), command.name).toBe('');
+    await completeCopy(localContext(), { id, node: {} }, piece);
+    sh(commands.switchCommand(id, piece));
     expect(sh(commands.progressCommand(id, piece))).toBe('moved');
     return piece;
   }
@@ -54,10 +54,13 @@ test.each([
   expect(sh('echo 3 >> a/CHUNKS/rows; cat b/CHUNKS/rows; find a -type l')).toBe('2\n3');
 });
 
-test('chunk metadata leaves the first volume and returns, and the chunks stay', async () => {
-  const { sh, move } = host('mkdir a/DATABASE');
+test('chunk metadata leaves the first volume and returns, and the chunks and their LOG stay', async () => {
+  const { sh, move } = host('mkdir a/DATABASE a/LOG; echo d > a/LOG/dropped');
   await move('1', { parameter: 'chunkMetaDir', path: 'a' }, 'b', [volume('a')]);
-  expect(sh('ls b | xargs')).toBe('CHUNK_METADATA DATABASE');
+  expect(sh('ls b | xargs')).toBe('CHUNK_METADATA DATABASE LOG');
+  expect(sh('find a/LOG -type f')).toBe('a/LOG/dropped');
+  sh(linkCommand({ parameter: 'chunkMetaDir', named: 'rebuilt', to: '../b', links: 'entries' }));
+  expect(sh('ls rebuilt')).not.toContain('LOG');
   await move('2', { parameter: 'chunkMetaDir', path: 'b' }, 'a', [volume('a')]);
   expect(sh('cat a/CHUNK_METADATA/log a/CHUNKS/rows; find a -type l')).toBe('m\n1');
 });
@@ -75,7 +78,7 @@ test('a single controller’s metadata leaves the nodes’ shared home and retur
 test.each([1, 2, 3, 4])('a switch that is cut off at rename %i can be repeated', async (count) => {
   const { root, sh, plan } = host('mkdir a/redo bin');
   const { piece } = await plan(volume('a'), 'b', [redo]);
-  sh(commands.copyCommand('1', piece));
+  sh(passCommand('1', piece, 'final'));
   const mv = `echo >> ${root}/n; [ $(wc -l < ${root}/n) != ${count} ] && /bin/mv "$@"`;
   sh(`printf '#!/bin/sh\\n%s\\n' '${mv}' > bin/mv; chmod +x bin/mv`);
   expect(() => sh(`PATH=${root}/bin:$PATH; ${commands.switchCommand('1', piece)}`)).toThrow();
@@ -91,14 +94,12 @@ test.each(['a', 'a/sub', 'theirs', 'link/sub'])('%s is not free', async (to) => 
   expect(findings).toMatchObject([{ rule: 'DISK-TAKEN' }]);
 });
 
-test('files at the destination, links that would break and writes to the source are seen', async () => {
+test('files at the destination and links that would break are seen', async () => {
   const { sh, plan } = host('mkdir b; touch b/theirs; ln -s ../x a/up');
   const { piece } = await plan(volume('a'), 'b');
   expect(sh(commands.occupantsCommand('1', piece))).toMatch(/b\/theirs$/);
   expect(sh(commands.obstaclesCommand('1', piece))).toContain('/up ');
   expect(sh(commands.linksCommand(piece))).toBe('./up -> ../x');
-  const before = sh(commands.digestCommand(piece));
-  expect(sh(`echo 2 >> a/CHUNKS/rows; ${commands.digestCommand(piece)}`)).not.toBe(before);
 });
 
 test('an old copy is in use if it is linked to, open or written', async () => {

@@ -1,42 +1,25 @@
-// The shell commands of a move. Pure.
-import { FILE_SYSTEM_ENTRIES } from '@/lib/core/commands/contents';
-import { quoteAll, shell } from '@/lib/core/commands/quote';
-import { asideOf, type Piece, stagingOf } from './args';
-
-/** Returns a `find` of the entries that move, in the current directory. */
-function entries({ only, except }: Piece): string {
-  const left = [...FILE_SYSTEM_ENTRIES, '*.deck-*', ...except].flatMap((name) => ['!', '-name', name]);
-  const chosen = only ? ['(', ...only.flatMap((name) => ['-o', '-name', name]).slice(1), ')'] : [];
-  return `find . -mindepth 1 -maxdepth 1 ${quoteAll([...left, ...chosen])}`;
-}
-
-/** Returns a `find` through everything that moves. */
-const below = (piece: Piece, tests: string): string =>
-  `${entries(piece)} ${shell`-exec sh -c ${`find "$@" ${tests}`} sh {} +`}`;
-
-const script = (id: string, piece: Piece, lines: string[]): string =>
-  [
-    shell`(export old=${piece.from} new=${piece.to} copy=${stagingOf(id, piece)} aside=${asideOf(id, piece)}`,
-    ...lines,
-    ')',
-  ].join('\n');
+// The shell commands that inspect a move's directories and switch to the copy. Pure.
+import { flush } from '@/lib/core/commands/flush';
+import { shell } from '@/lib/core/commands/quote';
+import type { Piece } from './args';
+import { below, entries, MOUNTS_IN_DIR, RECORD, script, WALK } from './script';
 
 /** The directories themselves show how far a move has come, so no note can disagree with them. */
 export type Progress = 'unmoved' | 'switching' | 'moved';
 
 export const progressCommand = (id: string, piece: Piece): string =>
   script(id, piece, [
-    'if [ ! -d "$aside" ]; then echo unmoved; elif [ -d "$copy" ]; then echo switching; else echo moved; fi',
+    // A directory that Deck may not enter must not pass for an empty one.
+    'exists() { [ ! -d "$1" ] || return 0; d=$1; until [ -d "$d" ]; do d=$(dirname "$d"); done',
+    '[ -x "$d" ] || { echo "$d: Permission denied" >&2; exit 1; }; return 1; }',
+    'if ! exists "$aside"; then echo unmoved; elif exists "$copy"; then echo switching; else echo moved; fi',
   ]);
 
-/** Prints a digest that changes with any write to the source. */
-export const digestCommand = (piece: Piece): string =>
-  `(${shell`cd ${piece.from}`} && ${below(piece, '-printf "%p %s %T@\\n"')} | sort | sha256sum)`;
-
-/** Prints the bytes that a copy still needs. An unfinished copy is replaced, so its space counts as free. */
+/** Prints the bytes that a copy still needs. Errors go to stderr. */
 export const sizeCommand = (id: string, piece: Piece): string =>
   script(id, piece, [
-    `{ cd "$old" && ${entries(piece)} -exec du -sk {} +; du -sk "$copy" | sed 's/^/-/'; } 2>/dev/null |`,
+    WALK,
+    `{ cd "$old" && walk ${entries(piece)} -exec du -sk {} +; walk du -sk "$copy" | sed 's/^/-/'; } |`,
     `awk '{sum += $1} END {printf "%.0f\\n", sum * 1024}'`,
   ]);
 
@@ -45,14 +28,17 @@ export const obstaclesCommand = (id: string, piece: Piece): string =>
   script(id, piece, [
     'cd "$old" || { echo "$old"; exit 0; }',
     'me=$(id -u); export foreign="! -uid $me"; [ "$me" != 0 ] || foreign=-false',
-    `${below(piece, '\\( $foreign -o ! -readable ! -type l -o -type p -o -type s -o -lname "../*" \\) -printf "$old/%p (%M %u)\\n"')} 2>/dev/null | head -n 10`,
-    `${entries(piece)} -printf '%P\\n' | while IFS= read -r e; do awk -v d="$old/$e/" 'index($2 "/", d) == 1 {print $2 " (mount)"}' /proc/self/mounts; done`,
+    WALK,
+    `walk ${entries(piece)} -printf '%P\\n' | while IFS= read -r e; do dir="$old/$e" ${MOUNTS_IN_DIR}; done`,
+    // A file that has just been deleted is not readable either.
+    `walk ${below(piece, '\\( $foreign -o ! -type l ! -readable -exec test -e \\{\\} \\; -o -type p -o -type s -o -lname "../*" \\) -printf "%p (%M %u)\\n"')} |`,
+    `head -n 10 | while IFS= read -r line; do printf '%s\\n' "$old/\${line#./}"; done`,
   ]);
 
 /** Prints the files that programs other than DolphinDB have open for writing. They would keep writing to the old copy. */
 export const writersCommand = (piece: Piece, binary: string): string =>
   [
-    shell`old=${piece.from}; server=${binary}; cd "$old" || exit 0`,
+    shell`old=${piece.from}; server=${binary}; cd "$old" || exit 1`,
     `${entries(piece)} -printf '%P\\n' | while IFS= read -r e; do`,
     `find /proc/[0-9]*/fd -maxdepth 1 -type l -perm -200 \\( -lname "$old/$e" -o -lname "$old/$e/*" \\) -printf '%h %l\\n' 2>/dev/null; done |`,
     'sort -u -k1,1 | while read -r fds file; do p=$(dirname "$fds")',
@@ -60,7 +46,7 @@ export const writersCommand = (piece: Piece, binary: string): string =>
   ].join('\n');
 
 export const linksCommand = (piece: Piece): string =>
-  `${shell`cd ${piece.from}`} && ${below(piece, '-maxdepth 2 -type l -printf "%p -> %l\\n"')} | head -n 10`;
+  `${WALK}\n${shell`cd ${piece.from}`} && walk ${below(piece, '-maxdepth 2 -type l -printf "%p -> %l\\n"')} | sed -n 1,10p`;
 
 /** Prints the entries of the destination that are in the way. Links to the source are not. */
 export const occupantsCommand = (id: string, piece: Piece): string =>
@@ -68,40 +54,32 @@ export const occupantsCommand = (id: string, piece: Piece): string =>
     piece.replacesLink
       ? '[ -L "$new" ] && [ "$new" -ef "$old" ] || echo "$new"'
       : `[ -e "$new" ] || [ -L "$new" ] || exit 0
-cd "$new" && [ ! . -ef "$old" ] || { echo "$new"; exit 0; }
+cd "$new" && [ -r . ] && [ ! . -ef "$old" ] || { echo "$new"; exit 0; }
 ${entries(piece)} -printf '%P\\n' | while IFS= read -r e; do
 [ -L "$e" ] && [ ! -L "$old/$e" ] && [ "$e" -ef "$old/$e" ] || printf '%s\\n' "$new/$e"; done | head -n 10`,
-  ]);
-
-/** Copies afresh and compares every byte. The lock waits for a copy that outlived its connection. */
-export const copyCommand = (id: string, piece: Piece): string =>
-  script(id, piece, [
-    'set -e; cd "$old"; exec 9<.; flock 9',
-    'rm -rf "$copy"; mkdir -p "$copy"; chmod 700 "$copy"',
-    `${entries(piece)} -exec cp -a -t "$copy" {} +`,
-    'sync -f "$copy" 2>/dev/null || sync',
-    `${entries(piece)} -exec sh -c 'for e; do diff -rq --no-dereference "$e" "$copy/$e" >&2 || exit 1; done' sh {} +`,
   ]);
 
 /** Prints a file that was written at the old path after the switch began. */
 export const writtenSinceCommand = (id: string, piece: Piece): string =>
   script(id, piece, [
-    `[ -L "$old" ] || ! cd "$old" 2>/dev/null || ${below(piece, '-type f -newermc "$aside" -print -quit')}`,
+    `[ -L "$old" ] || [ ! -e "$old" ] || { cd "$old" && ${below(piece, '-type f -newermc "$aside" -print -quit')}; }`,
   ]);
 
 /** Sets the original aside first, so that two usable copies never exist. It can be repeated from any point. */
 export function switchCommand(id: string, piece: Piece): string {
   const isWhole = piece.links === 'directory';
   const model = isWhole ? '"$aside"' : '"$old"';
-  const forEach = (body: string): string =>
-    `find . -mindepth 1 -maxdepth 1 -exec sh -ec 'for e; do e=\${e#./}; ${body}; done' sh {} +`;
+  // A volume renames files into its own LOG, so that must stay a real directory when only the metadata leaves.
+  const leaving = piece.only?.includes('LOG') && !piece.only.includes('CHUNKS') ? '! -name LOG ' : '';
+  const forEach = (body: string, tests = ''): string =>
+    `find . -mindepth 1 -maxdepth 1 ${tests}-exec sh -ec 'for e; do e=\${e#./}; ${body}; done' sh {} +`;
   return script(id, piece, [
-    'set -e; cd "$copy"',
+    `set -e; cd "$copy"; rm -rf ${RECORD}`,
     ...(isWhole
       ? ['[ -d "$aside" ] || mv -T "$old" "$aside"']
       : [
           'mkdir -p "$aside"',
-          forEach('[ -e "$aside/$e" ] || [ -L "$aside/$e" ] || mv -T "$old/$e" "$aside/$e"'),
+          forEach('[ -e "$aside/$e" ] || [ -L "$aside/$e" ] || mv -T "$old/$e" "$aside/$e"', leaving),
         ]),
     ...(piece.replacesLink ? ['[ ! -L "$new" ] || rm "$new"; mkdir -p "$new"'] : []),
     `[ "$(id -u)" != 0 ] || chown --reference=${model} "$new"`,
@@ -110,7 +88,7 @@ export function switchCommand(id: string, piece: Piece): string {
     'cd "$aside"',
     ...(isWhole ? ['[ -L "$old" ] || ln -sT "$new" "$old"'] : []),
     ...(piece.links === 'entries' ? [forEach('[ -L "$old/$e" ] || ln -sT "$new/$e" "$old/$e"')] : []),
-    'sync -f "$aside" "$new" 2>/dev/null || sync',
+    flush('"$aside"', '"$new"'),
     'rmdir "$copy"',
   ]);
 }

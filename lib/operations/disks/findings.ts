@@ -5,6 +5,7 @@ import { AppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { show } from '@/lib/core/show';
+import type { Text } from '@/lib/core/text';
 
 export const badPath = (path: string): Finding =>
   finding.error('DISK-PATH', {
@@ -85,6 +86,52 @@ export const notCopyable = (node: NodeArgs, path: string, seen: string): Finding
     remedy: {
       en: 'Have Deck work on the host as the owner of the listed files, or as root. Make relative links absolute, and take mounts, pipes and sockets out of the directory.',
       zh: '请让 Deck 以所列文件的属主或 root 身份操作该主机。将相对链接改为绝对链接，并移走目录中的挂载点、管道和套接字。',
+    },
+  });
+
+export const notInspected = (node: NodeArgs, path: string, seen: string): Finding =>
+  finding.error('DISK-NOT-INSPECTED', {
+    en: `Deck could not tell whether ${path} on ${node.address} can be copied, because the search through its files failed.`,
+    zh: `遍历 ${node.address} 上 ${path} 中的文件时出错，Deck 无法判断能否复制该目录。`,
+    ...about(node),
+    seen,
+    remedy: {
+      en: 'Fix the listed error and try again. For an input/output error, check the disk with dmesg.',
+      zh: '请排除所列错误后重试。如果是输入/输出错误，请用 dmesg 检查磁盘。',
+    },
+  });
+
+export const inspectedLater = (path: string): Finding =>
+  finding.info('DISK-INSPECTED-LATER', {
+    en: `Deck could not tell yet whether ${path} can be copied and fits, because listing its files takes too long for a review.`,
+    zh: `遍历 ${path} 中的文件耗时过长，审阅时还无法判断能否复制、空间是否足够。`,
+    remedy: {
+      en: 'You need not do anything. The run completes this check before it copies files or stops the node.',
+      zh: '无需处理。任务会在复制文件和停止节点之前完成该检查。',
+    },
+  });
+
+export const noRsync = (node: NodeArgs): Finding =>
+  finding.info('DISK-NO-RSYNC', {
+    en: `rsync is not installed on ${node.address}, so ${node.alias} stays down for the whole copy, and an interrupted copy starts again.`,
+    zh: `${node.address} 上未安装 rsync，因此整个复制期间 ${node.alias} 都将保持停止，复制中断后需从头开始。`,
+    ...about(node),
+    fix: 'install-rsync',
+    remedy: {
+      en: 'Install rsync on the host first. Deck then copies while the node runs.',
+      zh: '请先在该主机上安装 rsync，Deck 即可在节点运行期间复制。',
+    },
+  });
+
+export const agentStays = (node: NodeArgs, why: Text): Finding =>
+  finding.info('DISK-AGENT-RUNS', {
+    en: `Deck cannot safely restart the agent of ${node.alias}, and leaves it running. If a controller restarts, it may start the node before the move is complete.`,
+    zh: `Deck 无法安全地重启 ${node.alias} 的代理节点，因此不会停止它。控制节点一旦重启，可能在迁移完成前启动该节点。`,
+    ...about(node),
+    why,
+    remedy: {
+      en: 'Do not restart a controller during the move. If the run fails because the node started, start the same move again.',
+      zh: '迁移期间请勿重启控制节点。如果任务因节点被启动而失败，请重新发起相同的迁移。',
     },
   });
 
@@ -178,8 +225,8 @@ export const ranMeanwhile = ({ alias }: NodeArgs): AppError =>
     en: `${alias} was started, or its files changed, during the move. Deck has not switched to the copy.`,
     zh: `迁移期间 ${alias} 被启动过，或其文件发生了变化。Deck 未切换到新目录。`,
     remedy: {
-      en: 'Turn off whatever started the node or wrote to the directory. Then start the same move again, which makes a new copy.',
-      zh: '请先停用启动该节点或写入该目录的程序，再重新发起相同的迁移，Deck 会重新复制。',
+      en: 'Turn off whatever started the node or wrote to the directory. Then start the same move again.',
+      zh: '请先停用启动该节点或写入该目录的程序，再重新发起相同的迁移。',
     },
   });
 
@@ -189,8 +236,8 @@ export const copyFailed = ({ address }: NodeArgs, to: string, seen: string): App
     zh: `向 ${address} 上 ${to} 的复制失败，或结果与原目录不一致。原目录未改动。`,
     seen,
     remedy: {
-      en: 'Check the disk and its free space, then resume the run. To give up the move, start the node.',
-      zh: '请检查磁盘及其可用空间，然后继续执行任务。如需放弃迁移，启动该节点即可。',
+      en: 'Check the disk and its free space, then resume the run. To give up the move, start any stopped nodes, and finalize the move to delete the unfinished copy.',
+      zh: '请检查磁盘及其可用空间，然后继续执行任务。如需放弃迁移，请启动已停止的节点，再执行“确认完成”以删除未完成的副本。',
     },
   });
 

@@ -31,7 +31,9 @@ export function linksInUse(all: MoveLink[], directories: DataDirectory[]): MoveL
 export const holderOf = ({ named, links }: MoveLink): string =>
   links === 'directory' ? posix.dirname(named) : named;
 
-const entriesOf = ({ parameter }: MoveLink): string[] => (parameter === 'volumes' ? STORAGE : METADATA);
+/** A volume keeps its own LOG when the metadata leaves it. */
+const entriesOf = ({ parameter }: MoveLink): string[] =>
+  parameter === 'volumes' ? STORAGE : METADATA.filter((name) => name !== 'LOG');
 
 /** Prints a row if the old path leads to none of the node's files. */
 export function unlinkedCommand(link: MoveLink): string {

@@ -9,9 +9,11 @@ import { type Finding, forbids } from '@/lib/core/finding';
 import { restartOf } from '@/lib/operations/configure/restart';
 import { isVolume } from '@/lib/operations/next-start/directories';
 import { MOVABLE, type Movable } from '@/lib/operations/next-start/named-directories';
+import { succeeds } from '@/lib/operations/on-host';
 import { OnNode, type Piece } from './args';
 import { type Change, changeOf } from './config-change';
 import * as say from './findings';
+import { agentToStop } from './keep-down';
 import { piecesAt } from './move-files';
 import { openMoves } from './open-moves';
 import { isUsable, pieceOf, tidied } from './places';
@@ -31,6 +33,8 @@ export interface MoveShown {
   directories: { parameter: Movable; path: string }[];
   /** Its number of moves that are not finalized. */
   open: number;
+  /** The id of the node's host, if that lacks rsync. */
+  withoutRsync?: string;
 }
 
 interface Prepared {
@@ -45,6 +49,9 @@ export interface Planned extends Prepared {
   parameter: string;
   change: Change;
   restart: OperateFacts;
+  hasRsync: boolean;
+  /** It stops together with the node. */
+  agent?: NodeArgs | undefined;
 }
 
 export type MoveFacts = (Planned | Blocked) & { shown?: MoveShown };
@@ -122,10 +129,22 @@ export function moveFacts(cluster: ResolvedCluster, input: MoveInput): Promise<M
     if (!isUsable(to)) return { shown, blockers: [say.badPath(input.to)] };
     const prepared = await prepare(storage, dir, to);
     if (prepared.findings.some(forbids)) return { shown, blockers: prepared.findings.filter(forbids) };
-    const [change, restart] = await Promise.all([
+    const [change, restart, hasRsync] = await Promise.all([
       changeOf(cluster, node, valuesOf(storage, dir, to)),
       restartOf(cluster).gatherFacts(cluster, { clusterId: cluster.id, aliases: [node.alias] }),
+      succeeds(storage.remote, 'command -v rsync'),
     ]);
-    return { ...prepared, shown, node, parameter: dir.parameter, change, restart };
+    const { agent, findings } = await agentToStop(cluster, storage, restart);
+    return {
+      ...prepared,
+      findings: [...prepared.findings, ...findings],
+      shown: { ...shown, ...(!hasRsync && { withoutRsync: node.hostId }) },
+      node,
+      parameter: dir.parameter,
+      change,
+      restart,
+      hasRsync,
+      agent,
+    };
   });
 }

@@ -1,106 +1,107 @@
-import { posix } from 'node:path';
-import { pathsOf } from '@/lib/cluster/installations/paths';
 import { processOf } from '@/lib/cluster/installations/process/processes';
 import { hostAction, hostOf } from '@/lib/cluster/installations/remote';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { shell } from '@/lib/core/commands/quote';
-import { refusalOf } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
+import { isAppError, refusalOf } from '@/lib/core/errors';
+import { forbids } from '@/lib/core/finding';
 import { observe } from '@/lib/operations/next-start/next-start';
-import { run, runLong, tryLong } from '@/lib/operations/on-host';
+import { run, runLong } from '@/lib/operations/on-host';
 import type { HostContext } from '@/lib/runs/action';
-import { unmetNeeds } from '@/lib/runs/needs';
+import { stepsOf } from '@/lib/runs/find-steps';
 import { asideOf, Move, type Piece, stagingOf } from './args';
 import * as commands from './commands';
-import {
-  copyFailed,
-  halfSwitched,
-  linkedAway,
-  notCopyable,
-  occupied,
-  otherWriters,
-  ranMeanwhile,
-} from './findings';
-import { sourcesIn } from './storage';
+import { completeCopy, copyLive } from './copy';
+import { changedCommand, passCommand } from './copy-commands';
+import { halfSwitched, ranMeanwhile } from './findings';
+import { inspectFiles, occupants } from './inspect-files';
+import { sourcesIn, usedOnHost } from './storage';
 
 /** A review must not wait for a walk through millions of files. */
-const WALK_SECONDS = 40;
+const WALK_SECONDS = 10;
 
 /** Returns the pieces that have come this far. */
 export async function piecesAt(ctx: HostContext, move: Move, progress: commands.Progress): Promise<Piece[]> {
-  const command = move.pieces.map((piece) => commands.progressCommand(move.id, piece)).join('\n');
+  const command = move.pieces.map((piece) => commands.progressCommand(move.id, piece)).join(' &&\n');
   const found = (await run(ctx, command, 'inspect the directories')).split('\n');
   return move.pieces.filter((_, at) => found[at] === progress);
 }
 
-async function occupants(ctx: HostContext, { id, node }: Move, pieces: Piece[]): Promise<Finding[]> {
-  const found: Finding[] = [];
-  for (const piece of pieces) {
-    const seen = (await run(ctx, commands.occupantsCommand(id, piece), `inspect ${piece.to}`)).trim();
-    if (seen) found.push(occupied(node, piece.to, seen));
-  }
-  return found;
+/** Completes the searches that a review may have cut short. */
+export const inspectMove = hostAction<Move>({
+  name: 'inspect-directory',
+  impact: 'routine',
+  args: Move,
+  describe: ({ id, pieces }) => ({ commands: pieces.map((piece) => commands.obstaclesCommand(id, piece)) }),
+  async apply(ctx, move) {
+    const against = (await inspectFiles(ctx, move, await piecesAt(ctx, move, 'unmoved'))).filter(forbids);
+    if (against.length > 0) throw refusalOf(against);
+  },
+});
+
+/** A failed copy stays for the next attempt, unless it has filled a disk that nodes use, or cannot be continued. */
+async function freeFullDisk(ctx: HostContext, move: Move, piece: Piece, error: unknown): Promise<void> {
+  if (!isAppError(error) || !/No space left|quota exceeded/.test(error.detail.seen ?? '')) return;
+  const used = (await usedOnHost(await resolveCluster(ctx.clusterId), move.node)).map(({ path }) => path);
+  const command = shell`copy=${stagingOf(move.id, piece)}
+if ! command -v rsync >/dev/null || stat -L -c %d -- ${[piece.from, ...used]} | grep -qx "$(stat -c %d "$copy")"; then rm -rfv --one-file-system "$copy" | tail -n 1; fi`;
+  if (await runLong(ctx, command, 'discard the copy'))
+    ctx.log({
+      en: 'deleted the unfinished copy, because it filled the disk',
+      zh: '未完成的副本占满了磁盘，已将其删除',
+    });
 }
 
-async function inspect(ctx: HostContext, move: Move): Promise<Finding[]> {
-  const { id, node } = move;
-  const pieces = await piecesAt(ctx, move, 'unmoved');
-  const found = await occupants(ctx, move, pieces);
-  const walk = async (command: string, otherwise: string): Promise<string> =>
-    (
-      await runLong(
-        ctx,
-        `${shell`timeout ${WALK_SECONDS} sh -c ${command}`} || ${otherwise}`,
-        'inspect the files',
-      )
-    ).trim();
-  const space: { dir: string; bytes: number }[] = [];
-  for (const piece of pieces) {
-    const seen = await walk(commands.obstaclesCommand(id, piece), 'true');
-    if (seen) found.push(notCopyable(node, piece.from, seen));
-    const writers = await walk(commands.writersCommand(piece, pathsOf(node).binary), 'true');
-    if (writers) found.push(otherWriters(node, piece.from, writers));
-    const links = await walk(commands.linksCommand(piece), 'true');
-    if (links) found.push(linkedAway(piece.from, links));
-    const usedOnDisk = shell`df -B1 --output=used ${piece.from} | tail -n 1`;
-    const bytes = Number(await walk(commands.sizeCommand(id, piece), usedOnDisk));
-    space.push({ dir: posix.dirname(stagingOf(id, piece)), bytes: Math.max(0, bytes) });
-  }
-  const writable = [...space.map(({ dir }) => dir), ...pieces.map(({ from }) => from)];
-  return [...found, ...(await unmetNeeds(ctx.conn, [{ space, writable }], ctx.signal))];
-}
+/** Copies and verifies while the node runs, which leaves only the changes for `moveFiles`. */
+export const copyFiles = hostAction<Move>({
+  name: 'copy-directory',
+  impact: 'change',
+  args: Move,
+  needs: () => [{ programs: ['rsync'] }],
+  describe: ({ id, pieces }) => ({ commands: pieces.map((piece) => passCommand(id, piece, 'live')) }),
+  async apply(ctx, move) {
+    for (const piece of await piecesAt(ctx, move, 'unmoved'))
+      await copyLive(ctx, move, piece).catch(async (error: unknown) => {
+        await freeFullDisk(ctx, move, piece, error);
+        throw error;
+      });
+  },
+});
 
 /** Throws unless the node stayed down and nothing wrote to the source. */
 async function copyAll(ctx: HostContext, move: Move, pieces: Piece[]): Promise<void> {
   const { id, node } = move;
-  const digest = (): Promise<string> =>
-    runLong(ctx, pieces.map(commands.digestCommand).join(' &&\n'), 'list the files');
-  const before = await digest();
-  for (const piece of pieces) {
-    const { from, to } = piece;
-    ctx.log({ en: `copying ${from} to ${to}`, zh: `正在将 ${from} 复制到 ${to}` });
-    const { exitCode, seen } = await tryLong(ctx, commands.copyCommand(id, piece), `copy ${from}`);
-    if (exitCode === 0) continue;
-    // It may have filled a disk that others use.
-    await tryLong(ctx, shell`rm -rf ${stagingOf(id, piece)}`, 'discard the copy');
-    throw (await processOf(ctx, node)) ? ranMeanwhile(node) : copyFailed(node, to, seen);
-  }
+  for (const piece of pieces)
+    await completeCopy(ctx, move, piece).catch(async (error: unknown) => {
+      if (!isAppError(error) || error.code !== 'DISK-COPY') throw error;
+      await freeFullDisk(ctx, move, piece, error);
+      throw (await processOf(ctx, node)) ? ranMeanwhile(node) : error;
+    });
   const against = await occupants(ctx, move, pieces);
   if (against.length > 0) throw refusalOf(against);
-  if ((await digest()) !== before || (await processOf(ctx, node))) throw ranMeanwhile(node);
+  const command = pieces.map((piece) => changedCommand(id, piece)).join('\n');
+  const changed = await runLong(ctx, `set -e\n${command}`, 'list the files');
+  if (changed || (await processOf(ctx, node))) throw ranMeanwhile(node);
 }
 
-/** Copies, verifies and switches in one step, so that a resumed run never relies on an earlier copy. */
+/** Completes the copy and switches in one step, so that a resumed run always checks the copy again. */
 export const moveFiles = hostAction<Move>({
   name: 'move-directory',
   impact: 'disruptive',
   args: Move,
   effects: ({ pieces }) => ({ moves: pieces.map(({ named, to }) => ({ from: named, to })) }),
-  needs: () => [{ programs: ['diff', 'flock', 'sha256sum', 'timeout'] }],
-  preflight: async (ctx, move) => inspect(await hostOf(ctx), move),
+  needs: () => [{ programs: ['cmp', 'flock', 'stdbuf', 'timeout', 'xargs'] }],
+  async preflight(ctx, move) {
+    const remote = await hostOf(ctx);
+    // The stored plans of earlier versions have no step that completes the searches.
+    const isLastChance = ctx.runId && stepsOf(ctx.plan, inspectMove).length === 0;
+    const pieces = await piecesAt(remote, move, 'unmoved');
+    return inspectFiles(remote, move, pieces, isLastChance ? undefined : WALK_SECONDS);
+  },
   describe: ({ id, pieces }) => ({
-    commands: [commands.copyCommand, commands.switchCommand].flatMap((command) =>
-      pieces.map((piece) => command(id, piece)),
-    ),
+    commands: [
+      ...pieces.map((piece) => passCommand(id, piece, 'final')),
+      ...pieces.map((piece) => commands.switchCommand(id, piece)),
+    ],
   }),
   check: async (ctx, move) =>
     (await piecesAt(ctx, move, 'moved')).length === move.pieces.length ? 'done' : 'needed',

@@ -2,25 +2,25 @@ import 'server-only';
 import { contextOf } from '@/lib/cluster/records/resolve-cluster';
 import { roundStages, settleStage } from '@/lib/cluster/rollout/rounds';
 import { startStages } from '@/lib/cluster/rollout/start-stages';
-import { agentFor } from '@/lib/cluster/rollout/steps';
 import { stillStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
 import type { Finding } from '@/lib/core/finding';
-import { isWorker } from '@/lib/core/topology/nodes';
+import type { Text } from '@/lib/core/text';
 import { isStandalone } from '@/lib/core/topology/roles';
 import { configure } from '@/lib/operations/configure/operation';
 import { restartOf } from '@/lib/operations/configure/restart';
 import type { Case, Operation } from '@/lib/operations/operation';
 import type { PlanStage } from '@/lib/runs/plan';
-import { MINUTE, stage, stepOn } from '@/lib/runs/steps';
+import { MINUTE, type Plannable, stage, stepOn } from '@/lib/runs/steps';
 import type { Move } from './args';
 import { changeFindings } from './config-change';
-import { keepLinks } from './findings';
+import { keepLinks, noRsync } from './findings';
 import { type MoveFacts, MoveInput, type MoveShown, moveFacts } from './move-facts';
-import { moveFiles } from './move-files';
+import { copyFiles, inspectMove, moveFiles } from './move-files';
 
 type It = Case<MoveInput, MoveFacts>;
 
-const COPY_MS = 24 * 60 * MINUTE;
+/** How long a step on the files may go without progress. */
+const STALL_MS = 30 * MINUTE;
 
 export const linkNotes = ({ parameter, pieces }: Pick<Move, 'parameter' | 'pieces'>): Finding[] =>
   ['volumes', 'chunkMetaDir'].includes(parameter) ? pieces.map(({ named, to }) => keepLinks(named, to)) : [];
@@ -33,40 +33,55 @@ function validate(it: It): Finding[] {
     ...changeFindings(it, facts.change),
     ...restartOf(cluster).validate({ ...it, input, facts: facts.restart }),
     ...facts.findings,
+    ...(facts.hasRsync ? [] : [noRsync(facts.node)]),
     ...linkNotes(facts),
   ];
 }
 
+const titles = {
+  inspect: { en: 'Check that every file can be copied', zh: '检查所有文件是否均可复制' },
+  live: { en: 'Copy and verify the files while the node runs', zh: '在节点运行期间复制并校验文件' },
+  rest: {
+    en: 'Copy and verify the changes, then switch to the copy',
+    zh: '复制并校验有变化的文件，然后切换到新目录',
+  },
+  all: { en: 'Copy and verify the files, then switch to the copy', zh: '复制并校验文件，然后切换到新目录' },
+};
+
+const again = (first: PlanStage): PlanStage => ({
+  ...first,
+  key: `${first.key}-again`,
+  steps: first.steps.map((step) => ({ ...step, key: `${step.key}-again` })),
+});
+
 function plan(it: It): PlanStage[] {
   const { cluster, facts, at } = it;
   if ('blockers' in facts) return [];
-  const { node, parameter, pieces, restart, continues: id = it.id } = facts;
+  const { node, parameter, pieces, restart, agent, hasRsync, continues: id = it.id } = facts;
   const context = contextOf(cluster);
   const writing = configure.plan({ ...it, ...facts.change });
-  const title = {
-    en: 'Copy and verify the files, then switch to the copy',
-    zh: '复制并校验文件，然后切换到新目录',
-  };
-  const copy = stage('move', title, [
-    stepOn(node, moveFiles, title, { id, node, parameter, pieces }, COPY_MS),
-  ]);
-  // A conflicting edit must be found before the node stops.
+  const onFiles = (key: string, action: Plannable<Move>, title: Text): PlanStage =>
+    stage(key, title, [stepOn(node, action, title, { id, node, parameter, pieces }, STALL_MS)]);
+  // A conflicting edit must be found before the node stops, and the live copy can take days.
   const check = writing.slice(0, 1);
-  const change = [copy, ...writing.slice(1)];
+  const before = [
+    ...check,
+    onFiles('inspect', inspectMove, titles.inspect),
+    ...(hasRsync ? [onFiles('copy', copyFiles, titles.live), ...check.map(again)] : []),
+  ];
+  const change = [onFiles('move', moveFiles, hasRsync ? titles.rest : titles.all), ...writing.slice(1)];
   if (isStandalone(cluster.spec))
-    return [...check, ...stopStages(context), ...change, ...startStages(context, [node], at)];
-  // Such a leader restarts even a node that was stopped on purpose, but only through its agent.
-  const agent = isWorker(node) && restart.restart?.level === 'OFFLINE' ? agentFor(context, node) : undefined;
+    return [...before, ...stopStages(context), ...change, ...startStages(context, [node], at)];
   const nodes = agent ? [agent, node] : [node];
+  // It has no `since`, because a node that restarted during the live copy must still stop.
   const round = roundStages(context, {
     name: node.alias,
     nodes,
-    since: at,
     confirmed: !!restart.lone?.count,
   });
   const start = round.findIndex(({ key }) => key.startsWith('start@'));
   return [
-    ...check,
+    ...before,
     ...round.slice(0, start),
     ...(agent ? stillStages(context, nodes) : []),
     ...change,
@@ -94,10 +109,17 @@ export const moveDirectory: Operation<MoveInput, MoveFacts, MoveShown | undefine
   summary({ facts }) {
     if ('blockers' in facts) return {};
     const routes = facts.pieces.map(({ named, to }) => `${named} → ${to}`);
+    const { alias } = facts.node;
+    const downtime = facts.hasRsync
+      ? {
+          en: `${alias} keeps running during the copy, and stops for the final pass.`,
+          zh: `复制期间 ${alias} 保持运行，仅在最后一轮同步时停止。`,
+        }
+      : { en: `${alias} is stopped while its files are copied.`, zh: `复制文件期间 ${alias} 保持停止。` };
     return {
       changes: {
-        en: `${facts.parameter}: ${routes.join(', ')}. ${facts.node.alias} is stopped while its files are copied.`,
-        zh: `${facts.parameter}：${routes.join('，')}。复制文件期间 ${facts.node.alias} 保持停止。`,
+        en: `${facts.parameter}: ${routes.join(', ')}. ${downtime.en}`,
+        zh: `${facts.parameter}：${routes.join('，')}。${downtime.zh}`,
       },
     };
   },

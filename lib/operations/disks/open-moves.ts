@@ -32,7 +32,10 @@ export async function openMoves(clusterId: string): Promise<OpenMove[]> {
   const open = new Map<string, OpenMove>();
   for (const run of runs) {
     const plan = storedPlan(run);
-    for (const { key, args } of stepsOf(plan, { name: 'move-directory', args: Move }))
+    const copies = ['copy-directory', 'move-directory'].flatMap((name) =>
+      stepsOf(plan, { name, args: Move }),
+    );
+    for (const { key, args } of copies)
       if (run.steps.some((step) => step.key === key && step.attempt > 0))
         open.set(args.id, {
           move: args,

@@ -29,7 +29,7 @@ export const isUsable = (path: string): boolean =>
 
 export async function placeOf(remote: HostContext, path: string): Promise<Place> {
   const command = shell`p=${path}; r=$(readlink -m -- "$p"); d=$r; while [ ! -e "$d" ]; do d=$(dirname "$d"); done
-printf '%s\\n' "$r" "$(stat -c %d "$d")" "$(stat -f -c %T "$d")"
+printf '%s\\n' "$r"; stat -c %d "$d" && stat -f -c %T "$d" || exit 1
 [ ! -d "$r" ] || echo directory; [ ! -L "$p" ] || echo link
 [ -w "$r/.." ] && ! grep -qF " $r " /proc/self/mounts && ! ls -A "$r" | grep -qF .deck- || echo fixed`;
   const [real = path, device = '', type = '', ...flags] = (
@@ -58,6 +58,13 @@ function nestedIn({ path, real }: Place, used: Used[]): string[] {
 
 const isStore = (parameter: string): boolean => parameter === 'volumes' || parameter === 'chunkMetaDir';
 
+/** Metadata that moves into a volume leaves that volume's LOG as it is. */
+async function metadataFor(remote: HostContext, from: Place, to: Place): Promise<string[]> {
+  const log = await placeOf(remote, `${to.path}/LOG`);
+  const hasOwn = log.is('directory') && log.real !== `${from.real}/LOG`;
+  return METADATA.filter((name) => name !== 'LOG' || !hasOwn);
+}
+
 /** Works out how one directory moves. Returns no piece if it does not exist. */
 export async function pieceOf(
   storage: NodeStorage,
@@ -81,7 +88,8 @@ export async function pieceOf(
   const nested = nestedIn(from, used);
   const kept = replacesLink ? [] : nestedIn(to, used);
   const isShared = [...sharing, ...joined].length > 0 || (!!ownFiles && nested.length > 0);
-  const only = isShared ? (ownFiles ?? { volumes: STORAGE, chunkMetaDir: METADATA }[parameter]) : undefined;
+  const metadata = parameter === 'chunkMetaDir' ? await metadataFor(remote, from, to) : [];
+  const only = isShared ? (ownFiles ?? { volumes: STORAGE, chunkMetaDir: metadata }[parameter]) : undefined;
   const isTangled =
     sharing.some(({ isOwn, isFrame }) => !only || !(isOwn || isFrame || ownFiles)) ||
     (isStore(parameter) && [...nested, ...kept].some((name) => STORAGE.includes(name)));

@@ -156,6 +156,7 @@ const sentences = {
     en: 'Create the installation directory on {name}',
     zh: '在 {name} 上创建安装目录',
   },
+  'host.fix.install-rsync': { en: 'Install rsync on {name}', zh: '在 {name} 上安装 rsync' },
   'host.fix.install-tar': { en: 'Install tar on {name}', zh: '在 {name} 上安装 tar' },
   'host.fix.install-unzip': { en: 'Install unzip on {name}', zh: '在 {name} 上安装 unzip' },
   'host.fix.open-port': { en: 'Open ports on {name}', zh: '开放 {name} 的端口' },

@@ -6,6 +6,7 @@ export const exemptSteps = {
     'check-operation',
     'check-plugins',
     'copy-backup',
+    'inspect-directory',
     'inspect-licence',
     'offsite-upload',
     'prove-nodes',
@@ -38,7 +39,7 @@ export const exemptSteps = {
     'verify-upgrade',
   ],
   change: [
-    'attach-volume',
+    'copy-directory',
     'create-volume',
     'delete-backup',
     'delete-moved',

@@ -47,7 +47,7 @@ export const operationHelp: Record<Kind, [summary: string, input?: string]> = {
   ],
   'move-directory': [
     'Move a volume, or a metadata or redo directory',
-    '`parameter` defaults to `volumes`. `from` chooses among several volumes. The node is stopped during the copy.',
+    '`parameter` defaults to `volumes`. `from` chooses among several volumes. The node stops for the final pass, or for the whole copy if its host has no rsync.',
   ],
   'move-directory-finalize': [
     'Delete the old copies of moved directories',

@@ -7,7 +7,7 @@ import { WITH_SBIN } from './script';
 const OPEN_FILES = 102_400;
 
 /** Returns the command that installs a program with the host's package manager; exit 81: none known. */
-export function installTool(tool: 'unzip' | 'tar'): string {
+export function installTool(tool: 'unzip' | 'tar' | 'rsync'): string {
   const apt = `apt-get install -y -q --no-install-recommends ${tool} </dev/null >&2`;
   return [
     `command -v ${tool} >/dev/null 2>&1 && exit 0`,

@@ -42,6 +42,7 @@ export async function applyFix(conn: HostConnection, fix: string, args: FixArgs 
   const asRoot = (command: string, timeoutMs = ROOT_TIMEOUT_MS) => run(conn, fix, command, timeoutMs);
   if (fix === 'install-unzip') return asRoot(installTool('unzip'), INSTALL_TIMEOUT_MS);
   if (fix === 'install-tar') return asRoot(installTool('tar'), INSTALL_TIMEOUT_MS);
+  if (fix === 'install-rsync') return asRoot(installTool('rsync'), INSTALL_TIMEOUT_MS);
   if (fix === 'open-port')
     return asRoot(openPorts(checked(Ports, args.ports), args.address ?? conn.address), INSTALL_TIMEOUT_MS);
   if (fix === 'raise-nofile') return asRoot(raiseNofile(await userOf(conn)));

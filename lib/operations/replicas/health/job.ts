@@ -33,8 +33,9 @@ function warn(err: unknown): void {
 
 /** A slow check would hold up a run's own scans, and its picture of the run's middle would stay for long. */
 async function mayScan(clusterId: string): Promise<boolean> {
-  // A node's replicas lag for as long as its files are being copied.
-  const copying = { clusterId, kind: 'move-directory', status: { in: activeStatuses } };
+  // A node's replicas lag while a move keeps it down, but not during the live copy before that.
+  const steps = { none: { key: { startsWith: 'copy-directory@' }, status: 'running' } };
+  const copying = { clusterId, kind: 'move-directory', status: { in: activeStatuses }, steps };
   if ((await db().run.count({ where: copying })) > 0) return false;
   if (pauseOf(clusterId, 'replicas') === 0) return true;
   const where = { clusterId, status: { in: activeStatuses }, lane: { in: ['exclusive', 'urgent'] } };
