@@ -38,6 +38,8 @@ const sentences = {
   'health-report.schedule': { en: 'Change the report schedule of {name}', zh: '修改 {name} 的健康报告计划' },
   'server-move.create': { en: 'Set up a move into a cluster', zh: '创建到集群的迁移' },
   'server-move.close': { en: 'Close the move into a cluster', zh: '关闭到集群的迁移' },
+  'rehearsal.clean-up': { en: 'Remove the scratch data of a rehearsal', zh: '清理预演遗留的临时数据' },
+  'restore-point.repair': { en: 'Repair damaged backup files in {dir}', zh: '修复 {dir} 中损坏的备份文件' },
   'restore-point.move': {
     en: 'Record the new location of restore point {point}',
     zh: '记录恢复点 {point} 的新位置',
@@ -146,6 +148,10 @@ const sentences = {
   'host.accept-key': { en: 'Accept the host key of {name}', zh: '接受 {name} 的主机密钥' },
   'host.create': { en: 'Add host {name}', zh: '添加主机 {name}' },
   'cluster.rescan': { en: 'Scan {name} again', zh: '重新扫描 {name}' },
+  'cluster.update-boot-list': {
+    en: 'Update the directories that a service of {name} checks at boot',
+    zh: '更新 {name} 的系统服务开机时检查的目录列表',
+  },
   'cluster.launch-commands': { en: 'Set start and stop commands for {name}', zh: '设置 {name} 的启停命令' },
   'host.delete': { en: 'Remove host {name}', zh: '移除主机 {name}' },
   'host.fix.create-backup-dir': {

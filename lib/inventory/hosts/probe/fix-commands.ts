@@ -84,6 +84,7 @@ export function createInstallDir(directory: string, user: string): string {
   const name = quote(directory);
   return [
     `[ ! -e ${name} ] || [ -d ${name} ] || exit 83`,
+    `[ ! -e ${name} ] || ls -A -- ${name} >/dev/null || exit 1`,
     `[ -z "$(${listInstallContents(name)} 2>/dev/null)" ] || exit 83`,
     // With root's umask 077, the user could not enter the new parent directories.
     'umask 022',
