@@ -65,9 +65,13 @@ export const apply = async (change: ConfigChange) => {
 };
 
 /** Deploys a high-availability cluster for the tests of a file. */
-export function withDeployed(): void {
+export function withDeployed(controllerSettings: Record<string, string> = {}): void {
   withWorld();
   beforeAll(async () => {
-    id = await deployCluster('demo', '/opt/dolphindb', deployInput().cluster.spec);
+    const { spec } = deployInput().cluster;
+    id = await deployCluster('demo', '/opt/dolphindb', {
+      ...spec,
+      controllerSettings: { ...spec.controllerSettings, ...controllerSettings },
+    });
   });
 }

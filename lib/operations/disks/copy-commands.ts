@@ -22,7 +22,10 @@ mkdir -p "$work"; chmod 700 "$copy"; cd "$work"
 record=verified-$(cat /proc/sys/kernel/random/boot_id); : >>"$record"
 case $(df --output=fstype "$old" | tail -n 1) in ext4 | xfs) echo 'ctime reliable';; *) [ "$pass" != final ] || : >"$record";; esac`;
 
-/** Like `cp -a`, it goes without ACLs and extended attributes where the destination has none. */
+/**
+ * Like `cp -a`, it goes without ACLs and extended attributes where the destination has none. Sparse files are not
+ * continued, because `--append` with `-S` can erase the part that is already there.
+ */
 const RSYNC = String.raw`send() { list=$1; shift
   { status=0; rsync -aH --numeric-ids --partial --no-h $progress --from0 --files-from="$list.names" "$@" "$old/" "$copy/" 2>errors || status=$?; echo "$status" >status; } |
     stdbuf -oL tr -s '\r' '\n' | stdbuf -oL uniq -w 9
@@ -30,7 +33,8 @@ const RSYNC = String.raw`send() { list=$1; shift
 progress=--info=progress2; rsync $progress --version >/dev/null 2>&1 || progress=
 if [ -s closed ]; then names closed; each "$copy" closed chmod u+w; fi
 names outdated; each "$copy" outdated rm -rf --one-file-system
-if [ -s short ]; then names short; send short --append -S; [ "$status" != 1 ] || send short --append; fi
+if [ -s short ]; then names short; walk each "$old" short sh -c 'find "$@" -maxdepth 0 -printf "%S %p\0"' sh >density
+  sed -znr 's/^(1|0\.9)[.0-9]* //p' density >dense.names; send dense --append; fi
 send due -SAX; ! grep -q 'not supported' errors || send due -S
 chmod 700 "$copy"
 case $pass-$status in

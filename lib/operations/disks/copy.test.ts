@@ -155,7 +155,9 @@ test('a search that is cut short or fails says so, and keeps what it has found',
   const { sh, stub, inspect } = host();
   expect(await inspect()).toEqual([]);
   stub('du', 'echo "du: Input/output error" >&2; exit 1');
-  expect(await inspect()).toMatchObject([{ rule: 'DISK-NOT-INSPECTED', seen: /Input/ }]);
+  expect(await inspect()).toMatchObject([
+    { rule: 'DISK-NOT-INSPECTED', seen: expect.stringContaining('Input') },
+  ]);
   stub('du', 'sleep 60');
   expect(await inspect(0.2)).toMatchObject([{ rule: 'DISK-INSPECTED-LATER' }]);
   sh('rm bin/du; ln -s ../../up a/x/link');

@@ -16,7 +16,7 @@ import { db } from '@/lib/platform/db/client';
 import { registerAction } from '@/lib/runs/registry';
 import { saveBackupSettings } from '@/lib/table-backups/policies/save-schedule';
 import { resumeAccepting } from '@/lib/testing/case';
-import { changeOf, id as clusterId, groupLines, leader, view, withDeployed } from '@/lib/testing/configured';
+import { changeOf, id as clusterId, groupLines, view, withDeployed } from '@/lib/testing/configured';
 import { askNode, createTable, rowsIn, steadyWrites } from '@/lib/testing/data';
 import { ended } from '@/lib/testing/runs/plans';
 import { addresses } from '@/lib/testing/sandbox';
@@ -35,7 +35,7 @@ const REAL_DISK = '/media/disk/moves';
 const alias = 'datanode1';
 let rows = 12;
 
-withDeployed();
+withDeployed({ datanodeRestartInterval: '30' });
 beforeAll(async () => {
   await createTable('dfs://disks');
   await onHost(0, `mkdir -p ${DISK} && mount -t tmpfs -o size=64m none ${DISK} && mkdir ${DISK}/lost+found`);
@@ -104,7 +104,7 @@ test('a move back that was cancelled after the switch can be started again, and 
   registerAction(saveGroupConfig);
   expect(await questions(finalizeDirectoryMove)).toContain('DISK-OLD-NEEDED');
   expect(await questions(moveDirectory, { to: '/srv/disks/other' })).toEqual(['DISK-UNFINISHED']);
-  expect(await questions(operate('start'), { aliases: [alias] })).toEqual([]);
+  expect(await questions(operate('start'), { aliases: [alias], startAgents: true })).toEqual([]);
   await carryOut(moveDirectory, { to: STORAGE });
   await carryOut(finalizeDirectoryMove);
   expect(await onHost(0, `ls ${STORAGE}/LOG`)).toContain('late');
@@ -148,7 +148,6 @@ test('without rsync, the review says so and the move still works', async () => {
 test('with a writer and a network cut during the copy, the trees are equal before the start, and no row is lost', async () => {
   const from = `${REAL_DISK}/a`;
   const to = `${REAL_DISK}/b`;
-  await askNode((await leader()).host, 8800, 'setDatanodeRestartInterval(30); 1');
   const slow = '/usr/local/bin/rsync';
   await onHost(
     0,
