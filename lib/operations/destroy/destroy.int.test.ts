@@ -211,6 +211,17 @@ test('the same file deploys again, and the second step spares the new cluster an
     { rule: 'DESTROY-PLACE-TAKEN' },
   ]);
   expect((await review(destroy, { clusterId })).findings).toMatchObject([{ rule: 'DESTROY-STATE' }]);
+  const borrowed = '/srv/gone/datanode11/CHUNKS/borrowed';
+  for (const [use, end] of [
+    [`ln -s ${VOLUME}/.deck-destroyed-*/CHUNKS/d ${borrowed}`, `rm ${borrowed}`],
+    [`mount --bind ${VOLUME}/.deck-destroyed-*/CHUNKS/d /mnt`, 'umount /mnt'],
+  ]) {
+    await onHost(0, use);
+    expect
+      .soft((await review(finalizeDestroy, { clusterId })).findings)
+      .toMatchObject([{ rule: 'DESTROY-IN-USE' }]);
+    await onHost(0, end);
+  }
   const before = await stateOf('/opt/dolphindb', VOLUME);
   await succeed(finalizeDestroy, { clusterId });
   expect([await stateOf('/opt/dolphindb', VOLUME), await others()]).toEqual([before, untouched]);

@@ -10,6 +10,7 @@ import type { Finding } from '@/lib/core/finding';
 import { isLaunched } from '@/lib/core/topology/roles';
 import { db } from '@/lib/platform/db/client';
 import type { HostContext } from '@/lib/runs/action';
+import { searchContinues } from '../deletion/delete-unused';
 import { filesIn, isVolume } from '../next-start/directories';
 import { isSameNode } from '../next-start/subjects';
 import { run } from '../on-host';
@@ -40,7 +41,7 @@ async function unitsOf(ctx: HostContext, sites: Site[]): Promise<Unit[]> {
     const unit = unitName(node);
     const text = await run(
       ctx,
-      shell`cat ${unitPath(unit)} 2>/dev/null && systemctl is-enabled ${unit}; true`,
+      shell`[ -e ${unitPath(unit)} ] || exit 0; cat ${unitPath(unit)} || exit; systemctl is-enabled ${unit}; true`,
     );
     if (text && !units.has(unit))
       units.set(unit, {
@@ -90,7 +91,8 @@ export async function gatherDestroyFacts(
       : [];
     if (sites.length === 0) return { hosts: [], paths: [], findings };
     findings.push(...(await strandedOn(ctx, hostId)));
-    const { items, running } = await survey(ctx, hostId, sites);
+    const { items, running, isCutShort } = await survey(ctx, hostId, sites);
+    if (isCutShort) findings.push(searchContinues(address));
     const strays = running.filter(
       (node) =>
         !members.some((each) => each.hostId === hostId && each.dir === node.dir && each.port === node.port),

@@ -1,15 +1,12 @@
 import 'server-only';
-import { hostAction, runCheck } from '@/lib/cluster/installations/remote';
-import { isWithin } from '@/lib/cluster/installations/sessions/identity';
+import { hostAction } from '@/lib/cluster/installations/remote';
 import { typeName } from '@/lib/cluster/records/typed-name';
-import { shell } from '@/lib/core/commands/quote';
-import { refusalOf } from '@/lib/core/errors';
-import { type Finding, forbids } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import type { HostContext } from '@/lib/runs/action';
 import { MINUTE, stageOf, stepOn } from '@/lib/runs/steps';
+import { type Deletion, deleteCommand, deleteUnused, proveUnused } from '../deletion/delete-unused';
 import type { Operation } from '../operation';
-import { notDeleted, nothingAside } from './findings';
+import { asideInUse, notDeleted, nothingAside } from './findings';
 import { destroyPolicy } from './guard';
 import {
   AsideArgs,
@@ -21,52 +18,25 @@ import {
   listedOf,
 } from './inspect';
 import { type Listed, listText, totalOf } from './listed';
-import { mountPoints, openFiles } from './on-host';
-import { backupsOn, neighbourPaths, sameServer } from './others';
 import { changeRoots, destroyedRecord, noteDeleting, recordStage } from './record';
 
-/** Someone may have started a server on the old files, to read them. */
-export async function usedSince(ctx: HostContext, args: AsideArgs): Promise<Finding[]> {
-  const dirs = asidePaths(args);
-  const hostIds = await sameServer(args.hostId);
-  const used = [
-    ...(await mountPoints(ctx)),
-    ...(await openFiles(ctx, dirs)),
-    ...(await backupsOn(hostIds)),
-    ...(await neighbourPaths(args.clusterId, hostIds)),
-  ].filter((path) => dirs.some((dir) => isWithin(path, dir)));
-  if (used.length === 0) return [];
-  return [
-    finding.error('DESTROY-IN-USE', {
-      en: `A process, mount, backup or cluster uses the files that were set aside on ${args.address}.`,
-      zh: `${args.address} 上已移开的文件正被进程、挂载点、备份或其他集群使用。`,
-      host: args.address,
-      seen: used.slice(0, 30).join('\n'),
-      remedy: {
-        en: 'Stop, unmount or move what uses the listed paths, then try again.',
-        zh: '请停止、卸载或迁走占用所列路径的对象，然后重试。',
-      },
-    }),
-  ];
-}
-
-const deleting = (path: string): string => shell`rm -rf --one-file-system ${path} && [ ! -e ${path} ]`;
+const deletionOf = (args: AsideArgs): Deletion => ({
+  hostId: args.hostId,
+  dirs: asidePaths(args),
+  asRoot: true,
+  inUse: (seen) => asideInUse(args.address, seen),
+});
 
 /** Deletes only directories that are named after the destroyed cluster's id. */
 export const deleteAside = hostAction<AsideArgs>({
   name: 'delete-aside',
   impact: 'disruptive',
   args: AsideArgs,
-  describe: (args) => ({ commands: asidePaths(args).map(deleting) }),
+  describe: (args) => ({ commands: [deleteCommand(asidePaths(args))] }),
   async apply(ctx, args) {
     const { clusterId, hostId, address } = args;
-    const used = await usedSince(ctx, args);
-    if (used.length > 0) throw refusalOf(used);
-    await noteDeleting(clusterId);
-    for (const path of asidePaths(args)) {
-      await runCheck(ctx, deleting(path), `delete ${path}`, ctx.step.timeoutMs);
-      ctx.log({ en: `${path}: deleted`, zh: `${path}：已删除` });
-    }
+    await deleteUnused(ctx, deletionOf(args), () => noteDeleting(clusterId));
+    for (const path of asidePaths(args)) ctx.log({ en: `${path}: deleted`, zh: `${path}：已删除` });
     await changeRoots(clusterId, { hostId, address }, (known) =>
       known.filter((root) => !args.roots.includes(root)),
     );
@@ -83,7 +53,7 @@ export const finalizeDestroy: Operation<DestroyInput, Inspected<AsideArgs>, List
     const was = await destroyedRecord(id);
     const isDue = was?.state === 'aside' || (was?.state === 'deleted' && was.roots.length > 0);
     return isDue
-      ? inspectAside(input, was, usedSince, notDeleted)
+      ? inspectAside(input, was, (ctx, args) => proveUnused(ctx, deletionOf(args)), notDeleted)
       : { hosts: [], paths: [], findings: [nothingAside] };
   },
   show: ({ facts }) => listedOf(facts),
@@ -104,7 +74,7 @@ export const finalizeDestroy: Operation<DestroyInput, Inspected<AsideArgs>, List
       if (roots.length === 0) return [];
       const args = { ...host, roots };
       const title = { en: `Delete the files on ${args.address}`, zh: `删除 ${args.address} 上的文件` };
-      return stepOn(args, deleteAside, title, args, 6 * 60 * MINUTE);
+      return stepOn(args, deleteAside, title, args, 30 * MINUTE);
     });
     return [
       ...stageOf('delete', { en: 'Delete the files', zh: '删除文件' }, steps),

@@ -1,6 +1,8 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
+import { AppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
+import type { Undetermined } from '@/lib/core/undetermined';
 import { howToDisable } from '../nodes/removed-nodes';
 
 export const notDeployedByDeck: Finding = finding.error('DESTROY-NOT-OWN', {
@@ -107,5 +109,29 @@ export const notWritable = (host: string, dirs: string[]): Finding =>
     remedy: {
       en: 'Give the user that runs DolphinDB write access to the listed directories, then try again.',
       zh: '请为运行 DolphinDB 的用户授予所列目录的写权限，然后重试。',
+    },
+  });
+
+export const asideInUse = (host: string, seen: string): Finding =>
+  finding.error('DESTROY-IN-USE', {
+    en: `A process, mount, backup or cluster uses the files that were set aside on ${host}.`,
+    zh: `${host} 上已移开的文件正被进程、挂载点、备份或其他集群使用。`,
+    host,
+    seen,
+    remedy: {
+      en: 'Stop, unmount or move what uses the listed paths, then try again.',
+      zh: '请停止、卸载或迁走占用所列路径的对象，然后重试。',
+    },
+  });
+
+export const notInspected = ({ because, seen }: Undetermined): AppError =>
+  new AppError('DESTROY-UNCHECKED', {
+    en: `Deck could not tell which files belong to this cluster alone. ${because.en}`,
+    zh: `Deck 无法确定哪些文件仅属于该集群。${because.zh}`,
+    seen,
+    remedy: {
+      en: 'Correct the cause and try again. If permission was denied, let the user that runs DolphinDB read the listed paths. To leave the host as it is, list it in the input’s skipHosts.',
+      zh: '请排除原因后重试。如果是权限不足，请允许运行 DolphinDB 的用户读取所列路径。如需保持该主机原样，请将其写入输入的 skipHosts。',
+      targets: ['field skipHosts'],
     },
   });

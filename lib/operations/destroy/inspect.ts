@@ -6,7 +6,7 @@ import { inspectionContext } from '@/lib/cluster/installations/launch/inspection
 import type { Destroyed } from '@/lib/cluster/records/destroyed';
 import { isContainerized } from '@/lib/cluster/records/layout';
 import { shell } from '@/lib/core/commands/quote';
-import { isAppError } from '@/lib/core/errors';
+import { findingOf, isAppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { groupBy } from '@/lib/core/group-by';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
@@ -56,11 +56,12 @@ export async function inspectHosts<H extends Host, R>(
       );
     } catch (error) {
       if (!isAppError(error)) throw error;
-      return {
-        hosts: [],
-        paths: [],
-        findings: [unreachable(host.address, `${error.code}: ${error.text.en}`)],
-      };
+      const { code, text, detail } = error;
+      const blocker =
+        code === 'DESTROY-UNCHECKED'
+          ? { ...findingOf(error), host: host.address }
+          : unreachable(host.address, [`${code}: ${text.en}`, detail.seen].filter(Boolean).join('\n'));
+      return { hosts: [], paths: [], findings: [blocker] };
     }
   };
   const all = await pMap(hosts, visit, { concurrency: HOSTS_AT_ONCE });
@@ -73,7 +74,9 @@ export async function inspectHosts<H extends Host, R>(
 
 export const listedOf = ({ paths, findings }: Inspected<unknown>): Listed => ({
   paths,
-  unreachable: findings.flatMap(({ rule, host }) => (rule === 'DESTROY-HOST-SILENT' && host ? host : [])),
+  unreachable: findings.flatMap(({ rule, host }) =>
+    ['DESTROY-HOST-SILENT', 'DESTROY-UNCHECKED'].includes(rule) && host ? host : [],
+  ),
 });
 
 /** The directories of one host in which a cluster's files are set aside. */
@@ -110,7 +113,9 @@ export function inspectAside(
   const skipped = (args: AsideArgs): Finding[] => [left(args.address, asidePaths(args))];
   return inspectHosts(input, hosts, skipped, async (ctx, args) => {
     const { address: host, asRoot } = args;
-    const present = await records(ctx, asRoot, [shell`find ${asidePaths(args)} -maxdepth 0 -type d -print0`]);
+    const present = await records(ctx, asRoot, [
+      shell`checked find ${asidePaths(args)} -maxdepth 0 -type d -print0`,
+    ]);
     const missing = was.state === 'partial' ? [] : asidePaths(args).filter((path) => !present.includes(path));
     const sizes = await sizesOf(ctx, asRoot, present);
     return {

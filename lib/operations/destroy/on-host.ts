@@ -1,11 +1,16 @@
 // The commands with which a cluster's files are listed, measured and moved.
+
 import { posix } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { execWhole, linesOf, runCheck } from '@/lib/cluster/installations/remote';
+import { execWhole, runCheck } from '@/lib/cluster/installations/remote';
 import { DESTROYED_PREFIX } from '@/lib/core/commands/contents';
+import { parseMounts } from '@/lib/core/commands/mount-table';
 import { shell } from '@/lib/core/commands/quote';
 import { groupBy } from '@/lib/core/group-by';
 import type { HostContext } from '@/lib/runs/action';
+import { unreadable } from '../deletion/find-uses';
+import { isDenied, type Limit, readRecords } from '../deletion/records';
+import { notInspected } from './findings';
 import type { Entry } from './walk';
 
 const FILES_MS = 120_000;
@@ -21,16 +26,26 @@ export async function script(
   lines: string[],
   label: string,
 ): Promise<string> {
-  const options = { timeoutMs: FILES_MS, signal: ctx.signal, label, root };
+  const options = { timeoutMs: FILES_MS, untilStalled: true, signal: ctx.signal, label, root };
   // The braces keep a script that arrives in part from running.
   const stdin = ['{ :', ...lines, '} </dev/null', ''].join('\n');
   return (await execWhole(ctx.conn, 'sh', { ...options, stdin })).stdout;
 }
 
-/** Returns what the commands print, split at zero bytes. */
-export async function records(ctx: HostContext, root: boolean, lines: string[]): Promise<string[]> {
-  const output = await script(ctx, root, ['{ :', ...lines, '} 2>/dev/null | base64'], 'list files');
-  return Buffer.from(output, 'base64').toString('utf8').split('\0').slice(0, -1);
+function requireNone(ctx: HostContext, errors: string[]): void {
+  if (errors.length > 0) throw notInspected(unreadable(ctx.conn.address, errors));
+}
+
+/** Like `readRecords`, but throws DESTROY-UNCHECKED if a checked command fails. */
+export async function records(
+  ctx: HostContext,
+  root: boolean,
+  lines: string[],
+  limit?: Limit,
+): Promise<string[]> {
+  const found = await readRecords(ctx, root, lines, limit);
+  requireNone(ctx, found.errors);
+  return found.records;
 }
 
 /** Returns a function that lists a directory once. Calls that are made together share one command. */
@@ -42,11 +57,15 @@ export function lister(ctx: HostContext, root: boolean): (dir: string) => Promis
     await setImmediate();
     batch = undefined;
     const dirs = waiting.splice(0);
-    const found = await records(ctx, root, [
-      shell`find ${dirs} -mindepth 1 -maxdepth 1 -printf '%y%Y%p\\0'`,
+    const { records: found, errors } = await readRecords(ctx, root, [
+      shell`checked find ${dirs} -mindepth 1 -maxdepth 1 -printf '%y%Y%p\\0'`,
       // What cannot be read must not pass for empty.
       shell`find ${dirs} -maxdepth 0 ! -readable -printf 'ff%p/?\\0'`,
     ]);
+    requireNone(
+      ctx,
+      errors.filter((error) => !isDenied(error)),
+    );
     return groupBy(found, (each) => posix.dirname(each.slice(2)));
   };
   return async (dir) => {
@@ -77,18 +96,7 @@ export async function sizesOf(
 }
 
 export async function mountPoints(ctx: HostContext): Promise<string[]> {
-  return linesOf(await runCheck(ctx, "cut -d' ' -f2 /proc/mounts", 'list mounts')).map((path) =>
-    path.replace(/\\(\d{3})/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 8))),
+  return parseMounts(await runCheck(ctx, 'cat /proc/self/mountinfo', 'list mounts')).map(
+    ({ point }) => point,
   );
-}
-
-/** Returns the files below `dirs` that processes run or have open, except the processes in `own`. */
-export async function openFiles(ctx: HostContext, dirs: string[], own: number[] = []): Promise<string[]> {
-  const command = [
-    `find /proc/[0-9]*/fd /proc/[0-9]*/exe -maxdepth 1 -lname '/*' -xtype f -printf '%p %l\\n' 2>/dev/null`,
-    shell`grep -avE ${`^/proc/(${[0, ...own].join('|')})/`}`,
-    shell`grep -aF ${dirs.flatMap((dir) => ['-e', ` ${dir}/`])}`,
-    "cut -d' ' -f2- | sort -u",
-  ].join(' | ');
-  return linesOf(await runCheck(ctx, command, 'list open files', FILES_MS));
 }

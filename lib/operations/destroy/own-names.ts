@@ -30,11 +30,26 @@ export interface OwnNames {
 
 const words = (text: string): string[] => text.split(/\s+/);
 const VOLUME = words('CHUNKS CHUNK_METADATA LOG DATABASE IOTRAN_TYPE RECOVERY');
-export const ENGINE_FILES: string[] = [
+const ENGINE_FILES = [
   ...META_FILES,
-  ...words(`head.log lsn.log #.log editlog.# checkpoint.# iotEditLog* iotCheckPointFile*
+  ...words(`head.log lsn.log iotEditLog* iotCheckPointFile*
     raftHardstate* raftWAL* raftSnapshot* *Editlog.meta *CheckPoint.meta`),
 ];
+
+/** The redo log of one transaction, named after its id. */
+export const TRANSACTION_LOG = '#.log';
+
+/** An id that reads as a date cannot be told from a user's daily log, so that file stays. */
+export const isTransactionLog = (name: string): boolean =>
+  /^[1-9]\d*\.log$/.test(name) && !/^(19|20)\d\d(0[1-9]|1[0-2])([0-3]\d+)?\./.test(name);
+
+/** Takes a directory's parameter or default name. Users number their files too, so those count only where DolphinDB does. */
+export const engineFiles = (kind: string): string[] => [
+  ...ENGINE_FILES,
+  ...(/redo/i.test(kind) ? [TRANSACTION_LOG] : []),
+  ...(/meta/i.test(kind) ? words('editlog.# checkpoint.#') : []),
+];
+
 const HOME =
   words(`raft dfsMeta sysmgmt batchJobs resource traces streamlog recoverLog IOTDBStaticTable IMOLTP
   clusterReplication log/redoLog log/TSDBRedo log/TSDBMeta log/PKEYRedo log/PKEYMeta log/recoverLog log/streamLog
@@ -76,7 +91,9 @@ function writtenNames({ name, path, former }: Written): OwnNames[] {
   if (name === 'installed') return [{ dir, names: [base], isCommon: true }];
   if (/File(Path)?$/.test(name)) return former ? [] : [logNames(path)];
   const streams = name === 'persistenceDir' ? ['*/data#.log', '*/index.log'] : [];
-  const data = /volumes|chunkMetaDir/i.test(name) ? VOLUME : [...ENGINE_FILES, ...streams];
+  const data = /volumes|chunkMetaDir/i.test(name)
+    ? VOLUME
+    : [...engineFiles(base === 'TSDBMeta' ? base : name), ...streams];
   const copies = ['.deck-*', ...data.filter((each) => !each.includes('*')).map((each) => `${each}.deck-*`)];
   return [
     { dir: path, names: former ? copies : [...data, ...copies], isCommon: former === true },

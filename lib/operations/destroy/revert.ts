@@ -4,22 +4,30 @@ import type { Destroyed } from '@/lib/cluster/records/destroyed';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { mergeFunction } from '@/lib/core/commands/merge';
 import { shell } from '@/lib/core/commands/quote';
-import { refusalOf } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
+import { findingOf, refusalOf } from '@/lib/core/errors';
+import { type Finding, forbids } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { db } from '@/lib/platform/db/client';
 import type { HostContext } from '@/lib/runs/action';
 import { MINUTE, stageOf, stepOn } from '@/lib/runs/steps';
+import { findUses, listUses } from '../deletion/find-uses';
 import type { Operation } from '../operation';
 import { newServiceStages } from '../services/operation';
-import { usedSince } from './finalize';
-import { nothingAside, notPutBack, stopFirst } from './findings';
+import { asideInUse, nothingAside, notInspected, notPutBack, stopFirst } from './findings';
 import { destroyPolicy } from './guard';
-import { AsideArgs, DestroyInput, type Inspected, inspectAside, isSeen, listedOf } from './inspect';
+import {
+  AsideArgs,
+  asidePaths,
+  DestroyInput,
+  type Inspected,
+  inspectAside,
+  isSeen,
+  listedOf,
+} from './inspect';
 import type { Listed } from './listed';
 import { asideIn, records, script } from './on-host';
-import { serversOn } from './others';
 import { destroyedRecord, formerCluster, recordStage, strandedRecord } from './record';
+import { runningNodes } from './running-nodes';
 import { sitesOf } from './sites';
 import { placeTaken, takenFindings } from './taken';
 
@@ -32,7 +40,7 @@ const forEach = ({ roots, clusterId }: AsideArgs, command: string): string[] =>
 async function obstacles(ctx: HostContext, args: AsideArgs): Promise<Finding[]> {
   if (await strandedRecord(args.clusterId)) {
     const hosts = await sitesOf(await resolveCluster(args.clusterId), false, true);
-    const { running } = await serversOn(ctx, hosts.find(({ hostId }) => hostId === args.hostId)?.sites ?? []);
+    const running = await runningNodes(ctx, hosts.find(({ hostId }) => hostId === args.hostId)?.sites ?? []);
     if (running.length > 0)
       return [
         stopFirst(
@@ -45,9 +53,22 @@ async function obstacles(ctx: HostContext, args: AsideArgs): Promise<Finding[]> 
     mergeFunction(`if [ -e "$2" ] || [ -L "$2" ]; then printf '%s\\0' "$2"; fi`),
     ...forEach(args, 'merge "$a" "$r"'),
   ]);
-  return taken.length > 0
-    ? [placeTaken(taken.map((path) => `${args.address}:${path}`))]
-    : usedSince(ctx, args);
+  if (taken.length > 0) return [placeTaken(taken.map((path) => `${args.address}:${path}`))];
+  // Someone may have started a server on the old files, to read them.
+  const { uses, doubts } = await findUses(ctx, {
+    hostId: args.hostId,
+    dirs: asidePaths(args),
+    except: { aliases: 'all' },
+    isReversible: true,
+  });
+  const held = uses.filter(({ kind }) => kind !== 'visit' && kind !== 'mount');
+  if (held.length > 0) return [asideInUse(args.address, listUses(held))];
+  // Putting files back loses nothing, so a doubt does not block it.
+  return doubts.map((doubt) => ({
+    ...findingOf(notInspected(doubt)),
+    severity: 'warning',
+    host: args.address,
+  }));
 }
 
 /** The markers come first, so that an interrupted step leaves directories that Deck can destroy again. */
@@ -64,7 +85,7 @@ export const putBack = hostAction<AsideArgs>({
   args: AsideArgs,
   describe: (args) => ({ commands: puttingBack(args).slice(1) }),
   async apply(ctx, args) {
-    const found = await obstacles(ctx, args);
+    const found = (await obstacles(ctx, args)).filter(forbids);
     if (found.length > 0) throw refusalOf(found);
     await script(ctx, args.asRoot, puttingBack(args), 'put the files back');
     ctx.log({ en: `${args.roots.join(', ')}: files are back`, zh: `${args.roots.join('、')}：文件已放回` });

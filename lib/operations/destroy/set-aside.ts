@@ -12,9 +12,9 @@ import { AppError, refusalOf } from '@/lib/core/errors';
 import type { HostContext } from '@/lib/runs/action';
 import { notWritable, stillRuns } from './findings';
 import { asideIn, records, script } from './on-host';
-import { serversOn } from './others';
 import { Site } from './own-names';
 import { changeRoots, destroyedRecord } from './record';
+import { runningNodes } from './running-nodes';
 import { needsRoot, ownSites, survey } from './survey';
 import type { Item } from './walk';
 
@@ -31,7 +31,7 @@ async function removeContainers(ctx: HostContext, site: Site): Promise<void> {
   if (!site.project) return;
   const project = await readProject(ctx, site.project);
   // A Docker that is down would start the containers later.
-  if (/daemon|docker API/i.test(project.error ?? ''))
+  if (/daemon|docker API|^docker (ps|inspect):/i.test(project.error ?? ''))
     throw composeError(ctx.conn.address, site.project, project.error ?? '');
   for (const [, { present }] of servicesOf(project, site))
     if (present) await removeContainer(ctx, site.dir, present);
@@ -87,7 +87,7 @@ export const setAside = hostAction<z.infer<typeof Args>>({
           zh: '请挂载其磁盘后继续，或重新发起销毁。',
         },
       });
-    const { running } = await serversOn(ctx, sites);
+    const running = await runningNodes(ctx, sites);
     if (running.length > 0) throw refusalOf([stillRuns(running.map(({ node }) => node))]);
     for (const site of sites) await removeContainers(ctx, site);
     const { items, real } = await survey(ctx, hostId, sites);

@@ -66,7 +66,9 @@ export async function sitesOf(
       .flatMap(({ path }) => (path.startsWith(`${dir}/`) ? { name: 'installed', path } : []));
   const moved = (node: NodeArgs): Site['written'] =>
     tried
-      .flatMap(({ action, args }) => (action === 'move-directory' ? Move.parse(args) : []))
+      .flatMap(({ action, args }) =>
+        ['copy-directory', 'move-directory'].includes(action) ? Move.parse(args) : [],
+      )
       .filter((move) => isSameNode(move.node, node))
       .flatMap(({ parameter: name, pieces }) =>
         pieces.flatMap(({ from, to }) => [

@@ -6,15 +6,21 @@ import { inspectDirectory } from '@/lib/cluster/installations/marker';
 import { ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import type { NodeArgs } from '@/lib/cluster/records/node';
+import { OF_FILE_SYSTEM } from '@/lib/core/commands/contents';
 import { shell } from '@/lib/core/commands/quote';
+import { isAppError } from '@/lib/core/errors';
 import { groupBy } from '@/lib/core/group-by';
 import { db } from '@/lib/platform/db/client';
 import type { HostContext } from '@/lib/runs/action';
 import { shippedFiles } from '../custom-files/shipped';
+import { findUses } from '../deletion/find-uses';
+import { backupsOn, sameServer } from '../deletion/known-paths';
+import { walkLimit } from '../deletion/records';
+import { notInspected } from './findings';
 import { changedCopiesCommands } from './old-copies';
-import { lister, mountPoints, openFiles, records } from './on-host';
-import { backupsOn, neighbourPaths, sameServer, serversOn } from './others';
+import { lister, mountPoints, records } from './on-host';
 import { type OwnNames, ownNames, type Site, USUAL_PROGRAMS } from './own-names';
+import { runningNodes } from './running-nodes';
 import { type Item, isFixed, type Place, type Reason, spentLinks, type Terrain, walk } from './walk';
 
 export const needsRoot = (sites: Site[]): boolean => sites.some(({ project }) => project);
@@ -57,8 +63,8 @@ async function projectNames(ctx: HostContext, site: Site): Promise<string[]> {
 }
 
 async function resolver(ctx: HostContext, root: boolean, paths: string[]): Promise<(path: string) => string> {
-  const all = [...new Set(paths)].filter((path) => !path.includes('\0'));
-  const lines = all.map((path) => shell`readlink -mz -- ${path} || printf '\\0'`);
+  const all = [...new Set(paths)].filter((path) => path && !path.includes('\0'));
+  const lines = all.map((path) => shell`readlink -mz -- ${path} || printf '%s\\0' ${path}`);
   const found = await records(ctx, root, lines);
   return (path) => found[all.indexOf(path)] || path;
 }
@@ -72,10 +78,33 @@ const linkSearches = ({ written }: Site): string[] =>
 async function strayBackups(ctx: HostContext, root: boolean, items: Item[]): Promise<string[]> {
   const paths = items.flatMap(({ path, stays }) => (stays ? [] : path));
   if (paths.length === 0) return [];
-  const found = await records(ctx, root, [
-    shell`find ${paths} -xdev -maxdepth 9 -path '*/CHUNKS/*/*/*/*/*' -prune -o '(' -name .deck-directory -o -name _metaData.bin ')' -print0`,
-  ]);
+  const found = await records(
+    ctx,
+    root,
+    [
+      shell`checked find ${paths} -xdev -maxdepth 9 '(' -path '*/CHUNKS/*/*/*/*/*' -o ${OF_FILE_SYSTEM} ')' -prune -o '(' -name .deck-directory -o -name _metaData.bin ')' -print0`,
+    ],
+    walkLimit(ctx),
+  );
   return found.map((file) => posix.resolve(file, file.endsWith('.bin') ? '../..' : '..'));
+}
+
+/** Adds what only a walk through the items can find. Returns false if a review has left that to the run. */
+async function keepStrays(
+  ctx: HostContext,
+  root: boolean,
+  items: Item[],
+  kept: Terrain['kept'],
+): Promise<boolean> {
+  const changed = changedCopiesCommands(items).map((command) => `checked ${command}`);
+  try {
+    for (const path of await records(ctx, root, changed, walkLimit(ctx))) kept.set(path, 'foreign');
+    for (const path of await strayBackups(ctx, root, items)) kept.set(path, 'backup');
+    return true;
+  } catch (error) {
+    if (!isAppError(error) || error.code !== 'SSH-TIMEOUT' || ctx.runId) throw error;
+    return false;
+  }
 }
 
 /** Directories can be nested or reached twice, so one walk may call foreign what another has sorted. */
@@ -103,14 +132,15 @@ interface Survey {
   items: Item[];
   running: NodeArgs[];
   real(path: string): string;
+  /** The run may find more that must stay. */
+  isCutShort: boolean;
 }
 
 /** Changes nothing. The sites must be the cluster's own. */
 export async function survey(ctx: HostContext, hostId: string, sites: Site[]): Promise<Survey> {
   const root = needsRoot(sites);
   const hostIds = await sameServer(hostId);
-  const servers = await serversOn(ctx, sites);
-  const shared = [...servers.paths, ...(await neighbourPaths(ctx.clusterId, hostIds))];
+  const running = await runningNodes(ctx, sites);
   const backups = [
     ...(await backupsOn(hostIds)),
     ...sites.flatMap(({ dir }) =>
@@ -123,13 +153,7 @@ export async function survey(ctx: HostContext, hostId: string, sites: Site[]): P
   const own = sites.flatMap(ownNames);
   const frames = sites.flatMap((site) => [site.dir, pathsOf(site).programs]);
   const binaries = sites.map((site) => pathsOf(site).binary);
-  const real = await resolver(ctx, root, [
-    ...shared,
-    ...backups,
-    ...frames,
-    ...binaries,
-    ...own.map(({ dir }) => dir),
-  ]);
+  const real = await resolver(ctx, root, [...backups, ...frames, ...binaries, ...own.map(({ dir }) => dir)]);
 
   const siteOf = ({ dir }: OwnNames): Site | undefined => sites.findLast((site) => isWithin(dir, site.dir));
   const places = [...groupBy(own, (each) => real(siteOf(each)?.dir ?? each.dir))].map(([dir, same]) => ({
@@ -141,23 +165,13 @@ export async function survey(ctx: HostContext, hostId: string, sites: Site[]): P
     programs: [] as Place['programs'],
     isCommon: same.every(({ isCommon }) => isCommon),
   }));
-  const open = await openFiles(
-    ctx,
-    places.map(({ dir }) => dir),
-    servers.running.map(({ pid }) => pid),
-  );
-  const kept = new Map<string, Reason>([
-    ...[...shared.map(real), ...open].map((path) => [path, 'shared'] as const),
-    ...backups.map((path) => [real(path), 'backup'] as const),
-  ]);
-  // A server that has its home among the binaries does not use the nodes' directories below them.
+  const kept = new Map<string, Reason>(backups.map((path) => [real(path), 'backup']));
   for (const dir of frames) kept.delete(real(dir));
   const shipped = root ? [] : await packageNames(ctx, sites);
+  const placeOf = (site: Site): Place | undefined => places.find(({ dir }) => dir === real(site.dir));
   for (const site of sites) {
-    const place = places.find(({ dir }) => dir === real(site.dir));
-    if (!place) continue;
-    if (site.project) place.programs = await projectNames(ctx, site);
-    else if (!kept.has(real(pathsOf(site).binary))) place.programs = shipped;
+    const place = placeOf(site);
+    if (place) place.programs = site.project ? await projectNames(ctx, site) : shipped;
   }
   const terrain: Terrain = {
     kept,
@@ -171,9 +185,29 @@ export async function survey(ctx: HostContext, hostId: string, sites: Site[]): P
       ({ path, stays }) => !stays || stays === 'backup' || path.includes('.deck-moved-') || !place.isCommon,
     );
   const walkAll = async (): Promise<Item[]> => (await Promise.all(places.map(walkOne))).flat();
-  const first = await walkAll();
-  for (const path of await records(ctx, root, changedCopiesCommands(first))) kept.set(path, 'foreign');
-  for (const path of await strayBackups(ctx, root, first)) kept.set(path, 'backup');
+  const roots = (await walkAll()).flatMap((item) => item.root ?? []);
+  const { uses, doubts, isCutShort } = await findUses(ctx, {
+    hostId,
+    dirs: [...new Set([...roots, ...binaries.map(real)])],
+    except: { aliases: 'all', pids: running.map(({ pid }) => pid) },
+    isReversible: true,
+  });
+  if (doubts[0]) throw notInspected(doubts[0]);
+  // The cluster's own disks and containers are mounts too. Any that is left blocks the deletion.
+  for (const { path, kind } of uses)
+    if ((kind === 'path' || kind === 'file') && !kept.has(path)) kept.set(path, 'shared');
+  // A server that has its home among the binaries does not use the nodes' directories below them.
+  for (const dir of frames) kept.delete(real(dir));
+  for (const site of sites) {
+    const place = placeOf(site);
+    if (place && !site.project && kept.has(real(pathsOf(site).binary))) place.programs = [];
+  }
+  const isComplete = await keepStrays(ctx, root, await walkAll(), kept);
   terrain.ownLinks = await spentLinks(terrain, places);
-  return { items: tidy(await walkAll(), terrain), running: servers.running.map(({ node }) => node), real };
+  return {
+    items: tidy(await walkAll(), terrain),
+    running: running.map(({ node }) => node),
+    real,
+    isCutShort: isCutShort || !isComplete,
+  };
 }

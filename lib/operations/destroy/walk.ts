@@ -1,7 +1,7 @@
 // Sorts the entries of a host's directories into those that are set aside and those that stay.
 import { posix } from 'node:path';
 import { DESTROYED_PREFIX, FILE_SYSTEM_ENTRIES, VACATED_FILE } from '@/lib/core/commands/contents';
-import { ENGINE_FILES } from './own-names';
+import { engineFiles, isTransactionLog, TRANSACTION_LOG } from './own-names';
 
 export type Reason = 'backup' | 'shared' | 'link' | 'foreign';
 
@@ -36,6 +36,7 @@ export interface Place {
 }
 
 function matches(pattern: string, name: string): boolean {
+  if (pattern === TRANSACTION_LOG) return isTransactionLog(name);
   if (!/[*#]/.test(pattern)) return pattern === name;
   const literal = pattern.replace(/[.+?^${}()|[\]\\]/g, '\\$&');
   return new RegExp(`^${literal.replaceAll('*', '.*').replaceAll('#', '\\d+')}$`, 's').test(name);
@@ -62,7 +63,7 @@ async function visit(terrain: Terrain, place: Place, { name, isDirectory, isLink
   const isOwn = [...names, ...programs].includes('');
   if (isLink && !(isOwn && /^lib.*\.so/.test(name))) {
     const dir = isDirectory && names.length > 0 && (await terrain.resolve(path));
-    const inner = isOwn ? (name === 'CHUNKS' ? ['*'] : ENGINE_FILES) : names;
+    const inner = isOwn ? (name === 'CHUNKS' ? ['*'] : engineFiles(name)) : names;
     const behind = dir && { dir, root: dir, names: inner, programs: name === 'server' ? programs : [] };
     const link: Item = terrain.ownLinks.includes(path) ? { path, root: place.root } : { path, stays: 'link' };
     return [link, ...(behind ? await walk(terrain, behind) : [])];

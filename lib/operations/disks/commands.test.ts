@@ -102,15 +102,6 @@ test('files at the destination and links that would break are seen', async () =>
   expect(sh(commands.linksCommand(piece))).toBe('./up -> ../x');
 });
 
-test('an old copy is in use if it is linked to, open or written', async () => {
-  const { root, sh, move } = host('true');
-  const users = commands.usersCommand('1', await move('1', volume('a'), 'b'), [`${root}/a`, `${root}/c`]);
-  expect(sh(users)).toBe('');
-  expect(sh(`ln -s a.deck-moved-1 c; ${users}; rm c`)).toContain('deck-moved-1');
-  expect(sh(`exec 7< a.deck-moved-1/CHUNKS/rows; ${users}`)).toContain('rows');
-  expect(sh(`touch -d tomorrow a.deck-moved-1/CHUNKS/rows; ${users}`)).toContain('rows');
-});
-
 test.each(['data', '/', '/a,b', '/a b', '/etc/x', '/proc/x', '/a/.deck/b'])(
   '%s is no data directory',
   (path) => {

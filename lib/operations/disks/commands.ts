@@ -92,13 +92,3 @@ export function switchCommand(id: string, piece: Piece): string {
     'rmdir "$copy"',
   ]);
 }
-
-/** Prints any sign that the old copy is in use: a later write, a mount, an open file, or a path that leads into it. */
-export const usersCommand = (id: string, piece: Piece, paths: string[]): string =>
-  script(id, piece, [
-    '[ -d "$aside" ] || exit 0',
-    'find "$aside" -type f -newermc "$aside" -print -quit',
-    `{ ${shell`readlink -m -- ${[piece.to, ...paths]}`}; cut -d ' ' -f 2 /proc/self/mounts`,
-    `find /proc/[0-9]*/fd /proc/[0-9]*/cwd -maxdepth 1 -type l -printf '%l\\n'; } 2>/dev/null |`,
-    `awk 'index($0 "/", ENVIRON["aside"] "/") == 1' | sort -u | head -n 10`,
-  ]);

@@ -1,20 +1,18 @@
 import 'server-only';
 import type { z } from 'zod';
 import { about } from '@/lib/cluster/installations/launch/finding-subject';
-import { hostAction, hostOf, runCheck } from '@/lib/cluster/installations/remote';
-import { shell } from '@/lib/core/commands/quote';
+import { hostAction, hostOf } from '@/lib/cluster/installations/remote';
 import { refusalOf } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { lossLine } from '@/lib/operations/next-start/data-findings';
 import { directoriesOf, filesIn } from '@/lib/operations/next-start/directories';
 import { nextStart } from '@/lib/operations/next-start/next-start';
-import { runLong } from '@/lib/operations/on-host';
 import type { Operation } from '@/lib/operations/operation';
 import type { HostContext } from '@/lib/runs/action';
 import { MINUTE, stage, stepOn } from '@/lib/runs/steps';
+import { type Deletion, deleteCommand, deleteUnused, proveUnused } from '../deletion/delete-unused';
 import { asideOf, Move, OnNode, stagingOf } from './args';
-import { usersCommand } from './commands';
 import { unfinished } from './findings';
 import { linkNotes } from './move';
 import { piecesAt } from './move-files';
@@ -25,7 +23,6 @@ const Input = OnNode.partial({ alias: true });
 
 const leftBy = ({ id, pieces }: Move): string[] =>
   pieces.flatMap((piece) => [asideOf(id, piece), stagingOf(id, piece)]);
-const deleting = (move: Move): string => shell`rm -rf --one-file-system -- ${leftBy(move)}`;
 
 const stillNeeded = ({ node }: Move, signs: string[]): Finding =>
   finding.error('DISK-OLD-NEEDED', {
@@ -39,7 +36,8 @@ const stillNeeded = ({ node }: Move, signs: string[]): Finding =>
     },
   });
 
-async function blockers(ctx: HostContext, move: Move): Promise<Finding[]> {
+/** Returns blockers instead, unless the node runs with all its data. */
+async function deletionOf(ctx: HostContext, move: Move): Promise<Deletion | Finding[]> {
   const [half] = await piecesAt(ctx, move, 'switching');
   if (half) return [unfinished(move.node, half.to)];
   const sources = await sourcesIn(ctx);
@@ -47,14 +45,19 @@ async function blockers(ctx: HostContext, move: Move): Promise<Finding[]> {
   const start = node && (await nextStart(sources, { node, purpose: 'watch', changes: [] }));
   const signs = start?.losses.map(lossLine) ?? [];
   if (node && !(await sources.processOf(node))) signs.push(`${node.alias}: stopped`);
-  const paths = [
+  if (signs.length > 0) return [stillNeeded(move, signs)];
+  const needed = [
+    ...move.pieces.map(({ to }) => to),
     ...(await usedOnHost(sources.cluster, move.node)).map(({ path }) => path),
     ...(start ? directoriesOf(start.node, start.settings).flat().map(filesIn) : []),
   ];
-  const command = move.pieces.map((piece) => usersCommand(move.id, piece, paths)).join('\n');
-  const users = (await runCheck(ctx, command, 'inspect the old copy', ctx.step.timeoutMs)).trim();
-  if (users) signs.push(users);
-  return signs.length > 0 ? [stillNeeded(move, signs)] : [];
+  return {
+    hostId: move.node.hostId,
+    dirs: leftBy(move),
+    frozen: move.pieces.map((piece) => asideOf(move.id, piece)),
+    needed,
+    inUse: (seen) => stillNeeded(move, [seen]),
+  };
 }
 
 /** Deletes only directories that a move has named after itself. */
@@ -62,12 +65,16 @@ export const deleteOldDirectory = hostAction<Move>({
   name: 'delete-old-directory',
   impact: 'change',
   args: Move,
-  describe: (move) => ({ commands: [deleting(move)] }),
-  preflight: async (ctx, move) => blockers(await hostOf(ctx), move),
+  describe: (move) => ({ commands: [deleteCommand(leftBy(move))] }),
+  async preflight(ctx, move) {
+    const remote = await hostOf(ctx);
+    const deletion = await deletionOf(remote, move);
+    return Array.isArray(deletion) ? deletion : proveUnused(remote, deletion);
+  },
   async apply(ctx, move) {
-    const against = await blockers(ctx, move);
-    if (against.length > 0) throw refusalOf(against);
-    await runLong(ctx, deleting(move), 'delete the old copy');
+    const deletion = await deletionOf(ctx, move);
+    if (Array.isArray(deletion)) throw refusalOf(deletion);
+    await deleteUnused(ctx, deletion);
     ctx.log({ en: 'deleted the copy that is not in use', zh: '已删除不再使用的那份数据' });
   },
 });
@@ -126,7 +133,7 @@ export const finalizeDirectoryMove: Operation<z.infer<typeof Input>, OpenMove[]>
     const steps = facts.map(({ move }, at) => {
       const what = `${move.node.alias} ${move.parameter}`;
       const title = { en: `Delete the old copy: ${what}`, zh: `删除旧数据：${what}` };
-      const step = stepOn(move.node, deleteOldDirectory, title, move, 120 * MINUTE);
+      const step = stepOn(move.node, deleteOldDirectory, title, move, 30 * MINUTE);
       return { ...step, key: `${step.key}:${at + 1}` };
     });
     return [stage('delete', { en: 'Delete the old copies', zh: '删除旧数据' }, steps, 1)];

@@ -2,18 +2,21 @@ import 'server-only';
 import { z } from 'zod';
 import { inspectDirectory } from '@/lib/cluster/installations/marker';
 import { hostOf } from '@/lib/cluster/installations/remote';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { typeName } from '@/lib/cluster/records/typed-name';
-import { quote, shell } from '@/lib/core/commands/quote';
+import { shell } from '@/lib/core/commands/quote';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { counted } from '@/lib/core/text';
 import { isReached } from '@/lib/inventory/hosts/check-hosts';
 import { db } from '@/lib/platform/db/client';
 import { chunkState } from '@/lib/protocols/dolphindb/chunks';
-import type { Action } from '@/lib/runs/action';
+import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
 import { stepsOf } from '@/lib/runs/find-steps';
 import { clusterStep, MINUTE, stage, stepOn } from '@/lib/runs/steps';
 import { storedPlan } from '@/lib/runs/stored-plan';
+import { type Deletion, deleteCommand, deleteUnused, proveUnused } from '../deletion/delete-unused';
+import { nodeNamed } from '../disks/storage';
 import { lastRebuildAt } from '../last-rebuild';
 import type { Operation } from '../operation';
 import { CarryNodeArgs } from './args';
@@ -58,29 +61,40 @@ export async function openMoves(clusterId: string): Promise<OpenMove[]> {
   );
 }
 
+/** The installation may now belong to another cluster, whose old copies have the same names. */
+async function oldHost(ctx: ActionContext, { from }: CarryNodeArgs): Promise<HostContext | undefined> {
+  const remote = ctx.step.hostId ? await hostOf(ctx) : undefined;
+  const found = remote && (await inspectDirectory(remote, from.dir));
+  return found?.kind === 'marked' && found.marker.cluster.id === ctx.clusterId ? remote : undefined;
+}
+
+async function deletionOf({ clusterId }: ActionContext, move: CarryNodeArgs): Promise<Deletion> {
+  const node = nodeNamed(await resolveCluster(clusterId), move.alias);
+  const dirs = pathsLeft(move);
+  return { hostId: move.from.hostId, dirs, frozen: dirs, peers: node ? [node.hostId] : [] };
+}
+
 /** Deletes a moved node's data from its old host. A step without a host only logs what remains there. */
 export const deleteMoved: Action<CarryNodeArgs> = {
   name: 'delete-moved',
   impact: 'change',
   args: CarryNodeArgs,
   describe: (move, { hostId }) => ({
-    commands: pathsLeft(move).map((path) =>
-      hostId ? shell`rm -rf --one-file-system ${path}` : shell`# ${path} stays`,
-    ),
+    commands: pathsLeft(move).map((path) => (hostId ? deleteCommand([path]) : shell`# ${path} stays`)),
   }),
+  async preflight(ctx, move) {
+    const remote = await oldHost(ctx, move);
+    return remote ? proveUnused(remote, await deletionOf(ctx, move)) : [];
+  },
   async apply(ctx, move) {
-    const remote = ctx.step.hostId ? await hostOf(ctx) : undefined;
-    const found = remote && (await inspectDirectory(remote, move.from.dir));
+    const remote = await oldHost(ctx, move);
     const location = `${move.from.address}: ${pathsLeft(move).join(', ')}`;
-    // The directory may now belong to another cluster, whose old copies have the same names.
-    if (!remote || found?.kind !== 'marked' || found.marker.cluster.id !== ctx.clusterId)
+    if (!remote)
       return ctx.log({
         en: `Deck did not delete the old data (${location}), because the DolphinDB installation that holds it is unreachable or no longer belongs to this cluster`,
         zh: `未删除旧数据（${location}）：其所在的 DolphinDB 安装目录无法访问，或已不属于本集群`,
       });
-    const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label: `old copy of ${move.alias}` };
-    for (const path of pathsLeft(move))
-      await remote.conn.exec(`rm -rf --one-file-system ${quote(path)} && [ ! -e ${quote(path)} ]`, options);
+    await deleteUnused(remote, await deletionOf(ctx, move));
     ctx.log({ en: `${location}: deleted`, zh: `${location}：已删除` });
   },
 };
@@ -178,7 +192,7 @@ export const finalizeMoves: Operation<{ clusterId: string }, Facts> = {
             deleteMoved,
             { en: `Delete the old copy of ${alias}`, zh: `删除 ${alias} 的旧数据` },
             move,
-            60 * MINUTE,
+            30 * MINUTE,
           )
         : clusterStep(
             deleteMoved,
