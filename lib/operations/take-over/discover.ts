@@ -182,13 +182,13 @@ export async function discoverClusters(
   const hosts = checks.filter((each): each is SeenHost => 'processes' in each);
   const clusters = clustersIn(hosts);
   const unreached = checks.filter((each): each is TakeOverFinding => 'rule' in each);
-  const named = await Promise.all(clusters.map((cluster) => resolveNames(cluster, all)));
+  const lookUps = await Promise.all(clusters.map((cluster) => resolveNames(cluster, all)));
   return {
     hosts,
     silent: chosen.filter(({ id }) => hosts.every((host) => host.id !== id)),
-    named: Object.assign({}, ...named),
+    named: Object.assign({}, ...lookUps.map(({ named }) => named)),
     clusters,
-    findings: [...unreached, ...noticesOf(hosts, clusters)],
+    findings: [...unreached, ...lookUps.flatMap(({ findings }) => findings), ...noticesOf(hosts, clusters)],
     known,
     justRemoved: await justRemoved(),
     others: all.filter((host) => !chosen.includes(host)).map(({ address }) => address),

@@ -2,6 +2,7 @@ import { inspectProcess, launcherOf } from '@/lib/cluster/installations/launch/i
 import { inspectionContext } from '@/lib/cluster/installations/launch/inspection-context';
 import { programOf } from '@/lib/cluster/installations/launch/programs';
 import { unknownLaunchers } from '@/lib/cluster/installations/launch/unknown-launchers';
+import { isNoRoot } from '@/lib/cluster/installations/remote';
 import { isAppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
@@ -38,8 +39,8 @@ export async function launchersOn(
   const launchers: Record<number, SeenLauncher> = {};
   for (const member of membersOf([host]).filter(({ at }) => !at.containerized))
     launchers[member.started.pid] = await inspectLauncher(conn, member).catch((error: unknown) => {
-      // For example another user's unit. Other findings report the missing access.
-      if (isAppError(error)) return { by: 'unknown', unknown: [] };
+      // Other findings report that Deck cannot become root.
+      if (isAppError(error)) return { by: 'unknown', unknown: isNoRoot(error) ? [] : [error.text] };
       throw error;
     });
   return launchers;

@@ -6,12 +6,13 @@ import { ownPathsOf } from '@/lib/cluster/installations/paths';
 import { isRole, type ScannedProcess } from '@/lib/cluster/installations/process/process-scan';
 import { processesOf } from '@/lib/cluster/installations/process/processes';
 import { terminate } from '@/lib/cluster/installations/process/terminate';
-import { CHECK_MS, hostAction, hostOf } from '@/lib/cluster/installations/remote';
+import { CHECK_MS, hostAction, hostOf, longRunning } from '@/lib/cluster/installations/remote';
 import { requireStopped } from '@/lib/cluster/installations/replacement-state';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import { InstalledAt } from '@/lib/cluster/records/node';
 import { listContents } from '@/lib/core/commands/contents';
+import { flush } from '@/lib/core/commands/flush';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import type { Text } from '@/lib/core/text';
@@ -54,11 +55,13 @@ const weighing = ({ dir, copies }: CopyContainersArgs) =>
   copies
     .flatMap(({ container, from, to }) => {
       const here = quote(to);
-      const taken = `[ -z "$(${listContents(here)} 2>/dev/null)" ] || printf 'taken\\t%s\\n' ${here}`;
+      const taken = `[ ! -e ${here} ] || { ls -A ${here} >/dev/null || exit; [ -z "$(${listContents(here)})" ]; } || printf 'taken\\t%s\\n' ${here}`;
       return [
-        `f=/proc/$(${inspected('{{.State.Pid}}', container)})/root${quote(from)}`,
+        `f=/proc/$(${inspected('{{.State.Pid}}', container)})/root${quote(from)} || exit`,
         `if [ -e "$f" ] && ! [ "$f" -ef ${here} ]; then`,
-        `  printf 'bytes\\t%s\\t%s\\n' "$(du -sk "$f" | cut -f1)" "$(stat -L -c %d:%i "$f")"`,
+        // Files of a running node come and go, so du may fail and still give a total.
+        '  size=$(du -sk "$f" | cut -f1); [ -n "$size" ] || exit 1',
+        `  printf 'bytes\\t%s\\t%s\\n' "$size" "$(stat -L -c %d:%i "$f")"`,
         ...(isWithin(to, dir) ? [] : [`  ${taken}`]),
         'fi',
       ];
@@ -71,7 +74,7 @@ const idsIn = ({ copies }: CopyContainersArgs): string[] => [
 
 async function requireRoom(ctx: ActionContext, args: CopyContainersArgs): Promise<Text> {
   const remote = await hostOf(ctx);
-  const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label: 'size of the containers' };
+  const options = longRunning(ctx, 'size of the containers');
   const copies = [...args.copies];
   for (const container of await readContainers(remote, idsIn(args))) {
     const others = args.own ? await otherFiles(remote, container, args.own) : [];
@@ -212,7 +215,7 @@ export const copyContainers = hostAction<CopyContainersArgs>({
   },
   async apply(ctx, args) {
     await requireStopped(ctx, args);
-    const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label: 'docker cp' };
+    const options = longRunning(ctx, 'docker cp');
     const containers = await readContainers(ctx, idsIn(args));
     const done = new Set<string>();
     for (const copy of args.copies) {
@@ -237,7 +240,11 @@ export const copyContainers = hostAction<CopyContainersArgs>({
     if (args.licence) await ctx.conn.exec(copyLicence(args.dir, args.licence), options);
     if (args.own)
       for (const container of containers) await copyOtherFiles(ctx, args.dir, container, args.own);
-    await ctx.conn.exec(`sync; : > ${quote(doneFile(args))}`, options);
+    const written = [args.dir, ...args.copies.map(({ to }) => to)].map(quote);
+    await ctx.conn.exec(
+      `mkdir -p ${written.join(' ')} && ${flush(...written)} && : > ${quote(doneFile(args))}`,
+      options,
+    );
   },
 });
 
@@ -248,7 +255,7 @@ const lending = ({ addresses, lend }: LendAddressesArgs) =>
   addresses.map((each) =>
     lend
       ? shell`ip address replace ${`${each}/32`} dev lo`
-      : `${shell`ip address del ${`${each}/32`} dev lo`} 2>/dev/null || true`,
+      : shell`lent=$(ip -o address show dev lo to ${`${each}/32`}) && { [ -z "$lent" ] || ip address del ${`${each}/32`} dev lo; }`,
   );
 
 /** Adds or removes the containers' old addresses on the host's loopback. A Raft group accepts new addresses only while it runs with the old ones. */

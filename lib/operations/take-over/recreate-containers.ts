@@ -35,7 +35,7 @@ import {
 import type { Old, Remake } from './recreation-spec';
 import { keepSettings } from './settings/keep-settings';
 
-const COPY_MS = 12 * 60 * MINUTE;
+const COPY_MS = 60 * MINUTE;
 
 interface Pair {
   at: ResolvedInstallation;

@@ -22,7 +22,7 @@ const ownOptions = (args: string[]): string[] =>
       args[at + 1] !== 'dolphindb.dos',
   );
 
-type Lists = Record<'unread' | 'retagged' | 'kept' | 'lost' | 'files', string[]>;
+type Lists = Record<'unread' | 'retagged' | 'kept' | 'lost' | 'files' | 'disks' | 'dirs', string[]>;
 
 function listsOf(cluster: FoundCluster, installation: NamedInstallation): Lists {
   const { host, at } = installation;
@@ -46,6 +46,8 @@ function listsOf(cluster: FoundCluster, installation: NamedInstallation): Lists 
     retagged: read.flatMap(({ old }) =>
       old.isRetagged ? [shell`docker tag ${old.imageId ?? ''} ${old.image}`] : [],
     ),
+    disks: read.flatMap(({ old }) => old.disks.map((line) => `${nameOf(old)}: ${line}`)),
+    dirs: read.some(({ old }) => old.disks.length > 0) ? [at.programs] : [],
     kept,
     lost: [...lost, ...replaced],
     files: read.flatMap(({ old }) =>
@@ -64,6 +66,7 @@ function findingsOn({ name, address }: SeenHost, all: Lists[]): Finding[] {
     host: address,
     seen: [...new Set(all.flatMap((each) => each[list]))].join('\n'),
   });
+  const dirs = all.flatMap((each) => each.dirs);
   return [
     finding.error('TAKE-DOCKER', {
       en: `Deck cannot read the settings and files of the containers on ${name}, so it cannot recreate them safely.`,
@@ -93,8 +96,22 @@ function findingsOn({ name, address }: SeenHost, all: Lists[]): Finding[] {
         zh: '新容器以 root 身份在主机网络上运行，使用 Deck 的启动命令和镜像中的程序。所列挂载中的节点数据会复制到主机上，路径与容器内相同。',
       },
       remedy: {
-        en: 'Check that the cluster and its clients work without them. Put any listed server options in the config files before the take-over. Data on a listed mount may end up on another disk: to keep it where it is, first bind-mount its directory on the host at the path that it has in the container.',
-        zh: '请确认集群及其客户端不依赖这些设置。若其中有 DolphinDB 的启动参数，请在接管前将其写入配置文件。所列挂载中的数据可能会被复制到另一块磁盘；如需留在原磁盘，请先在主机上将其目录 bind 挂载到与容器内相同的路径。',
+        en: 'Check that the cluster and its clients work without them. Put any listed server options in the config files before the take-over. Data on a listed mount may end up on another disk: to keep it where it is, first bind-mount its directory on the host at the path that it has in the container, and add the mount to /etc/fstab. For a mount in the installation’s data directory, follow TAKE-OTHER-DISK instead.',
+        zh: '请确认集群及其客户端不依赖这些设置。若其中有 DolphinDB 的启动参数，请在接管前将其写入配置文件。所列挂载中的数据可能会被复制到另一块磁盘；如需留在原磁盘，请先在主机上将其目录 bind 挂载到与容器内相同的路径，并写入 /etc/fstab。若挂载位于安装目录的 data 目录中，请改按 TAKE-OTHER-DISK 处理。',
+      },
+    }),
+    finding.warning('TAKE-OTHER-DISK', {
+      en: `The take-over copies the nodes’ data on ${name} to another file system, and all new data goes there.`,
+      zh: `接管会将 ${name} 上的节点数据复制到另一个文件系统，此后的新数据都写入该文件系统。`,
+      accept: 'read',
+      ...about('disks'),
+      why: {
+        en: 'The present disk keeps only an outdated copy, so its free space and its snapshots no longer serve the cluster.',
+        zh: '现有磁盘上只会留下不再更新的旧数据，其剩余空间和快照对集群不再起作用。',
+      },
+      remedy: {
+        en: `To stay on the present disk, create a new, empty directory on it and bind-mount that on the host at ${dirs.join(', and another at ')}. Add the mount to /etc/fstab, then scan again. The disk needs space for a second copy of the data.`,
+        zh: `如需留在现有磁盘，请在该磁盘上新建空目录，并在主机上将其 bind 挂载到 ${dirs.join('、')}（每个路径各用一个目录）。将挂载写入 /etc/fstab 后重新扫描。该磁盘须能再容纳一份数据。`,
       },
     }),
     finding.warning('TAKE-OTHER-FILES', {

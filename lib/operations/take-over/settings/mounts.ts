@@ -23,7 +23,7 @@ export function isCarried(path: string, { inside, outside }: OwnPaths): boolean 
 }
 
 /** Users go on editing these where they are, even if they are mounted in a node's home. */
-const isCode = ({ target }: Mount): boolean => /\/(modules|plugins)(\/|$)|\.dos$/.test(target);
+export const isCode = ({ target }: Mount): boolean => /\/(modules|plugins)(\/|$)|\.dos$/.test(target);
 
 function fateOf(mount: Mount, own: OwnPaths): 'kept' | 'replaced' | 'lost' {
   const { type, source, target } = mount;

@@ -22,7 +22,9 @@ async function besideConfig(ctx: CheckContext, { mounts }: Container, inside: st
   const commands = [inside, config].flatMap((dir) => {
     const source = hostPathOf(mounts, dir);
     return source
-      ? [shell`ls -A ${source} | while IFS= read -r f; do printf '%s/%s\\n' ${dir} "$f"; done`]
+      ? [
+          shell`[ ! -e ${source} ] || find -H ${source} -mindepth 1 -maxdepth 1 -exec printf %s/ ${dir} ';' -exec basename {} ';' || exit`,
+        ]
       : [];
   });
   if (commands.length === 0) return [];
