@@ -10,11 +10,13 @@ import { deployContainers, imagePackage, succeed, withContainerWorld } from '@/l
 import { appendRows, askNode, createTable, rowsIn, script, untilAnswering } from '@/lib/testing/data';
 import { hasEngine } from '@/lib/testing/images';
 import { ended } from '@/lib/testing/runs/plans';
+import { addresses } from '@/lib/testing/sandbox';
 import { onHost, until } from '@/lib/testing/ssh/sandbox';
 import { admin, beginAccepting } from '@/lib/testing/world';
 import { exportCluster } from '../deploy/file/export';
 import { shownDrift } from '../mask-secrets';
 import { review } from '../operation';
+import { rebuildHost } from '../rebuild/operation';
 import { operate } from '../start-stop/operation';
 import { upgrade } from '../upgrade/operation';
 import { containerRepair } from './operation';
@@ -87,6 +89,12 @@ describe.runIf(hasEngine())('a cluster whose directories were never mounted', ()
     expect(await inProject('docker compose exec -T agent ls /data/CHUNKS')).toBe(
       await onHost(0, `ls ${moved}/CHUNKS`),
     );
+  });
+
+  test('gets the former path of its volume back with a rebuild', async () => {
+    await inProject('docker compose down; rm compose.yaml .env /data/CHUNKS');
+    await succeed(rebuildHost, { clusterId, host: addresses[0] });
+    expect(await rowsIn('dfs://kept')).toBe(24);
   });
 
   test('survives down, and reports an image changed by hand until Deck has upgraded to it', async () => {

@@ -1,20 +1,43 @@
+import { posix } from 'node:path';
 import { z } from 'zod';
+import { addMounts } from '@/lib/cluster/installations/containers/add-mounts';
+import { hostPathOf } from '@/lib/cluster/installations/containers/mounts';
+import { readProject } from '@/lib/cluster/installations/containers/project';
+import { serviceOf } from '@/lib/cluster/installations/process/compose';
 import { hostAction } from '@/lib/cluster/installations/remote';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { configKeyOf } from '@/lib/cluster/revisions/documents';
+import { shell } from '@/lib/core/commands/quote';
 import type { ConfigDocument } from '@/lib/core/config/document';
 import { directoriesOf } from '@/lib/operations/next-start/directories';
 import { effectiveSettings } from '@/lib/operations/next-start/sources';
 import { run } from '@/lib/operations/on-host';
+import type { HostContext } from '@/lib/runs/action';
 import type { PlanStage } from '@/lib/runs/plan';
 import { MINUTE, stageOf, stepOn } from '@/lib/runs/steps';
 import { holderOf, linkCommand, linksInUse, MoveLink, RESTORE_LINKS } from './links';
+
+const Container = z.object({ project: z.string(), service: z.string() });
 
 const Args = z.object({
   links: z.array(MoveLink),
   /** An earlier step creates the directories that hold the links. */
   isPrepared: z.boolean(),
+  container: Container.optional(),
 });
+
+/** A container sees a link on its host only through a mount. */
+async function mountChunks(
+  ctx: HostContext,
+  container: z.infer<typeof Container>,
+  { named, to }: MoveLink,
+): Promise<void> {
+  const path = posix.join(named, 'CHUNKS');
+  const { services } = await readProject(ctx, container.project);
+  await run(ctx, shell`[ -e ${path} ] || mkdir -p ${to}/CHUNKS`);
+  if (!hostPathOf(services[container.service]?.next?.mounts ?? [], path))
+    await addMounts(ctx, container, [path]);
+}
 
 /** Gives a new or reinstalled host the links that its nodes' directory moves left. */
 export const restoreLinks = hostAction<z.infer<typeof Args>>({
@@ -23,9 +46,10 @@ export const restoreLinks = hostAction<z.infer<typeof Args>>({
   args: Args,
   needs: ({ links, isPrepared }) => (isPrepared ? [] : [{ writable: links.map(holderOf) }]),
   describe: ({ links }) => ({ commands: links.map(linkCommand) }),
-  async apply(ctx, { links }) {
+  async apply(ctx, { links, container }) {
     for (const link of links) {
       await run(ctx, linkCommand(link), `link ${link.named}`);
+      if (container && link.parameter === 'volumes') await mountChunks(ctx, container, link);
       ctx.log(`${link.named} → ${link.to}`);
     }
   },
@@ -45,10 +69,18 @@ interface HostLinks {
   hostId: string;
   address: string;
   links: MoveLink[];
+  agent?: NodeArgs | undefined;
 }
 
-export function linkStages({ links, hostId, address }: HostLinks, isPrepared = true): PlanStage[] {
+export function linkStages({ links, hostId, address, agent }: HostLinks, isPrepared = true): PlanStage[] {
   const title = { en: 'Link the old paths of moved directories', zh: '为已迁移目录的原路径创建链接' };
-  const step = stepOn({ hostId, address }, restoreLinks, title, { links, isPrepared }, MINUTE);
+  const container = agent && serviceOf(agent);
+  const step = stepOn(
+    { hostId, address },
+    restoreLinks,
+    title,
+    { links, isPrepared, ...(container && { container }) },
+    MINUTE,
+  );
   return stageOf('links', title, links.length > 0 ? [step] : []);
 }

@@ -6,6 +6,7 @@ import { inheritedOptions } from '@/lib/operations/deploy/options/deployed';
 import type { PreparedHost } from '@/lib/operations/deploy/options/stages';
 import type { SurveyedHost } from '@/lib/operations/deploy/options/survey';
 import { moveLinks } from '@/lib/operations/disks/open-moves';
+import { repairLinks } from '../container-repair/links';
 import { usedDirectories } from '../used-directories';
 import { type Move, movesOf, weigh } from './moves';
 import { providedHosts, withoutProvided } from './provided-directories';
@@ -180,7 +181,7 @@ export async function gatherFacts(known: ResolvedCluster, input: SetupInput): Pr
   if (quick.some(forbids)) return facts;
   const isMove = !home && movedNodes(cluster.spec, nodeChange).length > 0;
   const { baseDir = '' } = await backupSettings(id);
-  const links = isMove ? await moveLinks(id) : [];
+  const links = isMove ? [...(await moveLinks(id)), ...(await repairLinks(id))] : [];
   const after = () =>
     changedCluster(cluster, nodeChange, [...cluster.hosts, ...facts.joining], facts.earlier);
   const leaving = cluster.installations

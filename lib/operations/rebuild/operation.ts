@@ -61,7 +61,7 @@ function plan({ id, cluster, facts }: Case<Input, RebuildFacts>): PlanStage[] {
     ...reinstallStages(cluster, facts),
     ...before.map((each) => keyed('before', each)),
     ...emptyStages(id, facts.fates),
-    ...linkStages(facts),
+    ...linkStages({ ...facts, agent: nodes.find(({ role }) => role === 'agent') }),
     ...unitStages(cluster, facts),
   ];
   if (!canStart(cluster, facts)) return files;

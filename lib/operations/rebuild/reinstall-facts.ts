@@ -26,6 +26,7 @@ import { db } from '@/lib/platform/db/client';
 import { connectHost } from '@/lib/protocols/ssh/connect';
 import type { HostContext } from '@/lib/runs/action';
 import { MINUTE } from '@/lib/runs/steps';
+import { repairLinks } from '../container-repair/links';
 import { strandedOn } from '../destroy/stranded';
 import { idleDisks, unmountedFindings } from './disks';
 import { installedUploads } from './history';
@@ -103,7 +104,11 @@ async function inspect(
       select: { name: true },
     }),
   ]);
-  const links = linksFor(await moveLinks(cluster.id), all, documents);
+  const links = linksFor(
+    [...(await moveLinks(cluster.id)), ...(await repairLinks(cluster.id))],
+    all,
+    documents,
+  );
   const dirs = [...new Set([...own.flatMap(directoriesIn), ...host.dataDirs, ...links.map(holderOf)])].sort();
   const lost = nodes.filter(({ directories, isRunning }) => directories.length > 0 && !isRunning);
   const facts: Reinstall = {
