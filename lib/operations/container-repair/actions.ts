@@ -14,8 +14,17 @@ import { shell } from '@/lib/core/commands/quote';
 import { AppError, refusalOf } from '@/lib/core/errors';
 import { run, runLong } from '@/lib/operations/on-host';
 import type { HostContext } from '@/lib/runs/action';
+import { proveUnused } from '../deletion/delete-unused';
 import { type Move, RepairArgs } from './args';
-import { copiedPaths, copyData, destinationFindings, isCurrent, spaceFindings, wasCopied } from './host-copy';
+import {
+  copiedPaths,
+  copyData,
+  destinationFindings,
+  earlierCopy,
+  isCurrent,
+  spaceFindings,
+  wasCopied,
+} from './host-copy';
 import { composeProblem } from './problems';
 
 async function readService(ctx: HostContext, { node, project, service }: RepairArgs): Promise<Service> {
@@ -70,6 +79,7 @@ export const copyContainerData = hostAction<RepairArgs>({
     if (!container) return [];
     return [
       ...(await destinationFindings(remote, args, container)),
+      ...((await isCurrent(remote, args)) ? [] : await proveUnused(remote, await earlierCopy(remote, args))),
       ...(await spaceFindings(remote, args, container)),
     ];
   },

@@ -7,6 +7,7 @@ import { ownPathsOf } from '@/lib/cluster/installations/paths';
 import { linesOf } from '@/lib/cluster/installations/remote';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import { OF_FILE_SYSTEM } from '@/lib/core/commands/contents';
+import { flush } from '@/lib/core/commands/flush';
 import { shell } from '@/lib/core/commands/quote';
 import { refusalOf } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
@@ -14,6 +15,7 @@ import { finding } from '@/lib/core/make-finding';
 import { readText, run, runLong, succeeds } from '@/lib/operations/on-host';
 import type { HostContext } from '@/lib/runs/action';
 import { unmetNeeds } from '@/lib/runs/needs';
+import { type Deletion, deleteUnused } from '../deletion/delete-unused';
 import type { Move, RepairArgs } from './args';
 import { piecesOf } from './moves';
 
@@ -29,6 +31,13 @@ const placedBy = async (ctx: HostContext, args: RepairArgs): Promise<string[]> =
   linesOf((await readText(ctx, notesOf(args).placed)) ?? '').filter((path) =>
     args.moves.some(({ onHost }) => posix.dirname(path) === onHost),
   );
+
+/** The container's own nodes are meant to use these paths, and they still have the original. */
+export const earlierCopy = async (ctx: HostContext, args: RepairArgs): Promise<Deletion> => ({
+  hostId: args.node.hostId,
+  dirs: [...(await placedBy(ctx, args)), ...args.moves.map(({ onHost }) => `${onHost}/${STAGING}`)],
+  except: { aliases: [args.node, ...args.nodes].map(({ alias }) => alias) },
+});
 
 const startedAt = (id: string): string => shell`docker container inspect -f '{{.State.StartedAt}}' ${id}`;
 
@@ -54,7 +63,7 @@ export async function destinationFindings(
   const command = [
     ...args.moves.map(
       ({ onHost }) =>
-        shell`if [ -d ${onHost} ]; then find -H ${onHost} -mindepth 1 -maxdepth 1 ! ${OF_FILE_SYSTEM} ! -name ${STAGING}; else ls -d ${onHost} 2>/dev/null; fi`,
+        shell`if [ -d ${onHost} ]; then find -H ${onHost} -mindepth 1 -maxdepth 1 ! ${OF_FILE_SYSTEM} ! -name ${STAGING} || exit; else ls -d ${onHost} 2>/dev/null; fi`,
     ),
     ...args.links.map(
       ({ path, target }) => shell`[ "$(readlink ${path})" = ${target} ] || ls -d ${path} 2>/dev/null`,
@@ -88,7 +97,7 @@ export async function spaceFindings(
   args: RepairArgs,
   container: Container,
 ): Promise<Finding[]> {
-  const earlier = [...(await placedBy(ctx, args)), ...args.moves.map(({ onHost }) => `${onHost}/${STAGING}`)];
+  const { dirs: earlier } = await earlierCopy(ctx, args);
   const freed = await runLong(
     ctx,
     shell`du -scb ${earlier} 2>/dev/null | tail -n 1`,
@@ -111,13 +120,11 @@ const isAbsent = (ctx: HostContext, source: string): Promise<boolean> =>
 async function copyMove(ctx: HostContext, args: RepairArgs, move: Move, held: string[]): Promise<void> {
   const { from, onHost } = move;
   const staging = `${onHost}/${STAGING}`;
-  await runLong(ctx, shell`rm -rf ${staging} && mkdir -p ${staging}`, `prepare ${onHost}`);
+  await runLong(ctx, shell`mkdir -p ${staging}`, `prepare ${onHost}`);
   for (const path of piecesOf(move, args.moves, held)) {
     const source = `${args.containerId}:${path}`;
     if (!held.includes(path) && (await isAbsent(ctx, source))) continue;
     await copyOut(ctx, args.containerId, path, staging + path);
-    const compare = shell`docker cp ${source} - | tar -df - --numeric-owner -C ${posix.dirname(staging + path)} >&2`;
-    await runLong(ctx, compare, `compare the copy of ${path}`);
   }
   // Entries are moved one by one, because the destination may be the root of a disk.
   const place = [
@@ -125,7 +132,8 @@ async function copyMove(ctx: HostContext, args: RepairArgs, move: Move, held: st
     'for f in * .[!.]* ..?*; do [ -e "$f" ] || [ -L "$f" ] || continue',
     '[ ! -e "$d/$f" ] || { echo "$d/$f exists" >&2; exit 1; }',
     shell`printf '%s\\n' "$d/$f" >> ${notesOf(args).placed}; mv -T "./$f" "$d/$f"; done`,
-    shell`cd /; rm -rf ${staging}; sync -f "$d" 2>/dev/null || sync`,
+    shell`cd /; rm -rf ${staging}`,
+    flush('"$d"'),
   ];
   await runLong(ctx, place.join('\n'), `fill ${onHost}`);
   ctx.log({
@@ -141,16 +149,17 @@ export async function copyData(ctx: HostContext, args: RepairArgs, container: Co
   const { dir, placed, complete } = notesOf(args);
   const started = (await run(ctx, startedAt(container.id))).trim();
   const held = await heldFiles(ctx, container);
-  const earlier = [complete, ...(await placedBy(ctx, args))];
-  await runLong(ctx, shell`rm -rf ${earlier} && mkdir -p ${dir} && : > ${placed}`, 'discard an earlier copy');
+  await deleteUnused(ctx, await earlierCopy(ctx, args), () => run(ctx, shell`rm -f ${complete}`));
+  await run(ctx, shell`mkdir -p ${dir} && : > ${placed}`);
   for (const move of args.moves) await copyMove(ctx, args, move, held);
   await run(ctx, shell`printf %s ${started} > ${complete}`);
 }
 
 const BEYOND = `BEGIN {for (i = 2; i < ARGC; i++) copied[ARGV[i] "/"]; top = ARGV[1] "/"; ARGC = 1}
+$0 == "END" {whole = 1; next}
 {p = substr($0, 3) "/"}
 index(p, top) == 1 {seen = 1; for (c in copied) if (index(p, c) == 1 || index(c, p) == 1) next; other = 1}
-END {if (seen && !other) print "nothing"}`;
+END {if (!whole) exit 1; if (seen && !other) print "nothing"}`;
 
 /** Returns the held paths that the copy covers, including parents that hold nothing else. */
 export async function copiedPaths(
@@ -166,7 +175,7 @@ export async function copiedPaths(
   )) {
     const beyond = await runLong(
       ctx,
-      shell`docker diff ${container.id} | awk ${BEYOND} ${path} ${pieces}`,
+      shell`{ docker diff ${container.id} && echo END; } | awk ${BEYOND} ${path} ${pieces}`,
       `list ${path}`,
     );
     if (beyond.trim() === 'nothing') parents.push(path);

@@ -10,7 +10,8 @@ import { copyContainerData, mountContainerData } from './actions';
 import type { RepairArgs } from './args';
 import { type Occupied, repairOf } from './moves';
 
-const COPY_MS = 24 * 60 * MINUTE;
+/** Without progress. Docker shows none while it lists or removes a container's files. */
+const COPY_MS = 120 * MINUTE;
 
 const isController = ({ role }: NodeArgs): boolean => role === 'controller';
 

@@ -6,6 +6,7 @@ import { groupLines } from '@/lib/cluster/revisions/documents';
 import { findingsOf } from '@/lib/cluster/revisions/findings';
 import { controllersDownFindings, recoveryFindings } from '@/lib/cluster/rollout/gate-findings';
 import type { CurrentDocument } from '@/lib/core/config/document';
+import { findingOf } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { changedSpec, controllersToRestart, type NodeChange } from '@/lib/core/topology/change-nodes';
@@ -57,8 +58,12 @@ export async function restartFindings(
     ({ alias, address }, at) =>
       !controllers[at]?.reachable && gone.includes(address) && !nodeChange.remove.includes(alias),
   );
-  const chunks = await onLeaderOf(cluster, ASK_MS, chunkState).catch(() => undefined);
-  return [...controllersDownFindings(down), ...recoveryFindings(chunks)];
+  // The run asks again before it stops a node, so a failure here only warns.
+  const recovery = await onLeaderOf(cluster, ASK_MS, chunkState).then(
+    recoveryFindings,
+    (error: unknown): Finding[] => [{ ...findingOf(error), severity: 'warning' }],
+  );
+  return [...controllersDownFindings(down), ...recovery];
 }
 
 const identity = ({ rule, host, alias, message }: Finding) => [rule, host, alias, message.en].join('|');

@@ -1,6 +1,7 @@
 import { posix } from 'node:path';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import { canBeOwn } from '@/lib/cluster/records/layout';
+import { parseMounts } from '@/lib/core/commands/mount-table';
 import { quote } from '@/lib/core/commands/quote';
 import type { Finding } from '@/lib/core/finding';
 import {
@@ -54,8 +55,11 @@ const print = async (remote: Remote, command: string): Promise<string> =>
 
 /** True if the new host has the same file, or a directory with the same names and sizes. */
 async function isOnBoth({ source, target }: LinkedMove, path: string): Promise<boolean> {
-  const list = `find -L . -type f -printf '%P %s\\n' | LC_ALL=C sort`;
-  const command = `p=${quote(path)}; { if [ -d "$p" ]; then cd "$p" && ${list} | sha256sum; else sha256sum < "$p"; fi; } 2>/dev/null`;
+  const command = [
+    `p=${quote(path)}; [ -e "$p" ] || exit 0; [ -d "$p" ] || { sha256sum < "$p"; exit; }`,
+    `files=$(find -L "$p" -type f -printf '%P %s\\n') && sorted=$(printf %s "$files" | LC_ALL=C sort) || exit`,
+    'printf %s "$sorted" | sha256sum',
+  ].join('\n');
   const [here, there] = await Promise.all([print(source, command), print(target, command)]);
   return here !== '' && here === there;
 }
@@ -136,12 +140,12 @@ export async function followMoveLinks(move: LinkedMove): Promise<FollowedMove> {
   return { targets: moving.flatMap(({ link, path }) => (link ? [{ link, to: path }] : [])), roots, findings };
 }
 
-const MOUNTS = "awk '{print $5}' /proc/self/mountinfo";
-
 /** Returns a host's mount points at or below these directories, under the directories' own names even if links lead there. */
 export async function mountsIn(remote: Remote, paths: readonly string[]): Promise<string[]> {
   const reals = await realPaths(remote, paths);
-  const mounted = (await rowsOf(remote, [MOUNTS])).flat();
+  const mounted = parseMounts((await rowsOf(remote, ['cat /proc/self/mountinfo || exit'])).join('\n')).map(
+    ({ point }) => point,
+  );
   return paths.flatMap((path, at) => {
     const real = reals[at] ?? path;
     return mounted.flatMap((each) => (isWithin(each, real) ? [`${path}${each.slice(real.length)}`] : []));

@@ -1,14 +1,16 @@
 import { dirname } from 'node:path/posix';
-import { hostOf } from '@/lib/cluster/installations/remote';
+import { hostOf, longRunning } from '@/lib/cluster/installations/remote';
+import { flushAndEvict } from '@/lib/core/commands/flush';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { copyFailed } from '@/lib/operations/metadata-backup/errors';
 import { entriesNow, requireSpace, requireStopped } from '@/lib/operations/metadata-backup/files';
 import { type BackupEntry, differences } from '@/lib/operations/metadata-backup/manifest';
 import { BACKUP_PROGRAMS } from '@/lib/operations/metadata-backup/preflight';
-import { run } from '@/lib/operations/on-host';
+import { runLong } from '@/lib/operations/on-host';
 import { pipeHostToHost, WORTH_BYTES } from '@/lib/protocols/ssh/host-to-host-copy';
 import { pipe } from '@/lib/protocols/ssh/pipe';
 import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
+import { deleteUnused } from '../deletion/delete-unused';
 import { CarryNodeArgs, ReturnNodeArgs } from './args';
 import {
   asideOf,
@@ -38,7 +40,7 @@ async function copy(ctx: ActionContext, { source, target }: Ends, handed: Handed
   const known = new Set(wanted.map((each) => each.path));
   let there = (await entriesNow(target, { path: to })) ?? [];
   if (there.some((each) => !known.has(each.path))) {
-    await run(target, `rm -rf ${quote(to)}`, 'remove another copy');
+    await deleteUnused(target, { hostId: ctx.step.hostId ?? '', dirs: [to] });
     there = [];
   }
   const seen = new Map(there.map((each) => [each.path, each]));
@@ -50,11 +52,9 @@ async function copy(ctx: ActionContext, { source, target }: Ends, handed: Handed
     command: `cd ${quote(path)} && tar --null --no-recursion -T - -cf -`,
     stdin: ['.', ...missing.map((each) => `./${each.path}`)].map((name) => `${name}\0`).join(''),
   };
-  const into = { conn: target.conn, command: `tar -C ${quote(to)} -xpf - && sync` };
+  const into = { conn: target.conn, command: `tar -C ${quote(to)} -xpf -` };
   const options = {
-    timeoutMs: ctx.step.timeoutMs,
-    signal: ctx.signal,
-    label: `copy ${path}`,
+    ...longRunning(ctx, `copy ${path}`),
     onBytes: (sent: number) => ctx.progress(Math.min(sent, total), total, 'bytes'),
   };
   const isStraight = total >= WORTH_BYTES && (await pipeHostToHost(from, into, options));
@@ -64,6 +64,7 @@ async function copy(ctx: ActionContext, { source, target }: Ends, handed: Handed
       zh: `${path}：直接从 ${source.conn.address} 传输`,
     });
   else await pipe(from, into, options);
+  await runLong(target, flushAndEvict(quote(to)), `write ${to} to disk`);
   const wrong = differences(wanted, (await entriesNow(target, { path: to })) ?? []);
   if (wrong.length > 0) throw copyFailed(target.conn.address, to, wrong.slice(0, 10).join('\n'));
   return total;
@@ -85,7 +86,8 @@ async function carry(ctx: ActionContext, { source, target }: Ends, handed: Hande
   } else if (here.here) return ctx.log({ en: `${path}: already on this host`, zh: `${path}：已在本机` });
   else if (!(there.moved && here.half))
     return ctx.log({ en: `${path}: no data to copy`, zh: `${path}：从未写入数据` });
-  if (here.here) await leave(target, handed, 'moved');
+  // If both hosts share the file system, the old host's rename has freed the name here too.
+  if ((await observeDirectory(target, handed)).here) await leave(target, handed, 'moved');
   await enter(target, handed, 'half');
 }
 

@@ -198,7 +198,7 @@ function locate(asked: Move): Promise<{ move: Move; deep: string[]; findings: Fi
 async function weighOne(asked: Move): Promise<Weighed> {
   const { alias, from, to } = asked;
   const on = async (hostId: string, command: string) => {
-    const options = { timeoutMs: WEIGH_MS, label: `size of ${alias}` };
+    const options = { timeoutMs: WEIGH_MS, untilStalled: true, label: `size of ${alias}` };
     return (await withHost(hostId, (conn) => conn.exec(command, options))).stdout.trim().split('\n');
   };
   const { move, deep, findings } = await locate(asked);

@@ -2,8 +2,10 @@ import { differing, plannedFiles, writeFiles } from '@/lib/cluster/installations
 import { fileOf } from '@/lib/cluster/installations/paths';
 import { hostAction, hostOf, linesOf } from '@/lib/cluster/installations/remote';
 import type { InstalledAt } from '@/lib/cluster/records/node';
+import { flush } from '@/lib/core/commands/flush';
+import { requireVisible } from '@/lib/core/commands/hidden-path';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { run } from '@/lib/operations/on-host';
+import { run, runLong } from '@/lib/operations/on-host';
 import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
 import { MakeRoomArgs, RecallFilesArgs, ReplaceFilesArgs } from './args';
 import { copiesOf } from './saved-config';
@@ -43,7 +45,7 @@ export const replaceFiles = hostAction<ReplaceFilesArgs>({
 });
 
 async function runLines(ctx: ActionContext, lines: string[], label: string): Promise<string[]> {
-  return linesOf(await run(await hostOf(ctx), lines.join('\n'), label));
+  return linesOf(await runLong(await hostOf(ctx), lines.join('\n'), label));
 }
 
 const copies = (args: RecallFilesArgs, runId: string) =>
@@ -66,16 +68,17 @@ export const recallFiles: Action<RecallFilesArgs> = {
   }),
   async check(ctx, args) {
     const differs = copies(args, ctx.runId).map(
-      ({ from, to }) => `[ ! -e ${quote(from)} ] || cmp -s ${quote(from)} ${quote(to)} || echo ${quote(to)}`,
+      ({ from, to }) =>
+        `${requireVisible(quote(from))}; [ ! -e ${quote(from)} ] || cmp -s ${quote(from)} ${quote(to)} || echo ${quote(to)}`,
     );
     return (await runLines(ctx, differs, 'compare files')).length === 0 ? 'done' : 'needed';
   },
   async apply(ctx, args) {
     const back = copies(args, ctx.runId).map(({ from, to }) => {
       // A config file that is a symbolic link stays one.
-      return `if [ -e ${quote(from)} ]; then t=$(readlink -m ${quote(to)}) && cp -p ${quote(from)} "$t.part" && mv -f "$t.part" "$t" && echo ${quote(to)} || exit 1; fi`;
+      return `if [ -e ${quote(from)} ]; then t=$(readlink -m ${quote(to)}) && cp -p ${quote(from)} "$t.part" && mv -f "$t.part" "$t" && ${flush('"$t"')} && echo ${quote(to)} || exit 1; fi`;
     });
-    for (const path of await runLines(ctx, [...back, 'sync'], 'restore files'))
+    for (const path of await runLines(ctx, back, 'restore files'))
       ctx.log({ en: `${path}: restored`, zh: `${path}：已恢复原内容` });
   },
 };
@@ -90,7 +93,9 @@ export const makeRoom: Action<MakeRoomArgs> = {
     commands: paths.map((path) => shell`[ ! -e ${path} ] || mv ${path} ${path}.deck-old`),
   }),
   async check(ctx, { paths }) {
-    const there = paths.map((path) => `[ ! -e ${quote(path)} ] || echo there`);
+    const there = paths.map(
+      (path) => `${requireVisible(quote(path))}; [ ! -e ${quote(path)} ] || echo there`,
+    );
     return (await runLines(ctx, there, 'check for older metadata')).length === 0 ? 'done' : 'needed';
   },
   async apply(ctx, { paths }) {

@@ -177,7 +177,7 @@ export function carryStep({ alias, from, to, paths, mounts }: Move): PlanStep[] 
     zh: `将 ${alias} 的数据从 ${from.address} 复制到 ${to.address}`,
   };
   const args: Setup.CarryNodeArgs = { alias, from: hostInstallation(from), paths, ...(mounts && { mounts }) };
-  return [nodeStep(moveNodeData, node, title, args, 24 * 60 * MINUTE)];
+  return [nodeStep(moveNodeData, node, title, args, 30 * MINUTE)];
 }
 
 /** Returns a step for each installation that receives plugins, modules or scripts. */

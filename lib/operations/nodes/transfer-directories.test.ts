@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { mkdir, readdir, rename, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, rename, symlink, writeFile } from 'node:fs/promises';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
@@ -11,7 +11,7 @@ const run = promisify(execFile);
 const conn = {
   exec: async (command: string) => ({ stdout: (await run('sh', ['-c', command])).stdout }),
 } as unknown as HostConnection;
-const ctx = { conn } as HostContext;
+const ctx = { conn, step: {} } as HostContext;
 
 /** A node's home with a subdirectory that may be on a separate disk. */
 async function home() {
@@ -50,4 +50,12 @@ test('a mount point stays in place and only its contents move, even after an int
   expect(await observeDirectory(ctx, disk)).toMatchObject({ unsettled: true });
   expect(await settled(ctx, disk)).toEqual({ here: true, half: false, moved: false, unsettled: false });
   expect(await namesIn(`${path}/storage`)).toEqual(['.hidden', 'chunk', 'lost+found']);
+});
+
+test('a directory that cannot be inspected does not pass for a missing one', async () => {
+  const path = `${await home()}/loop`;
+  await symlink(path, path);
+  await expect(observeDirectory(ctx, { path, byContent: false, except: [] })).rejects.toThrow(
+    'symbolic links',
+  );
 });

@@ -1,7 +1,9 @@
 import { posix } from 'node:path';
 import { FILE_SYSTEM_ENTRIES } from '@/lib/core/commands/contents';
+import { flush } from '@/lib/core/commands/flush';
+import { requireVisible } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
-import { run } from '@/lib/operations/on-host';
+import { run, runLong } from '@/lib/operations/on-host';
 import type { HostContext } from '@/lib/runs/action';
 import type { CarryNodeArgs } from './args';
 
@@ -42,7 +44,7 @@ const room =
 
 /** Returns the command that renames a directory, moving any existing target aside. */
 export const renamed = (from: string, to: string) =>
-  `${room}; room ${quote(to)}; mv -T ${quote(from)} ${quote(to)} && sync`;
+  `${room}; room ${quote(to)}; mv -T ${quote(from)} ${quote(to)} && ${flush(quote(posix.dirname(to)))}`;
 
 /**
  * Shell functions for one directory: `leave half`, `enter moved`. A rename is atomic. Where contents move
@@ -62,14 +64,18 @@ function functions({ path, byContent, except }: Handed): string {
     '  if [ -d "$a"in ]; then find "$a"in -mindepth 1 -maxdepth 1 -exec mv -t "$p" -- {} + && rmdir "$a"in; fi; }',
     'leave() { mkdir -p "$a"to-$1 && settle; }',
     'enter() { mv -T "$a$1" "$a"in && settle; }',
-    'here() { [ -n "$(own -print -quit 2>/dev/null)" ]; }',
+    'here() { [ -e "$p" ] || return; first=$(own -print -quit) || exit; [ -n "$first" ]; }',
   ];
   const aside = `p=${quote(path)}; a=${quote(`${path}${byContent ? '/' : ''}.deck-`)}`;
   return [aside, room, ...(byContent ? entries : whole)].join('\n');
 }
 
-const call = (ctx: HostContext, handed: Handed, command: string) =>
-  run(ctx, `${functions(handed)}\n${command}`, `${handed.path}: ${command}`);
+const change = (ctx: HostContext, handed: Handed, command: string): Promise<string> =>
+  runLong(
+    ctx,
+    `${functions(handed)}\n${command} && ${flush('"$(dirname "$a")"')}`,
+    `${handed.path}: ${command}`,
+  );
 
 /** The state of a directory on one host. */
 export interface Observation {
@@ -83,11 +89,14 @@ export interface Observation {
 /** Returns the state of a directory on a host. Read-only. */
 export async function observeDirectory(ctx: HostContext, handed: Handed): Promise<Observation> {
   const inspect = [
+    functions(handed),
+    // A directory behind a closed parent, or on a failing disk, must not pass for one that was never written.
+    requireVisible('"$p"'),
     '! here || echo here',
     'for w in half moved; do [ ! -e "$a$w" ] || echo $w; done',
     '[ ! -e "$a"in ] && [ ! -e "$a"to-half ] && [ ! -e "$a"to-moved ] || echo unsettled',
   ];
-  const seen = new Set((await call(ctx, handed, inspect.join('\n'))).split('\n'));
+  const seen = new Set((await run(ctx, inspect.join('\n'), `inspect ${handed.path}`)).split('\n'));
   const has = (word: string) => seen.has(word);
   return { here: has('here'), half: has('half'), moved: has('moved'), unsettled: has('unsettled') };
 }
@@ -96,14 +105,12 @@ export async function observeDirectory(ctx: HostContext, handed: Handed): Promis
 export async function settled(ctx: HostContext, handed: Handed): Promise<Observation> {
   const seen = await observeDirectory(ctx, handed);
   if (!seen.unsettled) return seen;
-  await call(ctx, handed, 'settle && sync');
+  await change(ctx, handed, 'settle');
   return observeDirectory(ctx, handed);
 }
 
 /** Takes a directory out of use on a host. */
-export const leave = (ctx: HostContext, handed: Handed, word: Aside) =>
-  call(ctx, handed, `leave ${word} && sync`);
+export const leave = (ctx: HostContext, handed: Handed, word: Aside) => change(ctx, handed, `leave ${word}`);
 
 /** Puts a directory into use on a host that does not have it under its real name. */
-export const enter = (ctx: HostContext, handed: Handed, word: Aside) =>
-  call(ctx, handed, `enter ${word} && sync`);
+export const enter = (ctx: HostContext, handed: Handed, word: Aside) => change(ctx, handed, `enter ${word}`);

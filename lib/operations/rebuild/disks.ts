@@ -1,6 +1,8 @@
 // A disk that is only unmounted looks like one that was lost.
+
 import { type CheckContext, linesOf, runCheck } from '@/lib/cluster/installations/remote';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
+import { unescapeOctal } from '@/lib/core/commands/mount-table';
 import { shell } from '@/lib/core/commands/quote';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
@@ -8,14 +10,17 @@ import { finding } from '@/lib/core/make-finding';
 /** Blocks the use of paths that belong on a disk of /etc/fstab which is not mounted. */
 export async function unmountedFindings(ctx: CheckContext, paths: string[]): Promise<Finding[]> {
   const command = [
-    shell`readlink -m -- ${paths} | sed 's/^/P /'`,
-    `awk '$1 !~ /^#/ && $2 ~ /^\\/./ {print $2}' /etc/fstab 2>/dev/null | while read -r m; do`,
-    `  m=$(readlink -m "$m"); cut -d ' ' -f 2 /proc/self/mounts | grep -qxF "$m" || echo "M $m"`,
-    'done',
+    shell`set -e; for p in ${paths}; do printf 'P '; readlink -m -- "$p"; done`,
+    `awk '{print "N " $2}' /proc/self/mounts; [ -e /etc/fstab ] || exit 0`,
+    `points=$(awk '$1 !~ /^#/ && $2 ~ /^\\/./ {gsub(/\\\\040/, " ", $2); print $2}' /etc/fstab)`,
+    `printf '%s\\n' "$points" | while read -r m; do [ -z "$m" ] || { printf 'M '; readlink -m -- "$m"; }; done`,
   ].join('\n');
   const lines = linesOf(await runCheck(ctx, command, 'check the mounts'));
   const tagged = (tag: string): string[] => lines.flatMap((line) => (line[0] === tag ? line.slice(2) : []));
-  const mounts = tagged('M').filter((mount) => tagged('P').some((path) => isWithin(path, mount)));
+  const mounted = tagged('N').map(unescapeOctal);
+  const mounts = tagged('M').filter(
+    (mount) => !mounted.includes(mount) && tagged('P').some((path) => isWithin(path, mount)),
+  );
   if (mounts.length === 0) return [];
   const host = ctx.conn.address;
   return [
@@ -34,6 +39,7 @@ export async function unmountedFindings(ctx: CheckContext, paths: string[]): Pro
 
 /** Returns the devices with a file system that nothing mounts. A new system's fstab does not know the old disks. */
 export async function idleDisks(ctx: CheckContext): Promise<string[]> {
-  const command = `lsblk -rnpo NAME,SIZE,FSTYPE,MOUNTPOINT 2>/dev/null | awk 'NF == 3 && $3 ~ /^(ext[234]|xfs|btrfs)$/ {print $1, $2, $3}'`;
+  const command = `all=$(lsblk -rnpo NAME,SIZE,FSTYPE,MOUNTPOINT 2>&1) || { echo "unknown (lsblk failed:" $all")"; exit; }
+echo "$all" | awk 'NF == 3 && $3 ~ /^(ext[234]|xfs|btrfs)$/ {print $1, $2, $3}'`;
   return linesOf(await runCheck(ctx, command, 'list the disks'));
 }

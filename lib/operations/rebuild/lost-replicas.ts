@@ -45,6 +45,7 @@ async function untilAgreed(
 ): Promise<void> {
   const { alias } = args.node;
   let fewest = Number.POSITIVE_INFINITY;
+  let most = 0;
   let changedAt = 0;
   const round = async (): Promise<boolean | undefined> => {
     const listed = await onStorageLeader(args, (session) => idsListedOn(session, alias));
@@ -57,6 +58,8 @@ async function untilAgreed(
       open += ids.length;
       if (ids.length > 0) await found?.(ids);
     }
+    most = Math.max(most, open);
+    if (most > 0) ctx.progress(most - open, most, 'chunks');
     if (open < fewest) [fewest, changedAt] = [open, performance.now()];
     if (open > 0) return performance.now() - changedAt > STALLED_MS ? false : undefined;
     ctx.log({

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { ownMarker } from '@/lib/cluster/installations/claim';
 import { launchStore } from '@/lib/cluster/installations/launch/store';
 import { inspectDirectory, writeMarker } from '@/lib/cluster/installations/marker';
-import { briefly, hostAction, hostOf } from '@/lib/cluster/installations/remote';
+import { hostAction, hostOf, longRunning } from '@/lib/cluster/installations/remote';
 import { shell } from '@/lib/core/commands/quote';
 import { refusalOf } from '@/lib/core/errors';
 import { checkHost } from '@/lib/inventory/hosts/check-hosts';
@@ -73,7 +73,7 @@ export const prepareHost = hostAction<PrepareArgs>({
     const { clusterId, clusterName, hostId, dirs } = args;
     const unmounted = await unmountedFindings(ctx, dirs);
     if (unmounted.length > 0) throw refusalOf(unmounted);
-    const options = { ...briefly(ctx, 'prepare the directories'), timeoutMs: ctx.step.timeoutMs, root: true };
+    const options = { ...longRunning(ctx, 'prepare the directories'), root: true };
     if (args.root) await ctx.conn.exec(['set -e', ...rootCommands(args)].join('\n'), options);
     const closed = await unmetNeeds(ctx.conn, [{ writable: dirs }], ctx.signal);
     if (closed.length > 0) throw refusalOf(closed);

@@ -189,7 +189,10 @@ export const repairReplicas: Operation<RepairInput, RepairFacts, RepairShown> = 
     const args: RepairArgs = { ...storageOf(it.cluster), repair, targets };
     const saves = savesOf(it, targets).map(({ node, args: own }) => {
       const title = { en: `Save the replicas of ${node.alias}`, zh: `保存 ${node.alias} 的副本` };
-      return { ...stepOn(node, saveReplicas, title, own, DAY), key: `${saveReplicas.name}@${node.alias}` };
+      return {
+        ...stepOn(node, saveReplicas, title, own, 30 * MINUTE),
+        key: `${saveReplicas.name}@${node.alias}`,
+      };
     });
     return [
       ...stageOf('save', { en: 'Save all replicas', zh: '保存所有副本' }, saves),

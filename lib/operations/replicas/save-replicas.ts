@@ -1,5 +1,7 @@
 import { z } from 'zod';
 import { hostAction } from '@/lib/cluster/installations/remote';
+import { flush, flushAndEvict } from '@/lib/core/commands/flush';
+import { isHidden } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import { counted } from '@/lib/core/text';
@@ -25,9 +27,16 @@ export type SaveReplicasArgs = z.infer<typeof SaveReplicasArgs>;
 
 /** The copy gets its final name only once it matches the original. */
 function copying(dir: string, { id, chunk, path }: z.infer<typeof Saved>): string {
-  const [from, to, part] = [path, `${dir}/${id}`, `${dir}/${id}.part`].map(quote);
+  const from = quote(path);
+  const to = quote(`${dir}/${id}`);
+  const part = quote(`${dir}/${id}.part`);
   const origin = `printf '%s\\n' ${quote(chunk)} ${from} > ${quote(`${dir}/${id}.origin`)}`;
-  return `mkdir -p ${quote(dir)} && rm -rf ${part} && cp -RLp ${from} ${part} && diff -rq ${from} ${part} && ${origin} && rm -rf ${to} && mv ${part} ${to} && sync`;
+  return [
+    `mkdir -p ${quote(dir)} && rm -rf ${part} && cp -RLp ${from} ${part}`,
+    flushAndEvict(part),
+    `diff -rq ${from} ${part} && ${origin} && rm -rf ${to} && mv ${part} ${to}`,
+    flush(to),
+  ].join(' && ');
 }
 
 const notSaved = (host: string, path: string, seen: string): AppError =>
@@ -56,7 +65,7 @@ export const saveReplicas = hostAction<SaveReplicasArgs>({
       ctx.progress(at, replicas.length, 'chunks');
       const { path, isKept } = replica;
       // A directory that this login cannot enter hides its files, which does not mean that they are gone.
-      const isGone = `d=${quote(path)}; [ ! -e "$d" ] || exit 1; while [ ! -e "$d" ]; do d=$(dirname "$d"); done; [ -x "$d" ]`;
+      const isGone = `[ ! -e ${quote(path)} ] && ! ${isHidden(quote(path))}`;
       if (!isKept && (await succeeds(ctx, isGone))) {
         ctx.log({
           en: `${path} does not exist, so there is nothing to back up.`,

@@ -33,6 +33,7 @@ async function watchChunks(
     const snapshot = await takeSnapshot(storage, open);
     const problems = (await problemsIn(storage, snapshot)).filter((problem) => !tolerated(problem));
     if (snapshot.offline.length + snapshot.unknown.length === 0) open = problems.map(({ id }) => id);
+    ctx.progress(ids.length - open.length, ids.length, 'chunks');
     if (open.length === 0) return true;
     seen = [
       ...snapshot.offline.map((alias) => `${alias}: offline`),

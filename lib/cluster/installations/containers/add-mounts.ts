@@ -34,7 +34,10 @@ export const readComposeFile = async (ctx: HostContext, project: string): Promis
 /** Keeps the file's mode, because users may have put secrets in it. */
 export async function writeComposeFile(ctx: HostContext, project: string, text: string): Promise<void> {
   const file = `${project}/compose.yaml`;
-  const { stdout } = await ctx.conn.exec(shell`stat -L -c %a ${file} 2>/dev/null || echo 644`, briefly(ctx));
+  const { stdout } = await ctx.conn.exec(
+    shell`if [ -e ${file} ]; then stat -L -c %a ${file}; else echo 644; fi`,
+    briefly(ctx),
+  );
   await ctx.conn.writeFile(file, text, { ...briefly(ctx), mode: Number.parseInt(stdout, 8) });
 }
 

@@ -2,17 +2,23 @@
 import 'server-only';
 import { posix } from 'node:path';
 import { listContents } from '@/lib/core/commands/contents';
+import { flush, flushAndEvict } from '@/lib/core/commands/flush';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { outermost } from '@/lib/core/config/data-directories';
 import { AppError } from '@/lib/core/errors';
 import { IMAGE_PROGRAMS } from '@/lib/core/topology/mountable';
 import type { HostContext } from '@/lib/runs/action';
-import { type CheckContext, linesOf, runCheck } from '../remote';
+import { type CheckContext, linesOf, longRunning, runCheck } from '../remote';
 import { isWithin } from '../sessions/identity';
 import { type Container, DOCKER_MS } from './project';
 
 const LIST_MS = 100_000;
-const COPY_MS = 12 * 3600_000;
+const REMOVE_MS = 12 * 3600_000;
+
+/** Docker's daemon does the work and reports no progress, so a run gives it the step's whole time. */
+const listLimit = ({ runId, step }: Partial<HostContext>): number =>
+  Math.max(LIST_MS, runId && step ? step.timeoutMs : 0);
+
 /** With more entries than this, their directory is copied whole. */
 const MOST_PER_DIRECTORY = 50;
 const LICENCE = `${IMAGE_PROGRAMS}/dolphindb.lic`;
@@ -64,10 +70,12 @@ export async function heldFiles(ctx: CheckContext, container: Container): Promis
         `[ -z "$(${listContents(quote(source))} 2>&1)" ] || printf 'A %s\\n' ${quote(target)}`,
     ),
   ].join('\n');
-  const paths = linesOf(await runCheck(ctx, command, `list the files in ${name}`, LIST_MS)).map((line) => {
-    // A name that is not UTF-8 cannot be passed back, so its directory stands for it.
-    return line.slice(2).replace(/(?<=.)\/[^/]*\uFFFD.*/, '');
-  });
+  const paths = linesOf(await runCheck(ctx, command, `list the files in ${name}`, listLimit(ctx))).map(
+    (line) => {
+      // A name that is not UTF-8 cannot be passed back, so its directory stands for it.
+      return line.slice(2).replace(/(?<=.)\/[^/]*\uFFFD.*/, '');
+    },
+  );
   return outermost(paths.filter((path) => !LITTER.test(path))).sort();
 }
 
@@ -77,7 +85,9 @@ export async function heldBytes(ctx: CheckContext, container: Container): Promis
     shell`docker container inspect -s -f '{{.SizeRw}}' ${container.id} || exit`,
     ...anonymous(container).map(({ source }) => shell`du -sb ${source}`),
   ].join('\n');
-  const sizes = linesOf(await runCheck(ctx, command, `measure the files in ${container.name}`, LIST_MS));
+  const sizes = linesOf(
+    await runCheck(ctx, command, `measure the files in ${container.name}`, listLimit(ctx)),
+  );
   return sizes.reduce((sum, line) => sum + (Number.parseInt(line, 10) || 0), 0);
 }
 
@@ -101,7 +111,7 @@ export async function existsIn(ctx: CheckContext, { id, name }: Container, path:
   });
 }
 
-/** Copies a file or directory out of a container, with its owners and times. `to` appears complete or not at all, and must not exist. */
+/** Copies a file or directory out of a container, with its owners and times, and compares what reached the disk. `to` appears complete or not at all, and must not exist. */
 export async function copyOut(
   ctx: HostContext,
   containerId: string,
@@ -109,16 +119,20 @@ export async function copyOut(
   to: string,
 ): Promise<void> {
   const part = `${to}.deck-part`;
+  const archive = shell`{ docker cp ${`${containerId}:${from}`} - && : > ${part}/.deck-whole; }`;
   const command = [
     'set -e',
     shell`[ ! -e ${to} ] || { printf '%s exists\\n' ${to} >&2; exit 1; }`,
     shell`rm -rf ${part}; mkdir -p ${part}; trap ${shell`rm -rf ${part}`} EXIT`,
     // Docker's own unpacking rejects links that lead out of the copy.
-    shell`{ docker cp ${`${containerId}:${from}`} - && : > ${part}/.deck-whole; } | tar -xipf - --numeric-owner -C ${part}`,
-    shell`[ -e ${part}/.deck-whole ]; sync -f ${part} 2>/dev/null || sync`,
+    `${archive} | ${shell`tar -xipf - --numeric-owner -C ${part}`}`,
+    shell`rm ${part}/.deck-whole`,
+    flushAndEvict(quote(part)),
+    `${archive} | ${shell`tar -dif - --numeric-owner -C ${part} >&2; rm ${part}/.deck-whole`}`,
     shell`mv -T ${`${part}/${posix.basename(from)}`} ${to}`,
+    flush(quote(part)),
   ].join('\n');
-  await ctx.conn.exec(command, { timeoutMs: COPY_MS, signal: ctx.signal, label: `copy ${from} to the host` });
+  await ctx.conn.exec(command, longRunning(ctx, `copy ${from} to the host`));
 }
 
 /** Returns where the files of a removed container are kept, under the paths that they had in it. */
@@ -144,7 +158,8 @@ export async function removeContainer(
   const held = (await heldFiles(ctx, container)).filter((path) => !except.some((own) => isWithin(path, own)));
   const saved = savedDirOf(dir, container);
   // An earlier attempt's copy may be older than what the container holds now.
-  if (held.length > 0) await ctx.conn.exec(shell`rm -rf ${saved} && mkdir -p -m 700 ${saved}`, options);
+  if (held.length > 0)
+    await ctx.conn.exec(shell`rm -rf ${saved} && mkdir -p -m 700 ${saved}`, longRunning(ctx));
   for (const path of held) {
     await copyOut(ctx, id, path, saved + path);
     ctx.log({
@@ -153,7 +168,7 @@ export async function removeContainer(
     });
   }
   // Without -f, this fails if the container was started during the copy.
-  await ctx.conn.exec(shell`docker rm -v ${id}`, { ...options, timeoutMs: COPY_MS });
+  await ctx.conn.exec(shell`docker rm -v ${id}`, { ...options, timeoutMs: REMOVE_MS });
   ctx.log({ en: `Removed the container ${name}`, zh: `已删除容器 ${name}` });
 }
 

@@ -47,9 +47,12 @@ printf '#volumes\n%s\n#config\n%s\n#images\n' "$v" "$c"
 value() { printf '%s\n' "$c" | sed -n "s/^$1: [\"']*\([^\"' ]*\)[\"']*$/\1/p" | sort -u; }
 {
 for i in $(value ' *image'); do echo "$i $(docker image inspect -f '{{.Id}}' -- "$i")"; done
-if [ "$c" ]; then ids=$(${ps(`project="$(value name)"`)}); else ids=$(${ps('project.working_dir="$d"')}); fi
+failed() { printf '\n#failed\n%s\n' "$*"; exit 0; }
+list() { if [ "$c" ]; then ${ps(`project="$(value name)"`)}; else ${ps('project.working_dir="$d"')}; fi; }
+ids=$(list) || failed "docker ps: $(list 2>&1)"
 [ "$ids" ] || exit 0
-echo '#containers'; docker container inspect $ids
+echo '#containers'; { e=$(docker container inspect $ids 2>&1 >&3); } 3>&1 ||
+  case $e in *[Nn]'o such'*) ;; *) failed "docker inspect: $e" ;; esac
 echo '#hashes'; compose config --hash '*'
 case $c in *environment:*) printf '%s\n' "$c" | compose -f - config --hash '*' ;; esac
 } 2>/dev/null; true`;
@@ -61,6 +64,7 @@ export function parseProject(output: string): Project {
     (parts.includes(name) ? parts[parts.indexOf(name) + 1] : '')?.trim() ?? '';
   const pairs = (name: string): Map<string, string> =>
     new Map(linesOf(part(name)).map((line) => line.split(/ (.*)/) as [string, string]));
+  if (part('failed')) return { services: {}, error: part('failed').slice(0, 1000) };
   const config = part('config') ? parseConfig(part('config'), pairs('volumes')) : undefined;
   const services: Record<string, Service> = {};
   for (const [name, next] of Object.entries(config?.services ?? {}))
