@@ -26,6 +26,7 @@ import { startStatus } from '@/lib/monitoring/status/manager';
 import { onStatusChange, statusOf, statusSummaries } from '@/lib/monitoring/status/status';
 import { startStreams } from '@/lib/monitoring/streams/job';
 import { startReplicaJob } from '@/lib/operations/replicas/health/job';
+import { startGuardListJob } from '@/lib/operations/services/guard-list-job';
 import { wireSources } from '@/lib/operations/sources';
 import { startAuditIndex } from '@/lib/platform/audit/search-index';
 import { refuseOtherKey } from '@/lib/platform/db/check-key';
@@ -94,6 +95,7 @@ async function initialize(): Promise<void> {
   startDatabaseWatch();
   startConfigurationJob();
   startCompatibilityJob();
+  startGuardListJob();
   startReplicaJob(() => statusSummaries().flatMap(({ clusterId, leader }) => (leader ? [clusterId] : [])));
   startProtection();
   startHealthChecks(clusterIds);

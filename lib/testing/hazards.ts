@@ -1,6 +1,6 @@
 // The rows of the hazard table.
 
-import { appendFileSync, cpSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { appendFileSync, cpSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { expect } from 'vitest';
 import type { ContainerSettings } from '@/lib/cluster/installations/containers/project';
 import { fileOf, pathsOf } from '@/lib/cluster/installations/paths';
@@ -68,10 +68,36 @@ export const HAZARDS: Hazard[] = [
     },
   ],
   [
-    'a complete copy and a further volume',
-    undefined,
+    'a complete copy that the former path does not lead to',
+    /START-LINK-MISSING/,
     ({ set, storage, disk }) => {
       copy(storage, disk);
+      set(`volumes=${disk}`);
+    },
+    RESTORED,
+  ],
+  [
+    'a volume that a copy has replaced',
+    /START-DATA-STALE/,
+    ({ storage, disk }) => {
+      renameSync(storage, disk);
+      copy(disk, storage);
+    },
+  ],
+  [
+    'a volume that cannot be read',
+    /START-UNCHECKED/,
+    ({ storage }) => {
+      rmSync(`${storage}/CHUNKS`, { recursive: true });
+      symlinkSync('CHUNKS', `${storage}/CHUNKS`);
+    },
+  ],
+  [
+    'a moved volume with its link, and a further volume',
+    undefined,
+    ({ set, storage, disk }) => {
+      renameSync(storage, disk);
+      symlinkSync(disk, storage);
       set(`volumes=${disk},${disk}2`);
     },
   ],

@@ -24,11 +24,27 @@ export interface DataDirectory {
   path: string;
   /** The node cannot serve its data without files here. A redo log, in contrast, may be empty after a clean stop. */
   essential: boolean;
+  /** The default of a feature that most nodes do not use. Deck remembers it only while it has files. */
+  optional?: true;
   /** Patterns of the node's files, if the directory also holds others. */
   only?: string[];
   contents?: Contents;
   /** The path is not on the host, but in this container. `pid` is its first process. */
   container?: { id: string; pid: number };
+  /** The path as the node sees it, if its container mounts the directory elsewhere. */
+  mountedAt?: string;
+  /** Since when the node runs without this directory, in seconds on its host's clock. */
+  lostAt?: number;
+}
+
+/** A path that a directory once had, and that the node's metadata may still hold. Paths are as the node sees them. */
+export interface FormerPath {
+  parameter: 'volumes' | 'chunkMetaDir';
+  path: string;
+  /** Where the directory is now. Absent if it could be any of the node's volumes. */
+  to?: string | undefined;
+  /** `linked`: it worked when the node last started or ran. `unused`: the node lists no chunk under it. */
+  state: 'linked' | 'broken' | 'unused';
 }
 
 /** Where a node's data was when Deck last saw it. */
@@ -36,6 +52,9 @@ export interface DataRecord {
   alias: string;
   hostId: string;
   directories: DataDirectory[];
+  formerPaths?: FormerPath[];
+  /** The process that last said under which paths its chunks are. */
+  asked?: string;
   /** The image in which the node last ran. */
   image?: { image: string; imageId?: string | undefined } | undefined;
   /** The node's last process. `startedAt` is in seconds on its host's clock, and `settings` name its directories. */

@@ -129,8 +129,8 @@ async function cleanUps(): Promise<HeldItem[]> {
       zh: `${each.name} 的元数据备份保留与清理`,
     },
     detail: {
-      en: 'Deletes the oldest scheduled metadata backups, and what unfinished backups and rehearsals have left.',
-      zh: '删除最早的定时元数据备份，以及未完成的备份和预演留下的内容。',
+      en: 'Deletes the oldest scheduled metadata backups, and what unfinished backups and rehearsals have left. Also updates the directories that services check at boot.',
+      zh: '删除最早的定时元数据备份，以及未完成的备份和预演留下的内容，并更新系统服务开机时检查的目录列表。',
     },
     cluster: each,
     path: `/clusters/${each.id}/backups`,

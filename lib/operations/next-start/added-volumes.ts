@@ -1,12 +1,13 @@
 // addVolumes() changes neither a node's command line nor its config file, so only the node knows of such a volume.
 import 'server-only';
+import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import { onNode } from '@/lib/cluster/installations/sessions/login-session';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { DataDirectory, DataRecord } from '@/lib/cluster/records/node-data';
-import { isAppError } from '@/lib/core/errors';
-import { otherVolumes } from '@/lib/protocols/dolphindb/volumes';
+import { type ChunkVolumes, chunkVolumes } from '@/lib/protocols/dolphindb/volumes';
 import { directoriesOf, isVolume } from './directories';
+import { skipHost } from './learn';
 
 const ASK_MS = 2000;
 
@@ -26,18 +27,24 @@ export const distinctVolumes = (all: DataDirectory[]): DataDirectory[] =>
       dir === all.find((each) => isVolume(each) && each.contents?.id === dir.contents?.id),
   );
 
-/** Adds the volumes in which a running node has chunks. One that does not respond is left to the check after its start. */
-export async function withAddedVolumes(clusterId: string, node: NodeArgs, ran: Ran): Promise<Ran> {
+/** Without a response, all former paths stay required, and added volumes are left to the check after the start. */
+export function askVolumes(
+  clusterId: string,
+  node: NodeArgs,
+  of: 'sample' | 'all',
+): Promise<ChunkVolumes | undefined> {
+  return consoleAccount(clusterId, [node])
+    .then((account) =>
+      onNode(node, account, ASK_MS, (session) => chunkVolumes(session, of, { timeoutMs: ASK_MS })),
+    )
+    .catch(skipHost);
+}
+
+/** Adds the volumes in which a running node has chunks. */
+export function withAddedVolumes(node: NodeArgs, ran: Ran, { paths }: ChunkVolumes): Ran {
   const known = directoriesOf(node, ran.settings)
     .flat()
-    .flatMap(({ parameter, path }) => (['volumes', 'coldVolumes'].includes(parameter) ? path : []));
-  try {
-    const added = await onNode(node, await consoleAccount(clusterId, [node]), ASK_MS, (session) =>
-      otherVolumes(session, known, { timeoutMs: ASK_MS }),
-    );
-    return added.length > 0 ? withVolumes(ran, added) : ran;
-  } catch (error) {
-    if (!isAppError(error)) throw error;
-    return ran;
-  }
+    .filter(({ parameter }) => ['volumes', 'coldVolumes'].includes(parameter));
+  const added = paths.filter((path) => !known.some((dir) => isWithin(path, dir.path)));
+  return added.length > 0 ? withVolumes(ran, added) : ran;
 }

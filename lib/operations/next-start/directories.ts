@@ -23,10 +23,11 @@ const ENGINES: Record<string, string[]> = {
 };
 const STREAMS: Record<string, string[]> = {
   persistenceDir: [],
-  persistenceOffsetDir: [],
-  streamingHALogDir: [],
+  persistenceOffsetDir: ['streamlog'],
+  streamingHALogDir: ['log/streamingHALog', 'log/streamLog'],
   mvccTableHADir: ['log/mvccHA'],
 };
+const OPTIONAL = ['persistenceOffsetDir', 'streamingHALogDir'];
 const FILES: Record<string, string> = {
   IMOLTPRedoFilePath: 'IMOLTP/im_oltp.redo',
   IMOLTPCheckpointFilePath: 'IMOLTP/im_oltp.ckp',
@@ -67,7 +68,16 @@ export function directoriesOf(node: NodeArgs, settings: Settings): Candidates[] 
   const add = (parameter: string, found: string[][], inner = '.', only?: string[]): void => {
     for (const each of found.filter(({ length }) => length > 0)) {
       const distinct = [...new Set(each.map((path) => posix.resolve(path, inner)))];
-      all.push(distinct.map((path) => ({ parameter, path, essential: false, ...(only && { only }) })));
+      const isOptional = OPTIONAL.includes(parameter) && !settings[parameter];
+      all.push(
+        distinct.map((path) => ({
+          parameter,
+          path,
+          essential: false,
+          ...(only && { only }),
+          ...(isOptional && { optional: true }),
+        })),
+      );
     }
   };
   if (holdsMetadata(node)) {
@@ -96,8 +106,10 @@ export function directoriesOf(node: NodeArgs, settings: Settings): Candidates[] 
     for (const [name, file] of Object.entries(FILES))
       add(name, paths(name, file), '..', [`${posix.basename(settings[name] || file)}*`]);
   }
+  // By default, offsets go to persistenceDir if there is one.
+  const streams = settings.persistenceDir ? { ...STREAMS, persistenceOffsetDir: [] } : STREAMS;
   if (runsQueries(node))
-    for (const [name, defaults] of Object.entries(STREAMS)) add(name, paths(name, ...defaults));
+    for (const [name, defaults] of Object.entries<string[]>(streams)) add(name, paths(name, ...defaults));
   if (holdsData(node) || holdsMetadata(node)) add('TDEKeyDir', paths('TDEKeyDir'));
   return all;
 }

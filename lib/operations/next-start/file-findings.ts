@@ -26,6 +26,17 @@ const shown = (all: Finding[]): Finding[] => all.filter(({ seen }) => seen);
 
 export function programFindings(start: NextStart): Finding[] {
   const { alias, address, hostId, dir } = start.node;
+  const noexec = finding.error('START-INSTALLATION', {
+    en: `${alias} cannot start, because the file system with its executable on ${address} is mounted with “noexec”.`,
+    zh: `${alias} 无法启动：${address} 上其可执行文件所在的文件系统以 noexec 方式挂载。`,
+    ...evidence(start, ['noexec']),
+    remedy: {
+      en: 'As root, run “mount -o remount,exec” with the listed mount point, and remove “noexec” from its line in /etc/fstab.',
+      zh: '请以 root 对所列挂载点执行“mount -o remount,exec”，并从 /etc/fstab 的对应行中删除 noexec。',
+    },
+  });
+  // A new package does not repair this.
+  if (noexec.seen) return [noexec];
   if (start.changes.some((step) => step.hostId === hostId && effectsOf(step).replaces.includes(dir)))
     return [];
   const remedy = {
@@ -67,15 +78,35 @@ export function optionFindings(start: NextStart): Finding[] {
   ]);
 }
 
+/** Without its user, a node's permissions mean nothing. */
+function unitFindings(start: NextStart): Finding[] {
+  const { alias, address } = start.node;
+  if (!evidence(start, ['no-user', 'no-unit']).seen) return [];
+  return [
+    finding.error('START-ACCESS', {
+      en: `${alias} cannot start, because its systemd unit names a user or another unit that does not exist on ${address}.`,
+      zh: `${alias} 无法启动：其 systemd unit 指定的用户或依赖的 unit 在 ${address} 上不存在。`,
+      ...evidence(start, ['no-user', 'no-unit', 'absent']),
+      remedy: {
+        en: 'Correct the listed lines in the unit, and run “systemctl daemon-reload”. Or put back what is missing. A user needs the id that owns the node’s files.',
+        zh: '请修正 unit 文件中的所列内容并执行“systemctl daemon-reload”，或补回缺少的项。重建用户时，其 uid 须与节点文件的属主一致。',
+      },
+    }),
+  ];
+}
+
 export function accessFindings(start: NextStart): Finding[] {
   const { alias, address } = start.node;
   // Without a certificate the server makes its own, which is fine the first time.
   const lost: FileFault[] = isOn(start.record.ran?.settings.enableHTTPS) ? ['no-certificate'] : [];
+  const ofUnit = unitFindings(start);
+  const hasOtherCause = ofUnit.length > 0 || evidence(start, ['noexec']).seen;
   return shown([
+    ...ofUnit,
     finding.error('START-ACCESS', {
       en: `${alias} may not start, because it cannot use the listed paths on ${address}. They are missing, read-only or closed to its user.`,
       zh: `${alias} 可能无法启动：${address} 上的所列路径不存在、只读，或节点的运行用户无权访问。`,
-      ...evidence(start, ['denied', 'unwritable', 'absent']),
+      ...evidence(start, hasOtherCause ? [] : ['denied', 'unwritable', 'absent']),
       remedy: {
         en: 'Check that their disks are mounted and writable. Put back what is missing, and give the paths to the node’s user with “chown -R”.',
         zh: '请确认所在磁盘已挂载且可写。补回缺少的文件或目录，并用 chown 将这些路径交给节点的运行用户。',

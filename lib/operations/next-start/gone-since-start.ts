@@ -3,14 +3,15 @@ import 'server-only';
 import pMap from 'p-map';
 import { about } from '@/lib/cluster/installations/launch/finding-subject';
 import type { NodeArgs } from '@/lib/cluster/records/node';
+import { isAppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { observation, saveObservation } from '@/lib/runs/observations';
 import { isVolume } from './directories';
-import { skipHost } from './learn';
-import { observe } from './next-start';
+import { observe } from './observe';
 import { NODES_AT_ONCE } from './review';
 import type { Sources } from './sources';
+import { unchecked } from './unchecked-findings';
 
 const nameOf = ({ alias }: NodeArgs): string => `started with its data: ${alias}`;
 
@@ -46,8 +47,11 @@ async function goneFrom(sources: Sources, node: NodeArgs): Promise<Finding[]> {
 
 /** Updates the records of these nodes, and reports the volumes that went after this run had checked them. */
 export async function goneSinceStart(sources: Sources, nodes: NodeArgs[]): Promise<Finding[]> {
-  const found = await pMap(nodes, (node) => goneFrom(sources, node).catch(skipHost), {
-    concurrency: NODES_AT_ONCE,
-  });
-  return found.flatMap((each) => each ?? []);
+  const check = (node: NodeArgs): Promise<Finding[]> =>
+    goneFrom(sources, node).catch((error: unknown) => {
+      if (!isAppError(error)) throw error;
+      sources.ctx.log(unchecked(node, error).message, 'err');
+      return [];
+    });
+  return (await pMap(nodes, check, { concurrency: NODES_AT_ONCE })).flat();
 }

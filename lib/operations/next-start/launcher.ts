@@ -13,8 +13,10 @@ import { usualCommand } from '@/lib/cluster/installations/process/systemd-unit';
 import { runCheck } from '@/lib/cluster/installations/remote';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { startAmong } from '@/lib/cluster/records/node';
+import { shell } from '@/lib/core/commands/quote';
 import { IMAGE_PROGRAMS } from '@/lib/core/topology/mountable';
 import { isLaunched, launchedRoleOf } from '@/lib/core/topology/roles';
+import { isUndetermined, type Undetermined, undetermined } from '@/lib/core/undetermined';
 import type { HostContext } from '@/lib/runs/action';
 import type { NextContainer } from './containers/next-container';
 import type { InstallationScan } from './sources';
@@ -32,6 +34,12 @@ export interface Launch {
   required?: string[];
   /** The same for other units. */
   units?: string[];
+  /** The user that its unit names. */
+  unitUser?: string | undefined;
+  /** Why Deck cannot read a start script that was edited after the last start. */
+  unread?: string;
+  /** Why Deck cannot read all of its unit. */
+  gap?: string | undefined;
 }
 
 /** Returns the one DolphinDB command in a script or a unit's line, unless the shell would have to expand it. Pure. */
@@ -72,7 +80,14 @@ export const unitsRequiredBy = (unit: string): string[] =>
     .flatMap(([, names = '']) => names.split(/\s+/))
     .filter((name) => name.includes('.') && !name.includes('%'));
 
-/** Returns how a node last ran and how it would start now. A launcher that Deck cannot read counts as unchanged. */
+/** Uses root for a script that is closed to the login. One that is gone has its own finding. */
+function readScript(ctx: HostContext, path: string): Promise<string | undefined | Undetermined> {
+  return readConfigText(ctx, path)
+    .catch(() => runCheck(ctx, shell`cat -- ${path}`, `read ${path}`))
+    .catch(undetermined);
+}
+
+/** Returns how a node last ran and how it would start now. A command that Deck cannot interpret counts as unchanged. */
 export async function launchesOf(
   ctx: HostContext,
   node: NodeArgs,
@@ -107,7 +122,9 @@ export async function launchesOf(
   const startedAt = process ? now - process.ageMs / 1000 : (record?.settings.startedAt ?? 0);
   const fromScript = async (): Promise<Partial<Launch>> => {
     if ((changed.get(script) ?? 0) <= startedAt) return {};
-    const command = commandIn((await readConfigText(ctx, script).catch(() => undefined)) ?? '');
+    const text = await readScript(ctx, script);
+    if (isUndetermined(text)) return { unread: `${script}: ${text.seen ?? text.because.en}` };
+    const command = commandIn(text ?? '');
     return command ? { command, by: script } : {};
   };
   if (!('unit' in route)) {
@@ -120,7 +137,7 @@ export async function launchesOf(
   // The files count, not what systemd has loaded: a stop can reload them.
   const text =
     unit.uid === undefined
-      ? await runCheck(ctx, `${systemctl(unit, 'cat')} 2>/dev/null; true`, 'read the unit')
+      ? await runCheck(ctx, `${systemctl(unit, 'cat')} 2>&1; true`, 'read the unit')
       : '';
   const line = valueIn(text, 'ExecStart') ?? unit.command ?? '';
   const command = commandIn(line);
@@ -133,6 +150,8 @@ export async function launchesOf(
       ...last,
       user: plain('User') ?? last.user,
       starter: /^\/[\w./+-]+(?= |$)/.exec(line)?.[0],
+      unitUser: valueIn(text, 'DynamicUser') ? undefined : plain('User'),
+      gap: /^Failed to .*/m.exec(text)?.[0],
       required: requiredBy(text),
       units: unitsRequiredBy(text),
       ...found,

@@ -24,6 +24,22 @@ function findFiles(dir: DataDirectory, tag: string): string {
   return `find -L ${quote(filesIn(dir))} ${limit} -type f -printf '${tag}\\t%s\\t%T@\\t%P\\n'`;
 }
 
+/** Files come and go while a node runs, and a list is cut short on purpose. */
+const HARMLESS = 'No such file|Not a directory|Broken pipe|write error|EOF on';
+
+/** Turns a command's error messages into rows, so that "cannot be read" differs from "is not there". */
+const withErrors = (command: string): string =>
+  `{ errors=$({\n${command}\n} 2>&1 >&3); } 3>&1\nprintf '%s\\n' "$errors" | awk 'NF && !/${HARMLESS}/ && n++ < 50 {print "UNREAD\\t" $0}'`;
+
+export const errorsIn = (rows: string[][]): string[] =>
+  rows.flatMap(([tag, ...rest]) => (tag === 'UNREAD' ? rest.join(' ') : []));
+
+/** Returns why a directory could not be listed. Programs escape unusual characters, so a path counts up to the first. */
+export function errorsAbout(dir: DataDirectory, rows: string[][]): string[] {
+  const [plain = ''] = filesIn(dir).split(/[^\w ./@+-]/);
+  return errorsIn(rows).filter((line) => line.includes(plain));
+}
+
 /** Returns the command that lists these directories. In large ones it also looks for the files that Deck saw before. */
 export function listingCommand(all: DataDirectory[]): string {
   const dirs = distinct(all);
@@ -38,9 +54,8 @@ export function listingCommand(all: DataDirectory[]): string {
     const sample = `(cd ${quote(filesIn(dir))} && stat -L --printf 'E${at}\\t%s\\t%.3Y\\t%n\\n' -- ${quoteAll(names)})`;
     return `[ ! -d ${quote(filesIn(dir))} ] || ${list}${names.length > 0 ? ` || ${sample}` : ''}`;
   });
-  return [`stat -L --printf 'DIR\\t%i\\t%.9W\\t%d\\t%n\\n' -- ${quoteAll(dirs.map(filesIn))}`, ...lists].join(
-    '\n',
-  );
+  const ids = `stat -L --printf 'DIR\\t%i\\t%.9W\\t%d\\t%n\\n' -- ${quoteAll(dirs.map(filesIn))}`;
+  return withErrors([ids, ...lists].join('\n'));
 }
 
 /** Reads the rows that `listingCommand` printed for the same directories. */
@@ -81,9 +96,11 @@ const LACKS = `$1 == "C" {size[$4] = $2; time[$4] = int($3); next}
 /** Returns a command that prints files which a copy lacks, or has with older or other content. It lists both directories whole. */
 export function differenceCommand(original: DataDirectory, copy: DataDirectory): string {
   const compare = ([name, size]: SeenFile): string =>
-    shell`cmp -s -n ${Math.min(size, 2 ** 20)} -- ${`${filesIn(original)}/${name}`} ${`${filesIn(copy)}/${name}`}; [ $? != 1 ] || printf '%s\\n' ${name}`;
-  return [
-    `{ ${findFiles(copy, 'C')}; ${findFiles(original, 'O')}; } 2>/dev/null | awk -F '\t' '${LACKS}'`,
-    ...(original.contents?.files ?? []).map(compare),
-  ].join('\n');
+    shell`cmp -n ${Math.min(size, 2 ** 20)} -- ${`${filesIn(original)}/${name}`} ${`${filesIn(copy)}/${name}`} >/dev/null; [ $? != 1 ] || printf '%s\\n' ${name}`;
+  return withErrors(
+    [
+      `{ ${findFiles(copy, 'C')}; ${findFiles(original, 'O')}; } | awk -F '\t' '${LACKS}'`,
+      ...(original.contents?.files ?? []).map(compare),
+    ].join('\n'),
+  );
 }

@@ -65,6 +65,16 @@ test('Deck learns where the data is without a restart, holds back a harmful edit
   expect(await run(configure, repair)).toMatchObject({ status: 'succeeded' });
 });
 
+test('an edited start script that cannot be read does not count as unchanged', async () => {
+  const script = '/opt/dolphindb/server/clusterDemo/startAgent.sh';
+  await onHost(0, `mv ${script} ${script}.aside; mkdir ${script}`);
+  const { findings } = await review(operate('restart'), { clusterId });
+  await onHost(0, `rmdir ${script}; mv ${script}.aside ${script}`);
+  expect(findings).toContainEqual(
+    expect.objectContaining({ rule: 'START-UNCHECKED', seen: expect.stringContaining(script) }),
+  );
+});
+
 test('a disk that goes after the review halts the run before the start, and a resume asks only until it is back', async () => {
   registerAction({
     ...stopNodesAction,
@@ -84,18 +94,32 @@ test('a disk that goes after the review halts the run before the start, and a re
   expect(await rows()).toBe(12);
 });
 
-test('moved data starts without a question, and a Raft log from before the move is not restored unasked', async () => {
+test('moved data starts once its former path leads to it, and a Raft log from before the move is not restored unasked', async () => {
   await saveOutside(`datanode1.chunkMetaDir=${STORAGE}`);
   await run(backup('manual'), { clusterId, mode: 'running', programs: false, note: '' });
   await run(operate('stop'), one());
   await onHost(0, `mkdir /srv/disk && cp -a ${STORAGE}/CHUNKS /srv/disk && rm -r ${STORAGE}/CHUNKS`);
   await saveOutside('datanode1.volumes=/srv/disk');
+  const { findings } = await review(operate('start'), one());
+  expect(findings).toMatchObject([{ rule: 'START-LINK-MISSING', covers: [STORAGE] }]);
+  await onHost(0, findings[0].seen);
   expect((await review(operate('start'), one())).findings).toEqual([]);
   expect(await run(operate('start'), one())).toMatchObject({ status: 'succeeded' });
+  expect(await rows()).toBe(12);
+  await onHost(0, `rm ${STORAGE}/CHUNKS`);
   const { id } = await db().backup.findFirstOrThrow();
   expect(errors(await review(restore, { clusterId, id, what: ['metadata'] }))).toContain(
     'RESTORE-STORAGE-MOVED',
   );
+});
+
+test('Health learns from the node that a former path is missing, and sees its repair', async () => {
+  await forgetData(clusterId, ['datanode1']);
+  const hazards = async () => (await learnCluster(clusterId)).flatMap((each) => each.hazards);
+  const found = await hazards();
+  expect(found).toMatchObject([{ rule: 'START-LINK-MISSING', covers: [STORAGE] }]);
+  await onHost(0, found[0].seen);
+  expect(await hazards()).toEqual([]);
 });
 
 test('a volume that an older copy replaces during the start fails the run, although the node lists its chunks', async () => {
@@ -112,4 +136,16 @@ test('a volume that an older copy replaces during the start fails the run, altho
   const { id, error } = await run(operate('restart'), one()).finally(() => registerAction(startNodesAction));
   expect(error).toMatchObject({ code: 'DATA-VOLUME-GONE', seen: '/srv/disk' });
   expect(await ended(await resumeAccepting(id, admin))).toMatchObject({ status: 'succeeded' });
+});
+
+test('a former path that no chunk uses is not required', async () => {
+  await onHost(0, 'cd /srv/disk && rm -r CHUNKS && mv old CHUNKS');
+  await askNode(
+    addresses[0],
+    8802,
+    'dropDatabase("dfs://a")\nt = table(1..12 as k)\ndatabase("dfs://b", VALUE, 1..12).createPartitionedTable(t, "t", "k").append!(t)\n1',
+  );
+  await onHost(0, `rm ${STORAGE}/CHUNKS`);
+  expect(errors(await review(operate('restart'), one()))).toEqual([]);
+  expect(await run(operate('restart'), one())).toMatchObject({ status: 'succeeded' });
 });

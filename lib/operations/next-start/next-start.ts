@@ -3,25 +3,28 @@ import 'server-only';
 import { posix } from 'node:path';
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import { hostOf, runCheck } from '@/lib/cluster/installations/remote';
+import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { type DataDirectory, type DataRecord, saveDataRecord } from '@/lib/cluster/records/node-data';
-import { holdsData, isLaunched } from '@/lib/core/topology/roles';
-import { linksInUse, type MoveLink, RESTORE_LINKS, unlinkedCommand } from '@/lib/operations/disks/links';
-import { moveLinks } from '@/lib/operations/disks/open-moves';
+import type { DataDirectory, DataRecord, FormerPath } from '@/lib/cluster/records/node-data';
+import { isLaunched } from '@/lib/core/topology/roles';
+import { RESTORE_LINKS } from '@/lib/operations/disks/links';
 import type { Settings } from '@/lib/operations/metadata-backup/server-items';
 import type { HostContext } from '@/lib/runs/action';
-import { distinctVolumes, withAddedVolumes } from './added-volumes';
+import { effectsOf } from '@/lib/runs/registry';
 import { hiddenByMounts, nextContainer } from './containers/next-container';
-import { containerOf, placed } from './containers/state';
+import { placed } from './containers/state';
 import { type Candidates, directoriesOf, filesIn, isVolume } from './directories';
-import { lastRun } from './last-run';
+import { afterMoves, directoryAt, withStates } from './former-paths';
 import { type Launch, launchesOf } from './launcher';
-import { differenceCommand, type Listing, listingCommand, parseListing } from './listing';
+import { differenceCommand, errorsAbout, errorsIn, type Listing } from './listing';
 import { beforeMoves } from './named-directories';
-import { learned, type Match, matches, recognised, refreshed } from './recognise';
+import { formerPathsOf, observe } from './observe';
+import { type Match, matches, recognised, requiringProof } from './recognise';
 import { type ConfigSource, effectiveSettings, type Sources } from './sources';
 import { parseStartFiles, type StartFiles, startFilesCommand } from './start-files';
 import { isRefilled, putsOn, type Subject } from './subjects';
+
+export { observe };
 
 const COMPARE_MS = 60_000;
 
@@ -40,50 +43,15 @@ export interface NextStart extends Subject, StartFiles {
   losses: Match[];
   /** The others, where the node would find them. */
   found: DataDirectory[];
-  /** The links of earlier moves that are gone. */
-  unlinked: MoveLink[];
+  /** The former paths of those directories, as the node would find them. */
+  formerPaths: FormerPath[];
+  /** Those that the node needs, and that would not lead to their directory. */
+  unlinked: FormerPath[];
+  /** Why parts of the check could not be made, where nothing points to a hazard. */
+  gaps: string[];
 }
 
 export const isOn = (value = ''): boolean => /^(1|true)$/i.test(value);
-
-/** Updates the record of where a node's data is. The same command lists further directories and runs further tests. */
-export async function observe(
-  sources: Sources,
-  node: NodeArgs,
-  further: DataDirectory[] = [],
-  tests = '',
-  asksNode = false,
-): Promise<{ record: DataRecord; list: Listing; rows: string[][] }> {
-  const { alias, hostId } = node;
-  const stored = sources.recordOf(node);
-  const process = await sources.processOf(node);
-  const { present, foreign } = (process && (await containerOf(sources, node))) ?? {};
-  const started = process && !foreign ? await lastRun(sources, node, process) : undefined;
-  const canTell = asksNode && holdsData(node);
-  const ran = started && canTell ? await withAddedVolumes(sources.cluster.id, node, started) : started;
-  const used = ran ? placed(directoriesOf(node, ran.settings), present?.mounts, present) : [];
-  const all = [...used.flat(), ...further, ...(stored?.directories ?? [])];
-  const command = `{\n${listingCommand(all)}\n${tests}\ntrue\n} 2>/dev/null`;
-  const remote = await hostOf(sources.ctx, hostId);
-  const output =
-    all.length > 0 || tests ? await runCheck(remote, command, `check the files of ${alias}`) : '';
-  const rows = output.split('\n').map((line) => line.split('\t'));
-  const list = parseListing(all, rows);
-  const known = refreshed(stored?.directories ?? [], list, !process);
-  const record = {
-    ...stored,
-    alias,
-    hostId,
-    directories: ran ? distinctVolumes(learned(known, used, list)) : known,
-    ...(ran && { ran }),
-    // A node that crashes in the wrong image never opens its port.
-    ...(ran &&
-      present &&
-      process?.ports.includes(node.port) && { image: { image: present.image, imageId: present.imageId } }),
-  };
-  if (ran || stored) await saveDataRecord(sources.cluster.id, record, stored);
-  return { record, list, rows };
-}
 
 /** While the original is still there, a copy is compared with all of it instead of a sample. */
 async function compared(remote: HostContext, match: Match, list: Listing): Promise<Match> {
@@ -91,7 +59,8 @@ async function compared(remote: HostContext, match: Match, list: Listing): Promi
   const id = known.contents?.id;
   if (!at || verdict !== 'same' || list(known)?.id !== id || list(at)?.id === id) return match;
   const differing = await runCheck(remote, differenceCommand(known, at), `compare ${at.path}`, COMPARE_MS);
-  return differing.trim() ? { ...match, verdict: 'stale' } : match;
+  const unread = errorsIn(differing.split('\n').map((line) => line.split('\t')));
+  return differing.trim() ? { ...match, verdict: 'stale', unread } : match;
 }
 
 /** A node without chunks loses nothing by returning to directories that have some. */
@@ -123,21 +92,21 @@ async function keysOf(
   return dirOf(agent, { ...effectiveSettings(agent, file?.text, command), ...own });
 }
 
-async function linksToCheck(
-  sources: Sources,
-  { node, before }: Subject,
-  used: Candidates[],
-): Promise<MoveLink[]> {
-  const areRestored = before?.some(
-    ({ action, hostId }) => action === RESTORE_LINKS && hostId === node.hostId,
-  );
-  if (!holdsData(node) || areRestored) return [];
-  const all = await sources.once('move links', () => moveLinks(sources.cluster.id));
-  return linksInUse(
-    all.filter(({ alias }) => alias === node.alias),
-    used.flat(),
+/** The plan itself creates some links before the node starts. */
+function isLinkedByPlan({ node, before = [] }: Subject, { path, to }: FormerPath): boolean {
+  const steps = before.filter(({ hostId }) => hostId === node.hostId);
+  const moves = steps.flatMap((step) => effectsOf(step).moves);
+  return (
+    steps.some(({ action }) => action === RESTORE_LINKS) ||
+    moves.some((move) => isWithin(path, move.from) || isWithin(path, move.to) || move.to === to)
   );
 }
+
+const gapsIn = (rows: string[][], used: Candidates[], { gap }: Launch): string[] => [
+  ...used.flat().flatMap((dir) => (dir.container ? [] : errorsAbout(dir, rows))),
+  ...rows.flatMap(([tag, reason = '']) => (tag === 'GAP' ? reason : [])),
+  ...(gap ? [gap] : []),
+];
 
 /** Works out a node's next start, with the subject's changes applied. Changes nothing on the hosts. Throws SSH errors. */
 export async function nextStart(sources: Sources, subject: Subject): Promise<NextStart> {
@@ -151,8 +120,8 @@ export async function nextStart(sources: Sources, subject: Subject): Promise<Nex
   const launches = await launchesOf(remote, node, process, scan, container);
   const { last, next } = launches;
   const settings = effectiveSettings(node, config[0]?.text, next.command);
-  const directoriesWith = (values: Settings): Candidates[] =>
-    placed(directoriesOf(node, values), container?.mounts, container?.kept);
+  const place = (all: Candidates[]): Candidates[] => placed(all, container?.mounts, container?.kept);
+  const directoriesWith = (values: Settings): Candidates[] => place(directoriesOf(node, values));
   const own = directoriesWith(settings);
   // Deck's copy may be out of date. The check is repeated once the controllers are up.
   const isGuess = config[0]?.from === 'stored';
@@ -179,11 +148,15 @@ export async function nextStart(sources: Sources, subject: Subject): Promise<Nex
     spill: settings.tempResultsSpillDir,
     keys: await keysOf(sources, subject, settings),
   };
-  const links = await linksToCheck(sources, subject, used);
-  const tests = [startFilesCommand(check, scan), ...links.map(unlinkedCommand)].join('\n');
-  // Only a review asks the node itself. The record keeps the answer for the run.
-  const asksNode = subject.purpose !== 'watch' && !sources.ctx.runId;
-  const { record, list, rows } = await observe(sources, node, used.flat(), tests, asksNode);
+  const tests = startFilesCommand(check, scan);
+  const former = await formerPathsOf(sources, node, own.flat());
+  const volumes = (stored?.directories ?? [])
+    .filter(isVolume)
+    .map(({ path, mountedAt = path }) => directoryAt({ parameter: 'volumes', path: mountedAt }));
+  const further = [...used, ...place([former.map(directoryAt), volumes])].flat();
+  // The record keeps the node's answer for the run.
+  const asksNode = !sources.ctx.runId && (subject.purpose !== 'watch' || 'if-due');
+  const { record, list, rows } = await observe(sources, node, further, tests, asksNode);
   const puts = putsOn(node.hostId, changes);
   const refilled = used.flat().filter((dir) => isRefilled(dir, puts));
   // A stopped container cannot be listed, but it keeps its files.
@@ -198,6 +171,13 @@ export async function nextStart(sources: Sources, subject: Subject): Promise<Nex
   );
   const found = await Promise.all(matches(known, used, list).map((each) => compared(remote, each, list)));
   const isRepair = returnsToData(known, used, list);
+  const losses = found
+    .map((each) => requiringProof(each, list))
+    .filter(({ verdict }) => verdict === 'missing' || (verdict === 'stale' && !isRepair))
+    .map((each) => ({ unread: errorsAbout(each.at ?? each.known, rows), ...each }));
+  const directories = recognised(found, list);
+  const moved = afterMoves([...former, ...(record.formerPaths ?? [])], found, list);
+  const formerPaths = withStates(moved, { directories, list, place });
   return {
     ...subject,
     ...parseStartFiles(rows),
@@ -207,11 +187,10 @@ export async function nextStart(sources: Sources, subject: Subject): Promise<Nex
     settings,
     keys: check.keys,
     record,
-    losses: [
-      ...found.filter(({ verdict }) => verdict === 'missing' || (verdict === 'stale' && !isRepair)),
-      ...hiddenByMounts(known, container),
-    ],
-    found: [...recognised(found, list), ...inside],
-    unlinked: links.filter((link) => rows.some(([tag, path]) => tag === 'UNLINKED' && path === link.named)),
+    losses: [...losses, ...hiddenByMounts(known, container)],
+    found: [...directories, ...inside],
+    formerPaths,
+    unlinked: formerPaths.filter((each) => each.state === 'broken' && !isLinkedByPlan(subject, each)),
+    gaps: gapsIn(rows, used, next),
   };
 }

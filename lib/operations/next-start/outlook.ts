@@ -9,10 +9,11 @@ import { shell } from '@/lib/core/commands/quote';
 import { type AppError, isAppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { configFileOf } from '@/lib/core/topology/roles';
-import { syncBootGuards } from '@/lib/operations/services/boot-guard';
+import { queueGuardLists } from '@/lib/operations/services/guard-list-job';
 import { db } from '@/lib/platform/db/client';
 import { containerFindings } from './containers/review';
 import { filesIn, isVolume } from './directories';
+import { directoryAt } from './former-paths';
 import { type NextStart, nextStart } from './next-start';
 import { hazardsOf, NODES_AT_ONCE } from './review';
 import type { Scene } from './scene';
@@ -44,7 +45,7 @@ function watchCommand({ node, tests, record, next }: NextStart, pid: number | un
   return [
     tests,
     `${shell`stat -L -c '%n %i %z' -- ${[...files, next.starter ?? []].flat()}`} ${own}`,
-    shell`stat -L -c '%n %d %i' -- ${record.directories.map(filesIn)}`,
+    shell`stat -L -c '%n %d %i' -- ${[...record.directories, ...(record.formerPaths ?? []).map(directoryAt)].map(filesIn)}`,
     shell`for f in ${metadata.sort()}; do [ -s "$f" ] || echo "$f"; done`,
     shell`for d in ${essential.filter(isVolume).map(filesIn)}; do find -L "$d" -type f -printf 'FILLED\\n' -quit; done`,
     shell`[ -d /proc/${pid ?? 0} ] || echo STOPPED`,
@@ -105,6 +106,6 @@ export async function outlooksOf(sources: Sources): Promise<Outlook[]> {
       return { node, isRunning: false, hazards: [], unwritable: [], command: '', error };
     });
   const outlooks = await pMap(scene.nodes, check, { concurrency: NODES_AT_ONCE });
-  await syncBootGuards(id);
+  queueGuardLists(id);
   return outlooks;
 }

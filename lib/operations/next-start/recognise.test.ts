@@ -4,8 +4,8 @@ import { nodeOf } from '@/lib/testing/operations/known';
 import { dirForTest } from '@/lib/testing/temp-dir';
 import { directoriesOf } from './directories';
 import { commandIn } from './launcher';
-import { listingCommand, parseListing } from './listing';
-import { learned, matches, refreshed } from './recognise';
+import { errorsAbout, listingCommand, parseListing } from './listing';
+import { learned, matches, refreshed, requiringProof } from './recognise';
 
 /** A data node with one volume and a separate chunkMetaDir, seen while it ran. */
 function seenNode(files = 3) {
@@ -31,7 +31,10 @@ function seenNode(files = 3) {
   }
   function runsOn(...paths) {
     const [used, list] = look(...paths);
-    known = learned(refreshed(known, list, false), used, list);
+    known = learned(refreshed(known, list, false), used, list, {
+      isSameProcess: true,
+      since: Date.now() / 1000,
+    });
   }
   function losses(...paths) {
     const [used, list] = look(...paths);
@@ -39,8 +42,15 @@ function seenNode(files = 3) {
       .flatMap((each) => (each.verdict === 'same' ? [] : `${each.known.parameter} ${each.verdict}`))
       .join();
   }
+  function stops() {
+    known = refreshed(known, look()[1], true);
+  }
+  function unproven() {
+    const [used, list] = look();
+    return matches(known, used, list).filter((each) => requiringProof(each, list).isUnproven).length;
+  }
   runsOn();
-  return { sh, runsOn, losses };
+  return { sh, runsOn, losses, stops, unproven };
 }
 
 test.each([
@@ -98,4 +108,48 @@ test.each([
   ['./dolphindb -mode agent &\n./dolphindb -mode controller &', undefined],
 ])('the command in %s', (text, command) => {
   expect(commandIn(text)?.join(' ')).toBe(command);
+});
+
+test.each([
+  [false, 1],
+  [true, 0],
+])('if Deck saw the stop (%s), a replaced volume raises %i doubts', (sawStop, doubts) => {
+  const node = seenNode();
+  if (sawStop) node.stops();
+  expect(node.unproven()).toBe(0);
+  node.sh('mv v original; cp -a original v');
+  expect(node.unproven()).toBe(doubts);
+});
+
+test.each(['mv v/CHUNKS/db v/CHUNKS/other', 'echo more >> v/CHUNKS/db/1'])(
+  'the original is accepted again after a directory with "%s" was in its place',
+  (change) => {
+    const node = seenNode();
+    node.sh(`mv v original; cp -a original v; ${change}`);
+    node.runsOn();
+    node.runsOn();
+    node.sh('rm -r v; mv original v');
+    node.runsOn();
+    expect(node.losses()).toBe('');
+  },
+);
+
+test('a directory that cannot be read is not the same as a missing one', () => {
+  const dir = dirForTest('deck-data-');
+  const dirs = ['loop 新', 'absent'].map((name) => ({ parameter: 'volumes', path: `${dir}/${name}` }));
+  const output = execFileSync('sh', ['-c', `ln -s 'loop 新' .; ${listingCommand(dirs)}`], {
+    cwd: dir,
+    encoding: 'utf8',
+  });
+  const rows = output.split('\n').map((line) => line.split('\t'));
+  expect(dirs.map((each) => errorsAbout(each, rows))).toEqual([[expect.stringContaining('Too many')], []]);
+});
+
+test('stream offsets and logs are watched at their default paths', () => {
+  const paths = (settings) =>
+    directoriesOf(nodeOf('n1', 'datanode'), settings)
+      .flat()
+      .map(({ path }) => path.split('/n1/')[1]);
+  expect(paths({})).toEqual(expect.arrayContaining(['streamlog', 'log/streamingHALog', 'log/streamLog']));
+  expect(paths({ persistenceDir: '/p' })).not.toContain('streamlog');
 });

@@ -11,6 +11,10 @@ export interface Match {
   verdict: Verdict;
   /** Where it would look. Absent if its settings no longer name such a directory. */
   at?: DataDirectory | undefined;
+  /** It is `stale` only because nothing proves that the copy is complete. */
+  isUnproven?: true;
+  /** Why Deck could not read the directory. The verdict then only errs on the safe side. */
+  unread?: string[];
 }
 
 const newest = ({ files }: Contents): number => Math.max(0, ...files.map(([, , modified]) => modified));
@@ -69,7 +73,7 @@ function wasDropped(dir: DataDirectory, all: DataDirectory[], list: Listing): bo
 
 const METADATA = ['dfsMetaDir', 'chunkMetaDir', 'raft', 'TSDBMeta', 'PKEYMetaLogDir', 'TDEKeyDir'];
 
-const seenAt = (dir: DataDirectory, now: Contents, final: boolean): DataDirectory => ({
+const seenAt = ({ lostAt: _, ...dir }: DataDirectory, now: Contents, final: boolean): DataDirectory => ({
   ...dir,
   essential: isVolume(dir) || (METADATA.includes(dir.parameter) && now.files.length > 0),
   contents: { ...sampleOf(now), ...(final && { final }) },
@@ -115,6 +119,36 @@ export function matches(all: DataDirectory[], used: Candidates[], list: Listing)
   });
 }
 
+/** An id has a time of creation, with a fraction, or else a device number, which a reboot can change. */
+function isReplaced(was: string, now: string): boolean {
+  return was.includes('.') && now.includes('.') ? was !== now : was.split(' ')[0] !== now.split(' ')[0];
+}
+
+/** A sample from before the node stopped cannot vouch for a copy that has taken the original's place. */
+export function requiringProof(match: Match, list: Listing): Match {
+  const { known, at, verdict } = match;
+  const was = known.contents;
+  const now = at && list(at);
+  if (verdict !== 'same' || !known.essential || !was || was.final || !now?.files.length) return match;
+  const isComparable = list(known)?.id === was.id;
+  return isComparable || !isReplaced(was.id, now.id)
+    ? match
+    : { ...match, verdict: 'stale', isUnproven: true };
+}
+
+/** Tells a volume that the node has written to from one that somebody only put in the place of the lost one. */
+function wasWritten({ contents: now }: DataDirectory, { contents: was, lostAt = 0 }: DataDirectory): boolean {
+  if (!now || !was) return true;
+  const isAllNew = was.files.length > 0 && now.files.every(([, , modified]) => modified > newest(was));
+  return isAllNew || newest(now) > lostAt;
+}
+
+/** The process that uses the directories. Whatever it lacks now, it has lacked `since` this time on its host. */
+interface Running {
+  isSameProcess: boolean;
+  since: number;
+}
+
 /** Returns the directories that a node starts with: those that were recognised, at their present paths. */
 export function recognised(found: Match[], list: Listing): DataDirectory[] {
   return found.flatMap(({ at, verdict }) => {
@@ -127,18 +161,28 @@ export function recognised(found: Match[], list: Listing): DataDirectory[] {
  * Returns the directories of a running node. If it runs without data that it had, Deck keeps remembering that data,
  * so that going back to it counts as a repair. Of the new directories, only those with table data count then.
  */
-export function learned(known: DataDirectory[], used: Candidates[], list: Listing): DataDirectory[] {
+export function learned(
+  known: DataDirectory[],
+  used: Candidates[],
+  list: Listing,
+  { isSameProcess, since }: Running,
+): DataDirectory[] {
   const hasFiles = (dir: DataDirectory): boolean => Boolean(list(dir)?.files.length);
   const present = used.flatMap((candidates) => {
-    const dir = candidates.find((each) => each.only && hasFiles(each)) ?? candidates.find(list);
+    const dir =
+      candidates.find((each) => (each.only || each.optional) && hasFiles(each)) ??
+      candidates.find((each) => !each.optional && list(each));
     const now = dir && list(dir);
     return dir && now ? [seenAt(dir, now, false)] : [];
   });
-  const found = matches(known, used, list);
-  const lost = found.filter(({ verdict }) => verdict !== 'same').map((each) => each.known);
+  const found = matches(known, used, list).map((each) => (isSameProcess ? requiringProof(each, list) : each));
+  const lost = found
+    .filter(({ verdict }) => verdict !== 'same')
+    .map((each) => ({ lostAt: since, ...each.known }));
   if (!lost.some(({ essential }) => essential)) return present;
   const kept = [...lost, ...recognised(found, list)];
-  const isNew = ({ contents }: DataDirectory): boolean =>
-    !kept.some((each) => each.contents?.id === contents?.id);
+  const isNew = (dir: DataDirectory): boolean =>
+    !kept.some((each) => each.contents?.id === dir.contents?.id) &&
+    lost.every((each) => each.path !== dir.path || wasWritten(dir, each));
   return [...kept, ...present.filter((dir) => isVolume(dir) && hasFiles(dir) && isNew(dir))];
 }

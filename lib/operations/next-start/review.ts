@@ -2,14 +2,11 @@
 import 'server-only';
 import { dequal } from 'dequal';
 import pMap from 'p-map';
-import { about } from '@/lib/cluster/installations/launch/finding-subject';
 import { installationMissing } from '@/lib/cluster/installations/missing';
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
-import type { NodeArgs } from '@/lib/cluster/records/node';
-import { type AppError, isAppError } from '@/lib/core/errors';
+import { isAppError } from '@/lib/core/errors';
 import { consentKeys, type Finding, forbids, isAccepted } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
 import { configFindings, identityFindings, spillFindings } from './config-findings';
@@ -22,20 +19,9 @@ import { type NextStart, nextStart } from './next-start';
 import type { Scene } from './scene';
 import { effectiveSettings } from './sources';
 import { awaitsReinstall, isSameNode, putsOn, rewinds, type Subject } from './subjects';
+import { gapFindings, unchecked } from './unchecked-findings';
 
 export const NODES_AT_ONCE = 12;
-
-export const unchecked = (node: NodeArgs, error: AppError): Finding =>
-  finding.warning('START-UNCHECKED', {
-    en: `Deck cannot check that ${node.alias} would start with its data. ${error.text.en}`,
-    zh: `Deck 无法检查 ${node.alias} 能否带着原有数据启动。${error.text.zh}`,
-    ...about(node),
-    accept: 'word',
-    remedy: {
-      en: 'Check that the host responds and that its data disks are mounted, then try again. Or confirm to go on without this check.',
-      zh: '请确认主机可以访问且数据盘已挂载，然后重试；也可确认后跳过此项检查。',
-    },
-  });
 
 /** Returns the hazards that make a start harmful. The others only make it fail. */
 export const harmsOf = ({ plan }: Scene, start: NextStart): Finding[] => [
@@ -50,7 +36,7 @@ export async function hazardsOf(scene: Scene, start: NextStart): Promise<Finding
   const { sources, version } = scene;
   const nodes = sources.cluster.spec.nodes.filter(({ role }) => role !== 'agent').length;
   // No node is stopped for a start that is certain to fail.
-  const isCertain = start.faults.some(({ fault }) => fault === 'executable');
+  const isCertain = start.faults.some(({ fault }) => fault === 'executable' || fault === 'noexec');
   const stops = planSteps(scene.plan).some((step) => effectsOf(step).stops.length > 0);
   return [
     ...programFindings(start).map(({ accept, ...rest }) => (isCertain && stops ? rest : { ...rest, accept })),
@@ -58,6 +44,7 @@ export async function hazardsOf(scene: Scene, start: NextStart): Promise<Finding
     ...licenceFindings(start, { version, nodes }),
     ...(await configFindings(sources, start, scene)),
     ...accessFindings(start),
+    ...gapFindings(start),
   ];
 }
 
@@ -72,9 +59,11 @@ async function addedBySave({ sources }: Scene, subject: Subject): Promise<Findin
   const before = await nextStart(sources, { ...subject, changes: [] });
   const after = await nextStart(sources, subject);
   const losses = after.losses.filter((loss) => !before.losses.map(lossLine).includes(lossLine(loss)));
+  const unlinked = after.unlinked.filter(({ path }) => !before.unlinked.some((each) => each.path === path));
   const known = [...spillFindings(before), ...accessFindings(before)].flatMap(consentKeys);
   return [
     ...dataFindings({ ...after, losses }, false),
+    ...linkFindings({ ...after, unlinked }),
     ...[...spillFindings(after), ...accessFindings(after)].filter((each) => !isAccepted(each, known)),
   ];
 }
@@ -87,8 +76,8 @@ async function startFindings(scene: Scene, subject: Subject, due: NextStart[]): 
   if (isRunning ? purpose === 'start' || purpose === 'follow' : purpose === 'stop') return [];
   const start = await nextStart(scene.sources, subject);
   if (purpose !== 'move' && purpose !== 'stop') due.push(start);
-  if (purpose === 'move' || purpose === 'follow' || awaitsReinstall(subject))
-    return dataFindings(start, false);
+  if (purpose === 'follow') return [...dataFindings(start, false), ...linkFindings(start)];
+  if (purpose === 'move' || awaitsReinstall(subject)) return dataFindings(start, false);
   return hazardsOf(scene, start);
 }
 

@@ -22,10 +22,11 @@ import { backupFindings } from './containers/review';
 import { goneSinceStart, noteAdmitted } from './gone-since-start';
 import { updateUnits } from './learn';
 import { nextStart } from './next-start';
-import { harmsOf, NODES_AT_ONCE, reviewStarts, unchecked } from './review';
+import { harmsOf, NODES_AT_ONCE, reviewStarts } from './review';
 import { type Scene, sceneOf } from './scene';
 import type { Subject } from './subjects';
 import { isRefilled, isSameNode, nodesThat, putsOn, savesConfig, subjectsOf } from './subjects';
+import { unchecked } from './unchecked-findings';
 
 const touchedBy = (steps: PlanStep[]): string[] =>
   steps.map(effectsOf).flatMap(({ stops, starts }) => [...stops, ...starts]);
@@ -47,8 +48,15 @@ async function admit(scene: Scene, node: NodeArgs, isFollower: boolean): Promise
       if (!isFollower && (await openFindings(runId, [unchecked(node, error)])).length > 0) throw error;
     });
   if (!start) return;
-  await requireAccepted(runId, harmsOf(scene, start));
-  await saveDataRecord(clusterId, { ...start.record, directories: start.found });
+  // A run that stopped the node itself has counted its chunks, and compares them after the start.
+  const sawStop = planSteps(scene.plan).some((step) => effectsOf(step).stops.includes(node.alias));
+  const losses = start.losses.filter(({ isUnproven }) => !(isUnproven && sawStop));
+  await requireAccepted(runId, harmsOf(scene, { ...start, losses }));
+  await saveDataRecord(clusterId, {
+    ...start.record,
+    directories: start.found,
+    formerPaths: start.formerPaths,
+  });
   await noteAdmitted(runId, node);
 }
 

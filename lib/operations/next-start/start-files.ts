@@ -15,6 +15,9 @@ import type { InstallationScan } from './sources';
 /** `option`: a path on the command line leads somewhere else. `swapped`: the executable is not the one that runs. */
 export type FileFault =
   | 'executable'
+  | 'noexec'
+  | 'no-user'
+  | 'no-unit'
   | 'library'
   | 'swapped'
   | 'option'
@@ -49,6 +52,7 @@ export interface FileCheck {
 }
 
 const SAY = `say() { printf 'FAULT\\t%s\\t%s\\n' "$1" "$2"; }`;
+const GAP = `gap() { printf 'GAP\\t%s\\n' "$1"; }`;
 
 function executableOf({
   node,
@@ -89,7 +93,9 @@ function programLines(check: FileCheck): string[] {
   const script = valueAfter(next.command, '-script');
   const places = script ? [data, next.cwd, programs].map((dir) => posix.resolve(dir, script)) : [];
   const lines = [
-    `${runnableTest(exe)} && ${shell`[ -f ${exe} ] && [ -s ${exe} ] || say executable ${exe}`}`,
+    `if ${runnableTest(exe)} && ${shell`[ -f ${exe} ] && [ -s ${exe} ]`}; then :`,
+    shell`elif [ -s ${exe} ] && findmnt -no OPTIONS -T ${exe} | tail -n 1 | grep -qw noexec; then say noexec "$(findmnt -no TARGET -T ${exe} | tail -n 1)"`,
+    shell`else say executable ${exe}; fi`,
     shell`[ ! -e ${exe} ] || [ ${exe} -ef ${binary} ] || say option ${exe}`,
     ...(script
       ? [
@@ -101,7 +107,7 @@ function programLines(check: FileCheck): string[] {
   const proc = `/proc/${process.pid}`;
   return [
     ...lines,
-    shell`[ ${`${proc}/exe`} -ef ${exe} ] || { cmp -s ${`${proc}/exe`} ${exe}; [ $? != 1 ] || say swapped ${exe}; }`,
+    shell`[ ${`${proc}/exe`} -ef ${exe} ] || [ ! -e ${exe} ] || { why=$(cmp ${`${proc}/exe`} ${exe} 2>&1); case $? in 0) ;; 1) say swapped ${exe} ;; *) gap "$why" ;; esac; }`,
     // A process keeps running with libraries that were deleted.
     `for f in $(awk '$7 == "(deleted)" && $6 ~ /[.]so/ && !seen[$6]++ {print $6}' ${proc}/maps); do [ -e "$f" ] || [ ! "\${f%/*}" -ef ${quote(programs)} ] || say library "$f"; done`,
   ];
@@ -142,14 +148,16 @@ function accessLines(check: FileCheck, { root, login }: InstallationScan): strin
     shell`for v in ${written.filter((dir) => dir.endsWith('/CHUNKS'))}; do`,
     `  for d in "$v"/*; do case \${d##*/} in (${FILE_SYSTEM_PATTERN}) continue;; esac; [ ! -d "$d" ] || [ -w "$d" ] || say unwritable "$d"; done`,
     // A sample shows files that another user has written, as after a start by root.
-    shell`  [ -z "$(find -L "$v" ${OF_FILE_SYSTEM} -prune -o \\( -uid -"$(id -u)" -o -uid +"$(id -u)" \\) ! -writable -printf '%U\\n' -o -printf '\\n' | head -n 500)" ] || say unwritable "$v"`,
+    // Long lines fill find's buffer and the pipe, so that find ends soon after head.
+    shell`  ! find -L "$v" ${OF_FILE_SYSTEM} -prune -o \\( -uid -"$(id -u)" -o -uid +"$(id -u)" \\) ! -writable -printf 'U%1000y\\n' -o -printf '%1000y\\n' | head -n 500 | grep -q ^U || say unwritable "$v"`,
     'done',
   ].join('\n');
   if (user === login) return [tests];
-  if (!user || !root) return [];
+  if (!user || (!root && node.project)) return [];
+  if (!root) return [shell`gap ${`${login} cannot test the permissions of ${user}`}`];
   // Unlike su, chroot changes the user without opening a login session.
   return [
-    shell`u=${user}; licence=$licence chroot --userspec="$(id -u "$u"):$(id -g "$u")" --groups="$(id -G "$u" | tr ' ' ,)" / sh -c ${`${SAY}\n${tests}`}`,
+    shell`u=${user}; { why=$(licence=$licence chroot --userspec="$(id -u "$u"):$(id -g "$u")" --groups="$(id -G "$u" | tr ' ' ,)" / sh -c ${`${SAY}\n${tests}`} 2>&1 >&3); } 3>&1 || gap "$u: $why"`,
   ];
 }
 
@@ -163,6 +171,7 @@ export function startFilesCommand(check: FileCheck, scan: InstallationScan): str
     : [programs, isLaunched(node) ? data : `${data}/${node.alias}`, next.cwd];
   return [
     SAY,
+    GAP,
     'PATH=$PATH:/usr/sbin:/sbin',
     shell`for licence in ${searched.map((dir) => `${dir}/dolphindb.lic`)}; do [ ! -e "$licence" ] || break; done`,
     `stat -L --printf 'LICENCE\\t%n\\t%.3Z\\t' "$licence" && head -c 65536 "$licence" | base64 -w0; echo`,
@@ -176,10 +185,10 @@ export function startFilesCommand(check: FileCheck, scan: InstallationScan): str
     ),
     ...(next.units ?? []).map(
       (unit) =>
-        shell`! systemctl show -p LoadState -- ${unit} | grep -qE 'not-found|masked' || say absent ${`Requires=${unit}`}`,
+        shell`! systemctl show -p LoadState -- ${unit} | grep -qE 'not-found|masked' || say no-unit ${`Requires=${unit}`}`,
     ),
-    ...(next.user && next.user !== check.last.user && !/^\d+$/.test(next.user)
-      ? [shell`id ${next.user} >/dev/null || say absent ${`User=${next.user}`}`]
+    ...(next.unitUser && !/^\d+$/.test(next.unitUser)
+      ? [shell`id ${next.unitUser} >/dev/null || say no-user ${`User=${next.unitUser}`}`]
       : []),
     ...(keys ? certificateLines(keys) : []),
     ...spillLines(check),

@@ -11,15 +11,20 @@ import { onHost as connected } from '@/lib/cluster/revisions/read-files';
 import { startAgent, startController } from '@/lib/cluster/rollout/start-process';
 import { stopController } from '@/lib/cluster/rollout/stop-process';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { db } from '@/lib/platform/db/client';
+import { HOLD_SETTING, holdKey } from '@/lib/platform/settings/restore-hold';
 import type { Action } from '@/lib/runs/action';
+import { askNode } from '@/lib/testing/data';
 import { run } from '@/lib/testing/launcher-cluster';
 import { clear, commandOf } from '@/lib/testing/launchers';
+import { learnCluster } from '@/lib/testing/learn-cluster';
 import { outcome } from '@/lib/testing/outcome';
 import { ended } from '@/lib/testing/runs/plans';
 import { addresses } from '@/lib/testing/sandbox';
 import { fault, onHost, until } from '@/lib/testing/ssh/sandbox';
 import { admin, beginAccepting, deployCluster, withWorld } from '@/lib/testing/world';
 import { syncBootGuards } from './boot-guard';
+import { updateGuardLists } from './guard-list-job';
 import { services, type UnitOperation } from './operation';
 import { clusterServices } from './services';
 
@@ -27,6 +32,7 @@ const JAIL = '/opt/dolphindb_jail';
 const WORK = `${JAIL}/ddb/server/clusterDemo`;
 const CONTROLLER = 'ddbcontroller-opt-dolphindb_jail-ddb.service';
 const AGENT = 'ddbagent-opt-dolphindb_jail-ddb.service';
+const OWN_CONF = `/etc/systemd/system/${AGENT}.d/own.conf`;
 const DISK = '/opt/dolphindb-数据 %i';
 
 let clusterId: string;
@@ -94,6 +100,53 @@ test('an update adds the guard to an older unit', async () => {
   expect(await unguarded()).toEqual([undefined, undefined]);
   expect(await show(AGENT, 'TasksMax')).toBe('infinity');
 });
+
+test('a probe writes nothing, and the job only the list: audited, without a reload, and not during a hold', async () => {
+  await run('start');
+  const dir = `/etc/systemd/system/${AGENT}.d`;
+  const list = () => sh(`cat ${dir}/deck-data.list`);
+  await sh(`printf '[Service]\\nMemoryMax=8G\\n' >> ${dir}/deck-disks.conf`);
+  await askNode(
+    worker.address,
+    worker.port,
+    't = table(1..2 as k)\ndatabase("dfs://a", VALUE, 1..2).createPartitionedTable(t, "t", "k").append!(t)\n1',
+  );
+  await db().setting.create({
+    data: { key: HOLD_SETTING, value: { held: [holdKey('clean-up', clusterId)] } },
+  });
+  await learnCluster(clusterId);
+  await updateGuardLists();
+  expect(await list()).not.toContain('stored-path');
+  await db().setting.delete({ where: { key: HOLD_SETTING } });
+  await updateGuardLists();
+  expect(await list()).toContain('stored-path');
+  expect(await db().auditEntry.findMany({ where: { action: 'cluster.update-boot-list' } })).toContainEqual(
+    expect.objectContaining({
+      outcome: 'ok',
+      details: expect.objectContaining({ path: `${dir}/deck-data.list` }),
+    }),
+  );
+  expect(await sh(`cat ${dir}/deck-disks.conf`)).toContain('MemoryMax');
+  expect(await show(AGENT, 'MemoryMax')).toBe('infinity');
+});
+
+test.each([
+  ['noexec', `mount -o bind,noexec ${JAIL}/ddb ${JAIL}/ddb`, `umount -l ${JAIL}/ddb`],
+  [
+    'names a user',
+    `printf '[Service]\\nUser=gone\\n' > ${OWN_CONF}; systemctl daemon-reload`,
+    `rm ${OWN_CONF}; systemctl daemon-reload`,
+  ],
+])(
+  'the check of the next start gives the cause "%s", and no advice about permissions',
+  async (cause, change, undo) => {
+    await sh(change);
+    const outlooks = await learnCluster(clusterId).finally(() => sh(undo));
+    const said = JSON.stringify(outlooks.flatMap(({ hazards }) => hazards));
+    expect(said).toContain(cause);
+    expect(said).not.toMatch(/chown|chmod/);
+  },
+);
 
 test('after a reboot without the disk, the unit waits for it, and a later unmount stops nothing', async () => {
   await run('start');

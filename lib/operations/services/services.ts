@@ -16,6 +16,7 @@ import { onHost } from '@/lib/cluster/revisions/read-files';
 import { groupBy } from '@/lib/core/group-by';
 import { publicError } from '@/lib/core/http/http';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
+import { hasUnwrittenList } from './guard-list-job';
 import type { ServicesHost } from './view';
 
 const checkMs = 15_000;
@@ -30,7 +31,7 @@ async function inspectAs(conn: HostConnection, command: string): Promise<string>
   }
 }
 
-const servicesOn = (hostId: string, nodes: NodeArgs[], data: ClusterData): Promise<HostServices> =>
+const servicesOn = (hostId: string, nodes: NodeArgs[], data?: ClusterData): Promise<HostServices> =>
   onHost(hostId, async (conn) => parseServices(await inspectAs(conn, servicesCommand(nodes)), nodes, data));
 
 /** Returns the controllers and then the agents that a unit can run. */
@@ -51,7 +52,8 @@ function withLauncher(service: ServiceState, records: LaunchRecord[]): ServiceSt
 export async function clusterServices(cluster: ResolvedCluster): Promise<ServicesHost[]> {
   const hosts = groupBy(serviceNodes(cluster), ({ hostId }) => hostId);
   const records = await launchStore().records(cluster.id);
-  const data = await clusterData(cluster.id);
+  // A list that its job is about to update needs nobody's attention.
+  const data = hasUnwrittenList(cluster.id) ? await clusterData(cluster.id) : undefined;
   return Promise.all(
     [...hosts].map(async ([hostId, own]): Promise<ServicesHost> => {
       const host = { hostId, address: own[0]?.address ?? '' };

@@ -142,9 +142,13 @@ test('a backup from before the data moved is not restored', async () => {
   // While the data has not moved, the restore repairs the edit.
   expect(await rules()).not.toContain('RESTORE-STORAGE-MOVED');
   await run('stop');
-  await onHost(0, `rm -rf /srv/moved; mv ${server}/local8848/storage /srv/moved`);
+  await onHost(
+    0,
+    `rm -rf /srv/moved; mv ${server}/local8848/storage /srv/moved; ln -s /srv/moved ${server}/local8848/storage`,
+  );
   expect((await review(operate('start'), { clusterId })).findings).toEqual([]);
   await run('start');
+  await onHost(0, `rm ${server}/local8848/storage`);
   const found = await rules();
   await onHost(0, 'rm -r /srv/moved');
   expect(found).toContain('RESTORE-STORAGE-MOVED');

@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import type { CallOptions, DdbSession } from './session';
 import { records, WHOLE } from './values';
 
@@ -33,15 +34,26 @@ export async function balanceWithinNode(
   }));
 }
 
-/** Returns the volumes, other than the known ones, of a sample of a data node's chunks. */
-export async function otherVolumes(
+const SAMPLE = 10_000;
+
+/** The volumes of a data node's chunks, as its metadata names them. */
+export interface ChunkVolumes {
+  paths: string[];
+  /** No chunk is anywhere else. */
+  isComplete: boolean;
+}
+
+export async function chunkVolumes(
   session: DdbSession,
-  known: string[],
+  of: 'sample' | 'all',
   options: CallOptions,
-): Promise<string[]> {
-  const script = 'select path from getChunksMeta(top=10000) where flag == 0';
-  const volumes = records(await session.run(script, options)).flatMap(
-    ({ path }) => /^(\/[^,]*?)\/+CHUNKS\//.exec(String(path))?.[1] ?? [],
-  );
-  return [...new Set(volumes)].filter((path) => !known.some((dir) => `${path}/`.startsWith(`${dir}/`)));
+): Promise<ChunkVolumes> {
+  const script = `select count(*) as n from getChunksMeta(top=${of === 'all' ? -1 : SAMPLE}) group by regexReplace(path, "/+CHUNKS/.*", "/CHUNKS") as folder`;
+  const rows = records(await session.run(script, { ...options, page: WHOLE }));
+  const paths = rows.flatMap(({ folder }) => /^(\/[^,]*)\/CHUNKS$/.exec(String(folder))?.[1] ?? []);
+  const count = rows.reduce((sum, { n }) => sum + Number(n), 0);
+  return {
+    paths: paths.map((path) => posix.resolve(path)),
+    isComplete: paths.length === rows.length && (of === 'all' || count < SAMPLE),
+  };
 }

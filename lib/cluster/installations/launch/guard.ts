@@ -14,6 +14,7 @@ import {
   guardFiles,
   guardPaths,
   guardsCommand,
+  isEarlierScript,
   outdatedIn,
 } from '../process/systemd-guard';
 import { unitName } from '../process/systemd-unit';
@@ -34,7 +35,7 @@ async function write(ctx: HostContext, files: GuardFile[]): Promise<void> {
   await asRoot(ctx, shell`mkdir -p -m 755 ${[...new Set(files.map(({ path }) => posix.dirname(path)))]}`);
   for (const { path, content } of files)
     await ctx.conn.writeFile(path, content, { ...briefly(ctx), root: true, mode: 0o644 });
-  await asRoot(ctx, 'systemctl daemon-reload');
+  if (files.some(({ path }) => path.endsWith('.conf'))) await asRoot(ctx, 'systemctl daemon-reload');
 }
 
 /** Returns the files of a node's guard that are missing or outdated. */
@@ -46,26 +47,49 @@ export async function dueGuardFiles(ctx: HostContext, node: NodeArgs): Promise<G
 export const installGuard = (ctx: HostContext, node: NodeArgs): Promise<void> =>
   inTurn(ctx, async () => write(ctx, await dueGuardFiles(ctx, node)));
 
-/** Updates the lists of those nodes of one host whose units have a guard. Needs root only if a list has changed. */
+/** Returns the outdated files of those nodes of one host whose units have a guard. */
+async function outdatedFiles(ctx: HostContext, nodes: NodeArgs[]): Promise<GuardFile[]> {
+  const { stdout } = await ctx.conn.exec(guardsCommand(nodes), briefly(ctx, 'inspect services'));
+  const guarded = nodes.filter((node) => stdout.includes(guardPaths(node).dropIn));
+  if (guarded.length === 0) return [];
+  const data = await clusterData(ctx.clusterId);
+  const scripts = guarded
+    .flatMap((node) => guardFiles(node))
+    .filter(({ path }) => isEarlierScript(stdout, path));
+  return [
+    ...scripts,
+    ...outdatedIn(
+      stdout,
+      guarded.flatMap((node) => dataFiles(node, data)),
+    ),
+  ];
+}
+
+/** Brings the guards of one host up to date. Only for runs: it may reload systemd. Needs root only for a change. */
 export const syncGuards = (ctx: HostContext, nodes: NodeArgs[]): Promise<void> =>
+  inTurn(ctx, async () => write(ctx, await outdatedFiles(ctx, nodes)));
+
+/** Replaces only the lists, which systemd does not read. `audited` wraps each write. */
+export const syncGuardLists = (
+  ctx: HostContext,
+  nodes: NodeArgs[],
+  audited: (list: GuardFile, write: () => Promise<void>) => Promise<void>,
+): Promise<void> =>
   inTurn(ctx, async () => {
-    const { stdout } = await ctx.conn.exec(guardsCommand(nodes), briefly(ctx, 'inspect services'));
-    const guarded = nodes.filter((node) => stdout.includes(guardPaths(node).dropIn));
-    if (guarded.length === 0) return;
-    const data = await clusterData(ctx.clusterId);
-    const files = guarded.flatMap((node) => dataFiles(node, data));
-    await write(ctx, outdatedIn(stdout, files));
+    const lists = nodes.map((node) => guardPaths(node).list);
+    for (const file of await outdatedFiles(ctx, nodes))
+      if (lists.includes(file.path)) await audited(file, () => write(ctx, [file]));
   });
 
 /** Throws SERVICES-DATA-MISSING if the node's guard refuses to start it. */
 export async function requireGuardPasses(ctx: HostContext, node: NodeArgs): Promise<void> {
   const { dropIn, script, override } = guardPaths(node);
-  const command = shell`[ ! -e ${dropIn} ] || sh ${script} check; true`;
+  const command = shell`[ ! -e ${dropIn} ] || sh ${script} check data; true`;
   const seen = (await runCheck(ctx, command, 'check the data directories')).trim();
   if (!seen) return;
   throw new AppError('SERVICES-DATA-MISSING', {
-    en: `${unitName(node)} on ${node.address} does not start ${node.alias}, because a directory that had data is missing or empty.`,
-    zh: `${node.address} 上的 ${unitName(node)} 拒绝启动 ${node.alias}：曾存有数据的目录已不存在或为空。`,
+    en: `${unitName(node)} on ${node.address} does not start ${node.alias}, because a directory that had data is missing, empty or unreadable.`,
+    zh: `${node.address} 上的 ${unitName(node)} 拒绝启动 ${node.alias}：曾存有数据的目录已不存在、为空或无法读取。`,
     seen,
     remedy: {
       en: `Mount the disk or put the data back, then resume the run. To start without that data, run “touch ${override}” as root on the host, then resume.`,

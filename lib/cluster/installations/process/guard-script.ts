@@ -3,16 +3,20 @@ import { OF_FILE_SYSTEM } from '@/lib/core/commands/contents';
 import { oneLine, quote, quoteAll } from '@/lib/core/commands/quote';
 import { isStandaloneNode } from '@/lib/core/topology/roles';
 import { fileOf, pathsOf } from '../paths';
+import { holdPath } from './systemd-unit';
 
 /** The files that the script reads. */
 export interface GuardInputs {
-  /** One `need ALIAS PARAMETER DIRECTORY` command per directory. */
+  /** One `need ALIAS PARAMETER DIRECTORY` command per directory. The parameter `stored-path` marks a path in the metadata. */
   list: string;
   /** The directories with which an agent's nodes ran at the last shutdown. */
   noted: string;
   /** While this file exists, nothing is checked. */
   override: string;
 }
+
+/** The first line of a script that only checks whether a stored path exists. It reads the same list. */
+export const FIRST_VERSION = '# Written by DolphinDB Deck.';
 
 const word = (text: string): string => quote(oneLine(text));
 
@@ -37,18 +41,24 @@ export function guardScript(node: NodeArgs, { list, noted, override }: GuardInpu
   const isAgent = node.role === 'agent';
   const own = isStandaloneNode(node) ? 'dolphindb.cfg' : 'controller.cfg';
   const configs = isAgent ? [fileOf(node, 'cluster.cfg'), noted] : [fileOf(node, own)];
-  return String.raw`# Written by DolphinDB Deck.
-#   check  Fails if a directory in which Deck saw data is missing or empty.
+  return String.raw`# Written by DolphinDB Deck. Version 2.
+#   check  Fails if a directory in which Deck saw data is missing or empty, or its former path does not lead to it.
 #   note   Saves the directories of the running data nodes.
 list=${word(list)}
 override=${word(override)}
+hold=${word(holdPath(node.dir))}
 home=${word(pathsOf(node).data)}
 members=${isAgent ? word(fileOf(node, 'cluster.nodes')) : ''}
 
-# filled DIRECTORY PARAMETER. One that cannot be listed is not known to be empty. dfsMetaDir may also hold nodes' homes.
+# filled DIRECTORY PARAMETER. Sets fault. dfsMetaDir may also hold nodes' homes.
 filled() {
   kind=; [ "$2" != dfsMetaDir ] || kind='! -type d'
-  [ -d "$1" ] && [ -n "$(find "$1/" -mindepth 1 -maxdepth 1 $kind ! ${quoteAll(OF_FILE_SYSTEM)} -print -quit 2>&1)" ]
+  fault='is missing or empty'
+  first=$(LC_ALL=C find "$1/" -mindepth 1 -maxdepth 1 $kind ! ${quoteAll(OF_FILE_SYSTEM)} -print -quit 2>&1) || {
+    case $first in *'No such file'*) ;; *) fault="cannot be read ($first)" ;; esac
+    return 1
+  }
+  [ -n "$first" ]
 }
 
 option() { tr '\0' '\n' 2>/dev/null <"$1/cmdline" | sed -n "/^-$2\$/{n;p;q;}"; }
@@ -84,10 +94,46 @@ moved() {
   done
 }
 
+# listed DIRECTORY. True if Deck has seen a node run with it.
+listed() (
+  wanted=$1
+  need() { [ ! "$3" -ef "$wanted" ] || exit 0; }
+  . "$list"
+  exit 1
+)
+
+# copied FILE ALIAS VOLUME. True if the file now names a new copy of the volume, and not the volume itself.
+copied() {
+  [ "$1" -nt "$list" ] || return 1
+  chunk=$(find "$3/CHUNKS/" -type f -printf %P -quit)
+  setting "$1" "$2" volumes | {
+    status=1
+    while IFS= read -r dir; do
+      case $dir in /*) ;; *) exit 1 ;; esac
+      [ ! "$dir/CHUNKS" -ef "$3/CHUNKS" ] || exit 1
+      [ ! -f "$dir/CHUNKS/$chunk" ] || listed "$dir" || status=0
+    done
+    exit $status
+  }
+}
+
+# leads ALIAS PATH ENTRY DIRECTORY. A node opens its chunks under the absolute paths in its metadata.
+leads() {
+  [ "$2/$3" -ef "$4/$3" ] || return 1
+  [ "$2" = "$4" ] || return 0
+  for config in ${configs.map(word).join(' ')}; do ! copied "$config" "$1" "$2" || return 1; done
+}
+
 check() {
+  if [ "$2" = stored-path ]; then
+    if leads "$1" "$3" "$4" "$5" || running "$1" || removed "$1"; then return; fi
+    printf '%s opens its data under %s, but that path does not lead to it. If the data has moved, link this path to it.\n' "$1" "$3"
+    refused=1
+    return
+  fi
   if filled "$3" "$2" || running "$1" || removed "$1"; then return; fi
   for config in ${configs.map(word).join(' ')}; do moved "$config" "$@" && return; done
-  printf '%s had data in %s (%s), but that directory is missing or empty.\n' "$1" "$3" "$2"
+  printf '%s had data in %s (%s), but that directory %s.\n' "$1" "$3" "$2" "$fault"
   refused=1
 }
 
@@ -96,7 +142,13 @@ note() {
   for name in "$2" volumes TSDBRedoLogDir; do printf '%s.%s=%s\n' "$1" "$name" "$(option "$proc" "$name")"; done
 }
 
-[ -r "$list" ] || exit 0
+# systemd does not test a unit's conditions again while it keeps restarting it.
+if [ "$*" = check ] && [ -e "$hold" ]; then
+  echo "Not starting: a run of Deck holds this installation ($hold)."
+  exit 1
+fi
+
+[ -e "$list" ] || exit 0
 if [ "$1" = note ]; then
   need() { note "$@"; }
   lines=$(. "$list")
@@ -108,7 +160,7 @@ fi
 [ ! -e "$override" ] || exit 0
 refused=
 need() { check "$@"; }
-. "$list"
+. "$list" || exit 1
 [ -n "$refused" ] || exit 0
 echo "Not starting without this data. Mount the disk or put the data back."
 echo "To start anyway, run as root: touch $override"

@@ -4,11 +4,13 @@ import { mkdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { expect, test } from 'vitest';
 import type { NodeArgs } from '@/lib/cluster/records/node';
+import { sha256 } from '@/lib/core/sha256';
 import { nodeOf } from '@/lib/testing/operations/known';
 import { dirForTest } from '@/lib/testing/temp-dir';
-import { guardScript } from './guard-script';
+import { FIRST_VERSION, guardScript } from './guard-script';
 import { exemptionOf, NEEDRESTART, restartsCommand } from './needrestart';
-import { dataFiles } from './systemd-guard';
+import { dataFiles, guardFiles, guardPaths, isGuarded } from './systemd-guard';
+import { holdPath } from './systemd-unit';
 
 const agent = nodeOf('agent1', 'agent');
 const worker: NodeArgs = { ...agent, alias: 'dn1', role: 'datanode' };
@@ -86,4 +88,51 @@ test('an exemption from needrestart covers exactly its unit', () => {
     return execFileSync('sh', ['-c', command], { encoding: 'utf8' });
   };
   expect(['ddb@a.service', 'ddb.service'].map(restarts)).toEqual(['', 'yes']);
+});
+
+const MOVED = 'echo volumes=$PWD/w > cluster.cfg';
+
+test.each([
+  ['its former path', 0, 'linked', ':'],
+  ['no former path', 1, 'linked', 'rm old'],
+  ['a copy at the former path', 1, 'linked', 'rm old; cp -a v old'],
+  ['a path that it has been serving without', 0, 'broken', 'rm old'],
+  ['a path that no chunk uses', 0, 'unused', 'rm old'],
+  ['all databases dropped', 0, 'linked', 'rm v/CHUNKS/f'],
+  ['a move by hand', 1, 'unused', `mv v w; ${MOVED}`],
+  ['a copy by hand', 1, 'unused', `cp -a v w; ${MOVED}`],
+  ['a move by hand and a link', 0, 'linked', `mv v w; ln -s w v; ${MOVED}`],
+  [
+    'a copy that it has been serving with',
+    0,
+    'unused',
+    `cp -a v w; ${MOVED}; echo need dn1 volumes $PWD/w >> list; touch -d @1 list`,
+  ],
+  ['a hold', 1, 'linked', `mkdir -p ${holdPath('.')}`],
+])('for a volume with chunks and %s, the guard exits with %i', (_, status, state, change) => {
+  const dir = dirForTest('deck-guard-');
+  const node = { ...agent, dir, places: { programs: dir, work: dir, config: dir, data: dir, log: dir } };
+  const record = {
+    ...recordOf(`${dir}/v`),
+    formerPaths: [{ parameter: 'volumes', path: `${dir}/old`, to: `${dir}/v`, state }],
+  };
+  record.directories[0].contents = { files: [['f', 0, 0]] };
+  const [disks, list] = dataFiles(node, { nodes: [{ ...worker, dir }], records: [record] });
+  expect(disks.content.includes('-old.mount')).toBe(state === 'linked');
+  writeFileSync(`${dir}/list`, list.content);
+  utimesSync(`${dir}/list`, 1, 1);
+  execFileSync('sh', ['-ec', `mkdir -p v/CHUNKS; touch v/CHUNKS/f; ln -s v old; ${change}`], { cwd: dir });
+  const input = guardScript(node, { list: `${dir}/list`, noted: `${dir}/noted`, override: `${dir}/anyway` });
+  for (const sh of ['sh', 'bash'])
+    expect(spawnSync(sh, ['-s', 'check'], { input, encoding: 'utf8' })).toMatchObject({ status, stderr: '' });
+});
+
+test('the script of an earlier version still counts as a guard, and an unknown one does not', () => {
+  const { script, list, disks } = guardPaths(agent);
+  const hashes = guardFiles(agent).map(
+    ({ path, content }) => `${sha256(path === script ? '' : content)}  ${path}`,
+  );
+  const output = [...hashes, list, disks].join('\n');
+  expect(isGuarded(output, agent)).toBe(false);
+  expect(isGuarded(`${output}\n${script}:${FIRST_VERSION}`, agent)).toBe(true);
 });

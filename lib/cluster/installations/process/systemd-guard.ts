@@ -5,7 +5,7 @@ import type { DataRecord } from '@/lib/cluster/records/node-data';
 import { shell } from '@/lib/core/commands/quote';
 import { sha256 } from '@/lib/core/sha256';
 import { isWorker } from '@/lib/core/topology/nodes';
-import { type GuardInputs, guardScript } from './guard-script';
+import { FIRST_VERSION, type GuardInputs, guardScript } from './guard-script';
 import { exemptionOf, NEEDRESTART } from './needrestart';
 import { shutdownPaths } from './systemd-shutdown';
 import { unitName, unitPath } from './systemd-unit';
@@ -65,6 +65,25 @@ function mountsOf(path: string): string[] {
     .filter((name) => name.length <= LONGEST_UNIT_NAME);
 }
 
+/**
+ * Returns the paths that a node's metadata holds, each with an entry and the directory that has it. A former path that
+ * the node has been running without is left out: Health reports it, and it must not keep the other data down.
+ */
+function storedPaths({
+  directories,
+  formerPaths = [],
+}: DataRecord): [path: string, entry: string, to: string][] {
+  const volumes = directories
+    .filter(({ parameter, contents }) => parameter === 'volumes' && contents?.files.length)
+    .map(({ path }) => ({ parameter: 'volumes', path, to: path }));
+  const linked = formerPaths.filter(({ state }) => state === 'linked');
+  return [...volumes, ...linked].map(({ parameter, path, to = path }) => [
+    path,
+    parameter === 'volumes' ? 'CHUNKS' : 'CHUNK_METADATA',
+    to,
+  ]);
+}
+
 /** A cluster's present nodes, and where Deck saw data. */
 export interface ClusterData {
   nodes: NodeArgs[];
@@ -81,10 +100,15 @@ export function dataFiles(
 ): [disks: GuardFile, list: GuardFile] {
   const led = nodes.filter((each) => isWorker(each) && each.hostId === node.hostId && each.dir === node.dir);
   const aliases = (node.role === 'agent' ? led : [node]).map(({ alias }) => alias);
-  const directories = records
-    .filter(({ alias, hostId }) => hostId === node.hostId && aliases.includes(alias))
-    .flatMap(({ alias, directories }) => directories.map((each) => ({ ...each, alias })));
-  const after = directories.flatMap(({ path }) => mountsOf(path)).map((unit) => `After=${unit}\n`);
+  const own = records.filter(({ alias, hostId }) => hostId === node.hostId && aliases.includes(alias));
+  const directories = own.flatMap(({ alias, directories }) =>
+    directories.map((each) => ({ ...each, alias })),
+  );
+  const paths = [...directories.map(({ path }) => path), ...own.flatMap(storedPaths).map(([path]) => path)];
+  const after = paths.flatMap(mountsOf).map((unit) => `After=${unit}\n`);
+  const stored = own.flatMap((record) =>
+    storedPaths(record).map((words) => shell`need ${record.alias} stored-path ${words}\n`),
+  );
   const needs = directories
     .filter(({ essential }) => essential)
     .map(({ alias, parameter, path }) => shell`need ${alias} ${parameter} ${path}\n`);
@@ -92,7 +116,7 @@ export function dataFiles(
   const { disks, list } = guardPaths(node);
   return [
     { path: disks, content: `[Unit]\n${text(after)}` },
-    { path: list, content: `# DolphinDB Deck keeps this list up to date.\n${text(needs)}` },
+    { path: list, content: `# DolphinDB Deck keeps this list up to date.\n${text(needs)}${text(stored)}` },
   ];
 }
 
@@ -103,11 +127,26 @@ function allPaths(node: NodeArgs, unit = unitName(node)): string[] {
 
 /** Returns a read-only command that prints the hashes of the guards' files. */
 export const guardsCommand = (nodes: NodeArgs[]): string =>
-  shell`sha256sum /dev/null ${nodes.flatMap((node) => allPaths(node))} 2>/dev/null; true`;
+  shell`sha256sum /dev/null ${nodes.flatMap((node) => allPaths(node))} 2>/dev/null; grep -sHxF ${FIRST_VERSION} /dev/null ${nodes.map((node) => guardPaths(node).script)}; true`;
 
 /** Returns the files that are missing or different in the output of `guardsCommand`. */
 export const outdatedIn = (output: string, files: GuardFile[]): GuardFile[] =>
   files.filter(({ path, content }) => !output.includes(`${sha256(content)}  ${path}`));
+
+export const isEarlierScript = (output: string, path: string): boolean =>
+  output.includes(`${path}:${FIRST_VERSION}`);
+
+/**
+ * Returns whether the output of `guardsCommand` shows a working guard. An earlier script and an outdated order of
+ * mounts only wait for the next run. With `data`, the list is compared too.
+ */
+export function isGuarded(output: string, node: NodeArgs, data?: ClusterData): boolean {
+  const files = [...guardFiles(node), ...(data ? [dataFiles(node, data)[1]] : [])];
+  return (
+    allPaths(node).every((path) => output.includes(path)) &&
+    outdatedIn(output, files).every(({ path }) => isEarlierScript(output, path))
+  );
+}
 
 export function removeGuardCommands(node: NodeArgs, unit = unitName(node)): string[] {
   const { noted, override } = guardPaths(node, unit);

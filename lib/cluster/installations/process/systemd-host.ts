@@ -3,7 +3,7 @@ import { quote } from '@/lib/core/commands/quote';
 import { type LaunchedRole, launchedRoleOf } from '@/lib/core/topology/roles';
 import { pathsOf } from '../paths';
 import { belongingTo, findNode, hostProcessesCommand, parseScan, pathsCommand } from './process-scan';
-import { type ClusterData, dataFiles, guardFiles, guardsCommand, outdatedIn } from './systemd-guard';
+import { type ClusterData, guardsCommand, isGuarded } from './systemd-guard';
 import { parseUnitState, parseUnits, type UnitState, unitStateCommand, unitsCommand } from './systemd-scan';
 import { parseShutdown, type ShutdownState, shutdownCommand, shutdownService } from './systemd-shutdown';
 import { unitFile, unitName, unitPath } from './systemd-unit';
@@ -88,7 +88,6 @@ function stateOf(
   const other = parseUnits(part, node).find((found) => found.role === node.role && found.unit !== unit)?.unit;
   const installed = content !== '';
   const shutdown = installed && node.role === 'agent' && parseShutdown(part, shutdownService(node, nodes));
-  const guard = [...guardFiles(node), ...(data ? dataFiles(node, data) : [])];
   return {
     alias: node.alias,
     role: launchedRoleOf(node),
@@ -97,7 +96,7 @@ function stateOf(
     ...(!installed && observed.load === 'masked' && { masked: true }),
     active: observed.active || 'inactive',
     differs: installed && owner !== '' && content !== unitFile(node, owner),
-    ...(installed && outdatedIn(part, guard).length > 0 && { unguarded: true }),
+    ...(installed && !isGuarded(part, node, data) && { unguarded: true }),
     // Starting the agent's unit activates an idle shutdown service.
     ...((shutdown === 'outdated' || (shutdown === 'idle' && process)) && { shutdown }),
     ...(process && { process }),

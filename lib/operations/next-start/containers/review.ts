@@ -5,7 +5,7 @@ import { about } from '@/lib/cluster/installations/launch/finding-subject';
 import { hostOf } from '@/lib/cluster/installations/remote';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { shell } from '@/lib/core/commands/quote';
-import { findingOf } from '@/lib/core/errors';
+import { findingOf, isAppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { isLaunched } from '@/lib/core/topology/roles';
@@ -13,9 +13,9 @@ import { succeeds } from '@/lib/operations/on-host';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
 import { backupTakenBy } from '../backup-config';
-import { skipHost } from '../learn';
 import type { Scene } from '../scene';
 import { putsOn, rewinds, type Subject } from '../subjects';
+import { unchecked } from '../unchecked-findings';
 import {
   configFindings,
   insideFindings,
@@ -101,8 +101,13 @@ export async function containerFindings(scene: Scene, subject: Subject): Promise
 /** A backup of running nodes stops nothing, but must find their metadata on the hosts too. */
 export async function backupFindings({ sources, nodes }: Scene): Promise<Finding[]> {
   const check = async (node: NodeArgs): Promise<Finding[]> => {
-    const container = await nextContainer(sources, { node, purpose: 'start', changes: [] }).catch(skipHost);
-    return container ? insideFindings(container, true) : [];
+    try {
+      const container = await nextContainer(sources, { node, purpose: 'start', changes: [] });
+      return container ? insideFindings(container, true) : [];
+    } catch (error) {
+      if (!isAppError(error)) throw error;
+      return [unchecked(node, error)];
+    }
   };
   return (await Promise.all(nodes.filter(isLaunched).map(check))).flat();
 }

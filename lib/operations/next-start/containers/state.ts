@@ -53,7 +53,9 @@ async function foreignAmong(
   own = '',
 ): Promise<string | undefined> {
   if (pids.length === 0) return undefined;
-  const command = `for c in ${pids.map(containerOfProcess).join(' ')}; do [ -z "$c" ] || ${shell`[ "$c" = ${own} ]`} || docker container inspect -f '{{.Name}}' "$c"; done 2>/dev/null; true`;
+  // A host that is itself a container has an id that its Docker does not know.
+  const name = `docker container inspect -f '{{.Name}}' "$c" || docker container inspect "$c" 2>&1 | grep -qi 'no such \\(container\\|object\\)' || exit 1`;
+  const command = `for c in ${pids.map(containerOfProcess).join(' ')}; do [ -z "$c" ] || ${shell`[ "$c" = ${own} ]`} || ${name}; done`;
   const output = await runCheck(
     await hostOf(sources.ctx, node.hostId),
     command,
@@ -171,7 +173,7 @@ export function placed(all: Candidates[], mounts: Mount[] | undefined, container
   return all.map((candidates) =>
     candidates.flatMap((dir) => {
       const path = hostPathOf(mounts, dir.path);
-      if (path) return { ...dir, path };
+      if (path) return { ...dir, path, ...(path !== dir.path && { mountedAt: dir.path }) };
       return container ? { ...dir, container: { id: container.id, pid: container.pid } } : [];
     }),
   );
