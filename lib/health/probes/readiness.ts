@@ -23,7 +23,7 @@ import { unitsTurnedOff } from '@/lib/operations/services/boot-check';
 import { workFindings } from '@/lib/operations/work-review/review';
 import { memoryOf } from '../memory';
 import { type Answers, askHosts, type Question } from './host-round';
-import { blockedPaths, type PeerQuestion, peerProblems, peerQuestions } from './peers';
+import { blockedPaths, type PeerQuestion, peerGaps, peerProblems, peerQuestions } from './peers';
 import { hostProblems } from './start-problems';
 import { WATCHES } from './watches';
 
@@ -142,7 +142,7 @@ async function probe(sources: Sources, full: boolean): Promise<ProbeOutcome> {
       ...hostProblems(checked.outlooks),
       ...peerProblems(still.filter((path) => blocked.includes(path))),
     ],
-    gaps: gapsOf(sources, checked, answers),
+    gaps: [...gapsOf(sources, checked, answers), ...peerGaps(checked.peers, answers)],
   };
 }
 

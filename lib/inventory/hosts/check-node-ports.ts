@@ -2,6 +2,7 @@ import 'server-only';
 import { type AppError, findingOf, toAppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
+import { isLookupFailure, unresolvedByDeck } from '@/lib/core/name-lookup';
 import { openThrough } from '@/lib/protocols/ssh/dial';
 import { openSocket } from '@/lib/protocols/ssh/open-socket';
 import type { HostConnection, SshTarget } from '@/lib/protocols/ssh/types';
@@ -38,6 +39,7 @@ function closed(address: string, port: number, { detail: { seen } }: AppError): 
       zh: '请将本主机的“节点端口”设为“经 SSH 转发”，或在防火墙中对 Deck 开放节点端口。',
       targets: ['field nodePorts=ssh'],
     },
+    ...(isLookupFailure(seen) && unresolvedByDeck(address)),
     fix: THROUGH_SSH,
   });
 }

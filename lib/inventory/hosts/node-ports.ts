@@ -1,6 +1,8 @@
 import 'server-only';
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { Duplex } from 'node:stream';
+import { isAppError } from '@/lib/core/errors';
+import { isLookupFailure } from '@/lib/core/name-lookup';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
 import { setTunnel } from '@/lib/protocols/dolphindb/tunnel-hook';
@@ -57,9 +59,9 @@ export async function directAddresses(): Promise<Map<string, string>> {
 
 /** This connection does not use SSH, so its failure must read like that of any direct one. */
 function asSystemError(error: unknown): never {
-  throw error instanceof Error && error.cause
-    ? error.cause
-    : Object.assign(new Error('timed out'), { code: 'ETIMEDOUT' });
+  if (error instanceof Error && error.cause) throw error.cause;
+  const seen = (isAppError(error) && error.detail.seen) || 'timed out';
+  throw Object.assign(new Error(seen), { code: isLookupFailure(seen) ? 'EAI_AGAIN' : 'ETIMEDOUT' });
 }
 
 class Routes {

@@ -1,6 +1,8 @@
-import { Socket } from 'node:net';
+import { isIP, Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { messageAndRemedy, toAppError } from '@/lib/core/errors';
+import { isLookupFailure, unresolvedByDeck } from '@/lib/core/name-lookup';
+import { joinTexts } from '@/lib/core/text';
 import { openNodeTunnel } from '@/lib/protocols/dolphindb/tunnel-hook';
 import { isRefusedByTarget } from '@/lib/protocols/ssh/route-errors';
 import type { PortSeen } from './decide';
@@ -12,7 +14,12 @@ export interface Address {
 
 /** These errors mean that nothing is listening. Any other counts as no response. */
 const REFUSALS = new Set(['ECONNREFUSED', 'ECONNRESET']);
-const resultOf = (code = ''): PortSeen['result'] => (REFUSALS.has(code) ? 'refuses' : 'silent');
+
+function failed(code: string, host: string): Inspection {
+  if (!isLookupFailure(code)) return { result: REFUSALS.has(code) ? 'refuses' : 'silent' };
+  const { remedy, ...text } = unresolvedByDeck(host);
+  return { result: 'silent', why: joinTexts(text, remedy) };
+}
 
 /** A probe through a tunnel may need a new SSH connection first, so it gets more time. */
 const DETOUR_MS = 4000;
@@ -33,13 +40,12 @@ export async function probePort(
   try {
     const stream = await openNodeTunnel(address, DETOUR_MS);
     if (stream) keep(stream);
-    return stream
-      ? { result: 'accepts', throughSsh: true }
-      : { result: await straight(address, timeoutMs, keep) };
+    return stream ? { result: 'accepts', throughSsh: true } : await straight(address, timeoutMs, keep);
   } catch (error) {
     const { code = '' } = error as NodeJS.ErrnoException;
     // A direct connection to the host's SSH address fails with a system error.
-    if (/^E[A-Z_]+$/.test(code)) return { result: resultOf(code) };
+    if (/^E[A-Z_]+$/.test(code))
+      return failed(code, (error as { hostname?: string }).hostname ?? address.host);
     const failure = toAppError(error);
     return {
       throughSsh: true,
@@ -54,20 +60,27 @@ function straight(
   { host, port }: Address,
   timeoutMs: number,
   keep: (open: Duplex) => void,
-): Promise<PortSeen['result']> {
+): Promise<Inspection> {
   return new Promise((resolve) => {
     const socket = new Socket();
-    const end = (result: PortSeen['result']) => {
+    let late = isIP(host) ? 'ETIMEDOUT' : 'EAI_AGAIN';
+    socket.once('lookup', () => {
+      late = 'ETIMEDOUT';
+    });
+    const end = (seen: Inspection) => {
       clearTimeout(timer);
-      if (result === 'accepts') keep(socket.setKeepAlive(true, KEEP_ALIVE_MS).unref());
+      if (seen.result === 'accepts') keep(socket.setKeepAlive(true, KEEP_ALIVE_MS).unref());
       else socket.destroy();
-      resolve(result);
+      resolve(seen);
     };
     // When Deck is busy, timers run before the network is read. The second check keeps that from counting as a
     // timeout.
-    const timer = setTimeout(() => setImmediate(() => socket.connecting && end('silent')), timeoutMs);
-    socket.once('connect', () => end('accepts'));
-    socket.on('error', (error: NodeJS.ErrnoException) => end(resultOf(error.code)));
+    const timer = setTimeout(
+      () => setImmediate(() => socket.connecting && end(failed(late, host))),
+      timeoutMs,
+    );
+    socket.once('connect', () => end({ result: 'accepts' }));
+    socket.on('error', (error: NodeJS.ErrnoException) => end(failed(error.code ?? '', host)));
     socket.connect({ host, port });
   });
 }

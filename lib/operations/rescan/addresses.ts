@@ -7,8 +7,10 @@ import type { ConfigDocument } from '@/lib/core/config/document';
 import { sitesIn } from '@/lib/core/config/readdress';
 import { AppError } from '@/lib/core/errors';
 import { isIp, isLoopback } from '@/lib/core/lint/addresses';
+import { unresolvedByDeck } from '@/lib/core/name-lookup';
 import { addressProblem } from '@/lib/core/topology/address';
 import { isStandaloneNode } from '@/lib/core/topology/roles';
+import { isUndetermined, type Undetermined } from '@/lib/core/undetermined';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { forNodes } from '@/lib/inventory/hosts/node-address';
 import type { Host } from '@/lib/platform/db/generated/client';
@@ -19,7 +21,7 @@ import { ownerOf } from '../take-over/owner';
 const LOOKUP_MS = 5000;
 
 /** Resolves a name on the machine that will connect to it. */
-async function resolved(row: Host, name: string): Promise<string[]> {
+async function resolved(row: Host, name: string): Promise<string[] | Undetermined> {
   if (isIp(name)) return [name];
   if (row.nodePorts === 'direct') {
     const found = untilAborted(
@@ -27,17 +29,34 @@ async function resolved(row: Host, name: string): Promise<string[]> {
       AbortSignal.timeout(LOOKUP_MS),
       () => new Error('timed out'),
     );
-    return (await found.catch(() => [])).map(({ address }) => address);
+    const { en, zh } = unresolvedByDeck(name);
+    return found.then(
+      (all) => all.map(({ address }) => address),
+      (error: Error) => ({ because: { en, zh }, seen: error.message }),
+    );
   }
-  const { stdout } = await withHost(row.id, (conn) =>
-    conn.exec(shell`getent ahosts ${name}`, { timeoutMs: LOOKUP_MS, check: false }),
+  const { stdout, timedOut } = await withHost(row.id, (conn) =>
+    conn.exec(shell`getent ahosts ${name}`, { timeoutMs: LOOKUP_MS, check: false, partial: true }),
   );
-  return stdout.match(/^\S+/gm) ?? [];
+  return (
+    stdout.match(/^\S+/gm) ?? {
+      because: {
+        en: `Host ${row.name} cannot resolve the name ${name}.`,
+        zh: `主机 ${row.name} 无法解析主机名 ${name}。`,
+      },
+      seen: timedOut ? 'name lookup timed out' : 'name not found',
+    }
+  );
 }
 
-async function leadsTo(row: Host, { addresses = [] }: SeenHost, address: string): Promise<boolean> {
+async function leadsTo(
+  row: Host,
+  { addresses = [] }: SeenHost,
+  address: string,
+): Promise<boolean | Undetermined> {
   if (address === row.address || isLoopback(address)) return true;
   const all = addressProblem(address) ? [] : await resolved(row, address);
+  if (isUndetermined(all)) return all;
   const isOwn = (ip: string): boolean =>
     ip === row.address || addresses.includes(ip) || (row.nodePorts !== 'direct' && isLoopback(ip));
   return all.length > 0 && all.every(isOwn);
@@ -53,7 +72,7 @@ async function serverAddress(
   const named = isLoopback(written) ? [] : [written];
   const wasEdited = written !== (sitesIn(stored).get(site.alias)?.host ?? written);
   for (const address of wasEdited ? [...named, host.address] : [host.address, ...named])
-    if (await leadsTo(row, host, address)) return address;
+    if ((await leadsTo(row, host, address)) === true) return address;
   return row.address;
 }
 
@@ -69,11 +88,17 @@ export async function newAddresses(
     const row = rows.find(({ id }) => id === host.id) as Host;
     const address = isStandaloneNode(started) ? await serverAddress(row, member, stored) : site.host;
     if (address === host.address) continue;
-    if (!(await leadsTo(row, host, address)))
+    const leads = await leadsTo(row, host, address);
+    if (leads !== true)
       throw new AppError('RESCAN-ADDRESS', {
         en: `${site.alias} is configured with ${address}, which is not an address of its host ${host.name}. Deck did not send its password there.`,
         zh: `${site.alias} 配置的地址 ${address} 不属于其所在主机 ${host.name}。Deck 未向该地址发送密码。`,
         seen: host.addresses?.join(', '),
+        ...(leads && {
+          en: `${leads.because.en} Deck cannot tell whether it leads to the host of ${site.alias}, and did not send its password there.`,
+          zh: `${leads.because.zh}Deck 无法确定它是否指向 ${site.alias} 所在的主机，因此未向其发送密码。`,
+          seen: leads.seen,
+        }),
         remedy: {
           en: 'Correct localSite and restart the node. If it is a name, make it resolve to this host on Deck’s machine too. Then scan again.',
           zh: '请更正 localSite 并重启节点。若使用主机名，请确保它在 Deck 所在机器上也解析到该主机。然后重新扫描。',

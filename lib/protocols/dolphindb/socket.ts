@@ -1,5 +1,5 @@
 import type { ClientRequest } from 'node:http';
-import type { Socket } from 'node:net';
+import { isIP, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { type ClientOptions, WebSocket } from 'ws';
 import { singleton } from '@/lib/core/singleton';
@@ -15,6 +15,8 @@ export interface Dial {
   aborted: boolean;
   /** The TCP connection was made. */
   connected: boolean;
+  /** The name lookup has not ended. */
+  isResolving?: boolean;
   /** The peer broke the rule of one response per request. */
   fault?: 'spoke-first' | 'extra-answer' | 'unreadable';
   socket?: HardenedWebSocket;
@@ -58,6 +60,12 @@ function socketOptions(dial: Dial | undefined, options: ClientOptions | undefine
     perMessageDeflate: false,
     finishRequest: (request: ClientRequest) => {
       request.once('socket', (raw: Socket) => {
+        if (dial && !stream && !isIP(request.host)) {
+          dial.isResolving = true;
+          raw.once('lookup', () => {
+            dial.isResolving = false;
+          });
+        }
         raw.once('connect', () => {
           if (dial) dial.connected = true;
         });

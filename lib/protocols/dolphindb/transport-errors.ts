@@ -1,4 +1,5 @@
 import { type AppError, isAppError } from '@/lib/core/errors';
+import { isLookupFailure, unresolvedByDeck } from '@/lib/core/name-lookup';
 import { DdbError } from './errors';
 import { type Dial, MAX_ANSWER_BYTES } from './socket';
 
@@ -69,6 +70,8 @@ export function unreachable(where: Where, error: unknown): DdbError {
           en: 'Check that the node is running and that no firewall blocks the port.',
           zh: '请检查节点是否在运行，以及端口是否被防火墙拦截。',
         },
+    ...(isLookupFailure(code) &&
+      unresolvedByDeck(/^getaddrinfo \w+ (\S+)/.exec(message ?? '')?.[1] ?? where.site)),
   });
 }
 
@@ -84,6 +87,7 @@ export function connectTimeout(where: Where, timeoutMs: number): DdbError {
         en: 'Check that the host is up, and that no firewall drops the traffic.',
         zh: '请检查主机是否在线，以及流量是否被防火墙丢弃。',
       },
+      ...(where.dial.isResolving && { ...unresolvedByDeck(where.site), seen: 'name lookup timed out' }),
     });
   }
   return new DdbError('DDB-TIMEOUT', {

@@ -124,6 +124,16 @@ function* checkSpace({ path, freeBytes }: Directory, { needBytes }: PlannedUse):
       },
     });
   }
+  if (needBytes !== undefined && freeBytes === null) {
+    yield finding.info('H-DSK-01', {
+      en: `Deck could not tell whether ${path} has ${gb(needBytes)} free, because df reported nothing for it.`,
+      zh: `df 没有返回 ${path} 的结果，Deck 无法确定其可用空间是否达到 ${gb(needBytes)}。`,
+      remedy: {
+        en: 'Run df on that directory, and check that its disk is mounted and working.',
+        zh: '请对该目录执行 df，并确认磁盘已挂载且工作正常。',
+      },
+    });
+  }
 }
 
 function* checkInodes({ path, freeInodes }: Directory): Iterable<Finding> {

@@ -5,14 +5,14 @@ import type { Text } from '@/lib/core/text';
 import type { ClockSample } from './clock';
 import { clockAdvice } from './clock-advice';
 import type { PortState } from './listener';
+import type { Reached } from './reach-commands';
 
 /** One attempt to reach a planned port from another host. */
 export interface Reach {
   from: string;
   to: string;
   port: number;
-  /** `filtered`: no response, or blocked by the network; `unknown`: could not be tested. */
-  result: 'ok' | 'refused' | 'filtered' | 'unknown';
+  result: Reached['result'];
   /** Whether Deck's temporary listener or another process had the port. */
   behind: PortState;
   seen: string;
@@ -20,13 +20,18 @@ export interface Reach {
 
 const MAX_SKEW_MS = 1000;
 
-/** Returns the findings of the checks between hosts: V-NET-10 for clocks, V-NET-09 for ports. */
+/** Returns the findings of the checks between hosts: V-NET-10 for clocks, V-NET-09 for names and ports. */
 export function connectivityFindings(
   clocks: Record<string, ClockSample>,
   reaches: Reach[],
   firewalls: Record<string, string[]>,
 ): Finding[] {
-  return [...skew(clocks), ...blockedPorts(reaches, firewalls), ...untested(reaches)];
+  return [
+    ...skew(clocks),
+    ...unresolvedNames(reaches),
+    ...blockedPorts(reaches, firewalls),
+    ...untested(reaches),
+  ];
 }
 
 function* skew(clocks: Record<string, ClockSample>): Iterable<Finding> {
@@ -92,6 +97,30 @@ function causeOf(to: string, firewalls: string[], ownedByOther: boolean): Text {
       zh: '占用该端口的进程只监听了该主机的其他 IP 地址',
     };
   return { en: 'a firewall between the hosts blocks the port', zh: '被主机之间的防火墙拦截' };
+}
+
+function unresolvedNames(reaches: Reach[]): Finding[] {
+  const groups = groupBy(
+    reaches.filter(({ result }) => result === 'unresolved'),
+    ({ from }) => from,
+  );
+  return [...groups].map(([from, group]) => {
+    const names = [...new Set(group.map(({ to }) => to))];
+    return finding.error('V-NET-09', {
+      en: `Host ${from} cannot resolve the ${names.length > 1 ? 'names' : 'name'} ${names.join(', ')}.`,
+      zh: `主机 ${from} 无法解析主机名 ${names.join('、')}。`,
+      host: from,
+      seen: [...new Set(group.map(({ to, seen }) => `${to}: ${seen}`))].join('; '),
+      why: {
+        en: 'The nodes of a cluster connect to each other by these names.',
+        zh: '集群节点之间通过这些主机名互相连接。',
+      },
+      remedy: {
+        en: `Add each name with its IPv4 address to DNS or to /etc/hosts on ${from}. Check it there with “getent hosts ${names[0]}”.`,
+        zh: `请将各主机名及其 IPv4 地址加入 DNS 或 ${from} 的 /etc/hosts，并在该主机上用“getent hosts ${names[0]}”确认。`,
+      },
+    });
+  });
 }
 
 function untested(reaches: Reach[]): Finding[] {

@@ -1,6 +1,6 @@
 import type { Finding } from '@/lib/core/finding';
 import { cancelled } from '@/lib/protocols/ssh/errors';
-import type { HostConnection } from '@/lib/protocols/ssh/types';
+import type { ExecResult, HostConnection } from '@/lib/protocols/ssh/types';
 import { type ClockSample, readClock } from './clock';
 import { connectivityFindings, type Reach } from './connectivity-findings';
 import { type Listener, startListener } from './listener';
@@ -94,8 +94,8 @@ async function reachFrom(
   const others = ports.filter((one) => one.address !== address);
   const behind = (one: { address: string; port: number }) =>
     listeners.get(one.address)?.states.get(one.port) ?? 'unknown';
-  const testable = others.filter((one) => behind(one) !== 'unknown');
-  const targets = [...new Set(testable.map((one) => `${one.address}:${one.port}`))];
+  // Without a listener, an attempt still shows whether the name resolves.
+  const targets = [...new Set(others.map((one) => `${one.address}:${one.port}`))];
   const seconds = Math.max(1, Math.min(CONNECT_SECONDS, Math.floor(timeoutMs / 2000)));
   const output =
     targets.length > 0
@@ -103,6 +103,7 @@ async function reachFrom(
           timeoutMs,
           signal,
           check: false,
+          partial: true,
           label: 'reach other hosts',
         })
       : undefined;
@@ -110,15 +111,26 @@ async function reachFrom(
   const reached = new Map(parseReached(output?.stdout ?? '').map((one) => [one.target, one]));
   return others.map((one) => {
     const seen = reached.get(`${one.address}:${one.port}`);
+    const hasListener = !['denied', 'unknown'].includes(behind(one));
+    const counts = seen && (hasListener || seen.result === 'ok' || seen.result === 'unresolved');
     return {
       from: address,
       to: one.address,
       port: one.port,
       behind: behind(one),
-      result: behind(one) === 'denied' && seen?.result !== 'ok' ? 'unknown' : (seen?.result ?? 'unknown'),
-      seen: seen?.seen ?? 'not tested',
+      result: counts ? seen.result : 'unknown',
+      seen: counts
+        ? seen.seen
+        : hasListener
+          ? whyUntested(output)
+          : 'not tested: Deck could not listen on the port',
     };
   });
+}
+
+function whyUntested(output: ExecResult | undefined): string {
+  if (output?.timedOut) return 'not tested: the test timed out';
+  return `not tested: ${output?.stderr.trim().split('\n').at(-1) || 'no program for the test'}`;
 }
 
 /** The sample for a host that did not report its time. */
@@ -129,7 +141,7 @@ async function seeFirewalls(
   timeoutMs: number,
   signal?: AbortSignal,
 ): Promise<string[]> {
-  const options = { timeoutMs, signal, check: false, label: 'check firewalls' };
+  const options = { timeoutMs, signal, check: false, partial: true, label: 'check firewalls' };
   const result = await conn
     .exec(FIREWALLS, { ...options, root: true })
     .catch(() => conn.exec(FIREWALLS, options));

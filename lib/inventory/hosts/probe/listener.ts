@@ -38,6 +38,7 @@ export async function startListener(
       timeoutMs: timeoutMs + 5000,
       signal: end.signal,
       check: false,
+      partial: true,
       onLine,
       label: 'temporary listener',
     })

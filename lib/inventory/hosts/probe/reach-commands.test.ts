@@ -7,6 +7,7 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { freePort } from '@/e2e/support/free-port';
 import { dirForFile } from '@/lib/testing/temp-dir';
+import { connectivityFindings } from './connectivity-findings';
 import { connectTo, listen, parseReached } from './reach-commands';
 
 const root = dirForFile('deck-reach-');
@@ -32,7 +33,7 @@ const listeners: [string, string[]][] = [
 ];
 const connectors: [string, string[]][] = [
   ['python3', ['sh', 'python3']],
-  ['bash', ['sh', 'bash', 'timeout', 'tail', 'tr']],
+  ['bash', ['sh', 'bash', 'timeout', 'getent']],
 ];
 
 /** Runs a listener until it is ready. */
@@ -85,4 +86,20 @@ test('the listen and connect scripts exit with status 81 on a host with no suita
   expect(() => execFileSync('/bin/sh', ['-c', connectTo(['127.0.0.1:1'], 1)], { env })).toThrow(
     expect.objectContaining({ status: 81 }),
   );
+});
+
+test.each(connectors)('%s tells a failed name lookup from a blocked port', async (_name, tools) => {
+  // The resolver rejects an empty label without asking a name server.
+  const command = connectTo(['no..name:1', `localhost:${await freePort()}`], 60);
+  const reached = parseReached(execFileSync('/bin/sh', ['-c', command], { env: only(...tools) }).toString());
+  expect(reached.map(({ result }) => result).sort()).toEqual(['refused', 'unresolved']);
+});
+
+test('each host gets one finding for the names that it cannot resolve', () => {
+  const reaches = ['b', 'b', 'c'].map(
+    (to, port) => ({ from: 'a', to, port, result: 'unresolved', behind: 'listening', seen: '' }) as const,
+  );
+  expect(connectivityFindings({}, reaches, { b: ['ufw'] })).toMatchObject([
+    { host: 'a', message: { en: 'Host a cannot resolve the names b, c.' } },
+  ]);
 });

@@ -40,31 +40,39 @@ export function listen(ports: number[], seconds: number): string {
   ].join('\n');
 }
 
-/** Connects to all `address:port` targets at once. Prints `ok`, `refused` or `filtered` (timeout or network error) and the evidence for each. */
+/** Long enough for a resolver to give up on two dead name servers and ask the third. */
+const LOOKUP_SECONDS = 12;
+
+/** Connects to all `address:port` targets at once, and prints the result and the evidence for each. */
 const PYTHON_CONNECT = [
-  'import socket,sys,threading,errno,os',
-  'lock=threading.Lock()',
+  'import socket,sys,threading,errno,os,time',
+  'limit=float(sys.argv[1]); out=dict.fromkeys(sys.argv[2:],"unresolved the name lookup timed out")',
   'def go(t):',
   '  a,p=t.rsplit(":",1)',
-  '  s=socket.socket(); s.settimeout(float(sys.argv[1]))',
   '  try:',
-  '    s.connect((a,int(p))); r="ok connected"',
-  '  except socket.timeout: r="filtered no answer"',
+  '    to=socket.getaddrinfo(a,int(p),socket.AF_INET,socket.SOCK_STREAM)[0][4]',
+  '    out[t]="filtered no answer"',
+  '    s=socket.socket(); s.settimeout(limit); s.connect(to); s.close(); out[t]="ok connected"',
+  '  except (socket.gaierror,UnicodeError) as e: out[t]="unresolved "+str(e.args[-1])',
+  '  except socket.timeout: pass',
   '  except (OSError,socket.error) as e:',
-  '    r=("refused " if e.errno==errno.ECONNREFUSED else "filtered ")+(os.strerror(e.errno) if e.errno else str(e))',
-  '  s.close()',
-  '  with lock: sys.stdout.write("reach "+t+" "+r+"\\n")',
-  'ts=[threading.Thread(target=go,args=(t,)) for t in sys.argv[2:]]',
-  '[t.start() for t in ts]; [t.join() for t in ts]',
+  '    out[t]=("refused " if e.errno==errno.ECONNREFUSED else "filtered ")+(os.strerror(e.errno) if e.errno else str(e))',
+  `ts=[threading.Thread(target=go,args=(t,)) for t in sys.argv[2:]]; end=time.time()+limit+${LOOKUP_SECONDS}`,
+  '[t.start() for t in ts]; [t.join(max(0,end-time.time())) for t in ts]',
+  'for t in sys.argv[2:]: print("reach "+t+" "+out[t])',
+  'sys.stdout.flush(); os._exit(0)',
 ].join('\n');
 
-/** Uses bash's /dev/tcp. Its error message distinguishes a refusal from a timeout. */
+/** Uses bash's /dev/tcp. A name is resolved first, because a slow lookup would pass for a port that does not respond. */
 const BASH_CONNECT = [
-  `for t in "\${@:2}"; do ( a=\${t%:*}; p=\${t##*:}`,
-  'e=$(LC_ALL=C timeout "$1" bash -c "exec 3<>/dev/tcp/$a/$p" 2>&1); c=$?',
-  'if [ $c = 0 ]; then r="ok connected"; elif [ $c = 124 ]; then r="filtered no answer"',
-  'else case $e in *refused*) r="refused Connection refused";; *) r="filtered $(printf %s "$e" | tail -n 1 | tr -d "\\n")";; esac; fi',
-  'printf "reach %s %s\\n" "$t" "$r" ) & done; wait',
+  `go() { a=\${2%:*}; p=\${2##*:}`,
+  `case $a in *[!0-9.]*) e=$(timeout ${LOOKUP_SECONDS} getent ahostsv4 "$a" 2>&1)`,
+  `case $? in 0) a=\${e%% *};; 2) echo "unresolved name not found"; return;; 124) echo "unresolved the name lookup timed out"; return;; esac;; esac`,
+  'e=$(LC_ALL=C timeout "$1" bash -c "exec 3<>/dev/tcp/$a/$p" 2>&1)',
+  'case $?:$e in 0:*) echo "ok connected";; 124:*) echo "filtered no answer";; *refused*) echo "refused Connection refused";;',
+  '*"not known"*|*"name resolution"*|*"No address"*) echo "unresolved name not found";;',
+  `*connect:*) echo "filtered \${e##*: }";; *) echo "unknown \${e//$'\\n'/ }";; esac; }`,
+  `for t in "\${@:2}"; do printf "reach %s %s\\n" "$t" "$(go "$1" "$t")" & done; wait`,
 ].join('\n');
 
 /** Returns the command that tries to connect to each target (`address:port`) within `seconds`. Exit 81: no suitable tool. */
@@ -80,13 +88,14 @@ export function connectTo(targets: string[], seconds: number): string {
 export interface Reached {
   /** `address:port`. */
   target: string;
-  result: 'ok' | 'refused' | 'filtered';
+  /** `filtered`: no response, or blocked by the network. `unresolved`: the name lookup failed. `unknown`: not tested. */
+  result: 'ok' | 'refused' | 'filtered' | 'unresolved' | 'unknown';
   seen: string;
 }
 
 /** Reads what `connectTo` printed. */
 export function parseReached(text: string): Reached[] {
-  return [...text.matchAll(/^reach (\S+) (ok|refused|filtered) (.*)$/gm)].map(
+  return [...text.matchAll(/^reach (\S+) (ok|refused|filtered|unresolved|unknown) (.*)$/gm)].map(
     ([, target = '', result = '', seen = '']) => ({
       target,
       result: result as Reached['result'],
