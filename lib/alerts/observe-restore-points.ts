@@ -58,7 +58,7 @@ export function observeUnreachable({ facts: { protection } }: Scene): Observed[]
   const places = (isLocal: boolean): string =>
     directories
       .filter((at) => !isGone(at) && at.address && local.has(directoryKey(at)) === isLocal)
-      .map(({ address, directory }) => `${address}:${directory}`)
+      .map((at) => (at.state === 'closed' ? lostDirectory(at).en : `${at.address}:${at.directory}`))
       .join(', ');
   return [
     ...aboutAll(

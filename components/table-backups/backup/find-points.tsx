@@ -20,10 +20,10 @@ interface Props {
   find: Action<{ clusterId: string; hostId: string; directory: string }, FoundPoints>;
 }
 
-function Result({ added, known, moved, unreadable, more }: FoundPoints) {
+function Result({ added, known, moved, problems, more }: FoundPoints) {
   const t = useT();
   return (
-    <Notice kind={added + moved.length > 0 && unreadable.length === 0 && !more ? 'ok' : 'warning'}>
+    <Notice kind={added + moved.length > 0 && problems.length === 0 && !more ? 'ok' : 'warning'}>
       <p>
         {t({
           en: `Restore points added to Deck: ${added}. Restore points that Deck already had: ${known}.`,
@@ -48,13 +48,13 @@ function Result({ added, known, moved, unreadable, more }: FoundPoints) {
           })}
         </p>
       ) : null}
-      {unreadable.map((path) => (
-        <p key={path} className="break-all">
-          {t({
-            en: `Deck cannot read the manifest (the backup’s list of contents) in ${path}.`,
-            zh: `无法读取 ${path} 中的备份清单。`,
-          })}
-        </p>
+      {problems.map(({ path, message, remedy, seen }) => (
+        <div key={path + seen} className="mt-2 space-y-1 wrap-anywhere">
+          <p className="font-mono font-medium">{path}</p>
+          <p>{t(message)}</p>
+          {seen ? <p className="whitespace-pre-wrap font-mono text-xs">{seen}</p> : null}
+          {remedy ? <p>{t(remedy)}</p> : null}
+        </div>
       ))}
     </Notice>
   );

@@ -1,4 +1,4 @@
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { changeGuard } from '@/lib/change-control/guard';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
@@ -262,7 +262,24 @@ test('a Deck that has lost its records finds the restore points on the host', as
   await onHost(0, `truncate -s 100 ${older.path}/manifest.json`);
   const search = () =>
     findPoints({ clusterId, nodeAlias: 'datanode1', directory: '/opt/dolphindb/备份' }, anna);
-  expect(await search()).toEqual({ added: 1, known: 0, moved: [], unreadable: [older.path], more: false });
+  const root = latest.path.replace(/\/points\/.*/, '');
+  await onHost(0, `chown -R 4980 ${root}`);
+  await db().credential.updateMany({ data: { workAs: 'ddb' } });
+  onTestFinished(async () => void (await db().credential.updateMany({ data: { workAs: null } })));
+  const { added, problems } = await search();
+  expect([added, problems]).toMatchObject([
+    0,
+    [{ path: root, message: { en: expect.stringContaining('uid 4980') } }],
+  ]);
+  await onHost(0, problems[0]?.remedy?.en.split('try again: ')[1] ?? '');
+  expect(await search()).toEqual({
+    added: 1,
+    known: 0,
+    moved: [],
+    unreadable: [older.path],
+    problems: [expect.objectContaining({ path: older.path })],
+    more: false,
+  });
   expect(await pointsOf({ clusterId, id: latest.id })).toEqual([
     { ...latest, policyId: null, runId: null, checkedAt: new Date(0) },
   ]);

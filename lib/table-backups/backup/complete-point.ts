@@ -1,6 +1,7 @@
 import 'server-only';
 import { closeAfter } from '@/lib/core/async/closing';
-import { shell } from '@/lib/core/commands/quote';
+import { EVICT_FILES, flush } from '@/lib/core/commands/flush';
+import { quote, shell } from '@/lib/core/commands/quote';
 import { isAppError } from '@/lib/core/errors';
 import { formatBytes } from '@/lib/core/format/units';
 import { differingHostTime } from '@/lib/inventory/hosts/clocks';
@@ -29,9 +30,15 @@ if [ -f ${SETTINGS_FILE} ]; then settings=1; printf '%s\\t%s\\t%s\\n' "$(sha256s
 echo "$(sha256sum ${FILE_LIST} | cut -c1-64) $(awk -F '\\t' '{ bytes += $2 } END { printf "%d %.0f", NR, bytes }' ${FILE_LIST}) $settings"`;
 
 /** The files are flushed to disk before the rename, so a power failure cannot leave a restore point that only looks complete. */
-const renameScript = (args: CompletePointArgs) => shell`flush() { sync -f ${args.root} 2>/dev/null || sync; }
-cd ${stagingDir(args)}; chmod a-w ${[MANIFEST_FILE, FILE_LIST]}; flush
-mv -T ${stagingDir(args)} ${pointDir(args.root, args.pointId)}; flush`;
+const renameScript = (args: CompletePointArgs) =>
+  [
+    shell`cd ${stagingDir(args)}; chmod a-w ${[MANIFEST_FILE, FILE_LIST]}`,
+    'sums=$(find . -maxdepth 1 -type f -exec sha256sum {} +)',
+    flush('.'),
+    `find . -maxdepth 1 -type f -exec ${EVICT_FILES} {} +`,
+    'echo "$sums" | sha256sum -c --quiet --strict >&2',
+    shell`mv -T ${stagingDir(args)} ${pointDir(args.root, args.pointId)}`,
+  ].join('\n');
 
 async function read(
   ctx: ActionContext,
@@ -147,7 +154,12 @@ export const completePointAction: Action<CompletePointArgs> = {
     const path = pointDir(args.root, args.pointId);
     // An earlier attempt may have stopped after the rename but before recording it.
     const text = (await read(ctx, args, `${path}/${MANIFEST_FILE}`)) ?? (await completePoint(ctx, args));
-    await onBackupHost(ctx, args, 'remove temporary lists', shell`rm -rf ${path}/parts`);
+    await onBackupHost(
+      ctx,
+      args,
+      'flush the restore point',
+      `${shell`rm -rf ${path}/parts`}\n${flush(quote(path))}`,
+    );
     await record(ctx, args, text);
   },
 };

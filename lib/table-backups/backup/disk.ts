@@ -1,9 +1,8 @@
-import { CHECK_MS, hostOf } from '@/lib/cluster/installations/remote';
+import { CHECK_MS, hostOf, longRunning } from '@/lib/cluster/installations/remote';
 import { shell } from '@/lib/core/commands/quote';
 import { isAppError } from '@/lib/core/errors';
 import { formatBytes } from '@/lib/core/format/units';
 import { isSshFailure } from '@/lib/core/host-failures';
-import { runLong } from '@/lib/operations/on-host';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { ActionContext } from '@/lib/runs/action';
 import type { Target } from './args';
@@ -20,9 +19,9 @@ export interface Disk {
 
 /** Returns the disk of a directory, or of its nearest parent that exists. */
 export async function diskOf(conn: HostConnection, dir: string, signal?: AbortSignal): Promise<Disk> {
-  const command = shell`d=${dir}; while [ ! -e "$d" ]; do d=$(dirname "$d"); done; echo "$(stat -f -c '%a %b %S' "$d") $(stat -L -c %d "$d")"`;
+  const command = shell`d=${dir}; while [ ! -e "$d" ]; do d=$(dirname "$d"); done; stat -f -c '%a %b %S' "$d" && stat -L -c %d "$d"`;
   const { stdout } = await conn.exec(command, { timeoutMs: CHECK_MS, signal, label: 'check free space' });
-  const [free = 0, total = 0, block = 0, device] = stdout.trim().split(' ').map(Number);
+  const [free = 0, total = 0, block = 0, device] = stdout.trim().split(/\s/).map(Number);
   const reserveBytes = Math.min(2 ** 30, Math.round(total * block * 0.05));
   return { freeBytes: free * block, reserveBytes, device: String(device) };
 }
@@ -58,10 +57,7 @@ export async function onBackupHost(
   const host = await hostOf(ctx, node.hostId);
   const command = `set -e; export LC_ALL=C; umask 022\n${script}`;
   try {
-    if (stdin === undefined) return await runLong(host, command, label);
-    return (
-      await host.conn.exec(command, { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label, stdin })
-    ).stdout;
+    return (await host.conn.exec(command, { ...longRunning(ctx, label), stdin })).stdout;
   } catch (error) {
     const seen = (isAppError(error) && error.detail.seen) || '';
     throw /no space left|quota exceeded/i.test(seen) ? diskFull(node.address, root, seen) : error;

@@ -1,5 +1,6 @@
 import 'server-only';
 import { isFuture } from '@/lib/core/clock';
+import { toAppError } from '@/lib/core/errors';
 import type { ActionContext } from '@/lib/runs/action';
 import { readManifest } from '@/lib/table-backups/restore-points/files';
 import type { Manifest, ManifestTable } from '@/lib/table-backups/restore-points/manifest';
@@ -34,8 +35,17 @@ export async function markReplacedTables(ctx: ActionContext, manifest: Manifest)
       .connect(point.hostId)
       .then((conn) => readManifest(conn, point, { timeoutMs: READ_MS, signal: ctx.signal }))
       // A lost restore point must not stop the backup that replaces it.
-      .catch(() => undefined);
-    ctx.signal.throwIfAborted();
+      .catch((error: unknown) => {
+        ctx.signal.throwIfAborted();
+        const { en, zh } = toAppError(error).text;
+        ctx.log(
+          {
+            en: `Deck could not read restore point ${point.id}, so it may miss that a table was created again since then. ${en}`,
+            zh: `Deck 无法读取恢复点 ${point.id}，因此可能无法发现此后重建过的表。${zh}`,
+          },
+          'err',
+        );
+      });
     for (const { path, tables } of earlier?.databases ?? [])
       for (const before of tables) {
         const table = pending.get(`${path}/${before.name}`);

@@ -1,5 +1,6 @@
 import 'server-only';
 import { latestCredible } from '@/lib/core/clock';
+import { EVICT_FILES, flush } from '@/lib/core/commands/flush';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { db } from '@/lib/platform/db/client';
 import type { ActionContext } from '@/lib/runs/action';
@@ -45,14 +46,18 @@ awk -F '\\t' -v t="$t" -v prefix="$prefix" ${quote(COMPARE)} "$hashes" "$t.old" 
 
 /**
  * Hard links point to the previous restore point, never to the working copy, because the server may write to its
- * files. The node's user gets the directories, because the server creates its lock file in them.
+ * files. The node's user gets the directories, because the server creates its lock file in them. New files are
+ * hashed at their source, and read back from the disk.
  */
 const copyScript = `each() { xargs -d '\\n' -r "$@"; }
 cd "$src"; find . -mindepth 1 -type d -printf '%P\\n' > "$t.dirs"
 cd "$dst"; each mkdir -p -- < "$t.dirs"
 if [ -s "$t.same" ]; then cd "$base/$prefix"; each cp -l --parents -t "$dst" -- < "$t.same"; fi
 cd "$src"; each cp -p --reflink=auto --parents -t "$dst" -- < "$t.new"
-cd "$dst"; each sha256sum -- < "$t.new" > "$t.sums"
+each sha256sum -- < "$t.new" > "$t.sums"
+cd "$dst"; ${flush('.')}
+each ${EVICT_FILES} < "$t.new"
+[ ! -s "$t.sums" ] || sha256sum -c --quiet --strict "$t.sums" >&2
 grep -Ev '/(domain|_meta[Dd]ata)[^/]*$' "$t.new" | each chmod a-w --
 [ "$(id -u)" != 0 ] || find . -type d -exec chown -h --reference="$src" {} +
 sed 's/^\\\\//' "$t.sums" | cut -c1-64 | paste - "$t.sizes" >> "$t.tsv"

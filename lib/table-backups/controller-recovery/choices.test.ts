@@ -37,7 +37,7 @@ test('each table comes from its newest usable backup, and dropped databases stay
     '3 b',
     '2 c',
   ]);
-  expect(unusable).toEqual(['5: h RESTORE-POINT-DAMAGED']);
+  expect(unusable).toEqual(['5: h RESTORE-POINT-DAMAGED (gone)']);
 });
 
 test.each([

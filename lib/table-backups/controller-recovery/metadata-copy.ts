@@ -1,8 +1,10 @@
 import { z } from 'zod';
-import { hostAction, hostOf } from '@/lib/cluster/installations/remote';
+import { hostAction, hostOf, longRunning } from '@/lib/cluster/installations/remote';
 import { NodeArgs } from '@/lib/cluster/records/node';
-import { shell } from '@/lib/core/commands/quote';
-import { isAppError } from '@/lib/core/errors';
+import { absentTest } from '@/lib/core/commands/absent';
+import { flushAndEvict } from '@/lib/core/commands/flush';
+import { quote, shell } from '@/lib/core/commands/quote';
+import { isAppError, messageAndRemedy } from '@/lib/core/errors';
 import { sha256 } from '@/lib/core/sha256';
 import { BackupLocationArgs } from '@/lib/operations/metadata-backup/args';
 import { listEntries, parseEntries } from '@/lib/operations/metadata-backup/commands';
@@ -22,6 +24,7 @@ import { pipe } from '@/lib/protocols/ssh/pipe';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { observation, saveObservation } from '@/lib/runs/observations';
 import type { Connector } from '@/lib/table-backups/offsite-storage/open-store';
+import { unreadableBackup } from '@/lib/table-backups/restore-points/search';
 import type { MetadataCopy, RecoveryInput } from './types';
 
 const HASH_MS = 60_000;
@@ -42,15 +45,30 @@ export function reasonOf(error: unknown): string {
   return error.code;
 }
 
+/** Like `reasonOf`, with the cause, and with the remedy for a backup that may be intact. */
+export function whyUnusable(error: unknown): string {
+  if (!isAppError(error)) throw error;
+  const cause =
+    error.code === 'BACKUP-UNREADABLE' ? messageAndRemedy(error).en : error.detail.seen?.split('\n')[0];
+  return cause ? `${error.code} (${cause})` : error.code;
+}
+
 async function readIntact(conn: HostConnection, path: string, hash: string): Promise<ManifestItem[]> {
   const signal = AbortSignal.timeout(2 * HASH_MS);
-  const found = await readManifest({ conn, signal, step: { timeoutMs: HASH_MS } }, path);
-  if (!found) throw backupGone(conn.address, path);
-  const { exitCode } = await conn.exec(shell`cd ${path} && sha256sum -c --status SHA256SUMS`, {
+  const listed = await conn.exec(`${absentTest(quote(path))} || ${shell`ls ${path}/.`}`, {
     timeoutMs: HASH_MS,
     signal,
     check: false,
   });
+  if (listed.exitCode !== 0) throw await unreadableBackup(conn, path, listed.stderr);
+  const found = await readManifest({ conn, signal, step: { timeoutMs: HASH_MS } }, path);
+  if (!found) throw backupGone(conn.address, path);
+  const { exitCode, stderr } = await conn.exec(shell`cd ${path} && sha256sum -c --status SHA256SUMS`, {
+    timeoutMs: HASH_MS,
+    signal,
+    check: false,
+  });
+  if (/Permission denied/.test(stderr)) throw await unreadableBackup(conn, path, stderr);
   if (exitCode !== 0 || sha256(found.text) !== hash) throw damaged(conn.address, path, []);
   return found.manifest.items;
 }
@@ -74,7 +92,7 @@ export async function findCopy(
         const items = await readIntact(await connect(hostId), path, own.manifestSha256);
         return { backup, items, at: { hostId, address, dir, path } };
       } catch (error) {
-        reasons.add(`${address} ${reasonOf(error)}`);
+        reasons.add(`${address} ${whyUnusable(error)}`);
       }
     unusable.push(`${backup.createdAt}: ${[...reasons].join(', ')}`);
   }
@@ -102,7 +120,7 @@ export async function isCurrent(
 
 const pack = (place: string, key: string): string => shell`tar -C ${copyOf(place, { key })} -cf - .`;
 const unpack = (path: string): string =>
-  shell`mkdir -p ${path} && tar -C ${path} --no-same-owner --no-overwrite-dir -xpf - && sync`;
+  `${shell`mkdir -p ${path} && tar -C ${path} --no-same-owner --no-overwrite-dir -xpf -`} && ${flushAndEvict(quote(`${path}/`))}`;
 
 /** Copies parts of a backup from any host into directories that were emptied, and verifies each file. */
 export const restoreFiles = hostAction<z.infer<typeof Args>>({
@@ -130,7 +148,7 @@ export const restoreFiles = hostAction<z.infer<typeof Args>>({
       await pipe(
         { conn: source.conn, command: pack(from.path, key) },
         { conn: ctx.conn, command: unpack(path) },
-        { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, label: `copy to ${path}`, onBytes: () => {} },
+        { ...longRunning(ctx, `copy to ${path}`), onBytes: () => {} },
       );
       const { state, changed } = await partState(ctx, { ...item, path });
       if (state !== 'same') throw copyFailed(node.address, path, changed.slice(0, 20).join('\n'));

@@ -1,6 +1,7 @@
 // What is left of a cluster, on its hosts and in Deck's records.
 
 import { pathsOf } from '@/lib/cluster/installations/paths';
+import { runCheck } from '@/lib/cluster/installations/remote';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { dataRecords } from '@/lib/cluster/records/node-data';
@@ -53,7 +54,14 @@ export async function hasFiles(
     .filter((dir) => dir.parameter === parameter)
     .map((dir) => findFiles(parameter === 'volumes' ? { parameter, path: `${dir.path}/CHUNKS` } : dir));
   const conn = await connect(node.hostId);
-  return (await conn.exec(['set -e', ...commands].join('\n'), { timeoutMs: LIST_MS, signal })).stdout !== '';
+  return (
+    (await runCheck(
+      { conn, signal },
+      ['set -e', ...commands].join('\n'),
+      `search for the files of ${node.alias}`,
+      LIST_MS,
+    )) !== ''
+  );
 }
 
 export async function lastSeen(clusterId: string, aliases: string[]): Promise<Recovery['known']> {

@@ -5,6 +5,8 @@ import { hostAction } from '@/lib/cluster/installations/remote';
 import { NodeArgs } from '@/lib/cluster/records/node';
 import type { DataDirectory } from '@/lib/cluster/records/node-data';
 import { configKeyOf } from '@/lib/cluster/revisions/documents';
+import { absentTest } from '@/lib/core/commands/absent';
+import { flush } from '@/lib/core/commands/flush';
 import { quote } from '@/lib/core/commands/quote';
 import type { ConfigDocument } from '@/lib/core/config/document';
 import { METADATA } from '@/lib/operations/disks/args';
@@ -75,9 +77,9 @@ const asideOf = ({ node, stamp }: Args, dir: KeptDirectory): string =>
     ? `${dir.path}/.deck-${stamp}`
     : `${ownPathsOf(node.dir).staging}/aside/${stamp}/${node.alias}.${dir.parameter}`;
 
-/** Prints `found` if the directory has any of the node's files. */
+/** Prints `found` if the directory has any of the node's files. Fails if it cannot tell. */
 export const findFiles = (dir: KeptDirectory): string =>
-  `[ ! -d ${quote(dir.path)} ] || (cd ${quote(dir.path)} && ${chosen(dir, true)} -printf found -quit)`;
+  `${absentTest(quote(`${dir.path}/.`))} || (cd ${quote(dir.path)} && ${chosen(dir, true)} -printf found -quit)`;
 
 function saving({ keeps }: Args, dir: KeptDirectory, to: string): string {
   if (!keeps) return moveEntries(dir, to);
@@ -109,7 +111,11 @@ export const setAside = hostAction<Args>({
       if (!(await run(ctx, findFiles(dir), `list ${dir.path}`))) continue;
       // A new name for each attempt, so that none overwrites what an earlier one saved.
       const to = await run(ctx, freeName(asideOf(args, dir)), 'create the directory for saved files');
-      await runLong(ctx, `${saving(args, dir, to)} && sync`, `save ${dir.path}`);
+      await runLong(
+        ctx,
+        `${saving(args, dir, to)} && ${flush(quote(dir.path), quote(to))}`,
+        `save ${dir.path}`,
+      );
       ctx.log(`${dir.path} → ${to}`);
     }
   },

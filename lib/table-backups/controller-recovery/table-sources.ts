@@ -13,7 +13,7 @@ import { objectOf } from '@/lib/table-backups/restore/facts';
 import type { Damage } from '@/lib/table-backups/restore-points/evidence';
 import { readManifest } from '@/lib/table-backups/restore-points/files';
 import { pointsOf } from '@/lib/table-backups/restore-points/store';
-import { reasonOf } from './metadata-copy';
+import { whyUnusable } from './metadata-copy';
 import type { Recovery, RecoveryInput, TableSource } from './types';
 
 const READ_MS = 60_000;
@@ -83,7 +83,7 @@ export async function chooseSources(candidates: Candidate[], unusable: string[])
   for (const { id, policyId, place, damage, read } of candidates) {
     const wanted = lacking.get(policyId);
     if (wanted?.length === 0) continue;
-    const found = damage?.databases === null ? 'RESTORE-POINT-DAMAGED' : await read().catch(reasonOf);
+    const found = damage?.databases === null ? 'RESTORE-POINT-DAMAGED' : await read().catch(whyUnusable);
     if (typeof found === 'string') {
       unusable.push(`${id}: ${place} ${found}`);
       continue;

@@ -4,6 +4,7 @@ import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { itemsOf } from '@/lib/cluster/workloads/items';
 import { readWorkloads } from '@/lib/cluster/workloads/read';
 import type { Listings, WorkKind } from '@/lib/cluster/workloads/types';
+import { absentTest } from '@/lib/core/commands/absent';
 import { quote } from '@/lib/core/commands/quote';
 import { below } from '@/lib/core/lint/version';
 import type { Text } from '@/lib/core/text';
@@ -54,7 +55,7 @@ async function filesLeft(source: ResolvedCluster): Promise<LeftBehind[]> {
   const files = node?.files;
   const find = (paths: string[], test: string) =>
     withHost(node?.hostId ?? '', async (conn) => {
-      const command = `for p in ${paths.map((path) => quote(path)).join(' ')}; do [ ! -e "$p" ] || find -L "$p" -type f ${test} || exit 1; done`;
+      const command = `for p in ${paths.map((path) => quote(path)).join(' ')}; do ${absentTest('"$p"')} || find -L "$p" -type f ${test} || exit 1; done`;
       return (await conn.exec(command, READING)).stdout.split('\n').filter(Boolean).sort();
     }).catch(unread);
   return [

@@ -1,17 +1,20 @@
 import { posix } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
 import { execWhole, linesOf } from '@/lib/cluster/installations/remote';
-import { shell } from '@/lib/core/commands/quote';
+import { absentTest } from '@/lib/core/commands/absent';
+import { EVICT_FILES, flush } from '@/lib/core/commands/flush';
+import { quote, shell } from '@/lib/core/commands/quote';
 import { isAppError } from '@/lib/core/errors';
 import { fileFailed } from '@/lib/protocols/ssh/errors';
-import type { HostConnection } from '@/lib/protocols/ssh/types';
+import type { ExecOptions, ExecResult, HostConnection } from '@/lib/protocols/ssh/types';
+import { STALL_MS } from '@/lib/table-backups/restore-points/files';
 import { damagedPoint, type PointFile } from '@/lib/table-backups/restore-points/manifest';
+import { unreadableBackup } from '@/lib/table-backups/restore-points/search';
 import { full } from './errors';
 import { RateLimit } from './rate-limit';
 import {
   batchesOf,
   type Content,
-  deadlineFor,
   type NewFile,
   piecesOf,
   type Removal,
@@ -20,14 +23,23 @@ import {
 } from './store';
 
 const PIECE_BYTES = 1024 * 1024;
-const LIST_MS = 30 * 60_000;
+const NOT_EVICTED = 78;
+
+/** Reads paths into the arguments, and drops those files from the page cache, so that the disk is read. */
+const UNCACHED = `set --; while IFS= read -r file; do set -- "$@" "$file"; done
+for file; do [ ! -f "$file" ] || [ ! -r "$file" ] || printf '%s\\0' "$file"; done | xargs -0 -r ${EVICT_FILES} || exit ${NOT_EVICTED}`;
+
+/** Prints one line for each argument: its hash, or the error. */
+const HASH = `set -f; for file; do said=$({ sha256sum < "$file"; } 2>&1) || [ $? -le 2 ] || exit 1; printf '%s ' $said; echo; done`;
+
+const pathLines = (files: NewFile[]): string => files.map(({ path }) => `${path}\n`).join('');
 
 /** For each file, reads a line with its size, a line with its path, its content, and a line with its hash. */
 const RECEIVE = `while read -r size && IFS= read -r file; do
   { [ -d "\${file%/*}" ] || mkdir -p "\${file%/*}"; } && head -c "$size" > "$file.deck-part" &&
     read -r sum && [ "$(sha256sum < "$file.deck-part")" = "$sum  -" ] && mv -fT "$file.deck-part" "$file" ||
     { rm -f "$file.deck-part"; echo "$file was not written" >&2; exit 1; }
-done && { sync -f . 2>/dev/null || sync; }`;
+done && ${flush('.')}`;
 
 /** A directory on a host. It needs only a shell, coreutils and findutils there. */
 export class HostStore implements Store {
@@ -40,24 +52,34 @@ export class HostStore implements Store {
     private readonly limit = new RateLimit(),
   ) {}
 
-  /** Other transfers may share the rate limit. */
-  private deadline(bytes: number): number {
-    return Math.min(deadlineFor(bytes) + Math.ceil(10 * this.limit.msFor(bytes)), 2 ** 31 - 1);
+  private options(label: string): ExecOptions {
+    return { timeoutMs: STALL_MS, untilStalled: true, signal: this.signal, label };
   }
 
-  private async lines(command: string, timeoutMs: number, label: string, stdin?: string): Promise<string[]> {
-    return linesOf(
-      (await execWhole(this.conn, command, { timeoutMs, signal: this.signal, label, stdin })).stdout,
-    );
+  private onFiles(command: string): string {
+    return `${shell`cd ${this.root} || exit 1`}\n${UNCACHED}\n${command}`;
+  }
+
+  /** Only an error of `cat` itself shows that files are damaged. */
+  private readError({ exitCode, stderr }: ExecResult): Error | undefined {
+    if (exitCode === 0) return undefined;
+    const seen = stderr.trim().slice(0, 1000);
+    return exitCode === 1
+      ? damagedPoint(seen)
+      : fileFailed(this.conn.address, this.root, seen || 'reading did not finish');
   }
 
   async list(directory: string): Promise<Map<string, number>> {
     const path = posix.join(this.root, directory);
     // A directory that cannot be entered must not look empty.
-    const command = shell`if said=$(LC_ALL=C ls -d ${path} 2>&1); then find ${`${path}/`} -type f -printf '%s %P\n'; else case $said in *'No such file'*) ;; *) echo "$said" >&2; exit 1;; esac; fi`;
-    const lines = await this.lines(command, LIST_MS, `list ${path}`);
+    const command = `${absentTest(quote(path))} || ${shell`find ${`${path}/`} -type f -printf '%s %P\n'`}`;
+    const { exitCode, stdout, stderr } = await execWhole(this.conn, command, {
+      ...this.options(`list ${path}`),
+      check: false,
+    });
+    if (exitCode !== 0) throw await unreadableBackup(this.conn, path, stderr);
     return new Map(
-      lines.map((line) => [
+      linesOf(stdout).map((line) => [
         posix.join(directory, line.slice(line.indexOf(' ') + 1)),
         Number.parseInt(line, 10),
       ]),
@@ -68,19 +90,18 @@ export class HostStore implements Store {
     const into = new PassThrough({ highWaterMark: 4 * PIECE_BYTES });
     const stopped = new AbortController();
     const expected = totalBytes(files);
-    const ended = this.conn.exec(shell`cd ${this.root} && xargs -0 -r cat --`, {
+    const ended = this.conn.exec(this.onFiles('cat -- "$@"'), {
+      ...this.options(`read from ${this.root}`),
       into,
       check: false,
-      timeoutMs: this.deadline(expected),
-      stdin: files.map(({ path }) => `${path}\0`).join(''),
+      stdin: pathLines(files),
       signal: AbortSignal.any([this.signal, stopped.signal]),
     });
     // Without this, a lost connection would leave the reader waiting.
     ended.then(
-      ({ exitCode, stderr, timedOut, cancelled }) => {
-        if (timedOut || cancelled)
-          into.destroy(fileFailed(this.conn.address, this.root, 'reading did not finish'));
-        else if (exitCode !== 0) into.destroy(damagedPoint(stderr.trim().slice(0, 1000)));
+      (result) => {
+        const error = this.readError(result);
+        if (error) into.destroy(error);
       },
       (error: Error) => into.destroy(error),
     );
@@ -93,9 +114,8 @@ export class HostStore implements Store {
         if (bytes > expected) throw damagedPoint(`${files.at(-1)?.path}: too long`);
       }
       // The output also ends when the command is stopped, which does not mean that the files are damaged.
-      const { exitCode, stderr, timedOut, cancelled } = await ended;
-      if (timedOut || cancelled) throw fileFailed(this.conn.address, this.root, 'reading did not finish');
-      if (exitCode !== 0) throw damagedPoint(stderr.trim().slice(0, 1000));
+      const error = this.readError(await ended);
+      if (error) throw error;
     } finally {
       stopped.abort();
     }
@@ -117,14 +137,8 @@ export class HostStore implements Store {
     }
     const stdin = Readable.from(framed(), { objectMode: false });
     const command = `${shell`umask ${this.umask} && mkdir -p ${this.root} && cd ${this.root}`} && ${RECEIVE}`;
-    const timeoutMs = this.deadline(totalBytes(files));
     try {
-      await this.conn.exec(command, {
-        stdin,
-        timeoutMs,
-        signal: this.signal,
-        label: `write to ${this.root}`,
-      });
+      await this.conn.exec(command, { ...this.options(`write to ${this.root}`), stdin });
     } catch (error) {
       const seen = (isAppError(error) && error.detail.seen) || '';
       const isFull = /No space left|quota exceeded/i.test(seen);
@@ -135,13 +149,21 @@ export class HostStore implements Store {
     if (sourceError) throw sourceError;
   }
 
-  async findDamaged(files: PointFile[]): Promise<PointFile[]> {
+  async findDamaged(files: PointFile[], reasons?: Map<string, string>): Promise<PointFile[]> {
     const damaged: PointFile[] = [];
-    const command = shell`cd ${this.root} && while IFS= read -r file; do sha256sum < "$file" || echo missing; done`;
     for (const batch of batchesOf(files)) {
-      const paths = batch.map(({ path }) => `${path}\n`).join('');
-      const sums = await this.lines(command, deadlineFor(totalBytes(batch)), 'sha256sum', paths);
-      damaged.push(...batch.filter(({ sha256 }, at) => !sums[at]?.startsWith(sha256)));
+      const { stdout } = await this.conn.exec(this.onFiles(HASH), {
+        ...this.options('sha256sum'),
+        stdin: pathLines(batch),
+      });
+      const lines = linesOf(stdout);
+      for (const [at, file] of batch.entries()) {
+        const said = lines[at]?.trim() ?? '';
+        if (said.startsWith(file.sha256)) continue;
+        damaged.push(file);
+        if (!/^[0-9a-f]{64}/.test(said))
+          reasons?.set(file.sha256, `${file.path}: ${said.split(': ').at(-1)}`);
+      }
     }
     return damaged;
   }
@@ -151,7 +173,10 @@ export class HostStore implements Store {
     if (paths.length === 0) return removal;
     const parents = [...new Set(paths.map((path) => posix.dirname(path)))].filter((dir) => dir !== '.');
     const command = shell`cd ${this.root} && xargs -0 rm -f -- && { rmdir -- ${parents} 2>/dev/null || true; }`;
-    await this.lines(command, LIST_MS, `remove files in ${this.root}`, paths.join('\0'));
+    await this.conn.exec(command, {
+      ...this.options(`remove files in ${this.root}`),
+      stdin: paths.join('\0'),
+    });
     return removal;
   }
 }

@@ -3,6 +3,8 @@ import { type CopyKey, copiesIn, fileListPath, filesDir, manifestPath, pointsDir
 import { readCopy, readLimited } from './read-copy';
 import type { Listing, Store } from './store';
 
+const BATCH_FILES = 2000;
+
 const isObject = (name: string): boolean => /^[0-9a-f]{64}(\.deck-part)?$/.test(name);
 
 export interface Pruned {
@@ -23,6 +25,7 @@ interface Index {
   pointIds: string[];
   /** Called before any file of the removed copies goes. */
   onRemoved(pruned: Pruned): Promise<void>;
+  onProgress?(deletedFiles: number, totalFiles: number): void;
 }
 
 /** Returns the hashes that a copy needs. Without a manifest, its file list is all that is left to go by. */
@@ -78,7 +81,12 @@ export async function pruneCopies(
     const name = path.slice(dir.length + 1);
     return isObject(name) && !needed.has(name);
   });
-  const left = await remove(unused.map(([path]) => path));
+  const left = new Set<string>();
+  for (let at = 0; at < unused.length; at += BATCH_FILES) {
+    const batch = unused.slice(at, at + BATCH_FILES).map(([path]) => path);
+    for (const path of await remove(batch)) left.add(path);
+    index?.onProgress?.(at + batch.length, unused.length);
+  }
   // The file list of an incomplete copy makes the next call try again.
   if (left.size === 0) await remove(leaving.map(fileListPath));
   if (result.isVersioned) return result;

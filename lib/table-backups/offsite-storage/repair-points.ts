@@ -67,7 +67,7 @@ export async function repairFromCopies(
       if (!isAppError(err) || options.signal.aborted) throw err;
       logger().warn({ err, point: id }, 'cannot repair a restore point from its off-site copy');
     } finally {
-      await conn.exec(shell`rm -rf ${dir}`, { timeoutMs: 600_000, check: false });
+      await conn.exec(shell`rm -rf ${dir}`, { timeoutMs: 600_000, check: false, partial: true });
     }
   }
   return repaired;

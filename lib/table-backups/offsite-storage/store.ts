@@ -107,7 +107,7 @@ export async function* piecesOf(
 const BATCH_FILES = 200;
 const BATCH_BYTES = 1024 ** 3;
 
-/** Splits files into groups that are small enough for one command and one deadline. */
+/** Splits files into groups that are small enough for one command. */
 export function* batchesOf<T extends { bytes: number }>(files: T[]): Generator<T[]> {
   let batch: T[] = [];
   let bytes = 0;
@@ -124,9 +124,6 @@ export function* batchesOf<T extends { bytes: number }>(files: T[]): Generator<T
 
 export const totalBytes = (files: { bytes: number }[]): number =>
   files.reduce((sum, { bytes }) => sum + bytes, 0);
-
-/** Returns how long moving this many bytes may take, in ms. It allows for a link of 100 kB/s. */
-export const deadlineFor = (bytes: number): number => Math.min(120_000 + Math.ceil(bytes / 100), 2 ** 31 - 1);
 
 /** Returns the content of a small file. */
 export async function readWhole(store: Store, path: string, bytes: number): Promise<Buffer> {

@@ -157,7 +157,11 @@ export const pruneTarget: Action<z.infer<typeof PruneArgs>> = {
         const beingFetched = await pointsInUse(pointIds, false);
         const leaving = (ids: string[]): string[] =>
           expiredOf(ids).filter((id) => id !== pointId && !beingFetched.has(id));
-        const pruned = await pruneCopies(store, policyId, leaving, { pointIds, onRemoved });
+        const pruned = await pruneCopies(store, policyId, leaving, {
+          pointIds,
+          onRemoved,
+          onProgress: (done, total) => ctx.progress(done, total, 'files'),
+        });
         await store.abortUploads?.(filesDir(policyId)).catch(() => undefined);
         return pruned;
       }),

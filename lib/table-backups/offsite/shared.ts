@@ -7,7 +7,7 @@ import type { RunPolicy } from '@/lib/runs/policy';
 import { MINUTE } from '@/lib/runs/steps';
 import type { Target } from '@/lib/table-backups/offsite-storage/targets';
 
-/** Each request has its own deadline. This only bounds terabytes on a slow link. */
+/** A step's time without progress. Every request and command in it notices a stall much sooner. */
 export const TRANSFER_MS = 7 * 24 * 60 * MINUTE;
 
 export const inBackground: RunPolicy = {

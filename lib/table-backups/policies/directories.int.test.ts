@@ -9,6 +9,7 @@ import { IDENTITY_FILE } from '@/lib/table-backups/restore-points/layout';
 import { getPoint } from '@/lib/table-backups/restore-points/store';
 import { localContext, localHost } from '@/lib/testing/local-host';
 import { newPoint, writePoint } from '@/lib/testing/restore-point-files';
+import { restrictedHost, whileClosed } from '@/lib/testing/restricted-host';
 import { newCluster } from '@/lib/testing/runs/database';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { policyInput } from '@/lib/testing/table-backups';
@@ -50,7 +51,7 @@ beforeEach(async () => {
 
 async function round(output?: string): Promise<string[]> {
   for (const { command, read } of await watchBackupDirectories({ id: clusterId }))
-    await read(output ?? (await localHost().exec(command, { timeoutMs: 60_000 })).stdout);
+    await read(output ?? (await restrictedHost().exec(command, { timeoutMs: 60_000 })).stdout);
   const { directories = [], points } = await protectionOf(clusterId);
   return [...directories.map(({ state }) => state), ...points.map(({ status }) => status)];
 }
@@ -111,4 +112,13 @@ test('a restore point follows its disk only if the old one is gone and the manif
   await relink(point, { hostId: at.hostId, nodeAlias: 'n', path }, { userName: 'anna' });
   expect(await getPoint(clusterId, pointId)).toMatchObject({ path, pinned: true, policyId: 'first' });
   expect(await reviewDirectory(at)).toHaveLength(1);
+});
+
+test.each(['', '/first'])('a closed DIRECTORY%s makes its backups unreachable, not lost', async (below) => {
+  await claim();
+  await whileClosed(at.directory + below, async () => {
+    expect(await round()).toEqual(['closed', 'verified']);
+    expect(await getPoint(clusterId, pointId)).toMatchObject({ isUnreachable: true });
+  });
+  expect(await round()).toEqual(['verified']);
 });

@@ -1,10 +1,8 @@
 import 'server-only';
 import { posix } from 'node:path';
-import { linesOf } from '@/lib/cluster/installations/remote';
 import { dataHoldersOf } from '@/lib/cluster/records/layout';
 import { destroyedIds } from '@/lib/cluster/records/queries';
 import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { shell } from '@/lib/core/commands/quote';
 import { AppError, isAppError } from '@/lib/core/errors';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
@@ -16,20 +14,24 @@ import { readWhole } from '@/lib/table-backups/restore-points/files';
 import { expectedIn } from '@/lib/table-backups/restore-points/identity';
 import { MANIFEST_FILE } from '@/lib/table-backups/restore-points/layout';
 import { PointId } from '@/lib/table-backups/restore-points/manifest';
+import { searchPoints, type Unsearched } from '@/lib/table-backups/restore-points/search';
 import { hasMoved, relink } from './moved-points';
 import { directoryProblem } from './policy-input';
 
 const options = { timeoutMs: 30_000 };
 /** Manifests can be large, so the request needs a time limit. */
 const BUDGET_MS = 60_000;
+const OF_ONE_POINT = ['RESTORE-POINT-DAMAGED', 'RESTORE-POINT-NEWER', 'BACKUP-UNREADABLE'];
 
 export interface FoundPoints {
   added: number;
   known: number;
   /** Those of the known ones that Deck now reads from here, each with the cluster that lists it. */
   moved: { id: string; cluster: { id: string; name: string } }[];
-  /** Directories whose manifest is damaged, or of a newer format. */
+  /** Paths that Deck could not search, and directories whose manifest is damaged or of a newer format. */
   unreadable: string[];
+  /** The reason for each of them. */
+  problems: Unsearched[];
   /** Time ran out. Searching again continues with the rest. */
   more: boolean;
 }
@@ -69,9 +71,16 @@ export async function findPoints(input: Search, actor: Actor): Promise<FoundPoin
   const destroyed = await destroyedIds();
   const began = performance.now();
   return withHost(node.hostId, async (conn) => {
-    const search = shell`find -H ${directory} -maxdepth 4 -type f -path ${`*/points/*/${MANIFEST_FILE}`} 2>/dev/null | sort -r`;
-    const paths = linesOf((await conn.exec(search, options)).stdout).map((file) => posix.dirname(file));
-    const found: FoundPoints = { added: 0, known: 0, moved: [], unreadable: [], more: false };
+    const { paths, unsearched } = await searchPoints(conn, directory, options);
+    const unreadable = unsearched.map(({ path }) => path);
+    const found: FoundPoints = {
+      added: 0,
+      known: 0,
+      moved: [],
+      unreadable,
+      problems: unsearched,
+      more: false,
+    };
     const deadHosts = new Set<string>();
     const places = new Map<string, Place>();
     for (const path of paths) {
@@ -125,9 +134,14 @@ export async function findPoints(input: Search, actor: Actor): Promise<FoundPoin
         });
         found.added++;
       } catch (error) {
-        if (!isAppError(error) || !['RESTORE-POINT-DAMAGED', 'RESTORE-POINT-NEWER'].includes(error.code))
-          throw error;
+        if (!isAppError(error) || !OF_ONE_POINT.includes(error.code)) throw error;
         found.unreadable.push(path);
+        found.problems.push({
+          path,
+          message: error.text,
+          remedy: error.detail.remedy,
+          seen: error.detail.seen ?? '',
+        });
       }
     }
     await Promise.all([...places.values()].map((place) => examineSoon(place)));

@@ -11,6 +11,7 @@ import { hasMetadataSchedule, takeDueBackups } from './metadata-backups';
 import { scrubDueCopies } from './offsite-scrub';
 import { scheduledTasks } from './scheduled-tasks';
 import { scrubRestorePoints } from './scrub';
+import { isFrozen } from './waiting';
 
 const HOUR_MS = 3_600_000;
 const TICK_MS = 15_000;
@@ -93,7 +94,7 @@ export function startProtection(): void {
     firstMs: SCRUB_MS,
     everyMs: REFRESH_MS,
     hangsAfterMs: 2 * HOUR_MS,
-    run: removeLeftScratch,
+    run: () => removeLeftScratch(isFrozen),
   });
   startJob({
     name: 'database-list',

@@ -6,6 +6,7 @@ import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { singleton } from '@/lib/core/singleton';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
+import { about, scheduleActor, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { repairFromCopies } from '@/lib/table-backups/offsite-storage/repair-points';
 import {
@@ -46,6 +47,16 @@ export function nextRange(
 const isDue = (points: Point[], lastAt: number, now: number): boolean =>
   now - lastAt > (points.some(({ takenAt }) => takenAt.getTime() > lastAt) ? 20 : 48) * HOUR_MS;
 
+async function auditRepairs({ clusterId: id, dir }: Place, files: number): Promise<void> {
+  if (files === 0) return;
+  const { name } = await db().cluster.findUniqueOrThrow({ where: { id }, select: { name: true } });
+  await writeAudit(db(), scheduleActor, {
+    action: 'restore-point.repair',
+    ...about('cluster', id, name),
+    details: { dir, files },
+  });
+}
+
 async function scrub(place: Place, points: Point[], now: Date): Promise<void> {
   const where = { place: placeKey(place) };
   const stored = await db().scrubCursor.findUnique({ where });
@@ -63,9 +74,11 @@ async function scrub(place: Place, points: Point[], now: Date): Promise<void> {
   const range = nextRange(cursor?.after ?? '', bytes, now.getTime() - lastAt);
   const passStartedAt = cursor?.after ? cursor.passStartedAt : now;
   const { unusable } = await withHost(place.hostId, async (conn) => {
-    const options = { timeoutMs: EXAMINE_MS, signal: AbortSignal.timeout(EXAMINE_MS) };
+    // No total deadline: each command ends when it stalls.
+    const options = { timeoutMs: EXAMINE_MS, signal: new AbortController().signal };
     const found = await examine(conn, place, { range, repair: true }, options);
-    await repairFromCopies(conn, place, options);
+    await auditRepairs(place, found.repaired);
+    await auditRepairs(place, await repairFromCopies(conn, place, options));
     return found;
   });
   const isWhole = range.until === 'ffff';

@@ -1,7 +1,8 @@
 // Asks in every round whether a cluster's backups are still where Deck put them.
 import 'server-only';
 import { dequal } from 'dequal';
-import { shell } from '@/lib/core/commands/quote';
+import { absentTest } from '@/lib/core/commands/absent';
+import { quote, shell } from '@/lib/core/commands/quote';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
 import { within } from '@/lib/protocols/dolphindb/deadline';
@@ -68,16 +69,19 @@ async function watchOf(at: Directory, points: Watched[]): Promise<DirectoryWatch
   }
   const checks = points
     .slice(0, POINTS)
-    .map(({ path }) => shell`[ -e ${`${path}/${MANIFEST_FILE}`} ]; printf $?`);
-  const script = [identifyCommand(at, expected), ...checks, 'echo .'].join('\n');
+    .map(({ path }) => shell`[ -r ${`${path}/${MANIFEST_FILE}`} ]; printf $?`);
+  const folders = [...new Set(points.map((point) => quote(`${placeOf(point).dir}/.`)))];
+  const entered = folders.map((word) => `[ -e ${word} ] || ${absentTest(word)} || echo denied`);
+  const script = [identifyCommand(at, expected), ...entered, ...checks, 'echo .'].join('\n');
   const read = async (output: string): Promise<void> => {
     // A run has claimed the directory since the question.
     if (!dequal(await identityOf(at), expected.identity)) return;
     const missing = /^([01]*)\.$/m.exec(output)?.[1];
     if (missing === undefined) return noteNoResponse({ ...at, ...host, state: 'silent' });
-    const state = matchOf(output, expected);
+    const state = /^denied$/m.test(output) ? 'closed' : matchOf(output, expected);
     const [before] = await troublesOf([at]);
     await setTrouble(at, state === 'same' ? undefined : { ...at, ...host, state });
+    if (state === 'closed') return;
     const changed = points.filter(({ damage }, index) => {
       const seen = missing[index];
       return seen

@@ -133,7 +133,7 @@ async function rehearseNow(ctx: ActionContext, args: RehearseArgs): Promise<Reas
 /** Runs Deck's backup and restore procedures on scratch databases. It fails only if the rest of the run must not happen. */
 export const rehearseAction: Action<RehearseArgs> = {
   name: 'rehearse',
-  impact: 'routine',
+  impact: 'disruptive',
   args: RehearseArgs,
   describe: ({ node, directory }) => ({
     commands: [

@@ -10,6 +10,7 @@ import { singleton } from '@/lib/core/singleton';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { storageOf } from '@/lib/operations/replicas/health/snapshot';
 import { requireAllDataNodes } from '@/lib/operations/replicas/health/unseen-nodes';
+import { about, scheduleActor, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { isHeld } from '@/lib/platform/settings/restore-hold';
 import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
@@ -46,16 +47,27 @@ export async function removeScratch(clusterId: string): Promise<void> {
   await updateRehearsal(clusterId, { scratch: undefined });
 }
 
-/** Removes what a crash or a stopped node has left, on clusters without an active run. */
-export async function removeLeftScratch(): Promise<void> {
+async function removeAndAudit({ id, name }: { id: string; name: string }): Promise<void> {
+  const scratch = (await storedRehearsal(id))?.scratch;
+  await removeScratch(id);
+  if (scratch)
+    await writeAudit(db(), scheduleActor, {
+      action: 'rehearsal.clean-up',
+      ...about('cluster', id, name),
+      details: { dir: scratch.dir },
+    });
+}
+
+/** Removes what a crash or a stopped node has left, on clusters without an active run or a freeze. */
+export async function removeLeftScratch(isFrozen?: (clusterId: string) => Promise<boolean>): Promise<void> {
   const idle = await db().cluster.findMany({
     where: { deployedAt: { not: null }, runs: { none: { status: { in: activeStatuses } } } },
-    select: { id: true },
+    select: { id: true, name: true },
     orderBy: { id: 'asc' },
   });
-  for (const { id: clusterId } of idle)
-    if (!(await isHeld('clean-up', clusterId)))
-      await withLock(clusterId, () => removeScratch(clusterId)).catch((err: unknown) => {
+  for (const { id: clusterId, name } of idle)
+    if (!(await isHeld('clean-up', clusterId)) && !(await isFrozen?.(clusterId)))
+      await withLock(clusterId, () => removeAndAudit({ id: clusterId, name })).catch((err: unknown) => {
         noteFault(err);
         logger().debug({ err, clusterId }, 'cannot remove the scratch data of a rehearsal');
       });

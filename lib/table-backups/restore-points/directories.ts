@@ -22,10 +22,10 @@ export interface Identity {
   writerId?: string | undefined;
 }
 
-/** A directory that was not in order at the last round. A `silent` one hangs, and `unreachable` refers to its host. */
+/** A directory that was not in order at the last round. A `closed` one cannot be read, a `silent` one hangs, and `unreachable` refers to its host. */
 export interface Trouble extends Directory {
   address: string;
-  state: 'empty' | 'other' | 'silent' | 'unreachable';
+  state: 'empty' | 'other' | 'closed' | 'silent' | 'unreachable';
 }
 
 export const directoryKey = ({ hostId, directory }: Directory): string =>
@@ -103,6 +103,10 @@ export function lostDirectory({ directory, address, state }: Trouble): Text {
     other: {
       en: 'is not the one that Deck last wrote to. Another disk may be mounted there',
       zh: '不是 Deck 上次写入的目录，该位置可能挂载了另一块磁盘',
+    },
+    closed: {
+      en: 'cannot be read by Deck’s user. Search it for restore points to see why',
+      zh: '无法被 Deck 所用的用户读取。可在其中查找恢复点以查看原因',
     },
     silent: { en: 'does not respond', zh: '无响应' },
     unreachable: { en: 'cannot be reached', zh: '无法访问' },

@@ -27,8 +27,9 @@ export interface Evidence {
   isUnreachable?: boolean | undefined;
 }
 
-export const CONDITIONS = ['verified', 'expired', 'damaged', 'unreachable'] as const;
-export type Condition = (typeof CONDITIONS)[number];
+export const CONDITIONS = ['verified', 'expired', 'damaged', 'unreachable', 'unverified'] as const;
+type DetailedCondition = (typeof CONDITIONS)[number];
+export type Condition = Exclude<DetailedCondition, 'unverified'>;
 
 /** Returns whether it would restore today: as a whole, or only `database`. */
 export function conditionOf(
@@ -40,4 +41,10 @@ export function conditionOf(
   if (isUnreachable) return 'unreachable';
   if (checkedAt === undefined || isFuture(checkedAt, now)) return 'expired';
   return now - checkedAt <= VERIFIED_DAYS * 86_400_000 ? 'verified' : 'expired';
+}
+
+/** Like `conditionOf`, but a backup that Deck has never read in its present location has no verification to expire. */
+export function detailedCondition(evidence: Evidence, now: number): DetailedCondition {
+  const condition = conditionOf(evidence, now);
+  return condition === 'expired' && !evidence.checkedAt ? 'unverified' : condition;
 }

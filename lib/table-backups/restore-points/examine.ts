@@ -2,6 +2,7 @@ import 'server-only';
 import { posix } from 'node:path';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { AppError, isAppError } from '@/lib/core/errors';
+import { logger } from '@/lib/core/logger';
 import { singleton } from '@/lib/core/singleton';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { db } from '@/lib/platform/db/client';
@@ -12,12 +13,14 @@ import type { ConnectOptions, HostConnection } from '@/lib/protocols/ssh/types';
 import { json } from '@/lib/runs/store';
 import { damageOf } from './damaged-files';
 import type { Damage } from './evidence';
+import { STALL_MS } from './files';
 import { ABSENT, type Inspection, inspectFiles, type Reading } from './inspect-files';
 import { databaseFolder } from './layout';
 import { type Point, pointsOf } from './store';
 
 /** How long a failing review or step waits for the other restore points to be checked. The check then continues alone. */
 const WAIT_MS = 20_000;
+/** How long an examination waits for a scrub of the same place. */
 export const EXAMINE_MS = 48 * 3_600_000;
 
 /** One `points` directory. Its restore points share files through hard links, so they are examined together. */
@@ -64,18 +67,18 @@ function suspects({ damage, databases }: Point): string[] {
   return isComplete ? damage.files : [...folders, 'settings.bin'];
 }
 
-/** Returns whether the restore point was not on its disk when Deck last looked. */
+/** Returns whether the restore point was not on its disk, or was closed to Deck, at the last check. */
 export const isAbsent = (damage: Damage | null | undefined): boolean =>
-  damage?.seen.endsWith(ABSENT) ?? false;
+  !!damage && (damage.seen.endsWith(ABSENT) || /manifest\.json'?: Permission denied$/.test(damage.seen));
 
-function damageFrom(point: Point, { bad, unusable }: Inspection): Damage | undefined {
+function damageFrom(point: Point, { bad, unusable, errors }: Inspection): Damage | undefined {
   const { id, databases, damage: earlier } = point;
   const why = unusable.get(id);
   const files = bad.get(id);
   if (why !== undefined) return damageOf(databases, { seen: why }, earlier);
   if (!files && !earlier?.lasting) return undefined;
   if (!files) return earlier && isAbsent(earlier) ? { ...earlier, seen: 'checkBackup' } : earlier;
-  const seen = files.slice(0, 10).map((file) => `${file}: FAILED`);
+  const seen = [errors.get(id) ?? [], files.slice(0, 10).map((file) => `${file}: FAILED`)].flat();
   const found = damageOf(databases, { files, seen: seen.join('\n') }, earlier?.lasting ? earlier : null);
   return { ...found, at: earlier?.at ?? found.at };
 }
@@ -89,14 +92,20 @@ function needsWholeReading({ damage: before, databases }: Point, after: Damage |
 
 /** `unread` are the restore points that look better now, but keep their mark until all their files are read. */
 async function examineOnce(
-  conn: Pick<HostConnection, 'exec'>,
+  conn: Pick<HostConnection, 'exec' | 'address'>,
   place: Place,
   reading: Reading,
   options: ConnectOptions,
 ): Promise<{ found: Inspection; unread: string[] }> {
   const points = await pointsAt(place);
   const names = [...new Set([...(reading.names ?? []), ...points.flatMap(suspects)])];
-  const found = await inspectFiles(conn, place.dir, points, { ...reading, names }, options);
+  const found = await inspectFiles(
+    conn,
+    place.dir,
+    points,
+    { ...reading, names },
+    { ...options, timeoutMs: STALL_MS },
+  );
   const now = new Map((await pointsAt(place)).map(({ id, damage }) => [id, JSON.stringify(damage)]));
   const { range, pointId, pointIds = [pointId] } = reading;
   const unread: string[] = [];
@@ -114,7 +123,7 @@ async function examineOnce(
 
 /**
  * Checks every restore point of a place and records what is damaged now. Damage ends only when the whole restore
- * point has been read. Throws SSH errors.
+ * point has been read. `timeoutMs` limits only the wait for another examination. Throws as `inspectFiles`.
  */
 export async function examine(
   conn: Pick<HostConnection, 'exec' | 'address'>,
@@ -122,7 +131,9 @@ export async function examine(
   reading: Reading,
   options: ConnectOptions,
 ): Promise<Inspection> {
+  let hasTurn = false;
   const work = singleton('examine-turns', keyedMutex)(placeKey(place), async () => {
+    hasTurn = true;
     let { found, unread } = await examineOnce(conn, place, reading, options);
     if (unread.length === 0) return found;
     const again = async (pointIds: string[]): Promise<void> => {
@@ -138,9 +149,9 @@ export async function examine(
     if (unread.some((id) => found.bad.has(id))) await again([]);
     return found;
   });
-  // The deadline includes the wait for a scrub of the same place.
   const found = await within(work, options.timeoutMs, options.signal);
   if (found !== EXPIRED) return found;
+  if (hasTurn) return work;
   const label = 'verify restore points';
   throw options.signal?.aborted
     ? cancelled(conn.address, label)
@@ -150,7 +161,7 @@ export async function examine(
 /** Examines a place over a connection of its own. A failure is left to the scrub. */
 export async function examineAlone(place: Place, names: string[] = []): Promise<void> {
   await withHost(place.hostId, (conn) => examine(conn, place, { names }, { timeoutMs: EXAMINE_MS })).catch(
-    () => {},
+    (err: unknown) => logger().warn({ err, dir: place.dir }, 'cannot verify the restore points'),
   );
 }
 

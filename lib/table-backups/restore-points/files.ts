@@ -1,20 +1,20 @@
 import { Writable } from 'node:stream';
-import { shell } from '@/lib/core/commands/quote';
+import { absentTest } from '@/lib/core/commands/absent';
+import { flushAndEvict } from '@/lib/core/commands/flush';
+import { quote, shell } from '@/lib/core/commands/quote';
 import { sha256 } from '@/lib/core/sha256';
-import { cancelled, timedOut } from '@/lib/protocols/ssh/errors';
 import type { ConnectOptions, ExecOptions, HostConnection } from '@/lib/protocols/ssh/types';
 import { FILE_LIST, MANIFEST_FILE } from './layout';
 import { damagedPoint, type Manifest, type PointFile, parseFileLine, parseManifest } from './manifest';
+import { unreadableBackup } from './search';
 
-/** Only a command that ran to completion can show that a restore point is damaged. */
-async function inspect(conn: HostConnection, command: string, options: ExecOptions & { label: string }) {
-  const result = await conn.exec(command, { ...options, check: false });
-  if (result.cancelled) throw cancelled(conn.address, options.label);
-  if (result.timedOut) throw timedOut(conn.address, options.label, options.timeoutMs);
-  return result;
-}
+/** How long a command on backup files may go without progress, in ms. */
+export const STALL_MS = 15 * 60_000;
 
-/** Reads a file of any size. Throws RESTORE-POINT-DAMAGED if it cannot be read. */
+/** Other failures, such as a denied permission, say nothing about a file. */
+const DAMAGE = /No such file|(Not|Is) a directory|Input\/output error|Bad message|Structure needs cleaning/;
+
+/** Reads a file of any size. Throws RESTORE-POINT-DAMAGED if it is missing or damaged, and BACKUP-UNREADABLE. */
 export async function readWhole(
   conn: HostConnection,
   path: string,
@@ -27,11 +27,14 @@ export async function readWhole(
       done();
     },
   });
-  const { exitCode, stderr } = await inspect(conn, shell`cat ${path}`, {
+  const { exitCode, stderr } = await conn.exec(shell`cat ${path}`, {
     ...options,
+    check: false,
     into,
     label: `cat ${path}`,
   });
+  if (exitCode !== 0 && !DAMAGE.test(stderr))
+    throw await unreadableBackup(conn, path, stderr || `cat: exit ${exitCode}`);
   if (exitCode !== 0) throw damagedPoint(stderr.trim() || path);
   return Buffer.concat(parts);
 }
@@ -60,6 +63,26 @@ export async function readFileList(
   return content.toString('utf8').split('\n').filter(Boolean).map(parseFileLine);
 }
 
+/**
+ * Runs a `sha256sum -c` on what the disk holds below `dir`, not on the page cache. Returns its first complaints.
+ * Throws if the files could not be flushed, or if it did not finish.
+ */
+export async function failedHashes(
+  conn: HostConnection,
+  dir: string,
+  command: string,
+  options: ExecOptions,
+): Promise<string | undefined> {
+  const script = `${absentTest(quote(dir))} || ${flushAndEvict(quote(`${dir}/`))} || exit 1
+{ ${command}; } 2>&1 || { [ $? -le 2 ] || exit 1; echo 'sha256sum failed'; }`;
+  const { stdout } = await conn.exec(script, {
+    ...options,
+    untilStalled: true,
+    label: `verify the files in ${dir}`,
+  });
+  return stdout.trim().split('\n').slice(0, 10).join('\n') || undefined;
+}
+
 /** Hashes the files whose path starts with `below`, on the host. Throws RESTORE-POINT-DAMAGED with the first bad ones. */
 export async function verifyFiles(
   conn: HostConnection,
@@ -68,8 +91,7 @@ export async function verifyFiles(
   { below = '', ...options }: ConnectOptions & { below?: string },
 ): Promise<void> {
   const select = 'index($3, below) == 1 || below == "" { print $1 "  " $3 }';
-  const command = shell`cd ${path} && { echo ${`${manifest.files.sha256}  ${FILE_LIST}`}; awk -F '\t' -v ${`below=${below}`} ${select} ${FILE_LIST}; } | LC_ALL=C sha256sum -c --quiet --strict 2>&1`;
-  const result = await inspect(conn, command, { ...options, label: 'sha256sum -c' });
-  if (result.exitCode !== 0)
-    throw damagedPoint(`${result.stdout}${result.stderr}`.trim().split('\n').slice(0, 10).join('\n'));
+  const command = shell`cd ${path} && { echo ${`${manifest.files.sha256}  ${FILE_LIST}`}; awk -F '\t' -v ${`below=${below}`} ${select} ${FILE_LIST}; } | LC_ALL=C sha256sum -c --quiet --strict`;
+  const bad = await failedHashes(conn, path, command, options);
+  if (bad) throw damagedPoint(bad);
 }

@@ -5,8 +5,9 @@ import { posix } from 'node:path';
 import { z } from 'zod';
 import { CHECK_MS } from '@/lib/cluster/installations/remote';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
-import { shell } from '@/lib/core/commands/quote';
-import { isAppError } from '@/lib/core/errors';
+import { absentTest } from '@/lib/core/commands/absent';
+import { quote, shell } from '@/lib/core/commands/quote';
+import { findingOf, isAppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { singleton } from '@/lib/core/singleton';
@@ -28,6 +29,7 @@ import {
   setTrouble,
 } from './directories';
 import { IDENTITY_FILE } from './layout';
+import { unreadableBackup } from './search';
 
 const WITNESSES = 3;
 
@@ -38,7 +40,7 @@ export interface Expected {
   witnesses: string[];
 }
 
-export type Match = 'same' | 'empty' | 'other';
+export type Match = 'same' | 'empty' | 'other' | 'closed';
 
 /** Returns undefined if Deck has no use for what was in the directory. */
 export async function expectedIn(at: Directory): Promise<Expected | undefined> {
@@ -72,12 +74,17 @@ const idIn = (output: string): string | undefined => z.uuid().safeParse(/^id (.*
 
 /** Read-only. Pass its output to `matchOf`. */
 export const identifyCommand = (at: Directory, { witnesses }: Expected): string =>
-  [printId(at), ...witnesses.map((path) => shell`[ ! -d ${path} ] || echo witness`)].join('\n');
+  [
+    printId(at),
+    `head -c 1 ${quote(fileIn(at))} >/dev/null 2>&1 || ${absentTest(quote(fileIn(at)))} || echo closed`,
+    ...witnesses.map((path) => shell`[ ! -d ${path} ] || echo witness`),
+  ].join('\n');
 
 export function matchOf(output: string, { identity }: Expected): Match {
   const id = idIn(output);
   if (id && identity?.id) return id === identity.id ? 'same' : 'other';
   if (/^witness$/m.test(output)) return 'same';
+  if (/^closed$/m.test(output)) return 'closed';
   return id ? 'other' : 'empty';
 }
 
@@ -92,6 +99,7 @@ export async function directoryFindings(
   const options = { timeoutMs: CHECK_MS, signal, label: 'identify the backup directory' };
   const match = matchOf((await conn.exec(identifyCommand(at, expected), options)).stdout, expected);
   if (match === 'same' || (match === 'other' && readOnly)) return [];
+  if (match === 'closed') return [findingOf(await unreadableBackup(conn, at.directory, fileIn(at)))];
   return [
     finding.warning('BACKUP-DIRECTORY-CHANGED', {
       ...lostDirectory({ ...at, address: conn.address, state: match }),

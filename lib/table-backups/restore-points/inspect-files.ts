@@ -1,6 +1,9 @@
+import { absentTest } from '@/lib/core/commands/absent';
+import { EVICT_FILES, flushAndEvict } from '@/lib/core/commands/flush';
 import { quote, shell } from '@/lib/core/commands/quote';
 import type { ConnectOptions, HostConnection } from '@/lib/protocols/ssh/types';
 import { FILE_LIST, MANIFEST_FILE, SPARE_DIR } from './layout';
+import { unreadableBackup } from './search';
 
 /** Beyond this many bad files in one restore point, only their database folders are named. */
 const NAMED_FILES = 100;
@@ -27,6 +30,8 @@ export interface Inspection {
   bad: Map<string, string[]>;
   /** By restore point: why its manifest or file list cannot be used. */
   unusable: Map<string, string>;
+  /** By restore point: the first error while its files were listed. */
+  errors: Map<string, string>;
   readBytes: number;
   repaired: number;
 }
@@ -47,21 +52,27 @@ FILENAME == ARGV[2] { if (FNR in failed) bad[$1 FS $5] = 1; next }
 const REPORT = `++count[$2] <= ${NAMED_FILES} { print "BAD" FS $2 FS $3; next }
 { split($3, part, "/"); folder = $2 FS "data/" part[2] "/"; if (part[1] != "data") print "BAD" FS $2 FS $3; else if (!seen[folder]++) print "BAD" FS folder }`;
 
-const FIND_BAD = String.raw`describes() { [ -e "$dir/$1/${MANIFEST_FILE}" ] || { echo "$dir/$1/${ABSENT}"; return 1; }
+const FIND_BAD = String.raw`describes() { [ -e "$dir/$1/${MANIFEST_FILE}" ] || { ${absentTest(`"$dir/$1/${MANIFEST_FILE}"`)} || cat "$dir/$1/${MANIFEST_FILE}" || return 1
+    echo "$dir/$1/${ABSENT}"; return 1; }
   cd "$dir/$1" && echo "$2  ${MANIFEST_FILE}" | sha256sum -c --quiet && list=$(sha256sum ${FILE_LIST}) || return 1
   grep -qF "$(echo "$list" | cut -c1-64)" ${MANIFEST_FILE} || { echo '${FILE_LIST}: FAILED'; return 1; }; }
+${absentTest('"$dir/."')} || why=$(ls -d "$dir/." 2>&1) || { printf 'CLOSED\t%s\n' "$why"; exit 0; }
 : > "$t/bad"; : > "$t/read"
 while read -r kind id sum; do
   [ "$kind" = POINT ] || continue
   if ! why=$(describes "$id" "$sum" 2>&1); then printf 'UNUSABLE\t%s\t%s\n' "$id" "$(echo "$why" | head -n 1)"; continue; fi
-  (cd "$dir/$id"; find -L . -type f -readable -printf '%s\t%D:%i\t%P\n' 2>/dev/null || true) > "$t/present"
+  (cd "$dir/$id"; find -L . -type f \( -readable -printf '%s\t%D:%i\t%P\n' -o -fprintf "$t/denied" '%P: Permission denied\n' \) 2> "$t/errors" || [ $? = 1 ]) > "$t/present"
+  if grep 'write error' "$t/errors" >&2; then exit 1; fi
+  awk -v id="$id" 'NR == 1 { print "WHY\t" id "\t" $0 }' "$t/errors" "$t/denied"
   awk -F '\t' -v t="$t" -v id="$id" -v all="$all" -v after="$after" -v until="$until" ${quote(COMPARE)} "$t/in" "$t/present" "$dir/$id/${FILE_LIST}" >> "$t/read"
 done < "$t/in"
 cd "$dir" 2>/dev/null || exit 0
 awk -F '\t' '!seen[$1 FS $5]++' "$t/read" > "$t/once"
+cached=; awk -F '\t' '{ print $2 "/" $3 }' "$t/once" | xargs -r -d '\n' ${EVICT_FILES} || cached=1
 awk -F '\t' '{ print $1 "  " $2 "/" $3 }' "$t/once" | sha256sum -c > "$t/results" 2>/dev/null || true
 [ "$(wc -l < "$t/results")" = "$(wc -l < "$t/once")" ] || { echo 'sha256sum did not finish' >&2; exit 1; }
 awk -F '\t' ${quote(FAILED)} "$t/results" "$t/once" "$t/read" >> "$t/bad"
+[ -z "$cached" ] || [ -s "$t/bad" ] || { echo 'the files could not be dropped from the page cache' >&2; exit 1; }
 awk -F '\t' '{ bytes += $4 } END { printf "READ\t%.0f\n", bytes }' "$t/once"`;
 
 /**
@@ -70,7 +81,7 @@ awk -F '\t' '{ bytes += $4 } END { printf "READ\t%.0f\n", bytes }' "$t/once"`;
  */
 const REPAIR = String.raw`has() { [ -f "$2" ] && [ "$(sha256sum < "$2" | cut -c1-64)" = "$1" ]; }
 put() { [ ! -L "$2" ] && mkdir -p "$(dirname "$2")" && cp -p "$1" "$spare" && has "$sum" "$spare" || return 1
-  if [ -e "$2" ]; then chmod u+w "$2" && cat "$spare" > "$2" && touch -r "$spare" "$2"; else mv "$spare" "$2"; fi && chmod a-w "$2" && has "$sum" "$2"; }
+  if [ -e "$2" ]; then chmod u+w "$2" && cat "$spare" > "$2" && touch -r "$spare" "$2"; else mv "$spare" "$2"; fi && chmod a-w "$2" && ${flushAndEvict('"$2"')} && has "$sum" "$2"; }
 mend() { [ -n "$mended" ] && has "$sum" "$id/$path" && return
   for good in "../work/${'$'}{path#data/}" ../${SPARE_DIR}/"$path" */"$path"; do
     [ ! "$good" -ef "$id/$path" ] && has "$sum" "$good" && put "$good" "$id/$path" && mended=1 && echo REPAIRED && return
@@ -90,9 +101,9 @@ function script(dir: string, { range, pointId = '', pointIds = [pointId], repair
   ].join('\n');
 }
 
-/** Checks the restore points in `dir` against their file lists, on the host. Throws SSH errors, and never guesses from a command that did not finish. */
+/** Checks the restore points in `dir` against their file lists, on the host. `timeoutMs` is the time without progress. Throws BACKUP-UNREADABLE and SSH errors, and never guesses from a command that did not finish. */
 export async function inspectFiles(
-  conn: Pick<HostConnection, 'exec'>,
+  conn: Pick<HostConnection, 'exec' | 'address'>,
   dir: string,
   points: { id: string; manifestSha256: string }[],
   reading: Reading,
@@ -105,11 +116,20 @@ export async function inspectFiles(
   const { stdout } = await conn.exec(script(dir, reading), {
     ...options,
     stdin,
+    untilStalled: true,
     label: 'verify restore points',
   });
-  const found: Inspection = { bad: new Map(), unusable: new Map(), readBytes: 0, repaired: 0 };
+  const found: Inspection = {
+    bad: new Map(),
+    unusable: new Map(),
+    errors: new Map(),
+    readBytes: 0,
+    repaired: 0,
+  };
   for (const line of stdout.split('\n')) {
     const [kind, id = '', text = ''] = line.split('\t');
+    if (kind === 'CLOSED') throw await unreadableBackup(conn, dir, id);
+    if (kind === 'WHY') found.errors.set(id, text);
     if (kind === 'BAD') found.bad.set(id, [...(found.bad.get(id) ?? []), text]);
     if (kind === 'UNUSABLE') found.unusable.set(id, text);
     if (kind === 'READ') found.readBytes = Number(id);

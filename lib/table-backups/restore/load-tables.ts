@@ -57,6 +57,19 @@ const sameRows = ({ name }: ManifestTable): Wait => ({
   },
 });
 
+/** Shows the progress of the running restore job, which has `inJob` of `all` partitions and follows those `done`. */
+export async function showRestored(
+  ctx: ActionContext,
+  link: NodeLink,
+  { done, inJob, all }: Record<'done' | 'inJob' | 'all', number>,
+): Promise<void> {
+  const written = await link.ask(restoredSoFar).catch((error: unknown) => {
+    if (!isDdbError(error)) throw error;
+    return 0;
+  });
+  if (written > 0) ctx.progress(done + Math.min(written, inJob), all, 'chunks');
+}
+
 /** Restores tables one by one and verifies each. `nameOf` returns where a table goes. Throws the errors of `runJob` and `requireRows`. */
 export async function loadTables(
   ctx: ActionContext,
@@ -71,13 +84,7 @@ export async function loadTables(
   for (const table of database.tables) {
     const to = nameOf(table);
     const call = restoreTableCall({ dir, database: database.path, name: table.name }, to);
-    const showProgress = async () => {
-      const written = await link.ask(restoredSoFar).catch((error: unknown) => {
-        if (!isDdbError(error)) throw error;
-        return 0;
-      });
-      if (written > 0) ctx.progress(done + Math.min(written, table.partitions.length), all, 'chunks');
-    };
+    const showProgress = () => showRestored(ctx, link, { done, inJob: table.partitions.length, all });
     const beforeSubmit = () => link.ask((session) => requireUnreplicated(session, to.database));
     await link.runJob({ call, resource: args.workspace, beforeSubmit }, showProgress);
     const stored = await skippable(ctx, sameRows(table), (waiting) => verify(waiting, link, table, to)).catch(

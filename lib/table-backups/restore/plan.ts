@@ -15,7 +15,7 @@ import { savedRights } from './rights';
 import { dropRestoreTables, swapTables } from './swap-tables';
 import { copyRestorePoint, deleteRestoreCopy } from './workspace';
 
-/** The server restores about 1 TB an hour at best. */
+/** The time without progress. It is long, because the server reports none while it checks or counts a table. */
 export const LONG_STEP_MS = 72 * 60 * MINUTE;
 
 const workspaceOf = ({ cluster, facts }: RestoreCase): WorkspaceArgs => ({

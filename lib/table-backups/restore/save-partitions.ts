@@ -1,3 +1,4 @@
+import { longRunning } from '@/lib/cluster/installations/remote';
 import { shell } from '@/lib/core/commands/quote';
 import { counted } from '@/lib/core/text';
 import {
@@ -12,6 +13,7 @@ import type { NodeLink } from '@/lib/table-backups/restore-points/node-job';
 import type { PartitionArgs } from './args';
 import { certainState, requireUnreplicated } from './guard';
 import type { Journal, Saved } from './journal';
+import { showRestored } from './load-tables';
 import { replacedName } from './names';
 import { partitionIn, type TableState } from './table-state';
 import { type RowRule, requireRows, rowsFit } from './verify-rows';
@@ -33,11 +35,13 @@ export interface PartitionWork {
 export async function cloneLive({ ctx, link, args }: PartitionWork, paths: string[], name: string) {
   const { node, workspace, target } = args;
   const saved = { ...target, dir: `${workspace}/${name}` };
-  const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal };
+  const options = longRunning(ctx);
   const clear = async () => (await ctx.connect(node.hostId)).exec(shell`rm -rf ${saved.dir}`, options);
   await clear();
   await link.runJob({ call: savePartitionsCall(saved, paths), resource: workspace });
-  await link.runJob({ call: restoreTableCall(saved, { ...target, name }), resource: workspace });
+  await link.runJob({ call: restoreTableCall(saved, { ...target, name }), resource: workspace }, () =>
+    showRestored(ctx, link, { done: 0, inJob: paths.length, all: paths.length }),
+  );
   await clear();
 }
 

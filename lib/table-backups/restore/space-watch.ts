@@ -3,6 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { AppError, isAppError } from '@/lib/core/errors';
 import { formatBytes } from '@/lib/core/format/units';
+import { isUndetermined, type Undetermined, undetermined } from '@/lib/core/undetermined';
 import { onStorageLeader, storageOf } from '@/lib/operations/replicas/health/snapshot';
 import { clusterPerf } from '@/lib/protocols/dolphindb/perf';
 import type { ActionContext } from '@/lib/runs/action';
@@ -27,7 +28,7 @@ function nodeDiskFull(disk: NodeDisk, seen?: string): AppError {
 }
 
 /** Returns the node with the least space below its reserve. A leader that does not respond must not fail the step. */
-async function fullNode(clusterId: string): Promise<NodeDisk | undefined> {
+async function fullNode(clusterId: string): Promise<NodeDisk | Undetermined | undefined> {
   try {
     const storage = storageOf(await resolveCluster(clusterId));
     const disks = disksOf(await onStorageLeader(storage, (session) => clusterPerf(session)));
@@ -36,7 +37,7 @@ async function fullNode(clusterId: string): Promise<NodeDisk | undefined> {
       .sort((a, b) => a.freeBytes - b.freeBytes)[0];
   } catch (error) {
     if (!isAppError(error)) throw error;
-    return undefined;
+    return undetermined(error);
   }
 }
 
@@ -45,7 +46,7 @@ async function named(ctx: ActionContext, error: AppError): Promise<AppError> {
   for (let tries = 0; tries < 3; tries++) {
     if (tries > 0) await delay(WATCH_MS, undefined, { signal: ctx.signal });
     const disk = await fullNode(ctx.clusterId);
-    if (disk) return nodeDiskFull(disk, error.detail.seen);
+    if (disk && !isUndetermined(disk)) return nodeDiskFull(disk, error.detail.seen);
   }
   return error;
 }
@@ -61,9 +62,20 @@ export async function watchingDisks<T>(
 ): Promise<T> {
   const full = new AbortController();
   const done = new AbortController();
+  let hasWarned = false;
   const check = async () => {
     const disk = await fullNode(ctx.clusterId);
-    if (disk) full.abort(nodeDiskFull(disk));
+    if (!isUndetermined(disk)) return disk && full.abort(nodeDiskFull(disk));
+    if (hasWarned) return;
+    hasWarned = true;
+    const { en, zh } = disk.because;
+    ctx.log(
+      {
+        en: `Deck could not check the data nodes’ free space, and keeps trying. ${en}`,
+        zh: `Deck 未能检查数据节点的可用空间，将继续尝试。${zh}`,
+      },
+      'err',
+    );
   };
   const watch = async () => {
     while (!full.signal.aborted) await delay(WATCH_MS, undefined, { signal: done.signal }).then(check);

@@ -1,4 +1,5 @@
 import { pathsOf } from '@/lib/cluster/installations/paths';
+import { longRunning } from '@/lib/cluster/installations/remote';
 import { shell } from '@/lib/core/commands/quote';
 import { AppError, isAppError } from '@/lib/core/errors';
 import { formatBytes } from '@/lib/core/format/units';
@@ -6,7 +7,7 @@ import { pipe } from '@/lib/protocols/ssh/pipe';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { Action, ActionContext, Needs } from '@/lib/runs/action';
 import { noticingDamage } from '@/lib/table-backups/restore-points/examine';
-import { readFileList, readManifest } from '@/lib/table-backups/restore-points/files';
+import { failedHashes, readFileList, readManifest } from '@/lib/table-backups/restore-points/files';
 import { MANIFEST_FILE } from '@/lib/table-backups/restore-points/layout';
 import { damagedPoint, type Manifest, type PointFile } from '@/lib/table-backups/restore-points/manifest';
 import { mountFindings } from '@/lib/table-backups/restore-points/mounted';
@@ -16,7 +17,6 @@ import { watchingDisks } from './space-watch';
 
 const DISK_FULL = /no space left|quota exceeded/i;
 
-const optionsOf = ({ step, signal }: ActionContext) => ({ timeoutMs: step.timeoutMs, signal });
 const names = (files: PointFile[]) => files.map(({ path }) => `${path}\0`).join('');
 
 const prepare = (workspace: string) =>
@@ -24,20 +24,12 @@ const prepare = (workspace: string) =>
 // No hard links: the server could write through them into the restore point.
 const copyLocally = (from: string, to: string) =>
   shell`cd ${from} && LC_ALL=C xargs -0 cp --parents --reflink=auto -t ${to}`;
-const hash = (dir: string) => shell`cd ${dir} && LC_ALL=C sha256sum -c --quiet --strict 2>&1`;
+const hash = (dir: string) => shell`cd ${dir} && LC_ALL=C sha256sum -c --quiet --strict`;
 
 /** Returns the first files that are missing or differ from their hashes. */
 async function badFiles(ctx: ActionContext, conn: HostConnection, dir: string, files: PointFile[]) {
   const stdin = files.map(({ sha256, path }) => `${sha256}  ${path}\n`).join('');
-  const result = await conn.exec(hash(dir), {
-    ...optionsOf(ctx),
-    stdin,
-    check: false,
-    label: 'sha256sum -c',
-  });
-  ctx.signal.throwIfAborted();
-  const output = `${result.stdout}${result.stderr}`.trim().split('\n').slice(0, 10).join('\n');
-  return result.exitCode === 0 ? undefined : output || 'sha256sum failed';
+  return failedHashes(conn, dir, hash(dir), { ...longRunning(ctx), stdin });
 }
 
 async function transfer(ctx: ActionContext, { node, workspace, point }: WorkspaceArgs, files: PointFile[]) {
@@ -48,14 +40,14 @@ async function transfer(ctx: ActionContext, { node, workspace, point }: Workspac
     return pipe(
       { conn: source, command: shell`tar -C ${point.path} --null -T - -chf -`, stdin: names(files) },
       { conn: target, command: shell`LC_ALL=C tar -C ${workspace} --no-same-owner -xf -` },
-      { ...optionsOf(ctx), onBytes: (sent) => ctx.progress(Math.min(sent, bytes), bytes, 'bytes') },
+      { ...longRunning(ctx), onBytes: (sent) => ctx.progress(Math.min(sent, bytes), bytes, 'bytes') },
     );
   }
   // In batches, so that the step can show progress.
   const size = Math.max(1000, Math.ceil(files.length / 100));
   for (let at = 0, done = 0; at < files.length; at += size) {
     const batch = files.slice(at, at + size);
-    await target.exec(copyLocally(point.path, workspace), { ...optionsOf(ctx), stdin: names(batch) });
+    await target.exec(copyLocally(point.path, workspace), { ...longRunning(ctx), stdin: names(batch) });
     done += batch.reduce((sum, file) => sum + file.bytes, 0);
     ctx.progress(done, bytes, 'bytes');
   }
@@ -86,12 +78,12 @@ function badCopy({ node }: WorkspaceArgs, seen: string): AppError {
 }
 
 export async function deleteWorkspace(ctx: ActionContext, { node, workspace }: WorkspaceArgs): Promise<void> {
-  await (await ctx.connect(node.hostId)).exec(shell`rm -rf ${workspace}`, optionsOf(ctx));
+  await (await ctx.connect(node.hostId)).exec(shell`rm -rf ${workspace}`, longRunning(ctx));
 }
 
 async function copyVerified(ctx: ActionContext, args: CopyArgs): Promise<PointFile[]> {
   const { node, workspace, point } = args;
-  const options = optionsOf(ctx);
+  const options = longRunning(ctx);
   const source = await ctx.connect(point.hostId);
   const target = await ctx.connect(node.hostId);
   const manifest = await readManifest(source, point, options);
@@ -135,7 +127,7 @@ export async function fillWorkspace(
 export async function workspaceManifest(ctx: ActionContext, args: WorkspaceArgs): Promise<Manifest> {
   const { node, workspace, point } = args;
   const conn = await ctx.connect(node.hostId);
-  return readManifest(conn, { ...point, path: workspace }, optionsOf(ctx)).catch((error: unknown) => {
+  return readManifest(conn, { ...point, path: workspace }, longRunning(ctx)).catch((error: unknown) => {
     if (!isAppError(error) || error.code !== 'RESTORE-POINT-DAMAGED') throw error;
     throw new AppError('RESTORE-COPY-MISSING', {
       en: `The temporary copy of the backup files in ${workspace} is missing.`,

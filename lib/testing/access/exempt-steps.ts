@@ -15,7 +15,7 @@ export const exemptSteps = {
     'record-backup',
     'record-launch',
     'record-maintenance',
-    'rehearse',
+
     'release-services',
     'report-chunks',
     'rolling-settle',

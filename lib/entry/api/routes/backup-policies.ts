@@ -8,7 +8,7 @@ import { getPolicy, type Policy, policiesOf } from '@/lib/table-backups/restore-
 import { changesOf } from '../changes';
 import { Paging, pageList, pageOf } from '../paging';
 import { type ApiRoute, command, route } from '../route';
-import { MAY_BE_REQUESTED, named, Time } from '../schemas';
+import { MAY_BE_REQUESTED, named, Text, Time } from '../schemas';
 import { existingCluster } from './existing-cluster';
 
 const SELECTION =
@@ -146,7 +146,12 @@ export const backupPolicyRoutes: ApiRoute[] = [
         .describe(
           'The known restore points that Deck now reads from this directory. Each stays with its cluster.',
         ),
-      unreadable: z.array(z.string()),
+      unreadable: z
+        .array(z.string())
+        .describe('Paths that Deck could not read. They may hold more restore points.'),
+      problems: z
+        .array(z.object({ path: z.string(), message: Text, remedy: Text.optional(), seen: z.string() }))
+        .describe('The reason for each path in `unreadable`.'),
       more: z.boolean().describe('True if time ran out. Repeat the request to continue.'),
     }),
     handle: ({ params, body, actor }) => findPoints({ ...body, ...params }, actor),

@@ -4,7 +4,7 @@ import { wantedClusters } from '@/lib/core/access';
 import { db } from '@/lib/platform/db/client';
 import { evidenceOf } from '@/lib/table-backups/offsite-storage/damage';
 import { troubledTargets } from '@/lib/table-backups/restore-points/directories';
-import { CONDITIONS, conditionOf } from '@/lib/table-backups/restore-points/evidence';
+import { CONDITIONS, conditionOf, detailedCondition } from '@/lib/table-backups/restore-points/evidence';
 import type { DatabaseSummary } from '@/lib/table-backups/restore-points/manifest';
 import { olderThanCursor, Paging, pageOf, toPage } from '../paging';
 import { type ApiRoute, route } from '../route';
@@ -23,7 +23,7 @@ const OffsiteCopy = z.object({
   sizeBytes: z.number(),
   takenAt: Time,
   databases: z.array(z.string()),
-  condition: z.enum(CONDITIONS),
+  condition: z.enum(CONDITIONS).describe('As for a restore point.'),
   checkedAt: Time.optional().describe('Every file has been read back since then.'),
   damagedDatabases: z.array(z.string()),
 });
@@ -56,7 +56,7 @@ export const offsiteRoutes: ApiRoute[] = [
         return {
           ...row,
           databases,
-          condition: conditionOf(evidence, now),
+          condition: detailedCondition(evidence, now),
           sizeBytes: Number(row.sizeBytes),
           takenAt: row.takenAt.toISOString(),
           checkedAt: row.checkedAt?.toISOString(),

@@ -6,7 +6,7 @@ import { protectionOf } from '@/lib/table-backups/policies/state';
 import { OFFSITE_STATES } from '@/lib/table-backups/policies/tables';
 import { VERDICTS } from '@/lib/table-backups/policies/verdict';
 import { keptTables } from '@/lib/table-backups/restore/list-kept';
-import { CONDITIONS, conditionOf } from '@/lib/table-backups/restore-points/evidence';
+import { CONDITIONS, detailedCondition } from '@/lib/table-backups/restore-points/evidence';
 import { getPoint, type Point, pointsOf } from '@/lib/table-backups/restore-points/store';
 import { olderThanCursor, Paging, pageList, pageOf, toPage } from '../paging';
 import { type ApiRoute, route } from '../route';
@@ -25,7 +25,7 @@ const RestorePoint = named(
     condition: z
       .enum(CONDITIONS)
       .describe(
-        '`expired` means that some files have not been read for 30 days, and `unreachable` that its host or disk does not respond.',
+        '`unverified`: Deck has not yet read its files in this location. `expired`: some files have not been read for 30 days; this says nothing about retention. `unreachable`: its host or disk does not respond, or Deck may not read its directory.',
       ),
     checkedAt: Time.optional().describe('Every file has been read since then.'),
     damagedDatabases: z.array(z.string()).describe('The databases that cannot be restored from it.'),
@@ -82,7 +82,7 @@ const iso = (at: Date | number | null | undefined) => (at ? new Date(at).toISOSt
 
 const pointView = (point: Point) => ({
   ...point,
-  condition: conditionOf({ ...point, checkedAt: point.checkedAt.getTime() }, Date.now()),
+  condition: detailedCondition({ ...point, checkedAt: point.checkedAt.getTime() }, Date.now()),
   checkedAt: iso(point.checkedAt.getTime()),
   damagedDatabases: point.damage ? (point.damage.databases ?? point.databases.map(({ path }) => path)) : [],
   takenAt: point.takenAt.toISOString(),
