@@ -6,8 +6,9 @@ import { logOf, ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
 import { runCheck } from '@/lib/cluster/installations/remote';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { onHost } from '@/lib/cluster/revisions/read-files';
+import { absentTest } from '@/lib/core/commands/absent';
 import { DESTROYED_PREFIX, OF_FILE_SYSTEM, VACATED_FILE } from '@/lib/core/commands/contents';
-import { shell } from '@/lib/core/commands/quote';
+import { quote, shell } from '@/lib/core/commands/quote';
 import { findingOf } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
@@ -24,7 +25,9 @@ function foreignFileCommand(node: NodeArgs, dir: string, isAdded: boolean): stri
       : shell`set --; [ ! -f ${logOf(node)} ] || [ ! -f ${marker} ] || set -- ! -newer ${marker}`,
     `set -- '(' -type f -o -name 'CHUNK*' ')' "$@"`,
     shell`v=${`${node.dir}/${VACATED_FILE}`}; [ ! -f "$v" ] || while IFS= read -r p; do [ ! -e "$p" ] || set -- -samefile "$p" -prune -o "$@"; done < "$v"`,
-    shell`find -L ${dir} -mindepth 1 -maxdepth 6 '(' ${OF_FILE_SYSTEM} -o -name ${`${DESTROYED_PREFIX}*`} -o -name .deck-directory ')' -prune -o "$@" -print -quit 2>/dev/null || true`,
+    `${absentTest(quote(dir))} && exit 0`,
+    shell`{ why=$(find -L ${dir} -mindepth 1 -maxdepth 6 '(' ${OF_FILE_SYSTEM} -o -name ${`${DESTROYED_PREFIX}*`} -o -name .deck-directory ')' -prune -o "$@" -print -quit 2>&1 >&3); } 3>&1 ||`,
+    `printf 'UNREAD %s\\n' "\${why:-find did not finish}" | head -n 1`,
   ].join('\n');
 }
 
@@ -57,6 +60,20 @@ const inUse = ({ alias, address }: NodeArgs, dir: string): Finding =>
     },
   });
 
+const mayBeInUse = ({ alias, address }: NodeArgs, dir: string, seen: string): Finding =>
+  finding.warning('DEPLOY-DATA-EXISTS', {
+    en: `${alias} would keep its data in ${show(dir)} on ${address}, and Deck could not tell whether it is empty. If it holds another DolphinDB node’s files, that node’s data will be destroyed. I confirm that it does not.`,
+    zh: `${alias} 将把数据存放在 ${address} 的 ${show(dir)}，但 Deck 无法确定该目录是否为空。若其中有其他 DolphinDB 节点的文件，该节点的数据将被破坏。我确认其中没有此类文件。`,
+    alias,
+    host: address,
+    seen,
+    accept: 'answer',
+    remedy: {
+      en: 'Check the directory as root, or let Deck’s user read it and review again.',
+      zh: '请以 root 检查该目录，或允许 Deck 所用的用户读取后重新检查。',
+    },
+  });
+
 /** Returns a question for each data directory that is new to these nodes and not empty, or not writable. Without `before`, all are new. */
 export async function usedDirectories(
   { id, spec }: { id: string; spec: ClusterSpec },
@@ -80,8 +97,11 @@ export async function usedDirectories(
           ),
         );
         const lines = output.split('\n').filter(Boolean);
+        const unread = /^UNREAD (.*)/m.exec(output)?.[1];
+        const hasFile = lines.some((line) => line !== CLOSED && !line.startsWith('UNREAD '));
+        const question = hasFile ? inUse(node, dir) : unread && mayBeInUse(node, dir, unread);
         return [
-          ...(lines.some((line) => line !== CLOSED) && !(await isOwn?.(node, dir)) ? [inUse(node, dir)] : []),
+          ...(question && !(await isOwn?.(node, dir)) ? [question] : []),
           ...(lines.includes(CLOSED) ? [notWritable(node, dir)] : []),
         ];
       } catch (error) {

@@ -15,7 +15,7 @@ export const lockableTest = (binary: string): string =>
   `${located(binary)}; { [ -O "$x" ] || [ "$(id -u)" = 0 ]; } && [ -w "\${x%/*}" ] && [ "$(stat -c %h "$x")" = 1 ] && ! stat -f -c %T "$x" | grep -qE 'nfs|cifs|smb|ceph|gfs|gpfs|lustre|ocfs|fuse'`;
 
 export const lockCommand = (binary: string): string =>
-  `${located(binary)}; [ ! -x "$x" ] || { mode=$(stat -c %a "$x") && { [ -s "$m" ] || echo "$mode" >"$m"; } && chmod a-x "$x" && sync "$m" "$x"; }; [ ! -x "$x" ]`;
+  `${located(binary)}; [ ! -x "$x" ] || { mode=$(stat -c %a "$x") && { [ -s "$m" ] || echo "$mode" >"$m"; } && chmod a-x "$x" && sync "$m" "$x"; } && [ ! -x "$x" ]`;
 
 export const unlockCommand = (binary: string): string =>
   `${located(binary)}; [ ! -f "$m" ] || { { [ -x "$x" ] || chmod "$(grep -xE '[0-7]{3}' "$m" || echo +x)" "$x"; } && rm -f "$m"; }`;

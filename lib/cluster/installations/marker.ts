@@ -35,7 +35,8 @@ function inspectCommand(dir: string): string {
     `if [ ! -e ${path} ] && [ ! -L ${path} ]; then echo absent`,
     `elif [ ! -d ${path}/ ]; then echo nodir; ls -ld ${path}`,
     `elif [ -f ${path}/.deck.json ]; then echo marked; cat ${path}/.deck.json`,
-    `else echo entries; ${listInstallContents(path)}; fi`,
+    // Claiming a directory that is not writable fails with its own remedy.
+    `else [ ! -w ${path} ] || ls -A ${path} >/dev/null || exit 1; echo entries; ${listInstallContents(path)}; fi`,
   ].join('\n');
 }
 

@@ -1,4 +1,5 @@
 import type { InstalledAt } from '@/lib/cluster/records/node';
+import { absentTest } from '@/lib/core/commands/absent';
 import { listContents } from '@/lib/core/commands/contents';
 import { quote } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
@@ -14,7 +15,7 @@ export async function replaceable(ctx: HostContext, at: InstalledAt): Promise<bo
   const { data } = pathsOf(at);
   const entries = await runCheck(
     ctx,
-    `[ ! -d ${quote(data)} ] || ${listContents(quote(data))} 2>&1`,
+    `${absentTest(quote(data))} || ${listContents(quote(data))} 2>&1`,
     `list ${data}`,
   );
   if (entries.trim() !== '') return false;

@@ -20,7 +20,7 @@ import { groupOf, hasUnloadedEdits } from '@/lib/cluster/installations/launch/su
 import { groupKillFindings, unloadedEdits } from '@/lib/cluster/installations/launch/supervisor-findings';
 import { offsetCommand, parseOffsets, timeZoneFindings } from '@/lib/cluster/installations/launch/time-zones';
 import { launcherName } from '@/lib/cluster/installations/launch/unknown-launchers';
-import { jobsOf, starterAtBoot, watchdogFindings } from '@/lib/cluster/installations/launch/watchdogs';
+import { scanJobs, starterAtBoot, watchdogFindings } from '@/lib/cluster/installations/launch/watchdogs';
 import { serviceOf } from '@/lib/cluster/installations/process/compose';
 import { answers } from '@/lib/cluster/installations/process/node-watch';
 import { isRole } from '@/lib/cluster/installations/process/process-scan';
@@ -99,13 +99,14 @@ export async function stopProcessPreflight(ctx: PreflightContext, node: NodeArgs
   if (!found && (await answers(node)))
     return [await unidentified(ctx, node), ...(await bystanderPreflight(ctx, [node]))];
   const decision = await decisionOn(ctx, node);
-  const jobs = await jobsOf(remote, node, found);
+  const { jobs, notes: unread } = await scanJobs(remote, node, found);
   const proven = (decision.commands && (await ownRecord(ctx, node))?.proven) || [];
   return [
     ...(found ? staleCommandFindings(node, decision, proven, launcherName(found)) : []),
     ...(found ? stopBlockers(node, found, stoppedBy(stepsBefore(ctx)), decision) : []),
     // A run that has started needs only the blockers.
     ...(found && !ctx.runId ? await launcherNotes(ctx, node, found, jobs, decision) : []),
+    ...unread,
     ...watchdogFindings(node, jobs, decision.accepted, !found && decision.commands !== undefined),
     ...(await bystanderPreflight(ctx, [node])),
     ...(await clusterTimeZones(ctx)),

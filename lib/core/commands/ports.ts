@@ -6,10 +6,10 @@ export interface ListeningPort {
   process?: string;
 }
 
-/** Returns the command that prints the listening TCP ports for `parsePorts`. It uses `ss`, or /proc if that is missing. */
+/** Returns the command that prints the listening TCP ports for `parsePorts`. It uses `ss`, or /proc if that is missing or fails. */
 export function listListening(): string {
   return [
-    'if command -v ss >/dev/null 2>&1; then ss -ltnp 2>/dev/null; else',
+    'if ! ss -ltnp 2>/dev/null; then',
     'for _t in /proc/net/tcp /proc/net/tcp6; do [ -r "$_t" ] && awk \'$4=="0A"{print "hex",$2,$10}\' "$_t"; done',
     `ls -l /proc/[0-9]*/fd 2>/dev/null | awk '/^\\/proc\\//{split($1,a,"/");p=a[3]} match($0,/socket:\\[[0-9]+\\]/){print "fd",substr($0,RSTART+8,RLENGTH-9),p}'`,
     `for _p in /proc/[0-9]*; do [ -r "$_p/comm" ] && echo "comm \${_p#/proc/} $(cat "$_p/comm" 2>/dev/null)"; done`,

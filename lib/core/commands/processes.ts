@@ -28,10 +28,12 @@ export const TICKS = 100;
 /** Returns a command that prints the host's uptime and every process with "dolphindb" in its command line, including itself and its callers. It runs every second while nodes start, so it forks equally often for one process or a hundred. */
 export function listProcesses(): string {
   return [
-    's= l=; for f in $(grep -als dolphindb /proc/[0-9]*/cmdline); do',
+    // grep exits with 2 if a process ends during the scan. Anything higher must not look like an idle host.
+    '_m=$(grep -als dolphindb /proc/[0-9]*/cmdline) || [ $? -le 2 ] || exit 1',
+    's= l=; for f in $_m; do',
     `  p=\${f%/cmdline}; s="$s $f $p/stat" l="$l $p/cwd $p/exe $p/ns/pid"`,
     'done',
-    `LC_ALL=C grep -aHs '' $s /dev/null`,
+    `LC_ALL=C grep -aHs '' $s /dev/null || [ $? -le 2 ] || exit 1`,
     '[ -z "$l" ] || LC_ALL=C ls -ld /proc/self/ns/pid $l 2>/dev/null',
     'read -r u _ </proc/uptime; echo "UPTIME $u"',
   ].join('\n');

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { ownPathsOf } from '@/lib/cluster/installations/paths';
 import { hostOf } from '@/lib/cluster/installations/remote';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
+import { EVICT_FILES, flush } from '@/lib/core/commands/flush';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import { counted } from '@/lib/core/text';
@@ -78,13 +79,16 @@ async function compare(ctx: ActionContext, args: CopyFilesArgs, set: FileSet, ta
     hashFiles(source, set.from, asked),
     hashFiles(target, set.to, asked),
   ]);
+  const unread = all.filter(({ path }) => !wanted.has(path)).slice(0, 10);
+  if (unread.length > 0)
+    throw failed(set, unread.map(({ path }) => `${pathText(path)}: could not be read`).join('\n'));
   // Libraries must stay with the executable that they were built for.
   const isOtherBuild = wanted.get(BINARY.path) !== found.get(BINARY.path);
   const stays = ({ path }: Entry) =>
     found.has(path) && (!replaces(args, set) || (isOtherBuild && LIBRARY.test(path)));
   const differing = all
     .map((entry) => ({ ...entry, sha256: wanted.get(entry.path) }))
-    .filter(({ path, sha256 }) => sha256 && sha256 !== found.get(path));
+    .filter(({ path, sha256 }) => sha256 !== found.get(path));
   const directories = own.filter(({ type }) => type === 'directory');
   return { set, directories, files: differing.filter((each) => !stays(each)), kept: differing.filter(stays) };
 }
@@ -142,15 +146,22 @@ async function copy(ctx: HostContext, args: CopyFilesArgs, due: Due): Promise<vo
   const root = !(await succeeds(ctx, writableTest(posix.join(set.to, set.only ?? ''))));
   const location = [
     shell`cd ${staging} && find . -type d -exec chmod u+rwx {} + && umask 022 && mkdir -p ${set.to} || exit 1`,
-    shell`REPLACE=${replaces(args, set) ? 'yes' : ''} find . -mindepth 1 -exec sh -c ${PLACE} ${set.to} {} + && sync`,
+    shell`REPLACE=${replaces(args, set) ? 'yes' : ''} find . -mindepth 1 -exec sh -c ${PLACE} ${set.to} {} + || exit 1`,
+    `${flush(quote(set.to))} || exit 1`,
+    `find . -type f -print0 | (cd ${quote(set.to)} && xargs -0 -r ${EVICT_FILES})`,
   ].join('\n');
   const { conn, ...options } = remoteOf(ctx);
-  const { stderr } = await conn.exec(location, { ...options, root, check: false, label: `write ${set.to}` });
+  const { exitCode, stderr } = await conn.exec(location, {
+    ...options,
+    root,
+    check: false,
+    label: `write ${set.to}`,
+  });
   ctx.signal.throwIfAborted();
   await runLong(ctx, clear, 'remove the temporary copy');
   const found = await hashFiles(remoteOf(ctx), set.to, files);
   const wrong = files.filter(({ path, sha256 }) => found.get(path) !== sha256).slice(0, 10);
-  if (wrong.length > 0)
+  if (wrong.length > 0 || exitCode !== 0)
     throw failed(
       set,
       [...wrong.map((each) => destinationOf(set, each)), stderr.slice(-600)].join('\n').trim(),

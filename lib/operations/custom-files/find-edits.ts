@@ -3,6 +3,7 @@ import { posix } from 'node:path';
 import { ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
 import { execWhole, linesOf } from '@/lib/cluster/installations/remote';
 import type { InstalledAt } from '@/lib/cluster/records/node';
+import { absentTest } from '@/lib/core/commands/absent';
 import { quote, shell } from '@/lib/core/commands/quote';
 import type { Remote } from './listing';
 import { INIT_SCRIPT } from './merge-edit';
@@ -84,10 +85,13 @@ export async function findEdits(
   at: InstalledAt,
   { packageId, dirs }: { packageId?: string | undefined; dirs: string[] },
 ): Promise<Edits> {
-  const find = `find -L ${EDITABLE.join(' ')} -type f -size -${HASHED_BYTES + 1}c`;
+  const find = `find -L "$@" -type f -size -${HASHED_BYTES + 1}c`;
   const command = [
-    `cd ${quote(pathsOf(at).programs)} || exit 72; exec 2>/dev/null`,
-    `${find} -exec sha256sum {} +`,
+    `cd ${quote(pathsOf(at).programs)} || exit 72; set --`,
+    `for e in ${EDITABLE.join(' ')}; do ${absentTest('"$e"')} || set -- "$@" "$e"; done; [ $# != 0 ] || exit 0`,
+    // An upgrade would overwrite an edited file that is not listed. A loop of links hides none.
+    `{ why=$(${find} -exec sha256sum {} + 2>&1 >&3); } 3>&1 ||`,
+    `! printf '%s\\n' "$why" | grep -avE 'system loop|levels of symbolic' >&2 || exit 1`,
     `${find} -newermt "@$(($(stat -L -c %Y dolphindb) + ${INSTALL_SECONDS}))" -printf 'newer %p\\n'; true`,
   ].join('\n');
   const lines = await output(remote, command, 'find edited files');

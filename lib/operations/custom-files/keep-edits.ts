@@ -4,6 +4,7 @@ import { newPathsOf } from '@/lib/cluster/installations/new-programs';
 import { ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
 import { briefly, hostAction, linesOf } from '@/lib/cluster/installations/remote';
 import { InstalledAt } from '@/lib/cluster/records/node';
+import { flush } from '@/lib/core/commands/flush';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import { run, runLong, tryLong } from '@/lib/operations/on-host';
@@ -119,7 +120,8 @@ export const saveEdits = hostAction<SaveEditsArgs>({
     const command = [
       shell`rm -rf ${copy} ${unmergedDirOf(dir)} ${ownPathsOf(dir).staging}/installed-package.zip && mkdir -p ${copy} ${newPathsOf(dir).root}`,
       shell`cd ${pathsOf(args).programs} && tar -h --hard-dereference --null -T - -cf ${copy}.tar`,
-      shell`tar -C ${copy} -xpf ${copy}.tar && rm ${copy}.tar && sync`,
+      shell`tar -C ${copy} -xpf ${copy}.tar && rm ${copy}.tar`,
+      flush(quote(copy)),
     ].join(' && ');
     const stdin = [...edited, ...others].map((path) => `./${path}\0`).join('');
     await ctx.conn.exec(command, {

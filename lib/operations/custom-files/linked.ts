@@ -30,7 +30,8 @@ export function restoreLinkedCommand(at: InstalledAt, version: string): string {
   return [
     shell`[ -f ${added} ] || exit 0; cd ${pathsOf(at).programs} || exit 1`,
     shell`while IFS= read -r f; do rm -f "$f" && { rmdir "$(dirname "$f")" 2>/dev/null; true; } || exit 1; done < ${added}`,
-    shell`( cd ${copies} && find . -type f ) | while IFS= read -r f; do`,
+    shell`files=$(cd ${copies} && find . -type f) || exit 1`,
+    shell`[ -z "$files" ] || printf '%s\\n' "$files" | while IFS= read -r f; do`,
     // What the backup has restored may be a link, and must stay one.
     shell`[ -f "$f" ] && [ "$(sha256sum < "$f")" = "$(sha256sum < ${copies}/"$f")" ] && continue`,
     shell`mkdir -p "$(dirname "$f")" && cp -p --remove-destination ${copies}/"$f" "$f" || exit 1; done`,

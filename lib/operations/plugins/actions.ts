@@ -1,6 +1,7 @@
 import { posix } from 'node:path';
 import { hostAction, hostOf, linesOf } from '@/lib/cluster/installations/remote';
-import { shell } from '@/lib/core/commands/quote';
+import { flush } from '@/lib/core/commands/flush';
+import { quote, shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import { pluginZip, scriptContent } from '@/lib/inventory/plugins/store';
 import { ownMarkerIn, runLong, succeeds, tryLong } from '@/lib/operations/on-host';
@@ -91,7 +92,7 @@ export const stagePluginFiles = hostAction<FilesArgs>({
         zh: `压缩包还将替换 ${names}。如曾修改过这些文件，请从 ${previous} 取回修改内容`,
       });
     }
-    await runLong(ctx, 'sync');
+    await runLong(ctx, flush(quote(changeDir(args))), 'flush the staged files');
   },
 });
 
@@ -130,7 +131,6 @@ export const placePluginFiles = hostAction<FilesArgs>({
             },
       );
     }
-    await runLong(ctx, 'sync');
   },
 });
 
@@ -154,6 +154,5 @@ export const restorePluginFiles = hostAction<FilesArgs>({
       await change(ctx, target, restoreCommand(args, target));
       ctx.log({ en: `${target.path} is as it was before`, zh: `${target.path} 已恢复到安装前的状态` });
     }
-    await runLong(ctx, 'sync');
   },
 });

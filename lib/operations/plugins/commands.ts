@@ -1,5 +1,7 @@
 import { newPathsOf } from '@/lib/cluster/installations/new-programs';
 import { ownPathsOf } from '@/lib/cluster/installations/paths';
+import { absentTest } from '@/lib/core/commands/absent';
+import { flush, flushAndEvict } from '@/lib/core/commands/flush';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { sha256 } from '@/lib/core/sha256';
 import type { FilesArgs, Target } from './args';
@@ -25,23 +27,26 @@ export const stagedPath = (change: Change, target: Target): string =>
  */
 const FUNCTIONS = `set -e
 digest() {
-  if [ -d "$1" ]; then (cd "$1" && find . -type f -exec sha256sum {} + && find . -type l -printf '%p %l\\n') | LC_ALL=C sort | sha256sum
-  elif [ -e "$1" ]; then sha256sum < "$1"; else echo none; fi
+  if [ -d "$1" ]; then
+    list=$(cd "$1" && find . -type f -exec sha256sum {} + && find . -type l -printf '%p %l\\n') &&
+      list=$(printf '%s\\n' "$list" | LC_ALL=C sort) && printf '%s\\n' "$list" | sha256sum
+  elif ${absentTest('"$1"')}; then echo none; else sha256sum < "$1"; fi
 }
-same() { [ "$(digest "$1")" = "$(digest "$2")" ]; }
+same() { one=$(digest "$1") && other=$(digest "$2") || exit 1; [ "$one" = "$other" ]; }
 drop() { [ ! -d "$1" ] || find "$1" -type d ! -perm -u+w -exec chmod u+w {} +; rm -rf "$1"; }
-copy() { drop "$2.part"; cp -a "$1" "$2.part"; same "$1" "$2.part"; drop "$2"; mv -T "$2.part" "$2"; }
+copy() { drop "$2.part"; cp -a "$1" "$2.part"; ${flushAndEvict('"$2.part"')}; same "$1" "$2.part"; drop "$2"; mv -T "$2.part" "$2"; }
 known() { [ -e "$t" ] || return 0; for c in "$k/previous" "$k"/new-*; do ! same "$t" "$c" || return 0; done; return 1; }
 put() {
   beside="\${t%/*}/.\${t##*/}.deck"
   if ! same "$1" "$t"; then
     known || copy "$t" "$k/replaced-$(digest "$t" | cut -c1-12)"
     if [ -e "$1" ]; then mkdir -p "\${t%/*}"; copy "$1" "$beside-new"; fi
-    : > "$k/placed"; sync "$k/placed" 2>/dev/null || sync
+    : > "$k/placed"; ${flush('"$k"')}
     if [ -d "$t" ]; then mv -T "$t" "$beside-old-$(date +%s%N)"; fi
     if [ -e "$1" ]; then mv -f -T "$beside-new" "$t"; else rm -f "$t"; fi
   fi
   for c in "$beside"-*; do drop "$c" || echo "could not remove $c" >&2; done
+  [ ! -d "\${t%/*}" ] || ${flush('"$(dirname "$t")"')}
   same "$1" "$t"
 }`;
 

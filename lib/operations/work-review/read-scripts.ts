@@ -2,6 +2,9 @@ import 'server-only';
 import { nodesIn, type ResolvedInstallation } from '@/lib/cluster/records/layout';
 import { onHost } from '@/lib/cluster/revisions/read-files';
 import type { ConfigView } from '@/lib/cluster/revisions/types';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { type Undetermined, undetermined } from '@/lib/core/undetermined';
 import { tokensOf } from '@/lib/inventory/plugins/script-loads';
 import { mapSome } from '@/lib/operations/licence/licences';
 import { AT_ONCE, startSettings } from '@/lib/operations/plugins/inventory';
@@ -18,12 +21,25 @@ async function firstOf(conn: HostConnection, paths: string[]): Promise<string[]>
   return [];
 }
 
-/** Returns the tokens of these nodes' start-up scripts. A node whose scripts cannot be read is left out, so its work stays a hazard. */
+const unreadScripts = (host: string, { because, seen }: Undetermined): Finding =>
+  finding.info('WORK-SCRIPTS-UNREAD', {
+    en: `Deck could not read the start-up scripts on ${host}, so it cannot tell what they bring back after a restart. ${because.en}`,
+    zh: `Deck 无法读取 ${host} 上的启动脚本，因此无法确定重启后哪些内容会由脚本恢复。${because.zh}`,
+    host,
+    seen,
+    remedy: {
+      en: 'Let Deck’s user read the scripts and review again, or check them yourself.',
+      zh: '请允许 Deck 所用的用户读取这些脚本后重新检查，或自行核对脚本。',
+    },
+  });
+
+/** Returns the tokens of these nodes' start-up scripts. A node whose scripts cannot be read is left out, so its work stays a hazard, and a note says why. */
 export async function readStartScripts(
   installations: ResolvedInstallation[],
   aliases: Set<string>,
   config: ConfigView,
-): Promise<Map<string, string[]>> {
+): Promise<{ tokens: Map<string, string[]>; notes: Finding[] }> {
+  const notes: Finding[] = [];
   const found = new Map<string, string[]>();
   await mapSome(installations, AT_ONCE, async (at) => {
     const nodes = nodesIn(at).filter(({ alias }) => aliases.has(alias));
@@ -37,7 +53,7 @@ export async function readStartScripts(
         // A container's scripts may be in its image.
         if (tokens.length > 0 || !at.project) found.set(node.alias, tokens);
       }
-    }).catch(() => undefined);
+    }).catch((error: unknown) => notes.push(unreadScripts(at.address, undetermined(error))));
   });
-  return found;
+  return { tokens: found, notes };
 }

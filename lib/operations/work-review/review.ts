@@ -50,13 +50,13 @@ export async function workFindings(
   const config = loads || stores || scripted.size > 0 ? await plannedConfig(cluster.id, next) : undefined;
   const surveyed = loads ? (await clusterPlugins(cluster, config)).nodes : [];
   const scripts = config && (await readStartScripts(cluster.installations, scripted, config));
-  return works.flatMap((work) => {
+  const findings = works.flatMap((work) => {
     if (work.state === 'down') return [];
     const { alias } = work.node;
     const found = surveyed.find((each) => each.alias === alias);
     const plugins = found ? handLoaded(work, found) : work.plugins;
     const items = itemsOf({ ...work, plugins }, nodes).map((item) => {
-      const tokens = scripts?.get(scriptedBy(alias, item) ?? '');
+      const tokens = scripts?.tokens.get(scriptedBy(alias, item) ?? '');
       return tokens ? withScript(alias, item, tokens) : item;
     });
     return [
@@ -65,6 +65,7 @@ export async function workFindings(
       ...inventoryFindings(alias, items),
     ];
   });
+  return [...findings, ...(scripts?.notes ?? [])];
 }
 
 /** Returns the findings about streams, jobs and plugins for any plan that stops nodes. Read-only. */

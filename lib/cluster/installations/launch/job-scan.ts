@@ -1,4 +1,5 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
+import { absentTest } from '@/lib/core/commands/absent';
 import { quote, quoteAll } from '@/lib/core/commands/quote';
 import { isStandaloneNode, launchedRoleOf } from '@/lib/core/topology/roles';
 import { pathsOf, startScriptOf } from '../paths';
@@ -102,6 +103,9 @@ export function jobsCommand(
   ];
   return `words() { tr -s ' \\t;&|()<>=,[]"'"'" '\\n'; }
 add() { case $known in *" $1 "*) ;; *) known="$known$1 " files="$files $1";; esac; }
+unread() { [ -r "$1" ] || ${absentTest('"$1"')} || printf 'UNREAD\\t%s\\n' "$1" >&3; }
+exec 3>&1
+for f in ${crontabs}; do [ ! -f "$f" ] || unread "$f"; done
 included() {
   case $1 in /etc/systemd*|/etc/init.d*|/etc/rc*|/etc/cron*|/etc/supervisor*) return;; /etc/?*|/*.json|/*.yml|/*.yaml|/*.conf|/*.ini|/*.toml) ;; *) return;; esac
   each "$1"
@@ -121,6 +125,7 @@ scripts() {
       for w in $(printf '%s\\n' "$new" | grep -oE '(run-parts( +-[^ ]+)* +/[^ ;&|]+|for +[[:alnum:]_]+ +in +/[^ ;&|]*[*][^ ;&|]*)' | sed 's/.* //'); do each "$w"; done;;
     esac
     for w in $all; do
+      case $w in /*.sh|/*.py) unread "$w";; esac
       case $w in *.log|*.out|*.nohup|*.cfg|/proc/*|/dev/*|/sys/*) continue;; /*) bases=/; included "$w";; *) bases=$dirs w=\${w#\\$*/};; esac
       for d in $bases; do f=\${d%/}/\${w#/}; [ ! -f "$f" ] || { add "$f"; break; }; done
     done
@@ -154,3 +159,6 @@ export function parseJobs(output: string): Job[] {
     },
   );
 }
+
+/** Returns the crontabs and scripts that `jobsCommand` came across and could not read. */
+export const parseUnread = (output: string): string[] => [...new Set(output.match(/(?<=^UNREAD\t).+/gm))];

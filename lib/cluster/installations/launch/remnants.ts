@@ -1,4 +1,5 @@
 // Finds what still runs in a node's place although no process is identified as the node.
+
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { isServer } from '@/lib/core/commands/processes';
 import { isLaunched } from '@/lib/core/topology/roles';
@@ -16,7 +17,7 @@ import { viewHost } from './inspect';
 import { canBeOwnUnit, serversIn, type UnitFacts } from './launcher';
 import { membersOf, type TableRow } from './process-table';
 import { launchStore } from './store';
-import { unitFacts } from './units';
+import { askSystemd, unitFacts } from './units';
 
 const ANSWER_MS = 3000;
 
@@ -117,7 +118,7 @@ async function remnantOf(ctx: HostContext, node: NodeArgs, names: string[]): Pro
 /** Returns the remnants of nodes on one host. It takes one command if their ports are closed and their units idle. */
 export async function remnantsOn(ctx: HostContext, nodes: NodeArgs[]): Promise<Remnant[]> {
   const units = await Promise.all(nodes.map((node) => unitsOf(ctx, node)));
-  const command = [...units.flat().map((unit) => `${unitStateCommand(unit)} 2>/dev/null`), listenersCommand];
+  const command = [...units.flat().map((unit) => askSystemd(unitStateCommand(unit))), listenersCommand];
   const { stdout } = await ctx.conn.exec(command.join('\n'), briefly(ctx, 'check ports and services'));
   const open = new Set(parseListeners(stdout).map(({ port }) => port));
   const busy = /^(ActiveState=activating|MainPID=[1-9])/m.test(stdout);

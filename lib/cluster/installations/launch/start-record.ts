@@ -1,4 +1,6 @@
+import { runCheck } from '@/lib/cluster/installations/remote';
 import type { NodeArgs } from '@/lib/cluster/records/node';
+import { absentTest } from '@/lib/core/commands/absent';
 import { quote } from '@/lib/core/commands/quote';
 import { launchedRoleOf } from '@/lib/core/topology/roles';
 import type { HostContext } from '@/lib/runs/action';
@@ -21,7 +23,20 @@ async function scriptToRun(ctx: HostContext, node: NodeArgs, { record, source }:
   const file = quote(`${pathsOf(node).work}/${name}`);
   const edited = `[ "$(stat -c %Y ${file})" -gt ${record.settings.startedAt + 1} ]`;
   const command = `${edited} && echo edited; sed 's/#.*//' ${file} | grep -owE 'numactl|taskset|nice|ionice|chrt|kinit'`;
-  const { stdout } = await ctx.conn.exec(command, { ...briefly(ctx), check: false });
+  const unread = `${absentTest(file)} || cat ${file} 2>&1 >/dev/null | sed 's/^/UNREAD /'`;
+  const output = await runCheck(ctx, `${command}\n${unread}`, `read ${name}`);
+  const [stdout = '', why] = output.split('UNREAD ');
+  // The node is down by now, and its record can start it.
+  if (why) {
+    ctx.log(
+      {
+        en: `Deck could not read ${name}, so it starts the node as it last ran, without any edits to that script: ${why.trim()}`,
+        zh: `Deck 无法读取 ${name}，将按节点上次的运行方式启动，对该脚本的修改不会生效：${why.trim()}`,
+      },
+      'err',
+    );
+    return undefined;
+  }
   return stdout.trim() ? { name, nices: /^nice$/m.test(stdout) } : undefined;
 }
 

@@ -44,8 +44,9 @@ async function waitForExit(
 }
 
 export async function isAlive(ctx: HostContext, pid: number): Promise<boolean> {
-  const options = { timeoutMs: 20_000, signal: ctx.signal, check: false };
-  return (await ctx.conn.exec(`grep -qas . /proc/${pid}/cmdline`, options)).exitCode === 0;
+  const options = { timeoutMs: 20_000, signal: ctx.signal };
+  const command = `grep -qas . /proc/${pid}/cmdline && echo alive || [ $? -le 2 ]`;
+  return (await ctx.conn.exec(command, options)).stdout !== '';
 }
 
 async function signalAndWait(ctx: HostContext, node: NodeArgs, process: ServerProcess): Promise<boolean> {

@@ -36,6 +36,17 @@ export function supervisorBlockers(
         zh: '请为该主机配置具有 sudo 权限或可访问 supervisord 套接字的凭据，并确认 supervisorctl 可用。',
       },
     );
+  if (supervision.unread)
+    return blocker(
+      {
+        en: `Deck cannot tell which signal supervisord would send, or to which processes, because it cannot read its configuration (${supervision.unread}).`,
+        zh: `Deck 无法读取 supervisord 的配置（${supervision.unread}），因此无法确定它会向哪些进程发送何种信号。`,
+      },
+      {
+        en: 'Let Deck’s user read the file with this [program] section, or give the host an SSH credential that can use sudo.',
+        zh: '请允许 Deck 所用的用户读取包含该 [program] 段的文件，或为主机配置可使用 sudo 的 SSH 凭据。',
+      },
+    );
   const servers = table.filter((row) => row.mode && row.pid !== pid);
   const siblings = servers.filter((row) => !isWorkerRow(row) && ancestorsOf(table, row.pid).includes(child));
   if (siblings.length > 0)

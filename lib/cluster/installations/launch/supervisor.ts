@@ -19,6 +19,8 @@ export interface Supervision extends Supervised {
   asGroup: boolean;
   /** The SIGKILL after `stopWaitSeconds` does. */
   killAsGroup: boolean;
+  /** Why Deck could not read these settings. They are then only supervisord's defaults. */
+  unread?: string;
 }
 
 /** Where supervisord looks for its configuration when it has no `-c`. */
@@ -46,7 +48,7 @@ function configCommand(daemon: number, args: string[], program: string): string 
     'echo "CONFIG $c"; echo "CONTROL $x"',
     `[ -n "$c" ] && [ -n "$x" ] && cd "\${c%/*}/" || exit 0`,
     `echo "PID $("$x" -c "$c" pid ${quote(program)} 2>/dev/null </dev/null)"`,
-    `grep -hsE '^(\\[|stop(signal|waitsecs|asgroup)|killasgroup)' "$c" $(sed -n 's/^files *[=:]//p' "$c" | sed 's/ ;.*//; s/%(here)s/./g'); true`,
+    `grep -hE '^(\\[|stop(signal|waitsecs|asgroup)|killasgroup)' "$c" $(sed -n 's/^files *[=:]//p' "$c" | sed 's/ ;.*//; s/%(here)s/./g') 2>&1; true`,
   ].join('\n');
 }
 
@@ -58,7 +60,9 @@ export function parseStopSettings(output: string, names: string[]) {
     .find(Boolean);
   const value = (key: string) => new RegExp(`^${key}\\s*[=:]\\s*(\\w+)`, 'm').exec(section ?? '')?.[1];
   const isOn = (key: string) => /^(true|yes|on|1)$/i.test(value(key) ?? '');
+  const unread = !section && /^grep: (?!.*: (?:No such file|Is a directory))(.*)$/m.exec(output)?.[1];
   return {
+    ...(unread && { unread }),
     stopSignal: (value('stopsignal') ?? 'TERM').toUpperCase().replace(/^SIG/, ''),
     stopWaitSeconds: Number(value('stopwaitsecs') ?? 10),
     asGroup: isOn('stopasgroup'),

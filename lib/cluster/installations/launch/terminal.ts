@@ -35,6 +35,7 @@ export async function hasExitHooks(
   const pane = quote(variableOf(settings, 'TMUX_PANE') ?? '');
   const show = `timeout 5 ${quote(tmux.exe ?? 'tmux')} -S ${quote(fromBytes(socket))} show-hooks`;
   // A user chose this executable, so it does not run as root.
-  const command = `for o in -g -gw '' -w -p; do ${show} $o -t ${pane}; done 2>/dev/null </dev/null | grep -cE '^(pane-died|pane-exited|session-closed|window-unlinked)[^ ]* .'; true`;
-  return Number((await ctx.conn.exec(command, briefly(ctx, 'ask tmux'))).stdout) > 0;
+  const command = `for o in -g -gw '' -w -p; do ${show} $o -t ${pane} 2>/dev/null </dev/null; [ $? != 124 ] || { echo 'tmux did not respond within 5 s' >&2; exit 1; }; done`;
+  const { stdout } = await ctx.conn.exec(command, briefly(ctx, 'ask tmux for its hooks'));
+  return /^(pane-died|pane-exited|session-closed|window-unlinked)\S* ./m.test(stdout);
 }

@@ -1,3 +1,4 @@
+import { runCheck } from '@/lib/cluster/installations/remote';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { quote, quoteAll } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
@@ -69,15 +70,24 @@ export function parseUnitFacts(name: UnitName, output: string): UnitFacts {
   };
 }
 
+/**
+ * Wraps a `systemctl show`, so that it ends the script if systemd does not answer. A host without systemd, a user
+ * without a manager and a name that no unit can have are answers: there is no such unit.
+ */
+export const askSystemd = (show: string): string =>
+  `_o=$(${show} 2>&1) || case $_o in *LoadState=*|*'No such file'*|*' valid'*|*'instance name'*) ;; *) [ ! -d /run/systemd/system ] || { echo "$_o" >&2; exit 1; };; esac; printf '%s\\n' "$_o"`;
+
 /** Queries systemd about a unit. System units do not need root for this. */
 export async function unitFacts(ctx: HostContext, { unit, uid }: UnitName): Promise<UnitFacts> {
   const name = { unit, ...(uid !== undefined && { uid }) };
-  const command = `${systemctl(name, 'show', '-p', PROPERTIES)} 2>/dev/null || true`;
-  const options = { timeoutMs: 20_000, signal: ctx.signal };
+  const command = askSystemd(systemctl(name, 'show', '-p', PROPERTIES));
+  const options = { timeoutMs: 20_000, signal: ctx.signal, label: systemctl(name, 'show') };
   const { stdout } = await (uid === undefined
     ? ctx.conn.exec(command, options)
     : onManager(ctx, name, command));
-  return parseUnitFacts(name, stdout);
+  // Without D-Bus, only root gets an answer.
+  const needsRetry = uid === undefined && stdout.includes('No such file') && !stdout.includes('LoadState=');
+  return parseUnitFacts(name, needsRetry ? await runCheck(ctx, command, options.label) : stdout);
 }
 
 /** Overrides live under /run, so a reboot removes one that an interrupted run left behind. */

@@ -7,7 +7,7 @@ import { unitName } from '../process/systemd-unit';
 import { runCheck } from '../remote';
 import { about } from './finding-subject';
 import type { Inspection } from './inspect';
-import { type Job, jobsCommand, parseJobs } from './job-scan';
+import { type Job, jobsCommand, parseJobs, parseUnread } from './job-scan';
 import { canBeOwnUnit } from './launcher';
 import { ancestorsOf } from './process-table';
 
@@ -15,11 +15,30 @@ import { ancestorsOf } from './process-table';
 const SCAN_MS = 50_000;
 
 /** Returns the cron jobs, timers, boot scripts and running programs that start a node. Its own parents are left out. */
-export async function jobsOf(
+export const jobsOf = async (
   ctx: HostContext,
   node: NodeArgs,
   found: Inspection | undefined,
-): Promise<Job[]> {
+): Promise<Job[]> => (await scanJobs(ctx, node, found)).jobs;
+
+const unreadJobs = ({ address: host }: NodeArgs, files: string[]): Finding =>
+  finding.info('LAUNCH-JOBS-UNREAD', {
+    en: `Deck could not tell whether the listed crontabs and scripts on ${host} start a node, because its user cannot read them.`,
+    zh: `Deck 所用的用户无法读取 ${host} 上所列的 crontab 和脚本，因此无法确定它们是否会启动节点。`,
+    host,
+    seen: files.slice(0, 20).join('\n'),
+    remedy: {
+      en: 'If one of them starts DolphinDB, pause it until the operation has finished. Deck can read them with an SSH credential that can use sudo.',
+      zh: '若其中有启动 DolphinDB 的任务，请在操作结束前将其暂停。使用可执行 sudo 的 SSH 凭据后，Deck 即可读取这些文件。',
+    },
+  });
+
+/** Like `jobsOf`, with a note on the files that the search could not read. */
+export async function scanJobs(
+  ctx: HostContext,
+  node: NodeArgs,
+  found: Inspection | undefined,
+): Promise<{ jobs: Job[]; notes: Finding[] }> {
   const own = found
     ? [found.unit?.launches && found.unit.unit, found.supervision?.program]
     : [node.start?.unit, unitName(node)];
@@ -27,11 +46,15 @@ export async function jobsOf(
     node,
     own.flatMap((name) => name || []),
   );
-  const jobs = parseJobs(await runCheck(ctx, command, 'look for watchdogs', SCAN_MS));
+  const output = await runCheck(ctx, command, 'look for watchdogs', SCAN_MS);
+  const unread = parseUnread(output);
   const above = found
     ? [found.unit?.mainPid, ...ancestorsOf(found.table, found.pid).map(({ pid }) => pid)]
     : [];
-  return jobs.filter(({ schedule, line }) => schedule !== '@process' || !above.includes(line));
+  return {
+    jobs: parseJobs(output).filter(({ schedule, line }) => schedule !== '@process' || !above.includes(line)),
+    notes: unread.length > 0 ? [unreadJobs(node, unread)] : [],
+  };
 }
 
 const isTimer = ({ schedule }: Job) => schedule.endsWith('timer');

@@ -13,7 +13,7 @@ export interface PortOwner extends Listener {
 }
 
 /** A command that prints the host's listening TCP sockets. It needs only a shell and awk, and no privileges. */
-export const listenersCommand = `awk '$4 == "0A" {n = split($2, a, ":"); print "LISTEN\\t" a[n] "\\t" $8 "\\t" $10}' /proc/net/tcp /proc/net/tcp6 2>/dev/null; true`;
+export const listenersCommand = `awk '$4 == "0A" {n = split($2, a, ":"); print "LISTEN\\t" a[n] "\\t" $8 "\\t" $10}' /proc/net/tcp $([ ! -e /proc/net/tcp6 ] || echo /proc/net/tcp6) || exit 1`;
 
 /** Reads the output of `listenersCommand`. */
 export function parseListeners(output: string): Listener[] {

@@ -28,7 +28,7 @@ const nearest = (dir: string): string =>
 const allows = (user: string, mode: string): string =>
   shell`{ [ "$(stat -L -c %U "$d")" = ${user} ] || [ -n "$(find -H "$d" -maxdepth 0 -perm ${mode})" ]; }`;
 
-const IS_EMPTY = `[ -z "$(${listContents('"$d"')})" ]`;
+const IS_EMPTY = `[ -z "$(${listContents('"$d"')} 2>&1)" ]`;
 
 const SYSTEM =
   '^/(bin|boot|dev|etc|lib[^/]*|proc|root|run|sbin|sys|var/(lock|run|spool)|usr/(local/)?(s?bin|etc|include|lib[^/]*|share))/|/[.]ssh/';
