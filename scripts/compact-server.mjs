@@ -10,23 +10,46 @@ import pMap from 'p-map';
 /** @param {string} text */
 const hashOf = (text) => createHash('sha256').update(text).digest('hex').slice(0, 16);
 
+const STRICT = '(()=>{"use strict";';
+const CHUNK = 'module.exports=[';
+const COMPACTED = '/* compacted */';
+
 /**
- * A chunk exports a list in which each factory follows its ids. Returns each such entry as source text, and nothing
- * for a file of any other form.
- * @param {string} text
+ * In a chunk's list, each factory follows its ids, and a nested list holds strict modules. Returns each entry as
+ * source text that keeps its mode.
+ * @param {unknown[]} list
+ * @param {boolean} isStrict
  * @returns {string[]}
  */
-function entriesOf(text) {
-  if (!text.startsWith('module.exports = [\n')) return [];
+function entriesIn(list, isStrict) {
+  const entries = [];
+  let ids = '';
+  for (const item of list) {
+    if (Array.isArray(item)) entries.push(...entriesIn(item, true));
+    else if (typeof item !== 'function') ids += `${JSON.stringify(item)},`;
+    else {
+      entries.push(isStrict ? `${ids}${STRICT}return ${item}})()` : `${ids}${item}`);
+      ids = '';
+    }
+  }
+  if (ids) throw new Error(`A chunk has modules without a factory: ${ids}`);
+  return entries;
+}
+
+/**
+ * Throws for a chunk of an unknown form, so that an update of Next cannot turn the compaction off unnoticed.
+ * @param {string} file
+ * @returns {string[]}
+ */
+function entriesOf(file) {
+  const text = readFileSync(file, 'utf8');
+  if (file.endsWith('runtime.js') || text.startsWith(COMPACTED)) return [];
+  const isStrict = text.startsWith(STRICT + CHUNK);
+  if (!isStrict && !text.startsWith(CHUNK))
+    throw new Error(`${file} has an unknown form. Adapt scripts/compact-server.mjs to this version of Next.`);
   const module = { exports: [] };
   compileFunction(text, ['module'])(module);
-  const entries = [''];
-  for (const item of module.exports) {
-    const isFactory = typeof item === 'function';
-    entries[entries.length - 1] += `${isFactory ? String(item) : JSON.stringify(item)},`;
-    if (isFactory) entries.push('');
-  }
-  return entries.pop() === '' ? entries : [];
+  return entriesIn(module.exports, isStrict);
 }
 
 /**
@@ -59,7 +82,7 @@ export async function compactChunks(folder) {
   for (const name of readdirSync(folder)
     .filter((each) => each.endsWith('.js'))
     .sort())
-    for (const entry of entriesOf(readFileSync(path.join(folder, name), 'utf8')))
+    for (const entry of entriesOf(path.join(folder, name)))
       chunksOf.set(entry, [...(chunksOf.get(entry) ?? []), name]);
   const compacted = new Map(await pMap(chunksOf.keys(), compact, { concurrency: 16 }));
   /** @type {Map<string, string[]>} */
@@ -76,7 +99,7 @@ export async function compactChunks(folder) {
     add(name, text);
   }
   for (const [name, entries] of files)
-    writeFileSync(path.join(folder, name), `module.exports=[${entries.join(',\n')}];\n`);
+    writeFileSync(path.join(folder, name), `${COMPACTED}${CHUNK}${entries.join(',\n')}];\n`);
 }
 
 if (process.argv[1] === import.meta.filename) {

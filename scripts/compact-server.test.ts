@@ -12,8 +12,8 @@ const OTHER = 'module.exports = () => "runtime";';
 test('chunks export the same modules, and each module is stored once', async () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'chunks-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  writeFileSync(`${folder}/a.js`, `module.exports = [\n${SHARED},\n3, (() => /端口/.source),\n];`);
-  writeFileSync(`${folder}/b.js`, `module.exports = [\n${SHARED},\n];`);
+  writeFileSync(`${folder}/a.js`, `module.exports=[${SHARED},\n3, (() => /端口/.source),\n];`);
+  writeFileSync(`${folder}/b.js`, `module.exports=[${SHARED},\n];`);
   writeFileSync(`${folder}/runtime.js`, OTHER);
   await compactChunks(folder);
   await compactChunks(folder);
@@ -31,7 +31,24 @@ test('the name of an external package stays in one piece, so that a release can 
   const folder = mkdtempSync(path.join(tmpdir(), 'chunks-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const name = '"@libsql/client-6da938047d5fc1cd/sqlite3"';
-  writeFileSync(`${folder}/a.js`, `module.exports = [\n1, ((load) => {${`load(${name});`.repeat(50)}}),\n];`);
+  writeFileSync(`${folder}/a.js`, `module.exports=[1, ((load) => {${`load(${name});`.repeat(50)}}),\n];`);
   await compactChunks(folder);
   expect(readFileSync(`${folder}/a.js`, 'utf8').split(name)).toHaveLength(51);
+});
+
+test('strict modules stay strict, and a chunk of an unknown form fails the build', async () => {
+  const folder = mkdtempSync(path.join(tmpdir(), 'chunks-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const isStrict = '(function () { return this === undefined; })';
+  writeFileSync(`${folder}/a.js`, `(()=>{"use strict";module.exports=[1,${isStrict}];})()`);
+  writeFileSync(
+    `${folder}/b.js`,
+    `module.exports=[(()=>{"use strict";return[1,${isStrict}]})(),2,${isStrict}];`,
+  );
+  await compactChunks(folder);
+  const load = (name) => createRequire(`${folder}/`)(name).map((each) => each.call?.(undefined) ?? each);
+  expect(load('./a.js')).toEqual([1, true]);
+  expect(load('./b.js')).toEqual([1, true, 2, false]);
+  writeFileSync(`${folder}/c.js`, 'exports.modules = [];');
+  await expect(compactChunks(folder)).rejects.toThrow('unknown form');
 });
