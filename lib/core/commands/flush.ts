@@ -1,8 +1,8 @@
 import { quote } from './quote';
 
 /**
- * Returns the command that writes the file systems of these paths to disk, and fails if a write has failed. The paths
- * are shell words. Plain `sync` never reports a failure, so it is used only where `-f` is missing (before coreutils 8.24).
+ * Returns the command that writes the file systems of these paths to disk. The paths are shell words. From Linux 5.8,
+ * it fails if a write has failed. Plain `sync` never does, so it is used only where `-f` is missing (coreutils 8.23).
  */
 export const flush = (...words: string[]): string =>
   `case "$(sync --help 2>&1)" in *-f*) sync -f -- ${words.join(' ')};; *) sync;; esac`;
