@@ -80,14 +80,18 @@ async function nodePaths(sources: Sources, node: NodeArgs, isDeployed: boolean):
     documentsOfSpec(spec).find((each) => each.key === key)?.text ?? '',
     ...(isDeployed ? await configNow(sources, node) : []),
   ];
+  const record = sources.recordOf(node);
   const directories = [
     ...texts.flatMap((text) =>
       directoriesOf(node, effectiveSettings(node, text, node.start?.command ?? [])).flat(),
     ),
-    ...(sources.recordOf(node)?.directories ?? []),
+    ...(record?.directories ?? []).map((dir) => ({ ...dir, path: dir.mountedAt ?? dir.path })),
   ];
   const links = await sources.once('move links', () => moveLinks(id));
-  const former = links.flatMap(({ alias, named }) => (alias === node.alias ? named : []));
+  const former = [
+    ...links.flatMap(({ alias, named }) => (alias === node.alias ? named : [])),
+    ...(record?.formerPaths ?? []).flatMap(({ path, state }) => (state === 'unused' ? [] : path)),
+  ];
   return [
     { path: logOf(node), by },
     { path: `${pathsOf(node).data}/${node.alias}`, by, search: 'entries' },

@@ -5,8 +5,8 @@ import { type BackupDirectories, backupDirectoriesOf } from '@/lib/operations/ba
 import { inheritedOptions } from '@/lib/operations/deploy/options/deployed';
 import type { PreparedHost } from '@/lib/operations/deploy/options/stages';
 import type { SurveyedHost } from '@/lib/operations/deploy/options/survey';
-import { moveLinks } from '@/lib/operations/disks/open-moves';
 import { repairLinks } from '../container-repair/links';
+import { knownLinks } from '../next-start/known-links';
 import { usedDirectories } from '../used-directories';
 import { type Move, movesOf, weigh } from './moves';
 import { providedHosts, withoutProvided } from './provided-directories';
@@ -181,7 +181,7 @@ export async function gatherFacts(known: ResolvedCluster, input: SetupInput): Pr
   if (quick.some(forbids)) return facts;
   const isMove = !home && movedNodes(cluster.spec, nodeChange).length > 0;
   const { baseDir = '' } = await backupSettings(id);
-  const links = isMove ? [...(await moveLinks(id)), ...(await repairLinks(id))] : [];
+  const links = isMove ? [...(await knownLinks(id)), ...(await repairLinks(id))] : [];
   const after = () =>
     changedCluster(cluster, nodeChange, [...cluster.hosts, ...facts.joining], facts.earlier);
   const leaving = cluster.installations

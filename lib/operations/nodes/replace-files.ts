@@ -2,7 +2,7 @@ import { differing, plannedFiles, writeFiles } from '@/lib/cluster/installations
 import { fileOf } from '@/lib/cluster/installations/paths';
 import { hostAction, hostOf, linesOf } from '@/lib/cluster/installations/remote';
 import type { InstalledAt } from '@/lib/cluster/records/node';
-import { flush } from '@/lib/core/commands/flush';
+import { flush, flushAndEvict } from '@/lib/core/commands/flush';
 import { requireVisible } from '@/lib/core/commands/hidden-path';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { run, runLong } from '@/lib/operations/on-host';
@@ -76,7 +76,7 @@ export const recallFiles: Action<RecallFilesArgs> = {
   async apply(ctx, args) {
     const back = copies(args, ctx.runId).map(({ from, to }) => {
       // A config file that is a symbolic link stays one.
-      return `if [ -e ${quote(from)} ]; then t=$(readlink -m ${quote(to)}) && cp -p ${quote(from)} "$t.part" && mv -f "$t.part" "$t" && ${flush('"$t"')} && echo ${quote(to)} || exit 1; fi`;
+      return `if [ -e ${quote(from)} ]; then t=$(readlink -m ${quote(to)}) && cp -p ${quote(from)} "$t.part" && ${flushAndEvict('"$t.part"')} && cmp ${quote(from)} "$t.part" >&2 && mv -f "$t.part" "$t" && ${flush('"$t"')} && echo ${quote(to)} || exit 1; fi`;
     });
     for (const path of await runLines(ctx, back, 'restore files'))
       ctx.log({ en: `${path}: restored`, zh: `${path}：已恢复原内容` });

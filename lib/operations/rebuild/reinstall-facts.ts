@@ -19,7 +19,6 @@ import type { PreparedHost } from '@/lib/operations/deploy/options/stages';
 import { storedOptions } from '@/lib/operations/deploy/options/store';
 import { surveyHosts } from '@/lib/operations/deploy/options/survey';
 import { holderOf } from '@/lib/operations/disks/links';
-import { moveLinks } from '@/lib/operations/disks/open-moves';
 import { linksFor } from '@/lib/operations/disks/restore-links';
 import type { Placement } from '@/lib/operations/plugins/plan';
 import { db } from '@/lib/platform/db/client';
@@ -28,6 +27,7 @@ import type { HostContext } from '@/lib/runs/action';
 import { MINUTE } from '@/lib/runs/steps';
 import { repairLinks } from '../container-repair/links';
 import { strandedOn } from '../destroy/stranded';
+import { knownLinks } from '../next-start/known-links';
 import { idleDisks, unmountedFindings } from './disks';
 import { installedUploads } from './history';
 import { relaunchOf } from './launchers';
@@ -105,7 +105,7 @@ async function inspect(
     }),
   ]);
   const links = linksFor(
-    [...(await moveLinks(cluster.id)), ...(await repairLinks(cluster.id))],
+    [...(await knownLinks(cluster.id)), ...(await repairLinks(cluster.id))],
     all,
     documents,
   );

@@ -10,9 +10,10 @@ import type { DataDirectory, DataRecord } from '@/lib/cluster/records/node-data'
 import { configKeyOf } from '@/lib/cluster/revisions/documents';
 import { shell } from '@/lib/core/commands/quote';
 import type { ConfigDocument } from '@/lib/core/config/document';
+import { AppError } from '@/lib/core/errors';
 import { configFileOf } from '@/lib/core/topology/roles';
 import { directoriesOf, filesIn, isVolume } from '@/lib/operations/next-start/directories';
-import { type Listing, listingCommand, parseListing } from '@/lib/operations/next-start/listing';
+import { errorsAbout, type Listing, listingCommand, parseListing } from '@/lib/operations/next-start/listing';
 import { matches } from '@/lib/operations/next-start/recognise';
 import { effectiveSettings } from '@/lib/operations/next-start/sources';
 import type { HostContext } from '@/lib/runs/action';
@@ -68,7 +69,17 @@ export interface NodeRemains extends NodeArgs {
 export async function listed(ctx: HostContext, dirs: DataDirectory[]): Promise<Listing> {
   const output = await runCheck(ctx, `{\n${listingCommand(dirs)}\ntrue\n} 2>/dev/null`, 'look for data');
   const rows = output.split('\n').map((line) => line.split('\t'));
-  return parseListing(dirs, rows);
+  const errors = [...new Set(dirs.flatMap((dir) => errorsAbout(dir, rows)))];
+  if (errors.length === 0) return parseListing(dirs, rows);
+  throw new AppError('REBUILD-UNREADABLE', {
+    en: `Deck could not tell whether the data on ${ctx.conn.address} is lost, because it cannot read the listed paths.`,
+    zh: `Deck 无法读取所列路径，因此无法确定 ${ctx.conn.address} 上的数据是否已丢失。`,
+    seen: errors.join('\n'),
+    remedy: {
+      en: 'Let the user that runs DolphinDB read them, then try again. If the disk has failed, unmount it and mount its replacement at the same path.',
+      zh: '请允许运行 DolphinDB 的用户读取这些路径后重试。若磁盘已损坏，请将其卸载，并在原路径挂载新磁盘。',
+    },
+  });
 }
 
 const VITAL = ['raft', 'dfsMetaDir', 'volumes', 'chunkMetaDir'];
