@@ -147,15 +147,6 @@ describe('the safety gate before stopping a data node', () => {
     expect(seconds()).toBeLessThan(60);
   });
 
-  test('waits beyond its time limit while the recovery advances', async () => {
-    incomplete = 2;
-    duringScan = () => {
-      incomplete = Math.max(0, 2 - Math.floor(seconds() / 2000));
-    };
-    await wait();
-    expect(seconds()).toBeGreaterThan(4000);
-  });
-
   test('keeps waiting for data that is being recovered, even if some data has only one replica', async () => {
     replicas = ['dn1'];
     incomplete = 1;

@@ -229,12 +229,9 @@ export async function awaitGate(
   let told = { seen: { en: '', zh: '' }, at: 0 };
   let stalled: string[] = [];
   const timer = new GateTimer(args);
-  const patienceMs = until - performance.now();
-  let deadline = until;
-  let fewest = Number.POSITIVE_INFINITY;
   const open = await poll(
     ctx,
-    Number.POSITIVE_INFINITY,
+    until,
     async () => {
       const began = performance.now();
       const found = await inspectAt(ctx, args);
@@ -252,13 +249,7 @@ export async function awaitGate(
         ctx.log(observed.seen);
       }
       timer.record(observed);
-      // Recovery takes as long as the data is large. The single check before a stop shares its step's time.
-      if (checks > 1 && chunks && chunks.incomplete > 0 && chunks.incomplete < fewest) {
-        fewest = chunks.incomplete;
-        deadline = performance.now() + patienceMs;
-      }
-      if (steady >= needed && stalled.length === 0) return true;
-      return performance.now() > deadline ? false : undefined;
+      return steady >= needed && stalled.length === 0 ? true : undefined;
     },
     POLL_EVERY_MS,
   );

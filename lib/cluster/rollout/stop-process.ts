@@ -42,8 +42,8 @@ function stopAction(role: 'controller' | 'agent'): Action<StopArgs> {
     }),
     check: (ctx, { node, round }) => checkStopped(ctx, [node], round),
     async apply(ctx, { node, round }) {
-      const until = deadlineOf(ctx);
       await stillOpen(ctx, round);
+      const until = deadlineOf(ctx);
       const remote = await hostOf(ctx);
       const [running] = await runningOf(ctx, [node]);
       const stop = serviceOf(node) ? stopContainer : stopProcess;
