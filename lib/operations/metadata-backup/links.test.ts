@@ -19,6 +19,8 @@ const sh = (line: string): string =>
 beforeEach(() => {
   root = realpathSync(dirForTest("deck it's linked-"));
   sh('mkdir -p bin etc disk ddb/config ddb/server ddb/data; echo "#!/bin/sh" > bin/sync; chmod +x bin/sync');
+  // Without Python, dd drops the few files from the cache, and sooner.
+  sh('ln -s /bin/false bin/python3');
   vi.stubEnv('PATH', `${root}/bin:${process.env.PATH}`);
 });
 afterEach(() => {

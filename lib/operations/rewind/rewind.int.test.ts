@@ -176,3 +176,18 @@ test('a rollback asks for whatever changes before the nodes are down, and again 
   await succeeds(beginAccepting(rollback, input, admin));
   expect(await rowsIn('dfs://kept')).toBe(12);
 });
+
+test('a restore names the chunks that were balanced onto another volume', async () => {
+  await succeeds(
+    beginAccepting(backup('manual'), { clusterId, mode: 'running', programs: false, note: '' }, admin),
+  );
+  const { id } = await db().backup.findFirstOrThrow({ orderBy: { createdAt: 'desc' } });
+  const moved = async () =>
+    questions(await review(restore, restore.input.parse({ clusterId, id, what: ['metadata'] })))[
+      'RESTORE-CHUNKS-GONE'
+    ];
+  await askNode(addresses[0], 8802, 'addVolumes("/opt/dolphindb/second"); 1');
+  expect(await moved()).toBeUndefined();
+  await onController('rebalanceChunksWithinDataNode("datanode1", true); 1');
+  expect(await moved()).toMatch(/on datanode1: \d+ chunks? changed volume .* → \/opt\/dolphindb\/second/);
+});
