@@ -24,8 +24,8 @@ function findFiles(dir: DataDirectory, tag: string): string {
   return `find -L ${quote(filesIn(dir))} ${limit} -type f -printf '${tag}\\t%s\\t%T@\\t%P\\n'`;
 }
 
-/** Files come and go while a node runs, and a list is cut short on purpose. */
-const HARMLESS = 'No such file|Not a directory|Broken pipe|write error|EOF on';
+/** Files come and go while a node runs, a list is cut short on purpose, and a link to a parent hides nothing. */
+const HARMLESS = 'No such file|Not a directory|Broken pipe|write error|EOF on|loop detected';
 
 /** Turns a command's error messages into rows, so that "cannot be read" differs from "is not there". */
 const withErrors = (command: string): string =>

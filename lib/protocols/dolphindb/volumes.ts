@@ -39,7 +39,7 @@ const SAMPLE = 10_000;
 /** The volumes of a data node's chunks, as its metadata names them. */
 export interface ChunkVolumes {
   paths: string[];
-  /** No chunk is anywhere else. */
+  /** No chunk is anywhere else on the host. */
   isComplete: boolean;
 }
 
@@ -51,9 +51,10 @@ export async function chunkVolumes(
   const script = `select count(*) as n from getChunksMeta(top=${of === 'all' ? -1 : SAMPLE}) group by regexReplace(path, "/+CHUNKS/.*", "/CHUNKS") as folder`;
   const rows = records(await session.run(script, { ...options, page: WHOLE }));
   const paths = rows.flatMap(({ folder }) => /^(\/[^,]*)\/CHUNKS$/.exec(String(folder))?.[1] ?? []);
+  const local = rows.filter(({ folder }) => !/^s3:/i.test(String(folder)));
   const count = rows.reduce((sum, { n }) => sum + Number(n), 0);
   return {
     paths: paths.map((path) => posix.resolve(path)),
-    isComplete: paths.length === rows.length && (of === 'all' || count < SAMPLE),
+    isComplete: paths.length === local.length && (of === 'all' || count < SAMPLE),
   };
 }
