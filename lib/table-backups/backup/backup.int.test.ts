@@ -267,10 +267,8 @@ test('a Deck that has lost its records finds the restore points on the host', as
   await db().credential.updateMany({ data: { workAs: 'ddb' } });
   onTestFinished(async () => void (await db().credential.updateMany({ data: { workAs: null } })));
   const { added, problems } = await search();
-  expect([added, problems]).toMatchObject([
-    0,
-    [{ path: root, message: { en: expect.stringContaining('uid 4980') } }],
-  ]);
+  expect(added).toBe(0);
+  expect(problems).toMatchObject([{ path: root, message: { en: expect.stringContaining('uid 4980') } }]);
   await onHost(0, problems[0]?.remedy?.en.split('try again: ')[1] ?? '');
   expect(await search()).toEqual({
     added: 1,

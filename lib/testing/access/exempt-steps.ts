@@ -15,7 +15,6 @@ export const exemptSteps = {
     'record-backup',
     'record-launch',
     'record-maintenance',
-
     'release-services',
     'report-chunks',
     'rolling-settle',

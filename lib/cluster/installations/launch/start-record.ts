@@ -1,11 +1,10 @@
-import { runCheck } from '@/lib/cluster/installations/remote';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { absentTest } from '@/lib/core/commands/absent';
 import { quote } from '@/lib/core/commands/quote';
 import { launchedRoleOf } from '@/lib/core/topology/roles';
 import type { HostContext } from '@/lib/runs/action';
 import { pathsOf, startScriptOf } from '../paths';
-import { briefly } from '../remote';
+import { briefly, runCheck } from '../remote';
 import { type Login, loginOf } from './inspect';
 import { type Link, relinkScript, replacePath } from './links';
 import { startOutsideSession } from './outside-session';

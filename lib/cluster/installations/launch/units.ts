@@ -1,10 +1,9 @@
-import { runCheck } from '@/lib/cluster/installations/remote';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { quote, quoteAll } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import type { HostContext } from '@/lib/runs/action';
 import { needsRoot } from '../process/systemd';
-import { isNoRoot } from '../remote';
+import { isNoRoot, runCheck } from '../remote';
 import type { UnitFacts } from './launcher';
 import type { UnitName } from './process-table';
 
