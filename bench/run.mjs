@@ -23,6 +23,7 @@ const BENCHES = {
   idle: { hosts: 3, env: { DECK_BENCH: 'idle' }, server: true, debian: [], onRequest: true },
   cluster: { hosts: 3, env: { DECK_BENCH: 'cluster' }, server: true, debian: [] },
   restart: { hosts: 3, env: { DECK_BENCH: 'restart' }, client: true, debian: [] },
+  move: { hosts: 3, env: { DECK_BENCH: 'move' }, client: true, debian: [] },
   large: {
     hosts: 3,
     env: { DECK_BENCH: 'large', SANDBOX_LEVEL: '2' },
