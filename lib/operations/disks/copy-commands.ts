@@ -23,25 +23,32 @@ record=verified-$(cat /proc/sys/kernel/random/boot_id); : >>"$record"
 case $(df --output=fstype "$old" | tail -n 1) in ext4 | xfs) echo 'ctime reliable';; *) [ "$pass" != final ] || : >"$record";; esac`;
 
 /**
- * Like `cp -a`, it goes without ACLs and extended attributes where the destination has none. Sparse files are not
- * continued, because `--append` with `-S` can erase the part that is already there.
+ * Like `cp -a`, it goes without ACLs and extended attributes where they are refused. Only sparse files get `-S`, which
+ * is slow. They are not continued, because `--append` with `-S` can erase the part that is already there. While the
+ * node runs, files may vanish, but not fail with EPERM, EIO, EACCES, ENOSPC, EROFS or EDQUOT.
  */
 const RSYNC = String.raw`send() { list=$1; shift
   { status=0; rsync -aH --numeric-ids --partial --no-h $progress --from0 --files-from="$list.names" "$@" "$old/" "$copy/" 2>errors || status=$?; echo "$status" >status; } |
     stdbuf -oL tr -s '\r' '\n' | stdbuf -oL uniq -w 9
   status=$(cat status); }
+transfer() { [ -s "$1.names" ] || return 0
+  send "$@" -AX
+  ! grep -aqE 'not supported|rsync_xal_set|get_xattr_' errors || send "$@" -A
+  ! grep -aq 'not supported' errors || send "$@"
+  case $pass-$status in
+    *-0) ;;
+    live-23 | live-24) if grep -aE ' \((1|5|13|28|30|122)\)$' errors >&2; then exit 1; fi;;
+    *) tail -n 10 errors >&2; echo "rsync: exit code $status" >&2; exit 1;;
+  esac; }
+by_density() { walk each "$old" "$1" sh -c 'find "$@" -maxdepth 0 -type f -size +8 -printf "%S %p\0" -o -printf "1 %p\0"' sh >density
+  dense='^([1-9]|0\.99)[.0-9]* '
+  sed -znr "s/$dense//p" density >dense.names; sed -zr "/$dense/d; s/^[^ ]* //" density >sparse.names; }
 progress=--info=progress2; rsync $progress --version >/dev/null 2>&1 || progress=
 if [ -s closed ]; then names closed; each "$copy" closed chmod u+w; fi
 names outdated; each "$copy" outdated rm -rf --one-file-system
-if [ -s short ]; then names short; walk each "$old" short sh -c 'find "$@" -maxdepth 0 -printf "%S %p\0"' sh >density
-  sed -znr 's/^(1|0\.9)[.0-9]* //p' density >dense.names; send dense --append; fi
-send due -SAX; ! grep -q 'not supported' errors || send due -S
-chmod 700 "$copy"
-case $pass-$status in
-  *-0) ;;
-  live-23 | live-24) if grep -aE 'denied|not permitted|Input/output|No space|quota|Read-only' errors >&2; then exit 1; fi;;
-  *) tail -n 10 errors >&2; echo "rsync: exit code $status" >&2; exit 1;;
-esac`;
+if [ -s short ]; then names short; by_density short; send dense --append; fi
+by_density due; transfer sparse -S; transfer dense
+chmod 700 "$copy"`;
 
 /** Splits the paths that arrived with the right type, size and links into batches. */
 const BATCHES = String.raw`inspect "$copy" due >copied; table copied; pair -a 1 due copied.table >arrived

@@ -106,10 +106,20 @@ test('a path that changed within two seconds of its record is compared again', a
 });
 
 test.each(['rsync', 'cmp'])('files may vanish just before %s reads them', async (program) => {
-  const { stub, live, finish } = host();
+  const { stub, live, finish } = host('echo >x/quotation');
   stub(program, 'rm -rf "$old/x" "$old/g"; real "$@"');
   await live();
   await finish();
+});
+
+test('a sparse file stays sparse, also where extended attributes are refused', async () => {
+  const { sh, stub, finish } = host('truncate -s 8M g');
+  stub(
+    'rsync',
+    'case "$*" in *" -AX "*) echo "rsync_xal_set: Permission denied (13)" >&2; exit 23;; esac; real "$@"',
+  );
+  await finish();
+  expect(Number(sh(`stat -c %b ${COPY}/g`))).toBeLessThan(1000);
 });
 
 test('a resumed copy keeps whole files and continues a partial one', async () => {

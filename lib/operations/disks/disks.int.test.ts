@@ -106,6 +106,9 @@ test('a move back that was cancelled after the switch can be started again, and 
   expect(await questions(moveDirectory, { to: '/srv/disks/other' })).toEqual(['DISK-UNFINISHED']);
   expect(await questions(operate('start'), { aliases: [alias], startAgents: true })).toEqual([]);
   await carryOut(moveDirectory, { to: STORAGE });
+  await onHost(0, `mount --bind $(ls -d ${STORAGE}.deck-moved-*)/CHUNKS /mnt`);
+  expect.soft(await questions(finalizeDirectoryMove)).toContain('DISK-OLD-NEEDED');
+  await onHost(0, 'umount /mnt');
   await carryOut(finalizeDirectoryMove);
   expect(await onHost(0, `ls ${STORAGE}/LOG`)).toContain('late');
   expect((await onHost(0, `find ${DISK} ${STORAGE}.* -type f 2>/dev/null; true`)).trim()).toBe('');

@@ -2,7 +2,7 @@ import { execSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { expect, onTestFinished, test } from 'vitest';
-import { linkCommand, linksInUse, unlinkedCommand } from './links';
+import { linkCommand, linksInUse } from './links';
 
 // "ab" is a move from a to b. The newest comes first.
 test.each([
@@ -23,8 +23,6 @@ test.each([
     [...volumes].map((name) => ({ parameter, path: `${cwd}/${name}` })),
   );
   sh([`mkdir -p ${volumes.at(-1)}/DATABASE`]);
-  expect(sh(needed.map(unlinkedCommand)).includes('UNLINKED')).toBe(expected !== '');
   sh([...needed, ...needed].map(linkCommand));
-  expect(sh(needed.map(unlinkedCommand))).toBe('');
   expect(sh(["ls -dL */DATABASE | cut -c1 | tr -d '\\n'"]).replace(volumes.at(-1), '')).toBe(expected);
 });

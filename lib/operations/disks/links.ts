@@ -35,13 +35,6 @@ export const holderOf = ({ named, links }: MoveLink): string =>
 const entriesOf = ({ parameter }: MoveLink): string[] =>
   parameter === 'volumes' ? STORAGE : METADATA.filter((name) => name !== 'LOG');
 
-/** Prints a row if the old path leads to none of the node's files. */
-export function unlinkedCommand(link: MoveLink): string {
-  const hasAny = (dir: string): string =>
-    shell`(for e in ${entriesOf(link)}; do [ ! -e ${dir}/"$e" ] || exit 0; done; exit 1)`;
-  return `${hasAny(link.named)} || ! ${hasAny(link.to)} || ${shell`printf 'UNLINKED\\t%s\\n' ${link.named}`}`;
-}
-
 /** Creates what is missing. It replaces nothing, and makes no loop. */
 export const linkCommand = (link: MoveLink): string =>
   [

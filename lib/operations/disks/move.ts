@@ -28,7 +28,8 @@ export const linkNotes = ({ parameter, pieces }: Pick<Move, 'parameter' | 'piece
 function validate(it: It): Finding[] {
   const { cluster, facts } = it;
   if ('blockers' in facts) return facts.blockers;
-  const input = { clusterId: cluster.id, aliases: [facts.node.alias] };
+  // An earlier attempt may have left the agent stopped.
+  const input = { clusterId: cluster.id, aliases: [facts.node.alias], startAgents: !!facts.agent };
   return [
     ...changeFindings(it, facts.change),
     ...restartOf(cluster).validate({ ...it, input, facts: facts.restart }),
