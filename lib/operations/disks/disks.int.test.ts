@@ -55,11 +55,11 @@ async function carryOut(operation, input = {}, status = 'succeeded') {
 }
 const edit = async (value: string) => changeOf(await view(), 'cluster.cfg', `${alias}.volumes`, value);
 
-test('an edited path offers the move, and a faithful copy by hand asks nothing', async () => {
+test('an edited path offers the move, and a copy by hand needs its former path', async () => {
   const { shown } = await review(configure, await edit(DISK));
   expect(shown?.moves).toEqual([{ alias, parameter: 'volumes', from: STORAGE, to: DISK }]);
   await onHost(0, `cp -a ${STORAGE} /srv/disks/hand`);
-  expect(await questions(configure, await edit('/srv/disks/hand'))).toEqual([]);
+  expect(await questions(configure, await edit('/srv/disks/hand'))).toEqual(['START-LINK-MISSING']);
   expect(await questions(moveDirectory, { to: '/srv/disks/hand' })).toContain('DISK-OCCUPIED');
 });
 
