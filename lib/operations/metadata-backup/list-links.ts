@@ -1,5 +1,7 @@
 import { execWhole } from '@/lib/cluster/installations/remote';
+import { isHidden } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
+import { AppError } from '@/lib/core/errors';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { chosen, type Part } from './commands';
 
@@ -49,21 +51,46 @@ export interface LinksOfPart {
   /** The link's text, if the directory itself is a link. */
   rootLink?: string;
   links: Link[];
+  /** Why there may be more links. A backup's own check reports these directories. */
+  unread: string[];
 }
+
+/** Running nodes delete directories, and only root can read a file system's own. */
+const HARMLESS = /: No such file or directory$|\/lost\+found.?: /;
 
 /** Lists the links of each part, in the order of the parts. A part that does not exist has none. */
 export async function listLinks(remote: Remote, parts: readonly Part[]): Promise<LinksOfPart[]> {
   const commands = parts.flatMap((part) => [
     `p=${quote(part.path)}; printf 'part\\t%s\\t%s\\n' "$(readlink -m -- "$p")" "$(readlink -- "$p")"`,
-    `( cd "$p" && ${chosen(part)} -type l -exec sh -c ${quote(DESCRIBE)} sh {} + ) 2>/dev/null`,
+    `if ${isHidden('"$p/."')}; then printf 'unread\\t%s\\n' "$_why"; elif [ -d "$p" ]; then`,
+    `{ errors=$(cd "$p" && ${chosen(part)} -type l -exec sh -c ${quote(DESCRIBE)} sh {} + 2>&1 >&3); } 3>&1 ||`,
+    `printf '%s\\n' "\${errors:-find did not finish}" | sed 's/^/unread\\t/'; fi`,
   ]);
   const found: LinksOfPart[] = [];
   for (const [word, path = '', target = '', real] of await rowsOf(remote, commands)) {
-    if (word === 'part') found.push({ real: path, ...(target !== '' && { rootLink: target }), links: [] });
+    if (word === 'part')
+      found.push({ real: path, ...(target !== '' && { rootLink: target }), links: [], unread: [] });
+    else if (word === 'unread' && !HARMLESS.test(path)) found.at(-1)?.unread.push(path);
     else if (real) found.at(-1)?.links.push({ path, target, real, leadsTo: word as Link['leadsTo'] });
   }
   for (const { links } of found) links.sort((a, b) => (a.path < b.path ? -1 : 1));
   return found;
+}
+
+/** Like `listLinks`, but throws LINKS-UNCHECKED if it could not search everything. */
+export async function listAllLinks(remote: Remote, parts: readonly Part[]): Promise<LinksOfPart[]> {
+  const found = await listLinks(remote, parts);
+  const partial = found.find(({ unread }) => unread.length > 0);
+  if (!partial) return found;
+  throw new AppError('LINKS-UNCHECKED', {
+    en: `Deck could not search all of ${partial.real} on ${remote.conn.address}, so it cannot tell where its symbolic links lead.`,
+    zh: `Deck 未能完整搜索 ${remote.conn.address} 上的 ${partial.real}，无法判断其中的符号链接指向何处。`,
+    seen: partial.unread.slice(0, 10).join('\n'),
+    remedy: {
+      en: 'Check the disk, and give the SSH user permission to read the listed directories. Then try again.',
+      zh: '请检查磁盘，并为 SSH 用户授予所列目录的读权限，然后重试。',
+    },
+  });
 }
 
 /** Returns the paths with every link resolved. They need not exist. */

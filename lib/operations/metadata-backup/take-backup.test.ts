@@ -8,6 +8,7 @@ import { dirForTest } from '@/lib/testing/temp-dir';
 import type { TakeBackupArgs } from './args';
 import { compareWithBackup, entriesNow } from './files';
 import { KEY_FILES } from './items';
+import { listAllLinks } from './list-links';
 import type { BackupItem, BackupManifest } from './manifest';
 import { tracesIn } from './package-files';
 import { restoreBackup } from './restore-backup';
@@ -197,4 +198,12 @@ test('a directory that cannot be inspected is neither absent nor free of data', 
   await expect(entriesNow(localContext(), part)).rejects.toThrow('symbolic links');
   await expect(tracesIn(localContext(), part)).rejects.toMatchObject({ code: 'PREFLIGHT-READ' });
   expect(await entriesNow(localContext(), { path: at('absent', 'meta') })).toBeUndefined();
+});
+
+test('a search for links that was denied has not found all of them', async () => {
+  const list = () => listAllLinks(localContext(), [{ path: at('part') }, { path: at('absent') }]);
+  symlinkSync('../bin', at('part', 'link'));
+  expect(await list()).toMatchObject([{ links: [{ path: 'link', leadsTo: 'directory' }] }, { links: [] }]);
+  command('find', 'echo "find: ./x: Permission denied" >&2; exit 1');
+  await expect(list()).rejects.toMatchObject({ detail: { seen: 'find: ./x: Permission denied' } });
 });

@@ -6,7 +6,7 @@ import { quote } from '@/lib/core/commands/quote';
 import type { Finding } from '@/lib/core/finding';
 import {
   type Link,
-  listLinks,
+  listAllLinks,
   namedBy,
   type Remote,
   realPaths,
@@ -67,7 +67,7 @@ async function isOnBoth({ source, target }: LinkedMove, path: string): Promise<b
 /** True if the directory overlaps another node's on the old host, or contains anything else that is in use. */
 async function isShared(move: LinkedMove, moving: Moving[], real: string): Promise<boolean> {
   const parts = move.others.map((path) => ({ path, except: NOT_OWN }));
-  const others = await listLinks(move.source, parts);
+  const others = await listAllLinks(move.source, parts);
   const used = [...moving, ...others, ...others.flatMap(({ links }) => links)].map((each) => each.real);
   const installations = await realPaths(move.source, move.installations);
   return (
@@ -129,7 +129,7 @@ export async function followMoveLinks(move: LinkedMove): Promise<FollowedMove> {
   const findings: Finding[] = [];
   // The loop also visits the directories that it adds.
   for (const { path } of moving) {
-    const [{ rootLink, links = [] } = {}] = await listLinks(source, [{ path, except: NOT_OWN }]);
+    const [{ rootLink, links = [] } = {}] = await listAllLinks(source, [{ path, except: NOT_OWN }]);
     const [[state, link = '', to = ''] = []] = await rowsOf(target, [rootCommand(path)]);
     if (state === 'dangling') findings.push(blocked.dangling({ alias, link, to, host: target.conn.address }));
     if (rootLink || state === 'link') roots.push(path);
