@@ -66,13 +66,14 @@ await onHost(
 head -c ${100 * FILE_BYTES} /dev/urandom | split -d -b ${FILE_BYTES} - ${FILES}/$d/; done; chown -R --reference=${DISK}/0 ${FILES}`,
 );
 // The worst case: the changes come too late for any pass before the stop.
-registerAction({
+const changingGate: typeof gate = {
   ...gate,
   async apply(ctx, round) {
     await onHost(0, `for f in ${FILES}/*/00; do head -c ${FILE_BYTES} /dev/urandom >$f; done`);
     await gate.apply(ctx, round);
   },
-});
+};
+registerAction(changingGate);
 const times: Times = { down: [], runs: [] };
 for (let round = 1; round <= ROUNDS; round++) {
   await onHost(0, `rm -rf ${DISK}/*.deck-moved-*; sync -f ${DISK}`);

@@ -8,7 +8,6 @@ import { withOwnCommands } from '@/lib/cluster/rollout/own-commands';
 import { joined } from '@/lib/cluster/workloads/words';
 import { type AppError, findingOf, isAppError, refusalOf } from '@/lib/core/errors';
 import { acceptingKeys, type Finding, forbids } from '@/lib/core/finding';
-import { finding } from '@/lib/core/make-finding';
 import type { RunKind } from '@/lib/core/run-kind';
 import type { Text } from '@/lib/core/text';
 import { forRole } from '@/lib/core/unconfirmed';
@@ -21,7 +20,6 @@ import { guardCreate } from '@/lib/runs/guards';
 import { outlineOf, previewOf } from '@/lib/runs/outline';
 import type { PlanPreview, PlanSummary, StageOutline } from '@/lib/runs/outline-view';
 import type { Plan, PlanStage } from '@/lib/runs/plan';
-import { planHosts } from '@/lib/runs/plan-schema';
 import type { RunPolicy } from '@/lib/runs/policy';
 import { preflightPlan } from '@/lib/runs/preflight';
 import { blockingFindings, type Consent, wordFor } from './consent';
@@ -29,6 +27,7 @@ import { requireNotDestroyed } from './destroy/guard';
 import { downtimeFindings, serviceNow } from './downtime';
 import { type LayoutSupport, requireSupport } from './layout-support';
 import { summaryOf } from './summary/summary';
+import { watchedOnly } from './watched-only';
 import { type NextConfig, reviewWork } from './work-review/review';
 
 /** Fields common to every input. */
@@ -110,24 +109,6 @@ interface Examined<I, F> {
   word: string | undefined;
   plan: Plan;
   offline?: string[] | undefined;
-}
-
-/** Blocks a plan that needs a host on which Deck has no login. */
-function watchedOnly({ installations }: ResolvedCluster, stages: PlanStage[]): Finding[] {
-  const touched = planHosts({ stages });
-  const hosts = installations.filter((at) => at.watchedOnly && touched.includes(at.hostId));
-  return [...new Set(hosts.map(({ address }) => address))].map((host) =>
-    finding.error('HOST-WATCHED', {
-      en: `This operation needs SSH access to ${host}, but Deck cannot sign in to that host. Without SSH access, Deck can only monitor the host.`,
-      zh: `此操作需要通过 SSH 访问 ${host}，但 Deck 无法登录该主机，目前只能对其进行监控。`,
-      host,
-      remedy: {
-        en: 'On the Hosts page, give the host a working SSH credential. Then choose “Scan again…” on the cluster’s Overview. The nodes keep running throughout.',
-        zh: '请先在“主机”页为该主机配置可用的 SSH 凭据，再在集群的概览页选择“重新扫描…”。节点在此期间不会停止。',
-        targets: ['operation rescan', 'page hosts'],
-      },
-    }),
-  );
 }
 
 /** Validates a case and plans it. The plan has no stages while there is a blocker. Pure. */

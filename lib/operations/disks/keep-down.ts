@@ -24,7 +24,7 @@ export async function agentToStop(
   if (restart?.level === 'OFFLINE') return { agent, findings: [] };
   const stages = stopStages(context, [agent, node]);
   const step = stages.at(-1)?.steps[0] ?? remote.step;
-  const plan: Plan = { kind: 'move-directory', title: step.title, stages };
+  const plan: Plan = { version: 1, kind: 'move-directory', title: step.title, stages };
   const found = await stopProcessPreflight({ ...remote, step, plan }, agent);
   const obstacle = found.find((each) => forbids(each) || each.accept);
   return obstacle ? { findings: [agentStays(node, obstacle.message)] } : { agent, findings: [] };

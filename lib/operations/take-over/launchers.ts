@@ -40,7 +40,8 @@ export async function launchersOn(
   for (const member of membersOf([host]).filter(({ at }) => !at.containerized))
     launchers[member.started.pid] = await inspectLauncher(conn, member).catch((error: unknown) => {
       // Other findings report that Deck cannot become root.
-      if (isAppError(error)) return { by: 'unknown', unknown: isNoRoot(error) ? [] : [error.text] };
+      if (isNoRoot(error)) return { by: 'unknown', unknown: [] };
+      if (isAppError(error)) return { by: 'unknown', unknown: [error.text] };
       throw error;
     });
   return launchers;

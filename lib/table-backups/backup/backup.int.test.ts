@@ -259,11 +259,10 @@ test('a scheduled backup that cannot start counts as failed', async () => {
 test('a Deck that has lost its records finds the restore points on the host', async () => {
   const [latest, older] = (await pointsOf({ clusterId, policyId })) as [Point, Point];
   await db().restorePoint.deleteMany({ where: { policyId } });
-  await onHost(0, `truncate -s 100 ${older.path}/manifest.json`);
   const search = () =>
     findPoints({ clusterId, nodeAlias: 'datanode1', directory: '/opt/dolphindb/备份' }, anna);
   const root = latest.path.replace(/\/points\/.*/, '');
-  await onHost(0, `chown -R 4980 ${root}`);
+  await onHost(0, `truncate -s 100 ${older.path}/manifest.json; chown -R 4980 ${root}`);
   await db().credential.updateMany({ data: { workAs: 'ddb' } });
   onTestFinished(async () => void (await db().credential.updateMany({ data: { workAs: null } })));
   const { added, problems } = await search();
