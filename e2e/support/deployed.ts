@@ -66,14 +66,18 @@ async function keep(location: string, scenario: Scenario): Promise<void> {
   }
 }
 
-/** Every sandbox has its own host keys. */
-async function pinKeys(dataDir: string): Promise<void> {
+/** Every sandbox has its own host keys, and its own copy of the nodes' directories. */
+async function adaptRecords(dataDir: string): Promise<void> {
   const database = createClient({ url: `file:${dataDir}/deck.db` });
   for (const host of hosts) {
     const shown = await onHost(host, 'ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub');
     const args = [shown.split(' ')[1] ?? '', host];
     await database.execute({ sql: 'UPDATE Host SET hostKey = ? WHERE address = ?', args });
   }
+  // The copies were made after a stop. Deck did not see it, and would doubt that they are complete.
+  await database.execute(
+    `UPDATE NodeData SET record = replace(record, '"contents":{', '"contents":{"final":true,')`,
+  );
   database.close();
 }
 
@@ -111,6 +115,6 @@ export async function deployedCluster(scenario: Scenario): Promise<{ dir: string
   );
   const dir = mkdtempSync(path.join(tmpdir(), 'deck-e2e-'));
   cpSync(`${location}/data`, dir, { recursive: true, preserveTimestamps: true });
-  await Promise.all([pinKeys(dir), start()]);
+  await Promise.all([adaptRecords(dir), start()]);
   return { dir, arranged: JSON.parse(readFileSync(`${location}/arranged.json`, 'utf8')) };
 }
