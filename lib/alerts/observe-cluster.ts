@@ -135,7 +135,7 @@ function observeOwnClock({ facts }: Scene): Observed[] {
           zh: `Deck 与 ${host} 的时钟相差约 ${by.zh}，请检查哪一方有误。`,
         };
   const message = {
-    en: `${what.en} Deck deletes none of this cluster’s old backups until they agree.`,
+    en: `${what.en} Deck deletes none of this cluster’s old backups until the clocks agree.`,
     zh: `${what.zh}时钟一致之前，Deck 不会删除该集群的旧备份。`,
   };
   return [

@@ -1,4 +1,4 @@
-import { absentTest } from '@/lib/core/commands/absent';
+import { absentTest } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
 import type { HostContext } from '@/lib/runs/action';
 

@@ -33,11 +33,14 @@ export async function pullIfMissing(ctx: HostContext, image: string): Promise<st
   if (await imageIdOf(ctx, image)) return undefined;
   const command = `docker pull -q -- ${quote(image)}`;
   ctx.log(command);
-  const { exitCode, stderr } = await ctx.conn.exec(command, {
+  const { exitCode, stderr, timedOut } = await ctx.conn.exec(command, {
     timeoutMs: PULL_MS,
     signal: ctx.signal,
     check: false,
+    partial: true,
   });
+  ctx.signal.throwIfAborted();
+  if (timedOut) return `${command}: timed out`;
   return exitCode === 0 ? undefined : `${command}: ${stderr.trim().slice(-900)}`;
 }
 

@@ -1,6 +1,6 @@
 import type { InstalledAt } from '@/lib/cluster/records/node';
-import { absentTest } from '@/lib/core/commands/absent';
 import { listContents } from '@/lib/core/commands/contents';
+import { absentTest } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import type { HostContext } from '@/lib/runs/action';

@@ -18,7 +18,12 @@ import {
 import { launchStore } from '@/lib/cluster/installations/launch/store';
 import { groupOf, hasUnloadedEdits } from '@/lib/cluster/installations/launch/supervisor';
 import { groupKillFindings, unloadedEdits } from '@/lib/cluster/installations/launch/supervisor-findings';
-import { offsetCommand, parseOffsets, timeZoneFindings } from '@/lib/cluster/installations/launch/time-zones';
+import {
+  offsetCommand,
+  parseOffsets,
+  timeZoneFindings,
+  unreadZoneFindings,
+} from '@/lib/cluster/installations/launch/time-zones';
 import { launcherName } from '@/lib/cluster/installations/launch/unknown-launchers';
 import { scanJobs, starterAtBoot, watchdogFindings } from '@/lib/cluster/installations/launch/watchdogs';
 import { serviceOf } from '@/lib/cluster/installations/process/compose';
@@ -31,6 +36,7 @@ import type { LaunchDecision } from '@/lib/cluster/records/launch-decision';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { Finding } from '@/lib/core/finding';
 import { groupBy } from '@/lib/core/group-by';
+import { isUndetermined, undetermined } from '@/lib/core/undetermined';
 import type { PreflightContext } from '@/lib/runs/action';
 import { effectsOf } from '@/lib/runs/registry';
 import type { StopNodesArgs } from './args';
@@ -49,7 +55,10 @@ async function clusterTimeZones(ctx: PreflightContext): Promise<Finding[]> {
   const read = async (hostId: string, own: NodeArgs[]) => {
     const running = await runningOf(ctx, own);
     const command = [...running.map(({ process }) => offsetCommand(process.pid)), 'true'].join('\n');
-    const offsets = parseOffsets(await runCheck(await hostOf(ctx, hostId), command, 'read time zones'));
+    const output = await runCheck(await hostOf(ctx, hostId), command, 'read time zones').catch(undetermined);
+    if (isUndetermined(output))
+      return running.map(({ node }) => ({ alias: node.alias, offset: undefined, why: output.because.en }));
+    const offsets = parseOffsets(output);
     return running.map(({ node, process }) => ({ alias: node.alias, offset: offsets[process.pid] }));
   };
   // A review must not wait for a dead host that the plan does not need.
@@ -58,7 +67,7 @@ async function clusterTimeZones(ctx: PreflightContext): Promise<Finding[]> {
   const zones = await Promise.all(
     hosts.map(([id, own]) => Promise.race([read(id, own).catch(() => []), timeLimit(id)])),
   );
-  return timeZoneFindings(zones.flat());
+  return [...timeZoneFindings(zones.flat()), ...unreadZoneFindings(zones.flat())];
 }
 
 /** Explains a node that responds although no process was identified as it. */

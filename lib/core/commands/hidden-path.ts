@@ -8,3 +8,6 @@ export const isHidden = (word: string): string =>
 /** Returns the command that exits with the reason unless the host can tell whether the path exists. */
 export const requireVisible = (word: string): string =>
   `if ${isHidden(word)}; then printf '%s\\n' "$_why" >&2; exit 74; fi`;
+
+/** Returns a test that nothing is at a path, given as a shell word. Unlike `[ ! -e … ]`, it fails for a hidden one. */
+export const absentTest = (word: string): string => `{ [ ! -e ${word} ] && ! ${isHidden(word)}; }`;

@@ -49,7 +49,8 @@ async function isRunning(node: RemovedNode, timeoutMs: number): Promise<boolean>
   const verdict = checkIdentity(node, found);
   if (verdict !== 'unsure') return verdict === 'own';
   // Without SSH, the alias must do for a node that hides its home directory.
-  return (await witness()?.ownsPort(node, { remember: false })) ?? found.home === undefined;
+  const owns = await witness()?.ownsPort(node, { remember: false });
+  return typeof owns === 'boolean' ? owns : found.home === undefined;
 }
 
 /** Returns one problem per host. */

@@ -89,7 +89,7 @@ async function collectHost(contents: Contents, ctx: CheckContext, host: Host): P
       if (!process) return 'No process was found. / 未找到进程。\n';
       if (!process.isEnvironmentRead)
         await contents.gap(`nodes/${fileName(alias)}`, {
-          en: 'Deck may not read this process’s environment. Secrets that are set only there may be unmasked in its logs.',
+          en: 'Deck has no permission to read this process’s environment. Secrets that are set only there may be unmasked in its logs.',
           zh: 'Deck 无权读取该进程的环境变量，仅在其中设置的敏感信息在日志中可能未被脱敏。',
         });
       const state = await runCheck(ctx, `cd /proc/${process.pid} && cat status limits`, 'read the process');

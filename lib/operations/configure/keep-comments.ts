@@ -10,6 +10,7 @@ import { GROUP_KEYS, type GroupKey } from '@/lib/cluster/revisions/documents';
 import type { FileLocation } from '@/lib/cluster/revisions/file-locations';
 import { onHost, readFiles } from '@/lib/cluster/revisions/read-files';
 import { groupTexts } from '@/lib/cluster/revisions/read-group';
+import { absentTest } from '@/lib/core/commands/hidden-path';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { withEntriesOf } from '@/lib/core/config/layout';
 import { hasComments } from '@/lib/core/config/lines';
@@ -46,8 +47,9 @@ function saveCommand(copy: Copy, runId: string): string {
   const saved = quote(savedPath(copy, runId));
   const comment = `LC_ALL=C grep -aqE '^[^A-Za-z0-9%?]*(#|//)' ${file}`;
   return [
-    `if [ ! -e ${saved} ] && ${comment} 2>/dev/null; then`,
-    `  mkdir -p ${quote(savedDir(copy))} && cp -p ${file} ${saved} || exit 1`,
+    `if [ ! -e ${saved} ] && ! ${absentTest(file)}; then`,
+    `  ${comment}`,
+    `  case $? in 0) mkdir -p ${quote(savedDir(copy))} && cp -p ${file} ${saved} || exit 1 ;; 1) ;; *) echo unread ;; esac`,
     'fi',
     `[ ! -e ${saved} ] || echo saved`,
   ].join('\n');
@@ -61,7 +63,15 @@ async function saveCopies(ctx: ActionContext, args: ControllersArgs): Promise<Co
       return await onHost(copy.hostId, async (conn) => {
         connected = true;
         const options = { timeoutMs: CHECK_MS, signal: ctx.signal, label: `copy ${copy.path}` };
-        const { stdout } = await conn.exec(saveCommand(copy, ctx.runId), options);
+        const { stdout, stderr } = await conn.exec(saveCommand(copy, ctx.runId), options);
+        if (stdout.includes('unread'))
+          ctx.log(
+            {
+              en: `Deck could not read ${copy.host}:${copy.path}, so any comments in it may be lost: ${stderr.trim()}`,
+              zh: `Deck 无法读取 ${copy.host}:${copy.path}，其中的注释可能丢失：${stderr.trim()}`,
+            },
+            'err',
+          );
         return stdout.includes('saved') ? [copy] : [];
       });
     } catch (error) {

@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import { ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
 import { execWhole, linesOf } from '@/lib/cluster/installations/remote';
 import type { InstalledAt } from '@/lib/cluster/records/node';
-import { absentTest } from '@/lib/core/commands/absent';
+import { absentTest } from '@/lib/core/commands/hidden-path';
 import { quote, shell } from '@/lib/core/commands/quote';
 import type { Remote } from './listing';
 import { INIT_SCRIPT } from './merge-edit';

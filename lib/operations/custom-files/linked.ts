@@ -1,6 +1,7 @@
 import { newPathsOf } from '@/lib/cluster/installations/new-programs';
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import type { InstalledAt } from '@/lib/cluster/records/node';
+import { requireVisible } from '@/lib/core/commands/hidden-path';
 import { shell } from '@/lib/core/commands/quote';
 
 /** An upgrade writes into every linked directory that the package has, but a backup follows only some. These commands cover that gap. */
@@ -17,10 +18,12 @@ export function saveLinkedCommand(at: InstalledAt, version: string): string {
   const { manifest, copies, added } = locationsOf(at, version);
   return [
     shell`cd ${pathsOf(at).programs} && mkdir -p ${copies} && : > ${added} || exit 1`,
-    'find . -maxdepth 3 -type l -xtype d 2>/dev/null | while IFS= read -r link; do',
-    shell`cut -c67- ${manifest} | while IFS= read -r f; do case $f in "$link"/*)`,
+    shell`files=$(cut -c67- ${manifest}) || exit 1`,
+    `is_linked() { d=$1; while [ "\${d%/*}" != "$d" ]; do d=\${d%/*}; [ ! -L "$d" ] || return 0; done; return 1; }`,
+    `printf '%s\\n' "$files" | while IFS= read -r f; do is_linked "$f" || continue`,
+    requireVisible('"$f"'),
     shell`if [ -e "$f" ]; then mkdir -p ${copies}/"$(dirname "$f")" && cp -p "$f" ${copies}/"$f"`,
-    shell`else printf '%s\\n' "$f" >> ${added}; fi || exit 1 ;; esac; done || exit 1; done`,
+    shell`else printf '%s\\n' "$f" >> ${added}; fi || exit 1; done`,
   ].join('\n');
 }
 

@@ -1,6 +1,8 @@
 import { z } from 'zod';
 import { execWhole } from '@/lib/cluster/installations/remote';
 import { FILE_SYSTEM_ENTRIES } from '@/lib/core/commands/contents';
+import { failingOnFindErrors } from '@/lib/core/commands/find-errors';
+import { isHidden } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
 import type { ExecOptions, HostConnection } from '@/lib/protocols/ssh/types';
 
@@ -58,14 +60,18 @@ function listCommand({ from, only, skip }: FileSet): string {
   // A copy of the executable marks another installation, so it is listed below the top level.
   const perHost = anyName(PER_HOST);
   const unwanted = only ? '' : `-o -path ./dolphindb -o -type f \\( ${perHost} \\)`;
+  const list = [
+    `for e in ${only ? quote(`./${only}`) : './*'}; do`,
+    `if ${isHidden('"$e"')}; then printf '? 0 %s\\0' "$e"; continue; fi`,
+    `{ find -L "$e" \\( ${anyName(NEVER)} ${unwanted} "$@" \\) -prune -o ! -readable -printf '? 0 %p\\0' -prune \\`,
+    `-o \\( -type f -o -type d \\) -printf '%y %s %p\\0'; printf 'whole\\0'; } | head -c ${LISTING_BYTES}`,
+    `printf '\\0next %s\\0' "$e"`,
+    'done | base64',
+  ].join('\n');
   return [
     `cd ${quote(from)} || exit 72; set --`,
     ...skip.map((path) => `[ ! -e ${quote(path)} ] || set -- "$@" -o -samefile ${quote(path)}`),
-    `for e in ${only ? quote(`./${only}`) : './*'}; do`,
-    `{ find -L "$e" \\( ${anyName(NEVER)} ${unwanted} "$@" \\) -prune -o ! -readable -printf '? 0 %p\\0' -prune \\`,
-    `-o \\( -type f -o -type d \\) -printf '%y %s %p\\0' 2>/dev/null; printf 'whole\\0'; } | head -c ${LISTING_BYTES}`,
-    `printf '\\0next %s\\0' "$e"`,
-    'done | base64',
+    failingOnFindErrors(list),
   ].join('\n');
 }
 

@@ -84,6 +84,11 @@ test.each([
     { before: { reads: undefined }, now: broken, rewinds: true },
   ],
   ['earlier damage', 'warn UNREADABLE', { before: damaged, now: broken, rewinds: true }],
+  [
+    'a started node that fell silent',
+    'halt UNREADABLE',
+    { now: { ...broken, down: ['d1'] }, returned: ['d1'] },
+  ],
   ['a partial start', 'warn UNREADABLE', { now: { ...broken, down: ['d2'] } }],
   [
     'a stop outside Deck',

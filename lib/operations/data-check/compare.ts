@@ -136,10 +136,14 @@ export function readsAfter(known: Reads | undefined, now: Recount): Reads | unde
 const GIVES_UP_DATA = /^(SETUP-DATA-LOST|RECOVERY-LAST-REPLICAS|RECOVERY-TABLES-LOST)\|/;
 
 /** Returns the read errors that neither earlier damage, stopped nodes nor an accepted loss explains. */
-function newReadErrors({ before, now, accepted }: Comparison): Failure[] {
+function newReadErrors({ before, now, accepted, returned }: Comparison): Failure[] {
   if (accepted.some((key) => GIVES_UP_DATA.test(key))) return [];
   const known = new Set(before.reads?.unreadable);
-  return now.readErrors.filter(({ subject }) => !known.has(subject) && !awaitsNode(now, subject));
+  // A node that the run has started, and that no longer answers, was not knowingly left down.
+  const down = now.down.filter((alias) => !returned.includes(alias));
+  return now.readErrors.filter(
+    ({ subject }) => !known.has(subject) && !awaitsNode({ ...now, down }, subject),
+  );
 }
 
 /** Returns the databases that have more chunks without a replica than before, although all data nodes run. */

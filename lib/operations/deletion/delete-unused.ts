@@ -24,7 +24,7 @@ const stillUsed = (host: string, seen: string): Finding =>
     host,
     seen,
     remedy: {
-      en: 'End the use that is shown beside each path, then try again. If a node needs the files, or they have changed, move them elsewhere first.',
+      en: 'Stop or remove the process, link or mount shown beside each path, then try again. If a node needs the files, or they have changed, move them elsewhere first.',
       zh: '请解除各路径旁所示的占用后重试。如果节点仍需要这些文件，或文件已被改动，请先将其移到别处。',
     },
   });

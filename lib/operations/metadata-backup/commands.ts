@@ -1,3 +1,4 @@
+import { failingOnFindErrors } from '@/lib/core/commands/find-errors';
 import { EVICT_FILES, flush } from '@/lib/core/commands/flush';
 import { isHidden, requireVisible } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
@@ -131,7 +132,9 @@ export function parseBeginnings(text: string, files: readonly { path: string }[]
 /** Returns a command that prints the size of a part's files in bytes, rounded to whole blocks. It reads only names and sizes. */
 export function bytesOfPart(part: Part): string {
   const sum = `awk '{s+=int(($1+4095)/4096)*4096} END {printf "%.0f\\n", s}'`;
-  return `( cd ${quote(part.path)} && ${chosen(part)} -type f -printf '%s\\n' ) 2>/dev/null | ${sum}`;
+  return failingOnFindErrors(
+    `( cd ${quote(part.path)} && ${chosen(part)} -type f -printf '%s\\n' ) | ${sum}`,
+  );
 }
 
 /** Returns the command that prints the first file or directory of a part that the user cannot read. */

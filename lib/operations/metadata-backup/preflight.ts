@@ -63,7 +63,6 @@ export async function backupPreflight(ctx: PreflightContext, args: TakeBackupArg
       timeoutMs: 3 * CHECK_MS,
       untilStalled: true,
       signal: ctx.signal,
-      check: false,
       label: 'measure the backup size',
     };
     return linesOf((await conn.exec(commands.join('\n'), options)).stdout);

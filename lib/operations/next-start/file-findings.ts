@@ -88,7 +88,7 @@ function unitFindings(start: NextStart): Finding[] {
       zh: `${alias} 无法启动：其 systemd unit 指定的用户或依赖的 unit 在 ${address} 上不存在。`,
       ...evidence(start, ['no-user', 'no-unit', 'absent']),
       remedy: {
-        en: 'Correct the listed lines in the unit, and run “systemctl daemon-reload”. Or put back what is missing. A user needs the id that owns the node’s files.',
+        en: 'Correct the listed lines in the unit, and run “systemctl daemon-reload”. Or put back what is missing. If you recreate the user, give it the uid that owns the node’s files.',
         zh: '请修正 unit 文件中的所列内容并执行“systemctl daemon-reload”，或补回缺少的项。重建用户时，其 uid 须与节点文件的属主一致。',
       },
     }),

@@ -191,6 +191,6 @@ export async function nextStart(sources: Sources, subject: Subject): Promise<Nex
     found: [...directories, ...inside],
     formerPaths,
     unlinked: formerPaths.filter((each) => each.state === 'broken' && !isLinkedByPlan(subject, each)),
-    gaps: gapsIn(rows, used, next),
+    gaps: [...gapsIn(rows, used, next), ...config.flatMap(({ gap }) => gap ?? [])],
   };
 }

@@ -43,6 +43,8 @@ export interface ConfigSource {
   from: 'host' | 'group' | 'plan' | 'backup' | 'stored';
   /** The controllers run, and may start nodes with a text that they did not give Deck. */
   unread?: AppError;
+  /** Why Deck used its own copy, unless the controllers are simply down. */
+  gap?: string;
   /** The Raft group's cluster.nodes. */
   members?: string;
 }
@@ -155,7 +157,11 @@ export class Sources {
       this.once('stored', async () =>
         as('stored', (await lastApplied(cluster.id)).documents.find((each) => each.key === key)?.text ?? ''),
       );
-    if (soleController) return this.file(soleController, key, key, changes).catch(stored);
+    const storedAfter = async (error: unknown): Promise<ConfigSource> => ({
+      ...(await stored()),
+      ...(isAppError(error) && { gap: `${key}: Deck checked its own copy instead. ${error.text.en}` }),
+    });
+    if (soleController) return this.file(soleController, key, key, changes).catch(storedAfter);
     const saved = changes.flatMap((step) => effectsOf(step).saves).findLast((each) => each.key === key);
     if (saved) return as('plan', saved.text);
     const backupId = raftRestoredBy(changes);
@@ -165,6 +171,9 @@ export class Sources {
         const { texts } = await readGroup(cluster);
         return { ...as('group', texts[key]), members: texts['cluster.nodes'] };
       } catch (error) {
+        const cause = isAppError(error) && error.code === 'GROUP-SILENT' ? error.cause : error;
+        if (isDdbError(cause, 'DDB-AUTH', 'DDB-NO-PRIVILEGE', 'DDB-CERTIFICATE', 'DDB-UNENCRYPTED'))
+          return storedAfter(cause);
         if (!isSilence(error) || !(await this.hasMajority())) return stored();
         return triesLeft > 0 ? ask(triesLeft - 1) : { ...(await stored()), unread: error };
       }

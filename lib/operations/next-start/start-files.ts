@@ -119,6 +119,8 @@ function certificateLines(dir: string): string[] {
     shell`c=${`${dir}/server.crt`} k=${`${dir}/serverPrivate.key`}`,
     `printf 'CERTIFICATE\\t%s\\t' "$c"; sed -n '/PRIVATE KEY/,/END/d; /BEGIN CERTIFICATE/,$p; /END CERTIFICATE/q' "$c" | head -c 65536 | base64 -w0; echo`,
     'if [ -e "$c" ] && [ -e "$k" ]; then',
+    '  command -v openssl >/dev/null || gap "openssl is not installed, so $k was not compared with its certificate"',
+    '  [ -r "$k" ] || gap "$k: Permission denied"',
     '  [ ! -r "$k" ] || ! p=$(openssl x509 -noout -pubkey -in "$c") || [ "$p" = "$(openssl pkey -pubout -passin pass: -in "$k")" ] || say wrong-key "$k"',
     'elif [ -e "$c" ]; then say half-certificate "$k"; elif [ -e "$k" ]; then say half-certificate "$c"; else say no-certificate "$c"; fi',
   ];

@@ -34,7 +34,7 @@ export function unreadFindings({ node, losses, next }: NextStart): Finding[] {
       seen: lines(reasons),
       accept: 'word',
       remedy: {
-        en: 'Check their disks, and let the host’s SSH user read them. Or confirm to go on without this check.',
+        en: 'Check the disks that hold these paths, and let the host’s SSH user read the paths. Or confirm to go on without this check.',
         zh: '请检查所在磁盘，并允许该主机的 SSH 用户读取这些路径；也可确认后跳过此项检查。',
       },
     }),

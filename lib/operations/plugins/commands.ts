@@ -1,7 +1,7 @@
 import { newPathsOf } from '@/lib/cluster/installations/new-programs';
 import { ownPathsOf } from '@/lib/cluster/installations/paths';
-import { absentTest } from '@/lib/core/commands/absent';
 import { flush, flushAndEvict } from '@/lib/core/commands/flush';
+import { absentTest } from '@/lib/core/commands/hidden-path';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { sha256 } from '@/lib/core/sha256';
 import type { FilesArgs, Target } from './args';

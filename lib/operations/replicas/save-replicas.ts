@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { hostAction } from '@/lib/cluster/installations/remote';
 import { flush, flushAndEvict } from '@/lib/core/commands/flush';
-import { isHidden } from '@/lib/core/commands/hidden-path';
+import { absentTest } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import { counted } from '@/lib/core/text';
@@ -65,8 +65,7 @@ export const saveReplicas = hostAction<SaveReplicasArgs>({
       ctx.progress(at, replicas.length, 'chunks');
       const { path, isKept } = replica;
       // A directory that this login cannot enter hides its files, which does not mean that they are gone.
-      const isGone = `[ ! -e ${quote(path)} ] && ! ${isHidden(quote(path))}`;
-      if (!isKept && (await succeeds(ctx, isGone))) {
+      if (!isKept && (await succeeds(ctx, absentTest(quote(path))))) {
         ctx.log({
           en: `${path} does not exist, so there is nothing to back up.`,
           zh: `${path} 不存在，无需备份。`,

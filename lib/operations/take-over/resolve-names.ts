@@ -11,7 +11,7 @@ const MAX_NAMES = 200;
 
 const lookUpFailed = (host: string, failures: string[]): Finding =>
   finding.warning('TAKE-NAME-UNCHECKED', {
-    en: `Deck could not tell which hosts the listed names mean, because their look-up on ${host} did not finish.`,
+    en: `Deck could not tell which hosts the listed names refer to, because their look-up on ${host} did not finish.`,
     zh: `${host} 上的域名解析未能完成，Deck 无法确定所列名称对应哪些主机。`,
     host,
     seen: failures.sort().join('\n'),

@@ -226,7 +226,7 @@ async function freeByShell(
   directory: string,
   { timeoutMs, root }: WriteFileOptions,
 ): Promise<number | undefined> {
-  const result = await runRemote(link, freeKilobytes(directory), { timeoutMs, root, check: false });
+  const result = await runRemote(link, freeKilobytes(directory), { timeoutMs, root, partial: true });
   const kilobytes = Number.parseInt(result.stdout, 10);
   return Number.isNaN(kilobytes) ? undefined : kilobytes * 1024;
 }

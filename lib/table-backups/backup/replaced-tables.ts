@@ -40,7 +40,7 @@ export async function markReplacedTables(ctx: ActionContext, manifest: Manifest)
         const { en, zh } = toAppError(error).text;
         ctx.log(
           {
-            en: `Deck could not read restore point ${point.id}, so it may miss that a table was created again since then. ${en}`,
+            en: `Deck could not read restore point ${point.id}, so it may not notice if a table has since been dropped and recreated. ${en}`,
             zh: `Deck 无法读取恢复点 ${point.id}，因此可能无法发现此后重建过的表。${zh}`,
           },
           'err',

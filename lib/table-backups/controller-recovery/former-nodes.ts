@@ -1,25 +1,47 @@
 // Two controllers must never lead the same data nodes.
 
 import { z } from 'zod';
-import { identityAt } from '@/lib/cluster/installations/sessions/open-node';
+import { askIdentity } from '@/lib/cluster/installations/sessions/open-node';
 import { NodeArgs } from '@/lib/cluster/records/node';
 import { shell } from '@/lib/core/commands/quote';
 import { refusalOf } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { namesOf } from '@/lib/core/topology/nodes';
+import { isUndetermined, type Undetermined, undetermined } from '@/lib/core/undetermined';
 import { howToDisable } from '@/lib/operations/nodes/removed-nodes';
+import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import type { Action } from '@/lib/runs/action';
 
 const ASK_MS = 3000;
 
-/** Returns a blocker if one of these nodes answers on its port. */
+/** A lost host is unreachable. Any other failure means that something there accepted the connection. */
+async function isRunning({ alias, address, port }: NodeArgs): Promise<boolean | Undetermined> {
+  try {
+    return (await askIdentity({ host: address, port }, ASK_MS)).alias === alias;
+  } catch (error) {
+    return isDdbError(error, 'DDB-UNREACHABLE') ? false : undetermined(error);
+  }
+}
+
+const mayBeRunning = ({ alias, address, port }: NodeArgs, { because, seen }: Undetermined): Finding =>
+  finding.error('RECOVERY-STILL-RUNNING', {
+    en: `Deck could not tell whether ${alias} is still running. ${because.en}`,
+    zh: `Deck 无法确定 ${alias} 是否仍在运行。${because.zh}`,
+    host: address,
+    seen,
+    remedy: {
+      en: `Stop the process that listens on ${address}:${port}. If the host is lost, turn it off or disconnect it from the network. Then try again.`,
+      zh: `请停止监听 ${address}:${port} 的进程；如果该主机已损坏，请将其关机或断开网络。然后重试。`,
+    },
+  });
+
+/** Returns blockers if one of these nodes answers on its port, or may be hanging there. */
 export async function stillRunning(nodes: NodeArgs[]): Promise<Finding[]> {
-  const answers = await Promise.all(
-    nodes.map(({ address, port }) => identityAt({ host: address, port }, ASK_MS)),
-  );
-  const running = nodes.filter(({ alias }, at) => answers[at]?.alias === alias);
-  if (running.length === 0) return [];
+  const answers = await Promise.all(nodes.map(async (node) => ({ node, runs: await isRunning(node) })));
+  const running = answers.flatMap(({ node, runs }) => (runs === true ? node : []));
+  if (running.length === 0)
+    return answers.flatMap(({ node, runs }) => (isUndetermined(runs) ? mayBeRunning(node, runs) : []));
   return [
     finding.error('RECOVERY-STILL-RUNNING', {
       en: `These nodes are running, so their host is not lost: ${namesOf(running)}.`,

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { hostAction, hostOf, longRunning } from '@/lib/cluster/installations/remote';
 import { NodeArgs } from '@/lib/cluster/records/node';
-import { absentTest } from '@/lib/core/commands/absent';
 import { flushAndEvict } from '@/lib/core/commands/flush';
+import { absentTest } from '@/lib/core/commands/hidden-path';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { isAppError, messageAndRemedy } from '@/lib/core/errors';
 import { sha256 } from '@/lib/core/sha256';

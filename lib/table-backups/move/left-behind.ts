@@ -4,7 +4,7 @@ import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { itemsOf } from '@/lib/cluster/workloads/items';
 import { readWorkloads } from '@/lib/cluster/workloads/read';
 import type { Listings, WorkKind } from '@/lib/cluster/workloads/types';
-import { absentTest } from '@/lib/core/commands/absent';
+import { absentTest } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
 import { below } from '@/lib/core/lint/version';
 import type { Text } from '@/lib/core/text';

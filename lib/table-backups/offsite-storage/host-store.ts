@@ -1,8 +1,8 @@
 import { posix } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
 import { execWhole, linesOf } from '@/lib/cluster/installations/remote';
-import { absentTest } from '@/lib/core/commands/absent';
 import { EVICT_FILES, flush } from '@/lib/core/commands/flush';
+import { absentTest } from '@/lib/core/commands/hidden-path';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { isAppError } from '@/lib/core/errors';
 import { fileFailed } from '@/lib/protocols/ssh/errors';

@@ -1,7 +1,7 @@
 // Asks in every round whether a cluster's backups are still where Deck put them.
 import 'server-only';
 import { dequal } from 'dequal';
-import { absentTest } from '@/lib/core/commands/absent';
+import { absentTest } from '@/lib/core/commands/hidden-path';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';

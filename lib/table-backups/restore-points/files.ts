@@ -1,6 +1,6 @@
 import { Writable } from 'node:stream';
-import { absentTest } from '@/lib/core/commands/absent';
 import { flushAndEvict } from '@/lib/core/commands/flush';
+import { absentTest } from '@/lib/core/commands/hidden-path';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { sha256 } from '@/lib/core/sha256';
 import type { ConnectOptions, ExecOptions, HostConnection } from '@/lib/protocols/ssh/types';

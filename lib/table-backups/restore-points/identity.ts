@@ -5,7 +5,7 @@ import { posix } from 'node:path';
 import { z } from 'zod';
 import { CHECK_MS } from '@/lib/cluster/installations/remote';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
-import { absentTest } from '@/lib/core/commands/absent';
+import { absentTest } from '@/lib/core/commands/hidden-path';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { findingOf, isAppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';

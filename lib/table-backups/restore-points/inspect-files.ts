@@ -1,5 +1,5 @@
-import { absentTest } from '@/lib/core/commands/absent';
 import { EVICT_FILES, flushAndEvict } from '@/lib/core/commands/flush';
+import { absentTest } from '@/lib/core/commands/hidden-path';
 import { quote, shell } from '@/lib/core/commands/quote';
 import type { ConnectOptions, HostConnection } from '@/lib/protocols/ssh/types';
 import { FILE_LIST, MANIFEST_FILE, SPARE_DIR } from './layout';

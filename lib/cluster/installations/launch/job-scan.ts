@@ -1,5 +1,5 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { absentTest } from '@/lib/core/commands/absent';
+import { absentTest } from '@/lib/core/commands/hidden-path';
 import { quote, quoteAll } from '@/lib/core/commands/quote';
 import { isStandaloneNode, launchedRoleOf } from '@/lib/core/topology/roles';
 import { pathsOf, startScriptOf } from '../paths';

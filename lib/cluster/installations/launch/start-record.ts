@@ -1,5 +1,5 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { absentTest } from '@/lib/core/commands/absent';
+import { absentTest } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
 import { launchedRoleOf } from '@/lib/core/topology/roles';
 import type { HostContext } from '@/lib/runs/action';

@@ -136,8 +136,16 @@ export async function knowsProgram(ctx: HostContext, program: Supervised): Promi
 /** Stops or starts a program. Its exit code is unreliable before version 4, so the caller checks the process. */
 export async function control(ctx: HostContext, program: Supervised, verb: 'stop' | 'start', root: boolean) {
   const command = supervisorctl(program, verb);
-  const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal, root, check: false, label: command };
+  const options = {
+    timeoutMs: ctx.step.timeoutMs,
+    signal: ctx.signal,
+    root,
+    check: false,
+    partial: true,
+    label: command,
+  };
   const { stdout, stderr } = await ctx.conn.exec(`${command} </dev/null`, options);
+  ctx.signal.throwIfAborted();
   ctx.log(command);
   const printed = (stdout + stderr).trim();
   if (printed) ctx.log(printed, 'out');

@@ -36,3 +36,24 @@ export function timeZoneFindings(nodes: { alias: string; offset: string | undefi
     }),
   ];
 }
+
+/** Returns a note on the nodes that were left out of the comparison. Pure. */
+export function unreadZoneFindings(
+  nodes: { alias: string; offset: string | undefined; why?: string }[],
+): Finding[] {
+  const unread = nodes.filter(({ offset }) => !offset);
+  if (unread.length === 0 || nodes.length < 2) return [];
+  return [
+    finding.info('LAUNCH-TIME-ZONE-UNCHECKED', {
+      en: 'Deck could not tell whether the listed nodes run in the same time zone as the others.',
+      zh: 'Deck 无法确定所列节点的时区是否与其他节点一致。',
+      seen: unread
+        .map(({ alias, why = 'cannot read the environment of its process' }) => `${alias}: ${why}`)
+        .join('\n'),
+      remedy: {
+        en: 'Run now() on each node, and compare the results.',
+        zh: '请在各节点上执行 now() 并比较结果。',
+      },
+    }),
+  ];
+}

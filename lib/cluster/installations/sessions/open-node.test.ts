@@ -31,7 +31,7 @@ async function peer(alias: string, home: string | undefined) {
   return { node, asked };
 }
 
-function see(ownsPort: boolean | undefined, cluster?: string): void {
+function see(ownsPort: Awaited<ReturnType<Witness['ownsPort']>>, cluster?: string): void {
   const witness: Witness = {
     async ownsPort({ dir }) {
       checks.push(dir);
@@ -99,4 +99,14 @@ test('rejects a node whose identity cannot be verified, and suggests a remedy', 
     code: 'DDB-OTHER-NODE',
     detail: { remedy: { en: expect.stringContaining('SSH') } },
   });
+});
+
+test('says why the host could not be checked, and does not trust the node afterwards', async () => {
+  see({ because: { en: 'The host key has changed.', zh: '主机密钥已变更。' } });
+  await expect(openNode((await peer('controller1', undefined)).node, 2000)).rejects.toMatchObject({
+    detail: { seen: expect.stringContaining('The host key has changed.') },
+  });
+  const { node } = await peer('controller1', '/elsewhere/data');
+  for (let i = 0; i < 2; i++)
+    await expect(openNode(node, 2000)).rejects.toMatchObject({ code: 'DDB-OTHER-NODE' });
 });

@@ -1,6 +1,7 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { closeOnError } from '@/lib/core/async/closing';
 import { singleton } from '@/lib/core/singleton';
+import type { Undetermined } from '@/lib/core/undetermined';
 import { DdbError, isDdbError, type Site } from '@/lib/protocols/dolphindb/errors';
 import { type DdbSession, openSession } from '@/lib/protocols/dolphindb/session';
 import { scalar } from '@/lib/protocols/dolphindb/values';
@@ -29,18 +30,15 @@ async function queryIdentity(session: DdbSession, timeoutMs: number): Promise<Re
   return configured?.startsWith('/') ? { alias, home: configured } : { alias };
 }
 
-/** Returns what the server on a port says about itself, unverified. Undefined if none responds. */
-export async function identityAt(
-  { host, port }: Site,
-  timeoutMs: number,
-): Promise<ReportedIdentity | undefined> {
-  try {
-    const session = await openSession({ host, port, timeoutMs });
-    return await queryIdentity(session, timeoutMs).finally(() => session.close());
-  } catch {
-    return undefined;
-  }
+/** Returns what the server on a port says about itself, unverified. Throws as `openSession`. */
+export async function askIdentity({ host, port }: Site, timeoutMs: number): Promise<ReportedIdentity> {
+  const session = await openSession({ host, port, timeoutMs });
+  return queryIdentity(session, timeoutMs).finally(() => session.close());
 }
+
+/** Like `askIdentity`, but undefined without an answer. That does not prove that no server runs there. */
+export const identityAt = (site: Site, timeoutMs: number): Promise<ReportedIdentity | undefined> =>
+  askIdentity(site, timeoutMs).catch(() => undefined);
 
 /** Returns the home directory that a node reports, for a host without SSH. Undefined if a different node responds, or none. */
 export async function homeOf(site: Site, timeoutMs: number): Promise<string | undefined> {
@@ -69,15 +67,17 @@ function stranger(node: NodeArgs, found: ReportedIdentity, cluster: string | und
   });
 }
 
-function unproven(node: NodeArgs): DdbError {
+function unproven(node: NodeArgs, why: Undetermined | undefined): DdbError {
   const at = `${node.address}:${node.port}`;
   return new DdbError('DDB-OTHER-NODE', {
     en: `A DolphinDB node answers at ${at}, but Deck cannot confirm that it is this cluster’s node ${node.alias}.`,
     zh: `无法确认 ${at} 上的节点是否为本集群的 ${node.alias}。`,
-    seen: 'Deck cannot identify the node: getHomeDir() needs a login, and the host is unreachable over SSH',
+    seen: ['getHomeDir() needs a login, and the check over SSH failed', why?.because.en, why?.seen]
+      .filter(Boolean)
+      .join('\n'),
     remedy: {
-      en: 'Deck cannot reach the host over SSH, so it cannot check which process is using the node’s port. Check the host’s connection on the Hosts page.',
-      zh: 'Deck 无法通过 SSH 连接该主机，因此无法查看是哪个进程占用了节点端口。请在“主机”页检查该主机的连接。',
+      en: 'Deck could not check over SSH which process is using the node’s port. Check the host’s connection on the Hosts page.',
+      zh: 'Deck 未能通过 SSH 查看是哪个进程占用了节点端口。请在“主机”页检查该主机的连接。',
       targets: ['page hosts'],
     },
   });
@@ -88,8 +88,8 @@ async function isOwnProcess(node: NodeArgs, home: string | undefined): Promise<b
   const location = `${node.hostId} ${node.dir}`;
   if (home && links().get(location) === home) return true;
   const owns = await witness()?.ownsPort(node, { remember: !home });
-  if (owns === undefined && !home) throw unproven(node);
-  if (owns && home) links().set(location, home);
+  if (typeof owns !== 'boolean' && !home) throw unproven(node, owns);
+  if (owns === true && home) links().set(location, home);
   return owns === true;
 }
 

@@ -1,11 +1,12 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { singleton } from '@/lib/core/singleton';
+import type { Undetermined } from '@/lib/core/undetermined';
 import type { ReportedIdentity } from './identity';
 
 /** Verifies a node's identity independently of what the node reports. */
 export interface Witness {
-  /** True if the process on the node's port belongs to its installation; undefined without SSH. With `remember`, a true result is cached while that process lives. */
-  ownsPort(node: NodeArgs, options: { remember: boolean }): Promise<boolean | undefined>;
+  /** True if the process on the node's port belongs to its installation. With `remember`, a true result is cached while that process lives. */
+  ownsPort(node: NodeArgs, options: { remember: boolean }): Promise<boolean | Undetermined | undefined>;
   /** Returns the name of the inventory cluster that the responding node belongs to. */
   clusterOf(node: NodeArgs, identity: ReportedIdentity): Promise<string | undefined>;
 }

@@ -1,6 +1,7 @@
 import 'server-only';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { singleton } from '@/lib/core/singleton';
+import type { Undetermined } from '@/lib/core/undetermined';
 import { type DdbSession, openSession } from '@/lib/protocols/dolphindb/session';
 
 const TIMEOUT_MS = 3000;
@@ -27,8 +28,8 @@ function drop(key: string): void {
  */
 export async function verifyOnce(
   { address: host, port, alias, hostId, dir }: NodeArgs,
-  check: () => Promise<boolean | undefined>,
-): Promise<boolean | undefined> {
+  check: () => Promise<boolean | Undetermined>,
+): Promise<boolean | Undetermined> {
   const key = `${hostId} ${dir} ${host}:${port}`;
   const known = verified().get(key);
   const ping = known?.session.call('getNodeAlias', [], { timeoutMs: TIMEOUT_MS });
@@ -41,7 +42,8 @@ export async function verifyOnce(
   const session = await opening.catch(() => undefined);
   const owns = await check();
   drop(key);
-  if (owns && session) verified().set(key, { session, idle: setTimeout(() => drop(key), IDLE_MS).unref() });
+  if (owns === true && session)
+    verified().set(key, { session, idle: setTimeout(() => drop(key), IDLE_MS).unref() });
   else session?.close();
   return owns;
 }

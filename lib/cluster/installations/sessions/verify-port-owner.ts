@@ -4,6 +4,7 @@ import type { InstallPaths, NodeArgs } from '@/lib/cluster/records/node';
 import { closeAfter } from '@/lib/core/async/closing';
 import { onShutdown } from '@/lib/core/async/shutdown';
 import { ClusterSpec } from '@/lib/core/topology/spec';
+import { type Undetermined, undetermined } from '@/lib/core/undetermined';
 import { sharedConnection } from '@/lib/inventory/hosts/connections';
 import { db } from '@/lib/platform/db/client';
 import { listenersCommand, ownersCommand, parseListeners, parseOwners } from '../process/port-scan';
@@ -16,7 +17,7 @@ const CONNECT_MS = 3000;
 const SCAN_MS = 4000;
 
 /** Checks on the host whether the process that holds the node's port is that node. */
-async function ownsPort(node: NodeArgs): Promise<boolean | undefined> {
+async function ownsPort(node: NodeArgs): Promise<boolean | Undetermined> {
   const { hostId, port } = node;
   try {
     const conn = await sharedConnection(hostId, { timeoutMs: CONNECT_MS, retrySudo: false });
@@ -29,8 +30,8 @@ async function ownsPort(node: NodeArgs): Promise<boolean | undefined> {
       const owners = parseOwners(listeners, await inspect(ownersCommand(listeners)));
       return owners.some(({ pid }) => pid === own.pid);
     });
-  } catch {
-    return undefined;
+  } catch (error) {
+    return undetermined(error);
   }
 }
 

@@ -50,8 +50,14 @@ async function requireThere(
 ): Promise<number | undefined> {
   const command = `LC_ALL=C wget -nv -S --spider --tries=1 --timeout=${ASK_SECONDS} ${quote(url)} 2>&1`;
   const options = { timeoutMs: 2 * ASK_SECONDS * 1000, signal: ctx.signal, label: `check access to ${url}` };
-  const { exitCode, stdout } = await ctx.conn.exec(command, { ...options, check: false });
+  const { exitCode, stdout, timedOut } = await ctx.conn.exec(command, {
+    ...options,
+    check: false,
+    partial: true,
+  });
+  ctx.signal.throwIfAborted();
   const seen = stdout.trim().slice(-600);
+  if (timedOut) throw notThere(ctx.conn.address, url, `${seen}\ntimed out`);
   if (exitCode !== 0) throw notThere(ctx.conn.address, url, `${seen}\nexit ${exitCode}`);
   const length = [...stdout.matchAll(/^\s*content-length: *(\d+)/gim)].at(-1)?.[1];
   const size = length === undefined ? undefined : Number(length);

@@ -1,0 +1,13 @@
+/** Files come and go under a running node, links may loop, and a reader such as `head` may close the pipe. */
+const HARMLESS =
+  'No such file|Not a directory|loop detected|levels of symbolic links|Broken pipe|write error|warning:';
+
+/**
+ * Returns a command that runs a pipeline, and exits with the reason if a `find` in it met a fault such as an I/O error.
+ * Denied permissions are left to the caller, which can name the closed paths.
+ */
+export const failingOnFindErrors = (pipeline: string): string =>
+  [
+    `{ _errors=$( (export LC_ALL=C; ${pipeline}) 2>&1 >&3 | grep -a '^find: ' | grep -avE '${HARMLESS}|Permission denied' | sed -n 1,5p); } 3>&1`,
+    `[ -z "$_errors" ] || { printf '%s\\n' "$_errors" >&2; exit 74; }`,
+  ].join('; ');
