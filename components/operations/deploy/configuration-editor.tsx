@@ -22,13 +22,13 @@ import type { Stored } from '@/lib/operations/deploy/wizard-edits';
 import { AdviceList } from './advice-list';
 import type { Save } from './save';
 import { SettingsEditor } from './settings-editor';
-import { TopologyEditor } from './topology-editor';
 import { alreadyDeployed, whyNotSave } from './why-not-save';
 import { useDraftPart, useSaveOnNext } from './wizard-edits';
 
 // Loaded on demand, to keep the page within its size limit.
 const FilePreview = lazily(async () => ({ default: (await import('./file-preview')).FilePreview }));
 const LayoutChoice = lazily(async () => ({ default: (await import('./layout-choice')).LayoutChoice }));
+const TopologyEditor = lazily(async () => ({ default: (await import('./topology-editor')).TopologyEditor }));
 const OvertakenNotice = lazily(async () => ({
   default: (await import('./stale-draft-notice')).StaleDraftNotice,
 }));
