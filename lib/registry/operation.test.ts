@@ -8,6 +8,7 @@ import { auditRefused, createRun } from '@/lib/runs/create';
 vi.mock('@/lib/operations/destroy/guard', () => ({ requireNotDestroyed: async () => {} }));
 vi.mock('@/lib/cluster/records/resolve-cluster');
 vi.mock('@/lib/cluster/compatibility/check', () => ({ compatibilityFindings: async () => [] }));
+vi.mock('@/lib/inventory/hosts/connections');
 vi.mock('@/lib/runs/create');
 vi.mock('@/lib/runs/preview');
 
