@@ -124,7 +124,21 @@ leads() {
   for config in ${configs.map(word).join(' ')}; do ! copied "$config" "$1" "$2" || return 1; done
 }
 
+# forgotten DIRECTORY. True if nothing sets dfsMetaDir any more, and its default directory has no metadata.
+forgotten() {
+  case $1/ in "$home"/*) return 1 ;; esac
+  dropins=$(dirname "$list")
+  [ -r ${word(fileOf(node, own))} ] || return 1
+  ! LC_ALL=C grep -aqs '^[^#]*dfsMetaDir' ${word(fileOf(node, own))} "${'$'}{dropins%.d}" "$dropins"/*.conf || return 1
+  [ -z "$(find -L "$home/" -maxdepth 3 -name '*.deck-*' -prune -o -name 'DFSM*' -print -quit)" ]
+}
+
 check() {
+  if [ "$2" = dfsMetaDir ] && forgotten "$3"; then
+    printf '%s has its metadata in %s, but its configuration does not set dfsMetaDir. Set it to this directory.\n' "$1" "$3"
+    refused=1
+    return
+  fi
   if [ "$2" = stored-path ]; then
     if leads "$1" "$3" "$4" "$5" || running "$1" || removed "$1"; then return; fi
     printf '%s opens its data under %s, but that path does not lead to it. If the data has moved, link this path to it.\n' "$1" "$3"

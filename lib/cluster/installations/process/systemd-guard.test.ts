@@ -136,3 +136,19 @@ test('the script of an earlier version still counts as a guard, and an unknown o
   expect(isGuarded(output, agent)).toBe(false);
   expect(isGuarded(`${output}\n${script}:${FIRST_VERSION}`, agent)).toBe(true);
 });
+
+test.each([
+  ['a config that names it', 0, 'echo dfsMetaDir=$PWD/meta >> controller.cfg'],
+  ['an option that names it', 0, 'echo "ExecStart=dolphindb -dfsMetaDir $PWD/meta" > unit.d/own.conf'],
+  ['the config from before the move', 1, 'cp -a meta home/.deck-moved-1'],
+  ['that config and the files back in their place', 0, 'cp meta/* home'],
+])('with moved metadata and %s, a controller’s guard exits with %i', (_, status, change) => {
+  const cwd = dirForTest('deck-guard-');
+  const places = { programs: cwd, work: cwd, config: cwd, data: `${cwd}/home`, log: cwd };
+  const setUp = `mkdir home meta unit.d; touch meta/DFSMetaLog.0; echo '#dfsMetaDir=/x' > controller.cfg
+echo ExecStart=dolphindb -mode controller > unit; echo need c1 dfsMetaDir $PWD/meta > unit.d/list`;
+  execFileSync('sh', ['-ec', `${setUp}; ${change}`], { cwd });
+  const files = { list: `${cwd}/unit.d/list`, noted: `${cwd}/noted`, override: `${cwd}/anyway` };
+  const input = guardScript({ ...nodeOf('c1', 'controller'), places }, files);
+  expect(spawnSync('sh', ['-s', 'check'], { input, encoding: 'utf8' })).toMatchObject({ status, stderr: '' });
+});
