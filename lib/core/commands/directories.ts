@@ -99,3 +99,6 @@ export function parseDirectories(text: string): DirectoryState[] {
 function toNumber(text: string | undefined, factor: number): number | null {
   return text && /^\d+$/.test(text) ? Number(text) * factor : null;
 }
+
+/** Most systems delete the files in these directories, at boot or by age. */
+export const isTemporary = (path: string): boolean => /^(\/var)?\/tmp(\/|$)/.test(path);

@@ -164,6 +164,18 @@ export const inMemory = (node: NodeArgs, path: string): Finding =>
     remedy: { en: 'Choose a directory on a disk.', zh: '请选择磁盘上的目录。' },
   });
 
+export const temporary = (node: NodeArgs, path: string): Finding =>
+  finding.warning('DISK-TEMPORARY', {
+    en: `${path} is in a temporary directory. ${node.address} may delete its data at the next boot, or after a few days.`,
+    zh: `${path} 位于临时目录中，${node.address} 可能在下次启动时或数天后删除其中的数据。`,
+    ...about(node),
+    accept: 'word',
+    remedy: {
+      en: 'Choose a directory outside /tmp and /var/tmp.',
+      zh: '请选择 /tmp 和 /var/tmp 之外的目录。',
+    },
+  });
+
 export const staying = (paths: string[]): Finding =>
   finding.info('DISK-STAYS', {
     en: `These directories have another use, and stay where they are: ${paths.join(', ')}.`,

@@ -2,6 +2,7 @@
 import { posix } from 'node:path';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import type { DataDirectory } from '@/lib/cluster/records/node-data';
+import { isTemporary } from '@/lib/core/commands/directories';
 import { shell } from '@/lib/core/commands/quote';
 import type { Finding } from '@/lib/core/finding';
 import { isSystemPath } from '@/lib/operations/metadata-backup/follow-links';
@@ -46,6 +47,7 @@ export function placeFindings({ node }: NodeStorage, present: Place, to: Place, 
   );
   if (clash) return [say.taken(node, to.path, clash.path)];
   if (to.type === 'tmpfs' && present.type !== 'tmpfs') return [say.inMemory(node, to.path)];
+  if (isTemporary(to.real)) return [say.temporary(node, to.path)];
   return to.device === present.device ? [say.sameDisk(node, present.path, to.path)] : [];
 }
 

@@ -1,3 +1,4 @@
+import { isTemporary } from '@/lib/core/commands/directories';
 import { quote } from '@/lib/core/commands/quote';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
@@ -190,6 +191,15 @@ function* checkNetworkDrive({ user }: HostFacts, { path, fsType }: Directory): I
 }
 
 function* checkFileSystem({ path, fsType }: Directory): Iterable<Finding> {
+  if (isTemporary(path) && fsType !== 'tmpfs')
+    yield finding.warning('H-FST-01', {
+      en: `${path} is in a temporary directory. The host may delete its files at the next boot, or after a few days.`,
+      zh: `${path} 位于临时目录中，主机可能在下次启动时或数天后删除其中的文件。`,
+      remedy: {
+        en: 'Choose a directory outside /tmp and /var/tmp.',
+        zh: '请选择 /tmp 和 /var/tmp 之外的目录。',
+      },
+    });
   if (!fsType || NETWORK_FILE_SYSTEM.test(fsType) || /^(xfs|ext4|overlay|btrfs|zfs)$/.test(fsType)) return;
   yield finding[fsType === 'tmpfs' ? 'warning' : 'info']('H-FST-01', {
     en: `${path} is on ${fsType}. The recommended file systems are xfs and ext4.`,
