@@ -59,6 +59,10 @@ test('a password changed outside Deck causes only one failed login, even across 
 
   await readEverything(page, clusterId);
   await expect(page.getByText('Some logins are paused')).toBeVisible();
+  // Open SSH connections outlive the password, so the hosts may reject it only after the first restart.
+  await deck.restart();
+  await readEverything(page, clusterId);
+  await expect.poll(sshSince).toEqual(hosts.map(() => 1));
   await deck.restart();
   await readEverything(page, clusterId);
   await readEverything(page, clusterId);

@@ -123,7 +123,7 @@ const nothingRunsOnTheHosts = (except?: RegExp) =>
     return true;
   });
 
-/** The probes of a deployed cluster keep an SSH connection open until Deck stops. */
+/** Reviews and probes share one SSH connection per host, which stays open. */
 const OPEN_CONNECTION = /^\S+ \d+ (sshd|sshd-session|sftp-server) /;
 
 async function expectWholeAndOnce(deck: Deck): Promise<void> {
@@ -159,7 +159,10 @@ async function cancel({ page }: NodeLocation): Promise<void> {
   await page.getByRole('button', { name: 'Cancel run' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Cancel run' }).click();
   await runEnds(page, 'cancelled');
-  await nothingRunsOnTheHosts();
+  await nothingRunsOnTheHosts(OPEN_CONNECTION);
+  await until('only the shared connections are open', async () =>
+    (await onEveryHost('ss -Htn state established sport = :22 | wc -l')).every((count) => Number(count) <= 1),
+  );
 }
 
 /** Stops the server mid-stage. Its commands on the hosts stop too, and a graceful shutdown leaves no partial files. */
