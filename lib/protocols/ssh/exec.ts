@@ -153,7 +153,8 @@ function notStarted(
 ): Error {
   const { address, username } = link.target;
   const { isSwitching, seen } = progressOf(link, run, nonce);
-  if (!isSwitching) return commandNotStarted(link.target, label, result.exitCode, seen);
+  const isRefused = isSwitching || (run.isScriptSent && NOEXEC.test(seen));
+  if (!isRefused) return commandNotStarted(link.target, label, result.exitCode, seen);
   return run.isSudoRejected ? sudoPassword(address, username) : noSudo(address, username, user, seen);
 }
 

@@ -5,8 +5,8 @@ import { PASSWORD_EXPIRED, renewPassword } from './session-errors';
 
 type Cause = Text & { remedy: Text };
 
-/** Matches what the shell prints if sudo has started it, but lets it start nothing. */
-export const NOEXEC = /^deck: .*\/bin\/sh: Permission denied/m;
+/** Matches what the shell prints if sudo has started it, but lets it start nothing. `head` reads a long script. */
+export const NOEXEC = /^deck: .*(?:\/bin\/sh|\bhead): Permission denied/m;
 /** Matches sudo, sudo-rs and runuser. */
 const NO_USER = /unknown user|user '.*' not found|user \S+ does not exist/;
 
