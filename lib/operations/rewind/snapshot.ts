@@ -61,7 +61,8 @@ export async function readSnapshot(
   { controllers, holders, earlier }: Sources,
   unknowns: Unknowns,
 ): Promise<Snapshot | undefined> {
-  if (!(await askControllers(controllers)).leader) return unknowns.note('leader', 'none answers');
+  const subject = controllers.some(holdsData) ? 'server' : 'leader';
+  if (!(await askControllers(controllers)).leader) return unknowns.note(subject, 'no answer');
   const read = async (session: DdbSession): Promise<Snapshot> => {
     const state = await readDataState(session);
     const parts = new Unknowns(ctx);
@@ -74,7 +75,7 @@ export async function readSnapshot(
       unread: parts.reasons,
     };
   };
-  const found = await unknowns.attempt('leader', onLeader(ctx, ctx.clusterId, controllers, read));
+  const found = await unknowns.attempt(subject, onLeader(ctx, ctx.clusterId, controllers, read));
   if (!found) return undefined;
   return {
     ...found,
