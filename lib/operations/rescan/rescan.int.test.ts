@@ -211,7 +211,13 @@ describe('a host with a standalone server and a cluster', () => {
     await stop(lab);
     await onHost(
       0,
-      `mv /opt/dolphindb /opt/dolphindb3\n${inTerminal('/opt/dolphindb3/server', 'sh startSingle.sh')}`,
+      [
+        'mv /opt/dolphindb /opt/dolphindb3',
+        // The server's metadata holds each chunk's absolute path.
+        `mkdir -p ${server}/local8848`,
+        `ln -s /opt/dolphindb3/server/local8848/storage ${server}/local8848/storage`,
+        inTerminal('/opt/dolphindb3/server', 'sh startSingle.sh'),
+      ].join('\n'),
     );
     await responds(8849);
     await scan(lab);
