@@ -126,7 +126,7 @@ leads() {
 
 # forgotten DIRECTORY. True if nothing sets dfsMetaDir any more, and its default directory has no metadata.
 forgotten() {
-  case $1/ in "$home"/*) return 1 ;; esac
+  case $1/ in "$home"/* | ${word(`${pathsOf(node).work}/dfsMeta/`)}) return 1 ;; esac
   dropins=$(dirname "$list")
   [ -r ${word(fileOf(node, own))} ] || return 1
   ! LC_ALL=C grep -aqs '^[^#]*dfsMetaDir' ${word(fileOf(node, own))} "${'$'}{dropins%.d}" "$dropins"/*.conf || return 1

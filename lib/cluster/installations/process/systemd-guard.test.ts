@@ -141,6 +141,8 @@ test.each([
   ['a config that names it', 0, 'echo dfsMetaDir=$PWD/meta >> controller.cfg'],
   ['an option that names it', 0, 'echo "ExecStart=dolphindb -dfsMetaDir $PWD/meta" > unit.d/own.conf'],
   ['the config from before the move', 1, 'cp -a meta home/.deck-moved-1'],
+  ['that config and no disk', 1, 'rm -r meta; mkdir home/dn1'],
+  ['an older server’s default', 0, 'mv meta dfsMeta; echo need c1 dfsMetaDir $PWD/dfsMeta > unit.d/list'],
   ['that config and the files back in their place', 0, 'cp meta/* home'],
 ])('with moved metadata and %s, a controller’s guard exits with %i', (_, status, change) => {
   const cwd = dirForTest('deck-guard-');
