@@ -29,7 +29,7 @@ const stillUsed = (host: string, seen: string): Finding =>
     },
   });
 
-const unproven = (host: string, dirs: string[], { because, seen }: Undetermined): Finding =>
+export const unproven = (host: string, dirs: string[], { because, seen }: Undetermined): Finding =>
   finding.error('DELETE-UNCHECKED', {
     en: `Deck could not tell whether a node uses the old files on ${host}, so it will not delete them. ${because.en}`,
     zh: `Deck 无法确定是否有节点在使用 ${host} 上的旧文件，因此不会删除。${because.zh}`,

@@ -71,7 +71,8 @@ async function runPass(ctx: HostContext, { id, node }: Move, piece: Piece, pass:
   });
   outcome.errors = linesOf(stderr).slice(-EXAMPLES);
   const { paths, bytes, verified, obstacle, errors } = outcome;
-  if (exitCode !== 0) throw copyFailed(node, piece.to, errors.join('\n') || `exit code ${exitCode}`);
+  if (exitCode !== 0)
+    throw copyFailed(node, piece.to, errors.join('\n') || `exit code ${exitCode}`, pass !== 'live');
   if (obstacle.length > 0) throw refusalOf([notCopyable(node, piece.from, obstacle.join('\n'))]);
   ctx.log({
     en: `${piece.from} → ${piece.to}: ${paths} paths to copy or compare (${formatBytes(bytes)}), ${verified} verified`,
@@ -87,7 +88,8 @@ export async function copyLive(ctx: HostContext, move: Move, piece: Piece): Prom
   for (let count = 1; count < LIVE_PASSES && last.paths > 0; count++) {
     const next = await runPass(ctx, move, piece, 'live');
     const damaged = next.hasReliableCtime ? next.differs.filter((path) => last.differs.includes(path)) : [];
-    if (damaged.length > 0) throw copyFailed(move.node, piece.to, [...damaged, ...next.errors].join('\n'));
+    if (damaged.length > 0)
+      throw copyFailed(move.node, piece.to, [...damaged, ...next.errors].join('\n'), false);
     if (next.bytes >= last.bytes / 2 && next.differs.length === 0) return;
     last = next;
   }
@@ -99,5 +101,5 @@ export async function completeCopy(ctx: HostContext, move: Move, piece: Piece): 
   let last = await runPass(ctx, move, piece, 'final');
   if (!isComplete(last) && last.hasRsync) last = await runPass(ctx, move, piece, 'repair');
   if (!isComplete(last))
-    throw copyFailed(move.node, piece.to, [...last.differs, ...last.missed, ...last.errors].join('\n'));
+    throw copyFailed(move.node, piece.to, [...last.differs, ...last.missed, ...last.errors].join('\n'), true);
 }

@@ -242,10 +242,15 @@ export const ranMeanwhile = ({ alias }: NodeArgs): AppError =>
     },
   });
 
-export const copyFailed = ({ address }: NodeArgs, to: string, seen: string): AppError =>
+export const copyFailed = (
+  { address, alias }: NodeArgs,
+  to: string,
+  seen: string,
+  isDown: boolean,
+): AppError =>
   new AppError('DISK-COPY', {
-    en: `The copy to ${to} on ${address} failed, or differs from the original. The original is unchanged.`,
-    zh: `向 ${address} 上 ${to} 的复制失败，或结果与原目录不一致。原目录未改动。`,
+    en: `The copy to ${to} on ${address} failed, or differs from the original. The original is unchanged.${isDown ? ` ${alias} is stopped until you resume the run or start it.` : ''}`,
+    zh: `向 ${address} 上 ${to} 的复制失败，或结果与原目录不一致。原目录未改动。${isDown ? `${alias} 已停止，继续执行任务或启动该节点后才会恢复。` : ''}`,
     seen,
     remedy: {
       en: 'Check the disk and its free space, then resume the run. To give up the move, start any stopped nodes, and finalize the move to delete the unfinished copy.',
