@@ -48,6 +48,7 @@ list=${word(list)}
 override=${word(override)}
 hold=${word(holdPath(node.dir))}
 home=${word(pathsOf(node).data)}
+work=${word(pathsOf(node).work)}
 members=${isAgent ? word(fileOf(node, 'cluster.nodes')) : ''}
 
 # filled DIRECTORY PARAMETER. Sets fault. dfsMetaDir may also hold nodes' homes.
@@ -126,7 +127,7 @@ leads() {
 
 # forgotten DIRECTORY. True if nothing sets dfsMetaDir any more, and its default directory has no metadata.
 forgotten() {
-  case $1/ in "$home"/* | ${word(`${pathsOf(node).work}/dfsMeta/`)}) return 1 ;; esac
+  case $1/ in "$home"/* | "$work"/ | "$work"/dfsMeta/) return 1 ;; esac
   dropins=$(dirname "$list")
   [ -r ${word(fileOf(node, own))} ] || return 1
   ! LC_ALL=C grep -aqs '^[^#]*dfsMetaDir' ${word(fileOf(node, own))} "${'$'}{dropins%.d}" "$dropins"/*.conf || return 1
