@@ -100,6 +100,11 @@ export const passCommand = (id: string, piece: Piece, pass: Pass): string =>
     COMPARE,
   ]);
 
+/** The final pass for a plan's shell script, where no `runPass` reads the result. It fails unless all is verified. */
+export const checkedFinalPass = (id: string, piece: Piece): string =>
+  `${passCommand(id, piece, 'final')} |
+awk '{print} $1 == "due" {due = $2} $1 == "verified" {verified += $2} END {exit due == "" || due != verified + 0}'`;
+
 /** Prints `changed` if anything has written to the original since the last pass listed it. */
 export const changedCommand = (id: string, piece: Piece): string =>
   script(id, piece, [

@@ -5,10 +5,8 @@ import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { localContext } from '@/lib/testing/local-host';
 import { completeCopy, copyLive } from './copy';
-import { changedCommand } from './copy-commands';
+import { changedCommand, checkedFinalPass } from './copy-commands';
 import { inspectFiles } from './inspect-files';
-
-vi.setConfig({ testTimeout: 60_000 });
 
 const COPY = 'b/.deck-copy-1';
 const hasReliableCtime = /^(ext4|xfs)$/m.test(execSync('df --output=fstype /var/tmp').toString());
@@ -144,6 +142,15 @@ test.each([
   const failure = { code: 'DISK-COPY', detail: { seen: expect.stringContaining('broken') } };
   if (hasReliableCtime) await expect(live()).rejects.toMatchObject(failure);
   await expect(finish()).rejects.toMatchObject(failure);
+});
+
+test('a plan’s shell script stops before the switch if the copy differs', async () => {
+  const { stub, ctx, piece, root } = host();
+  const pass = async () => (await ctx.conn.exec(checkedFinalPass('1', piece), { check: false })).exitCode;
+  stub('rsync', `real "$@"; echo 4 >"${root}/${COPY}/g"`);
+  expect(await pass()).toBe(1);
+  stub('rsync', 'real "$@"');
+  expect([await pass(), await pass()]).toEqual([0, 0]);
 });
 
 test('nothing is deleted through a link in place of the copy', async () => {

@@ -11,7 +11,7 @@ import { stepsOf } from '@/lib/runs/find-steps';
 import { asideOf, Move, type Piece, stagingOf } from './args';
 import * as commands from './commands';
 import { completeCopy, copyLive } from './copy';
-import { changedCommand, passCommand } from './copy-commands';
+import { changedCommand, checkedFinalPass, passCommand } from './copy-commands';
 import { halfSwitched, ranMeanwhile } from './findings';
 import { inspectFiles, occupants } from './inspect-files';
 import { sourcesIn, usedOnHost } from './storage';
@@ -99,7 +99,7 @@ export const moveFiles = hostAction<Move>({
   },
   describe: ({ id, pieces }) => ({
     commands: [
-      ...pieces.map((piece) => passCommand(id, piece, 'final')),
+      ...pieces.map((piece) => checkedFinalPass(id, piece)),
       ...pieces.map((piece) => commands.switchCommand(id, piece)),
     ],
   }),
