@@ -135,7 +135,7 @@ forgotten() {
 }
 
 check() {
-  if [ "$2" = dfsMetaDir ] && forgotten "$3"; then
+  if [ "$2" = dfsMetaDir ] && filled "$3" "$2" && forgotten "$3"; then
     printf '%s has its metadata in %s, but its configuration does not set dfsMetaDir. Set it to this directory.\n' "$1" "$3"
     refused=1
     return
