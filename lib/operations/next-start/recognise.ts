@@ -136,7 +136,7 @@ export function requiringProof(match: Match, list: Listing): Match {
     : { ...match, verdict: 'stale', isUnproven: true };
 }
 
-/** Tells a volume that the node has written to from one that somebody only put in the place of the lost one. */
+/** Tells a volume that the node has written to from one that was only put in the place of the lost one. */
 function wasWritten({ contents: now }: DataDirectory, { contents: was, lostAt = 0 }: DataDirectory): boolean {
   if (!now || !was) return true;
   const isAllNew = was.files.length > 0 && now.files.every(([, , modified]) => modified > newest(was));

@@ -34,6 +34,17 @@ const touchedBy = (steps: PlanStep[]): string[] =>
 const onlyBacksUp = (plan: Plan): boolean =>
   backupTakenBy(planSteps(plan)) !== undefined && touchedBy(planSteps(plan)).length === 0;
 
+function stepsBefore(plan: Plan, { key }: PlanStep): PlanStep[] {
+  const all = planSteps(plan);
+  return all.slice(
+    0,
+    Math.max(
+      0,
+      all.findIndex((step) => step.key === key),
+    ),
+  );
+}
+
 /** The last check, on the files as they are now. It leaves the record as the node will find things. */
 async function admit(scene: Scene, node: NodeArgs, isFollower: boolean): Promise<void> {
   const { runId, clusterId, signal } = scene.sources.ctx;
@@ -50,7 +61,11 @@ async function admit(scene: Scene, node: NodeArgs, isFollower: boolean): Promise
   if (!start) return;
   // A run that stopped the node itself has counted its chunks, and compares them after the start.
   const sawStop = planSteps(scene.plan).some((step) => effectsOf(step).stops.includes(node.alias));
-  const losses = start.losses.filter(({ isUnproven }) => !(isUnproven && sawStop));
+  // As in the review, what the run has put back is not compared with the record, which may have another path for it.
+  const puts = putsOn(node.hostId, stepsBefore(scene.plan, scene.sources.ctx.step));
+  const losses = start.losses
+    .filter(({ isUnproven }) => !(isUnproven && sawStop))
+    .filter(({ known, at }) => !(at && at.path !== known.path && isRefilled(at, puts)));
   await requireAccepted(runId, harmsOf(scene, { ...start, losses }));
   await saveDataRecord(clusterId, {
     ...start.record,

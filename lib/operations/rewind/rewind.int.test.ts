@@ -1,9 +1,11 @@
 import { beforeAll, expect, test } from 'vitest';
 import { dataRecords } from '@/lib/cluster/records/node-data';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { setSources, sources } from '@/lib/cluster/records/sources';
 import { stopNodesAction } from '@/lib/cluster/rollout/stop-nodes';
 import type { Finding } from '@/lib/core/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { restartOf } from '@/lib/operations/configure/restart';
 import { setBackupStore } from '@/lib/operations/metadata-backup/backup-store';
 import { baselineName } from '@/lib/operations/metadata-backup/data-state';
 import { backup } from '@/lib/operations/metadata-backup/operation';
@@ -175,6 +177,24 @@ test('a rollback asks for whatever changes before the nodes are down, and again 
   expect(questions(await review(rollback, input))).toHaveProperty('ROLLBACK-NEW-DATA');
   await succeeds(beginAccepting(rollback, input, admin));
   expect(await rowsIn('dfs://kept')).toBe(12);
+});
+
+test('a restore starts a controller that last reached its metadata under another path', async () => {
+  await succeeds(
+    beginAccepting(backup('manual'), { clusterId, mode: 'running', programs: false, note: '' }, admin),
+  );
+  const { id } = await db().backup.findFirstOrThrow({ orderBy: { createdAt: 'desc' } });
+  await createTable('dfs://later');
+  const config = `${work}/config/controller.cfg`;
+  await onHost(
+    0,
+    `ln -s data ${work}/link; cp -p ${config} ${config}.kept; echo dfsMetaDir=${work}/link >>${config}`,
+  );
+  const restart = restartOf(await resolveCluster(clusterId));
+  await succeeds(beginAccepting(restart, { clusterId, aliases: ['controller1'] }, admin));
+  await onHost(0, `cat ${config}.kept >${config}; rm ${config}.kept`);
+  await succeeds(beginAccepting(restore, restore.input.parse({ clusterId, id, what: ['metadata'] }), admin));
+  expect(await rowsIn('dfs://kept')).toBeGreaterThan(0);
 });
 
 test('a restore names the chunks that were balanced onto another volume', async () => {
