@@ -43,7 +43,7 @@ function LeaderFact({ status, leader, condition }: Live) {
   const { leaderSince } = status;
   const since = leaderSince && when.moment(leaderSince, status.at);
   return (
-    <Fact name={t(status.quorum ? { en: 'Leader', zh: '主控制节点' } : { en: 'Controller', zh: '控制节点' })}>
+    <Fact name={t(status.quorum ? { en: 'Leader', zh: 'Leader' } : { en: 'Controller', zh: '控制节点' })}>
       {leader ? (
         <span title={since ? t({ en: `seen since ${since}`, zh: `观测始于 ${since}` }) : undefined}>
           {leader}

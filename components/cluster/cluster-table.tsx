@@ -190,7 +190,7 @@ export function ClusterTable({
     { en: 'State', zh: '状态' },
     ...(withLeader
       ? [
-          { en: 'Leader', zh: '主控制节点' },
+          { en: 'Leader', zh: 'Leader' },
           { en: 'Quorum', zh: '多数派' },
         ]
       : []),
