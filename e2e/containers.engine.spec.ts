@@ -77,7 +77,7 @@ async function upgraded(page: Page, id: string): Promise<void> {
   await expect(page.getByRole('row').filter({ hasText: imageOf(newer) })).toBeVisible();
   await page.goto(`/clusters/${id}/upgrade`);
   await page.getByLabel('New package').selectOption({ label: `${imageOf(newer)} (hosts download it)` });
-  await page.getByRole('radio', { name: 'Deck replaces the binaries' }).check();
+  await page.getByRole('radio', { name: 'All at once' }).check();
   await page.getByRole('button', { name: 'Check', exact: true }).click();
   const act = page.getByRole('button', { name: `Upgrade to ${imageOf(newer)}` });
   await expect(act).toBeDisabled();

@@ -82,7 +82,7 @@ database("dfs://kept", VALUE, 1..6).createPartitionedTable(t, "t", "k").append!(
   await page.getByLabel('Upload a zip').setInputFiles(zip);
   await expect(chosen).toHaveText(`${newer} (uploaded)`);
   await expect(page.getByRole('radio')).toHaveCount(2);
-  await expect(page.getByRole('radio', { name: 'Deck replaces the binaries' })).toBeChecked();
+  await expect(page.getByRole('radio', { name: 'All at once' })).toBeChecked();
 
   await reviewUpgrade(page, id, newer, 'uploaded', 'upgrade.sh, online');
   await expect(page.getByText('V-UPG-02')).toBeVisible();

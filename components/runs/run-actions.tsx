@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import { useAction } from '@/components/form/use-action';
 import { useStart } from '@/components/operations/review/use-start';
-import { Button, buttonClass } from '@/components/ui/button';
+import { Button } from '@/components/ui/button';
 import { ConfirmDialog } from '@/components/ui/confirm-dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { useT } from '@/lib/core/i18n/client';
@@ -17,7 +17,7 @@ interface Props {
   handlers: RunHandlers;
 }
 
-/** The buttons of a run: script, pause, resume, cancel. */
+/** The buttons of a run: pause, resume, cancel. */
 export function RunActions({ run, mayOperate, handlers }: Props) {
   const t = useT();
   const [asking, setAsking] = useState(false);
@@ -28,9 +28,6 @@ export function RunActions({ run, mayOperate, handlers }: Props) {
   return (
     <>
       <ErrorNotice error={error} />
-      <a className={buttonClass()} href={`/api/runs/${run.id}/script`} download>
-        {t({ en: 'Download as shell script', zh: '导出为脚本' })}
-      </a>
       {run.canWish && !run.wish ? (
         <Button busy={pausing.busy} onClick={() => pausing.run({ runId: run.id, request: 'pause' })}>
           {t(pauseWords(run.kind).pause)}

@@ -75,7 +75,7 @@ function LaneRow({ lane, run, lines, versions, now, chosen, onChoose }: Props & 
   return (
     <section
       aria-label={name}
-      className="grid grid-cols-[1fr_auto] gap-x-4 gap-y-1.5 px-4 py-2.5 md:grid-cols-[11rem_minmax(0,1fr)_auto]"
+      className="grid grid-cols-[1fr_auto] gap-x-4 gap-y-1.5 px-4 py-1.5 md:grid-cols-[11rem_minmax(0,1fr)_auto]"
     >
       <div className="flex min-w-0 flex-wrap content-start items-center gap-x-2">
         <h2 className={cx('wrap-anywhere w-full font-semibold', lane.isHost && 'font-mono')}>{name}</h2>
@@ -122,7 +122,7 @@ function LaneRow({ lane, run, lines, versions, now, chosen, onChoose }: Props & 
 /** Where a run is: one lane per host, with its phases and its current step. */
 export function RunLanes(props: Props): ReactNode {
   return (
-    <div className="divide-y divide-line rounded border border-line bg-panel empty:hidden">
+    <div data-lanes className="divide-y divide-line rounded border border-line bg-panel empty:hidden">
       {lanesOf(props.run.stages).map((lane) => (
         <LaneRow key={`${lane.isHost} ${lane.name}`} lane={lane} {...props} />
       ))}

@@ -16,10 +16,13 @@ interface Props {
   /** By address. */
   versions: Record<string, HostVersion>;
   now: number;
+  mayOperate: boolean;
+  /** Shown below the lanes. */
+  children: ReactNode;
 }
 
 /** A run's lanes, with its errors above them and its log on demand. A failed step opens its log by itself. */
-export function RunProgress({ run, lines, versions, now }: Props): ReactNode {
+export function RunProgress({ run, lines, versions, now, mayOperate, children }: Props): ReactNode {
   const t = useT();
   const log = useRef<HTMLDetailsElement>(null);
   // The user's choice wins until the run is resumed.
@@ -47,6 +50,7 @@ export function RunProgress({ run, lines, versions, now }: Props): ReactNode {
         </div>
       ))}
       <RunLanes run={run} lines={lines} versions={versions} now={now} chosen={stepKey} onChoose={choose} />
+      {children}
       <div className="relative rounded border border-line bg-panel">
         <details
           ref={log}
@@ -58,14 +62,25 @@ export function RunProgress({ run, lines, versions, now }: Props): ReactNode {
           <summary className="px-4 py-2 font-semibold">{t({ en: 'Log', zh: '日志' })}</summary>
           <RunLog key={String(isOpen)} lines={lines} run={run} stepKey={stepKey} onClear={() => choose()} />
         </details>
-        <a
-          className={`${buttonClass('quiet', true)} absolute top-0 right-4 md:top-1`}
-          href={`/api/runs/${run.id}/log${stepKey ? `?step=${encodeURIComponent(stepKey)}` : ''}`}
-          download
-        >
-          <Download aria-hidden className="size-3.5" />
-          {t({ en: 'Download', zh: '下载' })}
-        </a>
+        <div className="absolute top-0 right-4 flex gap-1 md:top-1">
+          {mayOperate ? (
+            <a
+              className={`${buttonClass('quiet', true)} max-md:hidden`}
+              href={`/api/runs/${run.id}/script`}
+              download
+            >
+              {t({ en: 'Download as shell script', zh: '导出为脚本' })}
+            </a>
+          ) : null}
+          <a
+            className={buttonClass('quiet', true)}
+            href={`/api/runs/${run.id}/log${stepKey ? `?step=${encodeURIComponent(stepKey)}` : ''}`}
+            download
+          >
+            <Download aria-hidden className="size-3.5" />
+            {t({ en: 'Download', zh: '下载' })}
+          </a>
+        </div>
       </div>
     </>
   );

@@ -67,9 +67,12 @@ export async function beginShown(page: Page, name: RegExp | string, without: str
   return password;
 }
 
+/** The title and status of the run on the open page. */
+export const runHeading = (page: Page): Locator => page.locator('[data-run-heading]');
+
 /** Waits for the run on the open page to finish. Fails if its status is not the expected one. */
 export async function runEnds(page: Page, status = 'succeeded'): Promise<void> {
-  const heading = page.getByRole('heading', { level: 1 });
+  const heading = runHeading(page);
   await expect(heading).toContainText(
     /succeeded|finished|failed|cancelled|paused|interrupted|成功|失败|已取消|已中断/,
     {

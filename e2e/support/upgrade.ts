@@ -14,7 +14,7 @@ export async function reviewUpgrade(
   clusterId: string,
   to: string,
   from: string,
-  method = 'Deck replaces the binaries',
+  method = 'All at once',
 ): Promise<void> {
   await page.goto(`/clusters/${clusterId}/upgrade`);
   await page.getByLabel('New package').selectOption({ label: `${to} (${from})` });

@@ -20,7 +20,7 @@ interface LiveProviderProps {
   children: ReactNode;
 }
 
-/** Holds the tab's one event stream. Browsers allow few connections per address, so it polls every ten seconds instead while the page has its own stream. */
+/** Holds the tab's one event stream. Browsers allow few connections per address, so it polls instead while the page has its own stream. */
 export function LiveProvider({ first, children }: LiveProviderProps) {
   const [store] = useState(() => new LiveStore(first));
   const clusterId = clusterOf(usePathname());
@@ -29,11 +29,18 @@ export function LiveProvider({ first, children }: LiveProviderProps) {
     () => store.state.ownStreams === 0,
     () => true,
   );
+  const watched = useSyncExternalStore(
+    store.subscribe,
+    () => store.state.watched,
+    () => undefined,
+  );
   useEffect(() => {
     // A component may have registered its own stream since this one rendered.
     if (shared !== (store.state.ownStreams === 0)) return;
-    return shared ? connect(store, clusterId) : pollStatus(store, clusterId);
-  }, [store, clusterId, shared]);
+    return shared
+      ? connect(store, clusterId)
+      : pollStatus(store, watched ?? clusterId, watched !== undefined);
+  }, [store, clusterId, shared, watched]);
   return <StoreContext value={store}>{children}</StoreContext>;
 }
 

@@ -5,6 +5,7 @@ import type { LiveNow } from '@/lib/monitoring/status/wire';
 import type { LiveStore } from './store';
 
 const everyMs = 10_000;
+const oftenMs = 2000;
 
 function take(
   store: LiveStore,
@@ -19,7 +20,7 @@ function take(
 }
 
 /** Polls for the data of the live stream. Returns a function that stops polling. */
-export function pollStatus(store: LiveStore, clusterId: string | undefined): () => void {
+export function pollStatus(store: LiveStore, clusterId: string | undefined, often: boolean): () => void {
   const left = new AbortController();
   const ask = async () => {
     const address = `/api/live/now${clusterId ? `?cluster=${encodeURIComponent(clusterId)}` : ''}`;
@@ -38,7 +39,7 @@ export function pollStatus(store: LiveStore, clusterId: string | undefined): () 
   };
   delete store.clock.at;
   void ask();
-  const timer = setInterval(ask, everyMs);
+  const timer = setInterval(ask, often ? oftenMs : everyMs);
   return () => {
     clearInterval(timer);
     left.abort();

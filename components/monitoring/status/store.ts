@@ -16,6 +16,8 @@ export interface LiveState {
   diskFull?: boolean;
   /** How many parts of the page have an event stream of their own. */
   ownStreams: number;
+  /** The cluster whose nodes such a part shows, and which is therefore polled often. */
+  watched?: string | undefined;
   /** Name of the open stream, used to report which nodes are on screen. */
   stream?: string;
   /** The latest run notification. */

@@ -62,3 +62,12 @@ export function useOwnStream(on: boolean): void {
     return () => count(-1);
   }, [store, on]);
 }
+
+/** Keeps a cluster's status current on a page that has its own event stream. */
+export function useWatchedCluster(clusterId: string): void {
+  const store = useLiveStore();
+  useEffect(() => {
+    store.set({ watched: clusterId });
+    return () => store.set({ watched: undefined });
+  }, [store, clusterId]);
+}

@@ -1,6 +1,5 @@
 'use client';
 
-import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { TextAreaField } from '@/components/ui/field';
@@ -35,7 +34,6 @@ const changedLines = (diff: DocumentDiff): DocumentDiff => ({
 
 function Review() {
   const t = useT();
-  const client = useQueryClient();
   const { clusterId, session, update, closeReview } = useConfig();
   const [moving, setMoving] = useState<{ offer: MoveOffer; isOnlyEdit: boolean }>();
   const { note, revertOf } = session;
@@ -44,8 +42,6 @@ function Review() {
   const begun = () => {
     update((before) => without(before));
     closeReview();
-    // The cached configuration is about to be outdated.
-    client.removeQueries({ queryKey: ['config', clusterId] });
   };
   if (moving)
     return (

@@ -6,6 +6,7 @@ import { type Action, useAction } from '@/components/form/use-action';
 import { lazily } from '@/components/ui/lazily';
 import type { PageOptions } from '@/lib/change-control/schemas';
 import type { PageOutcome } from '@/lib/change-control/start';
+import { runPath } from '@/lib/runs/run-path';
 
 const HeldDialog = lazily(() => import('./held-dialog'));
 
@@ -20,7 +21,7 @@ interface Options {
   show?: (dialog: ReactNode) => void;
 }
 
-/** Starts a run and opens its page. If a finding, a freeze or a required approval holds it back, a dialog asks how to proceed. */
+/** Starts a run and opens its progress. If a finding, a freeze or a required approval holds it back, a dialog asks how to proceed. */
 export function useStart<I>(action: StartAction<I>, { begun, refused, show }: Options = {}) {
   const router = useRouter();
   const [dialog, setDialog] = useState<ReactNode>();
@@ -44,9 +45,10 @@ export function useStart<I>(action: StartAction<I>, { begun, refused, show }: Op
     }
     display(null);
     begun?.();
+    const here = window.location.pathname;
     const path =
-      outcome.state === 'started' ? `/runs/${outcome.runId}` : `/runs/requests/${outcome.requestId}`;
-    if (path !== window.location.pathname) router.push(path);
+      outcome.state === 'started' ? runPath(outcome.runId, here) : `/runs/requests/${outcome.requestId}`;
+    if (path !== here) router.push(path);
   };
   const starting = useAction(action, { done, ...(refused && { failed: refused }) });
   const run = (input: I, options: PageOptions = { ask: true }) => {

@@ -6,31 +6,29 @@ import { type StartAction, useStart } from '@/components/operations/review/use-s
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
-import { Link } from '@/components/ui/link';
-import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
-import type { UpgradePage, UpgradeView } from '@/lib/operations/upgrade/view';
+import type { UpgradeView } from '@/lib/operations/upgrade/view';
 import { EndHosts } from './end-hosts';
-import { HostTable } from './host-table';
-import { MixedNotice } from './mixed-notice';
+import { MixedVersions } from './mixed-versions';
 import { RollbackDialog } from './rollback-dialog';
-import { Checked, StartDetails } from './start-details';
+import { StartDetails } from './start-details';
 import { stateWords } from './words';
 
 interface Props {
-  view: UpgradePage;
+  clusterId: string;
+  /** The run that Resume and Retry continue. */
+  runId: string;
   upgrade: UpgradeView;
   mayOperate: boolean;
   mayAdminister: boolean;
   resume: StartAction<{ runId: string }>;
 }
 
-/** The cluster's open upgrade: its state, the state of each host, and the possible next steps. */
-export function OpenUpgrade({ view, upgrade, mayOperate, mayAdminister, resume }: Props) {
+/** The cluster's open upgrade: its state and the possible next steps. */
+export function OpenUpgrade({ clusterId, runId, upgrade, mayOperate, mayAdminister, resume }: Props) {
   const t = useT();
   const [dialog, setDialog] = useState<'continue' | 'rollback' | 'finalize' | 'end'>();
-  const which = { clusterId: view.clusterId, upgradeId: upgrade.id };
-  const runId = (upgrade.state === 'rollback-failed' && upgrade.rollbackRunId) || upgrade.runId;
+  const which = { clusterId, upgradeId: upgrade.id };
   const resuming = useStart(resume);
   const words = stateWords[upgrade.state];
   const offers = mayOperate ? upgrade.offers : [];
@@ -39,35 +37,19 @@ export function OpenUpgrade({ view, upgrade, mayOperate, mayAdminister, resume }
   return (
     <>
       {resuming.dialog}
-      <Panel
-        title={
-          <span className="flex items-center gap-3">
-            {t({ en: `Upgrade ${upgrade.from} → ${upgrade.to}`, zh: `升级 ${upgrade.from} → ${upgrade.to}` })}
-            <Badge tone={words.tone}>{t(words.text)}</Badge>
-          </span>
-        }
+      <section
+        aria-label={t({ en: 'Next step', zh: '下一步' })}
+        className="flex flex-col gap-2 rounded border border-line bg-panel px-4 py-2.5"
       >
-        <div className="flex flex-col gap-3 p-4">
-          <p className="max-w-3xl">{t(words.lead)}</p>
-          <StartDetails upgrade={upgrade} />
-          <p className="flex flex-wrap gap-4">
-            <Link className="text-accent underline" href={`/runs/${upgrade.runId}`}>
-              {t({ en: 'Upgrade run', zh: '升级任务' })}
-            </Link>
-            {upgrade.rollbackRunId ? (
-              <Link className="text-accent underline" href={`/runs/${upgrade.rollbackRunId}`}>
-                {t({ en: 'Rollback run', zh: '回退任务' })}
-              </Link>
+        <div className="flex flex-wrap items-center gap-x-4 gap-y-2">
+          <p className="min-w-0 flex-1 basis-[30rem] text-[13px]">
+            {upgrade.state === 'verify-needed' ? (
+              <Badge tone={words.tone} className="mr-2 align-bottom">
+                {t(words.text)}
+              </Badge>
             ) : null}
-            <Link className="text-accent underline" href={`/clusters/${view.clusterId}/backups`}>
-              {t({ en: 'Backups', zh: '备份' })}
-            </Link>
+            <MixedVersions upgrade={upgrade} /> {t(words.lead)}
           </p>
-          <MixedNotice upgrade={upgrade} />
-          <ErrorNotice error={upgrade.error} />
-          <ErrorNotice error={upgrade.warning} kind="warning" />
-          <ErrorNotice error={upgrade.refused} />
-          <ErrorNotice error={resuming.error} />
           {offers.length > 0 ? (
             <div className="flex flex-wrap gap-2">
               {offers.includes('finalize') ? (
@@ -112,11 +94,10 @@ export function OpenUpgrade({ view, upgrade, mayOperate, mayAdminister, resume }
             </div>
           ) : null}
         </div>
-        <Checked upgrade={upgrade} />
-        {upgrade.hosts.length > 0 ? (
-          <HostTable clusterId={view.clusterId} hosts={upgrade.hosts} from={upgrade.from} to={upgrade.to} />
-        ) : null}
-      </Panel>
+        <ErrorNotice error={upgrade.refused} />
+        <ErrorNotice error={resuming.error} />
+        <StartDetails upgrade={upgrade} />
+      </section>
       {dialog === 'rollback' ? <RollbackDialog which={which} upgrade={upgrade} onClose={close} /> : null}
       {dialog === 'continue' ? (
         <OperationDialog

@@ -7,7 +7,7 @@ import { useT } from '@/lib/core/i18n/client';
 import type { UpgradeView } from '@/lib/operations/upgrade/view';
 import { methodNames } from './words';
 
-/** How, when and by whom an upgrade was started. */
+/** How, when and by whom an upgrade was started, and what its checks found. */
 export function StartDetails({ upgrade }: { upgrade: UpgradeView }) {
   const t = useT();
   const { createdBy } = upgrade;
@@ -15,28 +15,17 @@ export function StartDetails({ upgrade }: { upgrade: UpgradeView }) {
   const at = when.time(upgrade.createdAt);
   const way = t(methodNames[upgrade.method]);
   return (
-    <p className="text-muted">
-      {t({
-        en: `Method: ${way}. Started by ${createdBy}, ${at}.`,
-        zh: `升级方式：${way}。${actorName(createdBy).zh} 于 ${at} 开始。`,
-      })}
-    </p>
-  );
-}
-
-/** The check findings from the start of the upgrade. */
-export function Checked({ upgrade: { findings } }: { upgrade: UpgradeView }) {
-  const t = useT();
-  if (findings.length === 0) return null;
-  return (
-    <details className="border-line border-t">
-      <summary className="cursor-pointer px-4 py-2">
-        {t({
-          en: `Preflight findings: ${findings.length}`,
-          zh: `开始时的检查结果：${findings.length} 项`,
-        })}
+    <details className="text-[13px]">
+      <summary className="w-fit text-muted">
+        {t({ en: 'How this upgrade started', zh: '升级开始时的信息' })}
       </summary>
-      <FindingList findings={findings} />
+      <p className="px-4 pt-1">
+        {t({
+          en: `From ${upgrade.from} to ${upgrade.to}. Method: ${way}. Started by ${createdBy}, ${at}.`,
+          zh: `从 ${upgrade.from} 升级到 ${upgrade.to}。升级方式：${way}。${actorName(createdBy).zh} 于 ${at} 开始。`,
+        })}
+      </p>
+      <FindingList findings={upgrade.findings} />
     </details>
   );
 }

@@ -4,7 +4,7 @@ import type { UpgradeMethod } from '@/lib/operations/upgrade/schemas';
 import type { UpgradeState } from '@/lib/operations/upgrade/state';
 
 export const methodNames: Record<UpgradeMethod, Text> = {
-  own: { en: 'Deck replaces the binaries', zh: '由 Deck 替换程序' },
+  own: { en: 'All at once', zh: '停机升级' },
   rolling: { en: 'Rolling, host by host', zh: '滚动升级（逐台主机）' },
   'script-offline': { en: 'upgrade.sh, offline', zh: 'upgrade.sh 离线升级' },
   'script-online': { en: 'upgrade.sh, online', zh: 'upgrade.sh 在线升级' },
@@ -20,8 +20,8 @@ export const stateWords: Record<UpgradeState, { text: Text; tone: Tone; lead: Te
     text: { en: 'paused', zh: '已暂停' },
     tone: 'attention',
     lead: {
-      en: 'The upgrade is paused before the next host. All hosts are in service. When you resume, Deck upgrades the next host.',
-      zh: '升级已暂停，所有主机均在正常服务。继续执行后，Deck 将升级下一台主机。',
+      en: 'The upgrade is paused before the next host.',
+      zh: '升级已在下一台主机之前暂停。',
     },
   },
   failed: {

@@ -55,7 +55,7 @@ export interface UpgradeView {
   /** What its run left missing. */
   warning?: RunError;
   /** Why a rollback ended before it changed anything. */
-  refused?: RunError;
+  refused?: RunError | undefined;
 }
 
 /** A host's state when an upgrade is closed without rollback. */

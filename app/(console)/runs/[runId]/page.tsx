@@ -1,20 +1,14 @@
 import type { Metadata } from 'next';
+import type { ReactNode } from 'react';
 import { AfterReplicaRun } from '@/components/operations/replicas/after-run';
-import { RunPage } from '@/components/runs/run-page';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
+import { can } from '@/lib/core/access';
 import { getT } from '@/lib/core/i18n/locale';
-import { hasRole } from '@/lib/core/roles';
 import { clusterOfRun } from '@/lib/identity/auth/scope';
 import { pageUser } from '@/lib/identity/auth/session';
-import { type WizardStep, wizardStepAfter } from '@/lib/operations/deploy/wizard-steps';
-import { shownCluster } from '@/lib/operations/shared/mask-secrets';
-import { runVersions } from '@/lib/operations/upgrade/run-versions';
-import { getRunPlan, getRunView } from '@/lib/runs/queries';
-import { undoOf } from '@/lib/safety/rewind/undo';
-import { or404 } from '../../or-404';
-import { cancelRunAction, requestPauseAction, resumeRunAction, skipWaitAction } from '../actions';
+import { RunSection, runOr404 } from '../run-section';
 
 export const metadata: Metadata = { title: 'Run · 任务' };
 
@@ -56,34 +50,17 @@ async function AfterSetup({ clusterId, moved }: { clusterId: string; moved: bool
   );
 }
 
-/** Links from a wizard run to the next step, or from the last one to the query workspace. */
-async function AfterDeploy({ clusterId, step }: { clusterId: string; step: WizardStep }) {
-  const [t, cluster] = await Promise.all([getT(), shownCluster(clusterId)]);
-  const isRunning = step.slug === 'database';
-  const toStep = (
-    <Link
-      className={buttonClass(isRunning ? 'plain' : 'primary', true)}
-      href={`/clusters/new/${clusterId}/${step.slug}`}
-    >
-      {isRunning ? t({ en: 'Tutorial: ', zh: '教程：' }) : t({ en: 'Next: ', zh: '下一步：' })}
-      {t(step.title)}
-    </Link>
-  );
-  if (!isRunning) return <Notice kind="ok" title={t({ en: 'Done.', zh: '已完成。' })} action={toStep} />;
+/** The wizard shows the same run with its next step. */
+async function WizardLink({ clusterId, runId }: { clusterId: string; runId: string }): Promise<ReactNode> {
+  const t = await getT();
   return (
     <Notice
       kind="ok"
-      title={t({ en: `${cluster.name} is running.`, zh: `${cluster.name} 已启动。` })}
+      title={t({ en: 'Done.', zh: '已完成。' })}
       action={
-        <span className="flex flex-wrap gap-2">
-          {toStep}
-          <Link className={buttonClass('plain', true)} href={`/clusters/${clusterId}/query`}>
-            {t({ en: 'Open the query workspace', zh: '打开查询工作区' })}
-          </Link>
-          <Link className={buttonClass('primary', true)} href={`/clusters/${clusterId}/health`}>
-            {t({ en: 'See what is left to do', zh: '查看后续步骤' })}
-          </Link>
-        </span>
+        <Link className={buttonClass('primary', true)} href={`/clusters/new/${clusterId}/runs/${runId}`}>
+          {t({ en: 'Continue in the wizard', zh: '返回部署向导' })}
+        </Link>
       }
     />
   );
@@ -91,25 +68,22 @@ async function AfterDeploy({ clusterId, step }: { clusterId: string; step: Wizar
 
 export default async function RunRoute({ params }: { params: Promise<{ runId: string }> }) {
   const { runId } = await params;
-  const user = await pageUser('viewer', { clusterId: await clusterOfRun(runId) });
-  const run = await or404(getRunView(runId));
-  const step = run.kind === 'deploy' ? wizardStepAfter(run.stages.map((s) => s.key)) : undefined;
-  const next = step && user.access.deck ? <AfterDeploy clusterId={run.clusterId} step={step} /> : undefined;
+  const clusterId = await clusterOfRun(runId);
+  const user = await pageUser('viewer', { clusterId });
+  const run = await runOr404(runId, clusterId);
+  const next =
+    run.kind === 'deploy' && can(user.access, 'operator') ? (
+      <WizardLink clusterId={run.clusterId} runId={runId} />
+    ) : undefined;
   const moved = run.stages.some(({ key }) => key === 'carry');
   const setup = run.kind === 'setup' ? <AfterSetup clusterId={run.clusterId} moved={moved} /> : undefined;
   const about = run.kind.startsWith('upgrade') ? <UpgradeLink clusterId={run.clusterId} /> : undefined;
   return (
-    <RunPage
-      initial={run}
-      versions={await runVersions(run)}
-      mayOperate={hasRole(user.role, 'operator')}
-      maySkip={hasRole(user.role, 'administrator')}
-      handlers={{
-        cancel: cancelRunAction,
-        resume: resumeRunAction,
-        requestPause: requestPauseAction,
-        skipWait: skipWaitAction,
-      }}
+    <RunSection
+      isPage
+      runId={runId}
+      clusterId={run.clusterId}
+      role={user.role}
       next={
         <>
           {next ?? setup ?? about}
@@ -117,7 +91,6 @@ export default async function RunRoute({ params }: { params: Promise<{ runId: st
         </>
       }
       otherwise={about}
-      undo={run.status === 'succeeded' ? undefined : undoOf(await getRunPlan(runId))}
     />
   );
 }

@@ -19,8 +19,8 @@ interface Runtime {
 export function requireMethod(layout: Pick<ClusterSpec, 'nodes'>, method: UpgradeMethod): void {
   const { rolling, controllers } = capabilitiesOf(layout);
   const remedy: Text = {
-    en: 'Choose the method “Deck replaces the binaries”, which is “own” in the API.',
-    zh: '请选择“由 Deck 替换程序”（API 中为 own）。',
+    en: 'Choose the method “All at once”, which is “own” in the API.',
+    zh: '请选择“停机升级”（API 中为 own）。',
     targets: ['operation upgrade method=own'],
   };
   if (method === 'rolling' && !rolling)
@@ -57,8 +57,8 @@ export function runtimeChecks({ containerized, image, method }: Runtime): Findin
       en: 'upgrade.sh does not support containers',
       zh: 'upgrade.sh 不支持容器',
       remedy: {
-        en: 'Choose the method “Deck replaces the binaries”.',
-        zh: '请选择“由 Deck 替换程序”。',
+        en: 'Choose the method “All at once”.',
+        zh: '请选择“停机升级”。',
         targets: ['operation upgrade method=own'],
       },
     }),

@@ -23,8 +23,8 @@ export function scriptChecks({ to }: UpgradeFacts, mode: ScriptMode | undefined)
         en: `upgrade.sh supports only ${SCRIPT_ARCH} packages, and this one is for ${to.arch}`,
         zh: `upgrade.sh 只支持 ${SCRIPT_ARCH} 安装包，该安装包适用于 ${to.arch}`,
         remedy: {
-          en: 'Choose the method “Deck replaces the binaries”.',
-          zh: '请选择“由 Deck 替换程序”。',
+          en: 'Choose the method “All at once”.',
+          zh: '请选择“停机升级”。',
           targets: ['operation upgrade method=own'],
         },
       }),

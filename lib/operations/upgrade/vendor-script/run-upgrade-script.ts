@@ -94,8 +94,8 @@ async function onlineFindings(base: PreflightContext, args: UpgradeScriptArgs): 
       host,
       seen: traces.slice(0, 10).join('\n'),
       remedy: {
-        en: 'Choose the method “Deck replaces the binaries”.',
-        zh: '请选择“由 Deck 替换程序”。',
+        en: 'Choose the method “All at once”.',
+        zh: '请选择“停机升级”。',
         targets: ['operation upgrade method=own'],
       },
     }),

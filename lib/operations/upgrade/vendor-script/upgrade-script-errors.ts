@@ -78,8 +78,8 @@ export function unknownScript(address: string, seen: string): AppError {
     zh: `${address} 上没有 upgrade.sh，或与 Deck 已知的脚本不同。未做任何改动。`,
     seen,
     remedy: {
-      en: 'Use the upgrade method “Deck replaces the binaries” instead of upgrade.sh.',
-      zh: '请改用“由 Deck 替换程序”。',
+      en: 'Use the upgrade method “All at once” instead of upgrade.sh.',
+      zh: '请改用“停机升级”。',
       targets: ['operation upgrade method=own'],
     },
   });

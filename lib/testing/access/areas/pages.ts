@@ -24,6 +24,7 @@ export default {
       'page /clusters/[clusterId]',
       'page /clusters/[clusterId]/backups',
       'page /clusters/[clusterId]/config',
+      'page /clusters/[clusterId]/config/[form]/runs/[runId]',
       'page /clusters/[clusterId]/config/controller',
       'page /clusters/[clusterId]/config/drift',
       'page /clusters/[clusterId]/config/findings',
@@ -41,6 +42,7 @@ export default {
       'page /clusters/[clusterId]/services',
       'page /clusters/[clusterId]/upgrade',
       'page /clusters/[clusterId]/upgrade/compatibility',
+      'page /clusters/[clusterId]/upgrade/runs/[runId]',
       'page /clusters/[clusterId]/work',
       'page /hosts/[hostId]',
       'page /runs/[runId]',
@@ -62,6 +64,7 @@ export default {
   inputs: {
     // The names of both clusters contain it.
     'GET /api/search': () => ({ q: 'e' }),
+    'page /clusters/[clusterId]/config/[form]/runs/[runId]': () => ({ form: 'nodes' }),
     'page /clusters/[clusterId]/config/revisions/compare': () => ({ from: '1', to: '1' }),
     'page /clusters/[clusterId]/console/[alias]': () => ({ alias: 'controller1' }),
     'page /clusters/[clusterId]/data/table': () => ({ database: 'dfs://db', name: 'trades' }),

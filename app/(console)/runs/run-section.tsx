@@ -1,0 +1,54 @@
+import { notFound } from 'next/navigation';
+import type { ComponentProps, ReactNode } from 'react';
+import { cache } from 'react';
+import { RunPage } from '@/components/runs/run-page';
+import { runLayout } from '@/lib/cluster/rollout/run-layout';
+import { hasRole, type RoleName } from '@/lib/core/roles';
+import { shownCluster } from '@/lib/operations/shared/mask-secrets';
+import { runVersions } from '@/lib/operations/upgrade/run-versions';
+import { getRunPlan, getRunView } from '@/lib/runs/queries';
+import type { RunView } from '@/lib/runs/view';
+import { undoOf } from '@/lib/safety/rewind/undo';
+import { or404 } from '../or-404';
+import { cancelRunAction, requestPauseAction, resumeRunAction, skipWaitAction } from './actions';
+
+/** Returns a run of the cluster on which the page has checked the user's role. */
+export const runOr404 = cache(async (runId: string, clusterId: string | null): Promise<RunView> => {
+  const run = await or404(getRunView(runId));
+  return run.clusterId === clusterId ? run : notFound();
+});
+
+interface Props
+  extends Pick<ComponentProps<typeof RunPage>, 'next' | 'otherwise' | 'isPage' | 'ownControls'> {
+  runId: string;
+  clusterId: string;
+  role: RoleName;
+}
+
+/** A live run, on its own page or on the page of its task. */
+export async function RunSection({ runId, clusterId, role, ...rest }: Props): Promise<ReactNode> {
+  const run = await runOr404(runId, clusterId);
+  const [plan, cluster, versions] = await Promise.all([
+    getRunPlan(runId),
+    shownCluster(clusterId),
+    runVersions(run),
+  ]);
+  return (
+    <RunPage
+      key={runId}
+      initial={run}
+      versions={versions}
+      layout={cluster.destroyed || run.kind === 'destroy' ? undefined : runLayout(plan, cluster.spec)}
+      mayOperate={hasRole(role, 'operator')}
+      maySkip={hasRole(role, 'administrator')}
+      handlers={{
+        cancel: cancelRunAction,
+        resume: resumeRunAction,
+        requestPause: requestPauseAction,
+        skipWait: skipWaitAction,
+      }}
+      undo={run.status === 'succeeded' ? undefined : undoOf(plan)}
+      {...rest}
+    />
+  );
+}
