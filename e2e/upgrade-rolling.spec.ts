@@ -5,10 +5,11 @@ import { runningCluster } from './support/arrange.ts';
 import { once } from './support/client.ts';
 import { findings, findingsInBothThemes } from './support/findings.ts';
 import { hosts, sandbox } from './support/hosts.ts';
-import { runEnds, runView, signIn } from './support/pages.ts';
+import { runEnds, runHeading, runView, signIn } from './support/pages.ts';
 import { hazards } from './support/review';
 import { SteadyClients } from './support/steady.ts';
 import { expect, test } from './support/test.ts';
+import { laneOf } from './support/upgrade.ts';
 
 /** A rolling upgrade from the page while a client writes and another reads: paused after the first host, resumed, finalized. */
 
@@ -74,10 +75,12 @@ test('a rolling upgrade under continuous reads and writes, paused and resumed, f
   ).toBeVisible();
   expect(await findings(page)).toEqual([]);
   await expect(page.getByText('as the nodes stop in turn')).toBeVisible();
+  await expect(page.getByText('Some clients will be affected')).toBeVisible();
+  await expect(page.getByLabel('Type “market-data” to confirm')).toBeInViewport();
   await expect(hazards(page)).toHaveCount(0);
   await page.getByLabel('Type “market-data” to confirm').fill('market-data');
   await act.click();
-  await page.waitForURL('**/runs/*');
+  await page.waitForURL('**/upgrade/runs/*');
   const runId = page.url().split('/').at(-1) as string;
 
   const stops = await stepsOf(page, runId, 'stop-nodes');
@@ -92,7 +95,7 @@ test('a rolling upgrade under continuous reads and writes, paused and resumed, f
   expect(await findings(page)).toEqual([]);
   const first = hosts.indexOf(stops[0]?.host as string);
   expect(await versions()).toEqual(hosts.map((_, at) => [at === first ? newer : old]));
-  const lane = (name) => page.getByRole('region', { name });
+  const lane = (name) => laneOf(page, name);
   await expect(lane(hosts[first])).toContainText(`done${newer}`);
   await expect(lane(leader)).toContainText(`waiting${old}`);
   await expect(lane(leader).getByRole('listitem')).toHaveText(
@@ -102,9 +105,10 @@ test('a rolling upgrade under continuous reads and writes, paused and resumed, f
 
   await page.goto(`/clusters/${clusterId}/upgrade`);
   await expect(page.getByText('This cluster is running two versions')).toBeVisible();
-  const states = page.getByRole('region', { name: 'Host status' });
-  await expect(states.getByRole('row').filter({ hasText: stops[0]?.host as string })).toContainText(newer);
-  await expect(states.getByRole('row').filter({ hasText: leader as string })).toContainText(old);
+  await expect(lane(hosts[first])).toContainText(newer);
+  await expect(lane(leader)).toContainText(old);
+  await expect(page.getByRole('region', { name: 'Nodes now' }).getByText('running')).toHaveCount(12);
+  expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThanOrEqual(900);
   expect(await findings(page)).toEqual([]);
 
   await page.getByRole('button', { name: 'Roll back…' }).click();
@@ -138,7 +142,7 @@ test('a rolling upgrade under continuous reads and writes, paused and resumed, f
 
   await page.getByRole('button', { name: 'Resume with the next host' }).click();
   await page.waitForURL('**/runs/*');
-  await expect(page.getByRole('heading', { level: 1 })).not.toContainText('paused');
+  await expect(runHeading(page)).not.toContainText('paused');
   await runEnds(page, 'succeeded');
   await clients.getThrough();
   const { written, mended } = await clients.end();
@@ -151,6 +155,5 @@ test('a rolling upgrade under continuous reads and writes, paused and resumed, f
   expect(await SteadyClients.ids(dataSites[0] as string)).toEqual(
     Array.from({ length: written }, (_, id) => id),
   );
-  await page.goto(`/clusters/${clusterId}/upgrade`);
   await expect(page.getByText('verified, not finalized')).toBeVisible();
 });

@@ -7,7 +7,7 @@ import { runEnds, signIn } from './support/pages.ts';
 import { ask, programs, versions } from './support/programs.ts';
 import { acceptHazards, showSteps } from './support/review';
 import { expect, test } from './support/test.ts';
-import { beginUpgrade, buildZip, reviewUpgrade } from './support/upgrade.ts';
+import { beginUpgrade, buildZip, laneOf, reviewUpgrade } from './support/upgrade.ts';
 
 /** Full upgrades: with `upgrade.sh`, then finalized; and to a release that does not start, then rolled back. */
 
@@ -137,6 +137,7 @@ database("dfs://kept", VALUE, 1..6).createPartitionedTable(t, "t", "k").append!(
   await dialog.getByRole('button', { name: 'Cancel' }).click();
   await page.getByRole('button', { name: 'Finalize…' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Finalize' }).click();
+  await page.waitForURL('**/runs/*');
   await runEnds(page);
   await page.goto(`/clusters/${id}/upgrade`);
   await expect(history.getByRole('row').filter({ hasText: `${old} → ${newer}` })).toContainText(
@@ -154,9 +155,7 @@ database("dfs://kept", VALUE, 1..6).createPartitionedTable(t, "t", "k").append!(
   await page.goto(`/clusters/${id}`);
   await expect(page.getByRole('button', { name: 'Start all' })).toBeDisabled();
   await page.goto(`/clusters/${id}/upgrade`);
-  const states = page.getByRole('region', { name: 'Host status' });
-  for (const host of hosts)
-    await expect(states.getByRole('row').filter({ hasText: host })).toContainText(broken);
+  for (const host of hosts) await expect(laneOf(page, host)).toContainText(broken);
   await expect(page.getByRole('button', { name: 'Retry the failed step' })).toBeVisible();
   expect(await findings(page)).toEqual([]);
 
@@ -164,7 +163,7 @@ database("dfs://kept", VALUE, 1..6).createPartitionedTable(t, "t", "k").append!(
   const other = await context.newPage();
   await signIn(other, viewer);
   await other.goto(`/clusters/${id}/upgrade`);
-  await expect(other.getByRole('region', { name: 'Host status' })).toBeVisible();
+  await expect(laneOf(other, hosts[0])).toContainText(broken);
   await expect(other.getByRole('button', { name: /Retry|Roll back|Finalize|Check/ })).toHaveCount(0);
   await context.close();
 

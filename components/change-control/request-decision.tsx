@@ -3,7 +3,7 @@
 import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
 import { type Action, useAction } from '@/components/form/use-action';
-import { StartFields } from '@/components/operations/review/start-fields';
+import { ChooseTime, StartFields } from '@/components/operations/review/start-fields';
 import { checkTerms, noTerms } from '@/components/operations/review/start-terms';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -85,7 +85,10 @@ export function RequestDecision({
     <Panel title={t({ en: 'Your decision', zh: '审批' })}>
       <div className="flex flex-col gap-3 px-4 py-3">
         {pending && !isSetting ? (
-          <StartFields control={control} terms={terms} verdict={verdict} onChange={setTerms} />
+          <>
+            <StartFields control={control} terms={terms} verdict={verdict} onChange={setTerms} />
+            <ChooseTime terms={terms} onChange={setTerms} />
+          </>
         ) : null}
         <TextField
           label={t({ en: 'Comment (optional)', zh: '审批意见（可选）' })}

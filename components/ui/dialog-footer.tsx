@@ -9,17 +9,20 @@ interface Props {
   onClose: () => void;
   /** The error from the last attempt. */
   error?: ShownError;
+  /** A minor control, at the start of the row. */
+  aside?: ReactNode;
   /** The primary button. */
   children: ReactNode;
 }
 
 /** A dialog's error, Cancel button and primary button. */
-export function DialogFooter({ onClose, error, children }: Props) {
+export function DialogFooter({ onClose, error, aside, children }: Props) {
   const t = useT();
   return (
     <>
       <ErrorNotice error={error} />
       <div data-footer className="flex justify-end gap-2">
+        {aside ? <div className="-order-[10000] mr-auto flex items-center empty:hidden">{aside}</div> : null}
         <Button onClick={onClose}>{t({ en: 'Cancel', zh: '取消' })}</Button>
         {children}
       </div>

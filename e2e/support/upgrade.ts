@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { expect, type Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { sandbox } from './hosts.ts';
 import { acceptHazards } from './review';
 
@@ -8,6 +8,10 @@ export function buildZip(version: string, ...more: string[]): string {
   const out = execFileSync('bash', [sandbox('SH'), 'package', version, ...more], { encoding: 'utf8' });
   return out.trim().split('\n').at(-1) ?? '';
 }
+
+/** A host's lane in the run on the open page. */
+export const laneOf = (page: Page, name: string): Locator =>
+  page.locator('[data-lanes]').getByRole('region', { name });
 
 export async function reviewUpgrade(
   page: Page,

@@ -119,6 +119,32 @@ test.each([
   expect(summaryOf(applied(spec, plan, offline)).interrupts.en).toMatch(who);
 });
 
+test.each([
+  ['start', ['datanode1'], ['datanode1'], 'none'],
+  ['stop', ['agent1'], [], 'none'],
+  ['stop', ['datanode1'], [], 'some'],
+  ['stop', ['datanode1'], ['datanode2'], 'writes'],
+  ['stop', ['controller2'], ['controller3'], 'outage'],
+  ['restart', undefined, [], 'outage'],
+  ['stop', ['datanode1'], ['controller2', 'controller3'], 'down'],
+])('%s of %j while %j are offline has the impact %s', (verb, aliases, offline, impact) => {
+  const { plan } = decide(operate(verb), caseOf(ha, { aliases }, facts));
+  expect(summaryOf(applied(spec, plan, offline)).impact).toBe(impact);
+});
+
+test.each([
+  ['stop', [], { before: 'running', after: 'down', restarts: false }],
+  ['restart', [], { before: 'running', after: 'running', restarts: true }],
+  ['restart', ['datanode1'], { before: 'down', after: 'running', restarts: false }],
+])('the picture of a %s with %j offline marks only that node', (verb, offline, outcome) => {
+  const { plan } = decide(operate(verb), caseOf(ha, { aliases: ['datanode1'] }, facts));
+  const { nodes } = summaryOf(applied(spec, plan, offline));
+  expect(nodes).toHaveLength(spec.nodes.length);
+  expect(nodes.filter(({ before, after, restarts }) => restarts || before !== after)).toMatchObject([
+    { alias: 'datanode1', ...outcome },
+  ]);
+});
+
 test('the summary of a resume leaves out the stops that are done', () => {
   const { plan } = decide(operate('restart'), caseOf(ha, {}, facts));
   expect(summaryOf(outlookOf(soundState(spec), spec, plan, planSteps(plan).slice(-1))).interrupts.en).toMatch(

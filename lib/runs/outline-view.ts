@@ -1,4 +1,5 @@
 import type { Text } from '@/lib/core/text';
+import type { NodeSpec } from '@/lib/core/topology/spec';
 import type { Service } from '@/lib/state/answers';
 import type { PlanDryRun } from './view';
 
@@ -8,16 +9,33 @@ export interface SummaryDetail {
   text: Text;
 }
 
+/** What clients notice at a plan's worst moment. `down`: they cannot use the cluster even before it. */
+export const CLIENT_IMPACTS = ['none', 'some', 'writes', 'outage', 'down'] as const;
+export type ClientImpact = (typeof CLIENT_IMPACTS)[number];
+
+/** `absent`: the cluster has no such node on that host. */
+export const PRESENCES = ['running', 'down', 'unknown', 'absent'] as const;
+export type Presence = (typeof PRESENCES)[number];
+
+export interface NodeOutcome extends Pick<NodeSpec, 'alias' | 'role' | 'host' | 'port'> {
+  before: Presence;
+  after: Presence;
+  restarts: boolean;
+}
+
 /** The lines that open a review. A take-over, and a request stored by an earlier version, have only the first three. */
 export interface PlanSummary {
   changes: Text;
   interrupts: Text;
   back: Text;
+  impact?: ClientImpact | undefined;
+  /** All nodes, if the plan stops, starts, adds or removes any. */
+  nodes?: NodeOutcome[] | undefined;
   details?: SummaryDetail[] | undefined;
   service?: Record<'now' | 'worst' | 'afterwards', Service> | undefined;
 }
 
-export const summaryLines = (summary: PlanSummary): Omit<SummaryDetail, 'key'>[] => [
+export const summaryLines = (summary: Omit<PlanSummary, 'nodes'>): Omit<SummaryDetail, 'key'>[] => [
   { label: { en: 'What changes', zh: '变更内容' }, text: summary.changes },
   { label: { en: 'Who is interrupted', zh: '中断范围' }, text: summary.interrupts },
   ...(summary.details ?? []),

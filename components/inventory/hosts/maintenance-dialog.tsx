@@ -4,7 +4,7 @@ import { useRouter } from 'next/navigation';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { type Action, useAction } from '@/components/form/use-action';
 import {
-  ConsentFields,
+  Consequences,
   givenConsent,
   HazardFields,
   noConsent,
@@ -12,12 +12,12 @@ import {
   whyNotYet,
 } from '@/components/operations/review/consent-fields';
 import { PlanOutline } from '@/components/operations/review/plan-outline';
+import { ReviewFooter } from '@/components/operations/review/review-footer';
+import { ReviewPicture } from '@/components/operations/review/review-picture';
 import { ReviewSummary } from '@/components/operations/review/review-summary';
-import { StartFields } from '@/components/operations/review/start-fields';
 import { checkTerms, noTerms, waitingVerb } from '@/components/operations/review/start-terms';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
-import { DialogFooter } from '@/components/ui/dialog-footer';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
 import { FindingList } from '@/components/ui/finding-list';
@@ -116,6 +116,9 @@ export default function MaintenanceDialog({
   const why = seen
     ? (hoursFault(hours) ?? whyNotYet(all, consent) ?? verdict.why)
     : { en: 'Waiting for the checks.', zh: '正在等待检查结果。' };
+  const hazardsOf = ({ clusterId, name: cluster, review: own }: (typeof clusters)[number]): ReactNode => (
+    <HazardFields key={clusterId} cluster={cluster} review={own} consent={consent} onChange={setConsent} />
+  );
   const submit = (): void => {
     const given = { hours: Number(hours), reason: reason || undefined, consent: givenConsent(all, consent) };
     if (!why) starting.run({ hostId, direction, ...given, ...verdict.options });
@@ -158,7 +161,7 @@ export default function MaintenanceDialog({
           <section key={clusterId} className="flex flex-col gap-2">
             <h3 className="font-semibold">{t({ en: `Cluster ${cluster}`, zh: `集群 ${cluster}` })}</h3>
             <ReviewSummary summary={own.summary} />
-            {isOpen ? <HazardFields review={own} consent={consent} onChange={setConsent} /> : null}
+            <ReviewPicture summary={own.summary} />
             {notesOf(own).length > 0 ? <FindingList findings={mergeRepeats(notesOf(own))} /> : null}
             {isOpen ? <PlanOutline stages={own.stages} /> : null}
           </section>
@@ -173,17 +176,18 @@ export default function MaintenanceDialog({
             })}
           </Notice>
         ) : null}
-        {isOpen ? (
-          <>
-            <StartFields control={control} terms={terms} verdict={verdict} onChange={setTerms} />
-            <ConsentFields review={distinct} consent={consent} onChange={setConsent} />
-          </>
-        ) : null}
-        <DialogFooter onClose={onClose} error={starting.error}>
+        {isOpen ? <Consequences review={distinct} /> : null}
+        <ReviewFooter
+          onClose={onClose}
+          error={starting.error}
+          hazards={isOpen && clusters.map(hazardsOf)}
+          asking={isOpen && { review: distinct, consent, onChange: setConsent }}
+          timing={isOpen && { control, terms, verdict, onChange: setTerms }}
+        >
           <Button type="submit" kind="primary" busy={starting.busy} blocked={why && t(why)}>
             {t(waitingVerb(control, terms) ?? verbs[purpose])}
           </Button>
-        </DialogFooter>
+        </ReviewFooter>
       </Form>
     </Dialog>
   );

@@ -1,15 +1,26 @@
 'use client';
 
-import { ChevronDown, Layers, LifeBuoy, Play, RotateCw, ScanSearch, Square, Trash2 } from 'lucide-react';
+import {
+  ArrowUp,
+  ChevronDown,
+  Layers,
+  LifeBuoy,
+  Play,
+  RotateCw,
+  ScanSearch,
+  Square,
+  Trash2,
+} from 'lucide-react';
 import { usePathname } from 'next/navigation';
 import { type ComponentProps, useState } from 'react';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { useLiveCluster, useLiveSummary } from '@/components/monitoring/status/use-live';
 import { useStartBlocker } from '@/components/monitoring/status/use-start-blocker';
 import { useBegin } from '@/components/operations/review/operations-provider';
-import { Button } from '@/components/ui/button';
+import { Button, buttonClass } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { lazily } from '@/components/ui/lazily';
+import { Link } from '@/components/ui/link';
 import { Menu } from '@/components/ui/menu';
 import { useT } from '@/lib/core/i18n/client';
 import { type DeleteCluster, DeleteClusterDialog, removeWords } from './delete-cluster';
@@ -76,6 +87,10 @@ export function ClusterActions({
         </Button>
       )}
       <Menu label={label} ofActions>
+        <Link className={`${buttonClass('quiet')} w-full justify-start`} href={`/clusters/${id}/upgrade`}>
+          <ArrowUp aria-hidden className="size-3.5" />
+          {t({ en: 'Upgrade…', zh: '升级…' })}
+        </Link>
         {choices
           .filter((each) => mayRemove || each.choice !== 'remove')
           .filter((each) => mayRescan || each.choice !== 'rescan')

@@ -1,35 +1,38 @@
 'use client';
 
 import { DiffView } from '@/components/ui/diff-view';
+import { mergeSameDiffs } from '@/lib/cluster/revisions/same-diffs';
 import type { DocumentDiff } from '@/lib/cluster/revisions/types';
+import { groupBy } from '@/lib/core/group-by';
 import { useT } from '@/lib/core/i18n/client';
 
-/** A change's diff for each config file, and where each file is written. */
+/** A change's diffs, each once, with the config files that get it and where they are written. */
 export function DocumentDiffs({ diffs }: { diffs: DocumentDiff[] }) {
   const t = useT();
   if (diffs.length === 0)
     return <p className="p-3 text-muted">{t({ en: 'No config file changes.', zh: '配置文件没有变化。' })}</p>;
   return (
     <ul className="divide-y divide-line">
-      {diffs.map((diff) => (
-        <li key={diff.key}>
-          <p className="flex flex-wrap gap-x-3 px-4 pt-2">
-            <span className="font-medium font-mono text-[13px]">{diff.key}</span>
-            {diff.places.map((position) => (
-              <span
-                key={`${position.group} ${position.host} ${position.path}`}
-                className="break-all font-mono text-[12px] text-muted"
-              >
-                {position.group
-                  ? t({ en: 'Raft group', zh: 'Raft 组' })
-                  : [position.host, position.path].filter(Boolean).join(':')}
-              </span>
+      {mergeSameDiffs(diffs).map(({ keys, places, lines }) => (
+        <li key={keys[0]}>
+          <div className="px-4 pt-2 font-mono">
+            <p className="font-medium text-[13px]">{keys.join(', ')}</p>
+            {[
+              ...groupBy(places, ({ group, path }) =>
+                group ? t({ en: 'Raft group', zh: 'Raft 组' }) : path,
+              ),
+            ].map(([path, own]) => (
+              <p key={path ?? ''} className="break-all text-[12px] text-muted">
+                {[own.flatMap(({ host, group }) => (host && !group ? host : [])).join(', '), path]
+                  .filter(Boolean)
+                  .join(':')}
+              </p>
             ))}
-          </p>
-          <div className="px-2 pb-1">
+          </div>
+          <div className="px-2">
             <DiffView
-              lines={diff.lines}
-              label={t({ en: `Differences of ${diff.key}`, zh: `${diff.key} 的差异` })}
+              lines={lines}
+              label={t({ en: `Differences of ${keys.join(', ')}`, zh: `${keys.join('、')} 的差异` })}
             />
           </div>
         </li>

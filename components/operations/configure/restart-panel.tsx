@@ -36,7 +36,7 @@ export function RestartPanel({ review }: { review: ConfigReview }) {
   const { overridden = [] } = review;
   return (
     <Panel title={t({ en: 'When it takes effect', zh: '生效方式' })}>
-      <div className="flex flex-col gap-3 p-4">
+      <div className="flex flex-col gap-1.5 px-4 py-2">
         {review.online.length > 0 ? <OnlineOffers review={review} /> : null}
         {overridden.length > 0 ? (
           <div>

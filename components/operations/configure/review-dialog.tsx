@@ -92,7 +92,7 @@ function Review() {
               }
             />
           ) : null}
-          <Panel title={t({ en: 'Differences', zh: '差异' })}>
+          <Panel>
             <DocumentDiffs diffs={review.diffs.map(changedLines)} />
           </Panel>
           <NewFindings review={review} />

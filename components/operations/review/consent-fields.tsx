@@ -61,14 +61,40 @@ interface Props {
 export type FindingControls = Omit<ComponentProps<typeof FindingList>, 'findings'>;
 
 /** The hazards of a review, each with its own checkbox. */
-export function HazardFields({ review, consent, onChange, ...controls }: Props & FindingControls): ReactNode {
+export function HazardFields({
+  review,
+  consent,
+  onChange,
+  cluster,
+  ...controls
+}: Props & FindingControls & { cluster?: string | undefined }): ReactNode {
   const t = useT();
   const id = useId();
   const hazards = review.findings.filter(isHazard);
   if (hazards.length === 0) return null;
+  const open = hazards.filter((each) => !consent.ticked.includes(tickOf(each)));
+  const toggle = (hazard: Finding): void => {
+    onChange({ ...consent, ticked: toggled(consent.ticked, tickOf(hazard)) });
+    const next = open.includes(hazard) && open.find((each) => each !== hazard);
+    if (next)
+      document
+        .getElementById(`${id}-${hazards.indexOf(next)}`)
+        ?.parentElement?.scrollIntoView({ block: 'nearest' });
+  };
   return (
     <fieldset className="flex min-w-0 flex-col gap-2">
-      <legend className="mb-1 font-semibold">{t({ en: 'Hazards', zh: '风险' })}</legend>
+      <legend className="mb-1 font-semibold">
+        {t({ en: 'Hazards', zh: '风险' })}
+        {cluster ? ` · ${cluster}` : null}
+        {hazards.length > 1 ? (
+          <span className="ml-2 font-normal text-muted">
+            {t({
+              en: `${hazards.length - open.length} of ${hazards.length} accepted`,
+              zh: `已确认 ${hazards.length - open.length} / ${hazards.length} 项`,
+            })}
+          </span>
+        ) : null}
+      </legend>
       {hazards.map((hazard, at) => {
         const tick = tickOf(hazard);
         const isQuestion = hazard.accept === 'answer';
@@ -76,16 +102,16 @@ export function HazardFields({ review, consent, onChange, ...controls }: Props &
         const remedy =
           isQuestion && !hazard.remedy?.targets?.includes('field consent.accepted') && hazard.remedy;
         return (
-          <div key={tick} className="overflow-hidden rounded border border-attention">
+          <div key={tick} className="overflow-clip rounded border border-attention">
             <div id={`${id}-${at}`}>
               {isQuestion ? null : <FindingList findings={[hazard]} {...controls} />}
             </div>
-            <div className="bg-attention-ground px-4 py-2">
+            <div className="-bottom-1 sticky bg-attention-ground px-4 py-1.5">
               <CheckboxField
                 small
                 aria-describedby={`${id}-${at}`}
                 checked={consent.ticked.includes(tick)}
-                onChange={() => onChange({ ...consent, ticked: toggled(consent.ticked, tick) })}
+                onChange={() => toggle(hazard)}
               >
                 {t(isQuestion ? hazard.message : { en: 'I accept this risk.', zh: '我接受此风险。' })}
               </CheckboxField>
@@ -98,42 +124,46 @@ export function HazardFields({ review, consent, onChange, ...controls }: Props &
   );
 }
 
-/** The routine consequences and their one confirmation: the typed word if there is one, or else a checkbox. */
-export function ConsentFields({ review, consent, onChange }: Props): ReactNode {
+/** The routine consequences that one confirmation covers. */
+export function Consequences({ review }: Pick<Props, 'review'>): ReactNode {
   const t = useT();
   const expected = review.findings.filter(isRoutine);
+  if (expected.length === 0) return null;
   return (
-    <>
-      {expected.length > 0 ? (
-        <div className="text-[13px]">
-          <p className="font-semibold">{t({ en: 'Your confirmation covers', zh: '您的确认涵盖以下事项' })}</p>
-          <ul className="list-disc break-words pl-5 text-muted">
-            {expected.map((each) => (
-              <li key={tickOf(each)}>
-                {t(each.message)} {each.why ? t(each.why) : null}
-                {each.seen ? (
-                  <p className="whitespace-pre-line break-all font-mono text-[12px]">{each.seen}</p>
-                ) : null}
-              </li>
-            ))}
-          </ul>
-        </div>
-      ) : null}
-      {review.word ? (
-        <TypedWordField
-          word={review.word}
-          value={consent.word}
-          onChange={(word) => onChange({ ...consent, word })}
-        />
-      ) : expected.length > 0 ? (
-        <CheckboxField
-          small
-          checked={consent.routine}
-          onChange={(routine) => onChange({ ...consent, routine })}
-        >
-          {t({ en: 'I understand what this means.', zh: '我已了解上述影响。' })}
-        </CheckboxField>
-      ) : null}
-    </>
+    <div className="text-[13px]">
+      <p className="font-semibold text-base">
+        {t({ en: 'Your confirmation covers', zh: '您的确认涵盖以下事项' })}
+      </p>
+      <ul className="list-disc break-words pl-5 text-muted">
+        {expected.map((each) => (
+          <li key={tickOf(each)}>
+            {t(each.message)} {each.why ? t(each.why) : null}
+            {each.seen ? (
+              <p className="whitespace-pre-line break-all font-mono text-[12px]">{each.seen}</p>
+            ) : null}
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+/** That confirmation: the typed word if there is one, or else a checkbox. */
+export function Confirmation({ review, consent, onChange }: Props): ReactNode {
+  const t = useT();
+  if (review.word)
+    return (
+      <TypedWordField
+        className="md:flex-row md:items-center md:justify-end md:gap-3 md:*:[input]:w-64"
+        word={review.word}
+        value={consent.word}
+        onChange={(word) => onChange({ ...consent, word })}
+      />
+    );
+  if (!review.findings.some(isRoutine)) return null;
+  return (
+    <CheckboxField small checked={consent.routine} onChange={(routine) => onChange({ ...consent, routine })}>
+      {t({ en: 'I understand what this means.', zh: '我已了解上述影响。' })}
+    </CheckboxField>
   );
 }

@@ -4,17 +4,17 @@ import { useState } from 'react';
 import { type Action, useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
-import { DialogFooter } from '@/components/ui/dialog-footer';
 import { FindingList } from '@/components/ui/finding-list';
 import { Form } from '@/components/ui/form';
 import type { PageOptions } from '@/lib/change-control/schemas';
 import type { ControlledReview, PageOutcome } from '@/lib/change-control/start';
 import { useT, useZone } from '@/lib/core/i18n/client';
 import { mergeRepeats } from '@/lib/core/repeated-findings';
-import { ConsentFields, givenConsent, HazardFields, noConsent, notesOf, whyNotYet } from './consent-fields';
+import { Consequences, givenConsent, HazardFields, noConsent, notesOf, whyNotYet } from './consent-fields';
 import { PlanOutline } from './plan-outline';
+import { ReviewFooter } from './review-footer';
+import { ReviewPicture } from './review-picture';
 import { ReviewSummary } from './review-summary';
-import { StartFields } from './start-fields';
 import { checkTerms, noTerms, waitingVerb } from './start-terms';
 
 interface Props {
@@ -45,13 +45,18 @@ export default function HeldDialog({ review, needsConsent, start, onDone, onClos
   return (
     <Dialog open wide onClose={onClose} title={t(title)}>
       <Form onSubmit={() => why || run({ ...verdict.options, ...given })}>
-        <ReviewSummary summary={review.summary} />
-        {needsConsent ? <HazardFields review={review} consent={consent} onChange={setConsent} /> : null}
+        <ReviewSummary summary={review.summary} isRisky={needsConsent} />
+        <ReviewPicture summary={review.summary} />
         {notes.length > 0 ? <FindingList findings={mergeRepeats(notes)} /> : null}
+        {needsConsent ? <Consequences review={review} /> : null}
         <PlanOutline stages={stages} />
-        <StartFields control={control} terms={terms} verdict={verdict} onChange={setTerms} />
-        {needsConsent ? <ConsentFields review={review} consent={consent} onChange={setConsent} /> : null}
-        <DialogFooter onClose={onClose} error={error}>
+        <ReviewFooter
+          onClose={onClose}
+          error={error}
+          hazards={needsConsent && <HazardFields review={review} consent={consent} onChange={setConsent} />}
+          asking={needsConsent && { review, consent, onChange: setConsent }}
+          timing={{ control, terms, verdict, onChange: setTerms }}
+        >
           <Button
             type="submit"
             kind={needsConsent && review.word ? 'danger' : 'primary'}
@@ -60,7 +65,7 @@ export default function HeldDialog({ review, needsConsent, start, onDone, onClos
           >
             {t(waitingVerb(control, terms) ?? { en: 'Start now', zh: '立即执行' })}
           </Button>
-        </DialogFooter>
+        </ReviewFooter>
       </Form>
     </Dialog>
   );

@@ -4,19 +4,18 @@ import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useAction } from '@/components/form/use-action';
 import { Button, buttonClass } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
-import { DialogFooter } from '@/components/ui/dialog-footer';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { FindingList } from '@/components/ui/finding-list';
 import { Form } from '@/components/ui/form';
 import { Spinner } from '@/components/ui/spinner';
 import type { ControlledReview } from '@/lib/change-control/start';
-import { type Finding, forbids } from '@/lib/core/finding';
+import { type Finding, forbids, isHazard } from '@/lib/core/finding';
 import { useT, useZone } from '@/lib/core/i18n/client';
 import { mergeRepeats } from '@/lib/core/repeated-findings';
 import type { Text } from '@/lib/core/text';
 import type { InputOf, Kind, ShownOf } from '@/lib/registry/kinds';
 import {
-  ConsentFields,
+  Consequences,
   type FindingControls,
   givenConsent,
   HazardFields,
@@ -27,8 +26,9 @@ import {
 import { DryRun } from './dry-run';
 import { type Asked, useBegin, useOperations } from './operations-provider';
 import { PlanOutline } from './plan-outline';
+import { ReviewFooter } from './review-footer';
+import { ReviewPicture } from './review-picture';
 import { ReviewSummary } from './review-summary';
-import { StartFields } from './start-fields';
 import { checkTerms, noTerms, waitingVerb } from './start-terms';
 
 interface Props<K extends Kind> {
@@ -115,7 +115,7 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
   const known = input && !checking.error ? found : undefined;
   const seen = checking.busy ? undefined : known;
   const shown = known?.shown as ShownOf<K> | undefined;
-  const forbidden = !seen || seen.findings.some(forbids);
+  const asking = seen && !seen.findings.some(forbids) && { review: seen, consent, onChange: setConsent };
   const notes = seen ? notesOf(seen) : [];
   const verdict = seen && checkTerms(seen.control, terms, zone);
   const why = seen ? (whyNotYet(seen, consent) ?? verdict?.why) : whyUnseen(input, checking.error);
@@ -158,21 +158,24 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
         {checking.busy ? (
           <Spinner label={t({ en: 'Checking nodes and hosts…', zh: '正在查询节点和主机…' })} />
         ) : null}
-        <ReviewSummary summary={seen?.summary} />
+        <ReviewSummary summary={seen?.summary} isRisky={danger || seen?.findings.some(isHazard)} />
         {shown ? children?.(shown) : null}
-        {forbidden ? null : (
-          <HazardFields review={seen} consent={consent} onChange={setConsent} {...controls} />
-        )}
+        <ReviewPicture summary={seen?.summary} />
         {notes.length > 0 ? <FindingList findings={mergeRepeats(notes)} {...controls} /> : null}
-        {!forbidden && verdict ? (
+        {asking ? (
           <>
-            <PlanOutline stages={seen.stages} />
+            <Consequences review={asking.review} />
+            <PlanOutline stages={asking.review.stages} />
             <DryRun key={requested} request={request} preview={actions.dryRun} tools={tools} />
-            <StartFields control={seen.control} terms={terms} verdict={verdict} onChange={setTerms} />
-            <ConsentFields review={seen} consent={consent} onChange={setConsent} />
           </>
         ) : null}
-        <DialogFooter onClose={onClose} error={error}>
+        <ReviewFooter
+          onClose={onClose}
+          error={error}
+          hazards={asking && <HazardFields {...asking} {...controls} />}
+          asking={asking}
+          timing={asking && verdict && { control: seen.control, terms, verdict, onChange: setTerms }}
+        >
           <Button
             type="submit"
             kind={danger ? 'danger' : 'primary'}
@@ -181,7 +184,7 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
           >
             {t(label)}
           </Button>
-        </DialogFooter>
+        </ReviewFooter>
       </Form>
     </Frame>
   );

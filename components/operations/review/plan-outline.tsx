@@ -4,7 +4,6 @@ import { ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { groupBy } from '@/lib/core/group-by';
 import { useT } from '@/lib/core/i18n/client';
-import { counted } from '@/lib/core/text';
 import type { StageOutline } from '@/lib/runs/outline-view';
 
 /** The steps of a plan, folded by host. The stages' numbers give the order across hosts. */
@@ -14,22 +13,21 @@ export function PlanOutline({ stages }: { stages: StageOutline[] }): ReactNode {
   return (
     <ul
       aria-label={t({ en: 'Order', zh: '执行顺序' })}
-      className="max-h-64 overflow-auto rounded border border-line px-2 py-1 text-[13px] empty:hidden"
+      className="flex max-h-64 flex-wrap gap-x-3 overflow-auto p-1 text-[13px] empty:hidden"
     >
       {[...groupBy(all, ({ host }) => host ?? '')].map(([host, steps]) => (
-        <li key={host}>
+        <li key={host} className="has-open:w-full">
           <details className="group/host">
-            <summary className="flex min-h-6 cursor-pointer items-center gap-2">
+            <summary className="flex min-h-6 cursor-pointer items-center gap-0.5 text-muted">
               <ChevronRight
                 aria-hidden
                 className="size-4 shrink-0 text-muted transition-transform group-open/host:rotate-90"
               />
-              <span className={host && 'font-mono'}>
-                {host || t({ en: 'Run from Deck', zh: '由 Deck 执行' })}
-              </span>
-              <span className="text-muted">
-                {t({ en: counted(steps.length, 'step'), zh: `${steps.length} 个步骤` })}
-              </span>
+              {t(
+                host
+                  ? { en: `Steps on ${host}`, zh: `${host} 上的步骤` }
+                  : { en: 'Steps in Deck', zh: 'Deck 执行的步骤' },
+              )}
             </summary>
             <ol className="list-decimal pb-1 pl-12">
               {[...groupBy(steps, ({ stage }) => stage)].map(([stage, own]) => (

@@ -1,5 +1,6 @@
 'use client';
 
+import type { ReactNode } from 'react';
 import { Button } from '@/components/ui/button';
 import { TextField } from '@/components/ui/field';
 import { Notice } from '@/components/ui/notice';
@@ -61,6 +62,22 @@ function AheadNotice({ freeze, estimateMs }: { freeze: Freeze; estimateMs: numbe
   );
 }
 
+/** Opens the field for the start time. */
+export function ChooseTime({ terms, onChange }: Pick<Props, 'terms' | 'onChange'>): ReactNode {
+  const t = useT();
+  const zone = useZone();
+  if (terms.when !== undefined) return null;
+  return (
+    <Button
+      small
+      className="w-fit"
+      onClick={() => onChange({ ...terms, when: fieldValue(Date.now() + HOUR_MS, zone) })}
+    >
+      {t({ en: 'Choose a time…', zh: '选择时间…' })}
+    </Button>
+  );
+}
+
 /** When a run starts: freezes, the start time, an administrator's override and the note for the approver. */
 export function StartFields({ control, terms, verdict: { freeze, ahead }, onChange }: Props) {
   const t = useT();
@@ -70,13 +87,7 @@ export function StartFields({ control, terms, verdict: { freeze, ahead }, onChan
     <>
       {freeze ? <FrozenNotice freeze={freeze} onPostpone={startAt} /> : null}
       {ahead ? <AheadNotice freeze={ahead} estimateMs={control.estimateMs} /> : null}
-      {terms.when === undefined ? (
-        <div>
-          <Button small onClick={() => startAt(Date.now() + HOUR_MS)}>
-            {t({ en: 'Choose a time…', zh: '选择时间…' })}
-          </Button>
-        </div>
-      ) : (
+      {terms.when === undefined ? null : (
         <div className="flex items-start gap-2">
           <TextField
             type="datetime-local"

@@ -5,7 +5,8 @@ import { useId, useState } from 'react';
 import { fieldsOf } from '@/components/form/fields-of';
 import { useAction } from '@/components/form/use-action';
 import {
-  ConsentFields,
+  Confirmation,
+  Consequences,
   givenConsent,
   HazardFields,
   noConsent,
@@ -159,7 +160,8 @@ function TakeOverForm({ cluster, hostIds, actions }: Props) {
               onChange={setConsent}
               buttons={(finding) => <RepairButtons {...finding} />}
             />
-            <ConsentFields review={review} consent={consent} onChange={setConsent} />
+            <Consequences review={review} />
+            <Confirmation review={review} consent={consent} onChange={setConsent} />
           </>
         ) : null}
         <ErrorNotice error={error} />

@@ -26,7 +26,7 @@ interface Props {
 /** Rendered inline, because there is too much content for a dialog. */
 const onPage = ({ title, children }: ComponentProps<typeof Dialog>) => (
   <Panel title={title}>
-    <div className="max-w-7xl p-4">{children}</div>
+    <div className="p-4">{children}</div>
   </Panel>
 );
 

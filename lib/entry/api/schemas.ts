@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { CLIENT_IMPACTS, PRESENCES } from '@/lib/runs/outline-view';
 
 /** The schemas that the OpenAPI document lists by name. */
 export const components = new Map<object, string>();
@@ -120,6 +121,24 @@ export const PlanSummary = named(
       changes: Text,
       interrupts: Text,
       back: Text,
+      impact: z
+        .enum(CLIENT_IMPACTS)
+        .optional()
+        .describe('What clients notice at the worst moment. `down`: the cluster is unavailable already.'),
+      nodes: z
+        .array(
+          z.object({
+            alias: z.string(),
+            role: z.string(),
+            host: z.string(),
+            port: z.number(),
+            before: z.enum(PRESENCES),
+            after: z.enum(PRESENCES),
+            restarts: z.boolean(),
+          }),
+        )
+        .optional()
+        .describe('Every node before and after a plan that stops, starts, adds or removes nodes.'),
       details: z
         .array(
           z.object({

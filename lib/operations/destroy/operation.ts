@@ -43,7 +43,10 @@ export const destroy: Operation<DestroyInput, DestroyFacts, Listed> = {
   gatherFacts: gatherDestroyFacts,
   asksForOutage: () => true,
   show: ({ facts }) => listedOf(facts),
-  summary: () => ({ interrupts: { en: 'All clients, permanently.', zh: '所有客户端，且不再恢复。' } }),
+  summary: () => ({
+    impact: 'outage',
+    interrupts: { en: 'All clients, permanently.', zh: '所有客户端，且不再恢复。' },
+  }),
   validate({ cluster: { id, name }, facts: { findings, paths, hosts, was } }) {
     if (findings.some(forbids)) return findings;
     if (was && was.state !== 'partial' && hosts.length === 0) return [nothingAside];

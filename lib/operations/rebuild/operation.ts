@@ -94,6 +94,7 @@ export const rebuildHost: Operation<Input, RebuildFacts, { isMissing: boolean }>
   plan,
   show: ({ facts: { isMissing } }) => ({ isMissing }),
   summary: ({ facts: { online } }) => ({
+    impact: online ? 'some' : 'down',
     interrupts: online
       ? {
           en: 'No node stops. A query or write may have to be retried while the replicas are restored.',

@@ -1,9 +1,11 @@
 // Who is interrupted at the worst moment of a plan.
 import type { RunKind } from '@/lib/core/run-kind';
 import type { Text } from '@/lib/core/text';
-import { holdsData, runsQueries } from '@/lib/core/topology/roles';
+import { holdsData, holdsMetadata, runsQueries } from '@/lib/core/topology/roles';
+import type { ClientImpact, PlanSummary } from '@/lib/runs/outline-view';
 import type { Service } from '@/lib/state/answers';
 import { isWorse } from '@/lib/state/forecast';
+import type { NodeState } from '@/lib/state/types';
 import type { Outlook } from './outlook';
 import { sentences, some } from './words';
 
@@ -61,19 +63,48 @@ export function lossWords(now: Service, then: Service): Text | undefined {
   );
 }
 
-export function whoIsInterrupted({ plan, course, stops, state, now, worst, afterwards }: Outlook): Text {
-  if (plan.stages.length === 0) return nobody;
-  if (stops.size === 0) return tableWork[plan.kind as RunKind] ?? (course.replicates ? copying : nobody);
+type Interruption = Required<Pick<PlanSummary, 'interrupts' | 'impact'>>;
+
+function withoutStops({ plan, course }: Outlook): Interruption {
+  const work = tableWork[plan.kind as RunKind] ?? (course.replicates ? copying : undefined);
+  if (!work || plan.stages.length === 0) return { interrupts: nobody, impact: 'none' };
+  return { interrupts: work, impact: plan.kind === 'table-backup' ? 'writes' : 'some' };
+}
+
+function impactOf({ course, state, now, worst: { service } }: Outlook, away: NodeState[]): ClientImpact {
+  if (now.reads === 'no') return 'down';
+  if (service.writes === 'no' && now.writes !== 'no') return 'writes';
+  // Unless Deck knows the leader, any controller may be it.
+  const mayLead = (node: NodeState): boolean =>
+    state.leader ? node.alias === state.leader : holdsMetadata(node);
+  return course.replicates ||
+    lossWords(now, service) ||
+    away.some((node) => runsQueries(node) || mayLead(node))
+    ? 'some'
+    : 'none';
+}
+
+export function whoIsInterrupted(outlook: Outlook): Interruption {
+  const { stops, state, now, worst, afterwards } = outlook;
+  if (stops.size === 0) return withoutStops(outlook);
   const away = state.nodes.filter(
     ({ alias, condition }) => stops.has(alias) && !['stopped', 'down', 'held'].includes(condition),
   );
   if (away.length > 0 && worst.service.reads === 'no' && now.reads !== 'no')
-    return afterwards.reads === 'no'
-      ? { en: 'All clients, until you start the nodes again.', zh: '所有客户端，直到您重新启动节点。' }
-      : {
-          en: 'All clients. Reads and writes fail until the nodes are back.',
-          zh: '所有客户端。节点恢复之前，读写都会失败。',
-        };
+    return {
+      impact: 'outage',
+      interrupts:
+        afterwards.reads === 'no'
+          ? { en: 'All clients, until you start the nodes again.', zh: '所有客户端，直到您重新启动节点。' }
+          : {
+              en: 'All clients. Reads and writes fail until the nodes are back.',
+              zh: '所有客户端。节点恢复之前，读写都会失败。',
+            },
+    };
+  return { impact: impactOf(outlook, away), interrupts: clientsOf(outlook, away) };
+}
+
+function clientsOf({ course, stops, state, now, worst }: Outlook, away: NodeState[]): Text {
   const { en, zh } = some(away.filter(runsQueries).map(({ alias }) => alias));
   const inTurns = worst.down < stops.size;
   const keepsWriting = worst.service.writes !== 'no';

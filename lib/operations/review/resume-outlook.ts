@@ -21,10 +21,10 @@ export async function foreseeResume(
   const movesNodes = pending.map(effectsOf).some(({ stops, starts }) => stops.length + starts.length > 0);
   const state = movesNodes ? await freshState(cluster) : recorded;
   const { outlook, summary } = await foresee({ cluster, state }, plan, { pending });
-  const { changes, interrupts, back } = summary;
+  const { changes, interrupts, impact, back } = summary;
   return {
     // A recovery's steps do not tell which layout it leaves.
-    summary: plan.kind === 'recover-controller' ? { changes, interrupts, back } : summary,
+    summary: plan.kind === 'recover-controller' ? { changes, interrupts, impact, back } : summary,
     hazards: await openFindings(runId, outageFindings(cluster, outlook)),
   };
 }

@@ -4,6 +4,7 @@ import type { PlanSummary } from '@/lib/runs/outline-view';
 import { effectsOf } from '@/lib/runs/registry';
 import { detailsOf } from './details';
 import { whoIsInterrupted } from './interrupts';
+import { nodeOutcomes } from './node-outcomes';
 import { harmless, outcomes } from './outcomes';
 import type { Outlook } from './outlook';
 import { MAX_NAMES, sentences, some } from './words';
@@ -27,9 +28,9 @@ function nodeChanges({ state: { nodes }, pending, stops, starts }: Outlook): Tex
 /** Returns the lines that open a review. `packaged` is the version of the cluster's package. Pure. */
 export function summaryOf(outlook: Outlook, packaged?: string): PlanSummary {
   const { plan, now, worst, afterwards } = outlook;
-  const interrupts = whoIsInterrupted(outlook);
+  const interruption = whoIsInterrupted(outlook);
   if (plan.stages.length === 0)
-    return { changes: { en: 'Nothing.', zh: '无。' }, interrupts, back: harmless };
+    return { changes: { en: 'Nothing.', zh: '无。' }, ...interruption, back: harmless };
   const kind = plan.kind as RunKind;
   // A stored run may have a kind that this version does not know.
   const { changes, back } = outcomes[kind] ?? {
@@ -38,7 +39,8 @@ export function summaryOf(outlook: Outlook, packaged?: string): PlanSummary {
   };
   return {
     changes: sentences(changes, ...(kind === 'start' ? [] : nodeChanges(outlook))),
-    interrupts,
+    ...interruption,
+    nodes: nodeOutcomes(outlook),
     back,
     details: detailsOf(outlook, packaged),
     service: { now, worst: worst.service, afterwards },

@@ -5,6 +5,7 @@ import type { RestoreCase } from './findings';
 export function restoreSummary({ input, facts }: RestoreCase): Partial<PlanSummary> {
   if (!facts.targets.some(({ exists }) => exists))
     return {
+      impact: 'none',
       interrupts: { en: 'Nobody. No existing table changes.', zh: '无。现有的表保持不变。' },
       back: { en: 'Drop the tables that the restore creates.', zh: '删除恢复时新建的表。' },
     };

@@ -9,6 +9,7 @@ import { RequestFacts } from '@/components/change-control/request-facts';
 import { DocumentDiffs } from '@/components/operations/configure/document-diffs';
 import { DryRun } from '@/components/operations/review/dry-run';
 import { PlanOutline } from '@/components/operations/review/plan-outline';
+import { ReviewPicture } from '@/components/operations/review/review-picture';
 import { ReviewSummary } from '@/components/operations/review/review-summary';
 import { buttonClass } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
@@ -69,7 +70,8 @@ export default async function RequestPage({ params }: { params: Promise<{ reques
         {isOpen ? <RefreshWhileOpen /> : null}
         {hold ? <Notice kind="warning">{t(hold)}</Notice> : null}
         <ErrorNotice error={request.error ?? undefined} />
-        <ReviewSummary summary={review.summary} />
+        <ReviewSummary summary={review.summary} isRisky />
+        <ReviewPicture summary={review.summary} />
         {hazards.length > 0 ? (
           <Panel title={t({ en: 'Hazards that the requester accepted', zh: '申请人已接受的风险' })}>
             <FindingList findings={hazards} />
