@@ -6,7 +6,7 @@ import { readyDraft } from './support/arrange.ts';
 import { Client } from './support/client.ts';
 import { findings } from './support/findings.ts';
 import { hosts, onHost, sandbox } from './support/hosts.ts';
-import { beginShown, runEnds, signIn } from './support/pages.ts';
+import { beginDeployment, runEnds, signIn } from './support/pages.ts';
 import { acceptHazards, typeWord } from './support/review';
 import { expect, test } from './support/test.ts';
 
@@ -67,7 +67,7 @@ async function deployed(page: Page, id: string): Promise<void> {
   await page.getByRole('button', { name: 'compose.yaml' }).click();
   await expect(page.getByText('network_mode: host').first()).toBeVisible();
   await page.goto(`/clusters/new/${id}/start`);
-  password = await beginShown(page, 'Deploy and start');
+  password = await beginDeployment(page);
   await runEnds(page);
 }
 

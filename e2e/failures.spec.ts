@@ -69,6 +69,19 @@ test('deployment errors are reported in both languages, and the deployment conti
     await expect(page.getByText('Credential saved.')).toBeVisible();
   });
 
+  await test.step('the draft and its steps lead back to the failed deployment', async () => {
+    const progress = `**/clusters/new/${clusterId}/runs/${runId}`;
+    await page.goto(`/clusters/${clusterId}`);
+    await page.waitForURL(progress);
+    await page
+      .getByRole('navigation', { name: 'Deployment steps' })
+      .getByRole('link', { name: 'Licence' })
+      .click();
+    await page.getByRole('link', { name: 'See why' }).click();
+    await page.waitForURL(progress);
+    await runEnds(page, 'failed');
+  });
+
   await test.step('a changed host key fails the run, and is compared and accepted on the Hosts page', async () => {
     const before = await fingerprint();
     await fault(last, 'rekey');

@@ -22,6 +22,7 @@ async function addWith(page: Page, addresses: string, credential: Credential) {
   await another.or(dialog.getByLabel('Login', { exact: true })).waitFor();
   if (await another.isVisible()) await another.click();
   await dialog.getByLabel('Addresses').fill(addresses);
+  await dialog.getByText('More options').click();
   await dialog.getByLabel('Credential name').fill(credential.name);
   await dialog.getByLabel('Login', { exact: true }).fill(credential.login);
   await dialog.getByLabel('Password', { exact: true }).fill(credential.password);
@@ -108,6 +109,17 @@ test('hosts are added by range and removed; an invalid range is rejected; a wron
   await expect(page.getByText(/^ready/)).toHaveCount(2);
   await page.getByRole('button', { name: 'Add hosts' }).first().click();
   const dialog = page.getByRole('dialog', { name: 'Add hosts' });
+  await test.step('an invalid folded field shows itself', async () => {
+    const port = dialog.getByLabel('SSH port');
+    await dialog.getByLabel('Addresses').fill(first);
+    await dialog.getByText('More options').click();
+    await port.fill('0');
+    await dialog.getByText('More options').click();
+    await expect(port).toBeHidden();
+    await dialog.getByRole('button', { name: 'Add and fetch host keys' }).click();
+    await expect(port).toBeFocused();
+    await port.fill('22');
+  });
   for (const [typed, code] of [
     ['10.0.0.[82-80]', 'HOST-ADDRESS'],
     ['10.0.0.80', 'HOST-EXISTS'],

@@ -57,11 +57,19 @@ test('a fresh Deck deploys a cluster, whose rows survive a reboot, a dead node, 
     return files;
   });
   const password = await test.step('the run is watched live', () => watchRun(page, clicks));
+  const progress = page.url();
   await test.step('the generated password replaces the default one and is not shown again', async () => {
     await expect(signsIn('123456')).rejects.toThrow();
     await signsIn(password);
     const run = `/api/runs/${page.url().split('/').at(-1)}`;
-    for (const location of [run, `${run}/log`, `${run}/script`, '/audit', `/clusters/new/${id}/start`])
+    for (const location of [
+      run,
+      `${run}/log`,
+      `${run}/script`,
+      '/audit',
+      progress,
+      `/clusters/new/${id}/start`,
+    ])
       expect(await (await page.request.get(location)).text(), location).not.toContain(password);
   });
   await test.step('the processes, ports and files on the hosts match the preview', () =>
@@ -71,7 +79,8 @@ test('a fresh Deck deploys a cluster, whose rows survive a reboot, a dead node, 
     await firstQuery(page);
     expect(clicks.way.clicks).toBeLessThanOrEqual(12);
   });
-  await page.goto(`/clusters/new/${id}/database`);
+  await page.goto(progress);
+  await page.getByRole('link', { name: 'Next: Create a database' }).click();
   await test.step('step 5: the database is created', () => databaseStep(page));
   await nextStep(page);
   await test.step('step 6: the queries are run', () => queryStep(page));

@@ -7,7 +7,7 @@ import { administrator, readyDraft, runningCluster } from './support/arrange.ts'
 import { Client, once } from './support/client.ts';
 import { findingsInBothThemes } from './support/findings.ts';
 import { cleanHosts, hosts, onEveryHost } from './support/hosts.ts';
-import { beginShown, fillSignIn, runEnds, signIn } from './support/pages.ts';
+import { beginDeployment, fillSignIn, runEnds, signIn } from './support/pages.ts';
 import { startDeck } from './support/server.ts';
 import { arrangedDataDir } from './support/template.ts';
 import { deckGone, expect, test } from './support/test.ts';
@@ -144,7 +144,7 @@ database("dfs://market", VALUE, 1..20).createPartitionedTable(t, "ticks", "day")
       await fillSignIn(page, administrator);
       await page.waitForURL('**/clusters');
       await page.goto(`${second.url}/clusters/new/${fresh.arranged.clusterId}/start`);
-      const password = (await beginShown(page, 'Deploy and start')) || undefined;
+      const password = (await beginDeployment(page)) || undefined;
       await runEnds(page);
       expect(await ask('existsDatabase("dfs://market")', password)).toBe(false);
       const signInAsQuant = () => once(node, 'login', ['quant', 'Pw-123456'], false);

@@ -11,7 +11,7 @@ import {
 } from './faults/side-effects.ts';
 import { readyDraft } from './support/arrange.ts';
 import { fault, hosts, onEveryHost, onHost } from './support/hosts.ts';
-import { openLog, RESTARTS, runEnds, signIn, startRun } from './support/pages.ts';
+import { openLog, RESTARTS, runEnds, runHeading, signIn, startRun } from './support/pages.ts';
 import { until } from './support/poll.ts';
 import type { Deck } from './support/server.ts';
 import { deckGone, expect, test } from './support/test.ts';
@@ -198,7 +198,7 @@ async function killIn(location: NodeLocation, cut: Cut, next?: Cut): Promise<Map
 async function findsInterrupted({ page, deck, runId }: NodeLocation, cut: Cut): Promise<void> {
   await deck.restart();
   if (!cut.pageStays) await page.reload();
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('interrupted');
+  await expect(runHeading(page)).toContainText('interrupted');
   const view = await viewOf(page, runId);
   expect(interruptedStages(view)).toEqual([cut.stage]);
   // A graceful shutdown records the interruption itself. After a kill, the next server process detects it.

@@ -90,7 +90,9 @@ async function addHosts(page: Page, addresses: string, credential: Fields): Prom
   await page.goto('/hosts');
   await page.getByRole('button', { name: 'Add hosts' }).first().click();
   const more = page.getByRole('button', { name: 'New credential' });
+  await page.getByLabel('Addresses').waitFor();
   if (await more.isVisible()) await more.click();
+  await page.getByText('More options').click();
   await fillCredential(page, credential);
   await page.getByLabel('Addresses').fill(addresses);
   await page.getByRole('button', { name: /fetch host keys/ }).click();
@@ -120,6 +122,8 @@ async function draft(page: Page): Promise<string> {
     .click();
   await expect(page.getByText('chosen', { exact: true })).toBeVisible();
   await page.goto(`/clusters/new/${id}/start`);
+  await page.getByLabel('New password for admin').waitFor();
+  await page.getByText('Account settings').click();
   await page.getByLabel('Password', { exact: true }).fill(secrets['console password']);
   await page.getByRole('button', { name: 'Save account' }).click();
   await expect(page.getByText('Account saved.')).toBeVisible();

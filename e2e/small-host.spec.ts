@@ -1,7 +1,7 @@
 // @needs hosts=1
 import { firstQuery, nextStep } from './journey/wizard.ts';
 import { hosts, onHost } from './support/hosts.ts';
-import { beginShown, runEnds, signIn } from './support/pages.ts';
+import { beginDeployment, runEnds, signIn } from './support/pages.ts';
 import { expect, test } from './support/test.ts';
 
 const [host = ''] = hosts;
@@ -44,7 +44,7 @@ test('with only a package and one 4 GB host, the defaults reach a first query', 
   await expect(page.getByLabel('maxMemSize', { exact: true })).toHaveValue('2.6');
   await expect(page.getByText('no errors')).toBeVisible();
   await next();
-  await beginShown(page, 'Deploy and start');
+  await beginDeployment(page);
   await runEnds(page);
   await firstQuery(page);
 });

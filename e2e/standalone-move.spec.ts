@@ -3,7 +3,7 @@ import { runningCluster } from './support/arrange.ts';
 import { Client } from './support/client.ts';
 import { findingsInBothThemes } from './support/findings.ts';
 import { hosts, onHost } from './support/hosts.ts';
-import { beginShown, runEnds, signIn } from './support/pages.ts';
+import { beginDeployment, runEnds, signIn } from './support/pages.ts';
 import { deckGone, expect, test } from './support/test.ts';
 import { prefer } from './support/tour.ts';
 
@@ -43,9 +43,8 @@ async function deploy(page: Page): Promise<{ id: string; password: string }> {
     .click();
   await expect(page.getByText('chosen', { exact: true })).toBeVisible();
   await page.goto(`/clusters/new/${id}/start`);
-  await press(page, 'Check now');
   await expect(page.getByText('passed', { exact: true })).toBeVisible();
-  const password = await beginShown(page, 'Deploy and start');
+  const password = await beginDeployment(page);
   await runEnds(page);
   return { id, password };
 }

@@ -10,7 +10,7 @@ import { POSTGRESQL_PASSWORD, startPostgresql } from '../lib/testing/postgresql.
 import { startInstance } from './standby/decks.ts';
 import { administrator, arrange, readyDraft } from './support/arrange.ts';
 import { cleanHosts, sandbox } from './support/hosts.ts';
-import { beginShown, fillSignIn, runEnds } from './support/pages.ts';
+import { beginDeployment, fillSignIn, runEnds } from './support/pages.ts';
 import { root } from './support/server.ts';
 
 test('on PostgreSQL, a standby takes over with the session and the uploaded package, and deploys a cluster', async ({
@@ -58,7 +58,7 @@ test('on PostgreSQL, a standby takes over with the session and the uploaded pack
     await a.stop();
     await expect(page.getByRole('heading', { name: 'Clusters' })).toBeVisible();
     await page.goto(`${b.url}/clusters/new/${clusterId}/start`);
-    await beginShown(page, /^Deploy/);
+    await beginDeployment(page);
     await runEnds(page);
     await page.goto(`${b.url}/audit`);
     await expect(page.getByText('deck-b became the active Deck')).toBeVisible();

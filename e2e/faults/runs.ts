@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, type Page } from '@playwright/test';
-import { runView } from '../support/pages.ts';
+import { runHeading, runView } from '../support/pages.ts';
 import { until } from '../support/poll.ts';
 
 export interface Step {
@@ -64,5 +64,5 @@ export async function resume(page: Page, runId: string): Promise<void> {
   const { attempt } = await viewOf(page, runId);
   await page.getByRole('button', { name: 'Resume' }).click();
   await until('the run is taken up again', async () => (await viewOf(page, runId)).attempt === attempt + 1);
-  await expect(page.getByRole('heading', { level: 1 })).not.toContainText(/failed|interrupted|cancelled/);
+  await expect(runHeading(page)).not.toContainText(/failed|interrupted|cancelled/);
 }

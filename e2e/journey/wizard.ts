@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { administrator } from '../support/arrange.ts';
 import { hosts, onHost, processesOf, sandbox } from '../support/hosts.ts';
-import { beginShown, openLog, runEnds, runView } from '../support/pages.ts';
+import { beginDeployment, openLog, runEnds, runHeading, runView } from '../support/pages.ts';
 import { expect, test } from '../support/test.ts';
 import { config, dir, files, rows, sha256 } from './evidence.ts';
 
@@ -59,7 +59,6 @@ type Clicks = Awaited<ReturnType<typeof countClicks>>;
 export async function addHosts(page: Page): Promise<void> {
   await page.getByRole('link', { name: 'Deploy a cluster' }).click();
   await page.getByLabel('Addresses').fill('10.0.0.[80-82]');
-  await page.getByLabel('Credential name').fill('root of the sandbox');
   await page.getByLabel('Password').fill(sandbox('ROOT_PASSWORD'));
   await page.getByRole('button', { name: 'Add and fetch host keys' }).click();
 }
@@ -155,7 +154,7 @@ export async function configurationStep(page: Page): Promise<Map<string, string>
     for (const file of files) {
       await preview.getByRole('button', { name: file, exact: true }).nth(i).click();
       await expect(preview.getByText(`${address} · ${file}`)).toBeVisible();
-      // The deploy dialog shows the line that its option adds.
+      // Step 4 shows the line that its option adds.
       const added = file === 'controller.cfg' ? 'datanodeRestartInterval=30\n' : '';
       previewed.set(`${address} ${file}`, sha256(`${await preview.locator('pre').textContent()}${added}`));
     }
@@ -164,14 +163,20 @@ export async function configurationStep(page: Page): Promise<Map<string, string>
 }
 
 const planned = (page: Page, stage: string, address: string | undefined) =>
-  page
-    .getByRole('dialog')
+  panel(page, 'Deploy and start')
     .locator(panel(page, stage))
     .getByRole('listitem')
     .filter({ has: page.locator('summary', { hasText: address ?? '' }) });
 
 export async function seePlan(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'Deploy and start' }).click();
+  await expect(page.getByText('24 of 24 connections between hosts succeeded.')).toBeVisible();
+  const field = page.getByLabel('New password for admin');
+  const copied = await field.inputValue();
+  await expect(page.getByLabel('Password', { exact: true })).toBeHidden();
+  await page.goBack();
+  await expect(field).toBeHidden();
+  await nextStep(page);
+  await expect(field, 'the copied password survives a visit to another step').toHaveValue(copied);
   await page.getByRole('button', { name: 'Dry run' }).click();
   const configure = planned(page, 'Write the configuration', hosts[1]);
   await expect(configure.getByText('to do')).toBeVisible();
@@ -184,7 +189,6 @@ export async function seePlan(page: Page): Promise<void> {
   await expect(start.getByText(/startController\.sh/).first()).toBeVisible();
   expect(await processesOf(hosts[0] as string)).toEqual([]);
   expect(await onHost(hosts[0] as string, `ls -A ${dir} 2>/dev/null | wc -l`)).toBe('0');
-  await page.keyboard.press('Escape');
 }
 
 /** Runs the plan and checks that state and log lines arrive over the event stream, without polling. Returns the password that was shown. */
@@ -193,8 +197,9 @@ export async function watchRun(page: Page, { aside }: Clicks): Promise<string> {
   page.on('request', (request) => {
     if (request.resourceType() === 'eventsource') streams.push(request.url());
   });
-  const password = await beginShown(page, 'Deploy and start');
-  const heading = page.getByRole('heading', { level: 1 });
+  await page.getByRole('link', { name: 'Skip to step 4' }).click();
+  const password = await beginDeployment(page);
+  const heading = runHeading(page);
   const log = await aside('the log is opened', () => openLog(page));
   await expect(heading).toContainText('running');
   await expect(log.getByText(/SHA-256/).first()).toBeVisible();
@@ -202,6 +207,8 @@ export async function watchRun(page: Page, { aside }: Clicks): Promise<string> {
   const lanes = hosts.map((name) => page.getByRole('region', { name }));
   for (const lane of lanes) await expect(lane).toBeVisible();
   await runEnds(page);
+  const wizard = page.getByRole('navigation', { name: 'Deployment steps' });
+  await expect(wizard.getByText('done', { exact: true })).toHaveCount(4);
   // The previous page had its own stream.
   expect(streams.slice(streams.findIndex((url) => url.includes('/events')))).toHaveLength(1);
   await aside('the steps are unfolded', async () => {
@@ -248,4 +255,7 @@ export async function queryStep(page: Page): Promise<void> {
   await expect(ohlc.getByRole('row').nth(1)).not.toHaveText(first as string);
   await expect(page.getByText('market-data is deployed and answers queries.')).toBeVisible();
   await expect(page.getByRole('link', { name: 'controller1 · 10.0.0.80:8800' })).toBeVisible();
+  await expect(page.getByText('s.connect("10.0.0.80", 8802, "admin"')).toBeVisible();
+  await page.getByRole('link', { name: 'Finish and open Overview' }).click();
+  await page.waitForURL(/\/clusters\/\w+$/);
 }

@@ -8,7 +8,7 @@ import {
   severalServers,
 } from '../support/by-hand.ts';
 import { cleanHosts, fault, hosts, onHost } from '../support/hosts.ts';
-import { beginShown, RESTARTS, runEnds, signIn } from '../support/pages.ts';
+import { beginDeployment, RESTARTS, runEnds, signIn } from '../support/pages.ts';
 import { until } from '../support/poll.ts';
 import type { Deck } from '../support/server.ts';
 import { deckGone, expect, test } from '../support/test.ts';
@@ -192,7 +192,7 @@ async function deployed(page: Page, id: string, layout: string) {
   for (const save of await page.getByRole('button', { name: 'Save configuration' }).all()) await save.click();
   await expect(page.getByRole('button', { name: 'Saved' })).toBeVisible();
   await page.goto(`/clusters/new/${id}/start`);
-  const password = await beginShown(page, 'Deploy and start', RESTARTS);
+  const password = await beginDeployment(page, RESTARTS);
   await runEnds(page);
   return { setup: `/clusters/${id}/config/setup`, password };
 }

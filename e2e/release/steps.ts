@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { administrator } from '../support/arrange.ts';
 import { hosts, processesOf, sandbox } from '../support/hosts.ts';
-import { beginShown, runEnds } from '../support/pages.ts';
+import { beginDeployment, runEnds } from '../support/pages.ts';
 
 /** The first three hosts get the cluster; Deck runs on the others. */
 export const nodeHosts = hosts.slice(0, 3);
@@ -20,7 +20,6 @@ export async function setUp(page: Page, url: string, output: string): Promise<vo
 export async function deploy(page: Page, url: string): Promise<string> {
   await page.getByRole('link', { name: 'Deploy a cluster' }).click();
   await page.getByLabel('Addresses').fill(nodeHosts.join(' '));
-  await page.getByLabel('Credential name').fill('root');
   await page.getByLabel('Password').fill(sandbox('ROOT_PASSWORD'));
   await page.getByRole('button', { name: 'Add and fetch host keys' }).click();
   const keys = page.getByRole('dialog', { name: 'Compare host keys' });
@@ -41,7 +40,7 @@ export async function deploy(page: Page, url: string): Promise<string> {
   await page.getByLabel('Upload dolphindb.lic').setInputFiles(`${sandbox('LICENCES')}/enterprise.lic`);
   await expect(page.getByRole('row').filter({ hasText: 'Deck Sandbox Enterprise' })).toContainText('chosen');
   await page.goto(`${url}/clusters/new/${id}/start`);
-  await beginShown(page, 'Deploy and start');
+  await beginDeployment(page);
   await runEnds(page);
   for (const address of nodeHosts) expect(await processesOf(address)).toHaveLength(4);
   return `/clusters/${id}`;

@@ -17,6 +17,7 @@ async function prepareInventory({ page, button, both, signOut }) {
   await page.goto(`${base}/hosts`);
   await button('Add hosts').first().click();
   await page.getByLabel('Addresses').fill('10.0.0.[80-83]');
+  await page.getByText('More options').click();
   await page.getByLabel('Credential name').fill('servers');
   await page.getByLabel('Password').fill(SANDBOX_ROOT_PASSWORD);
   await button('Add and fetch host keys').click();
@@ -55,21 +56,14 @@ async function prepareDraft({ page, button, both }) {
 }
 
 async function runPlan({ page, both }) {
-  await both('06-plan', undefined, async () => {
-    await page.getByRole('button', { name: either('Deploy and start', '部署并启动') }).click();
-    await page.getByRole('button', { name: either('Dry run', '试运行') }).click();
-    const configure = page
-      .getByRole('dialog')
-      .locator('section')
-      .filter({ has: page.getByRole('heading', { name: either('Write the configuration', '写入配置') }) });
-    await configure.locator('summary').first().click({ timeout: 60_000 });
-    await configure.scrollIntoViewIfNeeded();
-  });
+  await both('06-plan', undefined, () =>
+    page.getByRole('button', { name: either('Dry run', '试运行') }).waitFor({ timeout: 60_000 }),
+  );
   // Later screenshots show dead nodes, and install the services.
   for (const name of ['Start at boot', 'Restart nodes automatically', 'Back up metadata daily'])
     await page.getByRole('checkbox', { name }).uncheck();
   await page.getByLabel('New password for admin').fill(clusterPassword);
-  await page.getByRole('dialog').getByRole('button', { name: 'Deploy and start' }).click();
+  await page.getByRole('button', { name: 'Deploy and start' }).click();
   await page.waitForURL('**/runs/*');
   await page.getByRole('heading', { name: /succeeded/ }).waitFor({ timeout: 240_000 });
   await both('07-run');
@@ -94,7 +88,7 @@ export async function deploy(studio) {
   await prepareDraft(studio);
   await runPlan(studio);
   const { page } = studio;
-  await page.getByRole('link', { name: /^Tutorial/ }).click();
+  await page.getByRole('link', { name: 'Next: Create a database' }).click();
   await page.waitForURL('**/database');
   const wizard = page.url().replace(/\/database$/, '');
   await scripts(studio, '08-database', `${wizard}/database`, 2);

@@ -44,31 +44,37 @@ export async function startRun(
     download: /^(Distribute and unpack now|立即分发并解压)$/,
     licence: /^(Install the licence now|立即安装授权许可)$/,
     configuration: /^(Write the files now|立即写入配置文件)$/,
-    start: /^(Deploy and start|部署并启动)$/,
   };
   await page.goto(`/clusters/new/${clusterId}/${until}`);
-  await beginShown(page, words[until], without);
+  if (until === 'start') await beginDeployment(page, without);
+  else await beginShown(page, words[until]);
   return page.url().split('/').at(-1) as string;
 }
 
-/**
- * Clicks a button that previews an operation, starts the operation from the preview, and waits for the run's page.
- * Returns the password shown, if any. `without` names checkboxes to clear.
- */
-export async function beginShown(page: Page, name: RegExp | string, without: string[] = []): Promise<string> {
-  await page.getByRole('button', { name }).click();
-  const dialog = page.getByRole('dialog');
-  for (const label of without) await dialog.getByRole('checkbox', { name: label }).uncheck();
-  await expect(dialog.getByRole('button', { name })).toBeEnabled();
-  const [field] = await dialog.getByLabel('New password for').all();
+/** Starts a review's operation and waits for the run's page. Returns the password shown, if any. */
+async function confirm(review: Locator, name: RegExp | string): Promise<string> {
+  await expect(review.getByRole('button', { name })).toBeEnabled();
+  const [field] = await review.getByLabel('New password for').all();
   const password = (await field?.inputValue()) ?? '';
-  await dialog.getByRole('button', { name }).click();
-  await page.waitForURL('**/runs/*');
+  await review.getByRole('button', { name }).click();
+  await review.page().waitForURL('**/runs/*');
   return password;
 }
 
 /** The title and status of the run on the open page. */
 export const runHeading = (page: Page): Locator => page.locator('[data-run-heading]');
+
+/** Clicks a button that opens a review, and confirms it. Returns the password shown, if any. */
+export async function beginShown(page: Page, name: RegExp | string): Promise<string> {
+  await page.getByRole('button', { name }).click();
+  return confirm(page.getByRole('dialog'), name);
+}
+
+/** Deploys a draft from step 4. Returns the password shown, if any. `without` names options to clear. */
+export async function beginDeployment(page: Page, without: string[] = []): Promise<string> {
+  for (const name of without) await page.getByRole('checkbox', { name }).uncheck();
+  return confirm(page.getByRole('main'), /^(Deploy and start|部署并启动)$/);
+}
 
 /** Waits for the run on the open page to finish. Fails if its status is not the expected one. */
 export async function runEnds(page: Page, status = 'succeeded'): Promise<void> {

@@ -46,7 +46,7 @@ export const seenElsewhere = /\/config\/(controller|nodes|revisions|drift)$/;
 
 /** Returns the address of every console page, chosen so that each has content. */
 export function tour({ clusterId, hostId, runId }: InstallPaths): string[] {
-  const steps = ['download', 'licence', 'configuration', 'start', 'database', 'query'];
+  const steps = ['download', 'licence', 'configuration', 'start', `runs/${runId}`, 'database', 'query'];
   return [
     '/clusters',
     '/clusters/new',

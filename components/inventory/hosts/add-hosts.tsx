@@ -27,6 +27,25 @@ export function AddHosts({ credentials, actions, jumps, done }: Props) {
   const port = Number(input.port);
   const hosts = previewHosts(input.addresses, port);
   const shown = (hosts.length > 6 ? [...hosts.slice(0, 4), '…', hosts.at(-1)] : hosts).join(', ');
+  const hint = t(
+    jumps
+      ? { en: `SSH port ${input.port}, jump host…`, zh: `SSH 端口 ${input.port}、跳板机等` }
+      : { en: `SSH port ${input.port}`, zh: `SSH 端口 ${input.port}` },
+  );
+  const fields = (
+    <div className="grid grid-cols-[5rem_minmax(0,1fr)] items-start gap-3">
+      <TextField
+        label={t({ en: 'SSH port', zh: 'SSH 端口' })}
+        type="number"
+        min={1}
+        max={65535}
+        required
+        value={input.port}
+        onChange={(e) => setInput({ ...input, port: e.target.value })}
+      />
+      {jumps ? <RouteFields way={way} onChange={setWay} hosts={jumps} /> : null}
+    </div>
+  );
   return (
     <ActionForm
       send={() => credential.using(actions.add)({ addresses: input.addresses, port, way })}
@@ -53,19 +72,12 @@ export function AddHosts({ credentials, actions, jumps, done }: Props) {
               },
         )}
       />
-      <CredentialField credential={credential} addresses={input.addresses} port={port} />
-      <div className="grid grid-cols-[5rem_minmax(0,1fr)] items-start gap-3">
-        <TextField
-          label={t({ en: 'SSH port', zh: 'SSH 端口' })}
-          type="number"
-          min={1}
-          max={65535}
-          required
-          value={input.port}
-          onChange={(e) => setInput({ ...input, port: e.target.value })}
-        />
-        {jumps ? <RouteFields way={way} onChange={setWay} hosts={jumps} /> : null}
-      </div>
+      <CredentialField
+        credential={credential}
+        addresses={input.addresses}
+        port={port}
+        more={{ hint, fields }}
+      />
     </ActionForm>
   );
 }

@@ -1,10 +1,18 @@
 'use client';
 
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import type { Action } from '@/components/form/use-action';
-import { CredentialFields, emptyCredential, filled } from '@/components/platform/settings/credential-fields';
+import {
+  type CredentialDraft,
+  emptyCredential,
+  filled,
+  LoginFields,
+  OptionalFields,
+  SudoFields,
+} from '@/components/platform/settings/credential-fields';
 import { Button } from '@/components/ui/button';
 import { NamedOptions, SelectField } from '@/components/ui/field';
+import { Fold } from '@/components/ui/fold';
 import { useT } from '@/lib/core/i18n/client';
 import { outside } from '@/lib/inventory/hosts/address-range';
 import type { CredentialChoice, CredentialInput } from '@/lib/inventory/hosts/credential-schemas';
@@ -42,49 +50,74 @@ interface Props {
   /** The hosts that the credential is for, as entered. */
   addresses: string;
   port: number;
+  /** The form's other rarely needed fields, which share the fold. */
+  more?: { hint: string; fields: ReactNode };
 }
 
 /** Selects a credential or accepts a new one. Warns if the selected one may not be sent to the hosts, and explains what to do. */
-export function CredentialField({ credential, addresses, port }: Props) {
+export function CredentialField({ credential, addresses, port, more }: Props) {
   const t = useT();
   const { id, setId, choices, draft, setDraft } = credential;
-  if (draft)
+  const foldTitle = t({ en: 'More options', zh: '更多选项' });
+  if (draft) {
+    const part = { draft, set: (change: Partial<CredentialDraft>) => setDraft({ ...draft, ...change }) };
     return (
-      <fieldset className="flex flex-col items-start gap-1">
-        <legend className="mb-1 font-semibold">{t({ en: 'How Deck logs in', zh: 'Deck 的登录方式' })}</legend>
-        <CredentialFields draft={draft} set={(change) => setDraft({ ...draft, ...change })} />
-        {choices.length > 0 ? (
-          <Button small kind="quiet" onClick={() => setDraft(undefined)}>
-            {t({ en: 'Choose a stored credential', zh: '选择已有凭据' })}
-          </Button>
-        ) : null}
-      </fieldset>
+      <>
+        <fieldset>
+          <legend className="mb-1 font-semibold">
+            {t({ en: 'How Deck logs in', zh: 'Deck 的登录方式' })}
+          </legend>
+          <div className="grid grid-cols-2 items-start gap-3">
+            <LoginFields {...part} />
+            {draft.username === 'root' && draft.sudo === 'none' ? null : <SudoFields {...part} />}
+          </div>
+          {choices.length > 0 ? (
+            <Button small kind="quiet" className="mt-1" onClick={() => setDraft(undefined)}>
+              {t({ en: 'Choose a stored credential', zh: '选择已有凭据' })}
+            </Button>
+          ) : null}
+        </fieldset>
+        <Fold title={foldTitle} hint={more?.hint}>
+          {more?.fields}
+          <div className="grid grid-cols-2 items-start gap-3">
+            <OptionalFields {...part} />
+          </div>
+        </Fold>
+      </>
     );
+  }
   const chosen = choices.find((each) => each.id === id);
   const refused = chosen && !chosen.anywhere ? outside(chosen.addresses, previewHosts(addresses, port)) : [];
   const locations = refused.slice(0, 3).join(', ') + (refused.length > 3 ? ' …' : '');
   return (
-    <div className="flex flex-col items-start gap-1">
-      <SelectField
-        className="w-full"
-        label={t({ en: 'Credential', zh: '凭据' })}
-        required
-        value={id}
-        onChange={(e) => setId(e.target.value)}
-        error={
-          refused.length > 0
-            ? t({
-                en: `The credential ${chosen?.name} is not allowed for ${locations}. Each credential has a list of allowed host addresses. Ask an administrator to extend that list in Administration → Credentials, or enter a new credential.`,
-                zh: `凭据 ${chosen?.name} 不允许用于 ${locations}。请联系管理员在“系统管理 → 凭据”中将该地址加入此凭据允许的地址列表，或新建凭据。`,
-              })
-            : undefined
-        }
-      >
-        <NamedOptions of={choices} />
-      </SelectField>
-      <Button small kind="quiet" onClick={() => setDraft(emptyCredential)}>
-        {t({ en: 'New credential', zh: '新建凭据' })}
-      </Button>
-    </div>
+    <>
+      <div className="flex flex-col items-start gap-1">
+        <SelectField
+          className="w-full"
+          label={t({ en: 'Credential', zh: '凭据' })}
+          required
+          value={id}
+          onChange={(e) => setId(e.target.value)}
+          error={
+            refused.length > 0
+              ? t({
+                  en: `The credential ${chosen?.name} is not allowed for ${locations}. Each credential has a list of allowed host addresses. Ask an administrator to extend that list in Administration → Credentials, or enter a new credential.`,
+                  zh: `凭据 ${chosen?.name} 不允许用于 ${locations}。请联系管理员在“系统管理 → 凭据”中将该地址加入此凭据允许的地址列表，或新建凭据。`,
+                })
+              : undefined
+          }
+        >
+          <NamedOptions of={choices} />
+        </SelectField>
+        <Button small kind="quiet" onClick={() => setDraft(emptyCredential)}>
+          {t({ en: 'New credential', zh: '新建凭据' })}
+        </Button>
+      </div>
+      {more ? (
+        <Fold title={foldTitle} hint={more.hint}>
+          {more.fields}
+        </Fold>
+      ) : null}
+    </>
   );
 }

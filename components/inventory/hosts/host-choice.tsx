@@ -2,7 +2,7 @@
 
 import { useT } from '@/lib/core/i18n/client';
 import type { HostRow } from '@/lib/inventory/hosts/schemas';
-import { HostState } from './host-state';
+import { HostFindings } from './host-findings';
 
 interface Props {
   hosts: HostRow[];
@@ -20,8 +20,8 @@ export function HostChoice({ hosts, chosen, onChange }: Props) {
       <legend className="mb-1 font-medium">{t({ en: 'Hosts', zh: '主机' })}</legend>
       <ul className="divide-y divide-line rounded border border-line bg-panel">
         {hosts.map((host) => (
-          <li key={host.id}>
-            <label className="flex items-center gap-3 px-3 py-2">
+          <li key={host.id} className="flex flex-wrap items-center gap-x-3 px-3">
+            <label className="flex items-center gap-3 py-2">
               <input
                 type="checkbox"
                 checked={chosen.includes(host.id)}
@@ -29,13 +29,13 @@ export function HostChoice({ hosts, chosen, onChange }: Props) {
                 className="size-4"
               />
               <span className="w-48 font-mono text-[13px]">{host.name}</span>
-              <HostState host={host} />
-              {host.clusters.length > 0 ? (
-                <span className="text-[13px] text-muted">
-                  {host.clusters.map((cluster) => cluster.name).join(', ')}
-                </span>
-              ) : null}
             </label>
+            <HostFindings host={host} />
+            {host.clusters.length > 0 ? (
+              <span className="text-[13px] text-muted">
+                {host.clusters.map((cluster) => cluster.name).join(', ')}
+              </span>
+            ) : null}
           </li>
         ))}
       </ul>

@@ -1,5 +1,6 @@
 'use client';
 
+import { ChevronRight } from 'lucide-react';
 import { Button } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Table, Td } from '@/components/ui/table';
@@ -54,7 +55,10 @@ export function HostsTable({ hosts, mayOperate, busy, onKey, onCheck, onRemove }
             ) : null}
           </Td>
           <Td>
-            <HostState host={host} />
+            <Link href={`/hosts/${host.id}`} className="inline-flex min-h-6 items-center">
+              <HostState host={host} />
+              <ChevronRight aria-hidden className="size-4 shrink-0 text-muted" />
+            </Link>
           </Td>
           <Td>{host.username}</Td>
           <Td>{host.facts ? `${host.facts.os.name} · ${host.facts.arch}` : '–'}</Td>

@@ -54,8 +54,8 @@ export function AccountPanel({ cluster, save, confirm }: Props) {
                 zh: 'Deck 使用该 DolphinDB 管理员账户登录各节点。保存前 Deck 会先测试登录；保存不会修改集群上的任何密码。',
               })
             : t({
-                en: 'Deck signs in to the nodes with this account. Deck sets the account’s password when it deploys the cluster. If you later change the password outside Deck, enter the new password here.',
-                zh: 'Deck 使用该账户登录集群节点。其密码在部署时设置；如在 Deck 之外修改了密码，请在此处更新。',
+                en: 'You can leave this as it is: the deployment sets a new password. Enter one here only if the nodes already have it, for example because you changed it outside Deck.',
+                zh: '通常无需填写，部署时会设置新密码。仅当节点已有密码（例如在 Deck 之外修改过）时，才需在此填写。',
               })}
         </p>
         {cluster.unconfirmed.length > 0 ? (

@@ -53,7 +53,7 @@ export function DeployOptionFields({ states, value, onChange }: Props) {
   return (
     <fieldset>
       <legend className="mb-2 font-medium">{t({ en: 'Also set up', zh: '同时配置' })}</legend>
-      <div className="grid gap-x-6 gap-y-2 sm:grid-cols-2">
+      <div className="grid gap-x-6 gap-y-2 sm:grid-cols-2 xl:grid-cols-3">
         {states.map(({ name, on, obstacle, lines }) => (
           <div key={name} className={obstacle ? 'text-muted' : undefined}>
             <CheckboxField

@@ -3,7 +3,7 @@
 import { dequal } from 'dequal/lite';
 import { useMemo, useRef, useState } from 'react';
 import { useAction } from '@/components/form/use-action';
-import { HostState } from '@/components/inventory/hosts/host-state';
+import { HostFindings } from '@/components/inventory/hosts/host-findings';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
@@ -165,7 +165,7 @@ function HostChoice({
   const toggle = (id: string) =>
     onChoose(chosen.includes(id) ? chosen.filter((i) => i !== id) : [...chosen, id]);
   return (
-    <fieldset disabled={cluster.deployed}>
+    <fieldset>
       <legend className="mb-1 font-medium">{t({ en: 'Hosts and their nodes', zh: '主机与角色' })}</legend>
       <ul className="divide-y divide-line rounded border border-line">
         {hosts.map((host) => (
@@ -174,22 +174,18 @@ function HostChoice({
               <input
                 type="checkbox"
                 className="size-4"
+                disabled={cluster.deployed}
                 checked={chosen.includes(host.id)}
                 onChange={() => toggle(host.id)}
               />
               <span className="font-mono text-[13px]">{host.name}</span>
             </label>
-            <HostState host={host} />
+            <HostFindings host={host} />
             <span className="text-[13px] text-muted">
               {nodesOn(cluster.spec, host.nodeAddress ?? host.address)
                 .map(({ alias }) => alias)
                 .join(', ')}
             </span>
-            {host.lastError ? (
-              <p className="w-full text-[13px] text-muted">
-                {t(host.lastError.text)} {host.lastError.remedy ? t(host.lastError.remedy) : null}
-              </p>
-            ) : null}
           </li>
         ))}
       </ul>

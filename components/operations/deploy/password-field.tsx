@@ -10,7 +10,7 @@ export function PasswordField(props: { user: string; value: string; onChange: (v
   const { user, value, onChange } = props;
   const t = useT();
   return (
-    <div className="flex items-start gap-1">
+    <div className="flex max-w-xl items-start gap-1">
       <TextField
         className="flex-1"
         label={t({ en: `New password for ${user}`, zh: `${user} 的新密码` })}

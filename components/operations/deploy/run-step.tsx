@@ -1,22 +1,23 @@
 'use client';
 
-import { useContext, useState } from 'react';
+import { type ReactNode, useContext, useState } from 'react';
 import { Button, buttonClass } from '@/components/ui/button';
 import { lazily } from '@/components/ui/lazily';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
-import type { PasswordRules } from '@/lib/cluster/records/password';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
-import { type WizardSlug, wizardSteps } from '@/lib/operations/deploy/wizard-steps';
+import { draftSteps, type WizardSlug, wizardSteps } from '@/lib/operations/deploy/wizard-steps';
 import type { InputOf } from '@/lib/registry/kinds';
 import { StepFooter } from './step-footer';
 import { StepLinks, UnsavedNotice } from './unsaved';
 import { SaveFirst, useWizardEdits } from './wizard-edits';
 
-const DeployDialog = lazily(() => import('./deploy-dialog'));
+const DeployReview = lazily(() => import('./deploy-review'));
 
 type Until = InputOf<'deploy'>['until'];
+
+export const deployVerb: Text = { en: 'Deploy and start', zh: '部署并启动' };
 
 const words: Record<Until | 'image', { doNow: Text; next: WizardSlug }> = {
   image: {
@@ -36,7 +37,7 @@ const words: Record<Until | 'image', { doNow: Text; next: WizardSlug }> = {
     next: 'start',
   },
   start: {
-    doNow: { en: 'Deploy and start', zh: '部署并启动' },
+    doNow: deployVerb,
     next: 'database',
   },
 };
@@ -59,22 +60,17 @@ interface Props {
   /** Whether there is anything to do on the hosts before the deployment. */
   hasWork?: boolean;
   activeRun: string | undefined;
-  /** For the password that the deployment generates. */
-  rules?: PasswordRules;
 }
 
 /** The steps that must be complete before deploying up to `until`. */
 const neededFor = (until: Until) =>
-  (['download', 'licence', 'configuration'] as const).slice(
-    0,
-    wizardSteps.findIndex(({ slug }) => slug === until) + 1,
-  );
+  draftSteps.slice(0, wizardSteps.findIndex(({ slug }) => slug === until) + 1);
 
-/** A step's sticky footer: go to the next step, or review the plan and deploy. */
+/** A step's sticky footer: go to the next step, or carry out this one on the hosts now. */
 export function RunStep(props: Props) {
   const { clusterId, until, image = false, done, settled, hasWork = true, activeRun } = props;
   const t = useT();
-  const [asking, setAsking] = useState<Until>();
+  const [asking, setAsking] = useState(false);
   const { doNow, next } = words[image ? 'image' : until];
   const isUnsaved = useWizardEdits().unsaved.length > 0;
   const blocked = activeRun
@@ -82,32 +78,39 @@ export function RunStep(props: Props) {
     : isUnsaved && t({ en: 'Save your changes first.', zh: '请先保存修改。' });
   const missing = neededFor(until).filter((slug) => !settled.includes(slug));
   const isLast = until === 'start';
-  const mayDeploy = neededFor('start').every((slug) => settled.includes(slug));
+  const maySkip = !isLast && next !== 'start' && draftSteps.every((slug) => settled.includes(slug));
   const saveFirst = useContext(SaveFirst);
-  const href = `/clusters/new/${clusterId}/${next}`;
+  const linkTo = (slug: WizardSlug, label: Text): ReactNode => {
+    const href = `/clusters/new/${clusterId}/${slug}`;
+    return (
+      <Link
+        className={buttonClass(slug === next ? 'primary' : 'quiet')}
+        href={href}
+        onNavigate={(event) => {
+          if (!saveFirst.current) return;
+          event.preventDefault();
+          saveFirst.current(href);
+        }}
+      >
+        {t(label)}
+      </Link>
+    );
+  };
   const ownRun = {
     blocked: blocked || (missing.length > 0 && t(incomplete)),
-    onClick: () => setAsking(until),
+    onClick: () => setAsking(true),
     children: t(doNow),
   };
   const deploysNext = isLast && !done;
   return (
     <StepFooter
       others={
-        <>
-          {hasWork && !deploysNext ? (
-            <Button small kind="quiet" title={isLast ? undefined : t(optional)} {...ownRun} />
-          ) : null}
-          {!isLast && mayDeploy ? (
-            <Button small kind="quiet" blocked={blocked} onClick={() => setAsking('start')}>
-              {t(words.start.doNow)}
-            </Button>
-          ) : null}
-        </>
+        hasWork && !deploysNext ? (
+          <Button small kind="quiet" title={isLast ? undefined : t(optional)} {...ownRun} />
+        ) : null
       }
       notices={
         <>
-          {activeRun ? <ActiveRun id={activeRun} /> : null}
           <UnsavedNotice clusterId={clusterId} here={until} />
           {isLast && missing.length > 0 ? (
             <Notice
@@ -120,44 +123,11 @@ export function RunStep(props: Props) {
         </>
       }
     >
-      {deploysNext ? (
-        <Button kind="primary" {...ownRun} />
-      ) : (
-        <Link
-          className={buttonClass('primary')}
-          href={href}
-          onNavigate={(event) => {
-            if (!saveFirst.current) return;
-            event.preventDefault();
-            saveFirst.current(href);
-          }}
-        >
-          {t({ en: 'Next step', zh: '下一步' })}
-        </Link>
-      )}
+      {maySkip ? linkTo('start', { en: 'Skip to step 4', zh: '跳到第 4 步' }) : null}
+      {deploysNext ? <Button kind="primary" {...ownRun} /> : linkTo(next, { en: 'Next step', zh: '下一步' })}
       {asking ? (
-        <DeployDialog
-          clusterId={clusterId}
-          until={asking}
-          rules={props.rules}
-          verb={asking === until ? doNow : words.start.doNow}
-          onClose={() => setAsking(undefined)}
-        />
+        <DeployReview clusterId={clusterId} until={until} verb={doNow} onClose={() => setAsking(false)} />
       ) : null}
     </StepFooter>
-  );
-}
-
-function ActiveRun({ id }: { id: string }) {
-  const t = useT();
-  return (
-    <Notice
-      title={t(underWay)}
-      action={
-        <Link className={buttonClass('primary', true)} href={`/runs/${id}`}>
-          {t({ en: 'View run', zh: '查看' })}
-        </Link>
-      }
-    />
   );
 }

@@ -5,9 +5,9 @@ import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import { Button } from '@/components/ui/button';
 import { Options, SelectField } from '@/components/ui/field';
+import { lazily } from '@/components/ui/lazily';
 import { Panel } from '@/components/ui/panel';
 import { DatabaseTree, useDatabases } from '@/components/workspace/query/database-tree';
-import { Editor } from '@/components/workspace/query/editor';
 import type { Ran } from '@/components/workspace/query/requests';
 import { DoneBadge, ResultView } from '@/components/workspace/query/result-view';
 import { useT } from '@/lib/core/i18n/client';
@@ -15,6 +15,8 @@ import type { TutorialScript } from '@/lib/operations/deploy/tutorial-scripts';
 import { withScript } from '@/lib/operations/deploy/wizard-edits';
 import { pageRows, useScript } from './use-script';
 import { useWizardEdits } from './wizard-edits';
+
+const Editor = lazily(() => import('@/components/workspace/query/code-editor'), <div className="h-9" />);
 
 interface Props {
   clusterId: string;
@@ -25,18 +27,20 @@ interface Props {
   scripts: TutorialScript[];
   /** The cluster is running, so its databases can be queried. */
   started: boolean;
+  isDone: boolean;
 }
 
-/** The tutorial's scripts, editable, run one after the other in one session on the chosen node. */
-export function ScriptConsole({ clusterId, step, nodes, nodeLabel, scripts, started }: Props) {
+/** A step's scripts, editable, run one after the other in one session on the chosen node. */
+export function ScriptConsole({ clusterId, step, nodes, nodeLabel, scripts, started, isDone }: Props) {
   const t = useT();
   const router = useRouter();
   const [alias, setAlias] = useState(nodes[0] ?? '');
   const console = useScript(clusterId, alias);
   const tree = useDatabases(clusterId, started ? alias : '', console.count);
   const last = scripts.at(-1)?.id;
+  const next = started && !isDone && scripts.find(({ id }) => !console.ran[id] || console.ran[id].error);
   return (
-    <div className="grid gap-4 xl:grid-cols-[minmax(0,1fr)_16rem]">
+    <div className="grid items-start gap-4 xl:grid-cols-[minmax(0,1fr)_16rem]">
       <div className="flex min-w-0 flex-col gap-4">
         <SelectField
           className="max-w-xs"
@@ -51,6 +55,7 @@ export function ScriptConsole({ clusterId, step, nodes, nodeLabel, scripts, star
             key={script.id}
             clusterId={clusterId}
             script={script}
+            isNext={script === next}
             ran={console.ran[script.id]}
             busy={console.running === script.id}
             blocked={
@@ -73,13 +78,15 @@ export function ScriptConsole({ clusterId, step, nodes, nodeLabel, scripts, star
 interface PanelProps {
   clusterId: string;
   script: TutorialScript;
+  /** Its button is the page's main one. */
+  isNext: boolean;
   ran: Ran | undefined;
   busy: boolean;
   blocked: string | false;
   onRun: (source: string) => void;
 }
 
-function ScriptPanel({ clusterId, script, ran, busy, blocked, onRun }: PanelProps) {
+function ScriptPanel({ clusterId, script, isNext, ran, busy, blocked, onRun }: PanelProps) {
   const t = useT();
   const { edits, update } = useWizardEdits();
   const source = edits.scripts?.[script.id] ?? script.source;
@@ -95,7 +102,13 @@ function ScriptPanel({ clusterId, script, ran, busy, blocked, onRun }: PanelProp
               {t({ en: 'Reset', zh: '还原' })}
             </Button>
           )}
-          <Button small kind="primary" busy={busy} blocked={blocked} onClick={() => onRun(source)}>
+          <Button
+            small
+            kind={isNext ? 'primary' : 'plain'}
+            busy={busy}
+            blocked={blocked}
+            onClick={() => onRun(source)}
+          >
             <Play aria-hidden className="size-3.5" />
             {t({ en: 'Run', zh: '执行' })}
           </Button>
@@ -103,6 +116,7 @@ function ScriptPanel({ clusterId, script, ran, busy, blocked, onRun }: PanelProp
       }
     >
       <Editor
+        fits
         label={t(script.title)}
         value={source}
         onChange={setSource}

@@ -2,12 +2,12 @@ import { capabilitiesOf, holdsData } from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 
 /** Returns connection examples with the data nodes' real addresses. The user fills in the password. */
-export function connectionSnippets(spec: ClusterSpec): { name: string; code: string }[] {
+export function connectionSnippets(spec: ClusterSpec, user: string): { name: string; code: string }[] {
   const nodes = spec.nodes.filter(holdsData);
   const [first] = nodes;
   if (!first) return [];
   const sites = nodes.map((n) => `"${n.host}:${n.port}"`).join(', ');
-  const login = `"${first.host}", ${first.port}, "admin", "…"`;
+  const login = `"${first.host}", ${first.port}, ${JSON.stringify(user)}, "…"`;
   const failsOver = capabilitiesOf(spec).replicas;
   return [
     {
@@ -22,7 +22,7 @@ export function connectionSnippets(spec: ClusterSpec): { name: string; code: str
     },
     {
       name: 'JavaScript',
-      code: `import { DDB } from 'dolphindb'\nconst ddb = new DDB('ws://${first.host}:${first.port}', { username: 'admin', password: '…' })\nawait ddb.connect()\nawait ddb.call('version')`,
+      code: `import { DDB } from 'dolphindb'\nconst ddb = new DDB('ws://${first.host}:${first.port}', { username: ${JSON.stringify(user)}, password: '…' })\nawait ddb.connect()\nawait ddb.call('version')`,
     },
   ];
 }

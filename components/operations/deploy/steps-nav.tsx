@@ -8,6 +8,7 @@ import { UnsavedMark } from './unsaved';
 const states = {
   done: { en: 'done', zh: '已完成' },
   settled: { en: 'ready', zh: '已就绪' },
+  current: { en: 'current step', zh: '当前步骤' },
   open: { en: 'not done', zh: '未完成' },
 };
 
@@ -43,11 +44,13 @@ export async function StepsNav({ clusterId, current, done, settled }: Props) {
                   aria-hidden
                   className={cx(
                     'grid size-6 shrink-0 place-items-center rounded-full border text-[13px]',
-                    isDone
-                      ? 'border-running bg-running-ground text-running'
-                      : isSettled
-                        ? 'border-accent text-accent'
-                        : 'border-line-strong text-muted',
+                    here
+                      ? 'border-accent bg-accent text-accent-ink'
+                      : isDone
+                        ? 'border-running bg-running-ground text-running'
+                        : isSettled
+                          ? 'border-accent text-accent'
+                          : 'border-line-strong text-muted',
                   )}
                 >
                   {isDone || isSettled ? <Check className="size-3.5" /> : i + 1}
@@ -56,7 +59,15 @@ export async function StepsNav({ clusterId, current, done, settled }: Props) {
                   {t(step.title)}
                   <span className="block font-normal text-[12px] text-muted">
                     <UnsavedMark slug={step.slug}>
-                      {t(isDone ? states.done : isSettled ? states.settled : states.open)}
+                      {t(
+                        isDone
+                          ? states.done
+                          : isSettled
+                            ? states.settled
+                            : here
+                              ? states.current
+                              : states.open,
+                      )}
                     </UnsavedMark>
                   </span>
                 </span>

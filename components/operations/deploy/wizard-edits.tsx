@@ -3,6 +3,7 @@
 import { useRouter } from 'next/navigation';
 import { createContext, type ReactNode, type RefObject, useContext, useEffect, useRef } from 'react';
 import { useTabState } from '@/components/form/use-tab-state';
+import type { DeployOptions } from '@/lib/operations/deploy/options/schema';
 import {
   afterSave,
   type EditedPart,
@@ -22,6 +23,11 @@ type SaveFirst = ((href: string) => void) | undefined;
 
 /** Holds the function that saves the open step and then opens `href`, while there is something to save. */
 export const SaveFirst = createContext<RefObject<SaveFirst>>({ current: undefined });
+
+type StartChoices = { rulesKey: string; password: string; options: DeployOptions } | undefined;
+
+/** Keeps step 4's choices while another step is open, so that a copied password stays valid. Only in memory. */
+export const StartChoices = createContext<RefObject<StartChoices>>({ current: undefined });
 
 /** Lets “Next step” call `save` first. Returns what to call when a save ends. */
 export function useSaveOnNext(save: (() => void) | undefined): { done: () => void; failed: () => void } {
@@ -67,10 +73,13 @@ interface Props {
 /** Keeps one cluster's unsaved wizard edits across page navigation. */
 export function WizardEdits({ userId, clusterId, children }: Props) {
   const saveFirst = useRef<SaveFirst>(undefined);
+  const choices = useRef<StartChoices>(undefined);
   return (
     <Owner value={`deck-wizard:${userId}:${clusterId}`}>
       <WarnBeforeClosing />
-      <SaveFirst value={saveFirst}>{children}</SaveFirst>
+      <SaveFirst value={saveFirst}>
+        <StartChoices value={choices}>{children}</StartChoices>
+      </SaveFirst>
     </Owner>
   );
 }

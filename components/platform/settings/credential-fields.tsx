@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import { fieldsOf } from '@/components/form/fields-of';
 import { SelectField, TextAreaField, TextField } from '@/components/ui/field';
 import { NewPasswordField } from '@/components/ui/new-password-field';
@@ -34,28 +35,16 @@ interface PartProps {
 
 /** Fields for how Deck logs in to hosts, and for the name under which the credential is offered for other hosts. */
 export function CredentialFields({ draft, set }: PartProps) {
-  const t = useT();
-  const field = fieldsOf(draft, set);
   return (
     <div className="grid grid-cols-2 items-start gap-3">
-      <TextField
-        label={t({ en: 'Credential name', zh: '凭据名称' })}
-        help={t({
-          en: 'Optional. Defaults to the login user name.',
-          zh: '可选，默认使用登录用户名。',
-        })}
-        placeholder={draft.username}
-        maxLength={60}
-        {...field('name')}
-        autoComplete="off"
-      />
       <LoginFields draft={draft} set={set} />
       <SudoFields draft={draft} set={set} />
+      <OptionalFields draft={draft} set={set} />
     </div>
   );
 }
 
-function LoginFields({ draft, set }: PartProps) {
+export function LoginFields({ draft, set }: PartProps) {
   const t = useT();
   const field = fieldsOf(draft, set);
   return (
@@ -94,7 +83,7 @@ function LoginFields({ draft, set }: PartProps) {
   );
 }
 
-function SudoFields({ draft, set }: PartProps) {
+export function SudoFields({ draft, set }: PartProps) {
   const t = useT();
   const field = fieldsOf(draft, set);
   return (
@@ -114,6 +103,26 @@ function SudoFields({ draft, set }: PartProps) {
           }
         />
       ) : null}
+    </>
+  );
+}
+
+export function OptionalFields({ draft, set }: PartProps): ReactNode {
+  const t = useT();
+  const field = fieldsOf(draft, set);
+  return (
+    <>
+      <TextField
+        label={t({ en: 'Credential name', zh: '凭据名称' })}
+        help={t({
+          en: 'Optional. Defaults to the login user name.',
+          zh: '可选，默认使用登录用户名。',
+        })}
+        placeholder={draft.username}
+        maxLength={60}
+        {...field('name')}
+        autoComplete="off"
+      />
       {mayBecome(draft) ? (
         <TextField
           label={t({ en: 'DolphinDB user', zh: 'DolphinDB 运行用户' })}

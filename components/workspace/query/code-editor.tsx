@@ -26,6 +26,8 @@ export interface EditorProps {
   /** Receives the selection, padded to keep its line numbers. Empty without a selection. */
   onSelect?: (text: string) => void;
   words?: Word[];
+  /** As high as its script, with long lines wrapped. */
+  fits?: boolean;
   /** Focuses the editor on mount. */
   focused?: boolean;
   /** Returns the columns of a table that the script loads. */
@@ -93,6 +95,7 @@ export default function CodeEditor(props: EditorProps) {
           closeBrackets(),
         ],
         [dolphindb, colours, refresh],
+        latest.current.fits ? EditorView.lineWrapping : [],
         autocompletion({
           // Enter inserts a newline unless a completion is selected.
           selectOnOpen: false,
@@ -119,6 +122,7 @@ export default function CodeEditor(props: EditorProps) {
     const now = editor?.state.doc.toString();
     if (editor && now !== value) editor.dispatch({ changes: { from: 0, to: now?.length, insert: value } });
   }, [value]);
+  if (props.fits) return <div ref={position} className="font-mono" />;
   // Initially ten lines high.
   return <div ref={position} className="h-53 min-h-16 resize-y overflow-hidden font-mono" />;
 }

@@ -6,11 +6,14 @@ import { below } from './version';
 const within = (version: string, since: string, until: string): boolean =>
   !below(version, since) && below(version, until);
 
+/** The release from which no later one has the bug. Deployments and upgrades both name it. */
+export const shutdownBugFixedIn = (lanCluster: boolean): string => (lanCluster ? '3.00.4.3' : '3.00.4.1');
+
 /** Whether Raft controllers of this version may fail to exit. The release notes name the fixes, but not the first affected release. */
 export const hasShutdownBug = (version: string, lanCluster: boolean): boolean =>
   lanCluster
-    ? within(version, '3.00.0', '3.00.4.3')
-    : within(version, '3.00.0', '3.00.3.3') || within(version, '3.00.4', '3.00.4.1');
+    ? within(version, '3.00.0', shutdownBugFixedIn(true))
+    : within(version, '3.00.0', '3.00.3.3') || within(version, '3.00.4', shutdownBugFixedIn(false));
 
 export const isLanCluster = ({ controllerSettings }: ClusterSpec): boolean =>
   !/^(0|false)$/i.test(controllerSettings.lanCluster ?? '');
@@ -19,7 +22,7 @@ export const isLanCluster = ({ controllerSettings }: ClusterSpec): boolean =>
 export function shutdownBugFindings(spec: ClusterSpec, version: string | undefined): Finding[] {
   const isLan = isLanCluster(spec);
   if (!version || !spec.ha || !hasShutdownBug(version, isLan)) return [];
-  const fixed = isLan ? '3.00.4.3' : '3.00.4.1';
+  const fixed = shutdownBugFixedIn(isLan);
   return [
     finding.warning('DEPLOY-SHUTDOWN-BUG', {
       en: `DolphinDB ${version} has a known bug: with high availability, a controller may fail to shut down. A restart or upgrade then halts until you end its process.`,

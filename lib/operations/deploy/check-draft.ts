@@ -4,9 +4,7 @@ import { expandForNode } from '@/lib/core/config/expand';
 import type { Finding } from '@/lib/core/finding';
 import { advice, adviceAfter } from '@/lib/core/lint/advice';
 import { proposedLayout } from '@/lib/core/lint/propose-layout';
-import { shutdownBugFindings } from '@/lib/core/lint/shutdown-bug';
 import type { Setting, Suggestion } from '@/lib/core/lint/suggestion';
-import { mergeFindings } from '@/lib/core/merge-findings';
 import type { Text } from '@/lib/core/text';
 import { specProblems } from '@/lib/core/topology/check';
 import { type Claims, claimsOn } from '@/lib/core/topology/claims';
@@ -18,6 +16,7 @@ import { isStandalone } from '@/lib/core/topology/roles';
 import { effectiveSetting } from '@/lib/core/topology/settings';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { db } from '@/lib/platform/db/client';
+import { configFindings } from './config-findings';
 import { readFitting } from './fit-draft';
 
 export interface RenderedFile {
@@ -91,11 +90,7 @@ export async function checkDraft(clusterId: string, spec: ClusterSpec): Promise<
   const { cluster } = context;
   const problems = specProblems(spec);
   const found = {
-    // The limit of open files is not a setting. The deployment raises or reports it.
-    findings: mergeFindings([
-      ...lintSpec(spec, context).filter(({ rule }) => rule !== 'V-RES-12'),
-      ...shutdownBugFindings(spec, context.version),
-    ]),
+    findings: configFindings(lintSpec(spec, context), spec, context.version),
     claims: claimsOn(
       context.claims,
       spec.hosts.map(({ address }) => address),

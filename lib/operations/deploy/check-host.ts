@@ -23,6 +23,7 @@ import type { Text } from '@/lib/core/text';
 import { CLOCK_LIMIT_MS } from '@/lib/inventory/hosts/probe/clock-advice';
 import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
 import { inOneLine } from '@/lib/runs/log-words';
+import { plannedPortsReleased } from './port-tests';
 
 const CLOCK_NOTE_MS = 1000;
 
@@ -55,6 +56,7 @@ async function checkDirectory(
 
 async function checkPorts(ctx: HostContext, args: CheckHostArgs): Promise<void> {
   const { dirs, nodes } = args;
+  await plannedPortsReleased(args.clusterId);
   const owners = await portOwners(
     ctx,
     nodes.map(({ port }) => port),

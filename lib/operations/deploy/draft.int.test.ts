@@ -4,6 +4,7 @@ import { lintDraft } from '@/lib/cluster/records/lint-draft';
 import { getCluster } from '@/lib/cluster/records/queries';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { UpdateDraftInput } from '@/lib/cluster/records/schemas';
+import { recordedState } from '@/lib/cluster/state/recorded';
 import { forbids } from '@/lib/core/finding';
 import { addLicence } from '@/lib/inventory/licences/licences';
 import { acceptUpload, registerDownload, registerImage } from '@/lib/inventory/packages/packages';
@@ -11,6 +12,7 @@ import { receiveFile } from '@/lib/inventory/packages/receive';
 import { db } from '@/lib/platform/db/client';
 import { layout, zipBytes } from '@/lib/testing/packages/zip';
 import { withDatabase } from '@/lib/testing/runs/with-database';
+import { checkDraft } from './check-draft';
 import { createDraft } from './create-draft';
 import { deploy } from './operation';
 import { updateDraft } from './update-draft';
@@ -206,4 +208,19 @@ test('a standalone draft rejects a second host and an image, and stays as it was
     code: 'DRAFT-STANDALONE-IMAGE',
   });
   expect(await getCluster(id)).toEqual(before);
+});
+
+test('the review warns of what step 3 warned of', async () => {
+  const id = await createDraft({ name: 'agreeing', hostIds }, actor);
+  const { spec } = await change(id, { packageId: await packageWith('3.00.2.6', undefined) });
+  const edited = { ...spec, agentSettings: { ...spec.agentSettings, lanCluster: '1' } };
+  // The review of a deployed cluster contacts no host.
+  await db().cluster.update({ where: { id }, data: { spec: edited, deployedAt: new Date() } });
+  const warnings = (await checkDraft(id, edited)).findings.filter(({ severity }) => severity === 'warning');
+  expect(warnings.map(({ rule }) => rule)).toEqual(
+    expect.arrayContaining(['V-NET-01', 'DEPLOY-SHUTDOWN-BUG']),
+  );
+  const input = { clusterId: id, until: 'start' as const };
+  const { findings } = await deploy.gatherFacts(await resolveCluster(id), input, await recordedState(id));
+  expect(findings).toEqual(expect.arrayContaining(warnings));
 });

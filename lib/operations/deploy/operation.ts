@@ -8,13 +8,13 @@ import { type ResolvedCluster, resolveLayout } from '@/lib/cluster/records/resol
 import { newestApplied } from '@/lib/cluster/revisions/store';
 import { findingOf } from '@/lib/core/errors';
 import { type Finding, forbids } from '@/lib/core/finding';
-import { shutdownBugFindings } from '@/lib/core/lint/shutdown-bug';
 import { finding } from '@/lib/core/make-finding';
 import { EVERYWHERE } from '@/lib/inventory/hosts/address-range';
 import { plannedPackage } from '@/lib/inventory/packages/to-plan-package';
 import { usedDirectories } from '@/lib/operations/shared/used-directories';
 import { db } from '@/lib/platform/db/client';
 import type { Operation } from '../operation';
+import { configFindings } from './config-findings';
 import { hostWarnings } from './host-warnings';
 import { type Choice, chooseOptions } from './options/choose';
 import { DeployOptions, type OptionState } from './options/schema';
@@ -77,7 +77,7 @@ const unusedPassword = finding.warning('DEPLOY-PASSWORD-UNUSED', {
  */
 async function findingsOf({ id, spec }: ResolvedCluster, until: Input['until']): Promise<Finding[]> {
   if (until === 'download' || until === 'licence') return [];
-  const findings = (await lintDraft(id)).filter(forbids);
+  const findings = await lintDraft(id);
   if (until === 'start') {
     const nodes = spec.nodes.map(({ host }) => ({ address: host }));
     await consoleAccount(id, nodes).catch((error: unknown) => findings.push(findingOf(error)));
@@ -100,15 +100,19 @@ export const deploy: Operation<Input, Facts, Shown> = {
         orderBy: { position: 'asc' },
       },
     } as const;
-    const [chosen, revision, findings] = await Promise.all([
+    const [chosen, revision, all] = await Promise.all([
       db().cluster.findUniqueOrThrow({ where: { id: cluster.id }, include }),
       newestApplied(cluster.id),
       findingsOf(cluster, until),
     ]);
+    const findings = all.filter(forbids);
     const isNew = until === 'start' && !chosen.deployedAt && chosen.consoleAddresses === EVERYWHERE;
     if (until === 'start' && !chosen.deployedAt && !findings.some(forbids))
       findings.push(...(await usedDirectories(cluster, cluster.installations.flatMap(nodesIn))));
-    if (until === 'start') findings.push(...shutdownBugFindings(cluster.spec, chosen.package?.version));
+    if (until === 'start') {
+      const ofConfig = configFindings(all, cluster.spec, chosen.package?.version);
+      findings.push(...ofConfig.filter(({ severity }) => severity === 'warning'));
+    }
     const tried = { key: 'set-password', attempt: { gt: 0 }, run: { clusterId: cluster.id } };
     const pending = isNew && (await db().runStep.count({ where: tried })) > 0;
     const hosts = until === 'start' ? chosen.hosts.map(({ host }) => host) : [];

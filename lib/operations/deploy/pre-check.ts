@@ -11,6 +11,8 @@ import { forNodes } from '@/lib/inventory/hosts/node-address';
 import type { PlannedUse } from '@/lib/inventory/hosts/probe/pre-checks';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
+import { hostWarnings } from './host-warnings';
+import { withPlannedPorts } from './port-tests';
 
 export interface PreCheckReport {
   findings: Finding[];
@@ -113,7 +115,7 @@ export async function fixForCluster(
 
 /** Checks a draft's hosts for a user, and audits it. */
 export async function requestPreCheck(clusterId: string, actor: Actor): Promise<PreCheckReport> {
-  const report = await preCheckCluster(clusterId);
+  const report = await withPlannedPorts(clusterId, () => preCheckCluster(clusterId));
   const errors = report.findings.filter((f) => f.severity === 'error').length;
   const { name } = await db().cluster.findUniqueOrThrow({ where: { id: clusterId }, select: { name: true } });
   await writeAudit(db(), actor, {
@@ -122,4 +124,10 @@ export async function requestPreCheck(clusterId: string, actor: Actor): Promise<
     details: { errors, findings: report.findings.length },
   });
   return report;
+}
+
+/** Returns the rules of the host warnings that the deployment's review shows, or that its options resolve. */
+export async function reviewedHostRules(clusterId: string, containers: boolean): Promise<string[]> {
+  const hosts = await db().host.findMany({ where: { clusters: { some: { clusterId } } } });
+  return hostWarnings(hosts, containers).map(({ rule }) => rule);
 }

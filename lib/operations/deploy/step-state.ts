@@ -5,6 +5,7 @@ import { recordedState } from '@/lib/cluster/state/recorded';
 import { db } from '@/lib/platform/db/client';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
 import { storedPlan } from '@/lib/runs/stored-plan';
+import { activeStatuses } from '@/lib/runs/transitions';
 import { deploy } from './operation';
 import { type WizardSlug, wizardSteps } from './wizard-steps';
 
@@ -59,4 +60,20 @@ export async function doneWizardSteps(clusterId: string): Promise<WizardSlug[]> 
     const steps = all.flatMap((stage) => (stages.includes(stage.key) ? stage.steps : []));
     return steps.length > 0 && steps.every((step) => done.has(sameStep(step))) ? [slug] : [];
   });
+}
+
+export interface OpenDeployment {
+  runId: string;
+  isActive: boolean;
+}
+
+/** Returns a draft's last run, if it is a deployment that has not succeeded. */
+export async function openDeployment(clusterId: string): Promise<OpenDeployment | undefined> {
+  const run = await db().run.findFirst({
+    where: { clusterId, cluster: { deployedAt: null } },
+    orderBy: { createdAt: 'desc' },
+    select: { id: true, kind: true, status: true },
+  });
+  if (run?.kind !== 'deploy' || run.status === 'succeeded') return undefined;
+  return { runId: run.id, isActive: activeStatuses.some((status) => status === run.status) };
 }

@@ -36,6 +36,9 @@ export const wizardSteps: WizardStep[] = [
   { slug: 'query', title: { en: 'Query', zh: '查询和计算' }, stages: [] },
 ];
 
+/** The steps whose choices a deployment needs. They are fixed once the cluster is deployed. */
+export const draftSteps: WizardSlug[] = ['download', 'licence', 'configuration'];
+
 /** Returns the step that follows a run with these stages, or undefined if the run is not part of the wizard. */
 export function wizardStepAfter(stageKeys: string[]): WizardStep | undefined {
   const last = wizardSteps.findLastIndex((step) => step.stages.some((key) => stageKeys.includes(key)));

@@ -47,7 +47,7 @@ export default async function ClusterLayout({ children, params }: ClusterLayoutP
       />
     );
   if (!cluster.deployed) {
-    if (mayDeploy) redirect(`/clusters/new/${clusterId}/download`);
+    if (mayDeploy) redirect(`/clusters/new/${clusterId}`);
     return (
       <>
         <PageHeader title={cluster.name} lead={cluster.installDir} />

@@ -1,5 +1,5 @@
 import type { Finding } from '@/lib/core/finding';
-import { hasShutdownBug, isLanCluster } from '@/lib/core/lint/shutdown-bug';
+import { hasShutdownBug, isLanCluster, shutdownBugFixedIn } from '@/lib/core/lint/shutdown-bug';
 import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
@@ -56,16 +56,16 @@ const HAZARDS: Hazard[] = [
   {
     when: (from, _to, set) => hasShutdownBug(from, false) && set?.ha === true && !set.lanCluster,
     notice: finding.warning('V-UPG-12', {
-      en: 'lanCluster is turned off in this cluster. In versions before 3.00.4.1, this can prevent follower controllers from shutting down safely',
-      zh: '本集群未启用 lanCluster。在 3.00.4.1 之前的版本中，这可能导致 follower 控制节点无法安全关闭',
+      en: `lanCluster is turned off in this cluster. In versions before ${shutdownBugFixedIn(false)}, this can prevent follower controllers from shutting down safely`,
+      zh: `本集群未启用 lanCluster。在 ${shutdownBugFixedIn(false)} 之前的版本中，这可能导致 follower 控制节点无法安全关闭`,
       remedy: stays,
     }),
   },
   {
     when: (from, _to, set) => hasShutdownBug(from, true) && set?.ha === true && set.lanCluster,
     notice: finding.warning('V-UPG-12', {
-      en: 'If lanCluster is true, controllers may fail to exit in versions before 3.00.4.3. stopController.sh then hangs',
-      zh: '3.00.4.3 之前的版本在 lanCluster=true 时，控制节点可能无法退出，stopController.sh 会一直等待',
+      en: `If lanCluster is true, controllers may fail to exit in versions before ${shutdownBugFixedIn(true)}. stopController.sh then hangs`,
+      zh: `${shutdownBugFixedIn(true)} 之前的版本在 lanCluster=true 时，控制节点可能无法退出，stopController.sh 会一直等待`,
       remedy: stays,
     }),
   },

@@ -2,7 +2,7 @@ import type { Area } from '../rules';
 
 export default {
   rules: {
-    public: ['page /', 'page /clusters/new/[clusterId]', 'page /setup', 'page /sign-in'],
+    public: ['page /', 'page /setup', 'page /sign-in'],
     'viewer on any': [
       'page /alerts',
       'page /alerts/history',
@@ -52,11 +52,13 @@ export default {
     'administrator on deck': ['page /settings/users'],
     'operator on deck': [
       'page /clusters/new',
+      'page /clusters/new/[clusterId]',
       'page /clusters/new/[clusterId]/configuration',
       'page /clusters/new/[clusterId]/database',
       'page /clusters/new/[clusterId]/download',
       'page /clusters/new/[clusterId]/licence',
       'page /clusters/new/[clusterId]/query',
+      'page /clusters/new/[clusterId]/runs/[runId]',
       'page /clusters/new/[clusterId]/start',
       'page /clusters/take-over',
     ],

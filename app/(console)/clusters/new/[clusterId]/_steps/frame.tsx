@@ -14,22 +14,22 @@ import type { Text } from '@/lib/core/text';
 import { isStandalone } from '@/lib/core/topology/roles';
 import { pageUser } from '@/lib/identity/auth/session';
 import { doneWizardSteps } from '@/lib/operations/deploy/step-state';
-import { type WizardSlug, wizardSteps } from '@/lib/operations/deploy/wizard-steps';
+import { draftSteps, type WizardSlug, wizardSteps } from '@/lib/operations/deploy/wizard-steps';
 import { isDeployedByDeck } from '@/lib/operations/destroy/remains';
 import { editedDraft } from '@/lib/operations/shared/mask-secrets';
 import { or404 } from '../../../../or-404';
 import type { ClusterPageProps } from '../../../../page-props';
 import { deleteClusterAction } from '../../../actions';
 import { type StepData, settledSteps } from './data';
+import { RunNotice } from './run-notice';
 import { standaloneHelp } from './standalone-help';
-
-/** Steps whose choices are fixed once the cluster is deployed. */
-const chosenBefore: WizardSlug[] = ['download', 'licence', 'configuration'];
 
 interface Props extends ClusterPageProps {
   slug: WizardSlug;
   /** Short help text that explains the purpose of the step. */
-  why: Text;
+  why?: Text;
+  /** The run that the page shows in place of the step's form. */
+  shownRun?: string;
   body: (data: StepData) => ReactNode | Promise<ReactNode>;
 }
 
@@ -37,14 +37,14 @@ interface Props extends ClusterPageProps {
  * The frame shared by all steps: the title, the step list with states, and the notice for a deployed cluster. Each
  * step is a separate route, so a page loads only its own code.
  */
-export async function WizardFrame({ params, slug, why, body: Body }: Props) {
+export async function WizardFrame({ params, slug, why, shownRun, body: Body }: Props) {
   const { role } = await pageUser('operator');
   const { clusterId } = await params;
   const index = wizardSteps.findIndex((s) => s.slug === slug);
   const step = wizardSteps[index];
   if (!step) notFound();
   const cluster = await or404(editedDraft(clusterId, role));
-  if (cluster.destroyed) redirect(`/clusters/${clusterId}`);
+  if (cluster.destroyed) redirect(shownRun ? `/runs/${shownRun}` : `/clusters/${clusterId}`);
   const mayDestroy = role === 'administrator' && !cluster.deployed && (await isDeployedByDeck(clusterId));
   const [t, done, findings] = await Promise.all([getT(), doneWizardSteps(clusterId), lintDraft(clusterId)]);
   const settled = settledSteps(cluster, findings);
@@ -69,7 +69,8 @@ export async function WizardFrame({ params, slug, why, body: Body }: Props) {
       <div className="flex flex-col gap-3">
         <StepsNav clusterId={cluster.id} current={slug} done={done} settled={settled} />
         <div className="flex min-w-0 flex-col gap-4">
-          {cluster.deployed && chosenBefore.includes(slug) ? (
+          {shownRun ? null : <RunNotice cluster={cluster} />}
+          {!shownRun && cluster.deployed && draftSteps.includes(slug) ? (
             <Notice title={t({ en: 'This cluster is deployed.', zh: '该集群已部署。' })}>
               {t({
                 en: 'You can view these settings, but you can no longer change them in the wizard.',
@@ -78,9 +79,11 @@ export async function WizardFrame({ params, slug, why, body: Body }: Props) {
             </Notice>
           ) : null}
           <div className="flex flex-col gap-4">
-            <p className="max-w-3xl text-muted">
-              {t(isStandalone(cluster.spec) ? standaloneHelp[slug] : why)}
-            </p>
+            {why ? (
+              <p className="max-w-3xl text-muted">
+                {t(isStandalone(cluster.spec) ? standaloneHelp[slug] : why)}
+              </p>
+            ) : null}
             {body}
           </div>
         </div>

@@ -33,13 +33,14 @@ interface Scripted extends StepData {
   children?: ReactNode;
 }
 
-/** A tutorial step: its scripts and a link to the next step. */
+/** Step 5 or 6: its scripts and a link to the next step. */
 export async function ScriptStep({ cluster, done, step, on, scripts, children }: Scripted) {
   const t = await getT();
   const started = done.includes('start') || cluster.deployed;
-  // Not every layout has the role that the tutorial uses.
+  // Not every layout has the role that the step prefers.
   const role = nodesOf(cluster.spec, on).length > 0 ? on : (cluster.spec.nodes.find(holdsData)?.role ?? on);
-  const isLast = step === 'query';
+  const isDone = done.includes(step);
+  const onward = buttonClass(isDone ? 'primary' : 'plain');
   return (
     <>
       {started ? null : <NotStarted clusterId={cluster.id} />}
@@ -51,21 +52,29 @@ export async function ScriptStep({ cluster, done, step, on, scripts, children }:
           nodes={nodesOf(cluster.spec, role).map(({ alias }) => alias)}
           scripts={scripts}
           started={started}
+          isDone={isDone}
         />
       </AccountGate>
       {children}
-      <StepFooter>
-        {started ? (
-          <Link className={buttonClass(isLast ? 'primary' : 'quiet')} href={`/clusters/${cluster.id}/query`}>
-            {t({ en: 'Open the query workspace', zh: '打开查询工作区' })}
-          </Link>
-        ) : null}
-        {isLast ? null : (
-          <Link className={buttonClass('primary')} href={`/clusters/new/${cluster.id}/query`}>
-            {t({ en: 'Next step', zh: '下一步' })}
-          </Link>
-        )}
-      </StepFooter>
+      {started ? (
+        <StepFooter
+          others={
+            <Link className={buttonClass('quiet', true)} href={`/clusters/${cluster.id}/query`}>
+              {t({ en: 'Open the query workspace', zh: '打开查询工作区' })}
+            </Link>
+          }
+        >
+          {step === 'database' ? (
+            <Link className={onward} href={`/clusters/new/${cluster.id}/query`}>
+              {t({ en: 'Next step', zh: '下一步' })}
+            </Link>
+          ) : (
+            <Link className={onward} href={`/clusters/${cluster.id}`}>
+              {t({ en: 'Finish and open Overview', zh: '完成并打开概览' })}
+            </Link>
+          )}
+        </StepFooter>
+      ) : null}
     </>
   );
 }

@@ -1,4 +1,4 @@
-import { Summary } from '@/components/operations/deploy/summary';
+import { HowToConnect } from '@/components/operations/deploy/how-to-connect';
 import { queryScripts } from '@/lib/operations/deploy/tutorial-scripts';
 import type { ClusterPageProps } from '../../../../page-props';
 import type { StepData } from '../_steps/data';
@@ -13,7 +13,9 @@ const why = {
 function QueryStep(data: StepData) {
   return (
     <ScriptStep {...data} step="query" on="computenode" scripts={queryScripts}>
-      {data.done.includes('query') ? <Summary cluster={data.cluster} /> : null}
+      {data.cluster.deployed ? (
+        <HowToConnect cluster={data.cluster} hasAnswered={data.done.includes('query')} />
+      ) : null}
     </ScriptStep>
   );
 }

@@ -1,11 +1,19 @@
+import { redirect } from 'next/navigation';
+import type { ReactNode } from 'react';
 import { AccountPanel } from '@/components/operations/deploy/account-panel';
-import { PreCheckPanel } from '@/components/operations/deploy/pre-check-panel';
 import { RunStep } from '@/components/operations/deploy/run-step';
+import { StartForm } from '@/components/operations/deploy/start-form';
 import { StartSummary } from '@/components/operations/deploy/start-summary';
+import { FindingList } from '@/components/ui/finding-list';
+import { Fold } from '@/components/ui/fold';
+import { Panel } from '@/components/ui/panel';
 import { nodeStates } from '@/lib/cluster/installations/sessions/node-states';
 import { passwordRules } from '@/lib/cluster/records/password';
+import { getT } from '@/lib/core/i18n/locale';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
+import { reviewedHostRules } from '@/lib/operations/deploy/pre-check';
+import { openDeployment } from '@/lib/operations/deploy/step-state';
 import type { ClusterPageProps } from '../../../../page-props';
 import { OwnAccountsSetting } from '../../../[clusterId]/query/account-gate';
 import { confirmAccountAction, fixAction, preCheckAction, updateDraftAction } from '../../../actions';
@@ -13,36 +21,59 @@ import type { StepData } from '../_steps/data';
 import { WizardFrame } from '../_steps/frame';
 
 const why = {
-  en: 'Deck shows the plan first. It then sets up the hosts, and starts and verifies every node.',
-  zh: 'Deck 先展示执行计划，确认后配置主机、启动并验证每个节点。',
+  en: 'Deck checks the hosts and sets them up. It then starts and verifies every node.',
+  zh: 'Deck 先检查并配置主机，再启动并验证每个节点。',
 };
 
-async function StartStep({ cluster, done, settled, findings }: StepData) {
-  const isDone = done.includes('start');
-  const [user, states] = await Promise.all([
-    pageUser('operator'),
-    isDone ? nodeStates(cluster.id) : undefined,
-  ]);
+async function StartStep({ cluster, settled, findings }: StepData): Promise<ReactNode> {
+  const { id, deployed, activeRun } = cluster;
+  const [t, user, open] = await Promise.all([getT(), pageUser('operator'), openDeployment(id)]);
+  if (open?.isActive) redirect(`/clusters/new/${id}/runs/${open.runId}`);
   const errors = findings.filter((f) => f.severity === 'error');
-  return (
-    <>
-      {isDone ? null : <PreCheckPanel clusterId={cluster.id} check={preCheckAction} fix={fixAction} />}
-      <StartSummary cluster={cluster} errors={errors} states={states} />
+  const accounts = (
+    <Fold
+      title={t({ en: 'Account settings', zh: '账户设置' })}
+      hint={t({ en: 'How Deck and its users sign in to DolphinDB', zh: 'Deck 及其用户如何登录 DolphinDB' })}
+      open={cluster.unconfirmed.length > 0 || !cluster.hasConsolePassword}
+    >
       <AccountPanel
         key={cluster.revision}
         cluster={cluster}
         save={updateDraftAction}
         confirm={hasRole(user.role, 'administrator') ? confirmAccountAction : undefined}
       />
-      <OwnAccountsSetting clusterId={cluster.id} atOnce={!cluster.deployed} />
-      <RunStep
-        clusterId={cluster.id}
-        until="start"
-        rules={passwordRules(cluster.spec)}
-        done={isDone}
-        settled={settled}
-        activeRun={cluster.activeRun}
-      />
+      <OwnAccountsSetting clusterId={id} atOnce={!deployed} />
+    </Fold>
+  );
+  const footer = (
+    <RunStep clusterId={id} until="start" done={deployed} settled={settled} activeRun={activeRun} />
+  );
+  return (
+    <>
+      {errors.length > 0 ? (
+        <Panel title={t({ en: 'Fix these first', zh: '需先修正' })}>
+          <FindingList findings={errors} />
+        </Panel>
+      ) : null}
+      {deployed ? <StartSummary spec={cluster.spec} states={await nodeStates(id)} /> : null}
+      {deployed || activeRun ? (
+        <>
+          {accounts}
+          {footer}
+        </>
+      ) : (
+        <StartForm
+          clusterId={id}
+          draftKey={`${cluster.revision} ${cluster.unconfirmed}`}
+          settled={settled}
+          rules={passwordRules(cluster.spec)}
+          reviewedRules={await reviewedHostRules(id, cluster.image)}
+          check={preCheckAction}
+          fix={fixAction}
+          accounts={accounts}
+          notReady={footer}
+        />
+      )}
     </>
   );
 }

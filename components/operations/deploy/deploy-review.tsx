@@ -1,8 +1,9 @@
 'use client';
 
-import { useState } from 'react';
+import { type ReactNode, useContext, useEffect, useState } from 'react';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
 import { buttonClass } from '@/components/ui/button';
+import type { Dialog } from '@/components/ui/dialog';
 import { madePassword, type PasswordRules, passwordRules } from '@/lib/cluster/records/password';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
@@ -10,19 +11,29 @@ import type { DeployOptions } from '@/lib/operations/deploy/options/schema';
 import type { InputOf } from '@/lib/registry/kinds';
 import { DeployOptionFields } from './deploy-options';
 import { PasswordField } from './password-field';
+import { StartChoices } from './wizard-edits';
 
 type Props = Pick<InputOf<'deploy'>, 'clusterId' | 'until'> & {
   rules?: PasswordRules | undefined;
   verb: Text;
+  frame?: typeof Dialog;
   onClose: () => void;
 };
 
-/** The plan of a deployment, and the password that a new cluster gets. Mount it to open it. */
-export default function DeployDialog({ clusterId, until, rules, verb, onClose }: Props) {
+/** The plan of a deployment, and the password and options that a new cluster gets. */
+export default function DeployReview({ clusterId, until, rules, verb, frame, onClose }: Props): ReactNode {
   const t = useT();
+  const kept = useContext(StartChoices);
   const [made] = useState(() => madePassword(rules ?? passwordRules()));
-  const [password, setPassword] = useState(made);
-  const [options, setOptions] = useState<DeployOptions>({});
+  const rulesKey = JSON.stringify(rules);
+  const earlier = rules && kept.current;
+  const [password, setPassword] = useState(
+    earlier && earlier.rulesKey === rulesKey ? earlier.password : made,
+  );
+  const [options, setOptions] = useState<DeployOptions>(earlier?.options ?? {});
+  useEffect(() => {
+    if (rulesKey) kept.current = { rulesKey, password, options };
+  }, [kept, rulesKey, password, options]);
   const query = new URLSearchParams(
     Object.entries({ until, recommended: true, ...options }).map(([key, value]) => [key, String(value)]),
   );
@@ -33,6 +44,7 @@ export default function DeployDialog({ clusterId, until, rules, verb, onClose }:
       aside={{ password }}
       title={t(verb)}
       verb={verb}
+      {...(frame && { frame })}
       tools={
         <a className={buttonClass('plain', true)} href={`/api/clusters/${clusterId}/plan?${query}`} download>
           {t({ en: 'Download as shell script', zh: '导出为脚本' })}

@@ -1,0 +1,82 @@
+'use client';
+
+import { useQuery } from '@tanstack/react-query';
+import { useRouter } from 'next/navigation';
+import type { ComponentProps, JSX, ReactNode } from 'react';
+import type { Action } from '@/components/form/use-action';
+import { offline } from '@/components/ui/error-notice';
+import { lazily } from '@/components/ui/lazily';
+import { Panel } from '@/components/ui/panel';
+import type { PasswordRules } from '@/lib/cluster/records/password';
+import type { PreCheckReport } from '@/lib/operations/deploy/pre-check';
+import { draftSteps, type WizardSlug } from '@/lib/operations/deploy/wizard-steps';
+import { PreCheckPanel } from './pre-check-panel';
+import { deployVerb } from './run-step';
+import { useWizardEdits } from './wizard-edits';
+
+const DeployReview = lazily(() => import('./deploy-review'));
+
+interface Props extends Pick<ComponentProps<typeof PreCheckPanel>, 'clusterId' | 'fix' | 'reviewedRules'> {
+  /** Changes when the draft needs a new review. */
+  draftKey: string;
+  settled: WizardSlug[];
+  rules: PasswordRules;
+  check: Action<{ id: string }, PreCheckReport>;
+  accounts: ReactNode;
+  /** Replaces the review while an earlier step is incomplete or not saved. */
+  notReady: ReactNode;
+}
+
+const onPage = ({ title, children }: { title: ReactNode; children: ReactNode }): JSX.Element => (
+  <Panel title={title}>
+    <div className="p-4">{children}</div>
+  </Panel>
+);
+
+/** Step 4 of a draft: the host checks, then the review with its password and options. */
+export function StartForm({
+  draftKey,
+  settled,
+  rules,
+  check,
+  accounts,
+  notReady,
+  ...forChecks
+}: Props): ReactNode {
+  const { clusterId } = forChecks;
+  const router = useRouter();
+  const { unsaved } = useWizardEdits();
+  // Not `useAction`: its transition would hold back every link until the slowest host has answered.
+  const { data, dataUpdatedAt, isFetching, refetch } = useQuery({
+    queryKey: ['pre-check', clusterId],
+    queryFn: () => check({ id: clusterId }).catch(() => ({ ok: false as const, error: offline })),
+    staleTime: 0,
+    gcTime: 0,
+    networkMode: 'always',
+  });
+  const isReady = unsaved.length === 0 && draftSteps.every((slug) => settled.includes(slug));
+  return (
+    <>
+      <PreCheckPanel
+        {...forChecks}
+        report={data?.ok ? data.data : undefined}
+        error={data?.ok ? undefined : data?.error}
+        busy={isFetching}
+        again={() => void refetch()}
+      />
+      {accounts}
+      {isReady ? null : notReady}
+      {isReady && data ? (
+        <DeployReview
+          key={`${draftKey} ${dataUpdatedAt}`}
+          clusterId={clusterId}
+          until="start"
+          rules={rules}
+          verb={deployVerb}
+          frame={onPage}
+          onClose={() => router.push(`/clusters/new/${clusterId}/configuration`)}
+        />
+      ) : null}
+    </>
+  );
+}

@@ -1,0 +1,29 @@
+'use client';
+
+import type { ReactNode } from 'react';
+
+interface Props {
+  title: string;
+  /** What is inside. */
+  hint?: string | undefined;
+  open?: boolean;
+  children: ReactNode;
+}
+
+/** Holds what few people need. It opens when a field inside is invalid, so that the browser can point at it. */
+export function Fold({ title, hint, open, children }: Props): ReactNode {
+  return (
+    <details
+      open={open}
+      onInvalidCapture={({ currentTarget }) => {
+        currentTarget.open = true;
+      }}
+    >
+      <summary className="py-0.5">
+        <span className="font-medium">{title}</span>
+        {hint ? <span className="ml-2 text-[13px] text-muted">{hint}</span> : null}
+      </summary>
+      <div className="flex flex-col gap-3 pt-2">{children}</div>
+    </details>
+  );
+}
