@@ -82,3 +82,17 @@ test.each([
   const keys = steps.map(({ key }) => key);
   expect(versionNow({ before: '1', after: '2', steps: keys }, [stage('replace', ...steps)])).toBe(version);
 });
+
+test('a deployment has four phases per host, and a phase stays running while the host waits', () => {
+  const done = ['check', 'distribute', 'unpack', 'licence', 'configure', 'limits', 'controllers'];
+  const stages = [
+    ...done.map((key) => stage(key, step(`${key}@a`, 'a', 'succeeded'))),
+    stage('leader', step('leader', undefined, 'running')),
+    stage('agents', step('agents@a', 'a')),
+    stage('verify', step('verify')),
+  ];
+  expect(read(stages).map(([, , phases]) => phases)).toEqual([
+    ['Check succeeded', 'Install succeeded', 'Configure succeeded', 'Start running'],
+    ['Start running', 'Verify pending'],
+  ]);
+});

@@ -37,6 +37,16 @@ const ROUND_PHASES: Record<string, Text> = {
   start: { en: 'Start', zh: '启动' },
   ready: { en: 'Recover', zh: '恢复' },
 };
+/** A deployment has too many stages for one line. Each phase lasts from the stage with this key to the next phase. */
+const DEPLOY_PHASES: Record<string, Text> = {
+  check: { en: 'Check', zh: '检查' },
+  send: { en: 'Send', zh: '上传' },
+  distribute: { en: 'Install', zh: '安装' },
+  configure: { en: 'Configure', zh: '配置' },
+  controllers: { en: 'Start', zh: '启动' },
+  'set-password': { en: 'Set the password', zh: '设置密码' },
+  verify: { en: 'Verify', zh: '验证' },
+};
 /** With more hosts than this, the one that is being worked on could be off the screen. */
 const MOST_HOSTS = 6;
 const URGENT: StepStatus[] = ['failed', 'interrupted', 'running'];
@@ -74,8 +84,34 @@ function phasesOf(stage: StageView, steps: StepView[]): Phase[] {
   return [phase(stage.key, short ?? stage.title, steps)];
 }
 
+const isDeployment = (stages: StageView[]): boolean =>
+  stages[0]?.key === 'check' &&
+  ['configure', 'controllers', 'verify'].every((wanted) => stages.some(({ key }) => key === wanted)) &&
+  !stages.some(({ key }) => key.includes('stop'));
+
+function deployPhases(stages: StageView[], isOwn: (step: StepView) => boolean): Phase[] {
+  const spans: Omit<Phase, 'status'>[] = [];
+  for (const { key, steps } of stages) {
+    const title = DEPLOY_PHASES[key];
+    if (title) spans.push({ key, title, steps: [] });
+    spans.at(-1)?.steps.push(...steps);
+  }
+  return spans.flatMap(({ key, title, steps }) => {
+    const own = phase(key, title, steps.filter(isOwn));
+    if (own.steps.length === 0) return [];
+    // A host that waits for the others in mid-phase has not gone back to the start.
+    const isWaiting =
+      own.status === 'pending' &&
+      own.steps.some(({ status }) => isDone(status)) &&
+      statusOf(steps) === 'running';
+    return [isWaiting ? { ...own, status: 'running' as const } : own];
+  });
+}
+
 function lane(name: string, isHost: boolean, stages: StageView[], isOwn = (_: StepView) => true): Lane[] {
-  const phases = stages.flatMap((stage) => phasesOf(stage, stage.steps.filter(isOwn)));
+  const phases = isDeployment(stages)
+    ? deployPhases(stages, isOwn)
+    : stages.flatMap((stage) => phasesOf(stage, stage.steps.filter(isOwn)));
   return phases.length > 0
     ? [{ name, isHost, phases, status: statusOf(phases.flatMap(({ steps }) => steps)) }]
     : [];
