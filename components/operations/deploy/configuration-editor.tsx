@@ -62,7 +62,7 @@ export function ConfigurationEditor({ cluster, initialCheck, save }: Props) {
     failed: (): void => leaving.failed(),
   });
   const { data, isFetching, isError } = useQuery({
-    queryKey: ['draft-check', cluster.id, typed],
+    queryKey: ['draft-check', cluster.id, cluster.packageId, cluster.licenceId, typed],
     queryFn: ({ signal }) => check(cluster.id, typed, signal),
     placeholderData: (previous) => previous ?? initialCheck,
     staleTime: 60_000,

@@ -53,10 +53,11 @@ export default function DeployReview({ clusterId, until, rules, verb, frame, onC
       onClose={onClose}
     >
       {({ renewed, options: states }) => (
-        <>
+        // Above the summary, so that the password is seen and a changed option does not move.
+        <div className="order-first flex flex-col gap-3 empty:hidden">
           {renewed ? <PasswordField user={renewed} value={password} onChange={setPassword} /> : null}
           {states ? <DeployOptionFields states={states} value={options} onChange={setOptions} /> : null}
-        </>
+        </div>
       )}
     </OperationDialog>
   );

@@ -7,6 +7,7 @@ import { HostFindings } from '@/components/inventory/hosts/host-findings';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
+import { Fold } from '@/components/ui/fold';
 import { Form } from '@/components/ui/form';
 import { Panel } from '@/components/ui/panel';
 import type { ClusterView } from '@/lib/cluster/records/schemas';
@@ -133,12 +134,20 @@ export function DownloadForm({ cluster, packages, hosts, save, ...forPackages }:
                   },
             )}
           />
-          <HostChoice
-            cluster={cluster}
-            hosts={hosts}
-            chosen={hostIds}
-            onChoose={(ids) => change({ hostIds: ids })}
-          />
+          <Fold
+            title={t({ en: 'Change the hosts', zh: '更改主机' })}
+            hint={t({ en: `${hostIds.length} selected`, zh: `已选 ${hostIds.length} 台` })}
+            open={hosts.some(
+              ({ id, lastError }) => lastError && cluster.hostList.some((own) => own.id === id),
+            )}
+          >
+            <HostChoice
+              cluster={cluster}
+              hosts={hosts}
+              chosen={hostIds}
+              onChoose={(ids) => change({ hostIds: ids })}
+            />
+          </Fold>
           <div className="flex gap-2">
             <Button type="submit" busy={saving.busy} blocked={why && t(why)}>
               {draft.isUnsaved ? t({ en: 'Save', zh: '保存' }) : t({ en: 'Saved', zh: '已保存' })}
@@ -166,7 +175,7 @@ function HostChoice({
     onChoose(chosen.includes(id) ? chosen.filter((i) => i !== id) : [...chosen, id]);
   return (
     <fieldset>
-      <legend className="mb-1 font-medium">{t({ en: 'Hosts and their nodes', zh: '主机与角色' })}</legend>
+      <legend className="sr-only">{t({ en: 'Hosts and their nodes', zh: '主机与角色' })}</legend>
       <ul className="divide-y divide-line rounded border border-line">
         {hosts.map((host) => (
           <li key={host.id} className="flex flex-wrap items-center gap-x-3 gap-y-1 px-3 py-2">

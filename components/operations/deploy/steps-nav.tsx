@@ -8,7 +8,7 @@ import { UnsavedMark } from './unsaved';
 const states = {
   done: { en: 'done', zh: '已完成' },
   settled: { en: 'ready', zh: '已就绪' },
-  current: { en: 'current step', zh: '当前步骤' },
+  current: { en: 'current', zh: '当前步骤' },
   open: { en: 'not done', zh: '未完成' },
 };
 

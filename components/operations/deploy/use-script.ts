@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { type Ran, runScript } from '@/components/workspace/query/requests';
 import type { TutorialScript } from '@/lib/operations/deploy/tutorial-scripts';
 
-export const pageRows = 20;
+export const pageRows = 5;
 
 /** Runs scripts on one node in one session. */
 export function useScript(clusterId: string, alias: string) {

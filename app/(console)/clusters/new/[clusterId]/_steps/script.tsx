@@ -44,13 +44,21 @@ export async function ScriptStep({ cluster, done, step, on, scripts, children }:
   return (
     <>
       {started ? null : <NotStarted clusterId={cluster.id} />}
+      {started && step === 'query' && !isDone && !done.includes('database') ? (
+        <Notice>
+          {t({
+            en: 'These scripts need the table from step 5, which is not done yet. You can also finish without them.',
+            zh: '以下脚本需要第 5 步创建的表，该步尚未完成。也可以不执行脚本，直接完成向导。',
+          })}
+        </Notice>
+      ) : null}
       <AccountGate clusterId={cluster.id}>
         <ScriptConsole
           clusterId={cluster.id}
           step={step}
           nodeLabel={t(nodeRoleWords[role])}
           nodes={nodesOf(cluster.spec, role).map(({ alias }) => alias)}
-          scripts={scripts}
+          scripts={scripts.map((script) => ({ ...script, source: script.source.trimEnd() }))}
           started={started}
           isDone={isDone}
         />

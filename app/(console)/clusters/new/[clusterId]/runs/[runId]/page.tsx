@@ -22,7 +22,7 @@ export default async function DeploymentPage({ params }: Props): Promise<ReactNo
   // Destroying a draft also starts in the wizard.
   if (!next) redirect(`/runs/${runId}`);
   const number = wizardSteps.indexOf(next);
-  const { slug } = wizardSteps[number - 1];
+  const slug = wizardSteps[number - 1]?.slug ?? 'start';
   const wizard = `/clusters/new/${clusterId}`;
   const body = ({ cluster: { name } }: StepData): ReactNode => (
     <RunSection
