@@ -3,6 +3,7 @@ import { onShutdown } from '@/lib/core/async/shutdown';
 import { type Job, startJob } from '@/lib/core/scheduler/scheduler';
 import { probeResults } from '@/lib/monitoring/probes/results';
 import { forgetRecords } from '@/lib/monitoring/state/observed';
+import { noteOutages } from '@/lib/monitoring/state/outage-history';
 import { liveState } from '@/lib/monitoring/status/live-state';
 import { onStatusChange } from '@/lib/monitoring/status/status';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
@@ -72,6 +73,9 @@ export function startHealthChecks(clusterIds: () => string[]): void {
       if (what === 'changed')
         afterRun(runId, containers, changed).catch((error: unknown) => job.report(error));
     }),
+  );
+  onShutdown(
+    onStatusChange((status) => void noteOutages(status).catch((error: unknown) => job.report(error))),
   );
   const running = new Map<string, boolean>();
   // What could not be read while a node was down can be read now.

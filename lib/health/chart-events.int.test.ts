@@ -1,5 +1,6 @@
 // @needs hosts=0
 import { expect, test } from 'vitest';
+import { noteOutages } from '@/lib/monitoring/state/outage-history';
 import { forgetLeader, noteLeader, saveLeaders } from '@/lib/monitoring/status/leader-history';
 import { db } from '@/lib/platform/db/client';
 import { newCluster } from '@/lib/testing/runs/database';
@@ -22,6 +23,24 @@ test('a change of leader is shown at once, and outlives the process', async () =
   forgetLeader(clusterId);
   expect(await read(clusterId, 0, 10)).toEqual(expected);
   expect(await read(clusterId, 4, 10)).toEqual([]);
+});
+
+test('an outage is marked from poll to poll, with or without an alert', async () => {
+  const clusterId = await newCluster();
+  const polls = ['unknown', 'running', 'stopped', 'starting', 'running', 'unreachable', 'unknown'];
+  await Promise.all(
+    polls.map((health, at) =>
+      noteOutages({ clusterId, at, intervalMs: 1, nodes: [{ alias: 'd1', health }] }),
+    ),
+  );
+  const expected = [
+    ['outage', 2, 4, 'd1 became unavailable.'],
+    ['outage', 5, undefined, 'd1 became unavailable.'],
+  ];
+  expect(await read(clusterId, 0, 10)).toEqual(expected);
+  const alert = { rule: 'node-down', subject: 'd1', severity: 'critical', message: { en: '', zh: '' } };
+  await db().alert.create({ data: { clusterId, ...alert, raisedAt: new Date(3), clearedAt: new Date(9) } });
+  expect(await read(clusterId, 0, 10)).toEqual(expected);
 });
 
 test('a range has its own cluster’s runs, outages and restarts, including those that began before it', async () => {

@@ -1,6 +1,7 @@
 // Collects the events that explain a cluster's charts.
 import 'server-only';
 import type { AlertKind } from '@/lib/alerts/types';
+import { probeNote } from '@/lib/cluster/records/probe-notes';
 import type { Text } from '@/lib/core/text';
 import { type ChartEvent, mergeEvents } from '@/lib/monitoring/overview/chart-events';
 import { leaderChanges } from '@/lib/monitoring/status/leader-history';
@@ -60,6 +61,16 @@ async function alerts({ clusterId, from, to }: Range): Promise<ChartEvent[]> {
   }));
 }
 
+async function outages({ clusterId }: Range): Promise<ChartEvent[]> {
+  return ((await probeNote(clusterId, 'outages')) ?? []).map(({ from, to, alias, count }) => ({
+    kind: 'outage',
+    from,
+    to,
+    text: { en: `${alias} became unavailable.`, zh: `${alias} 不可用。` },
+    others: count - 1,
+  }));
+}
+
 /** Returns the events in a range, oldest first. */
 export async function chartEvents(range: Range): Promise<ChartEvent[]> {
   const leaders = (await leaderChanges(range.clusterId)).map(
@@ -70,6 +81,11 @@ export async function chartEvents(range: Range): Promise<ChartEvent[]> {
       text: { en: `${alias} became the leader.`, zh: `${alias} 成为 leader。` },
     }),
   );
-  const all = [...(await runs(range)), ...(await alerts(range)), ...leaders];
+  const seen = await outages(range);
+  // Alerts add the outages that are older than these records, and those in which every node ran.
+  const alerted = (await alerts(range)).filter(
+    ({ kind, from: at }) => kind !== 'outage' || !seen.some(({ from, to = at }) => from <= at && at <= to),
+  );
+  const all = [...(await runs(range)), ...seen, ...alerted, ...leaders];
   return mergeEvents(all.filter(({ from, to = range.to }) => from <= range.to && to >= range.from));
 }

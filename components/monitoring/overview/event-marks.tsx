@@ -12,7 +12,7 @@ import { bandOf, type ChartEvent } from '@/lib/monitoring/overview/chart-events'
 /** The symbols tell the kinds apart without colour. */
 const marks: Record<ChartEvent['kind'], { name: Text; colour: string; symbol: string }> = {
   run: { name: { en: 'Run', zh: '任务' }, colour: 'starting', symbol: '●' },
-  outage: { name: { en: 'Outage alert', zh: '故障告警' }, colour: 'failed', symbol: '■' },
+  outage: { name: { en: 'Outage', zh: '故障' }, colour: 'failed', symbol: '■' },
   restart: { name: { en: 'Restart', zh: '重启' }, colour: 'attention', symbol: '▲' },
   leader: { name: { en: 'New leader', zh: 'leader 切换' }, colour: 'ink', symbol: '◆' },
 };
@@ -25,7 +25,8 @@ export function drawEvents(plot: uPlot, events: ChartEvent[], colour: (name: str
   ctx.font = `${9 * devicePixelRatio}px sans-serif`;
   ctx.textAlign = 'center';
   ctx.textBaseline = 'bottom';
-  for (const event of events) {
+  // Outages come last, so that no other mark covers them in a long range.
+  for (const event of [...events].sort((a, b) => Number(a.kind === 'outage') - Number(b.kind === 'outage'))) {
     const band = bandOf(event, span, bbox.width, (event.kind === 'outage' ? 4 : 2) * devicePixelRatio);
     if (!band) continue;
     ctx.fillStyle = colour(marks[event.kind].colour);

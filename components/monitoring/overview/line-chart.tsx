@@ -5,7 +5,7 @@ import uPlot from 'uplot';
 import { axisWidth, Plot, timeTicks } from '@/components/ui/plot';
 import { useT } from '@/lib/core/i18n/client';
 import type { ChartEvent } from '@/lib/monitoring/overview/chart-events';
-import { chartSpan } from '@/lib/monitoring/overview/chart-span';
+import { chartSpan, hasEnded } from '@/lib/monitoring/overview/chart-span';
 import { drawEvents } from './event-marks';
 
 export interface ChartLine {
@@ -130,6 +130,7 @@ function optionsFor(
       ...lines.map(({ order }, index) => ({
         stroke: colour(strokeOf(order ?? index)),
         width: 1.5,
+        ...(lines.length === 1 && { fill: `${colour('accent')}10` }),
         ...(isDashed(order, index) ? { dash: [5, 3] } : {}),
         points: { show: false, size: 4, filter: (plot: uPlot) => lonePoints(plot.data[index + 1] ?? []) },
       })),
@@ -139,12 +140,13 @@ function optionsFor(
 
 /** A line chart of recent values, with the latest and highest value as text. */
 export function LineChart(props: Props) {
-  const { title, lines, limit, words } = props;
+  const { title, lines, limit, words, span, events = [] } = props;
+  const isOutage = events.some(({ kind, to }) => kind === 'outage' && to === undefined);
   const t = useT();
   const data = useMemo(() => uPlot.join(lines.map(({ at, values }) => [at, values])), [lines]);
-  const inWords = lines.map(({ name, order, values }) => {
+  const inWords = lines.map(({ name, order, at, values }) => {
     const known = values.filter((value) => value !== null);
-    const last = values.at(-1) ?? undefined;
+    const last = isOutage && hasEnded(at, span) ? undefined : (values.at(-1) ?? undefined);
     const highest = Math.max(...known);
     const now = last === undefined ? '—' : words(last);
     const max = known.length === 0 ? '—' : words(highest);
@@ -159,12 +161,12 @@ export function LineChart(props: Props) {
     // The plots of a row stay level when one caption wraps.
     <figure className="flex min-w-0 flex-col justify-between">
       <figcaption className="flex flex-wrap items-baseline gap-x-2 text-[12px]">
-        <span className="font-medium text-[13px]">{title}</span>
+        <span className="basis-full font-semibold text-[13px]">{title}</span>
         {inWords.map(({ name, order, now }, index) => (
           <span key={name} className="whitespace-nowrap text-muted">
             <span
               aria-hidden
-              className="mr-1 inline-block w-4 border-t-2 align-middle"
+              className="mr-1 inline-block w-3 border-t-2 align-middle"
               style={{
                 borderColor: `var(--${strokeOf(order ?? index)})`,
                 borderTopStyle: isDashed(order, index) ? 'dashed' : 'solid',
@@ -177,7 +179,7 @@ export function LineChart(props: Props) {
           <span className="whitespace-nowrap text-muted">
             <span
               aria-hidden
-              className="mr-1 inline-block w-4 border-failed border-t-2 border-dotted align-middle"
+              className="mr-1 inline-block w-3 border-failed border-t-2 border-dotted align-middle"
             />
             {limit.name} {words(limit.value)}
           </span>

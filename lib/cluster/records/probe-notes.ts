@@ -64,7 +64,20 @@ export interface LeaderNote {
   at: number;
 }
 
+/** Nodes that went down together. Times are in ms since 1970. */
+export interface OutageNote {
+  from: number;
+  /** Absent while it lasts. */
+  to?: number;
+  /** The first of the nodes, and their number. */
+  alias: string;
+  count: number;
+  /** The aliases of those that are not back yet. */
+  waiting: string[];
+}
+
 interface Notes {
+  outages: OutageNote[];
   leaders: LeaderNote[];
   lost: LostNote[];
   skipped: SkippedNote[];

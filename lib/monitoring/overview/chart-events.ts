@@ -39,7 +39,7 @@ export function mergeEvents(events: ChartEvent[]): ChartEvent[] {
     const isSame =
       event.kind === 'restart' || (event.kind === 'outage' && before && event.from <= endOf(before));
     if (before && follows && isSame) {
-      before.others = (before.others ?? 0) + 1;
+      before.others = (before.others ?? 0) + 1 + (event.others ?? 0);
       if (endOf(event) > endOf(before)) before.to = event.to;
     } else {
       const own = { ...event };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { chartSpan } from './chart-span';
+import { chartSpan, hasEnded } from './chart-span';
 
 test.each([
   ['a short history fills the width', [800_000, 899_000], 800_000],
@@ -9,4 +9,10 @@ test.each([
   ['an empty chart keeps its range', [], 100_000],
 ])('%s', (_name, at, from) => {
   expect(chartSpan(at, [100_000, 900_000])).toEqual([from, 900_000]);
+});
+
+test('a line has ended once several of its own steps are missing', () => {
+  expect(hasEnded([0, 1000], [0, 20_000])).toBe(false);
+  expect(hasEnded([0, 1000], [0, 60_000])).toBe(true);
+  expect(hasEnded([0, 600_000], [0, 1_200_000])).toBe(false);
 });
