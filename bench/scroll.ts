@@ -18,6 +18,7 @@ function scrollTable(page: Page): Promise<Frames> {
     (grid, { seconds, step }) =>
       new Promise<Frames>((resolve) => {
         const box = grid.parentElement as HTMLElement;
+        box.scrollIntoView();
         const { left, top, width, height } = box.getBoundingClientRect();
         const gaps: number[] = [];
         let blank = 0;

@@ -64,6 +64,14 @@ test('eleven problems are listed once each, and their buttons and remedies lead 
     await incident.getByText(/^Affected checks/).click();
     await expect(entry(key)).toBeVisible();
   };
+  const acceptRisk = async (key: string) => {
+    await entry(key).getByRole('heading').click();
+    await press(entry(key), 'Accept risk…');
+  };
+  const showRisk = async () => {
+    await page.getByText('Accepted risks (1)').click();
+    await entries(page, 'Accepted risks').getByRole('heading').click();
+  };
   const carryOut = async (name: string, within = dialog) => {
     await press(within, name);
     await page.waitForURL('**/runs/*');
@@ -117,16 +125,19 @@ test('eleven problems are listed once each, and their buttons and remedies lead 
   });
 
   await test.step('an accepted risk has a reason and an end, and a viewer can only read it', async () => {
-    await press(entry('no-channel'), 'Accept risk…');
+    await acceptRisk('no-channel');
     await dialog.getByLabel('Reason').fill('<b>Prometheus</b> pages us');
     await press(dialog, 'Accept');
+    await showRisk();
     await expect(entries(page, 'Accepted risks')).toContainText(
       /by admin until .*<b>Prometheus<\/b> pages us/,
     );
     await openAs(viewer);
+    await showRisk();
     await expect(entries(page, 'Accepted risks')).toHaveCount(1);
     await expect(page.getByRole('button', { name: /accept|Check now/i })).toHaveCount(0);
     await openAs();
+    await showRisk();
     await press(page, 'Stop accepting');
     await expect.poll(() => keys(page)).toContain('no-channel');
   });
@@ -138,9 +149,10 @@ test('eleven problems are listed once each, and their buttons and remedies lead 
     await onEveryHost(await printed('INSPECT-CORE-FILE', /mkdir .*/));
     await expect(entry('INSPECT-OPEN-FILES')).toContainText('/etc/security/limits.d');
     // A sandbox cannot raise this limit above that of its machine.
-    await press(entry('INSPECT-OPEN-FILES'), 'Accept risk…');
+    await acceptRisk('INSPECT-OPEN-FILES');
     await dialog.getByLabel('Reason').fill('The kernel limits it');
     await press(dialog, 'Accept');
+    await showRisk();
     await expect(entries(page, 'Accepted risks')).toHaveCount(1);
     await follow('stream-failing', 'Inspect the streams');
     await expect(page.getByText('bad tick').first()).toBeVisible();
@@ -194,9 +206,8 @@ insert into feed values(2)`);
   await test.step('a sound cluster shows no problem', async () => {
     await checkNow();
     await expect.poll(() => entries(page).allInnerTexts(), { timeout: 120_000 }).toEqual([]);
-    await expect(
-      page.getByRole('heading', { name: /^Healthy (No problems found|1 accepted risk)$/ }),
-    ).toBeVisible();
+    await expect(page.getByRole('heading', { name: /^(No problems found|1 accepted risk)$/ })).toBeVisible();
+    await expect(page.getByRole('main').getByText(/^Healthy/)).toHaveCount(1);
     await saveShots(page, 'health sound');
     await page.goto('/clusters');
     await expect(page.getByRole('link', { name: 'Healthy' })).toBeVisible();

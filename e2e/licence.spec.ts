@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { Page } from '@playwright/test';
 import { runningCluster, viewer } from './support/arrange.ts';
 import { once } from './support/client.ts';
-import { findings } from './support/findings.ts';
+import { findings, findingsInBothThemes } from './support/findings.ts';
 import { fault, hashesOf, hosts, onEveryHost, processesOf, sandbox } from './support/hosts.ts';
 import { navigate } from './support/navigate.ts';
 import { runEnds, signIn } from './support/pages.ts';
@@ -141,6 +141,18 @@ test('a larger licence loads online, a smaller one needs a restart, and an expir
   await test.step('a host that is down is skipped once its address is typed, and is then flagged as having a different file', async () => {
     const last = hosts[2] as string;
     await fault(last, 'kill');
+    await test.step('meanwhile, Health fits one screen', async () => {
+      await page.setViewportSize({ width: 1280, height: 900 });
+      await page.goto(`/clusters/${id}/health`);
+      await expect(page.getByRole('list', { name: 'Incidents' })).toContainText(last);
+      await expect(page.getByRole('heading', { name: 'Reads and writes work.' })).toBeVisible();
+      await expect(
+        page.getByRole('region', { name: 'Next step' }).getByRole('link', { name: 'Open the host' }),
+      ).toBeVisible();
+      await expect.poll(() => page.evaluate(() => document.documentElement.scrollHeight)).toBe(900);
+      await expect(page.getByText('Write probe: off')).toBeInViewport({ ratio: 1 });
+      expect(await findingsInBothThemes(page)).toEqual([]);
+    });
     await openDialog(page, id);
     await upload(ending.buffer);
     await expect(dialog.getByText('LICENCE-HOST')).toBeVisible();

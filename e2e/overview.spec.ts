@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { runningCluster, viewer } from './support/arrange.ts';
 import { findings } from './support/findings.ts';
-import { hosts, killNode } from './support/hosts.ts';
+import { fault, hosts, killNode } from './support/hosts.ts';
 import { navigate } from './support/navigate.ts';
 import { signIn } from './support/pages.ts';
 import { until } from './support/poll.ts';
@@ -15,6 +15,8 @@ const row = (page: Page, alias: string): Locator =>
   page.getByRole('grid').getByRole('row').filter({ hasText: alias });
 const cell = (page: Page, alias: string, column: string): Locator =>
   row(page, alias).locator(`[data-column=${column}]`);
+
+const card = (page: Page, name: string): Locator => page.getByRole('region', { name, exact: true });
 
 async function deployed(page: Page, clusterId: string): Promise<void> {
   await signIn(page);
@@ -39,7 +41,7 @@ test('the node table supports sorting, filters, column choice and keyboard use, 
   await deployed(page, clusterId);
 
   await test.step('nodes come first, with their addresses and without idle buttons', async () => {
-    expect((await page.getByRole('grid').boundingBox())?.y).toBeLessThan(350);
+    expect((await card(page, 'P1').boundingBox())?.y).toBeLessThan(350);
     await expect(cell(page, 'datanode2', 'site')).toHaveText(`${hosts[1]}:8802`);
     await expect(page.getByRole('button', { disabled: true })).toHaveCount(0);
   });
@@ -130,6 +132,7 @@ test('the node table supports sorting, filters, column choice and keyboard use, 
       `http://${hosts[1]}:8802/`,
     );
     await expect(drawer.getByRole('img', { name: /^Memory: used now/ })).toBeVisible();
+    await expect(drawer).not.toContainText(/\.\d{5,} %/);
     expect(await findings(page)).toEqual([]);
     await page.keyboard.press('Escape');
     await expect(drawer).toHaveCount(0);
@@ -139,9 +142,8 @@ test('the node table supports sorting, filters, column choice and keyboard use, 
     await page.goto(`/clusters/${clusterId}`);
   });
 
-  await test.step('the Hosts view shows each host’s nodes and usage, also for a browser that saved the Topology view', async () => {
-    await page.getByRole('button', { name: 'Hosts', exact: true }).click();
-    await expect(page.getByRole('region', { name: 'P1' }).getByText('4 of 4 running')).toBeVisible();
+  await test.step('the picture shows each host’s nodes and usage, whatever view and filters a browser has saved', async () => {
+    await expect(card(page, 'P1').getByText('4/4 up')).toBeVisible();
     await expect(page.getByRole('meter', { name: 'Disk' })).toHaveCount(3);
     await expect(page.getByRole('meter', { name: 'Memory' })).toHaveCount(3);
     expect(await findings(page)).toEqual([]);
@@ -151,11 +153,10 @@ test('the node table supports sorting, filters, column choice and keyboard use, 
     });
     await page.reload();
     await expect(page.getByText('leader', { exact: true })).toHaveCount(1);
-    const agentInDiagram = page.getByRole('figure').getByText('agent1');
-    await expect(agentInDiagram).toHaveCount(0);
-    await page.getByRole('button', { name: /^Agent/ }).click();
-    await expect(agentInDiagram).toBeVisible();
-    await page.getByRole('button', { name: /^Agent/ }).click();
+    await expect(row(page, 'agent1')).toHaveCount(0);
+    await card(page, 'P1').getByRole('button', { name: 'agent1' }).click();
+    await expect(page.getByRole('dialog', { name: /agent1/ })).toBeVisible();
+    await page.keyboard.press('Escape');
   });
 
   await test.step('a viewer sees the nodes but cannot select or operate them', async () => {
@@ -164,7 +165,6 @@ test('the node table supports sorting, filters, column choice and keyboard use, 
     const line = page.getByRole('row').filter({ hasText: 'market-data' });
     await expect(line).toContainText('3 of 3');
     await line.getByRole('link', { name: 'market-data' }).click();
-    await page.getByRole('button', { name: 'Table', exact: true }).click();
     await expect(row(page, 'datanode1')).toContainText('running');
     await expect(page.getByRole('grid').getByRole('checkbox')).toHaveCount(0);
     await expect(page.getByRole('button', { name: /Start|Stop|Remove/ })).toHaveCount(0);
@@ -217,6 +217,7 @@ test('the overview reports a dead node with evidence, announces a new leader, an
       await expect(cell(page, now, 'isLeader')).toHaveText('yes');
       await page.getByText(/^Events \(/).click();
       await expect(page.getByRole('list', { name: 'Events' })).toContainText(`${now} became the leader.`);
+      await expect(page.getByRole('list', { name: 'Events' })).toContainText('datanode2 became unavailable.');
       return now;
     });
 
@@ -242,10 +243,25 @@ test('the overview reports a dead node with evidence, announces a new leader, an
     await expect(
       page.getByText('1 of 3 controllers is in contact. The quorum is lost: a leader needs 2.').first(),
     ).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Set a new password…' })).toBeHidden();
     await expect(cell(page, second, 'state')).toContainText('stopped');
-    await expect(page.locator('[data-row="2"]')).toBeInViewport();
+    await expect(card(page, 'P2').getByText('datanode2')).toBeInViewport();
     await expect(cell(page, 'datanode1', 'state')).toContainText('running');
     await expect(page.getByText(/^Updated (just now|\d s ago)/)).toBeVisible();
+  });
+
+  await test.step('the nodes stay on the first screen with all hosts off, and after their reboot', async () => {
+    await page.setViewportSize({ width: 1280, height: 900 });
+    await page.evaluate(() => scrollTo(0, 0));
+    for (const [kind, incident] of [
+      ['poweroff', /hosts are not responding/],
+      ['start', /rebooted|down/],
+    ] as const) {
+      await Promise.all(hosts.map((host) => fault(host, kind)));
+      await expect(page.getByRole('list', { name: 'Incidents' })).toContainText(incident);
+      await expect(page.getByRole('heading', { level: 1 })).toBeInViewport();
+      await expect(card(page, 'P3')).toBeInViewport({ ratio: 1 });
+    }
   });
 
   await test.step('the page shows Reconnecting while Deck is down, and recovers when Deck is back', async () => {

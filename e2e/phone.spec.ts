@@ -142,7 +142,7 @@ test('charts line up, and nothing live stays green once Deck is out of reach', a
   await signIn(page);
   const list = await page.context().newPage();
   await list.goto('/clusters');
-  await page.setViewportSize({ width: 1280, height: 800 });
+  await page.setViewportSize({ width: 1270, height: 800 });
   await page.goto(`/clusters/${arranged.clusterId}`);
   const plots = page.locator('.u-over');
   const frames = () =>

@@ -19,17 +19,20 @@ const quorumWords: Record<QuorumMargin, { tone: Tone; text: Text }> = {
 interface QuorumBadgeProps {
   quorum: { alive: number; total: number };
   short?: boolean;
+  /** A run has stopped the missing controllers. */
+  planned?: boolean;
 }
 
 /** How many of the Raft members respond, with the resulting quorum state. */
-export function QuorumBadge({ quorum, short }: QuorumBadgeProps) {
+export function QuorumBadge({ quorum, short, planned }: QuorumBadgeProps) {
   const t = useT();
   const { tone, text } = quorumWords[quorumMargin(quorum.alive, quorum.total)];
   const members = t({ en: `${quorum.alive} of ${quorum.total}`, zh: `${quorum.alive} / ${quorum.total}` });
+  const isCalm = planned && tone === 'attention';
   return (
-    <Badge tone={tone} className="live">
-      {members}
-      <span className={short && tone === 'running' ? 'sr-only' : undefined}>· {t(text)}</span>
+    <Badge tone={isCalm ? 'plain' : tone} className="live">
+      <span title={t(text)}>{members}</span>
+      <span className={short && tone !== 'failed' ? 'sr-only' : undefined}>· {t(text)}</span>
     </Badge>
   );
 }

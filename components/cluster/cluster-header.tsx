@@ -1,5 +1,6 @@
 'use client';
 
+import { usePathname } from 'next/navigation';
 import type { ReactNode } from 'react';
 import { HealthBadge } from '@/components/health/health-badge';
 import { healthWords, nodeRoleWords } from '@/components/monitoring/overview/words';
@@ -11,7 +12,7 @@ import { useWhen } from '@/components/ui/time';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import type { HealthSummary } from '@/lib/health/types';
-import { isPlanned } from '@/lib/monitoring/overview/cluster-state';
+import { goesAsPlanned } from '@/lib/monitoring/overview/cluster-state';
 import { isUnavailable } from '@/lib/monitoring/overview/rows';
 import { liveState } from '@/lib/monitoring/status/live-state';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
@@ -83,7 +84,8 @@ export function ClusterHeader({ clusterId, name, verdict, actions }: Props) {
   const { controllers } = useCapabilities();
   const status = useLiveCluster(clusterId);
   const run = useLiveSummary(clusterId)?.activeRun;
-  const planned = status !== undefined && isPlanned(status.nodes, run);
+  const planned = status !== undefined && goesAsPlanned(status.nodes, run);
+  const isOnRun = usePathname().endsWith(`/runs/${run?.id}`);
   const live = status && liveOf(status);
   // A run may stop the leader on purpose.
   const hasFacts = live && showsQuorum(live.condition) && (live.leader || !planned);
@@ -92,7 +94,7 @@ export function ClusterHeader({ clusterId, name, verdict, actions }: Props) {
       <h1 title={name} className="max-w-full truncate font-semibold text-xl md:max-w-72">
         {name}
       </h1>
-      <HealthBadge clusterId={clusterId} initial={verdict} />
+      <HealthBadge clusterId={clusterId} initial={verdict} inRun={planned} />
       {live ? (
         <Link href={`/clusters/${clusterId}`} className="flex">
           <Badge tone={nodesTone(live, planned)} className="live">
@@ -109,12 +111,12 @@ export function ClusterHeader({ clusterId, name, verdict, actions }: Props) {
           )}
           {status.quorum ? (
             <Fact name={t({ en: 'Quorum', zh: '多数派' })}>
-              <QuorumBadge quorum={status.quorum} short />
+              <QuorumBadge quorum={status.quorum} short planned={planned} />
             </Fact>
           ) : null}
         </dl>
       ) : null}
-      {run ? (
+      {run && !isOnRun ? (
         <Link
           href={`/runs/${run.id}`}
           title={t(run.title)}

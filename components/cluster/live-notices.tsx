@@ -1,24 +1,28 @@
 'use client';
 
 import { useEffect, useRef, useState } from 'react';
-import { useLiveCluster } from '@/components/monitoring/status/use-live';
+import { useLiveCluster, useLiveSummary } from '@/components/monitoring/status/use-live';
 import { CloseButton } from '@/components/ui/close-button';
 import { Notice } from '@/components/ui/notice';
 import { useWhen } from '@/components/ui/time';
 import { useT } from '@/lib/core/i18n/client';
-import { type LeaderChange, leaderChange } from '@/lib/monitoring/overview/cluster-state';
+import { goesAsPlanned, type LeaderChange, leaderChange } from '@/lib/monitoring/overview/cluster-state';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
 
-function useLeaderChange(status: ClusterStatus | undefined): [LeaderChange | undefined, () => void] {
+function useLeaderChange(
+  status: ClusterStatus | undefined,
+  isPlanned: boolean,
+): [LeaderChange | undefined, () => void] {
   const before = useRef<string>(undefined);
   const [change, setChange] = useState<LeaderChange>();
   useEffect(() => {
     if (!status) return;
     const found = leaderChange(before.current, status);
-    if (found) setChange(found);
+    if (isPlanned) setChange(undefined);
+    else if (found) setChange(found);
     if (status.leader) before.current = status.leader.alias;
-  }, [status]);
-  return [change, () => setChange(undefined)];
+  }, [status, isPlanned]);
+  return [change?.now === status?.leader?.alias ? change : undefined, () => setChange(undefined)];
 }
 
 /** Non-blocking notices about leader changes and gaps in the status. */
@@ -26,8 +30,10 @@ export function LiveNotices({ clusterId }: { clusterId: string }) {
   const t = useT();
   const { moment } = useWhen();
   const status = useLiveCluster(clusterId);
-  const [change, dismiss] = useLeaderChange(status);
-  if (!status) return null;
+  const isPlanned = goesAsPlanned(status?.nodes ?? [], useLiveSummary(clusterId)?.activeRun);
+  const [change, dismiss] = useLeaderChange(status, isPlanned);
+  // A run moves the leader and stops nodes on purpose.
+  if (!status || isPlanned) return null;
   // The incident of such a host says the same.
   const isExplained = status.nodes.some(({ health, hidden }) => health === 'unreachable' || hidden);
   const when = change && moment(change.at, Date.now());

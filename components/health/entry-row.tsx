@@ -1,5 +1,6 @@
 'use client';
 
+import { ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Badge } from '@/components/ui/badge';
 import { buttonClass } from '@/components/ui/button';
@@ -63,7 +64,7 @@ function Statements({
   );
 }
 
-/** A problem with its evidence, its remedy and the button that leads to the fix. `children` are further buttons. */
+/** A problem on one line, with the button that leads to the fix. It opens to its evidence, remedy and `children`. */
 export function EntryRow({
   entry,
   ownFix,
@@ -81,51 +82,62 @@ export function EntryRow({
   const groups = [...groupBy(evidence, ({ message, seen }) => `${message.en} ${seen}`).values()];
   const first = groups.slice(0, SHOWN);
   const rest = groups.slice(SHOWN);
+  const gist = evidence[0] && t(evidence[0].message);
   const times = evidence.flatMap(({ at }) => at ?? []);
   const until = accepted && when.time(new Date(accepted.endsAt));
   return (
-    <li data-key={key} className="flex flex-col gap-2 px-4 py-3 lg:flex-row lg:gap-4">
-      <div className="shrink-0 lg:w-32">
-        <Badge tone={healthTones[level]}>{t(levelWords[level])}</Badge>
-      </div>
-      <div className="wrap-anywhere flex min-w-0 flex-1 flex-col gap-1">
-        <h3 className="font-semibold">{title}</h3>
-        <Statements groups={first} title={title} />
-        {rest.length > 0 ? (
-          <details>
-            <summary className="cursor-pointer text-[13px] text-accent">
-              {t({ en: `${rest.length} more`, zh: `另有 ${rest.length} 项` })}
-            </summary>
-            <Statements groups={rest} title={title} known={first} />
-          </details>
-        ) : null}
-        {omitted > 0 ? (
-          <p>{t({ en: `Not listed: ${omitted} more.`, zh: `另有 ${omitted} 项未列出。` })}</p>
-        ) : null}
-        {accepted ? (
-          <p className="border-line border-l-2 pl-2">
-            {t({
-              en: `Accepted by ${accepted.by} until ${until}: ${accepted.reason}`,
-              zh: `${accepted.by} 已接受，截至 ${until}：${accepted.reason}`,
-            })}
-          </p>
-        ) : null}
-        <p className="flex flex-wrap gap-x-3 text-[12px] text-muted">
-          {level === 'unknown' ? null : <span>{t(areaWords[area])}</span>}
-          {times.length > 0 ? (
-            <span>
-              {t(
-                level === 'unknown'
-                  ? { en: 'Last result: ', zh: '上次结果：' }
-                  : { en: 'Observed: ', zh: '观测时间：' },
-              )}
-              <Time at={Math.min(...times)} />
-            </span>
+    <li data-key={key} className="flex items-start gap-x-4 px-3 py-1.5 max-md:flex-col">
+      <details className="group/entry min-w-0 flex-1 max-md:w-full">
+        <summary className="flex min-h-7 items-center gap-2">
+          <ChevronRight
+            aria-hidden
+            className="mx-0.5 size-4 shrink-0 text-muted group-open/entry:rotate-90"
+          />
+          <Badge tone={healthTones[level]}>{t(levelWords[level])}</Badge>
+          <h3 className="wrap-anywhere font-semibold">{title}</h3>
+          <span className="flex-1 truncate text-muted group-open/entry:hidden max-md:hidden">
+            {gist === title ? null : gist}
+          </span>
+        </summary>
+        <div className="wrap-anywhere flex flex-col gap-1 py-1 pl-7">
+          <Statements groups={first} title={title} />
+          {rest.length > 0 ? (
+            <details>
+              <summary className="cursor-pointer text-[13px] text-accent">
+                {t({ en: `${rest.length} more`, zh: `另有 ${rest.length} 项` })}
+              </summary>
+              <Statements groups={rest} title={title} known={first} />
+            </details>
           ) : null}
-          {/^[A-Z]/.test(key) ? <CodeLink code={key} /> : null}
-        </p>
-      </div>
-      <div className="flex shrink-0 flex-wrap items-start gap-2 lg:w-48 lg:flex-col lg:items-stretch">
+          {omitted > 0 ? (
+            <p>{t({ en: `Not listed: ${omitted} more.`, zh: `另有 ${omitted} 项未列出。` })}</p>
+          ) : null}
+          {accepted ? (
+            <p className="border-line border-l-2 pl-2">
+              {t({
+                en: `Accepted by ${accepted.by} until ${until}: ${accepted.reason}`,
+                zh: `${accepted.by} 已接受，截至 ${until}：${accepted.reason}`,
+              })}
+            </p>
+          ) : null}
+          <p className="flex flex-wrap gap-x-3 text-[12px] text-muted">
+            {level === 'unknown' ? null : <span>{t(areaWords[area])}</span>}
+            {times.length > 0 ? (
+              <span>
+                {t(
+                  level === 'unknown'
+                    ? { en: 'Last result: ', zh: '上次结果：' }
+                    : { en: 'Observed: ', zh: '观测时间：' },
+                )}
+                <Time at={Math.min(...times)} />
+              </span>
+            ) : null}
+            {/^[A-Z]/.test(key) ? <CodeLink code={key} /> : null}
+          </p>
+          <div className="empty:hidden">{children}</div>
+        </div>
+      </details>
+      <div className="flex shrink-0 flex-col max-md:pl-7 md:min-w-44">
         {ownFix === undefined ? (
           <Link href={fix.href} className={buttonClass('plain', true)}>
             {t(fix.label)}
@@ -133,7 +145,6 @@ export function EntryRow({
         ) : (
           ownFix
         )}
-        {children}
       </div>
     </li>
   );

@@ -2,17 +2,17 @@
 
 import type { ReactNode } from 'react';
 import { shownError } from '@/components/form/requests';
-import { Badge } from '@/components/ui/badge';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Panel } from '@/components/ui/panel';
 import { Spinner } from '@/components/ui/spinner';
 import { useT } from '@/lib/core/i18n/client';
-import { countWords, verdictWords } from '@/lib/health/words';
+import { countWords } from '@/lib/health/words';
 import type { Incident } from '@/lib/state/answers';
+import { isOutage } from './answers/headline';
 import { HealthAnswers } from './answers/health-answers';
 import { AreaList } from './area-list';
+import { Fold } from './fold';
 import { SendButton } from './send-button';
-import { healthTones } from './tones';
 import { type HealthActions, useEntryRows } from './use-entry-rows';
 import { useHealth } from './use-health';
 
@@ -43,12 +43,18 @@ export function HealthPage({ clusterId, actions, children }: Props): ReactNode {
   };
   const separate = health.entries.filter(({ accepted, incident }) => !accepted && !incident);
   const open = separate.filter(({ level }) => level !== 'info');
+  const { incidents } = health.answers;
+  const unchecked = open.filter(({ level }) => level === 'unknown');
+  const later = open.filter(({ level }) => level === 'warning' && isOutage(health.answers));
+  const urgent = open.filter((entry) => entry.level !== 'unknown' && !later.includes(entry));
+  const uncheckedTitle = t({ en: `Not checked (${unchecked.length})`, zh: `未检查（${unchecked.length}）` });
+  const laterTitle = t({ en: `Less urgent (${later.length})`, zh: `可稍后处理（${later.length}）` });
   const notes = separate.filter(({ level }) => level === 'info');
   const risks = health.entries.filter(({ accepted }) => accepted);
-  const risksTitle = t({ en: 'Accepted risks', zh: '已接受的风险' });
+  const risksTitle = t({ en: `Accepted risks (${risks.length})`, zh: `已接受的风险（${risks.length}）` });
   const notesTitle = t({ en: `Notes (${notes.length})`, zh: `提示（${notes.length}）` });
   return (
-    <div className="flex flex-col gap-4">
+    <div className="flex flex-col gap-3">
       <HealthAnswers
         clusterId={clusterId}
         answers={health.answers}
@@ -56,12 +62,11 @@ export function HealthPage({ clusterId, actions, children }: Props): ReactNode {
         details={explained}
       />
       <Panel
-        title={
-          <span className="flex flex-wrap items-center gap-2">
-            <Badge tone={healthTones[health.verdict]}>{t(verdictWords[health.verdict])}</Badge>{' '}
-            {t(countWords(health))}
-          </span>
-        }
+        title={t(
+          incidents.some(({ level }) => level !== 'info')
+            ? { en: 'Other checks', zh: '其他检查' }
+            : countWords(health),
+        )}
         actions={
           <>
             {health.checking ? checking : null}
@@ -73,29 +78,27 @@ export function HealthPage({ clusterId, actions, children }: Props): ReactNode {
           </>
         }
       >
-        {open.length > 0 ? (
-          rows(t({ en: 'Problems', zh: '问题' }), open)
-        ) : (
-          <p className="px-4 py-3 text-muted">
-            {t(
-              health.answers.incidents.length > 0
-                ? { en: 'Deck has found no other problem.', zh: '未发现其他问题。' }
-                : { en: 'Every check below has a current result.', zh: '以下各项检查均有最新结果。' },
-            )}
-          </p>
-        )}
+        <div className="divide-y divide-line">
+          {urgent.length > 0 ? rows(t({ en: 'Problems', zh: '问题' }), urgent) : null}
+          {open.length === 0 ? (
+            <p className="px-4 py-3 text-muted">
+              {t(
+                incidents.length > 0
+                  ? { en: 'Deck has found no other problem.', zh: '未发现其他问题。' }
+                  : { en: 'Every check has a current result.', zh: '各项检查均有最新结果。' },
+              )}
+            </p>
+          ) : null}
+          {later.length > 0 ? <Fold title={laterTitle}>{rows(laterTitle, later)}</Fold> : null}
+          {unchecked.length > 0 ? (
+            <Fold title={uncheckedTitle}>{rows(uncheckedTitle, unchecked)}</Fold>
+          ) : null}
+          {risks.length > 0 ? <Fold title={risksTitle}>{rows(risksTitle, risks)}</Fold> : null}
+          {notes.length > 0 ? <Fold title={notesTitle}>{rows(notesTitle, notes)}</Fold> : null}
+          <AreaList health={health} />
+          {children}
+        </div>
       </Panel>
-      {risks.length > 0 ? <Panel title={risksTitle}>{rows(risksTitle, risks)}</Panel> : null}
-      {notes.length > 0 ? (
-        <Panel>
-          <details>
-            <summary className="cursor-pointer px-4 py-2 font-semibold">{notesTitle}</summary>
-            {rows(notesTitle, notes)}
-          </details>
-        </Panel>
-      ) : null}
-      <AreaList health={health} />
-      {children}
       {dialogs}
     </div>
   );

@@ -9,11 +9,12 @@ import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';
 import { incidentPage } from '@/lib/health/fix-label';
-import type { Health } from '@/lib/health/types';
+import type { Health, HealthEntry } from '@/lib/health/types';
 import { countWords } from '@/lib/health/words';
+import type { Incident } from '@/lib/state/answers';
 import { withoutRepeats } from '@/lib/state/repeats';
 import { AnswersPanel } from './answers/answers-panel';
-import { serviceTone } from './answers/headline';
+import { isOutage, serviceTone } from './answers/headline';
 import { IncidentLine, ProblemLine } from './answers/incident-row';
 import { OverviewFigures } from './overview-figures';
 import { useHealth } from './use-health';
@@ -36,9 +37,9 @@ interface Props {
 /** What a new cluster still needs, and how much more Health has to say. */
 function LastRow({ health, omitted }: { health: Health; omitted: number }): ReactNode {
   const t = useT();
-  const isServing = serviceTone(health.answers.service) === 'running';
+  const isServing = serviceTone(health.answers.service) === 'running' && !isOutage(health.answers);
   const chores = health.entries.filter(({ nextStep, accepted }) => isServing && nextStep && !accepted);
-  if (chores.length + omitted === 0 && health.verdict === 'healthy') return null;
+  if (chores.length + omitted === 0 && (health.verdict === 'healthy' || !isServing)) return null;
   const more = { en: `${omitted} more under Health`, zh: `另有 ${omitted} 项，见“健康”页` };
   const title = t({ en: 'Finish setting up', zh: '待完成的设置' });
   return (
@@ -86,6 +87,11 @@ function Current({ clusterId, initial, hostIds, mayOperate }: Props): ReactNode 
     .filter(({ key, incident, accepted }) => !incident && !accepted && !FROM_STATE.includes(key))
     .filter(({ evidence }) => evidence.some(({ message }) => !said.includes(message.en)))
     .filter(({ key }) => alerts.some((each) => each.rule === key && !each.acknowledgedAt));
+  const pageOf = (incident: Incident): HealthEntry['fix'] | undefined => {
+    const page = incidentPage(clusterId, incident, hostIds);
+    // The next step already has this button.
+    return answers.nextStep?.kind === 'task' && answers.nextStep.href === page?.href ? undefined : page;
+  };
   const lines = [
     ...withoutRepeats(answers).map((incident) => (
       <IncidentLine
@@ -94,7 +100,7 @@ function Current({ clusterId, initial, hostIds, mayOperate }: Props): ReactNode 
         incident={incident}
         nodes={nodes}
         outages={outages}
-        fix={incidentPage(clusterId, incident, hostIds)}
+        fix={pageOf(incident)}
       />
     )),
     ...raised.map((entry) => <ProblemLine key={entry.key} entry={entry} />),

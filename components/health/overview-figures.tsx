@@ -15,7 +15,7 @@ import { isPlanned } from '@/lib/monitoring/overview/cluster-state';
 import { diskUsage, usageTone } from '@/lib/monitoring/overview/usage';
 import type { Answers } from '@/lib/state/answers';
 import { toleranceWords } from '@/lib/state/service-words';
-import { Headline, serviceTone } from './answers/headline';
+import { Headline, serviceGround } from './answers/headline';
 import { healthTones } from './tones';
 
 interface TileProps {
@@ -30,7 +30,7 @@ interface TileProps {
   children: ReactNode;
 }
 
-const tile = 'flex min-w-0 grow basis-[30%] xl:basis-0 flex-col bg-panel px-3 py-1';
+const tile = 'flex min-w-0 grow basis-[30%] xl:basis-0 flex-col gap-0.5 bg-panel px-3 py-1 xl:py-2.5';
 const small = 'truncate text-[12px] text-muted';
 
 function Tile({ label, tone, detail, more = detail, href, isMinor, children }: TileProps): ReactNode {
@@ -86,7 +86,7 @@ function LiveTiles({ clusterId }: { clusterId: string }): ReactNode {
   const running = nodes.filter(({ health }) => health === 'running').length;
   const isKnown = nodes.some(({ health }) => health !== 'unknown');
   const hosts = new Set(nodes.map(({ host }) => host)).size;
-  const missing = isPlanned(nodes, run) ? 'stopped' : 'attention';
+  const missing = isPlanned(nodes, run) ? 'stopped' : running === 0 ? 'failed' : 'attention';
   const disk = diskUsage(nodes);
   const used = Math.round((disk?.share ?? 0) * 100);
   return (
@@ -122,7 +122,7 @@ export function OverviewFigures({ health: { clusterId, answers, figures } }: { h
       <div
         className={cx(
           'flex grow basis-full items-center px-3 py-2 md:basis-[30%] xl:grow-[1.6] xl:basis-0',
-          serviceTone(answers.service) === 'failed' ? 'bg-failed-ground' : 'bg-panel',
+          serviceGround(answers.service),
         )}
       >
         <Headline answers={answers} />

@@ -65,7 +65,7 @@ export function useEntryRows(
         >
           {actions && entry.accepted ? (
             <SendButton
-              kind="quiet"
+              kind="plain"
               send={() => actions.withdraw({ clusterId, key: entry.key })}
               done={refetch}
             >
@@ -73,7 +73,7 @@ export function useEntryRows(
             </SendButton>
           ) : null}
           {actions && !entry.accepted && ['critical', 'warning'].includes(entry.level) ? (
-            <Button small kind="quiet" onClick={() => setAccepting(entry)}>
+            <Button small onClick={() => setAccepting(entry)}>
               {t({ en: 'Accept risk…', zh: '接受风险…' })}
             </Button>
           ) : null}

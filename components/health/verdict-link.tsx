@@ -2,37 +2,56 @@
 
 import { type ReactNode, useEffect, useState } from 'react';
 import { useLiveSummary } from '@/components/monitoring/status/use-live';
-import { Badge } from '@/components/ui/badge';
+import { Badge, type Tone } from '@/components/ui/badge';
 import { Link } from '@/components/ui/link';
 import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
 import { liveState } from '@/lib/health/live-state';
 import type { HealthSummary } from '@/lib/health/types';
 import { countWords, verdictWords } from '@/lib/health/words';
+import type { Availability } from '@/lib/state/answers';
 import { healthTones } from './tones';
 import { watchVerdict } from './verdict-store';
 
 interface Props {
   clusterId: string;
   initial?: HealthSummary | undefined;
+  /** A run is changing the cluster as planned, so the question is whether clients can write. */
+  inRun?: boolean;
 }
 
-export default function VerdictLink({ clusterId, initial }: Props): ReactNode {
+const writeWords: Record<Availability, [Tone, Text]> = {
+  yes: ['running', { en: 'Clients can write', zh: '客户端可写入' }],
+  partial: ['attention', { en: 'Some writes fail', zh: '部分写入失败' }],
+  no: ['attention', { en: 'Clients cannot write', zh: '客户端暂时无法写入' }],
+  unknown: ['plain', { en: 'Checking writes', zh: '正在确认能否写入' }],
+};
+
+export default function VerdictLink({ clusterId, initial, inRun }: Props): ReactNode {
   const t = useT();
   const [summary, setSummary] = useState(initial);
   const state = liveState(useLiveSummary(clusterId));
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new live state calls for a new verdict
   useEffect(() => watchVerdict(clusterId, setSummary), [clusterId, state]);
   const accepted = summary?.verdict === 'healthy' ? summary.counts.accepted : 0;
+  const [tone, writes] = inRun && summary?.answers ? writeWords[summary.answers.service.writes] : [];
   return (
     <Link
       href={`/clusters/${clusterId}/health`}
       title={summary && t(countWords(summary))}
-      className="inline-flex"
+      className="inline-flex gap-3"
     >
-      <Badge tone={healthTones[summary?.verdict ?? 'unknown']}>
-        {t(summary ? verdictWords[summary.verdict] : { en: 'No verdict', zh: '暂无结论' })}
-        {accepted > 0 ? t({ en: `, ${accepted} accepted`, zh: `，已接受 ${accepted} 项风险` }) : null}
-      </Badge>
+      {writes && summary?.verdict !== 'critical' ? null : (
+        <Badge tone={healthTones[summary?.verdict ?? 'unknown']}>
+          {t(summary ? verdictWords[summary.verdict] : { en: 'No verdict', zh: '暂无结论' })}
+          {accepted > 0 ? t({ en: `, ${accepted} accepted`, zh: `，已接受 ${accepted} 项风险` }) : null}
+        </Badge>
+      )}
+      {writes ? (
+        <Badge tone={tone} className="live">
+          {t(writes)}
+        </Badge>
+      ) : null}
     </Link>
   );
 }

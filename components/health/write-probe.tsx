@@ -4,9 +4,9 @@ import { type ReactNode, useState } from 'react';
 import { type Action, useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';
-import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
 import type { WriteProbeInput } from '@/lib/health/write-probe';
+import { Fold } from './fold';
 
 interface Props {
   clusterId: string;
@@ -20,29 +20,27 @@ export function WriteProbe({ clusterId, enabled, save, mayChange }: Props): Reac
   const [isOn, setOn] = useState(enabled);
   const { run, busy, error } = useAction(save, { done: () => setOn(!isOn) });
   return (
-    <Panel
+    <Fold
       title={t(
         isOn
           ? { en: 'Write probe: on', zh: '写入探测：已开启' }
           : { en: 'Write probe: off', zh: '写入探测：已关闭' },
       )}
-      actions={
-        mayChange ? (
-          <Button small busy={busy} onClick={() => run({ clusterId, enabled: !isOn })}>
-            {t(isOn ? { en: 'Turn off', zh: '关闭' } : { en: 'Turn on', zh: '开启' })}
-          </Button>
-        ) : null
-      }
     >
-      <div className="flex flex-col gap-2 px-4 py-3">
+      <div className="flex flex-col items-start gap-2 px-4 py-3">
         <p className="text-muted">
           {t({
             en: 'If an administrator turns it on, Deck regularly creates dfs://deck_write_probe, writes a row through each data node, and drops the database again.',
             zh: '管理员开启后，Deck 会定期创建 dfs://deck_write_probe，通过每个数据节点写入一行，然后删除该数据库。',
           })}
         </p>
+        {mayChange ? (
+          <Button small busy={busy} onClick={() => run({ clusterId, enabled: !isOn })}>
+            {t(isOn ? { en: 'Turn off', zh: '关闭' } : { en: 'Turn on', zh: '开启' })}
+          </Button>
+        ) : null}
         <ErrorNotice error={error} />
       </div>
-    </Panel>
+    </Fold>
   );
 }

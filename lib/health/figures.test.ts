@@ -6,7 +6,7 @@ describe('replicas', () => {
     nodes: [first, {}, {}].map((more) => ({ role: 'datanode', inContact: 'yes', ...more })),
     placements: [{ copies, groups: [] }],
   });
-  const sound = { checkedAt: 1, chunks: 12, counts: {} };
+  const sound = { checkedAt: 1, counts: {} };
   const checked = { area: 'replicas', checked: true };
   const read = (...args) => {
     const { level, value, detail } = replicaFigure(...args);
@@ -14,7 +14,7 @@ describe('replicas', () => {
   };
 
   test('are good after a current check', () => {
-    expect(read(stateOf(), sound, checked)).toEqual([undefined, '2 copies', 'of 12 chunks']);
+    expect(read(stateOf(), sound, checked)).toEqual([undefined, '2 copies', 'no faults found']);
   });
 
   test.each([

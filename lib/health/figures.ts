@@ -12,7 +12,7 @@ const NOT_CHECKED: Text = { en: 'Not checked', zh: '未检查' };
 /** Good only if a current check found every chunk in order, and no data node has left since. */
 export function replicaFigure(
   { nodes, placements }: Pick<ClusterState, 'nodes' | 'placements'>,
-  report: Pick<ReplicaReport, 'checkedAt' | 'chunks' | 'counts'> | undefined,
+  report: Pick<ReplicaReport, 'checkedAt' | 'counts'> | undefined,
   area: AreaState | undefined,
 ): ReplicaFigure {
   const copies = placements.reduce((sum, each) => sum + each.copies, 0);
@@ -42,7 +42,8 @@ export function replicaFigure(
   if (!report?.checkedAt || !area?.checked || area.level) return { level: 'unknown', value: NOT_CHECKED };
   return {
     value: { en: `${copies} copies`, zh: `${copies} 副本` },
-    detail: { en: `of ${counted(report.chunks, 'chunk')}`, zh: `共 ${report.chunks} 个 chunk` },
+    // The number of chunks would be as old as the last check.
+    detail: { en: 'no faults found', zh: '未发现异常' },
   };
 }
 

@@ -97,5 +97,8 @@ export async function recentHealth(ids: string[], budgetMs: number): Promise<Kep
 /** Returns the verdicts of the clusters that a user sees, as far as a page can wait for them. */
 export async function verdictsFor(access: Access, clusterId?: string): Promise<HealthSummary[]> {
   const ids = statusSummaries(access).flatMap(({ clusterId: id }) => ((clusterId ?? id) === id ? id : []));
-  return (await recentHealth(ids, BUDGET_MS)).map(({ summary }) => summary);
+  return (await recentHealth(ids, BUDGET_MS)).map(({ summary, answers: { service } }) => ({
+    ...summary,
+    answers: { service },
+  }));
 }

@@ -87,6 +87,8 @@ export interface HealthSummary {
   counts: Record<Level | 'accepted', number>;
   /** The state of the least protected database. Only in lists of clusters. */
   backups?: BackupVerdict;
+  /** Only for the console's badges. */
+  answers?: Pick<Answers, 'service'>;
   at: number;
 }
 

@@ -18,18 +18,24 @@ function harm(kinds: (keyof Tolerance)[]): Text {
 }
 
 /** Says how many more hosts can fail. Undefined if that is unknown. */
-export function toleranceWords({ tolerance }: Pick<Service, 'tolerance'>): Text | undefined {
+export function toleranceWords(
+  { tolerance }: Pick<Service, 'tolerance'>,
+  hasLostOne = false,
+): Text | undefined {
+  const host = hasLostOne ? 'more host' : 'host';
   const known = (['writes', 'reads', 'data'] as const).filter((kind) => tolerance[kind] !== null);
   const steps = [...groupBy(known, (kind) => tolerance[kind] ?? 0)].sort(([a], [b]) => a - b);
   if (!steps[0]) return undefined;
   const [spare, kinds] = steps[0];
   if (spare > 0 && kinds.length === 3)
     return {
-      en: `Reads, writes and data survive the loss of ${counted(spare, 'host')}.`,
+      en: `Reads, writes and data survive the loss of ${counted(spare, host)}.`,
       zh: `任意 ${spare} 台主机故障时，仍可读写且不丢失数据。`,
     };
-  const en = steps.map(([hosts, each]) => `${counted(hosts + 1, 'host')} can ${harm(each).en}`);
-  const zh = steps.map(([hosts, each]) => `若有 ${hosts + 1} 台主机故障，可能导致${harm(each).zh}`);
+  const en = steps.map(([hosts, each]) => `${counted(hosts + 1, host)} can ${harm(each).en}`);
+  const zh = steps.map(
+    ([hosts, each]) => `若${hasLostOne ? '再' : ''}有 ${hosts + 1} 台主机故障，可能导致${harm(each).zh}`,
+  );
   return { en: `The loss of ${en.join('; that of ')}.`, zh: `${zh.join('；')}。` };
 }
 

@@ -11,10 +11,24 @@ export function serviceTone({ reads, writes }: Service): 'running' | 'plain' | '
   return both.includes('unknown') ? 'plain' : 'running';
 }
 
+/** In an outage, what can wait must not compete with the next step. */
+export const isOutage = ({ service, incidents }: Answers): boolean =>
+  service.writes === 'no' ||
+  incidents.some(({ cause, level }) => cause.startsWith('host') && level !== 'info');
+
+const grounds = {
+  running: 'live bg-running-ground',
+  plain: 'bg-attention-ground',
+  failed: 'bg-failed-ground',
+};
+
+/** The background behind the headline. */
+export const serviceGround = (service: Service): string => grounds[serviceTone(service)];
+
 function ServiceIcon({ service }: { service: Service }): ReactNode {
   const tone = serviceTone(service);
   if (tone === 'running') return <CheckCircle2 aria-hidden className="size-5 shrink-0 text-running" />;
-  if (tone === 'plain') return <CircleHelp aria-hidden className="size-5 shrink-0 text-muted" />;
+  if (tone === 'plain') return <CircleHelp aria-hidden className="size-5 shrink-0 text-attention" />;
   const Icon = [service.reads, service.writes].includes('no') ? XCircle : AlertTriangle;
   return <Icon aria-hidden className="size-5 shrink-0 text-failed" />;
 }

@@ -8,7 +8,7 @@ import type { Answers, Incident } from '@/lib/state/answers';
 import { withoutRepeats } from '@/lib/state/repeats';
 import { toleranceWords } from '@/lib/state/service-words';
 import { AnswersPanel } from './answers-panel';
-import { Headline } from './headline';
+import { Headline, serviceGround } from './headline';
 import { IncidentRow } from './incident-row';
 
 interface Props {
@@ -23,16 +23,21 @@ export function HealthAnswers({ clusterId, answers, mayOperate, details }: Props
   const t = useT();
   const nodes = useLiveCluster(clusterId)?.nodes ?? [];
   const { outages } = useProblems(clusterId, nodes);
-  const tolerance = toleranceWords(answers.service);
+  const tolerance = toleranceWords(
+    answers.service,
+    answers.incidents.some(({ cause }) => cause === 'host-unreachable' || cause === 'host-lost'),
+  );
   return (
     <AnswersPanel
       clusterId={clusterId}
       nextStep={answers.nextStep}
       mayOperate={mayOperate}
       top={
-        <header className="flex flex-wrap items-center gap-x-4 gap-y-0.5 px-3 py-2">
+        <header
+          className={`flex flex-wrap items-center gap-x-4 gap-y-0.5 rounded-t px-3 py-3 ${serviceGround(answers.service)}`}
+        >
           <Headline answers={answers} />
-          {tolerance ? <p className="text-muted">{t(tolerance)}</p> : null}
+          {tolerance ? <p>{t(tolerance)}</p> : null}
         </header>
       }
       incidents={withoutRepeats(answers).map((incident) => (

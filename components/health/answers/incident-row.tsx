@@ -33,7 +33,13 @@ function Row({
   const label = { role: 'img', 'aria-label': useT()(levelWords[level]) };
   const size = 'mx-0.5 my-1.5 size-4 shrink-0';
   return (
-    <li className="flex items-start gap-x-2 px-3 py-1 max-md:flex-wrap max-md:justify-end">
+    <li
+      className={cx(
+        'flex items-start gap-x-2 px-3 py-1 max-md:flex-wrap max-md:justify-end',
+        level === 'critical' && 'bg-failed-ground',
+        level === 'warning' && 'bg-attention-ground',
+      )}
+    >
       {level === 'critical' ? (
         <XCircle {...label} className={`${size} text-failed`} />
       ) : level === 'warning' ? (
@@ -135,7 +141,7 @@ export function IncidentLine({ fix, ...props }: Props & { fix: Fix | undefined }
       {isOpen ? (
         <InFull {...props} />
       ) : (
-        <p className="md:truncate">
+        <p className="max-md:line-clamp-2 md:truncate">
           <Title incident={incident} />
           <Consequences incident={incident} /> {note ? <OutageWords problem={note} /> : null}
         </p>

@@ -55,7 +55,7 @@ function StepRow({ step, heading, button, onReview }: RowProps): ReactNode {
         </Button>
       ) : null}
       {page ? (
-        <Link className={buttonClass(step.kind === 'run' ? button : 'plain')} href={page.href}>
+        <Link className={buttonClass(step.kind === 'wait' ? 'plain' : button)} href={page.href}>
           {t(page.label)}
         </Link>
       ) : null}
@@ -77,6 +77,14 @@ export function NextStepBox({ clusterId, step, mayOperate }: Props): ReactNode {
   const onReview = mayOperate ? setReviewed : undefined;
   const isRebuild = step?.otherwise?.kind === 'operation' && step.otherwise.operation === 'rebuild-host';
   const isRepair = step?.kind === 'task' && step.task === 'repair-node' && !isRebuild;
+  const otherwise = step?.otherwise ? (
+    <StepRow
+      step={step.otherwise}
+      heading={isRepair ? { en: 'After the repair: ', zh: '修复后：' } : { en: 'Otherwise: ', zh: '或者：' }}
+      button="plain"
+      onReview={onReview}
+    />
+  ) : null;
   const Icon = step?.kind === 'wait' ? Hourglass : ArrowRight;
   return (
     <>
@@ -93,18 +101,17 @@ export function NextStepBox({ clusterId, step, mayOperate }: Props): ReactNode {
               button="primary"
               onReview={onReview}
             />
-            {step.otherwise ? (
-              <StepRow
-                step={step.otherwise}
-                heading={
-                  isRepair
-                    ? { en: 'After the repair: ', zh: '修复后：' }
-                    : { en: 'Otherwise: ', zh: '或者：' }
-                }
-                button="plain"
-                onReview={onReview}
-              />
-            ) : null}
+            {otherwise && step.kind === 'task' && step.task === 'bring-host-back' ? (
+              // Giving a host up is the last resort, so it must not look like an equal choice.
+              <details>
+                <summary className="text-[13px]">
+                  {t({ en: 'If that is not possible', zh: '如果无法恢复' })}
+                </summary>
+                {otherwise}
+              </details>
+            ) : (
+              otherwise
+            )}
           </div>
         </section>
       ) : null}

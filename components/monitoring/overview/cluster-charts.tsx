@@ -6,7 +6,6 @@ import { runsQueries } from '@/lib/core/topology/roles';
 import { MOST_LINES } from '@/lib/monitoring/overview/chart-events';
 import { memoryLimitOf } from '@/lib/monitoring/overview/usage';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
-import { ExtremeNodes } from './extreme-nodes';
 import { type ChartKind, HistoryCharts, line } from './history-charts';
 import { RangePicker } from './range-picker';
 import { useView } from './use-view';
@@ -35,7 +34,6 @@ interface Props {
   nodes: NodeStatus[];
   /** The nodes that match the filters. */
   rows: NodeStatus[];
-  onOpen: (alias: string) => void;
 }
 
 /** Returns the limit of the nodes' total, or the lowest of their own limits. */
@@ -48,7 +46,7 @@ function limitOf(nodes: NodeStatus[], isTotal: boolean): number | undefined {
 }
 
 /** Current and past resource usage of a cluster's data and compute nodes. */
-export default function ClusterCharts({ clusterId, nodes, rows, onOpen }: Props) {
+export default function ClusterCharts({ clusterId, nodes, rows }: Props) {
   const t = useT();
   const [{ hours, perNode = false }, change] = useView();
   const workers = nodes.filter(runsQueries);
@@ -58,9 +56,9 @@ export default function ClusterCharts({ clusterId, nodes, rows, onOpen }: Props)
   return (
     <section
       aria-label={t({ en: 'Usage over time', zh: '资源使用趋势' })}
-      className="min-h-48 rounded border border-line bg-panel px-3 py-2"
+      className="min-h-56 rounded border border-line bg-panel px-3 py-2 max-md:order-last"
     >
-      <div className="mb-2 flex flex-wrap items-baseline justify-between gap-x-5 gap-y-1">
+      <div className="mb-2 flex flex-wrap items-center justify-between gap-x-5 gap-y-1">
         <h2 className="mr-auto font-semibold">
           {t(
             nodes.length > 1
@@ -79,13 +77,12 @@ export default function ClusterCharts({ clusterId, nodes, rows, onOpen }: Props)
           </label>
         ) : null}
         <RangePicker hours={hours} onChange={(chosen) => change({ hours: chosen })} />
-        {nodes.length > 1 ? <ExtremeNodes nodes={nodes} onOpen={onOpen} /> : null}
       </div>
       {wanted.length > drawn.length ? (
         <p className="mb-2 text-[13px] text-muted">
           {t({
-            en: `The charts show ${drawn.length} of ${wanted.length} nodes. Filter the nodes above to choose others.`,
-            zh: `图表显示 ${wanted.length} 个节点中的 ${drawn.length} 个，可通过上方的筛选选择其他节点。`,
+            en: `The charts show ${drawn.length} of ${wanted.length} nodes. Filter the table to choose others.`,
+            zh: `图表显示 ${wanted.length} 个节点中的 ${drawn.length} 个，可通过节点表的筛选选择其他节点。`,
           })}
         </p>
       ) : null}
@@ -95,7 +92,7 @@ export default function ClusterCharts({ clusterId, nodes, rows, onOpen }: Props)
         clusterId={clusterId}
         kinds={kinds}
         hours={hours}
-        className="grid gap-x-4 gap-y-3 sm:grid-cols-2 2xl:grid-cols-4"
+        className={`grid gap-x-4 gap-y-3 sm:grid-cols-2 ${drawn.length > 0 ? '' : 'xl:grid-cols-4'}`}
         none={{
           en: 'No data yet. Metrics appear while the cluster runs.',
           zh: '暂无记录。集群运行后显示。',

@@ -4,7 +4,7 @@ import { exact } from '@/lib/core/format/exact';
 import { nanoseconds, percent, type Shown, share } from '@/lib/core/format/figures';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
-import { isStandaloneNode } from '@/lib/core/topology/roles';
+import { holdsData, runsQueries } from '@/lib/core/topology/roles';
 import type { Figure, NodeMetric, NodeStatus } from '@/lib/monitoring/status/types';
 
 interface Extreme {
@@ -40,11 +40,10 @@ const extremes: Extreme[] = [
 
 function extremeOf(nodes: NodeStatus[], { metric, least, from = 0 }: Extreme) {
   const known = nodes
+    // The table beside it shows the CPU of every role.
     .filter(
-      ({ role }) =>
-        role === 'datanode' ||
-        isStandaloneNode({ role }) ||
-        (role === 'computenode' && metric !== 'diskFreeSpaceRatio'),
+      (node) =>
+        metric === 'cpuUsage' || (metric === 'diskFreeSpaceRatio' ? holdsData(node) : runsQueries(node)),
     )
     .flatMap((node) => {
       const value = exact(node.figures[metric]);
@@ -57,7 +56,13 @@ function extremeOf(nodes: NodeStatus[], { metric, least, from = 0 }: Extreme) {
 const shownAtOnce = 3;
 
 /** The nodes that an administrator checks first: busiest, fullest, slowest. */
-export function ExtremeNodes({ nodes, onOpen }: { nodes: NodeStatus[]; onOpen: (alias: string) => void }) {
+export default function ExtremeNodes({
+  nodes,
+  onOpen,
+}: {
+  nodes: NodeStatus[];
+  onOpen: (alias: string) => void;
+}) {
   const t = useT();
   const known = extremes.flatMap((each) => {
     const node = extremeOf(nodes, each);
@@ -65,7 +70,7 @@ export function ExtremeNodes({ nodes, onOpen }: { nodes: NodeStatus[]; onOpen: (
     return shown ? [{ ...each, node, shown }] : [];
   });
   return (
-    <dl className="flex basis-full flex-wrap gap-x-5 whitespace-nowrap text-[13px] max-md:hidden">
+    <dl className="flex min-h-8 flex-wrap items-center gap-x-5 border-line border-b px-3 whitespace-nowrap text-[13px] empty:hidden max-md:hidden">
       {known.slice(0, shownAtOnce).map(({ metric, text, node, shown }) => (
         <div key={metric} className="flex items-baseline gap-1.5">
           <dt className="text-muted">{t(text)}</dt>

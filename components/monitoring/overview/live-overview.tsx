@@ -20,16 +20,12 @@ import { useSelection } from './use-selection';
 import { useSteadyRows } from './use-steady-rows';
 import { useView } from './use-view';
 
-const loading = (
-  <div className="p-6">
-    <Spinner />
-  </div>
-);
 const ClusterCharts = lazily(
   () => import('./cluster-charts'),
-  <div className="h-48 rounded border border-line bg-panel" />,
+  <div className="h-56 rounded border border-line bg-panel max-md:order-last" />,
 );
-const LivePicture = lazily(() => import('./live-picture'), loading);
+const LivePicture = lazily(() => import('./live-picture'), <div className="h-52" />);
+const ExtremeNodes = lazily(() => import('./extreme-nodes'));
 const NodeDrawer = lazily(() => import('./node-drawer'));
 
 interface Props {
@@ -53,7 +49,7 @@ function usePersistentView(nodes: NodeStatus[]) {
   return { view, change, text, setText, rows, holding, sortBy };
 }
 
-/** The overview of a running cluster: its nodes and their usage. */
+/** The overview of a running cluster: its picture, charts and node table. */
 export function LiveOverview({ clusterId, hosts, hostIds, https, mayOperate }: Props) {
   const t = useT();
   const nodes = useLiveCluster(clusterId)?.nodes ?? noNodes;
@@ -63,21 +59,6 @@ export function LiveOverview({ clusterId, hosts, hostIds, https, mayOperate }: P
   const [opened, setOpened] = useState<string>();
   const open = useCallback((alias: string) => setOpened(alias), []);
   const openedNode = nodes.find(({ alias }) => alias === opened);
-  const body = {
-    table: (
-      <NodeTable
-        clusterId={clusterId}
-        rows={rows}
-        total={nodes.length}
-        columns={columns}
-        sort={view.sort}
-        onSort={sortBy}
-        {...(mayOperate ? { selection } : {})}
-        onOpen={open}
-      />
-    ),
-    hosts: <LivePicture clusterId={clusterId} hosts={hosts} nodes={nodes} rows={rows} onOpen={open} />,
-  };
   if (nodes.length === 0)
     return (
       <EmptyState title={t({ en: 'Checking the nodes…', zh: '正在检查节点…' })}>
@@ -86,6 +67,8 @@ export function LiveOverview({ clusterId, hosts, hostIds, https, mayOperate }: P
     );
   return (
     <div className="flex flex-col gap-3">
+      <LivePicture clusterId={clusterId} hosts={hosts} nodes={nodes} onOpen={open} />
+      <ClusterCharts clusterId={clusterId} nodes={nodes} rows={rows} />
       <section
         ref={measure}
         aria-label={t({ en: 'Nodes', zh: '节点' })}
@@ -93,12 +76,12 @@ export function LiveOverview({ clusterId, hosts, hostIds, https, mayOperate }: P
       >
         <div className="flex items-start justify-between gap-2 border-line border-b px-3 py-2">
           <OverviewToolbar nodes={nodes} view={view} change={change} text={text} onText={setText} />
-          {view.show === 'table' ? (
-            <div data-phone="hidden">
-              <ColumnMenu {...choice} onChange={(hidden) => change({ hidden })} />
-            </div>
-          ) : null}
+
+          <div data-phone="hidden">
+            <ColumnMenu {...choice} onChange={(hidden) => change({ hidden })} />
+          </div>
         </div>
+        {nodes.length > 1 ? <ExtremeNodes nodes={nodes} onOpen={open} /> : null}
         {rows.length === 0 ? (
           <EmptyState
             title={t({ en: 'No node matches the filters', zh: '没有符合筛选条件的节点' })}
@@ -114,9 +97,20 @@ export function LiveOverview({ clusterId, hosts, hostIds, https, mayOperate }: P
             }
           />
         ) : (
-          <div {...holding}>{body[view.show]}</div>
+          <div {...holding}>
+            <NodeTable
+              clusterId={clusterId}
+              rows={rows}
+              total={nodes.length}
+              columns={columns}
+              sort={view.sort}
+              onSort={sortBy}
+              {...(mayOperate ? { selection } : {})}
+              onOpen={open}
+            />
+          </div>
         )}
-        {view.show === 'table' && selection.selected.length > 0 ? (
+        {selection.selected.length > 0 ? (
           <SelectionActions
             clusterId={clusterId}
             selected={selection.selected}
@@ -125,7 +119,6 @@ export function LiveOverview({ clusterId, hosts, hostIds, https, mayOperate }: P
           />
         ) : null}
       </section>
-      <ClusterCharts clusterId={clusterId} nodes={nodes} rows={rows} onOpen={open} />
       {openedNode ? (
         <NodeDrawer
           clusterId={clusterId}

@@ -1,37 +1,40 @@
 'use client';
 
 import { Crown } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { ClusterPicture } from '@/components/monitoring/overview/picture/cluster-picture';
-import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { useLiveSummary } from '@/components/monitoring/status/use-live';
-import { Badge } from '@/components/ui/badge';
-import { Link } from '@/components/ui/link';
+import { Badge, type Tone } from '@/components/ui/badge';
 import { groupBy } from '@/lib/core/group-by';
 import { useT } from '@/lib/core/i18n/client';
-import type { PictureHost } from '@/lib/core/topology/picture';
+import { cardsOf, MOST_HOSTS, type PictureHost } from '@/lib/core/topology/picture';
 import { isHeld } from '@/lib/monitoring/overview/cluster-state';
 import { isUnavailable } from '@/lib/monitoring/overview/rows';
 import { diskUsage, memoryUsage } from '@/lib/monitoring/overview/usage';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
 import { NodeState } from './node-state';
+import { HostTiles } from './picture/host-tiles';
 import { UsageBar } from './usage-bar';
 
 interface Props {
   clusterId: string;
   hosts: PictureHost[];
   nodes: NodeStatus[];
-  /** The nodes that match the filters. */
-  rows: NodeStatus[];
   onOpen: (alias: string) => void;
 }
+
+/** A large cluster has one row of cards, and tiles for all hosts. */
+const FEW_CARDS = 3;
+
+const isNotable = ({ health, isLeader }: NodeStatus): boolean => health !== 'running' || isLeader === true;
 
 function HostUsage({ nodes }: { nodes: NodeStatus[] }): ReactNode {
   const t = useT();
   const memory = memoryUsage(nodes);
   const disk = diskUsage(nodes);
+  if (!memory && !disk) return null;
   return (
-    <div className="live mt-auto grid grid-cols-[auto_1fr_auto] items-center gap-x-2 pt-1 text-[12px] empty:hidden">
+    <div className="live grid grid-cols-[auto_1fr_auto] items-center gap-x-2 gap-y-0.5 border-line border-t pt-2 text-[12px] @2xl:grid-cols-[auto_1fr_auto_auto_1fr_auto] @2xl:gap-x-4">
       {memory ? <UsageBar label={t({ en: 'Memory', zh: '内存' })} usage={memory} /> : null}
       {disk ? <UsageBar label={t({ en: 'Disk', zh: '磁盘' })} usage={disk} /> : null}
     </div>
@@ -39,62 +42,71 @@ function HostUsage({ nodes }: { nodes: NodeStatus[] }): ReactNode {
 }
 
 /** The picture of a running cluster: each node's state, the leader, and each host's memory and disk. */
-export default function LivePicture({ clusterId, hosts, nodes, rows, onOpen }: Props): ReactNode {
+export default function LivePicture({ clusterId, hosts, nodes, onOpen }: Props): ReactNode {
   const t = useT();
-  const { scaling } = useCapabilities();
+  const [chosen, setChosen] = useState<string>();
   const run = useLiveSummary(clusterId)?.activeRun;
   const byHost = groupBy(nodes, ({ host }) => host);
-  const matching = new Set(rows);
+  const stateOf = (address: string): { tone: Tone; words: string } => {
+    const own = byHost.get(address) ?? [];
+    const up = own.filter(({ health }) => health === 'running').length;
+    const hasFault = own.some((node) => isUnavailable(node) && !isHeld(node, run));
+    return {
+      tone: hasFault ? 'failed' : up === own.length ? 'running' : 'stopped',
+      words: t({ en: `${up}/${own.length} up`, zh: `${up}/${own.length} 在线` }),
+    };
+  };
+  const isLarge = byHost.size > MOST_HOSTS;
+  const ranked = cardsOf(hosts, nodes, isNotable).map(({ address }) => address);
+  const drawn = [...new Set([...(chosen ? [chosen] : []), ...ranked])].slice(0, FEW_CARDS);
   return (
-    <ClusterPicture
-      hosts={hosts}
-      // The table's order changes with the nodes' states.
-      nodes={nodes.filter((node) => matching.has(node))}
-      isNotable={({ health, isLeader }) => health !== 'running' || isLeader === true}
-      caption={
-        scaling ? (
-          <Link className="text-accent underline" href={`/clusters/${clusterId}/config/setup`}>
-            {t({ en: 'Add, move or replace servers', zh: '扩容、迁移或替换服务器' })}
-          </Link>
-        ) : null
-      }
-      host={(address) => {
-        const own = byHost.get(address) ?? [];
-        const running = own.filter(({ health }) => health === 'running').length;
-        const hasFault = own.some((node) => isUnavailable(node) && !isHeld(node, run));
-        return {
-          hasFault,
-          badge: (
-            <Badge
-              tone={hasFault ? 'failed' : running === own.length ? 'running' : 'stopped'}
-              className="live"
+    <>
+      {isLarge ? (
+        <HostTiles
+          hosts={cardsOf(hosts, nodes, isUnavailable)}
+          stateOf={stateOf}
+          chosen={chosen}
+          onChoose={setChosen}
+        />
+      ) : null}
+      <ClusterPicture
+        bare
+        hosts={hosts}
+        nodes={isLarge ? nodes.filter(({ host }) => drawn.includes(host)) : nodes}
+        isNotable={(node) => isNotable(node) || node.host === chosen}
+        host={(address) => {
+          const { tone, words } = stateOf(address);
+          return {
+            hasFault: tone === 'failed',
+            badge: (
+              <Badge tone={tone} className="live">
+                {words}
+              </Badge>
+            ),
+            footer: <HostUsage nodes={byHost.get(address) ?? []} />,
+          };
+        }}
+        node={(node) => (
+          <>
+            <button
+              type="button"
+              className="touch min-h-6 truncate text-accent hover:underline"
+              onClick={() => onOpen(node.alias)}
             >
-              {t({ en: `${running} of ${own.length} running`, zh: `${running} / ${own.length} 运行中` })}
-            </Badge>
-          ),
-          footer: <HostUsage nodes={own} />,
-        };
-      }}
-      node={(node) => (
-        <>
-          <button
-            type="button"
-            className="touch truncate text-accent hover:underline"
-            onClick={() => onOpen(node.alias)}
-          >
-            {node.alias}
-          </button>
-          {node.isLeader ? (
-            <span className="flex items-center gap-0.5 font-semibold text-[12px]">
-              <Crown aria-hidden className="size-3.5" />
-              leader
+              {node.alias}
+            </button>
+            {node.isLeader ? (
+              <span className="flex items-center gap-0.5 text-[12px]">
+                <Crown aria-hidden className="size-3.5" />
+                leader
+              </span>
+            ) : null}
+            <span className="ml-auto flex">
+              <NodeState quiet node={node} />
             </span>
-          ) : null}
-          <span className="ml-auto flex">
-            <NodeState node={node} />
-          </span>
-        </>
-      )}
-    />
+          </>
+        )}
+      />
+    </>
   );
 }

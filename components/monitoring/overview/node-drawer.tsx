@@ -100,14 +100,8 @@ function Figures({ node }: { node: NodeStatus }) {
             >
               {t(column.head)}
             </th>
-            <td className="py-0.5 text-right tabular-nums">
+            <td title={shown?.full} className="py-0.5 text-right tabular-nums">
               {typeof shown?.short === 'string' ? shown.short : shown && t(shown.short)}
-            </td>
-            <td
-              data-phone="hidden"
-              className="w-44 py-0.5 text-right font-mono text-[12px] text-muted tabular-nums"
-            >
-              {shown?.full === shown?.short ? null : shown?.full}
             </td>
           </tr>
         ))}

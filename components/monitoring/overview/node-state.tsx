@@ -10,8 +10,14 @@ import { isHeld } from '@/lib/monitoring/overview/cluster-state';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
 import { healthWords } from './words';
 
+interface Props {
+  node: NodeStatus;
+  /** For a host's card: shorter, and without a background. */
+  quiet?: boolean;
+}
+
 /** A node's state, with what Deck observed and since when on hover, and an indicator if it needs a restart. */
-export function NodeState({ node }: { node: NodeStatus }) {
+export function NodeState({ node, quiet }: Props) {
   const t = useT();
   const when = useWhen();
   const run = useLiveSummary(useParams<{ clusterId: string }>().clusterId)?.activeRun;
@@ -32,7 +38,12 @@ export function NodeState({ node }: { node: NodeStatus }) {
         });
   return (
     <span className="live inline-flex items-center gap-1" title={title}>
-      <Badge tone={isHeld(node, run) ? 'stopped' : tone}>{t(text)}</Badge>
+      <Badge
+        tone={isHeld(node, run) ? 'stopped' : tone}
+        className={quiet ? 'bg-transparent! px-0! text-[12px]!' : undefined}
+      >
+        {t(quiet && node.health === 'unreachable' ? { en: 'unreachable', zh: '不可达' } : text)}
+      </Badge>
       {restart ? (
         <span title={restart} className="text-attention">
           <RotateCw aria-hidden className="size-3.5" />

@@ -1,6 +1,6 @@
 'use client';
 
-import { ArrowDown, ArrowUp, Rows3, Server, X } from 'lucide-react';
+import { ArrowDown, ArrowUp, X } from 'lucide-react';
 import { useState } from 'react';
 import { cx } from '@/components/ui/cx';
 import { controlClass } from '@/components/ui/field';
@@ -24,11 +24,6 @@ const toggleClass = (on: boolean) =>
     'inline-flex h-7 items-center gap-1.5 border px-2 text-[13px] whitespace-nowrap',
     on ? 'border-accent bg-starting-ground font-medium' : 'border-line-strong bg-panel hover:bg-raised',
   );
-
-const shapes = [
-  { id: 'table', icon: Rows3, text: { en: 'Table', zh: '表格' } },
-  { id: 'hosts', icon: Server, text: { en: 'Hosts', zh: '主机' } },
-] as const;
 
 const shownRoles: DdbRole[] = ['controller', 'datanode', 'computenode', 'single', 'agent', 'unknown'];
 
@@ -61,10 +56,10 @@ function RoleToggles({ nodes, view, change }: Pick<Props, 'nodes' | 'view' | 'ch
 }
 
 /** Shows the sort order saved in this browser, whose column may not be visible. A click resets it. */
-function SortChip({ view: { sort, show }, change }: Pick<Props, 'view' | 'change'>) {
+function SortChip({ view: { sort }, change }: Pick<Props, 'view' | 'change'>) {
   const t = useT();
   const column = nodeColumns.find(({ id }) => id === sort?.column);
-  if (!sort || !column || show !== 'table') return null;
+  if (!sort || !column) return null;
   const Arrow = sort.descending ? ArrowDown : ArrowUp;
   return (
     <button
@@ -80,7 +75,7 @@ function SortChip({ view: { sort, show }, change }: Pick<Props, 'view' | 'change
   );
 }
 
-/** The overview's text, role and state filters, and its view selector. */
+/** The overview's text, role and state filters. */
 export function OverviewToolbar({ nodes, view, change, text, onText }: Props) {
   const t = useT();
   const states = Object.keys(healthWords) as NodeHealth[];
@@ -89,21 +84,6 @@ export function OverviewToolbar({ nodes, view, change, text, onText }: Props) {
     <div
       className={cx('flex grow flex-wrap items-center gap-2', !isUnfolded && 'max-md:[&>fieldset]:hidden')}
     >
-      <fieldset className="flex max-md:order-1 max-md:w-full max-md:*:flex-1">
-        <legend className="sr-only">{t({ en: 'View', zh: '视图' })}</legend>
-        {shapes.map(({ id, icon: Icon, text: word }) => (
-          <button
-            key={id}
-            type="button"
-            aria-pressed={view.show === id}
-            onClick={() => change({ show: id })}
-            className={cx(toggleClass(view.show === id), '-ml-px first:ml-0 first:rounded-l last:rounded-r')}
-          >
-            <Icon aria-hidden className="size-3.5" />
-            {t(word)}
-          </button>
-        ))}
-      </fieldset>
       <input
         type="search"
         value={text}

@@ -22,11 +22,14 @@ export function UsageBar({ label, usage }: { label: string; usage: Usage }): Rea
         aria-valuemin={0}
         aria-valuemax={100}
         aria-valuetext={words}
-        className="h-1.5 overflow-hidden rounded bg-raised"
+        className="h-1.5 overflow-hidden rounded bg-line"
       >
-        <div className={cx('h-full', fills[usageTone(usage)])} style={{ width: `${percent}%` }} />
+        <div className={cx('h-full min-w-0.5', fills[usageTone(usage)])} style={{ width: `${percent}%` }} />
       </div>
-      <span className="whitespace-nowrap text-right">{words}</span>
+      <span className="whitespace-nowrap text-right" title={words}>
+        <span className={usage.share === null ? undefined : '@max-2xs:hidden'}>{words}</span>
+        {usage.share === null ? null : <span className="@2xs:hidden">{percent}%</span>}
+      </span>
     </>
   );
 }

@@ -6,7 +6,6 @@ import type { Sort, StateFilter } from '@/lib/monitoring/overview/rows';
 import type { DdbRole } from '@/lib/monitoring/status/types';
 
 export interface OverviewView {
-  show: 'table' | 'hosts';
   /** Absent until the user chooses columns. */
   hidden?: ColumnId[];
   roles: DdbRole[];
@@ -20,7 +19,6 @@ export interface OverviewView {
 
 const key = 'deck-overview';
 const usual: OverviewView = {
-  show: 'table',
   roles: ['controller', 'datanode', 'computenode', 'single', 'agent', 'unknown'],
   state: 'all',
   hours: 1,
@@ -39,9 +37,7 @@ function stored(): string | null {
 
 /** A view without a version also stored the defaults of its time, which had no agents and no addresses. */
 function parse(text: string | null): OverviewView {
-  const saved = { ...usual, ...JSON.parse(text ?? '{}') };
-  // Browsers may still have the former view `topology`.
-  const view: OverviewView = { ...saved, show: saved.show === 'table' ? 'table' : 'hosts' };
+  const view: OverviewView = { ...usual, ...JSON.parse(text ?? '{}') };
   if ('version' in view) return view;
   const hidden = view.hidden?.filter((id) => id !== 'site');
   return {

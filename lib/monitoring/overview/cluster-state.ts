@@ -1,4 +1,4 @@
-import type { ClusterStatus, NodeStatus } from '@/lib/monitoring/status/types';
+import type { ClusterStatus, NodeStatus, StatusSummary } from '@/lib/monitoring/status/types';
 import { isUnavailable } from './rows';
 
 /** A status is stale after this many polling intervals. */
@@ -29,6 +29,10 @@ export function leaderChange(
 /** Whether the active run has stopped this node on purpose. An unreachable host is never planned. */
 export const isHeld = (node: NodeStatus, run?: { away: string[] }): boolean =>
   isUnavailable(node) && node.health !== 'unreachable' && run?.away.includes(node.alias) === true;
+
+/** Whether a run is changing the cluster, and no node is down that it has not stopped. */
+export const goesAsPlanned = (nodes: NodeStatus[], run: StatusSummary['activeRun']): boolean =>
+  run !== undefined && !run.background && nodes.filter(isUnavailable).every((node) => isHeld(node, run));
 
 /** Whether some nodes are down, all of them on purpose. */
 export function isPlanned(nodes: NodeStatus[], run?: { away: string[] }): boolean {

@@ -4,6 +4,7 @@ import { ClusterHeader } from '@/components/cluster/cluster-header';
 import { ClusterTabs } from '@/components/cluster/cluster-tabs';
 import { LiveNotices } from '@/components/cluster/live-notices';
 import { ScheduleNotice } from '@/components/cluster/schedule-notice';
+import { WhenCalm } from '@/components/cluster/when-calm';
 import { CapabilitiesProvider } from '@/components/monitoring/status/capabilities';
 import { InitialStatus } from '@/components/monitoring/status/live-provider';
 import { ClusterActions } from '@/components/operations/cluster-actions/cluster-actions';
@@ -81,12 +82,14 @@ export default async function ClusterLayout({ children, params }: ClusterLayoutP
           <ChangeNotice clusterId={clusterId} />
           <ScheduleNotice clusterId={clusterId} />
           {mayOperate && (await hasPublishedPassword(clusterId)) ? (
-            <NewPassword
-              clusterId={clusterId}
-              user={cluster.consoleUser}
-              rules={passwordRules(cluster.spec)}
-              renew={renewAccountAction}
-            />
+            <WhenCalm clusterId={clusterId} hash="#password">
+              <NewPassword
+                clusterId={clusterId}
+                user={cluster.consoleUser}
+                rules={passwordRules(cluster.spec)}
+                renew={renewAccountAction}
+              />
+            </WhenCalm>
           ) : null}
           <ServerWarnings clusterId={clusterId} />
           <ClusterTabs

@@ -1,6 +1,6 @@
 'use client';
 
-import { Cpu, Database, Network, Wrench } from 'lucide-react';
+import { Cpu, Database, Network, Server, Wrench } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { nodeRoleWords } from '@/components/monitoring/overview/words';
 import { cx } from '@/components/ui/cx';
@@ -29,6 +29,8 @@ interface Props<N> extends Parts<N> {
   /** These nodes stay in sight however large the cluster is. */
   isNotable: (node: N) => boolean;
   caption?: ReactNode;
+  /** It stands on the page itself, not in a panel. */
+  bare?: boolean;
 }
 
 const icons: Partial<Record<DdbRole, typeof Cpu>> = { controller: Network, agent: Wrench, computenode: Cpu };
@@ -42,24 +44,35 @@ function Card<N extends PictureNode>({ card, node, host }: Parts<N> & { card: Ho
     <section
       aria-label={name ?? address}
       className={cx(
-        'flex flex-col gap-1 rounded-md border p-2.5',
-        hasFault ? 'border-failed' : 'border-line',
+        '@container flex flex-col overflow-hidden rounded-md border bg-panel',
+        hasFault ? 'border-failed max-sm:order-first' : 'border-line',
       )}
     >
-      <p className="flex flex-wrap items-center gap-x-2">
-        {name && name !== address ? <strong className="truncate font-semibold">{name}</strong> : null}
-        <span className="mr-auto truncate font-mono text-[12px] text-muted">{address}</span>
-        {badge}
+      <p
+        className={cx(
+          'flex flex-wrap items-center gap-x-2 border-line border-b px-2.5 py-1.5',
+          hasFault && 'bg-failed-ground',
+        )}
+      >
+        <Server aria-hidden className="@max-2xs:hidden size-4 shrink-0 text-muted" />
+        <strong className="truncate font-semibold">{name ?? address}</strong>
+        {name && name !== address ? (
+          <span className="truncate font-mono text-[12px] text-muted">{address}</span>
+        ) : null}
+        <span className="ml-auto flex">{badge}</span>
       </p>
-      <ul className="flex flex-col gap-0.5">
+      <ul className="grid @2xl:grid-cols-2 grid-cols-1 gap-x-8 px-2.5 py-1 empty:hidden">
         {[...shown, ...(isOpen ? folded : [])].map((each) => {
           const Icon = icons[each.role] ?? Database;
           return (
             <li
               key={`${each.alias}:${each.port}`}
-              className="flex min-h-7 flex-wrap items-center gap-x-1.5 rounded bg-ground px-1.5 text-[13px]"
+              className="flex min-h-7 flex-wrap items-center gap-x-1.5 text-[13px]"
             >
-              <Icon aria-label={t(nodeRoleWords[each.role])} className="size-3.5 shrink-0 text-muted" />
+              <Icon
+                aria-label={t(nodeRoleWords[each.role])}
+                className="@max-2xs:sr-only size-3.5 shrink-0 text-muted"
+              />
               {node(each)}
             </li>
           );
@@ -69,7 +82,7 @@ function Card<N extends PictureNode>({ card, node, host }: Parts<N> & { card: Ho
         <button
           type="button"
           aria-expanded={isOpen}
-          className="touch text-left text-[13px] text-accent hover:underline"
+          className="touch px-2.5 py-1 text-left text-[13px] text-accent hover:underline"
           onClick={() => setOpen(!isOpen)}
         >
           {t(
@@ -79,17 +92,17 @@ function Card<N extends PictureNode>({ card, node, host }: Parts<N> & { card: Ho
           )}
         </button>
       ) : null}
-      {footer}
+      <div className="mt-auto px-2.5 pb-2 empty:hidden">{footer}</div>
     </section>
   );
 }
 
 /** The one picture of a cluster: a card for each host, with its nodes. */
 export function ClusterPicture<N extends PictureNode>(props: Props<N>): ReactNode {
-  const { hosts, nodes, isNotable, caption, ...parts } = props;
+  const { hosts, nodes, isNotable, caption, bare, ...parts } = props;
   return (
-    <figure className="border-line border-b p-3 last:border-b-0">
-      <div className="grid grid-cols-[repeat(auto-fit,minmax(min(15rem,100%),1fr))] gap-3 *:max-w-xl">
+    <figure className={bare ? undefined : 'border-line border-b p-3 last:border-b-0'}>
+      <div className="grid grid-cols-[repeat(auto-fit,minmax(min(14rem,100%),1fr))] gap-3">
         {cardsOf(hosts, nodes, isNotable).map((card) => (
           <Card key={card.address} card={card} {...parts} />
         ))}
