@@ -1,25 +1,16 @@
 'use client';
 
 import { useSyncExternalStore } from 'react';
-import { dateFormat } from '@/lib/core/format/date-format';
+import { DATE_AND_TIME, formatDate } from '@/lib/core/format/date-format';
 import { formatTime } from '@/lib/core/format/units';
 import { ago, moment } from '@/lib/core/format/when';
 import { useLocale, useT, useZone } from '@/lib/core/i18n/client';
-import type { Locale } from '@/lib/core/text';
 
 const renewMs = 15_000;
 
 function everyNow(refresh: () => void): () => void {
   const timer = setInterval(refresh, renewMs);
   return () => clearInterval(timer);
-}
-
-/** `21/12/2026, 06:35:53 GMT+8` */
-function withZone(date: Date, locale: Locale, timeZone: string): string {
-  const name = dateFormat(locale, { timeZone, timeZoneName: 'short' })
-    .formatToParts(date)
-    .find(({ type }) => type === 'timeZoneName');
-  return `${formatTime(date, locale, timeZone)} ${name?.value ?? timeZone}`;
 }
 
 /** Shows a relative time, with the user's local time and zone on hover. With `exact`, shows the time and zone instead. */
@@ -34,7 +25,7 @@ export function Time({ at, exact = false }: { at: string | number; exact?: boole
     () => 0,
   );
   const date = new Date(at);
-  const full = withZone(date, locale, zone);
+  const full = formatDate(date, locale, { ...DATE_AND_TIME, timeZone: zone, timeZoneName: 'short' });
   return (
     <time dateTime={date.toISOString()} title={full} className="whitespace-nowrap">
       {exact || now === 0 ? full : t(ago(now - date.getTime()))}

@@ -1,7 +1,12 @@
 import type { Locale } from '@/lib/core/text';
 
-export const TIME_OF_DAY = { hour: 'numeric', minute: 'numeric', second: 'numeric', hour12: false } as const;
-export const DATE_AND_TIME = { year: 'numeric', month: 'numeric', day: 'numeric', ...TIME_OF_DAY } as const;
+export const TIME_OF_DAY = {
+  hour: '2-digit',
+  minute: '2-digit',
+  second: '2-digit',
+  hourCycle: 'h23',
+} as const;
+export const DATE_AND_TIME = { year: 'numeric', month: '2-digit', day: '2-digit', ...TIME_OF_DAY } as const;
 
 const formats = new Map<string, Intl.DateTimeFormat>();
 
@@ -13,7 +18,14 @@ export function dateFormat(locale: Locale, options: Intl.DateTimeFormatOptions):
   return format;
 }
 
-/** Like `toLocaleString`, it does not throw for an invalid date. */
+/** Returns `2026-12-21 06:35:53 GMT+8` in every language, with the date and zone if `options` has them. An invalid date does not throw. */
 export function formatDate(date: Date, locale: Locale, options: Intl.DateTimeFormatOptions): string {
-  return Number.isNaN(date.getTime()) ? String(date) : dateFormat(locale, options).format(date);
+  if (Number.isNaN(date.getTime())) return String(date);
+  const parts = dateFormat(locale, options).formatToParts(date);
+  const { year, month, day, hour, minute, second, timeZoneName } = Object.fromEntries(
+    parts.map(({ type, value }) => [type, value]),
+  );
+  return [year && `${year}-${month}-${day}`, `${hour}:${minute}:${second}`, timeZoneName]
+    .filter(Boolean)
+    .join(' ');
 }

@@ -24,7 +24,7 @@ export function formatDuration(ms: number): string {
   return `${Math.floor(seconds / 3600)} h ${String(Math.floor((seconds % 3600) / 60)).padStart(2, '0')} min`;
 }
 
-/** Formats an ISO time to the second, in the user's language and time zone. Without a zone, uses this process's zone and names it. */
+/** Formats an ISO time to the second, in the user's time zone. Without a zone, uses this process's zone and names it. */
 export function formatTime(iso: string | Date, locale: Locale, timeZone?: string): string {
   return formatDate(new Date(iso), locale, {
     ...DATE_AND_TIME,

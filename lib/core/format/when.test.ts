@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { formatTime } from './units';
 import { ago, moment, span } from './when';
 
 describe('time formatting', () => {
@@ -14,5 +15,9 @@ describe('time formatting', () => {
     const now = Date.parse('2025-11-21T10:00:00Z');
     expect(moment(now - 1000, now, 'en', 'UTC')).toMatch(/^\d\d:\d\d:\d\d$/);
     expect(moment(now - 90_000_000, now, 'zh', 'UTC')).toMatch(/2025/);
+  });
+  it.each(['en', 'zh'] as const)('writes dates in %s as licences and logs do', (locale) => {
+    expect(formatTime('2025-03-01T16:04:05Z', locale, 'Asia/Shanghai')).toBe('2025-03-02 00:04:05');
+    expect(formatTime('2025-03-01T16:04:05Z', locale)).toMatch(/^2025-03-0\d \d\d:\d\d:05 \S+$/);
   });
 });
