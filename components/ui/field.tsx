@@ -23,7 +23,7 @@ type Ties = { id: string; 'aria-describedby'?: string; 'aria-invalid'?: true };
  * Wraps a control with its label, help and error. The control gets the remaining props and the attributes that link
  * it to them.
  */
-function useField<P extends FieldProps>(
+export function useField<P extends FieldProps>(
   { label, help, error, className, ...rest }: P,
   control: (props: Ties & Omit<P, keyof FieldProps>) => ReactNode,
 ) {

@@ -4,6 +4,7 @@ import { useActionState, useState } from 'react';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice, type ShownError } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
+import { NewPasswordField } from '@/components/ui/new-password-field';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 
@@ -30,6 +31,7 @@ export function AuthForm({ action, title, lead, button, passwordHelp, newPasswor
   const [state, submit, busy] = useActionState(action, {});
   // Controlled, so that it survives a rejected password without the server sending it back.
   const [token, setToken] = useState('');
+  const PasswordField = newPassword ? NewPasswordField : TextField;
   return (
     <form action={submit} className="flex flex-col gap-4">
       <h2 className="font-semibold text-base">{t(title)}</h2>
@@ -60,12 +62,11 @@ export function AuthForm({ action, title, lead, button, passwordHelp, newPasswor
         autoComplete="username"
         autoFocus={!askToken}
       />
-      <TextField
+      <PasswordField
         label={t({ en: 'Password', zh: '密码' })}
         name="password"
-        type="password"
         required
-        autoComplete={newPassword ? 'new-password' : 'current-password'}
+        {...(!newPassword && { type: 'password', autoComplete: 'current-password' })}
         help={passwordHelp ? t(passwordHelp) : undefined}
       />
       <Button type="submit" kind="primary" busy={busy}>
