@@ -25,11 +25,11 @@ export function missing(location: string, address: string): AppError {
 /** Returns LOG-DENIED for a file that the host's SSH user cannot read. */
 export function denied(location: string, address: string): AppError {
   return new AppError('LOG-DENIED', {
-    en: `The SSH user has no permission to read ${location} on ${address}.`,
-    zh: `SSH 用户无权读取 ${address} 上的 ${location}。`,
+    en: `Deck has no permission to read ${location} on ${address}.`,
+    zh: `Deck 无权读取 ${address} 上的 ${location}。`,
     remedy: {
-      en: 'Give the SSH user read access to the log, or use a credential for the user that runs DolphinDB.',
-      zh: '请为该用户授予读取权限，或改用运行 DolphinDB 的用户的凭据。',
+      en: 'Give the user that Deck works as on this host read access to the log, or use a credential for the user that runs DolphinDB.',
+      zh: '请为 Deck 在该主机上所用的用户授予读取权限，或改用运行 DolphinDB 的用户的凭据。',
     },
   });
 }

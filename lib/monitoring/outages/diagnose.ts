@@ -124,8 +124,8 @@ const withoutTrace = ({ kernel }: HostEvidence): Text =>
         zh: '日志中没有关闭记录，内核也没有相关信息：进程很可能被强制终止（kill -9）。',
       }
     : {
-        en: 'The process was killed: its log shows no shutdown. Deck cannot tell whether the host ran out of memory, because the SSH user has no permission to read the kernel log (dmesg).',
-        zh: '日志中没有关闭记录：进程被强制终止。SSH 用户无权读取内核日志（dmesg），无法判断是否因内存耗尽。',
+        en: 'The process was killed: its log shows no shutdown. Deck cannot tell whether the host ran out of memory, because the host does not let Deck read the kernel log (dmesg).',
+        zh: '日志中没有关闭记录：进程被强制终止。主机不允许 Deck 读取内核日志（dmesg），无法判断是否因内存耗尽。',
       };
 
 /** Returns why a node is down, from the evidence on its host. */
@@ -154,12 +154,12 @@ export function diagnoseOutage(node: Gone, host: HostEvidence, observed: NodeEvi
       died: false,
       ...noticed,
       why: {
-        en: 'The cause is unknown, because the SSH user has no permission to read the node’s log.',
-        zh: '原因未知：SSH 用户无权读取该节点的日志。',
+        en: 'The cause is unknown, because Deck has no permission to read the node’s log.',
+        zh: '原因未知：Deck 无权读取该节点的日志。',
       },
       remedy: {
-        en: 'Give the SSH user read access to the log, or allow that user to use sudo.',
-        zh: '请授予 SSH 用户读取该日志的权限，或允许其使用 sudo。',
+        en: 'Give the user that Deck works as on this host read access to the log, or use a credential with sudo.',
+        zh: '请授予 Deck 在该主机上所用的用户读取该日志的权限，或改用可执行 sudo 的凭据。',
       },
     };
   if (wroteAt === undefined)

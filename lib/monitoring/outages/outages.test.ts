@@ -48,7 +48,7 @@ test('reports an out-of-memory kill with the kernel’s timestamp, and ignores k
     why: 'The kernel killed the process because the host ran out of memory.',
   });
   expect(why({ kernel: [line(3002)], log: [ran] }).why).toContain('kill -9');
-  expect(why({ readable: false, log: [ran] }).why).toContain('no permission to read the kernel log');
+  expect(why({ readable: false, log: [ran] }).why).toContain('does not let Deck read the kernel log');
   expect(why({ kernel: ['[4003.2] dolphindb[77]: segfault at 0 ip 0'], log: [ran] }).why).toContain(
     'SIGSEGV',
   );
@@ -124,7 +124,9 @@ test('an outage is not attributed to a run if the node was started and stopped a
 
 test('an unreadable log is reported as a permission problem, not as missing or truncated', () => {
   for (const wrote of [0, 5000])
-    expect(why({ wrote, section: ['DENIED'] }).why).toContain('no permission to read the node’s log');
+    expect(why({ wrote, section: ['DENIED'] }).why).toContain(
+      'Deck has no permission to read the node’s log',
+    );
 });
 
 test('a log that cannot be read is no sign of a kill, or of a node that never ran', () => {

@@ -133,8 +133,8 @@ function* checkPorts(facts: HostFacts, plan: PlannedUse): Iterable<Finding> {
       ...(owner
         ? { en: `Port ${port} is in use by ${owner}.`, zh: `端口 ${port} 已被 ${owner} 占用。` }
         : {
-            en: `Port ${port} is in use. The SSH user does not have permission to see which process uses it.`,
-            zh: `端口 ${port} 已被占用，当前用户无法查看占用者。`,
+            en: `Port ${port} is in use. Deck cannot see which process uses it.`,
+            zh: `端口 ${port} 已被占用，Deck 无法查看占用者。`,
           }),
       seen: `${taken.address}:${port}${owner ? ` ${owner}` : ''}`,
       why: {
