@@ -21,8 +21,9 @@ export async function lintContext(clusterId: string, claimsOf: (id: string) => P
   const facts = cluster.hosts.flatMap(({ host }) => lintFacts(host) ?? []);
   return {
     cluster,
-    // The container engine sets the open-file limit.
-    hosts: cluster.package?.image ? facts.map(({ openFiles: _, ...rest }) => rest) : facts,
+    // A login's open files limit is not that of a container or a running node. Health reads theirs.
+    hosts:
+      cluster.package?.image || cluster.deployedAt ? facts.map(({ openFiles: _, ...rest }) => rest) : facts,
     ...(cluster.licence ? { licence: cluster.licence.details as unknown as Licence } : {}),
     ...(cluster.package ? { version: cluster.package.version } : {}),
     containers: cluster.package?.image,

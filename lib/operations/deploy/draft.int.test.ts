@@ -169,6 +169,11 @@ test('the deploy review shows a low open-files limit once for all hosts, without
   expect(found.filter((each) => forbids(each) || each.accept)).toEqual([]);
   expect(await warnings('download')).toEqual([]);
 
+  // Running nodes have their launcher's limit, which Health reports.
+  await db().cluster.update({ where: { id: clusterId }, data: { deployedAt: new Date() } });
+  expect((await lintDraft(clusterId)).map(({ rule }) => rule)).not.toContain('V-RES-12');
+  await db().cluster.update({ where: { id: clusterId }, data: { deployedAt: null } });
+
   // The container engine sets its own limit.
   await choose(await registerImage({ image: 'v3.00.4' }, actor));
   expect(await warnings('start')).toEqual([]);

@@ -34,8 +34,22 @@ export const cappedRemedy: Text = {
 export const MIN_PROCESSES = 10_240;
 const PROCESSES = 102_400;
 
+export type LimitItem = 'nofile' | 'nproc';
+
+/** Lines that set `$_v` to the recommended limit, or exit if the host does not allow it. */
+const ALLOWED: Record<LimitItem, string[]> = {
+  nofile: [
+    `sh -c 'ulimit -H -n ${OPEN_FILES} && ulimit -S -n ${OPEN_FILES}' 2>/dev/null || exit 82`,
+    `_v=${OPEN_FILES}`,
+  ],
+  nproc: [
+    `_v=${PROCESSES}; sh -c "ulimit -u $_v || ulimit -p $_v" 2>/dev/null || _v=$(awk '/^Max processes/{print $4}' /proc/1/limits)`,
+    `[ "$_v" -ge ${MIN_PROCESSES} ] 2>/dev/null || exit 85`,
+  ],
+};
+
 /** Returns the lines that set a user's soft and hard limit to `$_v` in a dedicated file in limits.d, keeping its other lines. */
-function writeLimit(user: string, item: 'nofile' | 'nproc'): string[] {
+function writeLimit(user: string, item: LimitItem): string[] {
   const file = quote('/etc/security/limits.d/90-dolphindb-deck.conf');
   return [
     'umask 022; [ -d /etc/security/limits.d ] || mkdir -p /etc/security/limits.d || exit 1',
@@ -50,11 +64,7 @@ function writeLimit(user: string, item: 'nofile' | 'nproc'): string[] {
  * because PAM would reject the user's next login if it cannot be set. Exit 82: it cannot.
  */
 export function raiseNofile(user: string): string {
-  return [
-    `sh -c 'ulimit -H -n ${OPEN_FILES} && ulimit -S -n ${OPEN_FILES}' 2>/dev/null || exit 82`,
-    `_v=${OPEN_FILES}`,
-    ...writeLimit(user, 'nofile'),
-  ].join('\n');
+  return [...ALLOWED.nofile, ...writeLimit(user, 'nofile')].join('\n');
 }
 
 /**
@@ -62,12 +72,15 @@ export function raiseNofile(user: string): string {
  * container, it uses the system's. Exit 85: that is too low. The option is -u in bash and -p in dash.
  */
 export function raiseNproc(user: string): string {
-  return [
-    `_v=${PROCESSES}; sh -c "ulimit -u $_v || ulimit -p $_v" 2>/dev/null || _v=$(awk '/^Max processes/{print $4}' /proc/1/limits)`,
-    `[ "$_v" -ge ${MIN_PROCESSES} ] 2>/dev/null || exit 85`,
-    ...writeLimit(user, 'nproc'),
-  ].join('\n');
+  return [...ALLOWED.nproc, ...writeLimit(user, 'nproc')].join('\n');
 }
+
+/** Returns the command that prints the value to which root can raise a limit, or nothing if the host is capped. */
+export const allowedLimit = (item: LimitItem): string => `(${ALLOWED[item].join('\n')}; echo "$_v") || true`;
+
+/** Returns the command that sets a user's limit to a value that the host is known to allow. */
+export const setLimit = (user: string, item: LimitItem, value: number): string =>
+  [`_v=${value}`, ...writeLimit(user, item)].join('\n');
 
 /** Returns the command that prints the directory that keeps the user from writing to `dir`, or nothing. */
 export const closedParent = (dir: string): string =>

@@ -2,12 +2,16 @@ import { z } from 'zod';
 import { run, succeeds } from '@/lib/cluster/installations/on-host';
 import { briefly, hostAction } from '@/lib/cluster/installations/remote';
 import { shell } from '@/lib/core/commands/quote';
-import { isAppError } from '@/lib/core/errors';
 import { checkHost } from '@/lib/inventory/hosts/check-hosts';
 import { dedicatedUserOf, storeDedicatedUser } from '@/lib/inventory/hosts/dedicated-user';
 import { MIN_OPEN_FILES } from '@/lib/inventory/hosts/probe/check-system';
-import { applyFix } from '@/lib/inventory/hosts/probe/fix';
-import { MIN_PROCESSES, raiseNofile, raiseNproc } from '@/lib/inventory/hosts/probe/fix-commands';
+import {
+  allowedLimit,
+  MIN_PROCESSES,
+  raiseNofile,
+  raiseNproc,
+  setLimit,
+} from '@/lib/inventory/hosts/probe/fix-commands';
 import { WITH_SBIN } from '@/lib/inventory/hosts/probe/script';
 import { backupSettings, storeBackupSettings } from '@/lib/operations/metadata-backup/settings';
 import type { Actor } from '@/lib/platform/audit/write';
@@ -80,14 +84,28 @@ export const dedicateUser = hostAction<HandOverArgs>({
   },
 });
 
-/** Returns the fixes for the limits that are too low. A higher limit is never lowered. */
-async function dueFixes(ctx: HostContext): Promise<string[]> {
+const LIMITS = [
+  { item: 'nofile', least: MIN_OPEN_FILES, en: 'open files', zh: '最大打开文件数' },
+  { item: 'nproc', least: MIN_PROCESSES, en: 'processes', zh: '最大进程数' },
+] as const;
+type Raise = (typeof LIMITS)[number] & { from: number; to: number };
+
+/** Returns the limits that are too low and can go higher. On a capped host, they go up to the user's hard limit. */
+async function dueRaises(ctx: HostContext): Promise<Raise[]> {
   const limits = await run(ctx, 'cat /proc/self/limits');
-  const soft = (name: string): number => Number(new RegExp(`^Max ${name} +(\\d+)`, 'm').exec(limits)?.[1]);
-  return [
-    ...(soft('open files') < MIN_OPEN_FILES ? ['raise-nofile'] : []),
-    ...(soft('processes') < MIN_PROCESSES ? ['raise-nproc'] : []),
-  ];
+  const due: Raise[] = [];
+  for (const limit of LIMITS) {
+    const [, soft, hard] = new RegExp(`^Max ${limit.en} +(\\d+) +(\\S+)`, 'm').exec(limits) ?? [];
+    const from = Number(soft ?? limit.least);
+    if (from >= limit.least) continue;
+    const { stdout } = await ctx.conn.exec(allowedLimit(limit.item), {
+      ...briefly(ctx, 'read the host’s limits'),
+      root: true,
+    });
+    const to = Number(stdout.trim() || hard);
+    if (to > from) due.push({ ...limit, from, to });
+  }
+  return due;
 }
 
 export const raiseLimits = hostAction<z.infer<typeof UserArgs>>({
@@ -97,24 +115,24 @@ export const raiseLimits = hostAction<z.infer<typeof UserArgs>>({
   needs: () => [{ root: true }],
   describe: ({ user }) => ({
     commands: [
-      '# only the limits that are too low',
+      '# only the limits that are too low; if the host does not allow these values, up to the user’s hard limits',
       ...[raiseNofile, raiseNproc].map((fix) => `(${fix(user)}) || true`),
     ],
   }),
-  check: async (ctx) => ((await dueFixes(ctx)).length > 0 ? 'needed' : 'done'),
-  async apply(ctx, { hostId }) {
-    let raised = false;
-    for (const fix of await dueFixes(ctx)) {
-      try {
-        await applyFix(ctx.conn, fix);
-        raised = true;
-      } catch (error) {
-        // DolphinDB runs with a lower limit too, and Health reports it.
-        if (!isAppError(error) || error.code !== 'HOST-FIX-FAILED') throw error;
-        ctx.log(error.text, 'err');
-      }
+  check: async (ctx) => ((await dueRaises(ctx)).length > 0 ? 'needed' : 'done'),
+  async apply(ctx, { hostId, user }) {
+    for (const { item, least, from, to, en, zh } of await dueRaises(ctx)) {
+      await ctx.conn.exec(setLimit(user, item, to), {
+        ...briefly(ctx, `raise the limit of ${en}`),
+        root: true,
+      });
+      // DolphinDB runs with a lower limit too, and Health reports it.
+      ctx.log({
+        en: `Raised the limit of ${en} from ${from} to ${to}.${to < least ? ` This host does not allow the recommended ${least}.` : ''}`,
+        zh: `${zh}已从 ${from} 提高到 ${to}。${to < least ? `该主机不允许设为建议的 ${least}。` : ''}`,
+      });
     }
-    if (raised) await signInAgain(ctx, hostId);
+    await signInAgain(ctx, hostId);
   },
 });
 

@@ -78,6 +78,12 @@ test('the options apply after earlier steps have written the files as root', asy
   expect((await targetFor(`host-${second}`)).workAs, 'another host of the credential').toBeUndefined();
 });
 
+test('the open files limit is raised as far as the host allows', async () => {
+  const limits = await onHost(first, "runuser -u dolphindb -- sh -c 'ulimit -Sn; ulimit -Hn'");
+  const [soft, hard] = limits.split('\n').map(Number);
+  expect(soft).toBeGreaterThanOrEqual(Math.min(hard, 102_400));
+});
+
 test('the exported options match, until the schedule is turned off', async () => {
   const { options } = (await exportCluster(clusterId, true)).file;
   // This version has no settings for log retention.
