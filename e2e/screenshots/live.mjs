@@ -11,7 +11,6 @@ export async function wholeTable(page) {
 
 async function overview({ page, both }, cluster) {
   await both('11-clusters', `${base}/clusters`);
-  await both('12-overview', cluster, () => wholeTable(page));
   await both('13-node', cluster, async () => {
     await wholeTable(page);
     await page.locator('[data-row]').getByRole('button', { name: 'datanode1', exact: true }).click();

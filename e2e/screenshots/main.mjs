@@ -6,6 +6,7 @@ import { deploy } from './deploy.mjs';
 import { faults } from './faults.mjs';
 import { licence } from './licence.mjs';
 import { liveConsole } from './live.mjs';
+import { overview } from './overview.mjs';
 import { openStudio } from './studio.mjs';
 import { takeOver } from './take-over.mjs';
 import { topology } from './topology.mjs';
@@ -15,14 +16,19 @@ import { workloads } from './workloads.mjs';
 const PARTS = [liveConsole, topology, backups, licence, faults, upgrade, workloads, takeOver, containers];
 const asked = process.argv.slice(2);
 
-const studio = await openStudio();
-try {
-  const clusterId = await deploy(studio);
-  for (const part of PARTS)
-    if (asked.length === 0 || asked.includes(part.name)) await part(studio, clusterId);
-} catch (error) {
-  console.error(error, `\nthe page as it was: ${await studio.captureFailure()}`);
-  process.exitCode = 1;
-} finally {
-  await studio.close();
+async function walkThrough() {
+  const studio = await openStudio();
+  try {
+    const clusterId = await deploy(studio);
+    for (const part of PARTS)
+      if (asked.length === 0 || asked.includes(part.name)) await part(studio, clusterId);
+  } catch (error) {
+    console.error(error, `\nthe page as it was: ${await studio.captureFailure()}`);
+    process.exitCode = 1;
+  } finally {
+    await studio.close();
+  }
 }
+
+if (asked.join() !== overview.name) await walkThrough();
+if (asked.length === 0 || asked.includes(overview.name)) await overview();

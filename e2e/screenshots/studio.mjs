@@ -44,7 +44,9 @@ export const buildPackage = async (version, ...more) =>
 /** Returns a pattern that matches the whole text in either language. */
 export const either = (en, zh) => new RegExp(`^(${en}|${zh})$`);
 
-async function startDeck(data) {
+/** Starts an empty Deck at `base`, and returns the function that removes it. */
+async function startDeck() {
+  const data = mkdtempSync(path.join(os.tmpdir(), 'deck-screenshots-'));
   const server = spawn(process.execPath, ['scripts/start.mjs'], {
     cwd: root,
     env: { ...process.env, PORT: port, DECK_DATA: data },
@@ -55,7 +57,12 @@ async function startDeck(data) {
       (answer) => answer.ok,
       () => false,
     );
-    if (up) return server;
+    if (up)
+      return async () => {
+        server.kill('SIGTERM');
+        await new Promise((resolve) => server.once('exit', resolve));
+        rmSync(data, { recursive: true, force: true });
+      };
     await new Promise((resolve) => setTimeout(resolve, 200));
   }
   server.kill('SIGTERM');
@@ -77,10 +84,9 @@ async function take(page, screenshot, { locale }) {
 }
 
 /** Starts a dedicated Deck and a browser with one page. Returns them with the screenshot helpers. */
-export async function openStudio() {
+export async function openStudio(serve = startDeck) {
   mkdirSync(target, { recursive: true });
-  const data = mkdtempSync(path.join(os.tmpdir(), 'deck-screenshots-'));
-  const server = await startDeck(data);
+  const stop = await serve();
   const browser = await chromium.launch({
     executablePath: findChromium(),
     args: ['--no-sandbox', '--disable-gpu', '--disable-background-networking', '--disable-sync'],
@@ -132,9 +138,7 @@ export async function openStudio() {
     },
     async close() {
       await browser.close();
-      server.kill('SIGTERM');
-      await new Promise((resolve) => server.once('exit', resolve));
-      rmSync(data, { recursive: true, force: true });
+      await stop();
     },
   };
 }

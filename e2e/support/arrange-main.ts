@@ -11,6 +11,7 @@ import { getCluster } from '@/lib/cluster/records/queries';
 import { following } from '@/lib/core/lint/suggestion';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { createFirstAdministrator, createUser } from '@/lib/identity/auth/create-user';
+import { createToken } from '@/lib/identity/tokens/tokens';
 import { addHosts } from '@/lib/inventory/hosts/add-hosts';
 import { checkHosts } from '@/lib/inventory/hosts/check-hosts';
 import { createCredential } from '@/lib/inventory/hosts/credentials';
@@ -137,6 +138,10 @@ async function main(): Promise<Arranged> {
   const scenario = JSON.parse(await text(process.stdin)) as Input;
   const actor = await accounts(scenario);
   const found: Arranged = { administratorId: actor.userId ?? '', hostIds: {} };
+  if (scenario.token) {
+    const input = { name: scenario.token, role: 'administrator', clusterIds: null, days: 1 } as const;
+    found.token = (await createToken(input, actor)).secret;
+  }
   if (scenario.credential || scenario.hosts) Object.assign(found, await inventory(scenario, actor));
   if (scenario.package) found.packageId = await addPackage(scenario, actor);
   if (scenario.licence) {
@@ -145,7 +150,8 @@ async function main(): Promise<Arranged> {
     found.licenceId = await addLicence({ fileName, bytes }, actor);
   }
   if (scenario.draft) found.clusterId = await draft(scenario, found, actor);
-  if (found.clusterId) await skipRehearsal(found.clusterId, scenario.version ?? need('VERSION'));
+  if (found.clusterId && scenario.draft?.rehearsed !== false)
+    await skipRehearsal(found.clusterId, scenario.version ?? need('VERSION'));
   if (scenario.running) found.runId = await deployed(found.clusterId ?? '', actor);
   return found;
 }

@@ -18,6 +18,9 @@ export interface CredentialSetup {
 
 /** The state before the test starts. Each level needs those above it, and uses the sandbox's defaults. */
 export interface Scenario {
+  administrator?: typeof administrator;
+  /** The name of an API token to create for the administrator. */
+  token?: string;
   /** Accounts in addition to the administrator, who is always created. */
   users?: { username: string; password: string; role: 'viewer' | 'operator' | 'administrator' }[];
   /** Default: root with the sandbox's password. */
@@ -33,8 +36,10 @@ export interface Scenario {
   version?: string;
   /** Name of a licence file of the sandbox without `.lic`. */
   licence?: 'community' | 'enterprise' | 'expired' | 'too-small' | 'expiring-soon';
-  /** A draft on all these hosts with package and licence chosen, with settings that fit them. It counts as rehearsed. */
+  /** A draft on all these hosts with package and licence chosen, with settings that fit them. */
   draft?: {
+    /** By default it counts as having passed the backup rehearsal. */
+    rehearsed?: false;
     /** Its layout follows the licence, as in the wizard. */
     wizard?: boolean;
     name?: string;
@@ -77,6 +82,7 @@ export const runningCluster: Scenario = {
 
 export interface Arranged {
   administratorId: string;
+  token?: string;
   credentialId?: string;
   /** By address. */
   hostIds: Record<string, string>;
