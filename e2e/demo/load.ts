@@ -19,8 +19,9 @@ db.createPartitionedTable(t, "quotes", "sym").append!(t)
 db.createPartitionedTable(t, "trades", "sym").append!(${rows(6000, 'now() - 1000 * (1..6000)')})`;
 
 const WRITE = `loadTable("dfs://market", "trades").append!(${rows(30, 'take(now(), 30)')})`;
-/** It reads the table that does not grow, so the load stays light however long the demo runs. */
-const READ = 'select avg(price), sum(volume) from loadTable("dfs://market", "quotes") group by sym';
+/** It reads the table that does not grow, so the load stays light. The sleep makes it last long enough for polls to see it. */
+const READ =
+  'sleep(700); select avg(price), sum(volume) from loadTable("dfs://market", "quotes") group by sym';
 
 /** Repeats a script about every `everyMs`. After any failure it connects to the next site. */
 async function repeat(
@@ -59,5 +60,5 @@ export async function startLoad(hosts: string[], adminPassword: string, signal: 
   }
   void repeat(sites(DATA_PORT), WRITE, 2000, password, signal);
   for (const site of [...sites(DATA_PORT), ...sites(COMPUTE_PORT)])
-    void repeat([site], READ, 4000, password, signal);
+    void repeat([site], READ, 1500, password, signal);
 }

@@ -1,6 +1,5 @@
-# Process 1 of a host without systemd: runs rc.local, keeps sshd running and reaps orphans (bash does that by itself).
+# Process 1 of a host without systemd: keeps sshd running and reaps orphans (bash does that by itself).
 trap 'exit 0' TERM
-[ ! -x /etc/rc.local ] || setsid -f /etc/rc.local
 while :; do
   /usr/sbin/sshd -D -e &
   echo $! > /run/sshd.pid

@@ -100,7 +100,7 @@ function simulatorExecutable({ version, variant, broken }) {
     '--out',
     `${file}.part`,
   ];
-  const { status } = spawnSync(process.execPath, [build, ...words], { stdio: ['ignore', 2, 2] });
+  const { status } = spawnSync(process.execPath, [build, ...words], { stdio: ['ignore', 'ignore', 2] });
   if (status !== 0) fail(`the simulator ${version} could not be built`);
   for (const old of filesIn(folder).filter((name) => name !== `${hash}.part`)) rmSync(path.join(folder, old));
   renameSync(`${file}.part`, file);
