@@ -7,7 +7,10 @@ let shared: QueryClient | undefined;
 
 const newClient = (): QueryClient =>
   new QueryClient({
-    defaultOptions: { queries: { staleTime: 5_000, retry: 1, refetchOnWindowFocus: false } },
+    // A browser without a network still reaches a Deck on its own machine. A paused query would keep old answers.
+    defaultOptions: {
+      queries: { networkMode: 'always', staleTime: 5_000, retry: 1, refetchOnWindowFocus: false },
+    },
   });
 
 /** One client per tab, so that cached data survives navigation. On the server, one per request. */

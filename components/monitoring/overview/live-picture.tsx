@@ -4,6 +4,7 @@ import { Crown } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { ClusterPicture } from '@/components/monitoring/overview/picture/cluster-picture';
 import { useLiveSummary } from '@/components/monitoring/status/use-live';
+import { useShownNodes } from '@/components/monitoring/status/use-shown-nodes';
 import { Badge, type Tone } from '@/components/ui/badge';
 import { groupBy } from '@/lib/core/group-by';
 import { useT } from '@/lib/core/i18n/client';
@@ -59,6 +60,12 @@ export default function LivePicture({ clusterId, hosts, nodes, onOpen }: Props):
   const isLarge = byHost.size > MOST_HOSTS;
   const ranked = cardsOf(hosts, nodes, isNotable).map(({ address }) => address);
   const drawn = [...new Set([...(chosen ? [chosen] : []), ...ranked])].slice(0, FEW_CARDS);
+  const shown = isLarge ? nodes.filter(({ host }) => drawn.includes(host)) : nodes;
+  useShownNodes(
+    'picture',
+    shown.map(({ alias }) => alias),
+    nodes.length,
+  );
   return (
     <>
       {isLarge ? (
@@ -72,7 +79,7 @@ export default function LivePicture({ clusterId, hosts, nodes, onOpen }: Props):
       <ClusterPicture
         bare
         hosts={hosts}
-        nodes={isLarge ? nodes.filter(({ host }) => drawn.includes(host)) : nodes}
+        nodes={shown}
         isNotable={(node) => isNotable(node) || node.host === chosen}
         host={(address) => {
           const { tone, words } = stateOf(address);
