@@ -71,7 +71,7 @@ test('guests, cross-origin requests and viewers are restricted, and an ended ses
   await test.step('a viewer sees no buttons that make changes', async () => {
     await signInByForm(other, viewer);
     const settings = ['/settings', '/settings/monitoring', '/settings/general', '/settings/account'];
-    const neutral = /^(Copy|Filter|Change password)$/;
+    const neutral = /^(Copy|Filter|Reveal|Change password)$/;
     for (const address of ['/clusters', '/hosts', '/packages', '/runs', '/alerts', '/audit', ...settings]) {
       await other.goto(address);
       await expect(other.getByRole('main').getByRole('heading', { level: 1 })).toBeVisible();
@@ -87,6 +87,9 @@ test('guests, cross-origin requests and viewers are restricted, and an ended ses
   await test.step('a viewer changes their own password, and only the new one works afterwards', async () => {
     await other.getByLabel('Current password').fill(viewer.password);
     await other.getByLabel('New password').fill('viewing-was-not-enough');
+    await expect(other.getByLabel('New password')).toHaveAttribute('type', 'password');
+    await other.getByRole('button', { name: 'Reveal' }).click();
+    await expect(other.getByLabel('New password')).toHaveAttribute('type', 'text');
     await other.getByRole('button', { name: 'Change password' }).click();
     await other.waitForURL('**/sign-in*');
     await fillSignIn(other, viewer);
