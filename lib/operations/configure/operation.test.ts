@@ -1,11 +1,15 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { documentsOfSpec } from '@/lib/cluster/revisions/documents';
 import { effectOf, withoutOnline } from '@/lib/cluster/revisions/restart-needs';
+import type { Text } from '@/lib/core/text';
 import type { PlanStage } from '@/lib/runs/plan';
 import { caseOf } from '@/lib/testing/case';
 import { knownCluster } from '@/lib/testing/operations/known';
 import { decide } from '../operation';
 import { configure, type Facts } from './operation';
+import { recordRevision } from './record-revision';
+
+vi.mock('@/lib/cluster/revisions/record', () => ({ recordApplied: async () => [] }));
 
 const known = knownCluster();
 const { spec } = known.cluster;
@@ -46,6 +50,19 @@ test('a change is saved through the leader and to the files, and is recorded onl
   expect(keys(stages)).toEqual(['verify-base', 'save-group', 'save-files', 'read-back', 'record']);
   expect(stages[2]?.steps.map(({ key }) => key)).toEqual([
     'replace-file@10.0.0.80:/opt/dolphindb/server/clusterDemo/config/agent.cfg',
+  ]);
+});
+
+test('the log asks for a restart only of nodes that do not get their values online', async () => {
+  const added = { 'cluster.cfg': 'datanode1.maxConnections=900\ndatanode2.workerNum=3' };
+  const { stages } = changed(added, { online: true });
+  const args = recordRevision.args.parse(stages.find(({ key }) => key === 'record')?.steps[0]?.args);
+  const log: string[] = [];
+  await recordRevision.apply({ log: ({ en }: Text) => log.push(en) } as never, args);
+  expect(log.at(-1)).toBe('the change takes effect on datanode2 after a restart');
+  expect(args.restart, 'both are marked, in case setting the value fails').toEqual([
+    'datanode1',
+    'datanode2',
   ]);
 });
 

@@ -221,8 +221,10 @@ function plan({ facts, ...it }: It) {
   // Data and compute nodes take enableHTTPS from the agent that starts them.
   const agentsFirst = review.restart.some(({ names }) => names.includes('enableHTTPS'));
   const again = { clusterId: cluster.id, aliases: rolling?.aliases, agentsFirst };
+  const waiting = new Set(review.restart.map(({ alias }) => alias));
+  const online = input.online ? marked.filter((alias) => !waiting.has(alias)) : [];
   return [
-    ...writeStages({ context, ha: cluster.spec.ha, revision, changes, copies, restart: marked, at }),
+    ...writeStages({ context, ha: cluster.spec.ha, revision, changes, copies, restart: marked, online, at }),
     ...onlineStages(context, input.online ? review.online : []),
     ...(rolling ? restartOf(cluster).plan({ ...it, input: again, facts: rolling.seen }) : []),
   ];

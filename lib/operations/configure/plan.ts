@@ -37,6 +37,8 @@ export interface Writing {
   copies: FileChange[];
   /** Nodes that still run with the old values after the change. */
   restart: string[];
+  /** Those of them that get their new values later in the run. */
+  online?: string[];
   /** ISO time of the plan. */
   at: string;
 }
@@ -85,6 +87,7 @@ export function writeStages(writing: Writing): PlanStage[] {
     revisionId: revision.id,
     number: revision.number,
     restart,
+    ...(writing.online?.length ? { online: writing.online } : {}),
   };
   return [
     clusterStage(verifyBase, verify, touched, GROUP_MS),

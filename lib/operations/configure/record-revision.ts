@@ -14,16 +14,17 @@ export const recordRevision: Action<RecordRevisionArgs> = {
       ...(restart.length > 0 ? [shell`# in Deck: mark for a restart: ${restart.join(', ')}`] : []),
     ],
   }),
-  async apply(ctx, { revisionId, number, restart }) {
+  async apply(ctx, { revisionId, number, restart, online = [] }) {
     // Imported here, because actions do not open the database themselves.
     const { recordApplied } = await import('@/lib/cluster/revisions/record');
     const notes = await recordApplied(revisionId, restart);
     for (const note of notes) ctx.log(note, 'err');
     ctx.log({ en: `revision ${number} is stored`, zh: `修订 ${number} 已保存` });
-    if (restart.length > 0)
+    const waiting = restart.filter((alias) => !online.includes(alias));
+    if (waiting.length > 0)
       ctx.log({
-        en: `the change takes effect on ${restart.join(', ')} after a restart`,
-        zh: `本次修改将在 ${restart.join('、')} 重启后生效`,
+        en: `the change takes effect on ${waiting.join(', ')} after a restart`,
+        zh: `本次修改将在 ${waiting.join('、')} 重启后生效`,
       });
   },
 };
