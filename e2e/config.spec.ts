@@ -9,7 +9,7 @@ import { found, needlesOf } from './faults/needles.ts';
 import { planted, runningCluster, viewer } from './support/arrange.ts';
 import { Client, once } from './support/client.ts';
 import { applyEdits, configDir, file, groupLines, parameter, review } from './support/config.ts';
-import { typeInControllerConfig, typeInNodesConfig } from './support/config-input.ts';
+import { expectCompactForm, typeInControllerConfig, typeInNodesConfig } from './support/config-input.ts';
 import { findings, findingsInBothThemes, scrollsSideways } from './support/findings.ts';
 import { fault, hosts, onHost, processesOf } from './support/hosts.ts';
 import { runEnds, signIn } from './support/pages.ts';
@@ -104,6 +104,13 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
   const deployed = await file(first, 'controller.cfg');
   page.on('dialog', (dialog) => dialog.accept());
 
+  await test.step('each form fits two screens, explains the field in focus and keeps the file’s spelling', async () => {
+    await page.goto(`${config}/controller`);
+    await expectCompactForm(page, 'lanCluster');
+    await page.goto(`${config}/nodes`);
+    await expectCompactForm(page, 'Value of lanCluster');
+  });
+
   await test.step('filters, reloads and a selection of nodes neither lose nor alter typed input', async () => {
     await page.goto(`${config}/nodes`);
     await typeInNodesConfig(page);
@@ -162,7 +169,8 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
     await expect(page.getByText('for 3 of 6 nodes')).toBeVisible();
     await page.getByRole('button', { name: 'Add', exact: true }).click();
     await expect(page.getByLabel('Value of datanode%.workerNum')).toHaveValue('3');
-    await expect(page.getByText('3 overridden')).toBeVisible();
+    const workers = page.getByRole('listitem').filter({ has: parameter(page, 'Value of workerNum') });
+    await expect(workers.getByText('3 of 6 nodes'), 'each line is left with half').toHaveCount(2);
     await applyEdits(page, 'workers of data nodes');
     expect(await groupLines()).toEqual(
       expect.arrayContaining(['datanode%.workerNum=3', 'maxPubConnections=100']),

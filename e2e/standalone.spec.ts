@@ -69,7 +69,7 @@ async function deploy(page: Page): Promise<{ id: string; password: string }> {
   await expectNoClusterWords(page);
   await next('configuration');
   await page.getByRole('radio', { name: 'Quick trial' }).check();
-  await expect(page.getByRole('tab', { name: 'agent.cfg' }).first()).toBeVisible();
+  await expect(page.getByRole('button', { name: 'agent.cfg', exact: true }).first()).toBeVisible();
   await page.getByRole('radio', { name: 'Standalone server' }).check();
   await page.getByText('Edit nodes and ports').click();
   await page.getByLabel('Alias · local8848').fill('solo');

@@ -27,6 +27,29 @@ async function retypeForOne(page: Page, label: string, alias: string): Promise<v
   await button(page, 'Set now and save').click();
 }
 
+/** Checks an unedited form. `label` names the field of lanCluster, which the file spells as 0. */
+export async function expectCompactForm(page: Page, label: string): Promise<void> {
+  const field = parameter(page, label);
+  await page.setViewportSize({ width: 1280, height: 900 });
+  await expect(field.getByRole('option')).toHaveText(['default true', 'true (1)', 'false (0)']);
+  expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThanOrEqual(2 * 900);
+  await expect(page.getByText('needs a restart')).toHaveCount(0);
+  const top = (): Promise<number> =>
+    field.evaluate(
+      (each) => each.getBoundingClientRect().top - (each.closest('ul')?.getBoundingClientRect().top ?? 0),
+    );
+  const before = await top();
+  await field.focus();
+  await expect(field).toHaveAccessibleDescription(/Heartbeats use UDP.*needs a restart/);
+  await expect(page.getByRole('region', { name: 'About the parameter' })).toBeInViewport();
+  expect(await top(), 'the help does not move the field').toBe(before);
+  const bar = page.getByRole('region', { name: 'Pending edits' });
+  await field.selectOption('true');
+  await expect(bar).toBeVisible();
+  await field.selectOption('false');
+  await expect(bar).toBeHidden();
+}
+
 export async function typeInNodesConfig(page: Page): Promise<void> {
   const search = page.getByLabel('Search parameters');
   await retypeForOne(page, 'Value of maxConnections', 'datanode1');
@@ -34,19 +57,38 @@ export async function typeInNodesConfig(page: Page): Promise<void> {
   await discard(page);
 
   await search.fill('subExecutors');
+  await button(page, 'Change the nodes or name of subExecutors').click();
   await parameter(page, 'Name of subExecutors').fill('maxLogSize');
-  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
   await expect(parameter(page, 'Value of maxLogSize')).toBeFocused();
   await button(page, 'Undo maxLogSize').press('Enter');
+  const executors = parameter(page, 'Value of subExecutors');
+  const saved = await executors.inputValue();
   await button(page, 'Remove subExecutors').press('Enter');
-  await expect(button(page, 'Restore subExecutors')).toBeFocused();
-  await page.keyboard.press('Enter');
+  await expect(executors).toBeFocused();
+  await expect(executors).toHaveValue('');
+  await expect(page.getByText(`was ${saved} · needs a restart`)).toBeVisible();
+  await button(page, 'Undo subExecutors').press('Enter');
+  await expect(executors).toHaveValue(saved);
+
+  await button(page, 'Set subExecutors for some nodes').press('Enter');
+  await expect(parameter(page, 'Qualifier of subExecutors')).toBeFocused();
+  await page.keyboard.type('compute%');
+  await page.keyboard.press('Tab');
+  await page.keyboard.type('2\n');
+  const item = page.getByRole('listitem').filter({ has: executors });
+  await expect(item.getByLabel('Value of compute%.subExecutors')).toBeFocused();
+  await button(page, 'Remove compute%.subExecutors').press('Enter');
+  await expect(executors).toBeFocused();
+
+  await button(page, 'Change the nodes or name of subExecutors').click();
   await parameter(page, 'Qualifier of subExecutors').fill('datanode1,datanode2');
   await page.keyboard.press('Enter');
   await expect(page.getByText('A qualifier cannot list nodes.')).toBeVisible();
 
   await search.fill('logLevel');
-  await button(page, 'Add logLevel').click();
+  await parameter(page, 'Value of logLevel').focus();
+  await parameter(page, 'Value of logLevel').selectOption('INFO');
   await expect(parameter(page, 'Value of logLevel')).toBeFocused();
   await page.getByLabel('Qualifier of the new line').fill('datanode*');
   await button(page, 'Use datanode%').click();
@@ -71,20 +113,25 @@ export async function typeInControllerConfig(page: Page): Promise<void> {
   await discard(page);
 
   await page.getByRole('radio', { name: /^Memory/ }).check();
+  await expect(parameter(page, 'warningMemSize')).toBeVisible();
   await expect(parameter(page, 'enableHTTPS')).toBeHidden();
   await page.getByLabel('Search parameters').fill('https');
   await expect(parameter(page, 'enableHTTPS')).toBeVisible();
-  await page.getByLabel('Name of a parameter to add').fill('maxLogSize');
+  await page.getByLabel('Name in the new line').fill('maxLogSize');
   await button(page, 'Text').click();
   await button(page, 'Form').click();
-  await page.getByLabel('Only parameters that are set').check();
-  await page.getByLabel('Value of the parameter to add').fill('200');
+  await page.getByLabel('Value in the new line').fill('200');
   await page.keyboard.press('Enter');
   await expect(parameter(page, 'maxLogSize')).toBeFocused();
   await button(page, 'Undo maxLogSize').press('Enter');
   await expect(parameter(page, 'maxLogSize')).toBeFocused();
 
   await button(page, 'agent.cfg').click();
+  await button(page, 'Set workerNum for some nodes').click();
+  await parameter(page, 'agent2.workerNum').fill('7');
+  await expect(page.getByText('1 change in 1 file')).toBeVisible();
+  await button(page, 'Undo workerNum').click();
+  await page.getByRole('radio', { name: 'Network' }).check();
   await parameter(page, 'publicName').fill('db.example.test');
   await page.keyboard.press('Control+s');
   await expect(added(page)).toHaveCount(3);

@@ -7,10 +7,10 @@ import { useT } from '@/lib/core/i18n/client';
 import { ChoiceBar } from './choice-bar';
 import { useConfig } from './config-provider';
 import { DocumentSources } from './document-sources';
+import { LiveEditor } from './live-editor';
 import { LiveFindings } from './live-findings';
 import { Loaded } from './loaded';
 import { OverrideNotice } from './override-notice';
-import { ParameterForm } from './parameter-form';
 import { cellClass } from './parameter-input';
 import { PendingRestart } from './pending-restart';
 import { RawView } from './raw-view';
@@ -96,7 +96,7 @@ function Files({ documents, node }: { documents: CurrentDocument[]; node: string
       <PendingRestart />
       <LiveFindings of={(finding) => finding.file?.startsWith(file) ?? false} />
       {view === 'form' ? (
-        <ParameterForm key={file} file={file} documents={shown} all={all} onScope={setScope} />
+        <LiveEditor key={file} kind={file} documents={all} scope={one?.alias} />
       ) : (
         shown.map((d) => <RawView key={d.key} document={d} />)
       )}

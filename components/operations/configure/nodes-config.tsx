@@ -9,13 +9,13 @@ import { ChoiceBar } from './choice-bar';
 import { useConfig } from './config-provider';
 import { DocumentSources } from './document-sources';
 import { EffectiveView } from './effective-view';
+import { LiveEditor } from './live-editor';
 import { LiveFindings } from './live-findings';
 import { Loaded } from './loaded';
-import { NodeRows } from './node-rows-table';
 import { PendingRestart } from './pending-restart';
 import { RawView } from './raw-view';
 
-/** Shows cluster.cfg as lines, as one node's effective values, or as text. With `node`, opens on that node's values. */
+/** Shows cluster.cfg as a form, as one node's effective values, or as text. With `node`, opens on that node's values. */
 export function NodesConfig({ node }: { node: string | undefined }) {
   const t = useT();
   return (
@@ -38,7 +38,7 @@ function Views({ document, node }: { document: CurrentDocument; node: string | u
   const { view, text } = useConfig();
   const aliases = workersOf(view?.nodes ?? []);
   const asked = aliases.find((alias) => alias === node);
-  const [shown, setShown] = useState<'rows' | 'effective' | 'text'>(asked ? 'effective' : 'rows');
+  const [shown, setShown] = useState<'form' | 'effective' | 'text'>(asked ? 'effective' : 'form');
   const now = text(document.key) ?? document.text;
   const deferred = useDeferredValue(now);
   return (
@@ -48,7 +48,7 @@ function Views({ document, node }: { document: CurrentDocument; node: string | u
           label={t({ en: 'View', zh: '视图' })}
           value={shown}
           choices={[
-            { value: 'rows', text: t({ en: 'Lines', zh: '配置行' }) },
+            { value: 'form', text: t({ en: 'Form', zh: '表单' }) },
             { value: 'effective', text: t({ en: 'Effective values', zh: '节点实际取值' }) },
             { value: 'text', text: t({ en: 'Text', zh: '文本' }) },
           ]}
@@ -57,7 +57,7 @@ function Views({ document, node }: { document: CurrentDocument; node: string | u
       </DocumentSources>
       <PendingRestart />
       <LiveFindings of={(finding) => finding.file === document.key} />
-      {shown === 'rows' ? <NodeRows document={document} text={now} aliases={aliases} /> : null}
+      {shown === 'form' ? <LiveEditor kind="cluster.cfg" documents={[document]} aliases={aliases} /> : null}
       {shown === 'effective' ? <EffectiveView text={deferred} aliases={aliases} first={asked} /> : null}
       {shown === 'text' ? <RawView document={document} /> : null}
     </div>

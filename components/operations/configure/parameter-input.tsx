@@ -1,15 +1,16 @@
 'use client';
 
 import { Eye, EyeOff } from 'lucide-react';
-import { type InputHTMLAttributes, useId, useState } from 'react';
+import { type InputHTMLAttributes, useState } from 'react';
 import { cx } from '@/components/ui/cx';
 import type { Parameter } from '@/lib/core/config/catalogue';
+import { sameValue } from '@/lib/core/config/same-value';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 
 /** Classes for an input in a dense row. */
 export const cellClass =
-  'h-7 min-w-0 scroll-mb-20 rounded border border-line-strong bg-panel px-1.5 font-mono text-[13px] placeholder:text-muted disabled:opacity-60 aria-invalid:border-failed';
+  'h-7 min-w-0 scroll-mt-28 scroll-mb-20 rounded border border-line-strong bg-panel px-1.5 font-mono text-[13px] placeholder:text-muted disabled:opacity-60 aria-invalid:border-failed';
 
 /** A text input in a dense row, for names and values that no browser should complete or correct. */
 export function CellInput({ className, ...rest }: InputHTMLAttributes<HTMLInputElement>) {
@@ -65,65 +66,18 @@ interface Props {
   onChange: (value: string | undefined) => void;
 }
 
+const booleans = { true: 'true (1)', false: 'false (0)' };
+
 /** The input that fits a parameter's type. */
 export function ParameterInput(props: Props) {
   const { parameter } = props;
-  if (parameter?.type === 'bool') return <Switch {...props} />;
-  if (parameter?.enum) return <Choice {...props} choices={parameter.enum.map(String)} />;
+  if (parameter?.type === 'bool') {
+    const value = Object.keys(booleans).find((each) => sameValue(each, props.value ?? '')) ?? props.value;
+    return <Choice {...props} value={value} choices={Object.entries(booleans)} />;
+  }
+  if (parameter?.enum)
+    return <Choice {...props} choices={parameter.enum.map((each) => [`${each}`, `${each}`])} />;
   return <Line {...props} />;
-}
-
-function stateOf(value: string | undefined): string {
-  if (value === undefined) return 'default';
-  if (/^(1|true)$/i.test(value)) return 'on';
-  return /^(0|false)$/i.test(value) ? 'off' : 'other';
-}
-
-function Switch({ describedBy, value, placeholder, disabled, label, onChange, parameter, required }: Props) {
-  const t = useT();
-  const group = useId();
-  const digits = value === '0' || value === '1' || parameter?.default === 0 || parameter?.default === 1;
-  const state = stateOf(value);
-  const options = [
-    ...(required
-      ? []
-      : [{ state: 'default', value: undefined, text: placeholder || t({ en: 'default', zh: '默认' }) }]),
-    ...(state === 'other' ? [{ state, value, text: value || '—' }] : []),
-    { state: 'on', value: digits ? '1' : 'true', text: digits ? '1' : 'true' },
-    { state: 'off', value: digits ? '0' : 'false', text: digits ? '0' : 'false' },
-  ];
-  return (
-    <fieldset
-      disabled={disabled}
-      aria-label={label}
-      aria-describedby={describedBy}
-      className="flex w-fit h-7 min-w-0 scroll-mb-20 max-w-full items-stretch overflow-hidden rounded border border-line-strong disabled:opacity-60"
-    >
-      {options.map((option) => (
-        <label
-          key={option.state}
-          className={cx(
-            'relative flex items-center -outline-offset-2 px-2 text-[13px] has-focus-visible:outline-2 has-focus-visible:outline-accent',
-            ['default', 'other'].includes(option.state)
-              ? 'min-w-0 shrink'
-              : 'border-line-strong font-mono not-first:border-l',
-            state !== option.state && 'text-muted',
-            state === option.state &&
-              (state === 'default' ? 'bg-raised' : 'bg-starting-ground font-semibold text-starting'),
-          )}
-        >
-          <input
-            type="radio"
-            className="sr-only"
-            name={group}
-            checked={state === option.state}
-            onChange={() => onChange(option.value)}
-          />
-          <span className="truncate">{option.text}</span>
-        </label>
-      ))}
-    </fieldset>
-  );
 }
 
 function Choice({
@@ -136,10 +90,10 @@ function Choice({
   onChange,
   choices,
   required,
-}: Props & { choices: string[] }) {
+}: Props & { choices: [value: string, label: string][] }) {
   return (
     <select
-      className={cx(cellClass, 'block w-52 max-w-full')}
+      className={cx(cellClass, 'block w-40 max-w-full', !value && 'text-muted')}
       aria-label={label}
       aria-invalid={invalid || undefined}
       aria-describedby={describedBy}
@@ -148,8 +102,11 @@ function Choice({
       onChange={(event) => onChange(event.target.value === '' ? undefined : event.target.value)}
     >
       {required && value ? null : <option value="">{placeholder}</option>}
-      {[...new Set([...(value ? [value] : []), ...choices])].map((choice) => (
-        <option key={choice}>{choice}</option>
+      {value && !new Map(choices).has(value) ? <option>{value}</option> : null}
+      {choices.map(([choice, text]) => (
+        <option key={choice} value={choice}>
+          {text}
+        </option>
       ))}
     </select>
   );
@@ -172,9 +129,9 @@ function Line({
   const numeric = parameter && ['int', 'long', 'double'].includes(parameter.type);
   const Icon = shown ? EyeOff : Eye;
   return (
-    <span className="flex items-center gap-1.5">
+    <span className={cx('flex min-w-0 items-center gap-1.5', !numeric && 'max-w-xl grow')}>
       <TypedInput
-        className={cx('text-ellipsis', numeric ? 'w-52' : 'w-full')}
+        className={cx('text-ellipsis', numeric ? 'w-40' : 'w-40 grow')}
         type={secret && !shown ? 'password' : 'text'}
         inputMode={numeric ? 'decimal' : 'text'}
         aria-label={label}

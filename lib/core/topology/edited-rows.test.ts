@@ -22,7 +22,7 @@ test.each([
   expect(withValueFor(text, row, offered, '9')).toBe(text.replace(/=\d/, '=9'));
 });
 
-test('renamed and removed lines keep their identity, place and category', () => {
+test('renamed and removed lines keep their identity and place', () => {
   const base = 'a=1\nmaxMemSize=2\nc=3\nc=4\n';
   const before = editedRows(base, base, aliases, new Map());
   const rows = editedRows(
@@ -34,7 +34,7 @@ test('renamed and removed lines keep their identity, place and category', () => 
       ['d', before[3].id],
     ]),
   );
-  expect(rows).toMatchObject(before.map(({ id, category }) => ({ id, category })));
+  expect(rows).toMatchObject(before.map(({ id }) => ({ id })));
   expect(rows.map(({ removed }) => removed)).toEqual([true, false, false, false]);
   expect(rows.map(({ saved }) => saved?.value)).toEqual(['1', '2', '3', '4']);
 });

@@ -1,7 +1,4 @@
-import { parameter } from '@/lib/core/config/catalogue';
-import { parseEntry } from '@/lib/core/config/cfg';
 import { removeEntry, setEntry } from '@/lib/core/config/edit';
-import { otherCategory } from '@/lib/core/config/form-rows';
 import { keyOf, type NodeRow, nodeRows } from './node-rows';
 
 /** A line of cluster.cfg in the form, compared with the saved file. */
@@ -19,9 +16,7 @@ function withIds(rows: NodeRow[], firstKey: (key: string) => string): (NodeRow &
     const key = firstKey(row.key);
     const repeat = counts.get(key) ?? 0;
     counts.set(key, repeat + 1);
-    // A renamed line keeps its category, or it would move away from the cursor.
-    const category = parameter(parseEntry(`${key}=`, row.line)?.name ?? key)?.category ?? otherCategory;
-    return { ...row, category, id: repeat === 0 ? key : `${key}=${repeat}` };
+    return { ...row, id: repeat === 0 ? key : `${key}=${repeat}` };
   });
 }
 

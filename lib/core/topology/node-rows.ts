@@ -2,7 +2,6 @@ import { type Parameter, parameter } from '@/lib/core/config/catalogue';
 import { parseEntry } from '@/lib/core/config/cfg';
 import { entriesIn } from '@/lib/core/config/edit';
 import { expandForNode, matchOf, type Setting } from '@/lib/core/config/expand';
-import { otherCategory } from '@/lib/core/config/form-rows';
 import { isWorker } from './nodes';
 import type { NodeSpec } from './spec';
 
@@ -14,7 +13,6 @@ export interface NodeRow {
   qualifier: string;
   name: string;
   value: string;
-  category: string;
   parameter?: Parameter;
   /** Aliases of the data and compute nodes that it applies to. */
   matches: string[];
@@ -60,7 +58,6 @@ export function nodeRows(text: string, aliases: readonly string[]): NodeRow[] {
       qualifier: qualifier ?? '',
       name,
       value,
-      category: known?.category ?? otherCategory,
       ...(known ? { parameter: known } : {}),
       matches: own,
       shadowed: own.flatMap((alias) => {

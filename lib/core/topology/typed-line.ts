@@ -1,8 +1,10 @@
 import { parameter } from '@/lib/core/config/catalogue';
 import { parseEntry } from '@/lib/core/config/cfg';
 import { lookalikeIn } from '@/lib/core/config/characters';
+import { entryMap, withEntry } from '@/lib/core/config/edit-session';
 import { checkValue } from '@/lib/core/config/value-check';
 import type { Text } from '@/lib/core/text';
+import type { EditorFile, Edits } from './editor-lines';
 import { isQualifier, isSettingName, isValue } from './names';
 import { keyOf } from './node-rows';
 
@@ -28,6 +30,11 @@ function lookalike(typed: string): Text | undefined {
   return found && { en: `This contains ${found.en}.`, zh: `含有${found.zh}。` };
 }
 
+export const QUALIFIER_HELP: Text = {
+  en: 'Enter a node’s alias or a pattern: % matches any characters, and ? matches one.',
+  zh: '请输入节点别名或通配形式：% 匹配任意多个字符，? 匹配一个字符。',
+};
+
 function qualifierProblem(typed: string): LineProblem | undefined {
   if (typed === '' || isQualifier(typed)) return undefined;
   const plain = typed.normalize('NFKC');
@@ -37,10 +44,7 @@ function qualifierProblem(typed: string): LineProblem | undefined {
         en: 'A qualifier cannot list nodes. Add one line for each node, or use a pattern such as datanode%.',
         zh: '限定词不能列出多个节点。请为每个节点各添加一行，或使用 datanode% 这样的通配形式。',
       }
-    : (lookalike(typed) ?? {
-        en: 'Enter a node’s alias or a pattern: % matches any characters, and ? matches one.',
-        zh: '请输入节点别名或通配形式：% 匹配任意多个字符，? 匹配一个字符。',
-      });
+    : (lookalike(typed) ?? QUALIFIER_HELP);
   return { field: 'qualifier', text, suggested: isQualifier(meant) ? meant : undefined };
 }
 
@@ -90,4 +94,29 @@ export function pastedLine(text: string, qualified: boolean): Partial<TypedLine>
   if (!entry) return undefined;
   const { key, qualifier, name, value } = entry;
   return qualified && qualifier ? { qualifier, name, value } : { name: key, value };
+}
+
+/** Input that is in no file yet: a new line, or a new key for a line. */
+export interface UnfinishedLine extends TypedLine {
+  /** Keys of the files that it is meant for. */
+  files: string[];
+  /** The key of the line that it renames. */
+  renames?: string;
+}
+
+/** Returns why the input cannot go into these files. */
+export function unfinishedProblem(
+  line: UnfinishedLine,
+  files: Pick<EditorFile, 'key' | 'text'>[],
+): LineProblem | undefined {
+  const keys = files.flatMap(({ key, text }) => [...entryMap(key, text).keys()]);
+  if (line.renames === undefined) return lineProblem(line, keys);
+  return typedKey(line) === line.renames ? undefined : keyProblem(line, keys);
+}
+
+/** Adds a line to each file. */
+export function withLine(line: TypedLine, files: Pick<EditorFile, 'key' | 'text' | 'base'>[]): Edits {
+  return Object.fromEntries(
+    files.map(({ key, base, text }) => [key, withEntry(key, base, text, typedKey(line), line.value.trim())]),
+  );
 }

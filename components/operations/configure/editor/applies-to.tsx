@@ -15,28 +15,20 @@ export function AppliesTo({ row, total }: { row: NodeRow; total: number }) {
   // The qualifier already says it all.
   if (shadowed.length === 0 && ['', matches[0]].includes(row.qualifier)) return null;
   const lost = new Map(shadowed.map(({ alias, line }) => [alias, line]));
-  const text =
-    matches.length === 1
-      ? matches[0]
-      : matches.length === total
-        ? t({ en: `all ${total} nodes`, zh: `全部 ${total} 个节点` })
-        : t({ en: `${matches.length} of ${total} nodes`, zh: `${matches.length} / ${total} 个节点` });
+  const count = matches.length - shadowed.length;
   return (
-    <span className="group relative flex flex-col items-start gap-1 pl-1.75 text-[13px] text-muted">
-      <button type="button" aria-describedby={id} className="text-left underline decoration-dotted">
-        {text}
+    <span className="group relative text-[12px] text-muted">
+      <button type="button" aria-describedby={id} className="min-h-6 text-left underline decoration-dotted">
+        {count === 0 ? (
+          <Badge tone="attention">{t({ en: 'never applies', zh: '全部被覆盖' })}</Badge>
+        ) : (
+          t({ en: `${count} of ${total} nodes`, zh: `${count} / ${total} 个节点` })
+        )}
       </button>
-      {shadowed.length > 0 ? (
-        <Badge tone="attention">
-          {shadowed.length === matches.length
-            ? t({ en: 'never applies', zh: '全部被覆盖' })
-            : t({ en: `${shadowed.length} overridden`, zh: `${shadowed.length} 个被覆盖` })}
-        </Badge>
-      ) : null}
       <span
         id={id}
         role="tooltip"
-        className="invisible absolute top-full left-0 z-20 max-h-64 w-60 overflow-auto rounded border border-line bg-panel p-2 text-[13px] shadow group-focus-within:visible group-hover:visible"
+        className="hidden absolute top-full right-0 z-20 max-h-64 w-60 overflow-auto rounded border border-line bg-panel p-2 text-[13px] shadow group-focus-within:block group-hover:block"
       >
         {matches.map((alias) => (
           <span key={alias} className="block">

@@ -34,3 +34,9 @@ const words: Record<string, Text> = {
 export function categoryWord(category: string): Text {
   return words[category] ?? { en: 'Other', zh: '其他' };
 }
+
+/** Returns each category once, the everyday ones first. */
+export function inOrder(categories: (string | undefined)[]): string[] {
+  const all = new Set([...Object.keys(words), ...categories]);
+  return [...all].flatMap((name) => (name && categories.includes(name) ? name : []));
+}

@@ -1,0 +1,137 @@
+'use client';
+
+import { type ReactNode, useEffect, useId, useMemo, useRef, useState } from 'react';
+import { renameEntry } from '@/lib/core/config/edit';
+import { useT } from '@/lib/core/i18n/client';
+import {
+  type EditorLine,
+  filesInScope,
+  ownFileLines,
+  type ParameterLines,
+  searchParameters,
+  sharedFileLines,
+} from '@/lib/core/topology/editor-lines';
+import { SearchField } from '../search-field';
+import { Categories } from './categories';
+import { EditorContext, type EditorProps } from './context';
+import { Help } from './help';
+import { LineForm } from './line-form';
+import { ParameterItem } from './parameter-item';
+import { useKept } from './use-kept';
+
+const namesOf = (list: ParameterLines[]): string[] => list.map(({ name }) => name);
+
+/** Edits one kind of config file: the parameters that are set, then the others by search or category. */
+export function ConfigEditor(props: EditorProps): ReactNode {
+  const { kind, files, scope, aliases, derived, onEdit } = props;
+  const t = useT();
+  const helpId = useId();
+  const root = useRef<HTMLDivElement>(null);
+  const [words, setWords] = useState('');
+  const [focused, setFocused] = useState<string>();
+  const [wanted, setWanted] = useState<{ name: string; key: string }>();
+  const [renamed, setRenamed] = useState(new Map<string, string>());
+  // Chosen when the filter changes, so that a parameter stays in place when it gets a value.
+  const [offered, setOffered] = useState<{ names: string[]; category?: string }>({ names: [] });
+  const all = useMemo(
+    () =>
+      aliases && files[0] ? sharedFileLines(files[0], aliases, renamed) : ownFileLines(kind, files, scope),
+    [kind, files, scope, aliases, renamed],
+  );
+  const isDerived = ({ name }: ParameterLines): boolean => derived.includes(name);
+  const used = all.filter((each) => each.used).sort((a, b) => Number(isDerived(a)) - Number(isDerived(b)));
+  const unused = all.filter((each) => !each.used && !isDerived(each));
+  const leading = useKept(words, [
+    ...namesOf(searchParameters(words, used)),
+    ...(wanted ? [wanted.name] : []),
+  ]).filter((name) => !offered.names.includes(name));
+  const isSearching = words.trim() !== '';
+  const targets = filesInScope(files, scope).filter(({ editable }) => editable);
+
+  useEffect(() => {
+    if (!wanted) return;
+    // A removed line hands the focus to its parameter, or else to the search.
+    const field = [wanted.key, wanted.name]
+      .map((key) => `[data-value-of="${CSS.escape(key)}"] :is(input, select)`)
+      .concat('[type=search]')
+      .map((selector) => root.current?.querySelector<HTMLElement>(selector))
+      .find(Boolean);
+    field?.focus();
+    if (field instanceof HTMLInputElement) field.select();
+  }, [wanted]);
+
+  const search = (next: string): void => {
+    setWords(next);
+    setWanted(undefined);
+    setOffered({ names: next.trim() ? namesOf(searchParameters(next, unused)) : [] });
+  };
+  const browse = (category: string): void =>
+    setOffered({
+      category,
+      names: namesOf(unused.filter(({ parameter }) => parameter?.category === category)),
+    });
+  const rename = ({ row }: EditorLine, to: string): void => {
+    if (!row || !files[0]) return;
+    setRenamed(new Map(renamed).set(to, row.id));
+    onEdit({ [files[0].key]: renameEntry(kind, files[0].text, row.key, to, row.line) });
+  };
+  const goTo = (name: string, key: string): void => setWanted({ name, key });
+  const list = (names: string[]): ReactNode => (
+    <ul className="divide-y divide-line">
+      {names
+        .flatMap((name) => all.find((each) => each.name === name) ?? [])
+        .map((each) => (
+          <ParameterItem
+            key={each.name}
+            lines={each}
+            isFocused={each.name === focused}
+            onFocus={() => setFocused(each.name)}
+          />
+        ))}
+    </ul>
+  );
+  return (
+    <EditorContext value={{ ...props, targets, helpId, words, wanted: wanted?.key, goTo, rename }}>
+      <div ref={root} className="@container text-[13px]">
+        <div className="flex flex-wrap items-center gap-x-3 gap-y-1 border-line border-b px-4 py-2">
+          <SearchField
+            value={words}
+            onChange={search}
+            label={t({ en: 'Search parameters', zh: '搜索参数' })}
+          />
+          <h2 className="text-muted" aria-live="polite">
+            {isSearching
+              ? t({
+                  en: `${leading.length + offered.names.length} found`,
+                  zh: `找到 ${leading.length + offered.names.length} 个`,
+                })
+              : t({ en: `${used.length} set in ${kind}`, zh: `${kind} 中已设置 ${used.length} 个` })}
+          </h2>
+        </div>
+        <div className="flex @4xl:flex-row flex-col">
+          <Help name={focused} />
+          <div className="@container min-w-0 flex-1">
+            {list(leading)}
+            {isSearching && leading.length + offered.names.length === 0 ? (
+              <p className="p-4 text-muted">{t({ en: 'No parameter matches.', zh: '没有匹配的参数。' })}</p>
+            ) : null}
+            {isSearching && offered.names.length === 0 ? null : (
+              <h3 className="-mt-px border-line border-t px-4 pt-4 pb-2 font-semibold">
+                {t({ en: 'More parameters', zh: '更多参数' })}
+              </h3>
+            )}
+            {isSearching ? null : (
+              <Categories
+                categories={[offered.category, ...unused.map(({ parameter }) => parameter?.category)]}
+                chosen={offered.category}
+                onChoose={browse}
+              />
+            )}
+            {list(offered.names)}
+            {targets.length > 0 ? <LineForm slot={targets.map(({ key }) => key).join()} /> : null}
+          </div>
+        </div>
+      </div>
+    </EditorContext>
+  );
+}

@@ -1,0 +1,79 @@
+'use client';
+
+import { type ReactNode, useState } from 'react';
+import { cx } from '@/components/ui/cx';
+import { useT } from '@/lib/core/i18n/client';
+import { lineMatches, type ParameterLines } from '@/lib/core/topology/editor-lines';
+import { useEditor } from './context';
+import { Line } from './line';
+import { LineForm } from './line-form';
+import { useKept } from './use-kept';
+
+/** A large cluster can have a line for each of its nodes. */
+const UNFOLDED = 6;
+
+interface Props {
+  lines: ParameterLines;
+  isFocused: boolean;
+  onFocus: () => void;
+}
+
+/** A parameter's line, with the values of single nodes and patterns under it. */
+export function ParameterItem({ lines, isFocused, onFocus }: Props): ReactNode {
+  const { name, parameter, main, overrides, varies } = lines;
+  const t = useT();
+  const { aliases, targets, unfinished, startOptions = [], words, wanted, goTo } = useEditor();
+  const [isOpen, setOpen] = useState(false);
+  const found = overrides.filter((line) => lineMatches(words, line));
+  const first = varies ? (found.length > 0 ? found : overrides).slice(0, UNFOLDED) : [];
+  const edited = varies ? overrides.filter(({ changed }) => changed).slice(0, UNFOLDED) : [];
+  const kept = useKept(words, [...first, ...edited].map(({ key }) => key).concat(wanted ?? []));
+  const shown = overrides.filter(({ key }) => isOpen || kept.includes(key));
+  const slot = `override=${name}`;
+  const override = (): void => {
+    if (aliases)
+      unfinished.put(
+        slot,
+        unfinished.lines[slot] ?? { qualifier: '', name, value: '', files: targets.map(({ key }) => key) },
+      );
+    else setOpen(true);
+    goTo(name, aliases ? slot : (overrides.find(({ editable }) => editable)?.key ?? name));
+  };
+  return (
+    <li className={cx(isFocused && 'bg-ground')} onFocus={onFocus} onPointerDown={onFocus}>
+      <Line
+        line={main}
+        id={`${name}=0`}
+        isMain
+        onOverride={aliases || shown.length < overrides.length ? override : undefined}
+      />
+      {shown.map((line, at) => {
+        const id = `${line.key}=${[main, ...shown.slice(0, at)].filter(({ key }) => key === line.key).length}`;
+        return <Line key={id} id={id} line={line} />;
+      })}
+      {varies && shown.length < overrides.length ? (
+        <button
+          type="button"
+          className="ml-8 py-1 text-accent underline"
+          onClick={() => {
+            setOpen(true);
+            goTo(name, overrides.find((line) => !shown.includes(line))?.key ?? name);
+          }}
+        >
+          {t({ en: `Show all ${overrides.length} values`, zh: `显示全部 ${overrides.length} 个取值` })}
+        </button>
+      ) : null}
+      {aliases && main.editable && unfinished.lines[slot] ? <LineForm slot={slot} under={main} /> : null}
+      {startOptions
+        .filter((option) => option.name === parameter?.name && main.aliases.includes(option.alias))
+        .map(({ alias, value }) => (
+          <p key={alias} className="wrap-anywhere pb-1 pl-8 text-attention">
+            {t({
+              en: `In effect on ${alias}: ${value} (set in the node’s start command)`,
+              zh: `${alias} 上实际生效的值：${value}（由启动命令指定）`,
+            })}
+          </p>
+        ))}
+    </li>
+  );
+}

@@ -1,0 +1,33 @@
+'use client';
+
+import type { ReactNode } from 'react';
+import { cx } from '@/components/ui/cx';
+import { useT } from '@/lib/core/i18n/client';
+import type { Text } from '@/lib/core/text';
+
+interface ProblemProps {
+  id: string;
+  problem: { text: Text; certain?: boolean; suggested?: string | undefined };
+  /** Applies the suggested value. */
+  onUse?: ((value: string) => void) | undefined;
+}
+
+/** A value's validation message, referenced by the input as its description. */
+export function Problem({ id, problem, onUse }: ProblemProps): ReactNode {
+  const t = useT();
+  const { suggested, certain = true } = problem;
+  return (
+    <p
+      id={id}
+      aria-live="polite"
+      className={cx('wrap-anywhere text-[13px]', certain ? 'text-failed' : 'text-attention')}
+    >
+      {t(problem.text)}
+      {onUse && suggested !== undefined ? (
+        <button type="button" className="ml-2 text-accent underline" onClick={() => onUse(suggested)}>
+          {t({ en: `Use ${suggested}`, zh: `改为 ${suggested}` })}
+        </button>
+      ) : null}
+    </p>
+  );
+}
