@@ -71,7 +71,7 @@ export async function typeInNodesConfig(page: Page): Promise<void> {
   await button(page, 'Undo subExecutors').press('Enter');
   await expect(executors).toHaveValue(saved);
 
-  await button(page, 'Set subExecutors for some nodes').press('Enter');
+  await button(page, 'Set subExecutors per node').press('Enter');
   await expect(parameter(page, 'Qualifier of subExecutors')).toBeFocused();
   await page.keyboard.type('compute%');
   await page.keyboard.press('Tab');
@@ -127,7 +127,7 @@ export async function typeInControllerConfig(page: Page): Promise<void> {
   await expect(parameter(page, 'maxLogSize')).toBeFocused();
 
   await button(page, 'agent.cfg').click();
-  await button(page, 'Set workerNum for some nodes').click();
+  await button(page, 'Set workerNum per node').click();
   await parameter(page, 'agent2.workerNum').fill('7');
   await expect(page.getByText('1 change in 1 file')).toBeVisible();
   await button(page, 'Undo workerNum').click();

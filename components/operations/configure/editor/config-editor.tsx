@@ -65,11 +65,13 @@ export function ConfigEditor(props: EditorProps): ReactNode {
     setWanted(undefined);
     setOffered({ names: next.trim() ? namesOf(searchParameters(next, unused)) : [] });
   };
-  const browse = (category: string): void =>
+  const browse = (category: string): void => {
+    setWords('');
     setOffered({
       category,
       names: namesOf(unused.filter(({ parameter }) => parameter?.category === category)),
     });
+  };
   const rename = ({ row }: EditorLine, to: string): void => {
     if (!row || !files[0]) return;
     setRenamed(new Map(renamed).set(to, row.id));
@@ -108,26 +110,22 @@ export function ConfigEditor(props: EditorProps): ReactNode {
               : t({ en: `${used.length} set in ${kind}`, zh: `${kind} 中已设置 ${used.length} 个` })}
           </h2>
         </div>
-        <div className="flex @4xl:flex-row flex-col">
+        <div className="flex @6xl:flex-row flex-col">
           <Help name={focused} />
           <div className="@container min-w-0 flex-1">
-            {list(leading)}
+            {list(isSearching ? [...leading, ...offered.names] : leading)}
             {isSearching && leading.length + offered.names.length === 0 ? (
               <p className="p-4 text-muted">{t({ en: 'No parameter matches.', zh: '没有匹配的参数。' })}</p>
             ) : null}
-            {isSearching && offered.names.length === 0 ? null : (
-              <h3 className="-mt-px border-line border-t px-4 pt-4 pb-2 font-semibold">
-                {t({ en: 'More parameters', zh: '更多参数' })}
-              </h3>
-            )}
-            {isSearching ? null : (
-              <Categories
-                categories={[offered.category, ...unused.map(({ parameter }) => parameter?.category)]}
-                chosen={offered.category}
-                onChoose={browse}
-              />
-            )}
-            {list(offered.names)}
+            <h3 className="border-line border-t px-4 pt-4 pb-2 font-semibold">
+              {t({ en: 'More parameters', zh: '更多参数' })}
+            </h3>
+            <Categories
+              categories={[offered.category, ...unused.map(({ parameter }) => parameter?.category)]}
+              chosen={offered.category}
+              onChoose={browse}
+            />
+            {isSearching ? null : list(offered.names)}
             {targets.length > 0 ? <LineForm slot={targets.map(({ key }) => key).join()} /> : null}
           </div>
         </div>

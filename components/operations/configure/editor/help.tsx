@@ -57,7 +57,7 @@ function Description({ name }: { name: string }): ReactNode {
   return (
     <>
       <p>
-        <b className="@4xl:mb-1 mr-2 @4xl:block font-mono font-semibold">{name}</b>
+        <b className="@6xl:mb-1 mr-2 @6xl:block font-mono font-semibold">{name}</b>
         {parameter
           ? t({ en: parameter.description_en, zh: parameter.description_zh })
           : t({
@@ -68,9 +68,9 @@ function Description({ name }: { name: string }): ReactNode {
       {lockedNote && derived.includes(name) ? (
         <p className="text-muted">{t(lockedNote)}</p>
       ) : parameter ? (
-        <dl className="flex @4xl:flex-col flex-wrap gap-x-4 @4xl:gap-y-2">
+        <dl className="flex @6xl:flex-col flex-wrap gap-x-4 @6xl:gap-y-2">
           {factsOf(parameter).map(([label, fact]) => (
-            <div key={label.en} className="@4xl:block flex gap-1.5">
+            <div key={label.en} className="@6xl:block flex gap-1.5">
               <dt className="shrink-0 text-muted">{t(label)}</dt>
               <dd>{t(fact)}</dd>
             </div>
@@ -86,14 +86,14 @@ export function Help({ name }: { name: string | undefined }): ReactNode {
   const t = useT();
   const { helpId } = useEditor();
   return (
-    <div className="@4xl:static sticky top-0 z-5 @4xl:order-last @4xl:w-64 @6xl:w-96 shrink-0 border-line @max-4xl:border-b @4xl:border-l bg-ground">
+    <div className="@6xl:static sticky top-0 z-5 @6xl:order-last @6xl:w-72 shrink-0 border-line @max-6xl:border-b @6xl:border-l bg-ground">
       <section
         aria-label={t({ en: 'About the parameter', zh: '参数说明' })}
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a long description must scroll by keyboard
         tabIndex={0}
-        className="wrap-anywhere sticky top-0 @4xl:h-96 h-20 overflow-auto px-4 @4xl:py-3 py-2 text-[13px] -outline-offset-2!"
+        className="wrap-anywhere sticky top-0 @6xl:h-96 h-20 overflow-auto px-4 @6xl:py-3 py-2 text-[13px] -outline-offset-2!"
       >
-        <div id={helpId} className="flex flex-col @4xl:gap-3 gap-0.5">
+        <div id={helpId} className="flex flex-col @6xl:gap-3 gap-0.5">
           {name === undefined ? (
             <p className="text-muted">
               {t({

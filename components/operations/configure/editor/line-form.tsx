@@ -85,6 +85,7 @@ export function LineForm({ slot, under }: Props): ReactNode {
       }}
     >
       <div data-value-of={slot} className="flex max-w-3xl flex-wrap items-center gap-2">
+        {under ? null : <span className="text-muted">{t({ en: 'New line', zh: '新配置行' })}</span>}
         <Fields line={line} under={under} field={field} />
         <Button type="submit" small blocked={needsNodes ? t(QUALIFIER_HELP) : problem && t(problem.text)}>
           {t(line.renames ? { en: 'Change', zh: '修改' } : { en: 'Add', zh: '添加' })}
@@ -137,7 +138,7 @@ function Fields({ line, under, field }: FieldsProps): ReactNode {
       {aliases ? (
         <CellInput
           {...field('qualifier')}
-          className={under ? 'w-54' : 'w-32'}
+          className={under ? 'w-66' : 'w-32'}
           list={`${id}-nodes`}
           aria-label={t(
             under

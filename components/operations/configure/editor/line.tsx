@@ -1,8 +1,9 @@
 'use client';
 
-import { CornerDownRight, ListPlus, Lock, type LucideIcon, Pencil, Trash2, Undo2 } from 'lucide-react';
+import { CornerDownRight, Lock, type LucideIcon, Pencil, Trash2, Undo2 } from 'lucide-react';
 import { type ReactNode, useId } from 'react';
 import { Badge } from '@/components/ui/badge';
+import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { IconButton } from '@/components/ui/icon-button';
 import { isKnownName, parameter } from '@/lib/core/config/catalogue';
@@ -27,12 +28,10 @@ interface Props {
   onOverride?: (() => void) | undefined;
 }
 
-const notSet = { en: 'not set', zh: '未设置' };
-
 function placeholderOf({ differs, qualifier, name }: EditorLine): Text {
   if (differs) return { en: 'differs by node', zh: '各节点不同' };
   const { en, zh } = defaultText(parameter(name));
-  return en && !qualifier ? { en: `default ${en}`, zh: `默认 ${zh}` } : notSet;
+  return en && !qualifier ? { en: `default ${en}`, zh: `默认 ${zh}` } : { en: 'not set', zh: '未设置' };
 }
 
 /** One value: its name or nodes, its field, what is pending, and its buttons. */
@@ -51,13 +50,13 @@ export function Line(props: Props): ReactNode {
     <div
       className={cx('group/line', line.changed && 'bg-starting-ground/40 shadow-[inset_2px_0_var(--accent)]')}
     >
-      <div className="grid @lg:grid-cols-[14.5rem_minmax(0,1fr)_auto] @4xl:grid-cols-[20rem_minmax(0,1fr)_auto] grid-cols-[minmax(0,1fr)_auto] items-start gap-x-2 py-1 pr-2 pl-4">
+      <div className="grid @3xl:grid-cols-[17.5rem_minmax(0,1fr)_auto] grid-cols-[minmax(0,1fr)_auto] items-start gap-x-2 py-1 pr-2 pl-4">
         {/* A disabled field takes no focus, so its name does, to show the help. */}
         <button
           type="button"
           tabIndex={isMain && !editable ? 0 : -1}
           aria-describedby={helpId}
-          className="wrap-anywhere @max-lg:col-span-2 flex min-h-7 scroll-mt-28 select-text items-center gap-1.5 text-left font-mono"
+          className="wrap-anywhere @max-3xl:col-span-2 flex min-h-7 scroll-mt-28 select-text items-center gap-1.5 text-left font-mono"
         >
           {isMain ? null : <CornerDownRight aria-hidden className="ml-1 size-3.5 shrink-0 text-muted" />}
           {isMain ? name : line.qualifier || t({ en: 'all nodes', zh: '全部节点' })}
@@ -112,10 +111,15 @@ function NameWarning({ name }: { name: string }): ReactNode {
 function Change({ line: { key, name, saved } }: { line: EditorLine }): ReactNode {
   const t = useT();
   const known = parameter(name);
-  const value = saved?.value === undefined ? t(notSet) : shownValue(saved.name, saved.value);
+  const value = shownValue(saved?.name ?? name, saved?.value ?? '');
   const before = saved?.key === key ? value : `${saved?.key}=${value}`;
   const parts = [
-    saved && t({ en: `was ${before}`, zh: `原值：${before}` }),
+    saved &&
+      t(
+        saved.value === undefined
+          ? { en: 'new', zh: '新增' }
+          : { en: `was ${before}`, zh: `原值：${before}` },
+      ),
     !known?.onlineEffective && t(effectOf(known)),
   ];
   return <span className="wrap-anywhere text-[12px]">{parts.filter(Boolean).join(' · ')}</span>;
@@ -157,10 +161,15 @@ function Buttons({ line, id, onOverride }: Props): ReactNode {
       {line.changed && button(Undo2, { en: `Undo ${key}`, zh: `撤销 ${key}` }, undo, '')}
       {action?.(line)}
       {onOverride ? (
-        button(ListPlus, { en: `Set ${key} for some nodes`, zh: `为部分节点单独设置 ${key}` }, onOverride, '')
-      ) : (
-        <span className="w-6.5" />
-      )}
+        <Button
+          small
+          kind="quiet"
+          aria-label={t({ en: `Set ${key} per node`, zh: `按节点设置 ${key}` })}
+          onClick={onOverride}
+        >
+          <span className="font-normal text-[12px] text-muted">{t({ en: 'Per node', zh: '按节点' })}</span>
+        </Button>
+      ) : null}
     </>
   );
 }

@@ -2,6 +2,7 @@
 
 import { type ReactNode, useState } from 'react';
 import { cx } from '@/components/ui/cx';
+import { groupBy } from '@/lib/core/group-by';
 import { useT } from '@/lib/core/i18n/client';
 import { lineMatches, type ParameterLines } from '@/lib/core/topology/editor-lines';
 import { useEditor } from './context';
@@ -25,7 +26,14 @@ export function ParameterItem({ lines, isFocused, onFocus }: Props): ReactNode {
   const { aliases, targets, unfinished, startOptions = [], words, wanted, goTo } = useEditor();
   const [isOpen, setOpen] = useState(false);
   const found = overrides.filter((line) => lineMatches(words, line));
-  const first = varies ? (found.length > 0 ? found : overrides).slice(0, UNFOLDED) : [];
+  // The rarest values come first, so that folding does not hide the one node that differs.
+  const byValue = [...groupBy(found.length > 0 ? found : overrides, ({ value }) => value).values()];
+  const first = varies
+    ? byValue
+        .sort((a, b) => a.length - b.length)
+        .flat()
+        .slice(0, UNFOLDED)
+    : [];
   const edited = varies ? overrides.filter(({ changed }) => changed).slice(0, UNFOLDED) : [];
   const kept = useKept(words, [...first, ...edited].map(({ key }) => key).concat(wanted ?? []));
   const shown = overrides.filter(({ key }) => isOpen || kept.includes(key));
