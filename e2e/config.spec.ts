@@ -55,6 +55,8 @@ async function revisions(page: Page, id: string): Promise<RevisionSummary[]> {
 const online = async (name: string) =>
   (await Promise.all(hosts.map((host) => once<unknown>(`${host}:8800`, 'getConfig', [name])))).map(String);
 
+const controllerFiles = [1, 2, 3].map((n) => `controller.cfg:controller${n}`).join(', ');
+
 const bar = (page: Page) => page.getByRole('region', { name: 'Pending edits' });
 
 /** Leaves the second data node with the only online replica of some data. */
@@ -133,7 +135,8 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
     await page.reload();
     await expect(parameter(page, 'maxConnections')).toHaveValue('300');
     await page.keyboard.press('Control+s');
-    await expect(review(page).getByText('+ maxConnections=300')).toHaveCount(3);
+    await expect(review(page).getByText('+ maxConnections=300')).toHaveCount(1);
+    await expect(review(page)).toContainText(controllerFiles);
     await expect(review(page).getByText('controller3', { exact: true })).toBeVisible();
     await page.keyboard.press('Escape');
     await expect(review(page)).toBeHidden();
@@ -313,7 +316,8 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
     const dialog = page.getByRole('dialog', { name: 'Set maxConnections without restart' });
     await dialog.getByLabel('maxConnections').fill('601');
     await dialog.getByRole('button', { name: 'Set now and save' }).click();
-    await expect(review(page).getByText('+ maxConnections=601')).toHaveCount(3);
+    await expect(review(page).getByText('+ maxConnections=601')).toHaveCount(1);
+    await expect(review(page)).toContainText(controllerFiles);
     await expect(review(page).getByLabel('Also set these values on the running nodes')).toBeChecked();
     await expect(review(page).getByText('No node has to be restarted.')).toBeVisible();
     await review(page).getByRole('button', { name: 'Apply', exact: true }).click();

@@ -109,7 +109,7 @@ export async function typeInNodesConfig(page: Page): Promise<void> {
 export async function typeInControllerConfig(page: Page): Promise<void> {
   await retypeForOne(page, 'maxConnections', 'controller2');
   await expect(added(page)).toHaveText(['+ maxConnections=1024']);
-  await expect(review(page)).toContainText('controller.cfg:controller2');
+  await expect(review(page).getByText('controller.cfg:controller2', { exact: true }).first()).toBeVisible();
   await discard(page);
 
   await page.getByRole('radio', { name: /^Memory/ }).check();
@@ -134,7 +134,8 @@ export async function typeInControllerConfig(page: Page): Promise<void> {
   await page.getByRole('radio', { name: 'Network' }).check();
   await parameter(page, 'publicName').fill('db.example.test');
   await page.keyboard.press('Control+s');
-  await expect(added(page)).toHaveCount(3);
+  await expect(added(page)).toHaveText(['+ publicName=db.example.test']);
+  await expect(review(page)).toContainText('agent.cfg:agent1, agent.cfg:agent2, agent.cfg:agent3');
   await expect(review(page)).not.toContainText('V-FIL-08');
   await page.keyboard.press('Escape');
   await expect(parameter(page, 'publicName')).toBeFocused();
