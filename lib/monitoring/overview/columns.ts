@@ -67,7 +67,7 @@ const names: NodeColumn[] = [
   plain('mode', 112, 'Role', '类型'),
   plain('zone', 80, 'Zone', '区域'),
   plain('computeGroup', 112, 'Compute group', '计算组'),
-  plain('isLeader', 80, 'Leader', 'leader'),
+  plain('isLeader', 80, 'Leader', 'Leader'),
   plain('state', 160, 'State', '状态'),
   plain('serverLog', 84, 'Log', '运行日志'),
 ];
