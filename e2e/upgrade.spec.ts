@@ -101,6 +101,8 @@ database("dfs://kept", VALUE, 1..6).createPartitionedTable(t, "t", "k").append!(
   expect(await findings(page)).toEqual([]);
   await beginUpgrade(page, newer);
   await runEnds(page);
+  await expect(page.getByText('verified, not finalized')).toBeVisible();
+  expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThanOrEqual(900);
   expect(await versions()).toEqual([newer]);
   expect(await rows()).toBe(6);
   expect(await own()).toEqual(ownBefore);

@@ -27,9 +27,12 @@ const laneNames: Record<string, Text> = {
   cluster: { en: 'Overall', zh: '整体' },
   after: { en: 'Final checks', zh: '最终检查' },
 };
+/** Beside a host, “running” would read as the state of its nodes. */
+const inProgress: Text = { en: 'in progress', zh: '执行中' };
 const MOST_CURRENT = 3;
 
-function PhaseBar({ phases }: { phases: Phase[] }): ReactNode {
+/** A `brief` bar names its phases only on hover. */
+function PhaseBar({ phases, brief }: { phases: Phase[]; brief: boolean }): ReactNode {
   const t = useT();
   return (
     <ol className="flex flex-wrap gap-x-1 gap-y-2">
@@ -43,7 +46,12 @@ function PhaseBar({ phases }: { phases: Phase[] }): ReactNode {
             className="relative min-w-0 flex-auto overflow-hidden"
           >
             <div className="h-1.5 rounded" style={{ background: `var(--${isPending ? 'line' : tone})` }} />
-            <p className={cx('mt-1 flex items-center gap-1 text-[12px]', isPending && 'text-muted')}>
+            <p
+              className={cx(
+                brief ? 'sr-only' : 'mt-1 flex items-center gap-1 text-[12px]',
+                isPending && 'text-muted',
+              )}
+            >
               <ToneIcon tone={isPending ? 'stopped' : tone} />
               <span className="truncate pr-2 max-md:sr-only">{t(phase.title)}</span>
               <span className="sr-only">, {t(text)}</span>
@@ -71,19 +79,22 @@ function LaneRow({ lane, run, lines, versions, now, chosen, onChoose }: Props & 
   const { tone, text } = wordsOfSteps({ status: lane.status, steps });
   const fixed = lane.isHost ? undefined : laneNames[lane.name];
   const name = fixed ? t(fixed) : lane.name;
+  const brief = !lane.isHost && lane.name !== 'cluster';
   const version = lane.isHost ? versions[lane.name] : undefined;
   return (
     <section
       aria-label={name}
-      className="grid grid-cols-[1fr_auto] gap-x-4 gap-y-1.5 px-4 py-1.5 md:grid-cols-[11rem_minmax(0,1fr)_auto]"
+      className="grid grid-cols-[1fr_auto] gap-x-4 gap-y-1.5 px-4 py-1.5 md:grid-cols-[13rem_minmax(0,1fr)_auto] lg:grid-cols-[15rem_minmax(0,1fr)_auto]"
     >
       <div className="flex min-w-0 flex-wrap content-start items-center gap-x-2">
-        <h2 className={cx('wrap-anywhere w-full font-semibold', lane.isHost && 'font-mono')}>{name}</h2>
-        <Badge tone={tone}>{t(text)}</Badge>
+        <h2 className={cx('wrap-anywhere font-semibold', !brief && 'w-full', lane.isHost && 'font-mono')}>
+          {name}
+        </h2>
+        <Badge tone={tone}>{t(lane.status === 'running' ? inProgress : text)}</Badge>
         {version ? <Version version={version} run={run} /> : null}
       </div>
       <div className="flex min-w-0 flex-col gap-1.5 pt-2 max-md:order-1 max-md:col-span-2">
-        <PhaseBar phases={lane.phases} />
+        <PhaseBar phases={lane.phases} brief={brief} />
         {steps
           .filter(({ status }) => status === 'running')
           .slice(0, MOST_CURRENT)
@@ -123,7 +134,7 @@ function LaneRow({ lane, run, lines, versions, now, chosen, onChoose }: Props & 
 export function RunLanes(props: Props): ReactNode {
   return (
     <div data-lanes className="divide-y divide-line rounded border border-line bg-panel empty:hidden">
-      {lanesOf(props.run.stages).map((lane) => (
+      {lanesOf(props.run.stages, props.run.kind).map((lane) => (
         <LaneRow key={`${lane.isHost} ${lane.name}`} lane={lane} {...props} />
       ))}
     </div>

@@ -44,11 +44,9 @@ export default function RunPicture({ run, layout }: { run: RunView; layout: RunL
       })
     : layout.nodes.map((node) => ({ ...node, ...unseen(node), isLeader: false }));
   return (
-    <section
-      aria-label={t({ en: 'Nodes now', zh: '当前节点' })}
-      className="rounded border border-line bg-panel"
-    >
+    <section aria-label={t({ en: 'Nodes now', zh: '当前节点' })}>
       <ClusterPicture
+        bare
         hosts={layout.hosts}
         nodes={nodes}
         isNotable={({ tone }) => (status ? tone !== 'running' : tone === 'starting')}
@@ -56,7 +54,7 @@ export default function RunPicture({ run, layout }: { run: RunView; layout: RunL
           <>
             <span className="truncate">{alias}</span>
             {isLeader ? <Crown aria-label="leader" className="size-3.5" /> : null}
-            <Badge tone={tone} className="live ml-auto">
+            <Badge tone={tone} className="live ml-auto bg-transparent! px-0! text-[12px]!">
               {t(text)}
             </Badge>
           </>

@@ -22,7 +22,9 @@ export function DialogFooter({ onClose, error, aside, children }: Props) {
     <>
       <ErrorNotice error={error} />
       <div data-footer className="flex justify-end gap-2">
-        {aside ? <div className="-order-[10000] mr-auto flex items-center empty:hidden">{aside}</div> : null}
+        {aside ? (
+          <div className="-order-[10000] mr-auto flex items-center gap-1 empty:hidden">{aside}</div>
+        ) : null}
         <Button onClick={onClose}>{t({ en: 'Cancel', zh: '取消' })}</Button>
         {children}
       </div>

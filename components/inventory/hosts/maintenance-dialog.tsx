@@ -13,6 +13,7 @@ import {
 } from '@/components/operations/review/consent-fields';
 import { PlanOutline } from '@/components/operations/review/plan-outline';
 import { ReviewFooter } from '@/components/operations/review/review-footer';
+import { ReviewNotes } from '@/components/operations/review/review-notes';
 import { ReviewPicture } from '@/components/operations/review/review-picture';
 import { ReviewSummary } from '@/components/operations/review/review-summary';
 import { checkTerms, noTerms, waitingVerb } from '@/components/operations/review/start-terms';
@@ -20,15 +21,13 @@ import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { TextField } from '@/components/ui/field';
-import { FindingList } from '@/components/ui/finding-list';
 import { Form } from '@/components/ui/form';
 import { Notice } from '@/components/ui/notice';
 import { Spinner } from '@/components/ui/spinner';
 import type { HostOutcome, HostRequest, HostReview, HostStart } from '@/lib/change-control/host-maintenance';
 import type { Control } from '@/lib/change-control/schemas';
-import { forbids } from '@/lib/core/finding';
+import { type Finding, forbids } from '@/lib/core/finding';
 import { useT, useZone } from '@/lib/core/i18n/client';
-import { mergeRepeats } from '@/lib/core/repeated-findings';
 import type { Text } from '@/lib/core/text';
 import { DEFAULT_HOURS } from '@/lib/operations/maintenance/terms';
 
@@ -63,6 +62,15 @@ const strictest = (all: Control[]): Control => ({
   estimateMs: Math.max(0, ...all.map(({ estimateMs }) => estimateMs)),
   mayOverride: all.every(({ freezes, mayOverride }) => mayOverride || freezes.length === 0),
 });
+
+const distinctOf = (findings: Finding[]): Finding[] => [
+  ...new Map(findings.map((each) => [`${each.routine} ${each.message.en}`, each])).values(),
+];
+
+const awaitsApproval: Text = {
+  en: 'The clusters that need no approval keep running for now. Enter maintenance again after the approval.',
+  zh: '无需审批的集群暂时继续运行。审批通过后，请再次进入维护。',
+};
 
 /** Reviews every cluster on a host, and starts their runs with one confirmation. */
 export default function MaintenanceDialog({
@@ -106,10 +114,7 @@ export default function MaintenanceDialog({
   const clusters = seen?.clusters ?? [];
   const findings = clusters.flatMap((each) => each.review.findings);
   const all = { word: seen?.word, findings };
-  const distinct = {
-    ...all,
-    findings: [...new Map(findings.map((each) => [`${each.routine} ${each.message.en}`, each])).values()],
-  };
+  const distinct = { ...all, findings: distinctOf(findings) };
   const isOpen = clusters.length > 0 && !findings.some(forbids);
   const control = strictest(clusters.map((each) => each.review.control));
   const verdict = checkTerms(control, terms, useZone());
@@ -162,19 +167,14 @@ export default function MaintenanceDialog({
             <h3 className="font-semibold">{t({ en: `Cluster ${cluster}`, zh: `集群 ${cluster}` })}</h3>
             <ReviewSummary summary={own.summary} />
             <ReviewPicture summary={own.summary} />
-            {notesOf(own).length > 0 ? <FindingList findings={mergeRepeats(notesOf(own))} /> : null}
+            <ReviewNotes notes={notesOf(own)} />
             {isOpen ? <PlanOutline stages={own.stages} /> : null}
           </section>
         ))}
         {control.approval &&
         terms.when === undefined &&
         clusters.some((each) => !each.review.control.approval) ? (
-          <Notice>
-            {t({
-              en: 'The clusters that need no approval keep running for now. Enter maintenance again after the approval.',
-              zh: '无需审批的集群暂时继续运行。审批通过后，请再次进入维护。',
-            })}
-          </Notice>
+          <Notice>{t(awaitsApproval)}</Notice>
         ) : null}
         {isOpen ? <Consequences review={distinct} /> : null}
         <ReviewFooter

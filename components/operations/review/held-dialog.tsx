@@ -4,15 +4,14 @@ import { useState } from 'react';
 import { type Action, useAction } from '@/components/form/use-action';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
-import { FindingList } from '@/components/ui/finding-list';
 import { Form } from '@/components/ui/form';
 import type { PageOptions } from '@/lib/change-control/schemas';
 import type { ControlledReview, PageOutcome } from '@/lib/change-control/start';
 import { useT, useZone } from '@/lib/core/i18n/client';
-import { mergeRepeats } from '@/lib/core/repeated-findings';
 import { Consequences, givenConsent, HazardFields, noConsent, notesOf, whyNotYet } from './consent-fields';
 import { PlanOutline } from './plan-outline';
 import { ReviewFooter } from './review-footer';
+import { ReviewNotes } from './review-notes';
 import { ReviewPicture } from './review-picture';
 import { ReviewSummary } from './review-summary';
 import { checkTerms, noTerms, waitingVerb } from './start-terms';
@@ -47,7 +46,7 @@ export default function HeldDialog({ review, needsConsent, start, onDone, onClos
       <Form onSubmit={() => why || run({ ...verdict.options, ...given })}>
         <ReviewSummary summary={review.summary} isRisky={needsConsent} />
         <ReviewPicture summary={review.summary} />
-        {notes.length > 0 ? <FindingList findings={mergeRepeats(notes)} /> : null}
+        <ReviewNotes notes={notes} />
         {needsConsent ? <Consequences review={review} /> : null}
         <PlanOutline stages={stages} />
         <ReviewFooter

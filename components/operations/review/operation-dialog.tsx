@@ -5,13 +5,11 @@ import { useAction } from '@/components/form/use-action';
 import { Button, buttonClass } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
-import { FindingList } from '@/components/ui/finding-list';
 import { Form } from '@/components/ui/form';
 import { Spinner } from '@/components/ui/spinner';
 import type { ControlledReview } from '@/lib/change-control/start';
 import { type Finding, forbids, isHazard } from '@/lib/core/finding';
 import { useT, useZone } from '@/lib/core/i18n/client';
-import { mergeRepeats } from '@/lib/core/repeated-findings';
 import type { Text } from '@/lib/core/text';
 import type { InputOf, Kind, ShownOf } from '@/lib/registry/kinds';
 import {
@@ -27,6 +25,7 @@ import { DryRun } from './dry-run';
 import { type Asked, useBegin, useOperations } from './operations-provider';
 import { PlanOutline } from './plan-outline';
 import { ReviewFooter } from './review-footer';
+import { ReviewNotes } from './review-notes';
 import { ReviewPicture } from './review-picture';
 import { ReviewSummary } from './review-summary';
 import { checkTerms, noTerms, waitingVerb } from './start-terms';
@@ -161,7 +160,7 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
         <ReviewSummary summary={seen?.summary} isRisky={danger || seen?.findings.some(isHazard)} />
         {shown ? children?.(shown) : null}
         <ReviewPicture summary={seen?.summary} />
-        {notes.length > 0 ? <FindingList findings={mergeRepeats(notes)} {...controls} /> : null}
+        <ReviewNotes notes={notes} {...controls} />
         {asking ? (
           <>
             <Consequences review={asking.review} />

@@ -2,7 +2,8 @@
 
 import { type ComponentProps, type ReactNode, useEffect, useRef } from 'react';
 import { DialogFooter } from '@/components/ui/dialog-footer';
-import { Confirmation } from './consent-fields';
+import { Confirmation, notesOf } from './consent-fields';
+import { ShowWarnings } from './review-notes';
 import { ChooseTime, StartFields } from './start-fields';
 
 interface Props extends ComponentProps<typeof DialogFooter> {
@@ -37,7 +38,17 @@ export function ReviewFooter({ hazards, asking, timing, ...footer }: Props): Rea
         {timing ? <StartFields {...timing} /> : null}
       </div>
       {asking ? <Confirmation {...asking} /> : null}
-      <DialogFooter {...footer} aside={timing && <ChooseTime {...timing} />} />
+      <DialogFooter
+        {...footer}
+        aside={
+          timing && (
+            <>
+              <ChooseTime {...timing} />
+              {asking ? <ShowWarnings notes={notesOf(asking.review)} /> : null}
+            </>
+          )
+        }
+      />
     </div>
   );
 }

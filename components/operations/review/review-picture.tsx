@@ -54,23 +54,23 @@ export function ReviewPicture({ summary }: { summary: PlanSummary | undefined })
   if (!summary?.nodes) return null;
   return (
     <div>
-      <p className="font-semibold">{t({ en: 'Before and after', zh: '变更前后' })}</p>
-      <div className="*:px-0! *:pt-1! *:pb-0!">
-        <ClusterPicture
-          hosts={[]}
-          nodes={summary.nodes}
-          // A restart of everything would leave nothing to fold.
-          isNotable={({ before, after, restarts }) =>
-            before !== after || (restarts && !summary.nodes?.every(changes))
-          }
-          node={(node) => (
-            <>
-              <span className="mr-auto truncate">{node.alias}</span>
-              <Outcome node={node} />
-            </>
-          )}
-        />
-      </div>
+      <p className="mb-1 font-semibold">{t({ en: 'Before and after', zh: '变更前后' })}</p>
+
+      <ClusterPicture
+        bare
+        hosts={[]}
+        nodes={summary.nodes}
+        // A restart of everything would leave nothing to fold.
+        isNotable={({ before, after, restarts }) =>
+          before !== after || (restarts && !summary.nodes?.every(changes))
+        }
+        node={(node) => (
+          <>
+            <span className="mr-auto truncate">{node.alias}</span>
+            <Outcome node={node} />
+          </>
+        )}
+      />
     </div>
   );
 }

@@ -8,8 +8,8 @@ const step = (key, host, status = 'pending') => ({
   attempt: status === 'pending' ? 0 : 1,
 });
 const stage = (key, ...steps) => ({ key, title: { en: `title of ${key}`, zh: '' }, steps });
-const read = (stages) =>
-  lanesOf(stages).map(({ name, status, phases }) => [
+const read = (stages, kind) =>
+  lanesOf(stages, kind).map(({ name, status, phases }) => [
     name,
     status,
     phases.map((each) => `${each.title.en} ${each.status}`),
@@ -83,7 +83,7 @@ test.each([
   expect(versionNow({ before: '1', after: '2', steps: keys }, [stage('replace', ...steps)])).toBe(version);
 });
 
-test('a deployment has four phases per host, and a phase stays running while the host waits', () => {
+test('a deployment has a few phases per host, and a phase stays running while the host waits', () => {
   const done = ['check', 'distribute', 'unpack', 'licence', 'configure', 'limits', 'controllers'];
   const stages = [
     ...done.map((key) => stage(key, step(`${key}@a`, 'a', 'succeeded'))),
@@ -91,8 +91,19 @@ test('a deployment has four phases per host, and a phase stays running while the
     stage('agents', step('agents@a', 'a')),
     stage('verify', step('verify')),
   ];
-  expect(read(stages).map(([, , phases]) => phases)).toEqual([
-    ['Check succeeded', 'Install succeeded', 'Configure succeeded', 'Start running'],
+  expect(read(stages, 'deploy').map(([, , phases]) => phases)).toEqual([
+    ['Check succeeded', 'Install succeeded', 'Licence succeeded', 'Configure succeeded', 'Start running'],
     ['Start running', 'Verify pending'],
   ]);
+});
+
+test('an upgrade of all hosts at once has one line of phases, and keeps every step', () => {
+  const keys =
+    'check unpack-new hold stop-nodes still backup replace-programs release controllers nodes'.split(' ');
+  const [{ phases }] = lanesOf(
+    keys.map((key) => stage(key, step(key, 'a'))),
+    'upgrade',
+  );
+  expect(phases.map(({ title }) => title.en)).toEqual(['Prepare', 'Stop', 'Back up', 'Replace', 'Start']);
+  expect(phases.flatMap(({ steps }) => steps.map(({ key }) => key))).toEqual(keys);
 });

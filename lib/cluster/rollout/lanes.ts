@@ -37,15 +37,31 @@ const ROUND_PHASES: Record<string, Text> = {
   start: { en: 'Start', zh: '启动' },
   ready: { en: 'Recover', zh: '恢复' },
 };
-/** A deployment has too many stages for one line. Each phase lasts from the stage with this key to the next phase. */
-const DEPLOY_PHASES: Record<string, Text> = {
+/** Plans with too many stages for one line. Each phase lasts from the stage with this key to the next phase. */
+type Spans = Record<string, Text>;
+
+const PREPARE: Text = { en: 'Prepare', zh: '准备' };
+const DEPLOY_PHASES: Spans = {
   check: { en: 'Check', zh: '检查' },
   send: { en: 'Send', zh: '上传' },
   distribute: { en: 'Install', zh: '安装' },
+  licence: { en: 'Licence', zh: '授权许可' },
   configure: { en: 'Configure', zh: '配置' },
   controllers: { en: 'Start', zh: '启动' },
   'set-password': { en: 'Set the password', zh: '设置密码' },
   verify: { en: 'Verify', zh: '验证' },
+};
+const UPGRADE_PHASES: Spans = {
+  ...ROUND_PHASES,
+  hold: { en: 'Stop', zh: '停止' },
+  restore: { en: 'Restore', zh: '还原' },
+  controllers: { en: 'Start', zh: '启动' },
+  verify: { en: 'Verify', zh: '验证' },
+};
+const SPANS_BY_KIND: Record<string, Spans> = {
+  deploy: DEPLOY_PHASES,
+  upgrade: UPGRADE_PHASES,
+  'upgrade-rollback': UPGRADE_PHASES,
 };
 /** With more hosts than this, the one that is being worked on could be off the screen. */
 const MOST_HOSTS = 6;
@@ -84,15 +100,10 @@ function phasesOf(stage: StageView, steps: StepView[]): Phase[] {
   return [phase(stage.key, short ?? stage.title, steps)];
 }
 
-const isDeployment = (stages: StageView[]): boolean =>
-  stages[0]?.key === 'check' &&
-  ['configure', 'controllers', 'verify'].every((wanted) => stages.some(({ key }) => key === wanted)) &&
-  !stages.some(({ key }) => key.includes('stop'));
-
-function deployPhases(stages: StageView[], isOwn: (step: StepView) => boolean): Phase[] {
+function spannedPhases(stages: StageView[], titles: Spans, isOwn: (step: StepView) => boolean): Phase[] {
   const spans: Omit<Phase, 'status'>[] = [];
   for (const { key, steps } of stages) {
-    const title = DEPLOY_PHASES[key];
+    const title = titles[key] ?? (spans.length === 0 && PREPARE);
     if (title) spans.push({ key, title, steps: [] });
     spans.at(-1)?.steps.push(...steps);
   }
@@ -108,9 +119,15 @@ function deployPhases(stages: StageView[], isOwn: (step: StepView) => boolean): 
   });
 }
 
-function lane(name: string, isHost: boolean, stages: StageView[], isOwn = (_: StepView) => true): Lane[] {
-  const phases = isDeployment(stages)
-    ? deployPhases(stages, isOwn)
+function lane(
+  name: string,
+  isHost: boolean,
+  stages: StageView[],
+  isOwn = (_: StepView) => true,
+  spans?: Spans,
+): Lane[] {
+  const phases = spans
+    ? spannedPhases(stages, spans, isOwn)
     : stages.flatMap((stage) => phasesOf(stage, stage.steps.filter(isOwn)));
   return phases.length > 0
     ? [{ name, isHost, phases, status: statusOf(phases.flatMap(({ steps }) => steps)) }]
@@ -121,19 +138,20 @@ function lane(name: string, isHost: boolean, stages: StageView[], isOwn = (_: St
  * Returns the lanes, with the hosts in the order in which the run takes them. What a rolling operation does before its
  * first host and after its last one has a lane each: `before` and `after`. Other steps without a host are in `cluster`.
  */
-export function lanesOf(stages: StageView[]): Lane[] {
+export function lanesOf(stages: StageView[], kind = ''): Lane[] {
   const rounds = stages.flatMap((stage, at) => (isHostRound(stage) || isNodeRounds(stage) ? at : []));
+  const spans = rounds.length === 0 ? SPANS_BY_KIND[kind] : undefined;
   const first = rounds[0] ?? 0;
   const end = (rounds.at(-1) ?? stages.length) + 1;
   const middle = stages.slice(first, end);
   const hosts = [...new Set(middle.flatMap(({ steps }) => steps.flatMap(({ host }) => host ?? [])))].flatMap(
-    (address) => lane(address, true, middle, ({ host }) => host === address),
+    (address) => lane(address, true, middle, ({ host }) => host === address, spans),
   );
   const rank = ({ status }: Lane): number => (hosts.length > MOST_HOSTS && URGENT.includes(status) ? 0 : 1);
   return [
     ...lane('before', false, stages.slice(0, first)),
     ...[...hosts].sort((a, b) => rank(a) - rank(b)),
-    ...lane('cluster', false, middle, ({ host }) => !host),
+    ...lane('cluster', false, middle, ({ host }) => !host, spans),
     ...lane('after', false, stages.slice(end)),
   ];
 }
