@@ -122,11 +122,22 @@ export const raiseLimits = hostAction<z.infer<typeof UserArgs>>({
   check: async (ctx) => ((await dueRaises(ctx)).length > 0 ? 'needed' : 'done'),
   async apply(ctx, { hostId, user }) {
     for (const { item, least, from, to, en, zh } of await dueRaises(ctx)) {
-      await ctx.conn.exec(setLimit(user, item, to), {
+      const { code, stderr } = await ctx.conn.exec(setLimit(user, item, to), {
         ...briefly(ctx, `raise the limit of ${en}`),
         root: true,
+        check: false,
       });
       // DolphinDB runs with a lower limit too, and Health reports it.
+      if (code !== 0) {
+        ctx.log(
+          {
+            en: `The limit of ${en} stays at ${from}: ${stderr.trim()}`,
+            zh: `${zh}仍为 ${from}：${stderr.trim()}`,
+          },
+          'err',
+        );
+        continue;
+      }
       ctx.log({
         en: `Raised the limit of ${en} from ${from} to ${to}.${to < least ? ` This host does not allow the recommended ${least}.` : ''}`,
         zh: `${zh}已从 ${from} 提高到 ${to}。${to < least ? `该主机不允许设为建议的 ${least}。` : ''}`,
