@@ -122,7 +122,7 @@ export function OverviewFigures({ health: { clusterId, answers, figures } }: { h
       <div
         className={cx(
           'flex grow basis-full items-center px-3 py-2 md:basis-[30%] xl:grow-[1.6] xl:basis-0',
-          serviceGround(answers.service),
+          serviceGround(answers),
         )}
       >
         <Headline answers={answers} />

@@ -23,7 +23,7 @@ interface Props {
 const writeWords: Record<Availability, [Tone, Text]> = {
   yes: ['running', { en: 'Clients can write', zh: '客户端可写入' }],
   partial: ['attention', { en: 'Some writes fail', zh: '部分写入失败' }],
-  no: ['attention', { en: 'Clients cannot write', zh: '客户端暂时无法写入' }],
+  no: ['failed', { en: 'Clients cannot write', zh: '客户端暂时无法写入' }],
   unknown: ['plain', { en: 'Checking writes', zh: '正在确认能否写入' }],
 };
 

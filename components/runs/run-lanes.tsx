@@ -24,7 +24,7 @@ interface Props {
 
 const laneNames: Record<string, Text> = {
   before: { en: 'Preparation', zh: '准备' },
-  cluster: { en: 'Overall', zh: '整体' },
+  cluster: { en: 'Shared steps', zh: '公共步骤' },
   after: { en: 'Final checks', zh: '最终检查' },
 };
 /** Beside a host, “running” would read as the state of its nodes. */

@@ -22,8 +22,13 @@ const grounds = {
   failed: 'bg-failed-ground',
 };
 
-/** The background behind the headline. */
-export const serviceGround = (service: Service): string => grounds[serviceTone(service)];
+/** The background behind the headline. It is green only if nothing is wrong. */
+export function serviceGround({ service, incidents }: Answers): string {
+  const tone = serviceTone(service);
+  return tone === 'running' && incidents.some(({ level }) => level !== 'info')
+    ? 'live bg-panel'
+    : grounds[tone];
+}
 
 function ServiceIcon({ service }: { service: Service }): ReactNode {
   const tone = serviceTone(service);

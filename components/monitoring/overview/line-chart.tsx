@@ -130,7 +130,6 @@ function optionsFor(
       ...lines.map(({ order }, index) => ({
         stroke: colour(strokeOf(order ?? index)),
         width: 1.5,
-        ...(lines.length === 1 && { fill: `${colour('accent')}10` }),
         ...(isDashed(order, index) ? { dash: [5, 3] } : {}),
         points: { show: false, size: 4, filter: (plot: uPlot) => lonePoints(plot.data[index + 1] ?? []) },
       })),

@@ -14,8 +14,8 @@ export const operationWords: Record<Operation, Text> = {
 export const operationLeads: Record<Operation, Text> = {
   start: { en: 'Nodes that are already running are not affected.', zh: '已在运行的节点不受影响。' },
   stop: {
-    en: 'Deck shuts down each node safely. This can take several minutes.',
-    zh: 'Deck 会安全关闭各节点，可能需要数分钟。',
+    en: 'Deck shuts down each node cleanly. This can take several minutes.',
+    zh: 'Deck 会正常关闭各节点，可能需要数分钟。',
   },
   restart: {
     en: 'Deck safely shuts down every selected node before it starts any of them again.',

@@ -44,7 +44,7 @@ export function LiveFindings({ of }: { of: (finding: Finding) => boolean }) {
         <div className="max-h-72 overflow-auto border-line border-t">
           <FindingList findings={findings} />
         </div>
-      ) : (
+      ) : checking ? null : (
         <p className="px-4 pb-2 text-[13px] text-muted">{t({ en: 'No issues found.', zh: '没有问题。' })}</p>
       )}
     </details>

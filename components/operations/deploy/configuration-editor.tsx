@@ -162,7 +162,7 @@ function Findings({ check: { findings, problems }, busy, failed, moveToFreePorts
           </Notice>
         </div>
       ))}
-      {findings.length === 0 && problems.length === 0 ? (
+      {findings.length === 0 && problems.length === 0 && !busy && !failed ? (
         <p className="p-3 text-muted">{t({ en: 'No issues found.', zh: '没有问题。' })}</p>
       ) : null}
       <FindingList findings={findings} {...(moveToFreePorts && { onFix: moveToFreePorts })} />

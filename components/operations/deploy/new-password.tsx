@@ -43,7 +43,7 @@ export function NewPassword({ clusterId, user, rules, renew }: Props) {
           zh: `${user} 仍使用公开的默认密码。`,
         })}
         action={
-          <Button small kind="primary" onClick={() => setPassword(madePassword(rules))}>
+          <Button small onClick={() => setPassword(madePassword(rules))}>
             {t({ en: 'Set a new password…', zh: '设置新密码…' })}
           </Button>
         }

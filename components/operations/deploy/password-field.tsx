@@ -10,7 +10,7 @@ export function PasswordField(props: { user: string; value: string; onChange: (v
   const { user, value, onChange } = props;
   const t = useT();
   return (
-    <div className="flex max-w-xl items-start gap-1">
+    <div className="flex max-w-xl items-start gap-2">
       <TextField
         className="flex-1"
         label={t({ en: `New password for ${user}`, zh: `${user} 的新密码` })}
@@ -27,7 +27,7 @@ export function PasswordField(props: { user: string; value: string; onChange: (v
         onChange={(e) => onChange(e.target.value)}
       />
       <span className="mt-7">
-        <CopyButton text={value} />
+        <CopyButton prominent text={value} />
       </span>
     </div>
   );

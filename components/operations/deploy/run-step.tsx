@@ -105,9 +105,7 @@ export function RunStep(props: Props) {
   return (
     <StepFooter
       others={
-        hasWork && !deploysNext ? (
-          <Button small kind="quiet" title={isLast ? undefined : t(optional)} {...ownRun} />
-        ) : null
+        hasWork && !deploysNext ? <Button small title={isLast ? undefined : t(optional)} {...ownRun} /> : null
       }
       notices={
         <>

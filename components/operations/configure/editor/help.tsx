@@ -37,7 +37,7 @@ function factsOf(parameter: Parameter): [Text, Text][] {
   const facts: [Text, Text][] = [
     [{ en: 'Default', zh: '默认值' }, defaultText(parameter)],
     [{ en: 'Range', zh: '取值范围' }, rangeText(parameter)],
-    [{ en: 'New value', zh: '生效方式' }, effectOf(parameter)],
+    [{ en: 'A change', zh: '生效方式' }, effectOf(parameter)],
     [
       { en: 'Since', zh: '起始版本' },
       { en: since, zh: since },
