@@ -11,6 +11,7 @@ import { Panel } from '@/components/ui/panel';
 import type { Finding } from '@/lib/core/finding';
 import { useT } from '@/lib/core/i18n/client';
 import { mergeFindings } from '@/lib/core/merge-findings';
+import { counted } from '@/lib/core/text';
 import type { PreCheckReport } from '@/lib/operations/deploy/pre-check';
 
 interface Props {
@@ -43,6 +44,14 @@ export function PreCheckPanel({
   const folded = findings.filter(
     ({ severity, rule }) => severity === 'info' || (severity === 'warning' && reviewedRules.includes(rule)),
   );
+  const warnings = folded.filter((f) => f.severity === 'warning').length;
+  const notes = folded.length - warnings;
+  const foldTitle = [
+    warnings > 0 && t({ en: counted(warnings, 'warning'), zh: `${warnings} 项警告` }),
+    notes > 0 && t({ en: counted(notes, 'note'), zh: `${notes} 项提示` }),
+  ]
+    .filter(Boolean)
+    .join(' · ');
   const list = (shown: Finding[]): ReactNode => (
     <div className="-mx-4">
       <FindingList
@@ -90,11 +99,7 @@ export function PreCheckPanel({
         </p>
         <ErrorNotice error={error ?? fixing.error} />
         {findings.length > folded.length ? list(findings.filter((f) => !folded.includes(f))) : null}
-        {folded.length > 0 ? (
-          <Fold title={t({ en: `Details (${folded.length})`, zh: `详情（${folded.length}）` })}>
-            {list(folded)}
-          </Fold>
-        ) : null}
+        {folded.length > 0 ? <Fold title={foldTitle}>{list(folded)}</Fold> : null}
       </div>
     </Panel>
   );

@@ -13,6 +13,7 @@ import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { hostWarnings } from './host-warnings';
 import { withPlannedPorts } from './port-tests';
+import { openDeployment } from './step-state';
 
 export interface PreCheckReport {
   findings: Finding[];
@@ -77,11 +78,17 @@ export async function findingsFor(hostId: string, address: string, use: PlannedU
 /** Checks whether every host of a draft can run its nodes, and whether the hosts can reach each other on every planned port. Changes nothing. */
 async function preCheckCluster(clusterId: string): Promise<PreCheckReport> {
   const { hosts, plannedUse } = await planned(clusterId);
-  const perHost = await Promise.all(hosts.map((h) => findingsFor(h.id, h.address, plannedUse(h.address))));
+  // A test listener would take the port from a node that is about to start.
+  const isDeploying = (await openDeployment(clusterId))?.isActive;
+  const perHost = await Promise.all(
+    hosts.map((h) =>
+      findingsFor(h.id, h.address, { ...plannedUse(h.address), ...(isDeploying && { ports: [] }) }),
+    ),
+  );
   const findings = perHost.flat();
   const at = new Date().toISOString();
   const unreachable = findings.some((f) => isHostFailure(f.rule));
-  if (unreachable || hosts.length < 2) return { findings, tried: 0, reached: 0, at };
+  if (isDeploying || unreachable || hosts.length < 2) return { findings, tried: 0, reached: 0, at };
   const between = await checkBetweenHosts(
     hosts.map((h) => h.id),
     (address) => plannedUse(address).ports ?? [],

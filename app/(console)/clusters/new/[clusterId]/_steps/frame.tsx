@@ -45,7 +45,11 @@ export async function WizardFrame({ params, slug, why, shownRun, body: Body }: P
   if (!step) notFound();
   const cluster = await or404(editedDraft(clusterId, role));
   if (cluster.destroyed) redirect(shownRun ? `/runs/${shownRun}` : `/clusters/${clusterId}`);
-  const mayDestroy = role === 'administrator' && !cluster.deployed && (await isDeployedByDeck(clusterId));
+  const mayDestroy =
+    role === 'administrator' &&
+    !cluster.deployed &&
+    !cluster.activeRun &&
+    (await isDeployedByDeck(clusterId));
   const [t, done, findings] = await Promise.all([getT(), doneWizardSteps(clusterId), lintDraft(clusterId)]);
   const settled = settledSteps(cluster, findings);
   const body = await Body({ cluster, done, settled, findings: withRemedies(mergeFindings(findings)) });
