@@ -122,13 +122,13 @@ export const raiseLimits = hostAction<z.infer<typeof UserArgs>>({
   check: async (ctx) => ((await dueRaises(ctx)).length > 0 ? 'needed' : 'done'),
   async apply(ctx, { hostId, user }) {
     for (const { item, least, from, to, en, zh } of await dueRaises(ctx)) {
-      const { code, stderr } = await ctx.conn.exec(setLimit(user, item, to), {
+      const { exitCode, stderr } = await ctx.conn.exec(setLimit(user, item, to), {
         ...briefly(ctx, `raise the limit of ${en}`),
         root: true,
         check: false,
       });
       // DolphinDB runs with a lower limit too, and Health reports it.
-      if (code !== 0) {
+      if (exitCode !== 0) {
         ctx.log(
           {
             en: `The limit of ${en} stays at ${from}: ${stderr.trim()}`,
