@@ -3,7 +3,7 @@
 import { usePathname } from 'next/navigation';
 import type { ReactNode } from 'react';
 import { HealthBadge } from '@/components/health/health-badge';
-import { healthWords, nodeRoleWords } from '@/components/monitoring/overview/words';
+import { healthWords, nodeRoleWords } from '@/components/monitoring/picture/words';
 import { useCapabilities } from '@/components/monitoring/status/capabilities';
 import { useLiveCluster, useLiveSummary } from '@/components/monitoring/status/use-live';
 import { Badge, type Tone } from '@/components/ui/badge';

@@ -2,7 +2,7 @@
 
 import { memo, useState } from 'react';
 import VerdictLink from '@/components/health/verdict-link';
-import { nodeRoleWords } from '@/components/monitoring/overview/words';
+import { nodeRoleWords } from '@/components/monitoring/picture/words';
 import { AlertCount } from '@/components/monitoring/status/alert-count';
 import { useAlertCounts, useLiveSummaries } from '@/components/monitoring/status/use-live';
 import { VerdictBadge } from '@/components/table-backups/backup/verdict-badge';

@@ -1,4 +1,4 @@
-import { nodeRoleWords } from '@/components/monitoring/overview/words';
+import { nodeRoleWords } from '@/components/monitoring/picture/words';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import type { ClusterView } from '@/lib/cluster/records/schemas';

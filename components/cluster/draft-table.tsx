@@ -1,4 +1,4 @@
-import { roleWords } from '@/components/monitoring/overview/role-words';
+import { roleWords } from '@/components/monitoring/picture/role-words';
 import { Badge } from '@/components/ui/badge';
 import { Link } from '@/components/ui/link';
 import { Table, Td } from '@/components/ui/table';
@@ -25,7 +25,7 @@ export async function DraftTable({ drafts, mayOperate }: { drafts: ClusterSummar
           <Td>
             <Link
               className="font-medium text-accent hover:underline"
-              href={mayOperate ? `/clusters/new/${draft.id}/download` : `/clusters/${draft.id}`}
+              href={mayOperate ? `/clusters/new/${draft.id}` : `/clusters/${draft.id}`}
             >
               {draft.name}
             </Link>

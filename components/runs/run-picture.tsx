@@ -2,8 +2,8 @@
 
 import { Crown } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { ClusterPicture } from '@/components/monitoring/overview/picture/cluster-picture';
-import { healthWords } from '@/components/monitoring/overview/words';
+import { ClusterPicture } from '@/components/monitoring/picture/cluster-picture';
+import { healthWords } from '@/components/monitoring/picture/words';
 import { useLiveCluster, useLiveSummary, useWatchedCluster } from '@/components/monitoring/status/use-live';
 import { Badge, type Tone } from '@/components/ui/badge';
 import type { RunLayout, RunNode } from '@/lib/cluster/rollout/run-layout';

@@ -2,7 +2,8 @@
 
 import { Crown } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import { ClusterPicture } from '@/components/monitoring/overview/picture/cluster-picture';
+import { ClusterPicture } from '@/components/monitoring/picture/cluster-picture';
+import { HostTiles } from '@/components/monitoring/picture/host-tiles';
 import { useLiveSummary } from '@/components/monitoring/status/use-live';
 import { useShownNodes } from '@/components/monitoring/status/use-shown-nodes';
 import { Badge, type Tone } from '@/components/ui/badge';
@@ -14,7 +15,6 @@ import { isUnavailable } from '@/lib/monitoring/overview/rows';
 import { diskUsage, memoryUsage } from '@/lib/monitoring/overview/usage';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
 import { NodeState } from './node-state';
-import { HostTiles } from './picture/host-tiles';
 import { UsageBar } from './usage-bar';
 
 interface Props {

@@ -2,12 +2,12 @@
 
 import { Crown } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { nodeRoleWords } from '@/components/monitoring/picture/words';
 import { Link } from '@/components/ui/link';
 import type { Text } from '@/lib/core/text';
 import { type FigureColumn, figureOf, type NodeColumn } from '@/lib/monitoring/overview/columns';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
 import { NodeState } from './node-state';
-import { nodeRoleWords } from './words';
 
 interface CellContext {
   clusterId: string;

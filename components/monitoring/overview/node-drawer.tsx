@@ -1,6 +1,7 @@
 'use client';
 
 import { useState } from 'react';
+import { healthWords, nodeRoleWords } from '@/components/monitoring/picture/words';
 import { useShownNodes } from '@/components/monitoring/status/use-shown-nodes';
 import { NodeActions } from '@/components/operations/cluster-actions/node-actions';
 import { Button } from '@/components/ui/button';
@@ -19,7 +20,6 @@ import type { NodeStatus } from '@/lib/monitoring/status/types';
 import { ConsoleLink, configurationPath } from './node-links';
 import { NodeState } from './node-state';
 import { useProblems } from './use-problems';
-import { healthWords, nodeRoleWords } from './words';
 
 const DisksDialog = lazily(() => import('./disks-dialog'));
 const NodeCharts = lazily(() => import('./node-charts'));

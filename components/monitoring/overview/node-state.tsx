@@ -2,13 +2,13 @@
 
 import { RotateCw } from 'lucide-react';
 import { useParams } from 'next/navigation';
+import { healthWords } from '@/components/monitoring/picture/words';
 import { useLiveSummary } from '@/components/monitoring/status/use-live';
 import { Badge } from '@/components/ui/badge';
 import { useWhen } from '@/components/ui/time';
 import { useT } from '@/lib/core/i18n/client';
 import { isHeld } from '@/lib/monitoring/overview/cluster-state';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
-import { healthWords } from './words';
 
 interface Props {
   node: NodeStatus;

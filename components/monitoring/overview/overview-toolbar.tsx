@@ -2,6 +2,7 @@
 
 import { ArrowDown, ArrowUp, X } from 'lucide-react';
 import { useState } from 'react';
+import { healthWords, nodeRoleWords } from '@/components/monitoring/picture/words';
 import { cx } from '@/components/ui/cx';
 import { controlClass } from '@/components/ui/field';
 import { useT } from '@/lib/core/i18n/client';
@@ -9,7 +10,6 @@ import { nodeColumns } from '@/lib/monitoring/overview/columns';
 import type { StateFilter } from '@/lib/monitoring/overview/rows';
 import type { DdbRole, NodeHealth, NodeStatus } from '@/lib/monitoring/status/types';
 import type { OverviewView } from './use-view';
-import { healthWords, nodeRoleWords } from './words';
 
 interface Props {
   nodes: NodeStatus[];

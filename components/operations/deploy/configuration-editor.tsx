@@ -3,7 +3,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useDeferredValue, useMemo } from 'react';
 import { useAction } from '@/components/form/use-action';
-import { LayoutPicture } from '@/components/monitoring/overview/picture/layout-picture';
+import { LayoutPicture } from '@/components/monitoring/picture/layout-picture';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { ErrorNotice } from '@/components/ui/error-notice';

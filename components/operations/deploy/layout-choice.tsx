@@ -2,7 +2,7 @@
 
 import { dequal } from 'dequal/lite';
 import { useEffect, useState } from 'react';
-import { roleOrder, roleWords } from '@/components/monitoring/overview/role-words';
+import { roleOrder, roleWords } from '@/components/monitoring/picture/role-words';
 import { Badge } from '@/components/ui/badge';
 import { useT } from '@/lib/core/i18n/client';
 import { following } from '@/lib/core/lint/suggestion';

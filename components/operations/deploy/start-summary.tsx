@@ -1,7 +1,7 @@
 'use client';
 
 import type { ReactNode } from 'react';
-import { LayoutPicture } from '@/components/monitoring/overview/picture/layout-picture';
+import { LayoutPicture } from '@/components/monitoring/picture/layout-picture';
 import { Badge } from '@/components/ui/badge';
 import { Panel } from '@/components/ui/panel';
 import type { NodeStates } from '@/lib/cluster/installations/sessions/node-states';

@@ -1,7 +1,7 @@
 'use client';
 
 import { Plus, Trash2 } from 'lucide-react';
-import { clusterRoles, roleWords } from '@/components/monitoring/overview/role-words';
+import { clusterRoles, roleWords } from '@/components/monitoring/picture/role-words';
 import { Button } from '@/components/ui/button';
 import { CheckboxField } from '@/components/ui/field';
 import { IconButton } from '@/components/ui/icon-button';

@@ -1,7 +1,7 @@
 'use client';
 
 import { useState } from 'react';
-import { roleWords } from '@/components/monitoring/overview/role-words';
+import { roleWords } from '@/components/monitoring/picture/role-words';
 import { CheckboxField, Options, SelectField, TextField } from '@/components/ui/field';
 import { toggled } from '@/components/ui/toggled';
 import { WordOptions } from '@/components/ui/word-options';

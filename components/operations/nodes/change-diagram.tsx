@@ -1,6 +1,6 @@
 'use client';
 
-import { LayoutPicture } from '@/components/monitoring/overview/picture/layout-picture';
+import { LayoutPicture } from '@/components/monitoring/picture/layout-picture';
 import { Badge, type Tone } from '@/components/ui/badge';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';

@@ -1,6 +1,6 @@
 'use client';
 
-import { roleWords } from '@/components/monitoring/overview/role-words';
+import { roleWords } from '@/components/monitoring/picture/role-words';
 import { Table, Td } from '@/components/ui/table';
 import { useT } from '@/lib/core/i18n/client';
 import type { NewNode } from '@/lib/core/topology/change-nodes';

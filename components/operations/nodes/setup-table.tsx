@@ -2,7 +2,7 @@
 
 import { Undo2 } from 'lucide-react';
 import { NodeState } from '@/components/monitoring/overview/node-state';
-import { roleWords } from '@/components/monitoring/overview/role-words';
+import { roleWords } from '@/components/monitoring/picture/role-words';
 import { useLiveCluster } from '@/components/monitoring/status/use-live';
 import { Badge } from '@/components/ui/badge';
 import { cx } from '@/components/ui/cx';

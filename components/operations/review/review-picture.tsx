@@ -2,7 +2,7 @@
 
 import { ArrowRight, RotateCw } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { ClusterPicture } from '@/components/monitoring/overview/picture/cluster-picture';
+import { ClusterPicture } from '@/components/monitoring/picture/cluster-picture';
 import { cx } from '@/components/ui/cx';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';

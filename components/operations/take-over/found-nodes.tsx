@@ -1,6 +1,6 @@
 'use client';
 
-import { nodeRoleWords } from '@/components/monitoring/overview/words';
+import { nodeRoleWords } from '@/components/monitoring/picture/words';
 import { Badge } from '@/components/ui/badge';
 import { Table, Td } from '@/components/ui/table';
 import { useT } from '@/lib/core/i18n/client';

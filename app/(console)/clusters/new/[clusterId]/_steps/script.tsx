@@ -1,5 +1,5 @@
 import type { ComponentProps, ReactNode } from 'react';
-import { nodeRoleWords } from '@/components/monitoring/overview/words';
+import { nodeRoleWords } from '@/components/monitoring/picture/words';
 import { ScriptConsole } from '@/components/operations/deploy/script-console';
 import { StepFooter } from '@/components/operations/deploy/step-footer';
 import { buttonClass } from '@/components/ui/button';

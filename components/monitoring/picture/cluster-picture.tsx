@@ -2,12 +2,12 @@
 
 import { Cpu, Database, Network, Server, Wrench } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
-import { nodeRoleWords } from '@/components/monitoring/overview/words';
 import { cx } from '@/components/ui/cx';
 import { useT } from '@/lib/core/i18n/client';
 import type { DdbRole } from '@/lib/core/perf-columns';
 import { counted } from '@/lib/core/text';
 import { cardsOf, type HostCard, type PictureHost } from '@/lib/core/topology/picture';
+import { nodeRoleWords } from './words';
 
 interface PictureNode {
   alias: string;
