@@ -25,7 +25,7 @@ export const clusterPassword = 'For-the-pictures';
 /** The cluster's hosts. One more host is available to join it. */
 export const hosts = SANDBOX_HOSTS.split(' ').slice(0, 3);
 export const spare = SANDBOX_HOSTS.split(' ')[3];
-const viewport = { width: 1280, height: 800 };
+const viewport = { width: 1280, height: 900 };
 
 /** English with the light theme comes last, so that later steps find English labels. */
 const variants = [
@@ -91,7 +91,7 @@ export async function openStudio(serve = startDeck) {
     executablePath: findChromium(),
     args: ['--no-sandbox', '--disable-gpu', '--disable-background-networking', '--disable-sync'],
   });
-  const context = await browser.newContext({ viewport, locale: 'en-GB' });
+  const context = await browser.newContext({ viewport, locale: 'en-GB', reducedMotion: 'reduce' });
   const page = await context.newPage();
   const prefer = (variant) => context.addCookies(cookies(variant));
   await prefer(variants[1]);

@@ -2,7 +2,7 @@ import { base, buildPackage, either } from './studio.mjs';
 
 const broken = '2.00.13.1';
 
-const ends = (page, how) => page.getByRole('heading', { level: 1, name: how }).waitFor({ timeout: 400_000 });
+const ends = (page, how) => page.getByRole('heading', { name: how }).waitFor({ timeout: 400_000 });
 
 async function upload(page) {
   const zip = await buildPackage(broken, '--broken');
@@ -17,7 +17,7 @@ async function check(page, { locale }, version) {
   await page
     .getByLabel(either('New package', '目标安装包'))
     .selectOption({ label: `${version} (${uploaded})` });
-  await page.getByRole('radio', { name: /^(Deck replaces|由 Deck)/ }).check();
+  await page.getByRole('radio', { name: /^(All at once|停机升级)/ }).check();
   await page.getByRole('button', { name: either('Check', '检查') }).click();
   await page.getByRole('list', { name: either('Order', '执行顺序') }).waitFor({ timeout: 60_000 });
 }
