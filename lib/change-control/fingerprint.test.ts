@@ -10,3 +10,9 @@ test('an approved stop stays valid when its plan gains the check of the majority
   expect(hasFingerprint(stopOf('controller1'), stored)).toBe(true);
   expect(hasFingerprint(stopOf('controller2'), stored)).toBe(false);
 });
+
+test('an approved config change stays valid when its log gains the nodes that need no restart', () => {
+  const args = { revisionId: 'r', restart: ['a'] };
+  const subject = { work: () => ({ args: { ...args, online: ['a'] } }) } as unknown as Subject;
+  expect(hasFingerprint(subject, sha256(JSON.stringify({ args })))).toBe(true);
+});

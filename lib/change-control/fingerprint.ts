@@ -14,9 +14,15 @@ const withoutTargets = (item: unknown): unknown =>
 const withoutSizes: Replacer = (key, item) =>
   key === 'reviewedState' || (typeof item === 'number' && MEASURED.test(key)) ? 0 : withoutTargets(item);
 
+/** A revision's `online` only words its log, and older fingerprints lack it. */
+const withoutLogHints = (item: unknown): unknown =>
+  item instanceof Object && 'revisionId' in item && 'restart' in item ? { ...item, online: undefined } : item;
+
 /** A stop's `majority` only adds a check, and older fingerprints lack it. */
 const withoutChecks: Replacer = (key, item) =>
-  key === 'majority' && item instanceof Object && 'controllers' in item ? undefined : withoutSizes(key, item);
+  key === 'majority' && item instanceof Object && 'controllers' in item
+    ? undefined
+    : withoutSizes(key, withoutLogHints(item));
 
 /** A new version of Deck may reword a title while a request is waiting. */
 const withoutTitles: Replacer = (key, item) =>

@@ -33,6 +33,9 @@ interface Props<N> extends Parts<N> {
   bare?: boolean;
 }
 
+/** More would push the rest of a review or a form far down. Hosts with notable nodes come first. */
+const MOST_CARDS = 12;
+
 const icons: Partial<Record<DdbRole, typeof Cpu>> = { controller: Network, agent: Wrench, computenode: Cpu };
 
 function Card<N extends PictureNode>({ card, node, host }: Parts<N> & { card: HostCard<N> }): ReactNode {
@@ -100,13 +103,31 @@ function Card<N extends PictureNode>({ card, node, host }: Parts<N> & { card: Ho
 /** The one picture of a cluster: a card for each host, with its nodes. */
 export function ClusterPicture<N extends PictureNode>(props: Props<N>): ReactNode {
   const { hosts, nodes, isNotable, caption, bare, ...parts } = props;
+  const t = useT();
+  const [isWhole, setWhole] = useState(false);
+  const cards = cardsOf(hosts, nodes, isNotable);
+  const isCut = cards.length > MOST_CARDS;
   return (
     <figure className={bare ? undefined : 'border-line border-b p-3 last:border-b-0'}>
       <div className="grid grid-cols-[repeat(auto-fit,minmax(min(14rem,100%),1fr))] gap-3">
-        {cardsOf(hosts, nodes, isNotable).map((card) => (
+        {cards.slice(0, isWhole ? undefined : MOST_CARDS).map((card) => (
           <Card key={card.address} card={card} {...parts} />
         ))}
       </div>
+      {isCut ? (
+        <button
+          type="button"
+          aria-expanded={isWhole}
+          className="touch py-1 text-[13px] text-accent hover:underline"
+          onClick={() => setWhole(!isWhole)}
+        >
+          {t(
+            isWhole
+              ? { en: 'Show fewer', zh: '收起' }
+              : { en: `Show all ${cards.length} hosts`, zh: `显示全部 ${cards.length} 台主机` },
+          )}
+        </button>
+      ) : null}
       {caption ? <figcaption className="mt-2 text-[13px] text-muted">{caption}</figcaption> : null}
     </figure>
   );

@@ -3,6 +3,7 @@ import { CopyButton } from '@/components/ui/copy-button';
 import { Fold } from '@/components/ui/fold';
 import { Notice } from '@/components/ui/notice';
 import { Panel } from '@/components/ui/panel';
+import { httpsAliases } from '@/lib/cluster/records/certificates';
 import type { ClusterView } from '@/lib/cluster/records/schemas';
 import { getT } from '@/lib/core/i18n/locale';
 import { isWorker } from '@/lib/core/topology/nodes';
@@ -20,7 +21,7 @@ interface Props {
 
 /** The end of the wizard: the cluster's addresses, its user and connection examples. */
 export async function HowToConnect({ cluster, hasAnswered }: Props): Promise<ReactNode> {
-  const [t, throughSsh] = await Promise.all([getT(), hostsThroughSsh()]);
+  const [t, throughSsh, https] = await Promise.all([getT(), hostsThroughSsh(), httpsAliases(cluster)]);
   const { id, name, spec, consoleUser } = cluster;
   const nodes = [...new Set([...spec.nodes.filter(holdsData), ...spec.nodes.filter(isWorker)])];
   const more = nodes.length - LISTED;
@@ -68,7 +69,7 @@ export async function HowToConnect({ cluster, hasAnswered }: Props): Promise<Rea
                 href={
                   throughSsh.has(host)
                     ? `/clusters/${id}/console/${encodeURIComponent(alias)}`
-                    : `http://${host}:${port}`
+                    : `${https.includes(alias) ? 'https' : 'http'}://${host}:${port}`
                 }
                 target="_blank"
                 rel="noreferrer"
@@ -79,7 +80,7 @@ export async function HowToConnect({ cluster, hasAnswered }: Props): Promise<Rea
           </dd>
           <dt className="text-muted">{t({ en: 'Client code', zh: '客户端示例' })}</dt>
           <dd className="flex flex-col gap-1">
-            {connectionSnippets(spec, consoleUser).map(({ name: language, code }, at) => (
+            {connectionSnippets(spec, consoleUser, https).map(({ name: language, code }, at) => (
               <Fold key={language} title={language} open={at === 0}>
                 <div className="flex items-start gap-1 rounded bg-raised p-2">
                   <pre className="wrap-anywhere min-w-0 flex-1 whitespace-pre-wrap font-mono text-[12px]">

@@ -39,6 +39,11 @@ export function editedRows(
     const found = rows.findIndex(({ id }) => id === row.id);
     if (found !== -1) at = found;
     else if (!keys.has(row.key)) rows.splice(++at, 0, { ...row, saved: row, removed: true });
+    else {
+      // A repeat is gone. The line that is left compares with the last one, which was in effect.
+      const left = rows.findLast(({ key }) => key === row.key);
+      if (left) left.saved = row;
+    }
   }
   return rows;
 }

@@ -62,10 +62,18 @@ test('a boolean keeps the spelling of each file', () => {
 test('patterns and repeats go under their parameter, and each edits its own line', () => {
   const text = 'dn%.workerNum=1\nworkerNum=2\nworkerNum=3\n';
   const { main, overrides } = named(shared(text), 'workerNum');
-  expect([main, ...overrides].map(({ aliases }) => aliases)).toEqual([[], ['dn1', 'dn2'], ['cn1']]);
+  expect([main, ...overrides].map(({ aliases }) => aliases)).toEqual([['cn1'], ['dn1', 'dn2'], []]);
   for (const line of [main, ...overrides])
     expect(line.set('9')['cluster.cfg']).toBe(text.replace(`=${line.value}`, '=9'));
 });
+
+test.each(['workerNum=8\n', 'workerNum=16\n'])(
+  'with only %j left of a repeat, undo returns to the value in effect',
+  (text) => {
+    const { main } = named(shared(text, 'workerNum=8\nworkerNum=16\n'), 'workerNum');
+    expect(main.undo()['cluster.cfg']).toBe('workerNum=16\n');
+  },
+);
 
 test('a parameter that only one node has can still be set for all nodes', () => {
   const { main } = named(shared('dn1.logLevel=DEBUG\n'), 'logLevel');

@@ -173,7 +173,8 @@ export function sharedFileLines(
   const byName = groupBy(editedRows(file.base, file.text, aliases, renamed), ({ name }) => name);
   return namesFor('cluster.cfg', byName.keys()).map((name) => {
     const rows: EditedRow[] = byName.get(name) ?? [];
-    const common = rows.find(({ key }) => key === name);
+    const unqualified = rows.filter(({ key }) => key === name);
+    const common = unqualified.findLast((row) => governedBy(row).length > 0) ?? unqualified.at(-1);
     const overrides = rows.filter((row) => row !== common).map((row) => sharedLine(file, name, row));
     return {
       name,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { keyProblem, lineProblem, pastedLine } from './typed-line';
+import { keyProblem, lineProblem, pastedLine, unfinishedProblem } from './typed-line';
 
 const sound = { qualifier: ' dn% ', name: 'workerNum ', value: ' 3' };
 
@@ -42,4 +42,10 @@ test('a pasted line fills all fields', () => {
   });
   expect(pastedLine('dn1.workerNum=3', false)).toEqual({ name: 'dn1.workerNum', value: '3' });
   expect(pastedLine('a=1\nb=2', true)).toBeUndefined();
+});
+
+test('a value for some nodes cannot be added until it names them', () => {
+  const line = { ...sound, files: [], isOverride: true };
+  expect(unfinishedProblem(line, [])).toBeUndefined();
+  expect(unfinishedProblem({ ...line, qualifier: ' ' }, [])?.field).toBe('qualifier');
 });

@@ -102,6 +102,8 @@ export interface UnfinishedLine extends TypedLine {
   files: string[];
   /** The key of the line that it renames. */
   renames?: string;
+  /** It is meant for some nodes only. */
+  isOverride?: boolean;
 }
 
 /** Returns why the input cannot go into these files. */
@@ -109,6 +111,7 @@ export function unfinishedProblem(
   line: UnfinishedLine,
   files: Pick<EditorFile, 'key' | 'text'>[],
 ): LineProblem | undefined {
+  if (line.isOverride && line.qualifier.trim() === '') return { field: 'qualifier', text: QUALIFIER_HELP };
   const keys = files.flatMap(({ key, text }) => [...entryMap(key, text).keys()]);
   if (line.renames === undefined) return lineProblem(line, keys);
   return typedKey(line) === line.renames ? undefined : keyProblem(line, keys);

@@ -43,12 +43,17 @@ export function LineForm({ slot, under }: Props): ReactNode {
     rename,
     goTo,
   } = useEditor();
-  const line = lines[slot] ?? { qualifier: '', name: '', value: '', files: targets.map(({ key }) => key) };
+  const line: UnfinishedLine = lines[slot] ?? {
+    qualifier: '',
+    name: '',
+    value: '',
+    files: targets.map(({ key }) => key),
+  };
   const qualifier = line.qualifier.trim();
   const name = line.name.trim();
   const problem = unfinishedProblem(line, targets);
-  const needsNodes = under && !line.renames && qualifier === '';
-  const mistake = problem && !needsNodes && line[problem.field].trim() !== '' ? problem : undefined;
+  const needsNodes = line.isOverride && qualifier === '';
+  const mistake = problem && line[problem.field].trim() !== '' ? problem : undefined;
   const count = aliases?.filter((alias) => matchesAlias(qualifier, alias)).length;
   const type = (part: Partial<TypedLine>) => {
     const next = { ...line, ...part };
@@ -87,7 +92,7 @@ export function LineForm({ slot, under }: Props): ReactNode {
       <div data-value-of={slot} className="flex max-w-3xl flex-wrap items-center gap-2">
         {under ? null : <span className="text-muted">{t({ en: 'New line', zh: '新配置行' })}</span>}
         <Fields line={line} under={under} field={field} />
-        <Button type="submit" small blocked={needsNodes ? t(QUALIFIER_HELP) : problem && t(problem.text)}>
+        <Button type="submit" small blocked={problem && t(problem.text)}>
           {t(line.renames ? { en: 'Change', zh: '修改' } : { en: 'Add', zh: '添加' })}
         </Button>
         {under ? (

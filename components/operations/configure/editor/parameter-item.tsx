@@ -42,7 +42,13 @@ export function ParameterItem({ lines, isFocused, onFocus }: Props): ReactNode {
     if (aliases)
       unfinished.put(
         slot,
-        unfinished.lines[slot] ?? { qualifier: '', name, value: '', files: targets.map(({ key }) => key) },
+        unfinished.lines[slot] ?? {
+          qualifier: '',
+          name,
+          value: '',
+          isOverride: true,
+          files: targets.map(({ key }) => key),
+        },
       );
     else setOpen(true);
     goTo(name, aliases ? slot : (overrides.find(({ editable }) => editable)?.key ?? name));
