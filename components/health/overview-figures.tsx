@@ -94,7 +94,7 @@ function LiveTiles({ clusterId }: { clusterId: string }): ReactNode {
       <Tile
         label={{ en: 'Nodes up', zh: '在线节点' }}
         tone={isKnown ? (running === nodes.length ? 'running' : missing) : 'plain'}
-        detail={isKnown ? { en: `on ${counted(hosts, 'host')}`, zh: `共 ${hosts} 台主机` } : undefined}
+        detail={isKnown ? { en: `${counted(hosts, 'host')} in total`, zh: `共 ${hosts} 台主机` } : undefined}
       >
         {isKnown ? `${running} / ${nodes.length}` : '—'}
       </Tile>

@@ -39,8 +39,8 @@ export function NewPassword({ clusterId, user, rules, renew }: Props) {
       <Notice
         kind="warning"
         title={t({
-          en: `${user} still has the default password.`,
-          zh: `${user} 仍使用公开的默认密码。`,
+          en: `DolphinDB’s user ${user} still has the default password.`,
+          zh: `DolphinDB 用户 ${user} 仍使用公开的默认密码。`,
         })}
         action={
           <Button small onClick={() => setPassword(madePassword(rules))}>

@@ -13,6 +13,7 @@ import { SLOW_MS } from '@/lib/protocols/dolphindb/scan-time';
 import type { ActionContext } from '@/lib/runs/action';
 import { errorLine, inOneLine } from '@/lib/runs/log-words';
 import type { RoundArgs } from './args';
+import { noteRecovered } from './recovered';
 
 type GateArgs = Pick<RoundArgs, 'clusterId' | 'controllers' | 'confirmed'> & {
   /** Nodes that will stop together; empty to check only the cluster. */
@@ -34,6 +35,8 @@ interface Observation {
   writes?: string[];
   /** The only blocker is chunks with no replica on any other node, which waiting cannot fix. */
   forGood?: boolean;
+  /** Every data node is online, and those that stay hold every chunk. */
+  covered?: boolean;
 }
 
 const POLL_EVERY_MS = 1000;
@@ -155,6 +158,7 @@ async function inspectAt(ctx: ActionContext, args: GateArgs): Promise<Observatio
       seen: inOneLine(seen),
       chunks: state,
       writes,
+      covered: lone === 0 && offline.length === 0,
       forGood: quorum.ok && complete && !replicas.ok && offline.length === 0,
     };
   } catch (error) {
@@ -255,7 +259,9 @@ export async function awaitGate(
         ctx.log(observed.seen);
       }
       timer.record(observed);
-      return steady >= needed && stalled.length === 0 ? true : undefined;
+      if (steady < needed || stalled.length > 0) return undefined;
+      if (found.covered) noteRecovered(args.clusterId);
+      return true;
     },
     POLL_EVERY_MS,
   );

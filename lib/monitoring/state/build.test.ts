@@ -221,6 +221,13 @@ test('a returned data node is not vouched for while another is offline, until it
   expect(back(now - 1, {})).toBe('yes');
 });
 
+test('the wait of a rolling operation vouches for the data nodes that were back before it', () => {
+  const before = observe({ ...led, ports: { datanode1: 'refuses' } }).status;
+  const seen = { ...led, before, ports: { datanode3: 'refuses' }, replicaCheck: { at: 1, isSettled: true } };
+  expect(serviceOf(observe({ ...seen, recoveredAt: now - 1 })).writes).toBe('unknown');
+  expect(serviceOf(observe({ ...seen, recoveredAt: now + 1 })).writes).toBe('yes');
+});
+
 test('a controller whose port a halted rehearsal has given to its successor is held, not broken', () => {
   const spec = { ha: false, taken: 'controller1' };
   const holds = observe(spec).nodes.map(({ alias }) => alias);

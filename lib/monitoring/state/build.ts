@@ -70,7 +70,8 @@ export function withObservations(recorded: ClusterState, given: Observations): C
     if (isRebuilding(recorded, node.host)) return { ...observed, catchingUp: true, mayBeEmpty: true };
     if (!isCatchingUp(status, all)) return observed;
     // The writes that it has missed may be only on the node that is away.
-    const isUnchecked = (all.replicaCheck?.at ?? 0) < status.since && all.now - status.since < CONFIRM_MS;
+    const checkedAt = Math.max(all.replicaCheck?.at ?? 0, all.recoveredAt ?? 0);
+    const isUnchecked = checkedAt < status.since && all.now - status.since < CONFIRM_MS;
     return { ...observed, catchingUp: true, ...(lacksDataNode && isUnchecked && { mayBeEmpty: true }) };
   });
   const nodes = all.restartsWorkers ? withRestartedWorkers(seen) : seen;

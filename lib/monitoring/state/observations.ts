@@ -27,6 +27,8 @@ export interface Observations
   now: number;
   status: ClusterStatus;
   tables?: ProbeResult;
+  /** When a run last saw that all replicas had recovered. */
+  recoveredAt?: number | undefined;
   /** The nodes that a run stops or starts, or has just now. */
   busy: ReadonlySet<string>;
   /** The nodes that were stopped on purpose. */

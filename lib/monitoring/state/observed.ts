@@ -1,4 +1,5 @@
 import 'server-only';
+import { recoveredAt } from '@/lib/cluster/rollout/recovered';
 import { recordedState } from '@/lib/cluster/state/recorded';
 import { singleton } from '@/lib/core/singleton';
 import { probeResults } from '@/lib/monitoring/probes/results';
@@ -53,6 +54,7 @@ export async function observedState(clusterId: string, given?: ClusterStatus): P
     ...expectations(clusterId, now, status.intervalMs),
     now,
     status,
+    recoveredAt: recoveredAt(clusterId),
     tables: probeResults(clusterId).tables,
   });
 }
