@@ -248,3 +248,10 @@ test('a lost config file is put back first, and its host is rebuilt only otherwi
     otherwise: { operation: 'rebuild-host', input: { host: '10.0.0.3' } },
   });
 });
+
+test('a paused upgrade is not resumed while a host that it has finished is off', () => {
+  const run = { id: 'r', kind: 'upgrade', status: 'paused', resumable: true, needsHosts: [SECOND] };
+  const unfinished = [{ kind: 'upgrade', title, run, exits: {}, holds: [] }];
+  expect(ask(cluster(), { unfinished }).nextStep).toMatchObject({ action: 'resume' });
+  expect(ask(cluster('off'), { unfinished }).nextStep).toMatchObject({ task: 'bring-host-back' });
+});

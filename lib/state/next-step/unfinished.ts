@@ -119,6 +119,13 @@ export function* finishOperations(state: ClusterState): Candidates {
   for (const item of blocking(state)) {
     // A rebuild copies from the other hosts.
     if (item.kind === 'rebuild' && (mayReturn || !canElect(state))) continue;
+    // A paused upgrade has no host stopped, and would stop a second one.
+    if (
+      item.kind === 'upgrade' &&
+      item.run?.status === 'paused' &&
+      hostsWith(state, 'host-unreachable').length > 0
+    )
+      continue;
     if (item.kind !== 'recovery' && isMetadataLost(state)) {
       // The new controllers of a switch to high availability have their own metadata.
       if (item.run?.kind === 'setup') yield* exitsOf(item, 'finish');
