@@ -16,6 +16,7 @@ import { failed, withClient } from '@/lib/testing/client-context';
 import { outcome } from '@/lib/testing/outcome';
 import { ended } from '@/lib/testing/runs/plans';
 import { approveRequest } from './decide';
+import { basisOf } from './review-basis';
 import { resumeOperation, reviewOperation, startFromPage, startOperation } from './start';
 
 const { scene, setRules, runs, audit } = withStubbedRestart();
@@ -103,6 +104,16 @@ test.each(['start', 'resume'])(
     });
   },
 );
+
+test('a confirmation does not cover an edit that was saved after its review', async () => {
+  const { clusterId: id, olga } = scene;
+  const basis = await basisOf(id);
+  await db().cluster.update({ where: { id }, data: { installDir: '/opt/elsewhere' } });
+  expect(await outcome(startFromPage(restart(), { basis }, olga))).toBe('CHANGE-REVIEW-OUTDATED');
+  expect(await runs()).toEqual([]);
+  expect(await outcome(startFromPage(restart(), { basis: await basisOf(id) }, olga))).toBe('done');
+  await ended((await runs())[0].id);
+});
 
 test('a blocker rejects a resume whatever is confirmed', async () => {
   const runId = await failedRun();

@@ -52,7 +52,12 @@ export type StartOptions = z.infer<typeof StartOptions>;
  * A button without a review of its own sets `ask`, and gets the review back if a finding needs a confirmation.
  * If `ask` is true, it also does so instead of a freeze's rejection or a request.
  */
-export const PageOptions = StartOptions.extend({ ask: z.boolean().optional(), consent: Consent.optional() });
+export const PageOptions = StartOptions.extend({
+  ask: z.boolean().optional(),
+  consent: Consent.optional(),
+  /** From the review that the user confirmed. */
+  basis: z.string().max(64).optional(),
+});
 export type PageOptions = z.infer<typeof PageOptions>;
 
 /** A run has started, or a request is waiting for its approval or its start time. */

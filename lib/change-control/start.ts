@@ -13,6 +13,7 @@ import { auditRefused } from '@/lib/runs/create';
 import { freezeAt } from './calendar';
 import { controlFindings, controlOf, estimateMs, needsApproval } from './control';
 import { frozen } from './errors';
+import { requireBasis } from './review-basis';
 import { rulesOf } from './rules';
 import type { Control, PageOptions, Started, StartOptions } from './schemas';
 import { insertRequest } from './store';
@@ -22,7 +23,7 @@ import { blockingFreeze, overrideOf, startTimeOf } from './timing';
 /** Stores more rows in the transaction that stores the run or the request. */
 type Also = (tx: Tx, started: Started) => Promise<void>;
 
-export type ControlledReview = Review<unknown> & { title: Text; control: Control };
+export type ControlledReview = Review<unknown> & { title: Text; control: Control; basis?: string };
 
 export type PageOutcome = Started | { state: 'held'; review: ControlledReview; needsConsent?: true };
 
@@ -139,10 +140,11 @@ export async function resumeOperation(
 /** As `startOperation` and `resumeOperation`, for pages. See `PageOptions`. */
 export async function startFromPage(
   intent: Intent,
-  { ask, consent = { accepted: [] }, ...options }: PageOptions,
+  { ask, basis, consent = { accepted: [] }, ...options }: PageOptions,
   actor: Actor,
 ): Promise<PageOutcome> {
   const subject = await examineIntent(intent, actor);
+  await requireBasis(subject.clusterId, basis);
   const { findings, word } = subject.review;
   const isOpen = findings.some((each) => each.accept && !isCovered(consent, each, word));
   if (ask !== undefined && isOpen && !findings.some(forbids))

@@ -149,7 +149,10 @@ export function OperationDialog<K extends Kind>(props: Props<K>) {
       <Form
         onSubmit={() => {
           if (input && seen && !why)
-            beginning.begin(kind, { ...input, ...aside }, givenConsent(seen, consent), verdict?.options);
+            beginning.begin(kind, { ...input, ...aside }, givenConsent(seen, consent), {
+              ...verdict?.options,
+              basis: seen.basis,
+            });
         }}
       >
         {form}

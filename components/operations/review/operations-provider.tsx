@@ -2,7 +2,7 @@
 
 import { createContext, type ReactNode, useContext, useMemo, useState } from 'react';
 import type { Action } from '@/components/form/use-action';
-import type { StartOptions } from '@/lib/change-control/schemas';
+import type { PageOptions } from '@/lib/change-control/schemas';
 import type { ControlledReview } from '@/lib/change-control/start';
 import type { Consent } from '@/lib/operations/operation';
 import type { InputOf, Kind } from '@/lib/registry/kinds';
@@ -58,7 +58,7 @@ export function useBegin(handlers: { begun?: (() => void) | undefined; refused?:
     kind: K,
     input: InputOf<K>,
     consent: Consent = { accepted: [] },
-    options?: StartOptions,
+    options?: PageOptions,
   ) => run({ kind, input, consent }, options);
   return { begin, busy, error, clear };
 }
