@@ -48,7 +48,7 @@ test('the node table supports sorting, filters, column choice and keyboard use, 
 
   await test.step('the figures say what works, and how much room is left', async () => {
     await expect(page.getByRole('region', { name: 'Cluster state' })).toContainText(
-      /Reads and writes work\.Hosts that can fail1before writes stopNodes up12 \/ 12on 3 hostsFullest disk\d+% used/,
+      /Reads and writes work\.Hosts that can fail1before writes stopNodes up12 \/ 123 hosts in totalFullest disk\d+% used/,
     );
   });
 

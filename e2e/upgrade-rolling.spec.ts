@@ -156,4 +156,19 @@ test('a rolling upgrade under continuous reads and writes, paused and resumed, f
     Array.from({ length: written }, (_, id) => id),
   );
   await expect(page.getByText('verified, not finalized')).toBeVisible();
+
+  await page.goto(`/clusters/${clusterId}/config/nodes`);
+  await page.getByLabel('Value of maxPubConnections').fill('99');
+  await page.getByRole('button', { name: 'Review', exact: true }).click();
+  await dialog.getByRole('button', { name: 'Apply', exact: true }).click();
+  await page.waitForURL('**/config/nodes/runs/*');
+  await runEnds(page);
+  await page.getByRole('link', { name: 'Back to the settings' }).click();
+  await expect(page.getByLabel('Value of maxPubConnections')).toHaveValue('99');
+  await page.goto(`/clusters/${clusterId}/upgrade`);
+  await page.getByRole('button', { name: 'Roll back…' }).click();
+  await expect(dialog.getByRole('listitem').filter({ hasText: 'will not be undone' })).toContainText(
+    'maxPubConnections',
+  );
+  await expect(dialog.getByText('edits will be undone')).toHaveCount(0);
 });

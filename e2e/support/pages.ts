@@ -78,6 +78,8 @@ export async function beginDeployment(page: Page, without: string[] = []): Promi
 
 /** Waits for the run on the open page to finish. Fails if its status is not the expected one. */
 export async function runEnds(page: Page, status = 'succeeded'): Promise<void> {
+  // The Upgrade page shows the previous run until the new one has opened.
+  await expect(page).toHaveURL(/\/runs\/./);
   const heading = runHeading(page);
   await expect(heading).toContainText(
     /succeeded|finished|failed|cancelled|paused|interrupted|成功|失败|已取消|已中断/,

@@ -6,8 +6,8 @@ import { useT } from '@/lib/core/i18n/client';
 import type { UpgradeView } from '@/lib/operations/upgrade/view';
 
 const metadataKept = {
-  en: 'Deck restores the binaries and configuration from this upgrade’s backup. The current files are moved aside on the hosts, not deleted.',
-  zh: '程序和配置将从本次升级的备份恢复。现有文件会移到主机上的其他目录，不会删除。',
+  en: 'Deck restores the binaries and the controllers’ and agents’ config files from this upgrade’s backup. Nodes Config stays as it is. The current files are moved aside on the hosts, not deleted.',
+  zh: '程序以及控制节点、代理节点的配置文件将从本次升级的备份恢复，“节点配置”保持不变。现有文件会移到主机上的其他目录，不会删除。',
 };
 const metadataPutBack = {
   en: 'Deck restores the binaries, metadata and configuration from this upgrade’s backup. The current files are moved aside on the hosts, not deleted. Deck lists the changes that you would lose, but cannot see those to function views or to a table’s columns.',

@@ -25,19 +25,27 @@ function plannedOn({ origin }: Target, hostId: string): Map<string, string> {
   );
 }
 
-async function editsOf(
-  ctx: ActionContext,
-  target: Target,
-  copy: Copy,
-  item: ManifestItem,
-): Promise<Difference[]> {
+/** With `stays`, only a copy that nobody reads goes back. */
+type Edit = Difference & { stays?: boolean };
+
+/** A Raft group ignores the hosts' shared files, so their settings go back only with its metadata. */
+function groupStays({ restores, copies }: Target): boolean {
+  const hasRaft = (items: { kind: string }[] = []): boolean => items.some(({ kind }) => kind === 'raft');
+  return (
+    restores &&
+    copies.some(({ manifest }) => hasRaft(manifest?.items)) &&
+    !copies.some(({ items }) => hasRaft(items))
+  );
+}
+
+async function editsOf(ctx: ActionContext, target: Target, copy: Copy, item: ManifestItem): Promise<Edit[]> {
   const remote = await hostOf(ctx, copy.hostId);
   const planned = plannedOn(target, copy.hostId);
   const readdressed = stepsOf(target.plan, keepAddresses).flatMap(({ hostId, args }) =>
     hostId === copy.hostId ? args.files : [],
   );
   const saved = new Map(item.entries.map(({ path, sha256 }) => [path, sha256]));
-  const compare = async ({ path }: BackupEntry): Promise<Difference[]> => {
+  const compare = async ({ path }: BackupEntry): Promise<Edit[]> => {
     const file = posix.join(item.path, path);
     const subject = `${remote.conn.address}:${file}`;
     const own = planned.get(file);
@@ -55,6 +63,8 @@ async function editsOf(
       settingsIn(path, now),
       settingsIn(path, own ?? old),
     );
+    if (groupStays(target) && [fileOf(copy, 'cluster.cfg'), fileOf(copy, 'cluster.nodes')].includes(file))
+      return found.map((each) => ({ ...each, stays: true }));
     // Even a blank line can decide whether a node starts.
     return found.length > 0 || own !== undefined
       ? found
@@ -67,7 +77,7 @@ async function editsOf(
 }
 
 /** Returns the edits of the hosts' config files that the plan would undo. */
-export async function fileEdits(ctx: ActionContext, target: Target): Promise<Difference[]> {
+export async function fileEdits(ctx: ActionContext, target: Target): Promise<Edit[]> {
   if (!target.configuration) return [];
   const unknowns = new Unknowns(ctx);
   const found = target.copies.flatMap((copy) =>

@@ -143,6 +143,19 @@ export const editsUndone = (differences: Difference[]): Finding =>
     },
   });
 
+export const editsKept = (differences: Difference[]): Finding =>
+  finding.warning('RESTORE-EDITS-KEPT', {
+    en: 'Changes in Nodes Config will not be undone. The Raft group keeps its present settings, and the nodes load them when they start.',
+    zh: '“节点配置”中的修改不会被撤销。Raft 组保留当前的配置，节点启动时会加载这些配置。',
+    seen: [...new Set(differences.map(({ subject }) => subject.slice(subject.lastIndexOf('/') + 1)))].join(
+      '\n',
+    ),
+    remedy: {
+      en: 'To undo them too, first change them back in Nodes Config.',
+      zh: '如需一并撤销，请先在“节点配置”中将其改回。',
+    },
+  });
+
 /** The run's stops and confirmations no longer hold. A new run repeats both. */
 export function nodesRan(target: Target, names: string[]): Finding {
   const seen = [...new Set(names)].join(', ');

@@ -18,6 +18,7 @@ import {
   chunksGone,
   dataUnchecked,
   dataWritten,
+  editsKept,
   editsUndone,
   nodesRan,
   structureUnchecked,
@@ -185,7 +186,11 @@ export async function comparePresent(
       ...(target.metadata
         ? metadataFindings(target, snapshot, nodeFiles(target, listings), late, unknowns)
         : []),
-      ...ifAny([...edits, ...groupEdits(target, snapshot)], editsUndone),
+      ...ifAny(
+        edits.filter(({ stays }) => stays),
+        editsKept,
+      ),
+      ...ifAny([...edits.filter(({ stays }) => !stays), ...groupEdits(target, snapshot)], editsUndone),
     ],
     reading,
     atRest: due.length === 0 ? { files: newerFiles(listings), snapshot, late } : undefined,
