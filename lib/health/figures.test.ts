@@ -58,7 +58,7 @@ describe('the last backup', () => {
   });
 
   test('tells an empty cluster from one that was not checked', () => {
-    expect(figure().last.en).toBe('No tables');
+    expect(figure()).toEqual({ last: { en: 'None', zh: '无' } });
     expect(backupFigure({ databases: [] }).last.en).toBe('Not checked');
   });
 });

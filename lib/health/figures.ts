@@ -53,7 +53,8 @@ export function backupFigure(
 ): BackupFigure {
   const databases = protection?.databases.filter(({ exists }) => exists) ?? [];
   const verdict = worstOf(databases.map((each) => each.verdict));
-  if (!verdict) return { last: protection?.checkedAt ? { en: 'No tables', zh: '暂无库表' } : NOT_CHECKED };
+  // Tables may have been created since the check.
+  if (!verdict) return { last: protection?.checkedAt ? { en: 'None', zh: '无' } : NOT_CHECKED };
   const times = databases.flatMap(({ lastBackupAt }) => lastBackupAt ?? []);
   if (times.length === databases.length) return { last: Math.min(...times), verdict };
   if (databases.some(({ unreachable }) => unreachable))

@@ -91,6 +91,7 @@ test('a deployment has a few phases per host, and a phase stays running while th
     stage('agents', step('agents@a', 'a')),
     stage('verify', step('verify')),
   ];
+  expect(lanesOf(stages, 'deploy')[0].status).toBe('running');
   expect(read(stages, 'deploy').map(([, , phases]) => phases)).toEqual([
     ['Check succeeded', 'Install succeeded', 'Licence succeeded', 'Configure succeeded', 'Start running'],
     ['Start running', 'Verify pending'],

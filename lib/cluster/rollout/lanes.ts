@@ -71,7 +71,7 @@ const isHostRound = ({ key }: StageView): boolean => key.includes('@');
 const isNodeRounds = ({ key }: StageView): boolean =>
   /^rolling-(computenode|datanode|agent|controller)s$/.test(key);
 
-function statusOf(steps: StepView[]): StepStatus {
+function statusOf(steps: Pick<StepView, 'status'>[]): StepStatus {
   const having = (status: StepStatus): boolean => steps.some((step) => step.status === status);
   return (
     URGENT.find(having) ??
@@ -129,9 +129,7 @@ function lane(
   const phases = spans
     ? spannedPhases(stages, spans, isOwn)
     : stages.flatMap((stage) => phasesOf(stage, stage.steps.filter(isOwn)));
-  return phases.length > 0
-    ? [{ name, isHost, phases, status: statusOf(phases.flatMap(({ steps }) => steps)) }]
-    : [];
+  return phases.length > 0 ? [{ name, isHost, phases, status: statusOf(phases) }] : [];
 }
 
 /**
