@@ -29,6 +29,7 @@ test('a user of one cluster sees no other, and queries it with their own Dolphin
     await page.waitForURL('**/download');
     hidden = `/clusters/${page.url().split('/').at(-2)}`;
     await page.goto(page.url().replace(/download$/, 'start'));
+    await page.getByText('Account settings').click();
     await page.getByLabel('Run queries with').selectOption('own');
     await expect(page.getByText('Saved.')).toBeVisible();
     await page.reload();
