@@ -48,7 +48,10 @@ test('deployment errors are reported in both languages, and the deployment conti
     // Deck has shrunk its own layout to this licence, so the user insists on the full one.
     await page.goto(`/clusters/new/${clusterId}/configuration`);
     await expect(page.getByRole('radio', { name: 'Fitted to your hosts and licence' })).toBeChecked();
-    await page.getByRole('radio', { name: 'High availability' }).check();
+    await page
+      .getByRole('group', { name: 'Common layouts' })
+      .getByRole('radio', { name: 'High availability' })
+      .check();
     await expect(page.getByText('V-RES-06').first()).toBeVisible();
     await page.getByRole('link', { name: 'Next step' }).click();
     await page.waitForURL('**/start');
