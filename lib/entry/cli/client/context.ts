@@ -7,6 +7,8 @@ export interface Context {
   api: Api;
   out: Output;
   flags: Flags;
+  /** All positionals after the command's name. */
+  args?: string[];
   /** Lines with findings that the command has printed. A review does not repeat them as notes. */
   printed?: string[];
   /** Called when a run that the command followed has a warning. */
