@@ -1,28 +1,17 @@
-import { spawnSync } from 'node:child_process';
 import { appendFileSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Page } from '@playwright/test';
 import { query } from '@/lib/testing/test-database';
 import { planted, runningCluster } from './support/arrange.ts';
-import { bundled } from './support/bundle.ts';
 import { once } from './support/client.ts';
 import { file, groupLines } from './support/config.ts';
+import { action, commandFor, newToken } from './support/deck-command.ts';
 import { hosts } from './support/hosts.ts';
 import { navigate } from './support/navigate.ts';
 import { signIn } from './support/pages.ts';
 import { until } from './support/poll.ts';
-import { act, type ServerAction, serverActions } from './support/surface.ts';
 import { deckGone, expect, test } from './support/test.ts';
 
 test.use({ scenario: runningCluster, shared: true });
-
-const action = (page: Page, url: string, wanted: string, input: object) =>
-  act(page.request, url, serverActions().find(({ name }) => name === wanted) as ServerAction, input);
-
-async function newToken(page: Page, url: string, name: string, role: string): Promise<string> {
-  const answer = await action(page, url, 'createTokenAction', { name, role, clusterIds: null, days: 7 });
-  return /deck_[\w-]{43}/.exec(answer)?.[0] ?? answer;
-}
 
 /** Returns a client that knows only the token and the OpenAPI document. */
 async function clientFrom(url: string, token: string) {
@@ -41,16 +30,6 @@ async function clientFrom(url: string, token: string) {
     return { http: response.status, ...(await response.json()) };
   };
   return { call, routes };
-}
-
-async function commandFor(url: string, token: string) {
-  const main = await bundled('lib/entry/cli/main.ts');
-  return (line: string, ...more: string[]) => {
-    const env = { ...process.env, DECK_URL: url, DECK_TOKEN: token };
-    const args = ['--conditions=react-server', main, ...line.split(' '), ...more];
-    const { status, stdout, stderr } = spawnSync(process.execPath, args, { env, encoding: 'utf8' });
-    return { code: status, text: stdout + stderr, json: () => JSON.parse(stdout) };
-  };
 }
 
 test('a script with a token and the OpenAPI document changes a parameter with a rolling restart', async ({

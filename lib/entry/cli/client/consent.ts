@@ -7,7 +7,7 @@ import { summaryLines } from '@/lib/runs/outline-view';
 import type { Flags } from '../usage';
 import type { Context } from './context';
 
-type Asked = Pick<Review, 'findings' | 'word'>;
+export type Asked = Pick<Review, 'findings' | 'word'>;
 type Keyed = Review['findings'][number];
 
 /** Returns the keys with which --accept confirms a finding, by its code or by the code that it replaced. */

@@ -7,6 +7,7 @@ import type { DryRun, Review } from '@/lib/entry/api/routes/operations';
 import type { Run } from '@/lib/entry/api/routes/runs';
 import type { Context } from './context';
 import { EXIT, Failure } from './failure';
+import { explainingInterrupt, requestStays, runContinues } from './interrupt';
 import { openWaits, waitNews } from './waits';
 
 const POLL_MS = 1000;
@@ -79,27 +80,44 @@ function progressPrinter({ out }: Context): (run: Run) => void {
   };
 }
 
-/** Prints each step as it finishes, and then how the run ended. */
-export async function followRun(
-  id: string,
-  context: Context,
-  deadline = deadlineOf(context),
-): Promise<Outcome> {
-  const { out } = context;
+/** Returns the function that prints what is new at each poll of a run. */
+export type StepPrinter = (context: Context) => (run: Run) => void;
+
+const finishedSteps: StepPrinter = ({ out }) => {
   const printed = new Set<string>();
-  const news = waitNews();
-  const printProgress = progressPrinter(context);
-  const run = await poll<Run>(`/runs/${encodeURIComponent(id)}`, context, deadline, (now) => {
-    const { stages, total, active } = now;
+  return ({ stages, total }) => {
     for (const { key, status, title, host } of stages.flatMap(({ steps }) => steps)) {
       if (printed.has(key) || (status !== 'succeeded' && status !== 'skipped')) continue;
       printed.add(key);
       out.progress(`[${printed.size}/${total}] ${out.step(title, host)}`);
     }
+  };
+};
+
+/** Prints a run's progress, and then how it ended. */
+export async function followRun(
+  id: string,
+  context: Context,
+  deadline = deadlineOf(context),
+  printer = finishedSteps,
+): Promise<Outcome> {
+  const { out } = context;
+  const printSteps = printer(context);
+  const news = waitNews();
+  const printProgress = progressPrinter(context);
+  let latest: Run | undefined;
+  const isOver = (now: Run): boolean => {
+    latest = now;
+    printSteps(now);
     printProgress(now);
     for (const line of news(now)) out.progress(line);
-    return !active;
-  });
+    return !now.active;
+  };
+  const run = await explainingInterrupt(
+    context,
+    () => runContinues(id, latest),
+    () => poll(`/runs/${encodeURIComponent(id)}`, context, deadline, isOver),
+  );
   const problem = run.error ?? run.warning;
   if (problem) out.problem(problem);
   for (const line of openWaits(run)) out.progress(line);
@@ -134,6 +152,7 @@ export async function followStart(
   clusterId: string,
   context: Context,
   follow = context.flags.wait,
+  printer = finishedSteps,
 ): Promise<Outcome> {
   const { out, flags } = context;
   const deadline = deadlineOf(context);
@@ -141,11 +160,16 @@ export async function followStart(
   if (started.state === 'waiting') {
     const path = `/clusters/${clusterId}/requests/${started.requestId}`;
     let shown = '';
-    const request = await poll<RequestSummary>(path, context, deadline, (now) => {
+    const isOver = (now: RequestSummary): boolean => {
       if (flags.wait && isOpen(now) && shown !== now.state) out.progress(describe(now));
       shown = now.state;
       return !flags.wait || !isOpen(now);
-    });
+    };
+    const request = await explainingInterrupt(
+      context,
+      () => requestStays(started.requestId, clusterId),
+      () => poll(path, context, deadline, isOver),
+    );
     if (request.state === 'applied') return { request, exitCode: EXIT.ok };
     if (!request.runId) {
       if (request.error) out.problem(request.error);
@@ -154,10 +178,13 @@ export async function followStart(
     }
     runId = request.runId;
   }
-  out.progress({ en: `Run ${runId} has started.`, zh: `任务 ${runId} 已开始。` });
-  if (follow) return followRun(runId, context, deadline);
-  out.line(runId);
-  return { run: await context.api.get<Run>(`/runs/${runId}`), exitCode: EXIT.ok };
+  const report = async (): Promise<Outcome> => {
+    out.progress({ en: `Run ${runId} has started.`, zh: `任务 ${runId} 已开始。` });
+    if (follow) return followRun(runId, context, deadline, printer);
+    out.line(runId);
+    return { run: await context.api.get<Run>(`/runs/${runId}`), exitCode: EXIT.ok };
+  };
+  return explainingInterrupt(context, () => runContinues(runId), report);
 }
 
 /** Prints an outcome for --json and returns its exit code. */

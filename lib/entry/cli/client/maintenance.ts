@@ -3,10 +3,12 @@ import type { HostOutcome } from '@/lib/change-control/host-maintenance';
 import type { HostReview } from '@/lib/entry/api/routes/host-maintenance';
 import type { Direction } from '@/lib/operations/maintenance/scope';
 import { UsageError } from '../usage-error';
-import { consentOf, missingFlags } from './consent';
+import { obtainConsent } from './ask';
+import { missingFlags } from './consent';
 import type { ClientCommand, Context } from './context';
 import { EXIT, Failure } from './failure';
 import { followStart, type Outcome } from './follow';
+import { postStart } from './interrupt';
 import { printReview, startOptions } from './start';
 
 /** Blockers that pass by themselves, such as a backup that waited for the previous host. */
@@ -58,12 +60,14 @@ async function change(
     out.result({ review });
     return review.blocked ? EXIT.rejected : EXIT.ok;
   }
-  const body = { ...request, consent: consentOf(asked, flags), ...startOptions(flags) };
-  const posted = await api.post<{ clusters: HostOutcome }>(path, body).catch((error: unknown) => {
+  const body = { ...request, consent: await obtainConsent(asked, context), ...startOptions(flags) };
+  const posted = await postStart<{ clusters: HostOutcome }>(context, path, body).catch((error: unknown) => {
     if (!(error instanceof Failure)) throw error;
     // A schedule started its run just after the review.
     if (error.problem.code === 'RUN-ACTIVE' && flags.wait && !review.blocked) return undefined;
-    throw missing ? new Failure({ ...error.problem, remedy: missing }, error.exitCode) : error;
+    throw missing && !flags.interactive
+      ? new Failure({ ...error.problem, remedy: missing }, error.exitCode)
+      : error;
   });
   if (!posted) return change(path, request, context, earlier);
   const outcomes = [...earlier];

@@ -1,11 +1,13 @@
 import type { Started } from '@/lib/change-control/schemas';
 import type { RequestView } from '@/lib/entry/api/routes/requests';
 import { UsageError } from '../usage-error';
+import { askToContinue } from './ask';
 import { printSections } from './consent';
 import type { ClientCommand, Context } from './context';
 import { diffText } from './diff-text';
 import { EXIT } from './failure';
 import { finish, followStart } from './follow';
+import { postStart } from './interrupt';
 import { printFindings, startOptions } from './start';
 
 async function pathOf(id: string, { api, flags }: Context): Promise<string> {
@@ -29,11 +31,16 @@ export const approve: ClientCommand = async (id, context) => {
   const path = await pathOf(id, context);
   const request = await api.get<RequestView>(path);
   printRequest(request, context);
-  if (!flags.yes) {
+  await askToContinue(context);
+  if (!flags.yes && !flags.interactive) {
     out.progress({ en: 'To approve, add: --yes', zh: '如需批准，请添加：--yes' });
     return finish({ request, exitCode: EXIT.rejected }, context);
   }
-  const started = await api.post<Started | { state: 'applied' }>(`${path}/approve`, startOptions(flags));
+  const started = await postStart<Started | { state: 'applied' }>(
+    context,
+    `${path}/approve`,
+    startOptions(flags),
+  );
   if (started.state !== 'applied')
     return finish(await followStart(started, request.clusterId, context), context);
   out.line({ en: `Request ${id} is approved and in effect.`, zh: `申请 ${id} 已批准并生效。` });

@@ -4,11 +4,13 @@ import { forbids } from '@/lib/core/finding';
 import type { DryRun, Review } from '@/lib/entry/api/routes/operations';
 import { severityWords } from '../report';
 import type { Flags } from '../usage';
-import { consentOf, missingFlags, printSections } from './consent';
+import { askToContinue, obtainConsent } from './ask';
+import { missingFlags, printSections } from './consent';
 import type { Context } from './context';
 import { diffText } from './diff-text';
 import { EXIT, Failure } from './failure';
 import { followStart, type Outcome } from './follow';
+import { postStart } from './interrupt';
 
 /** Without a key from the user, a random one still makes this process's own retries safe. */
 export const idempotencyKey = (flags: Flags): string => flags['idempotency-key'] ?? randomUUID();
@@ -64,7 +66,11 @@ export async function preview(
 const SLOW_REVIEW_MS = 3000;
 
 /** Requests a review. If it is slow, a user at a terminal learns why. */
-async function requestReview(path: string, request: object, { api, out, flags }: Context): Promise<Review> {
+export async function requestReview(
+  path: string,
+  request: object,
+  { api, out, flags }: Context,
+): Promise<Review> {
   const timer = setTimeout(() => {
     if (process.stderr.isTTY && !out.json) out.progress({ en: 'Checking the hosts…', zh: '正在检查主机…' });
   }, SLOW_REVIEW_MS);
@@ -91,7 +97,7 @@ export async function startOperation(
 
 /** Reviews the remaining steps of a run, and resumes it with the confirmations in the flags. */
 export async function resumeRun(id: string, context: Context): Promise<Started> {
-  const { api, flags } = context;
+  const { flags } = context;
   const path = `/runs/${encodeURIComponent(id)}/resume`;
   // An older Deck has no such review, and neither has a run that this key has already resumed.
   const review = await requestReview(path, {}, context).catch((error: unknown) => {
@@ -99,20 +105,22 @@ export async function resumeRun(id: string, context: Context): Promise<Started> 
     throw error;
   });
   if (review) printReview(review, context);
-  if (!review?.findings.length) return api.post<Started>(path, startOptions(flags), idempotencyKey(flags));
-  return postConfirmed(path, {}, review, context);
+  if (review?.findings.length) return postConfirmed(path, {}, review, context);
+  await askToContinue(context);
+  return postStart<Started>(context, path, startOptions(flags), idempotencyKey(flags));
 }
 
 /** Posts even after a failed review: Deck audits the rejection, and replays a start that this key has already made. */
-export function postConfirmed(
+export async function postConfirmed(
   path: string,
   request: object,
   review: Review,
-  { api, flags }: Context,
+  context: Context,
 ): Promise<Started> {
-  const body = { ...request, consent: consentOf(review, flags), ...startOptions(flags) };
-  return api.post<Started>(path, body, idempotencyKey(flags)).catch((error: unknown) => {
-    const missing = missingFlags(review, flags);
+  const { flags } = context;
+  const body = { ...request, consent: await obtainConsent(review, context), ...startOptions(flags) };
+  return postStart<Started>(context, path, body, idempotencyKey(flags)).catch((error: unknown) => {
+    const missing = !flags.interactive && missingFlags(review, flags);
     if (!(error instanceof Failure) || review.blocked || !missing) throw error;
     const isUnconfirmed = review.findings.some(({ rule, accept }) => accept && rule === error.problem.code);
     throw isUnconfirmed ? new Failure({ ...error.problem, remedy: missing }, error.exitCode) : error;

@@ -5,11 +5,13 @@ import type { Page } from '@/lib/entry/api/paging';
 import type { Run } from '@/lib/entry/api/routes/runs';
 import type { TakeOverReview } from '@/lib/entry/api/routes/take-over';
 import { UsageError } from '../usage-error';
-import { consentOf, missingFlags, printSections, unaccepted } from './consent';
+import { obtainConsent } from './ask';
+import { missingFlags, printSections, unaccepted } from './consent';
 import type { ClientCommand, Context } from './context';
 import { ensureHosts, findHosts, retryRemedy, type WantedHost } from './ensure-hosts';
 import { EXIT, Failure } from './failure';
 import { finish, followRun, followStart } from './follow';
+import { postStart } from './interrupt';
 import { followMovedHosts } from './moved-hosts';
 import { idempotencyKey, resumeRun } from './start';
 import { accountIn, hostsIn, LOGIN_FLAGS, loginIn } from './take-over-flags';
@@ -100,7 +102,7 @@ async function reviewAndStart(input: object, context: Context): Promise<number> 
   const remedy = blocked
     ? { en: 'Resolve the errors above, then repeat the command.', zh: '请先解决以上错误，再重新执行命令。' }
     : missingFlags(review, flags);
-  const against = findings.find(forbids) ?? unaccepted(review, flags)[0];
+  const against = findings.find(forbids) ?? (flags.interactive ? undefined : unaccepted(review, flags)[0]);
   if (flags['dry-run'] && !blocked) {
     if (remedy) out.progress(remedy);
     out.line({ en: `Would take it over as ${flags.name}.`, zh: `将以名称 ${flags.name} 接管。` });
@@ -113,8 +115,9 @@ async function reviewAndStart(input: object, context: Context): Promise<number> 
     out.result({ error, review });
     return EXIT.rejected;
   }
-  const consent = consentOf(review, flags);
-  const { runId } = await api.post<{ runId: string }>(
+  const consent = await obtainConsent(review, context);
+  const { runId } = await postStart<{ runId: string }>(
+    context,
     '/take-over/start',
     { ...input, consent },
     idempotencyKey(flags),

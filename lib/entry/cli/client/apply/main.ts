@@ -3,6 +3,7 @@ import { AppError } from '@/lib/core/errors';
 import type { Cluster } from '@/lib/entry/api/routes/clusters';
 import { UpgradeMethod } from '@/lib/operations/upgrade/schemas';
 import { UsageError } from '../../usage-error';
+import { askToContinue } from '../ask';
 import type { ClientCommand, Context } from '../context';
 import { compare } from '../deploy/compare';
 import { deployWanted, invalidFile, passwordFor } from '../deploy/main';
@@ -41,6 +42,7 @@ async function perform(step: Step, job: Job): Promise<Outcome> {
   const { id, context } = job;
   const { operation, input, path } = step;
   if (path) {
+    await askToContinue(context);
     const requestId = await context.api.post(path, input).then(
       () => undefined,
       (error: unknown) => {
@@ -53,7 +55,7 @@ async function perform(step: Step, job: Job): Promise<Outcome> {
       : { exitCode: EXIT.ok };
   }
   const review = step.review ?? (await reviewOf(step, job));
-  if (review.blocked) printReview(review, context);
+  if (review.blocked || (context.flags.interactive && !step.review)) printReview(review, context);
   const started =
     operation === 'resume'
       ? await postConfirmed(`/runs/${input?.runId}/resume`, {}, review, context)

@@ -89,14 +89,16 @@ export async function reviewAll({ steps }: Plan, job: Job): Promise<void> {
 
 /** Names every flag that the plan still needs, if any. */
 export function neededFlags({ steps, findings }: Plan, { context: { flags } }: Job): Text | undefined {
+  // With --interactive, each step asks when its turn comes.
+  const unasked = flags.interactive && !flags['dry-run'] ? [] : steps;
   const all = [
     ...findings.map((each) => ({ ...each, key: keyOf(each) })),
-    ...steps.flatMap(({ review }) => review?.findings ?? []),
+    ...unasked.flatMap(({ review }) => review?.findings ?? []),
   ];
   const consent = missingFlags(
     {
       findings: [...new Map(all.map((each) => [each.key, each])).values()],
-      word: steps.find(({ review }) => review?.word)?.review?.word,
+      word: unasked.find(({ review }) => review?.word)?.review?.word,
     },
     flags,
   );

@@ -1,0 +1,92 @@
+import { createInterface } from 'node:readline';
+import { acceptingKeys, forbids, isHazard } from '@/lib/core/finding';
+import type { Text } from '@/lib/core/text';
+import type { Consent } from '@/lib/operations/review/consent';
+import { UsageError } from '../usage-error';
+import { type Asked, consentOf, unaccepted } from './consent';
+import type { Context } from './context';
+import { EXIT, Failure } from './failure';
+import { explainingInterrupt } from './interrupt';
+
+interface Question {
+  /** Printed above the prompt. */
+  about?: string;
+  prompt: Text;
+  /** The text to type. Without it, the answer is yes or no. */
+  word?: string;
+}
+
+const NOT_STARTED: Text = {
+  en: 'The operation was not confirmed, so it has not started.',
+  zh: '操作未经确认，因此没有启动。',
+};
+
+export const notConfirmed = (remedy: Text | undefined): Failure =>
+  new Failure({ code: 'CLIENT-UNCONFIRMED', text: NOT_STARTED, remedy }, EXIT.rejected);
+
+/** Throws the review's first blocker. Sent to Deck, the start could succeed unconfirmed if the blocker had just cleared. */
+export function requireUnblocked({ findings }: Asked): void {
+  const blocker = findings.find(forbids);
+  if (blocker)
+    throw new Failure({ code: blocker.rule, text: blocker.message, remedy: blocker.remedy }, EXIT.rejected);
+}
+
+function questionsOf(review: Asked, { flags, out }: Context): Question[] {
+  const { word } = review;
+  const hazards = unaccepted(review, flags)
+    .filter(isHazard)
+    .map(({ rule, message, accept }) => ({
+      about: `${rule}: ${out.t(message)}`,
+      prompt:
+        accept === 'answer'
+          ? { en: 'Do you confirm this? [y/N] ', zh: '是否确认？[y/N] ' }
+          : { en: 'Accept this risk? [y/N] ', zh: '是否接受此风险？[y/N] ' },
+    }));
+  if (word ? flags.confirm === word : flags.yes) return hazards;
+  if (!word) return [...hazards, { prompt: { en: 'Continue? [y/N] ', zh: '是否继续？[y/N] ' } }];
+  const about = out.t({ en: `Type “${word}” to confirm.`, zh: `请输入“${word}”以确认。` });
+  return [...hazards, { about, prompt: { en: '> ', zh: '> ' }, word }];
+}
+
+async function ask(questions: Question[], { out }: Context): Promise<void> {
+  if (!process.stdin.isTTY || process.stdin.readableEnded)
+    throw new UsageError('--interactive needs a terminal; in a script, use --yes, --confirm and --accept');
+  // The terminal itself edits the line, so Ctrl-C stays a signal.
+  const reader = createInterface({ input: process.stdin, terminal: false });
+  const lines = reader[Symbol.asyncIterator]();
+  try {
+    for (const { about, prompt, word } of questions) {
+      out.progress(about ? `\n${about}` : '');
+      process.stderr.write(out.t(prompt));
+      const { value = '', done } = await lines.next();
+      if (done) out.progress('');
+      if (word ? value.trim() === word : /^(y|yes|是)$/i.test(value.trim())) continue;
+      throw notConfirmed({
+        en: `To go ahead, repeat the command and type “${word ?? 'y'}”.`,
+        zh: `如需执行，请重新运行命令并输入“${word ?? 'y'}”。`,
+      });
+    }
+  } finally {
+    reader.close();
+  }
+}
+
+/** Returns the consent in the flags. With --interactive it asks for the rest, and throws unless the user gives it all. */
+export async function obtainConsent(review: Asked, context: Context): Promise<Consent> {
+  if (!context.flags.interactive) return consentOf(review, context.flags);
+  requireUnblocked(review);
+  const questions = questionsOf(review, context);
+  if (questions.length > 0)
+    await explainingInterrupt(
+      context,
+      () => [NOT_STARTED],
+      () => ask(questions, context),
+    );
+  // Routine findings go without keys, in case one has become a hazard since the review.
+  return { accepted: acceptingKeys(review.findings.filter(isHazard)), word: review.word, routine: true };
+}
+
+/** With --interactive, asks before a change that has no review. */
+export async function askToContinue(context: Context): Promise<void> {
+  await obtainConsent({ findings: [] }, context);
+}

@@ -1,0 +1,213 @@
+import { PassThrough } from 'node:stream';
+import { afterEach, expect, test, vi } from 'vitest';
+import type { Flags } from '../../usage';
+import type { ClientCommand, Context } from '../context';
+import { Output } from '../output';
+import { startOperation } from '../start';
+import { createBackup } from './create-backup';
+import { operate } from './nodes';
+import { restoreBackup } from './restore-backup';
+import { rollback, upgrade } from './upgrade';
+
+const { isTTY } = process.stderr;
+afterEach(() => {
+  vi.restoreAllMocks();
+  process.stderr.isTTY = isTTY;
+});
+
+const text = (en: string) => ({ en, zh: en });
+const nodes = [
+  { alias: 'up', role: 'datanode', health: 'running' },
+  { alias: 'dead', role: 'datanode', health: 'stopped' },
+];
+const standalone = { draft: { packageId: 'old', spec: { nodes: [{ alias: 'up', role: 'single' }] } } };
+const hazard = {
+  rule: 'LOSS',
+  key: 'LOSS||',
+  severity: 'warning',
+  accept: 'read',
+  message: text('Loses rows.'),
+};
+const blocker = { rule: 'BAD', key: 'BAD||', severity: 'error', message: text('Blocked.') };
+const outage = { impact: 'outage', changes: text(''), interrupts: text(''), back: text('') };
+const point = (id: string, condition: string, ...tables: string[]) => ({
+  id,
+  condition,
+  databases: [{ path: 'dfs://m', tables: tables.map((name) => ({ name })) }],
+});
+
+interface Scene {
+  flags?: Flags;
+  review?: object;
+  /** Responses by the last part of their path. */
+  responses?: Record<string, unknown>;
+  /** What the user types on a terminal before it closes. */
+  typed?: string;
+  onRequest?: (name: string) => void;
+}
+
+/** Runs a command on the cluster `lab`, and returns the changes that it posted. */
+async function run(
+  command: ClientCommand,
+  words: string[],
+  { flags = {}, review, responses, typed, onRequest }: Scene = {},
+) {
+  const stdin = Object.assign(new PassThrough().end(typed), { isTTY: typed !== undefined });
+  vi.spyOn(process, 'stdin', 'get').mockReturnValue(stdin as never);
+  process.stderr.isTTY = stdin.isTTY;
+  let printed = '';
+  for (const stream of [process.stdout, process.stderr])
+    vi.spyOn(stream, 'write').mockImplementation((chunk) => {
+      printed += chunk;
+      return true;
+    });
+  const steps = [{ key: 's', title: text('Step'), host: 'h1', status: 'succeeded' }];
+  const all: Record<string, unknown> = {
+    nodes,
+    draft: { spec: { nodes } },
+    review: { title: text('Review'), findings: [], ...review },
+    start: { state: 'started', runId: 'r1' },
+    r1: { status: 'succeeded', stages: [{ key: 'stop@h1', steps }] },
+    'restore-points': [
+      point('p3', 'verified', 'b'),
+      point('p2', 'damaged', 'a', 'b'),
+      point('p1', 'verified', 'a', 'b'),
+    ],
+    ...responses,
+  };
+  const get = async (path: string) => {
+    const name = path.split('/').at(-1) ?? '';
+    onRequest?.(name);
+    return all[name];
+  };
+  const posts: [string, object][] = [];
+  const post = async (path: string, body = {}) => {
+    if (!path.endsWith('review'))
+      posts.push([path.replace(/^\/clusters\/c\/(operations\/)?|\/start$/g, ''), body]);
+    return path.endsWith('policies') ? { id: 'new' } : get(path);
+  };
+  const api = { get, list: get, post, cluster: async () => ({ id: 'c', name: 'lab' }) };
+  const context = { api, flags, out: new Output(false, 'en'), args: ['lab', ...words] };
+  const result = await command('lab', context as unknown as Context).catch((error: unknown) => error);
+  return { result, posts, printed };
+}
+
+const refused = (name: string): object => ({ result: { name }, posts: [] });
+
+test.each([[''], ['upp'], ['up', '']])('the node name %j stops nothing', async (...words) => {
+  expect(await run(operate('stop'), words, { flags: { confirm: 'lab' } })).toMatchObject(
+    refused('UsageError'),
+  );
+});
+
+test.each([
+  [[], {}, 'rolling-restart'],
+  [['up'], {}, 'rolling-restart'],
+  [['dead'], {}, 'restart'],
+  [[], standalone, 'restart'],
+])('a restart of %j rolls where it can, and is followed by host', async (aliases, responses, kind) => {
+  const { posts, printed } = await run(operate('restart'), aliases, { responses });
+  expect(posts).toMatchObject([[kind, { input: aliases.length > 0 ? { aliases } : {} }]]);
+  expect(printed).toContain('h1  [1/1] Stop: done\nRun r1 succeeded.');
+});
+
+test.each([
+  [rollback, {}],
+  [operate('restart'), { summary: outage }],
+])('a script needs the name to stop the cluster (%#)', async (command, review) => {
+  for (const flags of [{ yes: true }, { confirm: 'prod' }])
+    expect(await run(command, [], { review, flags })).toMatchObject({
+      result: { exitCode: 3, problem: { remedy: { en: 'To confirm, add: --confirm lab' } } },
+      posts: [],
+    });
+  const { posts } = await run(command, [], { review, flags: { confirm: 'lab' } });
+  expect(posts).toMatchObject([[expect.any(String), { consent: { routine: true } }]]);
+});
+
+test('a terminal must accept each hazard and type the name, even with --yes', async () => {
+  const scene = { review: { findings: [hazard] }, flags: { yes: true } };
+  for (const typed of ['', '\nlab\n', 'n\nlab\n', 'y\n', 'y\ny\n'])
+    expect(await run(rollback, [], { ...scene, typed })).toMatchObject(refused('Failure'));
+  expect((await run(rollback, [], { ...scene, typed: 'y\nlab\n' })).posts).toMatchObject([
+    ['upgrade-rollback', { consent: { accepted: ['LOSS||'], word: 'lab' } }],
+  ]);
+});
+
+test('other commands ask only with --interactive, which needs a terminal', async () => {
+  const command: ClientCommand = async (_, context) =>
+    (await startOperation({ clusterId: 'c', name: 'upgrade-rollback', input: {} }, context)).exitCode;
+  const flags = { interactive: true };
+  expect((await run(command, [], { typed: 'n\n' })).posts).toHaveLength(1);
+  expect((await run(command, [], { flags, typed: 'y\n' })).posts).toHaveLength(1);
+  expect(await run(command, [], { flags, typed: '\n' })).toMatchObject(refused('Failure'));
+  expect(await run(command, [], { flags })).toMatchObject(refused('UsageError'));
+});
+
+test.each([
+  ['start', 'Deck may still start'],
+  ['q1', 'deck requests withdraw q1 --cluster c'],
+  ['r1', 'deck runs cancel r1'],
+])('Ctrl-C while waiting for %s says what goes on, and raises the signal again', async (at, advice) => {
+  const kill = vi.spyOn(process, 'kill').mockReturnValue(true);
+  vi.spyOn(process, 'exit').mockReturnValue(undefined as never);
+  const { printed } = await run(operate('start'), [], {
+    responses: { start: { state: 'waiting', requestId: 'q1' }, q1: { state: 'started', runId: 'r1' } },
+    onRequest: (name) => name === at && process.listeners('SIGINT')[0]?.('SIGINT'),
+  });
+  expect(printed).toContain(advice);
+  expect(kill).toHaveBeenCalledWith(process.pid, 'SIGINT');
+});
+
+test('latest is the newest verified point that holds the dropped table', async () => {
+  const { posts, printed } = await run(restoreBackup, ['latest'], {
+    flags: { database: ['m'], table: ['a'] },
+  });
+  expect(posts).toMatchObject([
+    ['table-restore', { input: { pointId: 'p1', database: 'dfs://m', table: 'a' } }],
+  ]);
+  expect(printed).toContain('Skipping restore point p2');
+});
+
+test.each<Flags>([
+  {},
+  { all: true, table: ['a'] },
+  { all: true, database: ['m'] },
+  { database: ['m'], table: [''] },
+])('a restore with %j starts nothing', async (flags) =>
+  expect(await run(restoreBackup, ['latest'], { flags })).toMatchObject(refused('UsageError')),
+);
+
+test('the first backup creates its policy, and keeps it only if the backup starts', async () => {
+  const responses = { 'backup-policies': [] };
+  const flags = { dir: '/backup' };
+  const created = ['backup-policies', { directory: '/backup', nodeAlias: 'up', cron: null }];
+  expect(String((await run(createBackup, [], { responses })).result)).toContain(
+    'deck backups create lab --dir',
+  );
+  expect((await run(createBackup, [], { responses, flags: { ...flags, 'dry-run': true } })).posts).toEqual(
+    [],
+  );
+  expect((await run(createBackup, [], { responses, flags })).posts).toMatchObject([
+    created,
+    ['table-backup', { input: { policyId: 'new' } }],
+  ]);
+  const review = { blocked: true, findings: [blocker] };
+  expect((await run(createBackup, [], { responses, flags, review })).posts).toMatchObject([
+    created,
+    ['backup-policies/new/delete', {}],
+  ]);
+});
+
+test('a version selects the build that the cluster runs, and --method wins over the recommendation', async () => {
+  const packages = [
+    { id: 'old', version: '3.00.2', variant: 'JIT' },
+    { id: 'plain', version: '3.00.3', variant: '' },
+    { id: 'jit', version: '3.00.3', variant: 'JIT' },
+  ];
+  const responses = { ...standalone, packages };
+  for (const method of [undefined, 'script-offline'])
+    expect((await run(upgrade, ['3.00.3'], { responses, flags: { method } })).posts).toMatchObject([
+      ['upgrade', { input: { packageId: 'jit', method: method ?? 'own' } }],
+    ]);
+  expect(await run(upgrade, ['3.00'], { responses })).toMatchObject(refused('Failure'));
+});
