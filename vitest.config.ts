@@ -21,6 +21,8 @@ const globalSetup = ['lib/testing/test-database.ts'];
 const exclude = ['**/node_modules/**', '**/.next/**', 'data/**', 'dist/**', 'release/**'];
 /** The batches of one `npm test` share their transformed sources. */
 const fsModuleCachePath = process.env.TEST_MODULE_CACHE;
+// No test may find the developer's own `deck login`.
+process.env.XDG_CONFIG_HOME = '/dev/null';
 
 export default defineConfig({
   test: {

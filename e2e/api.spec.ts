@@ -26,7 +26,12 @@ async function clientFrom(url: string, token: string) {
     const { template = '', method } = routes.find(({ operationId }) => operationId === id) ?? {};
     const address = document.servers[0].url + template.replace(/\{(\w+)\}/g, (_, name) => params[name] ?? '');
     const headers = { ...fresh, authorization: `Bearer ${token}`, ...(key && { 'idempotency-key': key }) };
-    const response = await fetch(url + address, { method, headers, body: JSON.stringify(body) });
+    const search = template.includes('/logs') ? '?nodes=datanode1' : '';
+    const response = await fetch(url + address + search, { method, headers, body: JSON.stringify(body) });
+    if (response.headers.get('content-type')?.startsWith('text/event-stream')) {
+      await response.body?.cancel();
+      return { http: response.status };
+    }
     return { http: response.status, ...(await response.json()) };
   };
   return { call, routes };

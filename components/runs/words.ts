@@ -1,32 +1,33 @@
 import type { Tone } from '@/components/ui/badge';
 import type { Text } from '@/lib/core/text';
+import { leftOutName, runNames, stepNames, warningName } from '@/lib/runs/status-names';
 import type { RunStatus, RunSummary, StepStatus, StepView } from '@/lib/runs/view';
 
 const runWords: Record<RunStatus, { text: Text; tone: Tone }> = {
-  queued: { text: { en: 'queued', zh: '排队中' }, tone: 'plain' },
-  running: { text: { en: 'running', zh: '执行中' }, tone: 'starting' },
-  cancelling: { text: { en: 'cancelling', zh: '正在取消' }, tone: 'attention' },
-  paused: { text: { en: 'paused', zh: '已暂停' }, tone: 'attention' },
-  succeeded: { text: { en: 'succeeded', zh: '成功' }, tone: 'running' },
-  failed: { text: { en: 'failed', zh: '失败' }, tone: 'failed' },
-  cancelled: { text: { en: 'cancelled', zh: '已取消' }, tone: 'stopped' },
-  interrupted: { text: { en: 'interrupted', zh: '已中断' }, tone: 'attention' },
+  queued: { text: runNames.queued, tone: 'plain' },
+  running: { text: runNames.running, tone: 'starting' },
+  cancelling: { text: runNames.cancelling, tone: 'attention' },
+  paused: { text: runNames.paused, tone: 'attention' },
+  succeeded: { text: runNames.succeeded, tone: 'running' },
+  failed: { text: runNames.failed, tone: 'failed' },
+  cancelled: { text: runNames.cancelled, tone: 'stopped' },
+  interrupted: { text: runNames.interrupted, tone: 'attention' },
 };
 
 const stepWords: Record<StepStatus, { text: Text; tone: Tone }> = {
-  pending: { text: { en: 'waiting', zh: '等待' }, tone: 'plain' },
-  running: { text: { en: 'running', zh: '执行中' }, tone: 'starting' },
-  succeeded: { text: { en: 'done', zh: '完成' }, tone: 'running' },
-  skipped: { text: { en: 'already done', zh: '已满足' }, tone: 'running' },
-  failed: { text: { en: 'failed', zh: '失败' }, tone: 'failed' },
-  cancelled: { text: { en: 'cancelled', zh: '已取消' }, tone: 'stopped' },
-  interrupted: { text: { en: 'interrupted', zh: '已中断' }, tone: 'attention' },
+  pending: { text: stepNames.pending, tone: 'plain' },
+  running: { text: stepNames.running, tone: 'starting' },
+  succeeded: { text: stepNames.succeeded, tone: 'running' },
+  skipped: { text: stepNames.skipped, tone: 'running' },
+  failed: { text: stepNames.failed, tone: 'failed' },
+  cancelled: { text: stepNames.cancelled, tone: 'stopped' },
+  interrupted: { text: stepNames.interrupted, tone: 'attention' },
 };
 
 type Words = (typeof stepWords)[StepStatus];
 
 const leftOutWords: Words = {
-  text: { en: 'left out', zh: '已跳过' },
+  text: leftOutName,
   tone: 'attention',
 };
 
@@ -46,7 +47,5 @@ export function wordsOf({
   status,
   warning,
 }: Pick<RunSummary, 'status' | 'warning'>): (typeof runWords)[RunStatus] {
-  return warning
-    ? { text: { en: 'finished with a warning', zh: '已完成，有警告' }, tone: 'attention' }
-    : runWords[status];
+  return warning ? { text: warningName, tone: 'attention' } : runWords[status];
 }

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { Readable } from 'node:stream';
+import { Readable, Writable } from 'node:stream';
 import { afterAll, beforeAll, expect } from 'vitest';
 import type { RoleName } from '@/lib/core/roles';
 import { handleApi } from '@/lib/entry/api/handle';
@@ -26,7 +26,9 @@ export function withClient(): (flags?: Flags, role?: RoleName) => Recorded {
       body: method === 'POST' ? Readable.toWeb(request) : null,
     };
     const answer = await handleApi(new Request(`http://deck${url}`, init as RequestInit));
-    response.writeHead(answer.status).end(await answer.text());
+    response.writeHead(answer.status, Object.fromEntries(answer.headers));
+    // A client may leave a stream of events at any time.
+    await answer.body?.pipeTo(Writable.toWeb(response)).catch(() => response.destroy());
   });
   beforeAll(async () => {
     for (const role of Object.keys(tokens) as RoleName[]) {

@@ -146,6 +146,7 @@ async function dispatch(request: Request, headers: Headers): Promise<Response> {
         onReplay: () => headers.set('Idempotency-Replayed', 'true'),
       }),
     });
+    if (route.download && result instanceof Response) return result;
     if (route.download && result instanceof Readable)
       return new Response(webStream(result), {
         headers: { 'Content-Type': route.download },

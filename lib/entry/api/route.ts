@@ -43,7 +43,7 @@ interface Described {
   starts?: true;
   /** The body is a file, which the handler streams from `request` and must limit. Other input is in the query. */
   upload?: true;
-  /** The media type of the file that the handler returns as a `Readable`. */
+  /** The media type of the file that the handler returns as a `Readable`, or of its own `Response`. */
   download?: string;
 }
 

@@ -17,6 +17,7 @@ import { draftRoutes } from './routes/drafts';
 import { healthRoutes } from './routes/health';
 import { hostMaintenanceRoutes } from './routes/host-maintenance';
 import { hostRoutes } from './routes/hosts';
+import { logRoutes } from './routes/logs';
 import { maintenanceRoutes } from './routes/maintenance';
 import { offsiteRoutes } from './routes/offsite';
 import { offsiteTargetRoutes } from './routes/offsite-targets';
@@ -50,6 +51,7 @@ export const apiRoutes: readonly ApiRoute[] = [
   ...clusterChangeRoutes,
   ...stateRoutes,
   ...healthRoutes,
+  ...logRoutes,
   ...replicaRoutes,
   ...serverMoveRoutes,
   ...pluginRoutes,

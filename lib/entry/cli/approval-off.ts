@@ -4,6 +4,7 @@ import { db } from '@/lib/platform/db/client';
 import { existingDataDirectory, keepOwner } from './data-directory';
 import type { Invocation } from './invocation';
 import { localActor } from './local-actor';
+import { printable } from './printable';
 import { UsageError } from './usage-error';
 
 const MAX_CHARACTERS = 500;
@@ -25,6 +26,6 @@ export async function approvalOff({ argument: name, flags, locale }: Invocation)
     zh: `已关闭 ${name} 的双人审批。此操作已记入审计日志，并将通知各告警渠道。请在“运维 → 变更管控”中重新启用。`,
   };
   const unchanged = { en: `Second approval is already off for ${name}.`, zh: `${name} 未启用双人审批。` };
-  console.log(((await forceApprovalOff(cluster.id, reason, actor)) ? done : unchanged)[locale]);
+  console.log(printable(((await forceApprovalOff(cluster.id, reason, actor)) ? done : unchanged)[locale]));
   return 0;
 }

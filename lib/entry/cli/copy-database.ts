@@ -10,6 +10,7 @@ import { lockDirectory } from '@/server/database/lock.mjs';
 import { directoryWithFile, keepOwner } from './data-directory';
 import { appDir } from './installation';
 import type { Invocation } from './invocation';
+import { printable } from './printable';
 
 /** Copies a data directory into the PostgreSQL database that DECK_DATABASE_URL names. */
 export async function copyDatabase({ flags, locale }: Invocation): Promise<number> {
@@ -47,6 +48,6 @@ export async function copyDatabase({ flags, locale }: Invocation): Promise<numbe
       zh: `请使用与本命令相同的 DECK_DATABASE_URL 启动 Deck。使用该数据库的每个 Deck 实例都需要一份密钥文件 ${keyFileOf(dataDir)}。`,
     },
   ];
-  for (const note of notes) console.log(note[locale]);
+  for (const note of notes) console.log(printable(note[locale]));
   return 0;
 }

@@ -13,6 +13,7 @@ import { appDir } from './installation';
 import type { Invocation } from './invocation';
 import { localActor } from './local-actor';
 import { newPassword } from './new-password';
+import { printable } from './printable';
 import type { Flags } from './usage';
 import { UsageError } from './usage-error';
 
@@ -72,7 +73,7 @@ export async function createAdmin({ argument: name, flags, locale }: Invocation)
     en: `Created the administrator ${name} in ${where}, with a ${token.days}-day API token. Save the token now: Deck cannot show it again.`,
     zh: `已在 ${where} 中创建管理员 ${name} 及其 API 令牌（有效期 ${token.days} 天）。令牌不会再次显示，请立即保存。`,
   };
-  console.error(done[locale]);
+  console.error(printable(done[locale]));
   console.log(secret);
   return 0;
 }

@@ -2,6 +2,7 @@ import { show } from '@/lib/core/show';
 import { type Locale, pick } from '@/lib/core/text';
 import { explainLog, type Trouble } from './explain-logs';
 import type { Options } from './options';
+import { printable, printableJson } from './printable';
 
 /** Formats problems as a JSON array, or as two lines each. */
 function report(troubles: readonly Trouble[], json: boolean, locale: Locale): string {
@@ -15,9 +16,10 @@ function report(troubles: readonly Trouble[], json: boolean, locale: Locale): st
     refId,
     severity: impact === 'routine' ? 'info' : 'error',
   }));
-  if (json) return `${JSON.stringify(rows, null, 2)}\n`;
+  if (json) return printableJson(rows);
   return rows
     .map(({ code, line, file, text, remedy }) => `${code}  ${show(file)}:${line}  ${text}\n    ${remedy}\n`)
+    .map(printable)
     .join('');
 }
 

@@ -3,6 +3,7 @@ import http, { type IncomingMessage } from 'node:http';
 import https from 'node:https';
 import { text } from 'node:stream/consumers';
 import type { Invocation } from './invocation';
+import { printable } from './printable';
 
 const WITHIN_MS = 5000;
 const LOOPBACK: Record<string, string> = { '0.0.0.0': '127.0.0.1', '::': '::1' };
@@ -27,7 +28,7 @@ export async function health({ flags }: Invocation): Promise<number> {
   try {
     const plain = await ask(http);
     const { status, body } = plain.status === 307 ? await ask(https) : plain;
-    process.stdout.write(`${body}\n`);
+    process.stdout.write(`${printable(body)}\n`);
     return status === 200 ? 0 : 1;
   } catch (error) {
     process.stderr.write(

@@ -1,27 +1,18 @@
-import { createInterface } from 'node:readline/promises';
-import { Writable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { AppError } from '@/lib/core/errors';
 import type { Locale } from '@/lib/core/text';
 import { passwordRules } from '@/lib/identity/auth/password-rules';
 import { readSecret } from './client/secret-source';
+import { askHidden } from './hidden-prompt';
 
 /** Reads the password from a pipe, or asks for it twice without echo. */
 async function readPassword(locale: Locale): Promise<string> {
   if (!process.stdin.isTTY) return (await text(process.stdin)).replace(/\r?\n$/, '');
-  const output = new Writable({ write: (_chunk, _encoding, done) => done() });
-  const terminal = createInterface({ input: process.stdin, output, terminal: true });
-  terminal.on('SIGINT', () => process.exit(130));
-  const answers: string[] = [];
-  for (const prompt of [
+  const prompts = [
     { en: 'New password: ', zh: '新密码：' },
     { en: 'Again: ', zh: '再次输入：' },
-  ]) {
-    process.stderr.write(prompt[locale]);
-    answers.push(await terminal.question(''));
-    process.stderr.write('\n');
-  }
-  terminal.close();
+  ];
+  const answers = await askHidden(prompts.map((prompt) => prompt[locale]));
   if (answers[0] === answers[1]) return answers[0] as string;
   throw new AppError('PASSWORD-MISMATCH', { en: 'The passwords differ.', zh: '两次输入的密码不一致。' });
 }

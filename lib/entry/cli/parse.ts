@@ -6,6 +6,7 @@ import { nodesOf } from '@/lib/core/topology/nodes';
 import { serverFromFile, specFromFiles } from '@/lib/core/topology/parse';
 import { unparsedFindings } from '@/lib/core/topology/unparsed';
 import type { Options } from './options';
+import { printableJson } from './printable';
 import { readFiles } from './read-files';
 import { asText } from './report';
 
@@ -24,7 +25,7 @@ export async function parse(directory: string, { json, locale }: Options): Promi
     ...(servers.length > 0 && { singles: servers }),
     ha: spec.ha,
   };
-  if (json) process.stdout.write(`${JSON.stringify(result)}\n`);
+  if (json) process.stdout.write(printableJson(result, 0));
   else {
     const { ha, ...roles } = result;
     const lines = Object.entries(roles).flatMap(([role, sites]) =>

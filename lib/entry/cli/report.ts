@@ -1,8 +1,9 @@
 import type { Finding, Severity } from '@/lib/core/finding';
 import { forScripts } from '@/lib/core/remedies/for-scripts';
 import { withRemedies } from '@/lib/core/remedies/remedies';
-import { show, visible } from '@/lib/core/show';
+import { show } from '@/lib/core/show';
 import { counted, type Locale, pick } from '@/lib/core/text';
+import { printable, printableJson } from './printable';
 
 export const severityWords: Record<Locale, Record<Severity, string>> = {
   en: { error: 'error', warning: 'warning', info: 'info' },
@@ -24,7 +25,7 @@ export function asJson(findings: readonly Finding[], locale: Locale): string {
       remedy: remedy && pick(remedy, locale),
     }),
   );
-  return `${JSON.stringify(rows, null, 2)}\n`;
+  return printableJson(rows);
 }
 
 /**
@@ -51,9 +52,9 @@ export function asText(findings: readonly Finding[], locale: Locale): string {
     const line = `${row.severity.padEnd(severity)}  ${row.rule.padEnd(rule)}  ${row.place.padEnd(location)}  ${row.message}`;
     if (!row.remedy || printed.has(row.remedy)) return [line];
     printed.add(row.remedy);
-    return [line, ...row.remedy.split('\n').map((part) => `    ${visible(part)}`)];
+    return [line, ...row.remedy.split('\n').map((part) => `    ${part}`)];
   });
-  return [...lines, summary(findings, locale), ''].join('\n');
+  return printable([...lines, summary(findings, locale), ''].join('\n'));
 }
 
 function summary(findings: readonly Finding[], locale: Locale): string {

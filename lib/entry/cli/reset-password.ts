@@ -9,6 +9,7 @@ import { appDir } from './installation';
 import type { Invocation } from './invocation';
 import { localActor } from './local-actor';
 import { newPassword } from './new-password';
+import { printable } from './printable';
 import { UsageError } from './usage-error';
 
 /** Sets a user's password and enables the account, for when no administrator can sign in. */
@@ -33,6 +34,6 @@ export async function resetPassword({ argument: name, flags, locale }: Invocatio
     en: `${name} has a new password and is signed out everywhere.`,
     zh: `已重置 ${name} 的密码，其所有会话均已退出。`,
   };
-  console.log(done[locale]);
+  console.log(printable(done[locale]));
   return 0;
 }

@@ -8,6 +8,7 @@ import { existingDataDirectory, keepOwner } from './data-directory';
 import { appDir } from './installation';
 import type { Invocation } from './invocation';
 import { localActor } from './local-actor';
+import { printable } from './printable';
 import { UsageError } from './usage-error';
 
 /** Removes a user's second factor, for when no administrator can sign in. */
@@ -28,6 +29,6 @@ export async function resetSecondFactor({ argument: name, flags, locale }: Invoc
     en: `Two-factor sign-in has been reset for ${name}. If two-factor sign-in is required, the user must set it up again at their next sign-in.`,
     zh: `已重置 ${name} 的双重认证。如果已强制要求双重认证，该用户下次登录时需重新设置。`,
   };
-  console.log(done[locale]);
+  console.log(printable(done[locale]));
   return 0;
 }

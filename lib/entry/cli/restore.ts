@@ -10,6 +10,7 @@ import { lockDirectory } from '@/server/database/lock.mjs';
 import { dataDirectory, keepOwner } from './data-directory';
 import { appDir } from './installation';
 import type { Invocation } from './invocation';
+import { printable } from './printable';
 import { UsageError } from './usage-error';
 
 const migrated: Text = {
@@ -50,6 +51,6 @@ export async function restore({ argument, flags, locale }: Invocation): Promise<
     ...heldNotes(held),
     { en: 'Start Deck and sign in again.', zh: '请启动 Deck 并重新登录。' },
   ];
-  for (const note of notes) console.log(note[locale]);
+  for (const note of notes) console.log(printable(note[locale]));
   return 0;
 }

@@ -4,6 +4,7 @@ import { migrate } from '@/server/start.mjs';
 import { existingDataDirectory, keepOwner } from './data-directory';
 import { appDir } from './installation';
 import type { Invocation } from './invocation';
+import { printable } from './printable';
 
 /** Encrypts all stored secrets with a new key. */
 export async function rotate({ flags, locale }: Invocation): Promise<number> {
@@ -46,6 +47,6 @@ export async function rotate({ flags, locale }: Invocation): Promise<number> {
       : []),
     ...(oldKeyFile ? [{ en: `The old key is in ${oldKeyFile}.`, zh: `旧密钥保存在 ${oldKeyFile}。` }] : []),
   ];
-  for (const note of notes) console.log(note[locale]);
+  for (const note of notes) console.log(printable(note[locale]));
   return 0;
 }

@@ -120,6 +120,7 @@ export const FLAGS = {
   limit: { type: 'string' },
   lines: { type: 'string' },
   level: { type: 'string' },
+  kind: { type: 'string' },
   help: { type: 'boolean', short: 'h' },
   version: { type: 'boolean', short: 'v' },
 } as const;

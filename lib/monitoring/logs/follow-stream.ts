@@ -1,9 +1,10 @@
 import 'server-only';
-import { eventStream } from '@/lib/core/http/sse';
+import { nodesByAlias } from '@/lib/cluster/records/resolve-nodes';
+import { eventStream, eventStreamHeaders } from '@/lib/core/http/sse';
 import { logger } from '@/lib/core/logger';
-import { writeCursors } from './cursors';
+import { readCursors, writeCursors } from './cursors';
 import { followLogs, type SendEvent } from './follow';
-import type { FollowQuery } from './request';
+import { type FollowQuery, filterOf } from './request';
 
 const BUFFER_BYTES = 512 * 1024;
 
@@ -11,7 +12,7 @@ const BUFFER_BYTES = 512 * 1024;
  * Returns a stream of server-sent events (`FollowEvents`) that follows several logs until the client disconnects,
  * for at most 10 minutes. The browser reconnects with the last event id.
  */
-export function followStream(
+function followStream(
   clusterId: string,
   query: FollowQuery,
   signal: AbortSignal,
@@ -30,4 +31,18 @@ export function followStream(
       },
     );
   });
+}
+
+/** Streams new log lines, resuming after the last event that the client received. Throws NOT-FOUND and LOG-TEXT. */
+export async function followResponse(
+  clusterId: string,
+  query: FollowQuery,
+  request: Request,
+  signal: AbortSignal,
+): Promise<Response> {
+  filterOf(query);
+  await nodesByAlias(clusterId, query.nodes);
+  const seen = readCursors(request.headers.get('last-event-id') ?? '');
+  const from = { ...query, cursors: { ...query.cursors, ...seen } };
+  return new Response(followStream(clusterId, from, signal), { headers: eventStreamHeaders });
 }

@@ -27,7 +27,7 @@ const Alert = named(
     acknowledgedBy: z.string().nullable(),
   }),
 );
-type Alert = z.infer<typeof Alert>;
+export type Alert = z.infer<typeof Alert>;
 
 const alertView = (alert: Stored): Alert => ({
   ...alert,

@@ -21,8 +21,9 @@ const AuditEntry = z.object({
   outcome: z.string().describe('ok, refused, failed or begun.'),
   details: z.record(z.string(), z.unknown()),
 });
+export type AuditEntry = z.infer<typeof AuditEntry>;
 
-function entryView(row: Stored): z.infer<typeof AuditEntry> {
+function entryView(row: Stored): AuditEntry {
   const details = (row.details ?? {}) as Record<string, unknown>;
   const event = { action: row.action, objectName: row.objectName ?? undefined, details };
   const summary = { en: auditSentence(event, 'en'), zh: auditSentence(event, 'zh') };

@@ -34,6 +34,7 @@ const Package = z.object({
   sha256: z.string().optional(),
   createdAt: Time,
 });
+export type Package = z.infer<typeof Package>;
 
 const Licence = z.object({
   id: z.string(),

@@ -50,6 +50,7 @@ const RunSummary = named(
     ),
   }),
 );
+export type RunSummary = z.infer<typeof RunSummary>;
 
 const Step = z.object({
   key: z.string(),

@@ -49,6 +49,7 @@ const RestorePoint = named(
     ),
   }),
 );
+export type RestorePoint = z.infer<typeof RestorePoint>;
 
 const Protection = z.object({
   path: z.string(),

@@ -15,6 +15,7 @@ import { EXIT, Failure, failure } from './failure';
 /** A review inspects every host, and hosts that are down take their whole timeout. */
 const TIMEOUT_MS = { GET: 120_000, POST: 600_000 };
 const RETRY_DELAYS_MS = [500, 2000];
+const PAGE_SIZE = 500;
 const UNTRUSTED = /CERT|SELF_SIGNED|UNABLE_TO_(VERIFY|GET)/;
 
 interface Request {
@@ -23,6 +24,8 @@ interface Request {
   body?: object;
   key?: string;
   file?: Upload;
+  /** Replaces the timeout. */
+  signal?: AbortSignal;
 }
 
 interface Upload {
@@ -119,14 +122,41 @@ export class Api {
     return this.retried({ method: 'POST', path, file });
   }
 
-  /** Reads all pages of a list. */
-  async list<T>(path: string): Promise<T[]> {
+  /** Reads the pages of a list until it ends, or has given `most` items. */
+  async list<T>(
+    path: string,
+    filter: Record<string, string | undefined> = {},
+    most = Infinity,
+  ): Promise<T[]> {
     const items: T[] = [];
-    for (let cursor = ''; ; ) {
-      const page = await this.get<Page<T>>(`${path}?limit=500${cursor}`);
+    const query = new URLSearchParams();
+    for (const [name, value] of Object.entries(filter)) if (value !== undefined) query.set(name, value);
+    for (;;) {
+      query.set('limit', String(Math.min(PAGE_SIZE, most - items.length)));
+      const page = await this.get<Page<T>>(`${path}?${query}`);
       items.push(...page.items);
-      if (!page.next) return items;
-      cursor = `&cursor=${page.next}`;
+      if (!page.next || items.length >= most) return items;
+      query.set('cursor', page.next);
+    }
+  }
+
+  /** Yields the fields of each server-sent event, until Deck closes the stream or `signal` is aborted. */
+  async *events(path: string, signal: AbortSignal): AsyncGenerator<Record<string, string | undefined>> {
+    try {
+      const { sent, response } = await this.open({ method: 'GET', path, signal });
+      sent.setTimeout(TIMEOUT_MS.GET, () => sent.destroy());
+      if (!response.headers['content-type']?.startsWith('text/event-stream'))
+        throw this.rejection(response, parsed(await text(response))?.error);
+      let rest = '';
+      for await (const chunk of response.setEncoding('utf8')) {
+        const blocks = `${rest}${chunk}`.split('\n\n');
+        rest = blocks.pop() ?? '';
+        for (const block of blocks)
+          yield Object.fromEntries(block.split('\n').map((line) => line.split(/: (.*)/s, 2)));
+      }
+    } catch (error) {
+      if (error instanceof Failure) throw error;
+      if (!signal.aborted) throw unreachable(this.connection.url, error as Error);
     }
   }
 
@@ -164,11 +194,22 @@ export class Api {
     const clusterId = /^\/clusters\/([\w-]+)/.exec(request.path)?.[1] ?? value?.clusterId;
     if (clusterId) this.touched.add(clusterId);
     if (status < 300 && typeof value === 'object') return value as T;
-    if (!value?.error?.code || !value.error.text) throw notDeck(url, response);
-    throw new Failure(value.error as Problem, exitCodeOf(status), status > 500);
+    throw this.rejection(response, value?.error);
   }
 
-  private async exchange({ method, path, body, key, file }: Request) {
+  private rejection(response: IncomingMessage, error: Partial<Problem> | undefined): Failure {
+    const status = response.statusCode ?? 0;
+    if (!error?.code || !error.text) return notDeck(this.connection.url, response);
+    return new Failure(error as Problem, exitCodeOf(status), status > 500);
+  }
+
+  private async exchange(request: Request): Promise<{ response: IncomingMessage; body: string }> {
+    const { sent, response } = await this.open(request);
+    return { response, body: await text(response).finally(() => sent.destroy()) };
+  }
+
+  private async open(request: Request): Promise<{ sent: ClientRequest; response: IncomingMessage }> {
+    const { method, path, body, key, file, signal } = request;
     const { url, token, ca } = this.connection;
     const headers = {
       authorization: `Bearer ${token}`,
@@ -186,7 +227,7 @@ export class Api {
       headers,
       ca,
       agent: false,
-      signal: file ? undefined : AbortSignal.timeout(TIMEOUT_MS[method]),
+      signal: signal ?? (file ? undefined : AbortSignal.timeout(TIMEOUT_MS[method])),
     };
     const sent = (url.protocol === 'https:' ? https : http).request(`${url}${path}`, options);
     if (file) stream(file, sent);
@@ -194,6 +235,6 @@ export class Api {
     const [response] = (await once(sent, 'response')) as [IncomingMessage];
     // From here on, reading the response reports the same error.
     sent.on('error', () => {});
-    return { response, body: await text(response).finally(() => sent.destroy()) };
+    return { sent, response };
   }
 }

@@ -3,6 +3,8 @@ import { show } from '@/lib/core/show';
 import { readDecoded } from '../read-files';
 import type { Flags } from '../usage';
 import { UsageError } from '../usage-error';
+import type { Output } from './output';
+import { readLogin, TOKEN } from './saved-login';
 
 export interface Connection {
   /** Ends with /api/v1. */
@@ -12,9 +14,15 @@ export interface Connection {
   ca?: string;
 }
 
-function urlOf(given: string | undefined): URL {
+export function urlOf(given: string | undefined): URL {
   if (!given)
-    throw new UsageError('set DECK_URL or --url to the address of Deck, such as https://deck.example');
+    throw new UsageError(
+      'set DECK_URL or --url to the address of Deck, such as https://deck.example, or run "deck login URL"',
+    );
+  if (TOKEN.test(given))
+    throw new UsageError(
+      'give the address of Deck, not the token: other users can read a command’s arguments',
+    );
   const url = URL.canParse(given) ? new URL(given) : undefined;
   if (url?.username || url?.password)
     throw new UsageError('the address of Deck cannot contain a user name or password');
@@ -23,34 +31,52 @@ function urlOf(given: string | undefined): URL {
   return new URL(`${url.pathname.replace(/(\/api\/v1)?\/*$/, '')}/api/v1`, url);
 }
 
+/** Returns the address as a user would type it. */
+export const addressOf = ({ href }: URL): string => href.replace(/\/api\/v1$/, '');
+
+export function warnIfUnencrypted({ protocol, hostname }: URL, out: Output): void {
+  if (protocol === 'http:' && !/^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname))
+    out.progress({
+      en: 'Warning: the token is sent unencrypted. Use https://.',
+      zh: '警告：令牌以明文发送，请改用 https://。',
+    });
+}
+
+export function checkedToken(token: string, source: string): string {
+  if (TOKEN.test(token)) return token;
+  throw new UsageError(`${source}: not an API token of Deck. A token is one word that starts with deck_`);
+}
+
 /** There is no flag for the token itself, because other users can read a process's arguments. */
-async function tokenOf(flags: Flags): Promise<string> {
+export async function givenToken(flags: Flags): Promise<string | undefined> {
   const given = process.env.DECK_TOKEN;
   const file = flags['token-file'] ?? (given ? undefined : process.env.DECK_TOKEN_FILE);
   if (file && /^deck_[\w-]{43}$/.test(file))
     throw new UsageError('give the path of a file that holds the token, not the token itself');
   const token = (file ? (await readDecoded(file)).text : (given ?? '')).trim();
-  if (!file && token === '')
-    throw new UsageError(
-      'set DECK_TOKEN, DECK_TOKEN_FILE or --token-file (create a token under My account → API tokens)',
-    );
-  if (!/^deck_[\w-]+$/.test(token))
-    throw new UsageError(
-      `${file ?? 'DECK_TOKEN'}: not an API token of Deck. A token is one word that starts with deck_`,
-    );
-  return token;
+  return file || token ? checkedToken(token, file ?? 'DECK_TOKEN') : undefined;
 }
 
-async function authorityIn(file: string): Promise<string> {
+export async function givenAuthority(flags: Flags): Promise<string | undefined> {
+  const file = flags.ca ?? process.env.DECK_CA_FILE;
+  if (!file) return undefined;
   const text = await readFile(file, 'utf8');
   if (!text.includes('-----BEGIN CERTIFICATE-----'))
     throw new UsageError(`${file}: not a certificate in PEM format`);
   return text;
 }
 
-/** Reads Deck's address, the token and the certificate authority from flags and the environment. Throws `UsageError`. */
+/** Reads Deck's address, the token and the certificate authority from flags, variables or the saved login. Throws `UsageError`. */
 export async function connectionOf(flags: Flags): Promise<Connection> {
-  const url = urlOf(flags.url ?? process.env.DECK_URL);
-  const caFile = flags.ca ?? process.env.DECK_CA_FILE;
-  return { url, token: await tokenOf(flags), ...(caFile && { ca: await authorityIn(caFile) }) };
+  const address = flags.url ?? process.env.DECK_URL;
+  const url = urlOf(address || (await readLogin())?.url);
+  const given = await givenToken(flags);
+  const saved = address && given ? undefined : await readLogin();
+  const own = saved && urlOf(saved.url).href === url.href ? saved : undefined;
+  const token = given ?? own?.token;
+  if (token) return { url, token, ca: (await givenAuthority(flags)) ?? own?.ca };
+  const elsewhere = saved ? `the saved login is only for ${show(saved.url)}: ` : '';
+  throw new UsageError(
+    `${elsewhere}set DECK_TOKEN, DECK_TOKEN_FILE or --token-file (create a token under My account → API tokens), or run "deck login"`,
+  );
 }

@@ -3,6 +3,7 @@ import { Document, isScalar, visit } from 'yaml';
 import { visible } from '@/lib/core/show';
 import type { Text } from '@/lib/core/text';
 import type { ClusterFile } from '@/lib/operations/deploy/file/schema';
+import { escapeControls, printableJson } from '../printable';
 import { UsageError } from '../usage-error';
 import type { ClientCommand } from './context';
 import { EXIT } from './failure';
@@ -16,11 +17,15 @@ function asYaml(file: ClusterFile, comments: string[]): string {
   const document = new Document(file, { compat: 'yaml-1.1' });
   document.commentBefore = comments.map((line) => ` ${visible(line)}`).join('\n');
   visit(document, {
+    Scalar(_, scalar) {
+      const text = String(scalar.value);
+      if (escapeControls(text) !== text) scalar.type = 'QUOTE_DOUBLE';
+    },
     Map(_, map) {
       map.flow = (map.has('env') || map.has('alias')) && map.items.every(({ value }) => isScalar(value));
     },
   });
-  return document.toString({ lineWidth: 0 });
+  return escapeControls(document.toString({ lineWidth: 0 }));
 }
 
 /** Writes a cluster's file to standard output, or to --out. */
@@ -30,7 +35,7 @@ export const exportCluster: ClientCommand = async (name, { api, out, flags }) =>
   for (const note of notes) out.progress(note);
   const json = out.json || /\.json$/i.test(flags.out ?? '');
   const text = json
-    ? `${JSON.stringify(file, null, 2)}\n`
+    ? printableJson(file)
     : asYaml(
         file,
         [HEADING, ...notes].map((each) => out.t(each)),

@@ -2,13 +2,10 @@ import { hideSecrets } from '@/lib/core/config/secret-values';
 import { visible } from '@/lib/core/show';
 import type { Locale, Text } from '@/lib/core/text';
 import type { Problem } from '@/lib/entry/api/schemas';
+import { printable, printableJson } from '../printable';
 
 /** Output often ends up in a CI log, so secrets are masked for every role. Text from servers cannot control the terminal. */
-const printable = (text: string): string =>
-  `${hideSecrets(text)
-    .split(/\r?\n/)
-    .map((line) => line.split('\t').map(visible).join('\t'))
-    .join('\n')}\n`;
+const safeLine = (text: string): string => `${printable(hideSecrets(text))}\n`;
 
 /** Chinese characters take two columns. */
 const widthOf = (text: string): number =>
@@ -17,6 +14,7 @@ const widthOf = (text: string): number =>
 /** Standard output gets the result, and standard error gets progress. With --json, the result is one JSON document. */
 export class Output {
   private document: object | undefined;
+  private indent = 2;
 
   constructor(
     readonly json: boolean,
@@ -35,18 +33,20 @@ export class Output {
 
   /** Prints human-readable output only. */
   line(text: Text | string): void {
-    if (!this.json) process.stdout.write(printable(this.t(text)));
+    if (!this.json) process.stdout.write(safeLine(this.t(text)));
   }
 
   table(rows: (Text | string)[][]): void {
     const cells = rows.map((row) => row.map((cell) => visible(this.t(cell))));
-    const widths = (cells[0] ?? []).map((_, at) => Math.max(...cells.map((row) => widthOf(row[at] ?? ''))));
+    const widths = (cells[0] ?? []).map((_, at) =>
+      cells.reduce((most, row) => Math.max(most, widthOf(row[at] ?? '')), 0),
+    );
     const padded = (cell: string, at: number) => cell + ' '.repeat((widths[at] ?? 0) - widthOf(cell));
     for (const row of cells) this.line(row.map(padded).join('  ').trimEnd());
   }
 
   progress(text: Text | string): void {
-    process.stderr.write(printable(this.t(text)));
+    process.stderr.write(safeLine(this.t(text)));
   }
 
   /** Sets the machine-readable output, which `end` prints. */
@@ -54,13 +54,23 @@ export class Output {
     this.document = value;
   }
 
-  end(more: object = {}): void {
-    if (this.json && this.document)
-      process.stdout.write(`${JSON.stringify(hideSecrets({ ...this.document, ...more }), null, 2)}\n`);
+  /** Prints one line of JSON at once, for a command that keeps running. A final error then takes one line too. */
+  record(value: object): void {
+    this.indent = 0;
+    if (this.json) process.stdout.write(printableJson(hideSecrets(value), this.indent));
   }
 
-  problem({ code, text, seen, remedy }: Problem): void {
+  end(more: object = {}): void {
+    if (this.json && this.document)
+      process.stdout.write(printableJson(hideSecrets({ ...this.document, ...more }), this.indent));
+  }
+
+  problem(problem: Problem): void {
+    this.progress(`deck: ${this.describe(problem)}`);
+  }
+
+  describe({ code, text, seen, remedy }: Problem): string {
     const more = [seen, remedy && this.t(remedy)].flatMap((part) => part?.split('\n') ?? []);
-    this.progress([`deck: ${this.t(text)} (${code})`, ...more].join('\n  '));
+    return [`${this.t(text)} (${code})`, ...more].join('\n  ');
   }
 }

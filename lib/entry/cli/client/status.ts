@@ -1,11 +1,16 @@
 import { destroyStates } from '@/lib/cluster/records/destroyed';
+import { quote } from '@/lib/core/commands/quote';
 import type { Locale, Text } from '@/lib/core/text';
 import type { Cluster, Status } from '@/lib/entry/api/routes/clusters';
+import type { Outage } from '@/lib/entry/api/routes/logs';
 import { type Level, levels } from '@/lib/health/types';
 import { levelWords, verdictWords } from '@/lib/health/words';
 import { answerLines } from './answer-lines';
 import type { Context } from './context';
 import { EXIT } from './failure';
+import { CLUSTER, type Column, rowsOf, STATE } from './lists/list';
+import { outageLines, readOutages } from './outages';
+import { watch } from './watch';
 
 const healthWords: Record<Status['nodes'][number]['health'], Text> = {
   running: { en: 'running', zh: '运行中' },
@@ -55,33 +60,18 @@ function printAnswers(clusters: Cluster[], { out }: Context): void {
   }
 }
 
-function printClusters(clusters: Cluster[], { out }: Context): void {
-  out.table([
-    [
-      { en: 'CLUSTER', zh: '集群' },
-      { en: 'STATE', zh: '状态' },
-      { en: 'RUNNING', zh: '运行中节点' },
-      'LEADER',
-      { en: 'VERSION', zh: '版本' },
-      { en: 'ACTIVE RUN', zh: '当前任务' },
-      { en: 'HEALTH', zh: '健康状况' },
-    ],
-    ...clusters.map((cluster) => {
-      const { name, health, version, activeRun } = cluster;
-      const running = health ? `${health.running}/${health.total}` : '-';
-      const verdict = health?.verdict ? verdictWords[health.verdict] : '-';
-      return [
-        name,
-        stateOf(cluster),
-        running,
-        health?.leader ?? '-',
-        health?.versions?.join(',') ?? version ?? '-',
-        activeRun ?? '-',
-        verdict,
-      ];
-    }),
-  ]);
-}
+export const clusterColumns: Column<Cluster>[] = [
+  [CLUSTER, ({ name }) => name],
+  [STATE, stateOf],
+  [{ en: 'RUNNING', zh: '运行中节点' }, ({ health }) => health && `${health.running}/${health.total}`],
+  ['LEADER', ({ health }) => health?.leader],
+  [{ en: 'VERSION', zh: '版本' }, ({ health, version }) => health?.versions?.join(',') ?? version],
+  [{ en: 'ACTIVE RUN', zh: '当前任务' }, ({ activeRun }) => activeRun],
+  [{ en: 'HEALTH', zh: '健康状况' }, ({ health }) => health?.verdict && verdictWords[health.verdict]],
+];
+
+const printClusters = (clusters: Cluster[], { out }: Context): void =>
+  out.table(rowsOf(clusterColumns, clusters));
 
 /** An older Deck sends no verdict and no reasons. Checks that an incident prevents are listed with the incident. */
 export function reasonLines(
@@ -139,8 +129,28 @@ function printNodes({ nodes, problems }: Status, { out }: Context): void {
   for (const problem of problems) out.line(problem);
 }
 
+/** Says why nodes are down, except for those that are meant to be. */
+async function printOutages({ id, name }: Cluster, nodes: Status['nodes'], context: Context): Promise<void> {
+  const down = nodes.filter(
+    ({ health, absence }) => !absence && ['stopped', 'unresponsive'].includes(health),
+  );
+  if (down.length === 0 || context.out.json) return;
+  const isDown = (outage: Outage): boolean => down.some(({ alias }) => alias === outage.alias);
+  for (const outage of (await readOutages(id, context)).filter(isDown)) {
+    const command = `deck logs ${quote(name)} ${quote(outage.alias)}`;
+    const hint = { en: `  To read its log: ${command}`, zh: `  查看日志：${command}` };
+    for (const line of ['', ...outageLines(outage), hint]) context.out.line(line);
+  }
+}
+
 /** Shows all clusters, or one with its nodes. Exits with 1 if a node or the leader is missing, or a verdict is critical. */
-export async function status(argument: string, context: Context): Promise<number> {
+export function status(argument: string, context: Context): Promise<number> {
+  return context.flags.watch
+    ? watch((each) => printStatus(argument, each), context)
+    : printStatus(argument, context);
+}
+
+async function printStatus(argument: string, context: Context): Promise<number> {
   const { api, out, flags } = context;
   const name = argument || flags.cluster;
   if (name) {
@@ -149,6 +159,7 @@ export async function status(argument: string, context: Context): Promise<number
     printAnswers([{ ...cluster, health }], context);
     printClusters([{ ...cluster, health }], context);
     printNodes({ ...health, nodes }, context);
+    await printOutages(cluster, nodes, context);
     out.result({ cluster: { ...cluster, health }, nodes });
     return conclude([{ ...cluster, health }], context);
   }

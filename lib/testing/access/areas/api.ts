@@ -24,6 +24,7 @@ export default {
     'viewer on cluster': [
       ...get(`${cluster}/requests/{requestId}`),
       ...get(`${cluster}/backup-policies`, `${cluster}/restore-points`, `${cluster}/restore-drills`),
+      ...get(`${cluster}/logs`, `${cluster}/logs/follow`, `${cluster}/outages`),
       ...get(`${cluster}/protection`, `${cluster}/replicas`, `${cluster}/state`),
       ...get(cluster, `${cluster}/status`, `${cluster}/nodes`, `${cluster}/backups`, `${cluster}/upgrades`),
       ...get(`${cluster}/config`, `${cluster}/config/drift`, `${cluster}/config/revisions`),

@@ -1,0 +1,94 @@
+import 'server-only';
+import { z } from 'zod';
+import { followResponse } from '@/lib/monitoring/logs/follow-stream';
+import { logPage } from '@/lib/monitoring/logs/page';
+import { FollowQuery, PageQuery } from '@/lib/monitoring/logs/request';
+import { logLevels } from '@/lib/monitoring/logs/types';
+import { outagesOf } from '@/lib/monitoring/outages/outages';
+import { type ApiRoute, route } from '../route';
+import { Problem, Text, Time } from '../schemas';
+import { existingCluster } from './existing-cluster';
+
+/** The token is checked on each connection, so a revoked one reads for no longer than this. */
+const STREAM_SECONDS = 30;
+
+const Cursor = z.object({ offset: z.number(), file: z.string() });
+
+const Entry = z.object({
+  stamp: z.string().optional().describe('The time on the node’s clock.'),
+  level: z.enum(logLevels).optional(),
+  text: z.string().describe('A line with a time stamp, and the lines without one that follow it.'),
+  omitted: z.number().optional().describe('The bytes left out at the end of a very long entry.'),
+});
+export type Entry = z.infer<typeof Entry>;
+
+const Part = z.object({
+  alias: z.string(),
+  entries: z.array(Entry).describe('Oldest first.'),
+  start: Cursor.optional(),
+  end: Cursor.optional(),
+  atStart: z.boolean(),
+  atEnd: z.boolean(),
+  source: z.object({ via: z.enum(['server', 'ssh']), place: z.string(), host: z.string() }).optional(),
+  note: Text.optional().describe('Why rotated files are missing.'),
+  problem: Problem.optional().describe('Why this node’s log could not be read.'),
+});
+export type Part = z.infer<typeof Part>;
+
+const Outage = z.object({
+  alias: z.string(),
+  died: z.boolean().describe('Its process exited unexpectedly.'),
+  at: Time.optional(),
+  why: Text,
+  remedy: Text.optional(),
+  run: z
+    .object({ id: z.string(), title: Text })
+    .optional()
+    .describe('It stopped the node, or could not start it.'),
+});
+export type Outage = z.infer<typeof Outage>;
+
+const read = { method: 'GET', tag: 'Clusters', role: 'viewer' } as const;
+
+export const logRoutes: ApiRoute[] = [
+  route({
+    ...read,
+    id: 'readLogs',
+    path: '/clusters/{clusterId}/logs',
+    summary: 'Read a page of the logs of running or stopped nodes',
+    description:
+      'Separate the values of `nodes`, `levels` and `cursors` with commas. For the previous page, send `to=older` and each part’s `start` in `cursors`, as `ALIAS@OFFSET@FILE`. Secrets are masked for every role.',
+    query: PageQuery,
+    response: z.object({ parts: z.array(Part) }),
+    handle: ({ params, query, request }) => logPage(params.clusterId, query, request.signal),
+  }),
+  route({
+    ...read,
+    id: 'followLogs',
+    path: '/clusters/{clusterId}/logs/follow',
+    summary: 'Follow the logs of nodes as server-sent events',
+    description: `The events are \`lines\`, \`gap\`, \`source\` and \`problem\`. Start with the \`end\` of a page in \`cursors\`. The stream closes after ${STREAM_SECONDS} seconds: connect again with the last event’s id as \`cursors\`.`,
+    download: 'text/event-stream',
+    query: FollowQuery,
+    response: z.custom<Response>(),
+    handle: ({ params, query, request }) =>
+      followResponse(params.clusterId, query, request, AbortSignal.timeout(STREAM_SECONDS * 1000)),
+  }),
+  route({
+    ...read,
+    id: 'getOutages',
+    path: '/clusters/{clusterId}/outages',
+    summary: 'Find out why nodes are down',
+    description: 'Nodes on unreachable hosts are left out.',
+    response: z.object({ outages: z.array(Outage) }),
+    async handle({ params }) {
+      const found = await outagesOf(await existingCluster(params));
+      return {
+        outages: found.map(({ at, ...rest }) => ({
+          ...rest,
+          at: at ? new Date(at).toISOString() : undefined,
+        })),
+      };
+    },
+  }),
+];

@@ -1,0 +1,52 @@
+import { severityNames } from '@/lib/alerts/words';
+import type { Text } from '@/lib/core/text';
+import type { Alert } from '@/lib/entry/api/routes/alerts';
+import type { Cluster } from '@/lib/entry/api/routes/clusters';
+import type { ClientCommand } from '../context';
+import { EXIT } from '../failure';
+import { CLUSTER, listCommand, STATE, timeOf } from './list';
+
+function stateOf({ clearedAt, acknowledgedAt }: Alert): Text {
+  if (clearedAt) return { en: 'resolved', zh: '已恢复' };
+  return acknowledgedAt ? { en: 'acknowledged', zh: '已确认' } : { en: 'open', zh: '未恢复' };
+}
+
+export const alerts: ClientCommand = listCommand<Alert & { clusterName: string | null }>({
+  key: 'alerts',
+  async read({ api, cluster, all, most }) {
+    const found = await api.list<Alert>(
+      '/alerts',
+      { clusterId: cluster?.id, open: all ? undefined : 'true' },
+      most,
+    );
+    const clusters = cluster ? [cluster] : await api.list<Cluster>('/clusters');
+    return found.map((alert) => ({
+      ...alert,
+      clusterName: clusters.find(({ id }) => id === alert.clusterId)?.name ?? null,
+    }));
+  },
+  columns: [
+    ['ID', ({ id }) => id],
+    [CLUSTER, ({ clusterName }) => clusterName],
+    [{ en: 'SEVERITY', zh: '级别' }, ({ severity }) => severityNames[severity]],
+    [STATE, stateOf],
+    [{ en: 'RAISED', zh: '触发时间' }, ({ raisedAt }) => timeOf(raisedAt)],
+    [{ en: 'MESSAGE', zh: '内容' }, ({ message }) => message],
+  ],
+  empty: {
+    en: 'There are no open alerts. Resolved alerts, if any, are listed with --all.',
+    zh: '没有未恢复的告警。如有已恢复的告警，可用 --all 查看。',
+  },
+  hint: { en: 'To acknowledge one: deck alerts ack ID', zh: '确认告警：deck alerts ack ID' },
+});
+
+export const acknowledge: ClientCommand = async (id, { api, out }) => {
+  const alert = await api.post<Alert>(`/alerts/${encodeURIComponent(id)}/acknowledge`);
+  const { acknowledgedBy, message } = alert;
+  out.line({
+    en: `Acknowledged by ${acknowledgedBy}: ${message.en}`,
+    zh: `已由 ${acknowledgedBy} 确认：${message.zh}`,
+  });
+  out.result({ alert });
+  return EXIT.ok;
+};

@@ -1,0 +1,55 @@
+import { formatBytes } from '@/lib/core/format/units';
+import type { Text } from '@/lib/core/text';
+import type { Cluster } from '@/lib/entry/api/routes/clusters';
+import type { RestorePoint } from '@/lib/entry/api/routes/table-backups';
+import type { ClientCommand } from '../context';
+import { CLUSTER, listCommand, STATE, timeOf } from './list';
+
+type Point = RestorePoint & { clusterId: string; clusterName: string };
+
+const conditions: Record<Point['condition'], Text> = {
+  verified: { en: 'verified', zh: '已校验' },
+  expired: { en: 'not verified recently', zh: '近期未校验' },
+  unverified: { en: 'not verified', zh: '未校验' },
+  damaged: { en: 'damaged', zh: '已损坏' },
+  unreachable: { en: 'unreachable', zh: '无法访问' },
+};
+
+const FEW = 4;
+
+const firstFew = (names: string[]): string =>
+  [...names.slice(0, FEW), ...(names.length > FEW ? [`+${names.length - FEW}`] : [])].join(', ');
+
+const contentsOf = ({ databases }: Point): string =>
+  firstFew(databases.map(({ path, tables }) => `${path} (${firstFew(tables.map(({ name }) => name))})`));
+
+export const backups: ClientCommand = listCommand<Point>({
+  key: 'backups',
+  async read({ api, cluster, most }) {
+    const points: Point[] = [];
+    for (const { id, name } of cluster ? [cluster] : await api.list<Cluster>('/clusters'))
+      for (const point of await api.list<RestorePoint>(`/clusters/${id}/restore-points`, {}, most))
+        points.push({ ...point, clusterId: id, clusterName: name });
+    return points.sort((a, b) => b.takenAt.localeCompare(a.takenAt));
+  },
+  columns: [
+    ['ID', ({ id }) => id],
+    [CLUSTER, ({ clusterName }) => clusterName],
+    [{ en: 'TAKEN', zh: '备份时间' }, ({ takenAt }) => timeOf(takenAt)],
+    [
+      STATE,
+      ({ status, condition }) =>
+        status === 'deleting' ? { en: 'being deleted', zh: '正在删除' } : conditions[condition],
+    ],
+    [{ en: 'SIZE', zh: '大小' }, ({ sizeBytes }) => formatBytes(sizeBytes)],
+    [{ en: 'DATABASES (TABLES)', zh: '数据库（表）' }, contentsOf],
+  ],
+  empty: {
+    en: 'There are no table backups. To make one: deck backups create CLUSTER',
+    zh: '暂无表备份。创建备份：deck backups create CLUSTER',
+  },
+  hint: {
+    en: 'To restore from one: deck backups restore CLUSTER ID --database DATABASE',
+    zh: '从备份恢复：deck backups restore CLUSTER ID --database DATABASE',
+  },
+});

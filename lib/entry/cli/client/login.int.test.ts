@@ -1,0 +1,69 @@
+// @needs hosts=0
+import { mkdtempSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { Readable } from 'node:stream';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { withClient } from '@/lib/testing/client-context';
+import { type Printed, printedBy } from '@/lib/testing/printed';
+import { withDatabase } from '@/lib/testing/runs/with-database';
+import { dirForFile } from '@/lib/testing/temp-dir';
+import type { Flags } from '../usage';
+import { connectionOf } from './connection';
+import { login, logout } from './login';
+import { loginFile, saveLogin } from './saved-login';
+
+const dir = dirForFile('login-');
+withDatabase();
+const client = withClient();
+let url: string;
+let token: string;
+
+beforeEach(() => {
+  vi.stubEnv('XDG_CONFIG_HOME', mkdtempSync(path.join(dir, 'home-')));
+  for (const name of ['DECK_URL', 'DECK_TOKEN', 'DECK_TOKEN_FILE', 'DECK_CA_FILE'])
+    vi.stubEnv(name, undefined);
+  ({ DECK_URL: url = '', DECK_TOKEN: token = '' } = client().env);
+});
+afterEach(() => void vi.unstubAllEnvs());
+
+function logIn(input: string, flags: Flags = {}, argument = url): Promise<Printed> {
+  const stdin = vi.spyOn(process, 'stdin', 'get').mockReturnValue(Readable.from([input]) as never);
+  return printedBy(() => login({ argument, flags, locale: 'en' })).finally(() => stdin.mockRestore());
+}
+
+test('a login is saved privately, survives a rejected one, and ends with logout', async () => {
+  const done = await logIn(`${token}\n`);
+  expect(done.stdout).toContain(`Logged in to ${url} as operator`);
+  expect(JSON.stringify(done)).not.toContain(token);
+  expect(statSync(loginFile()).mode & 0o777).toBe(0o600);
+  expect((await logIn('deck_wrong')).code).toBe(5);
+  await expect(logIn('')).rejects.toThrow('login needs a token');
+  await expect(logIn('', {}, token)).rejects.toThrow(/^give the address of Deck, not the token/);
+  expect(await connectionOf({})).toEqual({ url: new URL(`${url}/api/v1`), token });
+  for (const said of ['Removed', 'no saved login'])
+    expect(
+      (await printedBy(() => logout({ argument: undefined, flags: {}, locale: 'en' }))).stdout,
+    ).toContain(said);
+  expect(readdirSync(path.dirname(loginFile()))).toEqual([]);
+});
+
+test('a saved token and authority serve only their own address, and variables win', async () => {
+  await saveLogin({ url, token, ca: 'saved' });
+  expect(await connectionOf({ url: `${url}/` })).toMatchObject({ token, ca: 'saved' });
+  for (const other of [`${url}/other`, url.replace('http', 'https'), 'http://127.0.0.1:1'])
+    await expect(connectionOf({ url: other })).rejects.toThrow(`only for ${url}`);
+  vi.stubEnv('DECK_TOKEN', 'deck_other');
+  expect(await connectionOf({})).toMatchObject({ token: 'deck_other' });
+  expect((await connectionOf({ url: `${url}/other` })).ca).toBeUndefined();
+});
+
+test('a damaged file is reported only when it is needed, and a login replaces it', async () => {
+  await saveLogin({ url, token });
+  writeFileSync(loginFile(), token);
+  await expect(connectionOf({})).rejects.toThrow(`${loginFile()}: the saved login is damaged`);
+  const flags = { url, 'token-file': path.join(dir, 'token') };
+  writeFileSync(flags['token-file'], token);
+  expect(await connectionOf(flags)).toMatchObject({ token });
+  await logIn('', flags);
+  expect(await connectionOf({})).toMatchObject({ token });
+});

@@ -1,0 +1,93 @@
+import { text } from 'node:stream/consumers';
+import { zoned } from '@/lib/core/format/zones';
+import { askHidden } from '../hidden-prompt';
+import type { Invocation } from '../invocation';
+import { UsageError } from '../usage-error';
+import { Api } from './api';
+import { addressOf, checkedToken, givenAuthority, givenToken, urlOf, warnIfUnencrypted } from './connection';
+import type { Context } from './context';
+import { EXIT, Failure } from './failure';
+import { Output } from './output';
+import { loginFile, readLogin, removeLogin, saveLogin } from './saved-login';
+
+type Local = Pick<Context, 'out' | 'flags'>;
+
+async function typedToken({ out }: Local): Promise<string> {
+  if (!process.stdin.isTTY) return text(process.stdin);
+  out.progress({
+    en: 'Create a token in Deck under My account → API tokens.',
+    zh: '请在 Deck 的“我的账户 → API 令牌”页创建令牌。',
+  });
+  const [answer = ''] = await askHidden([out.t({ en: 'Token (hidden): ', zh: '令牌（不显示）：' })]);
+  return answer;
+}
+
+async function newToken(context: Local): Promise<string> {
+  const typed = context.flags['token-file'] ? '' : (await typedToken(context)).trim();
+  const token = typed ? checkedToken(typed, 'standard input') : await givenToken(context.flags);
+  if (token) return token;
+  throw new UsageError('login needs a token: enter it at the prompt, pipe it in, or use --token-file');
+}
+
+function noteVariables(out: Output): void {
+  for (const name of ['DECK_URL', 'DECK_TOKEN', 'DECK_TOKEN_FILE'].filter((each) => process.env[each]))
+    out.progress({
+      en: `${name} is set, and takes precedence over a saved login.`,
+      zh: `已设置 ${name}，它优先于保存的登录信息。`,
+    });
+}
+
+/** Checks an address and a token, and only then saves them. */
+async function checkAndSave(argument: string | undefined, context: Local): Promise<number> {
+  const { out, flags } = context;
+  // Logging in is also how a damaged file gets replaced.
+  const before = await readLogin().catch(() => undefined);
+  const url = urlOf(argument || flags.url || process.env.DECK_URL || before?.url);
+  const address = addressOf(url);
+  const ca = (await givenAuthority(flags)) ?? (before?.url === address ? before.ca : undefined);
+  warnIfUnencrypted(url, out);
+  const token = await newToken(context);
+  const { name, owner, expiresAt } = await new Api({ url, token, ca }).get<
+    Record<string, string | undefined>
+  >('/token');
+  if (!expiresAt) throw new UsageError(`${address}: the response did not come from Deck’s API`);
+  await saveLogin({ url: address, token, ca });
+  const file = loginFile();
+  const until = zoned(Date.parse(expiresAt));
+  out.line({
+    en: `Logged in to ${address} as ${owner}. The token “${name}” expires at ${until}.\nSaved in ${file}`,
+    zh: `已以 ${owner} 的身份登录 ${address}。令牌“${name}”将于 ${until} 过期。\n已保存到 ${file}`,
+  });
+  noteVariables(out);
+  out.result({ url: address, name, owner, expiresAt, file });
+  return EXIT.ok;
+}
+
+export async function login({ argument, flags, locale }: Invocation): Promise<number> {
+  const out = new Output(flags.json ?? false, locale);
+  const code = await checkAndSave(argument, { out, flags }).catch((error: unknown) => {
+    if (!(error instanceof Failure)) throw error;
+    out.problem(error.problem);
+    out.result({ error: error.problem });
+    return error.exitCode;
+  });
+  out.end();
+  return code;
+}
+
+export async function logout({ flags, locale }: Invocation): Promise<number> {
+  const out = new Output(flags.json ?? false, locale);
+  const removed = await removeLogin();
+  out.line(
+    removed
+      ? {
+          en: 'Removed the saved login. The token stays valid until it expires, or you revoke it under My account → API tokens.',
+          zh: '已删除保存的登录信息。令牌在过期前仍然有效，可在“我的账户 → API 令牌”页吊销。',
+        }
+      : { en: 'There is no saved login.', zh: '没有保存的登录信息。' },
+  );
+  noteVariables(out);
+  out.result({ removed });
+  out.end();
+  return EXIT.ok;
+}

@@ -1,0 +1,21 @@
+import type { Text } from '@/lib/core/text';
+import type { Outage } from '@/lib/entry/api/routes/logs';
+import type { Context } from './context';
+import { Failure } from './failure';
+
+/** Returns why a cluster's nodes are down. It only adds to other output, so an error is reported but not thrown. */
+export async function readOutages(clusterId: string, { api, out }: Context): Promise<Outage[]> {
+  try {
+    return (await api.get<{ outages?: Outage[] }>(`/clusters/${clusterId}/outages`)).outages ?? [];
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error;
+    // An older Deck has no such route.
+    if (error.problem.code !== 'NOT-FOUND') out.problem(error.problem);
+    return [];
+  }
+}
+
+export const outageLines = ({ alias, why, remedy }: Outage): Text[] => [
+  { en: `Why ${alias} is down: ${why.en}`, zh: `${alias} 不可用的原因：${why.zh}` },
+  ...(remedy ? [{ en: `  ${remedy.en}`, zh: `  ${remedy.zh}` }] : []),
+];
