@@ -24,6 +24,7 @@ const WHY = 'Why datanode1 is down: Out of memory.';
 beforeAll(async () => {
   await storeTarget('prod', 1);
   await db().host.updateMany({ data: { hostKey: 'accepted' } });
+  await db().credential.updateMany({ data: { addresses: '127.0.1.1' } });
 });
 beforeEach(() => {
   vi.spyOn(SshPool.prototype, 'get').mockResolvedValue({ ...localHost(), close() {} });
@@ -65,7 +66,7 @@ test('--level includes worse levels, and the API masks passwords', async () => {
 test('a missing log fails but still gives the cause, and an unknown node gets advice', async () => {
   rmSync(file, { force: true });
   const { ended, stderr } = start({});
-  expect(await ended).toMatchObject(failed('LOG-UNREAD'));
+  expect(await ended).toMatchObject(failed('LOG-UNREAD', 'never started'));
   expect(stderr).toContain(WHY);
   expect(await start({}, 'typo').ended).toMatchObject(failed('NOT-FOUND', 'deck status prod'));
 });
