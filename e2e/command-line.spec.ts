@@ -49,7 +49,7 @@ test('the verbs restart a dead node, restore a dropped table, upgrade and roll b
 db = database("dfs://m", VALUE, 1..3)
 db.createPartitionedTable(t, "dropped", "k").append!(t)
 db.createPartitionedTable(t, "other", "k").append!(t)`);
-  succeeds('backups create market-data --dir /opt/dolphindb/table-backups');
+  succeeds('backups create market-data --dir /opt/dolphindb/.deck/table-backups');
   await ask(`dropTable(database("dfs://m"), "dropped")
 loadTable("dfs://m", "other").append!(table([1] as k, [4] as v))`);
   succeeds('backups restore market-data latest --database dfs://m --table dropped');

@@ -153,8 +153,8 @@ export const verbCommands: Command[] = [
         zh: '有多个策略时，指定要执行的策略。与 --dir 同用时为新策略的名称（默认：manual）',
       },
       dir: {
-        en: 'For a new policy: a directory on the data node’s host, best on another disk',
-        zh: '用于新策略：数据节点所在主机上的目录，建议位于另一块磁盘',
+        en: 'For a new policy: a directory on the data node’s host that DolphinDB can write to, best on another disk. Otherwise use .deck/table-backups in the installation, by its full path',
+        zh: '用于新策略：数据节点所在主机上 DolphinDB 可写的目录，建议位于另一块磁盘；否则可填写安装目录下 .deck/table-backups 的完整路径',
       },
       node: {
         en: 'For a new policy: the data node’s alias (default: the first running one)',
