@@ -14,6 +14,7 @@ const benches: Record<string, () => Promise<void>> = {
   large: async () => (await import('./large')).benchLarge(),
   database: async () => (await import('./database')).benchDatabase(),
   explain: async () => (await import('./explain')).benchExplain(),
+  cli: async () => (await import('./cli')).benchCli(),
   fleet: async () => (await import('./fleet')).benchFleet(),
   history: async () => (await import('./history')).benchHistory(),
   replicas: async () => (await import('./replicas')).benchReplicas(),

@@ -33,6 +33,7 @@ const BENCHES = {
   },
   database: { hosts: 0, env: {}, client: true, debian: [] },
   explain: { hosts: 0, env: {}, debian: [] },
+  cli: { hosts: 0, env: {}, client: true, debian: [], onRequest: true },
   fleet: { hosts: 0, env: { DECK_BENCH: 'fleet' }, server: true, debian: [] },
   history: { hosts: 0, env: { DECK_BENCH: 'history' }, client: true, debian: [] },
   replicas: { hosts: 0, env: { DECK_BENCH: 'replicas' }, server: true, debian: [] },

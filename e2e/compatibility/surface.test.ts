@@ -10,8 +10,7 @@ import { metricNames } from '@/lib/core/perf-columns';
 import { readSpec } from '@/lib/core/topology/read-spec';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { apiRoutes } from '@/lib/entry/api/routes';
-import { clientFlags } from '@/lib/entry/cli/client-commands';
-import { serverCommands } from '@/lib/entry/cli/server-commands';
+import { commands } from '@/lib/entry/cli/commands/table';
 import { FLAGS } from '@/lib/entry/cli/usage';
 import { addStateMetrics } from '@/lib/health/state-metrics';
 import { statusHub } from '@/lib/monitoring/status/hub';
@@ -73,10 +72,7 @@ function commandLine(): string[] {
       return [`exit ${status} deck ${call}`, ...output];
     }),
     ...Object.entries(FLAGS).map(([name, { type }]) => `flag --${name}: ${type}`),
-    ...Object.entries(serverCommands).flatMap(([name, { flags }]) =>
-      flags.map((flag) => `command ${name} --${flag}`),
-    ),
-    ...Object.entries(clientFlags).flatMap(([name, flags]) => [
+    ...commands.flatMap(({ name, flags }) => [
       `command ${name}`,
       ...flags.map((flag) => `command ${name} --${flag}`),
     ]),

@@ -42,7 +42,11 @@ export async function backup({ argument, flags, locale }: Invocation): Promise<n
         en: `The backup does not include the key that encrypts Deck’s secrets. To restore the backup, you need ${keyFileOf(dataDir)}.`,
         zh: `备份中不含密钥，恢复时需要 ${keyFileOf(dataDir)}。`,
       };
+  const scope = {
+    en: 'Saved Deck itself, and no DolphinDB tables. For table backups, see "deck backups --help".',
+    zh: '已备份 Deck 自身，不含 DolphinDB 的库表。库表备份见“deck backups --help”。',
+  };
   process.stdout.write(`${target}\n`);
-  process.stderr.write(`${note[locale]}\n`);
+  process.stderr.write(`${scope[locale]}\n${note[locale]}\n`);
   return 0;
 }

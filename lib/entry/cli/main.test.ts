@@ -17,7 +17,7 @@ const bundle = () => path.join(work, 'deck.mjs');
 // Compiling the sources takes most of a call's time, so it is done once for all tests.
 beforeAll(async () => {
   const banner = {
-    js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);",
+    js: "import { createRequire as deckRequire } from 'node:module'; const require = deckRequire(import.meta.url);",
   };
   const how = { bundle: true, platform: 'node', format: 'esm', logLevel: 'error', banner } as const;
   await build({ ...how, absWorkingDir: root, entryPoints: [source], outfile: bundle() });

@@ -1,76 +1,32 @@
-import { parseArgs } from 'node:util';
 import { isAppError } from '@/lib/core/errors';
-import { defaultRemedy } from '@/lib/core/remedies/remedies';
 import { show } from '@/lib/core/show';
-import { deckVersion } from '@/lib/core/version';
-import { clientCommands, refuseClientFlags } from './client-commands';
-import type { Options } from './options';
-import { refuseServerFlags, runServerCommand, serverCommands } from './server-commands';
-import { FLAGS, USAGE } from './usage';
+import { readArguments } from './commands/arguments';
+import { resolve } from './commands/resolve';
 import { UsageError } from './usage-error';
 
-/** Loaded on demand: each command pays only for its own code. */
-const commands: Record<string, () => Promise<(argument: string, options: Options) => Promise<number>>> = {
-  lint: async () => (await import('./lint')).lint,
-  render: async () => (await import('./render')).render,
-  parse: async () => (await import('./parse')).parse,
-};
-
-async function printSchema(argument: string | undefined): Promise<number> {
-  if (argument !== undefined) throw new UsageError(`unexpected argument ${show(argument)} (see --help)`);
-  const { clusterFileSchema } = await import('@/lib/operations/deploy/file/schema');
-  process.stdout.write(`${JSON.stringify(clusterFileSchema(), null, 2)}\n`);
-  return 0;
-}
-
 async function run(argv: string[]): Promise<number> {
-  const { values, positionals } = parseArgs({
-    args: argv,
-    allowPositionals: true,
-    options: FLAGS,
-  });
-  const [name = '', argument, extra] = positionals;
-  if (values.help && name === 'run' && argument)
-    return (await import('./client/run-help')).runHelp(argument, values, values.lang === 'zh' ? 'zh' : 'en');
-  if (values.help || values.version) {
-    process.stdout.write(`${values.help ? USAGE : deckVersion}\n`);
-    return 0;
+  if (argv[0] === '__complete')
+    return (await import('./completion/candidates')).printCandidates(argv.slice(1));
+  const { words, flags } = readArguments(argv);
+  const locale = flags.lang === 'zh' ? 'zh' : 'en';
+  if (flags.help) return (await import('./help/main')).printHelp(words, flags, locale);
+  // `upgrade prod --version 3.00.2` must not look like a success.
+  if (flags.version && words[0] !== 'upgrade') return (await import('./version')).printVersion();
+  if ((flags.lang ?? locale) !== locale) throw new UsageError('--lang must be en or zh');
+  const { command, args } = resolve(words, flags);
+  if (command.kind === 'client') return (await import('./client/main')).runClient(words, flags, locale);
+  // The database, the key and backups are for this user alone.
+  if (command.kind === 'server') process.umask(0o077);
+  try {
+    return await (await command.load())({ argument: args[0], args, flags, locale });
+  } catch (error) {
+    if (command.kind !== 'server' || !isAppError(error)) throw error;
+    const { defaultRemedy } = await import('@/lib/core/remedies/remedies');
+    process.stderr.write(`deck: ${error.text[locale]}\n`);
+    const remedy = error.detail.remedy ?? defaultRemedy(error.code);
+    if (remedy) process.stderr.write(`  ${remedy[locale]}\n`);
+    return 1;
   }
-  const { lang = 'en' } = values;
-  if (lang !== 'en' && lang !== 'zh') throw new UsageError('--lang must be en or zh');
-  if (Object.hasOwn(serverCommands, name))
-    return runServerCommand(positionals, values, lang).catch((error: unknown) => {
-      if (!isAppError(error)) throw error;
-      process.stderr.write(`deck: ${error.text[lang]}\n`);
-      const remedy = error.detail.remedy ?? defaultRemedy(error.code);
-      if (remedy) process.stderr.write(`  ${remedy[lang]}\n`);
-      return 1;
-    });
-  if (clientCommands.includes(name))
-    return (await import('./client/main')).runClient(positionals, values, lang);
-  if (name === 'schema') return printSchema(argument);
-  if (name === 'explain' || Object.hasOwn(commands, name)) {
-    refuseServerFlags(name, values);
-    refuseClientFlags(name, values);
-  }
-  const { runtime, image, dir } = values;
-  const forContainers = [runtime, image, dir].some((value) => value !== undefined);
-  const options: Options = {
-    json: values.json ?? false,
-    locale: lang,
-    out: values.out,
-    ...(forContainers && (await import('./render')).containersOf({ runtime, image, dir })),
-  };
-  if (name === 'explain') return (await import('./explain')).explainFiles(positionals.slice(1), options);
-  const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
-  if (!command)
-    throw new UsageError(
-      `${name === '' ? 'no command' : `unknown command ${show(name)}`}: use ${[...Object.keys(serverCommands), ...clientCommands].join(', ')}, schema, lint, render, parse or explain (see --help)`,
-    );
-  if (argument === undefined)
-    throw new UsageError(`${name} needs a ${name === 'render' ? 'file' : 'directory'} (see --help)`);
-  if (extra !== undefined) throw new UsageError(`unexpected argument ${show(extra)} (see --help)`);
-  return (await command())(argument, options);
 }
 
 const REASONS: Record<string, string> = {
@@ -87,7 +43,6 @@ function explain(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   if (error instanceof UsageError) return error.message;
   const { code, path } = error as NodeJS.ErrnoException;
-  if (code?.startsWith('ERR_PARSE_ARGS')) return `${error.message.split('. ', 1)[0]} (see --help)`;
   if (code !== undefined && path !== undefined) return `${show(path)}: ${REASONS[code] ?? code}`;
   return error.stack ?? error.message;
 }

@@ -68,7 +68,9 @@ describe('backup and restore', () => {
     mkdirSync(`${data}/packages`, { recursive: true });
     writeFileSync(`${data}/${upload}`, 'package');
     await running();
-    expect(deck('backup b.zip --data data')).toEqual(ends(0, 'includes the key'));
+    const saved = deck('backup b.zip --data data');
+    expect(saved).toEqual(ends(0, 'includes the key'));
+    expect(saved).toEqual(ends(0, 'Saved Deck itself'));
     expect(statSync(`${work}/b.zip`).mode & 0o777).toBe(0o600);
     expect(deck('backup b.zip --data data')).toEqual(ends(2, 'already exists'));
     expect(deck('restore b.zip --data data --force')).toEqual(ends(1, 'another Deck'));

@@ -1,6 +1,5 @@
 // @needs hosts=0
 
-import { parseArgs } from 'node:util';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { updateMaintenance } from '@/lib/cluster/records/maintenance';
 import { registerReaders } from '@/lib/cluster/state/unfinished';
@@ -14,7 +13,7 @@ import { storeTarget } from '@/lib/testing/access/scene';
 import { get, post } from '@/lib/testing/api-calls';
 import { withStubbedRestart } from '@/lib/testing/change-control';
 import { withClient } from '@/lib/testing/client-context';
-import { FLAGS } from '../usage';
+import { readArguments } from '../commands/arguments';
 import { runClient } from './main';
 import { runHelp } from './run-help';
 
@@ -32,7 +31,7 @@ afterEach(() => void vi.unstubAllEnvs());
 async function deck(line: string, role: RoleName = 'operator', env = {}) {
   for (const [name, value] of Object.entries({ ...client({}, role).env, ...env })) vi.stubEnv(name, value);
   const args = line.replace(/^deck /, '').split(' ');
-  const { positionals, values } = parseArgs({ args, options: FLAGS, allowPositionals: true });
+  const { words: positionals, flags: values } = readArguments(args);
   const spies = [process.stdout, process.stderr].map((stream) =>
     vi.spyOn(stream, 'write').mockReturnValue(true),
   );

@@ -27,6 +27,10 @@ interface Described {
   positionals?: Positional[];
   /** Without --lang, and for a client command without --json and the connection's flags. */
   flags: Flag[];
+  /** Flags that scripts may pass, although help does not offer them. With this, values may also be empty. */
+  tolerates?: Flag[];
+  /** What the command reads from standard input. A stray word is probably that, so no error repeats it. */
+  secret?: 'password';
   /** Replaces the general help line of a flag. */
   flagHelp?: Partial<Record<Flag, Text>>;
   /** Whole command lines that start with `deck`. */
@@ -59,6 +63,13 @@ export const startFlags: Flag[] = [
   'idempotency-key',
 ];
 export const reviewFlags: Flag[] = ['dry-run', 'interactive', 'yes', 'confirm', 'accept', ...startFlags];
+/** One idempotency key cannot stand for several runs. */
+export const severalRunsFlags: Flag[] = reviewFlags.filter((flag) => flag !== 'idempotency-key');
+
+export function flagsOf({ kind, flags }: Command): Flag[] {
+  const shared: Flag[] = kind === 'client' ? ['json', ...connectionFlags] : [];
+  return [...new Set<Flag>([...flags, ...shared, 'lang', 'help'])];
+}
 
 export const CLUSTER: Positional = {
   name: 'CLUSTER',

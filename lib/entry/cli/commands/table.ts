@@ -1,0 +1,35 @@
+import { clusterCommands } from './clusters';
+import type { Command } from './command';
+import { listCommands } from './lists';
+import { localCommands } from './local';
+import { operationCommands } from './operations';
+import { serverCommands } from './server';
+import { verbCommands } from './verbs';
+
+export const commands: Command[] = [
+  ...clusterCommands,
+  ...listCommands,
+  ...verbCommands,
+  ...operationCommands,
+  ...localCommands,
+  ...serverCommands,
+];
+
+export interface Call {
+  command: Command;
+  /** The words after the command's name. */
+  args: string[];
+}
+
+export function findCommand(words: string[]): Call | undefined {
+  const command = commands.find(({ name }) => name.split(' ').every((word, at) => word === words[at]));
+  return command && { command, args: words.slice(command.name.split(' ').length) };
+}
+
+export const commandsUnder = (noun: string): Command[] =>
+  commands.filter(({ name }) => name.startsWith(`${noun} `));
+
+export const wordsAfter = (noun: string): string[] =>
+  commandsUnder(noun).map(({ name }) => name.slice(noun.length + 1));
+
+export const firstWords: string[] = [...new Set(commands.map(({ name }) => name.replace(/ .*/, '')))];
