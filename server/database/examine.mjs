@@ -55,6 +55,8 @@ function read(file) {
   if (!existsSync(file) || statSync(file).size === 0) return { tables: 0, migrations: [] };
   const database = openUnchanged(file);
   try {
+    // Another command's brief lock must not read as damage.
+    database.exec('PRAGMA busy_timeout = 5000');
     const tables = /** @type {{ name: string }[]} */ (
       database.prepare("SELECT name FROM sqlite_master WHERE type = 'table'").all()
     ).map(({ name }) => name);
