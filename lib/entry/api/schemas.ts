@@ -58,6 +58,12 @@ export const Finding = named(
     line: z.number().optional(),
     host: z.string().optional(),
     alias: z.string().optional(),
+    covers: z
+      .array(z.string())
+      .optional()
+      .describe(
+        'What a hazard concerns. To accept no more than this, also list `KEY|ITEM` for each item in `consent.accepted`.',
+      ),
     assumption: z
       .string()
       .optional()

@@ -8,6 +8,7 @@ import { backupDirectory, timestamp, writeBackup } from '@/server/database/backu
 import { existingDataDirectory, keepOwner } from './data-directory';
 import { appDir } from './installation';
 import type { Invocation } from './invocation';
+import { printable } from './printable';
 import { UsageError } from './usage-error';
 
 function targetOf(given: string | undefined, dataDir: string): string {
@@ -46,7 +47,7 @@ export async function backup({ argument, flags, locale }: Invocation): Promise<n
     en: 'Saved Deck itself, and no DolphinDB tables. For table backups, see "deck backups --help".',
     zh: '已备份 Deck 自身，不含 DolphinDB 的库表。库表备份见“deck backups --help”。',
   };
-  process.stdout.write(`${target}\n`);
-  process.stderr.write(`${scope[locale]}\n${note[locale]}\n`);
+  process.stdout.write(`${process.stdout.isTTY ? printable(target) : target}\n`);
+  process.stderr.write(`${scope[locale]}\n${printable(note[locale])}\n`);
   return 0;
 }

@@ -2,6 +2,7 @@ import { isAppError } from '@/lib/core/errors';
 import { show } from '@/lib/core/show';
 import { readArguments } from './commands/arguments';
 import { resolve } from './commands/resolve';
+import { printable } from './printable';
 import { UsageError } from './usage-error';
 
 async function run(argv: string[]): Promise<number> {
@@ -22,9 +23,9 @@ async function run(argv: string[]): Promise<number> {
   } catch (error) {
     if (command.kind !== 'server' || !isAppError(error)) throw error;
     const { defaultRemedy } = await import('@/lib/core/remedies/remedies');
-    process.stderr.write(`deck: ${error.text[locale]}\n`);
+    process.stderr.write(`deck: ${printable(error.text[locale])}\n`);
     const remedy = error.detail.remedy ?? defaultRemedy(error.code);
-    if (remedy) process.stderr.write(`  ${remedy[locale]}\n`);
+    if (remedy) process.stderr.write(`  ${printable(remedy[locale])}\n`);
     return 1;
   }
 }
@@ -56,6 +57,6 @@ for (const stream of [process.stdout, process.stderr])
 try {
   process.exitCode = await run(process.argv.slice(2));
 } catch (error) {
-  process.stderr.write(`${explain(error)}\n`);
+  process.stderr.write(`${printable(explain(error))}\n`);
   process.exitCode = 2;
 }

@@ -3,7 +3,7 @@ import { resolve } from '../commands/resolve';
 import type { Flags } from '../usage';
 import { UsageError } from '../usage-error';
 import { Api } from './api';
-import { connectionOf } from './connection';
+import { connectionOf, warnIfUnencrypted } from './connection';
 import { EXIT, Failure } from './failure';
 import { Output } from './output';
 import { reportOpen } from './still-open';
@@ -27,12 +27,7 @@ export async function runClient(words: string[], flags: Flags, locale: Locale): 
   checkFlags(name, flags);
   const out = new Output(flags.json ?? false, locale);
   const connection = await connectionOf(flags);
-  const { protocol, hostname } = connection.url;
-  if (protocol === 'http:' && !/^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname))
-    out.progress({
-      en: 'Warning: the token is sent unencrypted. Use https://.',
-      zh: '警告：令牌以明文发送，请改用 https://。',
-    });
+  warnIfUnencrypted(connection.url, out);
   // A warning changes only the exit code, so that the command still does what follows a successful run.
   let success: number = EXIT.ok;
   const onWarning = (): void => {

@@ -28,7 +28,7 @@ export const clusterCommands: Command[] = [
       zh: '有节点或 Leader 缺失，或存在严重问题时，退出码为 1。',
     },
     positionals: [{ ...CLUSTER, optional: true }],
-    flags: ['cluster', 'watch'],
+    flags: ['cluster', 'watch', 'timeout'],
     examples: [
       ['deck status', { en: 'Show all clusters', zh: '查看所有集群' }],
       ['deck status prod', { en: 'Show each node, and why it is down', zh: '查看各节点及其停止原因' }],
