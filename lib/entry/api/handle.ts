@@ -176,6 +176,9 @@ async function errorResponse(thrown: unknown): Promise<Response> {
 export async function handleApi(request: Request): Promise<Response> {
   const headers = new Headers({ 'Cache-Control': 'no-store' });
   const response = await dispatch(request, headers).catch(errorResponse);
+  // A proxy that compresses a stream holds its events back.
+  if (response.headers.get('Cache-Control')?.includes('no-transform'))
+    headers.append('Cache-Control', 'no-transform');
   if (response.status === 401) headers.set('WWW-Authenticate', 'Bearer');
   for (const [name, value] of headers) response.headers.set(name, value);
   return response;

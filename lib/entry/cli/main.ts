@@ -18,8 +18,11 @@ async function run(argv: string[]): Promise<number> {
   if (command.kind === 'client') return (await import('./client/main')).runClient(words, flags, locale);
   // The database, the key and backups are for this user alone.
   if (command.kind === 'server') process.umask(0o077);
+  const call = { argument: args[0], args, flags, locale };
+  // Help reads the table of commands, so the table cannot import it.
+  const showHelp = async (): Promise<number> => (await import('./help/main')).help(call);
   try {
-    return await (await command.load())({ argument: args[0], args, flags, locale });
+    return await (await command.load())({ ...call, showHelp });
   } catch (error) {
     if (command.kind !== 'server' || !isAppError(error)) throw error;
     const { defaultRemedy } = await import('@/lib/core/remedies/remedies');

@@ -69,9 +69,11 @@ export async function givenAuthority(flags: Flags): Promise<string | undefined> 
 /** Reads Deck's address, the token and the certificate authority from flags, variables or the saved login. Throws `UsageError`. */
 export async function connectionOf(flags: Flags): Promise<Connection> {
   const address = flags.url ?? process.env.DECK_URL;
-  const url = urlOf(address || (await readLogin())?.url);
+  const url = urlOf(address ?? (await readLogin())?.url);
   const given = await givenToken(flags);
-  const saved = address && given ? undefined : await readLogin();
+  // An empty variable is a script's mistake, and must not act with the saved login.
+  const isEmpty = !given && (process.env.DECK_TOKEN ?? process.env.DECK_TOKEN_FILE) !== undefined;
+  const saved = isEmpty || (address && given) ? undefined : await readLogin();
   const own = saved && urlOf(saved.url).href === url.href ? saved : undefined;
   const token = given ?? own?.token;
   if (token) return { url, token, ca: (await givenAuthority(flags)) ?? own?.ca };

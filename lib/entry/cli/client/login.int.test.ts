@@ -57,6 +57,15 @@ test('a saved token and authority serve only their own address, and variables wi
   expect((await connectionOf({ url: `${url}/other` })).ca).toBeUndefined();
 });
 
+test.each(['DECK_URL', 'DECK_TOKEN', 'DECK_TOKEN_FILE'])(
+  'an empty %s does not fall back to the saved login',
+  async (name) => {
+    await saveLogin({ url, token });
+    vi.stubEnv(name, '');
+    await expect(connectionOf({})).rejects.toThrow(name);
+  },
+);
+
 test('a damaged file is reported only when it is needed, and a login replaces it', async () => {
   await saveLogin({ url, token });
   writeFileSync(loginFile(), token);

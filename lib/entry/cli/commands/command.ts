@@ -46,7 +46,9 @@ export interface ClientEntry extends Described {
 /** Needs no connection. A 'server' command works on Deck's own data. */
 export interface LocalEntry extends Described {
   kind: 'local' | 'server';
-  load(): Promise<(invocation: Invocation & { args: string[] }) => Promise<number>>;
+  load(): Promise<
+    (invocation: Invocation & { args: string[]; showHelp: () => Promise<number> }) => Promise<number>
+  >;
 }
 
 /** Every start of `deck` reads all entries, so they import their code only in `load`. */

@@ -1,4 +1,5 @@
-import { optionsOf } from '../options';
+import type { Invocation } from '../invocation';
+import type { Options } from '../options';
 import { FLAGS } from '../usage';
 import type { Command, Flag, Positional } from './command';
 
@@ -10,6 +11,17 @@ const DIR: Positional = {
   needs: 'a directory',
   completes: 'file',
 };
+
+async function optionsOf({ flags, locale }: Invocation): Promise<Options> {
+  const { json = false, out, runtime, image, dir } = flags;
+  const forContainers = [runtime, image, dir].some((value) => value !== undefined);
+  return {
+    json,
+    locale,
+    out,
+    ...(forContainers && (await import('../render')).containersOf({ runtime, image, dir })),
+  };
+}
 
 export const localCommands: Command[] = [
   {
@@ -150,7 +162,10 @@ export const localCommands: Command[] = [
     ],
     flags: [],
     examples: [['deck help config apply', { en: 'Show its options and examples', zh: '查看其选项和示例' }]],
-    load: async () => (await import('../help/main')).help,
+    load:
+      async () =>
+      ({ showHelp }) =>
+        showHelp(),
   },
   {
     name: 'version',
