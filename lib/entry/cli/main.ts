@@ -18,7 +18,7 @@ async function run(argv: string[]): Promise<number> {
   if (command.kind === 'client') return (await import('./client/main')).runClient(words, flags, locale);
   // The database, the key and backups are for this user alone.
   if (command.kind === 'server') process.umask(0o077);
-  const call = { argument: args[0], args, flags, locale };
+  const call = { argument: args[0], args, flags, locale } as const;
   // Help reads the table of commands, so the table cannot import it.
   const showHelp = async (): Promise<number> => (await import('./help/main')).help(call);
   try {

@@ -134,6 +134,11 @@ function replacementFinding({ input, facts }: RestoreCase): Finding | undefined 
   return finding.warning('RESTORE-REPLACES', {
     en: `This replaces ${what.en}. ${fate.en}`,
     zh: `此操作将替换${what.zh}。${fate.zh}`,
+    seen:
+      facts.targets
+        .flatMap(({ exists, to }) => (exists ? `${to.database}/${to.name}` : []))
+        .slice(0, 20)
+        .join(', ') + (count > 20 ? ', …' : ''),
     accept: 'word',
     remedy: partitions
       ? {

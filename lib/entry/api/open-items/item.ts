@@ -57,7 +57,11 @@ export function runWay(
   // The API finds the open upgrade itself.
   const sets = settingsOf({ ...input, upgradeId: undefined }).flatMap((setting) => ['--set', setting]);
   const confirm = NAMED.includes(operation) ? ['--confirm', name] : [];
-  return [way(label, 'run', operation, '--cluster', name, ...sets, ...confirm, ...flags, '--yes', '--wait')];
+  const warned =
+    operation === 'upgrade-rollback'
+      ? { en: `${label.en} (stops the whole cluster)`, zh: `${label.zh}（会停止整个集群）` }
+      : label;
+  return [way(warned, 'run', operation, '--cluster', name, ...sets, ...confirm, ...flags, '--yes', '--wait')];
 }
 
 export const requestFor = (operation: Kind, input: OperationRequest['input'] = {}): OperationRequest => ({

@@ -49,7 +49,7 @@ export const backups: ClientCommand = listCommand<Point>({
     zh: '暂无表备份。创建备份：deck backups create CLUSTER',
   },
   hint: {
-    en: 'To restore from one: deck backups restore CLUSTER ID --database DATABASE',
-    zh: '从备份恢复：deck backups restore CLUSTER ID --database DATABASE',
+    en: 'To restore a table: deck backups restore CLUSTER ID --database DATABASE --table TABLE',
+    zh: '恢复一张表：deck backups restore CLUSTER ID --database DATABASE --table TABLE',
   },
 });
