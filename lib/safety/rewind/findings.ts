@@ -27,6 +27,15 @@ function keepingWay({ upgradeState }: Target): Text {
   return upgradeState === 'running' ? { en: 'continue', zh: '继续' } : { en: 'close', zh: '强制结束' };
 }
 
+/** Deck takes table backups only once an upgrade is verified, and until its rollback begins. */
+const savingWay = ({ upgradeState }: Target): Text =>
+  upgradeState === 'verify-needed'
+    ? { en: 'back up the listed tables', zh: '备份所列的库表' }
+    : {
+        en: 'export the listed tables with a DolphinDB client while the nodes run (Deck cannot back them up now)',
+        zh: '在节点运行时用 DolphinDB 客户端导出所列的库表（Deck 此时无法备份）',
+      };
+
 /** The loss of newer data. Only the code and the wording depend on the operation. */
 export function dataWritten(target: Target, differences: Difference[]): Finding {
   const details = { ...named(differences), accept: 'word', why: enginesStay } as const;
@@ -36,8 +45,8 @@ export function dataWritten(target: Target, differences: Difference[]): Finding 
       zh: '自升级开始以来，数据或表结构有变更。回退会丢失新增的行、列、表和数据库。更新和删除不一定能撤销，还可能导致所在分区中较早的数据无法读取。',
       ...details,
       remedy: {
-        en: `Stop your writers and back up the listed tables, then type the cluster name to accept the loss. To keep the data and the new version, ${keepingWay(target).en} the upgrade instead.`,
-        zh: `请停止写入并备份所列的库表，再输入集群名称以接受丢失。如需保留数据和新版本，请改为${keepingWay(target).zh}升级。`,
+        en: `Stop your writers and ${savingWay(target).en}, then type the cluster name to accept the loss. To keep the data and the new version, ${keepingWay(target).en} the upgrade instead.`,
+        zh: `请停止写入并${savingWay(target).zh}，再输入集群名称以接受丢失。如需保留数据和新版本，请改为${keepingWay(target).zh}升级。`,
         targets: ['field consent.word'],
       },
     });
