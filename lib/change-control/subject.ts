@@ -1,7 +1,7 @@
 import 'server-only';
+import { survey } from '@/lib/cluster/installations/sessions/survey';
 import { allowRunRetry } from '@/lib/cluster/records/rejected-logins';
 import { fullAccess } from '@/lib/core/access';
-import { rememberingSilence } from '@/lib/core/async/silence';
 import { hideSecrets } from '@/lib/core/config/secret-values';
 import { acceptingKeys, forbids } from '@/lib/core/finding';
 import { forRole } from '@/lib/core/unconfirmed';
@@ -153,7 +153,7 @@ async function resumeSubject(runId: string, user: Actor): Promise<Subject> {
 /** As `examineIntent`, for an approver, who answers only for the request's own cluster. */
 export function examineForCluster(intent: Intent, actor: Actor): Promise<Subject> {
   return intent.kind === 'resume'
-    ? rememberingSilence(() => resumeSubject(intent.input.runId, actor))
+    ? survey(() => resumeSubject(intent.input.runId, actor))
     : operationSubject(intent.kind, intent.input, actor);
 }
 

@@ -2,12 +2,12 @@ import 'server-only';
 import { randomUUID } from 'node:crypto';
 import type { z } from 'zod';
 import { compatibilityFindings } from '@/lib/cluster/compatibility/check';
+import { survey } from '@/lib/cluster/installations/sessions/survey';
 import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { reviewAgain } from '@/lib/cluster/records/typed-name';
 import { withOwnCommands } from '@/lib/cluster/rollout/own-commands';
 import { freshState } from '@/lib/cluster/state/fresh';
 import { joined } from '@/lib/cluster/workloads/words';
-import { rememberingSilence } from '@/lib/core/async/silence';
 import { type AppError, refusalOf } from '@/lib/core/errors';
 import { acceptingKeys, type Finding, forbids } from '@/lib/core/finding';
 import type { RunKind } from '@/lib/core/run-kind';
@@ -198,7 +198,7 @@ async function examinePlan<I extends Asked, F, S>(
 export const examineWhole = <I extends Asked, F, S>(
   operation: Operation<I, F, S>,
   input: I,
-): Promise<Examined<I, F>> => rememberingSilence(() => examinePlan(operation, input));
+): Promise<Examined<I, F>> => survey(() => examinePlan(operation, input));
 
 /**
  * Returns the standard error for a rejected operation. For a finding that was merely not accepted, it asks the user
@@ -242,7 +242,7 @@ function unblocked<I, F>({ findings, plan }: Examined<I, F>): Plan {
 
 /** Returns an operation's plan. Throws with the rule of the first blocking finding. */
 export async function planOf<I extends Asked, F, S>(operation: Operation<I, F, S>, input: I): Promise<Plan> {
-  return unblocked(await rememberingSilence(() => examine(operation, input)));
+  return unblocked(await survey(() => examine(operation, input)));
 }
 
 /** Returns the dry run: what every step would do now. Throws for any finding that blocks the review. */

@@ -1,5 +1,6 @@
 import 'server-only';
 import { db } from '@/lib/platform/db/client';
+import { sharingSessions } from '@/lib/protocols/dolphindb/session-pool';
 import { loadTargets, RunConnections, runRedactor } from './connections';
 import type { RunDeps } from './deps';
 import { type Redact, runError } from './error-view';
@@ -52,7 +53,9 @@ export async function executeRun(runId: string, signal: AbortSignal, deps: RunDe
     const scope = { runId, clusterId: run.clusterId, signal, log, connections, redact };
     const skipped = new Set<string>();
     try {
-      end = await runPlan({ ...scope, skipped, stopGraceMs: deps.stopGraceMs }, plan, run);
+      end = await sharingSessions(() =>
+        runPlan({ ...scope, skipped, stopGraceMs: deps.stopGraceMs }, plan, run),
+      );
       if (end.end === 'failed' && end.error) end.error = await withUndo(runId, plan, end.error);
       if (skipped.size > 0) log.write(null, skippedLine(skipped.size));
     } finally {

@@ -1,4 +1,5 @@
 import 'server-only';
+import { sharingSessions } from '@/lib/protocols/dolphindb/session-pool';
 import type { PlanPreview, StageOutline } from './outline-view';
 import type { Plan } from './plan';
 import { previewPlan } from './preview';
@@ -18,5 +19,5 @@ export function outlineOf(plan: Plan): StageOutline[] {
 
 /** Returns the dry run of a plan; changes nothing. */
 export async function previewOf(clusterId: string, plan: Plan): Promise<PlanPreview> {
-  return { stages: outlineOf(plan), dryRun: await previewPlan({ clusterId, plan }) };
+  return { stages: outlineOf(plan), dryRun: await sharingSessions(() => previewPlan({ clusterId, plan })) };
 }

@@ -2,6 +2,7 @@ import 'server-only';
 import { AppError, refusalOf } from '@/lib/core/errors';
 import { forbids } from '@/lib/core/finding';
 import { singleton } from '@/lib/core/singleton';
+import { whileStopping } from '@/lib/protocols/dolphindb/session-pool';
 import type { ActionContext, PreflightContext } from './action';
 import type { Plan, PlanStep } from './plan';
 import { planSteps } from './plan-schema';
@@ -93,7 +94,7 @@ export class RunWatch {
       }
       for (const alias of stops) this.expected.delete(alias);
       if (apply && starts.length > 0 && ctx.step.hostId) this.starting.add(ctx.step.hostId);
-      await apply?.();
+      if (apply) await whileStopping(stops, apply);
     } finally {
       if (isStop) this.stopping--;
     }

@@ -10,6 +10,7 @@ import type { Text } from '@/lib/core/text';
 import { getClusterNodesCfg, loadClusterNodesConfigs } from '@/lib/protocols/dolphindb/cluster-config';
 import { isDdbError, type Site } from '@/lib/protocols/dolphindb/errors';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
+import { sharingSessions } from '@/lib/protocols/dolphindb/session-pool';
 import { type GroupKey, groupText } from './documents';
 
 const ASK_MS = 3000;
@@ -52,7 +53,10 @@ const behind = (site: Site): Text => ({
  * Returns the Raft group's content, from the leader or else from any controller that responds. Throws GROUP-SILENT
  * with the last error if none does, and DDB-OTHER-NODE if other nodes respond on their addresses.
  */
-export async function readGroup(cluster: ResolvedCluster): Promise<GroupContent> {
+export const readGroup = (cluster: ResolvedCluster): Promise<GroupContent> =>
+  sharingSessions(() => askInTurn(cluster));
+
+async function askInTurn(cluster: ResolvedCluster): Promise<GroupContent> {
   const controllers = controllersOf(cluster);
   const [account, view] = await Promise.all([
     consoleAccount(cluster.id, controllers),

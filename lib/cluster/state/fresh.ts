@@ -5,11 +5,11 @@ import { findNode } from '@/lib/cluster/installations/process/process-scan';
 import { processesOf } from '@/lib/cluster/installations/process/processes';
 import { CHECK_MS } from '@/lib/cluster/installations/remote';
 import { askSettled } from '@/lib/cluster/installations/sessions/leader';
+import { survey } from '@/lib/cluster/installations/sessions/survey';
 import { versionOf } from '@/lib/cluster/installations/sessions/version';
 import { controllersOf, nodesIn, type ResolvedInstallation } from '@/lib/cluster/records/layout';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { closeAfter } from '@/lib/core/async/closing';
-import { rememberingSilence } from '@/lib/core/async/silence';
 import { isAppError, toAppError } from '@/lib/core/errors';
 import { groupBy } from '@/lib/core/group-by';
 import { sharedConnection } from '@/lib/inventory/hosts/connections';
@@ -80,7 +80,7 @@ async function inspectHost(
 
 /** Returns the recorded state with what hosts, controllers and peers report now. Never throws on network errors. */
 export function freshState(cluster: ResolvedCluster): Promise<ClusterState> {
-  return rememberingSilence(async () => {
+  return survey(async () => {
     await refreshUnfinished(cluster.id);
     const recorded = await recordedState(cluster.id);
     if (cluster.installations.length === 0) return recorded;

@@ -2,6 +2,7 @@
 import 'server-only';
 import { dequal } from 'dequal';
 import { openSignedIn } from '@/lib/cluster/installations/sessions/login-session';
+import { survey } from '@/lib/cluster/installations/sessions/survey';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { controllersOf } from '@/lib/cluster/records/layout';
 import { hostsInMaintenance, keepsDown } from '@/lib/cluster/records/maintenance';
@@ -9,7 +10,6 @@ import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { type GroupContent, groupTexts, readGroup } from '@/lib/cluster/revisions/read-group';
 import { readWorkloads } from '@/lib/cluster/workloads/read';
 import { closeAfter } from '@/lib/core/async/closing';
-import { rememberingSilence } from '@/lib/core/async/silence';
 import type { Finding } from '@/lib/core/finding';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { sha256 } from '@/lib/core/sha256';
@@ -182,5 +182,5 @@ function recheckFiles(clusterId: string): void {
 
 export async function probeReadiness(clusterId: string, { full }: { full: boolean }): Promise<ProbeOutcome> {
   const cluster = await resolveCluster(clusterId);
-  return rememberingSilence(() => withSources(cluster, (sources) => probe(sources, full)));
+  return survey(() => withSources(cluster, (sources) => probe(sources, full)));
 }

@@ -4,6 +4,7 @@ import type { NodeArgs } from '@/lib/cluster/records/node';
 import { logger } from '@/lib/core/logger';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import { sightingsOf } from '@/lib/monitoring/probes/sightings';
+import { withNewSessions } from '@/lib/protocols/dolphindb/session-pool';
 import { CallWatch } from './calls';
 import { SILENT_TIMES } from './decide';
 import type { WatchedCluster } from './inventory';
@@ -157,7 +158,8 @@ export class ClusterPoller {
         this.waits.add(resolve);
         void turn.then(resolve).then(() => this.waits.delete(resolve));
       });
-    if (!this.isStopped) await work();
+    // A run that wakes the poller must not pass on its signed-in sessions.
+    if (!this.isStopped) await withNewSessions(work);
   }
 
   private async poll(): Promise<void> {

@@ -2,10 +2,10 @@ import 'server-only';
 import { posix } from 'node:path';
 import { holdPath } from '@/lib/cluster/installations/process/systemd-unit';
 import { CHECK_MS } from '@/lib/cluster/installations/remote';
+import { survey } from '@/lib/cluster/installations/sessions/survey';
 import { requestOf } from '@/lib/cluster/state/planned';
 import { describeRun } from '@/lib/cluster/state/stopped-runs';
 import { allAliases, refreshUnfinished, type UnfinishedReader } from '@/lib/cluster/state/unfinished';
-import { rememberingSilence } from '@/lib/core/async/silence';
 import { isHidden } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
 import { noteFault } from '@/lib/core/scheduler/faults';
@@ -80,7 +80,7 @@ export const restoreReader = (read = readHold): UnfinishedReader => ({
   async refresh(clusterId) {
     const run = await halfRestoredBy(clusterId);
     if (!run) return;
-    if (await rememberingSilence(() => isFinishedByHand(storedPlan(run), read))) finishedByHand().add(run.id);
+    if (await survey(() => isFinishedByHand(storedPlan(run), read))) finishedByHand().add(run.id);
     else finishedByHand().delete(run.id);
   },
 });

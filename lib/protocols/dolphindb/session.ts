@@ -5,7 +5,7 @@ import { connect, type Link, responds } from './connect';
 import { type Priced, priceCall, priceScript } from './costs';
 import { EXPIRED, within } from './deadline';
 import { type DdbError, fromServerText } from './errors';
-import { type NodeAddress, policyOf } from './node-policy';
+import { type NodeAddress, type NodePolicy, policyOf } from './node-policy';
 import { queueScan } from './scans';
 import { guardedLogin } from './session-login';
 import { hangUp } from './socket';
@@ -76,7 +76,7 @@ interface Request extends Priced {
 export class Session implements DdbSession {
   user = 'guest';
   /** The node's cluster, and why the node must not get a password. */
-  loginPolicy: { clusterId?: string; blocked?: DdbError } = {};
+  private loginPolicy: { clusterId?: string; blocked?: DdbError } = {};
   private tail: Promise<unknown> = Promise.resolve();
   private readonly secrets = new Set<string>();
   private ended = false;
@@ -130,6 +130,12 @@ export class Session implements DdbSession {
       { ...priced, text, send: (urgent) => this.ddb.eval(script, { urgent, listener }) },
       options,
     );
+  }
+
+  /** Decides whether this connection may carry a password, by default under the node's current policy. */
+  async applyPolicy(known?: NodePolicy): Promise<void> {
+    const policy = known ?? (await policyOf(this.link.node));
+    this.loginPolicy = { clusterId: policy?.clusterId, blocked: await policy?.check(this.certificate) };
   }
 
   async login(user: string, password: string, options: CallOptions = {}): Promise<void> {
@@ -252,7 +258,6 @@ export async function openSession({ timeoutMs = 5000, ...node }: OpenOptions): P
     throw plain.error;
   }
   const session = await chooseTransport(`${node.host}:${node.port}`, policy, attempt, timeoutMs);
-  const blocked = await closeOnError(session, () => policy.check(session.certificate));
-  session.loginPolicy = { clusterId: policy.clusterId, blocked };
+  await closeOnError(session, () => session.applyPolicy(policy));
   return session;
 }

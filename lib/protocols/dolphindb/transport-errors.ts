@@ -121,14 +121,15 @@ export function connectionLost(where: Where, error?: unknown): DdbError {
       },
     });
   }
-  return (
-    faultError(where) ??
-    new DdbError('DDB-CLOSED', {
-      en: `The connection to ${where.site} was closed.`,
-      zh: `与 ${where.site} 的连接已断开。`,
-      seen: code ?? message,
-    })
-  );
+  return faultError(where) ?? connectionClosed(where.site, code ?? message);
+}
+
+export function connectionClosed(site: string, seen?: string): DdbError {
+  return new DdbError('DDB-CLOSED', {
+    en: `The connection to ${site} was closed.`,
+    zh: `与 ${site} 的连接已断开。`,
+    seen,
+  });
 }
 
 /** Returns the error for bytes that are not a DolphinDB object. */

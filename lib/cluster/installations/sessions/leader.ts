@@ -3,6 +3,7 @@ import type { NodeArgs } from '@/lib/cluster/records/node';
 import { type DdbError, isDdbError, type Site } from '@/lib/protocols/dolphindb/errors';
 import { findLeader, type LeaderView, type OpenSite, openAnyone } from '@/lib/protocols/dolphindb/leader';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
+import { sharingSessions } from '@/lib/protocols/dolphindb/session-pool';
 import {
   type DdbCredentials,
   type WithLeaderOptions,
@@ -60,5 +61,7 @@ export function onProvenLeader<T>(
   work: (session: DdbSession, leader: Site) => Promise<T>,
   options: Omit<WithLeaderOptions, 'open'> = {},
 ): Promise<T> {
-  return withLeader(controllers.map(siteOf), credentials, work, { ...options, open: opener(controllers) });
+  return sharingSessions(() =>
+    withLeader(controllers.map(siteOf), credentials, work, { ...options, open: opener(controllers) }),
+  );
 }

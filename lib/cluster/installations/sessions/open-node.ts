@@ -1,10 +1,11 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { closeOnError } from '@/lib/core/async/closing';
 import { singleton } from '@/lib/core/singleton';
 import type { Undetermined } from '@/lib/core/undetermined';
 import { DdbError, isDdbError, type Site } from '@/lib/protocols/dolphindb/errors';
 import { type DdbSession, openSession } from '@/lib/protocols/dolphindb/session';
+import { borrowSession } from '@/lib/protocols/dolphindb/session-pool';
 import { scalar } from '@/lib/protocols/dolphindb/values';
+import { pathsOf } from '../paths';
 import { checkIdentity, type ReportedIdentity } from './identity';
 import { witness } from './port-verifier';
 
@@ -102,10 +103,16 @@ async function prove(session: DdbSession, node: NodeArgs, timeoutMs: number): Pr
   throw stranger(node, found, cluster);
 }
 
-/** Opens a guest session after verifying the node's identity; all reads and writes go through here. Throws DDB-OTHER-NODE for a different or unverifiable node, else as `openSession`. `timeoutMs` applies to each request. */
+/** Opens a guest session after verifying the node's identity, or reuses one inside `sharingSessions`. All reads and writes go through here. Throws DDB-OTHER-NODE for a different or unverifiable node, else as `openSession`. `timeoutMs` applies to each request. */
 export async function openNode(node: NodeArgs, timeoutMs: number): Promise<DdbSession> {
   const { address: host, port, alias, hostId, dir } = node;
-  const session = await openSession({ host, port, alias, installation: { hostId, dir }, timeoutMs });
-  await closeOnError(session, () => prove(session, node, timeoutMs));
-  return session;
+  return borrowSession({
+    host,
+    port,
+    alias,
+    installation: { hostId, dir },
+    timeoutMs,
+    key: JSON.stringify([host, port, alias, node.role, hostId, dir, pathsOf(node).data]),
+    verify: (session) => prove(session, node, timeoutMs),
+  });
 }

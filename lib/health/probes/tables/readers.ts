@@ -10,6 +10,7 @@ import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { type AppError, isAppError } from '@/lib/core/errors';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
+import { withNewSessions } from '@/lib/protocols/dolphindb/session-pool';
 import { saysNothing } from '@/lib/safety/data-check/read-tables';
 
 const AT_ONCE = { concurrency: 8 };
@@ -66,7 +67,7 @@ export async function withReaders<T>(
   const account = await consoleAccount(cluster.id, nodes);
   const readers: Reader[] = [];
   const open = async (node: NodeArgs): Promise<void> => {
-    const session = await openSignedIn(node, account, CONNECT_MS);
+    const session = await withNewSessions(() => openSignedIn(node, account, CONNECT_MS));
     everyHeld().add(session);
     readers.push({ alias: node.alias, session });
   };

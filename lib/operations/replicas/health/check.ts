@@ -15,6 +15,7 @@ import {
 } from '@/lib/protocols/dolphindb/replicas';
 import { budgeted } from '@/lib/protocols/dolphindb/scan-budget';
 import { scansSlowly } from '@/lib/protocols/dolphindb/scans';
+import { sharingSessions } from '@/lib/protocols/dolphindb/session-pool';
 import { tableSizes } from '@/lib/protocols/dolphindb/table-backups';
 import { tabletSums } from '@/lib/protocols/dolphindb/tables';
 import { json } from '@/lib/runs/store';
@@ -167,7 +168,7 @@ async function checkAndStore(clusterId: string, full: boolean): Promise<ReplicaR
   const storage = storageOf(cluster);
   const before = (await storedReplicaReport(clusterId)) ?? unchecked;
   const report = await requireFeature(clusterId, 'replicaHealth')
-    .then(() => budgeted(clusterId, 'replicas', () => inspect(storage, before, full)))
+    .then(() => budgeted(clusterId, 'replicas', () => sharingSessions(() => inspect(storage, before, full))))
     .catch((error: unknown): ReplicaReport => ({ ...before, failure: toAppError(error).text }));
   // A few problems are cheap to recheck often, so that their alert is raised and cleared quickly.
   const count = problemCount(report);
