@@ -4,6 +4,7 @@ import {
   setLaunchStore,
 } from '@/lib/cluster/installations/launch/store';
 import { toAppError } from '@/lib/core/errors';
+import { sharingSessions, whileStopping } from '@/lib/protocols/dolphindb/session-pool';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { allActions } from '@/lib/registry/actions';
 import type { Action, ActionContext } from '@/lib/runs/action';
@@ -67,7 +68,7 @@ async function runStep(step: PlanStep, options: RunOptions, outcome: Outcome): P
   };
   try {
     const done = (await action.check?.(ctx, args)) === 'done';
-    if (!done) await action.apply(ctx, args);
+    if (!done) await whileStopping(action.effects?.(args).stops ?? [], () => action.apply(ctx, args));
     outcome.steps.set(step.key, done ? 'skipped' : 'applied');
   } catch (caught) {
     const { code, text, detail } = toAppError(caught);
@@ -88,7 +89,10 @@ async function runStep(step: PlanStep, options: RunOptions, outcome: Outcome): P
  * Runs a plan stage by stage like the engine, but without a database. A stage's steps run concurrently unless its
  * parallelism is 1. Stops after an error.
  */
-export async function runPlan(plan: Plan, options: RunOptions): Promise<Outcome> {
+export const runPlan = (plan: Plan, options: RunOptions): Promise<Outcome> =>
+  sharingSessions(() => runStages(plan, options));
+
+async function runStages(plan: Plan, options: RunOptions): Promise<Outcome> {
   setLaunchStore(launchesInMemory());
   const outcome: Outcome = { steps: new Map(), errors: [], log: [] };
   for (const stage of plan.stages) {

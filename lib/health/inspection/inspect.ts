@@ -4,6 +4,7 @@ import { toAppError } from '@/lib/core/errors';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
 import { budgeted, isPausing } from '@/lib/protocols/dolphindb/scan-budget';
+import { sharingSessions } from '@/lib/protocols/dolphindb/session-pool';
 import { CHECKS, type Check } from './checks';
 import { gatherFacts, type InspectionFacts } from './gather-facts';
 import { withEarlier } from './outcome';
@@ -57,7 +58,7 @@ export function inspectCluster(clusterId: string, { onlyGaps = false } = {}): Pr
     const last = onlyGaps ? retried(clusterId) : undefined;
     const beganAt = last?.beganAt ?? Date.now();
     const checkedAt = new Date(beganAt).toISOString();
-    const gather = (): Promise<InspectionFacts> => gatherFacts(clusterId, last?.facts);
+    const gather = (): Promise<InspectionFacts> => sharingSessions(() => gatherFacts(clusterId, last?.facts));
     const facts = await budgeted(clusterId, 'inspection', gather, { partial: Boolean(last) });
     const wanted = CHECKS.filter(({ clusterOnly }) => !(clusterOnly && facts.standalone));
     const checks = wanted.map((check): InspectedCheck => {
