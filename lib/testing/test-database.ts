@@ -6,6 +6,7 @@ import { createClient } from '@libsql/client';
 import { withConnection } from '@/server/database/postgresql.mjs';
 import { exportToSqlite } from '@/server/database/postgresql-export.mjs';
 import { loadIntoPostgresql } from '../platform/db/postgresql/load.ts';
+import { ANNOUNCE_WRITE } from '../platform/db/postgresql/outside-writes.ts';
 import { newDataDir } from './empty-database.ts';
 import { type Postgresql, startPostgresql } from './postgresql.ts';
 
@@ -100,7 +101,11 @@ export async function query(
   if (url) {
     let count = 0;
     const numbered = sql.replaceAll('?', () => `$${++count}`);
-    return (await withConnection(url, (client) => client.query(numbered, values))).rows;
+    return withConnection(url, async (client) => {
+      const { rows, command } = await client.query(numbered, values);
+      if (command !== 'SELECT') await client.query(ANNOUNCE_WRITE);
+      return rows;
+    });
   }
   const database = createClient({ url: `file:${dataDir}/deck.db` });
   return (await database.execute({ sql, args: values }).finally(() => database.close())).rows;

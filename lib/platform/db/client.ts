@@ -1,9 +1,12 @@
 import 'server-only';
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { chmodSync, existsSync } from 'node:fs';
+import type { SqlDriverAdapterFactory } from '@prisma/driver-adapter-utils';
 import { dataPath } from '@/lib/core/env';
 import { singleton } from '@/lib/core/singleton';
 import { postgresqlUrl } from '@/server/database/postgresql.mjs';
+import { Tracker, trackReads } from './changes/tracker';
+import { type Connections, watchWrites } from './changes/writes';
 import { PrismaClient } from './generated/client';
 import { getPrismaClientClass } from './generated/internal/class-postgresql';
 import { oneWriter } from './one-writer';
@@ -45,23 +48,41 @@ function watchTransactions(client: PrismaClient): () => boolean {
   return () => callback.getStore()?.running === true;
 }
 
-function connect(): PrismaClient {
-  const transactionOptions = { maxWait: waitMs.transaction, timeout: waitMs.transaction };
+function connections(): Connections {
   const url = postgresqlUrl();
-  if (url) {
-    const PostgresqlClient = getPrismaClientClass() as unknown as typeof PrismaClient;
-    const client = new PostgresqlClient({ adapter: postgresqlAdapter(url, waitMs.lock), transactionOptions });
-    return client.$extends(defaultOrder) as unknown as PrismaClient;
-  }
+  if (url) return postgresqlAdapter(url, waitMs.lock);
   const file = dataPath('deck.db');
   keepFromOthers(file);
-  return new PrismaClient({ adapter: oneWriter(file, waitMs.lock), transactionOptions });
+  return oneWriter(file, waitMs.lock);
+}
+
+function connect(adapter: SqlDriverAdapterFactory): PrismaClient {
+  const transactionOptions = { maxWait: waitMs.transaction, timeout: waitMs.transaction };
+  if (adapter.provider === 'sqlite') return new PrismaClient({ adapter, transactionOptions });
+  const PostgresqlClient = getPrismaClientClass() as unknown as typeof PrismaClient;
+  return new PostgresqlClient({ adapter, transactionOptions }).$extends(
+    defaultOrder,
+  ) as unknown as PrismaClient;
 }
 
 function open() {
-  // The encryption extension changes no types.
-  const client = connect().$extends(sealing) as unknown as PrismaClient;
-  return { client, isInside: watchTransactions(client) };
+  const source = connections();
+  const tracker: Tracker = new Tracker({
+    // Prisma has no public description of the relations.
+    schema: () =>
+      (plain as unknown as { _engineConfig: { inlineSchema: string } })._engineConfig.inlineSchema,
+    outsideVersion: () => plain.$connect().then(source.outsideVersion),
+  });
+  const plain: PrismaClient = connect(watchWrites(source, tracker));
+  // The extensions change no types.
+  const client = plain.$extends(trackReads(tracker)).$extends(sealing) as unknown as PrismaClient;
+  return { client, tracker, isInside: watchTransactions(client) };
+}
+
+function opened(): ReturnType<typeof open> {
+  const own = singleton('db', open);
+  if (own.isInside()) throw new Error('Inside a transaction, use its own client.');
+  return own;
 }
 
 /**
@@ -69,10 +90,10 @@ function open() {
  * transaction's client would wait for it to finish (ADR 002).
  */
 export function db(): PrismaClient {
-  const { client, isInside } = singleton('db', open);
-  if (isInside()) throw new Error('Inside a transaction, use its own client.');
-  return client;
+  return opened().client;
 }
+
+export const changeTracker = (): Tracker => opened().tracker;
 
 /** Returns the provider's name, for libraries that need it. */
 export const databaseProvider = (): 'postgresql' | 'sqlite' => (postgresqlUrl() ? 'postgresql' : 'sqlite');

@@ -1,9 +1,11 @@
 import 'server-only';
+import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Client, type InStatement, Sqlite3Transaction } from '@libsql/client/sqlite3';
 import { PrismaLibSql } from '@prisma/adapter-libsql';
-import type { SqlDriverAdapter, SqlDriverAdapterFactory, SqlQuery } from '@prisma/driver-adapter-utils';
+import type { SqlDriverAdapter, SqlQuery } from '@prisma/driver-adapter-utils';
 import Database from 'libsql';
+import type { Connections } from './changes/writes';
 import { readingClient } from './reader';
 
 /** SQLite's own wait blocks the event loop. It is used only for the short moments when another process opens or closes the file. */
@@ -41,9 +43,35 @@ function checkpoint(database: Database.Database): void {
   }
 }
 
+const DATA_VERSION: SqlQuery = { sql: 'PRAGMA data_version', args: [], argTypes: [] };
+
+/** Returns a number that only the commits of other connections change. */
+function dataVersion(database: Database.Database): string {
+  const read = (): string => String(database.prepare(DATA_VERSION.sql).raw(true).all());
+  if (database.inTransaction) return read();
+  try {
+    // As in `lock`, `exec` takes the read lock, so that the prepared statement cannot find it taken.
+    database.exec('BEGIN; PRAGMA schema_version');
+    return read();
+  } finally {
+    if (database.inTransaction) database.exec('ROLLBACK');
+  }
+}
+
+/** The reader tells cheaply whether anyone has written. Only the writer can tell whether it was someone else. */
+function outsideVersion(writer: Database.Database, reader: SqlDriverAdapter): () => Promise<string> {
+  // Every connection counts from the same number.
+  const connection = randomUUID();
+  let last = { anyone: '', others: '' };
+  return async () => {
+    const anyone = String((await reader.queryRaw(DATA_VERSION)).rows);
+    if (anyone !== last.anyone && writer.open) last = { anyone, others: dataVersion(writer) };
+    return `${connection} ${last.others}`;
+  };
+}
+
 /** Returns a client that keeps one connection. libSQL's client hands its connection to each transaction and leaks it. The adapter allows one transaction at a time. */
-function writingClient(file: string, waitMs: number): Client {
-  const database = new Database(file, { timeout: openingMs });
+function writingClient(database: Database.Database, waitMs: number): Client {
   database.exec('PRAGMA journal_mode=WAL; PRAGMA busy_timeout=0');
   const rollback = async () => {
     if (database.inTransaction) database.exec('ROLLBACK');
@@ -81,24 +109,28 @@ function writingClient(file: string, waitMs: number): Client {
 const isRead = ({ sql }: SqlQuery) => /^\s*SELECT\b/i.test(sql);
 
 /** Provides Prisma with one write and one read connection. Reads outside a transaction see committed data and never block. A write waits at most `waitMs` for another process's lock. */
-export function oneWriter(file: string, waitMs: number): SqlDriverAdapterFactory {
+export function oneWriter(file: string, waitMs: number): Connections {
+  let version: (() => Promise<unknown>) | undefined;
   const connect = async (): Promise<SqlDriverAdapter> => {
     const config = { url: `file:${file}`, timeout: openingMs };
     const writing = new PrismaLibSql(config);
-    writing.createClient = () => writingClient(file, waitMs);
+    const database = new Database(file, { timeout: openingMs });
+    writing.createClient = () => writingClient(database, waitMs);
     const writer = await writing.connect();
     const reading = new PrismaLibSql(config);
     reading.createClient = () => readingClient(file, openingMs);
     const reader = await reading.connect();
+    version = outsideVersion(database, reader);
     const queryRaw = writer.queryRaw.bind(writer);
     const dispose = writer.dispose.bind(writer);
     return Object.assign(writer, {
       queryRaw: (query: SqlQuery) => (isRead(query) ? reader.queryRaw(query) : queryRaw(query)),
       dispose: async () => {
+        version = undefined;
         await reader.dispose();
         await dispose();
       },
     });
   };
-  return { provider: 'sqlite', adapterName: 'one-writer', connect };
+  return { provider: 'sqlite', adapterName: 'one-writer', connect, outsideVersion: async () => version?.() };
 }

@@ -1,13 +1,10 @@
 import 'server-only';
-import type {
-  SqlDriverAdapter,
-  SqlDriverAdapterFactory,
-  SqlQuery,
-  Transaction,
-} from '@prisma/driver-adapter-utils';
+import type { SqlDriverAdapter, SqlQuery, Transaction } from '@prisma/driver-adapter-utils';
 import { databaseProblem, databaseUnreachable } from '@/lib/core/errors';
 import { currentLease } from '@/lib/core/lease';
 import { WRITE_LOCK } from '@/server/database/postgresql.mjs';
+import type { Connections } from '../changes/writes';
+import { ANNOUNCE_WRITE, OUTSIDE_VERSION } from './outside-writes';
 import { pooledClientClass, READ_ONLY } from './pooled-client';
 
 const READERS = 6;
@@ -79,7 +76,8 @@ async function begin(start: () => Promise<Transaction>, waitMs: number): Promise
         DELETE FROM _deck_lease WHERE false`),
     );
     const lease = currentLease();
-    if (lease && (await tx.executeRaw(plain(`SELECT FROM _deck_lease WHERE epoch = ${lease.epoch}`))) === 0)
+    if (!lease) await tx.executeRaw(plain(ANNOUNCE_WRITE));
+    else if ((await tx.executeRaw(plain(`SELECT FROM _deck_lease WHERE epoch = ${lease.epoch}`))) === 0)
       throw new Error(
         'This Deck server can no longer write to the shared database, because another Deck is active now and has taken over.',
       );
@@ -91,7 +89,8 @@ async function begin(start: () => Promise<Transaction>, waitMs: number): Promise
 }
 
 /** Provides one write connection and several read connections, so that the code can rely on a single writer with both databases (ADR 002). */
-export function postgresqlAdapter(url: string, waitMs: number): SqlDriverAdapterFactory {
+export function postgresqlAdapter(url: string, waitMs: number): Connections {
+  let version: (() => Promise<unknown>) | undefined;
   const connect = async (): Promise<SqlDriverAdapter> => {
     const { PrismaPg } = await import('@prisma/adapter-pg');
     const config = {
@@ -103,6 +102,7 @@ export function postgresqlAdapter(url: string, waitMs: number): SqlDriverAdapter
     const reader = await new PrismaPg({ ...config, max: READERS }).connect();
     const writer = await new PrismaPg({ ...config, max: 1 }).connect();
     const { rows } = await reader.queryRaw(plain('SELECT current_schema()::text')).catch(rethrow);
+    version = async () => (await reader.queryRaw(plain(OUTSIDE_VERSION))).rows[0]?.[0];
     const start = () => begin(() => writer.startTransaction(), waitMs);
     // The second attempt gets a new connection, to the server that is the primary now.
     const startTransaction = () =>
@@ -131,5 +131,10 @@ export function postgresqlAdapter(url: string, waitMs: number): SqlDriverAdapter
       dispose: async () => void (await Promise.all([reader.dispose(), writer.dispose()])),
     };
   };
-  return { provider: 'postgres', adapterName: 'one-writer', connect };
+  return {
+    provider: 'postgres',
+    adapterName: 'one-writer',
+    connect,
+    outsideVersion: async () => version?.(),
+  };
 }
