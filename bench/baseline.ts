@@ -1,18 +1,26 @@
 import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
 
-/** Runs a benchmark in the checkout that BENCH_BASELINE names, and returns its output. Empty without a baseline. */
-export function baselineOutput(name: string): string {
+export interface Checkout {
+  name: 'deck' | 'baseline';
+  cwd: string;
+}
+
+/** Returns this checkout, and then the built one that BENCH_BASELINE names, if any. */
+export function checkouts(): Checkout[] {
+  const own: Checkout = { name: 'deck', cwd: '.' };
   const cwd = process.env.BENCH_BASELINE;
-  if (!cwd) return '';
+  if (!cwd) return [own];
+  if (!existsSync(`${cwd}/.next/BUILD_ID`)) throw new Error(`The baseline in ${cwd} is not built.`);
+  return [own, { name: 'baseline', cwd }];
+}
+
+/** Runs a benchmark in the checkout that BENCH_BASELINE names, and returns its CPU percentages. Empty without a baseline. */
+export function baselineCpu(name: string): number[] {
+  const cwd = process.env.BENCH_BASELINE;
+  if (!cwd) return [];
   const env = { ...process.env, BENCH_BASELINE: '' };
   const output = execFileSync(process.execPath, ['bench/run.mjs', name], { cwd, env, encoding: 'utf8' });
   console.log(`\nbaseline: ${output}`);
-  return output;
+  return output.match(/[\d.]+(?= % CPU)/g)?.map(Number) ?? [];
 }
-
-/** Returns the figures that precede a unit, in order. */
-export const figuresIn = (output: string, unit: '% CPU' | 'ms (p95)'): number[] =>
-  output
-    .split(` ${unit}`)
-    .slice(0, -1)
-    .map((before) => Number(before.split(' ').at(-1)));

@@ -1,17 +1,11 @@
 // One side of the benchmark `cluster`. It imports only what older checkouts have too.
 // usage: with the checkout as the working directory, and the pages as arguments
-import { createRequire } from 'node:module';
 import { benchData, benchDeck } from '@/bench/status-deck';
 import { deployed } from '@/bench/status-deploy';
 import { rssMegabytes } from '@/bench/status-scale';
 import { arrange, readyDraft } from '@/e2e/support/arrange';
-import { findChromium } from '../scripts/chromium.mjs';
+import { withPage } from './browser';
 import { seconds } from './measure';
-
-// Playwright refuses a second copy of itself, so this must be the checkout's own.
-const { chromium }: typeof import('@playwright/test') = createRequire(`${process.cwd()}/`)(
-  '@playwright/test',
-);
 
 export interface Walk {
   startMb: number;
@@ -21,21 +15,6 @@ export interface Walk {
 
 /** Time for a page's own requests. */
 const STAY_MS = 250;
-
-async function browse(urls: string[], cookie: string): Promise<void> {
-  const browser = await chromium.launch({ executablePath: findChromium(), args: ['--no-sandbox'] });
-  try {
-    const page = await browser.newPage();
-    const [name = '', value = ''] = cookie.split(/=(.*)/s);
-    await page.context().addCookies([{ name, value, url: new URL('/', urls[0]).href }]);
-    for (const url of urls) {
-      await page.goto(url);
-      await page.waitForTimeout(STAY_MS);
-    }
-  } finally {
-    await browser.close();
-  }
-}
 
 async function visit(url: string, cookie: string): Promise<void> {
   const answer = await fetch(url, { headers: { cookie } });
@@ -56,7 +35,12 @@ try {
     const startMb = rssMegabytes(deck.pid);
     const firstMs: number[] = [];
     for (const url of urls) firstMs.push(1000 * (await seconds(() => visit(url, deck.cookie))));
-    await browse(urls, deck.cookie);
+    await withPage(deck, async (page) => {
+      for (const url of urls) {
+        await page.goto(url);
+        await page.waitForTimeout(STAY_MS);
+      }
+    });
     walks.push({ startMb, endMb: rssMegabytes(deck.pid), firstMs });
   }
 } finally {

@@ -61,10 +61,11 @@ export async function seedAudit(): Promise<void> {
   const batch = Math.min(AUDIT_ROWS, 50_000);
   for (let done = 0; done < AUDIT_ROWS; done += batch)
     await db().$executeRawUnsafe(`INSERT INTO "AuditEntry" ("at", "userName", "action", "objectType", "objectId", "objectName", "outcome")
-      WITH RECURSIVE numbers(n) AS (SELECT ${done + 1} UNION ALL SELECT n + 1 FROM numbers WHERE n < ${done + batch}),
-        clusters AS (SELECT "id", "name", "createdAt", row_number() OVER (ORDER BY "id") - 1 AS turn FROM "Cluster")
+      WITH RECURSIVE rounds(base) AS (SELECT ${done - (done % clusters)} UNION ALL SELECT base + ${clusters} FROM rounds WHERE base < ${done + batch}),
+        clusters AS (SELECT "id", "name", "createdAt", row_number() OVER (ORDER BY "id") - 1 AS turn FROM "Cluster"),
+        numbered AS (SELECT base + turn AS n, clusters.* FROM rounds CROSS JOIN clusters)
       SELECT "createdAt", 'user' || (n % 50), CASE n % 3 WHEN 0 THEN 'run.create' WHEN 1 THEN 'run.resume' ELSE 'cluster.script' END, 'cluster', "id",
         CASE n % 10 WHEN 0 THEN 'host-' || n || '.example' ELSE "name" END, 'ok'
-      FROM numbers CROSS JOIN clusters WHERE turn = n % ${clusters} ORDER BY n`);
+      FROM numbered WHERE n > ${done} AND n <= ${done + batch} ORDER BY n`);
   while (await indexNextRange());
 }

@@ -1,156 +1,166 @@
-import { type ChildProcess, fork } from 'node:child_process';
-import { once } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
-import { db } from '@/lib/platform/db/client';
-import { sealStored } from '@/lib/platform/db/seal-stored';
-import { storeCluster } from '@/lib/testing/rows';
-import { databaseEnv } from '@/lib/testing/test-database';
-import { arrange } from '../e2e/support/arrange';
-import { baselineOutput, figuresIn } from './baseline';
-import { seedAudit, seedMetrics } from './fleet-history';
-import { median, PERCENTILE_ROUNDS, percentile95, verdict } from './measure';
-import { benchData, benchDeck } from './status-deck';
+import { countOf, during, mostFrequent, readLog } from './counter/log';
+import { type Fleet, withFleets } from './fleet-start';
+import {
+  beside,
+  DETAIL_LINES,
+  median,
+  PERCENTILE_ROUNDS,
+  percentile95,
+  SETTLE_SECONDS,
+  seconds,
+  verdict,
+} from './measure';
 import { cpuSeconds, rssMegabytes, stay } from './status-scale';
-import { simulatedSpec } from './status-simulation';
 import { Tab } from './status-tab';
 
 const SECONDS = Number(process.env.BENCH_SECONDS ?? 60);
 const CLUSTERS = Number(process.env.BENCH_CLUSTERS ?? 100);
-/** 90 days of metrics take about 35 MB per cluster. */
-const WITH_HISTORY = Number(process.env.BENCH_HISTORY ?? 10);
-const TABS = 10;
-const PER_PROCESS = 50;
+const DATABASE = process.env.DECK_TEST_DATABASE ?? 'sqlite';
+const TABS = Math.min(10, CLUSTERS);
 
-type Deck = Awaited<ReturnType<typeof benchDeck>>;
+const chart = (days: number): string =>
+  `/api/clusters/ID/history?alias=dn1-5&metrics=cpuUsage&from=${Date.now() - days * 86_400_000}`;
+const PAGES = {
+  Clusters: '/clusters',
+  Overview: '/clusters/ID',
+  Hosts: '/hosts',
+  Alerts: '/alerts',
+  Runs: '/runs',
+  Audit: '/audit',
+  'Audit, search without a hit': '/audit?text=nobody',
+  'a week of one node': chart(7),
+  '90 days of one node': chart(90),
+};
 
-const printed: string[] = [];
+/** Deck's figure, and then the baseline's if there is one. */
+type Figures = number[];
 
-function print(line: string): void {
-  printed.push(line);
-  console.log(line);
+function print(name: string, figures: Figures, digits = 0, more = ''): Figures {
+  console.log(`  ${name.padEnd(40)}${beside(figures, digits)}${more}`);
+  return figures;
 }
 
-/** The last time in an output is that of the dead nodes. */
-function compare(baseline: string, own: string): void {
-  const ratio = (unit: Parameters<typeof figuresIn>[1], at: number): number =>
-    Number(figuresIn(own, unit).at(at)) / Number(figuresIn(baseline, unit).at(at));
-  console.log(
-    verdict('slowest page, ms', Math.max(...figuresIn(own, 'ms (p95)').slice(0, -1)), { atMost: 500 }),
+function printTimes(name: string, times: number[][]): Figures {
+  const p95 = times.map((own) => Number(percentile95(own)));
+  return print(`${name}, ms (p95)`, p95, 0, `   median${beside(times.map(median))}`);
+}
+
+async function measureLoad(name: string, fleets: Fleet[]): Promise<{ cpu: Figures; statements: Figures }> {
+  const before = fleets.map(({ pid }) => cpuSeconds(pid));
+  const from = Date.now();
+  await wait(SECONDS * 1000);
+  const to = Date.now();
+  const cpu = fleets.map(({ pid }, at) => ((cpuSeconds(pid) - Number(before[at])) / (to - from)) * 100_000);
+  const logs = fleets.map(({ log }) => during(readLog(log), { from, to }));
+  const perMinute = (kind: 'statements' | 'sessions' | 'calls'): Figures =>
+    print(
+      `${name}, ${kind} a minute`,
+      logs.map((log) => (countOf(log, kind) / (to - from)) * 60_000),
+    );
+  print(`${name}, % CPU`, cpu, 1);
+  const statements = DATABASE === 'postgresql' ? [] : perMinute('statements');
+  perMinute('sessions');
+  perMinute('calls');
+  if (DETAIL_LINES > 0) console.log(mostFrequent(logs[0] ?? [], DETAIL_LINES).join('\n'));
+  return { cpu, statements };
+}
+
+async function request({ url, cookie, clusterIds: [id = ''] }: Fleet, path: string): Promise<void> {
+  const answer = await fetch(url + path.replace('ID', id), { headers: { cookie }, redirect: 'error' });
+  await answer.arrayBuffer();
+  if (!answer.ok) throw new Error(`${path} answered ${answer.status}.`);
+}
+
+/** Returns the slowest page's p95. Pages and Decks take turns, so that a burst of background work hits them alike. */
+async function measurePages(fleets: Fleet[]): Promise<Figures> {
+  const pages = Object.entries(PAGES).map(([name, path]) => ({
+    name,
+    path,
+    times: fleets.map((): number[] => []),
+  }));
+  const turns = [...fleets.entries()];
+  for (let round = 0; round <= PERCENTILE_ROUNDS; round++, turns.reverse())
+    for (const { path, times } of pages)
+      for (const [at, fleet] of turns) {
+        const ms = 1000 * (await seconds(() => request(fleet, path)));
+        // The first request loads the page's code.
+        if (round > 0) times[at]?.push(ms);
+      }
+  const all = pages.map(({ name, times }) => printTimes(name, times));
+  return print(
+    'slowest page, ms (p95)',
+    fleets.map((_, at) => Math.max(...all.map((p95) => Number(p95[at])))),
   );
-  if (!baseline) return;
-  console.log(verdict('CPU, no page : baseline', ratio('% CPU', 0), { atMost: 0.5 }));
-  console.log(verdict('CPU, open pages : baseline', ratio('% CPU', 1), { atMost: 0.5 }));
-  console.log(verdict('a dead node : baseline', ratio('ms (p95)', -1), { atMost: 1 }));
 }
 
-function printTimes(what: string, times: number[]): void {
-  const p95 = percentile95(times)?.toFixed(0) ?? '-';
-  print(`  ${what.padEnd(28)} ${p95.padStart(6)} ms (p95), median ${median(times).toFixed(0)} ms`);
-}
-
-async function measureLoad(what: string, pid: number): Promise<void> {
-  const cpu = cpuSeconds(pid);
-  const from = performance.now();
-  let peak = 0;
-  for (let second = 0; second < SECONDS; second++, await wait(1000)) peak = Math.max(peak, rssMegabytes(pid));
-  const percent = ((cpuSeconds(pid) - cpu) / (performance.now() - from)) * 100_000;
-  print(`  ${what.padEnd(28)} ${percent.toFixed(1).padStart(6)} % CPU, at most ${peak.toFixed(0)} MB`);
-}
-
-/** The first request of each page loads its code, and does not count. */
-async function measurePages({ url, cookie }: Deck, clusterId: string): Promise<void> {
-  const chart = (days: number): string =>
-    `/api/clusters/${clusterId}/history?alias=dn1-5&metrics=cpuUsage&from=${Date.now() - days * 86_400_000}`;
-  const paths = {
-    Clusters: '/clusters',
-    Overview: `/clusters/${clusterId}`,
-    Hosts: '/hosts',
-    Alerts: '/alerts',
-    Runs: '/runs',
-    Audit: '/audit',
-    'Audit, search without a hit': '/audit?text=nobody',
-    'a week of one node': chart(7),
-    '90 days of one node': chart(90),
-  };
-  for (const [name, path] of Object.entries(paths)) {
-    const times: number[] = [];
-    for (let round = 0; round <= PERCENTILE_ROUNDS; round++) {
-      const from = performance.now();
-      const answer = await fetch(url + path, { headers: { cookie }, redirect: 'error' });
-      await answer.arrayBuffer();
-      if (!answer.ok) throw new Error(`${path} answered ${answer.status}.`);
-      times.push(performance.now() - from);
-    }
-    printTimes(name, times.slice(1));
+async function openTabs(fleet: Fleet): Promise<Tab[]> {
+  const tabs: Tab[] = [];
+  for (const id of fleet.clusterIds.slice(0, TABS)) {
+    const tab = new Tab(fleet, id);
+    tabs.push(tab);
+    await tab.shows('every node runs', ({ nodes }) => nodes.every(({ health }) => health === 'running'));
+    await tab.show(tab.status?.nodes.slice(0, 40).map(({ alias }) => alias) ?? []);
   }
+  return tabs;
 }
 
-async function measureDeaths(tabs: Tab[], simulation: ChildProcess | undefined): Promise<void> {
-  const die = async (tab: Tab, at: number): Promise<number[]> => {
+/** Returns the milliseconds until each killed node was shown as stopped. */
+async function timeDeaths(fleet: Fleet, tabs: Tab[]): Promise<number[]> {
+  const die = async (tab: Tab, cluster: number): Promise<number[]> => {
     const times: number[] = [];
     for (const alias of ['dn4-4', 'dn5-5', 'dn6-6', 'dn7-7']) {
       await wait(Math.random() * 2000);
-      simulation?.send([at, alias]);
+      fleet.kill(cluster, alias);
       const from = Date.now();
       times.push((await tab.shows(`${alias} is down`, () => tab.health(alias) === 'stopped')) - from);
     }
     return times;
   };
-  printTimes('a dead node is shown', (await Promise.all(tabs.map(die))).flat());
+  return (await Promise.all(tabs.map(die))).flat();
+}
+
+async function measure(fleets: Fleet[]): Promise<void> {
+  const columns = fleets.length > 1 ? ' (Deck, baseline, ratio)' : '';
+  console.log(
+    `\n${CLUSTERS} clusters of 100 nodes on ${DATABASE}, from ${SETTLE_SECONDS} s after the start, ${SECONDS} s each${columns}`,
+  );
+  await wait(SETTLE_SECONDS * 1000);
+  const idle = await measureLoad('no page', fleets);
+  const tabs = await Promise.all(fleets.map(openTabs));
+  const watched = await measureLoad(`${TABS} open pages`, fleets);
+  const slowest = await measurePages(fleets);
+  const deaths = await Promise.all(fleets.map((fleet, at) => timeDeaths(fleet, tabs[at] ?? [])));
+  const shown = printTimes('a dead node is shown', deaths);
+  print(
+    'memory at the end, MB',
+    fleets.map(({ pid }) => rssMegabytes(pid)),
+  );
+  const peak = print(
+    'peak memory, MB',
+    fleets.map(({ pid }) => rssMegabytes(pid, 'VmHWM')),
+  );
+  for (const tab of tabs.flat()) tab.close();
+
+  console.log(`\n${verdict('slowest page, ms', Number(slowest[0]), { atMost: 500 })}`);
+  const targets: [name: string, figures: Figures, atMost: number][] = [
+    ['idle statements', idle.statements, 0.2],
+    ['CPU, no page', idle.cpu, 0.5],
+    ['CPU, open pages', watched.cpu, 0.5],
+    ['slowest page', slowest, 0.5],
+    ['a dead node', shown, 1],
+    ['peak memory', peak, 1],
+  ];
+  for (const [name, [own, baseline], atMost] of targets)
+    if (baseline) console.log(verdict(`${name} : baseline`, Number(own) / baseline, { atMost }));
 }
 
 /** Clusters of 100 simulated nodes, with 90 days of metrics and a million audit entries. */
-export async function benchFleet(): Promise<void> {
-  const baseline = baselineOutput('fleet');
-  const dataDir = benchData();
-  await arrange(dataDir);
-  Object.assign(process.env, await databaseEnv(dataDir));
-  const database = process.env.DECK_TEST_DATABASE ?? 'sqlite';
-  delete process.env.DECK_TEST_DATABASE;
-  // Deck does this once, at its first start, when the database is still small.
-  await sealStored();
-  const ids: string[] = [];
-  for (let at = 0; at < CLUSTERS; at++) {
-    const spec = simulatedSpec(10, at);
-    const { clusterId } = await storeCluster(spec, { name: `cluster-${at + 1}`, deployedAt: new Date() });
-    if (at < WITH_HISTORY)
-      await seedMetrics(
-        clusterId,
-        spec.nodes.map(({ alias }) => alias),
-      );
-    ids.push(clusterId);
-  }
-  await seedAudit();
-  const simulations = Array.from({ length: Math.ceil(CLUSTERS / PER_PROCESS) }, (_, at) =>
-    fork(
-      'bench/fleet-simulation.ts',
-      [at * PER_PROCESS, Math.min(PER_PROCESS, CLUSTERS - at * PER_PROCESS)].map(String),
-    ),
-  );
-  await Promise.all(simulations.map((child) => once(child, 'message')));
-  const deck = await benchDeck(dataDir);
-  const tabs: Tab[] = [];
-  try {
-    if (process.env.BENCH_STAY || process.env.BENCH_RUN) return await stay(deck.url, ids[0] as string);
-    console.log(`\n${CLUSTERS} clusters of 100 nodes on ${database}, ${SECONDS} s each`);
-    await wait(10_000 + CLUSTERS * 200);
-    await measureLoad('nobody watches', deck.pid);
-    for (const id of ids.slice(0, TABS)) {
-      const tab = new Tab(deck, id);
-      tabs.push(tab);
-      await tab.shows('every node runs', ({ nodes }) => nodes.every(({ health }) => health === 'running'));
-      await tab.show(tab.status?.nodes.slice(0, 40).map(({ alias }) => alias) ?? []);
-    }
-    await measureLoad(`${tabs.length} open pages`, deck.pid);
-    await measurePages(deck, ids[0] as string);
-    await measureDeaths(tabs, simulations[0]);
-    console.log(`  ${'memory at the end'.padEnd(28)} ${rssMegabytes(deck.pid).toFixed(0).padStart(6)} MB`);
-    console.log(`  ${'peak memory'.padEnd(28)} ${rssMegabytes(deck.pid, 'VmHWM').toFixed(0).padStart(6)} MB`);
-    compare(baseline, printed.join('\n'));
-  } finally {
-    for (const tab of tabs) tab.close();
-    await deck.remove();
-    for (const child of simulations) child.disconnect();
-    await db().$disconnect();
-  }
+export function benchFleet(): Promise<void> {
+  return withFleets(CLUSTERS, (fleets) => {
+    const { url, clusterIds } = fleets[0] as Fleet;
+    return process.env.BENCH_STAY || process.env.BENCH_RUN
+      ? stay(url, clusterIds[0] as string)
+      : measure(fleets);
+  });
 }

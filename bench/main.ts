@@ -15,6 +15,7 @@ const benches: Record<string, () => Promise<void>> = {
   database: async () => (await import('./database')).benchDatabase(),
   explain: async () => (await import('./explain')).benchExplain(),
   cli: async () => (await import('./cli')).benchCli(),
+  counts: async () => (await import('./counts')).benchCounts(),
   fleet: async () => (await import('./fleet')).benchFleet(),
   history: async () => (await import('./history')).benchHistory(),
   replicas: async () => (await import('./replicas')).benchReplicas(),

@@ -1,3 +1,8 @@
+/** How long a new Deck is left alone. Many jobs first run after a minute. */
+export const SETTLE_SECONDS = Number(process.env.BENCH_SETTLE ?? 70);
+/** How many of the most frequent statements, commands and calls to print. */
+export const DETAIL_LINES = Number(process.env.BENCH_DETAILS ?? 0);
+
 /** Returns how many seconds some work took. */
 export async function seconds(work: () => Promise<unknown>): Promise<number> {
   const start = performance.now();
@@ -26,6 +31,13 @@ export function line(name: string, values: number[]): string {
   return `  ${name.padEnd(34)} ${median(values).toFixed(2).padStart(8)} s   (${rounds})`;
 }
 
+/** Returns report columns: Deck's figure, and if there is a baseline, its figure and the ratio. */
+export function beside([own = Number.NaN, baseline]: number[], digits = 0): string {
+  const cell = (value: number, shown: number): string =>
+    (Number.isFinite(value) ? value.toFixed(shown) : '-').padStart(7);
+  return cell(own, digits) + (baseline === undefined ? '' : cell(baseline, digits) + cell(own / baseline, 2));
+}
+
 /** Returns a report line that compares a ratio with its target and shows whether the target was met. */
 export function verdict(
   name: string,
@@ -35,6 +47,6 @@ export function verdict(
   const [reached, words] =
     'atLeast' in wanted
       ? [ratio >= wanted.atLeast, `at least ${wanted.atLeast}`]
-      : [ratio <= wanted.atMost, `at most ${wanted.atMost}`];
-  return `  ${name.padEnd(34)} ${ratio.toFixed(2).padStart(8)}     wanted ${words}: ${reached ? 'reached' : 'MISSED'}`;
+      : [ratio <= wanted.atMost, `at most ${Number(wanted.atMost.toFixed(3))}`];
+  return `  ${name.padEnd(34)} ${ratio.toFixed(2).padStart(8)}     wanted ${words}: ${reached ? 'met' : 'MISSED'}`;
 }

@@ -9,6 +9,7 @@ import {
   installPackages,
   root,
 } from '../scripts/prepare.mjs';
+import { findShippedNode, installShippedNode, SHIPPED_MAJOR } from '../scripts/shipped-node.mjs';
 
 // Use a minimal init on the hosts: twenty systemds need more inotify instances than the kernel's default of 128.
 const sshOnly = { hosts: 20, env: { SANDBOX_VERSION: 'none', SANDBOX_LEVEL: '2' } };
@@ -34,6 +35,8 @@ const BENCHES = {
   database: { hosts: 0, env: {}, client: true, debian: [] },
   explain: { hosts: 0, env: {}, debian: [] },
   cli: { hosts: 0, env: {}, client: true, debian: [], onRequest: true },
+  // Starts a sandbox for each checkout itself.
+  counts: { hosts: 0, env: { DECK_BENCH: 'counts' }, server: true, debian: [] },
   fleet: { hosts: 0, env: { DECK_BENCH: 'fleet' }, server: true, debian: [] },
   history: { hosts: 0, env: { DECK_BENCH: 'history' }, client: true, debian: [] },
   replicas: { hosts: 0, env: { DECK_BENCH: 'replicas' }, server: true, debian: [] },
@@ -57,11 +60,17 @@ const problem = installIfPossible(missing());
 if (missing().length > 0) fail(problem ?? howToInstall(missing()));
 if (names.some((name) => BENCHES[name].server || BENCHES[name].client)) generateClient();
 if (names.some((name) => BENCHES[name].server)) buildWhenStale();
+if (installShippedNode())
+  console.warn(
+    `deck: the archive ships Node.js ${SHIPPED_MAJOR}, which could not be installed. The figures will differ.`,
+  );
+// Every Deck that a benchmark starts inherits this runtime.
+const runtime = findShippedNode() ?? process.execPath;
 
 /** Runs the benchmarks that share one kind of sandbox. Returns the exit code. */
 function run(hosts, env, own) {
   // The react-server condition is what makes `server-only` importable outside Next.
-  const node = [process.execPath, '--conditions=react-server', '--import', 'tsx', 'bench/main.ts', ...own];
+  const node = [runtime, '--conditions=react-server', '--import', 'tsx', 'bench/main.ts', ...own];
   const sandbox = hosts > 0 ? ['bash', 'e2e/sandbox/sandbox.sh', 'with', String(hosts), '--'] : [];
   const [command, ...args] = [...sandbox, ...node];
   const child = spawn(command, args, {

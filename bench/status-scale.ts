@@ -5,7 +5,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { db } from '@/lib/platform/db/client';
 import { storeCluster } from '@/lib/testing/rows';
 import { administrator, arrange } from '../e2e/support/arrange';
-import { baselineOutput, figuresIn } from './baseline';
+import { baselineCpu } from './baseline';
 import { benchScroll } from './scroll';
 import { benchData, benchDeck } from './status-deck';
 import { simulatedSpec, startSimulation } from './status-simulation';
@@ -68,7 +68,7 @@ export async function stay(url: string, clusterId: string): Promise<void> {
  * changing each second.
  */
 export async function benchScale(): Promise<void> {
-  const baseline = figuresIn(baselineOutput('scale'), '% CPU');
+  const baseline = baselineCpu('scale');
   const dataDir = benchData();
   await arrange(dataDir);
   const spec = simulatedSpec();

@@ -17,6 +17,8 @@ export interface Entry {
 /** A named period, in epoch milliseconds. It includes its start, but not its end. */
 export interface Period {
   name: string;
+  /** The table that shows it. A step of the journey has none. */
+  group?: string;
   from: number;
   to: number;
 }
