@@ -10,9 +10,9 @@ import { z } from 'zod';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { env } from '@/lib/core/env';
 import { databaseProvider, db } from '@/lib/platform/db/client';
-import { derivedKey } from '@/lib/platform/secrets/seal';
 import { UserName } from './password';
 import { passwordRules } from './password-rules';
+import { sessionOptions } from './session-cookie';
 
 /** A disabled account gets no session. */
 async function mayBegin({ userId }: { userId: string }): Promise<boolean> {
@@ -38,7 +38,7 @@ export function buildAuth() {
   return betterAuth({
     appName: 'DolphinDB Deck',
     baseURL: env().DECK_URL,
-    secret: derivedKey('sign-in'),
+    ...sessionOptions(),
     database: prismaAdapter(db(), { provider: databaseProvider(), transaction: false }),
     emailAndPassword: {
       enabled: true,
@@ -50,7 +50,6 @@ export function buildAuth() {
         verify: (given) => withLock('hash', () => verifyPassword(given)),
       },
     },
-    session: { expiresIn: env().DECK_SESSION_HOURS * 3600, updateAge: 15 * 60 },
     databaseHooks: { session: { create: { before: mayBegin } } },
     user: {
       additionalFields: {
@@ -60,7 +59,6 @@ export function buildAuth() {
     },
     // Deck never mounts the library's HTTP routes; its own throttle (throttle.ts) covers the sign-in action.
     rateLimit: { enabled: false },
-    advanced: { cookiePrefix: 'deck', useSecureCookies: env().DECK_URL.startsWith('https:') },
     telemetry: { enabled: false },
     plugins: [
       username({

@@ -2,15 +2,16 @@ import 'server-only';
 import { headers } from 'next/headers';
 import { notFound, redirect } from 'next/navigation';
 import { cache } from 'react';
-import { type Access, highestRole, roleOn } from '@/lib/core/access';
+import { type Access, accessFrom, highestRole, roleOn } from '@/lib/core/access';
 import { AppError } from '@/lib/core/errors';
 import { hasRole, type RoleName } from '@/lib/core/roles';
 import type { Actor } from '@/lib/platform/audit/write';
 import { hasDiskSpace } from '@/lib/platform/db/disk-space';
+import { sessionRows } from '@/lib/platform/db/session-rows';
 import { auth } from './auth';
-import { accessOf } from './grants';
 import { signInUrl } from './return-url';
 import { requireAnywhere } from './scope';
+import { isFresh, sessionOptions, signedToken } from './session-cookie';
 
 export interface SessionUser {
   id: string;
@@ -22,8 +23,22 @@ export interface SessionUser {
   access: Access;
 }
 
-/** Returns the signed-in user, or undefined for a guest, an expired session or a disabled account. */
-export const currentUser = cache(async (): Promise<SessionUser | undefined> => {
+async function readSession(token?: string): Promise<{ user: SessionUser; expiresAt: Date } | undefined> {
+  const rows = token ? await sessionRows(token) : [];
+  if (!rows[0]) return undefined;
+  const { id, sessionId, username, name, role, expiresAt } = rows[0];
+  const grants = rows.flatMap(({ clusterId, clusterRole }) =>
+    clusterId && clusterRole ? { clusterId, role: clusterRole } : [],
+  );
+  const access = accessFrom([{ role }, ...grants]);
+  return {
+    user: { id, sessionId, name: username ?? name, role: access.deck ?? 'viewer', access },
+    expiresAt,
+  };
+}
+
+/** Has the auth library renew or end the request's session. Returns its token if it is still valid. */
+async function renewedToken(): Promise<string | undefined> {
   const full = !hasDiskSpace();
   const session = await (await auth()).api
     .getSession({ headers: await headers(), query: { disableRefresh: full } })
@@ -32,10 +47,16 @@ export const currentUser = cache(async (): Promise<SessionUser | undefined> => {
       if (full) return null;
       throw error;
     });
-  const access = session && (await accessOf(session.user.id));
-  if (!session || !access) return undefined;
-  const { id, username, name } = session.user;
-  return { id, sessionId: session.session.id, name: username ?? name, role: access.deck ?? 'viewer', access };
+  return session?.session.token;
+}
+
+/** Returns the signed-in user, or undefined for a guest, an expired session or a disabled account. */
+export const currentUser = cache(async (): Promise<SessionUser | undefined> => {
+  const cookies = (await headers()).get('cookie');
+  const options = sessionOptions();
+  const found = await readSession(signedToken(cookies, options));
+  if (found && isFresh(found.expiresAt, options)) return found.user;
+  return (await readSession(await renewedToken()))?.user;
 });
 
 /** Returns the signed-in user. Throws AUTH-REQUIRED for guests, and AUTH-FORBIDDEN if they have the role on no cluster. */

@@ -1,7 +1,9 @@
 // @needs hosts=0
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { signIn } from '@/lib/identity/sign-in/sign-in';
 import { db } from '@/lib/platform/db/client';
+import { storeCluster } from '@/lib/testing/rows';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { auth } from './auth';
 import { changeOwnPassword } from './change-own-password';
@@ -81,6 +83,45 @@ test('a session is no longer valid after it expires', async () => {
   await begin('otto');
   expect(await currentUser()).toMatchObject({ name: 'otto' });
   await db().session.updateMany({ data: { expiresAt: new Date(Date.now() - 1) } });
+  expect(await currentUser()).toBeUndefined();
+});
+
+test('a fresh session needs no renewal, and an older one is renewed', async () => {
+  await begin('otto');
+  const renew = vi.spyOn((await auth()).api, 'getSession');
+  const where = { id: (await currentUser())?.sessionId ?? '' };
+  expect(renew).not.toHaveBeenCalled();
+  renew.mockRestore();
+  const expiry = async () => (await db().session.findUniqueOrThrow({ where })).expiresAt.getTime();
+  const first = await expiry();
+  await db().session.update({ where, data: { expiresAt: new Date(first - 15 * 60_000) } });
+  expect(await currentUser()).toMatchObject({ name: 'otto' });
+  expect(await expiry()).toBeGreaterThanOrEqual(first);
+});
+
+test('a stored token is not accepted without its signature', async () => {
+  await begin('otto');
+  const where = { id: (await currentUser())?.sessionId ?? '' };
+  const { token } = await db().session.findUniqueOrThrow({ where });
+  for (const signature of ['', '.', '.%', `.${'A'.repeat(43)}%3D`]) {
+    request.headers = new Headers({ cookie: `deck.session_token=${token}${signature}` });
+    expect(await currentUser()).toBeUndefined();
+  }
+});
+
+test('the next request of a session sees a new role, and a disabled account', async () => {
+  const id = await createUser({ username: 'rita', password, role: 'operator' }, admin);
+  await begin('rita');
+  expect((await currentUser())?.access).toEqual({ deck: 'operator', clusters: {} });
+  const { clusterId } = await storeCluster(
+    defaultHaSpec([1, 2, 3].map((n) => ({ name: `h${n}`, address: `127.0.0.${n}` }))),
+  );
+  await db().user.update({
+    where: { id },
+    data: { role: 'none', grants: { create: { clusterId, role: 'operator' } } },
+  });
+  expect((await currentUser())?.access).toEqual({ clusters: { [clusterId]: 'operator' } });
+  await db().user.update({ where: { id }, data: { disabledAt: new Date() } });
   expect(await currentUser()).toBeUndefined();
 });
 

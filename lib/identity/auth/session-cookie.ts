@@ -1,0 +1,35 @@
+import 'server-only';
+import { createHmac, timingSafeEqual } from 'node:crypto';
+import { unescape as decode } from 'node:querystring';
+import { env } from '@/lib/core/env';
+import { derivedKey } from '@/lib/platform/secrets/seal';
+
+interface SessionOptions {
+  secret: string;
+  /** In seconds. */
+  session: { expiresIn: number; updateAge: number };
+  advanced: { cookiePrefix: string; useSecureCookies: boolean };
+}
+
+/** Returns the auth library's options for sessions and their cookie. */
+export const sessionOptions = (): SessionOptions => ({
+  secret: derivedKey('sign-in'),
+  session: { expiresIn: env().DECK_SESSION_HOURS * 3600, updateAge: 15 * 60 },
+  advanced: { cookiePrefix: 'deck', useSecureCookies: env().DECK_URL.startsWith('https:') },
+});
+
+/** Returns the session token in a Cookie header, if it has the auth library's signature. */
+export function signedToken(header: string | null, { secret, advanced }: SessionOptions): string | undefined {
+  const start = `${advanced.useSecureCookies ? '__Secure-' : ''}${advanced.cookiePrefix}.session_token=`;
+  const cookie = header?.split(/; */).find((each) => each.startsWith(start));
+  if (!cookie) return undefined;
+  const value = decode(cookie.slice(start.length));
+  const [token = ''] = value.split('.');
+  const given = Buffer.from(value);
+  const signed = Buffer.from(`${token}.${createHmac('sha256', secret).update(token).digest('base64')}`);
+  return given.length === signed.length && timingSafeEqual(given, signed) ? token : undefined;
+}
+
+/** Returns whether a session has neither expired nor become due for renewal. */
+export const isFresh = (expiresAt: Date, { session }: SessionOptions): boolean =>
+  expiresAt.getTime() - Date.now() > Math.max(0, session.expiresIn - session.updateAge) * 1000;
