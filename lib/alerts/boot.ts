@@ -165,7 +165,7 @@ export async function startAlerts(sources: AlertSources): Promise<void> {
   await startEvaluation(sources);
   const note = gathered((runId) => noteRun(runId, Date.now()));
   onRunEvent('*', ({ runId, what }) => {
-    if (what === 'changed') note(runId);
+    if (what === 'changed' || what === 'step') note(runId);
   });
   const count = gathered(async () => showAlerts(await openAlertCounts()));
   onShutdown(onAlertsChange(() => count('all')));

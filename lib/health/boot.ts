@@ -70,7 +70,7 @@ export function startHealthChecks(clusterIds: () => string[]): void {
   });
   onShutdown(
     onRunEvent('*', ({ runId, what }) => {
-      if (what === 'changed')
+      if (what === 'changed' || what === 'step')
         afterRun(runId, containers, changed).catch((error: unknown) => job.report(error));
     }),
   );

@@ -18,8 +18,9 @@ import {
   untilStopped,
 } from '@/lib/testing/runs/plans';
 import { startEngine } from './boot';
+import { onRunEvent } from './events';
 import { readLog } from './log-reader';
-import { getRunView, listRuns } from './queries';
+import { getRunPlan, getRunView, listRuns } from './queries';
 import { registerAction } from './registry';
 import { resumeRun } from './resume';
 import { stopEngine } from './shutdown';
@@ -31,6 +32,26 @@ withEngine((scene) => {
 });
 
 const create = (plan = planOf({ steps: [{ key: 'a' }] })) => startRun(plan, clusterId);
+
+test('steps are not announced as changes of the run, and its plan is shared only while it executes', async () => {
+  const hold = gate();
+  const begun = gate();
+  world.behaviours.set('a', () => {
+    begun.open();
+    return hold.opened;
+  });
+  const runId = await create();
+  await begun.opened;
+  const events: string[] = [];
+  const end = onRunEvent(runId, ({ what }) => what !== 'log' && events.push(what));
+  const plan = await getRunPlan(runId);
+  expect(await getRunPlan(runId)).toBe(plan);
+  hold.open();
+  await expect.poll(() => events).toEqual(['step', 'changed']);
+  end();
+  expect(await getRunPlan(runId)).not.toBe(plan);
+  expect(await getRunPlan(runId)).toEqual(plan);
+});
 
 describe('one active run per cluster', () => {
   test('only one of many concurrent creates succeeds; the others get an error naming the active run and its user', async () => {

@@ -5,7 +5,8 @@ import { singleton } from '@/lib/core/singleton';
 /** A notification that a run changed. The database holds the actual state. */
 export interface RunEvent {
   runId: string;
-  what: 'changed' | 'progress' | 'log';
+  /** `changed` is about the run itself. `step` means that one of its steps has started or ended. */
+  what: 'changed' | 'step' | 'progress' | 'log';
 }
 
 const emitter = () => singleton('run-events', () => new EventEmitter().setMaxListeners(0));

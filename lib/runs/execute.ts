@@ -4,6 +4,7 @@ import { sharingSessions } from '@/lib/protocols/dolphindb/session-pool';
 import { loadTargets, RunConnections, runRedactor } from './connections';
 import type { RunDeps } from './deps';
 import { type Redact, runError } from './error-view';
+import { livePlans } from './live';
 import { RunLog } from './log';
 import { skippedLine } from './log-words';
 import { isBoundary } from './pause-points';
@@ -43,6 +44,8 @@ export async function executeRun(runId: string, signal: AbortSignal, deps: RunDe
   let end: End;
   try {
     const plan = storedPlan(run);
+    // A copy, so that no reader can change what is executed.
+    livePlans().set(runId, structuredClone(plan));
     const [targets, secrets] = await Promise.all([
       hostsOf(run.clusterId).then((others) => loadTargets(planHosts(plan), deps, others)),
       deps.clusterSecrets(run.clusterId),
@@ -65,6 +68,7 @@ export async function executeRun(runId: string, signal: AbortSignal, deps: RunDe
   } catch (error) {
     end = { end: 'failed', error: runError(error, redact) };
   }
+  livePlans().delete(runId);
   await stored(() => finishRun(runId, end.end, end.error));
 }
 

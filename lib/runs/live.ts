@@ -1,6 +1,7 @@
 import 'server-only';
 import { singleton } from '@/lib/core/singleton';
 import { emitRunEvent } from './events';
+import type { Plan } from './plan';
 import type { StepProgress } from './view';
 
 interface LiveStep {
@@ -13,6 +14,9 @@ interface LiveStep {
 /** Live state of running steps between database writes. Like the steps, it lasts only as long as the process. */
 const live = () => singleton('run-live', () => new Map<string, LiveStep>());
 const id = (runId: string, stepKey: string) => `${runId}\n${stepKey}`;
+
+/** The plans that the engine is executing, by run. They cannot change meanwhile, and watchers need them after every step. */
+export const livePlans = (): Map<string, Plan> => singleton('run-live-plans', () => new Map<string, Plan>());
 
 /** Returns the latest live state of a running step. */
 export function liveStep(runId: string, stepKey: string): Readonly<LiveStep> | undefined {

@@ -2,9 +2,9 @@ import 'server-only';
 import { withRemedies } from '@/lib/core/remedies/remedies';
 import type { RunKind } from '@/lib/core/run-kind';
 import { db } from '@/lib/platform/db/client';
-import type { Prisma, Run, RunStep } from '@/lib/platform/db/generated/client';
+import type { Run, RunStep } from '@/lib/platform/db/generated/client';
 import { runNotFound } from './conflict';
-import { liveStep } from './live';
+import { livePlans, liveStep } from './live';
 import { type LogQuery, readLog } from './log-reader';
 import { hasBoundaryAhead } from './pause-points';
 import type { Plan, PlanStep } from './plan';
@@ -23,14 +23,19 @@ import type {
 } from './view';
 import { waitsOf } from './wait-store';
 
-const include = { steps: true, cluster: { select: { name: true } } } satisfies Prisma.RunInclude;
-type StoredRun = Run & { steps: RunStep[]; cluster: { name: string } };
+const cluster = { select: { name: true } } as const;
+type StoredRun = Omit<Run, 'plan'> & { steps: Pick<RunStep, 'status'>[]; cluster: { name: string } };
 
 /** Returns the data for the run page. Throws NOT-FOUND. */
 export async function getRunView(runId: string): Promise<RunView> {
-  const run = await db().run.findUnique({ where: { id: runId }, include });
+  const live = livePlans().get(runId);
+  const run = await db().run.findUnique({
+    where: { id: runId },
+    omit: { plan: live !== undefined },
+    include: { steps: true, cluster },
+  });
   if (!run) throw runNotFound();
-  const plan = storedPlan(run);
+  const plan = live ?? storedPlan(run);
   const byKey = new Map(run.steps.map((step) => [step.key, step]));
   const stages = plan.stages.map(({ key, title, parallelism, steps }) => ({
     key,
@@ -77,7 +82,7 @@ export async function listRuns({
   };
   const runs = await db().run.findMany({
     where,
-    include,
+    include: { steps: { select: { status: true } }, cluster },
     orderBy: [{ createdAt: 'desc' }, { id: 'desc' }],
     take: limit,
   });
@@ -94,8 +99,10 @@ export async function logPage(
   return last ? { lines, next: last.seq } : { lines };
 }
 
-/** Returns the stored plan of a run; throws NOT-FOUND. */
+/** Returns the stored plan of a run, which the caller must not change. Throws NOT-FOUND. */
 export async function getRunPlan(runId: string): Promise<Plan> {
+  const live = livePlans().get(runId);
+  if (live) return live;
   const run = await db().run.findUnique({ where: { id: runId }, select: { plan: true } });
   if (!run) throw runNotFound();
   return storedPlan(run);

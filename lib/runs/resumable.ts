@@ -20,7 +20,7 @@ export async function noteOutdatedPlan(runId: string, attempt: number, blockers:
 }
 
 /** Returns whether a run has stopped with a plan that still holds. Its hosts may be unavailable all the same. */
-export async function isResumable(run: Run): Promise<boolean> {
+export async function isResumable(run: Omit<Run, 'plan'>): Promise<boolean> {
   return (
     resumableStatuses.includes(run.status as RunStatus) &&
     !OUTDATED_PLAN.includes((run.error as unknown as RunError | null)?.code ?? '') &&

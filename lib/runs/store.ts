@@ -53,7 +53,7 @@ export async function saveLostNodes(runId: string, nodes: readonly object[]): Pr
 export async function startStep(runId: string, key: string): Promise<boolean> {
   const data = { startedAt: new Date(), endedAt: null, error: Prisma.DbNull, attempt: { increment: 1 } };
   const moved = await moveSteps(db(), { runId, key }, 'running', data);
-  emitRunEvent({ runId, what: 'changed' });
+  emitRunEvent({ runId, what: 'step' });
   return moved === 1;
 }
 
@@ -63,7 +63,7 @@ export async function endStep(runId: string, key: string, to: StepStatus, error?
     endedAt: new Date(),
     ...(error ? { error: json(error) } : {}),
   });
-  emitRunEvent({ runId, what: 'changed' });
+  emitRunEvent({ runId, what: 'step' });
 }
 
 export type RunEnd = 'succeeded' | 'failed' | 'paused' | 'cancelled' | 'interrupted';

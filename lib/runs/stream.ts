@@ -33,7 +33,7 @@ export function runEventStream({ runId, after, signal }: RunStreamOptions): Read
 
 async function sendViews(runId: string, out: EventWriter): Promise<void> {
   const { signal } = out;
-  for await (const _ of eachChange(runId, ['changed', 'progress'], signal)) {
+  for await (const _ of eachChange(runId, ['changed', 'step', 'progress'], signal)) {
     out.event('run', await getRunView(runId));
     await sleep(CHANGE_MS, undefined, { signal }).catch(() => undefined);
   }

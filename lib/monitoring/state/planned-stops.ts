@@ -6,7 +6,7 @@ import { singleton } from '@/lib/core/singleton';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
 import { db } from '@/lib/platform/db/client';
 import { stepsOf } from '@/lib/runs/find-steps';
-import { storedPlan } from '@/lib/runs/stored-plan';
+import { getRunPlan } from '@/lib/runs/queries';
 import { activeStatuses } from '@/lib/runs/transitions';
 
 /** When (ms) each node was stopped on purpose: by cluster, then by alias. */
@@ -59,11 +59,11 @@ export async function loadExpectations(): Promise<void> {
 export async function noteRun(runId: string, now: number): Promise<void> {
   const run = await db().run.findUnique({
     where: { id: runId },
-    select: { clusterId: true, status: true, plan: true, steps: { select: { key: true, status: true } } },
+    select: { clusterId: true, status: true, steps: { select: { key: true, status: true } } },
   });
   if (!run) return;
   const begun = new Set(run.steps.filter(({ status }) => status !== 'pending').map((step) => step.key));
-  const plan = storedPlan(run);
+  const plan = await getRunPlan(runId);
   const { touched, stopped, started } = plannedNodes(plan, (step) => begun.has(step));
   const { busy } = memory();
   const isActive = activeStatuses.includes(run.status as (typeof activeStatuses)[number]);

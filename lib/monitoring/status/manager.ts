@@ -2,6 +2,7 @@ import 'server-only';
 import { dequal } from 'dequal/lite';
 import { onOwnChange } from '@/lib/cluster/records/changes';
 import { nodesHeldDown } from '@/lib/cluster/rollout/plan-effects';
+import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { onShutdown } from '@/lib/core/async/shutdown';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
@@ -9,7 +10,7 @@ import { startJob } from '@/lib/core/scheduler/scheduler';
 import { db } from '@/lib/platform/db/client';
 import { loadStatusSettings, statusSettings } from '@/lib/platform/settings/status';
 import { onRunEvent } from '@/lib/runs/events';
-import { storedPlan } from '@/lib/runs/stored-plan';
+import { getRunPlan } from '@/lib/runs/queries';
 import { activeStatuses, isDone } from '@/lib/runs/transitions';
 import { startHistory } from './history';
 import { type AlertCounts, statusHub } from './hub';
@@ -71,7 +72,11 @@ async function readClusters(): Promise<void> {
   if (gone.length > 0) events.emit('summaries', [], gone);
 }
 
-async function readRuns(): Promise<void> {
+const inTurn = keyedMutex();
+/** One at a time, so that an older result never replaces a newer one. */
+const readRuns = (): Promise<void> => inTurn('runs', readActiveRuns);
+
+async function readActiveRuns(): Promise<void> {
   const runs = await db().run.findMany({
     where: { status: { in: activeStatuses } },
     // Of overlapping runs, the last one is shown: the one that blocks the most.
@@ -80,15 +85,14 @@ async function readRuns(): Promise<void> {
       id: true,
       clusterId: true,
       lane: true,
-      plan: true,
       requestedBy: true,
       steps: { where: { attempt: { gt: 0 } }, select: { key: true, status: true } },
     },
   });
+  const planned = await Promise.all(runs.map(async (run) => ({ ...run, plan: await getRunPlan(run.id) })));
   const before = hub().activeRuns;
   hub().activeRuns = new Map(
-    runs.map(({ id, clusterId, requestedBy: by, steps, ...run }) => {
-      const plan = storedPlan(run);
+    planned.map(({ id, clusterId, requestedBy: by, steps, plan, ...run }) => {
       const away = nodesHeldDown(plan, new Map(steps.map(({ key, status }) => [key, isDone(status)])));
       return [
         clusterId,
@@ -134,7 +138,7 @@ async function tellRun(runId: string): Promise<void> {
 function followRuns(): () => void {
   const waiting = new Set<string>();
   return onRunEvent('*', ({ runId, what }) => {
-    if (what !== 'changed' || waiting.has(runId)) return;
+    if ((what !== 'changed' && what !== 'step') || waiting.has(runId)) return;
     waiting.add(runId);
     setTimeout(() => {
       waiting.delete(runId);
