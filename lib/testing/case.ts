@@ -1,9 +1,18 @@
 import type { ClusterContext } from '@/lib/cluster/records/layout';
 import { contextOf, type ResolvedCluster, resolveLayout } from '@/lib/cluster/records/resolve-cluster';
-import { keyOf } from '@/lib/core/finding';
+import { forbids, keyOf } from '@/lib/core/finding';
 import type { DeployInput } from '@/lib/operations/deploy/deploy-input';
 import { deploy } from '@/lib/operations/deploy/operation';
-import { begin, type Case, decide, type Operation, review } from '@/lib/operations/operation';
+import {
+  begin,
+  type Case,
+  decide,
+  examineWhole,
+  type Operation,
+  requireConsent,
+  reviewOf,
+  startExamined,
+} from '@/lib/operations/operation';
 import { operate } from '@/lib/operations/start-stop/operation';
 import type { Actor } from '@/lib/platform/audit/write';
 import { steadyNow } from '@/lib/platform/db/steady-clock';
@@ -45,14 +54,22 @@ export const planStop = (known: Known): Plan => decide(operate('stop'), caseOf(k
 export const planDeploy = (input: DeployInput): Plan =>
   decide(deploy, caseOf(input, { until: 'start' as const }, { ...input, findings: [] })).plan;
 
-/** Starts an operation with every confirmation given. Returns the run's id. */
+/**
+ * Starts an operation with every confirmation given. Returns the run's id. It asks the hosts once, where a user's
+ * review and start ask twice.
+ */
 export async function beginAccepting<I extends { clusterId: string }, F, S>(
   operation: Operation<I, F, S>,
   input: I,
   actor: Actor,
 ): Promise<string> {
-  const { findings, word } = await review(operation, input);
-  return begin(operation, input, { accepted: findings.map(keyOf), word }, actor);
+  const examined = await examineWhole(operation, input);
+  const { findings, word } = reviewOf(operation, examined);
+  const consent = { accepted: findings.map(keyOf), word };
+  // A refusal must come from the real start.
+  if (findings.some(forbids)) return begin(operation, input, consent, actor);
+  await requireConsent(operation, examined, consent, actor);
+  return startExamined(operation, examined, actor);
 }
 
 /** Reviews a resume, and resumes the run with every confirmation given. Returns the run's id. */
