@@ -64,14 +64,10 @@ export const apply = async (change: ConfigChange) => {
   return { run, revision: await newest() };
 };
 
-/** Deploys a high-availability cluster for the tests of a file. */
-export function withDeployed(controllerSettings: Record<string, string> = {}): void {
+/** Deploys a cluster for the tests of a file. The default is the tutorial's, with twelve nodes. */
+export function withDeployed(spec = deployInput().cluster.spec): void {
   withWorld();
   beforeAll(async () => {
-    const { spec } = deployInput().cluster;
-    id = await deployCluster('demo', '/opt/dolphindb', {
-      ...spec,
-      controllerSettings: { ...spec.controllerSettings, ...controllerSettings },
-    });
+    id = await deployCluster('demo', '/opt/dolphindb', spec);
   });
 }

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll } from 'vitest';
 import { setSources } from '@/lib/cluster/records/sources';
 import { sha256 } from '@/lib/core/sha256';
-import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { defaultHaSpec, placedSpec } from '@/lib/core/topology/defaults';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
 import type { DeployInput } from '@/lib/operations/deploy/plan';
 import { type BackupStore, setBackupStore } from '@/lib/operations/metadata-backup/backup-store';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
@@ -20,12 +21,26 @@ export const consoleAccount = async () => ({ user: 'admin', password: '123456' }
 
 export const licenceFile = (name: string) => readFileSync(join(env('SANDBOX_LICENCES'), `${name}.lic`));
 
+const servers = addresses.map((address, at) => ({ name: `P${at + 1}`, address }));
+
+/**
+ * Returns a cluster with each role on the first hosts, one node per host. The default is the smallest one with high
+ * availability. Every review and run asks about each node, so add only the nodes that the test needs.
+ */
+export function sandboxSpec({ controllers = 3, dataNodes = 2, computeNodes = 0 } = {}): ClusterSpec {
+  return placedSpec(servers.slice(0, Math.max(controllers, dataNodes)), {
+    controllers: servers.slice(0, controllers),
+    data: servers.slice(0, dataNodes),
+    compute: servers.slice(0, computeNodes),
+  });
+}
+
 /** A deployment of the tutorial's cluster to the sandbox's hosts. */
 export function deployInput(
   change: Partial<DeployInput['cluster']> & { licence?: string } = {},
 ): DeployInput {
   const { licence = 'enterprise', ...cluster } = change;
-  const spec = defaultHaSpec(addresses.map((address, at) => ({ name: `P${at + 1}`, address })));
+  const spec = defaultHaSpec(servers);
   return {
     cluster: { id: 'c1', name: 'demo', installDir: '/opt/dolphindb', spec, ...cluster },
     hosts: addresses.map((address) => ({ id: `host-${address}`, address })),

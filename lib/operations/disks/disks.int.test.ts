@@ -21,7 +21,7 @@ import { resumeAccepting } from '@/lib/testing/case';
 import { changeOf, id as clusterId, groupLines, view, withDeployed } from '@/lib/testing/configured';
 import { askNode, createTable, rowsIn, steadyWrites } from '@/lib/testing/data';
 import { ended } from '@/lib/testing/runs/plans';
-import { addresses } from '@/lib/testing/sandbox';
+import { addresses, sandboxSpec } from '@/lib/testing/sandbox';
 import { fault, onHost, until } from '@/lib/testing/ssh/sandbox';
 import { admin, beginAccepting, cancelAt, logOf } from '@/lib/testing/world';
 import { addVolume, attachVolume } from './add-volume';
@@ -36,7 +36,9 @@ const REAL_DISK = '/media/disk/moves';
 const alias = 'datanode1';
 let rows = 12;
 
-withDeployed({ datanodeRestartInterval: '30' });
+const spec = sandboxSpec({ dataNodes: 3 });
+spec.controllerSettings.datanodeRestartInterval = '30';
+withDeployed(spec);
 beforeAll(async () => {
   await createTable('dfs://disks');
   await onHost(0, `mkdir -p ${DISK} && mount -t tmpfs -o size=64m none ${DISK} && mkdir ${DISK}/lost+found`);
