@@ -7,6 +7,7 @@ import { addUser, enforceChangeControl } from '@/lib/testing/change-control';
 import { changeOf, groupLines, id, view, withDeployed } from '@/lib/testing/configured';
 import { outcome } from '@/lib/testing/outcome';
 import { ended } from '@/lib/testing/runs/plans';
+import { sandboxSpec } from '@/lib/testing/sandbox';
 import { giveProgram } from '@/lib/testing/world';
 import { approveRequest } from './decide';
 import { fingerprintOf } from './fingerprint';
@@ -17,7 +18,7 @@ import type { Started } from './schemas';
 import { reviewOperation, startOperation } from './start';
 import { examineIntent } from './subject';
 
-withDeployed();
+withDeployed(sandboxSpec({ computeNodes: 1 }));
 let olga: Actor;
 let ada: Actor;
 beforeAll(async () => {
