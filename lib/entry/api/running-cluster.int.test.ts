@@ -11,13 +11,13 @@ import { addToken } from '@/lib/testing/access/api';
 import { apply, changeOf, groupLines, id, leader, view, withDeployed } from '@/lib/testing/configured';
 import { withNode } from '@/lib/testing/data';
 import { ended } from '@/lib/testing/runs/plans';
-import { addresses } from '@/lib/testing/sandbox';
+import { addresses, sandboxSpec } from '@/lib/testing/sandbox';
 import { onHost } from '@/lib/testing/ssh/sandbox';
 import { handleApi } from './handle';
 
 let token: string;
 
-withDeployed();
+withDeployed(sandboxSpec({ dataNodes: 3 }));
 beforeAll(async () => {
   await db().user.create({ data: { id: 'ci', name: 'ci', email: 'ci', role: 'administrator' } });
   token = await addToken('ci', 'administrator', null);
