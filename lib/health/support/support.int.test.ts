@@ -13,7 +13,7 @@ import { connectHost } from '@/lib/protocols/ssh/connect';
 import { CONFIG, id, withDeployed } from '@/lib/testing/configured';
 import { outcome } from '@/lib/testing/outcome';
 import { newSecret, planted, secretShapes } from '@/lib/testing/planted-secrets';
-import { addresses, forgetStarts } from '@/lib/testing/sandbox';
+import { addresses, forgetStarts, sandboxSpec } from '@/lib/testing/sandbox';
 import { onHost, sandboxTarget, until } from '@/lib/testing/ssh/sandbox';
 import { deployStandalone } from '@/lib/testing/standalone';
 import { dirForTest } from '@/lib/testing/temp-dir';
@@ -28,7 +28,7 @@ import { traceError } from './trace-errors';
 const LOGS = '/opt/dolphindb/server/clusterDemo/log';
 const TOOL = '/usr/local/bin/pstack';
 
-withDeployed();
+withDeployed(sandboxSpec());
 
 const put = (path: string, content: string | Buffer, how = '>') =>
   onHost(0, `echo ${Buffer.from(content).toString('base64')} | base64 -d ${how} ${path}`);
