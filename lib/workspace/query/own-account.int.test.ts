@@ -7,6 +7,7 @@ import { db } from '@/lib/platform/db/client';
 import { lockCluster } from '@/lib/testing/access/scene';
 import { id, withDeployed } from '@/lib/testing/configured';
 import { outcome } from '@/lib/testing/outcome';
+import { sandboxSpec } from '@/lib/testing/sandbox';
 import { admin } from '@/lib/testing/world';
 import { createAccount, resetAccountPassword } from '@/lib/workspace/accounts/accounts';
 import { firstRows } from '@/lib/workspace/data/first-rows';
@@ -38,7 +39,7 @@ const whoAmI = async (shellId?: string) =>
   JSON.stringify((await run('getCurrentSessionAndUser()', shellId)).result);
 const asEve = () => logIn({ clusterId: id, ...eve }, otto, operator);
 
-withDeployed();
+withDeployed(sandboxSpec({ controllers: 1, dataNodes: 1 }));
 beforeAll(async () => {
   const input = { username: 'otto', password: 'a-good-password', role: 'none' } as const;
   otto = {
