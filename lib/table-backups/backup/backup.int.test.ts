@@ -22,7 +22,7 @@ import { id as clusterId, withDeployed } from '@/lib/testing/configured';
 import { askNode } from '@/lib/testing/data';
 import { afterTest, faultInTest } from '@/lib/testing/faults';
 import { anna, ended } from '@/lib/testing/runs/plans';
-import { addresses } from '@/lib/testing/sandbox';
+import { addresses, sandboxSpec } from '@/lib/testing/sandbox';
 import { crash, onHost, until } from '@/lib/testing/ssh/sandbox';
 import { newPolicy } from '@/lib/testing/table-backups';
 import { beginAccepting, logOf } from '@/lib/testing/world';
@@ -58,7 +58,7 @@ const intact = (point: Point) =>
 let policyId: string;
 let first: Point;
 
-withDeployed();
+withDeployed(sandboxSpec({ controllers: 1, dataNodes: 3 }));
 beforeAll(async () => {
   await ask(`db = database("${DB}", VALUE, 1..60)
 t = table(1..60 as k, 1..60 as v)
