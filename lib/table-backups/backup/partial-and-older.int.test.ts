@@ -19,7 +19,7 @@ import { type Point, pointsOf } from '@/lib/table-backups/restore-points/store';
 import { id as clusterId, withDeployed } from '@/lib/testing/configured';
 import { appendRows, askNode, createTable } from '@/lib/testing/data';
 import { anna, ended } from '@/lib/testing/runs/plans';
-import { addresses } from '@/lib/testing/sandbox';
+import { addresses, sandboxSpec } from '@/lib/testing/sandbox';
 import { onHost } from '@/lib/testing/ssh/sandbox';
 import { newPolicy } from '@/lib/testing/table-backups';
 import { beginAccepting, logOf } from '@/lib/testing/world';
@@ -33,7 +33,7 @@ async function succeeds(runId: string): Promise<void> {
   expect((await ended(runId)).status, await logOf(runId)).toBe('succeeded');
 }
 
-withDeployed();
+withDeployed(sandboxSpec({ dataNodes: 3 }));
 
 test('a short replica costs no database its backup, and a database without a good replica costs only its own', async () => {
   for (const database of ['dfs://bad', 'dfs://bad/short']) await createTable(database);
