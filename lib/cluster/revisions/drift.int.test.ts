@@ -37,6 +37,7 @@ import {
 import { withNode } from '@/lib/testing/data';
 import { outcome } from '@/lib/testing/outcome';
 import { anna, ended } from '@/lib/testing/runs/plans';
+import { sandboxSpec } from '@/lib/testing/sandbox';
 import { onHost, until } from '@/lib/testing/ssh/sandbox';
 import { beginAccepting, bert, cancelAt, giveProgram } from '@/lib/testing/world';
 import { checkDrift, ignoreDrift } from './drift';
@@ -60,7 +61,7 @@ const listByHand = (edit: (rows: string[]) => string[]) =>
 const waitingSince = async (alias: string) =>
   (await readFacts(id, Date.now()))?.restartMarks?.find((mark) => mark.alias === alias)?.since;
 
-withDeployed();
+withDeployed(sandboxSpec());
 beforeAll(async () => {
   await apply(changeOf(await view(), 'cluster.cfg', 'maxConnections', '602'));
 });
@@ -105,22 +106,22 @@ describe('configuration drift', () => {
   });
 
   test('a run restores the stored configuration, both in the Raft group and in a manually edited file', async () => {
-    await onHost(2, `sed -i 's/^workerNum=.*/workerNum=11/' ${CONFIG}/agent.cfg`);
+    await onHost(1, `sed -i 's/^workerNum=.*/workerNum=11/' ${CONFIG}/agent.cfg`);
     const found = await checkDrift(id);
     expect(found.items.map(({ key, name }) => [key, name])).toEqual([
       ['cluster.cfg', 'maxConnections'],
-      ['agent.cfg:agent3', 'workerNum'],
+      ['agent.cfg:agent2', 'workerNum'],
     ]);
     const back = await restoreDrift({ clusterId: id }, 'zh');
     expect(back.note).toBe(`还原为修订 ${back.revertOf} 的内容`);
     expect(await groupLines()).toContain('maxConnections=702');
     expect((await reviewChange(back)).diffs.map(({ key }) => key)).toEqual([
       'cluster.cfg',
-      'agent.cfg:agent3',
+      'agent.cfg:agent2',
     ]);
     expect((await apply(back)).run.status).toBe('succeeded');
     expect(await groupLines()).toContain('maxConnections=602');
-    expect(await file(2, 'agent.cfg')).not.toContain('workerNum=11');
+    expect(await file(1, 'agent.cfg')).not.toContain('workerNum=11');
     expect((await checkDrift(id)).items).toEqual([]);
   });
 
