@@ -30,7 +30,7 @@ import {
 import { createTable } from '@/lib/testing/data';
 import { killController, startController } from '@/lib/testing/faults';
 import { anna, ended } from '@/lib/testing/runs/plans';
-import { addresses } from '@/lib/testing/sandbox';
+import { addresses, sandboxSpec } from '@/lib/testing/sandbox';
 import { crash, onHost, until } from '@/lib/testing/ssh/sandbox';
 import { beginAccepting, bert, logOf } from '@/lib/testing/world';
 import { checkDrift } from './drift';
@@ -43,7 +43,7 @@ const controllersUp = (count: number) =>
     `${count} controllers`,
   );
 
-withDeployed();
+withDeployed(sandboxSpec({ dataNodes: 3, computeNodes: 1 }));
 
 describe('the configuration of a high-availability cluster', () => {
   test('is read from the leader and from every host, and its first revision is what the deployment wrote', async () => {
