@@ -20,7 +20,7 @@ import { feedFiles, feedZip } from '@/lib/testing/packages/plugin-zip';
 import { zipBytes } from '@/lib/testing/packages/zip';
 import { uploadFile } from '@/lib/testing/plugins';
 import { anna, ended } from '@/lib/testing/runs/plans';
-import { everywhere } from '@/lib/testing/sandbox';
+import { everywhere, sandboxSpec } from '@/lib/testing/sandbox';
 import { onHost } from '@/lib/testing/ssh/sandbox';
 import { databaseFiles } from '@/lib/testing/test-database';
 import { beginAccepting, cancelAt, giveProgram, logOf } from '@/lib/testing/world';
@@ -33,7 +33,8 @@ const home = `${server}/clusterDemo/data/datanode1`;
 const feed = `${server}/plugins/feed`;
 const build = (number: number): string => `${sandboxVersion.split('.').slice(0, 3).join('.')}.${number}`;
 
-withDeployed();
+// The compute node keeps using the first host’s shared plugins once datanode1 has its own.
+withDeployed(sandboxSpec({ dataNodes: 3, computeNodes: 1 }));
 beforeAll(() => giveProgram(id));
 
 const uploaded = async (name: string, content: string | Buffer) => ({
