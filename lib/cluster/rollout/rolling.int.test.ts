@@ -7,14 +7,15 @@ import { planDeploy } from '@/lib/testing/case';
 import { createTable, rowsIn, untilAnswering } from '@/lib/testing/data';
 import { buildPackage, packageOf, sandboxVersion } from '@/lib/testing/packages';
 import { mustRun, type Outcome, outsideDeck, type RunOptions, runPlan } from '@/lib/testing/run-plan';
-import { deployInput, sandboxHosts, useSandboxBackups } from '@/lib/testing/sandbox';
+import { deployInput, sandboxHosts, sandboxSpec, useSandboxBackups } from '@/lib/testing/sandbox';
 import { until } from '@/lib/testing/ssh/sandbox';
 import { planRollback, planUpgrade, settings } from '@/lib/testing/upgrade-plans';
 
 const old = sandboxVersion;
 const next = old.replace(/\.\d+$/, (last) => `.${Number(last.slice(1)) + 1}`);
 const connect = sandboxHosts(3);
-const spec = () => deployInput().cluster.spec;
+const deployment = () => deployInput({ spec: sandboxSpec({ dataNodes: 3 }) });
+const spec = () => deployment().cluster.spec;
 
 async function leader(): Promise<string | null> {
   const sites = spec()
@@ -27,7 +28,7 @@ const hostOfNode = (alias: string | null) => spec().nodes.find((node) => node.al
 
 const rolling = async (leads?: string | null): Promise<Plan> =>
   outsideDeck(
-    planUpgrade(deployInput(), {
+    planUpgrade(deployment(), {
       method: 'rolling',
       backupId: 'r1',
       from: old,
@@ -38,7 +39,7 @@ const rolling = async (leads?: string | null): Promise<Plan> =>
 
 const rollback = (): Plan =>
   outsideDeck(
-    planRollback(deployInput(), {
+    planRollback(deployment(), {
       from: { version: old, variant: '' },
       backup: { id: 'r1', settings, byHost: true, keepMetadata: true },
       stamp: 'back',
@@ -66,7 +67,7 @@ const order = (plan: Plan) =>
 beforeAll(async () => {
   buildPackage(next);
   useSandboxBackups();
-  await mustRun(planDeploy(deployInput()), { connect });
+  await mustRun(planDeploy(deployment()), { connect });
   await until(async () => (await leader()) !== null, 'a leader');
   await untilAnswering();
   await createTable('dfs://kept');
