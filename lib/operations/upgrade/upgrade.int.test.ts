@@ -6,17 +6,25 @@ import { planDeploy } from '@/lib/testing/case';
 import { appendRows, createTable, rowsIn, untilAnswering } from '@/lib/testing/data';
 import { buildPackage, packageOf, sandboxVersion } from '@/lib/testing/packages';
 import { mustRun, type Outcome, outsideDeck, type RunOptions, runPlan } from '@/lib/testing/run-plan';
-import { addresses, deployInput, everywhere, sandboxHosts, useSandboxBackups } from '@/lib/testing/sandbox';
+import {
+  addresses,
+  deployInput,
+  everywhere,
+  sandboxHosts,
+  sandboxSpec,
+  useSandboxBackups,
+} from '@/lib/testing/sandbox';
 import { onHost } from '@/lib/testing/ssh/sandbox';
 import { planRollback, planUpgrade, settings } from '@/lib/testing/upgrade-plans';
 
 const dir = '/opt/dolphindb';
 const { binary } = pathsOf({ dir });
 const connect = sandboxHosts(3);
+const deployment = () => deployInput({ spec: sandboxSpec() });
 
 const upgrade = (from: string, to: string, backupId: string): Plan =>
   outsideDeck(
-    planUpgrade(deployInput(), { from, package: packageOf(to), upgradeId: `u${backupId}`, backupId }),
+    planUpgrade(deployment(), { from, package: packageOf(to), upgradeId: `u${backupId}`, backupId }),
   );
 
 const run = (plan: Plan, options: Partial<RunOptions> = {}): Promise<Outcome> =>
@@ -35,7 +43,7 @@ const own = () =>
 beforeAll(async () => {
   buildPackage('2.00.12.1');
   useSandboxBackups();
-  await mustRun(planDeploy(deployInput()), { connect });
+  await mustRun(planDeploy(deployment()), { connect });
   await untilAnswering();
   await createTable('dfs://ops');
   await everywhere(`mkdir -p ${dir}/server/plugins/own && echo mine > ${dir}/server/plugins/own/x`);
@@ -86,7 +94,7 @@ test('a JIT cluster upgrades to the ABI build of 3.00.6 and rolls back to the JI
   await everywhere(`sed -i -E 's/("variant": ?)""/\\1"JIT"/' ${marker}`);
   buildPackage('3.00.6', '--variant', 'ABI');
   const from = { version: '2.00.12.1', variant: 'JIT' };
-  const plan = planUpgrade(deployInput(), {
+  const plan = planUpgrade(deployment(), {
     package: { ...packageOf('3.00.6'), variant: 'ABI' },
     upgradeId: 'ub2',
     backupId: 'b2',
@@ -94,7 +102,7 @@ test('a JIT cluster upgrades to the ABI build of 3.00.6 and rolls back to the JI
   });
   expect((await run(outsideDeck(plan))).errors).toEqual([]);
   expect(await variants()).toEqual(['ABI', 'ABI', 'ABI']);
-  const back = planRollback(deployInput(), { from, backup: { id: 'b2', settings }, stamp: 'to-b2' });
+  const back = planRollback(deployment(), { from, backup: { id: 'b2', settings }, stamp: 'to-b2' });
   expect((await run(outsideDeck(back))).errors).toEqual([]);
   expect(await variants()).toEqual(['JIT', 'JIT', 'JIT']);
   expect(await rows()).toBe(24);
