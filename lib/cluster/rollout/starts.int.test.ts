@@ -3,10 +3,11 @@ import type { DeployInput } from '@/lib/operations/deploy/plan';
 import { planDeploy } from '@/lib/testing/case';
 import { killController, takePort } from '@/lib/testing/faults';
 import { type Outcome, runPlan } from '@/lib/testing/run-plan';
-import { addresses, deployInput, forgetStarts, sandboxHosts } from '@/lib/testing/sandbox';
+import { addresses, deployInput, forgetStarts, sandboxHosts, sandboxSpec } from '@/lib/testing/sandbox';
 import { crash, onHost } from '@/lib/testing/ssh/sandbox';
 
 const connect = sandboxHosts(3);
+const deployment = () => deployInput({ spec: sandboxSpec() });
 const [, second = ''] = addresses;
 const CONTROLLER = "pgrep -f 'mode [c]ontroller'";
 
@@ -47,7 +48,7 @@ describe('a start that cannot succeed fails with its cause', () => {
 
   test('reports the process that took a port after the check', async () => {
     const take = () => takePort(1, 8800);
-    const { errors } = await deploy(deployInput(), { controllers: take });
+    const { errors } = await deploy(deployment(), { controllers: take });
     await onHost(1, 'pkill -f [h]ttp.server');
     expect(errors).toMatchObject([
       {
@@ -59,13 +60,13 @@ describe('a start that cannot succeed fails with its cause', () => {
   });
 
   test('reports a data node that exits immediately, with the line from its log', async () => {
-    const input = deployInput();
+    const input = deployment();
     const damage = () => onHost(1, `cd /opt/dolphindb/server && echo broken > dolphindb.lic`);
     const { errors } = await deploy(input, { nodes: damage });
     expect(errors).toMatchObject([
       { key: 'start-nodes', code: 'START-LICENCE-INVALID', seen: expect.stringContaining('Unknown license') },
     ]);
-    expect(errors[0]?.text).toMatch(new RegExp(`(data|compute)node2 on ${second} did not start`));
+    expect(errors[0]?.text).toMatch(new RegExp(`datanode2 on ${second} did not start`));
     expect(errors[0]?.late).toBe(false);
   });
 });
@@ -80,11 +81,11 @@ describe('a controller that dies while it starts', () => {
     );
 
   test('is reported with its host, and resuming restarts only that controller', async () => {
-    const { errors } = await deploy(deployInput(), { controllers: watch });
+    const { errors } = await deploy(deployment(), { controllers: watch });
     expect(errors).toMatchObject([{ key: `start-controller@${second}`, code: 'START-EXITED', remedy }]);
     expect(errors[0]?.text).toContain('controller2');
     const before = [await onHost(0, CONTROLLER), await onHost(2, CONTROLLER)];
-    expect((await deploy(deployInput(), {}, 'agents')).errors).toEqual([]);
+    expect((await deploy(deployment(), {}, 'agents')).errors).toEqual([]);
     expect([await onHost(0, CONTROLLER), await onHost(2, CONTROLLER)]).toEqual(before);
   });
 });
@@ -98,14 +99,14 @@ describe('a node that never reports ready', () => {
       1,
       [
         `mount -t tmpfs -o size=1m tmpfs ${LOG}; cd ${LOG}`,
-        `for node in datanode2 computenode2; do echo '${old}Received signal 15' > $node.log; done`,
+        `echo '${old}Received signal 15' > datanode2.log`,
         `dd if=/dev/zero of=.fill bs=4k 2>/dev/null`,
-        `for node in datanode2 computenode2; do yes '${old}MainServer shutdown.' 2>/dev/null >> $node.log; done; true`,
+        `yes '${old}MainServer shutdown.' 2>/dev/null >> datanode2.log; true`,
       ].join('\n'),
     );
   /** As planned, but with a wait that suits a test. */
   const ready = () => {
-    const plan = planDeploy(deployInput());
+    const plan = planDeploy(deployment());
     const stages = plan.stages.filter(({ key }) => key === 'nodes-ready');
     const steps = stages.flatMap((stage) => stage.steps.map((step) => ({ ...step, timeoutMs: 12_000 })));
     return runPlan({ ...plan, stages: stages.map((stage) => ({ ...stage, steps })) }, { connect });
@@ -113,7 +114,7 @@ describe('a node that never reports ready', () => {
 
   test('is reported as having a full disk, not as stopped, despite shutdown lines from an earlier process', async () => {
     try {
-      expect((await deploy(deployInput(), { nodes: fill }, 'nodes-ready')).errors).toEqual([]);
+      expect((await deploy(deployment(), { nodes: fill }, 'nodes-ready')).errors).toEqual([]);
       expect((await ready()).errors).toMatchObject([
         {
           key: `prove-nodes@${second}`,
@@ -134,14 +135,14 @@ describe('a controller that dies', () => {
 
   test('fails the run at any stage and is named, even if a majority remains; redeploying starts it and continues', async () => {
     for (const stage of ['leader', 'agents-online', 'nodes', 'verify']) {
-      const { errors, steps } = await deploy(deployInput(), { [stage]: die });
+      const { errors, steps } = await deploy(deployment(), { [stage]: die });
       expect(errors, stage).toMatchObject([{ code: 'DEPLOY-CONTROLLER-DOWN', remedy, late: false }]);
       expect(errors[0]?.text).toContain(
         `controller2 on ${second} is not running. Controllers responding: 2 of 3`,
       );
       expect(steps.get(`start-controller@${second}`)).toBe('applied');
     }
-    expect((await deploy(deployInput())).errors).toEqual([]);
+    expect((await deploy(deployment())).errors).toEqual([]);
   });
 
   test('and restarts while nodes are being started does not fail the deployment', async () => {
@@ -153,14 +154,14 @@ describe('a controller that dies', () => {
         );
       }
     };
-    const { errors } = await deploy(deployInput(), { nodes: restart });
+    const { errors } = await deploy(deployment(), { nodes: restart });
     expect(errors).toEqual([]);
   });
 });
 
 describe('a process that is already starting', () => {
   test('is waited for and never started a second time', async () => {
-    const input = deployInput();
+    const input = deployment();
     expect((await deploy(input, {}, 'leader')).errors).toEqual([]);
     const pid = await onHost(1, CONTROLLER);
     const met = `controller2 is already running as process ${pid}`;
