@@ -6,7 +6,7 @@ import type { Plan, PlanStage } from '@/lib/runs/plan';
 import { caseOf, clusterContext, planDeploy, planStart, planStop } from '@/lib/testing/case';
 import { appendRows, createTable, dropTable, rowsIn, steadyWrites, untilAnswering } from '@/lib/testing/data';
 import { mustRun, type Outcome, type RunOptions, runPlan } from '@/lib/testing/run-plan';
-import { addresses, consoleAccount, deployInput, sandboxHosts } from '@/lib/testing/sandbox';
+import { addresses, consoleAccount, deployInput, sandboxHosts, sandboxSpec } from '@/lib/testing/sandbox';
 import { fault, onHost } from '@/lib/testing/ssh/sandbox';
 import { decide } from '../operation';
 import { type BackupStore, setBackupStore } from './backup-store';
@@ -33,7 +33,7 @@ setBackupStore({
 });
 
 function input() {
-  const base = deployInput();
+  const base = deployInput({ spec: sandboxSpec() });
   const spec = base.cluster.spec;
   // One data node keeps its chunk metadata in a non-default directory.
   spec.nodeSettings.push({
