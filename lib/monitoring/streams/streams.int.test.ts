@@ -10,7 +10,7 @@ import { type WatchedCluster, watchedClusters } from '@/lib/monitoring/status/in
 import { ClusterPoller } from '@/lib/monitoring/status/poller';
 import { db } from '@/lib/platform/db/client';
 import { reports, scene, status } from '@/lib/testing/alerts/observations';
-import { consoleAccount, deployInput, everywhere } from '@/lib/testing/sandbox';
+import { consoleAccount, everywhere, sandboxSpec } from '@/lib/testing/sandbox';
 import { admin, deployCluster, withWorld } from '@/lib/testing/world';
 import { activityOf } from '@/lib/workspace/jobs/activity';
 import { pollStreams, release, sweepNodes } from './collect';
@@ -44,7 +44,7 @@ async function restartDeck(): Promise<void> {
 
 withWorld();
 beforeAll(async () => {
-  const { spec } = deployInput().cluster;
+  const spec = sandboxSpec({ dataNodes: 3 });
   spec.nodeSettings.push({ name: 'clusterReplicationMode', value: 'master' });
   clusterId = await deployCluster('prod', '/opt/dolphindb', spec);
   await db().cluster.update({ where: { id: clusterId }, data: { deployedAt: new Date() } });
