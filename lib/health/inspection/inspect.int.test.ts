@@ -13,7 +13,7 @@ import { DdbError } from '@/lib/protocols/dolphindb/errors';
 import * as calls from '@/lib/protocols/dolphindb/inspection';
 import { records, scalar } from '@/lib/protocols/dolphindb/values';
 import { buildPackage, packageOf } from '@/lib/testing/packages';
-import { addresses, consoleAccount, deployInput, everywhere } from '@/lib/testing/sandbox';
+import { addresses, consoleAccount, everywhere, sandboxSpec } from '@/lib/testing/sandbox';
 import { deployStandalone } from '@/lib/testing/standalone';
 import { deployCluster, withWorld } from '@/lib/testing/world';
 import { healthOf } from '../health';
@@ -69,7 +69,7 @@ async function expectProblems(expected: object[]) {
 
 withWorld();
 beforeAll(async () => {
-  const { spec } = deployInput().cluster;
+  const spec = sandboxSpec({ dataNodes: 3 });
   const own = { maxConnections: '30', TSDBLevelFileIndexCacheSize: '0.5' };
   spec.nodeSettings = [
     ...spec.nodeSettings.filter(({ name }) => !(name in own)),
