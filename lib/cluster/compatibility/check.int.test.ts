@@ -1,12 +1,11 @@
 import { beforeAll, expect, test } from 'vitest';
-import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { review } from '@/lib/operations/operation';
 import { operate } from '@/lib/operations/start-stop/operation';
 import { upgrade } from '@/lib/operations/upgrade/operation';
 import { db } from '@/lib/platform/db/client';
 import { buildPackage, packageOf } from '@/lib/testing/packages';
 import { ended } from '@/lib/testing/runs/plans';
-import { addresses, everywhere } from '@/lib/testing/sandbox';
+import { addresses, everywhere, sandboxSpec } from '@/lib/testing/sandbox';
 import { admin, beginAccepting, deployCluster, giveProgram, withNodesWorld } from '@/lib/testing/world';
 import { accountsOf, changeRight, createAccount, createGroup } from '@/lib/workspace/accounts/accounts';
 import { checkCompatibility, storedReport } from './check';
@@ -14,7 +13,7 @@ import { reportFile } from './download';
 import { featureState, featuresOf } from './features';
 import { checkAfterRun } from './job';
 
-const spec = defaultHaSpec(addresses.map((address, at) => ({ name: `P${at + 1}`, address })));
+const spec = sandboxSpec();
 const rolling = operate('rolling-restart');
 let id: string;
 
