@@ -45,7 +45,7 @@ import { setupView } from './view';
 const [first = '', second = '', third = ''] = addresses;
 const single = defaultHaSpec(
   [first, second].map((address, at) => ({ name: `P${at + 1}`, address })),
-  { ha: false },
+  { ha: false, computeNodesPerHost: 0 },
 );
 const nodeChange = withHighAvailability(single, [
   { name: 'P2', address: second },
