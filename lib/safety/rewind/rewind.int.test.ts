@@ -36,7 +36,7 @@ const NEXT = '2.00.12.1';
 const work = '/opt/dolphindb/server/clusterDemo';
 const spec = defaultHaSpec(
   addresses.slice(0, 2).map((address, at) => ({ name: `P${at + 1}`, address })),
-  { ha: false },
+  { ha: false, computeNodesPerHost: 0 },
 );
 let clusterId: string;
 
