@@ -20,6 +20,7 @@ import {
   deployInput,
   emptyHosts,
   sandboxHosts,
+  sandboxSpec,
   useSandboxBackups,
 } from '@/lib/testing/sandbox';
 import { crash, onHost } from '@/lib/testing/ssh/sandbox';
@@ -112,7 +113,7 @@ test('a running two-host cluster scales out to a third host and back in', async 
 });
 
 test('adding nodes to an HA cluster survives a leader crash, and stopped nodes with last replicas cannot be removed', async () => {
-  await deploy(defaultHaSpec([host(0), host(1), host(2)]));
+  await deploy(sandboxSpec({ dataNodes: 3 }));
   const nodeChange = {
     add: [
       suggestNode(spec, 'datanode', addresses[0] ?? ''),
@@ -130,12 +131,12 @@ test('adding nodes to an HA cluster survives a leader crash, and stopped nodes w
   };
   const joined = await setup(nodeChange, { beforeStage: restartLeader }).run();
   expect(joined.errors).toEqual([]);
-  expect(await online()).toEqual(expect.arrayContaining(['datanode4', 'computenode4']));
-  expect((await rows()).filter((row) => /datanode4|computenode4/.test(row))).toHaveLength(2);
+  expect(await online()).toEqual(expect.arrayContaining(['datanode4', 'computenode1']));
+  expect((await rows()).filter((row) => /datanode4|computenode1/.test(row))).toHaveLength(2);
 
   await askNode(
     addresses[0],
-    8804,
+    8803,
     'db = database("dfs://kept", VALUE, 1..4); t = table(1..4 as id, double(1..4) as v); pt = createPartitionedTable(db, t, "pt", "id"); pt.append!(t)',
   );
   const gone = ['datanode1', 'datanode2', 'datanode3'];
@@ -149,7 +150,7 @@ test('adding nodes to an HA cluster survives a leader crash, and stopped nodes w
 });
 
 test('a Raft controller is replaced with the cluster stopped, even if the run is interrupted midway', async () => {
-  await deploy(defaultHaSpec([host(0), host(1), host(2)]));
+  await deploy(sandboxSpec({ dataNodes: 3 }));
   const nodeChange = {
     add: [{ alias: 'controller4', role: 'controller' as const, host: addresses[2] ?? '', port: 8810 }],
     remove: ['controller3'],
