@@ -32,15 +32,19 @@ import { setupView } from './view';
 let id: string;
 
 const [first = '', ...others] = addresses;
-const before = defaultHaSpec([{ name: 'P1', address: first }], { ha: true });
+const before = defaultHaSpec([{ name: 'P1', address: first }], { ha: true, dataNodesPerHost: 2 });
 
-/** Two hosts join, each with a controller. */
+/** Two hosts join, each with a controller, and the first with a data node. */
 function growth(): SetupInput {
   let spec = before;
   const nodeChange = { hosts: [] as SetupInput['hosts'], add: [] as SetupInput['add'] };
   for (const [at, address] of others.slice(0, 2).entries()) {
     const host = { name: `P${at + 2}`, address };
-    const add = suggestHostNodes(spec, address, { controller: 1, datanode: 1, computenode: 0 });
+    const add = suggestHostNodes(spec, address, {
+      controller: 1,
+      datanode: at === 0 ? 1 : 0,
+      computenode: 0,
+    });
     nodeChange.hosts.push(host);
     nodeChange.add.push(...add);
     spec = changedSpec(spec, { hosts: [host], add, remove: [] });
