@@ -2,6 +2,7 @@ import { controllersOf } from '@/lib/cluster/records/layout';
 import { operateFacts } from '@/lib/cluster/rollout/gather-facts';
 import type { Operation } from '@/lib/cluster/rollout/operate-facts';
 import { forbids } from '@/lib/core/finding';
+import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { decide } from '@/lib/operations/operation';
 import { operate } from '@/lib/operations/start-stop/operation';
 import type { Plan } from '@/lib/runs/plan';
@@ -10,14 +11,16 @@ import { withControllers } from './operations/host-faults';
 import { consoleAccount, deployInput } from './sandbox';
 
 export interface OperateRequest {
+  /** The deployed cluster. The default is the tutorial's. */
+  spec?: ClusterSpec;
   operation: Operation;
   aliases?: string[];
   startAgents?: boolean;
 }
 
 /** Validates and plans an operation on the sandbox's cluster, based on its nodes' current state. */
-export async function decided({ operation, ...input }: OperateRequest) {
-  const it = caseOf(deployInput(), input, undefined);
+export async function decided({ spec, operation, ...input }: OperateRequest) {
+  const it = caseOf(deployInput(spec && { spec }), input, undefined);
   const known = { controllers: controllersOf(it.cluster), account: consoleAccount };
   const facts = await operateFacts({ ...known, ...input, operation, spec: it.cluster.spec });
   return decide(operate(operation), { ...it, facts, state: withControllers(it.state, facts.controllersUp) });
