@@ -8,7 +8,7 @@ import type { Plan } from '@/lib/runs/plan';
 import { caseOf, clusterContext, planDeploy } from '@/lib/testing/case';
 import { allowedOperation } from '@/lib/testing/operate';
 import { mustRun, type Outcome, runPlan } from '@/lib/testing/run-plan';
-import { addresses, deployInput, sandboxHosts, useSandboxBackups } from '@/lib/testing/sandbox';
+import { addresses, deployInput, sandboxHosts, sandboxSpec, useSandboxBackups } from '@/lib/testing/sandbox';
 import { connectAs, fault, onHost, until } from '@/lib/testing/ssh/sandbox';
 import { decide } from '../operation';
 import { services, type UnitOperation } from './operation';
@@ -16,6 +16,7 @@ import { serviceNodes } from './services';
 import type { ServicesHost } from './view';
 
 const connect = sandboxHosts(3);
+const spec = sandboxSpec({ computeNodes: 1 });
 const CONTROLLER = 'ddbcontroller-opt-dolphindb.service';
 const AGENT = 'ddbagent-opt-dolphindb.service';
 const SHUTDOWN = 'ddbshutdown-opt-dolphindb.service';
@@ -23,16 +24,18 @@ const first = `host-${addresses[0]}`;
 
 function planned(operation: UnitOperation, update?: boolean): Plan {
   const owned = ['controller1', 'agent1'].map((alias) => ({ alias, owner: 'root', file: 'disabled' }));
-  const it = caseOf(deployInput(), { hostIds: [first], update }, [{ services: owned }] as ServicesHost[]);
+  const it = caseOf(deployInput({ spec }), { hostIds: [first], update }, [
+    { services: owned },
+  ] as ServicesHost[]);
   return decide(services(operation), it).plan;
 }
 const units = (operation: UnitOperation): Promise<Outcome> => runPlan(planned(operation), { connect });
 
 const operate = async (operation: Operation, aliases: string[]): Promise<Outcome> =>
-  runPlan(await allowedOperation({ operation, aliases }), { connect });
+  runPlan(await allowedOperation({ spec, operation, aliases }), { connect });
 
 async function seen() {
-  const nodes = serviceNodes(clusterContext(deployInput())).filter(({ hostId }) => hostId === first);
+  const nodes = serviceNodes(clusterContext(deployInput({ spec }))).filter(({ hostId }) => hostId === first);
   return parseServices(await onHost(0, servicesCommand(nodes)), nodes);
 }
 
@@ -52,7 +55,7 @@ async function recover(): Promise<void> {
 }
 
 beforeAll(async () => {
-  await mustRun(planDeploy(deployInput()), { connect });
+  await mustRun(planDeploy(deployInput({ spec })), { connect });
 });
 afterAll(async () => {
   await onHost(
@@ -172,7 +175,7 @@ test('an offline backup uses systemctl both to stop and to start the cluster', a
   useSandboxBackups({ record: async ({ id }) => void listed.push(id) });
   const facts = { version: '', settings: { ha: true, documents: [] }, prune: [] };
   const request = { mode: 'stop' as const, programs: false, note: '' };
-  const it = caseOf(deployInput(), request, facts);
+  const it = caseOf(deployInput({ spec }), request, facts);
   const { plan } = decide(backup('manual'), it);
   const { errors, log } = await runPlan(plan, { connect });
   expect(errors).toEqual([]);
