@@ -18,6 +18,7 @@ import {
   everywhere,
   licenceFile,
   sandboxHosts,
+  sandboxSpec,
 } from '@/lib/testing/sandbox';
 import { fault, onHost } from '@/lib/testing/ssh/sandbox';
 import { keptName, licenceStages } from './plan';
@@ -36,9 +37,10 @@ const files: Record<string, () => string> = {
 
 let nodes: NodeArgs[];
 const connect = sandboxHosts(3);
-const lost = 2;
+const spec = sandboxSpec({ computeNodes: 1 });
+const lost = 1;
 const lostAddress = () => addresses[lost] as string;
-const context = () => clusterContext(deployInput());
+const context = () => clusterContext(deployInput({ spec }));
 
 async function loaded({ address, port }: NodeArgs): Promise<LicenceTerms> {
   const session = await openSession({ host: address, port });
@@ -64,7 +66,7 @@ async function plan(name: keyof typeof files, at: string): Promise<Plan> {
   const ways = new Map(predictLicence(seen, terms, new Date()).nodes.map(({ alias, way }) => [alias, way]));
   const base = { context: context(), licence: { id: String(name), sha256: sha256(text) }, terms, ways, at };
   const restarts = [...ways.values()].includes('restart');
-  const restart = restarts ? (await allowedOperation({ operation: 'restart' })).stages : [];
+  const restart = restarts ? (await allowedOperation({ spec, operation: 'restart' })).stages : [];
   const title = { en: '', zh: '' };
   return { version: 1, kind: 'licence', title, stages: licenceStages({ ...base, restart }) };
 }
@@ -85,7 +87,7 @@ async function haveNow(name: keyof typeof files): Promise<boolean[]> {
 
 beforeAll(async () => {
   nodes = allNodes(context());
-  await mustRun(planDeploy(deployInput()), { connect });
+  await mustRun(planDeploy(deployInput({ spec })), { connect });
   setSources({
     packageFile: () => Promise.reject(new Error('not needed')),
     licenceContent: async (id) => Buffer.from(files[id]?.() ?? ''),
@@ -162,7 +164,7 @@ test('if a host dies before the online update, starting its nodes and replanning
 
   await fault(lost, 'start');
   await connect.again(lostAddress());
-  const { cluster, hosts } = deployInput();
+  const { cluster, hosts } = deployInput({ spec });
   expect((await runPlan(planStart({ cluster, hosts }), { connect })).errors).toEqual([]);
   // Starting the nodes is a newer run, so a resume is rejected after it.
   const again = await run(await plan('longest', '2026-01-02T03:04:08.000Z'));
@@ -178,7 +180,7 @@ test('if a host dies before the online update, starting its nodes and replanning
 test('a stopped node stays stopped and loads the new licence when it starts', async () => {
   const asleep = nodes.find(({ alias }) => alias === 'datanode2') as NodeArgs;
   const operate = async (operation: 'stop' | 'start') => {
-    const planned = await allowedOperation({ operation, aliases: [asleep.alias] });
+    const planned = await allowedOperation({ spec, operation, aliases: [asleep.alias] });
     expect((await runPlan(planned, { connect })).errors).toEqual([]);
   };
   await operate('stop');
