@@ -11,14 +11,22 @@ import { takePort } from '@/lib/testing/faults';
 import { allowedOperation, decided, type OperateRequest } from '@/lib/testing/operate';
 import { buildPackage, packageOf } from '@/lib/testing/packages';
 import { mustRun, type Outcome, runPlan } from '@/lib/testing/run-plan';
-import { addresses, consoleAccount, deployInput, everywhere, sandboxHosts } from '@/lib/testing/sandbox';
+import {
+  addresses,
+  consoleAccount,
+  deployInput,
+  everywhere,
+  sandboxHosts,
+  sandboxSpec,
+} from '@/lib/testing/sandbox';
 import { onHost, until } from '@/lib/testing/ssh/sandbox';
 
 const connect = sandboxHosts(3);
+const spec = sandboxSpec({ dataNodes: 3, computeNodes: 1 });
 const refusals = async (request: OperateRequest) =>
-  (await decided(request)).findings.filter(({ severity }) => severity === 'error');
+  (await decided({ spec, ...request })).findings.filter(({ severity }) => severity === 'error');
 const run = async (request: OperateRequest): Promise<Outcome> =>
-  runPlan(await allowedOperation(request), { connect });
+  runPlan(await allowedOperation({ spec, ...request }), { connect });
 
 /** Returns the PID and start time of a node's process, which change on restart. */
 async function identity(host: number, pattern: string): Promise<string> {
@@ -35,7 +43,7 @@ const POLLS_WAITED = 4;
 beforeAll(async () => {
   // The sandbox's own version has no setDatanodeRestartInterval.
   buildPackage('2.00.12.1');
-  await mustRun(planDeploy({ ...deployInput(), package: packageOf('2.00.12.1') }), { connect });
+  await mustRun(planDeploy({ ...deployInput({ spec }), package: packageOf('2.00.12.1') }), { connect });
   await untilAnswering();
 });
 
@@ -44,11 +52,11 @@ describe('a restart', () => {
     const instances = async () =>
       (await Promise.all(addresses.map((host) => processesOf(host)))).flat().map(({ instance }) => instance);
     const before = await instances();
-    expect(before).toHaveLength(12);
+    expect(before).toHaveLength(10);
     const clients = await SteadyClients.begin(addresses.map((host) => `${host}:8802`));
     const recoveries = { held: 0, awaited: 0 };
     let checks = 0;
-    const { errors, log } = await runPlan(await allowedOperation({ operation: 'rolling-restart' }), {
+    const { errors, log } = await runPlan(await allowedOperation({ spec, operation: 'rolling-restart' }), {
       connect,
       beforeStep: async (key) => {
         checks = 0;
@@ -71,7 +79,7 @@ describe('a restart', () => {
     expect(recoveries).toEqual({ held: 3, awaited: 3 });
     expect(mended).toBeGreaterThan(0);
     expect(await SteadyClients.ids(`${addresses[0]}:8802`)).toEqual([...Array(written).keys()]);
-    expect((await instances()).filter((each) => !before.includes(each))).toHaveLength(12);
+    expect((await instances()).filter((each) => !before.includes(each))).toHaveLength(10);
     for (const alias of ['datanode1', 'datanode2', 'datanode3']) {
       const gate = log.filter((line) => line.startsWith(`gate@${alias}`)).join('\n');
       expect(gate).toMatch(/\b0 of 8 chunks recovering; 0 recovery tasks; 3 of 3 controllers up/);
@@ -98,7 +106,7 @@ describe('a restart', () => {
   });
 
   test('does not restart the node again when the same plan is rerun', async () => {
-    const again = await allowedOperation({ operation: 'rolling-restart', aliases: ['computenode1'] });
+    const again = await allowedOperation({ spec, operation: 'rolling-restart', aliases: ['computenode1'] });
     expect((await runPlan(again, { connect })).errors).toEqual([]);
     const process = await identity(0, nodePattern('computenode1'));
     const { steps } = await runPlan(again, { connect });
@@ -112,9 +120,9 @@ describe('a stop is rejected with a reason', () => {
   beforeAll(() => createTable('dfs://ops'));
 
   test('if it would lose the controller majority, both when planning and when running an earlier plan', async () => {
-    const facts = { operation: 'stop' as const, aliases: ['controller1'] };
+    const facts = { spec, operation: 'stop' as const, aliases: ['controller1'] };
     const before = await allowedOperation(facts);
-    await runPlan(await allowedOperation({ operation: 'stop', aliases: ['controller2'] }), { connect });
+    await runPlan(await allowedOperation({ spec, operation: 'stop', aliases: ['controller2'] }), { connect });
     await until(
       async () => (await refusals(facts)).some(({ rule }) => rule === 'OPERATE-MAJORITY'),
       'the refusal',
@@ -126,12 +134,12 @@ describe('a stop is rejected with a reason', () => {
     expect(await identity(0, rolePattern('controller'))).toBe(process);
     expect((await run({ operation: 'start', aliases: ['controller2'] })).errors).toEqual([]);
     // It may have been the leader, which the next tests query.
-    await wholeCluster();
+    await wholeCluster(10);
   });
 
   test('if it would take the last replica offline, unless the user confirms', async () => {
     const request: OperateRequest = { operation: 'stop', aliases: ['datanode1', 'datanode2'] };
-    const { findings, plan } = await decided(request);
+    const { findings, plan } = await decided({ spec, ...request });
     const [refusal] = findings;
     expect(refusal).toMatchObject({ rule: 'OPERATE-LAST-REPLICA', accept: 'word' });
     expect(refusal?.message.en).toMatch(/, and 6 chunks have no online replica on any other node/);
@@ -140,8 +148,7 @@ describe('a stop is rejected with a reason', () => {
 });
 
 test('the review of a stop warns when the leader would restart the node automatically', async () => {
-  const { cluster, hosts } = deployInput();
-  const { spec } = cluster;
+  const { cluster, hosts } = deployInput({ spec });
   const known = {
     spec,
     controllers: controllersOf(clusterContext({ cluster, hosts })),
@@ -154,7 +161,7 @@ test('the review of a stop warns when the leader would restart the node automati
   await session.login('admin', '123456');
   await session.call('setDatanodeRestartInterval', [60]);
   expect((await facts()).restart).toEqual({ seconds: 60, level: 'CRASH' });
-  const { findings } = await decided({ operation: 'stop', aliases: ['datanode1'] });
+  const { findings } = await decided({ spec, operation: 'stop', aliases: ['datanode1'] });
   expect(findings.map(({ message }) => message.en).join()).toContain(
     'treats that as a crash and restarts the node after 60 s',
   );
