@@ -19,11 +19,18 @@ export const unit = (name: string, service: string, more = ''): string =>
   `${file(`/etc/systemd/system/${name}.service`, `[Unit]\n${more}\n[Service]\nUser=ddb\nEnvironment=TZ=Asia/Shanghai\n${service}\n[Install]\nWantedBy=multi-user.target`)}
 systemctl daemon-reload; systemctl enable --now ${name}`;
 
+/** An agent starts compute nodes as it does data nodes, so one is enough. */
+const isKept = (text: string): boolean => !/computenode[23]/.test(text);
+
 /** Returns the HA cluster of the tutorial, owned by `ddb`, with each host's controller and agent started by its own shell lines. */
 export function launchedBy(lines: string[]): HandMade {
   const made = highAvailability(addresses.slice(0, 3), { user: 'ddb' });
   const starts = lines.map((each, at) => ({ host: addresses[at] ?? '', lines: each }));
-  return { ...made, rounds: [made.rounds[0] ?? [], starts] };
+  const installs = (made.rounds[0] ?? []).map((each) => ({
+    ...each,
+    lines: each.lines.split('\n').filter(isKept).join('\n'),
+  }));
+  return { ...made, rounds: [installs, starts], workers: made.workers.filter(isKept) };
 }
 
 /** One DolphinDB process as /proc shows it. */

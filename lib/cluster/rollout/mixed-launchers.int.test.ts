@@ -122,7 +122,7 @@ describe('supervisord, simple units with the default KillMode, and scripts in an
   test('the review warns that the time zones differ', async () => {
     const found = (await findings('restart', ['agent1'])).find(({ rule }) => rule === 'LAUNCH-TIME-ZONE');
     expect(found?.seen).toMatch(
-      /^UTC\+08:00: controller1, .*computenode2\nUTC\+00:00: controller3, .*computenode3$/,
+      /^UTC\+08:00: controller1, .*datanode2\nUTC\+00:00: controller3, .*datanode3$/,
     );
   });
 
