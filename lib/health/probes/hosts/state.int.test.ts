@@ -60,7 +60,7 @@ const shows = (expected: object) =>
       }).toMatchObject(expected);
       return state;
     },
-    { timeout: 120_000, interval: 250 },
+    { timeout: 120_000, interval: 1000 },
   );
 
 const sound = () =>
