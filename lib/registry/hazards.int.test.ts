@@ -99,13 +99,15 @@ describe.each(Object.entries(LAYOUTS))('%s', (layout, create) => {
       .flatMap((step) => effectsOf(step).puts))
       if (from?.includes('/backups/') && existsSync(path)) copy(path, from);
     plant(toolsFor(cluster));
-    const ctx = contextOf(cluster);
+    // Each keeps the host's answers: one from before the stop, and one from after it.
+    const running = contextOf(cluster);
+    const stopped = contextOf(cluster);
     for (const plan of plansOf(cluster).toSorted(
       (a, b) => Number(onlyStarts(a.kind)) - Number(onlyStarts(b.kind)),
     )) {
       const { kind } = plan;
       if (kind === 'start') await cluster.stop();
-      const found = await review(onlyStarts(kind) ? contextOf(cluster) : ctx, plan);
+      const found = await review(onlyStarts(kind) ? stopped : running, plan);
       if (!rule || silent[kind] || silent[layout]) expect.soft(found, kind).toEqual([]);
       else {
         const firmness = onlyStops(kind) ? { severity: 'warning', accept: 'read' } : { severity: 'error' };
