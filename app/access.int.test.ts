@@ -33,6 +33,11 @@ vi.mock('@/lib/identity/auth/route', async (real) => {
   const { withProbe } = await import('@/lib/testing/access/probe');
   return { defineRoute: withProbe((await real<{ defineRoute: never }>()).defineRoute) };
 });
+vi.mock('@/lib/identity/tokens/authenticate', async (real) => {
+  const { oncePerToken } = await import('@/lib/testing/access/probe');
+  const all = await real<{ authenticate: never }>();
+  return { ...all, authenticate: oncePerToken(all.authenticate) };
+});
 
 interface Person {
   name: string;

@@ -3,6 +3,19 @@ import { z } from 'zod';
 /** While `on`, handlers are replaced, so that every action can be called without valid input and without effect. */
 export const probing = { on: false };
 
+type Authenticate = (secret: string, address?: string) => Promise<object>;
+
+/** Wraps `authenticate`. Probes send each token thousands of times and change no user, so it is looked up once. */
+export function oncePerToken(authenticate: Authenticate): Authenticate {
+  const actors = new Map<string, object>();
+  return async (secret, address) => {
+    if (!probing.on) return authenticate(secret, address);
+    const actor = actors.get(secret) ?? (await authenticate(secret, address));
+    actors.set(secret, actor);
+    return actor;
+  };
+}
+
 interface JsonSchema {
   properties?: object;
   anyOf?: JsonSchema[];
