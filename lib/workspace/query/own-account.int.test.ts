@@ -1,8 +1,10 @@
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { consoleAccount, typedPassword } from '@/lib/cluster/records/console-account';
+import { resolveNodes } from '@/lib/cluster/records/resolve-nodes';
 import { createUser } from '@/lib/identity/auth/create-user';
 import { endStreamsOfSession } from '@/lib/identity/auth/streams';
 import { updateUser } from '@/lib/identity/auth/update-user';
+import * as working from '@/lib/monitoring/status/working-nodes';
 import { db } from '@/lib/platform/db/client';
 import { lockCluster } from '@/lib/testing/access/scene';
 import { id, withDeployed } from '@/lib/testing/configured';
@@ -24,9 +26,9 @@ import { clusterDatabases, openClusterShell, runClusterScript, variablesOf } fro
 import { functionWords } from './words';
 
 // No poller runs in this test, and all nodes are up.
-vi.mock('@/lib/monitoring/status/working-nodes', async () => ({
-  workingNodes: (await import('@/lib/cluster/records/resolve-nodes')).resolveNodes,
-}));
+beforeAll(() => {
+  vi.spyOn(working, 'workingNodes').mockImplementation((clusterId) => resolveNodes(clusterId));
+});
 
 const operator = { userName: 'otto', role: 'operator' } as const;
 const eve = { user: 'eve', password: 'Garnet-4711' };
