@@ -2,8 +2,10 @@ import { beforeAll, expect, test, vi } from 'vitest';
 import { checkCompatibility } from '@/lib/cluster/compatibility/check';
 import { featureState, featuresOf } from '@/lib/cluster/compatibility/features';
 import { onLeader } from '@/lib/cluster/installations/sessions/on-leader';
+import { resolveNodes } from '@/lib/cluster/records/resolve-nodes';
 import { createUser } from '@/lib/identity/auth/create-user';
 import { addLicence } from '@/lib/inventory/licences/licences';
+import * as working from '@/lib/monitoring/status/working-nodes';
 import { clusterLicences } from '@/lib/operations/licence/gather-facts';
 import { licence } from '@/lib/operations/licence/operation';
 import { wireSources } from '@/lib/operations/shared/sources';
@@ -22,9 +24,9 @@ import { logIn, type Requester, setOwnAccounts } from '@/lib/workspace/query/own
 import { runClusterScript } from '@/lib/workspace/query/shell';
 
 // No poller runs in this test, and the server is up.
-vi.mock('@/lib/monitoring/status/working-nodes', async () => ({
-  workingNodes: (await import('@/lib/cluster/records/resolve-nodes')).resolveNodes,
-}));
+beforeAll(() => {
+  vi.spyOn(working, 'workingNodes').mockImplementation((clusterId) => resolveNodes(clusterId));
+});
 
 const alias = 'local8848';
 let clusterId: string;
