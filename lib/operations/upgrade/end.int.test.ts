@@ -1,3 +1,4 @@
+// @needs hosts=0
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { keyOf } from '@/lib/core/finding';
 import { deleteCluster } from '@/lib/operations/destroy/delete-cluster';

@@ -1,3 +1,4 @@
+// @needs hosts=0
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { keyOf } from '@/lib/core/finding';
