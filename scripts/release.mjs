@@ -18,9 +18,11 @@ const DOCUMENTS = ['LICENSE', 'CHANGELOG.md', 'README.md', 'README.zh.md', 'SECU
 
 function readOptions() {
   try {
-    return parseArgs({ options: { node: { type: 'string' }, 'no-install': { type: 'boolean' } } }).values;
+    return parseArgs({
+      options: { node: { type: 'string' }, out: { type: 'string' }, 'no-install': { type: 'boolean' } },
+    }).values;
   } catch {
-    return fail('usage: npm run release [-- --node DIRECTORY-OR-ARCHIVE] [--no-install]');
+    return fail('usage: npm run release [-- --node DIRECTORY-OR-ARCHIVE] [--out DIRECTORY] [--no-install]');
   }
 }
 
@@ -48,7 +50,9 @@ if (process.platform !== 'linux') fail('build the release on Linux, on the proce
 process.umask(0o022);
 const { version } = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'));
 const name = `dolphindb-deck-${version}-linux-${process.arch}`;
-const out = path.join(root, 'release');
+const out = options.out
+  ? path.resolve(process.env.INIT_CWD ?? '.', options.out, 'release')
+  : path.join(root, 'release');
 const context = path.join(out, 'image');
 const tree = path.join(context, name);
 rmSync(context, { recursive: true, force: true });

@@ -24,6 +24,7 @@ const STEPS = {
   seaweedfs: () => report(installSeaweedFs()),
   node: () => report(installShippedNode()),
   build: buildWhenStale,
+  'standalone-build': () => buildWhenStale({ standalone: true }),
 };
 
 const step = STEPS[name];
