@@ -51,6 +51,8 @@ export default defineConfig({
           include: ['**/*.int.test.ts'],
           exclude,
           ...bounds,
+          // These polls ask hosts and nodes.
+          expect: { poll: { ...bounds.expect.poll, interval: 200 } },
           fileParallelism: false,
         },
       },

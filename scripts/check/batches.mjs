@@ -8,8 +8,8 @@ import { byRisk } from './order.mjs';
 /** @type {Record<string, number>} Files that take 20 seconds or more beside other workers. Every check reports these. */
 const SECONDS = JSON.parse(textOf('scripts/check/seconds.json'));
 const USUAL_SECONDS = { verify: 60, unit: 0.6, integration: 5, e2e: 15 };
-/** Shorter batches repeat more start-up work. Longer ones leave workers idle at the end. */
-const BATCH_SECONDS = 300;
+/** Short batches repeat start-up work, and long ones leave workers idle at the end. So they shrink with the work left. */
+const BATCH = { shareOfRest: 1 / 8, minSeconds: 200, maxSeconds: 900 };
 
 /**
  * @param {TestFile[]} tests
@@ -18,21 +18,26 @@ const BATCH_SECONDS = 300;
 export const expectedSeconds = (tests) =>
   tests.reduce((total, { file, setup }) => total + (SECONDS[file] ?? USUAL_SECONDS[setup.layer]), 0);
 
-/** @param {TestFile[]} tests */
+/**
+ * Each batch begins with the first file that is left, and takes later files of the same set-up.
+ * @param {TestFile[]} tests
+ * @returns {Omit<Batch, 'name'>[]}
+ */
 function grouped(tests) {
-  /** @type {Omit<Batch, 'name'>[]} */
-  const batches = [];
-  for (const test of tests) {
-    const { setup, quick } = test;
-    const open = batches.find(
-      (batch) =>
-        JSON.stringify(batch.setup) === JSON.stringify(setup) &&
-        expectedSeconds([...batch.tests, test]) <= BATCH_SECONDS,
-    );
-    if (open) open.tests.push(test);
-    else batches.push({ setup, quick, tests: [test] });
+  const [first, ...others] = tests;
+  if (!first) return [];
+  const { setup, quick } = first;
+  const share = expectedSeconds(tests) * BATCH.shareOfRest;
+  const limit = Math.min(Math.max(share, BATCH.minSeconds), BATCH.maxSeconds);
+  const taken = [first];
+  const left = [];
+  for (const test of others) {
+    const fits =
+      JSON.stringify(test.setup) === JSON.stringify(setup) && expectedSeconds([...taken, test]) <= limit;
+    if (fits) taken.push(test);
+    else left.push(test);
   }
-  return batches;
+  return [{ setup, quick, tests: taken }, ...grouped(left)];
 }
 
 /** @param {TestFile[]} tests */

@@ -21,10 +21,13 @@ export function inSandbox({ hosts, docker, version }) {
   return ['env', ...settings, 'bash', 'e2e/sandbox/sandbox.sh', 'with', String(hosts), '--'];
 }
 
+/** @type {(onShippedNode?: boolean) => string} */
+const node = (onShippedNode) => (onShippedNode && findShippedNode()) || process.execPath;
+
 /** @param {Setup} setup */
-const vitest = ({ layer, variant, isolated, suite, title }) => [
+const vitest = ({ layer, variant, onShippedNode, isolated, suite, title }) => [
   ...(variant === 'postgresql' ? ['env', 'DECK_TEST_DATABASE=postgresql'] : []),
-  (variant === 'shipped-node' && findShippedNode()) || process.execPath,
+  node(onShippedNode),
   'node_modules/vitest/vitest.mjs',
   'run',
   `--project=${suite ? path.basename(suite) : layer}`,
@@ -38,8 +41,8 @@ const vitest = ({ layer, variant, isolated, suite, title }) => [
 ];
 
 /** @type {(setup: Setup, output: string) => string[]} */
-const playwright = ({ suite, title }, output) => [
-  process.execPath,
+const playwright = ({ onShippedNode, suite, title }, output) => [
+  node(onShippedNode),
   'node_modules/@playwright/test/cli.js',
   'test',
   ...(suite ? [`--config=${suite}`] : []),

@@ -6,6 +6,7 @@ import { runChild, runDownload, tailOf } from './child.mjs';
 import { inSandbox, testCommand } from './commands.mjs';
 import { missingPrograms } from './programs.mjs';
 import { readReport, resultsOf } from './results.mjs';
+import { ARCHIVE_TEST } from './select.mjs';
 
 /** @import { Batch } from './batches.mjs' */
 /** @import { FileReport, Result } from './results.mjs' */
@@ -24,6 +25,8 @@ export class Machine {
    */
   constructor(tests, check) {
     this.programs = [...new Set(tests.flatMap(({ programs }) => programs))];
+    // One build serves all tests: a second would replace the files of servers that are running.
+    this.build = tests.some(({ file }) => file === ARCHIVE_TEST) ? 'standalone-build' : 'build';
     this.check = check;
     this.moduleCache = path.join(check.folder, 'modules');
     process.once('exit', () => rmSync(this.moduleCache, { recursive: true, force: true }));
@@ -52,10 +55,11 @@ export class Machine {
    * @param {TestFile} test
    * @returns {Promise<Obstacle | undefined>}
    */
-  async prepare({ setup: { layer, hosts, docker }, programs }) {
+  async prepare({ setup: { layer, hosts, docker, onShippedNode }, programs }) {
     const broken = (await this.#step('packages')) ?? (await this.#step('client'));
     if (broken) return { reason: broken, isFault: true };
-    if (missingPrograms(programs)) {
+    // If this check installs the release's Node.js, tests that prefer it wait for that.
+    if (missingPrograms(onShippedNode ? this.programs : programs)) {
       const problem = await this.#step('programs', [
         process.execPath,
         'scripts/step.mjs',
@@ -71,7 +75,7 @@ export class Machine {
       if (problem)
         return { reason: `The sandbox does not start. Run the tests as root on Debian.\n${problem}` };
     }
-    const unbuilt = layer === 'e2e' && (await this.#step('build'));
+    const unbuilt = layer === 'e2e' && (await this.#step(this.build));
     return unbuilt ? { reason: unbuilt, isFault: true } : undefined;
   }
 
@@ -97,6 +101,7 @@ export class Machine {
     const env = {
       DECK_REPORT: report,
       TEST_MODULE_CACHE: this.moduleCache,
+      NODE_COMPILE_CACHE: path.join(this.moduleCache, 'bytecode'),
       NODE_OPTIONS,
       // Tests contact no external server, and every Node process would load these certificates at startup.
       NODE_EXTRA_CA_CERTS: undefined,

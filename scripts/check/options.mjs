@@ -3,7 +3,8 @@ import { parseArgs } from 'node:util';
 import { root } from '../prepare.mjs';
 
 const LAYERS = ['verify', 'unit', 'integration', 'e2e'];
-export const USAGE = `usage: npm test -- [PATH…] [--all] [--only ${LAYERS.join('|')}] [--strict] [--budget MINUTES]`;
+export const USAGE = `usage: npm test -- [PATH…] [--all] [--only ${LAYERS.join('|')}] [--strict] [--budget MINUTES] [--shard I/N]`;
+const MAX_SHARDS = 1000;
 
 /**
  * @typedef {object} Options
@@ -12,8 +13,20 @@ export const USAGE = `usage: npm test -- [PATH…] [--all] [--only ${LAYERS.join
  * @property {string} [only]
  * @property {boolean} [strict]
  * @property {number} [budgetMs]
+ * @property {import('./shard.mjs').Shard} [shard]
  * @property {boolean} [help]
  */
+
+/**
+ * @param {string} text
+ * @returns {import('./shard.mjs').Shard}
+ */
+function parseShard(text) {
+  const [, index = 0, count = 0] = /^(\d+)\/(\d+)$/.exec(text)?.map(Number) ?? [];
+  if (index < 1 || index > count || count > MAX_SHARDS)
+    throw new Error(`--shard takes I/N, such as 2/4, with I from 1 to N and N at most ${MAX_SHARDS}.`);
+  return { index, count };
+}
 
 /**
  * Parses the arguments of `npm test`. Throws if they are invalid.
@@ -30,10 +43,11 @@ export function parseOptions(args, cwd) {
       only: { type: 'string' },
       strict: { type: 'boolean' },
       budget: { type: 'string' },
+      shard: { type: 'string' },
       help: { type: 'boolean', short: 'h' },
     },
   });
-  const { budget, ...flags } = values;
+  const { budget, shard, ...flags } = values;
   if (flags.only !== undefined && !LAYERS.includes(flags.only))
     throw new Error(`--only takes one of ${LAYERS.join(', ')}.`);
   if (budget !== undefined && !(Number(budget) > 0))
@@ -42,5 +56,6 @@ export function parseOptions(args, cwd) {
     ...flags,
     paths: positionals.map((each) => path.relative(root, path.resolve(cwd, each))),
     budgetMs: budget === undefined ? undefined : Number(budget) * 60_000,
+    shard: shard === undefined ? undefined : parseShard(shard),
   };
 }

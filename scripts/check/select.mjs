@@ -3,6 +3,7 @@ import path from 'node:path';
 import { textOf } from '../own-files.mjs';
 import { runsOnShipped } from '../shipped-node.mjs';
 import { parseDeclaration } from './declaration.mjs';
+import { shardOf } from './shard.mjs';
 
 /**
  * Files with the same set-up can share a sandbox and a process.
@@ -13,6 +14,7 @@ import { parseDeclaration } from './declaration.mjs';
  * @property {string} [version]
  * @property {boolean} [isolated] each file gets its own modules, because it mocks some
  * @property {'postgresql' | 'shipped-node'} [variant] a second run, with this program
+ * @property {boolean} [onShippedNode] it runs on the Node.js of the release, if that is installed
  * @property {string} [suite] the folder of a long suite
  * @property {string} [title] only cases that match this pattern run
  *
@@ -24,6 +26,7 @@ import { parseDeclaration } from './declaration.mjs';
  */
 
 export const BUILD_CHECK = 'scripts/build-check.mjs';
+export const ARCHIVE_TEST = 'e2e/archive.spec.ts';
 const DEFAULT_HOSTS = 3;
 
 /** @type {[RegExp, Setup['layer']][]} The first match counts. */
@@ -73,7 +76,16 @@ function asTest(file, paths) {
   if (usesPostgresql()) programs.push('postgresql');
   const isolated = /^vi\.mock\(/m.test(text);
   const title = runsInFull ? undefined : short;
-  return [{ file, quick, programs, setup: { layer, hosts, docker, version, isolated, suite, title } }];
+  // The quick check covers the Node.js that started it, which may be the oldest that Deck supports.
+  const onShippedNode = !isLight && !QUICK.test(file);
+  return [
+    {
+      file,
+      quick,
+      programs,
+      setup: { layer, hosts, docker, version, isolated, onShippedNode, suite, title },
+    },
+  ];
 }
 
 /**
@@ -93,7 +105,15 @@ function withVariant(test) {
   const { file, setup, programs } = test;
   const variant = variantOf(test);
   if (!variant) return [test];
-  return [test, { file, quick: false, programs: [...programs, variant], setup: { ...setup, variant } }];
+  return [
+    test,
+    {
+      file,
+      quick: false,
+      programs: [...programs, variant],
+      setup: { ...setup, variant, onShippedNode: true },
+    },
+  ];
 }
 
 /**
@@ -102,13 +122,15 @@ function withVariant(test) {
  * @param {import('./options.mjs').Options} options
  * @returns {TestFile[]}
  */
-export function selectTests(files, { paths, all, only }) {
+export function selectTests(files, { paths, all, only, shard }) {
   const tests = files
     .filter((file) => paths.length === 0 || paths.some((each) => isUnder(file, each)))
     .flatMap((file) => asTest(file, paths))
     .filter(({ setup }) => !only || setup.layer === only);
   const empty = paths.find((each) => !tests.some(({ file }) => isUnder(file, each)));
   if (empty !== undefined) throw new Error(`There are no ${only ? `${only} ` : ''}tests under ${empty}.`);
-  if (all) return tests.flatMap(withVariant);
-  return only || paths.length > 0 ? tests : tests.filter(({ quick }) => quick);
+  const chosen = all
+    ? tests.flatMap(withVariant)
+    : tests.filter(({ quick }) => quick || only || paths.length > 0);
+  return shard ? shardOf(chosen, shard) : chosen;
 }

@@ -3,11 +3,12 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { ownFiles } from '../own-files.mjs';
 import { root } from '../prepare.mjs';
 import { runsOnShipped } from '../shipped-node.mjs';
-import { batchesOf } from './batches.mjs';
+import { batchesOf, expectedSeconds } from './batches.mjs';
 import { testCommand } from './commands.mjs';
 import { parseDeclaration } from './declaration.mjs';
 import { parseOptions } from './options.mjs';
 import { selectTests } from './select.mjs';
+import { shardOf } from './shard.mjs';
 
 const own = ownFiles();
 const select = (...args: string[]) => selectTests(own, parseOptions(args, root));
@@ -73,6 +74,10 @@ test('--all repeats tests on PostgreSQL and on the Node.js of the release', () =
   expect(variants('server/tls.test.ts')).toEqual(runsOnShipped ? [] : ['shipped-node']);
 });
 
+test('only the quick check stays on the Node.js that started it', () => {
+  expect(select('--all').filter(({ quick, setup }) => quick === setup.onShippedNode)).toEqual([]);
+});
+
 test.each(['verify', 'unit', 'integration', 'e2e'])('--only %s takes that layer', (layer) => {
   expect(new Set(select('--only', layer).map(({ setup }) => setup.layer))).toEqual(new Set([layer]));
 });
@@ -83,8 +88,26 @@ test.each([
   ['--budget soon', 'minutes'],
   ['--only browser', 'one of'],
   ['--al', '--al'],
+  ...['0/2', '3/2', '2', '1/0', '1.5/2', '1/99999999999'].map((each) => [`--shard ${each}`, 'I/N']),
 ])('npm test -- %s is rejected', (line, message) => {
   expect(() => select(...line.split(' '))).toThrow(message);
+});
+
+test.each([1, 2, 7])('%i shards hold each test once, and take about equally long', (count) => {
+  const all = select('--all');
+  const shards = Array.from({ length: count }, (_, at) => shardOf(all, { index: at + 1, count }));
+  expect(shards.flat()).toHaveLength(all.length);
+  expect(new Set(shards.flat()).size).toBe(all.length);
+  const seconds = shards.map(expectedSeconds);
+  expect(Math.max(...seconds) / Math.min(...seconds)).toBeLessThan(1.05);
+  expect(select('--all', '--shard', `${count}/${count}`)).toEqual(shards.at(-1));
+});
+
+test('a file keeps its shard on a machine with another Node.js or another order of files', () => {
+  const firstRuns = (tests) => tests.filter(({ setup }) => setup.variant !== 'shipped-node');
+  const all = select('--all');
+  const shard = { index: 2, count: 3 };
+  expect(shardOf(firstRuns(all).reverse(), shard)).toEqual(firstRuns(shardOf(all, shard)));
 });
 
 test('a misspelt declaration is rejected', () => {
