@@ -15,7 +15,7 @@ import { needsFirstUser } from '@/lib/identity/auth/create-user';
 import { currentUser, signInPath } from '@/lib/identity/auth/session';
 import { ownState } from '@/lib/monitoring/status/own-state';
 import { liveNow } from '@/lib/monitoring/status/status';
-import { restoreHold } from '@/lib/platform/settings/restore-hold';
+import { shownHold } from '@/lib/platform/settings/restore-hold';
 import { signOutAction } from './actions';
 
 export default async function ConsoleLayout({ children }: { children: ReactNode }) {
@@ -23,7 +23,7 @@ export default async function ConsoleLayout({ children }: { children: ReactNode 
   if (!user) redirect((await needsFirstUser()) ? '/setup' : await signInPath());
   const t = await getT();
   const { glances: summaries, alerts } = liveNow(undefined, user.access);
-  const held = await heldItems(await restoreHold());
+  const held = await heldItems(await shownHold());
   const role = user.access.deck ? roleNames[user.role] : { en: 'Roles per cluster', zh: '按集群授权' };
   return (
     <LiveProvider first={{ summaries, alerts }}>

@@ -1,15 +1,15 @@
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { Time } from '@/components/ui/time';
-import { countOpenRequests } from '@/lib/change-control/queries';
 import { freezeOf, rulesOf } from '@/lib/change-control/rules';
 import { rulesPath } from '@/lib/change-control/words';
 import { getT } from '@/lib/core/i18n/locale';
 import { counted } from '@/lib/core/text';
+import { openRequests } from '@/lib/entry/pages/cluster-values';
 
 /** Shows on every tab of a cluster that it is frozen, or that runs are waiting. */
 export async function ChangeNotice({ clusterId }: { clusterId: string }) {
-  const [t, rules, open] = await Promise.all([getT(), rulesOf(clusterId), countOpenRequests(clusterId)]);
+  const [t, rules, open] = await Promise.all([getT(), rulesOf(clusterId), openRequests(clusterId)]);
   const freeze = freezeOf(rules);
   if (!freeze && open === 0) return null;
   return (

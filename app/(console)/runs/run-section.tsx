@@ -4,11 +4,11 @@ import { cache } from 'react';
 import { RunPage } from '@/components/runs/run-page';
 import { runLayout } from '@/lib/cluster/rollout/run-layout';
 import { hasRole, type RoleName } from '@/lib/core/roles';
-import { shownCluster } from '@/lib/operations/shared/mask-secrets';
 import { runVersions } from '@/lib/operations/upgrade/run-versions';
 import { getRunPlan, getRunView } from '@/lib/runs/queries';
 import type { RunView } from '@/lib/runs/view';
 import { undoOf } from '@/lib/safety/rewind/undo';
+import { clusterOr404 } from '../clusters/[clusterId]/cluster';
 import { or404 } from '../or-404';
 import { cancelRunAction, requestPauseAction, resumeRunAction, skipWaitAction } from './actions';
 
@@ -30,7 +30,7 @@ export async function RunSection({ runId, clusterId, role, ...rest }: Props): Pr
   const run = await runOr404(runId, clusterId);
   const [plan, cluster, versions] = await Promise.all([
     getRunPlan(runId),
-    shownCluster(clusterId),
+    clusterOr404(clusterId),
     runVersions(run),
   ]);
   return (

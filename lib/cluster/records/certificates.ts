@@ -7,6 +7,7 @@ import { ClusterSpec } from '@/lib/core/topology/spec';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { type NodeCertificate, Prisma } from '@/lib/platform/db/generated/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 import type { DdbError } from '@/lib/protocols/dolphindb/errors';
 import { json } from '@/lib/runs/store';
 import { blockedError, type Expectation, fingerprintOf, type Transport, trustOf } from './certificate-trust';
@@ -111,9 +112,13 @@ export async function listCertificates(clusterId?: string): Promise<CertificateR
   });
 }
 
+/** The certificates of all clusters, for display. */
+export const shownCertificates = sharedValue('page-certificates', () => listCertificates());
+
 /** Returns the aliases of the nodes whose web console is served over HTTPS. */
 export async function httpsAliases({ id, spec }: { id: string; spec: ClusterSpec }): Promise<string[]> {
-  const seen = new Map((await listCertificates(id)).map((row) => [row.alias, row.offered ?? row.trusted]));
+  const own = (await shownCertificates()).filter(({ clusterId }) => clusterId === id);
+  const seen = new Map(own.map((row) => [row.alias, row.offered ?? row.trusted]));
   const serves = (node: ClusterSpec['nodes'][number]) =>
     seen.has(node.alias) ? seen.get(node.alias) !== 'plain' : isConfiguredForHttps(spec, node);
   return spec.nodes.filter(serves).map(({ alias }) => alias);

@@ -3,7 +3,7 @@ import { type Access, can } from '@/lib/core/access';
 import type { Text } from '@/lib/core/text';
 import { blockedText } from './certificate-trust';
 import type { CertificateRow } from './certificates';
-import { listCertificates } from './certificates';
+import { listCertificates, shownCertificates } from './certificates';
 import type { RejectedLogin } from './rejected-logins';
 import { rejectedLogins, rejectedText } from './rejected-logins';
 
@@ -29,7 +29,7 @@ interface Connections {
 
 /** Returns the rejected logins and the certificates of the clusters that a user sees. */
 export async function visibleConnections(access: Access): Promise<Connections> {
-  const [all, certificates] = await Promise.all([rejectedLogins(), listCertificates()]);
+  const [all, certificates] = await Promise.all([rejectedLogins(), shownCertificates()]);
   if (access.deck) return { logins: all, certificates };
   const clusterIds = all.length > 0 ? Object.keys(access.clusters) : [];
   const own = (await Promise.all(clusterIds.map((id) => rejectedLogins(id)))).flat();

@@ -6,6 +6,7 @@ import { forNodes } from '@/lib/inventory/hosts/node-address';
 import { versionName } from '@/lib/inventory/packages/name';
 import { db } from '@/lib/platform/db/client';
 import type { Prisma } from '@/lib/platform/db/generated/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 import { activeStatuses } from '@/lib/runs/transitions';
 import { unconfirmed } from './console-account';
 import { destroyedOf } from './destroyed';
@@ -43,8 +44,7 @@ function summary(cluster: Omit<Stored, 'hosts' | 'spec'>, hosts: number, spec?: 
   };
 }
 
-/** Returns all clusters and drafts, sorted by name. */
-export async function listClusters(access: Access = fullAccess): Promise<ClusterSummary[]> {
+async function readClusters(access: Access): Promise<ClusterSummary[]> {
   const clusters = await db().cluster.findMany({
     where: { id: visibleClusters(access) },
     omit: { spec: true },
@@ -53,6 +53,12 @@ export async function listClusters(access: Access = fullAccess): Promise<Cluster
   });
   return Promise.all(clusters.map(async (each) => summary(each, each._count.hosts, await specOf(each))));
 }
+
+const allClusters = sharedValue('page-clusters', () => readClusters(fullAccess));
+
+/** Returns all clusters and drafts, sorted by name. The caller must not change them. */
+export const listClusters = (access: Access = fullAccess): Promise<ClusterSummary[]> =>
+  access.deck ? allClusters() : readClusters(access);
 
 /** Returns the deployed clusters with their node aliases, sorted by name. */
 export async function clusterNodes(

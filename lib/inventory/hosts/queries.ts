@@ -3,6 +3,7 @@ import { type Access, fullAccess } from '@/lib/core/access';
 import { hideSecrets } from '@/lib/core/config/secret-values';
 import type { Finding } from '@/lib/core/finding';
 import { db } from '@/lib/platform/db/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 import { HostFacts } from './probe/facts-schema';
 import type { HostRow } from './schemas';
 import { shownHost, visibleHosts } from './visible';
@@ -43,11 +44,16 @@ function toRow(host: Stored): HostRow {
   } as HostRow;
 }
 
-/** Returns the inventory sorted by name, with the facts and findings of the last check and without secrets. */
-export async function listHosts(access: Access = fullAccess): Promise<HostRow[]> {
+async function readHosts(access: Access): Promise<HostRow[]> {
   const hosts = await db().host.findMany({ where: visibleHosts(access), include, orderBy: { name: 'asc' } });
   return hosts.map((host) => shownHost(toRow(host), access));
 }
+
+const allHosts = sharedValue('page-hosts', () => readHosts(fullAccess));
+
+/** Returns the inventory sorted by name, with the results of the last check and without secrets. The caller must not change it. */
+export const listHosts = (access: Access = fullAccess): Promise<HostRow[]> =>
+  access.deck ? allHosts() : readHosts(access);
 
 /** Returns one host, or undefined. */
 export async function getHost(id: string, access: Access = fullAccess): Promise<HostRow | undefined> {

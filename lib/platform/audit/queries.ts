@@ -5,6 +5,7 @@ import { dayBegins, isZone } from '@/lib/core/format/zones';
 import { MAX_STORED_INTEGER } from '@/lib/core/stored-integer';
 import { db } from '@/lib/platform/db/client';
 import type { AuditEntry } from '@/lib/platform/db/generated/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 import { rangesToSearch } from './search-index';
 
 const dayMs = 86_400_000;
@@ -106,7 +107,11 @@ export async function auditActions(access: Access): Promise<string[]> {
     const found = await db().auditEntry.groupBy({ by: ['action'], where, orderBy: { action: 'asc' } });
     return found.map(({ action }) => action);
   }
-  // One index look-up per action. Grouping would read every entry.
+  return allActions();
+}
+
+/** One index look-up per action. Grouping would read every entry. */
+const allActions = sharedValue('page-audit-actions', async (): Promise<string[]> => {
   const actions: string[] = [];
   for (;;) {
     const next = await db().auditEntry.findFirst({
@@ -117,4 +122,4 @@ export async function auditActions(access: Access): Promise<string[]> {
     if (!next) return actions;
     actions.push(next.action);
   }
-}
+});

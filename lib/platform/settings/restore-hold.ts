@@ -3,6 +3,7 @@ import 'server-only';
 import { AppError } from '@/lib/core/errors';
 import type { Text } from '@/lib/core/text';
 import { db, type Tx } from '@/lib/platform/db/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 
 /** server/database/backup.mjs reads this setting too. */
 export const HOLD_SETTING = 'restore-hold';
@@ -36,6 +37,9 @@ export async function restoreHold(client: Pick<Tx, 'setting'> = db()): Promise<R
   const row = await client.setting.findUnique({ where: { key: HOLD_SETTING } });
   return row?.value as RestoreHold | undefined;
 }
+
+/** The same for the notice on every page. Whatever is held asks `isHeld`. */
+export const shownHold = sharedValue('page-restore-hold', () => restoreHold());
 
 /** Returns a function that tells whether something waits for confirmation. */
 export async function heldNow(): Promise<(kind: HeldKind, id: string) => boolean> {

@@ -4,6 +4,7 @@ import { rulesPath } from '@/lib/change-control/words';
 import { storedZoneWarning } from '@/lib/core/format/typed-zone';
 import type { Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 import { cronProblem } from '@/lib/table-backups/restore-points/schedule';
 
 export interface ScheduleWarning {
@@ -13,15 +14,19 @@ export interface ScheduleWarning {
   href: string;
 }
 
-/** Returns a cluster's stored zones and cron expressions that Deck still follows, but would no longer accept. */
-export async function scheduleWarnings(clusterId: string): Promise<ScheduleWarning[]> {
-  const now = Date.now();
-  const rules = await rulesOf(clusterId);
-  const policies = await db().backupPolicy.findMany({
+const schedulesOf = sharedValue('page-schedules', async (clusterId) => ({
+  rules: await rulesOf(clusterId),
+  policies: await db().backupPolicy.findMany({
     where: { clusterId },
     select: { name: true, timeZone: true, cron: true, drillCron: true },
     orderBy: { name: 'asc' },
-  });
+  }),
+}));
+
+/** Returns a cluster's stored zones and cron expressions that Deck still follows, but would no longer accept. */
+export async function scheduleWarnings(clusterId: string): Promise<ScheduleWarning[]> {
+  const now = Date.now();
+  const { rules, policies } = await schedulesOf(clusterId);
   const warnings: ScheduleWarning[] = [];
   const ofRules = isInUse({ ...rules, approval: false }) && storedZoneWarning(rules.timeZone, now);
   if (ofRules)

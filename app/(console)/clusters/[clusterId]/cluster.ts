@@ -1,6 +1,6 @@
 import { cache } from 'react';
-import { shownCluster } from '@/lib/operations/shared/mask-secrets';
+import { sharedCluster } from '@/lib/entry/pages/cluster-values';
 import { or404 } from '../../or-404';
 
-/** Returns the cluster in the URL, read once per request. Shows the "not found" page if it does not exist. */
-export const clusterOr404 = cache((id: string) => or404(shownCluster(id)));
+/** Returns the cluster in the URL, which the caller must not change. Shows the "not found" page if it does not exist. */
+export const clusterOr404 = cache((id: string) => or404(sharedCluster(id)));

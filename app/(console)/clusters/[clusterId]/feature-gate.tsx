@@ -1,13 +1,13 @@
 import { cache, type ReactNode } from 'react';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
-import { storedReport } from '@/lib/cluster/compatibility/check';
 import { type FeatureName, featureState, features, featuresOf } from '@/lib/cluster/compatibility/features';
 import { disabledFindings, oldVersionFindings } from '@/lib/cluster/compatibility/findings';
 import { getT } from '@/lib/core/i18n/locale';
 import type { Text } from '@/lib/core/text';
+import { compatibilityReport } from '@/lib/entry/pages/cluster-values';
 
-const reportOf = cache(storedReport);
+const reportOf = cache(compatibilityReport);
 
 async function CompatibilityNotice({ clusterId, text }: { clusterId: string; text: Text }) {
   const t = await getT();

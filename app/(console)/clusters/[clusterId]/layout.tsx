@@ -12,17 +12,17 @@ import { DestroyedCluster } from '@/components/operations/cluster-actions/destro
 import { NewPassword } from '@/components/operations/deploy/new-password';
 import { PageHeader } from '@/components/ui/panel';
 import { httpsAliases } from '@/lib/cluster/records/certificates';
-import { hasPublishedPassword } from '@/lib/cluster/records/console-account';
 import { passwordRules } from '@/lib/cluster/records/password';
 import { can } from '@/lib/core/access';
 import { getT } from '@/lib/core/i18n/locale';
 import { hasRole } from '@/lib/core/roles';
 import { capabilitiesOf } from '@/lib/core/topology/roles';
+import { offersDestroy, offersNewPassword } from '@/lib/entry/pages/cluster-values';
 import { navigation } from '@/lib/entry/search/navigation';
 import { pageUser } from '@/lib/identity/auth/session';
 import { initialStatus } from '@/lib/monitoring/overview/initial-status';
 import { statusOf } from '@/lib/monitoring/status/status';
-import { isDeployedByDeck, remainsOf } from '@/lib/operations/destroy/remains';
+import { remainsOf } from '@/lib/operations/destroy/remains';
 import type { ClusterLayoutProps } from '../../page-props';
 import { deleteClusterAction, renewAccountAction } from '../actions';
 import { clusterOr404 } from './cluster';
@@ -35,7 +35,7 @@ export default async function ClusterLayout({ children, params }: ClusterLayoutP
   const cluster = await clusterOr404(clusterId);
   const mayOperate = hasRole(user.role, 'operator');
   const mayDeploy = can(user.access, 'operator');
-  const mayDestroy = hasRole(user.role, 'administrator') && (await isDeployedByDeck(clusterId));
+  const mayDestroy = hasRole(user.role, 'administrator') && (await offersDestroy(clusterId));
   const remains = cluster.destroyed && (await remainsOf(clusterId));
   if (remains)
     return (
@@ -81,7 +81,7 @@ export default async function ClusterLayout({ children, params }: ClusterLayoutP
           <LiveNotices clusterId={clusterId} />
           <ChangeNotice clusterId={clusterId} />
           <ScheduleNotice clusterId={clusterId} />
-          {mayOperate && (await hasPublishedPassword(clusterId)) ? (
+          {mayOperate && (await offersNewPassword(clusterId)) ? (
             <WhenCalm clusterId={clusterId} hash="#password">
               <NewPassword
                 clusterId={clusterId}
