@@ -1,5 +1,8 @@
 const DAY_MS = 86_400_000;
 
+/** By zone. Creating a formatter is slow, and the list of clusters needs one in every row. */
+const formats = new Map<string | undefined, Intl.DateTimeFormat>();
+
 /** A licence with this many days left or fewer is reported as expiring soon. */
 export const SOON_DAYS = 30;
 
@@ -15,6 +18,8 @@ export function licenceDaysLeft(
   const end = Date.parse(`${last}T00:00:00Z`);
   if (!last || Number.isNaN(end)) return undefined;
   // The Swedish locale formats dates as ISO does.
-  const start = Date.parse(today.toLocaleDateString('sv', { timeZone }));
+  const format = formats.get(timeZone) ?? new Intl.DateTimeFormat('sv', { timeZone });
+  formats.set(timeZone, format);
+  const start = Date.parse(format.format(today));
   return Math.round((end - start) / DAY_MS);
 }

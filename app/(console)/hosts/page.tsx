@@ -18,7 +18,7 @@ export default async function HostsPage() {
   return (
     <QueriesProvider>
       <HostsView
-        initial={hosts}
+        initial={JSON.stringify(hosts)}
         credentials={credentials}
         mayOperate={hasRole(user.role, 'operator')}
         mayRoute={hasRole(user.role, 'administrator')}

@@ -18,7 +18,8 @@ import { PagedHosts } from './paged-hosts';
 import { hostsQuery, hostsRenewMs } from './queries';
 
 interface Props {
-  initial: HostRow[];
+  /** The hosts as JSON. React takes far longer to pass a thousand objects than one string. */
+  initial: string;
   credentials: CredentialChoice[];
   mayOperate: boolean;
   /** Whether the user may configure jump hosts. */
@@ -31,8 +32,8 @@ export function HostsView({ initial, credentials, mayOperate, mayRoute, actions 
   const client = useQueryClient();
   const { data: hosts } = useQuery({
     ...hostsQuery,
-    initialData: initial,
-    refetchInterval: hostsRenewMs(initial.length),
+    initialData: (): HostRow[] => JSON.parse(initial),
+    refetchInterval: ({ state }) => hostsRenewMs(state.data?.length ?? 0),
   });
   const refresh = () => client.invalidateQueries(hostsQuery);
   const [asking, setAsking] = useState<Asking>();

@@ -6,13 +6,14 @@ import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import { actorName } from '@/lib/core/format/actor-name';
 import { getLocale, getT } from '@/lib/core/i18n/locale';
+import { type Locale, pick } from '@/lib/core/text';
 import { outcomeWords } from '@/lib/platform/audit/outcomes';
 import type { AuditFilter, AuditRow } from '@/lib/platform/audit/queries';
 import { auditPairs, auditSentence } from '@/lib/platform/audit/sentences';
 import { addressOf, outcomeTones } from './words';
 
-async function Row({ row }: { row: AuditRow }) {
-  const [t, locale] = await Promise.all([getT(), getLocale()]);
+// Not async: React would stream each row as a part of its own.
+function Row({ row, locale }: { row: AuditRow; locale: Locale }) {
   const outcome = outcomeWords[row.outcome];
   const runId = row.details?.runId;
   return (
@@ -21,7 +22,7 @@ async function Row({ row }: { row: AuditRow }) {
         <Time at={row.at} exact />
       </Td>
       <Td>
-        {t(actorName(row.userName))}
+        {pick(actorName(row.userName), locale)}
         <div className="font-mono text-[12px] text-muted">{row.address}</div>
       </Td>
       <Td className="max-w-md">
@@ -38,7 +39,11 @@ async function Row({ row }: { row: AuditRow }) {
       </Td>
       <Td className="whitespace-nowrap">{row.cluster ?? '–'}</Td>
       <Td>
-        {outcome ? <Badge tone={outcomeTones[row.outcome] ?? 'plain'}>{t(outcome)}</Badge> : row.outcome}
+        {outcome ? (
+          <Badge tone={outcomeTones[row.outcome] ?? 'plain'}>{pick(outcome, locale)}</Badge>
+        ) : (
+          row.outcome
+        )}
       </Td>
       <Td className="max-w-sm text-[13px]">
         <Details pairs={auditPairs(row, locale)} />
@@ -76,7 +81,7 @@ interface Props {
 }
 
 export async function AuditTable({ rows, filter, next }: Props) {
-  const t = await getT();
+  const [t, locale] = await Promise.all([getT(), getLocale()]);
   if (rows.length === 0)
     return <EmptyState title={t({ en: 'No entries match.', zh: '没有符合条件的记录。' })} />;
   const heads = [
@@ -91,7 +96,7 @@ export async function AuditTable({ rows, filter, next }: Props) {
     <>
       <Table wide label={t({ en: 'Audit log', zh: '审计日志' })} heads={heads.map(t)}>
         {rows.map((row) => (
-          <Row key={row.id} row={row} />
+          <Row key={row.id} row={row} locale={locale} />
         ))}
       </Table>
       {next ? (

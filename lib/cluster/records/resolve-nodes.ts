@@ -6,6 +6,7 @@ import { AppError } from '@/lib/core/errors';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { db } from '@/lib/platform/db/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 
 /** A node with everything that is needed to find its log. */
 export interface ResolvedNode extends NodeArgs {
@@ -26,9 +27,12 @@ export async function resolveNodes(clusterId: string): Promise<ResolvedNode[]> {
   );
 }
 
+/** As `resolveNodes`, for pages. */
+export const sharedNodes = sharedValue('page-nodes', resolveNodes);
+
 /** Returns the nodes with these aliases, in the same order. Throws NOT-FOUND for an unknown alias. */
 export async function nodesByAlias(clusterId: string, aliases: string[]): Promise<ResolvedNode[]> {
-  const all = new Map((await resolveNodes(clusterId)).map((node) => [node.alias, node]));
+  const all = new Map((await sharedNodes(clusterId)).map((node) => [node.alias, node]));
   return aliases.map((alias) => {
     const node = all.get(alias);
     if (node) return node;

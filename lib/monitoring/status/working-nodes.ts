@@ -1,5 +1,5 @@
 import 'server-only';
-import { type ResolvedNode, resolveNodes } from '@/lib/cluster/records/resolve-nodes';
+import { type ResolvedNode, sharedNodes } from '@/lib/cluster/records/resolve-nodes';
 import { statusOf } from './status';
 
 /** Returns the running nodes that users work with. Excludes agents, and by default all controllers but the leader. Throws NOT-FOUND. */
@@ -8,7 +8,7 @@ export async function workingNodes(
   { withFollowers = false } = {},
 ): Promise<ResolvedNode[]> {
   const status = new Map(statusOf(clusterId)?.nodes.map((node) => [node.alias, node]));
-  return (await resolveNodes(clusterId)).filter(({ alias, role }) => {
+  return (await sharedNodes(clusterId)).filter(({ alias, role }) => {
     const node = status.get(alias);
     return role !== 'agent' && node?.health === 'running' && (withFollowers || node.isLeader !== false);
   });
