@@ -14,7 +14,7 @@ interface Row {
   sides: (Entry[] | undefined)[];
 }
 
-const COLUMNS: Kind[] = ['statements', 'commands', 'sessions'];
+const COLUMNS: Kind[] = ['statements', 'commands', 'queries', 'sessions'];
 const WIDTH = 52;
 
 const label = (name: string): string => `  ${name.slice(0, WIDTH).padEnd(WIDTH)}`;
@@ -78,7 +78,7 @@ export function printPages(sides: Counted[]): void {
 
 export function printJourney(sides: Counted[]): void {
   const all: Row = {
-    name: 'total, with the start and the time between steps',
+    name: 'total, with the time outside the steps',
     sides: sides.map(({ entries }) => entries),
   };
   printTable('the journey', sides, [...rowsOf(sides, undefined), all]);
@@ -89,5 +89,9 @@ export function printJourney(sides: Counted[]): void {
   console.log(label('seconds') + beside(seconds));
   if (sides.length < 2) return;
   console.log(verdict('SSH commands : baseline', ratio(all, 'commands'), { atMost: 0.5 }));
+  const [own, baseline] = sides.map(
+    ({ entries }) => countOf(entries, 'commands') + countOf(entries, 'queries'),
+  );
+  console.log(verdict('the same, with queries', Number(own) / Number(baseline), { atMost: 0.5 }));
   console.log(verdict('node sessions : baseline', ratio(all, 'sessions'), { atMost: 0.5 }));
 }

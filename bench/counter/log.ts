@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 
-export const KINDS = ['statements', 'commands', 'sessions', 'calls', 'sftp', 'logins'] as const;
+export const KINDS = ['statements', 'commands', 'queries', 'sessions', 'calls', 'sftp', 'logins'] as const;
 export type Kind = (typeof KINDS)[number];
 
 /** One line of the counter's log. The optional fields need COUNT_DETAILS. */

@@ -4,7 +4,7 @@ const { AsyncLocalStorage } = require('node:async_hooks');
 const { openSync, writeSync } = require('node:fs');
 const { Server } = require('node:http');
 const Module = require('node:module');
-const { callText, commandText, statementText } = require('./texts.cjs');
+const { callText, commandText, queryText, statementText } = require('./texts.cjs');
 
 const { COUNT_LOG, COUNT_ONLY = '', COUNT_DETAILS } = process.env;
 /** @type {AsyncLocalStorage<{ request: string, requestAt: number }>} */
@@ -63,6 +63,14 @@ function countCommands({ prototype }) {
   before(prototype, 'connect', () => record('logins'));
 }
 
+/** @param {{ Channel: typeof import('node:stream').Duplex }} exported */
+function countQueries({ Channel }) {
+  before(Channel.prototype, 'write', (_, data) => {
+    const text = queryText(data);
+    if (text) record('queries', () => text);
+  });
+}
+
 /** @param {typeof import('ws').WebSocket} WebSocket */
 function countSessions({ prototype }) {
   // Only a client's socket has a URL. It gets its connection when the handshake has succeeded.
@@ -73,6 +81,7 @@ function countSessions({ prototype }) {
 const WRAPPERS = {
   'libsql/index.js': countStatements,
   'ssh2/lib/client.js': countCommands,
+  'ssh2/lib/Channel.js': countQueries,
   'ws/lib/websocket.js': countSessions,
 };
 

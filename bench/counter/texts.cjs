@@ -29,6 +29,15 @@ function commandText(line) {
 }
 
 /**
+ * Returns the command that Deck writes to a shell that is already open, or undefined for any other input.
+ * @param {unknown} input
+ */
+function queryText(input) {
+  const command = typeof input === 'string' && /^\([^\n']*eval (.*)\) <\/dev\/null/s.exec(input)?.[1];
+  return command ? general(command.replace(/\\?'/g, '')) : undefined;
+}
+
+/**
  * Returns only the names of functions, because arguments and scripts may hold a password.
  * @param {Uint8Array | string} message
  */
@@ -40,4 +49,4 @@ function callText(message) {
   return general(`script: ${[...new Set(code.match(/\w+(?=[({])/g))].join(' ')}`);
 }
 
-module.exports = { callText, commandText, statementText };
+module.exports = { callText, commandText, queryText, statementText };
