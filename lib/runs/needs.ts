@@ -141,7 +141,7 @@ export async function unmetNeeds(
   all: readonly Needs[],
   signal: AbortSignal,
 ): Promise<Finding[]> {
-  const options = { timeoutMs: CHECK_MS, signal, label: 'preflight check' };
+  const options = { timeoutMs: CHECK_MS, signal, readOnly: true, label: 'preflight check' };
   const lines = (await conn.exec(needsCommand(all), options)).stdout.split('\n');
   const rows = (kind: string): string[][] =>
     lines.filter((line) => line.startsWith(`${kind}\t`)).map((line) => line.split('\t').slice(1));

@@ -35,7 +35,7 @@ export async function entriesNow(
   part: Part,
   how?: { uncached: boolean },
 ): Promise<BackupEntry[] | undefined> {
-  const options = longRunning(ctx, `list ${part.path}`);
+  const options = { ...longRunning(ctx, `list ${part.path}`), readOnly: true };
   return parseEntries((await execWhole(ctx.conn, listEntries(part, how), options)).stdout);
 }
 
@@ -55,6 +55,11 @@ export async function write(ctx: HostContext, command: string, path: string): Pr
 /** Copies a part; throws BACKUP-COPY and BACKUP-NO-SPACE. */
 export async function copy(ctx: HostContext, part: Part, to: string): Promise<void> {
   await runCopy(ctx, copyPart(part, to), part, to);
+}
+
+/** Like `copy`, but first removes what an earlier attempt left at `to`. */
+export async function copyAfresh(ctx: HostContext, part: Part, to: string): Promise<void> {
+  await runCopy(ctx, `rm -rf ${quote(to)} || exit\n${copyPart(part, to)}`, part, to);
 }
 
 /** Lists and copies a part in one command, so running nodes have little time to change it. Returns the entries like `entriesNow` and throws like `copy`. */

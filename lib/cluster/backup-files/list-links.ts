@@ -39,7 +39,13 @@ export async function rowsOf(
   label = 'check symbolic links',
 ): Promise<string[][]> {
   if (commands.length === 0) return [];
-  const options = { timeoutMs: LIST_MS, untilStalled: true, label, ...(signal && { signal }) };
+  const options = {
+    timeoutMs: LIST_MS,
+    untilStalled: true,
+    readOnly: true,
+    label,
+    ...(signal && { signal }),
+  };
   const { stdout } = await execWhole(conn, `${commands.join('\n')}\ntrue`, options);
   return stdout.split('\n').flatMap((line) => (line === '' ? [] : [line.split('\t')]));
 }

@@ -54,7 +54,8 @@ export async function writeConfigText(
   const bytes = encodeChecked(like ?? present, text, `${conn.address}:${path}`);
   let target = { path, mode: NEW_FILE_MODE };
   if (present) {
-    const { stdout } = await conn.exec(`stat -L -c %a ${quote(path)} && readlink -f ${quote(path)}`, options);
+    const command = `stat -L -c %a ${quote(path)} && readlink -f ${quote(path)}`;
+    const { stdout } = await conn.exec(command, { ...options, readOnly: true });
     const [mode = '', real] = stdout.trimEnd().split('\n').slice(-2);
     target = { path: real ?? path, mode: Number.parseInt(mode, 8) || NEW_FILE_MODE };
   }

@@ -12,6 +12,7 @@ export async function hashesOf(ctx: HostContext, paths: string[]): Promise<Map<s
   const { stdout } = await ctx.conn.exec([HASHED, ...commands].join('\n'), {
     timeoutMs: HASH_MS,
     signal: ctx.signal,
+    readOnly: true,
     label: 'sha256sum',
   });
   const found = new Map<string, string>();

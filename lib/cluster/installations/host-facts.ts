@@ -4,7 +4,7 @@ import { AppError } from '@/lib/core/errors';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import type { HostContext } from '@/lib/runs/action';
 import { describeOwner, type PortOwner } from './process/port-scan';
-import { briefly } from './remote';
+import { briefly, querying } from './remote';
 import { openNode } from './sessions/open-node';
 
 const ASK_MS = 3000;
@@ -37,7 +37,7 @@ function valuesOf(output: string, word: string): string[] {
 /** Gathers the few facts that a deployment depends on, as the login user. */
 export async function quickFacts(ctx: HostContext, dir: string, tools: string[]): Promise<QuickFacts> {
   // The first command warms up the connection, so the second has a short round trip and an accurate clock reading.
-  const { stdout } = await ctx.conn.exec(factsCommand(dir, tools), briefly(ctx, 'gather facts'));
+  const { stdout } = await ctx.conn.exec(factsCommand(dir, tools), querying(ctx, 'gather facts'));
   const before = Date.now();
   const clock = await ctx.conn.exec('date +%s.%N', briefly(ctx, 'read the clock'));
   const middle = (before + Date.now()) / 2;

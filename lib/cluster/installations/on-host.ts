@@ -3,7 +3,7 @@ import type { ActionContext, HostContext } from '@/lib/runs/action';
 import { ownMarker } from './claim';
 import { readConfigText } from './config-text';
 import { inspectDirectory } from './marker';
-import { briefly, CHECK_MS, longRunning } from './remote';
+import { CHECK_MS, longRunning, querying } from './remote';
 
 /** Runs a short command and returns its output. Throws if it fails. */
 export async function run(ctx: HostContext, command: string, label?: string) {
@@ -24,7 +24,7 @@ export async function tryLong(ctx: HostContext, command: string, label: string) 
 
 /** Returns whether a read-only command exits with 0. Throws if it did not finish, which is not a "no". */
 export async function succeeds(ctx: HostContext, command: string): Promise<boolean> {
-  return (await ctx.conn.exec(command, { ...briefly(ctx), check: false })).exitCode === 0;
+  return (await ctx.conn.exec(command, { ...querying(ctx), check: false })).exitCode === 0;
 }
 
 /** Returns the text of a small file; undefined if it does not exist. */

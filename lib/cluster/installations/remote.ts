@@ -12,6 +12,12 @@ export const briefly = ({ signal }: Pick<ActionContext, 'signal'>, label?: strin
   label,
 });
 
+/** Like `briefly`, for a command that changes nothing. See `ExecOptions.readOnly`. */
+export const querying = (ctx: Pick<ActionContext, 'signal'>, label?: string): ExecOptions => ({
+  ...briefly(ctx, label),
+  readOnly: true,
+});
+
 /** Returns the `exec` options for work that grows with the data. Command and step time out only without progress. */
 export const longRunning = ({ signal, step }: Pick<ActionContext, 'signal' | 'step'>, label?: string) => ({
   timeoutMs: step.timeoutMs,
@@ -46,14 +52,21 @@ export const preferringRoot = (conn: HostConnection): Pick<HostConnection, 'addr
   },
 });
 
-/** Runs a read-only command, as root if the credential allows it: an ordinary user cannot see the owners of other users' processes and ports. */
+/**
+ * Runs a read-only command, as root if the credential allows it: an ordinary user cannot see the owners of other users'
+ * processes and ports. With options as its `limit`, the command has its own channel and runs only once.
+ */
 export async function runCheck(
   ctx: CheckContext,
   command: string,
   label: string,
   limit: number | Pick<ExecOptions, 'timeoutMs' | 'untilStalled'> = CHECK_MS,
 ): Promise<string> {
-  const options = { ...briefly(ctx), ...(typeof limit === 'number' ? { timeoutMs: limit } : limit), label };
+  const options = {
+    ...briefly(ctx),
+    ...(typeof limit === 'number' ? { timeoutMs: limit, readOnly: true } : limit),
+    label,
+  };
   return (await preferringRoot(ctx.conn).exec(command, options)).stdout;
 }
 

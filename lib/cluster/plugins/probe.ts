@@ -8,7 +8,7 @@ import type { PluginLoad } from '@/lib/inventory/plugins/schemas';
 import { loadsIn } from '@/lib/inventory/plugins/script-loads';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 
-export const READING = { timeoutMs: 15_000, label: 'read plugins and start-up scripts' };
+export const READING = { timeoutMs: 15_000, readOnly: true, label: 'read plugins and start-up scripts' };
 
 export interface Probed {
   /** `closed`: the user may not read it, or may not look into a directory above it. */

@@ -31,6 +31,7 @@ export async function processesOn(
       const now = steadyNow().getTime();
       const { stdout } = await conn.exec(scanCommand(at), {
         timeoutMs: CHECK_MS,
+        readOnly: true,
         label: `processes of ${quote(at.dir)}`,
       });
       const own = belongingTo(parseScan(stdout));

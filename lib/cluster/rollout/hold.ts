@@ -1,6 +1,6 @@
 import { ownPathsOf } from '@/lib/cluster/installations/paths';
 import { holdPath } from '@/lib/cluster/installations/process/systemd-unit';
-import { briefly, CHECK_MS, type CheckContext, hostOf } from '@/lib/cluster/installations/remote';
+import { CHECK_MS, type CheckContext, hostOf, querying } from '@/lib/cluster/installations/remote';
 import { requireVisible } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
 import type { Action, ActionContext } from '@/lib/runs/action';
@@ -9,7 +9,7 @@ import { HoldArgs } from './args';
 export async function hasHold(ctx: CheckContext, dir: string): Promise<boolean> {
   const file = quote(holdPath(dir));
   const command = `${requireVisible(file)}; [ ! -e ${file} ] || echo held`;
-  return (await ctx.conn.exec(command, briefly(ctx, `check ${holdPath(dir)}`))).stdout.includes('held');
+  return (await ctx.conn.exec(command, querying(ctx, `check ${holdPath(dir)}`))).stdout.includes('held');
 }
 
 async function run(ctx: ActionContext, command: string): Promise<void> {

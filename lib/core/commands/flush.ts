@@ -17,12 +17,14 @@ const PYTHON_EVICT = [
 
 /**
  * The command that drops the files in its arguments from the page cache, for `find -exec` or `xargs`. Flush them
- * first. Python saves a process per file.
+ * first. Python saves a process per file, but takes as long to start as several of them.
  */
 export const EVICT_FILES = `sh -c ${quote(
   [
+    'each() { for f; do dd if="$f" iflag=nocache count=0 status=none || return 1; done; }',
+    'if [ $# -le 8 ] && each "$@" 2>/dev/null; then exit 0; fi',
     `if python3 -ISc 'import os' 2>/dev/null; then exec python3 -ISc ${quote(PYTHON_EVICT)} "$@"; fi`,
-    'for f; do dd if="$f" iflag=nocache count=0 status=none || exit 1; done',
+    'each "$@"',
   ].join('\n'),
 )} sh`;
 

@@ -31,9 +31,10 @@ export function listProcesses(): string {
     // grep exits with 2 if a process ends during the scan. Anything higher must not look like an idle host.
     '_m=$(grep -als dolphindb /proc/[0-9]*/cmdline) || [ $? -le 2 ] || exit 1',
     's= l=; for f in $_m; do',
+    '  [ -e $f ] || continue',
     `  p=\${f%/cmdline}; s="$s $f $p/stat" l="$l $p/cwd $p/exe $p/ns/pid"`,
     'done',
-    `LC_ALL=C grep -aHs '' $s /dev/null || [ $? -le 2 ] || exit 1`,
+    `[ -z "$s" ] || LC_ALL=C grep -aHs '' $s /dev/null || [ $? -le 2 ] || exit 1`,
     '[ -z "$l" ] || LC_ALL=C ls -ld /proc/self/ns/pid $l 2>/dev/null',
     'read -r u _ </proc/uptime; echo "UPTIME $u"',
   ].join('\n');

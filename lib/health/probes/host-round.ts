@@ -1,7 +1,7 @@
 // Runs what a round asks of a host in as few commands as possible, usually one.
 import 'server-only';
 import pMap from 'p-map';
-import { briefly, hostOf, runCheck } from '@/lib/cluster/installations/remote';
+import { hostOf, querying, runCheck } from '@/lib/cluster/installations/remote';
 import { type AppError, isAppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { groupBy } from '@/lib/core/group-by';
@@ -52,7 +52,7 @@ export async function askHosts(ctx: ActionContext, questions: Question[]): Promi
           .join('\n');
         const host = await hostOf(ctx, hostId);
         const output = batch[0]?.asUser
-          ? (await host.conn.exec(command, { ...briefly(ctx, LABEL), timeoutMs: COMMAND_MS })).stdout
+          ? (await host.conn.exec(command, { ...querying(ctx, LABEL), timeoutMs: COMMAND_MS })).stdout
           : await runCheck(host, command, LABEL, COMMAND_MS);
         const parts = output.split(END);
         for (const [at, each] of batch.entries()) answers.outputs.set(each, parts[at]?.trim() ?? '');

@@ -23,7 +23,7 @@ export async function withUsableKeys(
     const closed = `{ ${all('-e')}; } || ${isHidden(quote(`${path}/.`))}`;
     return `if ${all('-r')}; then echo usable; elif ${closed}; then echo closed; else echo absent; fi`;
   });
-  const options = { timeoutMs: CHECK_MS, signal, label: 'check the RSA keys' };
+  const options = { timeoutMs: CHECK_MS, signal, readOnly: true, label: 'check the RSA keys' };
   const states = linesOf((await conn.exec(commands.join('\n'), options)).stdout);
   const closed = pairs.filter((_, at) => states[at] === 'closed');
   const skipped = finding.warning('BACKUP-KEYS-SKIPPED', {

@@ -63,6 +63,7 @@ export async function backupPreflight(ctx: PreflightContext, args: TakeBackupArg
       timeoutMs: 3 * CHECK_MS,
       untilStalled: true,
       signal: ctx.signal,
+      readOnly: true,
       label: 'measure the backup size',
     };
     return linesOf((await conn.exec(commands.join('\n'), options)).stdout);

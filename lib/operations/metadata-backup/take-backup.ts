@@ -4,7 +4,7 @@ import { type Beginning, hashBeginnings, parseBeginnings } from '@/lib/cluster/b
 import { copyFailed, filesChange } from '@/lib/cluster/backup-files/errors';
 import {
   compareWithBackup,
-  copy,
+  copyAfresh,
   copyOf,
   entriesNow,
   entriesOfCopy,
@@ -56,8 +56,7 @@ async function present(ctx: HostContext, item: LinkedItem): Promise<ManifestItem
 /** A stopped node's part must be copied exactly. */
 async function keepStopped(ctx: HostContext, item: ManifestItem, to: string): Promise<ManifestItem> {
   if (!item.present) return item;
-  await runLong(ctx, `rm -rf ${quote(to)}`);
-  await copy(ctx, item, to);
+  await copyAfresh(ctx, item, to);
   const wrong = differences(item.entries, await entriesOfCopy(ctx, item, to));
   if (wrong.length > 0) throw copyFailed(ctx.conn.address, item.path, wrong.slice(0, 10).join('\n'));
   return item;

@@ -22,7 +22,7 @@ import type { ServicesHost } from './view';
 const checkMs = 15_000;
 
 async function inspectAs(conn: HostConnection, command: string): Promise<string> {
-  const options = { timeoutMs: checkMs, label: 'inspect services' };
+  const options = { timeoutMs: checkMs, readOnly: true, label: 'inspect services' };
   try {
     return (await conn.exec(command, { ...options, root: true })).stdout;
   } catch (error) {

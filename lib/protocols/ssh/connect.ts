@@ -1,8 +1,8 @@
 import { dial } from './dial';
-import { runRemote } from './exec';
 import { readRemote, writeRemote } from './files';
 import { endOrphans, endRemote } from './kill';
 import { Link } from './link';
+import { runCommand } from './queries';
 import { SftpSessions } from './sftp';
 import type { ConnectOptions, HostConnection, SshTarget } from './types';
 import { uploadFile } from './upload';
@@ -20,7 +20,7 @@ export async function connectHost(
     get alive() {
       return !link.gone;
     },
-    exec: (command, how) => runRemote(link, command, how),
+    exec: (command, how) => runCommand(link, command, how),
     writeFile: (path, content, how) => writeRemote(link, sftp, path, Buffer.from(content), how),
     readFile: (path, how) => readRemote(link, sftp, path, how),
     upload: (localPath, remotePath, how) => uploadFile(link, localPath, remotePath, how),
@@ -30,6 +30,7 @@ export async function connectHost(
 
 /** Stops running commands while the connection is still usable. */
 async function endRunning(link: Link): Promise<void> {
+  link.isClosing = true;
   await Promise.all(
     [...link.running].map(async ([run, root]) => {
       if (!run.process || link.gone) return;

@@ -20,9 +20,13 @@ const WATCH_FROM_MS = 20_000;
 const TAIL_CHARS = 2000;
 
 /** Runs one command on the link and returns its result. Throws as `HostConnection.exec`. */
-export async function runRemote(link: Link, command: string, options: FeedOptions): Promise<ExecResult> {
-  const label = link.redact(options.label ?? shorten(command));
-  const stop = new Stop(options.timeoutMs, options.signal);
+export async function runRemote(
+  link: Link,
+  command: string,
+  options: FeedOptions,
+  stop: Stop = new Stop(options.timeoutMs, options.signal),
+): Promise<ExecResult> {
+  const label = labelOf(link, command, options);
   try {
     const how = link.becoming(options.root);
     const { as } = how;
@@ -30,7 +34,7 @@ export async function runRemote(link: Link, command: string, options: FeedOption
     const wrapping: WrapOptions = {
       nonce,
       ...how,
-      watch: options.timeoutMs > WATCH_FROM_MS,
+      watch: options.timeoutMs > WATCH_FROM_MS && !options.onData,
       reportsActivity: options.untilStalled && !options.printsProgress,
       lease: currentLease(),
       keepEnvironment: options.keepEnvironment,
@@ -67,6 +71,22 @@ export async function runRemote(link: Link, command: string, options: FeedOption
   } finally {
     stop.clear();
   }
+}
+
+const labelOf = (link: Link, command: string, { label }: FeedOptions): string =>
+  link.redact(label ?? shorten(command));
+
+/** Returns the result of a command that a `QueryShell` has run. Throws as `runRemote`. */
+export function checkedResult(
+  link: Link,
+  command: string,
+  options: FeedOptions,
+  stop: Stop,
+  { exitCode, stdout, stderr }: Pick<ExecResult, 'exitCode' | 'stdout' | 'stderr'>,
+): ExecResult {
+  const result = { ...emptyResult(stop), exitCode, stdout, stderr };
+  check(link, labelOf(link, command, options), options, result);
+  return result;
 }
 
 /** Returns the function that restarts the command's time limit, and those of its callers. */

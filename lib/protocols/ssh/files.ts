@@ -8,6 +8,7 @@ import { sha256 } from '@/lib/core/sha256';
 import { cancelled, fileFailed, hashMismatch, noSpace, timedOut } from './errors';
 import { runReceiver, runRemote } from './exec';
 import type { Link } from './link';
+import { runCommand } from './queries';
 import { NoSftp, type SftpSessions } from './sftp';
 import { Stop } from './stop';
 import type { FileOptions, ReadFileOptions, WriteFileOptions } from './types';
@@ -241,7 +242,8 @@ async function readByShell(
   const onLine = (stream: 'out' | 'err', line: string) => {
     if (stream === 'out') lines.push(line);
   };
-  await runRemote(link, readAsBase64(file, maxBytes), {
+  await runCommand(link, readAsBase64(file, maxBytes), {
+    readOnly: true,
     timeoutMs,
     signal,
     root,

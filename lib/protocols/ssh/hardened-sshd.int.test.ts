@@ -51,6 +51,15 @@ describe('MaxSessions 1', () => {
     expect(await connections()).toBe(before);
   });
 
+  test('no shell for queries keeps a session that other commands need', async () => {
+    const conn = await connect(await serve(sshd('MaxSessions 1')));
+    const pid = async () => (await conn.exec('echo $$', { ...short, readOnly: true })).stdout;
+    await pid();
+    await pid();
+    await Promise.all([conn.exec('true', short), conn.exec('true', short)]);
+    expect(await pid()).not.toBe(await pid());
+  });
+
   test.each([
     ['with SFTP', []],
     ['without SFTP', ['Subsystem sftp /bin/false']],

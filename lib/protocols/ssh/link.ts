@@ -12,6 +12,7 @@ import type { SshTarget } from './types';
 import type { RemoteProcess, WrapOptions } from './wrap';
 
 const DIAL_MS = 15_000;
+const DEFAULT_MAX_SESSIONS = 10;
 
 /** State shared by all calls on one connection: the ssh2 clients, the channel queue and the connection-lost notification. */
 export class Link {
@@ -19,6 +20,10 @@ export class Link {
   /** Running commands, each with whether it runs as root. */
   readonly running = new Map<{ readonly process?: RemoteProcess }, boolean>();
   readonly redact: (line: string) => string;
+  /** Aborts when the host turns out to allow so few sessions that none may stay idle. */
+  readonly fewSessions = new AbortController();
+  /** Deck is stopping the running commands, and then closes the connection. */
+  isClosing = false;
   private failure?: AppError;
   private readonly sessions: Sessions;
   private readonly onGone = new Set<(error: AppError) => void>();
@@ -35,6 +40,9 @@ export class Link {
         address: target.address,
         dial: () => dial(target, { timeoutMs: DIAL_MS }),
         onLost: (reason) => this.fail(reason),
+        onLimit: (limit) => {
+          if (limit < DEFAULT_MAX_SESSIONS) this.fewSessions.abort();
+        },
       },
       patienceMs,
     );

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { BoundedOutput, LineSplitter } from './output';
+import { BoundedOutput, LineSplitter, MarkedOutput } from './output';
 
 const pieces = (text: string, sizes: number[]): Buffer[] => {
   const bytes = Buffer.from(text);
@@ -48,4 +48,14 @@ test('output within the limit is kept in full, and longer output is truncated in
   expect(large.text()).toMatch(/\[\.\.\. \d+ bytes left out \.\.\.\]/);
   expect(large.text().endsWith('299')).toBe(true);
   expect(Buffer.byteLength(large.text())).toBeLessThan(1_100_000);
+});
+
+test('a marked output ends at its mark, wherever the stream is split', async () => {
+  const bytes = Buffer.from('控制 MAR MARK042later');
+  for (let at = 0; at <= bytes.length; at++) {
+    const output = new MarkedOutput('MARK');
+    output.push(bytes.subarray(0, at));
+    output.push(bytes.subarray(at));
+    expect([await output.code, output.kept.text()]).toEqual([42, '控制 MAR ']);
+  }
 });

@@ -32,9 +32,13 @@ export class BoundedOutput {
     }
   }
 
+  get isWhole(): boolean {
+    return this.droppedBytes === 0;
+  }
+
   /** Returns the retained output, with a line that reports how much was omitted. */
   text(): string {
-    if (this.droppedBytes === 0) return Buffer.concat([...this.head, ...this.tail]).toString('utf8');
+    if (this.isWhole) return Buffer.concat([...this.head, ...this.tail]).toString('utf8');
     const head = Buffer.concat(this.head);
     const tail = Buffer.concat(this.tail);
     const note = `\n[... ${this.droppedBytes} bytes left out ...]\n`;
@@ -43,6 +47,40 @@ export class BoundedOutput {
       note +
       tail.subarray(cleanStart(tail)).toString('utf8')
     );
+  }
+}
+
+const CODE_DIGITS = 3;
+
+/** Reads a stream up to a mark, which a three-digit code follows. */
+export class MarkedOutput {
+  readonly kept = new BoundedOutput();
+  /** What may be the start of the mark. Undefined after the end. */
+  private held: Buffer | undefined = Buffer.alloc(0);
+  private settle: (code: number | null) => void = () => {};
+  /** Null if the stream ended without the mark. */
+  readonly code = new Promise<number | null>((resolve) => {
+    this.settle = resolve;
+  });
+
+  constructor(private readonly mark: string) {}
+
+  push(chunk: Buffer): void {
+    if (!this.held) return;
+    const bytes = Buffer.concat([this.held, chunk]);
+    const length = this.mark.length + CODE_DIGITS;
+    const at = bytes.indexOf(this.mark);
+    const isComplete = at >= 0 && at + length <= bytes.length;
+    const own = isComplete ? at : Math.max(0, bytes.length - length);
+    this.kept.push(bytes.subarray(0, own));
+    this.held = isComplete ? undefined : bytes.subarray(own);
+    if (isComplete) this.settle(Number(bytes.toString('latin1', at + this.mark.length, at + length)));
+  }
+
+  end(): void {
+    if (this.held) this.kept.push(this.held);
+    this.held = undefined;
+    this.settle(null);
   }
 }
 

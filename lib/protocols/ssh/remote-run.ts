@@ -11,7 +11,9 @@ import { type RemoteProcess, readAnnouncement, scriptRequest, sudoPrompt, type W
 
 export interface FeedOptions extends ExecOptions {
   /** Alternative to `stdin`: called once the command is running and ready for input. */
-  feed?: (stdin: ClientChannel) => void;
+  feed?: (stdin: ClientChannel, run: RemoteRun) => void;
+  /** Receives all output instead of the result. The command must exit when its input ends: nothing watches its session. */
+  onData?: (stream: 'out' | 'err', chunk: Buffer) => void;
   /** See `Wrapped`. */
   script?: string;
   /** Called when the command prints or reports activity. */
@@ -133,7 +135,7 @@ export class RemoteRun {
       this.take('err', Buffer.from(this.pendingErr, 'latin1'));
     this.pendingErr = '';
     if (this.options.terminal) return;
-    if (this.options.feed) this.options.feed(this.channel.stream);
+    if (this.options.feed) this.options.feed(this.channel.stream, this);
     else if (this.options.stdin instanceof Readable) this.options.stdin.pipe(this.channel.stream);
     else this.channel.stream.end(this.options.stdin);
   }
@@ -183,7 +185,8 @@ export class RemoteRun {
       this.pour(chunk, into);
       return;
     }
-    this[stream].push(chunk);
+    if (this.options.onData) this.options.onData(stream, chunk);
+    else this[stream].push(chunk);
     this.options.terminal?.(this.decoder.write(chunk), (keys) => this.channel.stream.write(keys));
     if (this.options.onLine) this.lines[stream].push(chunk);
   }

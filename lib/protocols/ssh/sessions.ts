@@ -36,7 +36,12 @@ export class Sessions {
 
   constructor(
     first: Client,
-    private readonly host: { address: string; dial(): Promise<Client>; onLost(reason: string): void },
+    private readonly host: {
+      address: string;
+      dial(): Promise<Client>;
+      onLost(reason: string): void;
+      onLimit(limit: number): void;
+    },
     /** How long a session waits for its turn before it causes a third or later login. */
     private readonly patienceMs = 0,
   ) {
@@ -70,6 +75,7 @@ export class Sessions {
         if (others === 0 && !this.hasOpened) throw noSession(this.host.address, error);
         free.limit = Math.min(free.limit, others);
         this.limit = Math.max(1, free.limit);
+        this.host.onLimit(this.limit);
       }
     }
   }

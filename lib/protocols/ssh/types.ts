@@ -35,6 +35,11 @@ export interface ExecOptions {
   untilStalled?: boolean;
   /** Only output counts as progress, not CPU time and I/O. For a command with a polling loop, which never looks idle. */
   printsProgress?: boolean;
+  /**
+   * The command changes nothing, so it may share a shell with other such commands, and may run twice. `onLine` may
+   * be called only at its end. Not for a command that measures time, or tests sudo or the limits of a new login.
+   */
+  readOnly?: boolean;
   /** Run as root through sudo where the credential allows; throws SSH-NO-SUDO otherwise. */
   root?: boolean;
   /**

@@ -85,7 +85,7 @@ function becoming({ as, user, nonce }: Pick<WrapOptions, 'as' | 'user' | 'nonce'
       ? `HOME=~${user}; PATH=$PATH:/usr/sbin:/sbin; export HOME PATH; exec runuser -u ${user} -- `
       : '';
   const ask = as === 'sudo' ? '-n' : `-S -p ${sudoPrompt(nonce)}`;
-  return `PATH=$PATH:/usr/local/bin:/usr/bin:/bin; exec env LC_ALL=C sudo ${ask} ${user ? `-H -u ${user} ` : ''}-- `;
+  return `PATH=$PATH:/usr/local/bin:/usr/bin:/bin; export LC_ALL=C; exec sudo ${ask} ${user ? `-H -u ${user} ` : ''}-- `;
 }
 
 /** The script prints its process details first (earlier login shell output is noise), then runs the command. */
@@ -112,7 +112,7 @@ function lineOf(script: string, { as, user, nonce }: WrapOptions): string {
   const other = becoming({ as, user, nonce });
   // Reuse the shell for the login user, which saves a process on every command.
   const start = other
-    ? `printf %s: ${nonce}; ${other}/bin/sh -c "$(printf %b "$1")" deck "$PPID" "$LC_ALL" "$SSH_CONNECTION"`
+    ? `printf %s: ${nonce}; _l=$LC_ALL; ${other}/bin/sh -c "$(printf %b "$1")" deck "$PPID" "$_l" "$SSH_CONNECTION"`
     : 'set -- "$PPID" "$(printf %b "$1")"; eval "$2"';
   return `exec /bin/sh -c '${start}' deck ${portable(script)}`;
 }

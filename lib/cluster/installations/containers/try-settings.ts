@@ -20,5 +20,5 @@ export function trySettings(
     shell`[ ! -f ${dir}/dolphindb.lic ] || cmp -s ${dir}/dolphindb.lic dolphindb.lic || touch -c . || { echo "cannot link the licence in $PWD"; exit 1; }`,
   ].join('\n');
   const command = shell`cd ${project} && o=$(docker compose run --rm --no-deps -T --entrypoint sh ${service} -c ${test} 2>&1 </dev/null) || printf 'exit %s: %s' $? "$o"`;
-  return runCheck(ctx, command, `try the settings of ${service}`, DOCKER_MS);
+  return runCheck(ctx, command, `try the settings of ${service}`, { timeoutMs: DOCKER_MS });
 }

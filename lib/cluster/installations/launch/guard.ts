@@ -18,7 +18,7 @@ import {
   outdatedIn,
 } from '../process/systemd-guard';
 import { unitName } from '../process/systemd-unit';
-import { briefly, runCheck } from '../remote';
+import { briefly, querying, runCheck } from '../remote';
 import { launchStore } from './store';
 
 export async function clusterData(clusterId: string): Promise<ClusterData> {
@@ -49,7 +49,7 @@ export const installGuard = (ctx: HostContext, node: NodeArgs): Promise<void> =>
 
 /** Returns the outdated files of those nodes of one host whose units have a guard. */
 async function outdatedFiles(ctx: HostContext, nodes: NodeArgs[]): Promise<GuardFile[]> {
-  const { stdout } = await ctx.conn.exec(guardsCommand(nodes), briefly(ctx, 'inspect services'));
+  const { stdout } = await ctx.conn.exec(guardsCommand(nodes), querying(ctx, 'inspect services'));
   const guarded = nodes.filter((node) => stdout.includes(guardPaths(node).dropIn));
   if (guarded.length === 0) return [];
   const data = await clusterData(ctx.clusterId);

@@ -68,7 +68,8 @@ const processes = (pids: string, mentions: string, system: boolean) =>
   fi
   case $f$t in *[/]*|*start*|*-mode*) ;; *) continue;; esac
   [ -z "$f" ] || f=$(readlink -f "$f")
-  printf '%s:%s:@%s %s\\n' "$(echo "\${f:-$e}" | tr : _)" "\${p#/proc/}" $kind "$t $f $(readlink $p/cwd)"
+  w=\${f:-$e}; case $w in *:*) w=$(echo "$w" | tr : _);; esac
+  printf '%s:%s:@%s %s\\n' "$w" "\${p#/proc/}" $kind "$t $f $(readlink $p/cwd)"
 done`;
 
 /**
@@ -119,6 +120,7 @@ scripts() {
   new=$1 known=' ' dirs=; set -f
   for depth in 1 2 3 4 5; do
     printf '%s\\n' "$new"; files=
+    case $new in */*|*.sh*|*.py*) ;; *) return 0;; esac
     all=$(printf '%s\\n' "$new" | words | awk '/\\/|\\.(sh|py)$/ && !seen[$0]++ && n++ < 200')
     for w in $all; do case $w in /*) [ ! -d "$w" ] || dirs="$dirs $w";; esac; done
     case $new in *run-parts*|*' in /'*)
@@ -141,7 +143,9 @@ inside() {
 }
 { ${sources.join('\n')}; } 2>/dev/null |
 grep -aE '^[^:]*:[0-9]+:[[:space:]]*[0-9*@]' | grep -av 'run-parts.* /etc/cron[.]' | while IFS=: read -r file line job; do
-  text=$(scripts "$job" | sed -E ${quote(searches)})
+  text=$(scripts "$job")
+  case $text in *start*|*-mode*|*dolphindb*) ;; *) continue;; esac
+  text=$(printf '%s\\n' "$text" | sed -E ${quote(searches)})
   if { printf '%s\\n' "$text" | grep -qE -e ${quote(starts)} && printf '%s\\n' "$text" | inside; }${names ? ` || printf '%s\\n' "$text" | grep -qE ${quote(byService)}` : ''}; then
     s=; case $job in @shell*) s=$({ tr '\\0' '\\n' </proc/$line/cmdline; head -c 65536 "$file" | grep -I ''; } 2>/dev/null | base64 -w0);; esac
     printf 'JOB\\t%s\\t%s\\t%s\\t%s\\n' "$file" "$line" "$(printf '%s\\n' "$job" | awk '{print /^ *@/ ? $1 : $1 " " $2 " " $3 " " $4 " " $5}')" "$s"

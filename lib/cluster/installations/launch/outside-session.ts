@@ -102,7 +102,7 @@ async function leaveSession(ctx: HostContext, node: NodeArgs, output: string): P
   const options = { ...briefly(ctx, `move ${node.alias} out of the SSH session`), root: true, check: false };
   let refused = '';
   for (let move = 0; move < MOVES; move++) {
-    const table = parseTable((await ctx.conn.exec(tableCommand(), options)).stdout);
+    const table = parseTable((await ctx.conn.exec(tableCommand(), { ...options, readOnly: true })).stdout);
     const pids = leftBehind(table, cgroup, Number(since));
     if (pids.length === 0) return;
     const scope = scopeFor(node);

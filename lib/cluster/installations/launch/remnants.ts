@@ -10,7 +10,7 @@ import { belongingTo, findNode, runningBinary, type ScannedProcess } from '../pr
 import { portOwners, scanProcesses } from '../process/processes';
 import { unitStateCommand } from '../process/systemd-scan';
 import { unitName } from '../process/systemd-unit';
-import { briefly } from '../remote';
+import { querying } from '../remote';
 import { identityAt } from '../sessions/open-node';
 import { witness } from '../sessions/port-verifier';
 import { viewHost } from './inspect';
@@ -119,7 +119,7 @@ async function remnantOf(ctx: HostContext, node: NodeArgs, names: string[]): Pro
 export async function remnantsOn(ctx: HostContext, nodes: NodeArgs[]): Promise<Remnant[]> {
   const units = await Promise.all(nodes.map((node) => unitsOf(ctx, node)));
   const command = [...units.flat().map((unit) => askSystemd(unitStateCommand(unit))), listenersCommand];
-  const { stdout } = await ctx.conn.exec(command.join('\n'), briefly(ctx, 'check ports and services'));
+  const { stdout } = await ctx.conn.exec(command.join('\n'), querying(ctx, 'check ports and services'));
   const open = new Set(parseListeners(stdout).map(({ port }) => port));
   const busy = /^(ActiveState=activating|MainPID=[1-9])/m.test(stdout);
   const found = await Promise.all(

@@ -33,10 +33,12 @@ async function waitForExit(
   until = deadlineOf(ctx),
 ): Promise<boolean> {
   const gone = await poll(ctx, until, async () => {
-    const now = await processOf(ctx, node);
     // A child that has not called exec yet looks like its parent, so a new process counts only once the old one is gone.
     // The old one may also have closed its port, and still be writing its files.
-    if (now?.pid === process.pid || (await isAlive(ctx, process.pid))) return undefined;
+    if (await isAlive(ctx, process.pid)) return undefined;
+    const now = await processOf(ctx, node);
+    // /proc may hide it from everyone but root.
+    if (now?.pid === process.pid) return undefined;
     if (now) throw restartedError(node, now.pid);
     return true;
   });
@@ -44,7 +46,7 @@ async function waitForExit(
 }
 
 export async function isAlive(ctx: HostContext, pid: number): Promise<boolean> {
-  const options = { timeoutMs: 20_000, signal: ctx.signal };
+  const options = { timeoutMs: 20_000, signal: ctx.signal, readOnly: true };
   const command = `grep -qas . /proc/${pid}/cmdline && echo alive || [ $? -le 2 ]`;
   return (await ctx.conn.exec(command, options)).stdout !== '';
 }

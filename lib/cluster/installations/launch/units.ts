@@ -80,7 +80,7 @@ export const askSystemd = (show: string): string =>
 export async function unitFacts(ctx: HostContext, { unit, uid }: UnitName): Promise<UnitFacts> {
   const name = { unit, ...(uid !== undefined && { uid }) };
   const command = askSystemd(systemctl(name, 'show', '-p', PROPERTIES));
-  const options = { timeoutMs: 20_000, signal: ctx.signal, label: systemctl(name, 'show') };
+  const options = { timeoutMs: 20_000, signal: ctx.signal, readOnly: true, label: systemctl(name, 'show') };
   const { stdout } = await (uid === undefined
     ? ctx.conn.exec(command, options)
     : onManager(ctx, name, command));

@@ -4,11 +4,18 @@ import type { ServerProcess } from '@/lib/core/commands/processes';
 /** Prints the device and inode of each file named after it. They are equal however a link or mount reaches the file. */
 export const STAT_FILES = `stat -L -c 'FILE %d:%i %n' --`;
 
-/** Prints each `-config`, each `-home` and its parent, as `pathOf` spells them. */
-const NAMED_PATHS = String.raw`function show(f) {print f; if (k == "-home" && sub(/\/+[^\/]+\/*$/, "", f)) print f}
+/**
+ * Prints the `fd` directories of servers other than data and compute nodes, and `@`. Then it prints each `-config`, each
+ * `-home` and its parent, as `pathOf` spells them.
+ */
+const NAMED_PATHS = String.raw`function add(f) {if (length(f) < 4096 && !seen[f]++) paths = paths "\n" f}
+function show(f) {add(f); if (k == "-home" && sub(/\/+[^\/]+\/*$/, "", f)) add(f)}
 {i = index($0, ":"); p = substr($0, 1, i - 9); v = substr($0, i + 1)}
 p == q && (k == "-home" || k == "-config") {if (v ~ /^\//) {show(v); show(p "/root" v)} else show(p "/cwd/" v)}
-{k = v; q = p}`;
+v ~ /^(controller|agent|single|([^ ]*\/)?dolphindb)$/ {server[p] = 1}
+v == "datanode" || v == "computenode" {led[p] = 1}
+{k = v; q = p}
+END {for (p in server) if (!(p in led)) printf "%s/fd ", p; print "@" paths}`;
 /** Joins processes' sockets to the listeners from `ss` or from /proc/net/tcp, which is slower on a host with much memory. */
 const LISTENING = `function show(port, inode) {if (("socket:[" inode "]") in of) print "PORT " port of["socket:[" inode "]"]}
 $1 == "S" {of[$3] = of[$3] " " $2}
@@ -22,8 +29,9 @@ $4 == "0A" {n = split($2, a, ":"); show(a[n], $10)}`;
 export function identityCommand(): string {
   return [
     `c=; for f in $s; do [ "\${f##*/}" = stat ] || c="$c $f"; done`,
-    String.raw`LC_ALL=C grep -azHs '' $c /dev/null | tr '\0\n' '\n ' | LC_ALL=C awk '${NAMED_PATHS}' | xargs -rd '\n' ${STAT_FILES} 2>/dev/null`,
-    `d=; for f in $(grep -aLzsxE 'datanode|computenode' $(grep -alzsxE 'controller|agent|single|([^ ]*/)?dolphindb' $c /dev/null) /dev/null); do [ $f = /dev/null ] || d="$d \${f%/cmdline}/fd"; done`,
+    String.raw`_n=; [ -z "$c" ] || _n=$(LC_ALL=C grep -azHs '' $c | tr '\0\n' '\n ' | LC_ALL=C awk '${NAMED_PATHS}')`,
+    `d=\${_n%%@*} _n=\${_n#*@}`,
+    `[ -z "$_n" ] || (set -f; IFS='\n'; exec ${STAT_FILES} $_n) 2>/dev/null`,
     String.raw`[ -z "$d" ] || { find $d -maxdepth 1 -lname 'socket:*' -printf 'S %h %l\n'; ss -ltne || cat /proc/net/tcp /proc/net/tcp6; } 2>/dev/null | awk '${LISTENING}'`,
     'true',
   ].join('\n');

@@ -1,6 +1,6 @@
 import { AppError } from '@/lib/core/errors';
 import type { HostContext } from '@/lib/runs/action';
-import { briefly, isNoRoot, runCheck } from '../remote';
+import { isNoRoot, querying, runCheck } from '../remote';
 import { parseUnitState, type UnitState, unitStateCommand } from './systemd-scan';
 
 /** Returns the error for a change that only root may make. */
@@ -27,7 +27,7 @@ export async function asRoot(ctx: HostContext, command: string): Promise<void> {
 
 /** Returns a unit's state from systemd. A host without systemd has no unit. */
 export async function unitState(ctx: HostContext, unit: string): Promise<UnitState> {
-  const { stdout } = await ctx.conn.exec(unitStateCommand(unit), { ...briefly(ctx), check: false });
+  const { stdout } = await ctx.conn.exec(unitStateCommand(unit), { ...querying(ctx), check: false });
   // Without D-Bus, only root gets an answer. If root gets none either, this throws with systemd's reason.
   const again = `[ ! -d /run/systemd/system ] || ${unitStateCommand(unit)}`;
   return parseUnitState(stdout || (await runCheck(ctx, again, `inspect ${unit}`)));

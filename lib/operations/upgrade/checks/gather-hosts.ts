@@ -78,6 +78,7 @@ export function gatherInstallations(
         const options = {
           timeoutMs: CHECK_MS,
           untilStalled: true,
+          readOnly: true,
           label: 'inspect the host before an upgrade',
         };
         const { stdout } = await withHost(at.hostId, async (conn) =>
