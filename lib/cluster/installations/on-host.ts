@@ -39,8 +39,18 @@ export async function ownMarkerIn(ctx: HostContext, dir: string, owner: Owner) {
   return ownMarker(ctx.conn.address, dir, await inspectDirectory(ctx, dir), owner);
 }
 
+/** The result of `check`, for the `apply` that follows it in the same step. */
+const checked = new WeakMap<ActionContext, Text>();
+
 /** Builds a step from a read-only check and logs its result. It is never skipped, and also fails a dry run. */
 export const readOnlyStep = <A>(inspect: (ctx: ActionContext, args: A) => Promise<Text>) => ({
-  check: (ctx: ActionContext, args: A) => inspect(ctx, args).then(() => 'needed' as const),
-  apply: async (ctx: ActionContext, args: A) => ctx.log(await inspect(ctx, args)),
+  async check(ctx: ActionContext, args: A): Promise<'needed'> {
+    checked.set(ctx, await inspect(ctx, args));
+    return 'needed';
+  },
+  async apply(ctx: ActionContext, args: A): Promise<void> {
+    const found = checked.get(ctx);
+    checked.delete(ctx);
+    ctx.log(found ?? (await inspect(ctx, args)));
+  },
 });

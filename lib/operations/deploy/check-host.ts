@@ -9,7 +9,7 @@ import {
   wrongArchitecture,
 } from '@/lib/cluster/installations/host-facts';
 import { isUnpacked, type Marker } from '@/lib/cluster/installations/marker';
-import { ownMarkerIn } from '@/lib/cluster/installations/on-host';
+import { ownMarkerIn, readOnlyStep } from '@/lib/cluster/installations/on-host';
 import { ownPathsOf } from '@/lib/cluster/installations/paths';
 import { portOwners, processesOf, usersOfBinary } from '@/lib/cluster/installations/process/processes';
 import { hostOf } from '@/lib/cluster/installations/remote';
@@ -105,9 +105,6 @@ async function checkAll(ctx: ActionContext, args: CheckHostArgs): Promise<Text> 
   ]);
 }
 
-/** The result of `check`, for the `apply` that follows it in the same step. */
-const found = new WeakMap<ActionContext, Text>();
-
 /** Checks a host's tools, clock, directory, ports and disk space. Changes nothing, is never skipped, and also blocks the review. */
 export const checkHost: Action<CheckHostArgs> = {
   name: 'check-host',
@@ -136,11 +133,5 @@ export const checkHost: Action<CheckHostArgs> = {
       return [{ ...findingOf(error), ...(ctx.step.host && { host: ctx.step.host }) }];
     }
   },
-  async check(ctx, args) {
-    found.set(ctx, await checkAll(ctx, args));
-    return 'needed';
-  },
-  async apply(ctx, args) {
-    ctx.log(found.get(ctx) ?? (await checkAll(ctx, args)));
-  },
+  ...readOnlyStep(checkAll),
 };

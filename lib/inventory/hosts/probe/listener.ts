@@ -1,6 +1,10 @@
+import { PassThrough } from 'node:stream';
 import { isAppError } from '@/lib/core/errors';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { listen } from './reach-commands';
+
+/** A listener that has not exited this long after the end of its input is killed. */
+const EXIT_MS = 2000;
 
 export type PortState = 'listening' | 'taken' | 'denied' | 'unknown';
 
@@ -33,12 +37,14 @@ export async function startListener(
     if (word === 'listening' || word === 'taken' || word === 'denied') states.set(Number(port), word);
   };
   const command = listen(ports, Math.ceil(timeoutMs / 1000));
+  const stdin = new PassThrough();
   const running = conn
     .exec(command, {
       timeoutMs: timeoutMs + 5000,
       signal: end.signal,
       check: false,
       partial: true,
+      stdin,
       onLine,
       label: 'temporary listener',
     })
@@ -54,8 +60,9 @@ export async function startListener(
   return {
     states,
     stop: async () => {
-      end.abort();
-      await running;
+      stdin.end();
+      const late = setTimeout(() => end.abort(), EXIT_MS);
+      await running.finally(() => clearTimeout(late));
     },
   };
 }

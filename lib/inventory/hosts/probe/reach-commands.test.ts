@@ -67,8 +67,8 @@ test.each(listeners)(
         `127.0.0.1:${closed} refused`,
       ]);
     }
-    child.kill();
-    await ended;
+    child.stdin.end();
+    expect(await ended).toEqual([0, null]);
     server.close();
   },
 );

@@ -20,21 +20,24 @@ const PYTHON_LISTENER = [
   '    print(("taken " if e.errno==errno.EADDRINUSE else "denied ")+p)',
   'print("ready"); sys.stdout.flush()',
   'while socks:',
-  '  for s in select.select(socks,[],[])[0]: s.accept()[0].close()',
+  '  for s in select.select(socks+[0],[],[])[0]:',
+  '    if s==0: sys.exit()',
+  '    s.accept()[0].close()',
 ].join('\n');
 
 const PERL_LISTENER = [
   'use IO::Socket::INET; use IO::Select; use Errno; $|=1; alarm(shift); my $set=IO::Select->new;',
   'for my $p (@ARGV) { my $s=IO::Socket::INET->new(LocalAddr=>"0.0.0.0",LocalPort=>$p,Listen=>64,ReuseAddr=>1);',
   'if ($s) { $set->add($s); print "listening $p\\n" } else { print(($!{EADDRINUSE} ? "taken " : "denied ")."$p\\n") } }',
-  'print "ready\\n"; while ($set->count) { for my $s ($set->can_read) { my $c=$s->accept; close $c if $c } }',
+  'print "ready\\n"; $set->add(\\*STDIN);',
+  'while ($set->count > 1) { for my $s ($set->can_read) { exit if fileno($s) == 0; my $c=$s->accept; close $c if $c } }',
 ].join(' ');
 
 /** Returns the command of a temporary listener; exit 81: the host has neither python3, python nor perl. */
 export function listen(ports: number[], seconds: number): string {
   const list = ports.join(' ');
   return [
-    `for _y in ${PYTHONS}; do $_y -c 'import socket,select' 2>/dev/null && exec $_y -c ${quote(PYTHON_LISTENER)} ${seconds} ${list}; done`,
+    `for _y in ${PYTHONS}; do $_y -Sc 'import socket,select' 2>/dev/null && exec $_y -Sc ${quote(PYTHON_LISTENER)} ${seconds} ${list}; done`,
     `perl -MIO::Socket::INET -e 1 2>/dev/null && exec perl -e ${quote(PERL_LISTENER)} ${seconds} ${list}`,
     'exit 81',
   ].join('\n');
@@ -79,7 +82,7 @@ const BASH_CONNECT = [
 export function connectTo(targets: string[], seconds: number): string {
   const list = targets.map(quote).join(' ');
   return [
-    `for _y in ${PYTHONS}; do $_y -c 'import socket,threading' 2>/dev/null && exec $_y -c ${quote(PYTHON_CONNECT)} ${seconds} ${list}; done`,
+    `for _y in ${PYTHONS}; do $_y -Sc 'import socket,threading' 2>/dev/null && exec $_y -Sc ${quote(PYTHON_CONNECT)} ${seconds} ${list}; done`,
     `command -v bash >/dev/null 2>&1 && exec bash -c ${quote(BASH_CONNECT)} bash ${seconds} ${list}`,
     'exit 81',
   ].join('\n');
