@@ -67,7 +67,8 @@ const HARMLESS = /: No such file or directory$|\/lost\+found.?: /;
 /** Lists the links of each part, in the order of the parts. A part that does not exist has none. */
 export async function listLinks(remote: Remote, parts: readonly Part[]): Promise<LinksOfPart[]> {
   const commands = parts.flatMap((part) => [
-    `p=${quote(part.path)}; printf 'part\\t%s\\t%s\\n' "$(readlink -m -- "$p")" "$(readlink -- "$p")"`,
+    `p=${quote(part.path)} t=; [ ! -L "$p" ] || t=$(readlink -- "$p")`,
+    `printf 'part\\t%s\\t%s\\n' "$(readlink -m -- "$p")" "$t"`,
     `if ${isHidden('"$p/."')}; then printf 'unread\\t%s\\n' "$_why"; elif [ -d "$p" ]; then`,
     `{ errors=$(cd "$p" && ${chosen(part)} -type l -exec sh -c ${quote(DESCRIBE)} sh {} + 2>&1 >&3); } 3>&1 ||`,
     `printf '%s\\n' "\${errors:-find did not finish}" | sed 's/^/unread\\t/'; fi`,
@@ -101,7 +102,12 @@ export async function listAllLinks(remote: Remote, parts: readonly Part[]): Prom
 
 /** Returns the paths with every link resolved. They need not exist. */
 export async function realPaths(remote: Remote, paths: readonly string[]): Promise<string[]> {
-  const commands = paths.map((path) => `readlink -m -- ${quote(path)} || printf '%s\\n' ${quote(path)}`);
+  if (paths.length === 0) return [];
+  const commands = [
+    `set -- ${paths.map(quote).join(' ')}`,
+    `if all=$(readlink -m -- "$@"); then printf '%s\\n' "$all"`,
+    `else for p; do readlink -m -- "$p" || printf '%s\\n' "$p"; done; fi`,
+  ];
   return (await rowsOf(remote, commands)).map((row) => row.join('\t'));
 }
 

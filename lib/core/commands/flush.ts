@@ -17,14 +17,12 @@ const PYTHON_EVICT = [
 
 /**
  * The command that drops the files in its arguments from the page cache, for `find -exec` or `xargs`. Flush them
- * first. Python saves a process per file, but takes as long to start as several of them.
+ * first. Python saves a process per file.
  */
 export const EVICT_FILES = `sh -c ${quote(
   [
-    'each() { for f; do dd if="$f" iflag=nocache count=0 status=none || return 1; done; }',
-    'if [ $# -le 8 ] && each "$@" 2>/dev/null; then exit 0; fi',
-    `if python3 -ISc 'import os' 2>/dev/null; then exec python3 -ISc ${quote(PYTHON_EVICT)} "$@"; fi`,
-    'each "$@"',
+    `python3 -ISc ${quote(PYTHON_EVICT)} "$@" 2>/dev/null && exit 0`,
+    'for f; do dd if="$f" iflag=nocache count=0 status=none || exit 1; done',
   ].join('\n'),
 )} sh`;
 

@@ -18,14 +18,11 @@ test('a review and a restart need few SSH commands on a host', async () => {
 
   // The limits leave room for a busy machine, where a query that waits too long gets a command of its own.
   await review(operate('restart'), input);
-  console.log('COUNT', commands.mock.calls.length, queries.mock.calls.length);
-  expect(commands.mock.calls.length).toBeLessThanOrEqual(14);
-  expect(commands.mock.calls.length + queries.mock.calls.length).toBeLessThanOrEqual(30);
+  expect(commands.mock.calls.length).toBeLessThanOrEqual(12);
+  expect(commands.mock.calls.length + queries.mock.calls.length).toBeLessThanOrEqual(22);
 
   const runId = await beginAccepting(operate('restart'), input, admin);
   commands.mockClear();
-  queries.mockClear(); // COUNT
   expect((await ended(runId)).status).toBe('succeeded');
-  console.log('COUNT', commands.mock.calls.length, queries.mock.calls.length);
-  expect(commands.mock.calls.length).toBeLessThanOrEqual(45);
+  expect(commands.mock.calls.length).toBeLessThanOrEqual(40);
 });

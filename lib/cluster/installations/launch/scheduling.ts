@@ -12,10 +12,16 @@ export interface Scheduling {
 
 /** Returns a command that prints a process's scheduling on one line. The first mapping shows the process's own NUMA policy. */
 export function schedulingCommand(pid: number | '$$'): string {
-  const cpus = (id: typeof pid) => `$(sed -n 's/^Cpus_allowed_list:[[:space:]]*//p' /proc/${id}/status)`;
-  const nice = `$(sed 's/.*) //' /proc/${pid}/stat | cut -d' ' -f17)`;
-  const numa = `$(head -n 1 /proc/${pid}/numa_maps | cut -d' ' -f2-3)`;
-  return `{ echo "SCHEDULING ${pid} ${cpus(pid)}|${cpus(1)}|${nice}|$(cat /proc/${pid}/oom_score_adj)|${numa}"; } 2>/dev/null`;
+  const cpus = (name: string, id: typeof pid): string =>
+    `while read -r k v; do [ "$k" != Cpus_allowed_list: ] || ${name}=$v; done </proc/${id}/status`;
+  return [
+    '(set +e; own= all= stat= oom= policy= more=',
+    cpus('own', pid),
+    cpus('all', 1),
+    `read -r stat </proc/${pid}/stat; set -- \${stat##*) }`,
+    `read -r oom </proc/${pid}/oom_score_adj; read -r k policy more v </proc/${pid}/numa_maps`,
+    `echo "SCHEDULING ${pid} $own|$all|\${17}|$oom|$policy\${more:+ $more}") 2>/dev/null`,
+  ].join('\n');
 }
 
 const NUMA_OPTIONS: Record<string, string> = {
