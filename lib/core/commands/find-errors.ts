@@ -8,6 +8,6 @@ const HARMLESS =
  */
 export const failingOnFindErrors = (pipeline: string): string =>
   [
-    `{ _errors=$( (export LC_ALL=C; ${pipeline}) 2>&1 >&3 | grep -a '^find: ' | grep -avE '${HARMLESS}|Permission denied' | sed -n 1,5p); } 3>&1`,
+    `{ _errors=$( (export LC_ALL=C; ${pipeline}) 2>&1 >&3 | LC_ALL=C awk '/^find: / && !/${HARMLESS}|Permission denied/ && n++ < 5'); } 3>&1`,
     `[ -z "$_errors" ] || { printf '%s\\n' "$_errors" >&2; exit 74; }`,
   ].join('; ');

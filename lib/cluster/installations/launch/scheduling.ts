@@ -12,15 +12,13 @@ export interface Scheduling {
 
 /** Returns a command that prints a process's scheduling on one line. The first mapping shows the process's own NUMA policy. */
 export function schedulingCommand(pid: number | '$$'): string {
-  const cpus = (name: string, id: typeof pid): string =>
-    `while read -r k v; do [ "$k" != Cpus_allowed_list: ] || ${name}=$v; done </proc/${id}/status`;
+  // bash's `read` seeks after each line, and this file changes its length in between.
+  const cpus = (id: typeof pid) => `$(sed -n 's/^Cpus_allowed_list:[[:space:]]*//p' /proc/${id}/status)`;
   return [
-    '(set +e; own= all= stat= oom= policy= more=',
-    cpus('own', pid),
-    cpus('all', 1),
+    '(set +e; stat= oom= policy= more=',
     `read -r stat </proc/${pid}/stat; set -- \${stat##*) }`,
     `read -r oom </proc/${pid}/oom_score_adj; read -r k policy more v </proc/${pid}/numa_maps`,
-    `echo "SCHEDULING ${pid} $own|$all|\${17}|$oom|$policy\${more:+ $more}") 2>/dev/null`,
+    `echo "SCHEDULING ${pid} ${cpus(pid)}|${cpus(1)}|\${17}|$oom|$policy\${more:+ $more}") 2>/dev/null`,
   ].join('\n');
 }
 
