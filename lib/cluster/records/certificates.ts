@@ -10,7 +10,14 @@ import { type NodeCertificate, Prisma } from '@/lib/platform/db/generated/client
 import { sharedValue } from '@/lib/platform/db/shared-value';
 import type { DdbError } from '@/lib/protocols/dolphindb/errors';
 import { json } from '@/lib/runs/store';
-import { blockedError, type Expectation, fingerprintOf, type Transport, trustOf } from './certificate-trust';
+import {
+  blockedError,
+  type Expectation,
+  fingerprintOf,
+  type Transport,
+  type Trust,
+  trustOf,
+} from './certificate-trust';
 import { isConfiguredForHttps } from './https';
 import { isConfirmedRenewal } from './renewals';
 
@@ -38,10 +45,12 @@ const keyOf = ({ clusterId, site }: { clusterId: string; site: string }) => ({
 const stored = (node: { clusterId: string; site: string }) =>
   db().nodeCertificate.findUnique({ where: keyOf(node) });
 
-/** Returns whether Deck has pinned a certificate for this node. */
-export async function isPinned(node: { clusterId: string; site: string }): Promise<boolean> {
-  return typeof transportIn((await stored(node))?.trusted) === 'object';
-}
+/** Returns whether a node's row pins a certificate. */
+export const isPinned = (row: NodeCertificate | null): boolean =>
+  typeof transportIn(row?.trusted) === 'object';
+
+const verdictOf = (node: ConnectedNode, row: NodeCertificate | null, seen: Transport): Trust =>
+  trustOf({ ...node, trusted: transportIn(row?.trusted), wasConfigured: row?.configured ?? false }, seen);
 
 /** Stores the transport to trust from now on. `undefined` removes the row. */
 async function trust(
@@ -80,9 +89,8 @@ async function note(node: ConnectedNode, row: NodeCertificate | null, offered?: 
 export function checkTransport(node: ConnectedNode, seen: Transport): Promise<DdbError | undefined> {
   return withLock()(`${node.clusterId} ${node.site}`, async () => {
     const row = await stored(node);
-    const known = { trusted: transportIn(row?.trusted), wasConfigured: row?.configured ?? false };
-    let verdict = trustOf({ ...node, ...known }, seen);
-    const pinned = verdict === 'block' && known.trusted;
+    let verdict = verdictOf(node, row, seen);
+    const pinned = verdict === 'block' && transportIn(row?.trusted);
     if (pinned && (await isConfirmedRenewal(node, fingerprintOf(pinned), fingerprintOf(seen))))
       verdict = 'pin';
     if (verdict === 'pin' || verdict === 'forget')
@@ -90,6 +98,16 @@ export function checkTransport(node: ConnectedNode, seen: Transport): Promise<Dd
     else await note(node, row, verdict === 'block' ? seen : undefined);
     return verdict === 'block' ? blockedError(node.alias, seen) : undefined;
   });
+}
+
+/** Like `checkTransport`, for a guest session. It needs no query if `row` already says the same. */
+export async function recordTransport(
+  node: ConnectedNode,
+  row: NodeCertificate | null,
+  seen: Transport,
+): Promise<void> {
+  const isSettled = !row || (!row.offered && row.configured === node.configured);
+  if (!isSettled || verdictOf(node, row, seen) !== 'allow') await checkTransport(node, seen);
 }
 
 /** Returns the stored certificates of one cluster's nodes, or of all clusters. */

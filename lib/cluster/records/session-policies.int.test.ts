@@ -102,6 +102,7 @@ async function fakeNode() {
       await db().cluster.upsert({ where: { id }, create, update: { spec } });
       await inventoryChanged();
     },
+    connect: () => openSession({ host, port, timeoutMs: 60_000 }),
     login: async (password = 'Secret-1') =>
       closeAfter(await openSession({ host, port, timeoutMs: 60_000 }), (session) =>
         session.login('admin', password, { timeoutMs: 60_000 }).then(
@@ -192,6 +193,29 @@ test('a node configured for HTTPS allows a plaintext login only while a restart 
   expect(await node.login()).toBe('ok');
   expect(node.logins).toEqual(['plain', 'tls', 'plain']);
   expect(await listCertificates(node.id)).toEqual([]);
+});
+
+test('an open session follows the policy at the time of each login', async () => {
+  const node = await fakeNode();
+  await node.store(false);
+  await closeAfter(await node.connect(), async (session) => {
+    await session.login('admin', 'Secret-1');
+    await node.store(true);
+    await expect(session.login('admin', 'Secret-1')).rejects.toMatchObject({ code: 'DDB-UNENCRYPTED' });
+  });
+  expect(node.logins).toEqual(['plain']);
+});
+
+test('guest sessions pin a certificate, report another one, and notice its return', async () => {
+  const node = await fakeNode();
+  await node.store(true);
+  const first = makeCertificate('db.test');
+  const problems: number[] = [];
+  for (const keys of [first, first, makeCertificate('db.test'), first]) {
+    (await Object.assign(node, { keys }).connect()).close();
+    problems.push((await connectionProblems(node.id)).length);
+  }
+  expect(problems).toEqual([0, 0, 1, 0]);
 });
 
 test('TLS and certificate pinning work inside an SSH tunnel', async () => {

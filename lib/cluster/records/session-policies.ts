@@ -3,15 +3,14 @@ import { onShutdown } from '@/lib/core/async/shutdown';
 import { singleton } from '@/lib/core/singleton';
 import type { ClusterSpec, NodeSpec } from '@/lib/core/topology/spec';
 import { db } from '@/lib/platform/db/client';
+import type { NodeCertificate } from '@/lib/platform/db/generated/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 import { type NodeAddress, type NodePolicy, setPolicySource } from '@/lib/protocols/dolphindb/node-policy';
 import { blockedError } from './certificate-trust';
-import { checkTransport, isPinned } from './certificates';
+import { checkTransport, isPinned, recordTransport } from './certificates';
 import { onOwnChange } from './changes';
 import { isConfiguredForHttps, publicNamesOf } from './https';
 import { forgetSpecs, specOf } from './known-specs';
-
-/** Sessions open many times a second; they share one read of the inventory. */
-const CACHE_MS = 1000;
 
 interface KnownCluster {
   id: string;
@@ -19,21 +18,14 @@ interface KnownCluster {
   spec: ClusterSpec;
   installations: { hostId: string; dir: string }[];
   restartMarks: { alias: string }[];
+  certificates: NodeCertificate[];
 }
 
-const state = () =>
-  singleton('session-policies', () => ({
-    readAt: Number.NEGATIVE_INFINITY,
-    /** By installation. */
-    clusters: new Map<string, Promise<KnownCluster[]>>(),
-    /** Clusters that are being taken over. */
-    found: new Set<ClusterSpec>(),
-  }));
+/** Clusters that are being taken over. */
+const foundSpecs = () => singleton('found-clusters', () => new Set<ClusterSpec>());
 
-/** Reads only the clusters that use an installation, if the address names one. */
-async function readClusters({ installation: at }: NodeAddress): Promise<KnownCluster[]> {
-  const rows = await db().cluster.findMany({
-    where: at && { installations: { some: { hostId: at.hostId, dir: at.dir } } },
+const clusterRows = sharedValue('session-clusters', () =>
+  db().cluster.findMany({
     // A draft may name the same ports and directories as a deployed cluster.
     orderBy: [{ deployedAt: { sort: 'desc', nulls: 'last' } }, { updatedAt: 'desc' }],
     select: {
@@ -43,25 +35,20 @@ async function readClusters({ installation: at }: NodeAddress): Promise<KnownClu
       installations: { select: { hostId: true, dir: true } },
       restartMarks: { select: { alias: true } },
     },
-  });
-  const specs = await Promise.all(rows.map(specOf));
-  return rows.flatMap((row, index) => {
-    const spec = specs[index];
-    return spec ? [{ ...row, spec }] : [];
-  });
-}
+  }),
+);
 
-function knownClusters(address: NodeAddress): Promise<KnownCluster[]> {
-  const cache = state();
-  if (performance.now() - cache.readAt > CACHE_MS) {
-    cache.readAt = performance.now();
-    cache.clusters.clear();
-  }
-  const key = `${address.installation?.hostId} ${address.installation?.dir}`;
-  const clusters = cache.clusters.get(key) ?? readClusters(address);
-  cache.clusters.set(key, clusters);
-  return clusters;
-}
+const certificateRows = sharedValue('session-certificates', (clusterId) =>
+  db().nodeCertificate.findMany({ where: { clusterId } }),
+);
+
+const knownClusters = sharedValue('session-policies', async (): Promise<KnownCluster[]> => {
+  const all = (await clusterRows()).map(async (row) => {
+    const spec = await specOf(row);
+    return spec ? [{ ...row, spec, certificates: await certificateRows(row.id) }] : [];
+  });
+  return (await Promise.all(all)).flat();
+});
 
 const nodeAt = ({ nodes }: ClusterSpec, { host, port }: NodeAddress): NodeSpec | undefined =>
   nodes.find((node) => node.host === host && node.port === port);
@@ -72,7 +59,7 @@ function owns({ spec, installations }: KnownCluster, address: NodeAddress): bool
   return installations.some(({ hostId, dir }) => hostId === installation.hostId && dir === installation.dir);
 }
 
-async function storedPolicy(cluster: KnownCluster, address: NodeAddress): Promise<NodePolicy> {
+function storedPolicy(cluster: KnownCluster, address: NodeAddress): NodePolicy {
   const { id: clusterId, name: clusterName, spec, restartMarks } = cluster;
   // The leader may report a controller under another address than the configuration does.
   const node = nodeAt(spec, address) ?? spec.nodes.find(({ alias }) => alias === address.alias);
@@ -81,10 +68,12 @@ async function storedPolicy(cluster: KnownCluster, address: NodeAddress): Promis
   const configured = node !== undefined && isConfiguredForHttps(spec, node);
   const awaitsRestart = restartMarks.some((mark) => mark.alias === alias);
   const connected = { clusterId, clusterName, alias: alias ?? site, site, configured, awaitsRestart };
+  const row = cluster.certificates.find((each) => each.site === site) ?? null;
   return {
     clusterId,
-    expectsHttps: configured || (await isPinned(connected)),
+    expectsHttps: configured || isPinned(row),
     publicNames: node ? publicNamesOf(spec, node) : [],
+    record: (certificate) => recordTransport(connected, row, certificate ?? 'plain'),
     check: (certificate) => checkTransport(connected, certificate ?? 'plain'),
   };
 }
@@ -105,21 +94,21 @@ function foundPolicy(spec: ClusterSpec | undefined, address: NodeAddress): NodeP
 }
 
 async function policyFor(address: NodeAddress): Promise<NodePolicy> {
-  const candidates = (await knownClusters(address)).filter((cluster) => owns(cluster, address));
+  const candidates = (await knownClusters()).filter((cluster) => owns(cluster, address));
   const cluster = candidates.find(({ spec }) => nodeAt(spec, address)) ?? candidates[0];
   if (cluster) return storedPolicy(cluster, address);
-  const found = [...state().found].find((spec) => nodeAt(spec, address));
+  const found = [...foundSpecs()].find((spec) => nodeAt(spec, address));
   return foundPolicy(found, address);
 }
 
 /** Runs `work` with the HTTPS settings of a cluster that is not stored yet in force. */
 export async function withFoundCluster<T>(spec: ClusterSpec, work: () => Promise<T>): Promise<T> {
   const own = { ...spec };
-  state().found.add(own);
+  foundSpecs().add(own);
   try {
     return await work();
   } finally {
-    state().found.delete(own);
+    foundSpecs().delete(own);
   }
 }
 
@@ -127,7 +116,7 @@ export async function withFoundCluster<T>(spec: ClusterSpec, work: () => Promise
 export function startNodePolicies(): void {
   setPolicySource(policyFor);
   const inventory = async () => {
-    state().readAt = Number.NEGATIVE_INFINITY;
+    knownClusters.forget();
     forgetSpecs();
   };
   onShutdown(onOwnChange({ inventory, facts: () => {} }));

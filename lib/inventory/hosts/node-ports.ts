@@ -5,6 +5,7 @@ import { isAppError } from '@/lib/core/errors';
 import { isLookupFailure } from '@/lib/core/name-lookup';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 import { setTunnel } from '@/lib/protocols/dolphindb/tunnel-hook';
 import { openThrough } from '@/lib/protocols/ssh/dial';
 import { openSocket } from '@/lib/protocols/ssh/open-socket';
@@ -64,9 +65,11 @@ function asSystemError(error: unknown): never {
   throw Object.assign(new Error(seen), { code: isLookupFailure(seen) ? 'EAI_AGAIN' : 'ETIMEDOUT' });
 }
 
+const routedHosts = sharedValue('node-routes', () => Promise.all([hostsThroughSsh(), directAddresses()]));
+
 class Routes {
   readonly readAt = performance.now();
-  private readonly hosts = Promise.all([hostsThroughSsh(), directAddresses()]);
+  private readonly hosts = routedHosts();
   private readonly targets = new Map<string, Promise<SshTarget>>();
 
   /** Connects to a node's port. Returns undefined if the caller should use the node's own address. */

@@ -46,10 +46,7 @@ export class LentSession implements DdbSession {
 
   async login(user: string, password: string, options?: CallOptions): Promise<void> {
     try {
-      await this.use(async () => {
-        await this.session.applyPolicy();
-        await this.session.login(user, password, options);
-      });
+      await this.use(() => this.session.login(user, password, options));
       this.user = user;
     } catch (error) {
       this.isClean = false;

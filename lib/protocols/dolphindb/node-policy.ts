@@ -15,7 +15,9 @@ export interface NodePolicy {
   expectsHttps: boolean;
   /** Additional names that its certificate may contain. */
   publicNames: string[];
-  /** Records how the node responded (no certificate means unencrypted). Returns an error if a password must not be sent that way. */
+  /** Records how the node responded (no certificate means unencrypted). */
+  record?(certificate: Certificate | undefined): Promise<void>;
+  /** Returns an error if a password must not be sent that way. It reads the pinned certificate afresh. */
   check(certificate: Certificate | undefined): Promise<DdbError | undefined>;
 }
 

@@ -5,7 +5,7 @@ import { connect, type Link, responds } from './connect';
 import { type Priced, priceCall, priceScript } from './costs';
 import { EXPIRED, within } from './deadline';
 import { type DdbError, fromServerText } from './errors';
-import { type NodeAddress, type NodePolicy, policyOf } from './node-policy';
+import { type NodeAddress, policyOf } from './node-policy';
 import { queueScan } from './scans';
 import { guardedLogin } from './session-login';
 import { hangUp } from './socket';
@@ -75,8 +75,6 @@ interface Request extends Priced {
 /** A session that exposes the client's raw objects. Internal to this folder. */
 export class Session implements DdbSession {
   user = 'guest';
-  /** The node's cluster, and why the node must not get a password. */
-  private loginPolicy: { clusterId?: string; blocked?: DdbError } = {};
   private tail: Promise<unknown> = Promise.resolve();
   private readonly secrets = new Set<string>();
   private ended = false;
@@ -132,14 +130,11 @@ export class Session implements DdbSession {
     );
   }
 
-  /** Decides whether this connection may carry a password, by default under the node's current policy. */
-  async applyPolicy(known?: NodePolicy): Promise<void> {
-    const policy = known ?? (await policyOf(this.link.node));
-    this.loginPolicy = { clusterId: policy?.clusterId, blocked: await policy?.check(this.certificate) };
-  }
-
   async login(user: string, password: string, options: CallOptions = {}): Promise<void> {
-    const { clusterId, blocked } = this.loginPolicy;
+    // The policy may have changed since a shared session was opened.
+    const policy = await policyOf(this.link.node);
+    const clusterId = policy?.clusterId;
+    const blocked = await policy?.check(this.certificate);
     if (blocked) throw blocked;
     this.secrets.add(password);
     const { timeoutMs = DEFAULT_TIMEOUT_MS, signal } = options;
@@ -258,6 +253,6 @@ export async function openSession({ timeoutMs = 5000, ...node }: OpenOptions): P
     throw plain.error;
   }
   const session = await chooseTransport(`${node.host}:${node.port}`, policy, attempt, timeoutMs);
-  await closeOnError(session, () => session.applyPolicy(policy));
+  await closeOnError(session, async () => policy.record?.(session.certificate));
   return session;
 }
