@@ -10,6 +10,7 @@ import type { Text } from '@/lib/core/text';
 import { lineCleaner } from '@/lib/monitoring/logs/clean';
 import { maskLikelySecrets } from '@/lib/monitoring/logs/redactor';
 import { db } from '@/lib/platform/db/client';
+import { sharingSessions } from '@/lib/protocols/dolphindb/session-pool';
 import { json } from '@/lib/runs/store';
 import { requireAccount } from './failed-jobs';
 import { firstMatch } from './log-match';
@@ -173,7 +174,7 @@ export async function sampleLogLines(clusterIds: string[]): Promise<void> {
   for (const clusterId of clusterIds) {
     const unread: LogScan['unread'] = [];
     try {
-      await inTurn(clusterId, () => inspect(clusterId, unread));
+      await inTurn(clusterId, () => sharingSessions(() => inspect(clusterId, unread)));
       failing().delete(clusterId);
     } catch (err) {
       unread.push({ subject: '', why: toAppError(err).text });

@@ -16,6 +16,7 @@ import { checkReplicas } from '@/lib/operations/replicas/health/check';
 import { checkBoot } from '@/lib/operations/services/boot-check';
 import { db } from '@/lib/platform/db/client';
 import { isPausing } from '@/lib/protocols/dolphindb/scan-budget';
+import { sharingSessions } from '@/lib/protocols/dolphindb/session-pool';
 import { compareNewestSizes } from '@/lib/table-backups/policies/compare-sizes';
 import { refreshDatabases } from '@/lib/table-backups/policies/known-databases';
 import { isDue } from './checks';
@@ -92,7 +93,7 @@ async function runChecks(
 function start(clusterId: string, isWanted: (check: CheckState) => boolean, full = false): Promise<void> {
   const memory = memoryOf(clusterId);
   memory.triedAt = Date.now();
-  memory.running = runChecks(clusterId, isWanted, full)
+  memory.running = sharingSessions(() => runChecks(clusterId, isWanted, full))
     .catch((err: unknown) => {
       noteFault(err);
       logger().warn({ err, clusterId }, 'the health checks failed');

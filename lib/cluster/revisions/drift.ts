@@ -9,6 +9,7 @@ import type { Text } from '@/lib/core/text';
 import { unparsedLines } from '@/lib/core/topology/unparsed';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
+import { sharingSessions } from '@/lib/protocols/dolphindb/session-pool';
 import { stepsOf } from '@/lib/runs/find-steps';
 import { json } from '@/lib/runs/store';
 import { storedPlan } from '@/lib/runs/stored-plan';
@@ -143,7 +144,7 @@ async function settleHeld(
  * `lastApplied`.
  */
 export function checkDrift(clusterId: string): Promise<DriftReport> {
-  return singleton('drift-checks', keyedMutex)(clusterId, () => check(clusterId));
+  return singleton('drift-checks', keyedMutex)(clusterId, () => sharingSessions(() => check(clusterId)));
 }
 
 async function check(clusterId: string): Promise<DriftReport> {

@@ -8,7 +8,6 @@ import { loadedLicence } from '@/lib/protocols/dolphindb/licence';
 import { version } from '@/lib/protocols/dolphindb/nodes';
 import { type ClusterNode, clusterPerf } from '@/lib/protocols/dolphindb/perf';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
-import { sharingSessions } from '@/lib/protocols/dolphindb/session-pool';
 import { scalar } from '@/lib/protocols/dolphindb/values';
 import { ANSWERS, type Answer, answerOf } from './calls';
 
@@ -67,7 +66,7 @@ export class LeaderLink {
 
   /** Queries the leader's table. Never throws, and returns within five seconds. */
   async poll(): Promise<Inspection> {
-    return (await this.askLeader()) ?? (await sharingSessions(() => this.discover()));
+    return (await this.askLeader()) ?? (await this.discover());
   }
 
   /** Returns the leader's version and licence, where reported. */

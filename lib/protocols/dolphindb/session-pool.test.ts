@@ -70,6 +70,15 @@ test('callers take turns with one verified session, also in a nested scope, and 
     expect(node.asked).toEqual(['getHomeDir', 'now', 'getNodeAlias', 'login', 'getNodeAlias', 'login']);
   }));
 
+test('a scope that overlaps borrows an idle session, and gives it back', () =>
+  withIdle(async (node) => {
+    stopTimers();
+    await withNewSessions(() => sharingSessions(node.use));
+    await node.use();
+    vi.useRealTimers();
+    expect(node.sockets).toHaveLength(1);
+  }));
+
 test('another identity at the same address, and a check of new connections, get their own sessions', () =>
   withIdle(async (node) => {
     (await node.borrow('other')).close();

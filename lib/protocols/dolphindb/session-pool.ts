@@ -67,9 +67,13 @@ class Pool {
   readonly stopping = new Set<string[]>();
 
   async lend(request: SessionRequest): Promise<DdbSession> {
-    const found = this.idleFor(request).at(-1);
-    const session = await (found ? confirmed(this.take(found), request) : openVerified(request));
-    return new LentSession(session, () => this.keep(session, request));
+    // Checks often overlap, so another pool may have a session to spare.
+    const owner = [this, ...state().open].find((pool) => pool.idleFor(request).length > 0) ?? this;
+    const found = owner.idleFor(request).at(-1);
+    const session = await (found ? confirmed(owner.take(found), request) : openVerified(request));
+    return new LentSession(session, () => {
+      if (!owner.keep(session, request) && !this.keep(session, request)) session.close();
+    });
   }
 
   closeUnwanted(): void {
@@ -90,13 +94,13 @@ class Pool {
     return idle.session;
   }
 
-  private keep(session: Session, request: SessionRequest): void {
+  private keep(session: Session, request: SessionRequest): boolean {
     const { alias, key } = request;
-    if (this.wants({ alias, session }) && this.idleFor(request).length < MOST_IDLE) {
-      const expiry = setTimeout(() => this.take(idle).close(), IDLE_MS).unref();
-      const idle: Idle = { alias, key, session, expiry };
-      this.idle.add(idle);
-    } else session.close();
+    if (!this.wants({ alias, session }) || this.idleFor(request).length >= MOST_IDLE) return false;
+    const expiry = setTimeout(() => this.take(idle).close(), IDLE_MS).unref();
+    const idle: Idle = { alias, key, session, expiry };
+    this.idle.add(idle);
+    return true;
   }
 }
 

@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import { afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { makeCertificate } from '@/e2e/simulator/certificates';
 import { onNode } from '@/lib/cluster/installations/sessions/old-tables';
 import { listCertificates } from '@/lib/cluster/records/certificates';
@@ -17,6 +17,7 @@ import { configure } from '@/lib/operations/configure/operation';
 import { review } from '@/lib/operations/operation';
 import { operate } from '@/lib/operations/start-stop/operation';
 import { databasesBeyond } from '@/lib/protocols/dolphindb/chunk-census';
+import { DDB } from '@/lib/protocols/dolphindb/client';
 import { registerAction } from '@/lib/runs/registry';
 import { resumeAccepting } from '@/lib/testing/case';
 import { changeOf } from '@/lib/testing/configured';
@@ -69,6 +70,18 @@ describe('a cluster', () => {
     const { id, status, warning } = await run('restart', ['datanode1']);
     expect([status, warning?.code]).toEqual(['succeeded', undefined]);
     expect(await logOf(id)).toContain('read from 1 table');
+  });
+
+  test('needs few sessions for a review and a restart, and leaves none open', async () => {
+    const connect = vi.spyOn(DDB.prototype, 'connect');
+    onTestFinished(() => connect.mockRestore());
+    const clients = () => [...new Set(connect.mock.contexts as DDB[])];
+    const { nodes } = (await resolveCluster(clusterId)).spec;
+    await review(operate('restart'), { clusterId, aliases: ['datanode1'] });
+    expect(clients().length).toBeLessThanOrEqual(nodes.length + 2);
+    expect((await run('restart', ['datanode1'])).status).toBe('succeeded');
+    expect(clients().length).toBeLessThanOrEqual(5 * nodes.length);
+    await expect.poll(() => clients().filter(({ connected }) => connected).length).toBe(0);
   });
 
   test('tells which databases need a node that is down', async () => {
