@@ -1,5 +1,4 @@
-import { randomUUID } from 'node:crypto';
-import { rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { build } from 'esbuild';
 import { root } from './server.ts';
@@ -7,8 +6,8 @@ import { root } from './server.ts';
 const made = new Map<string, Promise<string>>();
 
 /**
- * Bundles the program and the Deck modules it uses into one file for `node --conditions=react-server`, and returns
- * that file. It starts much faster than a thousand separate files.
+ * Bundles the program and the Deck modules it uses for `node --conditions=react-server`, and returns
+ * its main file. It starts much faster than a thousand separate files.
  */
 export function bundled(entry: string): Promise<string> {
   const known = made.get(entry) ?? bundle(entry);
@@ -17,19 +16,23 @@ export function bundled(entry: string): Promise<string> {
 }
 
 async function bundle(entry: string): Promise<string> {
-  // Other processes bundle too, and pids are not unique across sandboxes.
-  const name = `${path.basename(entry, '.ts')}-${randomUUID()}.mjs`;
-  const outfile = path.join(root, 'node_modules/.cache/programs', name);
+  const cache = path.join(root, 'node_modules/.cache');
+  mkdirSync(cache, { recursive: true });
+  // The command line expects the checkout three folders up.
+  const outdir = mkdtempSync(path.join(cache, 'program-'));
+  process.once('exit', () => rmSync(outdir, { recursive: true, force: true }));
   await build({
     entryPoints: [path.join(root, entry)],
-    outfile,
+    outdir,
+    outExtension: { '.js': '.mjs' },
     bundle: true,
+    // In a single file, every command would load the packages of all commands.
+    splitting: true,
     platform: 'node',
     format: 'esm',
     packages: 'external',
     conditions: ['react-server'],
     logLevel: 'warning',
   });
-  process.once('exit', () => rmSync(outfile, { force: true }));
-  return outfile;
+  return path.join(outdir, `${path.basename(entry, '.ts')}.mjs`);
 }
