@@ -4,6 +4,7 @@ import { until } from '../support/poll.ts';
 
 interface Perf {
   name: string;
+  mode: number;
   state: number;
   isLeader: boolean | null;
 }
@@ -13,13 +14,17 @@ export interface ClusterFacts {
   leaders: string[];
 }
 
+const CONTROLLER = 2;
+
 async function ask(host: string): Promise<ClusterFacts> {
   const client = await Client.connect(`${host}:8800`, false);
   try {
     const rows = await client.ask<Perf[]>('getClusterPerf', [true]);
+    // Without high availability nobody is elected, and the only controller leads.
+    const leads = (row: Perf): boolean => row.isLeader ?? (hosts.length === 1 && row.mode === CONTROLLER);
     return {
       online: rows.filter((row) => row.state === 1).length,
-      leaders: rows.filter((row) => row.isLeader === true).map((row) => row.name),
+      leaders: rows.filter(leads).map((row) => row.name),
     };
   } finally {
     client.close();

@@ -66,7 +66,10 @@ export const planted = {
   s3SecretAccessKey: 'Planted-s3-key-93d7Beryl',
 };
 
-/** The same cluster, deployed, with room for more nodes. It is built once and cached. Browser tests that only need a cluster start here. */
+/**
+ * The same cluster, deployed, with room for more nodes. It is built once and cached. Browser tests that only need a
+ * cluster start here. In a sandbox with one host it has four nodes instead of twelve.
+ */
 export const runningCluster: Scenario = {
   ...readyDraft,
   draft: {

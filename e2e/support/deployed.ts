@@ -19,9 +19,12 @@ import { newDataDir } from '@/lib/testing/empty-database';
 import { leaderSite, wholeCluster } from '../faults/cluster.ts';
 import { type Arranged, arrange, type Scenario } from './arrange.ts';
 import { Client } from './client.ts';
-import { hosts, killEverything, onEveryHost, onHost, pipe, sandbox } from './hosts.ts';
+import { hosts as allHosts, killEverything, onEveryHost, onHost, pipe, sandbox } from './hosts.ts';
 import { until } from './poll.ts';
 import { root } from './server.ts';
+
+/** The cluster is on the first three hosts, or on the only one. */
+const hosts = allHosts.slice(0, 3);
 
 const UNUSED_MS = 3 * 3_600_000;
 
@@ -49,7 +52,7 @@ async function keep(location: string, scenario: Scenario): Promise<void> {
   sweep(path.dirname(location));
   const dir = mkdtempSync(`${location}-`);
   const dataDir = newDataDir();
-  const arranged = await arrange(dataDir, scenario);
+  const arranged = await arrange(dataDir, { ...scenario, hosts });
   await onEveryHost(killEverything);
   await Promise.all(
     hosts.map((host) => pipe(host, 'tar -C /opt -cf - dolphindb', '>', `${dir}/${host}.tar`)),
@@ -86,9 +89,8 @@ async function adaptRecords(dataDir: string): Promise<void> {
 /** Starts the nodes that were put on the hosts, in the same order as Deck. */
 async function start(): Promise<void> {
   const script = (name: string) => `setsid sh ${name} </dev/null >/dev/null 2>&1`;
-  await onEveryHost(
-    `cd /opt/dolphindb/server/clusterDemo && ${script('startController.sh')} && ${script('startAgent.sh')}`,
-  );
+  const line = `cd /opt/dolphindb/server/clusterDemo && ${script('startController.sh')} && ${script('startAgent.sh')}`;
+  await Promise.all(hosts.map((host) => onHost(host, line)));
   await wholeCluster(2 * hosts.length);
   const { DdbVectorString } = await import('dolphindb');
   const nodes = hosts.flatMap((_, at) => [`datanode${at + 1}`, `computenode${at + 1}`]);
@@ -102,7 +104,7 @@ async function start(): Promise<void> {
       leader.close();
     }
   });
-  await wholeCluster();
+  await wholeCluster(4 * hosts.length);
 }
 
 /** Puts the cluster of the scenario on clean hosts and starts it; returns a data directory in which Deck has deployed it. */

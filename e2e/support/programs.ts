@@ -1,9 +1,9 @@
 import { Client, once } from './client.ts';
 import { hashesOf, hosts } from './hosts.ts';
 
-/** Runs a script on the data node of the second host. */
+/** Runs a script on the data node of the second host, or of the only one. */
 export async function ask(script: string): Promise<unknown> {
-  const client = await Client.connect(`${hosts[1]}:8802`);
+  const client = await Client.connect(`${hosts[1] ?? hosts[0]}:8802`);
   try {
     return await client.script(script);
   } finally {
