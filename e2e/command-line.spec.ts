@@ -1,3 +1,4 @@
+// @needs hosts=1
 import { runningCluster } from './support/arrange.ts';
 import { commandFor, newToken } from './support/deck-command.ts';
 import { hosts, killNode } from './support/hosts.ts';
