@@ -1,3 +1,4 @@
+// @needs hosts=1
 import { execFileSync } from 'node:child_process';
 import { feedZip } from '../lib/testing/packages/plugin-zip.ts';
 import { planted, runningCluster } from './support/arrange.ts';
@@ -53,7 +54,7 @@ test('an upgrade with a preloaded plugin is blocked until the new one is uploade
     await ask('loadPlugin("feed")');
     await page.goto(`${cluster}/plugins`);
     const byHand = feed.filter({ hasText: 'Not preloaded' });
-    await expect(byHand).toContainText('datanode2');
+    await expect(byHand).toContainText('datanode1');
     expect(await findingsInBothThemes(page)).toEqual([]);
     await byHand.getByRole('button', { name: 'Preload…' }).click();
     await expect(dialog).toContainText('preloadModules=plugins::feed');
