@@ -1,3 +1,4 @@
+// @needs hosts=1
 import { runningCluster } from './support/arrange.ts';
 import { signIn, signInByForm } from './support/pages.ts';
 import { expect, test } from './support/test.ts';
