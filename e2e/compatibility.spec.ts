@@ -1,3 +1,4 @@
+// @needs hosts=1
 import { readFileSync } from 'node:fs';
 import { runningCluster } from './support/arrange.ts';
 import { onEveryHost } from './support/hosts.ts';
