@@ -1,3 +1,4 @@
+// @needs hosts=1
 import { type HttpSink, httpSink } from '@/lib/testing/alerts/http-sink';
 import { runningCluster } from './support/arrange.ts';
 import { signIn } from './support/pages.ts';
