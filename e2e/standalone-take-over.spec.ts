@@ -1,3 +1,4 @@
+// @needs hosts=1
 import type { Page } from '@playwright/test';
 import { runningCluster } from './support/arrange.ts';
 import { file, inTerminal, unpacked } from './support/by-hand.ts';
