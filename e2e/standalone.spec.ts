@@ -1,3 +1,4 @@
+// @needs hosts=1
 import { execFileSync } from 'node:child_process';
 import type { Page } from '@playwright/test';
 import { Client } from './support/client.ts';
