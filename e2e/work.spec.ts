@@ -1,3 +1,4 @@
+// @needs hosts=1
 import { runningCluster, viewer } from './support/arrange.ts';
 import { Client, once } from './support/client.ts';
 import { hosts } from './support/hosts.ts';
@@ -26,13 +27,13 @@ test('an operator stops a long query and closes a session, jobs show their outco
     't = table(1..2 as k)\npt = database("dfs://w", VALUE, 1..2).createPartitionedTable(t, "t", "k").append!(t)',
   );
   await data.script('select max(k) from pt');
-  const busy = await Client.connect(`${hosts[1]}:8803`);
+  const busy = await Client.connect(`${hosts[0]}:8803`);
   const asked = busy.script('sleep(600000)', 900_000).catch((error: Error) => error.message);
   await signIn(page, viewer);
   await page.goto(work);
   const region = (name: string) => page.getByRole('region', { name, exact: true });
   const query = region('Running now').getByRole('row').filter({ hasText: 'sleep(600000)' });
-  await expect(query).toContainText('computenode2');
+  await expect(query).toContainText('computenode1');
   await expect(page.getByRole('button', { name: /^(Stop|Close)/ })).toHaveCount(0);
 
   await signIn(page);
