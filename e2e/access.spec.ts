@@ -1,3 +1,4 @@
+// @needs hosts=1
 import { administrator } from './support/arrange.ts';
 import { fillSignIn, signInByForm } from './support/pages.ts';
 import { act, apiRoutes, type Route, type ServerAction, serverActions } from './support/surface.ts';
