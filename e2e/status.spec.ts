@@ -1,3 +1,4 @@
+// @needs hosts=1
 import { execFileSync, spawnSync } from 'node:child_process';
 import { signIn } from './support/pages.ts';
 import { expect, test } from './support/test.ts';
