@@ -1,4 +1,4 @@
-// @needs slapd
+// @needs hosts=1 slapd
 import { execFileSync } from 'node:child_process';
 import type { Page } from '@playwright/test';
 import { authenticatorCode } from '@/lib/testing/sign-in/authenticator';
