@@ -1,4 +1,4 @@
-// @needs openssl
+// @needs hosts=1 openssl
 import { mkdirSync } from 'node:fs';
 import { administrator } from './support/arrange.ts';
 import { selfSigned } from './support/certificate.ts';
