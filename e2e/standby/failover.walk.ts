@@ -5,10 +5,10 @@ import { execFileSync } from 'node:child_process';
 import { expect, test } from '@playwright/test';
 import { loadIntoPostgresql } from '../../lib/platform/db/postgresql/load.ts';
 import { storePackages } from '../../lib/platform/db/shared-files.ts';
-import { newDataDir } from '../../lib/testing/empty-database.ts';
 import { startPostgresql } from '../../lib/testing/postgresql.ts';
-import { administrator, arrange } from '../support/arrange.ts';
+import { administrator, runningCluster } from '../support/arrange.ts';
 import { once } from '../support/client.ts';
+import { deployedCluster } from '../support/deployed.ts';
 import { fault, hosts, onHost, sandbox } from '../support/hosts.ts';
 import { fillSignIn, runEnds } from '../support/pages.ts';
 import { acceptHazards } from '../support/review';
@@ -32,15 +32,8 @@ chmod +x /usr/local/bin/unzip`;
 test('a rolling upgrade survives Deck being paused, killed and disconnected, and a PostgreSQL outage', async ({
   page,
 }) => {
-  const dataDir = newDataDir();
-  const scenario = {
-    hosts: servers,
-    package: 'upload',
-    licence: 'enterprise',
-    draft: { memory: 2 },
-    running: true,
-  } as const;
-  const { clusterId } = await arrange(dataDir, scenario);
+  const { dir: dataDir, arranged } = await deployedCluster(runningCluster);
+  const { clusterId } = arranged;
   const postgresql = await startPostgresql(database);
   const databaseUrl = await postgresql.newDatabase();
   const beforeCommit = async (client) => void (await storePackages(client, dataDir));
@@ -92,7 +85,7 @@ test('a rolling upgrade survives Deck being paused, killed and disconnected, and
       const begun = async () =>
         (await steps()).filter(({ key, status }) => key.startsWith('stop-nodes@') && status !== 'pending')
           .length;
-      await expect.poll(begun, { intervals: [100], timeout: 300_000 }).toBeGreaterThanOrEqual(count);
+      await expect.poll(begun, { intervals: [400], timeout: 300_000 }).toBeGreaterThanOrEqual(count);
       acknowledged = await done();
     };
     const resume = async () => {
