@@ -17,29 +17,22 @@ test.use({ scenario: runningCluster });
 
 const solo = { id: 'solo-cluster', name: 'solo', installDir: '/opt/solo' };
 
-/**
- * Evaluates an expression over an export of a Deck server module, in a process that can load such modules, and
- * returns the result.
- */
-function inDeck(dataDir: string, name: string, from: string, expression: string): string {
-  const script = `import { ${name} } from '${from}'; process.stdout.write(${expression})`;
+/** Encrypts the account's password for the cluster, in a process that can load Deck's server modules. */
+function sealedPassword(dataDir: string): string {
+  const script = `import { seal } from '@/lib/platform/secrets/seal';
+process.stdout.write(seal('123456', 'cluster:${solo.id}:consolePassword'))`;
   const args = ['--conditions=react-server', '--import', 'tsx', '--input-type=module', '-e', script];
   const env = { ...process.env, DECK_DATA: dataDir };
   return execFileSync(process.execPath, args, { cwd: root, env, encoding: 'utf8' });
 }
 
-/** Encrypts the account's password for the cluster. */
-const sealedPassword = (dataDir: string) =>
-  inDeck(
-    dataDir,
-    'seal',
-    '@/lib/platform/secrets/seal',
-    `seal('123456', 'cluster:${solo.id}:consolePassword')`,
-  );
-
-/** Returns every kind of operation that pages can request. */
-const kindsOf = (dataDir: string) =>
-  inDeck(dataDir, 'operations', '@/lib/registry/kinds', 'Object.keys(operations).join()').split(',');
+/** Returns every kind of operation that pages can request. The API has routes for each. */
+async function kindsOf(url: string): Promise<string[]> {
+  const { paths } = await (await fetch(`${url}/api/v1/openapi.json`)).json();
+  const kinds = Object.keys(paths).flatMap((path) => /\/operations\/([\w-]+)\/review$/.exec(path)?.[1] ?? []);
+  expect(kinds).toContain('destroy');
+  return kinds;
+}
 
 /** Adds a second cluster with the same hosts, ports and aliases to the inventory, as a Deck without port checks would have allowed. */
 async function addTwin(database: DatabaseEnv, clusterId: string): Promise<void> {
@@ -333,7 +326,7 @@ test('operations on a stopped cluster never affect a running one with the same h
   await test.step('the test cases cover every cluster action and operation kind', async () => {
     const asked = [...refused, ...failed, ...own, ...harmless, operation('begin', 'destroy')];
     expect([...new Set(asked.map(([name]) => name))].sort()).toEqual(actions.map(({ name }) => name).sort());
-    const begun = kindsOf(deck.dataDir).map((kind) => nameOf(operation('begin', kind)));
+    const begun = (await kindsOf(deck.url)).map((kind) => nameOf(operation('begin', kind)));
     expect(begun.filter((name) => !asked.map(nameOf).includes(name))).toEqual([]);
   });
 
