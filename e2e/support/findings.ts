@@ -3,7 +3,8 @@ import { createRequire } from 'node:module';
 import type { Page } from '@playwright/test';
 import type Axe from 'axe-core';
 
-declare const axe: typeof Axe;
+// `getRules` leaves out the impact.
+declare const axe: typeof Axe & { _audit: { rules: Axe.Rule[] } };
 const source = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 interface Scope {
@@ -22,6 +23,9 @@ export async function findings(page: Page, scope: Scope = {}): Promise<string[]>
   await page.waitForFunction(() => document.title !== '');
   return page.evaluate(async ({ exclude = [], rules, all }) => {
     const options: Axe.RunOptions = { resultTypes: ['violations'], preload: false, selectors: false };
+    // All findings of a rule have its impact, so those of these rules would only be filtered out.
+    const slight = axe._audit.rules.filter(({ impact }) => impact === 'minor' || impact === 'moderate');
+    if (!all) options.rules = Object.fromEntries(slight.map(({ id }) => [id, { enabled: false }]));
     const { violations } = await axe.run({ exclude }, rules ? { ...options, runOnly: rules } : options);
     return violations
       .filter(({ impact }) => all || impact === 'serious' || impact === 'critical')
