@@ -8,9 +8,8 @@ import { loadExpectations, noteRun } from '@/lib/monitoring/state/planned-stops'
 import { showAlerts } from '@/lib/monitoring/status/manager';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
 import { SWEEP_MS } from '@/lib/monitoring/streams/pace';
-import { db } from '@/lib/platform/db/client';
 import { onRunEvent } from '@/lib/runs/events';
-import { requireWorkingChannels } from './channel-health';
+import { enabledChannelHealth, requireWorkingChannels } from './channel-health';
 import { DeckEvaluator } from './deck-evaluator';
 import { deliverDue } from './deliver';
 import { Evaluator } from './evaluator';
@@ -115,7 +114,7 @@ function startDelivery(): void {
       await queueFollowUps(new Date());
       await requireWorkingChannels();
     },
-    isUsed: async () => (await db().alertChannel.count({ where: { enabled: true } })) > 0,
+    isUsed: async () => (await enabledChannelHealth()).length > 0,
   });
   // A timer for each nudge, because the job keeps only its earliest start.
   onNudge((inMs) => void setTimeout(inMs + 100, undefined, { ref: false }).then(() => job.runSoon()));

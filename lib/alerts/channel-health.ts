@@ -2,6 +2,7 @@
 import 'server-only';
 import { AppError } from '@/lib/core/errors';
 import { db } from '@/lib/platform/db/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 import { storedSetting } from '@/lib/platform/settings/store';
 import type { ChannelHealth, Outcome } from './channel-schemas';
 import { pending } from './queue';
@@ -54,33 +55,42 @@ async function lastFailure(channelId: string, workedAt: number): Promise<string 
   return latest?.lastError ?? undefined;
 }
 
-export async function channelHealth(channelId: string): Promise<ChannelHealth> {
-  const count = async (filter: { givenUpAt: null | { gt: Date }; lastError?: { not: null } }) => {
-    const where = { channelId, deliveredAt: null, ...filter };
-    return (await db().alertDelivery.count({ where })) + (await db().announcement.count({ where }));
-  };
-  const deliveredAt = await lastDelivery(channelId);
-  const { passedAt = 0, failed } = await testsOf(channelId);
-  const undelivered = await lastFailure(channelId, Math.max(deliveredAt, passedAt));
-  const lastError = undelivered ?? (failed && failed.at > deliveredAt ? failed.answer : undefined);
-  return {
-    waiting: await count(pending),
-    lost: await count({ givenUpAt: { gt: new Date(Date.now() - LOST_SHOWN_MS) }, lastError: { not: null } }),
-    hasUndelivered: undelivered !== undefined,
-    ...(lastError !== undefined && { lastError }),
-    ...(deliveredAt > 0 && { lastDeliveredAt: new Date(deliveredAt).toISOString() }),
-  };
-}
+export const channelHealth = sharedValue(
+  'channel-health',
+  async (channelId: string): Promise<ChannelHealth> => {
+    const count = async (filter: { givenUpAt: null | { gt: Date }; lastError?: { not: null } }) => {
+      const where = { channelId, deliveredAt: null, ...filter };
+      return (await db().alertDelivery.count({ where })) + (await db().announcement.count({ where }));
+    };
+    const deliveredAt = await lastDelivery(channelId);
+    const { passedAt = 0, failed } = await testsOf(channelId);
+    const undelivered = await lastFailure(channelId, Math.max(deliveredAt, passedAt));
+    const lastError = undelivered ?? (failed && failed.at > deliveredAt ? failed.answer : undefined);
+    return {
+      waiting: await count(pending),
+      lost: await count({
+        givenUpAt: { gt: new Date(Date.now() - LOST_SHOWN_MS) },
+        lastError: { not: null },
+      }),
+      hasUndelivered: undelivered !== undefined,
+      ...(lastError !== undefined && { lastError }),
+      ...(deliveredAt > 0 && { lastDeliveredAt: new Date(deliveredAt).toISOString() }),
+    };
+  },
+);
 
 /** Returns the health of every enabled channel, sorted by name. */
-export async function enabledChannelHealth(): Promise<(ChannelHealth & { name: string })[]> {
-  const channels = await db().alertChannel.findMany({
-    where: { enabled: true },
-    select: { id: true, name: true },
-    orderBy: { name: 'asc' },
-  });
-  return Promise.all(channels.map(async ({ id, name }) => ({ name, ...(await channelHealth(id)) })));
-}
+export const enabledChannelHealth = sharedValue(
+  'enabled-channel-health',
+  async (): Promise<(ChannelHealth & { name: string })[]> => {
+    const channels = await db().alertChannel.findMany({
+      where: { enabled: true },
+      select: { id: true, name: true },
+      orderBy: { name: 'asc' },
+    });
+    return Promise.all(channels.map(async ({ id, name }) => ({ name, ...(await channelHealth(id)) })));
+  },
+);
 
 /** Throws ALERT-CHANNEL-FAILING while an enabled channel does not get its messages. */
 export async function requireWorkingChannels(): Promise<void> {

@@ -3,6 +3,7 @@ import { type Access, visibleClusters } from '@/lib/core/access';
 import { isStandalone } from '@/lib/core/topology/roles';
 import { accepts } from '@/lib/platform/announcements/routing';
 import { db } from '@/lib/platform/db/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 import { channelHealth } from './channel-health';
 import { kinds } from './kinds';
 import { deckKinds } from './kinds-deck';
@@ -25,12 +26,14 @@ export interface CoverageGaps {
   isDeckUncovered: boolean;
 }
 
-const enabledChannels = () =>
+const enabledChannels = sharedValue('enabled-channels', () =>
   db().alertChannel.findMany({
     where: { enabled: true },
     select: { id: true, name: true, severity: true, routing: true },
     orderBy: { name: 'asc' },
-  });
+  }),
+);
+
 type Channel = Awaited<ReturnType<typeof enabledChannels>>[number];
 
 function reach(clusterId: string | null, channels: Channel[], all: Rule[]) {
@@ -47,12 +50,16 @@ function reach(clusterId: string | null, channels: Channel[], all: Rule[]) {
 
 const NEEDS_CLUSTER: AlertKind[] = ['no-leader', 'quorum-lost', 'quorum-at-risk', 'replica-damaged'];
 
+const isStandaloneServer = sharedValue('is-standalone', async (id) => {
+  const cluster = await db().cluster.findUnique({ where: { id }, select: { spec: true } });
+  return isStandalone({ nodes: [], ...(cluster?.spec as object) });
+});
+
 /** Leaves out what a standalone server cannot raise. Specs are large, so one is read only if it matters. */
 async function applicable(clusterId: string, unsent: AlertKind[]): Promise<AlertKind[]> {
   const general = unsent.filter((kind) => !NEEDS_CLUSTER.includes(kind));
   if (general.length === unsent.length) return unsent;
-  const cluster = await db().cluster.findUnique({ where: { id: clusterId }, select: { spec: true } });
-  return isStandalone({ nodes: [], ...(cluster?.spec as object) }) ? general : unsent;
+  return (await isStandaloneServer(clusterId)) ? general : unsent;
 }
 
 export async function coverageOf(clusterId: string): Promise<Coverage> {

@@ -2,6 +2,7 @@ import 'server-only';
 import { groupBy } from '@/lib/core/group-by';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 import { retryAfterMs } from './backoff';
 import type { Outcome } from './channel-schemas';
 import { fitsChat } from './chat-text';
@@ -114,8 +115,17 @@ async function sendNext(channelId: string, now: Date): Promise<boolean> {
   return !wasStuck || tried.length > 0;
 }
 
+const hasPending = sharedValue(
+  'has-pending-messages',
+  async () =>
+    (await db().alertDelivery.count({ where: pending })) +
+      (await db().announcement.count({ where: pending })) >
+    0,
+);
+
 /** Sends what is due. Failures are retried after 1, 5, 15 and 60 minutes. A crash right after sending may send twice. */
 export async function deliverDue(now: Date): Promise<void> {
+  if (!(await hasPending())) return;
   const where = { ...pending, nextAt: { lte: now } };
   const alerts = await db().alertDelivery.groupBy({ by: ['channelId'], where });
   const announcements = await db().announcement.groupBy({ by: ['channelId'], where });

@@ -1,6 +1,5 @@
 import 'server-only';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { maintenanceVersion } from '@/lib/cluster/records/maintenance';
 import { destroyedIds } from '@/lib/cluster/records/queries';
 import { groupBy } from '@/lib/core/group-by';
 import { logger } from '@/lib/core/logger';
@@ -9,6 +8,7 @@ import { outagesOf } from '@/lib/monitoring/outages/outages';
 import { observedState } from '@/lib/monitoring/state/observed';
 import { expectations, noteSeenRunning } from '@/lib/monitoring/state/planned-stops';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 import { addReason } from './add-reason';
 import { evaluate, type Memory, memoryOf, openOf, subjectsOf } from './evaluate';
 import { readFacts } from './facts';
@@ -16,20 +16,15 @@ import { wasMissedInMaintenance } from './maintenance';
 import { observe, observeGone } from './observe';
 import { rulesFor } from './rules';
 import { openAlertKeys, storeEvents } from './store';
-import type { AlertEvent, Facts } from './types';
+import type { AlertEvent } from './types';
 
-/** Reading the facts takes some 25 queries, so a large fleet does it less often, and not all at once. */
-const factsMs = (clusters: number): number =>
-  Math.max(15_000, Math.min(90_000, clusters * 900) * (1 - Math.random() * 0.7));
 /** The longest that an alert waits for its cause to be determined. */
 const reasonMs = 5000;
 
+const destroyed = sharedValue('destroyed-clusters', destroyedIds);
+
 interface Watched {
   memory: Memory;
-  /** Cached database facts. */
-  facts?: Facts;
-  factsUntil: number;
-  maintenanceVersion?: number;
   /** An evaluation is in progress. They run one at a time, because each builds on the previous one. */
   busy: boolean;
 }
@@ -46,12 +41,12 @@ export class Evaluator {
   /** Loads the alerts that were open before this process started. */
   async load(): Promise<void> {
     for (const [id, open] of groupBy(await openAlertKeys(), ({ clusterId }) => clusterId))
-      this.clusters.set(id, { memory: memoryOf(open, this.now()), factsUntil: 0, busy: false });
+      this.clusters.set(id, { memory: memoryOf(open, this.now()), busy: false });
   }
 
   /** Clears the alerts of destroyed clusters, which are no longer evaluated. */
   async dropDestroyed(): Promise<void> {
-    for (const clusterId of (await destroyedIds()).filter((id) => this.clusters.has(id))) {
+    for (const clusterId of (await destroyed()).filter((id) => this.clusters.has(id))) {
       const open = (await openAlertKeys()).filter((each) => each.clusterId === clusterId);
       await storeEvents(
         clusterId,
@@ -64,7 +59,7 @@ export class Evaluator {
 
   /** Evaluates one cluster. Never throws. */
   async evaluate(clusterId: string): Promise<void> {
-    const watched = this.clusters.get(clusterId) ?? { memory: new Map(), factsUntil: 0, busy: false };
+    const watched = this.clusters.get(clusterId) ?? { memory: new Map(), busy: false };
     this.clusters.set(clusterId, watched);
     if (watched.busy) return;
     watched.busy = true;
@@ -82,19 +77,15 @@ export class Evaluator {
     const now = this.now();
     const status = this.statusOf(clusterId);
     if (status) await noteSeenRunning(status, now);
-    if (!watched.facts || now >= watched.factsUntil || watched.maintenanceVersion !== maintenanceVersion()) {
-      watched.maintenanceVersion = maintenanceVersion();
-      watched.facts = await readFacts(clusterId, now);
-      watched.factsUntil = now + factsMs(this.clusters.size);
-    }
-    if (!status || !watched.facts) return;
+    const facts = status && (await readFacts(clusterId, now));
+    if (!status || !facts) return;
     const rules = await rulesFor(clusterId);
     const expected = expectations(clusterId, now, status.intervalMs);
     const state = await observedState(clusterId, status);
     const scene = {
       state,
       status,
-      facts: watched.facts,
+      facts,
       ...expected,
       now,
       tracked: subjectsOf(watched.memory),

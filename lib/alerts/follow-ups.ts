@@ -3,6 +3,7 @@ import 'server-only';
 import { accepts, routingOf } from '@/lib/platform/announcements/routing';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { AlertChannel } from '@/lib/platform/db/generated/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 import { nudgeDeliveries } from './events';
 import { pending } from './queue';
 import { activeSilences, covers } from './silences';
@@ -67,8 +68,16 @@ async function owed(tx: Reader, now: Date) {
   });
 }
 
+const mayOwe = sharedValue(
+  'has-unattended-alerts',
+  async () =>
+    (await db().alertChannel.count({ where: { enabled: true } })) > 0 &&
+    (await db().alert.count({ where: unattended })) > 0,
+);
+
 /** Queues unacknowledged alerts for channels that were added or widened since, and the repeats that are due. */
 export async function queueFollowUps(now: Date): Promise<void> {
+  if (!(await mayOwe())) return;
   // Most rounds find nothing, and need no write lock.
   if ((await owed(db(), now)).length === 0) return;
   await db().$transaction(async (tx) => {

@@ -5,6 +5,7 @@ import { AppError } from '@/lib/core/errors';
 import type { Text } from '@/lib/core/text';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 import { firstMatch } from './log-match';
 import { type Severity, severities } from './types';
 
@@ -41,7 +42,7 @@ const names: Record<string, Text> = {
 };
 
 /** Returns all log patterns, sorted by name. */
-export async function listPatterns(): Promise<LogPattern[]> {
+export const listPatterns = sharedValue('log-patterns', async (): Promise<LogPattern[]> => {
   const rows = await db().logPattern.findMany({ include: { cluster: { select: { name: true } } } });
   return rows
     .map(({ cluster, severity, nodes, name, ...row }) => ({
@@ -52,7 +53,7 @@ export async function listPatterns(): Promise<LogPattern[]> {
       ...(cluster && { clusterName: cluster.name }),
     }))
     .sort((a, b) => a.name.en.localeCompare(b.name.en));
-}
+});
 
 /** A long line that exposes catastrophic backtracking. */
 const trial = [`${'a'.repeat(400)} ${'0'.repeat(400)}!`];

@@ -5,12 +5,13 @@ import { forNodes } from '@/lib/inventory/hosts/node-address';
 import type { AlertCounts } from '@/lib/monitoring/status/hub';
 import { db } from '@/lib/platform/db/client';
 import type { Prisma } from '@/lib/platform/db/generated/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 import { explainer } from './explain';
 import { type AlertKind, type Severity, severities } from './types';
 import type { AlertRow, HistoryFilter, OpenAlerts } from './view';
 
 /** Returns the number of open alerts, in total and by cluster, and their worst severities. */
-export async function openAlertCounts(): Promise<AlertCounts> {
+export const openAlertCounts = sharedValue('open-alert-counts', async (): Promise<AlertCounts> => {
   const groups = await db().alert.groupBy({
     by: ['clusterId', 'severity'],
     where: { clearedAt: null },
@@ -25,12 +26,13 @@ export async function openAlertCounts(): Promise<AlertCounts> {
     worst[key] = severities.find((each) => each === severity || each === worst[key]) ?? 'warning';
   }
   return { open, byCluster, worst };
-}
+});
 
 const include = { cluster: { select: { id: true, name: true } } } satisfies Prisma.AlertInclude;
 type Stored = Prisma.AlertGetPayload<{ include: typeof include }>;
 
 async function rowsOf(alerts: Stored[]): Promise<AlertRow[]> {
+  if (alerts.length === 0) return [];
   const subjects = [...new Set(alerts.map(({ subject }) => subject))].filter(Boolean);
   const hosts = await db().host.findMany({
     where: { OR: [{ address: { in: subjects } }, { nodeAddress: { in: subjects } }] },
@@ -60,15 +62,26 @@ async function rowsOf(alerts: Stored[]): Promise<AlertRow[]> {
 
 const maxOpen = 500;
 
-/** Returns the open alerts of all clusters or of one, most severe first, then newest first. */
-export async function openAlerts(clusterId?: string | { in: string[] }): Promise<OpenAlerts> {
+async function openRows(clusterId?: string | { in: string[] }): Promise<AlertRow[]> {
   const found = await db().alert.findMany({
     where: { clearedAt: null, ...(clusterId !== undefined && { clusterId }) },
     include,
     orderBy: [{ raisedAt: 'desc' }, { id: 'desc' }],
     take: maxOpen,
   });
-  const rows = await rowsOf(found);
+  return rowsOf(found);
+}
+
+const allOpen = sharedValue('open-alerts', () => openRows());
+const openOf = sharedValue('cluster-open-alerts', (clusterId: string) => openRows(clusterId));
+
+/** Returns the open alerts of all clusters or of one, most severe first, then newest first. */
+export async function openAlerts(clusterId?: string | { in: string[] }): Promise<OpenAlerts> {
+  const rows = await (typeof clusterId === 'string'
+    ? openOf(clusterId)
+    : clusterId
+      ? openRows(clusterId)
+      : allOpen());
   const explain = await explainer(rows);
   const alerts = rows.map((row) => ({ ...row, ...explain(row) }));
   const rank = ({ severity }: AlertRow) => severities.indexOf(severity);

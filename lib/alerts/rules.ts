@@ -2,11 +2,10 @@ import 'server-only';
 import { z } from 'zod';
 import { AppError } from '@/lib/core/errors';
 import { groupBy } from '@/lib/core/group-by';
-import { singleton } from '@/lib/core/singleton';
 import type { QueueLimits } from '@/lib/monitoring/streams/rows';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
-import type { ClusterThreshold } from '@/lib/platform/db/generated/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 import { kinds, standardRule } from './kinds';
 import { type AlertKind, alertKinds, type Rule, severities } from './types';
 
@@ -29,13 +28,6 @@ export interface RuleRow extends Rule {
   updatedAt?: string;
 }
 
-/** Every evaluation reads the rules, so they are cached until one changes. */
-const kept = () =>
-  singleton<{ rules?: Rule[]; thresholds?: Promise<Map<string, ClusterThreshold[]>> }>(
-    'alert-rules',
-    () => ({}),
-  );
-
 /** Returns all rules, in the order of their kinds. */
 export async function listRules(): Promise<RuleRow[]> {
   const rows = new Map((await db().alertRule.findMany()).map((row) => [row.kind, row]));
@@ -50,29 +42,15 @@ export async function listRules(): Promise<RuleRow[]> {
 }
 
 /** Returns the current rules. Cheap enough to call for every evaluation. */
-export async function currentRules(): Promise<Rule[]> {
-  const memory = kept();
-  memory.rules ??= await listRules();
-  return memory.rules;
-}
+export const currentRules: () => Promise<Rule[]> = sharedValue('alert-rules', listRules);
 
-export function forgetThresholds(): void {
-  kept().thresholds = undefined;
-}
-
-async function readThresholds(): Promise<Map<string, ClusterThreshold[]>> {
-  return groupBy(await db().clusterThreshold.findMany(), ({ clusterId }) => clusterId);
-}
+const thresholds = sharedValue('alert-thresholds', async () =>
+  groupBy(await db().clusterThreshold.findMany(), ({ clusterId }) => clusterId),
+);
 
 /** Returns the current rules with a cluster's own limits. Cheap enough to call for every evaluation. */
 export async function rulesFor(clusterId: string): Promise<Rule[]> {
-  const memory = kept();
-  // The promise is cached, so that a read that overlaps a change cannot bring back the old limits.
-  memory.thresholds ??= readThresholds().catch((error: unknown) => {
-    forgetThresholds();
-    throw error;
-  });
-  const own = (await memory.thresholds).get(clusterId);
+  const own = (await thresholds()).get(clusterId);
   const rules = await currentRules();
   if (!own) return rules;
   return rules.map((rule) => ({
@@ -116,7 +94,6 @@ export async function saveRule(rule: Rule, actor: Actor): Promise<void> {
       details: values,
     });
   });
-  kept().rules = undefined;
 }
 
 /** Resets a rule to its defaults. */
@@ -125,5 +102,4 @@ export async function resetRule(kind: AlertKind, actor: Actor): Promise<void> {
     await tx.alertRule.deleteMany({ where: { kind } });
     await writeAudit(tx, actor, { ...about('alert-rule', kind, kind), action: 'alert-rule.reset' });
   });
-  kept().rules = undefined;
 }

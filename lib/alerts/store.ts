@@ -3,6 +3,7 @@ import { clockHold } from '@/lib/inventory/hosts/clocks';
 import { channelsFor } from '@/lib/platform/announcements/announce';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { Alert } from '@/lib/platform/db/generated/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 import { emitAlertsChange, nudgeDeliveries } from './events';
 import { activeSilences, covers } from './silences';
 import type { AlertEvent, AlertKind } from './types';
@@ -63,10 +64,14 @@ async function change(tx: Tx, clusterId: string | null, event: Change, at: Date)
   if (!withheld) await queueRaised(tx, alert, at);
 }
 
+const waiting = { clearedAt: null, withheld: true } as const;
+const withheldAlerts = sharedValue('withheld-alerts', () =>
+  db().alert.findMany({ where: waiting, orderBy: { raisedAt: 'asc' } }),
+);
+
 /** Queues the open alerts that a silence withheld and that no silence covers any longer. */
 export async function releaseWithheld(now: Date): Promise<void> {
-  const waiting = { clearedAt: null, withheld: true } as const;
-  const alerts = await db().alert.findMany({ where: waiting, orderBy: { raisedAt: 'asc' } });
+  const alerts = await withheldAlerts();
   if (alerts.length === 0) return;
   const silences = await activeSilences(db(), now);
   const released = alerts.filter((alert) => !silences.some((silence) => covers(silence, alert)));

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { type Access, notVisible, visibleClusters } from '@/lib/core/access';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
-import { checkLimit, forgetThresholds } from './rules';
+import { checkLimit } from './rules';
 import { type AlertKind, alertKinds } from './types';
 
 export const ThresholdInput = z.object({
@@ -46,5 +46,4 @@ export async function saveThreshold(
       details: { rule: kind, threshold },
     });
   });
-  forgetThresholds();
 }

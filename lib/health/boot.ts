@@ -2,7 +2,6 @@ import 'server-only';
 import { onShutdown } from '@/lib/core/async/shutdown';
 import { type Job, startJob } from '@/lib/core/scheduler/scheduler';
 import { probeResults } from '@/lib/monitoring/probes/results';
-import { forgetRecords } from '@/lib/monitoring/state/observed';
 import { noteOutages } from '@/lib/monitoring/state/outage-history';
 import { liveState } from '@/lib/monitoring/status/live-state';
 import { onStatusChange } from '@/lib/monitoring/status/status';
@@ -34,9 +33,7 @@ async function afterRun(runId: string, containers: Job, changed: (clusterId: str
     where: { id: runId },
     select: { clusterId: true, kind: true, lane: true, status: true },
   });
-  if (!run) return;
-  forgetRecords(run.clusterId);
-  if (activeStatuses.some((status) => status === run.status)) return;
+  if (!run || activeStatuses.some((status) => status === run.status)) return;
   const memory = memoryOf(run.clusterId);
   if (run.lane === 'exclusive' || run.lane === 'urgent') {
     probeSoon(run.clusterId);

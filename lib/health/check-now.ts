@@ -86,7 +86,7 @@ async function runChecks(
       noteFault(error);
       memory.failures.set(name, { at: Date.now(), why: toAppError(error).text });
     }
-    memory.last = undefined;
+    memory.checksEnded++;
   }
 }
 

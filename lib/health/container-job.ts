@@ -7,6 +7,7 @@ import { noteFault } from '@/lib/core/scheduler/faults';
 import { type Job, startJob } from '@/lib/core/scheduler/scheduler';
 import { checkContainers, containerReport } from '@/lib/operations/container-repair/report';
 import { db } from '@/lib/platform/db/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 import { memoryOf } from './memory';
 
 const EVERY_MS = 5 * 60_000;
@@ -16,16 +17,15 @@ async function checkIfDue({ id }: { id: string }): Promise<void> {
   const { at = 0 } = containerReport(id);
   if (!memory.outdated.delete('containers') && Math.abs(Date.now() - at) < EVERY_MS) return;
   await checkContainers(id).catch(noteFault);
-  memory.last = undefined;
 }
 
-async function clusters(): Promise<{ id: string }[]> {
+const clusters = sharedValue('containerized-clusters', async (): Promise<{ id: string }[]> => {
   const all = await db().cluster.findMany({
     where: { deployedAt: { not: null } },
     select: { id: true, installations: true },
   });
-  return all.filter((cluster) => rowsOf(cluster).some(isContainerized));
-}
+  return all.filter((cluster) => rowsOf(cluster).some(isContainerized)).map(({ id }) => ({ id }));
+});
 
 export function startContainerJob(): Job {
   return startJob({

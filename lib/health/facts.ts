@@ -11,7 +11,6 @@ import { hasPublishedPassword } from '@/lib/cluster/records/console-account';
 import { isContainerized } from '@/lib/cluster/records/layout';
 import { rowsOf } from '@/lib/cluster/records/resolve-cluster';
 import { clusterFindings } from '@/lib/cluster/revisions/cluster-findings';
-import { driftReport } from '@/lib/cluster/revisions/drift';
 import type { DriftReport, OpenSetting } from '@/lib/cluster/revisions/types';
 import { type Access, notVisible } from '@/lib/core/access';
 import type { Finding } from '@/lib/core/finding';
@@ -23,12 +22,14 @@ import { clocksReadAt } from '@/lib/inventory/hosts/clocks';
 import { forNodes } from '@/lib/inventory/hosts/node-address';
 import { observedState } from '@/lib/monitoring/state/observed';
 import { expectations } from '@/lib/monitoring/state/planned-stops';
+import { lastBootReport, lastDriftReport } from '@/lib/monitoring/state/reports';
 import { statusOf } from '@/lib/monitoring/status/status';
 import { type ContainerHealth, containerReport } from '@/lib/operations/container-repair/report';
 import { type LoneMetadata, loneMetadata } from '@/lib/operations/metadata-backup/lone-metadata';
 import type { BootReport } from '@/lib/operations/services/boot-check';
 import { db } from '@/lib/platform/db/client';
 import type { Alert } from '@/lib/platform/db/generated/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 import { overStates } from '@/lib/platform/db/upgrade-states';
 import type { Answers } from '@/lib/state/answers';
 import { storedInspection } from './inspection/inspect';
@@ -81,23 +82,20 @@ async function configFindings(clusterId: string, inputs: unknown[]): Promise<Fin
   return found;
 }
 
-/** Contacts no host or node. Throws NOT-FOUND unless the cluster is deployed. */
-export async function readHealthFacts(clusterId: string, now: number, access?: Access): Promise<HealthFacts> {
+const recordsOf = sharedValue('health-records', async (clusterId) => {
   const cluster = await db().cluster.findUnique({
     where: { id: clusterId, deployedAt: { not: null } },
     select: {
       spec: true,
       updatedAt: true,
-      serviceCheck: true,
       restartMarks: { select: { alias: true, open: true }, orderBy: { alias: 'asc' } },
       installations: true,
-      alerts: { where: { clearedAt: null }, orderBy: { raisedAt: 'asc' } },
       upgrades: { where: { state: { notIn: overStates } }, select: { toVersion: true, state: true } },
       hosts: { select: { host: { omit: { facts: true } } }, orderBy: { host: { name: 'asc' } } },
     },
   });
-  const facts = cluster && (await readFacts(clusterId, now));
-  if (!cluster || !facts) throw notVisible();
+  if (!cluster) throw notVisible();
+  const spec = cluster.spec as unknown as ClusterSpec;
   const hosts = cluster.hosts.map(({ host }): CheckedHost => {
     const { address } = forNodes(host);
     return {
@@ -105,39 +103,55 @@ export async function readHealthFacts(clusterId: string, now: number, access?: A
       address,
       findings: (host.findings ?? []) as unknown as Finding[],
       at: host.factsAt?.getTime(),
-      clockAt: clocksReadAt(address),
       error: (host.lastError as { text?: Text } | null)?.text,
     };
   });
-  const drift = await driftReport(clusterId);
+  return {
+    updatedAt: cluster.updatedAt,
+    hasContainers: rowsOf(cluster).some(isContainerized),
+    hosts,
+    hasReplicas: capabilitiesOf(spec).replicas,
+    pendingSettings: cluster.restartMarks.flatMap(({ alias, open }) =>
+      ((open ?? []) as unknown as OpenSetting[]).map(({ name }) => ({ alias, name })),
+    ),
+    upgrade: cluster.upgrades[0],
+    hasDefaultPassword: await hasPublishedPassword(clusterId),
+    // It counts in days, so the usual expiry is soon enough.
+    loneMetadata: await loneMetadata(clusterId, spec, Date.now()),
+  };
+});
+
+const lastCompatibility = sharedValue('last-compatibility', storedReport);
+const lastInspection = sharedValue('last-inspection', storedInspection);
+const alertsOf = sharedValue('health-alerts', (clusterId) =>
+  db().alert.findMany({ where: { clusterId, clearedAt: null }, orderBy: { raisedAt: 'asc' } }),
+);
+
+/** Contacts no host or node. Throws NOT-FOUND unless the cluster is deployed. */
+export async function readHealthFacts(clusterId: string, now: number, access?: Access): Promise<HealthFacts> {
+  const { updatedAt, hasContainers, hosts, ...records } = await recordsOf(clusterId);
+  const facts = await readFacts(clusterId, now);
+  if (!facts) throw notVisible();
+  const drift = await lastDriftReport(clusterId);
+  const alerts = await alertsOf(clusterId);
   const status = statusOf(clusterId);
   const state = await observedState(clusterId);
-  const tracked = new Set(cluster.alerts.map(({ subject }) => subject));
+  const tracked = new Set(alerts.map(({ subject }) => subject));
   return {
+    ...records,
     clusterId,
     answers: await answersFor(state, access),
     scene: { state, status, facts, tracked, now, ...expectations(clusterId, now, status?.intervalMs ?? 0) },
     rules: await rulesFor(clusterId),
-    alerts: cluster.alerts,
-    hosts,
-    hasReplicas: capabilitiesOf(cluster.spec as unknown as ClusterSpec).replicas,
-    findings: await configFindings(clusterId, [
-      cluster.updatedAt,
-      drift.checkedAt,
-      hosts.map(({ at }) => at),
-    ]),
-    pendingSettings: cluster.restartMarks.flatMap(({ alias, open }) =>
-      ((open ?? []) as unknown as OpenSetting[]).map(({ name }) => ({ alias, name })),
-    ),
+    alerts,
+    hosts: hosts.map((host) => ({ ...host, clockAt: clocksReadAt(host.address) })),
+    findings: await configFindings(clusterId, [updatedAt, drift.checkedAt, hosts.map(({ at }) => at)]),
     drift,
+    boot: await lastBootReport(clusterId),
+    compatibility: await lastCompatibility(clusterId),
+    inspection: await lastInspection(clusterId),
     logScan: await logScanOf(clusterId),
-    containers: rowsOf(cluster).some(isContainerized) ? containerReport(clusterId) : undefined,
-    boot: cluster.serviceCheck?.report as BootReport | undefined,
-    compatibility: await storedReport(clusterId),
-    inspection: await storedInspection(clusterId),
+    containers: hasContainers ? containerReport(clusterId) : undefined,
     coverage: await coverageOf(clusterId),
-    upgrade: cluster.upgrades[0],
-    hasDefaultPassword: await hasPublishedPassword(clusterId),
-    loneMetadata: await loneMetadata(clusterId, cluster.spec as unknown as ClusterSpec, now),
   };
 }

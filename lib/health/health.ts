@@ -2,21 +2,24 @@ import 'server-only';
 import { setImmediate } from 'node:timers/promises';
 import type { Access } from '@/lib/core/access';
 import { logger } from '@/lib/core/logger';
+import { probeResults } from '@/lib/monitoring/probes/results';
 import { statusHub } from '@/lib/monitoring/status/hub';
 import { statusSummaries } from '@/lib/monitoring/status/status';
+import { containerReport } from '@/lib/operations/container-repair/report';
 import { db } from '@/lib/platform/db/client';
+import { expiresIn, memoryInput, sharedValue } from '@/lib/platform/db/shared-value';
 import { pauseOf } from '@/lib/protocols/dolphindb/scan-budget';
 import { assess, type Risk } from './assess';
 import { type HealthFacts, readHealthFacts } from './facts';
 import { backupFigure, replicaFigure } from './figures';
 import { liveState } from './live-state';
-import { type Memory, memoryOf } from './memory';
+import { memoryOf } from './memory';
 import type { Source } from './problem';
 import { allSources } from './sources/all';
 import type { Health, HealthSummary, Level } from './types';
 
-/** A verdict is reused for this long per listed cluster, which bounds the work for a fleet. */
-const REUSE_MS = 1000;
+/** Metrics and the clock change all the time. A verdict follows them after this long per listed cluster. */
+const METRICS_MS = 1000;
 const EXPIRES_MS = 3 * 60_000;
 const BUDGET_MS = 300;
 
@@ -31,7 +34,7 @@ export function sourcesOf(facts: HealthFacts): Source {
   return { problems, checks };
 }
 
-async function risksOf(clusterId: string): Promise<Risk[]> {
+const risksOf = sharedValue('accepted-risks', async (clusterId: string): Promise<Risk[]> => {
   const rows = await db().acceptedRisk.findMany({ where: { clusterId } });
   return rows.map(({ key, severity, subjects, reason, createdBy, endsAt }) => ({
     key,
@@ -41,54 +44,66 @@ async function risksOf(clusterId: string): Promise<Risk[]> {
     by: createdBy,
     endsAt: endsAt.getTime(),
   }));
-}
+});
 
 /** Returns a cluster's problems and verdict, without contacting it. Throws NOT-FOUND. */
 export async function healthOf(clusterId: string, now = Date.now(), access?: Access): Promise<Health> {
-  const state = liveState(statusSummaries().find((each) => each.clusterId === clusterId));
   const facts = await readHealthFacts(clusterId, now, access);
   const backup = backupFigure(facts.scene.facts.protection);
   const { answers, scene } = facts;
   const situation = { state: scene.state, answers };
   const health = assess(clusterId, sourcesOf(facts), await risksOf(clusterId), now, situation);
-  const { verdict, counts, entries } = health;
-  memoryOf(clusterId).last = {
-    summary: { clusterId, verdict, counts, backups: backup.verdict, at: now },
-    entries,
-    answers,
-    state,
-  };
   const area = health.areas.find((each) => each.area === 'replicas');
   const replicas = replicaFigure(scene.state, scene.facts.replicas, area);
   return { ...health, clusterName: scene.state.name, answers, figures: { replicas, backup } };
 }
 
+const warn =
+  (clusterId: string) =>
+  (err: unknown): undefined =>
+    void logger().warn({ err, clusterId }, 'cannot assess health');
+
 /** As `healthOf`, for callers that must work without a verdict too. */
 export const healthIfKnown = (clusterId: string, access?: Access): Promise<Health | undefined> =>
-  healthOf(clusterId, Date.now(), access).catch((err: unknown): undefined => {
-    memoryOf(clusterId).last = undefined;
-    logger().warn({ err, clusterId }, 'cannot assess health');
-  });
+  healthOf(clusterId, Date.now(), access).catch(warn(clusterId));
 
-type Kept = NonNullable<Memory['last']>;
+interface Kept extends Pick<Health, 'entries' | 'answers'> {
+  summary: HealthSummary;
+}
 
-/** Returns the last result, unless it is too old or the cluster's nodes, alerts or runs have changed. */
-export function keptHealth(id: string, maxAgeMs = EXPIRES_MS): Kept | undefined {
-  const { last } = memoryOf(id);
-  const live = statusHub().summaries.get(id);
-  const age = Date.now() - (last?.summary.at ?? 0);
-  return last?.state === liveState(live) && age >= 0 && age < maxAgeMs ? last : undefined;
+/** It is made without a user's access, so it is fit for anyone who may see the cluster. */
+const verdictOf = sharedValue('verdict', async (clusterId): Promise<Kept> => {
+  memoryInput(() => liveState(statusHub().summaries.get(clusterId)));
+  memoryInput(() => probeResults(clusterId).readiness);
+  memoryInput(() => probeResults(clusterId).tables);
+  memoryInput(() => containerReport(clusterId).at);
+  memoryInput(() => memoryOf(clusterId).checksEnded);
+  expiresIn(EXPIRES_MS);
+  const { verdict, counts, at, figures, entries, answers } = await healthOf(clusterId);
+  return { summary: { clusterId, verdict, counts, backups: figures.backup.verdict, at }, entries, answers };
+});
+
+/** Returns a cluster's verdict, from metrics that are at most this old. Undefined if it cannot be assessed. */
+export async function keptHealth(id: string, maxAgeMs: number): Promise<Kept | undefined> {
+  const began = Date.now();
+  const last = await verdictOf(id).catch(warn(id));
+  if (!last || began - last.summary.at < maxAgeMs) return last;
+  verdictOf.forget(id);
+  return verdictOf(id).catch(warn(id));
 }
 
 /** Returns recent results for a list of clusters. Those that there is no time for are left for the next call. */
 export async function recentHealth(ids: string[], budgetMs: number): Promise<Kept[]> {
   const began = Date.now();
-  const all = ids.map((id) => ({ id, last: keptHealth(id) }));
+  const maxAgeMs = METRICS_MS * ids.length;
+  const all = await Promise.all(
+    ids.map(async (id) => ({ id, last: await verdictOf.ifCurrent(id).catch(warn(id)) })),
+  );
   const ageOf = ({ last }: (typeof all)[number]): number => began - (last?.summary.at ?? 0);
   for (const each of all.toSorted((a, b) => ageOf(b) - ageOf(a))) {
-    if (ageOf(each) < REUSE_MS * all.length || Date.now() - began > budgetMs) break;
-    await healthIfKnown(each.id);
-    each.last = memoryOf(each.id).last;
+    if (ageOf(each) < maxAgeMs) break;
+    each.last = await keptHealth(each.id, maxAgeMs);
+    if (Date.now() - began > budgetMs) break;
     await setImmediate();
   }
   return all.flatMap(({ last }) => last ?? []);

@@ -6,7 +6,6 @@ import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { isCovered } from './assess';
 import { healthOf } from './health';
-import { memoryOf } from './memory';
 import { levels } from './types';
 
 const MAX_MS = 367 * 86_400_000;
@@ -61,7 +60,6 @@ export async function acceptRisk(input: RiskInput, actor: Actor): Promise<void> 
     const details = { rule: key, subject, reason, until: endsAt.toISOString() };
     await writeAudit(tx, actor, { action: 'risk.accept', ...(await auditObject(tx, clusterId)), details });
   });
-  memoryOf(clusterId).last = undefined;
 }
 
 /** Counts a problem in the verdict again. */
@@ -72,5 +70,4 @@ export async function withdrawRisk({ clusterId, key }: RiskKey, actor: Actor): P
     const object = await auditObject(tx, clusterId);
     await writeAudit(tx, actor, { action: 'risk.withdraw', ...object, details: { rule: key } });
   });
-  memoryOf(clusterId).last = undefined;
 }

@@ -1,6 +1,5 @@
 // Which of a cluster's hosts are in maintenance.
 import 'server-only';
-import { singleton } from '@/lib/core/singleton';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { type MaintenanceNote, probeNote, saveProbeNote } from './probe-notes';
@@ -11,11 +10,6 @@ export interface Maintenance extends MaintenanceNote {
   address: string;
   aliases: string[];
 }
-
-const changes = () => singleton('maintenance-changes', () => ({ count: 0 }));
-
-/** Changes with every update, so that cached facts are read again. */
-export const maintenanceVersion = (): number => changes().count;
 
 /** Returns each host's present or last maintenance. A host that has left the cluster has none. */
 export async function maintenanceOf(clusterId: string, tx: Tx = db()): Promise<Maintenance[]> {
@@ -55,7 +49,6 @@ export async function updateMaintenance(
     const others = notes.filter((each) => each.hostId !== hostId);
     await saveProbeNote(clusterId, 'maintenance', next ? [...others, next] : others, tx);
   });
-  changes().count++;
 }
 
 export const setPhase = (clusterId: string, hostId: string, phase: MaintenanceNote['phase']): Promise<void> =>

@@ -9,6 +9,8 @@ const DAY_MS = 86_400_000;
 /** Long enough to see a weekly clean-up twice. */
 export const HISTORY_MS = 15 * DAY_MS;
 const MIN_DAYS = 5;
+/** Without a point of this age, there is no trend. */
+export const LEAST_HISTORY_MS = (MIN_DAYS - 1) * DAY_MS;
 const PARTS_OF_DAY = 6;
 const WARN_DAYS = 30;
 const URGENT_DAYS = 7;

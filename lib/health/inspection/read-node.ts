@@ -1,9 +1,7 @@
 import 'server-only';
-import { setImmediate } from 'node:timers/promises';
 import pMap from 'p-map';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { holdsData, isStandaloneNode, runsQueries } from '@/lib/core/topology/roles';
-import { history } from '@/lib/monitoring/status/history';
 import {
   indexCache,
   longestTablets,
@@ -16,7 +14,8 @@ import { version } from '@/lib/protocols/dolphindb/nodes';
 import { loadedPlugins } from '@/lib/protocols/dolphindb/plugins';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import type { Connections } from './connections';
-import { type Disk, HISTORY_MS, trendOf } from './disk-forecast';
+import type { Disk } from './disk-forecast';
+import { type DiskTrends, diskTrends } from './disk-trends';
 import { attempt, CALL_MS, notRunning, type Round, visit } from './reader';
 import type { NodeStamps } from './replicas';
 import { type Engines, type Samples, sampleTablets } from './samples';
@@ -93,20 +92,12 @@ export interface MetricFacts {
   disks: Reading<Disk>[];
 }
 
-async function diskTrend(clusterId: string, alias: string): Promise<Disk['trend']> {
-  const to = Date.now();
-  const series = await history({ clusterId, alias, metrics: ['diskFreeSpace'], from: to - HISTORY_MS, to });
-  const points = series.at.flatMap((at, i) => {
-    const free = series.values.diskFreeSpace?.[i];
-    return typeof free === 'number' ? [{ at, free }] : [];
-  });
-  return trendOf(points, to);
-}
-
 /** Uses what Deck has polled, so it also works for a node that accepts no more connections. */
 export async function readMetrics(round: Round): Promise<MetricFacts> {
   const figures = new Map(round.status?.nodes.map((node) => [node.alias, node.figures]));
   const facts: MetricFacts = { connections: [], disks: [] };
+  const holders = round.nodes.filter(holdsData).map(({ alias }) => alias);
+  let trends: Promise<DiskTrends> | undefined;
   for (const { alias, address: host, role } of round.nodes) {
     if (role === 'agent') continue;
     const gap = { source: alias, why: round.down.has(alias) ? notRunning : noMetrics };
@@ -120,10 +111,11 @@ export async function readMetrics(round: Round): Promise<MetricFacts> {
     facts.connections.push(isKnown ? { source: alias, value: { alias, host, role, open, limit } } : gap);
     if (!holdsData({ role })) continue;
     const free = Number(diskFreeSpace ?? Number.NaN);
-    const read = async () => ({ alias, host, free, trend: await diskTrend(round.clusterId, alias) });
+    const read = async (): Promise<Disk> => {
+      trends ??= diskTrends(round.clusterId, holders, round.signal);
+      return { alias, host, free, trend: (await trends).get(alias) };
+    };
     facts.disks.push(diskCapacity && free >= 0 ? await attempt(round, alias, read) : gap);
-    // SQLite responds without yielding, so a thousand nodes would hold up every page.
-    await setImmediate();
   }
   return facts;
 }

@@ -8,8 +8,8 @@ import { startJob } from '@/lib/core/scheduler/scheduler';
 import { singleton } from '@/lib/core/singleton';
 import { type ProbeName, type ProbeOutcome, probeResults } from '@/lib/monitoring/probes/results';
 import { db } from '@/lib/platform/db/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 import { activeStatuses } from '@/lib/runs/transitions';
-import { memoryOf } from '../memory';
 import { withoutMaintenance } from './maintenance';
 import { probeReadiness } from './readiness';
 import { withRemovedNodes } from './removed-nodes';
@@ -58,7 +58,6 @@ export function runProbe(name: ProbeName, clusterId: string, full: boolean): Pro
     const kept = withoutMaintenance(outcome, await hostsInMaintenance(clusterId));
     if (await isChanging(clusterId, began)) return;
     probeResults(clusterId)[name] = { ...outcome, ...kept, at: Date.now(), everyMs: state().everyMs };
-    memoryOf(clusterId).last = undefined;
   });
 }
 
@@ -95,6 +94,10 @@ async function turn(clusterId: string): Promise<void> {
   await Promise.all((Object.keys(PROBES) as ProbeName[]).map((name) => probe(name, full)));
 }
 
+const hostCount = sharedValue('deployed-host-count', () =>
+  db().clusterHost.count({ where: { cluster: { deployedAt: { not: null } } } }),
+);
+
 export function startProbes(clusterIds: () => string[]): void {
   const last = (id: string): number => state().beganAt.get(id) ?? (state().urgent.has(id) ? -2e15 : -1e15);
   /** Turns that may begin now. They are spread over the round. */
@@ -107,9 +110,7 @@ export function startProbes(clusterIds: () => string[]): void {
     everyMs: TICK_MS,
     async run(round) {
       const all = clusterIds();
-      const everyMs = roundMs(
-        await db().clusterHost.count({ where: { cluster: { deployedAt: { not: null } } } }),
-      );
+      const everyMs = roundMs(await hostCount());
       state().everyMs = everyMs;
       const perTick = (all.length * TICK_MS) / everyMs;
       turns = Math.min(turns + Math.max(perTick, everyMs > roundMs(0) ? 0 : 1), perTick + 1);

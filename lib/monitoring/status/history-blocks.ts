@@ -36,7 +36,7 @@ export function samplesIn({ clusterId, alias, at, content }: MetricBlock, only?:
 
 /** Sorts by time. Of two samples with the same time, the later in the list stays. */
 const inOrder = (samples: Sample[]): Sample[] =>
-  [...new Map(samples.map((sample) => [sample.at, sample])).values()].sort((a, b) => a.at - b.at);
+  samples.toSorted((a, b) => a.at - b.at).filter(({ at }, index, all) => all[index + 1]?.at !== at);
 
 /** Adds samples, by alias, to the blocks that start at `key.at`. */
 export async function addToBlocks(
@@ -56,15 +56,19 @@ export async function addToBlocks(
   await tx.metricBlock.createMany({ data });
 }
 
-/** Returns the stored means from `start` to before `end` (epoch seconds), each at the middle of its interval. */
+/** Returns, by alias, the stored means from `start` to before `end` (epoch seconds), each at the middle of its interval. */
 export async function storedSamples(
-  node: { clusterId: string; alias: string },
+  { clusterId, aliases }: { clusterId: string; aliases: string[] },
   metrics: Metric[],
   start: number,
   end: number,
-): Promise<Sample[]> {
+): Promise<Map<string, Sample[]>> {
   // Naming the resolutions lets both queries use the primary key.
-  const own = { ...node, resolutionS: { in: TIERS.map(({ resolutionS }) => resolutionS) } };
+  const own = {
+    clusterId,
+    alias: { in: aliases },
+    resolutionS: { in: TIERS.map(({ resolutionS }) => resolutionS) },
+  };
   const gte = Math.floor(start) - HOURS.resolutionS / 2;
   const lt = Math.ceil(end);
   // Rows come first: one that is packed between the two queries is then read twice, not missed.
@@ -72,12 +76,21 @@ export async function storedSamples(
   const blocks = await db().metricBlock.findMany({
     where: { ...own, at: { gte: blockStart(HOURS, gte), lt }, lastAt: { gte } },
   });
-  const centred = ({ at, figures }: Sample, resolutionS: number): Sample => ({
-    at: at + resolutionS / 2,
-    figures,
-  });
-  return inOrder([
-    ...blocks.flatMap((block) => samplesIn(block, metrics).map((each) => centred(each, block.resolutionS))),
-    ...rows.map((row) => centred(sampleOf(row), row.resolutionS)),
-  ]).filter(({ at }) => at >= start && at < end);
+  const found = new Map(aliases.map((alias): [string, Sample[]] => [alias, []]));
+  const add = ({ alias, resolutionS }: { alias: string; resolutionS: number }, samples: Sample[]): void => {
+    const known = found.get(alias);
+    for (const sample of samples) {
+      sample.at += resolutionS / 2;
+      if (sample.at >= start && sample.at < end) known?.push(sample);
+    }
+  };
+  for (const block of blocks) add(block, samplesIn(block, metrics));
+  for (const row of rows) add(row, [sampleOf(row)]);
+  return new Map([...found].map(([alias, samples]) => [alias, inOrder(samples)]));
+}
+
+/** Returns whether a cluster has metrics from before this time, in epoch seconds. */
+export async function hasSamplesBefore(clusterId: string, at: number): Promise<boolean> {
+  const query = { where: { clusterId, at: { lt: Math.ceil(at) } }, select: { at: true } } as const;
+  return ((await db().nodeSample.findFirst(query)) ?? (await db().metricBlock.findFirst(query))) !== null;
 }

@@ -50,7 +50,11 @@ const PER_POWER = 9000;
 const SMALLEST = 1e-290;
 const BIAS = 300;
 const POWERS = Array.from({ length: 2 * BIAS + 10 }, (_, at) => Number(`1e${at - BIAS}`));
+/** Up to here, a power of ten is exact, so arithmetic gives the same number as parsing. */
+const EXACT_POWERS = 22;
 const MAX_BYTES = 2 ** 20;
+/** Small enough for Node.js to take from its pool. The default allocates 16 KB for each block. */
+const CHUNK_BYTES = 4000;
 
 /** Returns a value's position among all numbers of four significant digits. Close values have close ranks. */
 function rankOf(value: number): number {
@@ -61,7 +65,11 @@ function rankOf(value: number): number {
 
 function valueAt(rank: number): number {
   const size = Math.abs(rank);
-  return Math.sign(rank) * Number(`${(size % PER_POWER) + 1000}e${Math.floor(size / PER_POWER) - BIAS}`);
+  const digits = Math.sign(rank) * ((size % PER_POWER) + 1000);
+  const exponent = Math.floor(size / PER_POWER) - BIAS;
+  if (Math.abs(exponent) > EXACT_POWERS) return Number(`${digits}e${exponent}`);
+  const power = POWERS[BIAS + Math.abs(exponent)] ?? 1;
+  return exponent < 0 ? digits / power : digits * power;
 }
 
 /** Encodes samples in order of time, none before `start`, with four significant digits. */
@@ -93,9 +101,17 @@ export function encodeBlock(samples: Sample[], start: number): Uint8Array<ArrayB
   return new Uint8Array(deflateSync(Uint8Array.from(bytes)));
 }
 
+/** Returns the offset after `count` numbers. */
+function skip(bytes: Uint8Array, from: number, count: number): number {
+  let offset = from;
+  for (let left = count; left > 0; offset++) if ((bytes[offset] ?? 0) < 128) left--;
+  if (offset > bytes.length) throw new Error('The block is incomplete.');
+  return offset;
+}
+
 /** Returns a block's samples, with all metrics or only those named. Throws if the block is damaged. */
 export function decodeBlock(content: Uint8Array, start: number, only?: Metric[]): Sample[] {
-  const bytes = inflateSync(content, { maxOutputLength: MAX_BYTES });
+  const bytes = inflateSync(content, { maxOutputLength: MAX_BYTES, chunkSize: CHUNK_BYTES });
   let offset = 0;
   const read = (): number => {
     for (let value = 0, shift = 0; ; shift += 7) {
@@ -109,13 +125,17 @@ export function decodeBlock(content: Uint8Array, start: number, only?: Metric[])
   const samples: Sample[] = [];
   for (let left = read(); left > 0; left--)
     samples.push({ at: (samples.at(-1)?.at ?? start) + read(), figures: {} });
-  while (offset < bytes.length) {
+  for (let wanted = only?.length ?? METRICS.size; wanted > 0 && offset < bytes.length; ) {
     const name = METRICS.get(read());
-    const isWanted = name !== undefined && (!only || only.includes(name));
+    if (name === undefined || only?.includes(name) === false) {
+      offset = skip(bytes, offset, samples.length);
+      continue;
+    }
+    wanted--;
     let rank = 0;
     for (const { figures } of samples) {
       const code = read();
-      if (!isWanted || code === ABSENT) continue;
+      if (code === ABSENT) continue;
       if (code !== ZERO) rank += ((code - FIRST_DELTA) >>> 1) ^ -((code - FIRST_DELTA) & 1);
       figures[name] = code === ZERO ? 0 : valueAt(rank);
     }

@@ -28,7 +28,8 @@ const store = (from: number, to: number, resolutionS: number, alias = 'd1') =>
     db(),
     noisySamples(from, to, resolutionS).map((each) => ({ ...each, clusterId, alias, resolutionS })),
   );
-const read = (alias = 'd1') => storedSamples({ clusterId, alias }, [...metricNames], 0, NOW + DAY);
+const read = async (alias = 'd1') =>
+  (await storedSamples({ clusterId, aliases: [alias] }, [...metricNames], 0, NOW + DAY)).get(alias) ?? [];
 
 test('rows of an earlier version read the same before, during and after a conversion that fails once', async () => {
   const aliases = [...'abcdefghi', ''];

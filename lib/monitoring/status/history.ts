@@ -1,5 +1,5 @@
 import 'server-only';
-import { setImmediate, setTimeout } from 'node:timers/promises';
+import { setTimeout } from 'node:timers/promises';
 import { startJob } from '@/lib/core/scheduler/scheduler';
 import { singleton } from '@/lib/core/singleton';
 import { clockHold } from '@/lib/inventory/hosts/clocks';
@@ -10,15 +10,14 @@ import { storedSamples } from './history-blocks';
 import { thinHistory } from './history-retention';
 import { onHub } from './hub';
 import { forgetLeader, noteLeader, saveLeaders } from './leader-history';
-import { MinuteMeans } from './minute-means';
+import { MinuteMeans, type NodeMean } from './minute-means';
 import { RECENT_S, RecentFigures } from './recent';
 import { type Metric, type Sample, type Series, seriesOf } from './series';
 
 const MINUTE_S = 60;
-/** From this many clusters on, the writes are spread over up to `SPREAD_MS`. */
-const PAUSE_FROM = 8;
-const PAUSE_MS = 200;
-const SPREAD_MS = 20_000;
+/** A fleet's metrics are written in parts of about this many rows, with pauses for pages and polls. */
+const ROWS_AT_ONCE = 500;
+const PAUSE_MS = 500;
 const MAX_POINTS = 400;
 /** A pass ends after this time, so that a long conversion does not look like a job that hangs. */
 const PASS_MS = 3_600_000;
@@ -28,27 +27,34 @@ const memory = () =>
 
 const nowS = () => Date.now() / 1000;
 
-/** Works cluster by cluster with pauses, so that a fleet's writes do not delay pages and polls. */
-async function forEachCluster<T>(clusters: T[], work: (cluster: T) => Promise<void>): Promise<void> {
-  for (const cluster of clusters) {
-    await work(cluster);
-    await (clusters.length >= PAUSE_FROM
-      ? setTimeout(Math.min(PAUSE_MS, SPREAD_MS / clusters.length))
-      : setImmediate());
-  }
+async function storeMeans(means: NodeMean[]): Promise<void> {
+  if (means.length === 0) return;
+  const id = { in: [...new Set(means.map(({ clusterId }) => clusterId))] };
+  await db().$transaction(async (tx) => {
+    const present = new Set(
+      (await tx.cluster.findMany({ where: { id }, select: { id: true } })).map((row) => row.id),
+    );
+    const kept = means.filter(({ clusterId }) => present.has(clusterId));
+    await insertSamples(
+      tx,
+      kept.map((mean) => ({ ...mean, resolutionS: MINUTE_S })),
+    );
+  });
 }
 
 /** Stores the means of every completed minute, and any change of leader. */
 export async function keepMinutes(): Promise<void> {
   await saveLeaders();
   const { means } = memory();
-  await forEachCluster(means.clusterIds(), async (clusterId) => {
-    const rows = means.take(clusterId, nowS()).map((mean) => ({ ...mean, resolutionS: MINUTE_S }));
-    if (rows.length === 0) return;
-    await db().$transaction(async (tx) => {
-      if ((await tx.cluster.count({ where: { id: clusterId } })) > 0) await insertSamples(tx, rows);
-    });
-  });
+  const rows: NodeMean[] = [];
+  for (const clusterId of means.clusterIds()) {
+    if (rows.length >= ROWS_AT_ONCE) {
+      await storeMeans(rows.splice(0));
+      await setTimeout(PAUSE_MS);
+    }
+    rows.push(...means.take(clusterId, nowS()));
+  }
+  await storeMeans(rows);
 }
 
 /** Starts recording the metrics of every poll. Returns a function that stops it. */
@@ -125,6 +131,6 @@ export async function withStored(
   const end = to / 1000;
   const recent = polled.filter(({ at }) => at <= end);
   const before = Math.min(end, recent[0]?.at ?? Number.POSITIVE_INFINITY);
-  const stored = await storedSamples({ clusterId, alias }, metrics, start, before);
-  return seriesOf([...stored, ...recent], metrics, MAX_POINTS);
+  const stored = await storedSamples({ clusterId, aliases: [alias] }, metrics, start, before);
+  return seriesOf([...(stored.get(alias) ?? []), ...recent], metrics, MAX_POINTS);
 }

@@ -4,10 +4,10 @@ import type { NodeArgs } from '@/lib/cluster/records/node';
 import { hostsOf, layoutInclude, rowsOf } from '@/lib/cluster/records/resolve-cluster';
 import { RESTART } from '@/lib/core/lint/restart-interval';
 import { logger } from '@/lib/core/logger';
-import { singleton } from '@/lib/core/singleton';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import { ClusterSpec, type NodeSpec } from '@/lib/core/topology/spec';
 import { db } from '@/lib/platform/db/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 
 /** A deployed cluster as recorded in Deck's inventory. */
 export interface WatchedCluster {
@@ -60,51 +60,45 @@ function locationsOf(...cluster: Parameters<typeof locate>): WatchedCluster['nod
 }
 
 const select = {
-  id: true,
   name: true,
-  updatedAt: true,
+  spec: true,
   ...layoutInclude,
   restartMarks: { select: { alias: true, revision: true } },
 } as const;
 
-/** The last result for each cluster, with the rows that it came from. */
-const known = () =>
-  singleton('watched-clusters', () => new Map<string, { from: string; cluster?: WatchedCluster }>());
+const readCluster = sharedValue(
+  'watched-cluster',
+  async (id: string): Promise<WatchedCluster | undefined> => {
+    const cluster = await db().cluster.findUnique({ where: { id }, select });
+    const spec = ClusterSpec.safeParse(cluster?.spec);
+    if (!cluster || !spec.success) return undefined;
+    const { nodes, ha, controllerSettings } = spec.data;
+    return {
+      id,
+      name: cluster.name,
+      nodes,
+      ha: ha || nodes.filter(({ role }) => role === 'controller').length > 1,
+      nodeArgs: locationsOf(rowsOf(cluster), spec.data, hostsOf(cluster)),
+      restartsWorkers: nodes
+        .filter(holdsMetadata)
+        .every(({ settings }) => Number(settings?.[RESTART] ?? controllerSettings[RESTART]) > 0),
+      watchedOnly: cluster.installations.flatMap(({ hostId, watchedOnly }) => (watchedOnly ? hostId : [])),
+      streamingGroups: spec.data.nodeSettings
+        .filter(({ name }) => name === 'streamingRaftGroups')
+        .flatMap(({ value }) => value.split(',').map((group) => group.trim().split(':').slice(1))),
+      replication: replicationOf(spec.data),
+      restartFor: new Map(cluster.restartMarks.map(({ alias, revision }) => [alias, revision])),
+    };
+  },
+);
 
-async function readCluster(id: string): Promise<WatchedCluster | undefined> {
-  const cluster = await db().cluster.findUnique({ where: { id }, select: { ...select, spec: true } });
-  const spec = ClusterSpec.safeParse(cluster?.spec);
-  if (!cluster || !spec.success) return undefined;
-  const { nodes, ha, controllerSettings } = spec.data;
-  return {
-    id,
-    name: cluster.name,
-    nodes,
-    ha: ha || nodes.filter(({ role }) => role === 'controller').length > 1,
-    nodeArgs: locationsOf(rowsOf(cluster), spec.data, hostsOf(cluster)),
-    restartsWorkers: nodes
-      .filter(holdsMetadata)
-      .every(({ settings }) => Number(settings?.[RESTART] ?? controllerSettings[RESTART]) > 0),
-    watchedOnly: cluster.installations.flatMap(({ hostId, watchedOnly }) => (watchedOnly ? hostId : [])),
-    streamingGroups: spec.data.nodeSettings
-      .filter(({ name }) => name === 'streamingRaftGroups')
-      .flatMap(({ value }) => value.split(',').map((group) => group.trim().split(':').slice(1))),
-    replication: replicationOf(spec.data),
-    restartFor: new Map(cluster.restartMarks.map(({ alias, revision }) => [alias, revision])),
-  };
-}
+const deployed = sharedValue('deployed-clusters', () =>
+  db().cluster.findMany({ where: { deployedAt: { not: null } }, select: { id: true } }),
+);
 
-/** Returns every cluster that has been deployed. An unchanged cluster is the same object as last time, because parsing specs is costly. */
+/** Returns every cluster that has been deployed. An unchanged cluster is usually the same object as last time. */
 export async function watchedClusters(): Promise<WatchedCluster[]> {
-  const rows = await db().cluster.findMany({ where: { deployedAt: { not: null } }, select });
-  const all: WatchedCluster[] = [];
-  for (const row of rows) {
-    const from = JSON.stringify(row);
-    const before = known().get(row.id);
-    const cluster = before?.from === from ? before.cluster : await readCluster(row.id);
-    known().set(row.id, { from, cluster });
-    if (cluster) all.push(cluster);
-  }
-  for (const id of known().keys()) if (!rows.some((row) => row.id === id)) known().delete(id);
-  return all;
+  // Prisma merges these reads, as they start together.
+  const all = await Promise.all((await deployed()).map(({ id }) => readCluster(id)));
+  return all.filter((cluster) => cluster !== undefined);
 }

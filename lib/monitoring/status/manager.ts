@@ -24,8 +24,6 @@ const REFRESH_MS = 10_000;
 const NUDGE_MS = 200;
 /** With this many clusters or more, background polls take turns. */
 const FLEET = 8;
-/** Every this many clusters lengthen the time between cluster refreshes by one interval. */
-const CLUSTERS_PER_REFRESH = 20;
 
 const hub = () => statusHub();
 
@@ -152,9 +150,8 @@ export async function startStatus(): Promise<void> {
   await loadStatusSettings();
   await Promise.all([readClusters(), readRuns()]);
   hub().started = true;
-  let rounds = 0;
   const refresh = async () => {
-    if (++rounds % Math.ceil((hub().pollers.size || 1) / CLUSTERS_PER_REFRESH) === 0) await readClusters();
+    await readClusters();
     await readRuns();
     for (const poller of hub().pollers.values()) poller.errors.forEach(noteFault);
   };

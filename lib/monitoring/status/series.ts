@@ -1,5 +1,6 @@
 import { groupBy } from '@/lib/core/group-by';
 import { metricNames, type NodeMetric } from '@/lib/core/perf-columns';
+import { significant } from './significant';
 
 export const streamMetrics = ['queueDepth', 'messageRate', 'failureRate'] as const;
 export type Metric = NodeMetric | (typeof streamMetrics)[number];
@@ -33,7 +34,7 @@ export function meanOf(samples: Sample[], at: number, metrics: readonly Metric[]
       sum += value;
       count++;
     }
-    if (count > 0) figures[name] = Number((sum / count).toPrecision(DIGITS));
+    if (count > 0) figures[name] = significant(sum / count, DIGITS);
   }
   return { at, figures };
 }

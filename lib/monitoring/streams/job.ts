@@ -3,6 +3,7 @@ import { recheckMissingWork } from '@/lib/cluster/workloads/missing';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { startJob } from '@/lib/core/scheduler/scheduler';
 import { statusHub } from '@/lib/monitoring/status/hub';
+import { db } from '@/lib/platform/db/client';
 import { pollStreams, release } from './collect';
 import { saveHistory } from './history';
 import { paceOf, TICK_MS } from './pace';
@@ -46,7 +47,8 @@ export function startStreams(): void {
     firstMs: RECHECK_MS,
     everyMs: RECHECK_MS,
     run: async () => {
-      for (const id of statusHub().pollers.keys()) {
+      for (const { clusterId: id } of await db().nodeWork.groupBy({ by: ['clusterId'] })) {
+        if (!statusHub().pollers.has(id)) continue;
         const run = statusHub().activeRuns.get(id);
         if (!run || run.background) await recheckMissingWork(id).catch(noteFault);
       }

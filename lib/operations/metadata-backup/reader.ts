@@ -13,6 +13,7 @@ import { startJob } from '@/lib/core/scheduler/scheduler';
 import { singleton } from '@/lib/core/singleton';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { db } from '@/lib/platform/db/client';
+import { memoryInput } from '@/lib/platform/db/shared-value';
 import { stepsOf } from '@/lib/runs/find-steps';
 import type { Plan } from '@/lib/runs/plan';
 import { storedPlan } from '@/lib/runs/stored-plan';
@@ -64,7 +65,7 @@ export const restoreReader = (read = readHold): UnfinishedReader => ({
   after: 'restore',
   async read(state) {
     const run = await halfRestoredBy(state.clusterId);
-    if (!run || finishedByHand().has(run.id)) return [];
+    if (!run || memoryInput(() => finishedByHand().has(run.id))) return [];
     const plan = storedPlan(run);
     const { input } = requestOf(state.hosts, plan);
     return [

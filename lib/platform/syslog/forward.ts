@@ -2,6 +2,7 @@ import 'server-only';
 import { AppError } from '@/lib/core/errors';
 import { type Job, type Round, startJob } from '@/lib/core/scheduler/scheduler';
 import { db } from '@/lib/platform/db/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 import { syslogAdvice } from './advice';
 import { syslogFrame } from './format';
 import { receiverOf, storedReceiver } from './receiver';
@@ -44,9 +45,11 @@ export async function forwardBatch(timeoutMs?: number): Promise<Result> {
   return 'sent';
 }
 
+const isEnabled = sharedValue('forwards-audit', async () => (await storedReceiver())?.enabled === true);
+
 async function forwardRound(round: Round): Promise<void> {
   round.nextIn(PAUSE_MS.failed);
-  const result = await forwardBatch();
+  const result = (await isEnabled()) ? await forwardBatch() : 'idle';
   round.nextIn(PAUSE_MS[result]);
   if (result !== 'failed') return;
   const row = await storedReceiver();
@@ -72,6 +75,6 @@ export function startAuditForwarding(): Job {
     firstMs: 0,
     everyMs: PAUSE_MS.idle,
     run: forwardRound,
-    isUsed: async () => (await storedReceiver())?.enabled === true,
+    isUsed: isEnabled,
   });
 }

@@ -4,6 +4,7 @@ import type { Text } from '@/lib/core/text';
 import { holdsData } from '@/lib/core/topology/roles';
 import { statusOf } from '@/lib/monitoring/status/status';
 import { db } from '@/lib/platform/db/client';
+import { memoryInput } from '@/lib/platform/db/shared-value';
 import type { Point, Policy } from '@/lib/table-backups/restore-points/store';
 
 const Nodes = z.object({ nodes: z.array(z.object({ alias: z.string(), role: z.string() })) });
@@ -17,7 +18,7 @@ export async function obstaclesOf(
   policies: Policy[],
   points: Point[],
   healthOf = (name: string): string | undefined =>
-    statusOf(clusterId)?.nodes.find(({ alias }) => alias === name)?.health,
+    memoryInput(() => statusOf(clusterId)?.nodes.find(({ alias }) => alias === name)?.health),
 ): Promise<Map<string, Text>> {
   const cluster = await db().cluster.findUnique({ where: { id: clusterId }, select: { spec: true } });
   const nodes = Nodes.safeParse(cluster?.spec).data?.nodes;

@@ -17,4 +17,4 @@ export const initialVerdict = cache(async (clusterId: string): Promise<Health | 
 const HEADER_AGE_MS = 10_000;
 
 export const headerVerdict = async (clusterId: string): Promise<HealthSummary | undefined> =>
-  keptHealth(clusterId, HEADER_AGE_MS)?.summary ?? initialVerdict(clusterId);
+  (await keptHealth(clusterId, HEADER_AGE_MS))?.summary;

@@ -7,7 +7,6 @@ import { holdsData } from '@/lib/core/topology/roles';
 import { outagesOf } from '@/lib/monitoring/outages/outages';
 import { probeResults } from '@/lib/monitoring/probes/results';
 import { type Sightings, sightingsOf } from '@/lib/monitoring/probes/sightings';
-import { forgetRecords } from '@/lib/monitoring/state/observed';
 import { expectations } from '@/lib/monitoring/state/planned-stops';
 import { statusHub } from '@/lib/monitoring/status/hub';
 import type { ClusterPoller } from '@/lib/monitoring/status/poller';
@@ -160,7 +159,6 @@ export class Follower {
       const left = basis === this.replicas.basis ? this.replicas.checksLeft : REPLICA_CHECKS;
       const isSettled = !leader || (await checkAfterChange(clusterId, offline));
       this.replicas = { basis, checksLeft: isSettled ? 0 : left - 1 };
-      forgetRecords(clusterId);
     });
   }
 

@@ -19,7 +19,6 @@ import { storeFailure } from '@/lib/inventory/hosts/check-hosts';
 import { hostPool, sharedConnection } from '@/lib/inventory/hosts/connections';
 import { targetFor } from '@/lib/inventory/hosts/target';
 import { sightingsOf } from '@/lib/monitoring/probes/sightings';
-import { forgetRecords } from '@/lib/monitoring/state/observed';
 import { statusHub } from '@/lib/monitoring/status/hub';
 import { statusOf } from '@/lib/monitoring/status/status';
 import { db } from '@/lib/platform/db/client';
@@ -67,7 +66,6 @@ async function noteBoot(clusterId: string, boot: Omit<HostBoot, 'unplanned'>): P
       tx,
     );
   });
-  forgetRecords(clusterId);
 }
 
 async function noteSight(clusterId: string, hostId: string, at: number, output: string): Promise<void> {

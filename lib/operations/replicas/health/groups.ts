@@ -27,15 +27,18 @@ function regroup(counts: Map<string, number>, { replicas }: Problem, offline: st
   }
 }
 
+export const isTooOld = ({ checkedAt = 0 }: ReplicaReport, now: number): boolean =>
+  now - checkedAt > MOST_AGE_MS;
+
 /** Returns the groups without stale and damaged replicas, or undefined if they no longer describe the cluster. */
 function rememberedGroups(
   report: ReplicaReport,
   dataNodes: string[],
   now: number,
 ): ReplicaGroup[] | undefined {
-  const { groups, chunks, problems, offline, checkedAt = 0 } = report;
+  const { groups, chunks, problems, offline } = report;
   // An empty cluster may have got its first table since.
-  if (!groups?.length || !covers(groups, chunks) || now - checkedAt > MOST_AGE_MS) return undefined;
+  if (!groups?.length || !covers(groups, chunks) || isTooOld(report, now)) return undefined;
   if (groups.some(({ holders }) => holders.some((alias) => !dataNodes.includes(alias)))) return undefined;
   const counts = new Map(groups.map((group) => [group.holders.join(), group.chunks]));
   // A new chunk has no replica until its first write ends, so only confirmed losses count.
