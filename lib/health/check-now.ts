@@ -3,6 +3,7 @@ import 'server-only';
 import { requireAccount, sampleFailedJobs } from '@/lib/alerts/failed-jobs';
 import { sampleLogLines } from '@/lib/alerts/log-lines';
 import { checkCompatibility } from '@/lib/cluster/compatibility/check';
+import { monitoredCluster } from '@/lib/cluster/records/resolve-cluster';
 import { checkDrift } from '@/lib/cluster/revisions/drift';
 import { AppError, toAppError } from '@/lib/core/errors';
 import { logger } from '@/lib/core/logger';
@@ -58,7 +59,7 @@ const runners = (
   ['tables', (id) => runProbe('tables', id, true)],
   ['hosts', checkClusterHosts],
   ['clocks', (id) => sampleClocks([id])],
-  ['configuration', checkDrift],
+  ['configuration', (id) => checkDrift(id, monitoredCluster)],
   ['compatibility', checkCompatibility],
   ['backups', (id) => checkBackups(id, full)],
   ['replicas', (id) => checkReplicas(id, { full: false })],

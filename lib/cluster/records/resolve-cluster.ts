@@ -4,6 +4,7 @@ import { ClusterSpec } from '@/lib/core/topology/spec';
 import { forNodes } from '@/lib/inventory/hosts/node-address';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { Prisma } from '@/lib/platform/db/generated/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 import { destroyedOf } from './destroyed';
 import { LaunchDecision, type StoredDecision } from './launch-decision';
 import {
@@ -63,16 +64,31 @@ const decisionIn = ({ hostId, alias, decision }: Prisma.LaunchDecisionModel): St
   alias,
 });
 
-/** Returns a cluster with its installations; throws NOT-FOUND, PLAN-DIRECTORY for a draft, PLAN-HOST-MISSING and SpecError. */
-export async function resolveCluster(clusterId: string): Promise<ResolvedCluster> {
-  const cluster = await db().cluster.findUnique({
+async function readLayout(clusterId: string) {
+  const row = await db().cluster.findUnique({
     where: { id: clusterId },
     include: { ...layoutInclude, launchDecisions: { orderBy: { alias: 'asc' } } },
   });
+  return row && { ...row, spec: ClusterSpec.safeParse(row.spec) };
+}
+
+/** A cluster's row with its hosts, its installations and the result of parsing its spec. */
+export const sharedLayout = sharedValue('cluster-layout', readLayout);
+
+/** Returns a cluster with its installations; throws NOT-FOUND, PLAN-DIRECTORY for a draft, PLAN-HOST-MISSING and SpecError. */
+export const resolveCluster = async (clusterId: string): Promise<ResolvedCluster> =>
+  resolved(await readLayout(clusterId));
+
+/** Like `resolveCluster`, for checks that only observe. Its spec is shared, so do not change it. */
+export const monitoredCluster = async (clusterId: string): Promise<ResolvedCluster> =>
+  resolved(await sharedLayout(clusterId));
+
+function resolved(cluster: Awaited<ReturnType<typeof readLayout>>): ResolvedCluster {
   if (!cluster) throw noSuchCluster();
   const { id, name, installDir, deployedAt } = cluster;
   if (!deployedAt) installDirectory(installDir);
-  const spec = ClusterSpec.parse(cluster.spec);
+  if (!cluster.spec.success) throw cluster.spec.error;
+  const spec = cluster.spec.data;
   const hosts = hostsOf(cluster);
   const rows = rowsOf(cluster);
   const installations =

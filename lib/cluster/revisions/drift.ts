@@ -1,6 +1,6 @@
 import 'server-only';
 import { knownSteps } from '@/lib/cluster/records/known-steps';
-import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import type { ConfigDocument } from '@/lib/core/config/document';
 import { isAppError, messageAndRemedy, toAppError } from '@/lib/core/errors';
@@ -74,8 +74,7 @@ function documentsRead(files: FileContent[], group: GroupContent | undefined, ha
   ];
 }
 
-async function compare(clusterId: string, stored: StoredRevision): Promise<Compared> {
-  const [cluster, earlier] = await Promise.all([resolveCluster(clusterId), earlierTexts(clusterId)]);
+async function compare(cluster: ResolvedCluster, stored: StoredRevision): Promise<Compared> {
   const { ha } = cluster.spec;
   const problems: Text[] = [];
   const asked = ha
@@ -88,6 +87,7 @@ async function compare(clusterId: string, stored: StoredRevision): Promise<Compa
   if (group?.problem) problems.push(group.problem);
   problems.push(...files.flatMap(problemsIn));
   if (stored.status === 'applied') rememberRead(stored, documentsRead(files, group, ha));
+  const earlier = group && (await earlierTexts(cluster.id));
   const unread = new Set<string>();
   const items = stored.documents.flatMap(({ key, text }) => {
     const own = files.filter((file) => file.key === key);
@@ -104,7 +104,7 @@ async function compare(clusterId: string, stored: StoredRevision): Promise<Compa
       files: own.flatMap(({ host, text: held }) => (held === undefined ? [] : [{ host, text: held }])),
       // Without the Raft group's version, an outdated copy cannot be distinguished from drift.
       copies,
-      ...(copies ? { earlier: earlier.get(key) ?? [] } : {}),
+      ...(copies ? { earlier: earlier?.get(key) ?? [] } : {}),
     });
   });
   return { items, problems: [...new Map(problems.map((each) => [each.en, each])).values()], unread };
@@ -128,7 +128,7 @@ async function settleHeld(
   if (!row || !run || code === 'CONFIG-REFUSED' || code === 'CONFIG-REFUSED-STANDS') return undefined;
   const written = revisionOf(row);
   const keys = new Set(written.changes.map(({ key }) => key));
-  const found = await compare(clusterId, written);
+  const found = await compare(await resolveCluster(clusterId), written);
   const isHeld = ![...found.unread, ...found.items.map(({ key }) => key)].some((key) => keys.has(key));
   if (!isHeld || !items.some(({ key }) => keys.has(key))) return undefined;
   const [record] = stepsOf(storedPlan(run), knownSteps.recordRevision);
@@ -143,14 +143,16 @@ async function settleHeld(
  * last report, because a partial change is not drift. Checks of one cluster run one at a time. Throws as
  * `lastApplied`.
  */
-export function checkDrift(clusterId: string): Promise<DriftReport> {
-  return singleton('drift-checks', keyedMutex)(clusterId, () => sharingSessions(() => check(clusterId)));
+export function checkDrift(clusterId: string, resolve = resolveCluster): Promise<DriftReport> {
+  return singleton('drift-checks', keyedMutex)(clusterId, () =>
+    sharingSessions(() => check(clusterId, resolve)),
+  );
 }
 
-async function check(clusterId: string): Promise<DriftReport> {
+async function check(clusterId: string, resolve: typeof resolveCluster): Promise<DriftReport> {
   if (await isBusy(clusterId)) return driftReport(clusterId);
   const stored = await lastApplied(clusterId);
-  const found = await compare(clusterId, stored);
+  const found = await compare(await resolve(clusterId), stored);
   // A run that started or finished during the comparison invalidates it.
   if ((await isBusy(clusterId)) || (await lastApplied(clusterId)).id !== stored.id)
     return driftReport(clusterId);

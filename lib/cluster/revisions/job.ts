@@ -1,4 +1,5 @@
 import 'server-only';
+import { monitoredCluster } from '@/lib/cluster/records/resolve-cluster';
 import { onShutdown } from '@/lib/core/async/shutdown';
 import { isFuture } from '@/lib/core/clock';
 import { logger } from '@/lib/core/logger';
@@ -34,7 +35,7 @@ async function due(): Promise<string[]> {
 
 async function checkDue(): Promise<void> {
   for (const clusterId of await due())
-    await checkDrift(clusterId).catch((err: unknown) => {
+    await checkDrift(clusterId, monitoredCluster).catch((err: unknown) => {
       noteFault(err);
       if (!isNotDeployed(err)) logger().warn({ err, clusterId }, 'comparing the configuration failed');
     });

@@ -3,7 +3,7 @@ import { setMaxListeners } from 'node:events';
 import pMap from 'p-map';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { monitoredCluster } from '@/lib/cluster/records/resolve-cluster';
 import { resolveNodes } from '@/lib/cluster/records/resolve-nodes';
 import { groupBy } from '@/lib/core/group-by';
 import { noteFault } from '@/lib/core/scheduler/faults';
@@ -73,7 +73,7 @@ const eachHost = <T>(
   );
 
 async function readHosts(round: Round): Promise<Pick<InspectionFacts, 'hosts' | 'directories'>> {
-  const { spec } = await resolveCluster(round.clusterId);
+  const { spec } = await monitoredCluster(round.clusterId);
   const hosts = await eachHost(round, readHost);
   // A host that has just failed is not waited for again.
   const gaps = gapsOf(hosts);

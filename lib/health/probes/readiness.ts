@@ -6,7 +6,7 @@ import { survey } from '@/lib/cluster/installations/sessions/survey';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { controllersOf } from '@/lib/cluster/records/layout';
 import { hostsInMaintenance, keepsDown } from '@/lib/cluster/records/maintenance';
-import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { monitoredCluster } from '@/lib/cluster/records/resolve-cluster';
 import { type GroupContent, groupTexts, readGroup } from '@/lib/cluster/revisions/read-group';
 import { readWorkloads } from '@/lib/cluster/workloads/read';
 import { closeAfter } from '@/lib/core/async/closing';
@@ -181,6 +181,6 @@ function recheckFiles(clusterId: string): void {
 }
 
 export async function probeReadiness(clusterId: string, { full }: { full: boolean }): Promise<ProbeOutcome> {
-  const cluster = await resolveCluster(clusterId);
+  const cluster = await monitoredCluster(clusterId);
   return survey(() => withSources(cluster, (sources) => probe(sources, full)));
 }

@@ -1,11 +1,11 @@
 import 'server-only';
 import { locate, nodesIn } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { hostsOf, layoutInclude, rowsOf } from '@/lib/cluster/records/resolve-cluster';
+import { hostsOf, rowsOf, sharedLayout } from '@/lib/cluster/records/resolve-cluster';
 import { RESTART } from '@/lib/core/lint/restart-interval';
 import { logger } from '@/lib/core/logger';
 import { holdsMetadata } from '@/lib/core/topology/roles';
-import { ClusterSpec, type NodeSpec } from '@/lib/core/topology/spec';
+import type { ClusterSpec, NodeSpec } from '@/lib/core/topology/spec';
 import { db } from '@/lib/platform/db/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
 
@@ -59,19 +59,19 @@ function locationsOf(...cluster: Parameters<typeof locate>): WatchedCluster['nod
   }
 }
 
-const select = {
-  name: true,
-  spec: true,
-  ...layoutInclude,
-  restartMarks: { select: { alias: true, revision: true } },
-} as const;
+const marksOf = sharedValue('restart-revisions', (id: string) =>
+  db().cluster.findUnique({
+    where: { id },
+    select: { id: true, restartMarks: { select: { alias: true, revision: true } } },
+  }),
+);
 
 const readCluster = sharedValue(
   'watched-cluster',
   async (id: string): Promise<WatchedCluster | undefined> => {
-    const cluster = await db().cluster.findUnique({ where: { id }, select });
-    const spec = ClusterSpec.safeParse(cluster?.spec);
-    if (!cluster || !spec.success) return undefined;
+    const [cluster, marks] = await Promise.all([sharedLayout(id), marksOf(id)]);
+    const spec = cluster?.spec;
+    if (!cluster || !spec?.success) return undefined;
     const { nodes, ha, controllerSettings } = spec.data;
     return {
       id,
@@ -87,7 +87,7 @@ const readCluster = sharedValue(
         .filter(({ name }) => name === 'streamingRaftGroups')
         .flatMap(({ value }) => value.split(',').map((group) => group.trim().split(':').slice(1))),
       replication: replicationOf(spec.data),
-      restartFor: new Map(cluster.restartMarks.map(({ alias, revision }) => [alias, revision])),
+      restartFor: new Map(marks?.restartMarks.map(({ alias, revision }) => [alias, revision])),
     };
   },
 );

@@ -1,7 +1,7 @@
 // Does the cluster have its databases, and can clients read and write?
 import 'server-only';
 import { probeNote } from '@/lib/cluster/records/probe-notes';
-import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { monitoredCluster, type ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { isAppError } from '@/lib/core/errors';
 import type { ProbeOutcome } from '@/lib/monitoring/probes/results';
 import { statusOf } from '@/lib/monitoring/status/status';
@@ -69,7 +69,7 @@ async function probe(
 }
 
 export async function probeTables(clusterId: string, { full }: { full: boolean }): Promise<ProbeOutcome> {
-  const cluster = await resolveCluster(clusterId);
+  const cluster = await monitoredCluster(clusterId);
   const parts = await withReaders(cluster, (readers, absent) => probe(cluster, readers, absent, full));
   return { problems: parts.flatMap(({ problems }) => problems), gaps: parts.flatMap(({ gaps }) => gaps) };
 }

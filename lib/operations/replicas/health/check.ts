@@ -1,7 +1,7 @@
 import 'server-only';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { requireFeature } from '@/lib/cluster/compatibility/check';
-import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { monitoredCluster } from '@/lib/cluster/records/resolve-cluster';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { toAppError } from '@/lib/core/errors';
 import { singleton } from '@/lib/core/singleton';
@@ -163,7 +163,7 @@ async function inspect(storage: Storage, before: ReplicaReport, full: boolean): 
 }
 
 async function checkAndStore(clusterId: string, full: boolean): Promise<ReplicaReport> {
-  const cluster = await resolveCluster(clusterId);
+  const cluster = await monitoredCluster(clusterId);
   requireCapability(cluster.spec, 'replicas');
   const storage = storageOf(cluster);
   const before = (await storedReplicaReport(clusterId)) ?? unchecked;

@@ -6,6 +6,7 @@ import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { startJob } from '@/lib/core/scheduler/scheduler';
 import { db } from '@/lib/platform/db/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 import { isPausing, pauseOf } from '@/lib/protocols/dolphindb/scan-budget';
 import { onRunEvent } from '@/lib/runs/events';
 import { activeStatuses } from '@/lib/runs/transitions';
@@ -34,12 +35,16 @@ function warn(err: unknown): void {
   logger().warn({ err }, 'checking replicas failed');
 }
 
+const activeMoves = sharedValue('active-moves', () =>
+  db().run.count({ where: { kind: 'move-directory', status: { in: activeStatuses } } }),
+);
+
 /** A slow check would hold up a run's own scans, and its picture of the run's middle would stay for long. */
 async function mayScan(clusterId: string): Promise<boolean> {
   // A node's replicas lag while a move keeps it down, but not during the live copy before that.
   const steps = { none: { key: { startsWith: 'copy-directory@' }, status: 'running' } };
   const copying = { clusterId, kind: 'move-directory', status: { in: activeStatuses }, steps };
-  if ((await db().run.count({ where: copying })) > 0) return false;
+  if ((await activeMoves()) > 0 && (await db().run.count({ where: copying })) > 0) return false;
   if (pauseOf(clusterId, 'replicas') === 0) return true;
   const where = { clusterId, status: { in: activeStatuses }, lane: { in: ['exclusive', 'urgent'] } };
   return !isPausing(clusterId, 'replicas') && (await db().run.count({ where })) === 0;
