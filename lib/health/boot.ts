@@ -67,7 +67,7 @@ export function startHealthChecks(clusterIds: () => string[]): void {
   });
   onShutdown(
     onRunEvent('*', ({ runId, what }) => {
-      if (what === 'changed' || what === 'step')
+      if (what === 'changed')
         afterRun(runId, containers, changed).catch((error: unknown) => job.report(error));
     }),
   );

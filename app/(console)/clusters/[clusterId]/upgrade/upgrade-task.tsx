@@ -8,8 +8,8 @@ import { can } from '@/lib/core/access';
 import { withRemedies } from '@/lib/core/remedies/remedies';
 import { hasRole } from '@/lib/core/roles';
 import type { pageUser } from '@/lib/identity/auth/session';
+import { lastReplicaReport } from '@/lib/monitoring/state/reports';
 import { statusOf } from '@/lib/monitoring/status/status';
-import { storedReplicaReport } from '@/lib/operations/replicas/health/check';
 import { upgradePage } from '@/lib/operations/upgrade/queries';
 import type { UpgradeView } from '@/lib/operations/upgrade/view';
 import { downloadBase, imageRepository } from '@/lib/platform/settings/settings';
@@ -38,7 +38,7 @@ export async function UpgradeTask({ clusterId, user, runId }: Props): Promise<Re
   const nodes = (statusOf(clusterId)?.nodes ?? [])
     .filter(({ health }) => health !== 'unknown')
     .map(({ alias, health }) => ({ alias, online: health === 'running' }));
-  const lacksReplicas = Object.values((await storedReplicaReport(clusterId))?.counts ?? {}).some(Boolean);
+  const lacksReplicas = Object.values((await lastReplicaReport(clusterId))?.counts ?? {}).some(Boolean);
   const view = withRemedies(await upgradePage(clusterId, { nodes, lacksReplicas }));
   // Packages belong to all of Deck, so a role on this cluster is not enough to add one.
   const sources = can(user.access, 'operator')
