@@ -1,5 +1,6 @@
 import 'server-only';
 import { onLeader } from '@/lib/cluster/installations/sessions/on-leader';
+import { monitoredCluster } from '@/lib/cluster/records/resolve-cluster';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { singleton } from '@/lib/core/singleton';
@@ -23,7 +24,7 @@ export function failedJobsOf(clusterId: string): FailedJob[] | undefined {
  * only once, which matters because servers lock accounts.
  */
 export async function requireAccount(clusterId: string): Promise<void> {
-  await onLeader(clusterId, async () => undefined);
+  await onLeader(clusterId, async () => undefined, monitoredCluster);
 }
 
 /** Clusters whose jobs could not all be read last time. */

@@ -44,8 +44,8 @@ export function lintSpec(spec: ClusterSpec, context: LintContext): Finding[] {
  * Returns all findings for a stored draft or deployed cluster. After an applied config change, unknown names are
  * only advice, as they were in that change.
  */
-export async function lintDraft(clusterId: string): Promise<Finding[]> {
-  const context = await lintContext(clusterId, readClaimsOnOwnHosts);
+export async function lintDraft(clusterId: string, claimsOf = readClaimsOnOwnHosts): Promise<Finding[]> {
+  const context = await lintContext(clusterId, claimsOf);
   const findings = lintSpec(ClusterSpec.parse(context.cluster.spec), context);
   const changed = await db().configRevision.count({ where: { clusterId, status: 'applied' } });
   return changed > 0 ? findings.map(unknownNameAsAdvice) : findings;

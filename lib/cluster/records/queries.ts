@@ -10,8 +10,7 @@ import { sharedValue } from '@/lib/platform/db/shared-value';
 import { activeStatuses } from '@/lib/runs/transitions';
 import { unconfirmed } from './console-account';
 import { destroyedOf } from './destroyed';
-import { specOf } from './known-specs';
-import { noSuchCluster } from './resolve-cluster';
+import { noSuchCluster, specOf } from './resolve-cluster';
 import { ClusterProgress, type ClusterSummary, type ClusterView } from './schemas';
 
 const include = {

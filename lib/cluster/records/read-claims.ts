@@ -4,6 +4,7 @@ import { claimsOf, type KnownCluster, type KnownHost, serversOf } from '@/lib/in
 import { forNodes } from '@/lib/inventory/hosts/node-address';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { Prisma } from '@/lib/platform/db/generated/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 import { stepsOf } from '@/lib/runs/find-steps';
 import type { Plan } from '@/lib/runs/plan';
 import { storedPlan } from '@/lib/runs/stored-plan';
@@ -31,10 +32,26 @@ export async function readClaims(clusterId?: string, on: Reader = db()): Promise
   return claimsAmong(clusterId, on, await readHosts(on), {});
 }
 
-/** Returns the claims on a cluster's own servers. In a fleet, reading every cluster would slow down each page. */
-export async function readClaimsOnOwnHosts(clusterId: string): Promise<Claims> {
+interface Inventory extends Pick<Claims, 'servers'> {
+  all: Awaited<ReturnType<typeof readHosts>>;
+}
+
+async function readInventory(): Promise<Inventory> {
   const all = await readHosts(db());
-  const servers = { servers: serversOf(all) };
+  return { all, servers: serversOf(all) };
+}
+
+const sharedInventory = sharedValue('hosts-and-servers', readInventory);
+
+/** Returns the claims on a cluster's own servers. In a fleet, reading every cluster would slow down each page. */
+export const readClaimsOnOwnHosts = async (clusterId: string): Promise<Claims> =>
+  claimsOnOwnHosts(clusterId, await readInventory());
+
+/** The same, for findings that are only shown. */
+export const shownClaims = async (clusterId: string): Promise<Claims> =>
+  claimsOnOwnHosts(clusterId, await sharedInventory());
+
+async function claimsOnOwnHosts(clusterId: string, { all, ...servers }: Inventory): Promise<Claims> {
   const own = new Set(
     (await db().clusterHost.findMany({ where: { clusterId } })).map(({ hostId }) => hostId),
   );

@@ -75,6 +75,10 @@ async function readLayout(clusterId: string) {
 /** A cluster's row with its hosts, its installations and the result of parsing its spec. */
 export const sharedLayout = sharedValue('cluster-layout', readLayout);
 
+/** Returns a cluster's shared spec, or undefined if it is invalid or gone. */
+export const specOf = async ({ id }: { id: string }): Promise<ClusterSpec | undefined> =>
+  (await sharedLayout(id))?.spec.data;
+
 /** Returns a cluster with its installations; throws NOT-FOUND, PLAN-DIRECTORY for a draft, PLAN-HOST-MISSING and SpecError. */
 export const resolveCluster = async (clusterId: string): Promise<ResolvedCluster> =>
   resolved(await readLayout(clusterId));

@@ -1,11 +1,9 @@
 import 'server-only';
 import { locate, nodesIn } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { hostsOf, layoutInclude, noSuchCluster, rowsOf } from '@/lib/cluster/records/resolve-cluster';
+import { hostsOf, noSuchCluster, rowsOf, sharedLayout } from '@/lib/cluster/records/resolve-cluster';
 import { AppError } from '@/lib/core/errors';
 import { holdsMetadata } from '@/lib/core/topology/roles';
-import { ClusterSpec } from '@/lib/core/topology/spec';
-import { db } from '@/lib/platform/db/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
 
 /** A node with everything that is needed to find its log. */
@@ -16,9 +14,10 @@ export interface ResolvedNode extends NodeArgs {
 
 /** Returns all nodes of a cluster with their locations. Throws NOT-FOUND and the errors of `locate`. */
 export async function resolveNodes(clusterId: string): Promise<ResolvedNode[]> {
-  const cluster = await db().cluster.findUnique({ where: { id: clusterId }, include: layoutInclude });
+  const cluster = await sharedLayout(clusterId);
   if (!cluster) throw noSuchCluster();
-  const installations = locate(rowsOf(cluster), ClusterSpec.parse(cluster.spec), hostsOf(cluster));
+  if (!cluster.spec.success) throw cluster.spec.error;
+  const installations = locate(rowsOf(cluster), cluster.spec.data, hostsOf(cluster));
   return installations.flatMap((at) =>
     nodesIn(at).map((node) => {
       const teller = holdsMetadata(node) ? node : at.agent;

@@ -1,5 +1,4 @@
 import 'server-only';
-import { onShutdown } from '@/lib/core/async/shutdown';
 import { singleton } from '@/lib/core/singleton';
 import type { ClusterSpec, NodeSpec } from '@/lib/core/topology/spec';
 import { db } from '@/lib/platform/db/client';
@@ -8,9 +7,8 @@ import { sharedValue } from '@/lib/platform/db/shared-value';
 import { type NodeAddress, type NodePolicy, setPolicySource } from '@/lib/protocols/dolphindb/node-policy';
 import { blockedError } from './certificate-trust';
 import { checkTransport, isPinned, recordTransport } from './certificates';
-import { onOwnChange } from './changes';
 import { isConfiguredForHttps, publicNamesOf } from './https';
-import { forgetSpecs, specOf } from './known-specs';
+import { specOf } from './resolve-cluster';
 
 interface KnownCluster {
   id: string;
@@ -31,7 +29,6 @@ const clusterRows = sharedValue('session-clusters', () =>
     select: {
       id: true,
       name: true,
-      updatedAt: true,
       installations: { select: { hostId: true, dir: true } },
       restartMarks: { select: { alias: true } },
     },
@@ -115,9 +112,4 @@ export async function withFoundCluster<T>(spec: ClusterSpec, work: () => Promise
 /** From now on every DolphinDB session follows its cluster's HTTPS settings, pinned certificates and rejected logins. */
 export function startNodePolicies(): void {
   setPolicySource(policyFor);
-  const inventory = async () => {
-    knownClusters.forget();
-    forgetSpecs();
-  };
-  onShutdown(onOwnChange({ inventory, facts: () => {} }));
 }

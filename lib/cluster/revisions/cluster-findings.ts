@@ -1,6 +1,6 @@
 import 'server-only';
 import { lintContext, lintDraft } from '@/lib/cluster/records/lint-draft';
-import { readClaimsOnOwnHosts } from '@/lib/cluster/records/read-claims';
+import { shownClaims } from '@/lib/cluster/records/read-claims';
 import { hideSecrets } from '@/lib/core/config/secret-values';
 import type { Finding } from '@/lib/core/finding';
 import { ClusterSpec } from '@/lib/core/topology/spec';
@@ -14,8 +14,8 @@ import { newestApplied } from './store';
  */
 export async function clusterFindings(clusterId: string): Promise<Finding[]> {
   const revision = await newestApplied(clusterId);
-  if (!revision) return hideSecrets(await lintDraft(clusterId));
-  const context = await lintContext(clusterId, readClaimsOnOwnHosts);
+  if (!revision) return hideSecrets(await lintDraft(clusterId, shownClaims));
+  const context = await lintContext(clusterId, shownClaims);
   const spec = ClusterSpec.parse(context.cluster.spec);
   const found = findingsOf(spec, lastRead(revision), context);
   return hideSecrets(withoutStartClaims(found, () => findingsOf(spec, revision.documents, context)));

@@ -23,7 +23,14 @@ async function due(): Promise<string[]> {
   const { driftMinutes } = await configurationSettings();
   const before = Date.now() - driftMinutes * MINUTE;
   const clusters = await db().cluster.findMany({
-    where: { deployedAt: { not: null } },
+    where: {
+      deployedAt: { not: null },
+      // The others have nothing to compare with.
+      OR: [
+        { revisions: { some: { status: 'applied' } } },
+        { runs: { some: { kind: 'deploy', status: 'succeeded' } } },
+      ],
+    },
     select: { id: true, drift: { select: { checkedAt: true } } },
   });
   return clusters

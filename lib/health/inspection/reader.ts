@@ -4,7 +4,7 @@ import { openNode } from '@/lib/cluster/installations/sessions/open-node';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { untilAborted } from '@/lib/core/async/until-aborted';
-import { toAppError } from '@/lib/core/errors';
+import { isAppError, toAppError } from '@/lib/core/errors';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import type { Text } from '@/lib/core/text';
 import type { Clean } from '@/lib/monitoring/logs/clean';
@@ -54,7 +54,12 @@ export type Ask = <T>(read: (session: DdbSession) => Promise<T>, source?: string
 async function open({ clusterId, account, signal }: Round, node: NodeArgs): Promise<DdbSession> {
   if (node.role === 'agent') return openNode(node, CALL_MS);
   // One unconfirmed address must not hide the other nodes.
-  return openSignedIn(node, await account.catch(() => consoleAccount(clusterId, [node])), CALL_MS, signal);
+  const own = await account.catch((error: unknown) => {
+    if (isAppError(error) && error.code === 'CLUSTER-ACCOUNT-ADDRESS')
+      return consoleAccount(clusterId, [node]);
+    throw error;
+  });
+  return openSignedIn(node, own, CALL_MS, signal);
 }
 
 /** Reads a node over one session. A call that times out closes it, so the next read opens another. A failed login is not repeated. */

@@ -36,6 +36,8 @@ const json = (value: unknown) => JSON.parse(JSON.stringify(value));
 export async function storeFailure(hostId: string, error: unknown): Promise<void> {
   const { code, text, detail } = toAppError(error);
   const lastError = { code, text, seen: detail.seen || undefined, remedy: detail.remedy };
+  const before = await db().host.findUnique({ where: { id: hostId }, select: { lastError: true } });
+  if (JSON.stringify(before?.lastError) === JSON.stringify(lastError)) return;
   await db().host.update({ where: { id: hostId }, data: { lastError: json(lastError) } });
 }
 

@@ -1,6 +1,7 @@
 import 'server-only';
 import { secretsOf as credentialSecrets } from '@/lib/inventory/hosts/target';
 import { db } from '@/lib/platform/db/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 import { redactLine } from '@/lib/protocols/dolphindb/redact';
 import { makeRedactor } from '@/lib/protocols/ssh/redact';
 import { clusterSecrets } from '@/lib/runs/cluster-secrets';
@@ -9,14 +10,14 @@ import { visible } from './visible';
 
 export type Clean = (text: string) => string;
 
-async function secretsOf(clusterId: string): Promise<string[]> {
+const secretsOf = sharedValue('secrets-to-mask', async (clusterId: string): Promise<string[]> => {
   const hosts = await db().host.findMany({
     where: { clusters: { some: { clusterId } } },
     include: { credential: true },
   });
   const ofHosts = hosts.flatMap(({ credential }) => Object.values(credentialSecrets(credential)));
   return [...ofHosts, ...(await clusterSecrets(clusterId))];
-}
+});
 
 /**
  * Returns the function that cleans every line before it leaves the server. It masks the secrets of the cluster and

@@ -2,12 +2,9 @@
 import 'server-only';
 import { probeNote } from '@/lib/cluster/records/probe-notes';
 import { driftReport } from '@/lib/cluster/revisions/drift';
-import { storedReplicaReport } from '@/lib/operations/replicas/health/check';
 import type { BootReport } from '@/lib/operations/services/boot-check';
 import { db } from '@/lib/platform/db/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
-
-export const lastReplicaReport = sharedValue('last-replica-report', storedReplicaReport);
 
 export const lastDriftReport = sharedValue('last-drift-report', driftReport);
 

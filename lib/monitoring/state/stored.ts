@@ -1,13 +1,14 @@
 import 'server-only';
 import { holdsData, isLaunched } from '@/lib/core/topology/roles';
 import { statusHub } from '@/lib/monitoring/status/hub';
+import { lastReplicaReport } from '@/lib/operations/replicas/health/check';
 import { currentGroups, isSettled, isTooOld } from '@/lib/operations/replicas/health/groups';
 import type { BootReport } from '@/lib/operations/services/boot-check';
 import { db } from '@/lib/platform/db/client';
 import { memoryInput, sharedValue } from '@/lib/platform/db/shared-value';
 import type { ClusterState } from '@/lib/state/types';
 import type { Stored } from './observations';
-import { lastBootReport, lastReplicaReport, lastStarts } from './reports';
+import { lastBootReport, lastStarts } from './reports';
 
 const NOT_AT_BOOT = ['SERVICES-NOT-AT-BOOT', 'SERVICES-BOOT-UNKNOWN'];
 

@@ -8,6 +8,7 @@ import {
   startFailureOf,
 } from '@/lib/operations/metadata-backup/start-failures';
 import { db } from '@/lib/platform/db/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 import { startScheduled } from './start';
 import { runTask, type Task } from './task';
 
@@ -44,8 +45,7 @@ export async function takeDueBackups(now = new Date()): Promise<string[]> {
   return runIds;
 }
 
-export async function hasMetadataSchedule(): Promise<boolean> {
-  for (const { id } of await db().cluster.findMany({ select: { id: true }, orderBy: { id: 'asc' } }))
-    if ((await nextBackup(id)) !== undefined) return true;
-  return false;
-}
+export const hasMetadataSchedule = sharedValue('has-metadata-schedule', async (): Promise<boolean> => {
+  const clusters = await db().cluster.findMany({ select: { id: true }, orderBy: { id: 'asc' } });
+  return (await Promise.all(clusters.map(({ id }) => nextBackup(id)))).some((at) => at !== undefined);
+});

@@ -61,12 +61,20 @@ async function removeAndAudit({ id, name }: { id: string; name: string }): Promi
 /** Removes what a crash or a stopped node has left, on clusters without an active run or a freeze. */
 export async function removeLeftScratch(isFrozen?: (clusterId: string) => Promise<boolean>): Promise<void> {
   const idle = await db().cluster.findMany({
-    where: { deployedAt: { not: null }, runs: { none: { status: { in: activeStatuses } } } },
+    where: {
+      deployedAt: { not: null },
+      compatibility: { isNot: null },
+      runs: { none: { status: { in: activeStatuses } } },
+    },
     select: { id: true, name: true },
     orderBy: { id: 'asc' },
   });
   for (const { id: clusterId, name } of idle)
-    if (!(await isHeld('clean-up', clusterId)) && !(await isFrozen?.(clusterId)))
+    if (
+      (await storedRehearsal(clusterId))?.scratch &&
+      !(await isHeld('clean-up', clusterId)) &&
+      !(await isFrozen?.(clusterId))
+    )
       await withLock(clusterId, () => removeAndAudit({ id: clusterId, name })).catch((err: unknown) => {
         noteFault(err);
         logger().debug({ err, clusterId }, 'cannot remove the scratch data of a rehearsal');

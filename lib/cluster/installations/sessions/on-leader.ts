@@ -14,8 +14,9 @@ const ASK_MS = 10_000;
 export async function onLeader<T>(
   clusterId: string,
   work: (session: DdbSession, own: string) => Promise<T>,
+  resolve = resolveCluster,
 ): Promise<T> {
-  const controllers = controllersOf(await resolveCluster(clusterId));
+  const controllers = controllersOf(await resolve(clusterId));
   const account = await consoleAccount(clusterId, controllers);
   const options = { timeoutMs: ASK_MS, electionMs: ASK_MS };
   return onProvenLeader(controllers, account, (session) => work(session, account.user), options);

@@ -6,6 +6,7 @@ import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { toAppError } from '@/lib/core/errors';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 import {
   countStranded,
   listedGroups,
@@ -57,6 +58,9 @@ export async function storedReplicaReport(clusterId: string): Promise<ReplicaRep
   const row = await db().replicaCheck.findUnique({ where: { clusterId }, select: { report: true } });
   return row?.report as ReplicaReport | undefined;
 }
+
+/** The same, shared by jobs and pages. */
+export const lastReplicaReport = sharedValue('last-replica-report', storedReplicaReport);
 
 async function measureNodes(storage: Storage, stopped: string[], isLarge: boolean): Promise<NodeShare[]> {
   const sums = await onDataNodes(
@@ -166,7 +170,7 @@ async function checkAndStore(clusterId: string, full: boolean): Promise<ReplicaR
   const cluster = await monitoredCluster(clusterId);
   requireCapability(cluster.spec, 'replicas');
   const storage = storageOf(cluster);
-  const before = (await storedReplicaReport(clusterId)) ?? unchecked;
+  const before = (await lastReplicaReport(clusterId)) ?? unchecked;
   const report = await requireFeature(clusterId, 'replicaHealth')
     .then(() => budgeted(clusterId, 'replicas', () => sharingSessions(() => inspect(storage, before, full))))
     .catch((error: unknown): ReplicaReport => ({ ...before, failure: toAppError(error).text }));
