@@ -35,7 +35,7 @@ const clusterRows = sharedValue('session-clusters', () =>
   }),
 );
 
-const certificateRows = sharedValue('session-certificates', (clusterId) =>
+const certificateRows = sharedValue('session-certificates', (clusterId: string) =>
   db().nodeCertificate.findMany({ where: { clusterId } }),
 );
 
