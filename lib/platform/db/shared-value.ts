@@ -13,6 +13,10 @@ export interface SharedValue<Key, T> {
   forget(key: Key): void;
 }
 
+type Compute = (key: string) => PromiseLike<unknown>;
+// biome-ignore lint/suspicious/noConfusingVoidType: it lets callers leave out the key
+type KeyOf<F extends Compute> = Parameters<F> extends [] ? void : string;
+
 function isCurrent({ isStale, until, checks, parts }: Computation, now: number): boolean {
   if (isStale || now >= until || !checks.every((isSame) => isSame())) return false;
   for (const part of parts) if (!isCurrent(part, now)) return false;
@@ -59,12 +63,11 @@ async function find(id: string, compute?: () => PromiseLike<unknown>): Promise<u
  * Defines a value that is computed once for each key, usually a cluster's id. Every query and shared value that
  * `compute` uses is an input. Callers must not change the result. Like `db()`, it throws inside a transaction.
  */
-export function sharedValue<T>(name: string, compute: () => PromiseLike<T>): SharedValue<void, T>;
-export function sharedValue<T>(
+export function sharedValue<F extends Compute>(
   name: string,
-  compute: (key: string) => PromiseLike<T>,
-): SharedValue<string, T>;
-export function sharedValue<T>(name: string, compute: (key: string) => PromiseLike<T>): unknown {
+  compute: F,
+): SharedValue<KeyOf<F>, Awaited<ReturnType<F>>>;
+export function sharedValue(name: string, compute: Compute): unknown {
   return Object.assign((key: string) => find(`${name} ${key}`, () => compute(key)), {
     ifCurrent: (key: string) => find(`${name} ${key}`),
     forget: (key: string) => changeTracker().drop(`${name} ${key}`),
