@@ -8,7 +8,7 @@ const within = (area, ...folders) => folders.map((folder) => `${area}/${folder}`
 const ORDER = {
   lib: [
     'testing',
-    within('entry', 'cli', 'search', 'manual', 'api'),
+    within('entry', 'pages', 'cli', 'search', 'manual', 'api'),
     within('continuity', 'standby', 'restore'),
     within('health', 'reports', 'support'),
     'health',

@@ -48,6 +48,7 @@ const each = (names: string, ...counts: number[]): Call[] =>
 export const computedCalls: Record<string, Call[][]> = {
   // These pass on what their callers name.
   'lib/protocols/dolphindb/session.ts': [[]],
+  'lib/protocols/dolphindb/lent-session.ts': [[]],
   'lib/protocols/dolphindb/shared-calls.ts': [[]],
   'lib/protocols/dolphindb/accounts.ts': [
     each('grant deny revoke', 2, 3),
