@@ -14,7 +14,6 @@ export interface SharedValue<Key, T> {
 }
 
 type Compute = (key: string) => PromiseLike<unknown>;
-// biome-ignore lint/suspicious/noConfusingVoidType: it lets callers leave out the key
 type KeyOf<F extends Compute> = Parameters<F> extends [] ? void : string;
 
 function isCurrent({ isStale, until, checks, parts }: Computation, now: number): boolean {
