@@ -24,7 +24,7 @@ interface Source {
 }
 
 /** How long one look for other processes' writes serves: for jobs, and within one turn of the event loop. */
-const LOOK_MS = { job: 2000, turn: 100 };
+const LOOK_MS = { job: 5000, turn: 100 };
 const CLOCK_JUMP_MS = 1000;
 
 /** Holds the shared values of one database client, and drops those whose rows are written. */
