@@ -120,4 +120,13 @@ test('every page is in one language, has no serious accessibility violations in 
       <button style="margin-left: 100vw">Next</button></main>`);
     expect(await layoutFaults(page)).toEqual(['squeezed: one word per line', 'off screen: Next']);
   });
+
+  await test.step('the accessibility check sees every faint text and a button without a name', async () => {
+    const faint = '<p style="color: rgb(0 0 0 / 30%)">Faint text</p>';
+    await page.setContent(
+      `<html lang="en"><title>Faults</title><p>Plain text</p>${faint}${faint}<button></button>`,
+    );
+    const rules = (await findings(page)).map((finding) => finding.split(':')[0]);
+    expect(rules).toEqual(['button-name', 'color-contrast', 'color-contrast']);
+  });
 });

@@ -3,8 +3,14 @@ import { createRequire } from 'node:module';
 import type { Page } from '@playwright/test';
 import type Axe from 'axe-core';
 
-// `getRules` leaves out the impact.
-declare const axe: typeof Axe & { _audit: { rules: Axe.Rule[] } };
+type Channels = Record<'r' | 'g' | 'b' | 'alpha', number>;
+type Colour = Channels & { parseString(this: Colour, text: string): Colour };
+
+declare const axe: typeof Axe & {
+  /** `getRules` leaves out the impact. */
+  _audit: { rules: Axe.Rule[] };
+  commons: { color: { Color: { prototype: Colour } } };
+};
 const source = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 interface Scope {
@@ -16,9 +22,25 @@ interface Scope {
   all?: boolean;
 }
 
+/** Runs in the page. axe parses the same few colours again for every layer behind every text. */
+function parseColoursOnce(): void {
+  const { prototype } = axe.commons.color.Color;
+  const { parseString } = prototype;
+  const known = new Map<string, Channels>();
+  prototype.parseString = function (text) {
+    if (known.has(text)) return Object.assign(this, known.get(text));
+    const { r, g, b, alpha } = parseString.call(this, text);
+    known.set(text, { r, g, b, alpha });
+    return this;
+  };
+}
+
 /** Serious and critical findings of axe. */
 export async function findings(page: Page, scope: Scope = {}): Promise<string[]> {
-  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(`${source};0`);
+  if (!(await page.evaluate(() => 'axe' in window))) {
+    await page.evaluate(`${source};0`);
+    await page.evaluate(parseColoursOnce);
+  }
   // Next removes the title while it refreshes a page.
   await page.waitForFunction(() => document.title !== '');
   return page.evaluate(async ({ exclude = [], rules, all }) => {
