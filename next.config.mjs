@@ -15,7 +15,7 @@ const config = {
   distDir: process.env.DECK_DIST ?? '.next',
   ...(isShipped && { output: 'standalone' }),
   productionBrowserSourceMaps: isShipped,
-  outputFileTracingIncludes: { '/manual': ['./docs/*.md', './docs/screenshots/*'] },
+  outputFileTracingIncludes: { '/manual': ['./docs/**/*.md', './docs/screenshots/*'] },
   // Deck has no images to resize. The optimizer would add a native library and a cache inside the installation.
   images: { unoptimized: true },
   redirects: async () => [

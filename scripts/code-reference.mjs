@@ -14,14 +14,14 @@ const SERVER_CODES = 'lib/core/diagnosis/error-codes.json';
 
 const PAGES = {
   en: {
-    file: 'docs/codes.md',
-    head: '# Error and finding codes\n\n[中文](codes.zh.md)\n\nEvery error and finding in Deck has a code. This page lists the messages of each code and what to do. An ellipsis (…) stands for a name or value. For problems without a code, see [Troubleshooting](troubleshooting.md).',
+    file: 'docs/reference/codes.md',
+    head: '# Error and finding codes\n\n[中文](../zh/reference/codes.md)\n\nEvery error and finding in Deck has a code. This page lists the messages of each code and what to do. An ellipsis (…) stands for a name or value. For problems without a code, see [Troubleshooting](../recover/troubleshooting.md).',
     remedy: '**What to do:** ',
     remedies: '**What to do, depending on the case:**',
   },
   zh: {
-    file: 'docs/codes.zh.md',
-    head: '# 错误码与检查项代码\n\n[English](codes.md)\n\nDeck 的每条错误和检查结果都带有代码。本页列出各代码的提示信息和处理方法，省略号（…）代表具体的名称或数值。没有代码的问题请参阅[故障排查](troubleshooting.zh.md)。',
+    file: 'docs/zh/reference/codes.md',
+    head: '# 错误码与检查项代码\n\n[English](../../reference/codes.md)\n\nDeck 的每条错误和检查结果都带有代码。本页列出各代码的提示信息和处理方法，省略号（…）代表具体的名称或数值。没有代码的问题请参阅[故障排查](../recover/troubleshooting.md)。',
     remedy: '**处理方法：** ',
     remedies: '**处理方法（视情况而定）：**',
   },

@@ -89,7 +89,7 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
 const [code] = await once(sandbox, 'exit');
 if (!isStopping)
   fail(
-    `the demo stopped (exit ${code}). The cause is above, and docs/getting-started.md lists what the demo needs.`,
+    `the demo stopped (exit ${code}). The cause is above, and docs/start/getting-started.md lists what the demo needs.`,
   );
 console.log('\ndeck: the demo has stopped; its hosts and data are removed.');
 process.exit(0);

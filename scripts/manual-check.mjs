@@ -4,19 +4,21 @@ import GithubSlugger from 'github-slugger';
 import { marked } from 'marked';
 import { parseSync } from 'oxc-parser';
 
-/** For developers, in English only. Others are in `docs/dev` and `docs/adr`. */
-const NOT_IN_MANUAL = ['docs/assumptions.md'];
+/** For developers, in English only. */
+const NOT_IN_MANUAL = /^docs\/(assumptions\.md$|dev\/|adr\/)/;
 
 /** Returns one line for each page of the manual that lacks a language, or that Deck would not serve. */
 export function languageFaults(files, served) {
   const names = files
-    .filter((file) => /^docs\/[^/]+\.md$/.test(file) && !NOT_IN_MANUAL.includes(file))
-    .map((file) => path.basename(file).replace(/(\.zh)?\.md$/, ''));
+    .filter((file) => !NOT_IN_MANUAL.test(file))
+    .flatMap((file) => /^docs\/(?:zh\/)?(.+)\.md$/.exec(file)?.[1] ?? []);
   const pages = ['README', ...served];
-  const wanted = ['README', ...[...new Set([...pages, ...names])].map((name) => `docs/${name}`)];
+  const wanted = [...new Set([...pages, ...names])].flatMap((name) => [
+    `docs/${name}.md`,
+    `docs/zh/${name}.md`,
+  ]);
   return [
-    ...wanted
-      .flatMap((page) => [`${page}.md`, `${page}.zh.md`])
+    ...['README.md', 'README.zh.md', ...wanted]
       .filter((file) => !files.includes(file))
       .map((file) => `${file} is missing`),
     ...[...new Set(names)]

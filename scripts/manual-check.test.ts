@@ -5,15 +5,15 @@ const whole = [
   'README.md',
   'README.zh.md',
   'docs/README.md',
-  'docs/README.zh.md',
+  'docs/zh/README.md',
   'docs/a.md',
-  'docs/a.zh.md',
+  'docs/zh/a.md',
 ];
 const check = (find, texts) => find(Object.keys(texts), (file) => texts[file]);
 
 test('a manual page must exist in both languages and be listed in pages.json', () => {
   expect(languageFaults([...whole, 'docs/dev/b.md'], ['a'])).toEqual([]);
-  expect(languageFaults(whole.slice(0, -1), ['a'])).toEqual(['docs/a.zh.md is missing']);
+  expect(languageFaults(whole.slice(0, -1), ['a'])).toEqual(['docs/zh/a.md is missing']);
   expect(languageFaults(whole, [])).toEqual(['docs/a.md is not listed in lib/entry/manual/pages.json']);
 });
 

@@ -16,7 +16,7 @@ import { removeByHand } from '../support/typing.ts';
 import { expectContents, fill } from './contents.ts';
 import { accept, choose, takenOver, upkeep } from './steps.ts';
 
-/** Runs each migration in docs/scaling.md on a deployed and on a taken-over cluster, without faults and with faults during a copy. */
+/** Runs each migration in docs/change/scaling.md on a deployed and on a taken-over cluster, without faults and with faults during a copy. */
 
 const [h1 = '', h2 = '', h3 = '', h4 = '', h5 = ''] = hosts;
 

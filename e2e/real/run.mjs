@@ -1,4 +1,4 @@
-// npm run test:real -- PACKAGE.zip [LICENCE] [NEWER.zip]: see docs/real-server.md.
+// npm run test:real -- PACKAGE.zip [LICENCE] [NEWER.zip]: see docs/reference/compatibility.md.
 import { spawn } from 'node:child_process';
 import { checkNode, generateClient, installPackages, root } from '../../scripts/prepare.mjs';
 import { EXIT, parseArguments, USAGE } from './command.mjs';

@@ -70,7 +70,7 @@ for (const way of process.argv.length > 2 ? process.argv.slice(2) : ['tarball', 
       page = await fetch(`http://127.0.0.1:${port}/`).catch(() => sleep(100));
     assert.match((await page?.text()) ?? 'no response', /Create the first administrator/);
     assert.match(
-      run(work, 'find', prefix, '-path', '*/dist/docs/install.md'),
+      run(work, 'find', prefix, '-path', '*/dist/docs/start/install.md'),
       /install/,
       'the manual is missing',
     );

@@ -24,7 +24,7 @@ export interface NoticeItem {
   clearedAt: string | null;
 }
 
-/** One message, as text and as JSON (docs/alert-reference.md). */
+/** One message, as text and as JSON (docs/reference/checks.md). */
 export interface Notice {
   subject: string;
   text: string;

@@ -83,8 +83,8 @@ function readable(file) {
   } catch (error) {
     const fault = asFault(error).message.split('\n').at(-1);
     throw refusal(
-      `the database ${file} is damaged or is not a Deck database (${fault}). Restore a backup with \`deck restore\` (docs/deck-backups.md).`,
-      `数据库 ${file} 已损坏，或不是 Deck 的数据库（${fault}）。请用 \`deck restore\` 恢复备份（见 docs/deck-backups.zh.md）。`,
+      `the database ${file} is damaged or is not a Deck database (${fault}). Restore a backup with \`deck restore\` (docs/administer/deck-backups.md).`,
+      `数据库 ${file} 已损坏，或不是 Deck 的数据库（${fault}）。请用 \`deck restore\` 恢复备份（见 docs/zh/administer/deck-backups.md）。`,
     );
   }
 }

@@ -3,7 +3,7 @@ import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
 
-/** The largest input that is checked; docs/config-reference.md lists the same numbers. */
+/** The largest input that is checked; docs/reference/reference.md lists the same numbers. */
 export const LIMITS = { nodes: 20_000, lines: 100_000, lineLength: 65_536, wildcards: 500 };
 
 const tooMany = (max: number, en: string, zh: string): Text => ({

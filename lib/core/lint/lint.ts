@@ -64,7 +64,7 @@ const STANDALONE_RULES: Rules[] = [
 /** Maximum findings per rule and file. The rest are only counted. */
 const MAX_ALIKE = 50;
 
-/** Returns the findings for files or a spec, ordered by file, line and rule (see docs/checks.md). Rules that need the licence, version or host facts are skipped without them. Never throws. */
+/** Returns the findings for files or a spec, ordered by file, line and rule (see docs/reference/checks.md). Rules that need the licence, version or host facts are skipped without them. Never throws. */
 export function lintCluster(input: LintInput): Finding[] {
   const files = input.files ?? (input.spec ? specFiles(input.spec) : {});
   const rejected = oversized(files);

@@ -39,7 +39,7 @@ const Short = z.strictObject({
 
 /**
  * Parses a spec from JSON: either the full form, or `{"hosts": […]}` with layout options for the default cluster
- * (docs/cluster-spec.md). Throws `SpecError` with a path and a reason for every problem.
+ * (docs/administer/cluster-file.md). Throws `SpecError` with a path and a reason for every problem.
  */
 export function readSpec(json: unknown): ClusterSpec {
   const full = typeof json === 'object' && json !== null && Object.hasOwn(json, 'nodes');

@@ -1,4 +1,4 @@
-/** The manual page of each console page. The first pattern that matches wins. */
+/** The manual page of each console page, or a section by its name in moved-pages.json. The first pattern that matches wins. */
 const PAGES: [pattern: RegExp, page: string][] = [
   [/\/(backups|settings)\/offsite/, 'offsite-backups'],
   [/^\/clusters\/take-over/, 'take-over'],

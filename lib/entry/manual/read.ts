@@ -3,7 +3,8 @@ import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { AppError } from '@/lib/core/errors';
 import type { Locale } from '@/lib/core/text';
-import pages from './pages.json';
+import { fileOf } from './page-files';
+import type { ManualText } from './render';
 
 function noSuchPage(): AppError {
   return new AppError('NOT-FOUND', { en: 'The manual has no such page.', zh: '手册中没有该页面。' });
@@ -19,9 +20,10 @@ async function readDoc(name: string): Promise<Buffer> {
 }
 
 /** Returns the Markdown of a page, or of the table of contents. Throws NOT-FOUND. */
-export async function readManual(page: string | undefined, locale: Locale): Promise<string> {
-  if (page !== undefined && !pages.includes(page)) throw noSuchPage();
-  return (await readDoc(`${page ?? 'README'}${locale === 'zh' ? '.zh' : ''}.md`)).toString();
+export async function readManual(page: string | undefined, locale: Locale): Promise<ManualText> {
+  const file = fileOf(page, locale);
+  if (!file) throw noSuchPage();
+  return { file, markdown: (await readDoc(file)).toString() };
 }
 
 /** Throws NOT-FOUND. */

@@ -1,17 +1,22 @@
+import path from 'node:path';
 import GithubSlugger from 'github-slugger';
 import { Marked, type TokenizerExtension, type Tokens } from 'marked';
-import pages from './pages.json';
+import { addressOfFile } from './page-files';
+
+export interface ManualText {
+  /** The path below `docs`, from which the page's links start. */
+  file: string;
+  markdown: string;
+}
 
 const escapeHtml = (text: string): string => text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
 /** Returns a link's URL inside Deck, or undefined for files that Deck does not serve, such as developer docs. */
-function addressOf(href: string): string | undefined {
+function addressOf(href: string, from: string): string | undefined {
   if (/^(https?:|#)/.test(href)) return href;
-  const [, screenshot] = /^screenshots\/([\w.-]+)$/.exec(href) ?? [];
-  if (screenshot) return `/api/manual/screenshots/${screenshot}`;
-  const [, page = '', anchor = ''] = /^([\w-]+)(?:\.zh)?\.md(#.*)?$/.exec(href) ?? [];
-  if (page === 'README') return '/manual';
-  return pages.includes(page) ? `/manual/${page}${anchor}` : undefined;
+  const [target = '', anchor] = href.split('#');
+  const address = addressOfFile(path.posix.join(path.posix.dirname(from), target));
+  return address && anchor ? `${address}#${anchor}` : address;
 }
 
 /** CommonMark does not end bold text between punctuation and a letter. Chinese has no space there. */
@@ -25,7 +30,7 @@ const bold: TokenizerExtension = {
 };
 
 /** Returns a page of the manual as HTML. Headings get the ids that they have on GitHub, and raw HTML is shown as text. */
-export function renderManual(markdown: string): string {
+export function renderManual({ file, markdown }: ManualText): string {
   const slugger = new GithubSlugger();
   const marked = new Marked({
     extensions: [bold],
@@ -35,12 +40,12 @@ export function renderManual(markdown: string): string {
         return `<h${depth} id="${escapeHtml(slugger.slug(text))}">${this.parser.parseInline(tokens)}</h${depth}>\n`;
       },
       link({ href, tokens }) {
-        const address = addressOf(href);
+        const address = addressOf(href, file);
         const label = this.parser.parseInline(tokens);
         return address ? `<a href="${escapeHtml(address)}" rel="noreferrer">${label}</a>` : label;
       },
       image: ({ href, text }) =>
-        `<img src="${escapeHtml(addressOf(href) ?? '')}" alt="${escapeHtml(text)}" loading="lazy">`,
+        `<img src="${escapeHtml(addressOf(href, file) ?? '')}" alt="${escapeHtml(text)}" loading="lazy">`,
     },
   });
   // The console has its own language switch.

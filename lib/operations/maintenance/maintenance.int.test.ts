@@ -87,7 +87,7 @@ PATH=\${PATH#*:} exec ssh -F /dev/null -l root -i "$SANDBOX_KEY" -o UserKnownHos
   };
   for (const [name, text] of Object.entries(tools))
     writeFileSync(path.join(bin, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
-  const script = /```sh\n(.*?)```/s.exec(readFileSync('docs/host-maintenance.md', 'utf8'))?.[1] ?? '';
+  const script = /```sh\n(.*?)```/s.exec(readFileSync('docs/change/host-maintenance.md', 'utf8'))?.[1] ?? '';
   const { url, token } = client().api.connection;
   const env = { ...process.env, PATH: `${bin}:${process.env.PATH}`, DECK_URL: url.origin, DECK_TOKEN: token };
   return spawn('sh', ['-c', script, 'patch-hosts.sh', 'true', ...addresses], { env });

@@ -244,7 +244,7 @@ test('a full host target is reported with a remedy', async () => {
   );
 });
 
-test.each(['docs/offsite-backups.md', 'docs/offsite-backups.zh.md'])(
+test.each(['docs/backup/offsite-backups.md', 'docs/zh/backup/offsite-backups.md'])(
   'the scripts in %s rebuild a restore point without Deck',
   async (page) => {
     const [rebuild = 'false', decrypt = 'false'] = [

@@ -40,7 +40,7 @@ export function jumpHostId(all: Host[], { via }: WantedHost): string | undefined
   if (!via) return undefined;
   const found = hostIn(all, { address: via });
   if (found) return found.id;
-  throw new UsageError(`via: Deck has no host ${show(via)}. Add the jump host first (docs/hosts.md)`);
+  throw new UsageError(`via: Deck has no host ${show(via)}. Add the jump host first (docs/start/hosts.md)`);
 }
 
 /** Stores a login unless Deck has an equal one. No stored credential is ever edited, because other hosts may use it. */

@@ -12,8 +12,8 @@ export const serverCommands: Command[] = [
     kind: 'server',
     summary: { en: 'Run the web console', zh: '运行 Web 控制台' },
     description: {
-      en: 'For HTTPS, set DECK_TLS_CERT and DECK_TLS_KEY. docs/reference.md lists all variables.',
-      zh: '如需 HTTPS，请设置 DECK_TLS_CERT 和 DECK_TLS_KEY。全部环境变量见 docs/reference.zh.md。',
+      en: 'For HTTPS, set DECK_TLS_CERT and DECK_TLS_KEY. docs/reference/reference.md lists all variables.',
+      zh: '如需 HTTPS，请设置 DECK_TLS_CERT 和 DECK_TLS_KEY。全部环境变量见 docs/zh/reference/reference.md。',
     },
     flags: ['data', 'host', 'port'],
     examples: [

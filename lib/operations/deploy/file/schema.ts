@@ -93,7 +93,7 @@ const Policy = z.strictObject({
 });
 export type FilePolicy = z.infer<typeof Policy>;
 
-/** A cluster spec with everything else that a deployment needs (docs/cluster-file.md). */
+/** A cluster spec with everything else that a deployment needs (docs/administer/cluster-file.md). */
 export const ClusterFile = z.strictObject({
   $schema: z.string().optional(),
   name: ClusterName.optional().describe('Identifies the cluster in Deck. Required unless you pass --name.'),
