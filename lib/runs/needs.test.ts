@@ -57,3 +57,15 @@ test('a preflight check runs the same command on a host only once', async () => 
   expect(await pid('echo $$')).toBe(await pid('echo $$'));
   expect(await pid('echo $$ ')).not.toBe(await pid('echo $$'));
 });
+
+test('it also reads a file or a listing only once', async () => {
+  const conn = withSharedAnswers(await localContext().connect('local'));
+  const options = { timeoutMs: 60_000, readOnly: true };
+  const read = async () => String(await conn.readFile('/proc/sys/kernel/random/uuid', options));
+  expect(await read()).toBe(await read());
+  const lines: string[] = [];
+  const list = () => conn.exec('echo $$', { ...options, onLine: (_stream, line) => lines.push(line) });
+  await list();
+  await list();
+  expect(lines).toEqual([lines[0], lines[0]]);
+});

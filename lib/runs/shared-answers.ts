@@ -1,19 +1,35 @@
-import type { ExecOptions, ExecResult, HostConnection } from '@/lib/protocols/ssh/types';
+import type { ExecOptions, HostConnection } from '@/lib/protocols/ssh/types';
 
-/** Returns a connection that runs each command once and reuses its result. Only for checks that change nothing and want one snapshot of the host. */
+type Line = Parameters<NonNullable<ExecOptions['onLine']>>;
+
+/** Returns a connection that runs each command and reads each file once. Only for checks that change nothing and want one snapshot of the host. */
 export function withSharedAnswers(conn: HostConnection): HostConnection {
-  const answers = new Map<string, Promise<ExecResult>>();
-  const exec = (command: string, options: ExecOptions): Promise<ExecResult> => {
-    const { signal: _signal, timeoutMs: _timeout, label: _label, ...how } = options;
-    if (how.onLine || how.stdin || how.into || how.terminal) return conn.exec(command, options);
-    const key = JSON.stringify([command, how]);
-    const answer = answers.get(key) ?? conn.exec(command, options);
-    answers.set(key, answer);
-    return answer;
+  const answers = new Map<string, Promise<unknown>>();
+  function once<T>(question: unknown[], ask: () => Promise<T>): Promise<T> {
+    const key = JSON.stringify(question);
+    if (!answers.has(key)) answers.set(key, ask());
+    return answers.get(key) as Promise<T>;
+  }
+  const shared: Pick<HostConnection, 'exec' | 'readFile'> = {
+    async exec(command, options) {
+      const { signal: _signal, timeoutMs: _timeout, label: _label, onLine, ...how } = options;
+      if ((onLine && !how.readOnly) || how.stdin || how.into || how.terminal)
+        return conn.exec(command, options);
+      if (!onLine) return once(['exec', command, how], () => conn.exec(command, options));
+      const answer = await once(['lines', command, how], async () => {
+        const lines: Line[] = [];
+        const result = await conn.exec(command, { ...options, onLine: (...line) => lines.push(line) });
+        return { result, lines };
+      });
+      for (const line of answer.lines) onLine(...line);
+      return answer.result;
+    },
+    readFile: (path, how) => once(['file', path, how.root, how.maxBytes], () => conn.readFile(path, how)),
   };
   return new Proxy(conn, {
     get(target, name) {
-      const value: unknown = name === 'exec' ? exec : Reflect.get(target, name);
+      const value: unknown =
+        name === 'exec' || name === 'readFile' ? shared[name] : Reflect.get(target, name);
       return typeof value === 'function' ? value.bind(target) : value;
     },
   });
