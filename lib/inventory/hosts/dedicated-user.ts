@@ -3,16 +3,16 @@ import 'server-only';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 
-const keyOf = (hostId: string): string => `dedicated-user:${hostId}`;
+export const dedicatedUserKey = (hostId: string): string => `dedicated-user:${hostId}`;
 
 export async function dedicatedUserOf(hostId: string): Promise<string | undefined> {
-  const row = await db().setting.findUnique({ where: { key: keyOf(hostId) } });
+  const row = await db().setting.findUnique({ where: { key: dedicatedUserKey(hostId) } });
   return (row?.value as { user: string } | undefined)?.user;
 }
 
 /** Makes Deck work as this user on the host, unless the credential names another. */
 export async function storeDedicatedUser(hostId: string, user: string, actor: Actor): Promise<void> {
-  const key = keyOf(hostId);
+  const key = dedicatedUserKey(hostId);
   const stored = { value: { user }, updatedBy: actor.userName };
   await db().$transaction(async (tx) => {
     const { name } = await tx.host.findUniqueOrThrow({ where: { id: hostId }, select: { name: true } });
@@ -24,5 +24,5 @@ export async function storeDedicatedUser(hostId: string, user: string, actor: Ac
 
 /** Makes Deck work as the credential's user again. The account stays on the hosts. */
 export async function forgetDedicatedUsers(tx: Tx, hostIds: string[]): Promise<void> {
-  await tx.setting.deleteMany({ where: { key: { in: hostIds.map(keyOf) } } });
+  await tx.setting.deleteMany({ where: { key: { in: hostIds.map(dedicatedUserKey) } } });
 }

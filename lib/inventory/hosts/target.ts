@@ -1,12 +1,12 @@
 import 'server-only';
 import { AppError } from '@/lib/core/errors';
-import { db } from '@/lib/platform/db/client';
 import type { Credential, Host } from '@/lib/platform/db/generated/client';
+import { hostWithCredential, type LoginCredential, type LoginHost } from '@/lib/platform/db/host-login';
 import { unseal } from '@/lib/platform/secrets/seal';
 import type { SshTarget } from '@/lib/protocols/ssh/types';
 import { requireAllowedAddress } from './allowed-addresses';
 import { mayBecome } from './credential-schemas';
-import { dedicatedUserOf } from './dedicated-user';
+import { dedicatedUserKey } from './dedicated-user';
 
 const opened = (sealed: string | null, context: string) => (sealed ? unseal(sealed, context) : undefined);
 
@@ -24,7 +24,10 @@ export function secretsOf(
   return Object.fromEntries(Object.entries(secrets).filter(([, value]) => value !== undefined));
 }
 
-export function targetOf(host: Host & { credential: Credential }, via: SshTarget | undefined): SshTarget {
+export function targetOf(
+  host: LoginHost & { credential: LoginCredential },
+  via: SshTarget | undefined,
+): SshTarget {
   const { credential } = host;
   requireAllowedAddress(credential, [host]);
   return {
@@ -45,7 +48,7 @@ export function targetOf(host: Host & { credential: Credential }, via: SshTarget
  * key is accepted, and CREDENTIAL-ADDRESS if its credential may not be sent there.
  */
 export async function targetFor(hostId: string): Promise<SshTarget> {
-  const host = await db().host.findUnique({ where: { id: hostId }, include: { credential: true } });
+  const host = await hostWithCredential(hostId, dedicatedUserKey(hostId));
   if (!host)
     throw new AppError('NOT-FOUND', {
       en: 'This host is no longer in Deck’s list of hosts.',
@@ -63,7 +66,7 @@ export async function targetFor(hostId: string): Promise<SshTarget> {
     });
   }
   const target = targetOf(host, await viaOf(host));
-  const workAs = target.workAs ?? (mayBecome(target) ? await dedicatedUserOf(hostId) : undefined);
+  const workAs = target.workAs ?? (mayBecome(target) ? host.dedicatedUser : undefined);
   return workAs ? { ...target, workAs } : target;
 }
 

@@ -30,7 +30,7 @@ const CLOCK_JUMP_MS = 1000;
 /** Holds the shared values of one database client, and drops those whose rows are written. */
 export class Tracker implements WriteListener {
   readonly values = new Map<string, Computation>();
-  readonly running = new AsyncLocalStorage<Computation>();
+  readonly running = new AsyncLocalStorage<Computation | undefined>();
   private parsed: Tables | undefined;
   private version: unknown;
   private clockOffset = 0;
@@ -49,6 +49,13 @@ export class Tracker implements WriteListener {
     if (!rows) return;
     if (table) addRead(rows, this.tables, table, args);
     else for (const each of this.tables.keys()) addRows(rows, each);
+  }
+
+  /** Sends raw SQL that reads the same rows as these queries, by table, so that it does not count for every table. */
+  readAs<T>(queries: Record<string, unknown>, send: () => PromiseLike<T>): Promise<T> {
+    for (const [table, args] of Object.entries(queries)) this.read(table, args);
+    // Prisma sends a query only when it is awaited.
+    return this.running.run(undefined, async () => await send());
   }
 
   written(rows: Rows): void {
