@@ -25,9 +25,12 @@ function downMessage({ alias, host, port, health, evidence }: NodeStatus): Text 
 
 /** Observes stopped and unresponsive nodes. Skips nodes on unreachable hosts, starting nodes and nodes that a run is working on. */
 export function observeDown(scene: Scene): Observed[] {
-  return nodesOf(scene).flatMap((node): Observed[] => {
+  const nodes = nodesOf(scene).filter(
+    ({ alias, health }) => health !== 'running' || !isIgnored(scene, alias),
+  );
+  return nodes.flatMap((node): Observed[] => {
     const { alias, health } = node;
-    if (scene.busy.has(alias) || (health === 'running' && isIgnored(scene, alias))) return [];
+    if (scene.busy.has(alias)) return [];
     const found = { subject: alias, message: downMessage(node), seen: health };
     if (scene.stopped.has(alias) || ['running', 'isolated', 'paused'].includes(health))
       return [{ ...found, state: 'good' }];

@@ -20,9 +20,9 @@ export async function diskTrends(clusterId: string, all: string[], signal: Abort
     const nodes = { clusterId, aliases: all.slice(from, from + NODES_AT_ONCE) };
     const stored = await storedSamples(nodes, ['diskFreeSpace'], (now - HISTORY_MS) / 1000, now / 1000);
     for (const [alias, samples] of stored) {
-      const points = thinned(samples, HOUR_S, ['diskFreeSpace']).flatMap(
-        ({ at, figures: { diskFreeSpace: free } }) => (free === undefined ? [] : { at: at * 1000, free }),
-      );
+      const points: { at: number; free: number }[] = [];
+      for (const { at, figures } of thinned(samples, HOUR_S, ['diskFreeSpace']))
+        if (figures.diskFreeSpace !== undefined) points.push({ at: at * 1000, free: figures.diskFreeSpace });
       trends.set(alias, trendOf(points, now));
       // SQLite responds without yielding, so a thousand nodes would hold up every page.
       await setImmediate();

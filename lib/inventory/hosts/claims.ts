@@ -29,7 +29,7 @@ export interface KnownCluster {
 }
 
 const Seen = HostFacts.pick({ hostname: true, addresses: true, listening: true, dolphindb: true });
-const seenOn = ({ facts }: KnownHost) => Seen.safeParse(facts).data;
+const seenOn = ({ facts }: KnownHost) => (facts ? Seen.safeParse(facts).data : undefined);
 
 /** Maps every inventory address to one name per server, because a server may have been added under several addresses and names. */
 export function serversOf(hosts: readonly KnownHost[]): Claims['servers'] {

@@ -113,13 +113,15 @@ function* namedValues(text: string): Iterable<Span> {
 }
 
 /** The secret is the first group, or else the whole match. */
-const matching = (pattern: RegExp): Finder =>
-  function* (text) {
-    for (const { indices } of text.matchAll(new RegExp(pattern, `${pattern.flags}dg`))) {
+function matching(pattern: RegExp): Finder {
+  const everywhere = new RegExp(pattern, `${pattern.flags}dg`);
+  return function* (text) {
+    for (const { indices } of text.matchAll(everywhere)) {
       const span = indices?.[1] ?? indices?.[0];
       if (span) yield span;
     }
   };
+}
 
 /** Finders of single values, which can then be masked wherever else they occur. */
 export const valueFinders: Finder[] = [

@@ -22,7 +22,8 @@ function failingOf(all: Observations): ClusterState['failing'] {
 function unlistedHostsOf({ hosts, activeRun }: ClusterState, { status }: Observations): string[] {
   // A run may start nodes before it records their host.
   if (activeRun && !activeRun.background) return [];
-  const found = new Set(status.nodes.flatMap(({ health, host }) => (health === 'running' ? host : [])));
+  const found = new Set<string>();
+  for (const { health, host } of status.nodes) if (health === 'running') found.add(host);
   for (const { address } of hosts) found.delete(address);
   return [...found];
 }

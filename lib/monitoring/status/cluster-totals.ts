@@ -18,13 +18,15 @@ const working: DdbRole[] = ['datanode', 'computenode', 'single'];
 /** Returns the cluster's totals, from its data and compute nodes. Unreported metrics are absent. */
 export function clusterTotals(nodes: NodeStatus[]): Pick<NodeStatus, 'alias' | 'figures'> {
   const figures: NodeStatus['figures'] = {};
+  const workers = nodes.filter(({ role }) => working.includes(role));
   for (const [metric, way] of Object.entries(ways) as [NodeMetric, (values: number[]) => number][]) {
-    const values = nodes.flatMap(({ role, figures: own }) => {
+    const values: number[] = [];
+    for (const { figures: own } of workers) {
       // Nodes without volumes report 0 of 0 bytes free.
       const hasNone = metric === 'diskFreeSpaceRatio' && !Number(own.diskCapacity);
-      const figure = working.includes(role) && !hasNone ? own[metric] : null;
-      return figure === null || figure === undefined ? [] : [Number(figure)];
-    });
+      const figure = hasNone ? null : own[metric];
+      if (figure !== null && figure !== undefined) values.push(Number(figure));
+    }
     if (values.length > 0) figures[metric] = way(values);
   }
   return { alias: WHOLE, figures };

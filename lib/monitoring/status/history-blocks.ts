@@ -25,7 +25,10 @@ export const sampleOf = ({ at, figures }: { at: bigint; figures: unknown }): Sam
 });
 
 /** A damaged block has no samples, so it shows as a gap. */
-export function samplesIn({ clusterId, alias, at, content }: MetricBlock, only?: Metric[]): Sample[] {
+export function samplesIn(
+  { clusterId, alias, at, content }: Omit<MetricBlock, 'lastAt'>,
+  only?: Metric[],
+): Sample[] {
   try {
     return decodeBlock(content, Number(at), only);
   } catch (error) {
@@ -35,8 +38,10 @@ export function samplesIn({ clusterId, alias, at, content }: MetricBlock, only?:
 }
 
 /** Sorts by time. Of two samples with the same time, the later in the list stays. */
-const inOrder = (samples: Sample[]): Sample[] =>
-  samples.toSorted((a, b) => a.at - b.at).filter(({ at }, index, all) => all[index + 1]?.at !== at);
+function inOrder(samples: Sample[]): Sample[] {
+  if (samples.every(({ at }, index) => index === 0 || (samples[index - 1] as Sample).at < at)) return samples;
+  return samples.toSorted((a, b) => a.at - b.at).filter(({ at }, index, all) => all[index + 1]?.at !== at);
+}
 
 /** Adds samples, by alias, to the blocks that start at `key.at`. */
 export async function addToBlocks(
@@ -75,6 +80,7 @@ export async function storedSamples(
   const rows = await db().nodeSample.findMany({ where: { ...own, at: { gte, lt } } });
   const blocks = await db().metricBlock.findMany({
     where: { ...own, at: { gte: blockStart(HOURS, gte), lt }, lastAt: { gte } },
+    omit: { lastAt: true },
   });
   const found = new Map(aliases.map((alias): [string, Sample[]] => [alias, []]));
   const add = ({ alias, resolutionS }: { alias: string; resolutionS: number }, samples: Sample[]): void => {
@@ -84,6 +90,8 @@ export async function storedSamples(
       if (sample.at >= start && sample.at < end) known?.push(sample);
     }
   };
+  // Sorting the blocks usually saves sorting their samples.
+  blocks.sort((a, b) => Number(a.at) - Number(b.at));
   for (const block of blocks) add(block, samplesIn(block, metrics));
   for (const row of rows) add(row, [sampleOf(row)]);
   return new Map([...found].map(([alias, samples]) => [alias, inOrder(samples)]));

@@ -1,5 +1,6 @@
 import { deflateSync } from 'node:zlib';
 import { expect, test } from 'vitest';
+import { metricNames } from '@/lib/core/perf-columns';
 import { noisySamples } from '@/lib/testing/noisy-metrics';
 import { decodeBlock, encodeBlock } from './history-codec';
 
@@ -18,6 +19,15 @@ test('noisy samples come back exactly, from about two bytes per value', () => {
   const content = encodeBlock(samples, START);
   expect(decodeBlock(content, START)).toEqual(samples);
   expect(content.length / samples.length / 28).toBeLessThan(2.2);
+});
+
+test('each metric has the same values when it is read alone', () => {
+  const samples = noisySamples(START, START + 3600, 60);
+  const content = encodeBlock(samples, START);
+  for (const name of metricNames)
+    expect(decodeBlock(content, START, [name])).toEqual(
+      samples.map(({ at, figures }) => ({ at, figures: { [name]: figures[name] } })),
+    );
 });
 
 test('zero, unknown, negative, tiny and huge values are kept apart', () => {

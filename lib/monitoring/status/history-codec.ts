@@ -104,7 +104,8 @@ export function encodeBlock(samples: Sample[], start: number): Uint8Array<ArrayB
 /** Returns the offset after `count` numbers. */
 function skip(bytes: Uint8Array, from: number, count: number): number {
   let offset = from;
-  for (let left = count; left > 0; offset++) if ((bytes[offset] ?? 0) < 128) left--;
+  // A number ends at a byte without the top bit. A branch on that would often be mispredicted.
+  for (let left = count; left > 0; offset++) left -= 1 - ((bytes[offset] ?? 0) >> 7);
   if (offset > bytes.length) throw new Error('The block is incomplete.');
   return offset;
 }
@@ -123,8 +124,10 @@ export function decodeBlock(content: Uint8Array, start: number, only?: Metric[])
   };
   if (read() !== VERSION) throw new Error('The block has an unknown format.');
   const samples: Sample[] = [];
-  for (let left = read(); left > 0; left--)
-    samples.push({ at: (samples.at(-1)?.at ?? start) + read(), figures: {} });
+  for (let left = read(), at = start; left > 0; left--) {
+    at += read();
+    samples.push({ at, figures: {} });
+  }
   for (let wanted = only?.length ?? METRICS.size; wanted > 0 && offset < bytes.length; ) {
     const name = METRICS.get(read());
     if (name === undefined || only?.includes(name) === false) {

@@ -1,4 +1,4 @@
-import { emptyObject, metricNames } from '@/lib/core/perf-columns';
+import { emptyObject, metricNames, type NodeMetric } from '@/lib/core/perf-columns';
 import type { Sample } from './series';
 import { significant } from './significant';
 import type { NodeStatus } from './types';
@@ -15,16 +15,14 @@ export interface NodeMean extends Sample {
   alias: string;
 }
 
-interface Sums {
-  alias: string;
-  at: number;
-  sums: Float64Array;
-  counts: Uint32Array;
-}
+/** For each metric, its sum and then its count. */
+type Sums = Float64Array;
+/** By the start of the minute, then by alias. */
+type Minutes = Map<number, Map<string, Sums>>;
 
 /** Accumulates polled metrics into one mean per completed minute. */
 export class MinuteMeans {
-  private readonly open = new Map<string, Map<string, Sums>>();
+  private readonly open = new Map<string, Minutes>();
 
   /** Returns the clusters that have sums. */
   clusterIds(): string[] {
@@ -34,46 +32,45 @@ export class MinuteMeans {
   /** Adds one poll's metrics. `at` is in epoch seconds. */
   add(clusterId: string, nodes: Pick<NodeStatus, 'alias' | 'figures'>[], at: number): void {
     const minute = Math.floor(at / MINUTE_S) * MINUTE_S;
-    const own = this.open.get(clusterId) ?? new Map<string, Sums>();
-    this.open.set(clusterId, own);
+    const minutes: Minutes = this.open.get(clusterId) ?? new Map();
+    const own = minutes.get(minute) ?? new Map<string, Sums>();
+    this.open.set(clusterId, minutes.set(minute, own));
     for (const { alias, figures } of nodes) {
-      const sums = sumsOf(own, alias, minute);
-      kept.forEach((name, column) => {
-        const figure = figures[name];
-        if (figure === null || figure === undefined) return;
-        sums.sums[column] = (sums.sums[column] ?? 0) + Number(figure);
-        sums.counts[column] = (sums.counts[column] ?? 0) + 1;
-      });
+      let sums = own.get(alias);
+      if (!sums) {
+        sums = new Float64Array(2 * kept.length);
+        own.set(alias, sums);
+      }
+      for (let column = 0; column < kept.length; column++) {
+        const figure = figures[kept[column] as NodeMetric];
+        if (figure === null || figure === undefined) continue;
+        sums[2 * column] = (sums[2 * column] ?? 0) + Number(figure);
+        sums[2 * column + 1] = (sums[2 * column + 1] ?? 0) + 1;
+      }
     }
   }
 
   /** Removes and returns a cluster's means for the minutes that ended before `now` (epoch seconds). Nodes without data are omitted. */
   take(clusterId: string, now: number): NodeMean[] {
     const means: NodeMean[] = [];
-    const own = this.open.get(clusterId) ?? new Map<string, Sums>();
-    for (const [key, sums] of own) {
-      if (sums.at + MINUTE_S > now) continue;
-      own.delete(key);
-      // A copy of a complete object keeps V8's fast layout, which matters for a fleet.
-      const figures: Sample['figures'] = sums.counts.includes(0) ? {} : { ...COMPLETE };
-      kept.forEach((name, column) => {
-        const count = sums.counts[column] ?? 0;
-        if (count > 0) figures[name] = significant((sums.sums[column] ?? 0) / count, DIGITS);
-      });
-      const { alias, at } = sums;
-      if (sums.counts.some(Boolean)) means.push({ clusterId, alias, at, figures });
+    const minutes: Minutes = this.open.get(clusterId) ?? new Map();
+    for (const [at, own] of minutes) {
+      if (at + MINUTE_S > now) continue;
+      minutes.delete(at);
+      for (const [alias, sums] of own)
+        if (sums.some(Boolean)) means.push({ clusterId, alias, at, figures: meansIn(sums) });
     }
-    if (own.size === 0) this.open.delete(clusterId);
+    if (minutes.size === 0) this.open.delete(clusterId);
     return means;
   }
 }
 
-function sumsOf(own: Map<string, Sums>, alias: string, at: number): Sums {
-  const key = `${alias}\n${at}`;
-  const known = own.get(key);
-  if (known) return known;
-  const sums = new Float64Array(kept.length);
-  const made = { alias, at, sums, counts: new Uint32Array(kept.length) };
-  own.set(key, made);
-  return made;
+function meansIn(sums: Sums): Sample['figures'] {
+  // A copy of a complete object keeps V8's fast layout, which matters for a fleet.
+  const figures: Sample['figures'] = kept.every((_, column) => sums[2 * column + 1]) ? { ...COMPLETE } : {};
+  kept.forEach((name, column) => {
+    const count = sums[2 * column + 1] ?? 0;
+    if (count > 0) figures[name] = significant((sums[2 * column] ?? 0) / count, DIGITS);
+  });
+  return figures;
 }

@@ -1,4 +1,6 @@
 import { describe, expect, it, test } from 'vitest';
+import { groupBy } from '@/lib/core/group-by';
+import { noisySamples } from '@/lib/testing/noisy-metrics';
 import { clusterTotals, WHOLE } from './cluster-totals';
 import { MinuteMeans } from './minute-means';
 import { RecentFigures } from './recent';
@@ -20,6 +22,15 @@ describe('downsampling', () => {
   it('assigns each sample to the interval that contains its timestamp', () => {
     const means = thinned([sample(599, 1), sample(600, 3), sample(1199, 5), sample(2400, 7)], 600);
     expect(means).toEqual([sample(0, 1), sample(600, 4), sample(2400, 7)]);
+  });
+
+  it.each([0, 1, 7, 499])('equals the means of the grouped samples, taken in steps of %i', (step) => {
+    const samples = Array.from({ length: 500 }, (_, i) =>
+      sample(((i * step) % 500) * 61.5, i % 9 ? i / 7 : undefined),
+    );
+    const groups = [...groupBy(samples, ({ at }) => at - (at % 600))].sort(([a], [b]) => a - b);
+    expect(thinned(samples, 600)).toEqual(groups.map(([at, own]) => meanOf(own, at)));
+    expect(thinned([], 600)).toEqual([]);
   });
 });
 
@@ -107,6 +118,16 @@ describe('per-minute averages', () => {
       { clusterId: 'c', alias: 'a', at: 60, figures: { cpuUsage: 15, memoryUsed: 9.007e15 } },
     ]);
     expect(means.take('c', 121)).toEqual([]);
+  });
+
+  it('equal the downsampled polls for every metric, and keep zeros', () => {
+    const polls = [...noisySamples(0, 180, 10), sample(180, 0)];
+    const means = new MinuteMeans();
+    for (const { at, figures } of polls) means.add('c', [node('a', figures)], at);
+    expect(means.take('c', 240)).toEqual(
+      thinned(polls, 60).map((mean) => ({ clusterId: 'c', alias: 'a', ...mean })),
+    );
+    expect(means.clusterIds()).toEqual([]);
   });
 
   it('omit nodes that reported no metrics', () => {

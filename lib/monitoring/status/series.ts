@@ -1,4 +1,3 @@
-import { groupBy } from '@/lib/core/group-by';
 import { metricNames, type NodeMetric } from '@/lib/core/perf-columns';
 import { significant } from './significant';
 
@@ -39,10 +38,22 @@ export function meanOf(samples: Sample[], at: number, metrics: readonly Metric[]
   return { at, figures };
 }
 
-/** Returns the samples' means over intervals of `seconds`, in order of time; intervals without a sample are left out. */
+/** Returns the means over intervals of `seconds` of samples in any order, sorted by time. Intervals without a sample are left out. */
 export function thinned(samples: Sample[], seconds: number, metrics?: Metric[]): Sample[] {
-  const slots = groupBy(samples, ({ at }) => Math.floor(at / seconds) * seconds);
-  return [...slots].sort(([a], [b]) => a - b).map(([start, own]) => meanOf(own, start, metrics));
+  const startOf = ({ at }: Sample): number => Math.floor(at / seconds) * seconds;
+  const means: Sample[] = [];
+  for (let from = 0, to = 1; to <= samples.length; to++) {
+    const start = startOf(samples[from] as Sample);
+    const next = to < samples.length ? startOf(samples[to] as Sample) : Number.POSITIVE_INFINITY;
+    if (next === start) continue;
+    if (next < start) {
+      const sorted = samples.toSorted((a, b) => startOf(a) - startOf(b));
+      return thinned(sorted, seconds, metrics);
+    }
+    means.push(meanOf(samples.slice(from, to), start, metrics));
+    from = to;
+  }
+  return means;
 }
 
 /** Samples further apart than this many times the usual distance have a gap between them. */

@@ -15,8 +15,9 @@ const spread = (leastMs: number, nodes: number): number =>
   Math.min(SWEEP_MS, Math.max(leastMs, nodes * PER_NODE_MS));
 
 export function paceOf(clusters: Iterable<ClusterStreams>): Pace {
-  const counts = { idle: 0, active: 0, troubled: 0 };
-  for (const { nodes } of clusters) for (const { activity } of nodes.values()) counts[activity]++;
+  const counts = { active: 0, troubled: 0 };
+  for (const { nodes } of clusters)
+    for (const { activity } of nodes.values()) if (activity !== 'idle') counts[activity]++;
   return {
     idle: SWEEP_MS,
     active: spread(ACTIVE_MS, counts.active + counts.troubled),

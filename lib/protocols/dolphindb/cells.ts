@@ -12,6 +12,7 @@ typeNames.set(DdbType.symbol_extended, 'SYMBOL');
 const ARRAY = 64;
 const decimals = new Set<number>([DdbType.decimal32, DdbType.decimal64, DdbType.decimal128]);
 const bytes16 = new Set<number>([DdbType.uuid, DdbType.int128, DdbType.ipaddr]);
+const numeric = new Set<number>([DdbType.short, DdbType.int, DdbType.long, DdbType.float, DdbType.double]);
 const sentinels = new Map<number, number | bigint>([
   [DdbType.bool, nulls.int8],
   [DdbType.char, nulls.int8],
@@ -132,6 +133,16 @@ function arrayReader(type: number, blocks: Block[] & { scale?: number }, le: boo
   };
 }
 
+/** Like `fixedCell`, but looks the type up once for a whole column. */
+function numberReader(type: number, items: ArrayLike<number | bigint>): Reader {
+  const sentinel = sentinels.get(type) ?? nulls.int32;
+  return (i) => {
+    const raw = items[i];
+    if (raw === undefined || raw === sentinel) return null;
+    return typeof raw === 'bigint' ? longCell(raw) : floatCell(raw);
+  };
+}
+
 function valuesReader(type: number, value: unknown, le: boolean): Reader {
   if (value === null) return () => null;
   if (type === DdbType.symbol_extended) {
@@ -150,6 +161,7 @@ function valuesReader(type: number, value: unknown, le: boolean): Reader {
     const numbers = value as Float64Array;
     return (i) => pairCell(numbers[2 * i] ?? nulls.double, numbers[2 * i + 1] ?? nulls.double);
   }
+  if (numeric.has(type) && ArrayBuffer.isView(value)) return numberReader(type, value as Float64Array);
   const items = value as ArrayLike<unknown>;
   if (type === DdbType.any) return (i) => anyCell(items[i] as DdbObj | undefined);
   if (type === DdbType.blob)

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { fixedCell } from './cells';
 import { DdbForm, DdbInt, DdbObj, DdbString, DdbType, nulls, parseObject } from './client';
 import type { DdbValue } from './value';
 import { records, toValue } from './values';
@@ -11,6 +12,18 @@ const long = (...values: bigint[]) => BigInt64Array.from([...values, nulls.int64
 const int = (...values: number[]) => Int32Array.from([...values, nulls.int32]);
 
 describe('toValue', () => {
+  it.each([
+    [DdbType.short, Int16Array.of(0, -7, nulls.int16)],
+    [DdbType.int, int(0, nulls.int16)],
+    [DdbType.long, long(0n, -5n, 2n ** 53n + 1n)],
+    [DdbType.float, Float32Array.of(0.1, Number.NaN, nulls.float32)],
+    [DdbType.double, Float64Array.of(-0, 1 / 0, nulls.int32, nulls.double)],
+  ])('reads a column of type %i like its single values', (type, raw) => {
+    expect(items(toValue(vector(type, raw, raw.length)))).toEqual(
+      [...raw].map((each) => fixedCell(type, each)),
+    );
+  });
+
   it('reads a table from the wire with NULL as null', () => {
     const bytes = hex(`00 06 02000000 04000000 00 6e616d6500 737461746500 6d656d00 6f6b00
       12 01 02000000 01000000 6e3100 00  04 01 02000000 01000000 01000000 00000080

@@ -27,7 +27,9 @@ function span(total: number, page: Page): Span {
 }
 
 function range<T>({ offset, length }: Span, at: (index: number) => T): T[] {
-  return Array.from({ length }, (_, i) => at(offset + i));
+  const items: T[] = [];
+  for (let i = 0; i < length; i++) items.push(at(offset + i));
+  return items;
 }
 
 function reader(obj: DdbObj) {
