@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { marked } from 'marked';
 import { expect, test } from 'vitest';
 import { operationHelp } from '@/lib/entry/api/routes/operation-help';
 import { helpText } from '../help/main';
@@ -79,14 +80,19 @@ function adviceIn(file: string): string[] {
   return [...quoted, ...inProse, ...built].map((line) => line.replace(/\.( .*)?$/, '').trim());
 }
 
-function checkAdvice(line: string): void {
+/** With `isWhole`, the line must have all the arguments of its command. */
+function checkAdvice(line: string, isWhole = false): void {
   const { words, flags } = readArguments(argvOf(line));
+  if (words.length === 0 && (flags.help || flags.version)) return;
+  const mayOmit = !isWhole || flags.help;
   const [first = '', second = 'X'] = words;
   if (first === 'run' && /^[a-z]/.test(second)) expect(operationHelp).toHaveProperty(second);
+  if (!isWhole && first === 'COMMAND') return;
   const call = findCommand(words);
-  if (!call && words.length === 1 && firstWords.includes(first)) return;
+  if (mayOmit && !call && words.length === 1 && firstWords.includes(first)) return;
+  if (call && flags.help) return;
   // A message can name a command without any of its arguments.
-  const omitted = call?.args.length === 0 ? (call.command.positionals ?? []) : [];
+  const omitted = mayOmit && call?.args.length === 0 ? (call.command.positionals ?? []) : [];
   resolve([...words, ...omitted.map(({ name }) => name)], flags);
 }
 
@@ -99,4 +105,52 @@ test('the parser accepts every command that a message advises', () => {
   for (const line of advice) expect.soft(() => checkAdvice(line), line).not.toThrow();
   for (const line of ['deck runs wait X --yes', 'deck run reboot', 'deck runs stop X'])
     expect(() => checkAdvice(line)).toThrow();
+});
+
+/** Finds the calls of `deck` in shell text, also behind sudo, a pipe, a path or `npm run`. */
+function callsIn(script: string): string[] {
+  const text = script
+    .replace(/\\\n/g, ' ')
+    .replace(/(^|\s)#.*/g, '')
+    .replace(/npm run (?:-s )?deck --|(?:node )?\S*bin\/deck(?:\.m?js)?(?= )|npx dolphindb-deck/g, 'deck')
+    // The Linux user and the container are called deck too.
+    .replace(/\bsudo(?: -u \S+)?(?: env)?|docker (?:compose )?(?:exec|run) .*(?= deck )/g, ';');
+  const call =
+    /(?:^|[;|&(]|\b(?:if|then|do|run:) )[ \t]*(?:[$-] )?(?:\w+=\S+ +)*(deck(?: +(?!\d>)(?:'[^']*'|"[^"]*"|[^\s;|&()<>'"])+)+)/gm;
+  return [...text.matchAll(call)].map(([, line = '']) => line);
+}
+
+function examplesIn(markdown: string): { line: string; isFenced: boolean }[] {
+  const found: ReturnType<typeof examplesIn> = [];
+  marked.walkTokens(marked.lexer(markdown), (token) => {
+    if (token.type === 'code' || token.type === 'codespan')
+      found.push(...callsIn(token.text).map((line) => ({ line, isFenced: token.type === 'code' })));
+  });
+  return found;
+}
+
+test.each([
+  '| a |\n| --- |\n| `deck stauts` |',
+  '1. Run:\n\n   ```sh\n   deck restart prod \\\n     --nope\n   ```',
+  '```\ndeck restart # without a cluster\n```',
+  '`sudo -u deck A=1 /opt/deck/bin/deck backup --nope`',
+  '`echo x | docker exec -i deck deck create-admin --nope`',
+  '`id=$(npm run -s deck -- run reboot)`',
+])('the wrong example in %j is noticed', (markdown) => {
+  const [example] = examplesIn(markdown);
+  expect(example).toBeDefined();
+  expect(() => checkAdvice(example.line, example.isFenced)).toThrow();
+});
+
+test('the parser accepts every example of the manual and the READMEs', () => {
+  const pages = readdirSync('docs', { recursive: true, encoding: 'utf8' })
+    // The code reference repeats the messages, and exists only after a build.
+    .filter((name) => name.endsWith('.md') && !name.endsWith('/codes.md'))
+    .map((name) => `docs/${name}`);
+  const examples = ['README.md', 'README.zh.md', ...pages].flatMap((file) =>
+    examplesIn(readFileSync(file, 'utf8')).map((example) => ({ file, ...example })),
+  );
+  expect(examples.length).toBeGreaterThan(300);
+  for (const { file, line, isFenced } of examples)
+    expect.soft(() => checkAdvice(line, isFenced), `${file}: ${line}`).not.toThrow();
 });

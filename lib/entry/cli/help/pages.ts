@@ -26,7 +26,7 @@ const page = (locale: Locale): Argv =>
     .version(false)
     .wrap(Math.min(process.stdout.columns || 100, 100));
 
-function placeholder({ name, optional, many }: Positional): string {
+export function placeholder({ name, optional, many }: Positional): string {
   const text = many ? `${name}...` : name;
   return optional ? `[${text}]` : text;
 }
