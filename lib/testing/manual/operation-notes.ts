@@ -1,7 +1,7 @@
 import type { Text } from '@/lib/core/text';
 import type { Kind } from '@/lib/registry/kinds';
 
-export interface OperationNote {
+interface OperationNote {
   /** The API's summary of the operation, in Chinese. */
   zh: string;
   /** The action with the highest impact in its usual plan. It is named here because planning needs hosts. */

@@ -87,7 +87,7 @@ function checkAdvice(line: string, isWhole = false): void {
   const mayOmit = !isWhole || flags.help;
   const [first = '', second = 'X'] = words;
   if (first === 'run' && /^[a-z]/.test(second)) expect(operationHelp).toHaveProperty(second);
-  if (!isWhole && first === 'COMMAND') return;
+  if (!isWhole && ['COMMAND', '命令'].includes(first)) return;
   const call = findCommand(words);
   if (mayOmit && !call && words.length === 1 && firstWords.includes(first)) return;
   if (call && flags.help) return;
