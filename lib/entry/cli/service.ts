@@ -6,9 +6,9 @@ import type { Invocation } from './invocation';
 import { settingsFrom } from './serve';
 import { UsageError } from './usage-error';
 
-/** The caller's environment variables that are passed to the service. DECK_NEW_KEY is for one start only. */
+/** The caller's environment variables that are passed to the service. DECK_NEW_KEY is for one start only, and logins are for other commands. */
 const PASSED_ON =
-  /^(DECK_(?!NEW_KEY$|LAUNCHER$|TOKEN$)\w+|NODE_EXTRA_CA_CERTS|(HTTPS?|NO)_PROXY|(https?|no)_proxy)$/;
+  /^(DECK_(?!NEW_KEY$|LAUNCHER$|TOKEN$|\w*PASS(WORD|PHRASE))\w+|NODE_EXTRA_CA_CERTS|(HTTPS?|NO)_PROXY|(https?|no)_proxy)$/;
 
 /** Any user can read a unit file, so these go into a file that only root can read. */
 const isSecret = (name: string): boolean =>
