@@ -2,6 +2,7 @@ import 'server-only';
 import { setImmediate } from 'node:timers/promises';
 import type { Access } from '@/lib/core/access';
 import { logger } from '@/lib/core/logger';
+import { singleton } from '@/lib/core/singleton';
 import { probeResults } from '@/lib/monitoring/probes/results';
 import { statusHub } from '@/lib/monitoring/status/hub';
 import { statusSummaries } from '@/lib/monitoring/status/status';
@@ -71,9 +72,11 @@ interface Kept extends Pick<Health, 'entries' | 'answers'> {
   summary: HealthSummary;
 }
 
+const liveStateOf = (clusterId: string): string => liveState(statusHub().summaries.get(clusterId));
+
 /** It is made without a user's access, so it is fit for anyone who may see the cluster. */
 const verdictOf = sharedValue('verdict', async (clusterId): Promise<Kept> => {
-  memoryInput(() => liveState(statusHub().summaries.get(clusterId)));
+  memoryInput(() => liveStateOf(clusterId));
   memoryInput(() => probeResults(clusterId).readiness);
   memoryInput(() => probeResults(clusterId).tables);
   memoryInput(() => containerReport(clusterId).at);
@@ -92,21 +95,36 @@ export async function keptHealth(id: string, maxAgeMs: number): Promise<Kept | u
   return verdictOf(id).catch(warn(id));
 }
 
+/** What lists last showed for each cluster, and its live state then. */
+const listed = () => singleton('listed-verdicts', () => new Map<string, { kept?: Kept; live: string }>());
+
+/** One write, such as an alert's delivery, can outdate a whole fleet's verdicts. Each stays until its turn comes. */
+function lastListed(id: string, now: number): Kept | undefined {
+  const { kept, live } = listed().get(id) ?? {};
+  return kept && live === liveStateOf(id) && Math.abs(now - kept.summary.at) < EXPIRES_MS ? kept : undefined;
+}
+
 /** Returns recent results for a list of clusters. Those that there is no time for are left for the next call. */
 export async function recentHealth(ids: string[], budgetMs: number): Promise<Kept[]> {
   const began = Date.now();
   const maxAgeMs = METRICS_MS * ids.length;
   const all = await Promise.all(
-    ids.map(async (id) => ({ id, last: await verdictOf.ifCurrent(id).catch(warn(id)) })),
+    ids.map(async (id) => {
+      const live = liveStateOf(id);
+      const current = await verdictOf.ifCurrent(id).catch(warn(id));
+      return { id, live, isCurrent: current !== undefined, kept: current ?? lastListed(id, began) };
+    }),
   );
-  const ageOf = ({ last }: (typeof all)[number]): number => began - (last?.summary.at ?? 0);
-  for (const each of all.toSorted((a, b) => ageOf(b) - ageOf(a))) {
-    if (ageOf(each) < maxAgeMs) break;
-    each.last = await keptHealth(each.id, maxAgeMs);
+  const ageOf = ({ kept }: (typeof all)[number]): number => began - (kept?.summary.at ?? 0);
+  const due = all.filter((each) => !each.isCurrent || ageOf(each) >= maxAgeMs);
+  for (const each of due.sort((a, b) => Number(a.isCurrent) - Number(b.isCurrent) || ageOf(b) - ageOf(a))) {
+    each.live = liveStateOf(each.id);
+    each.kept = await keptHealth(each.id, maxAgeMs);
     if (Date.now() - began > budgetMs) break;
     await setImmediate();
   }
-  return all.flatMap(({ last }) => last ?? []);
+  for (const each of all) listed().set(each.id, each);
+  return all.flatMap(({ kept }) => kept ?? []);
 }
 
 /** Returns the verdicts of the clusters that a user sees, as far as a page can wait for them. */

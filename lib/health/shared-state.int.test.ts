@@ -92,3 +92,14 @@ test('a probe’s result shows in the next verdict', async () => {
   probeResults(id).tables = { at: Date.now(), everyMs: 60_000, gaps: [], problems: [problem] };
   expect((await verdict(id))?.entries.map(({ key }) => key)).toContain('write-failed');
 });
+
+test('a list without time for every outdated verdict keeps the others, and renews them in turn', async () => {
+  await round();
+  vi.advanceTimersByTime(10);
+  for (let renewed = 1; renewed <= ids.length; renewed++) {
+    await db().cluster.updateMany({ data: { deployedAt: new Date() } });
+    const list = await recentHealth(ids, -1);
+    expect(list).toHaveLength(ids.length);
+    expect(list.filter(({ summary }) => summary.at === Date.now())).toHaveLength(renewed);
+  }
+});
