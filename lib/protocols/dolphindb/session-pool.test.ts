@@ -195,3 +195,19 @@ test('work that outlives a failed scope can finish, and leaves no session open',
   await later();
   await node.untilOpen(0);
 });
+
+test('an old session is not kept, because the server may end it during a call', () =>
+  withIdle(async (node) => {
+    const session = await node.borrow();
+    const now = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 6 * 60_000);
+    session.close();
+    now.mockRestore();
+    expect(idleSessions()).toHaveLength(0);
+  }));
+
+test('a stop also closes the idle sessions of a check that runs beside it', () =>
+  withIdle(() =>
+    withNewSessions(() =>
+      sharingSessions(() => whileStopping(['node1'], async () => expect(idleSessions()).toHaveLength(0))),
+    ),
+  ));

@@ -10,6 +10,8 @@ import { type DdbSession, openSession, type Session } from './session';
 /** Each counts towards the node's `maxConnections`. */
 const MOST_IDLE = 3;
 const IDLE_MS = 60_000;
+/** With `setSessionExpiredTime`, a server limits the whole life of a session. */
+const MAX_AGE_MS = 5 * 60_000;
 /** A firewall may have dropped a session silently, so a new one is tried as well after this long. */
 const DOUBT_MS = 250;
 
@@ -33,10 +35,14 @@ const state = () =>
   singleton('session-pools', () => ({
     current: new AsyncLocalStorage<Pool | undefined>(),
     open: new Set<Pool>(),
+    openedAt: new WeakMap<Session, number>(),
+    /** Another cluster's node of the same alias only gets new sessions meanwhile. */
+    stopping: new Set<string[]>(),
   }));
 
 async function openVerified({ key: _key, verify, ...options }: SessionRequest): Promise<Session> {
   const session = (await openSession(options)) as Session;
+  state().openedAt.set(session, performance.now());
   await closeOnError(session, () => verify(session));
   return session;
 }
@@ -64,7 +70,6 @@ class Pool {
   /** The calls of `sharingSessions` that have not ended. */
   users = 0;
   readonly idle = new Set<Idle>();
-  readonly stopping = new Set<string[]>();
 
   async lend(request: SessionRequest): Promise<DdbSession> {
     // Checks often overlap, so another pool may have a session to spare.
@@ -81,7 +86,9 @@ class Pool {
   }
 
   private wants({ alias, session }: Pick<Idle, 'alias' | 'session'>): boolean {
-    return this.users > 0 && session.open && ![...this.stopping].some((nodes) => nodes.includes(alias));
+    const { openedAt, stopping } = state();
+    if (performance.now() - (openedAt.get(session) ?? 0) > MAX_AGE_MS) return false;
+    return this.users > 0 && session.open && ![...stopping].some((nodes) => nodes.includes(alias));
   }
 
   private idleFor({ key }: SessionRequest): Idle[] {
@@ -131,14 +138,14 @@ export const withNewSessions = <T>(work: () => T): T => state().current.run(unde
 
 /** Keeps no idle session with these nodes during `stop`, so that none can delay their exit. */
 export async function whileStopping<T>(aliases: string[], stop: () => Promise<T>): Promise<T> {
-  const pool = currentPool();
+  const { open, stopping } = state();
   const own = [...aliases];
-  pool?.stopping.add(own);
-  pool?.closeUnwanted();
+  stopping.add(own);
+  for (const pool of open) pool.closeUnwanted();
   try {
     return await stop();
   } finally {
-    pool?.stopping.delete(own);
+    stopping.delete(own);
   }
 }
 
