@@ -33,9 +33,9 @@ test('a long section lists every message', () => {
 
 test('text in backticks is served as code, and other Markdown as text', () => {
   const entries = [{ message: { en: 'Run `ls *_x` in <dir> *now*.' } }];
-  expect(renderManual(codeSection('A-B', entries, undefined, 'en'))).toContain(
-    'Run <code>ls *_x</code> in &lt;dir&gt; *now*.',
-  );
+  expect(
+    renderManual({ file: 'codes.md', markdown: codeSection('A-B', entries, undefined, 'en') }),
+  ).toContain('Run <code>ls *_x</code> in &lt;dir&gt; *now*.');
 });
 
 test('the remedy list serves the messages of a code that have no remedy of their own', () => {

@@ -35,7 +35,8 @@ export async function entriesNow(
   part: Part,
   how?: { uncached: boolean },
 ): Promise<BackupEntry[] | undefined> {
-  const options = { ...longRunning(ctx, `list ${part.path}`), readOnly: true };
+  // Hashing from the disk is slow, and a slow query would start twice while nodes may be down.
+  const options = { ...longRunning(ctx, `list ${part.path}`), readOnly: !how?.uncached };
   return parseEntries((await execWhole(ctx.conn, listEntries(part, how), options)).stdout);
 }
 

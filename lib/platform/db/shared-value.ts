@@ -42,6 +42,7 @@ function start(id: string, compute: () => PromiseLike<unknown>): Computation {
       return value;
     } catch (error) {
       own.isStale = true;
+      if (tracker.values.get(id) === own) tracker.drop(id);
       throw error;
     }
   });
