@@ -8,11 +8,12 @@ import { queueFollowUps } from '@/lib/alerts/follow-ups';
 import { releaseWithheld } from '@/lib/alerts/store';
 import { noteLost } from '@/lib/cluster/records/lost-hosts';
 import { setLease } from '@/lib/core/lease';
+import { logger } from '@/lib/core/logger';
 import { probeResults } from '@/lib/monitoring/probes/results';
 import { observedState } from '@/lib/monitoring/state/observed';
 import { watchedClusters } from '@/lib/monitoring/status/inventory';
 import { changeTracker, db } from '@/lib/platform/db/client';
-import { status } from '@/lib/testing/alerts/scene';
+import { statusWith } from '@/lib/testing/alerts/scene';
 import { storeCluster } from '@/lib/testing/rows';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { healthOf, keptHealth, recentHealth } from './health';
@@ -43,12 +44,14 @@ beforeAll(async () => {
 afterEach(() => void vi.restoreAllMocks());
 afterAll(() => void vi.useRealTimers());
 
-const evaluator = new Evaluator((id) => ({ ...status([]), clusterId: id }));
+const evaluator = new Evaluator((id) => statusWith(id, { datanode1: 'running' }, Date.now()));
 const deck = new DeckEvaluator();
 
 /** Returns the tables that the frequent jobs and the pages query in one round. */
 async function round(): Promise<unknown[]> {
   const read = vi.spyOn(changeTracker(), 'read').mockClear();
+  // The evaluator logs its errors, and a round that fails early would query nothing too.
+  const logged = vi.spyOn(logger(), 'error');
   expect(await watchedClusters()).toHaveLength(ids.length);
   await evaluator.dropDestroyed();
   for (const id of ids) await evaluator.evaluate(id);
@@ -56,6 +59,7 @@ async function round(): Promise<unknown[]> {
   for (const job of [deliverDue, releaseWithheld, queueFollowUps]) await job(new Date());
   for (const id of ids) await healthOf(id);
   expect(await recentHealth(ids, Number.POSITIVE_INFINITY)).toHaveLength(ids.length);
+  expect(logged).not.toHaveBeenCalled();
   return read.mock.calls.map(([table]) => table);
 }
 
