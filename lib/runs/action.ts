@@ -156,6 +156,8 @@ export interface Action<A, Input = A, Context = ActionContext> extends StepType<
   needs?(args: A): Needs[];
   /** Checks what `needs` cannot express, at the same two moments. Changes nothing; an error blocks the run. */
   preflight?(ctx: PreflightContext, args: A): Promise<Finding[]>;
+  /** Once this step is done, repeats its check just before each later step (`ctx.step`) that stops nodes. Throws to prevent the stop. */
+  beforeStop?(ctx: ActionContext, args: A): Promise<void>;
   /** Read-only. Returns `done` to skip or `needed` to apply. Throws AppError if the host is in a state that must not be touched. */
   check?(ctx: Context, args: A): Promise<'done' | 'needed'>;
   apply(ctx: Context, args: A): Promise<void>;

@@ -56,6 +56,14 @@ export function bindStep(step: PlanStep): BoundStep {
   };
 }
 
+/** Repeats the checks that these finished steps have for the stop in `ctx.step`. */
+export async function checkBeforeStop(ctx: ActionContext, done: PlanStep[]): Promise<void> {
+  for (const step of done) {
+    const action = actions().get(step.action);
+    await action?.beforeStop?.(ctx, argsOf(step, action));
+  }
+}
+
 /** Cached, because checks of a whole plan query each step many times. */
 const effects = new WeakMap<PlanStep, Required<Effects>>();
 

@@ -7,7 +7,7 @@ import type { ActionContext, PreflightContext } from './action';
 import type { Plan, PlanStep } from './plan';
 import { planSteps } from './plan-schema';
 import { preflight } from './preflight';
-import { effectsOf } from './registry';
+import { checkBeforeStop, effectsOf } from './registry';
 
 export interface ObservedNodes {
   /** The running nodes by alias, each with an identifier of its process if that could be observed. */
@@ -92,6 +92,11 @@ export class RunWatch {
         this.prepared ??= this.prepare(ctx);
         await this.prepared;
       }
+      if (isStop)
+        await checkBeforeStop(
+          ctx,
+          planSteps(this.plan).filter((step) => !this.pending.has(step)),
+        );
       for (const alias of stops) this.expected.delete(alias);
       if (apply && starts.length > 0 && ctx.step.hostId) this.starting.add(ctx.step.hostId);
       if (apply) await whileStopping(stops, apply);

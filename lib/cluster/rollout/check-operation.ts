@@ -6,9 +6,11 @@ import { namesOf } from '@/lib/core/topology/nodes';
 import { loneChunks } from '@/lib/protocols/dolphindb/chunks';
 import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
 import type { Action, ActionContext } from '@/lib/runs/action';
+import { isStepOf } from '@/lib/runs/find-steps';
 import { CheckOperationArgs } from './args';
 import { requireMajority } from './keep-majority';
 import { agentRefusal, goneRefusal, leaderRefusal, loneRefusal, refused } from './refusals';
+import { stopNodesAction } from './stop-nodes';
 
 const RETRIES = 3;
 const RETRY_MS = 1000;
@@ -42,7 +44,12 @@ async function requireReplicas(
   const online = view.nodes.filter((row) => row.online && row.role === 'datanode').map(({ alias }) => alias);
   const aliases = data.map(({ alias }) => alias);
   const lone = await onLeader(ctx, clusterId, controllers, (session) => loneChunks(session, aliases, online));
-  if (lone.count > 0) throw refused(loneRefusal(data, lone), lone.examples.join('\n'));
+  if (lone.count === 0) return;
+  const remedy = {
+    en: 'First start the nodes that hold the other replicas, then try again. To stop these nodes anyway, request the operation again and confirm its new review.',
+    zh: '请先启动其他副本所在的节点，然后重试。若仍要停止这些节点，请重新发起该操作并再次确认。',
+  };
+  throw refused({ ...loneRefusal(data, lone), remedy }, lone.examples.join('\n'));
 }
 
 function requireAgents({ start, controllers }: CheckOperationArgs, view: LeaderView): void {
@@ -82,6 +89,12 @@ export const checkOperation: Action<CheckOperationArgs> = {
     requireAgents(args, view);
     await requireReplicas(ctx, args, view);
     return 'needed';
+  },
+  // The preflight check takes time, and a resume skips this step.
+  async beforeStop(ctx, args) {
+    // A round repeats its own gate.
+    if (!isStepOf(ctx.step, stopNodesAction) || ctx.step.args.round || ctx.step.args.again) return;
+    await requireReplicas(ctx, args, await askControllers(args.controllers));
   },
   async apply(ctx) {
     ctx.log({ en: 'checks passed', zh: '检查通过' });
