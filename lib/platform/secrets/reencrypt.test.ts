@@ -61,7 +61,7 @@ test('every encrypted column and every module that uses the key is on the key ro
     'cluster/installations/sessions/fix-login.ts',
     'cluster/records/console-account.ts',
     'cluster/records/rejected-logins.ts',
-    'identity/auth/build-auth.ts',
+    'identity/auth/session-cookie.ts',
     'identity/sign-in/secrets.ts',
     'inventory/hosts/credentials.ts',
     'inventory/plugins/store.ts',
