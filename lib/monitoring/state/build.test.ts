@@ -243,6 +243,12 @@ test('a controller whose port a halted rehearsal has given to its successor is h
   expect(serviceOf(state).writes).toBe('unknown');
 });
 
+test('a data node that runs without its files protects no data', () => {
+  expect(serviceOf(observe(led)).tolerance.data).toBe(1);
+  const readiness = new Map([['datanode1', { at: now, problem: { message: why }, lacksData: true }]]);
+  expect(serviceOf(observe({ ...led, readiness })).tolerance).toEqual({ writes: 0, reads: 0, data: 0 });
+});
+
 test('controllers that have just missed a call from Deck are no outage yet', () => {
   const before = observe(led).status;
   const given = { silent: ['controller1', 'controller2'] };
