@@ -1,6 +1,7 @@
 import 'server-only';
 import { onShutdown } from '@/lib/core/async/shutdown';
 import { type Job, startJob } from '@/lib/core/scheduler/scheduler';
+import { onAccessChange } from '@/lib/inventory/hosts/access-changes';
 import { probeResults } from '@/lib/monitoring/probes/results';
 import { noteOutages } from '@/lib/monitoring/state/outage-history';
 import { liveState } from '@/lib/monitoring/status/live-state';
@@ -17,6 +18,7 @@ import { memoryOf } from './memory';
 import { startFollowing } from './probes/hosts/job';
 import { probeAgain, probeSoon, startProbes } from './probes/rounds';
 import type { CheckName } from './problem';
+import { recheckAccess } from './recheck-access';
 
 const TICK_MS = 15_000;
 /** Every cluster has a turn within this many rounds. */
@@ -51,6 +53,7 @@ const isRunning = (status: ClusterStatus): boolean =>
 /** Keeps the results on the Health pages current, a few clusters at a time. */
 export function startHealthChecks(clusterIds: () => string[]): void {
   startProbes(clusterIds);
+  onAccessChange(recheckAccess);
   const changed = startFollowing();
   const containers = startContainerJob();
   const job = startJob({

@@ -126,6 +126,17 @@ function isChanging(clusterId: string): boolean {
   return Boolean(run && !run.background);
 }
 
+/** Runs the checks whose result is incomplete, after those in progress. Never throws. */
+export async function checkGaps(clusterId: string): Promise<void> {
+  const memory = memoryOf(clusterId);
+  while (isChecking(clusterId)) await (memory.waiting ?? memory.running);
+  const { triedAt } = memory;
+  const checks = start(clusterId, ({ gaps }) => gaps.length > 0 && !isChanging(clusterId));
+  // The checks that are due keep their turn.
+  memory.triedAt = triedAt;
+  await checks;
+}
+
 export const mayCheck = (clusterId: string): boolean =>
   Math.abs(Date.now() - memoryOf(clusterId).triedAt) > RETRY_MS &&
   !isChecking(clusterId) &&

@@ -7,7 +7,7 @@ import { textWithRemedy } from '@/lib/core/remedies/remedies';
 import { defineAction } from '@/lib/identity/auth/action';
 import { addHosts, deleteHost } from '@/lib/inventory/hosts/add-hosts';
 import { checkBetweenHosts } from '@/lib/inventory/hosts/check-connectivity';
-import { checkHosts, editHost, fixHost } from '@/lib/inventory/hosts/check-hosts';
+import { editHost, fixHost, recheckHosts } from '@/lib/inventory/hosts/check-hosts';
 import { CredentialInput } from '@/lib/inventory/hosts/credential-schemas';
 import { createCredential } from '@/lib/inventory/hosts/credentials';
 import { acceptHostKey, offeredKey } from '@/lib/inventory/hosts/host-key';
@@ -63,7 +63,7 @@ export const acceptHostKeyAction = defineAction(
   z.object({ keys: z.array(z.object({ hostId: z.string(), fingerprint: z.string() })).max(256) }),
   async ({ keys }, { actor }) => {
     for (const key of keys) await acceptHostKey(key, actor);
-    return checkHosts(keys.map((k) => k.hostId));
+    return recheckHosts(keys.map((k) => k.hostId));
   },
   { exempt: 'first-aid' },
 );
@@ -73,7 +73,7 @@ export const checkHostsAction = defineAction(
   Ids,
   async ({ ids }) => {
     await allowHostRetry(ids);
-    return checkHosts(ids);
+    return recheckHosts(ids);
   },
   { exempt: 'reads' },
 );

@@ -9,6 +9,7 @@ import { db } from '@/lib/platform/db/client';
 import { Prisma } from '@/lib/platform/db/generated/client';
 import { connectHost } from '@/lib/protocols/ssh/connect';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
+import { hostAccessChanged } from './access-changes';
 import { updateHost } from './add-hosts';
 import { checkNodePorts, FIRST_PORT, THROUGH_SSH } from './check-node-ports';
 import { hostPool, sharedConnection } from './connections';
@@ -110,6 +111,7 @@ export async function editHost(input: UpdateHostInput, actor: Actor): Promise<vo
   const { address, hostKey } = await db().host.findUniqueOrThrow({ where: { id: input.id } });
   await updateHost(input, actor);
   if (hostKey && (input.verifiedKey || (input.address ?? address) !== address)) await checkHost(input.id);
+  await hostAccessChanged({ id: input.id });
 }
 
 /** Checks many hosts, several at a time. Returns how many were reachable. */
@@ -125,6 +127,13 @@ export async function checkHosts(
   await Promise.all(Array.from({ length: Math.min(atOnce, hostIds.length) }, worker));
   const reached = results.filter(Boolean).length;
   return { reached, failed: results.length - reached };
+}
+
+/** As `checkHosts`, for a user who may just have repaired a login. */
+export async function recheckHosts(hostIds: string[]): ReturnType<typeof checkHosts> {
+  const result = await checkHosts(hostIds);
+  if (result.reached > 0) await hostAccessChanged({ id: { in: hostIds } });
+  return result;
 }
 
 /** Applies a safe fix on a host, then checks the host again. Throws if the fix fails. */

@@ -6,6 +6,7 @@ import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { seal } from '@/lib/platform/secrets/seal';
 import { keyDigest, usableKey } from '@/lib/protocols/ssh/private-key';
+import { hostAccessChanged } from './access-changes';
 import { CredentialInput, type CredentialRow } from './credential-schemas';
 import { secretsOf } from './target';
 
@@ -99,6 +100,7 @@ export async function updateCredential(id: string, raw: CredentialInput, actor: 
     await tx.credential.update({ where: { id }, data: rowOf(id, input, actor) });
     await writeAudit(tx, actor, { action: 'credential.update', ...about('credential', id, input.name) });
   });
+  await hostAccessChanged({ credentialId: id });
 }
 
 /** Removes a credential; throws CREDENTIAL-IN-USE while hosts need it. */

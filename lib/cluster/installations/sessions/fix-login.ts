@@ -8,6 +8,7 @@ import { closeAfter } from '@/lib/core/async/closing';
 import { AppError, toAppError } from '@/lib/core/errors';
 import { forgetRejection, type Login } from '@/lib/core/login-guard';
 import { holdsMetadata } from '@/lib/core/topology/roles';
+import { clusterAccessChanged, hostAccessChanged } from '@/lib/inventory/hosts/access-changes';
 import { withAddresses } from '@/lib/inventory/hosts/address-range';
 import { targetFor } from '@/lib/inventory/hosts/target';
 import { type Actor, type AuditRecord, about, writeAudit } from '@/lib/platform/audit/write';
@@ -117,6 +118,7 @@ export async function retryLogin({ kind, targetId }: RetryLoginInput, actor: Act
       ? await tryCluster(targetId, undefined, actor)
       : await tryHost(kind, targetId, await targetFor(targetId), actor, false);
   await writeAudit(db(), actor, record);
+  await (kind === 'dolphindb' ? clusterAccessChanged : hostAccessChanged)({ id: targetId });
 }
 
 /** Stores the current password of a cluster's account, once the cluster has accepted it. Changes nothing on the cluster. */
@@ -132,6 +134,7 @@ export async function enterClusterPassword(
     });
     await writeAudit(tx, actor, record);
   });
+  await clusterAccessChanged({ id });
 }
 
 /** Throws unless the account can sign in to the cluster as an administrator. Stores nothing. */
@@ -173,4 +176,5 @@ export async function enterHostPassword(
     await tx.credential.update({ where: { id }, data });
     await writeAudit(tx, actor, record);
   });
+  await hostAccessChanged({ credentialId: id });
 }

@@ -6,7 +6,7 @@ import { addHosts, deleteHost } from '@/lib/inventory/hosts/add-hosts';
 import { requireAddress } from '@/lib/inventory/hosts/address-range';
 import { requireUnshared } from '@/lib/inventory/hosts/change-login';
 import { checkBetweenHosts } from '@/lib/inventory/hosts/check-connectivity';
-import { checkHost, editHost, fixHost } from '@/lib/inventory/hosts/check-hosts';
+import { editHost, fixHost, recheckHosts } from '@/lib/inventory/hosts/check-hosts';
 import { acceptHostKey, offeredKey } from '@/lib/inventory/hosts/host-key';
 import { expandPorts } from '@/lib/inventory/hosts/port-list';
 import { hostsWithKeyAt } from '@/lib/inventory/hosts/same-machine';
@@ -218,7 +218,7 @@ export const hostRoutes: ApiRoute[] = [
     response: Host,
     async handle(call) {
       await acceptHostKey({ ...call.params, ...call.body }, call.actor);
-      await checkHost(call.params.hostId);
+      await recheckHosts([call.params.hostId]);
       return currentHost(call);
     },
   }),
@@ -243,7 +243,7 @@ export const hostRoutes: ApiRoute[] = [
     async handle(call) {
       const { id } = await currentHost(call);
       if (call.body.retryLogin) await allowHostRetry([id]);
-      await checkHost(id);
+      await recheckHosts([id]);
       return currentHost(call);
     },
   }),

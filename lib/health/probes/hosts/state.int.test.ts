@@ -4,9 +4,12 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { startAlerts } from '@/lib/alerts/boot';
+import { enterClusterPassword, retryLogin } from '@/lib/cluster/installations/sessions/fix-login';
+import { consoleAccount, typedPassword } from '@/lib/cluster/records/console-account';
 import { closeAll } from '@/lib/core/async/shutdown';
 import { jobStates } from '@/lib/core/scheduler/scheduler';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import { EVERYWHERE } from '@/lib/inventory/hosts/address-range';
 import { keepHostConnections } from '@/lib/inventory/hosts/connections';
 import { observedState } from '@/lib/monitoring/state/observed';
 import { startStatus } from '@/lib/monitoring/status/manager';
@@ -22,7 +25,8 @@ import { addresses, deployInput } from '@/lib/testing/sandbox';
 import { onHost, sandboxEnv } from '@/lib/testing/ssh/sandbox';
 import { admin, beginAccepting, deployCluster, withWorld } from '@/lib/testing/world';
 import { startHealthChecks } from '../../boot';
-import { checkNow } from '../../check-now';
+import { checkNow, isChecking } from '../../check-now';
+import { healthOf } from '../../health';
 import { probeAgain, runProbe } from '../rounds';
 
 const DECK = '10.0.0.1';
@@ -136,6 +140,39 @@ test('SSH that stops is noticed although Deck’s connection stays open', async 
   await shows({ 1: { access: 'no-ssh', accessError: 'SSH-UNREACHABLE' }, writes: 'yes' }).finally(() =>
     inside(1, 'systemctl start ssh'),
   );
+});
+
+async function healthText() {
+  // On a slow machine, the checks outlast the request that began them.
+  await expect.poll(() => isChecking(clusterId), { timeout: 120_000 }).toBe(false);
+  return JSON.stringify((await healthOf(clusterId)).entries);
+}
+
+test('an SSH login that a user has repaired shows on the next request', async () => {
+  const { hosts } = await sound();
+  const keys = '/root/.ssh /home/*/.ssh';
+  await inside(1, `for d in ${keys}; do mv $d/authorized_keys $d/away; done; true`);
+  await checkNow(clusterId);
+  await shows({ 1: { accessError: 'SSH-AUTH' } }).finally(() =>
+    inside(1, `for d in ${keys}; do mv $d/away $d/authorized_keys; done; true`),
+  );
+  expect(await healthText()).toMatch(/rejected/);
+  await retryLogin({ kind: 'ssh', targetId: hosts[1].id }, admin);
+  expect((await observedState(clusterId)).hosts[1].access).toBe('reachable');
+  expect(await healthText()).not.toMatch(/rejected/);
+});
+
+test('a DolphinDB password that a user has corrected shows on the next request', async () => {
+  await sound();
+  const { password } = await consoleAccount(clusterId, []);
+  await db().cluster.update({
+    where: { id: clusterId },
+    data: typedPassword(clusterId, 'outdated', EVERYWHERE),
+  });
+  await checkNow(clusterId);
+  expect(await healthText()).toMatch(/rejected the password/);
+  await enterClusterPassword({ targetId: clusterId, password }, admin);
+  expect(await healthText()).not.toMatch(/rejected the password/);
 });
 
 test('a frozen host is unreachable', async () => {
