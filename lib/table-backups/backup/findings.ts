@@ -35,8 +35,8 @@ function versionFindings({ version }: ServerFacts): Finding[] {
   if (!hasArrived(version, capabilities.checkBackup.since)) {
     return [
       finding.error('TABLE-BACKUP-VERSION', {
-        en: `Table backups need DolphinDB 2.00.8 or newer. This cluster runs ${version}.`,
-        zh: `库表备份需要 DolphinDB 2.00.8 或更高版本，该集群的版本为 ${version}。`,
+        en: `Table backups need DolphinDB 2.00.8 or newer, or 1.30.20 in the 1.30 series. This cluster runs ${version}.`,
+        zh: `库表备份需要 DolphinDB 2.00.8 或更高版本（1.30 系列需 1.30.20 及以上），该集群的版本为 ${version}。`,
       }),
     ];
   }

@@ -8,6 +8,8 @@ interface OperationNote {
   action: string;
   /** When that plan gains disruptive steps. */
   disruptiveIf?: Text;
+  /** Its own review refuses containers, with a better remedy than the operation table has. */
+  noContainers?: true;
 }
 
 export const operationNotes: Record<Kind, OperationNote> = {
@@ -32,7 +34,11 @@ export const operationNotes: Record<Kind, OperationNote> = {
   rebalance: { zh: '在数据节点间再平衡数据', action: 'move-replica-batch' },
   'add-volume': { zh: '为数据节点添加数据卷', action: 'attach-volume' },
   'balance-volumes': { zh: '均衡数据节点的各数据卷', action: 'balance-volumes' },
-  'move-directory': { zh: '迁移数据卷、元数据目录或重做日志目录', action: 'move-directory' },
+  'move-directory': {
+    zh: '迁移数据卷、元数据目录或重做日志目录',
+    action: 'move-directory',
+    noContainers: true,
+  },
   'move-directory-finalize': { zh: '删除已迁移目录的旧副本', action: 'delete-old-directory' },
   licence: { zh: '更换授权许可', action: 'replace-licence' },
   backup: {

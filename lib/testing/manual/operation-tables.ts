@@ -68,7 +68,10 @@ const NEEDS: Column[] = [
   ],
   [{ en: 'Always needs a leader', zh: '始终需要 Leader' }, (kind) => yesIf(rowOf(kind).needsLeader)],
   [{ en: 'On a standalone server', zh: '支持单节点' }, standalone],
-  [{ en: 'In containers', zh: '支持容器' }, (kind) => yesIf(!rowOf(kind).noContainers)],
+  [
+    { en: 'In containers', zh: '支持容器' },
+    (kind) => yesIf(!rowOf(kind).noContainers && !operationNotes[kind].noContainers),
+  ],
 ];
 
 /** Returns the tables and lists of operations, by their placeholders in the page's template. */
