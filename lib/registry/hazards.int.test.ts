@@ -4,6 +4,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { fileOf, ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
+import * as controllers from '@/lib/cluster/installations/sessions/controllers';
 import { controllersOf, nodesIn } from '@/lib/cluster/records/layout';
 import * as group from '@/lib/cluster/revisions/read-group';
 import { AppError } from '@/lib/core/errors';
@@ -37,6 +38,8 @@ beforeAll(() => {
   vi.spyOn(group, 'readGroup').mockImplementation(async (cluster) => ({
     texts: { 'cluster.cfg': readFileSync(fileOf(controllersOf(cluster)[0], 'cluster.cfg'), 'utf8') },
   }));
+  const nodes = ['datanode1', 'datanode2'].map((alias) => ({ alias, online: true }));
+  vi.spyOn(controllers, 'askControllers').mockResolvedValue({ nodes });
 });
 
 const small = { dataNodesPerHost: 2, computeNodesPerHost: 0 };

@@ -68,8 +68,8 @@ export function serviceOf(state: ClusterState): Service {
 
   // A data node that is out of service misses the writes that the others take.
   const behind = new Set(
-    state.nodes.flatMap(({ alias, inContact, catchingUp, lacksData }) =>
-      catchingUp || lacksData || (inContact === 'no' && writes !== 'no') ? alias : [],
+    state.nodes.flatMap(({ alias, inContact, catchingUp, lacksChunks }) =>
+      catchingUp || lacksChunks || (inContact === 'no' && writes !== 'no') ? alias : [],
     ),
   );
   const currentMargin = (up: Counted): number =>

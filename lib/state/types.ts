@@ -71,8 +71,8 @@ export interface NodeState {
   startProblem?: { message: Text; remedy?: Text; mayNeedRebuild?: true };
   /** It cannot write to its volumes, redo logs or metadata. */
   cannotStore?: boolean;
-  /** Files of its data are missing, even if it still runs. */
-  lacksData?: boolean;
+  /** It runs without chunks that it had, although the leader still lists them. */
+  lacksChunks?: boolean;
   version?: string;
 }
 

@@ -28,6 +28,7 @@ function readinessOf(outlook: Outlook, output: string, at: number, last: Readine
     problem: message && { message, remedy: first?.remedy, ...(isMisled && { mayNeedRebuild: true }) },
     // The file may have been put back in the middle of this round.
     lacksData: missesData && !isMisled && !last?.problem?.mayNeedRebuild,
+    lacksChunks: outlook.lacksChunks,
     unwritable: outlook.unwritable.length > 0,
     cannotStore: outlook.cannotStore,
     files,

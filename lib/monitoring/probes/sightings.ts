@@ -29,6 +29,8 @@ export interface Readiness {
   at: number;
   problem?: StartProblem;
   lacksData?: boolean;
+  /** Unlike `lacksData`, this is about the running process. */
+  lacksChunks?: boolean;
   unwritable?: boolean;
   cannotStore?: boolean;
   /** A digest of the files that its start depends on. */

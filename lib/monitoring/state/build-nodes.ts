@@ -102,7 +102,7 @@ export function observedNode(subject: Subject, all: Observations): NodeState {
   if (version) node.version = version;
   if (host.access === 'unreachable') return node;
   if (all.readiness.get(node.alias)?.cannotStore) node.cannotStore = true;
-  if (unlessRepaired(all.readiness.get(node.alias), all)?.lacksData) node.lacksData = true;
+  if (all.readiness.get(node.alias)?.lacksChunks) node.lacksChunks = true;
   const startProblem = startProblemOf(subject, all);
   if (startProblem) node.startProblem = startProblem;
   if (condition === 'down' && !host.emptied && isSupervised(subject, all)) node.restartsItself = true;

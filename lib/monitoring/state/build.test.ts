@@ -245,8 +245,14 @@ test('a controller whose port a halted rehearsal has given to its successor is h
 
 test('a data node that runs without its files protects no data', () => {
   expect(serviceOf(observe(led)).tolerance.data).toBe(1);
-  const readiness = new Map([['datanode1', { at: now, problem: { message: why }, lacksData: true }]]);
+  const readiness = new Map([['datanode1', { at: now, problem: { message: why }, lacksChunks: true }]]);
   expect(serviceOf(observe({ ...led, readiness })).tolerance).toEqual({ writes: 0, reads: 0, data: 0 });
+  const partnerDown = { ...led, ports: { datanode2: 'refuses' } };
+  expect(serviceOf(observe(partnerDown)).reads).toBe('yes');
+  expect(serviceOf(observe({ ...partnerDown, readiness }))).toMatchObject({
+    reads: 'unknown',
+    writes: 'unknown',
+  });
 });
 
 test('controllers that have just missed a call from Deck are no outage yet', () => {

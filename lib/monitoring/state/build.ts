@@ -69,6 +69,7 @@ export function withObservations(recorded: ClusterState, given: Observations): C
     const observed = observedNode({ recorded: node, status, host, isHeld, isSwitching, activeRun }, all);
     if (node.role !== 'datanode') return observed;
     if (isRebuilding(recorded, node.host)) return { ...observed, catchingUp: true, mayBeEmpty: true };
+    if (observed.lacksChunks && lacksDataNode) return { ...observed, mayBeEmpty: true };
     if (!isCatchingUp(status, all)) return observed;
     // The writes that it has missed may be only on the node that is away.
     const checkedAt = Math.max(all.replicaCheck?.at ?? 0, all.recoveredAt ?? 0);

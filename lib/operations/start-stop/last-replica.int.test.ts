@@ -1,8 +1,10 @@
-import { expect, test, vi } from 'vitest';
+import { beforeAll, expect, test, vi } from 'vitest';
 import { askControllers } from '@/lib/cluster/installations/sessions/controllers';
 import { checkOperation } from '@/lib/cluster/rollout/check-operation';
+import { review } from '@/lib/operations/operation';
 import { resumeAccepting } from '@/lib/testing/case';
 import { createTable, untilAnswering } from '@/lib/testing/data';
+import { learnCluster } from '@/lib/testing/learn-cluster';
 import { ended } from '@/lib/testing/runs/plans';
 import { sandboxSpec } from '@/lib/testing/sandbox';
 import { onHost, until } from '@/lib/testing/ssh/sandbox';
@@ -13,10 +15,51 @@ withWorld();
 
 const pidOf = (host: number) => onHost(host, `pgrep -f 'localSite [^ ]*:datanode${host + 1} '; true`);
 
-test('a stop keeps the last replica online if the other one fails after the first check, also when resumed', async () => {
-  const clusterId = await deployCluster('demo', '/opt/dolphindb', sandboxSpec({ controllers: 1 }));
+const STORAGE = '/opt/dolphindb/server/clusterDemo/data/datanode2/storage';
+let clusterId = '';
+
+beforeAll(async () => {
+  clusterId = await deployCluster('demo', '/opt/dolphindb', sandboxSpec({ controllers: 1 }));
   await untilAnswering();
   await createTable('dfs://lone');
+  await learnCluster(clusterId);
+});
+
+async function doubtedPeers(kind, aliases?) {
+  const { findings } = await review(operate(kind), { clusterId, aliases });
+  return findings.flatMap(({ rule, alias, accept }) =>
+    rule === 'OPERATE-PEER-DATA' ? `${alias} ${accept}` : [],
+  );
+}
+
+test('a review does not rely on a data node that runs without its chunks', async () => {
+  await onHost(1, `mv ${STORAGE}/CHUNKS/lone /opt/dolphindb/away`);
+  try {
+    for (const kind of ['stop', 'restart'])
+      expect(await doubtedPeers(kind, ['datanode1'])).toEqual(['datanode2 word']);
+    expect(await doubtedPeers('rolling-restart', ['datanode1', 'datanode2'])).toEqual(['datanode2 word']);
+    expect(await doubtedPeers('stop', ['datanode2'])).toEqual([]);
+    expect(await doubtedPeers('stop')).toEqual([]);
+  } finally {
+    await onHost(1, `mv /opt/dolphindb/away ${STORAGE}/CHUNKS/lone`);
+  }
+  expect(await doubtedPeers('stop', ['datanode1'])).toEqual([]);
+});
+
+test('a restart halts if the other replica loses its volume after the review, and resumes once it is back', async () => {
+  const pid = await pidOf(0);
+  vi.spyOn(checkOperation, 'apply').mockImplementationOnce(() =>
+    onHost(1, `mv ${STORAGE} /opt/dolphindb/away`),
+  );
+  const runId = await beginAccepting(operate('restart'), { clusterId, aliases: ['datanode1'] }, admin);
+  const halted = await ended(runId);
+  await onHost(1, `rm -rf ${STORAGE}; mv /opt/dolphindb/away ${STORAGE}`);
+  expect(halted).toMatchObject({ status: 'failed', error: { code: 'OPERATE-PEER-DATA' } });
+  expect(await pidOf(0)).toBe(pid);
+  expect((await ended(await resumeAccepting(runId, admin))).status).toBe('succeeded');
+});
+
+test('a stop keeps the last replica online if the other one fails after the first check, also when resumed', async () => {
   const pid = await pidOf(0);
   expect(pid).toMatch(/\d/);
   vi.spyOn(checkOperation, 'apply').mockImplementationOnce(async (_ctx, { controllers }) => {

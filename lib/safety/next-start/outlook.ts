@@ -15,6 +15,7 @@ import { containerFindings } from './containers/review';
 import { directoryAt } from './former-paths';
 import { queueGuardLists } from './guard-list-job';
 import { type NextStart, nextStart } from './next-start';
+import { lostVolumes } from './recognise';
 import { hazardsOf, NODES_AT_ONCE } from './review';
 import type { Scene } from './scene';
 import type { Sources } from './sources';
@@ -29,6 +30,8 @@ export interface Outlook {
   unwritable: StartFiles['faults'];
   /** They include a volume, a redo log or metadata. */
   cannotStore?: boolean;
+  /** It runs without chunks that it had. */
+  lacksChunks?: boolean;
   /** While `digestOf` its output stays the same, so does the rest. */
   command: string;
   error?: AppError;
@@ -85,6 +88,7 @@ async function outlookOf(scene: Scene, node: NodeArgs): Promise<Outlook> {
     hazards: found.filter(({ severity }) => severity === 'error'),
     unwritable,
     cannotStore: unwritable.some((fault) => isNeededToCommit(fault.subject, directories)),
+    lacksChunks: process !== undefined && lostVolumes(start.record.directories).length > 0,
     command: watchCommand(start, process?.pid),
   };
 }

@@ -186,3 +186,7 @@ export function learned(
     lost.every((each) => each.path !== dir.path || wasWritten(dir, each));
   return [...kept, ...present.filter((dir) => isVolume(dir) && hasFiles(dir) && isNew(dir))];
 }
+
+/** Returns the volumes whose data a node had, and was last seen running without. */
+export const lostVolumes = (directories: DataDirectory[]): DataDirectory[] =>
+  directories.filter((dir) => isVolume(dir) && dir.lostAt !== undefined);

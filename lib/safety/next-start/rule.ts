@@ -7,7 +7,7 @@ import type { NodeArgs } from '@/lib/cluster/records/node';
 import { dataRecords, forgetData, saveDataRecord } from '@/lib/cluster/records/node-data';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { reloadConfig } from '@/lib/cluster/rollout/reload-config';
-import { downtimesOf } from '@/lib/cluster/workloads/downtimes';
+import { type Downtime, downtimesOf } from '@/lib/cluster/workloads/downtimes';
 import { isAppError } from '@/lib/core/errors';
 import { holdsData, isLaunched } from '@/lib/core/topology/roles';
 import type { ActionContext } from '@/lib/runs/action';
@@ -22,6 +22,7 @@ import { backupFindings } from './containers/review';
 import { goneSinceStart, noteAdmitted } from './gone-since-start';
 import { updateUnits } from './learn';
 import { nextStart } from './next-start';
+import { peerDataFindings } from './peer-data';
 import { harmsOf, NODES_AT_ONCE, reviewStarts } from './review';
 import { type Scene, sceneOf } from './scene';
 import type { Subject } from './subjects';
@@ -33,6 +34,16 @@ const touchedBy = (steps: PlanStep[]): string[] =>
 
 const onlyBacksUp = (plan: Plan): boolean =>
   backupTakenBy(planSteps(plan)) !== undefined && touchedBy(planSteps(plan)).length === 0;
+
+/** Any later downtime of a plan that is not rolling is in the middle of a change. */
+const checkedDowntimes = (plan: Plan): Downtime[] =>
+  downtimesOf(plan).filter(({ gate }, at) => gate || at === 0);
+
+/** Steps that share one check. */
+interface Group {
+  steps: PlanStep[];
+  isRound: boolean;
+}
 
 function stepsBefore(plan: Plan, { key }: PlanStep): PlanStep[] {
   const all = planSteps(plan);
@@ -93,7 +104,7 @@ async function reloadIfEdited({ sources }: Scene): Promise<void> {
 class StartHooks implements RunHooks {
   /** The checks that several steps share, by the first of those steps. */
   private readonly checks = new Map<PlanStep | undefined, Promise<void>>();
-  private readonly groups: { steps: PlanStep[]; isRound: boolean }[];
+  private readonly groups: Group[];
   private noted: Promise<void> | undefined;
   private forgotten: Promise<void> = Promise.resolve();
 
@@ -101,13 +112,11 @@ class StartHooks implements RunHooks {
     private readonly plan: Plan,
     private readonly pending: PlanStep[],
   ) {
-    // Any later downtime of a plan that is not rolling is in the middle of a change.
-    const downtimes = downtimesOf(plan).filter(({ gate }, at) => gate || at === 0);
     const all = planSteps(plan);
     const firstStop = all.findIndex((step) => effectsOf(step).stops.length > 0);
     this.groups = [
       { steps: all.slice(0, firstStop < 0 ? undefined : firstStop).filter(savesConfig), isRound: false },
-      ...downtimes.map(({ steps, gate }) => ({ steps, isRound: gate !== undefined })),
+      ...checkedDowntimes(plan).map(({ steps, gate }) => ({ steps, isRound: gate !== undefined })),
     ];
   }
 
@@ -119,10 +128,7 @@ class StartHooks implements RunHooks {
     return async (ctx) => {
       if (backupId) this.noted ??= this.beforeBackup(ctx, backupId);
       if (group && !this.checks.has(group.steps[0]))
-        this.checks.set(
-          group.steps[0],
-          this.review(ctx, step, group.isRound ? touchedBy(group.steps) : undefined),
-        );
+        this.checks.set(group.steps[0], this.review(ctx, step, group));
       await Promise.all([this.noted, group && this.checks.get(group.steps[0])]);
       this.forgotten = this.forgotten.then(() => this.forget(ctx, step));
       await this.forgotten;
@@ -145,7 +151,8 @@ class StartHooks implements RunHooks {
     return undefined;
   };
 
-  private async review(ctx: ActionContext, step: PlanStep, only?: string[]): Promise<void> {
+  private async review(ctx: ActionContext, step: PlanStep, { steps, isRound }: Group): Promise<void> {
+    const only = isRound ? touchedBy(steps) : undefined;
     const scene = await sceneOf(ctx, this.plan);
     if (!scene.isDeployed) return;
     const nodes = [...scene.nodes, ...scene.sources.joining].filter(
@@ -153,7 +160,10 @@ class StartHooks implements RunHooks {
     );
     const subjects = subjectsOf(nodes, this.plan, this.pending.slice(this.pending.indexOf(step)));
     const current = await this.withImages(scene, subjects);
-    await requireAccepted(ctx.runId, await reviewStarts(current, subjects));
+    await requireAccepted(ctx.runId, [
+      ...(await reviewStarts(current, subjects)),
+      ...(await peerDataFindings(current, [steps])),
+    ]);
     if (savesConfig(step)) await mountAhead(current, subjects);
   }
 
@@ -232,8 +242,12 @@ export const nextStartRule: SafetyRule = {
     if (touchedBy(pending).length + started.length === 0 && !pending.some(savesConfig)) return [];
     const scene = await sceneOf(ctx, plan);
     if (!scene.isDeployed) return [];
+    const ahead = checkedDowntimes(plan)
+      .map(({ steps }) => steps)
+      .filter((steps) => steps.some(({ key }) => keys.has(key)));
     return [
       ...(await reviewStarts(scene, subjectsOf([...scene.nodes, ...scene.sources.joining], plan, pending))),
+      ...(await peerDataFindings(scene, ahead)),
       ...(await goneSinceStart(
         scene.sources,
         scene.nodes.filter((node) => holdsData(node) && started.includes(node.alias)),

@@ -1,0 +1,72 @@
+// The leader still lists the replicas of a running node whose files are gone, so its word alone cannot make a stop safe.
+import 'server-only';
+import pMap from 'p-map';
+import { about } from '@/lib/cluster/installations/launch/finding-subject';
+import { askControllers } from '@/lib/cluster/installations/sessions/controllers';
+import { controllersOf } from '@/lib/cluster/records/layout';
+import type { NodeArgs } from '@/lib/cluster/records/node';
+import type { DataDirectory } from '@/lib/cluster/records/node-data';
+import { isAppError } from '@/lib/core/errors';
+import type { Finding } from '@/lib/core/finding';
+import { finding } from '@/lib/core/make-finding';
+import { holdsData } from '@/lib/core/topology/roles';
+import type { PlanStep } from '@/lib/runs/plan';
+import { effectsOf } from '@/lib/runs/registry';
+import { errorsAbout } from './listing';
+import { observe } from './observe';
+import { lostVolumes } from './recognise';
+import { NODES_AT_ONCE } from './review';
+import type { Scene } from './scene';
+import type { Sources } from './sources';
+
+/** Returns the data nodes that keep running while some other data node is stopped. */
+function staying(dataNodes: NodeArgs[], downtimes: PlanStep[][]): NodeArgs[] {
+  const peers = downtimes.flatMap((steps) => {
+    const stopped = new Set(steps.flatMap((step) => effectsOf(step).stops));
+    const others = dataNodes.filter(({ alias }) => !stopped.has(alias));
+    return others.length < dataNodes.length ? others : [];
+  });
+  return [...new Set(peers)];
+}
+
+async function lostBy(sources: Sources, node: NodeArgs): Promise<DataDirectory[]> {
+  try {
+    const { record, rows } = await observe(sources, node);
+    return lostVolumes(record.directories).filter((dir) => errorsAbout(dir, rows).length === 0);
+  } catch (error) {
+    sources.ctx.signal.throwIfAborted();
+    if (!isAppError(error)) throw error;
+    // A stop may be urgent, so the last sight of a host without SSH must do.
+    return lostVolumes(sources.recordOf(node)?.directories ?? []);
+  }
+}
+
+const peerLacksData = (node: NodeArgs, covers: string[]): Finding =>
+  finding.error('OPERATE-PEER-DATA', {
+    en: `${node.alias} is running, but the listed volumes no longer hold its data. This operation stops another data node, which may have the only readable replica of that data. Reads and writes of it would then fail.`,
+    zh: `${node.alias} 仍在运行，但所列数据卷中已没有它的数据。此操作会停止其他数据节点，而这些数据唯一可读的副本可能就在其上，届时将无法读写这些数据。`,
+    ...about(node),
+    seen: covers.join('\n'),
+    covers,
+    accept: 'word',
+    remedy: {
+      en: 'First mount the disk or move the files back. If the files are lost, stop the node that lacks them and rebuild its host. If you confirm instead, the data can be unavailable until the stopped nodes are back, and lost if they are removed.',
+      zh: '请先挂载数据盘或将文件移回原处；若文件已丢失，请停止缺少文件的节点，再重建其主机。若直接确认，这些数据在被停止的节点恢复之前可能不可用；若这些节点被移除，数据可能丢失。',
+    },
+  });
+
+/** Checks the volumes of the data nodes on which these downtimes rely. Each downtime is given by its steps. */
+export async function peerDataFindings(
+  { sources, nodes }: Scene,
+  downtimes: PlanStep[][],
+): Promise<Finding[]> {
+  const dataNodes = nodes.filter(holdsData);
+  if (staying(dataNodes, downtimes).length === 0) return [];
+  const view = await askControllers(controllersOf(sources.cluster));
+  const online = dataNodes.filter(({ alias }) => view.nodes.some((row) => row.online && row.alias === alias));
+  const check = async (node: NodeArgs): Promise<Finding[]> => {
+    const paths = (await lostBy(sources, node)).map(({ path }) => path);
+    return paths.length > 0 ? [peerLacksData(node, paths)] : [];
+  };
+  return (await pMap(staying(online, downtimes), check, { concurrency: NODES_AT_ONCE })).flat();
+}
