@@ -10,7 +10,7 @@ import { db } from '@/lib/platform/db/client';
 import { registerAction } from '@/lib/runs/registry';
 import { withClient } from '@/lib/testing/client-context';
 import { sandboxVersion, zipOf } from '@/lib/testing/packages';
-import { addresses, licenceFile } from '@/lib/testing/sandbox';
+import { addresses, everywhere, licenceFile } from '@/lib/testing/sandbox';
 import { onHost } from '@/lib/testing/ssh/sandbox';
 import { dirForFile } from '@/lib/testing/temp-dir';
 import { withWorld } from '@/lib/testing/world';
@@ -18,7 +18,11 @@ import type { Flags } from '../../usage';
 import { Failure } from '../failure';
 import { applyFile } from './main';
 
-withWorld();
+withWorld(() =>
+  everywhere(
+    'systemctl stop "ddb*"; cd /etc/systemd/system && rm -rf ddb* *.wants/ddb* /run/systemd/system/ddb*; systemctl daemon-reload',
+  ),
+);
 beforeAll(async () => {
   wireSources();
   await db().host.deleteMany();
