@@ -6,6 +6,7 @@ import { runRemote } from './exec';
 import type { Link } from './link';
 import { MarkedOutput } from './output';
 import type { RemoteRun } from './remote-run';
+import { WATCH_SESSION } from './wrap';
 
 /** Longer than the pause between two polls of a step. */
 export const IDLE_MS = 4000;
@@ -49,7 +50,8 @@ export class QueryShell {
       this.outputs?.err.end();
     };
     // It waits in /, so that it keeps no directory in use. Process scans recognise Deck's own commands by `_c=`.
-    const command = `_h=$PWD; cd /; ${printMarks(mark)}; exec /bin/sh -s _c=queries "$_h"`;
+    // While a query hangs, the shell cannot notice that its input has ended.
+    const command = `_h=$PWD; cd /; ${WATCH_SESSION}; ${printMarks(mark)}; exec /bin/sh -s _c=queries "$_h"`;
     this.ended = runRemote(link, command, {
       timeoutMs: MAX_AGE_MS + IDLE_MS + LONGEST_QUERY_MS,
       signal: this.killer.signal,

@@ -60,11 +60,18 @@ export const sudoPrompt = (nonce: string): string => `${nonce}-password`;
 export const scriptRequest = (nonce: string): string => `${nonce}-script`;
 
 /** The session's sshd is our parent. Where /proc hides it (hidepid), only the command itself is watched. */
-const watched = (eachSecond: string): string[] => [
+const watchdog = (eachSecond: string, reportsTo: string): string[] => [
   '[ -d "/proc/$_p" ] || _p=$$',
   `( while [ -d "/proc/$_p" ] && [ -d "/proc/$$" ]; do sleep 1 3>&-; ${eachSecond} >&3; done`,
   '[ -d "/proc/$$" ] || exit 0',
-  'trap "" TERM; kill -s TERM -- "-$_g"; sleep 5; kill -s KILL -- "-$_g" ) 3>&2 </dev/null >/dev/null 2>&1 & _w=$!',
+  `trap "" TERM; kill -s TERM -- "-$_g"; sleep 5; kill -s KILL -- "-$_g" ) 3>${reportsTo} </dev/null >/dev/null 2>&1 & _w=$!`,
+];
+
+/** For a command that is wrapped without `watch`: from here on, it is killed when its SSH session closes. */
+export const WATCH_SESSION: string = watchdog(':', '/dev/null').join('\n');
+
+const watched = (eachSecond: string): string[] => [
+  ...watchdog(eachSecond, '&2'),
   '/bin/sh -c "$_c"; _r=$?; kill "$_w" 2>/dev/null; exit "$_r"',
 ];
 
