@@ -88,7 +88,9 @@ async function outlookOf(scene: Scene, node: NodeArgs): Promise<Outlook> {
     hazards: found.filter(({ severity }) => severity === 'error'),
     unwritable,
     cannotStore: unwritable.some((fault) => isNeededToCommit(fault.subject, directories)),
-    lacksChunks: process !== undefined && lostVolumes(start.record.directories).length > 0,
+    lacksChunks:
+      process !== undefined &&
+      lostVolumes(start.losses.flatMap(({ known, isUnproven }) => (isUnproven ? [] : known))).length > 0,
     command: watchCommand(start, process?.pid),
   };
 }

@@ -14,7 +14,7 @@ import type { PlanStep } from '@/lib/runs/plan';
 import { effectsOf } from '@/lib/runs/registry';
 import { errorsAbout } from './listing';
 import { observe } from './observe';
-import { lostVolumes } from './recognise';
+import { lostVolumes, matches } from './recognise';
 import { NODES_AT_ONCE } from './review';
 import type { Scene } from './scene';
 import type { Sources } from './sources';
@@ -31,8 +31,13 @@ function staying(dataNodes: NodeArgs[], downtimes: PlanStep[][]): NodeArgs[] {
 
 async function lostBy(sources: Sources, node: NodeArgs): Promise<DataDirectory[]> {
   try {
-    const { record, rows } = await observe(sources, node);
-    return lostVolumes(record.directories).filter((dir) => errorsAbout(dir, rows).length === 0);
+    const { record, list, rows } = await observe(sources, node);
+    // A copy in the original's place still serves its chunks.
+    const isGone = (dir: DataDirectory): boolean =>
+      matches([dir], [[dir]], list).some(({ verdict }) => verdict !== 'same');
+    return lostVolumes(record.directories).filter(
+      (dir) => isGone(dir) && errorsAbout(dir, rows).length === 0,
+    );
   } catch (error) {
     sources.ctx.signal.throwIfAborted();
     if (!isAppError(error)) throw error;
