@@ -13,6 +13,7 @@ import { startHeartbeat } from '@/lib/continuity/standby/heartbeat';
 import { dataPath, settingFaults } from '@/lib/core/env';
 import { isAppError, isDatabaseUnreachable } from '@/lib/core/errors';
 import { logger } from '@/lib/core/logger';
+import { finishLogins } from '@/lib/core/login-guard';
 import { deckVersion } from '@/lib/core/version';
 import { startHealthChecks } from '@/lib/health/boot';
 import { startReports } from '@/lib/health/reports/boot';
@@ -53,6 +54,7 @@ function exitOnSignals(term: Term | undefined): void {
       await stopEngine({ graceMs }).catch((err: unknown) =>
         logger().error({ err }, 'stopping the engine failed'),
       );
+      await finishLogins();
       await term?.release();
       process.exit(0);
     });

@@ -41,6 +41,9 @@ export interface LoginSlot {
 /** A peer that never responds must not block every other login. */
 const MAX_SLOT_MS = 30_000;
 
+/** Covers PAM's usual delay of two to three seconds after a wrong password. */
+const SHUTDOWN_WAIT_MS = 5000;
+
 export const pausedRemedy: Text = {
   en: 'To avoid locking the account, Deck has stopped using the rejected credential. On the Connections page, enter the valid password or retry the login. Restoring a backup also restores its passwords.',
   zh: '为避免账户被锁定，Deck 已停止使用该凭据。请在“连接”页输入当前有效的密码或重试。恢复备份后，密码也会回到备份时的状态。',
@@ -51,6 +54,9 @@ const state = () =>
   singleton('login-guard', () => ({
     rejections: new Map<string, Rejection>(),
     queues: new Map<string, Promise<void>>(),
+    /** Logins that await their response, and rejections that are being stored. */
+    pending: new Set<Promise<void>>(),
+    isStopping: false,
     store: undefined as RejectionStore | undefined,
   }));
 
@@ -96,6 +102,22 @@ async function record(login: Login, seen: string): Promise<void> {
   await state().store?.save(rejection);
 }
 
+function track(work: Promise<void>): void {
+  const { pending } = state();
+  pending.add(work);
+  void work.then(() => pending.delete(work));
+}
+
+/** Call just before exiting. A rejection that arrived after the exit would be repeated at the next start. */
+export async function finishLogins(): Promise<void> {
+  const guard = state();
+  guard.isStopping = true;
+  const drained = async (): Promise<void> => {
+    while (guard.pending.size > 0) await Promise.all(guard.pending);
+  };
+  await Promise.race([drained(), new Promise((resolve) => setTimeout(resolve, SHUTDOWN_WAIT_MS))]);
+}
+
 /** Waits until no other login of this kind is in progress on the cluster or host, so that concurrent callers cause at most one failed login. Check `rejectionOf` once the turn has started. Throws the signal's reason. */
 export async function takeLoginSlot(login: Login, signal?: AbortSignal): Promise<LoginSlot> {
   const { queues } = state();
@@ -114,6 +136,9 @@ export async function takeLoginSlot(login: Login, signal?: AbortSignal): Promise
     release();
     throw error;
   }
+  // Waits for the exit, because an error would be reported as a fault of the host.
+  if (state().isStopping) return new Promise(() => {});
+  track(released);
   const timer = setTimeout(release, MAX_SLOT_MS).unref();
   const end = () => {
     clearTimeout(timer);
@@ -123,6 +148,7 @@ export async function takeLoginSlot(login: Login, signal?: AbortSignal): Promise
     end,
     reject(seen) {
       const stored = record(login, seen);
+      track(stored);
       end();
       return stored;
     },
