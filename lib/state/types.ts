@@ -71,7 +71,7 @@ export interface NodeState {
   startProblem?: { message: Text; remedy?: Text; mayNeedRebuild?: true };
   /** It cannot write to its volumes, redo logs or metadata. */
   cannotStore?: boolean;
-  /** It runs without chunks that it had, although the leader still lists them. */
+  /** It runs without chunks that it had, although the leader may still list them. */
   lacksChunks?: boolean;
   version?: string;
 }

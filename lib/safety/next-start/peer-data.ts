@@ -1,4 +1,4 @@
-// The leader still lists the replicas of a running node whose files are gone, so its word alone cannot make a stop safe.
+// The leader may still list the replicas of a running node whose files are gone, so its word alone cannot make a stop safe.
 import 'server-only';
 import pMap from 'p-map';
 import { about } from '@/lib/cluster/installations/launch/finding-subject';
