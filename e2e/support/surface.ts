@@ -65,6 +65,8 @@ export async function act(
   const answer = await request.post(`${url}${action.address}`, {
     headers: { 'next-action': action.id, 'content-type': 'text/plain;charset=UTF-8', origin: url },
     data: JSON.stringify([input]),
+    // As a browser does if the server closes an idle connection just when it is reused.
+    maxRetries: 1,
   });
   return answer.text();
 }
