@@ -140,7 +140,9 @@ export function bytesOfPart(part: Part): string {
 /** Returns the command that prints the first file or directory of a part that the user cannot read. */
 export function unreadableOfPart(part: Part): string {
   const path = quote(part.path);
-  const first = `${chosen(part)} ! -type l ! -readable -printf '%P' -quit`;
+  // A file that a running node has just renamed or deleted is not readable either.
+  const remains = quote(`[ -e "$0" ] && [ ! -r "$0" ] || ${isHidden('"$0"')}`);
+  const first = `${chosen(part)} ! -type l ! -readable -exec /bin/sh -c ${remains} {} \\; -printf '%P' -quit`;
   const inside = `f=$(cd ${path} && ${first} 2>/dev/null); [ -z "$f" ] || printf '%s/%s\\n' ${path} "$f"`;
   return `if [ -r ${path} ] && [ -x ${path} ]; then ${inside}; elif [ -e ${path} ] || ${isHidden(path)}; then printf '%s\\n' ${path}; fi`;
 }
