@@ -26,7 +26,7 @@ function causes(login: string, user: string): [RegExp, Cause][] {
       },
     ],
     [
-      /env: .?sudo.?: No such file|\bsudo: not found/,
+      /\bsudo: not found/,
       {
         en: 'sudo is not installed.',
         zh: '未安装 sudo。',
