@@ -26,6 +26,7 @@ import { checkNow } from '../check-now';
 import { healthOf } from '../health';
 import { inspectCluster } from '../inspection/inspect';
 import { memoryOf } from '../memory';
+import * as hostRound from './host-round';
 import { runProbe } from './rounds';
 
 withWorld();
@@ -54,10 +55,26 @@ beforeAll(async () => {
 
 test('a round of a sound cluster finds nothing, with one command per host', async () => {
   expect(await round()).toEqual([]);
+  // The second round confirms the first.
+  expect(await round()).toEqual([]);
   await script('loadTable("dfs://a", "t").append!(table(1..12 as k, 1..12 as v))');
   const commands = vi.spyOn(remote, 'runCheck');
   expect(await round()).toEqual([]);
   expect(commands.mock.calls.map(([{ conn }]) => conn.address).sort()).toEqual(addresses.slice(0, 2));
+});
+
+test('a change during a full check shows in the next round', async () => {
+  const [remove, putBack] = away('dolphindb.lic');
+  const { askHosts } = hostRound;
+  vi.spyOn(hostRound, 'askHosts').mockImplementationOnce(async (...args) => {
+    await sh(remove);
+    return askHosts(...args);
+  });
+  await round(true);
+  const problems = await round();
+  await sh(putBack);
+  expect(JSON.stringify(problems)).toContain('START-LICENCE');
+  expect(await round()).toEqual([]);
 });
 
 test.each([

@@ -134,21 +134,21 @@ async function probe(sources: Sources, full: boolean): Promise<ProbeOutcome> {
     return [answers, sha256(JSON.stringify([seen, group, states]))];
   };
   const last = full ? undefined : all.get(cluster.id);
-  let checked = last ?? (await checkWhole(sources));
+  // Answers that follow a check may include a change that it missed, so the next round checks again.
+  let checked = last ?? { ...(await checkWhole(sources)), rounds: MOST_ROUNDS };
   let [answers, digest] = await ask(checked);
   const mayWork =
     (last?.unfinished.length && answers.errors.size === 0) ||
     last?.outlooks.some(({ node, error }) => error && !answers.errors.has(node.hostId));
   if (last && (digest !== last.digest || mayWork || ++last.rounds >= MOST_ROUNDS)) {
-    if (last.digest && digest !== last.digest) recheckFiles(cluster.id);
+    if (digest !== last.digest) recheckFiles(cluster.id);
     checked = await checkWhole(sources);
     // With the same questions, the answers from before the check also catch a change during it.
     if (dequal([checked.files, checked.peers], [last.files, last.peers]))
       checked = { ...checked, files: last.files, peers: last.peers };
     else {
-      [answers] = await ask(checked);
-      // These answers may include a change that the check missed, so the next round checks again.
-      digest = '';
+      [answers, digest] = await ask(checked);
+      checked.rounds = MOST_ROUNDS;
     }
   }
   all.set(cluster.id, { ...checked, digest });
