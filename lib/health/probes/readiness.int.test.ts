@@ -54,9 +54,8 @@ beforeAll(async () => {
 });
 
 test('a round of a sound cluster finds nothing, with one command per host', async () => {
-  expect(await round()).toEqual([]);
-  // The second round confirms the first.
-  expect(await round()).toEqual([]);
+  // The first round learns the metadata files, the second checks them too, and the third confirms it.
+  for (let count = 0; count < 3; count++) expect(await round()).toEqual([]);
   await script('loadTable("dfs://a", "t").append!(table(1..12 as k, 1..12 as v))');
   const commands = vi.spyOn(remote, 'runCheck');
   expect(await round()).toEqual([]);
