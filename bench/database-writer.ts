@@ -1,9 +1,11 @@
 // Writes to Deck's database until it is killed, and prints the acknowledged writes to stdout.
 // argv: the number of transactions after which it counts its open files again.
 import { readdirSync } from 'node:fs';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { db } from '@/lib/platform/db/client';
 
 const many = Number(process.argv[2]);
+const warmUp = Math.ceil(many / 10);
 const hands = 4;
 let begun = 0;
 
@@ -30,7 +32,9 @@ async function write(): Promise<void> {
       await db().$transaction((tx) => put(`kept-${n}`, tx));
       report('kept', `kept-${n}`);
     }
-    if (n === 10 || n === many) count();
+    // Without turns of the event loop, the loader's cache files stay open and native memory is never freed.
+    await nextTurn();
+    if (n === warmUp || n === many) count();
   }
 }
 

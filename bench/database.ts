@@ -44,7 +44,7 @@ async function writeAndKill(dir: string, database: Database.Database): Promise<S
   return seen;
 }
 
-/** Counts open files after ten transactions and after all of them, and checks for acknowledged writes missing from the file. */
+/** Counts open files after a tenth of the transactions and after all of them, and checks for acknowledged writes missing from the file. */
 export async function benchDatabase(): Promise<void> {
   const dir = mkdtempSync(path.join(os.tmpdir(), 'deck-bench-database-'));
   const file = path.join(dir, 'deck.db');
