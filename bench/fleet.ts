@@ -18,6 +18,8 @@ const SECONDS = Number(process.env.BENCH_SECONDS ?? 60);
 const CLUSTERS = Number(process.env.BENCH_CLUSTERS ?? 100);
 const DATABASE = process.env.DECK_TEST_DATABASE ?? 'sqlite';
 const TABS = Math.min(10, CLUSTERS);
+/** Enough kills to fill a minute. Over a few seconds, a single pause would decide the percentile. */
+const KILLED = [4, 5, 6, 7].flatMap((node) => Array.from({ length: 10 }, (_, at) => `dn${at + 1}-${node}`));
 
 const chart = (days: number): string =>
   `/api/clusters/ID/history?alias=dn1-5&metrics=cpuUsage&from=${Date.now() - days * 86_400_000}`;
@@ -109,7 +111,7 @@ async function openTabs(fleet: Fleet): Promise<Tab[]> {
 async function timeDeaths(fleet: Fleet, tabs: Tab[]): Promise<number[]> {
   const die = async (tab: Tab, cluster: number): Promise<number[]> => {
     const times: number[] = [];
-    for (const alias of ['dn4-4', 'dn5-5', 'dn6-6', 'dn7-7']) {
+    for (const alias of KILLED) {
       await wait(Math.random() * 2000);
       fleet.kill(cluster, alias);
       const from = Date.now();
