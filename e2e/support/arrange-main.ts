@@ -100,8 +100,16 @@ function withMemory(spec: ClusterSpec, gb: number): ClusterSpec {
   );
 }
 
+function withoutNodes(spec: ClusterSpec, aliases: string[]): ClusterSpec {
+  return {
+    ...spec,
+    nodes: spec.nodes.filter(({ alias }) => !aliases.includes(alias)),
+    nodeSettings: spec.nodeSettings.filter(({ qualifier = '' }) => !aliases.includes(qualifier)),
+  };
+}
+
 async function draft(scenario: Input, found: Arranged, actor: Actor): Promise<string> {
-  const { name = 'market-data', installDir, memory, parameters = [] } = scenario.draft ?? {};
+  const { name = 'market-data', installDir, memory, without = [], parameters = [] } = scenario.draft ?? {};
   const hostIds =
     scenario.draft?.hosts?.flatMap((each) => found.hostIds[each] ?? []) ?? Object.values(found.hostIds);
   const id = await createDraft({ name, hostIds }, actor, { wizard: scenario.draft?.wizard });
@@ -115,8 +123,8 @@ async function draft(scenario: Input, found: Arranged, actor: Actor): Promise<st
     },
     actor,
   );
-  if (memory === undefined && parameters.length === 0) return id;
-  const { spec } = await getCluster(id);
+  if (memory === undefined && without.length === 0 && parameters.length === 0) return id;
+  const spec = withoutNodes((await getCluster(id)).spec, without);
   const requested = memory === undefined ? spec : withMemory(spec, memory);
   await updateDraft({ id, revision, spec: following(requested, parameters) }, actor);
   return id;

@@ -48,6 +48,8 @@ export interface Scenario {
     hosts?: string[];
     /** GB per data and compute node, for tests that add nodes. The recommended value uses nearly all of the machine's free memory. */
     memory?: number;
+    /** Aliases of nodes to leave out of the default layout. */
+    without?: string[];
     /** Further parameters, for all nodes that read the file. */
     parameters?: { file: 'controller.cfg' | 'agent.cfg' | 'cluster.cfg'; name: string; value: string }[];
   };
@@ -81,6 +83,12 @@ export const runningCluster: Scenario = {
   },
   users: [viewer],
   running: true,
+};
+
+/** `runningCluster` on three hosts with a single compute node, which makes ten nodes. */
+export const leanCluster: Scenario = {
+  ...runningCluster,
+  draft: { ...runningCluster.draft, without: ['computenode2', 'computenode3'] },
 };
 
 export interface Arranged {

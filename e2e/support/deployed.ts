@@ -87,13 +87,15 @@ async function adaptRecords(dataDir: string): Promise<void> {
 }
 
 /** Starts the nodes that were put on the hosts, in the same order as Deck. */
-async function start(): Promise<void> {
+async function start({ draft }: Scenario): Promise<void> {
   const script = (name: string) => `setsid sh ${name} </dev/null >/dev/null 2>&1`;
   const line = `cd /opt/dolphindb/server/clusterDemo && ${script('startController.sh')} && ${script('startAgent.sh')}`;
   await Promise.all(hosts.map((host) => onHost(host, line)));
   await wholeCluster(2 * hosts.length);
   const { DdbVectorString } = await import('dolphindb');
-  const nodes = hosts.flatMap((_, at) => [`datanode${at + 1}`, `computenode${at + 1}`]);
+  const nodes = hosts
+    .flatMap((_, at) => [`datanode${at + 1}`, `computenode${at + 1}`])
+    .filter((alias) => !draft?.without?.includes(alias));
   // A leader that was elected a moment ago does not know of the agents yet.
   await until('the leader starts the nodes', async () => {
     const leader = await Client.connect(await leaderSite());
@@ -104,7 +106,7 @@ async function start(): Promise<void> {
       leader.close();
     }
   });
-  await wholeCluster(4 * hosts.length);
+  await wholeCluster(2 * hosts.length + nodes.length);
 }
 
 /** Puts the cluster of the scenario on clean hosts and starts it; returns a data directory in which Deck has deployed it. */
@@ -119,6 +121,6 @@ export async function deployedCluster(scenario: Scenario): Promise<{ dir: string
   );
   const dir = mkdtempSync(path.join(tmpdir(), 'deck-e2e-'));
   cpSync(`${location}/data`, dir, { recursive: true, preserveTimestamps: true });
-  await Promise.all([adaptRecords(dir), start()]);
+  await Promise.all([adaptRecords(dir), start(scenario)]);
   return { dir, arranged: JSON.parse(readFileSync(`${location}/arranged.json`, 'utf8')) };
 }
