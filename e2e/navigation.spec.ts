@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { runningCluster } from './support/arrange.ts';
+import { leanCluster } from './support/arrange.ts';
 import { Client } from './support/client.ts';
 import { findingsInBothThemes, scrollsSideways } from './support/findings.ts';
 import { hosts, killEverything, onEveryHost } from './support/hosts.ts';
@@ -7,7 +7,7 @@ import { navigate } from './support/navigate.ts';
 import { signIn } from './support/pages.ts';
 import { expect, test } from './support/test.ts';
 
-test.use({ scenario: runningCluster });
+test.use({ scenario: leanCluster });
 
 const trades = `
 db = database("dfs://trades", VALUE, 1..3)
@@ -34,7 +34,7 @@ test('the tabs, the menu and the search lead to pages, nodes, tables and reviews
   await page.goto(cluster);
 
   await test.step('the header is one line, and Maintenance shows scaling and change control', async () => {
-    await expect(header).toContainText(/all 12 nodes running.*Leader.*Quorum/);
+    await expect(header).toContainText(/all 10 nodes running.*Leader.*Quorum/);
     await expect(page.getByText('Updated just now')).toBeVisible();
     expect((await header.boundingBox())?.height).toBeLessThan(40);
     await navigate(page, 'Cluster', 'Maintenance', 'Change control');
@@ -83,7 +83,7 @@ test('the tabs, the menu and the search lead to pages, nodes, tables and reviews
   await test.step('a cluster that is down is searched as last seen, with a warning', async () => {
     await page.goto(cluster);
     await onEveryHost(killEverything);
-    await expect(header).toContainText(/(?<!\d)0 of 12 nodes running/);
+    await expect(header).toContainText(/(?<!\d)0 of 10 nodes running/);
     const button = page.getByRole('complementary').getByRole('button', { name: 'Search' });
     await button.click();
     await page.getByRole('combobox', { name: 'Search Deck' }).fill('fills');

@@ -1,4 +1,4 @@
-// @needs seaweedfs rsyslog
+// @needs hosts=1 seaweedfs rsyslog
 import type { Page } from '@playwright/test';
 import { rsyslog } from '@/lib/testing/rsyslog';
 import { seaweedFs } from '@/lib/testing/seaweedfs';
@@ -15,7 +15,7 @@ import { deckGone, expect, test } from './support/test.ts';
 const TICKS = 'loadTable("dfs://market", "ticks")';
 /** Older servers cannot back up users. */
 const version = '3.00.2';
-const node = `${hosts[1]}:8802`;
+const node = `${hosts[0]}:8802`;
 let s3: Awaited<ReturnType<typeof seaweedFs>>;
 
 async function ask<T>(script: string, password?: string): Promise<T> {

@@ -1,4 +1,4 @@
-import { runningCluster, viewer } from './support/arrange.ts';
+import { leanCluster, viewer } from './support/arrange.ts';
 import { Client } from './support/client.ts';
 import { hosts, onHost, processesOf } from './support/hosts.ts';
 import { begin, dialog, select } from './support/operate.ts';
@@ -8,7 +8,7 @@ import { expect, test } from './support/test.ts';
 
 /** Operating a running cluster from the overview: restarting selected nodes, rejections with a remedy, and services. */
 
-test.use({ scenario: runningCluster });
+test.use({ scenario: leanCluster });
 
 const [first = ''] = hosts;
 
@@ -30,7 +30,7 @@ test('selected nodes are restarted, unsafe operations are blocked with a reason,
     await page.goto(`/clusters/${clusterId}`);
     await page.getByText('Actions', { exact: true }).click();
     await page.getByRole('button', { name: 'Rolling restart of all…' }).click();
-    for (const alias of ['datanode1', 'computenode2', 'agent3', 'controller1'])
+    for (const alias of ['datanode1', 'computenode1', 'agent3', 'controller1'])
       await expect(dialog(page).getByRole('list', { name: 'Order' })).toContainText(alias);
     const go = dialog(page).getByRole('button', { name: 'Rolling restart', exact: true });
     await expect(go).toBeDisabled();

@@ -3,7 +3,7 @@ import pMap from 'p-map';
 import { keyOf } from '@/lib/core/finding';
 import { type DatabaseEnv, query } from '@/lib/testing/test-database';
 import { leaderSite } from './faults/cluster.ts';
-import { runningCluster } from './support/arrange.ts';
+import { leanCluster } from './support/arrange.ts';
 import { groupLines } from './support/config.ts';
 import { hosts, onEveryHost, processesOf } from './support/hosts.ts';
 import { runEnds, signIn } from './support/pages.ts';
@@ -13,7 +13,7 @@ import { act, serverActions } from './support/surface.ts';
 import { expect, test } from './support/test.ts';
 import { clusterPages, open } from './support/tour.ts';
 
-test.use({ scenario: runningCluster });
+test.use({ scenario: leanCluster });
 
 const solo = { id: 'solo-cluster', name: 'solo', installDir: '/opt/solo' };
 
@@ -136,7 +136,7 @@ function questions({ documents, fileId, licenceId, packageId }: Known) {
       ['changeRightAction', { name: 'eve', how: 'grant', right: 'SCRIPT_EXEC', object: '' }],
       operation('review', 'start', { aliases: ['datanode1'] }),
       operation('begin', 'start', { aliases: ['datanode1'] }),
-      operation('begin', 'restart', { aliases: ['computenode2'] }),
+      operation('begin', 'restart', { aliases: ['computenode1'] }),
       operation('begin', 'rolling-restart'),
       operation('review', 'setup', setup),
       operation('dryRun', 'setup', setup),
@@ -304,7 +304,7 @@ test('operations on a stopped cluster never affect a running one with the same h
   await test.step('its overview names the cluster that responds at its addresses, and shows no node as running', async () => {
     await page.goto(`/clusters/${solo.id}`);
     await expect(page.getByRole('main')).toContainText(named);
-    await expect(page.getByText('0 of 12 nodes running', { exact: true })).toBeVisible();
+    await expect(page.getByText('0 of 10 nodes running', { exact: true })).toBeVisible();
     await expect(page.getByRole('heading', { name: 'Reads and writes fail.' })).toBeVisible();
     await expect(page.getByRole('row').getByText('running', { exact: true })).toHaveCount(0);
   });

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { query } from '@/lib/testing/test-database';
-import { administrator, runningCluster, viewer } from './support/arrange.ts';
+import { administrator, leanCluster, viewer } from './support/arrange.ts';
 import { findingsInBothThemes } from './support/findings.ts';
 import { hosts, onHost, processesOf } from './support/hosts.ts';
 import { fillSignIn, runEnds, signIn } from './support/pages.ts';
@@ -9,7 +9,7 @@ import { saveShots } from './support/shots.ts';
 import { deckGone, expect, test } from './support/test.ts';
 import { open, prefer } from './support/tour.ts';
 
-test.use({ scenario: runningCluster, shared: true, viewport: phoneScreen, hasTouch: true, isMobile: true });
+test.use({ scenario: leanCluster, shared: true, viewport: phoneScreen, hasTouch: true, isMobile: true });
 
 const button = (within: Page | Locator, name: string) => within.getByRole('button', { name, exact: true });
 

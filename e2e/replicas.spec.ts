@@ -1,12 +1,12 @@
 import { accept } from './migrations/steps.ts';
-import { runningCluster } from './support/arrange.ts';
+import { leanCluster } from './support/arrange.ts';
 import { Client, once } from './support/client.ts';
 import { hosts, onHost } from './support/hosts.ts';
 import { navigate } from './support/navigate.ts';
 import { runEnds, signIn } from './support/pages.ts';
 import { expect, test } from './support/test.ts';
 
-test.use({ scenario: runningCluster });
+test.use({ scenario: leanCluster });
 
 /** Two tables in 40 partitions. Half of the partitions are five times as large as the others. */
 const ticks = `

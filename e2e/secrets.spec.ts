@@ -1,3 +1,4 @@
+// @needs hosts=2
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -26,7 +27,7 @@ const secrets = {
   'wrong Deck password': 'Planted-wrong-deck-30ffJade-9',
 };
 const owner = { username: 'owner', password: secrets['Deck password'] };
-const [first, ...others] = hosts as [string, ...string[]];
+const [first, second] = hosts as [string, string];
 
 test.use({
   scenario: {
@@ -38,7 +39,7 @@ test.use({
 
 /**
  * Sets up a key with a passphrase for ddb on the first host, where sudo needs a password, and a different root
- * password on the other hosts. Returns the private key.
+ * password on the second. Returns the private key.
  */
 async function plant(): Promise<string> {
   const dir = mkdtempSync(path.join(tmpdir(), 'deck-key-'));
@@ -62,7 +63,7 @@ async function plant(): Promise<string> {
       `cp -p /etc/sudoers.d/ddb /root/sudoers; echo 'ddb ALL=(ALL) ALL' > /etc/sudoers.d/ddb`,
     );
     await onHost(first, `echo 'ddb:${secrets['sudo password']}' | chpasswd`);
-    for (const host of others) await onHost(host, `echo 'root:${secrets['SSH password']}' | chpasswd`);
+    await onHost(second, `echo 'root:${secrets['SSH password']}' | chpasswd`);
     return readFileSync(file, 'utf8');
   } finally {
     rmSync(dir, { recursive: true });
@@ -181,14 +182,14 @@ test('entered secrets appear in no file, log, response, page or process list', a
     };
     const root = { 'Credential name': 'planted root', Login: 'root', Authentication: 'Password' };
     await addHosts(page, first, { ...ddb, ...phrase, 'sudo password': secrets['wrong sudo password'] });
-    await addHosts(page, others.join(' '), { ...root, Password: secrets['SSH password'] });
+    await addHosts(page, second, { ...root, Password: secrets['SSH password'] });
     await replaceCredential(page, 'planted root', { ...root, Password: secrets['wrong SSH password'] });
     await keepPage();
     await page.goto('/hosts');
     await page.getByRole('button', { name: 'Check all' }).click();
-    const refusing = page.getByRole('row').filter({ hasText: others[0] as string });
+    const refusing = page.getByRole('row').filter({ hasText: second });
     await expect(refusing.getByText('login rejected', { exact: true })).toBeVisible();
-    await page.getByRole('link', { name: others[0] as string }).click();
+    await page.getByRole('link', { name: second }).click();
     await expect(page.getByText('SSH-AUTH')).toBeVisible();
     await keepPage();
     await replaceCredential(page, 'planted root', { ...root, Password: secrets['SSH password'] });
@@ -218,7 +219,7 @@ test('entered secrets appear in no file, log, response, page or process list', a
     await changeConsolePassword();
     await resume(page, runId);
     await runEnds(page);
-    await wholeCluster();
+    await wholeCluster(7);
     await keepPage();
 
     await page.goto(`/clusters/new/${clusterId}/database`);

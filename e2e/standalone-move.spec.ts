@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { runningCluster } from './support/arrange.ts';
+import { leanCluster } from './support/arrange.ts';
 import { Client } from './support/client.ts';
 import { findingsInBothThemes } from './support/findings.ts';
 import { hosts, onHost } from './support/hosts.ts';
@@ -8,7 +8,7 @@ import { deckGone, expect, test } from './support/test.ts';
 import { prefer } from './support/tour.ts';
 
 // The sandbox's default version cannot back up accounts.
-test.use({ scenario: { ...runningCluster, version: '3.00.2' } });
+test.use({ scenario: { ...leanCluster, version: '3.00.2' } });
 
 const [host = ''] = hosts;
 const ticks = 'loadTable("dfs://market", "ticks")';

@@ -1,4 +1,4 @@
-// @needs postgresql
+// @needs hosts=1 postgresql
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';

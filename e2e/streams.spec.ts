@@ -1,3 +1,4 @@
+// @needs hosts=1
 import { runningCluster, viewer } from './support/arrange.ts';
 import { Client } from './support/client.ts';
 import { findingsInBothThemes, scrollsSideways } from './support/findings.ts';
@@ -42,7 +43,7 @@ test('a slow handler raises the backlog alert, which clears when it catches up',
   const broken = rows.filter({ hasText: 'broken' });
   await expect(slow).toContainText(/backlog|stuck/);
   await expect(broken).toContainText('<b>bad tick</b>');
-  await expect(page.getByText('Nodes read: 6 of 6')).toBeVisible();
+  await expect(page.getByText('Nodes read: 2 of 2')).toBeVisible();
   await expect(backlog).toContainText('Messages are piling up on datanode1');
   expect(await findingsInBothThemes(page)).toEqual([]);
   expect(await scrollsSideways(page)).toBe(false);

@@ -1,4 +1,4 @@
-// @needs unzip
+// @needs hosts=1 unzip
 import { execFileSync } from 'node:child_process';
 import { runningCluster } from './support/arrange.ts';
 import { hosts, onHost, processesOf } from './support/hosts.ts';

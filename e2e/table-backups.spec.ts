@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
-import { runningCluster, viewer } from './support/arrange.ts';
+import { leanCluster, viewer } from './support/arrange.ts';
 import { Client } from './support/client.ts';
 import { findings } from './support/findings.ts';
 import { hosts, onHost } from './support/hosts.ts';
@@ -9,7 +9,7 @@ import { runEnds, signIn } from './support/pages.ts';
 import { until } from './support/poll.ts';
 import { deckGone, expect, test } from './support/test.ts';
 
-test.use({ scenario: runningCluster });
+test.use({ scenario: leanCluster });
 
 const [first = '', second = ''] = hosts;
 const HOOKS = '/opt/dolphindb/server/simulator-backup';

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
 import { resume } from './faults/runs.ts';
-import { runningCluster, viewer } from './support/arrange.ts';
+import { leanCluster, viewer } from './support/arrange.ts';
 import { Client } from './support/client.ts';
 import { findingsInBothThemes } from './support/findings.ts';
 import { hosts, onHost } from './support/hosts.ts';
@@ -10,7 +10,7 @@ import { until } from './support/poll.ts';
 import { acceptHazards } from './support/review';
 import { deckGone, expect, test } from './support/test.ts';
 
-test.use({ scenario: runningCluster });
+test.use({ scenario: leanCluster });
 
 const [first = '', second = ''] = hosts;
 const DB = 'dfs://market';

@@ -1,11 +1,12 @@
 import { execFileSync } from 'node:child_process';
 import type { Page } from '@playwright/test';
 import { leaderSite } from './faults/cluster.ts';
-import { runningCluster } from './support/arrange.ts';
+import { leanCluster } from './support/arrange.ts';
 import { once } from './support/client.ts';
 import { findings, findingsInBothThemes } from './support/findings.ts';
 import { hosts, sandbox } from './support/hosts.ts';
 import { runEnds, runHeading, runView, signIn } from './support/pages.ts';
+import { sitesOn } from './support/programs.ts';
 import { hazards } from './support/review';
 import { SteadyClients } from './support/steady.ts';
 import { expect, test } from './support/test.ts';
@@ -13,7 +14,7 @@ import { laneOf } from './support/upgrade.ts';
 
 /** A rolling upgrade from the page while a client writes and another reads: paused after the first host, resumed, finalized. */
 
-test.use({ scenario: runningCluster });
+test.use({ scenario: leanCluster });
 
 const old = sandbox('VERSION');
 const newer = old.replace(/\d+$/, (last) => String(Number(last) + 1));
@@ -25,11 +26,11 @@ test.beforeAll(() => {
   zip = out.trim().split('\n').at(-1) ?? '';
 });
 
-/** Returns the distinct versions of each host's four nodes. */
+/** Returns the distinct versions of each host's nodes. */
 async function versions(): Promise<string[][]> {
   const onHost = async (host: string) => {
     const reported = await Promise.all(
-      [8800, 8801, 8802, 8803].map((port) => once<string>(`${host}:${port}`, 'version', [], false)),
+      sitesOn(host, leanCluster).map((site) => once<string>(site, 'version', [], false)),
     );
     return [...new Set(reported.map((text) => text.split(' ')[0] as string))];
   };
@@ -107,7 +108,7 @@ test('a rolling upgrade under continuous reads and writes, paused and resumed, f
   await expect(page.getByText('This cluster is running two versions')).toBeVisible();
   await expect(lane(hosts[first])).toContainText(newer);
   await expect(lane(leader)).toContainText(old);
-  await expect(page.getByRole('region', { name: 'Nodes now' }).getByText('running')).toHaveCount(12);
+  await expect(page.getByRole('region', { name: 'Nodes now' }).getByText('running')).toHaveCount(10);
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThanOrEqual(900);
   expect(await findings(page)).toEqual([]);
 

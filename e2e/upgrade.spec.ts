@@ -1,5 +1,5 @@
 import { BackupManifest } from '../lib/cluster/backup-files/manifest.ts';
-import { runningCluster, viewer } from './support/arrange.ts';
+import { leanCluster, viewer } from './support/arrange.ts';
 import { findings, findingsInBothThemes } from './support/findings.ts';
 import { hosts, onEveryHost, onHost, processesOf, sandbox } from './support/hosts.ts';
 import { navigate } from './support/navigate.ts';
@@ -11,7 +11,7 @@ import { beginUpgrade, buildZip, laneOf, reviewUpgrade } from './support/upgrade
 
 /** Full upgrades: with `upgrade.sh`, then finalized; and to a release that does not start, then rolled back. */
 
-test.use({ scenario: runningCluster });
+test.use({ scenario: leanCluster });
 
 const newer = '2.00.12.1';
 const broken = '2.00.13.1';
@@ -56,7 +56,7 @@ test('a cluster is upgraded with upgrade.sh, verified and finalized, and rolled 
   await signIn(page);
   await ask(`t = table(1..6 as k, 1..6 as v)
 database("dfs://kept", VALUE, 1..6).createPartitionedTable(t, "t", "k").append!(t)`);
-  const [old] = await versions();
+  const [old] = await versions(leanCluster);
   const before = await programs();
   const own = () =>
     onEveryHost(`cd ${server} && sha256sum dolphindb.lic dolphindb.cfg clusterDemo/config/controller.cfg`);
@@ -96,7 +96,7 @@ database("dfs://kept", VALUE, 1..6).createPartitionedTable(t, "t", "k").append!(
   await runEnds(page);
   await expect(page.getByText('verified, not finalized')).toBeVisible();
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThanOrEqual(900);
-  expect(await versions()).toEqual([newer]);
+  expect(await versions(leanCluster)).toEqual([newer]);
   expect(await rows()).toBe(6);
   expect(await own()).toEqual(ownBefore);
   expect(new Set(await onEveryHost('cat /opt/dolphindb/ran'))).toEqual(new Set([`1 ${newer}`]));
@@ -200,12 +200,12 @@ database("dfs://kept", VALUE, 1..6).createPartitionedTable(t, "t", "k").append!(
   await back.click();
   await page.waitForURL('**/runs/*');
   await runEnds(page);
-  expect(await versions()).toEqual([newer]);
+  expect(await versions(leanCluster)).toEqual([newer]);
   expect(await programs()).toEqual(good);
   for (const marker of await onEveryHost('cat /opt/dolphindb/.deck.json'))
     expect(JSON.parse(marker).package.version).toBe(newer);
   expect(await rows()).toBe(12);
-  expect((await Promise.all(hosts.map((host) => processesOf(host)))).flat()).toHaveLength(12);
+  expect((await Promise.all(hosts.map((host) => processesOf(host)))).flat()).toHaveLength(10);
   for (const host of hosts) {
     const { kept, found } = await metadata(host);
     expect(kept.length).toBeGreaterThan(5);

@@ -21,7 +21,7 @@ async function ask(host: string): Promise<ClusterFacts> {
   try {
     const rows = await client.ask<Perf[]>('getClusterPerf', [true]);
     // Without high availability nobody is elected, and the only controller leads.
-    const leads = (row: Perf): boolean => row.isLeader ?? (hosts.length === 1 && row.mode === CONTROLLER);
+    const leads = (row: Perf): boolean => row.isLeader ?? (hosts.length < 3 && row.mode === CONTROLLER);
     return {
       online: rows.filter((row) => row.state === 1).length,
       leaders: rows.filter(leads).map((row) => row.name),

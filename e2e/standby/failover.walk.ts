@@ -6,11 +6,12 @@ import { expect, test } from '@playwright/test';
 import { loadIntoPostgresql } from '../../lib/platform/db/postgresql/load.ts';
 import { storePackages } from '../../lib/platform/db/shared-files.ts';
 import { startPostgresql } from '../../lib/testing/postgresql.ts';
-import { administrator, runningCluster } from '../support/arrange.ts';
+import { administrator, leanCluster } from '../support/arrange.ts';
 import { once } from '../support/client.ts';
 import { deployedCluster } from '../support/deployed.ts';
 import { fault, hosts, onHost, sandbox } from '../support/hosts.ts';
 import { fillSignIn, runEnds } from '../support/pages.ts';
+import { sitesOn } from '../support/programs.ts';
 import { acceptHazards } from '../support/review';
 import { root } from '../support/server.ts';
 import { SteadyClients } from '../support/steady.ts';
@@ -32,7 +33,7 @@ chmod +x /usr/local/bin/unzip`;
 test('a rolling upgrade survives Deck being paused, killed and disconnected, and a PostgreSQL outage', async ({
   page,
 }) => {
-  const { dir: dataDir, arranged } = await deployedCluster(runningCluster);
+  const { dir: dataDir, arranged } = await deployedCluster(leanCluster);
   const { clusterId } = arranged;
   const postgresql = await startPostgresql(database);
   const databaseUrl = await postgresql.newDatabase();
@@ -134,8 +135,8 @@ test('a rolling upgrade survives Deck being paused, killed and disconnected, and
 
     expect(await onHost(servers[0] as string, 'ls /tmp')).not.toContain('overlap');
     for (const host of servers)
-      for (const port of [8800, 8801, 8802, 8803])
-        expect(await once<string>(`${host}:${port}`, 'version', [], false)).toContain(newer);
+      for (const site of sitesOn(host, leanCluster))
+        expect(await once<string>(site, 'version', [], false)).toContain(newer);
     await clients.getThrough();
     const { written } = await clients.end();
     expect(await SteadyClients.ids(sites[0] as string)).toEqual(

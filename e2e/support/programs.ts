@@ -1,3 +1,4 @@
+import type { Scenario } from './arrange.ts';
 import { Client, once } from './client.ts';
 import { hashesOf, hosts } from './hosts.ts';
 
@@ -11,9 +12,15 @@ export async function ask(script: string): Promise<unknown> {
   }
 }
 
+/** Returns `host:port` of each node on a host, where the scenario may have left out the compute node. */
+export function sitesOn(host: string, { draft }: Scenario): string[] {
+  const compute = draft?.without?.includes(`computenode${hosts.indexOf(host) + 1}`) ? [] : [8803];
+  return [8800, 8801, 8802, ...compute].map((port) => `${host}:${port}`);
+}
+
 /** Returns the version number that each node on each host reports. */
-export async function versions(): Promise<string[]> {
-  const sites = hosts.flatMap((host) => [8800, 8801, 8802, 8803].map((port) => `${host}:${port}`));
+export async function versions(scenario: Scenario = {}): Promise<string[]> {
+  const sites = hosts.flatMap((host) => sitesOn(host, scenario));
   const seen = await Promise.all(sites.map((site) => once(site, 'version', [], false)));
   return [...new Set(seen.map((said) => String(said).split(' ')[0] ?? ''))];
 }
