@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { type HttpSink, httpSink } from '@/lib/testing/alerts/http-sink';
 import { type SmtpFake, smtpFake } from '@/lib/testing/alerts/smtp-fake';
 import { query } from '@/lib/testing/test-database';
-import { runningCluster, viewer } from './support/arrange.ts';
+import { leanCluster, viewer } from './support/arrange.ts';
 import { once } from './support/client.ts';
 import { hosts, onHost, processesOf } from './support/hosts.ts';
 import { runEnds, signIn } from './support/pages.ts';
@@ -88,7 +88,7 @@ async function healthOf(page: Page, clusterId: string, alias: string): Promise<s
   return status.nodes.find((node: { alias: string }) => node.alias === alias)?.health;
 }
 
-test.use({ scenario: runningCluster, shared: true });
+test.use({ scenario: leanCluster, shared: true });
 
 test.describe('on a running cluster', () => {
   test('a killed node raises an alert that clears when it is back; a node stopped through Deck raises none', async ({

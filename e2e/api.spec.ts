@@ -1,7 +1,7 @@
 import { appendFileSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { query } from '@/lib/testing/test-database';
-import { planted, runningCluster } from './support/arrange.ts';
+import { leanCluster, planted } from './support/arrange.ts';
 import { once } from './support/client.ts';
 import { file, groupLines } from './support/config.ts';
 import { action, commandFor, newToken } from './support/deck-command.ts';
@@ -11,7 +11,7 @@ import { signIn } from './support/pages.ts';
 import { until } from './support/poll.ts';
 import { deckGone, expect, test } from './support/test.ts';
 
-test.use({ scenario: runningCluster, shared: true });
+test.use({ scenario: leanCluster, shared: true });
 
 /** Returns a client that knows only the token and the OpenAPI document. */
 async function clientFrom(url: string, token: string) {

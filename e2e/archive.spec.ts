@@ -1,4 +1,4 @@
-// @needs shipped-node
+// @needs hosts=1 shipped-node
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -51,7 +51,7 @@ test('the release archive serves the console, and reaches hosts and nodes', asyn
     await signIn(page);
     const cluster = `/clusters/${arranged.clusterId}`;
     await page.goto(cluster);
-    await expect(page.locator('main header').first()).toContainText('all 12 nodes running');
+    await expect(page.locator('main header').first()).toContainText('all 4 nodes running');
     // Deck reads this file over SSH.
     await page.goto(`${cluster}/config/controller`);
     await expect(page.locator('main')).toContainText('dfsReplicationFactor');

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { resume } from './faults/runs.ts';
-import { runningCluster, viewer } from './support/arrange.ts';
+import { leanCluster, viewer } from './support/arrange.ts';
 import { Client } from './support/client.ts';
 import { findings } from './support/findings.ts';
 import { hosts, onHost } from './support/hosts.ts';
@@ -15,7 +15,7 @@ import { deckGone, expect, test } from './support/test.ts';
  * was killed, and taken on a schedule.
  */
 
-test.use({ scenario: runningCluster });
+test.use({ scenario: leanCluster });
 
 const [first = '', second = '', third = ''] = hosts;
 const base = '/opt/dolphindb/.deck/backups';

@@ -30,7 +30,7 @@ test('one file gives an HA cluster despite kills, which a script upgrades, rolls
 }) => {
   const { run, api, confirmed } = await pipeline(page, deck);
   const own = hosts.slice(0, 3);
-  const file = await fileFor(own, 'nodeSettings:');
+  const file = await fileFor(own, 'computeNodesPerHost: 0\nnodeSettings:');
   expect(file.split('\n').length).toBeLessThanOrEqual(30);
   write('prod.yaml', file);
   write('edited.yaml', file.replace(': 300', ': 400'));
@@ -42,11 +42,11 @@ test('one file gives an HA cluster despite kills, which a script upgrades, rolls
   await deck.kill9();
   await deck.restart();
   expect(await run('deploy edited.yaml', 3)).toMatch(
-    /edited.yaml:21: .*the file has 400, the cluster has 300/,
+    /edited.yaml:22: .*the file has 400, the cluster has 300/,
   );
   expect(await run('deploy edited.yaml --force', 3)).toContain('already running');
   expect(await run(command, /has started/)).toContain('Resuming');
-  expect(await run(command)).toContain('Running nodes: 12/12');
+  expect(await run(command)).toContain('Running nodes: 9/9');
   expect((await api('/runs?kind=deploy')).items).toMatchObject([{ status: 'succeeded', attempt: 2 }]);
   const [{ id, ha }] = (await api('/clusters')).items;
   expect(ha).toBe(true);
@@ -56,7 +56,7 @@ test('one file gives an HA cluster despite kills, which a script upgrades, rolls
 
   const state = async () => ({ audit: await api('/audit'), processes: await processes(own) });
   const before = await state();
-  expect(before.processes).toHaveLength(12);
+  expect(before.processes).toHaveLength(9);
   expect(await run(command)).toContain('nothing was changed');
   expect(await run('deploy edited.yaml --force', 3)).toContain('deck apply edited.yaml');
   expect(await state()).toEqual(before);
@@ -100,7 +100,7 @@ test('one file gives an HA cluster despite kills, which a script upgrades, rolls
   expect(await run('deploy exported.yaml')).toContain('nothing was changed');
   write('copy.yaml', await elsewhere(read('exported.yaml')));
   await run('deploy copy.yaml --fix');
-  expect(await processes(hosts.slice(3, 6))).toHaveLength(13);
+  expect(await processes(hosts.slice(3, 6))).toHaveLength(10);
   expect(await run('export copy')).toBe(read('copy.yaml'));
   const written = await onHost(hosts[3] ?? '', 'cat /opt/dolphindb/server/clusterDemo/config/cluster.cfg');
   expect(written).toContain('maxSubQueueDepth=20000000');

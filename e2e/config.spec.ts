@@ -6,7 +6,7 @@ import type { RevisionSummary } from '@/lib/cluster/revisions/types';
 import { databaseFiles } from '@/lib/testing/test-database';
 import { leaderSite } from './faults/cluster.ts';
 import { found, needlesOf } from './faults/needles.ts';
-import { planted, runningCluster, viewer } from './support/arrange.ts';
+import { leanCluster, planted, viewer } from './support/arrange.ts';
 import { Client, once } from './support/client.ts';
 import { applyEdits, configDir, file, groupLines, parameter, review } from './support/config.ts';
 import { expectCompactForm, typeInControllerConfig, typeInNodesConfig } from './support/config-input.ts';
@@ -21,7 +21,7 @@ import { prefer, tour } from './support/tour.ts';
 
 const [first = '', , third = ''] = hosts;
 
-test.use({ scenario: runningCluster });
+test.use({ scenario: leanCluster });
 
 /** Returns the response of every page and GET route, except streams, which never finish. */
 async function readAll(page: Page, clusterId: string): Promise<{ url: string; body: Buffer }[]> {
@@ -169,11 +169,12 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
     await page.getByLabel('Qualifier of the new line').fill('datanode%');
     await page.getByLabel('Name in the new line').fill('workerNum');
     await page.getByLabel('Value in the new line').fill('3');
-    await expect(page.getByText('for 3 of 6 nodes')).toBeVisible();
+    await expect(page.getByText('for 3 of 4 nodes')).toBeVisible();
     await page.getByRole('button', { name: 'Add', exact: true }).click();
     await expect(page.getByLabel('Value of datanode%.workerNum')).toHaveValue('3');
     const workers = page.getByRole('listitem').filter({ has: parameter(page, 'Value of workerNum') });
-    await expect(workers.getByText('3 of 6 nodes'), 'each line is left with half').toHaveCount(2);
+    for (const share of ['1 of 4 nodes', '3 of 4 nodes'])
+      await expect(workers.getByText(share), 'the two lines divide the nodes').toHaveCount(1);
     await applyEdits(page, 'workers of data nodes');
     expect(await groupLines()).toEqual(
       expect.arrayContaining(['datanode%.workerNum=3', 'maxPubConnections=100']),
@@ -194,6 +195,7 @@ test('the configuration of a running cluster is edited, reviewed, applied, merge
     expect(await groupLines()).toEqual(
       expect.arrayContaining(['datanode%.workerNum=3', 'maxPubConnections=80', 'subExecutors=6']),
     );
+    await other.context().close();
   });
 
   await test.step('two revisions are compared, and the configuration is reverted to revision 1', async () => {

@@ -1,13 +1,13 @@
 import type { Page } from '@playwright/test';
 import { leaderSite } from './faults/cluster.ts';
-import { runningCluster } from './support/arrange.ts';
+import { leanCluster } from './support/arrange.ts';
 import { once } from './support/client.ts';
 import { findings } from './support/findings.ts';
 import { hosts, onEveryHost, onHost, sandbox } from './support/hosts.ts';
 import { signIn } from './support/pages.ts';
 import { expect, test } from './support/test.ts';
 
-test.use({ scenario: runningCluster, shared: true });
+test.use({ scenario: leanCluster, shared: true });
 
 const changed = 'Changed-pass-77';
 const sshFailures = async () =>

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { runningCluster, viewer } from './support/arrange.ts';
+import { leanCluster, viewer } from './support/arrange.ts';
 import { Client } from './support/client.ts';
 import { hosts } from './support/hosts.ts';
 import { navigate } from './support/navigate.ts';
@@ -8,7 +8,7 @@ import { expect, test } from './support/test.ts';
 
 /** Browsing a cluster's data and running queries. */
 
-test.use({ scenario: runningCluster, shared: true });
+test.use({ scenario: leanCluster, shared: true });
 
 const trades = `
 db = database("dfs://trades", VALUE, 2024.01.01..2024.01.09)

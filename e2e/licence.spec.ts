@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from '@playwright/test';
-import { runningCluster, viewer } from './support/arrange.ts';
+import { leanCluster, viewer } from './support/arrange.ts';
 import { once } from './support/client.ts';
 import { findings, findingsInBothThemes } from './support/findings.ts';
 import { fault, hashesOf, hosts, onEveryHost, processesOf, sandbox } from './support/hosts.ts';
@@ -76,7 +76,7 @@ async function hurryAlert(page: Page): Promise<void> {
   await expect(row).toContainText('admin');
 }
 
-test.use({ scenario: runningCluster });
+test.use({ scenario: leanCluster });
 
 test('a larger licence loads online, a smaller one needs a restart, and an expired or too small one is rejected', async ({
   page,
@@ -93,7 +93,7 @@ test('a larger licence loads online, a smaller one needs a restart, and an expir
   await test.step('the page shows every node and host', async () => {
     await page.goto(`/clusters/${id}`);
     await navigate(page, 'Cluster', 'Maintenance', 'Licence');
-    await expect(loaded.getByRole('row').filter({ hasText: client })).toHaveCount(12);
+    await expect(loaded.getByRole('row').filter({ hasText: client })).toHaveCount(10);
     await expect(onHosts.getByRole('row').filter({ hasText: 'current file' })).toHaveCount(3);
     expect(await findings(page)).toEqual([]);
   });
@@ -116,7 +116,7 @@ test('a larger licence loads online, a smaller one needs a restart, and an expir
 
   await test.step('every node loads a larger licence without a restart, and the old file is kept', async () => {
     await upload(better.buffer);
-    const step = dialog.getByText('Load the new licence on 12 running nodes without a restart');
+    const step = dialog.getByText('Load the new licence on 10 running nodes without a restart');
     // Until the upload ends, the dialog still has the steps for the previous licence.
     await expect(step).toBeAttached();
     await showSteps(dialog);
@@ -128,11 +128,11 @@ test('a larger licence loads online, a smaller one needs a restart, and an expir
     expect(await processes()).toEqual(before);
     expect(await files()).toEqual(hosts.map(() => better.sha256));
     for (const port of [8800, 8801, 8802, 8803])
-      expect(await once(`${hosts[1]}:${port}`, 'license', [], false)).toMatchObject({ maxNodes: 60 });
+      expect(await once(`${hosts[0]}:${port}`, 'license', [], false)).toMatchObject({ maxNodes: 60 });
     const kept = await onEveryHost(`sha256sum ${file}.*Z | cut -c1-64`);
     expect(kept.map((line) => line.trim())).toEqual(old);
     await page.goto(`/clusters/${id}/licence`);
-    await expect(loaded.getByRole('row').filter({ hasText: '2044-06-30' })).toHaveCount(12);
+    await expect(loaded.getByRole('row').filter({ hasText: '2044-06-30' })).toHaveCount(10);
     await expect(page.getByText(`Recorded in Deck: ${client}, 2044-06-30`)).toBeVisible();
     await navigate(page, 'Cluster', 'Overview');
     await expect(page.getByText('until 2044-06-30')).toBeVisible();
@@ -166,7 +166,7 @@ test('a larger licence loads online, a smaller one needs a restart, and an expir
     await page.goto(`/clusters/${id}/licence`);
     await expect(onHosts.getByRole('row').filter({ hasText: last })).toContainText('differs');
     await expect(page.getByText('Hosts have different licence files')).toBeVisible();
-    await expect(loaded.getByRole('row').filter({ hasText: 'not responding' })).toHaveCount(4);
+    await expect(loaded.getByRole('row').filter({ hasText: 'not responding' })).toHaveCount(3);
   });
 
   await test.step('a licence that expires soon is shown on the Clusters page and raises an alert', async () => {
@@ -193,7 +193,7 @@ test('a larger licence loads online, a smaller one needs a restart, and an expir
     expect(await files()).toEqual(old);
     expect((await processes()).filter((each) => before.includes(each))).toEqual([]);
     await page.goto(`/clusters/${id}/licence`);
-    await expect(loaded.getByText('matches host file')).toHaveCount(12);
+    await expect(loaded.getByText('matches host file')).toHaveCount(10);
     await expect(onHosts.getByText('differs')).toHaveCount(0);
   });
 

@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import type { Locator, Page } from '@playwright/test';
-import { runningCluster, viewer } from './support/arrange.ts';
+import { leanCluster, viewer } from './support/arrange.ts';
 import { hosts, onHost, processesOf } from './support/hosts.ts';
 import { fillSignIn, signIn } from './support/pages.ts';
 import { until } from './support/poll.ts';
 import { openStreams } from './support/streams.ts';
 import { expect, test } from './support/test.ts';
 
-test.use({ scenario: runningCluster });
+test.use({ scenario: leanCluster });
 
 const [first, second] = hosts as [string, string];
 const logDir = '/opt/dolphindb/server/clusterDemo/log';

@@ -9,6 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { boot } from '@/instrumentation.node.ts';
 import { getCluster } from '@/lib/cluster/records/queries';
 import { following } from '@/lib/core/lint/suggestion';
+import { runsQueries } from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { createFirstAdministrator, createUser } from '@/lib/identity/auth/create-user';
 import { createToken } from '@/lib/identity/tokens/tokens';
@@ -101,11 +102,11 @@ function withMemory(spec: ClusterSpec, gb: number): ClusterSpec {
 }
 
 function withoutNodes(spec: ClusterSpec, aliases: string[]): ClusterSpec {
-  return {
-    ...spec,
-    nodes: spec.nodes.filter(({ alias }) => !aliases.includes(alias)),
-    nodeSettings: spec.nodeSettings.filter(({ qualifier = '' }) => !aliases.includes(qualifier)),
-  };
+  const nodes = spec.nodes.filter(({ alias }) => !aliases.includes(alias));
+  if (nodes.length === spec.nodes.length) return spec;
+  // The lint expects this parameter to follow the number of nodes.
+  const value = String(nodes.filter(runsQueries).length - 1 || '');
+  return following({ ...spec, nodes }, [{ file: 'cluster.cfg', name: 'remoteExecutors', value }]);
 }
 
 async function draft(scenario: Input, found: Arranged, actor: Actor): Promise<string> {
