@@ -1,3 +1,5 @@
+// @needs hosts=0
+
 import { expect, test } from 'vitest';
 import { standaloneSpec } from '@/lib/core/topology/standalone';
 import { db } from '@/lib/platform/db/client';

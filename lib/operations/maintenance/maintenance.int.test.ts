@@ -148,16 +148,6 @@ test('the manual’s script reboots all hosts under a writer, without a lost row
   expect(await alerts()).toEqual([]);
 }, 600_000);
 
-test('a host that loses its files in maintenance is rebuilt, which ends the maintenance', async () => {
-  const input = { clusterId, host: addresses[2] ?? '' };
-  await succeeds(await beginAccepting(operations['maintenance-enter'], input, admin));
-  await onHost(2, 'rm -rf /opt/dolphindb/server/clusterDemo/data');
-  await succeeds(await beginAccepting(operations['rebuild-host'], input, admin));
-  expect(await hostsInMaintenance(clusterId)).toEqual([]);
-  expect(await servers(2)).toBe(3);
-  model.requireRows(await clients.read(RECOVERY_MS), model.newest);
-}, 300_000);
-
 test('one cluster’s role, freeze or approval holds back all, and only one of two hosts enters', async () => {
   const solo = await deployStandalone({ dir: '/opt/dolphindb-solo', port: 8948 });
   const ada = await addUser('ada', 'administrator');

@@ -1,21 +1,18 @@
+// @needs hosts=2
+
 import { readFileSync, rmSync } from 'node:fs';
-import { beforeAll, expect, test, vi } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { clusterPlugins } from '@/lib/cluster/plugins/inventory';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { type Finding, forbids } from '@/lib/core/finding';
 import { packagePath } from '@/lib/inventory/packages/receive';
 import { addPluginFile } from '@/lib/inventory/plugins/store';
-import { setBackupStore } from '@/lib/operations/metadata-backup/backup-store';
-import { backupRecords } from '@/lib/operations/metadata-backup/store';
 import { dryRun, review } from '@/lib/operations/operation';
-import { continueUpgrade } from '@/lib/operations/upgrade/continue';
-import { upgrade } from '@/lib/operations/upgrade/operation';
-import { rollback } from '@/lib/operations/upgrade/rollback';
 import { db } from '@/lib/platform/db/client';
 import { registerAction } from '@/lib/runs/registry';
 import { resumeRun } from '@/lib/runs/resume';
 import { apply, changeOf, id, view, withDeployed } from '@/lib/testing/configured';
-import { buildPackage, packageOf, sandboxVersion, sha256 } from '@/lib/testing/packages';
+import { sandboxVersion, sha256 } from '@/lib/testing/packages';
 import { feedFiles, feedZip } from '@/lib/testing/packages/plugin-zip';
 import { zipBytes } from '@/lib/testing/packages/zip';
 import { uploadFile } from '@/lib/testing/plugins';
@@ -28,18 +25,13 @@ import { placePluginFiles } from './actions';
 import { installPlugin } from './install';
 import { revertPlugin } from './revert';
 
-// A new release needs new plugins, and only a release without a published level can be rolled to.
-vi.mock('@/lib/operations/upgrade/checks/compatibility.json', () => ({
-  default: { levels: [], rules: [], releases: [] },
-}));
-
 const server = '/opt/dolphindb/server';
 const home = `${server}/clusterDemo/data/datanode1`;
 const feed = `${server}/plugins/feed`;
 const build = (number: number): string => `${sandboxVersion.split('.').slice(0, 3).join('.')}.${number}`;
 
 // The compute node keeps using the first host’s shared plugins once datanode1 has its own.
-withDeployed(sandboxSpec({ dataNodes: 3, computeNodes: 1 }));
+withDeployed(sandboxSpec({ controllers: 1, computeNodes: 1 }));
 beforeAll(() => giveProgram(id));
 
 const uploaded = async (name: string, content: string | Buffer) => ({
@@ -128,13 +120,9 @@ test('a module goes below its namespace, asks about a linked directory, and a re
   const input = await uploaded('a.dos', 'module desk::quotes\n');
   expect(await rules(review(installPlugin, input))).toEqual(['PLUGIN-OUTSIDE']);
   const runId = await succeeds(beginAccepting(installPlugin, input, anna));
-  expect(await everywhere(`ls -A ${server}/modules/desk/`)).toEqual([
-    'quotes.dos',
-    'quotes.dos',
-    'quotes.dos',
-  ]);
+  expect(await everywhere(`ls -A ${server}/modules/desk/`)).toEqual(['quotes.dos', 'quotes.dos']);
   await succeeds(beginAccepting(revertPlugin, undoing(runId), anna));
-  expect(await everywhere(`ls -A ${server}/modules/desk/`)).toEqual(['', '', '']);
+  expect(await everywhere(`ls -A ${server}/modules/desk/`)).toEqual(['', '']);
   await onHost(0, `rm -r /opt/shared-modules ${server}/modules/desk`);
 });
 
@@ -179,41 +167,4 @@ test('a script’s password reaches only the node’s file, and the plugin that 
   expect(await rules(review(installPlugin, { ...input, aliases: ['datanode2'] }))).toEqual([
     'PLUGIN-LOADED-TWICE',
   ]);
-});
-
-async function upgradeTo(version: string) {
-  buildPackage(version);
-  const { id: packageId, fileName, sha256: hash = null } = packageOf(version);
-  await db().package.create({
-    data: { id: packageId, fileName, version, source: 'upload', sha256: hash, createdBy: 'anna' },
-  });
-  return { clusterId: id, packageId, method: 'rolling' } as const;
-}
-
-test('an upgrade of the fourth version number asks nothing about plugins', async () => {
-  expect((await rules(review(upgrade, await upgradeTo(build(9))))).join()).not.toContain('PLUGIN');
-});
-
-test('a rolling upgrade waits for a plugin that the package lacks, and a rollback restores one outside the binaries', async () => {
-  setBackupStore(backupRecords);
-  const input = await upgradeTo('2.00.12.1');
-  expect(await rules(review(upgrade, input))).toContain('UPGRADE-PLUGIN-MISSING');
-  await onHost(0, `mv ${home}/startup.dos ${home}/aside`);
-  const pids = await everywhere('pgrep -f "mode [c]ontroller"');
-  expect((await ended(await beginAccepting(upgrade, input, anna))).error?.code).toBe(
-    'UPGRADE-PLUGIN-NOT-SHIPPED',
-  );
-  expect(await everywhere('pgrep -f "mode [c]ontroller"')).toEqual(pids);
-  await onHost(0, `mv ${home}/aside ${home}/startup.dos`);
-
-  await uploaded('feed.zip', await feedZip('2.00.12'));
-  const which = { clusterId: id, upgradeId: (await db().upgrade.findFirstOrThrow()).id };
-  const loaded = async (): Promise<string[]> =>
-    (await clusterPlugins(await resolveCluster(id))).nodes.flatMap(({ alias, loaded: all, files }) =>
-      all?.length ? [`${alias} ${files?.installed.find(({ name }) => name === 'feed')?.version}`] : [],
-    );
-  await succeeds(beginAccepting(continueUpgrade, which, anna));
-  expect(await loaded()).toEqual(['datanode1 2.00.12', 'datanode2 2.00.12']);
-  await succeeds(beginAccepting(rollback, { ...which, keepMetadata: false }, anna));
-  expect(await loaded()).toEqual([`datanode1 ${build(1)}`, `datanode2 ${build(1)}`]);
 });
