@@ -125,7 +125,7 @@ export async function giveProgram(clusterId: string, pkg = deployInput().package
 }
 
 /** Starts Deck's database and engine for the sandbox's hosts. Returns a function that stops both. */
-export async function openWorld(hosts = 3): Promise<() => Promise<void>> {
+export async function openWorld(hosts = 1): Promise<() => Promise<void>> {
   if (addresses.length < hosts) throw new Error(`needs the sandbox with ${hosts} hosts`);
   const close = await freshDatabase();
   setSandboxSources();
