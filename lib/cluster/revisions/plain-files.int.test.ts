@@ -1,3 +1,5 @@
+// @needs hosts=1
+
 import { beforeAll, describe, expect, test } from 'vitest';
 import { Client } from '@/e2e/simulator/testing/client';
 import type { ConfigChange } from '@/lib/core/config/document';

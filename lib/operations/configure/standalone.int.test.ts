@@ -1,3 +1,5 @@
+// @needs hosts=1
+
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { clusterPlugins } from '@/lib/cluster/plugins/inventory';

@@ -18,6 +18,7 @@ import { exportCluster } from '../deploy/file/export';
 import { review } from '../operation';
 import { rebuildHost } from '../rebuild/operation';
 import { operate } from '../start-stop/operation';
+import { finalize } from '../upgrade/finalize';
 import { upgrade } from '../upgrade/operation';
 import { containerRepair } from './operation';
 import { checkContainers } from './report';
@@ -106,6 +107,8 @@ describe.runIf(hasEngine())('a cluster whose directories were never mounted', ()
     });
     expect((await shownDrift(clusterId, 'viewer')).images).toHaveLength(2);
     await succeed(upgrade, await newer());
+    await succeed(finalize, { clusterId, upgradeId: (await db().upgrade.findFirstOrThrow()).id });
+    expect(await db().upgrade.findMany()).toMatchObject([{ state: 'finalized' }]);
     await untilAnswering();
     expect(await rowsIn('dfs://kept')).toBe(24);
     expect(await problems()).toEqual([]);

@@ -1,3 +1,5 @@
+// @needs hosts=1
+
 import { expect, test } from 'vitest';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { inspectHost } from '@/lib/inventory/hosts/check-hosts';

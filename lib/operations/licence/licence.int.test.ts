@@ -8,6 +8,7 @@ import { loadedLicence } from '@/lib/protocols/dolphindb/licence';
 import { openSession } from '@/lib/protocols/dolphindb/session';
 import type { Plan } from '@/lib/runs/plan';
 import { clusterContext, planDeploy, planStart } from '@/lib/testing/case';
+import { createTable, rowsIn, untilAnswering } from '@/lib/testing/data';
 import { allowedOperation } from '@/lib/testing/operate';
 import { sha256 } from '@/lib/testing/packages';
 import { mustRun, type Outcome, runPlan } from '@/lib/testing/run-plan';
@@ -192,11 +193,14 @@ test('a stopped node stays stopped and loads the new licence when it starts', as
 });
 
 test('reverting to the old, smaller licence restarts the nodes, and they all load it', async () => {
+  await createTable('dfs://kept');
   const planned = await plan('enterprise', '2026-01-02T03:04:10.000Z');
   expect(planned.stages.some(({ key }) => key === 'update-licences')).toBe(false);
   const before = await processes();
   expect((await run(planned)).errors).toEqual([]);
   expect(await haveNow('enterprise')).not.toContain(false);
+  await untilAnswering();
+  expect(await rowsIn('dfs://kept')).toBe(12);
   const after = (await processes()).join('\n').split('\n');
   expect(
     before

@@ -6,7 +6,6 @@ import { identityAt } from '@/lib/cluster/installations/sessions/open-node';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { revertTo } from '@/lib/cluster/revisions/history';
-import { lastApplied } from '@/lib/cluster/revisions/store';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { refuseMovedHosts } from '@/lib/entry/cli/client/moved-hosts';
 import { takeOver } from '@/lib/entry/cli/client/take-over';
@@ -14,7 +13,6 @@ import { checkHosts } from '@/lib/inventory/hosts/check-hosts';
 import { startNodePorts } from '@/lib/inventory/hosts/node-ports';
 import { db } from '@/lib/platform/db/client';
 import { setTunnel } from '@/lib/protocols/dolphindb/tunnel-hook';
-import { json } from '@/lib/runs/store';
 import { failed, withClient } from '@/lib/testing/client-context';
 import { outcome } from '@/lib/testing/outcome';
 import { ended } from '@/lib/testing/runs/plans';
@@ -55,60 +53,11 @@ async function succeeds(run: Promise<string>): Promise<void> {
   const { status, error } = await ended(await run);
   expect(status, JSON.stringify(error)).toBe('succeeded');
 }
-const rules = async (clusterId: string) =>
-  (await review(rescan, { clusterId })).findings.map(({ rule }) => rule);
 const scan = (clusterId: string) => succeeds(beginAccepting(rescan, { clusterId }, admin));
 const edit = (body: object) => client({}, 'administrator').api.post(`/hosts/${hostId}`, body);
 const responds = (port: number) =>
   expect.poll(() => identityAt({ host: moved, port }, 2000), { timeout: 60_000 }).toBeDefined();
 const stop = (clusterId: string) => succeeds(beginAccepting(operate('stop'), { clusterId }, admin));
-
-test('a Raft cluster regains its hosts, its marker and its version, and drops a replaced host', async () => {
-  const spec = defaultHaSpec(hosts, { computeNodesPerHost: 0 });
-  const clusterId = await deployCluster('ha', '/opt/dolphindb', spec);
-  onTestFinished(async () => {
-    await db().cluster.deleteMany();
-    await cleanHosts();
-  });
-  const layout = async () => (await resolveCluster(clusterId)).installations.map(({ files: _, ...at }) => at);
-  const before = await layout();
-  await lastApplied(clusterId);
-  await db().installation.updateMany({ where: { hostId: `host-${second}` }, data: { watchedOnly: true } });
-  await db().installation.deleteMany({ where: { hostId: `host-${third}` } });
-  await db().clusterHost.deleteMany({ where: { hostId: `host-${third}` } });
-  await db().cluster.updateMany({
-    data: {
-      spec: json({
-        ...spec,
-        hosts: hosts.slice(0, 2),
-        nodes: spec.nodes.filter(({ host }) => host !== third),
-      }),
-    },
-  });
-  await onHost(0, 'rm /opt/dolphindb/.deck.json');
-  await scan(clusterId);
-  expect(await layout()).toEqual(before);
-  expect(await onHost(0, 'cat /opt/dolphindb/.deck.json')).toContain(clusterId);
-  expect(await rules(clusterId)).toEqual(['RESCAN-NOTHING']);
-
-  const where = { id: `host-${third}` };
-  const { credentialId, hostKey, hostKeyType } = await db().host.update({ where, data: { port: 2223 } });
-  expect(await rules(clusterId), 'a silent member').toEqual(['TAKE-SILENT']);
-  await db().host.update({ where, data: { port: 22 } });
-
-  // As after restoring a backup of Deck from before the third host replaced this one.
-  const gone = { id: 'gone', name: 'gone', address: '10.0.0.193', credentialId, hostKey, hostKeyType };
-  await db().host.create({ data: gone });
-  const back = { where: { hostId: where.id }, data: { hostId: gone.id } };
-  await db().installation.updateMany(back);
-  await db().clusterHost.updateMany(back);
-  await db().cluster.updateMany({
-    data: { spec: JSON.parse(JSON.stringify(spec).replaceAll(third, gone.address)) },
-  });
-  await scan(clusterId);
-  expect(await layout()).toEqual(before);
-  await db().host.delete({ where: { id: gone.id } });
-});
 
 describe('a host with a standalone server and a cluster', () => {
   const server = '/opt/dolphindb/server';

@@ -1,3 +1,5 @@
+// @needs hosts=1
+
 import { afterEach, expect, onTestFinished, test } from 'vitest';
 import { localContext } from '@/lib/testing/local-host';
 import { connectAs, onHost } from '@/lib/testing/ssh/sandbox';

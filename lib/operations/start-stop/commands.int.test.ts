@@ -1,3 +1,5 @@
+// @needs hosts=1
+
 import { expect, test, vi } from 'vitest';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { review } from '@/lib/operations/operation';

@@ -1,24 +1,15 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { wholeCluster } from '@/e2e/faults/cluster';
-import { processesOf } from '@/e2e/support/hosts';
-import { SteadyClients } from '@/e2e/support/steady';
 import { controllersOf } from '@/lib/cluster/records/layout';
 import { operateFacts } from '@/lib/cluster/rollout/gather-facts';
 import { openSession } from '@/lib/protocols/dolphindb/session';
 import { clusterContext, planDeploy } from '@/lib/testing/case';
-import { createTable, dropTable, untilAnswering } from '@/lib/testing/data';
+import { createTable, untilAnswering } from '@/lib/testing/data';
 import { takePort } from '@/lib/testing/faults';
 import { allowedOperation, decided, type OperateRequest } from '@/lib/testing/operate';
 import { buildPackage, packageOf } from '@/lib/testing/packages';
 import { mustRun, type Outcome, runPlan } from '@/lib/testing/run-plan';
-import {
-  addresses,
-  consoleAccount,
-  deployInput,
-  everywhere,
-  sandboxHosts,
-  sandboxSpec,
-} from '@/lib/testing/sandbox';
+import { consoleAccount, deployInput, sandboxHosts, sandboxSpec } from '@/lib/testing/sandbox';
 import { onHost, until } from '@/lib/testing/ssh/sandbox';
 
 const connect = sandboxHosts(3);
@@ -36,10 +27,6 @@ async function identity(host: number, pattern: string): Promise<string> {
 const nodePattern = (alias: string) => `localSite [^ ]*:${alias} `;
 const rolePattern = (role: string) => `mode [${role[0]}]${role.slice(1)}`;
 
-const recoverAfter = (ms: string) => everywhere(`echo ${ms} > /opt/dolphindb/server/simulator-recovery-ms`);
-/** More polls than a gate needs to open. A gate that ignored the chunks would never poll this often. */
-const POLLS_WAITED = 4;
-
 beforeAll(async () => {
   // The sandbox's own version has no setDatanodeRestartInterval.
   buildPackage('2.00.12.1');
@@ -48,51 +35,6 @@ beforeAll(async () => {
 });
 
 describe('a restart', () => {
-  test('of all nodes, one at a time under continuous reads and writes, loses no rows and logs the safety checks', async () => {
-    const instances = async () =>
-      (await Promise.all(addresses.map((host) => processesOf(host)))).flat().map(({ instance }) => instance);
-    const before = await instances();
-    expect(before).toHaveLength(10);
-    const clients = await SteadyClients.begin(addresses.map((host) => `${host}:8802`));
-    const recoveries = { held: 0, awaited: 0 };
-    let checks = 0;
-    const { errors, log } = await runPlan(await allowedOperation({ spec, operation: 'rolling-restart' }), {
-      connect,
-      beforeStep: async (key) => {
-        checks = 0;
-        if (key.startsWith('stop-'))
-          expect(recoveries.awaited, `awaited before ${key}`).toBe(recoveries.held);
-        // Runs while each node is down, so a data node falls behind until a gate has waited for it.
-        if (key.startsWith('start-')) await clients.getThrough();
-        if (!key.startsWith('start-nodes@datanode')) return;
-        recoveries.held += 1;
-        await recoverAfter('Infinity');
-      },
-      onProgress: (done, total, unit) => {
-        if (unit !== 'chunks' || done === total || ++checks !== POLLS_WAITED) return;
-        recoveries.awaited = recoveries.held;
-        void recoverAfter('0');
-      },
-    });
-    const { written, mended } = await clients.end();
-    expect(errors).toEqual([]);
-    expect(recoveries).toEqual({ held: 3, awaited: 3 });
-    expect(mended).toBeGreaterThan(0);
-    expect(await SteadyClients.ids(`${addresses[0]}:8802`)).toEqual([...Array(written).keys()]);
-    expect((await instances()).filter((each) => !before.includes(each))).toHaveLength(10);
-    for (const alias of ['datanode1', 'datanode2', 'datanode3']) {
-      const gate = log.filter((line) => line.startsWith(`gate@${alias}`)).join('\n');
-      expect(gate).toMatch(/\b0 of 8 chunks recovering; 0 recovery tasks; 3 of 3 controllers up/);
-      expect(gate).toContain(`every chunk of ${alias} has another online replica`);
-      expect(gate).toContain(`safe to stop ${alias}`);
-    }
-    expect(log.join('\n'), 'a gate has waited for replicas that fell behind').toMatch(
-      /[1-9]\d* of 8 chunks recovering/,
-    );
-    await recoverAfter('');
-    await dropTable('dfs://steady');
-  });
-
   test('of one data node starts a new process each time and does not affect another data node', async () => {
     const other = await identity(1, nodePattern('datanode2'));
     const seen = [await identity(0, nodePattern('datanode1'))];

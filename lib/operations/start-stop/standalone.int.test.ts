@@ -1,3 +1,5 @@
+// @needs hosts=1
+
 import { beforeAll, expect, test } from 'vitest';
 import { lastApplied } from '@/lib/cluster/revisions/store';
 import { configView } from '@/lib/cluster/revisions/view';

@@ -1,3 +1,5 @@
+// @needs hosts=1
+
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { file, inTerminal, unpacked } from '@/e2e/support/by-hand';
 import { cleanHosts, onHost } from '@/e2e/support/hosts';

@@ -1,3 +1,5 @@
+// @needs hosts=1
+
 import { beforeAll, expect, test } from 'vitest';
 import { unitName } from '@/lib/cluster/installations/process/systemd-unit';
 import { forbids } from '@/lib/core/finding';
@@ -33,7 +35,7 @@ withWorld(async () => {
 beforeAll(async () => {
   buildPackage(BROKEN, '--broken');
   setBackupStore(backupRecords);
-  clusterId = await deployCluster('lab', dir, sandboxSpec());
+  clusterId = await deployCluster('lab', dir, sandboxSpec({ controllers: 1, dataNodes: 1 }));
   await giveProgram(clusterId);
   await succeed(services('install'), { clusterId });
   await untilAnswering();
@@ -50,7 +52,7 @@ systemctl daemon-reload; systemctl restart ${unit}`);
   await expect.poll(fewest, { timeout: 60_000, interval: 1000 }).toBeGreaterThan(1);
 }
 
-test('a failed upgrade is stopped and rolled back while systemd keeps restarting the controllers', async () => {
+test('a failed upgrade is stopped and rolled back while systemd keeps restarting the controller', async () => {
   const { id: packageId, fileName, sha256 = null } = packageOf(BROKEN);
   await db().package.create({
     data: { id: packageId, fileName, version: BROKEN, source: 'upload', sha256, createdBy: 'anna' },
@@ -63,7 +65,7 @@ test('a failed upgrade is stopped and rolled back while systemd keeps restarting
   const which = { clusterId, upgradeId: open?.id ?? '' };
 
   await crashLoop();
-  for (let count = 0; count < 3; count++)
+  for (let count = 0; count < 9; count++)
     expect((await review(rollback, which)).findings.filter(forbids)).toEqual([]);
   await succeed(operate('stop'), { clusterId });
   for (const state of await shown('ActiveState')) expect(state).toMatch(/^(inactive|failed)$/);

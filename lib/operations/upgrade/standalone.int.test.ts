@@ -1,6 +1,8 @@
+// @needs hosts=1
+
 import { beforeAll, expect, test } from 'vitest';
 import { setBackupStore } from '@/lib/operations/metadata-backup/backup-store';
-import { backup } from '@/lib/operations/metadata-backup/operation';
+import { backup, remove, verify } from '@/lib/operations/metadata-backup/operation';
 import { restore } from '@/lib/operations/metadata-backup/restore';
 import { restoreBackup } from '@/lib/operations/metadata-backup/restore-backup';
 import { backupRecords } from '@/lib/operations/metadata-backup/store';
@@ -57,7 +59,8 @@ test('a scheduled backup brings back lost metadata, and none is taken without it
   const input = { clusterId, mode: 'running' as const, programs: false, note: '' };
   await inServer('echo "// one" > startup.dos');
   await succeeded(await beginAccepting(backup('scheduled'), input, admin));
-  const { id } = await db().backup.findFirstOrThrow();
+  const { id, places } = await db().backup.findFirstOrThrow();
+  await succeeded(await beginAccepting(verify, { clusterId, id, how: 'proof' }, admin));
   await inServer('rm -r local8848/storage/CHUNK_METADATA startup.dos');
   const { findings } = await review(backup('manual'), { ...input, mode: 'stop' });
   expect(findings.map(({ rule }) => rule)).toContain('BACKUP-NO-METADATA');
@@ -72,6 +75,9 @@ test('a scheduled backup brings back lost metadata, and none is taken without it
   expect(await inServer('test -s local8848/storage/CHUNK_METADATA/editlog.0 && cat startup.dos')).toBe(
     '// one',
   );
+  await succeeded(await beginAccepting(remove, { clusterId, id }, admin));
+  expect(await db().backup.count({ where: { id } })).toBe(0);
+  await onHost(0, `test ! -e ${places[0].path}`);
 });
 
 test('an upgrade is refused for other methods, and while something shares the binaries', async () => {
