@@ -1,88 +1,41 @@
 import { beforeAll, expect, test } from 'vitest';
-import { killEverything } from '@/e2e/support/hosts';
-import { renewAccount } from '@/lib/cluster/installations/sessions/renew-account';
-import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { controllersOf } from '@/lib/cluster/records/layout';
-import { dataRecords } from '@/lib/cluster/records/node-data';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { setSources, sources } from '@/lib/cluster/records/sources';
-import { forbids } from '@/lib/core/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { deploy } from '@/lib/operations/deploy/operation';
-import { setBackupStore } from '@/lib/operations/metadata-backup/backup-store';
 import { backup } from '@/lib/operations/metadata-backup/operation';
 import { BackupSettings } from '@/lib/operations/metadata-backup/schemas';
-import { backupRecords } from '@/lib/operations/metadata-backup/store';
 import { removedNodesOf } from '@/lib/operations/nodes/removed-nodes';
-import { examineWhole, review } from '@/lib/operations/operation';
+import { examineWhole } from '@/lib/operations/operation';
 import { db } from '@/lib/platform/db/client';
-import { scalar } from '@/lib/protocols/dolphindb/values';
 import { stepsOf } from '@/lib/runs/find-steps';
 import { guardCreate } from '@/lib/runs/guards';
 import { registerAction } from '@/lib/runs/registry';
-import { tableBackup } from '@/lib/table-backups/backup/operation';
-import { offsiteCopy } from '@/lib/table-backups/offsite/copy';
-import { saveTarget } from '@/lib/table-backups/offsite-storage/targets';
 import { saveBackupSettings } from '@/lib/table-backups/policies/save-schedule';
-import { onRestoreNode } from '@/lib/table-backups/restore/source';
 import { beginAccepting, resumeAccepting } from '@/lib/testing/case';
+import { backUpOffsite, found, lose, succeeds, withRecoveryWorld } from '@/lib/testing/controller-recovery';
 import { appendRows, askNode, createTable } from '@/lib/testing/data';
-import { fakeS3 } from '@/lib/testing/fake-s3';
 import { faultInTest } from '@/lib/testing/faults';
-import { buildPackage, packageOf } from '@/lib/testing/packages';
 import { ended } from '@/lib/testing/runs/plans';
-import { addresses, everywhere } from '@/lib/testing/sandbox';
+import { addresses } from '@/lib/testing/sandbox';
 import { onHost } from '@/lib/testing/ssh/sandbox';
-import { deployStandalone } from '@/lib/testing/standalone';
-import { newPolicy } from '@/lib/testing/table-backups';
-import { admin, cancelAt, giveProgram, storeDraft, withWorld } from '@/lib/testing/world';
+import { admin, cancelAt, giveProgram, storeDraft } from '@/lib/testing/world';
 import { collectChunks } from './new-controller';
 import { recoverController } from './operation';
 import { setJobsAside } from './set-aside';
-import type { RecoveryInput } from './types';
 
 const spec = defaultHaSpec(
   addresses.slice(0, 2).map((address, at) => ({ name: `P${at + 1}`, address })),
   { ha: false, computeNodesPerHost: 0 },
 );
 const storage = '/opt/dolphindb/server/clusterDemo/data/datanode2/storage';
-const NEW_SYSTEM = `${killEverything}
-rm -rf /opt/dolphindb* /etc/systemd/system/ddb* /etc/systemd/system/*.wants/ddb* /etc/security/limits.d/*deck*
-systemctl daemon-reload; userdel -rf dolphindb; true`;
 let clusterId: string;
-let s3: Awaited<ReturnType<typeof fakeS3>>;
-let targetId: string;
 
-const succeeds = async (begun: Promise<string>) => expect((await ended(await begun)).error).toBeUndefined();
-const lose = (host: number) => onHost(host, NEW_SYSTEM);
 const rows = async (name: string) =>
   Number(await askNode(addresses[1], 8802, `exec count(*) from loadTable("dfs://${name}", "t")`));
 
-async function found(input: Omit<RecoveryInput, 'clusterId'>): Promise<Record<string, string>> {
-  const { findings } = await review(recoverController, { clusterId, ...input });
-  return Object.fromEntries(
-    findings
-      .filter((each) => each.accept || forbids(each))
-      .map(({ rule, seen, message }) => [rule, seen || message.en]),
-  );
-}
-
-async function backUpOffsite(nodeAlias: string): Promise<void> {
-  const policyId = await newPolicy(clusterId, { nodeAlias });
-  await succeeds(beginAccepting(tableBackup, { clusterId, policyId }, admin));
-  const { id } = await db().restorePoint.findFirstOrThrow({ where: { policyId } });
-  await succeeds(beginAccepting(offsiteCopy, { clusterId, pointId: id, targetId }, admin));
-}
-
-withWorld(async () => {
-  s3.close();
-  await everywhere(NEW_SYSTEM);
-});
+withRecoveryWorld();
 beforeAll(async () => {
-  setBackupStore(backupRecords);
-  setSources({ ...sources(), dataRecords, consoleAccount });
-  s3 = await fakeS3();
-  targetId = await saveTarget({ name: 'vault', location: s3.location, secretKey: 'secret' }, admin);
   clusterId = await storeDraft('one', '/opt/dolphindb', spec);
   await giveProgram(clusterId);
   await succeeds(
@@ -94,7 +47,7 @@ beforeAll(async () => {
   );
   await createTable('dfs://kept');
   await askNode(addresses[0], 8800, 'createUser("early", "kept-secret")');
-  await backUpOffsite('datanode1');
+  await backUpOffsite(clusterId, 'datanode1');
   const copyTo = { hostId: `host-${addresses[1]}`, dir: '/opt/dolphindb-copies' };
   await saveBackupSettings(clusterId, BackupSettings.parse({ copyTo }), admin);
   await succeeds(
@@ -108,14 +61,16 @@ beforeAll(async () => {
 });
 
 test('a controller that runs is not replaced, and a spare must be outside the cluster', async () => {
-  expect(await found({ from: 'tables' })).toHaveProperty('RECOVERY-STILL-RUNNING');
-  expect(await found({ from: 'metadata', host: addresses[2] })).toHaveProperty('RECOVERY-STILL-RUNNING');
-  expect(await found({ from: 'metadata', host: addresses[1] })).toHaveProperty('RECOVERY-SPARE');
+  expect(await found({ clusterId, from: 'tables' })).toHaveProperty('RECOVERY-STILL-RUNNING');
+  expect(await found({ clusterId, from: 'metadata', host: addresses[2] })).toHaveProperty(
+    'RECOVERY-STILL-RUNNING',
+  );
+  expect(await found({ clusterId, from: 'metadata', host: addresses[1] })).toHaveProperty('RECOVERY-SPARE');
 });
 
 test('the metadata way keeps rows newer than the copy, and nothing starts while it is unfinished', async () => {
   await lose(0);
-  const asked = await found({ from: 'metadata' });
+  const asked = await found({ clusterId, from: 'metadata' });
   expect.soft(asked).toEqual({
     'RECOVERY-COLLECTS': expect.stringContaining('datanode2'),
     'RECOVERY-ACCOUNTS': expect.stringContaining('kept: user early'),
@@ -151,7 +106,7 @@ test('the tables way restores an off-site copy on a spare, and sets the survivin
   await lose(0);
   await onHost(1, `rm -rf ${storage}/.deck-recovery-*`);
   await faultInTest(0, 'firewall', '22', 'reject');
-  expect(await found({ from: 'tables' })).toHaveProperty('RECOVERY-HOST-SILENT');
+  expect(await found({ clusterId, from: 'tables' })).toHaveProperty('RECOVERY-HOST-SILENT');
   const input = { clusterId, from: 'tables', host: addresses[2] } as const;
   expect.soft(await found(input)).toEqual({
     'RECOVERY-HOST-GONE': expect.stringContaining(addresses[0]),
@@ -175,25 +130,4 @@ test('the tables way restores an off-site copy on a spare, and sets the survivin
     expect.objectContaining({ role: 'controller', address: addresses[0] }),
   );
   expect([await db().backupPolicy.count(), await db().backup.count()]).toEqual([1, 1]);
-});
-
-test('a standalone server gets its tables, accounts and password back from an off-site copy alone', async () => {
-  // Older versions cannot back up accounts.
-  buildPackage('3.00.2');
-  await onHost(0, 'useradd -m dolphindb; install -d -o dolphindb /opt/dolphindb');
-  clusterId = await deployStandalone({ pkg: packageOf('3.00.2') });
-  await giveProgram(clusterId, packageOf('3.00.2'));
-  const [server] = controllersOf(await resolveCluster(clusterId));
-  const ask = (script: string) =>
-    onRestoreNode(clusterId, server, async (session) => scalar(await session.run(script)));
-  await ask(`createUser("early", "kept-secret"); t = table(1..3 as k, 1..3 as v)
-database("dfs://solo", VALUE, 1..3).createPartitionedTable(t, "t", "k").append!(t); 1`);
-  await renewAccount({ clusterId, password: 'Another-secret1' }, admin);
-  await backUpOffsite(server.alias);
-  await lose(0);
-
-  expect(await found({ from: 'metadata' })).toHaveProperty('RECOVERY-NO-DATA');
-  await succeeds(beginAccepting(recoverController, { clusterId, from: 'tables' }, admin));
-  expect(Number(await ask('exec count(*) from loadTable("dfs://solo", "t")'))).toBe(3);
-  expect(await ask('"early" in getUserList()')).toBeTruthy();
 });

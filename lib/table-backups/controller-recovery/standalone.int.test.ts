@@ -1,0 +1,41 @@
+// @needs hosts=1
+
+import { expect, test } from 'vitest';
+import { renewAccount } from '@/lib/cluster/installations/sessions/renew-account';
+import { controllersOf } from '@/lib/cluster/records/layout';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { storeDedicatedUser } from '@/lib/inventory/hosts/dedicated-user';
+import { scalar } from '@/lib/protocols/dolphindb/values';
+import { onRestoreNode } from '@/lib/table-backups/restore/source';
+import { beginAccepting } from '@/lib/testing/case';
+import { backUpOffsite, found, lose, succeeds, withRecoveryWorld } from '@/lib/testing/controller-recovery';
+import { buildPackage, packageOf } from '@/lib/testing/packages';
+import { addresses } from '@/lib/testing/sandbox';
+import { onHost } from '@/lib/testing/ssh/sandbox';
+import { deployStandalone } from '@/lib/testing/standalone';
+import { admin, giveProgram } from '@/lib/testing/world';
+import { recoverController } from './operation';
+
+withRecoveryWorld();
+
+test('a standalone server gets its tables, accounts and password back from an off-site copy alone', async () => {
+  // Older versions cannot back up accounts.
+  buildPackage('3.00.2');
+  await onHost(0, 'useradd -m dolphindb; install -d -o dolphindb /opt/dolphindb');
+  await storeDedicatedUser(`host-${addresses[0]}`, 'dolphindb', admin);
+  const clusterId = await deployStandalone({ pkg: packageOf('3.00.2') });
+  await giveProgram(clusterId, packageOf('3.00.2'));
+  const [server] = controllersOf(await resolveCluster(clusterId));
+  const ask = (script: string) =>
+    onRestoreNode(clusterId, server, async (session) => scalar(await session.run(script)));
+  await ask(`createUser("early", "kept-secret"); t = table(1..3 as k, 1..3 as v)
+database("dfs://solo", VALUE, 1..3).createPartitionedTable(t, "t", "k").append!(t); 1`);
+  await renewAccount({ clusterId, password: 'Another-secret1' }, admin);
+  await backUpOffsite(clusterId, server.alias);
+  await lose(0);
+
+  expect(await found({ clusterId, from: 'metadata' })).toHaveProperty('RECOVERY-NO-DATA');
+  await succeeds(beginAccepting(recoverController, { clusterId, from: 'tables' }, admin));
+  expect(Number(await ask('exec count(*) from loadTable("dfs://solo", "t")'))).toBe(3);
+  expect(await ask('"early" in getUserList()')).toBeTruthy();
+});
