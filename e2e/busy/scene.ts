@@ -1,5 +1,8 @@
 import { afterAll, expect } from 'vitest';
 import { closeAll } from '@/lib/core/async/shutdown';
+import { checkNow } from '@/lib/health/check-now';
+import { runProbe } from '@/lib/health/probes/rounds';
+import { db } from '@/lib/platform/db/client';
 import { tokenOf } from '@/lib/testing/api-calls';
 import { buildPackage, packageOf } from '@/lib/testing/packages';
 import { everywhere, sandboxSpec } from '@/lib/testing/sandbox';
@@ -26,11 +29,18 @@ export const setTiming = (timing: Timing): Promise<unknown> =>
 
 /** Gives a suite its own Deck and empty hosts. */
 export function withBusyWorld(): void {
-  withWorld(async () => {
+  withWorld();
+  afterAll(async () => {
+    closeAll();
+    // Rounds in progress must not outlive the database. They wait for slow nodes, so the nodes go first.
     await everywhere(`rm -f ${FILE}`);
     await Object.assign(new Hosts(), { hasUnits: services }).tidy();
+    for (const { id } of await db().cluster.findMany({ select: { id: true } })) {
+      // These wait for the checks in progress.
+      await checkNow(id);
+      await Promise.all([runProbe('readiness', id, false), runProbe('tables', id, false)]);
+    }
   });
-  afterAll(closeAll);
 }
 
 /** A cluster on three hosts, with a writer and a user who keeps Overview open. */
