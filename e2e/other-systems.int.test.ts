@@ -1,3 +1,5 @@
+// @needs hosts=1
+
 // With SANDBOX_SUITE=trixie, this also covers Debian 13 and sudo-rs.
 import { beforeAll, expect, test } from 'vitest';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
@@ -62,7 +64,7 @@ test('deployment, restart, upgrade and backups work with bash as sh and gawk as 
   expect(facts).toMatchObject({ root: 'yes', user: { name: 'ops' } });
   expect(findings.filter(({ severity }) => severity === 'error')).toEqual([]);
 
-  const spec = defaultHaSpec([{ name: 'P1', address }], { ha: false });
+  const spec = defaultHaSpec([{ name: 'P1', address }], { computeNodesPerHost: 0 });
   const clusterId = await deployCluster('other', '/opt/dolphindb', spec);
   await giveProgram(clusterId);
   await ask(

@@ -1,3 +1,5 @@
+// @needs hosts=1
+
 import { beforeAll, expect, test, vi } from 'vitest';
 import { checkCompatibility } from '@/lib/cluster/compatibility/check';
 import { featureState, featuresOf } from '@/lib/cluster/compatibility/features';

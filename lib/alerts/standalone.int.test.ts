@@ -1,3 +1,5 @@
+// @needs hosts=1
+
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { processesOf } from '@/e2e/support/hosts';
 import { onNode } from '@/lib/cluster/installations/sessions/login-session';

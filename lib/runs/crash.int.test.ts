@@ -1,3 +1,5 @@
+// @needs hosts=1
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';

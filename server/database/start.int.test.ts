@@ -1,3 +1,5 @@
+// @needs hosts=1
+
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import {

@@ -1,3 +1,5 @@
+// @needs hosts=1
+
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-// @needs postgresql
+// @needs hosts=1 postgresql
 import { execSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';

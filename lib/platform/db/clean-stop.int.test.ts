@@ -1,3 +1,5 @@
+// @needs hosts=1
+
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, rmSync } from 'node:fs';
 import Database from 'libsql';

@@ -1,3 +1,5 @@
+// @needs hosts=1
+
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import Database from 'libsql';

@@ -33,7 +33,7 @@ async function succeeds(runId: string): Promise<void> {
   expect((await ended(runId)).status, await logOf(runId)).toBe('succeeded');
 }
 
-withDeployed(sandboxSpec({ dataNodes: 3 }));
+withDeployed(sandboxSpec({ controllers: 1, dataNodes: 3 }));
 
 test('a short replica costs no database its backup, and a database without a good replica costs only its own', async () => {
   for (const database of ['dfs://bad', 'dfs://bad/short']) await createTable(database);

@@ -1,3 +1,5 @@
+// @needs hosts=1
+
 import { mkdtempSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { sha256 } from '@/lib/core/sha256';

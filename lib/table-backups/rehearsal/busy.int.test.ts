@@ -1,3 +1,5 @@
+// @needs hosts=1
+
 import { beforeAll, expect, test, vi } from 'vitest';
 import { storedRehearsal } from '@/lib/cluster/compatibility/check';
 import { CHECKS } from '@/lib/cluster/compatibility/rehearsal';

@@ -1,3 +1,5 @@
+// @needs hosts=1
+
 import { beforeAll, describe, expect, test } from 'vitest';
 import { storedRehearsal } from '@/lib/cluster/compatibility/check';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';

@@ -1,3 +1,5 @@
+// @needs hosts=1
+
 import { beforeAll, expect, test } from 'vitest';
 import { checkCompatibility, storedRehearsal, updateRehearsal } from '@/lib/cluster/compatibility/check';
 import { reportFile } from '@/lib/cluster/compatibility/download';

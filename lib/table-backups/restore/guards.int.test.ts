@@ -1,3 +1,5 @@
+// @needs hosts=1
+
 import { afterEach, beforeAll, expect, test } from 'vitest';
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import { ledOf } from '@/lib/cluster/records/layout';

@@ -1,3 +1,5 @@
+// @needs hosts=1
+
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { consoleAccount, typedPassword } from '@/lib/cluster/records/console-account';
 import { resolveNodes } from '@/lib/cluster/records/resolve-nodes';
