@@ -1,3 +1,4 @@
+import { databaseText } from './catalogue-text.ts';
 import { ServerError } from './errors.ts';
 import type { Group } from './group.ts';
 import type { Peers } from './peer.ts';
@@ -21,7 +22,12 @@ export function registerCatalogue(peers: Peers, group: Group, requireLeader: () 
       requireLeader();
       return handler(request);
     });
-  leading('ctl.databases', () => Object.values(group.state.databases));
+  peers.on('ctl.databases', async (body) => {
+    requireLeader();
+    const only = JSON.parse(body.toString('utf8')) as string | null;
+    const asked = Object.values(group.state.databases).filter(({ url }) => only === null || url === only);
+    return Buffer.from(`[${asked.map(databaseText)}]`);
+  });
   leading('ctl.putDatabase', (meta: DatabaseMeta) => putDatabase(group, meta));
   leading('ctl.dropDatabase', (q: { url: string }) =>
     group.propose((state) => {

@@ -37,7 +37,7 @@ export function nodeHost(node: Node): NodeHost {
     storageDir: volumesOf(node.config, node.home)[0] as string,
     chunks: new ChunkStore(chunkDirectories(node.config, node.home)),
     config: (key) => node.config.get(key),
-    listDatabases: () => node.cluster.ask<DatabaseMeta[]>('ctl.databases'),
+    listDatabases: (only) => node.cluster.ask<DatabaseMeta[]>('ctl.databases', only),
     putDatabase: async (meta) => {
       const next = { ...meta, revision: (meta.revision ?? 0) + 1, change: randomUUID() };
       await node.cluster.ask<void>('ctl.putDatabase', next);

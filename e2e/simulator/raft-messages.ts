@@ -1,3 +1,4 @@
+import { type Abridged, abridge, expand } from './catalogue-text.ts';
 import type { Snapshot } from './raft-store.ts';
 
 export interface VoteRequest {
@@ -18,10 +19,12 @@ export interface AppendRequest {
   term: number;
   leader: string;
   commit: number;
-  snapshot?: Snapshot;
+  snapshot?: SentSnapshot;
 }
 
 export interface AppendAnswer {
+  /** Digests of the follower's databases. */
+  held: string[];
   term: number;
   index: number;
   stateTerm: number;
@@ -45,4 +48,21 @@ export function firstMajority(asked: Promise<number>[], wanted: number): Promise
         if (sum >= wanted || left === 0) resolve(sum);
       });
   });
+}
+
+type SentSnapshot = Snapshot & { databases: Abridged };
+
+export const sentSnapshot = ({ state, ...position }: Snapshot, { held }: AppendAnswer): SentSnapshot => ({
+  ...position,
+  state: { ...state, databases: {} },
+  databases: abridge(state.databases, held),
+});
+
+/** Returns undefined if the leader left out too much. The follower's answer then corrects it. */
+export function receivedSnapshot(
+  { databases: sent, ...snapshot }: SentSnapshot,
+  own: Snapshot,
+): Snapshot | undefined {
+  const databases = expand(sent, own.state.databases);
+  return databases && { ...snapshot, state: { ...snapshot.state, databases } };
 }

@@ -2,7 +2,6 @@ import {
   appendFileSync,
   closeSync,
   existsSync,
-  fsyncSync,
   mkdirSync,
   openSync,
   readFileSync,
@@ -10,6 +9,7 @@ import {
   writeSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { databasesText } from './catalogue-text.ts';
 import { StartRefused } from './errors.ts';
 import type { GroupState } from './group.ts';
 import { METADATA_FORMAT } from './metadata-format.ts';
@@ -27,10 +27,10 @@ export interface HardState {
   votedFor: string;
 }
 
+/** Survives a kill. No fsync is needed, because a sandbox host that loses power keeps its page cache. */
 export function writeDurably(path: string, text: string): void {
   const file = openSync(`${path}.tmp`, 'w');
   writeSync(file, text);
-  fsyncSync(file);
   closeSync(file);
   renameSync(`${path}.tmp`, path);
 }
@@ -43,7 +43,8 @@ const isAfter = (one: Position, other: Position): boolean =>
 const damaged = (file: string): StartRefused =>
   new StartRefused(`Failed to start DFSMaster with the error message: [Raft] incomplete ${file} file`);
 
-const catalogueText = (databases: GroupState['databases']): string => JSON.stringify({ databases });
+const catalogueText = (databases: GroupState['databases']): string =>
+  `{"databases":${databasesText(databases)}}`;
 
 /** The files of a Raft group in `<home>/<alias>/raft`. The catalogue is kept apart, in dfsMetaDir. */
 export class RaftStore {

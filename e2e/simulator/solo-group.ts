@@ -1,7 +1,8 @@
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { databasesText } from './catalogue-text.ts';
 import { StartRefused } from './errors.ts';
-import type { Group, GroupState } from './group.ts';
+import { draftOf, type Group, type GroupState } from './group.ts';
 import { METADATA_FORMAT } from './metadata-format.ts';
 import { writeDurably } from './raft-store.ts';
 import type { Site } from './sites.ts';
@@ -44,7 +45,7 @@ export class SoloGroup implements Group {
   stop(): void {}
 
   async propose(change: (state: GroupState) => void): Promise<void> {
-    const next = structuredClone(this.state);
+    const next = draftOf(this.state);
     change(next);
     const before = this.state;
     this.state = next;
@@ -57,7 +58,8 @@ export class SoloGroup implements Group {
     for (const path of Object.values(this.paths)) mkdirSync(dirname(path), { recursive: true });
     writeDurably(this.paths.accounts, JSON.stringify({ users, ticketSecret }));
     // The metadata log appears only after data has been written, as on a real server.
-    if (JSON.stringify(before.databases) !== JSON.stringify(databases))
-      writeDurably(this.paths.metadata, JSON.stringify({ databases, format: METADATA_FORMAT }));
+    const text = databasesText(databases);
+    if (databasesText(before.databases) !== text)
+      writeDurably(this.paths.metadata, `{"databases":${text},"format":${METADATA_FORMAT}}`);
   }
 }

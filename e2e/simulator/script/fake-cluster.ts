@@ -62,7 +62,7 @@ export class FakeCluster {
       chunks:
         this.stores.get(alias) ?? new ChunkStore(chunkDirectories(this.config, join(this.folder, alias))),
       config: (key) => this.config.get(key),
-      listDatabases: async () => this.databases(),
+      listDatabases: async (only) => this.databases().filter(({ url }) => url === (only ?? url)),
       putDatabase: async (meta) => replace(meta.url, meta),
       dropDatabase: async (url) => replace(url),
       liveDataNodes: async () => this.live(),

@@ -57,7 +57,7 @@ export interface NodeHost {
   /** Returns the effective configuration value on this node, or undefined. */
   config(key: string): string | undefined;
   /** Catalogue of the cluster; every call goes to the leading controller and rejects when there is none. */
-  listDatabases(): Promise<DatabaseMeta[]>;
+  listDatabases(onlyUrl?: string): Promise<DatabaseMeta[]>;
   putDatabase(meta: DatabaseMeta): Promise<void>;
   dropDatabase(url: string): Promise<void>;
   /** Moves the permissions on an object to its new name, where there are accounts. */

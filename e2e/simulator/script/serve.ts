@@ -2,7 +2,7 @@ import { cp } from 'node:fs/promises';
 import { Engine } from './engine.ts';
 import { ScriptError } from './errors.ts';
 import './functions/index.ts';
-import type { DatabaseMeta, NodeHost } from './host.ts';
+import type { NodeHost } from './host.ts';
 import type { ChunkQuery } from './query/distributed.ts';
 import { runOnTable } from './query/select.ts';
 import { Scope } from './scope.ts';
@@ -127,8 +127,7 @@ export function registerStorage(host: NodeHost): void {
     return pack({});
   });
   host.onRpc('domain.keep', async (body) => {
-    const meta = JSON.parse(body.toString('utf8')) as DatabaseMeta;
-    await mutex.take(meta.url, () => keepDomain(host, meta));
+    keepDomain(host, body);
     return pack({});
   });
   host.onRpc('domain.list', async () => Buffer.from(JSON.stringify(await keptDomains(host))));

@@ -1,4 +1,4 @@
-import { readdir, stat } from 'node:fs/promises';
+import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { doubted } from '../backup/doubts.ts';
 import { like } from '../compare.ts';
@@ -12,18 +12,12 @@ import { intVector, longVector, string, stringVector, table } from '../values.ts
 const fits = (text: string, pattern: string): boolean =>
   (like(stringVector([text]), stringVector([pattern])).data[0] as number) === 1;
 
-async function bytesIn(folder: string): Promise<number> {
-  const names = await readdir(folder).catch((): string[] => []);
-  // A write may rename a file between the two calls.
-  const sizes = await Promise.all(
-    names.map((name) =>
-      stat(join(folder, name)).then(
-        ({ size }) => size,
-        () => 0,
-      ),
-    ),
-  );
-  return sizes.reduce((sum, size) => sum + size, 0);
+function bytesIn(folder: string): number {
+  try {
+    return readdirSync(folder).reduce((sum, name) => sum + statSync(join(folder, name)).size, 0);
+  } catch {
+    return 0;
+  }
 }
 
 /** Lists the tablets stored on this node. Chunks without rows are omitted, as on the server. */
@@ -53,7 +47,7 @@ builtin('getTabletsMeta chunkPath tableName diskUsage top', async (args, site) =
       })),
   );
   const here = all.filter(({ dfs }) => fits(dfs, path)).slice(0, top < 0 ? undefined : top);
-  const usage = isGiven(args[2]) ? await Promise.all(here.map(({ folder }) => bytesIn(folder))) : [];
+  const usage = isGiven(args[2]) ? here.map(({ folder }) => bytesIn(folder)) : [];
   return table({
     chunkId: stringVector(here.map(({ id }) => id)),
     path: stringVector(here.map(({ folder }) => folder)),

@@ -23,7 +23,8 @@ export interface ChunkQuery {
   select: Select;
 }
 
-const PARALLEL = 4;
+/** Chunks queried at a time. A large table takes more, so that its nodes wake up less often. */
+const parallelFor = (chunks: number): number => (chunks > 64 ? 64 : 4);
 
 async function chunkAnswer(job: Job, chunk: ChunkMeta, body: Buffer, live: string[]): Promise<Table> {
   let failure: unknown;
@@ -70,7 +71,7 @@ async function fromChunks(job: Job, select: Select, enough = Number.POSITIVE_INF
   );
   const answers: Table[] = [empty as Table];
   let rows = 0;
-  const step = Number.isFinite(enough) ? 1 : PARALLEL;
+  const step = Number.isFinite(enough) ? 1 : parallelFor(job.chunks.length);
   for (let i = 0; i < job.chunks.length && rows < enough; i += step) {
     const some = job.chunks.slice(i, i + step);
     const got = await Promise.all(

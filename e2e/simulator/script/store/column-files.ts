@@ -1,8 +1,17 @@
 /** One chunk replica on a data node's disk: a file per column, and `meta.json`, whose row count is the commit. */
-// Reads are synchronous: for small files, the thread pool costs more than the read.
-import { readFileSync } from 'node:fs';
-import { mkdir, open, rename, rm, writeFile } from 'node:fs/promises';
+// Synchronous: for small files, the thread pool costs more than the I/O.
+import {
+  closeSync,
+  mkdirSync,
+  openSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+  writeSync,
+} from 'node:fs';
 import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { castVector } from '../cast.ts';
 import { ScriptError } from '../errors.ts';
 import { allocate, type Column, nulls, strings, T, type Table, type Vector, vector } from '../values.ts';
@@ -14,20 +23,20 @@ interface ReplicaMeta {
 }
 
 /** Later bytes belong to uncommitted rows. */
-async function appendBytes(path: string, at: number, bytes: Buffer): Promise<void> {
-  const file = await open(path, at === 0 ? 'w' : 'r+');
+function appendBytes(path: string, at: number, bytes: Buffer): void {
+  const file = openSync(path, at === 0 ? 'w' : 'r+');
   try {
     // A full disk first cuts a write short, and fails only the next one.
     for (let done = 0; done < bytes.length; )
-      done += (await file.write(bytes, done, bytes.length - done, at + done)).bytesWritten;
+      done += writeSync(file, bytes, done, bytes.length - done, at + done);
   } finally {
-    await file.close();
+    closeSync(file);
   }
 }
 
-async function writeWhole(path: string, text: string): Promise<void> {
-  await writeFile(`${path}.tmp`, text);
-  await rename(`${path}.tmp`, path);
+function writeWhole(path: string, text: string): void {
+  writeFileSync(`${path}.tmp`, text);
+  renameSync(`${path}.tmp`, path);
 }
 
 function readMeta(folder: string): ReplicaMeta | undefined {
@@ -47,7 +56,7 @@ function readDict(path: string): string[] {
 }
 
 /** Encodes a text column with the dictionary on disk, adding any new strings to it. */
-async function encode(v: Vector, path: string): Promise<Vector> {
+function encode(v: Vector, path: string): Vector {
   const symbols = castVector(v, T.SYMBOL);
   const dict = readDict(path);
   const known = new Map(dict.map((text, i) => [text, i]));
@@ -56,7 +65,7 @@ async function encode(v: Vector, path: string): Promise<Vector> {
     known.set(text, code);
     return code;
   });
-  await writeWhole(path, JSON.stringify(dict));
+  writeWhole(path, JSON.stringify(dict));
   return vector(
     T.INT,
     (symbols.data as Int32Array).map((code) => codes[code]!),
@@ -74,19 +83,21 @@ const widthOf = (type: number): number =>
 
 /** Writes rows after the first `base`; rows beyond those were never acknowledged and are overwritten. */
 export async function appendRows(folder: string, rows: Table, base: number): Promise<number> {
-  await mkdir(folder, { recursive: true });
+  // Lets heartbeats through between the chunks of a long write.
+  await setImmediate();
+  mkdirSync(folder, { recursive: true });
   const before = base === 0 ? undefined : readMeta(folder);
   if (base > 0 && (before?.rows ?? 0) < base)
     throw new ScriptError(`<DataCorruption>The replica holds ${before?.rows ?? 0} of ${base} rows`);
-  if (base === 0) await rm(join(folder, 'meta.json'), { force: true });
+  if (base === 0) rmSync(join(folder, 'meta.json'), { force: true });
   for (const { name, vector: v } of rows.columns) {
-    if (base === 0) await rm(fileOf(folder, name, 'dict'), { force: true });
-    const items = isCoded(v.type) ? await encode(v, fileOf(folder, name, 'dict')) : v;
-    await appendBytes(fileOf(folder, name, 'col'), base * widthOf(v.type), bytesOf(items));
+    if (base === 0) rmSync(fileOf(folder, name, 'dict'), { force: true });
+    const items = isCoded(v.type) ? encode(v, fileOf(folder, name, 'dict')) : v;
+    appendBytes(fileOf(folder, name, 'col'), base * widthOf(v.type), bytesOf(items));
   }
   const total = base + (rows.columns[0]?.vector.data.length ?? 0);
   const columns = rows.columns.map((c) => ({ name: c.name, type: c.vector.type }));
-  await writeWhole(join(folder, 'meta.json'), JSON.stringify({ rows: total, columns } satisfies ReplicaMeta));
+  writeWhole(join(folder, 'meta.json'), JSON.stringify({ rows: total, columns } satisfies ReplicaMeta));
   return total;
 }
 

@@ -43,7 +43,7 @@ export async function databases(host: NodeHost): Promise<Database[]> {
 }
 
 export async function findDatabase(host: NodeHost, url: string): Promise<Database | undefined> {
-  return (await databases(host)).find((d) => d.url === url);
+  return (await host.listDatabases(url)).map(definitionOf).find((d) => d.url === url);
 }
 
 export async function needDatabase(host: NodeHost, url: string): Promise<Database> {
