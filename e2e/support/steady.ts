@@ -8,7 +8,9 @@ const againMs = 200;
  * The pause between writes and between reads. Without it the clients use more resources than the cluster under
  * test.
  */
-const restMs = 100;
+const restMs = 300;
+/** The pause while a test waits for the clients. */
+const hurriedMs = 100;
 /** The client has no timeout of its own. */
 const callMs = 20_000;
 /** A client that finds no node for this long has lost its cluster. */
@@ -64,6 +66,7 @@ export class SteadyClients {
   private running = true;
   private written = 0;
   private read = 0;
+  private awaited = 0;
   private readonly writer: Application;
   private readonly reader: Application;
   private readonly work: Promise<unknown>;
@@ -100,7 +103,7 @@ export class SteadyClients {
         if (!there) await client.script(`${table}.append!(table(${id}..${id} as id))`, callMs);
       });
       this.written += 1;
-      await pause(restMs);
+      await pause(this.awaited > 0 ? hurriedMs : restMs);
     }
   }
 
@@ -112,7 +115,7 @@ export class SteadyClients {
       );
       if (Number(rows) < before) throw new Error(`${rows} rows are read of ${before} acknowledged`);
       this.read += 1;
-      await pause(restMs);
+      await pause(this.awaited > 0 ? hurriedMs : restMs);
     }
   }
 
@@ -120,7 +123,10 @@ export class SteadyClients {
   async getThrough(): Promise<void> {
     const { written, read } = this;
     const further = () => !this.running || (this.written > written + PARTITIONS && this.read > read + 1);
-    await until('the clients write and read', further);
+    this.awaited += 1;
+    await until('the clients write and read', further).finally(() => {
+      this.awaited -= 1;
+    });
     if (!this.running) await this.work;
   }
 

@@ -53,7 +53,10 @@ export const rowsIn = async (database: string) =>
 export const dropTable = (database: string) => script(`dropDatabase("${database}")`);
 
 /** Delay between writes. Each one rewrites the Raft group's files, which a real cluster does far less often. */
-const WRITE_EVERY_MS = 200;
+const WRITE_EVERY_MS = 500;
+/** A write that a test holds open for this long is followed sooner, so that its chunks are nearly always busy. */
+const HELD_MS = 1000;
+const AFTER_HELD_MS = 200;
 
 /** Writes the rows repeatedly until `end` is called. */
 export function steadyWrites(database: string): { readonly writes: number; end(): Promise<void> } {
@@ -61,6 +64,7 @@ export function steadyWrites(database: string): { readonly writes: number; end()
   let writes = 0;
   const work = (async () => {
     while (running) {
+      const began = Date.now();
       try {
         await appendRows(database);
         writes++;
@@ -68,7 +72,7 @@ export function steadyWrites(database: string): { readonly writes: number; end()
         // A replica's node stopped during the write (REP-02).
         if (!inspect(error).includes('transaction was rolled back')) throw error;
       }
-      await sleep(WRITE_EVERY_MS);
+      await sleep(Date.now() - began < HELD_MS ? WRITE_EVERY_MS : AFTER_HELD_MS);
     }
   })();
   work.catch(() => undefined);
