@@ -5,6 +5,7 @@ import { buffer } from 'node:stream/consumers';
 import { BoundedOutput, LineSplitter } from '@/lib/protocols/ssh/output';
 import type { ExecOptions, HostConnection } from '@/lib/protocols/ssh/types';
 import type { HostContext } from '@/lib/runs/action';
+import { runInShell, type ShellResult } from './local-shell';
 
 /** Returns the bounded output that a connection would keep, and passes each line to `onLine`. */
 function kept(output: Buffer, onLine: (line: string) => void): string {
@@ -19,20 +20,27 @@ function kept(output: Buffer, onLine: (line: string) => void): string {
   return bounded.text();
 }
 
+async function run(command: string, options: ExecOptions): Promise<ShellResult> {
+  const { stdin = '', into } = options;
+  const isWhole = typeof stdin === 'string' || Buffer.isBuffer(stdin);
+  if (isWhole && !into) return runInShell(command, stdin);
+  const child = spawn('/bin/sh', ['-c', command]);
+  child.stdin.on('error', () => {});
+  if (isWhole) child.stdin.end(stdin);
+  else stdin.pipe(child.stdin);
+  if (into) child.stdout.pipe(into);
+  const [out, err, [status]] = await Promise.all([
+    into ? Buffer.alloc(0) : buffer(child.stdout),
+    buffer(child.stderr),
+    once(child, 'close'),
+  ]);
+  return { out, err, status };
+}
+
 /** Returns a connection to the local machine, for commands that only need files and a shell. */
 export function localHost(): HostConnection {
   const exec = async (command: string, options: ExecOptions) => {
-    const { stdin = '', into } = options;
-    const child = spawn('/bin/sh', ['-c', command]);
-    child.stdin.on('error', () => {});
-    if (typeof stdin === 'string' || Buffer.isBuffer(stdin)) child.stdin.end(stdin);
-    else stdin.pipe(child.stdin);
-    if (into) child.stdout.pipe(into);
-    const [out, err, [status]] = await Promise.all([
-      into ? Buffer.alloc(0) : buffer(child.stdout),
-      buffer(child.stderr),
-      once(child, 'close'),
-    ]);
+    const { out, err, status } = await run(command, options);
     const stdout = kept(out, (line) => options.onLine?.('out', line));
     const stderr = kept(err, (line) => options.onLine?.('err', line));
     if (status !== 0 && options.check !== false) throw new Error(`exit ${status}: ${stderr}`);
