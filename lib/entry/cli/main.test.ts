@@ -4,31 +4,22 @@ import { lstatSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from '
 import path from 'node:path';
 import { text as streamText } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
-import { build } from 'esbuild';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { builtCommand } from '@/lib/testing/built-command';
 import { dirForFile } from '@/lib/testing/temp-dir';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const work = dirForFile('deck-cli-');
 
 const source = 'lib/entry/cli/main.ts';
-const bundle = () => path.join(work, 'deck.mjs');
-
-// Compiling the sources takes most of a call's time, so it is done once for all tests.
-beforeAll(async () => {
-  const banner = {
-    js: "import { createRequire as deckRequire } from 'node:module'; const require = deckRequire(import.meta.url);",
-  };
-  const how = { bundle: true, platform: 'node', format: 'esm', logLevel: 'error', banner } as const;
-  await build({ ...how, absWorkingDir: root, entryPoints: [source], outfile: bundle() });
-});
+const bundle = await builtCommand();
 
 function call(program: string[], args: string[]) {
   const result = spawnSync(process.execPath, [...program, ...args], { cwd: root, encoding: 'utf8' });
   return { code: result.status, out: result.stdout, err: result.stderr };
 }
 
-const deck = (...args: string[]) => call([bundle()], args);
+const deck = (...args: string[]) => call([bundle], args);
 
 function write(relative: string, text: string): string {
   const file = path.join(work, relative);
@@ -221,7 +212,7 @@ describe('deck', () => {
 });
 
 it('keeps its exit code and prints no error when the reader of its output has gone', async () => {
-  const child = spawn(process.execPath, [bundle(), 'explain']);
+  const child = spawn(process.execPath, [bundle, 'explain']);
   child.stdout.destroy();
   child.stdin.end('<ERROR> :The license has expired.\n');
   const [errors, [code]] = await Promise.all([streamText(child.stderr), once(child, 'exit')]);
