@@ -9,7 +9,13 @@ import { listUsers, updateUser } from '@/lib/identity/auth/update-user';
 import { statusHub } from '@/lib/monitoring/status/hub';
 import { loadAreas } from '@/lib/testing/access/rules';
 import { addUser, signIn, storeTarget } from '@/lib/testing/access/scene';
-import { type Action, type Handler, loadSurface, type Surface } from '@/lib/testing/access/surface';
+import {
+  type Action,
+  type Handler,
+  loadSurface,
+  type Surface,
+  stubClientComponents,
+} from '@/lib/testing/access/surface';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { guarded } from '@/server/front.mjs';
 
@@ -26,6 +32,7 @@ const cookies = new Map<RoleName, string>();
 
 withDatabase();
 beforeAll(async () => {
+  stubClientComponents();
   ({ routes, actions } = await loadSurface());
   const forEverybody = (await loadAreas()).flatMap(({ rules }) => rules.public ?? []);
   closed = [...routes.keys(), ...actions.keys()].filter((name) => !forEverybody.includes(name));

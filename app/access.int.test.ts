@@ -15,6 +15,7 @@ import {
   render,
   type Surface,
   sources,
+  stubClientComponents,
 } from '@/lib/testing/access/surface';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 
@@ -37,6 +38,10 @@ vi.mock('@/lib/identity/tokens/authenticate', async (real) => {
   const { oncePerToken } = await import('@/lib/testing/access/probe');
   const all = await real<{ authenticate: never }>();
   return { ...all, authenticate: oncePerToken(all.authenticate) };
+});
+vi.mock('@/lib/platform/db/session-rows', async (real) => {
+  const { oncePerToken } = await import('@/lib/testing/access/probe');
+  return { sessionRows: oncePerToken((await real<{ sessionRows: never }>()).sessionRows) };
 });
 
 interface Person {
@@ -68,6 +73,7 @@ let listed: [name: string, rule: Rule][];
 
 withDatabase();
 beforeAll(async () => {
+  stubClientComponents();
   [surface, areas] = [await loadSurface(), await loadAreas()];
   listed = areas.flatMap(({ rules }) =>
     Object.entries(rules).flatMap(([rule, names]) =>

@@ -5,7 +5,7 @@ export const probing = { on: false };
 
 type Authenticate = (secret: string, address?: string) => Promise<object>;
 
-/** Wraps `authenticate`. Probes send each token thousands of times and change no user, so it is looked up once. */
+/** Looks up an API or session token only once: probes send each thousands of times, and change no user. */
 export function oncePerToken(authenticate: Authenticate): Authenticate {
   const actors = new Map<string, object>();
   return async (secret, address) => {

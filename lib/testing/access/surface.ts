@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { isValidElement } from 'react';
+import { vi } from 'vitest';
 
 type Input = Record<string, unknown>;
 
@@ -32,6 +33,26 @@ export interface Surface {
   actions: Map<string, Action>;
   pages: Map<string, Component>;
   layouts: Map<string, Component>;
+}
+
+/**
+ * Replaces client components with references that cannot be called, as Next does on the server. This saves loading
+ * them. Only a test file that uses `vi.mock`, and so has its own modules, may call it.
+ */
+export function stubClientComponents(): void {
+  const shared = readdirSync('components', { recursive: true, encoding: 'utf8' }).map((file) =>
+    path.join('components', file),
+  );
+  for (const file of [...sources, ...shared].filter((each) => each.endsWith('.tsx'))) {
+    const text = readFileSync(file, 'utf8');
+    if (!text.startsWith("'use client'") || /^export (?!function [A-Z]|interface |type )/m.test(text))
+      continue;
+    const reference = () => {
+      throw new Error(`the server called a component of ${file}`);
+    };
+    const names = [...text.matchAll(/^export function (\w+)/gm)];
+    vi.doMock(path.resolve(file), () => Object.fromEntries(names.map(([, name]) => [name, reference])));
+  }
 }
 
 /** Imports everything in `app` that a browser can call, by the names that the rules use. */
