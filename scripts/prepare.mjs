@@ -116,7 +116,9 @@ export function buildWhenStale({ standalone = false } = {}) {
   generateCodeReference();
   if (standalone && !existsSync(path.join(root, '.next/standalone')))
     rmSync(path.join(root, '.next/deck-stamp'), { force: true });
-  const files = sources.flatMap((entry) => [...filesBelow(path.join(root, entry))]);
+  const files = sources
+    .flatMap((entry) => [...filesBelow(path.join(root, entry))])
+    .filter((file) => !file.startsWith(path.join(root, 'lib/testing/')));
   const value = digest(files.flatMap((file) => [path.relative(root, file), readFileSync(file)]));
   stamped('.next/deck-stamp', value, () => {
     console.log('deck: building…');
