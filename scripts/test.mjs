@@ -7,6 +7,7 @@ import { closingReport } from './check/closing-report.mjs';
 import { Machine } from './check/machine.mjs';
 import { parseOptions, USAGE } from './check/options.mjs';
 import { recentHistory } from './check/order.mjs';
+import { codeDigest, PassRecord, recordFile } from './check/record.mjs';
 import { sum, summary } from './check/results.mjs';
 import { runBatches } from './check/schedule.mjs';
 import { selectTests } from './check/select.mjs';
@@ -46,11 +47,15 @@ function progress(line) {
 }
 
 checkNode();
-const { tests, strict, budgetMs, help } = readCommand();
+const { tests: chosen, core, resume, strict, budgetMs, help } = readCommand();
 if (help) {
   console.log(USAGE);
   process.exit(0);
 }
+const record = new PassRecord(recordFile(), codeDigest);
+const tests = chosen.filter((test) => !(resume && record.passedOnThisCode(test)));
+if (resume)
+  progress(`already passed on this code: ${chosen.length - tests.length} of ${chosen.length} files`);
 const reports = path.join(root, 'test-results');
 mkdirSync(reports, { recursive: true });
 const folder = mkdtempSync(`${reports}/${new Date().toISOString().slice(0, 19).replaceAll(':', '-')}-`);
@@ -58,8 +63,17 @@ const signal = interruption();
 progress(`test files: ${tests.length}, logs: ${path.relative(root, folder)}`);
 
 const machine = new Machine(tests, { folder, signal, progress });
-const batches = batchesOf(tests, budgetMs ? recentHistory() : undefined);
-const results = await runBatches(batches, { machine, workers: WORKERS, signal, progress, strict, budgetMs });
+const batches = batchesOf(tests, budgetMs ? { ...recentHistory(), lastPass: record.lastPass } : undefined);
+const results = await runBatches(batches, {
+  machine,
+  record,
+  workers: WORKERS,
+  signal,
+  progress,
+  core,
+  strict,
+  budgetMs,
+});
 
 const total = sum([...results, { failed: signal.aborted ? 1 : 0 }]);
 progress('finished');

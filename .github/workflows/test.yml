@@ -1,3 +1,4 @@
+# This workflow passes actionlint, but has never run on GitHub.
 name: Test
 
 on:
@@ -11,7 +12,12 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 30
+    # Several times what a shard needs, because no budget cuts it short.
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4, 5, 6]
     # The tests install Debian packages as root, and start SSH hosts in namespaces and cgroups of their own.
     container:
       image: node:20-bookworm
@@ -24,5 +30,15 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      # The check installs SeaweedFS and the release's Node.js with micromamba, and all other programs with apt.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       # Without --strict, the job would pass even if the hosts could not start.
-      - run: npm test -- --strict
+      - run: npm test -- --all --core --strict --shard ${{ matrix.shard }}/${{ strategy.job-total }}
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: test-results-${{ matrix.shard }}
+          path: test-results
+          retention-days: 7

@@ -47,15 +47,16 @@ const longestFirst = (tests) =>
   );
 
 /**
- * Returns the batches in the order in which they start, beginning with the quick check.
+ * Returns the batches in the order in which they start, beginning with the quick check and the rest of the core.
  * @param {TestFile[]} tests
  * @param {import('./order.mjs').History} [history] orders the others by risk. Without it, the longest come first.
  * @returns {Batch[]}
  */
 export function batchesOf(tests, history) {
-  const others = tests.filter(({ quick }) => !quick);
+  const others = tests.filter(({ core }) => !core);
   return [
     ...longestFirst(tests.filter(({ quick }) => quick)),
+    ...longestFirst(tests.filter(({ core, quick }) => core && !quick)),
     ...(history ? byRisk(others, history).flatMap(grouped) : longestFirst(others)),
   ].map((batch, at) => ({ ...batch, name: `${batch.setup.layer}-${at + 1}` }));
 }

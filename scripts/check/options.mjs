@@ -3,13 +3,15 @@ import { parseArgs } from 'node:util';
 import { root } from '../prepare.mjs';
 
 const LAYERS = ['verify', 'unit', 'integration', 'e2e'];
-export const USAGE = `usage: npm test -- [PATH…] [--all] [--only ${LAYERS.join('|')}] [--strict] [--budget MINUTES] [--shard I/N]`;
+export const USAGE = `usage: npm test -- [PATH…] [--core] [--all] [--resume] [--only ${LAYERS.join('|')}] [--strict] [--budget MINUTES] [--shard I/N]`;
 const MAX_SHARDS = 1000;
 
 /**
  * @typedef {object} Options
  * @property {string[]} paths relative to the repository, which is itself the empty path
+ * @property {boolean} [core]
  * @property {boolean} [all]
+ * @property {boolean} [resume]
  * @property {string} [only]
  * @property {boolean} [strict]
  * @property {number} [budgetMs]
@@ -39,7 +41,9 @@ export function parseOptions(args, cwd) {
     args,
     allowPositionals: true,
     options: {
+      core: { type: 'boolean' },
       all: { type: 'boolean' },
+      resume: { type: 'boolean' },
       only: { type: 'string' },
       strict: { type: 'boolean' },
       budget: { type: 'string' },

@@ -1,11 +1,11 @@
-// The order of tests under a time budget: what is cut off is far from recent work, and differs from commit to commit.
+// The order of tests under a time budget: what is cut off is far from recent work, and has passed most recently.
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import { textOf } from '../own-files.mjs';
 import { digest, root } from '../prepare.mjs';
 
 /** @import { TestFile } from './select.mjs' */
-/** @typedef {{ commit: string, changed: string[] }} History */
+/** @typedef {{ commit: string, changed: string[], lastPass?: (test: TestFile) => number }} History */
 
 const RECENT_COMMITS = 20;
 
@@ -49,14 +49,19 @@ function isNear(file, changed) {
 const isInside = (file, folder) => file.startsWith(`${folder}/`);
 
 /**
- * Returns the tests near recent changes, and then the rest. The commit decides the order within both.
+ * Returns groups of tests: those near recent changes, and then the rest. Both begin with the tests that have gone
+ * longest without a pass. The commit decides the order within a group.
  * @param {TestFile[]} tests
  * @param {History} history
  * @returns {TestFile[][]}
  */
-export function byRisk(tests, { commit, changed }) {
+export function byRisk(tests, { commit, changed, lastPass = () => 0 }) {
   const code = changed.filter((file) => !file.endsWith('.md'));
   const shuffled = tests.toSorted((a, b) => digest([commit, a.file]).localeCompare(digest([commit, b.file])));
   const near = shuffled.filter(({ file }) => isNear(file, code));
-  return [near, shuffled.filter((test) => !near.includes(test))];
+  return [near, shuffled.filter((test) => !near.includes(test))].flatMap((part) =>
+    [...new Set(part.map(lastPass))]
+      .sort((a, b) => a - b)
+      .map((at) => part.filter((test) => lastPass(test) === at)),
+  );
 }

@@ -1,5 +1,6 @@
 // Runs batches side by side within the time budget, and then each failed file once more, alone.
 import { expectedSeconds } from './batches.mjs';
+import { isCoreGap } from './core.mjs';
 import { notRun, sum, summary } from './results.mjs';
 
 /** @import { Batch } from './batches.mjs' */
@@ -7,9 +8,11 @@ import { notRun, sum, summary } from './results.mjs';
 /**
  * @typedef {object} Check
  * @property {Pick<import('./machine.mjs').Machine, 'prepare' | 'run'>} machine
+ * @property {Pick<import('./record.mjs').PassRecord, 'note'>} record
  * @property {number} workers
  * @property {AbortSignal} signal
  * @property {(line: string) => void} progress
+ * @property {boolean} [core] the check fails unless all of the core runs
  * @property {boolean} [strict]
  * @property {number} [budgetMs]
  */
@@ -27,7 +30,7 @@ export const OUT_OF_TIME = 'The time budget ran out.';
  * @param {Check} check
  * @returns {Promise<{ ran: Result[], left: Result[] }>}
  */
-async function runBatch(batch, isLate, { machine, signal, strict }) {
+async function runBatch(batch, isLate, { machine, record, signal, progress, strict }) {
   const stop = new AbortController();
   const stopIfDue = () => {
     if (signal.aborted) stop.abort(signal.reason);
@@ -46,7 +49,19 @@ async function runBatch(batch, isLate, { machine, signal, strict }) {
   if (tests.length === 0) return { ran: [], left };
   const timer = setInterval(stopIfDue, 250);
   const ran = await machine.run({ ...batch, tests }, stop.signal).finally(() => clearInterval(timer));
+  const problem = record.note(ran);
+  if (problem) progress(problem);
   return { ran, left };
+}
+
+/**
+ * @param {Result} result
+ * @returns {Result}
+ */
+function failCoreGap(result) {
+  if (result.failed > 0 || !isCoreGap(result)) return result;
+  const reason = result.notRun ?? 'These files skipped cases on this machine.';
+  return notRun(result.test, 'failed', `The core did not run in full. ${reason}`);
 }
 
 /**
@@ -56,6 +71,12 @@ async function runBatch(batch, isLate, { machine, signal, strict }) {
  * @returns {Promise<Result[]>}
  */
 export async function runBatches(batches, check) {
+  const results = await runAndRepeat(batches, check);
+  return check.core ? results.map(failCoreGap) : results;
+}
+
+/** @type {typeof runBatches} */
+async function runAndRepeat(batches, check) {
   const { budgetMs = Number.POSITIVE_INFINITY, progress } = check;
   const start = Date.now();
   const waiting = [...batches];

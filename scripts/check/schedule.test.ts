@@ -18,20 +18,32 @@ async function check(files, options = {}) {
       await Promise.race([once(signal, 'abort'), once(after((each.minutes ?? 1) * MINUTE), 'abort')]);
       if (signal.aborted) return resultsOf(tests, [], { problem: signal.reason, wasCut: true });
       const failed = each.fails-- > 0 ? 1 : 0;
-      const report = { file: each.file, seconds: 1, passed: 1 - failed, failed, failures: ['broke'] };
+      const report = {
+        file: each.file,
+        seconds: 1,
+        passed: 1 - failed,
+        failed,
+        skipped: each.skips ?? 0,
+        failures: ['broke'],
+      };
       return resultsOf(tests, [report], {});
     },
   };
-  const setup = { layer: 'integration' };
+  const setup = { layer: 'integration', hosts: 1 };
   const batches = files.map((each) => ({ quick: each.quick, tests: [{ ...each, setup }] }));
   const { signal } = new AbortController();
-  const ended = runBatches(batches, { machine, workers: 1, signal, progress() {}, ...options }).then(
-    (results) => ({
-      line: summary(sum(results)),
-      report: closingReport(results).join('\n'),
-      minutes: (Date.now() - start) / MINUTE,
-    }),
-  );
+  const ended = runBatches(batches, {
+    machine,
+    record: { note() {} },
+    workers: 1,
+    signal,
+    progress() {},
+    ...options,
+  }).then((results) => ({
+    line: summary(sum(results)),
+    report: closingReport(results).join('\n'),
+    minutes: (Date.now() - start) / MINUTE,
+  }));
   await vi.runAllTimersAsync();
   return ended;
 }
@@ -59,6 +71,43 @@ test('the budget ends a running file, and lists it as skipped with those not rea
 test('the quick check runs whatever the budget', async () => {
   const files = [{ file: 'a', quick: true, minutes: 6 }, { file: 'b', quick: true }, { file: 'c' }];
   expect((await check(files, { budgetMs })).line).toBe('2 passed, 0 failed, 1 skipped');
+});
+
+test('with --core, the budget holds, and only a core file that it cuts fails the check', async () => {
+  const within = (minutes: number) =>
+    check(
+      [
+        { file: 'a', core: true, minutes },
+        { file: 'b', core: true },
+        { file: 'c', minutes: 60 },
+      ],
+      { budgetMs, core: true, strict: true },
+    );
+  expect((await within(1)).line).toBe('2 passed, 0 failed, 1 skipped');
+  const late = await within(60);
+  expect(late.line).toBe('0 passed, 2 failed, 1 skipped');
+  expect(late.report).toContain(`failed: The core did not run in full. ${OUT_OF_TIME}\n    b`);
+  expect(late.minutes).toBeLessThanOrEqual(5);
+});
+
+test.each([{ obstacle: { reason: 'Install it.' } }, { skips: 1 }])(
+  'a core file with %j fails only with --core',
+  async (gap) => {
+    const files = [{ file: 'a', core: true, ...gap }];
+    expect((await check(files, { core: true })).line).toBe('0 passed, 1 failed');
+    expect((await check(files)).line).toContain('0 failed, 1 skipped');
+  },
+);
+
+test('each batch is recorded when it ends, and so is a repeat', async () => {
+  const noted = [];
+  const note = ([{ file, failed }]) => void noted.push([file, failed]);
+  await check([{ file: 'a', fails: 1 }, { file: 'b' }], { record: { note } });
+  expect(noted).toEqual([
+    ['a', 1],
+    ['b', 0],
+    ['a', 0],
+  ]);
 });
 
 test('a failed file runs once more, and is named even if it passes then', async () => {

@@ -2,6 +2,7 @@
 import path from 'node:path';
 import { textOf } from '../own-files.mjs';
 import { runsOnShipped } from '../shipped-node.mjs';
+import { CORE_FILES } from './core.mjs';
 import { parseDeclaration } from './declaration.mjs';
 import { shardOf } from './shard.mjs';
 
@@ -23,6 +24,7 @@ import { shardOf } from './shard.mjs';
  * @property {Setup} setup
  * @property {string[]} programs
  * @property {boolean} quick it is part of the quick check, which no budget cuts short
+ * @property {boolean} core it is part of the core, which includes the quick check
  */
 
 export const BUILD_CHECK = 'scripts/build-check.mjs';
@@ -82,6 +84,7 @@ function asTest(file, paths) {
     {
       file,
       quick,
+      core: isLight || QUICK.test(file) || CORE_FILES.includes(file),
       programs,
       setup: { layer, hosts, docker, version, isolated, onShippedNode, suite, title },
     },
@@ -110,6 +113,7 @@ function withVariant(test) {
     {
       file,
       quick: false,
+      core: false,
       programs: [...programs, variant],
       setup: { ...setup, variant, onShippedNode: true },
     },
@@ -117,20 +121,24 @@ function withVariant(test) {
 }
 
 /**
- * Throws if a path has no tests.
+ * Throws if a path has no tests, or the core lacks a file.
  * @param {string[]} files all files of the repository
  * @param {import('./options.mjs').Options} options
  * @returns {TestFile[]}
  */
-export function selectTests(files, { paths, all, only, shard }) {
+export function selectTests(files, { paths, core, all, only, shard }) {
+  const lost = core && CORE_FILES.find((file) => !files.includes(file));
+  if (lost) throw new Error(`The core needs ${lost}, which does not exist. Update scripts/check/core.mjs.`);
+  const onlyCore = core && !all;
   const tests = files
     .filter((file) => paths.length === 0 || paths.some((each) => isUnder(file, each)))
     .flatMap((file) => asTest(file, paths))
-    .filter(({ setup }) => !only || setup.layer === only);
+    .filter((test) => (!only || test.setup.layer === only) && (!onlyCore || test.core));
   const empty = paths.find((each) => !tests.some(({ file }) => isUnder(file, each)));
-  if (empty !== undefined) throw new Error(`There are no ${only ? `${only} ` : ''}tests under ${empty}.`);
+  if (empty !== undefined)
+    throw new Error(`There are no ${onlyCore ? 'core ' : ''}${only ? `${only} ` : ''}tests under ${empty}.`);
   const chosen = all
     ? tests.flatMap(withVariant)
-    : tests.filter(({ quick }) => quick || only || paths.length > 0);
+    : tests.filter(({ quick }) => quick || core || only || paths.length > 0);
   return shard ? shardOf(chosen, shard) : chosen;
 }

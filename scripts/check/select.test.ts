@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { beforeEach, expect, test, vi } from 'vitest';
+import { parse } from 'yaml';
 import { ownFiles } from '../own-files.mjs';
 import { root } from '../prepare.mjs';
 import { runsOnShipped } from '../shipped-node.mjs';
@@ -22,8 +23,8 @@ beforeEach(() => {
 
 test('CI takes every test file and a case of three long suites, strictly and within 75 minutes', () => {
   const args = /^exec npm test --silent -- (.*) </m.exec(readFileSync('.ci/run', 'utf8'))[1].split(' ');
-  const { strict, budgetMs } = parseOptions(args, root);
-  expect([strict, budgetMs < 75 * 60_000]).toEqual([true, true]);
+  const { core, resume, strict, budgetMs } = parseOptions(args, root);
+  expect([core, resume, strict, budgetMs < 75 * 60_000]).toEqual([true, undefined, true, true]);
   const tests = batchesOf(select(...args), { commit: 'a', changed: [] }).flatMap((batch) => batch.tests);
   const files = filesOf(tests);
   expect(own.filter((file) => /\.(test|spec)\./.test(file) && !files.includes(file))).toEqual([]);
@@ -32,6 +33,26 @@ test('CI takes every test file and a case of three long suites, strictly and wit
     'e2e/migrations',
     'e2e/standby',
   ]);
+});
+
+test('the GitHub workflow takes every test in shards, strictly and without a budget', () => {
+  const { strategy, steps } = parse(readFileSync('.github/workflows/test.yml', 'utf8')).jobs.test;
+  const { shard: shards } = strategy.matrix;
+  const line = steps
+    .find(({ run }) => run?.startsWith('npm test'))
+    .run.replace(/\$\{\{ strategy.job-total }}/, shards.length);
+  const parts = shards.map((at) =>
+    parseOptions(
+      line
+        .replace(/\$\{\{ matrix.shard }}/, at)
+        .split(' ')
+        .slice(3),
+      root,
+    ),
+  );
+  expect(parts.filter(({ strict, resume, budgetMs }) => !strict || resume || budgetMs)).toEqual([]);
+  const namesOf = (tests) => tests.map(({ file, setup }) => `${file} ${setup.variant}`).sort();
+  expect(namesOf(parts.flatMap((part) => selectTests(own, part)))).toEqual(namesOf(select('--all')));
 });
 
 test('the quick check needs hosts only for the journey, and no server', () => {
@@ -85,6 +106,7 @@ test.each(['verify', 'unit', 'integration', 'e2e'])('--only %s takes that layer'
 test.each([
   ['lib/run', 'no tests under lib/run'],
   ['server docs', 'no tests under docs'],
+  ['--core e2e/tour.spec.ts', 'no core tests under'],
   ['--budget soon', 'minutes'],
   ['--only browser', 'one of'],
   ['--al', '--al'],
@@ -123,16 +145,34 @@ test.each(['components/a.test.ts', 'lib/a.test.tsx', 'lib/a.spec.ts'])(
   },
 );
 
-test('under a budget, the quick check comes first, then tests near the changes, then an order that the commit decides', () => {
+test('under a budget, the quick check and the core come first, then tests near the changes, then an order that the commit decides', () => {
   const tests = select('--all');
-  const changed = ['lib/operations/licence/plan.ts', 'lib/runs/README.md'];
+  const changed = ['lib/monitoring/streams/read.ts', 'lib/runs/README.md'];
   const order = (commit: string) => batchesOf(tests, { commit, changed }).flatMap((batch) => batch.tests);
   const quick = select().length;
   const first = order('a');
   expect(first.findLastIndex((each) => each.quick)).toBe(quick - 1);
-  const next = filesOf(first.slice(quick, quick + 20));
-  expect(next).toContain('lib/operations/licence/licence.int.test.ts');
-  expect(next).toContain('e2e/licence.spec.ts');
+  const core = select('--core').length;
+  expect(first.findLastIndex((each) => each.core)).toBe(core - 1);
+  const next = filesOf(first.slice(core, core + 20));
+  expect(next).toContain('lib/monitoring/streams/streams.int.test.ts');
+  expect(next).toContain('e2e/streams.spec.ts');
   expect(order('a')).toEqual(first);
   expect(order('b').slice(-20)).not.toEqual(first.slice(-20));
+});
+
+test('checks that each reach a third of the rest cover all of it in three turns, and then begin again', () => {
+  const tests = select('--all').filter(({ core }) => !core);
+  const passes = new Map();
+  const lastPass = (each) => passes.get(each) ?? 0;
+  const order = (commit: string, changed = []) =>
+    batchesOf(tests, { commit, changed, lastPass }).flatMap((batch) => batch.tests);
+  for (const turn of [1, 2, 3])
+    for (const each of order(`commit ${turn}`).slice(0, Math.ceil(tests.length / 3))) passes.set(each, turn);
+  expect(passes.size).toBe(tests.length);
+  const turns = order('next').map(lastPass);
+  expect(turns).toEqual(turns.toSorted());
+  const changed = tests.find(({ file }) => file === 'e2e/tour.spec.ts');
+  passes.set(changed, 4);
+  expect(order('next', [changed.file])[0]).toBe(changed);
 });
