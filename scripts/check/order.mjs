@@ -5,7 +5,10 @@ import { textOf } from '../own-files.mjs';
 import { digest, root } from '../prepare.mjs';
 
 /** @import { TestFile } from './select.mjs' */
-/** @typedef {{ commit: string, changed: string[], lastPass?: (test: TestFile) => number }} History */
+/**
+ * @typedef {{ file: string, at: number }} Change
+ * @typedef {{ commit: string, changed: Change[], lastPass?: (test: TestFile) => number }} History
+ */
 
 const RECENT_COMMITS = 20;
 
@@ -15,9 +18,13 @@ const git = (...args) =>
 
 /** @returns {History} */
 export function recentHistory() {
-  const names =
-    git('diff', '--name-only', 'HEAD') + git('log', `-${RECENT_COMMITS}`, '--name-only', '--format=');
-  return { commit: git('rev-parse', 'HEAD'), changed: [...new Set(names.split('\n').filter(Boolean))] };
+  const uncommitted = `${Date.now() / 1000}\n${git('diff', '--name-only', 'HEAD')}`;
+  const commits = git('log', `-${RECENT_COMMITS}`, '--name-only', '--format=%x00%ct').split('\0');
+  const changed = [uncommitted, ...commits].flatMap((text) => {
+    const [seconds, ...files] = text.split('\n').filter(Boolean);
+    return files.map((file) => ({ file, at: Number(seconds) * 1000 }));
+  });
+  return { commit: git('rev-parse', 'HEAD'), changed };
 }
 
 /**
@@ -56,9 +63,11 @@ const isInside = (file, folder) => file.startsWith(`${folder}/`);
  * @returns {TestFile[][]}
  */
 export function byRisk(tests, { commit, changed, lastPass = () => 0 }) {
-  const code = changed.filter((file) => !file.endsWith('.md'));
+  /** @type {(test: TestFile) => string[]} A wide change must not fill the budget again once its tests have passed. */
+  const untested = (test) =>
+    changed.flatMap(({ file, at }) => (at > lastPass(test) && !file.endsWith('.md') ? file : []));
   const shuffled = tests.toSorted((a, b) => digest([commit, a.file]).localeCompare(digest([commit, b.file])));
-  const near = shuffled.filter(({ file }) => isNear(file, code));
+  const near = shuffled.filter((test) => isNear(test.file, untested(test)));
   return [near, shuffled.filter((test) => !near.includes(test))].flatMap((part) =>
     [...new Set(part.map(lastPass))]
       .sort((a, b) => a - b)

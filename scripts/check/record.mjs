@@ -10,9 +10,9 @@ import { isCoreGap } from './core.mjs';
 /** @import { TestFile } from './select.mjs' */
 /** @typedef {{ at: number, code?: string }} Pass `at` is when its check began. */
 
-/** These variables choose the database, the hosts, or the cases of a suite. */
+/** Variables that begin with these words choose the database, the hosts or the cases, or rewrite expected results. */
 const SETTINGS =
-  /^(ALL_LAUNCHERS|BACKUP_MODEL|BUSY|DECK_TEST|HAND_BUILT|LIFECYCLE|PRODUCTION|REHEARSAL|SANDBOX|SIMULATOR)(_|$)/;
+  /^(ALL_LAUNCHERS|BACKUP_MODEL|BUSY|DECK_TEST|HAND_BUILT|LIFECYCLE|PRODUCTION|RECORD|REHEARSAL|SANDBOX|SIMULATOR|TZ|UPDATE)(_|$)/;
 
 /** @returns {string} */
 export function recordFile() {

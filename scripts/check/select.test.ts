@@ -147,7 +147,7 @@ test.each(['components/a.test.ts', 'lib/a.test.tsx', 'lib/a.spec.ts'])(
 
 test('under a budget, the quick check and the core come first, then tests near the changes, then an order that the commit decides', () => {
   const tests = select('--all');
-  const changed = ['lib/monitoring/streams/read.ts', 'lib/runs/README.md'];
+  const changed = ['lib/monitoring/streams/read.ts', 'lib/runs/README.md'].map((file) => ({ file, at: 1 }));
   const order = (commit: string) => batchesOf(tests, { commit, changed }).flatMap((batch) => batch.tests);
   const quick = select().length;
   const first = order('a');
@@ -174,5 +174,6 @@ test('checks that each reach a third of the rest cover all of it in three turns,
   expect(turns).toEqual(turns.toSorted());
   const changed = tests.find(({ file }) => file === 'e2e/tour.spec.ts');
   passes.set(changed, 4);
-  expect(order('next', [changed.file])[0]).toBe(changed);
+  expect(order('next', [{ file: changed.file, at: 5 }])[0]).toBe(changed);
+  expect(order('next', [{ file: changed.file, at: 3 }]).at(-1)).toBe(changed);
 });
