@@ -1,9 +1,10 @@
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { freePort } from '@/e2e/support/free-port';
+import { findCommand } from '@/scripts/debian.mjs';
 import { untilListening } from './loopback';
 
 /** Returns a real rsyslog on a loopback port. With `tls` it accepts only clients that present its own certificate. */
@@ -28,6 +29,8 @@ input(type="imtcp" address="127.0.0.1" port="${port}" ruleset="remote" SupportOc
 action(type="omfile" file="${dir}/own")
 `,
   );
+  // Ubuntu's AppArmor profile for the usual path denies this config file, also in a privileged container.
+  copyFileSync(findCommand('rsyslogd') ?? 'rsyslogd', `${dir}/rsyslogd`);
   let child: ChildProcess | undefined;
   const kill = async (): Promise<void> => {
     const running = child;
@@ -35,8 +38,7 @@ action(type="omfile" file="${dir}/own")
     if (running?.kill('SIGKILL')) await once(running, 'exit');
   };
   const start = async (): Promise<void> => {
-    const env = { ...process.env, PATH: `${process.env.PATH}:/usr/sbin` };
-    child = spawn('rsyslogd', ['-n', '-f', config, '-i', 'NONE'], { env, stdio: 'ignore' });
+    child = spawn(`${dir}/rsyslogd`, ['-n', '-f', config, '-i', 'NONE'], { stdio: 'ignore' });
     await once(child, 'spawn');
     await untilListening(port);
   };
