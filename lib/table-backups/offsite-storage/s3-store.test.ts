@@ -1,13 +1,13 @@
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync } from 'node:fs';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { sha256 } from '@/lib/core/sha256';
 import { fakeS3, s3Error } from '@/lib/testing/fake-s3';
 import { localHost } from '@/lib/testing/local-host';
 import { writePoint } from '@/lib/testing/restore-point-files';
 import { dirForFile } from '@/lib/testing/temp-dir';
 import { HostStore } from './host-store';
-import { manifestPath, objectPath } from './layout';
+import { fileListPath, manifestPath, objectPath } from './layout';
 import { pruneCopies } from './prune';
 import { RateLimit } from './rate-limit';
 import { readLocalPoint } from './read-copy';
@@ -87,6 +87,46 @@ test('a new copy does not depend on archived files, and keeps cold ones that can
   expect(await upload(2, files)).toMatchObject({
     sentBytes: 6,
     reading: { sawArchive: true, bad: new Map() },
+  });
+});
+
+describe('pruning the older of two copies', () => {
+  const CONTENTS = ['old', 'shared', 'new'];
+  const stored = () => CONTENTS.filter((text) => s3.objects.has(objectPath('p1', sha256(text))));
+  const prune = (index?: Parameters<typeof pruneCopies>[3]) =>
+    pruneCopies(store, 'p1', (ids) => ids.slice(0, -1), index);
+  let kept: Awaited<ReturnType<typeof upload>>;
+
+  beforeEach(async () => {
+    await upload(1, { 'data/a/1': 'old', 'data/a/2': 'shared' });
+    kept = await upload(2, { 'data/a/1': 'new', 'data/a/2': 'shared' });
+  });
+
+  test.each([
+    ['manifest', manifestPath],
+    ['file list', fileListPath],
+  ])('deletes no data until the %s of the newer one can be read', async (_, pathOf) => {
+    const intact = s3.objects.get(pathOf(kept)) as Buffer;
+    s3.objects.set(pathOf(kept), Buffer.from('damaged'));
+    expect(await prune()).toMatchObject({ unreadable: kept.pointId, freedBytes: 0 });
+    expect(stored()).toEqual(CONTENTS);
+    s3.objects.set(pathOf(kept), intact);
+    await prune();
+    expect(stored()).toEqual(['shared', 'new']);
+  });
+
+  test('spares the data of a copy that has lost its manifest, and files that are not Deck’s', async () => {
+    s3.objects.delete(manifestPath(kept));
+    s3.objects.set(objectPath('p1', 'notes'), Buffer.from('mine'));
+    await prune({ pointIds: [kept.pointId], onRemoved: vi.fn() });
+    expect(stored()).toEqual(['shared', 'new']);
+    expect(s3.objects.has(objectPath('p1', 'notes'))).toBe(true);
+  });
+
+  test('deletes no data unless the removal was recorded', async () => {
+    const onRemoved = () => Promise.reject(new Error('not recorded'));
+    await expect(prune({ pointIds: [], onRemoved })).rejects.toThrow('not recorded');
+    expect(stored()).toEqual(CONTENTS);
   });
 });
 
