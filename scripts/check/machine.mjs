@@ -105,6 +105,8 @@ export class Machine {
       NODE_OPTIONS,
       // Tests contact no external server, and every Node process would load these certificates at startup.
       NODE_EXTRA_CA_CERTS: undefined,
+      // Playwright sets FORCE_COLOR. With both, Node adds a warning to the output of the commands under test.
+      ...(setup.layer === 'e2e' && { NO_COLOR: undefined }),
     };
     const problem = await runChild(command, { log, signal, env });
     const results = resultsOf(tests, beforeAbort ?? readReport(report), { problem, wasCut: signal.aborted });
