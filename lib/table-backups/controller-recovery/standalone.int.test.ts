@@ -37,5 +37,6 @@ database("dfs://solo", VALUE, 1..3).createPartitionedTable(t, "t", "k").append!(
   expect(await found({ clusterId, from: 'metadata' })).toHaveProperty('RECOVERY-NO-DATA');
   await succeeds(beginAccepting(recoverController, { clusterId, from: 'tables' }, admin));
   expect(Number(await ask('exec count(*) from loadTable("dfs://solo", "t")'))).toBe(3);
-  expect(await ask('"early" in getUserList()')).toBeTruthy();
+  expect(Number(await ask('"early" in getUserList()'))).toBe(1);
+  expect(Number(await ask('"never" in getUserList()'))).toBe(0);
 });
