@@ -4,7 +4,7 @@ import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { Table, Td } from '@/components/ui/table';
 import { useWhen } from '@/components/ui/time';
-import type { ChannelRow } from '@/lib/alerts/channel-schemas';
+import type { ChannelRow } from '@/lib/alerts/channels/channel-schemas';
 import type { Severity } from '@/lib/alerts/types';
 import { useT } from '@/lib/core/i18n/client';
 import { EnabledBadge } from './alert-cells';

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
-import type { CoverageGaps } from '@/lib/alerts/coverage';
+import type { CoverageGaps } from '@/lib/alerts/channels/coverage';
 import { kinds } from '@/lib/alerts/kinds';
 import { groupBy } from '@/lib/core/group-by';
 import { useT } from '@/lib/core/i18n/client';

@@ -2,9 +2,9 @@ import Form from 'next/form';
 import { Button, buttonClass } from '@/components/ui/button';
 import { NamedOptions, SelectField } from '@/components/ui/field';
 import { Link } from '@/components/ui/link';
+import type { HistoryFilter } from '@/lib/alerts/incidents/view';
 import { kinds } from '@/lib/alerts/kinds';
 import { alertKinds, severities } from '@/lib/alerts/types';
-import type { HistoryFilter } from '@/lib/alerts/view';
 import { severityNames } from '@/lib/alerts/words';
 import { getT } from '@/lib/core/i18n/locale';
 

@@ -5,7 +5,7 @@ import { Link } from '@/components/ui/link';
 import { EmptyState } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
-import type { AlertRow } from '@/lib/alerts/view';
+import type { AlertRow } from '@/lib/alerts/incidents/view';
 import { actorName } from '@/lib/core/format/actor-name';
 import { span } from '@/lib/core/format/when';
 import { useT } from '@/lib/core/i18n/client';

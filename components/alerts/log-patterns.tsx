@@ -8,7 +8,7 @@ import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
-import type { LogPattern, PatternInput } from '@/lib/alerts/log-patterns';
+import type { LogPattern, PatternInput } from '@/lib/alerts/observe/logs/log-patterns';
 import { useT } from '@/lib/core/i18n/client';
 import { EnabledBadge, SeverityBadge } from './alert-cells';
 import { type ClusterNodes, LogPatternForm } from './log-pattern-form';

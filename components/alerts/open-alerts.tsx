@@ -12,7 +12,7 @@ import { Notice } from '@/components/ui/notice';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import { useWhen } from '@/components/ui/time';
-import type { AlertRow, OpenAlerts } from '@/lib/alerts/view';
+import type { AlertRow, OpenAlerts } from '@/lib/alerts/incidents/view';
 import { span } from '@/lib/core/format/when';
 import { fetchJson } from '@/lib/core/http/fetch-json';
 import { useT } from '@/lib/core/i18n/client';

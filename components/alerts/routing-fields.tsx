@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { Button } from '@/components/ui/button';
 import { CheckboxField, TextField } from '@/components/ui/field';
 import { toggled } from '@/components/ui/toggled';
-import { mentionHelp } from '@/lib/alerts/mentions';
+import { mentionHelp } from '@/lib/alerts/transports/mentions';
 import { useT } from '@/lib/core/i18n/client';
 import type { Routing } from '@/lib/platform/announcements/routing';
 import type { PartProps } from './channel-draft';

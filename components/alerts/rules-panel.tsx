@@ -8,7 +8,7 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import { kinds } from '@/lib/alerts/kinds';
-import type { RuleRow } from '@/lib/alerts/rules';
+import type { RuleRow } from '@/lib/alerts/rules/rules';
 import type { AlertKind } from '@/lib/alerts/types';
 import { useT } from '@/lib/core/i18n/client';
 import { EnabledBadge, SeverityBadge } from './alert-cells';

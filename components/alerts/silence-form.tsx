@@ -6,7 +6,7 @@ import { fieldsOf } from '@/components/form/fields-of';
 import type { Action } from '@/components/form/use-action';
 import { NamedOptions, SelectField, TextField } from '@/components/ui/field';
 import { kinds } from '@/lib/alerts/kinds';
-import type { SilenceInput } from '@/lib/alerts/silences';
+import type { SilenceInput } from '@/lib/alerts/rules/silences';
 import { type AlertKind, alertKinds } from '@/lib/alerts/types';
 import { useT } from '@/lib/core/i18n/client';
 

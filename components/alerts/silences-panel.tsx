@@ -11,7 +11,7 @@ import { EmptyState, Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import { kinds } from '@/lib/alerts/kinds';
-import type { SilenceRow } from '@/lib/alerts/silences';
+import type { SilenceRow } from '@/lib/alerts/rules/silences';
 import { actorName } from '@/lib/core/format/actor-name';
 import { useT } from '@/lib/core/i18n/client';
 import { type SilenceChoices, SilenceForm } from './silence-form';

@@ -5,7 +5,7 @@ import { ActionForm } from '@/components/form/action-form';
 import type { Action } from '@/components/form/use-action';
 import { NamedOptions, SelectField, TextField } from '@/components/ui/field';
 import { kinds, type Limit } from '@/lib/alerts/kinds';
-import type { ThresholdInput, ThresholdRow } from '@/lib/alerts/thresholds';
+import type { ThresholdInput, ThresholdRow } from '@/lib/alerts/rules/thresholds';
 import type { Rule } from '@/lib/alerts/types';
 import { useT } from '@/lib/core/i18n/client';
 

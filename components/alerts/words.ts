@@ -1,5 +1,5 @@
 import type { Tone } from '@/components/ui/badge';
-import type { Preset, tlsModes } from '@/lib/alerts/channel-schemas';
+import type { Preset, tlsModes } from '@/lib/alerts/channels/channel-schemas';
 import type { Severity } from '@/lib/alerts/types';
 import type { Text } from '@/lib/core/text';
 

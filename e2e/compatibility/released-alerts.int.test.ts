@@ -3,10 +3,10 @@
 
 import path from 'node:path';
 import { beforeAll, expect, test, vi } from 'vitest';
-import { openSecrets } from '@/lib/alerts/channel-secrets';
-import { listPatterns } from '@/lib/alerts/log-patterns';
-import { listRules, rulesFor } from '@/lib/alerts/rules';
-import { listSilences } from '@/lib/alerts/silences';
+import { openSecrets } from '@/lib/alerts/channels/channel-secrets';
+import { listPatterns } from '@/lib/alerts/observe/logs/log-patterns';
+import { listRules, rulesFor } from '@/lib/alerts/rules/rules';
+import { listSilences } from '@/lib/alerts/rules/silences';
 import { resumeOperation } from '@/lib/change-control/start';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';

@@ -1,12 +1,12 @@
 import 'server-only';
 import { type JobState, jobStates } from '@/lib/core/scheduler/scheduler';
 import { db } from '@/lib/platform/db/client';
-import { CHANNEL_FAILING, enabledChannelHealth } from './channel-health';
-import type { ChannelHealth } from './channel-schemas';
-import { evaluate, type Memory, memoryOf, openOf } from './evaluate';
+import { CHANNEL_FAILING, enabledChannelHealth } from './channels/channel-health';
+import type { ChannelHealth } from './channels/channel-schemas';
+import { storeEvents } from './incidents/store';
 import { deckKinds } from './kinds-deck';
-import { currentRules } from './rules';
-import { storeEvents } from './store';
+import { evaluate, type Memory, memoryOf, openOf } from './rules/evaluate';
+import { currentRules } from './rules/rules';
 import type { AlertKind, Observation } from './types';
 
 /** A job that has not succeeded since a restart keeps its alert. */

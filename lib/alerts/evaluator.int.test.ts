@@ -12,8 +12,8 @@ import { planOf } from '@/lib/testing/runs/plans';
 import { restart, withDatabase } from '@/lib/testing/runs/with-database';
 import { ledArgs } from '@/lib/testing/step-args';
 import { Evaluator } from './evaluator';
-import { alertHistory, openAlertCounts, openAlerts } from './queries';
-import { currentRules, listRules, resetRule, saveRule } from './rules';
+import { alertHistory, openAlertCounts, openAlerts } from './incidents/queries';
+import { currentRules, listRules, resetRule, saveRule } from './rules/rules';
 import { type AlertKind, alertKinds } from './types';
 
 const anna = { userId: undefined, userName: 'anna' };

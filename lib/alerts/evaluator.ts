@@ -9,13 +9,13 @@ import { observedState } from '@/lib/monitoring/state/observed';
 import { expectations, noteSeenRunning } from '@/lib/monitoring/state/planned-stops';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
 import { sharedValue } from '@/lib/platform/db/shared-value';
-import { addReason } from './add-reason';
-import { evaluate, type Memory, memoryOf, openOf, subjectsOf } from './evaluate';
-import { readFacts } from './facts';
+import { addReason } from './incidents/add-reason';
+import { openAlertKeys, storeEvents } from './incidents/store';
 import { wasMissedInMaintenance } from './maintenance';
 import { observe, observeGone } from './observe';
-import { rulesFor } from './rules';
-import { openAlertKeys, storeEvents } from './store';
+import { readFacts } from './observe/facts';
+import { evaluate, type Memory, memoryOf, openOf, subjectsOf } from './rules/evaluate';
+import { rulesFor } from './rules/rules';
 import type { AlertEvent } from './types';
 
 /** The longest that an alert waits for its cause to be determined. */

@@ -1,6 +1,6 @@
 import { lineHead } from '@/lib/monitoring/logs/format';
 import { probeOf } from '@/lib/monitoring/probes/results';
-import type { AlertRow } from './view';
+import type { AlertRow } from './incidents/view';
 
 type Linked = Pick<AlertRow, 'rule' | 'subject' | 'seen' | 'hostId'> & { cluster: { id: string } | null };
 

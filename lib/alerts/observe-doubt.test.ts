@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { nodeStatus, statusWith } from '@/lib/testing/alerts/scene';
 import { observe as stateOf } from '@/lib/testing/on-call/observe';
 import { layouts } from '@/lib/testing/on-call/scenarios';
-import { evaluate, type Memory } from './evaluate';
 import { standardRule } from './kinds';
 import { observe } from './observe';
+import { evaluate, type Memory } from './rules/evaluate';
 
 test('a silence without evidence raises only a warning, after a minute', () => {
   const world = layouts.standalone;

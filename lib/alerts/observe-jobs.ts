@@ -1,7 +1,7 @@
 import { groupBy } from '@/lib/core/group-by';
 import { jobFamily, jobName } from '@/lib/monitoring/streams/jobs';
 import { minuteOf } from './format-minute';
-import { allClear, listing } from './listing';
+import { allClear, listing } from './incidents/listing';
 import type { FailedJob, Observed, Rule, Scene } from './types';
 
 const hourMs = 3_600_000;

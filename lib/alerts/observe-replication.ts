@@ -1,6 +1,6 @@
 import { formatDuration } from '@/lib/core/format/units';
 import { current, type ReplicationState } from '@/lib/monitoring/streams/state';
-import { allClear, listing } from './listing';
+import { allClear, listing } from './incidents/listing';
 import type { Observed, Rule, Scene } from './types';
 
 const MINUTE_MS = 60_000;

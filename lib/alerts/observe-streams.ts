@@ -6,7 +6,7 @@ import { isReported } from '@/lib/monitoring/streams/reported';
 import { current, type NodeStreams, type Reading, type WatchedNode } from '@/lib/monitoring/streams/state';
 import type { EngineRow } from '@/lib/monitoring/streams/view-types';
 import { parseTopic } from '@/lib/protocols/dolphindb/stream-topic';
-import { allClear, listing } from './listing';
+import { allClear, listing } from './incidents/listing';
 import type { Observed, Rule, Scene } from './types';
 
 /** Observes the nodes with a current reading. Those that `isSuspect` rejects are good. */

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { ClusterStatus, NodeStatus } from '@/lib/monitoring/status/types';
 import { node, now, reports, scene, status } from '@/lib/testing/alerts/observations';
-import { evaluate } from './evaluate';
 import { standardRule } from './kinds';
 import { observe, observeGone } from './observe';
+import { evaluate } from './rules/evaluate';
 import type { AlertKind, Facts, LogHit, Scene } from './types';
 
 describe('node down', () => {

@@ -21,11 +21,11 @@ import { addresses, consoleAccount } from '@/lib/testing/sandbox';
 import { onHost } from '@/lib/testing/ssh/sandbox';
 import { deployStandalone } from '@/lib/testing/standalone';
 import { withWorld } from '@/lib/testing/world';
-import { readFacts } from './facts';
-import { failedJobsOf, sampleFailedJobs } from './failed-jobs';
-import { logHitsOf, sampleLogLines } from './log-lines';
 import { observe } from './observe';
-import { currentRules } from './rules';
+import { readFacts } from './observe/facts';
+import { failedJobsOf, sampleFailedJobs } from './observe/failed-jobs';
+import { logHitsOf, sampleLogLines } from './observe/logs/log-lines';
+import { currentRules } from './rules/rules';
 
 const SERVER = '/opt/dolphindb/server';
 const patience = { timeout: 60_000, interval: 100 };

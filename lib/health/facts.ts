@@ -1,9 +1,9 @@
 import 'server-only';
-import { answersFor } from '@/lib/alerts/answers';
-import { coverageOf } from '@/lib/alerts/coverage';
-import { readFacts } from '@/lib/alerts/facts';
-import { type LogScan, logScanOf } from '@/lib/alerts/log-lines';
-import { rulesFor } from '@/lib/alerts/rules';
+import { coverageOf } from '@/lib/alerts/channels/coverage';
+import { answersFor } from '@/lib/alerts/incidents/answers';
+import { readFacts } from '@/lib/alerts/observe/facts';
+import { type LogScan, logScanOf } from '@/lib/alerts/observe/logs/log-lines';
+import { rulesFor } from '@/lib/alerts/rules/rules';
 import type { Rule, Scene } from '@/lib/alerts/types';
 import { storedReport } from '@/lib/cluster/compatibility/check';
 import type { CompatibilityReport } from '@/lib/cluster/compatibility/report';

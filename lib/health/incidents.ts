@@ -1,6 +1,6 @@
 // Makes the results of the checks agree with the cluster's state. Pure.
 import { entryFor, incidentBehind, type Occurrence, occurrenceOf } from '@/lib/alerts/causes';
-import { adviceText, advisedRemedy } from '@/lib/alerts/remedies';
+import { adviceText, advisedRemedy } from '@/lib/alerts/incidents/remedies';
 import { joinTexts } from '@/lib/core/text';
 import { holdsData } from '@/lib/core/topology/roles';
 import type { Answers, Incident } from '@/lib/state/answers';

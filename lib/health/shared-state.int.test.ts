@@ -1,11 +1,11 @@
 // @needs hosts=0
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { DeckEvaluator } from '@/lib/alerts/deck-evaluator';
-import { deliverDue } from '@/lib/alerts/deliver';
+import { deliverDue } from '@/lib/alerts/delivery/deliver';
+import { queueFollowUps } from '@/lib/alerts/delivery/follow-ups';
 import { Evaluator } from '@/lib/alerts/evaluator';
-import { readFacts } from '@/lib/alerts/facts';
-import { queueFollowUps } from '@/lib/alerts/follow-ups';
-import { releaseWithheld } from '@/lib/alerts/store';
+import { releaseWithheld } from '@/lib/alerts/incidents/store';
+import { readFacts } from '@/lib/alerts/observe/facts';
 import { noteLost } from '@/lib/cluster/records/lost-hosts';
 import { setLease } from '@/lib/core/lease';
 import { logger } from '@/lib/core/logger';

@@ -1,8 +1,8 @@
 import { CoverageNotice } from '@/components/alerts/coverage-notice';
 import { OpenAlertsView } from '@/components/alerts/open-alerts';
 import { QueriesProvider } from '@/components/form/queries-provider';
-import { coverageGaps } from '@/lib/alerts/coverage';
-import { openAlerts } from '@/lib/alerts/queries';
+import { coverageGaps } from '@/lib/alerts/channels/coverage';
+import { openAlerts } from '@/lib/alerts/incidents/queries';
 import { can, highestRole, visibleClusters } from '@/lib/core/access';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';

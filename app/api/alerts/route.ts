@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { openAlerts } from '@/lib/alerts/queries';
+import { openAlerts } from '@/lib/alerts/incidents/queries';
 import { visibleClusters } from '@/lib/core/access';
 import { defineRoute } from '@/lib/identity/auth/route';
 

@@ -2,7 +2,7 @@
 
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { useLiveSummary, useRunNudge } from '@/components/monitoring/status/use-live';
-import type { AlertRow } from '@/lib/alerts/view';
+import type { AlertRow } from '@/lib/alerts/incidents/view';
 import { fetchJson } from '@/lib/core/http/fetch-json';
 import type { Outage } from '@/lib/monitoring/outages/types';
 import { isUnavailable } from '@/lib/monitoring/overview/rows';

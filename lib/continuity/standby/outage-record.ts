@@ -1,7 +1,7 @@
 // A Deck that loses PostgreSQL restarts after 15 seconds, so what it knows of the outage is also kept in a file.
 import 'server-only';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
-import type { Channel } from '@/lib/alerts/send';
+import type { Channel } from '@/lib/alerts/transports/send';
 import { dataPath } from '@/lib/core/env';
 import { logger } from '@/lib/core/logger';
 import { singleton } from '@/lib/core/singleton';

@@ -1,5 +1,5 @@
-import { cutText } from '@/lib/alerts/chat-text';
-import { moreAlerts } from '@/lib/alerts/compose';
+import { moreAlerts } from '@/lib/alerts/delivery/compose';
+import { cutText } from '@/lib/alerts/transports/chat-text';
 import type { Locale, Text } from '@/lib/core/text';
 import type { Announcement } from '@/lib/platform/announcements/announce';
 import { countWords, levelWords, verdictWords } from '../words';

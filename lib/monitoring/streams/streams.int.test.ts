@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { failedJobsOf, sampleFailedJobs } from '@/lib/alerts/failed-jobs';
+import { failedJobsOf, sampleFailedJobs } from '@/lib/alerts/observe/failed-jobs';
 import type { AlertKind } from '@/lib/alerts/types';
 import { onNode } from '@/lib/cluster/installations/sessions/login-session';
 import type { NodeArgs } from '@/lib/cluster/records/node';

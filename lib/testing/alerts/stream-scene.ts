@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, vi } from 'vitest';
-import { evaluate, type Memory, openOf, subjectsOf } from '@/lib/alerts/evaluate';
 import { standardRule } from '@/lib/alerts/kinds';
 import { streamKinds } from '@/lib/alerts/kinds-streams';
 import { observe } from '@/lib/alerts/observe';
+import { evaluate, type Memory, openOf, subjectsOf } from '@/lib/alerts/rules/evaluate';
 import type { AlertKind, Facts, Scene } from '@/lib/alerts/types';
 import { type ClusterStreams, newNode } from '@/lib/monitoring/streams/state';
 import { type Listings, readListings, streamingCluster } from '../streams';

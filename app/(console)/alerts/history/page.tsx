@@ -1,8 +1,8 @@
 import { HistoryFilterForm } from '@/components/alerts/history-filter';
 import { HistoryTable } from '@/components/alerts/history-table';
 import { Panel } from '@/components/ui/panel';
-import { alertedClusters, alertHistory } from '@/lib/alerts/queries';
-import { HistoryFilter } from '@/lib/alerts/view';
+import { alertedClusters, alertHistory } from '@/lib/alerts/incidents/queries';
+import { HistoryFilter } from '@/lib/alerts/incidents/view';
 import { pageUser } from '@/lib/identity/auth/session';
 
 type Params = Record<string, string | string[] | undefined>;

@@ -1,6 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
-import { acknowledgeAlert } from '@/lib/alerts/acknowledge';
+import { acknowledgeAlert } from '@/lib/alerts/incidents/acknowledge';
 import { severities } from '@/lib/alerts/types';
 import { notVisible, requireOn, wantedClusters } from '@/lib/core/access';
 import { db } from '@/lib/platform/db/client';

@@ -1,6 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
-import { answersFor } from '@/lib/alerts/answers';
+import { answersFor } from '@/lib/alerts/incidents/answers';
 import { listClusters } from '@/lib/cluster/records/queries';
 import type { ClusterSummary } from '@/lib/cluster/records/schemas';
 import type { Access } from '@/lib/core/access';
