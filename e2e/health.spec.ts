@@ -81,9 +81,7 @@ test('eleven problems are listed once each, and their buttons and remedies lead 
     await page.goto(`${cluster}/health`);
     await press(page, 'Check now');
   };
-  // An open Health page would poll between the two sessions.
   const openAs = async (user?) => {
-    await page.goto('about:blank');
     await signIn(page, user);
     await page.goto(`${cluster}/health`);
   };

@@ -109,7 +109,6 @@ test('on a phone, one user requests a restart and another approves it', async ({
   await tap(button(page, 'Save'));
   await expect(page.getByText('Saved.')).toBeVisible();
 
-  await page.goto('about:blank');
   await signIn(page, viewer);
   await page.goto(cluster);
   await tap(button(page.getByRole('grid'), 'computenode1'));
@@ -121,7 +120,6 @@ test('on a phone, one user requests a restart and another approves it', async ({
   await tap(button(page, 'Request approval'));
   await expect(button(page, 'Withdraw')).toBeVisible();
 
-  await page.goto('about:blank');
   await signIn(page);
   await open(page, '/runs');
   await fits(page, 'runs');
