@@ -4,6 +4,7 @@ import { counted, type Text } from '@/lib/core/text';
 import { isStandalone } from '@/lib/core/topology/roles';
 import type { Cause } from './answers';
 import { isRunning } from './condition';
+import { effectOf } from './effect';
 import {
   canElect,
   type HostFault,
@@ -22,7 +23,7 @@ import {
 } from './faults';
 import { isKeptDown } from './scope';
 import { serviceOf } from './service';
-import { slowNodes } from './slow-nodes';
+import { instabilitiesOf, slowNodes, unstableNodes } from './stability';
 import type { ClusterState, HostState, NodeCondition, NodeState, SkippedWork } from './types';
 import { fewHosts, fewNodes, type Names, names } from './wording';
 
@@ -91,12 +92,23 @@ function* changedHosts(state: ClusterState): Iterable<Found> {
   };
 }
 
+function instabilities(state: ClusterState, claim: Claim): Found[] {
+  claim(unstableNodes(state));
+  return instabilitiesOf(state);
+}
+
 function* hostFaults(state: ClusterState, claim: Claim): Iterable<Found> {
+  const unstable = unstableNodes(state);
+  const flaps = (host: HostState): boolean =>
+    unstable.length > 0 && nodesAt(state, [host]).every((node) => unstable.includes(node));
   for (const cause of Object.keys(HOST_TITLES) as HostFault[]) {
     const onlyDeck = cause === 'host-hidden' || cause === 'host-without-ssh';
     const isSilent = onlyDeck || cause === 'host-unreachable';
+    const isOfNetwork = ['host-unreachable', 'host-hidden', 'host-cut-off'].includes(cause);
     // A host in maintenance is expected to be off at times.
-    const hosts = hostsWith(state, cause).filter(({ maintenance }) => !(isSilent && maintenance === 'down'));
+    const hosts = hostsWith(state, cause).filter(
+      (host) => !(isSilent && host.maintenance === 'down') && !(isOfNetwork && flaps(host)),
+    );
     if (hosts.length === 0) continue;
     const nodes = claim(
       nodesAt(state, hosts).filter(({ condition }) => !onlyDeck || condition === 'unknown'),
@@ -241,7 +253,8 @@ function* skippedWork(state: ClusterState, claim: Claim): Iterable<Found> {
 /** These are causes only if no missing node explains them. */
 function* clusterFaults(state: ClusterState): Iterable<Found> {
   if (state.activeRun?.background === false) return;
-  if (hasFailedElection(state)) {
+  const isOneOfMany = effectOf(state).kind === 'intermittent';
+  if (hasFailedElection(state) && !isOneOfMany) {
     const title = {
       en: 'The controllers are running, but have no leader',
       zh: '控制节点在运行，但未选出 leader',
@@ -263,7 +276,7 @@ function* clusterFaults(state: ClusterState): Iterable<Found> {
         };
   }
   const notes = unexplainedFailures(state);
-  if (notes.length === 0) return;
+  if (notes.length === 0 || isOneOfMany) return;
   const title = state.failing?.reads
     ? { en: 'Deck’s test query fails', zh: 'Deck 的测试查询失败' }
     : { en: 'Deck’s test write fails', zh: 'Deck 的测试写入失败' };
@@ -277,6 +290,7 @@ const FINDERS: ((state: ClusterState, claim: Claim) => Iterable<Found>)[] = [
   maintenance,
   operations,
   skippedWork,
+  instabilities,
   reboots,
   nodeFaults,
   clusterFaults,
