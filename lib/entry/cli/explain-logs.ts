@@ -1,6 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { levelOf } from '@/lib/core/diagnosis/explain';
 import { type LogFinding, LogScanner } from '@/lib/core/diagnosis/scan';
+import type { UnknownErrors } from '@/lib/core/diagnosis/unknown-errors';
 import { decodeLines } from '@/lib/core/encoding/decode-stream';
 import { show } from '@/lib/core/show';
 import { UsageError } from './usage-error';
@@ -59,7 +60,9 @@ async function scan(file: string, scanner: LogScanner): Promise<string | undefin
 }
 
 /** Returns each known problem in a log (`-` is standard input) once, with its last line. With `unreadable`, only a part was read. */
-export async function explainLog(file: string): Promise<{ troubles: Trouble[]; unreadable?: string }> {
+export async function explainLog(
+  file: string,
+): Promise<{ troubles: Trouble[]; unknown: UnknownErrors; unreadable?: string }> {
   const scanner = new LogScanner();
   const reason = await scan(file, scanner);
   const troubles = scanner
@@ -67,7 +70,7 @@ export async function explainLog(file: string): Promise<{ troubles: Trouble[]; u
     .filter(({ impact }) => impact !== 'stop')
     .map(({ line, lineNumber, ...known }) => ({ ...known, file, line: lineNumber, seen: line }));
   const name = file === '-' ? 'standard input' : [...file].map(show).join('');
-  return { troubles, ...(reason && { unreadable: `${name}: ${reason}` }) };
+  return { troubles, unknown: scanner.unknown, ...(reason && { unreadable: `${name}: ${reason}` }) };
 }
 
 /** Returns the known problems in several logs; throws `UsageError` naming the first that cannot be read. */
