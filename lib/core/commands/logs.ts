@@ -69,12 +69,13 @@ const JOIN_ENTRIES = String.raw`{sub(/\r$/, ""); h = /^[0-9][0-9][0-9][0-9]-[0-9
 !h && n && n < 500 {n++; if (length(e) < 16000) e = e "\013" $0; next}
 {if (NR > 1) print substr(e, 1, 16000); e = $0; n = h}
 END {if (NR) print substr(e, 1, 16000)}`;
-const PAGE =
-  'NR <= k {next} t > b {m = 1; exit} {t += length($0) + 1; print "|" $0} END {print m ? "more" : "end"}';
+/** Keeps only as many of the last matches as a page of short lines can need. */
+const PAGE = `{a[NR] = $0; delete a[NR - k - int(b / 64) - 1]}
+END {for (i = NR - k; (i in a) && t <= b; i--) {t += length(a[i]) + 1; print "|" a[i]}; print (i > 0 ? "more" : "end")}`;
 
 /**
  * Returns the command that searches a range once per expression, so that no expression uses up another's page. It
- * prints each match after `|`, then `more` or `end`, packed as by `readLogParts`.
+ * prints each match after `|`, newest first, then `more` or `end`, packed as by `readLogParts`.
  */
 export function findCandidates(file: LogFile, expressions: Buffer[], order: CandidateOrder): string {
   const { from, to, skip, bytes } = order;

@@ -2,7 +2,6 @@ import 'server-only';
 import { setImmediate } from 'node:timers/promises';
 import { z } from 'zod';
 import { currentRules } from '@/lib/alerts/rules/rules';
-import { type LogHit, severities } from '@/lib/alerts/types';
 import { resolveNodes } from '@/lib/cluster/records/resolve-nodes';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { toAppError } from '@/lib/core/errors';
@@ -11,12 +10,12 @@ import { noteFault } from '@/lib/core/scheduler/faults';
 import { singleton } from '@/lib/core/singleton';
 import type { Text } from '@/lib/core/text';
 import { type Clean, lineCleaner } from '@/lib/monitoring/logs/clean';
-import { maskLikelySecrets } from '@/lib/monitoring/logs/redactor';
 import { db } from '@/lib/platform/db/client';
 import { sharingSessions } from '@/lib/protocols/dolphindb/session-pool';
 import { json } from '@/lib/runs/store';
 import { requireAccount } from '../failed-jobs';
-import { firstMatch } from './log-match';
+import { hitOf, type Reading, StoredHit } from './log-hit';
+import { matchingLines } from './log-match';
 import { type LogPattern, listPatterns } from './log-patterns';
 import type { Scan } from './log-scan';
 import { withLogSources } from './log-sources';
@@ -29,20 +28,12 @@ const State = z.object({
   renamed: z.record(z.string(), z.object({ file: z.string(), offset: z.number() })).optional(),
   /** The first timestamp of each file in `read`. */
   began: z.record(z.string(), z.string()).optional(),
-  hits: z.array(
-    z.object({
-      alias: z.string(),
-      pattern: z.string(),
-      name: z.object({ en: z.string(), zh: z.string() }),
-      severity: z.enum(severities),
-      line: z.string(),
-      at: z.number(),
-    }),
-  ),
+  hits: z.array(StoredHit),
 });
 type State = z.infer<typeof State>;
 
-const SHOWN_CHARS = 500;
+/** Per pattern, node and round. */
+const KEPT_LINES = 100;
 const LINE_CHARS = 4000;
 /** Other work gets a turn after this many entries. */
 const BATCH = 1000;
@@ -58,11 +49,13 @@ const known = () =>
     states: new Map<string, State>(),
     slow: new Set<string>(),
     scans: new Map<string, LogScan>(),
+    /** When each node's log was last read to its end. */
+    caughtUp: new Map<string, number>(),
     inTurn: keyedMutex(),
   }));
 
 /** Returns the recent matches in a cluster's logs. Undefined until the first scan. */
-export const logHitsOf = (clusterId: string): LogHit[] | undefined => known().states.get(clusterId)?.hits;
+export const logHitsOf = (clusterId: string): StoredHit[] | undefined => known().states.get(clusterId)?.hits;
 
 async function stateOf(clusterId: string): Promise<State> {
   const row =
@@ -77,13 +70,13 @@ async function keep(clusterId: string, now: State): Promise<void> {
 }
 
 /** An expression that times out is not tried again until it is changed. */
-function found(pattern: LogPattern, lines: string[]): string | undefined {
+function found(pattern: LogPattern, lines: string[]): string[] {
   try {
-    return lines[firstMatch(pattern, lines)];
+    return matchingLines(pattern, lines);
   } catch (err) {
     known().slow.add(pattern.text);
     logger().warn({ err, pattern: pattern.text }, 'a log pattern is too slow to match');
-    return undefined;
+    return [];
   }
 }
 
@@ -94,24 +87,25 @@ const tooSlow = ({ name }: LogPattern): Text => ({
 
 const isFor = ({ nodes }: LogPattern, alias: string) => nodes.length === 0 || nodes.includes(alias);
 
-/** Adds the first match of each pattern to `hits`. */
-function scanFor(patterns: LogPattern[], alias: string, clean: Clean, hits: LogHit[]): Scan {
-  const open = new Set(patterns.filter((each) => isFor(each, alias)));
-  const wanted = (): LogPattern[] => [...open].filter(({ text }) => !known().slow.has(text));
-  async function take(entries: string[]): Promise<void> {
-    for (let at = 0; at < entries.length && open.size > 0; at += BATCH) {
+/** Collects the newest matches of each pattern in `matches`. */
+function scanFor(patterns: LogPattern[], clean: Clean, matches: Map<LogPattern, string[]>): Scan {
+  const wanted = (): LogPattern[] => patterns.filter(({ text }) => !known().slow.has(text));
+  const take: Scan['take'] = async (entries, only) => {
+    let count = 0;
+    for (let at = 0; at < entries.length; at += BATCH) {
       if (at > 0) await setImmediate();
       // Match the masked text, so that a pattern cannot be used to guess a secret.
       const lines = entries.slice(at, at + BATCH).map((text) => clean(text.slice(0, LINE_CHARS)));
-      for (const pattern of wanted()) {
-        const line = found(pattern, lines);
-        if (line === undefined) continue;
-        open.delete(pattern);
-        const { text, name, severity } = pattern;
-        hits.push({ alias, pattern: text, name, severity, line: line.slice(0, SHOWN_CHARS), at: Date.now() });
+      for (const pattern of wanted().filter((each) => each === (only ?? each))) {
+        const added = found(pattern, lines);
+        count += added.length;
+        // Lines begin with their time.
+        if (added.length > 0)
+          matches.set(pattern, [...(matches.get(pattern) ?? []), ...added].sort().slice(-KEPT_LINES));
       }
     }
-  }
+    return count;
+  };
   return { wanted, take, gaps: [] };
 }
 
@@ -153,7 +147,8 @@ async function inspect(clusterId: string, unread: LogScan['unread']): Promise<vo
   const read: State['read'] = {};
   const renamed: State['renamed'] = {};
   const began: State['began'] = {};
-  const fresh: LogHit[] = [];
+  const fresh: [LogPattern, string[], Reading][] = [];
+  const { caughtUp } = known();
   for (const node of nodes) {
     const { alias } = node;
     let position: Position = {
@@ -161,26 +156,45 @@ async function inspect(clusterId: string, unread: LogScan['unread']): Promise<vo
       began: before.began?.[alias],
       renamed: before.renamed?.[alias],
     };
+    const key = `${clusterId} ${alias}`;
+    const matches = new Map<LogPattern, string[]>();
+    const reading: Reading = { alias, clock: undefined, since: 0, now: Date.now() };
     try {
-      const scan = scanFor(patterns, alias, clean, fresh);
-      position = await withLogSources(clusterId, node, (sources) => scanNewLines(sources, position, scan));
+      const scan = scanFor(
+        patterns.filter((each) => isFor(each, alias)),
+        clean,
+        matches,
+      );
+      await withLogSources(clusterId, node, async (sources, clock) => {
+        const next = await scanNewLines(sources, position, scan).finally(async () => {
+          if (matches.size > 0) reading.clock = await clock();
+        });
+        // A file that was replaced or shortened is read from its start, and may hold old lines.
+        if (next.began === position.began && Number(next.end) >= Number(position.end))
+          reading.since = caughtUp.get(key) ?? 0;
+        else caughtUp.delete(key);
+        position = next;
+      });
+      if (scan.gaps.length === 0) caughtUp.set(key, reading.now);
       unread.push(...scan.gaps.map((why) => ({ subject: alias, why })));
-      failing().delete(`${clusterId} ${alias}`);
+      failing().delete(key);
     } catch (err) {
       unread.push({ subject: alias, why: toAppError(err).text });
-      warnOnce(`${clusterId} ${alias}`, { err, clusterId, alias });
+      warnOnce(key, { err, clusterId, alias });
     }
+    for (const match of matches) fresh.push([...match, { ...reading, now: Date.now() }]);
     if (position.end !== undefined) read[alias] = position.end;
     if (position.began !== undefined) began[alias] = position.began;
     if (position.renamed) renamed[alias] = position.renamed;
   }
   for (const pattern of patterns)
     if (known().slow.has(pattern.text)) unread.push({ subject: '', why: tooSlow(pattern) });
-  // These lines leave Deck, so anything that looks like a secret goes too.
-  for (const hit of fresh) hit.line = maskLikelySecrets(hit.line);
   // A hit may have been acknowledged during the read.
-  const all = [...(logHitsOf(clusterId) ?? []), ...fresh];
-  const last = new Map(all.map((hit) => [`${hit.alias} ${hit.pattern}`, hit]));
+  const last = new Map(logHitsOf(clusterId)?.map((hit) => [`${hit.alias} ${hit.pattern}`, hit]));
+  for (const [pattern, lines, reading] of fresh) {
+    const subject = `${reading.alias} ${pattern.text}`;
+    last.set(subject, hitOf(pattern, lines, reading, last.get(subject)));
+  }
   await keep(clusterId, { read, began, renamed, hits: [...last.values()] });
 }
 

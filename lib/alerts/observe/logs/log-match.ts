@@ -14,19 +14,19 @@ const SECOND_TRY_MS = 1000;
 /** A separate context, because its regular expressions can be interrupted, unlike those of the main one. */
 const apart = createContext({ lines: [] as string[], text: '' });
 const inspect = new Script(
-  '(() => { const found = new RegExp(text, "i"); return lines.findIndex((line) => found.test(line)); })()',
+  '(() => { const found = new RegExp(text, "i"); return lines.filter((line) => found.test(line)); })()',
 );
 
-/** Returns the index of the first matching line, ignoring case, or -1. Throws SyntaxError and ERR_SCRIPT_EXECUTION_TIMEOUT. */
-export function firstMatch({ text, isRegex }: Wanted, lines: string[]): number {
+/** Returns the matching lines, ignoring case. Throws SyntaxError and ERR_SCRIPT_EXECUTION_TIMEOUT. */
+export function matchingLines({ text, isRegex }: Wanted, lines: string[]): string[] {
   if (!isRegex) {
     const small = text.toLowerCase();
-    return lines.findIndex((line) => line.toLowerCase().includes(small));
+    return lines.filter((line) => line.toLowerCase().includes(small));
   }
   Object.assign(apart, { lines, text });
   try {
-    return inspect.runInContext(apart, { timeout: MATCH_MS }) as number;
+    return inspect.runInContext(apart, { timeout: MATCH_MS }) as string[];
   } catch {
-    return inspect.runInContext(apart, { timeout: SECOND_TRY_MS }) as number;
+    return inspect.runInContext(apart, { timeout: SECOND_TRY_MS }) as string[];
   }
 }

@@ -7,7 +7,7 @@ import type { Text } from '@/lib/core/text';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
-import { firstMatch } from './log-match';
+import { matchingLines } from './log-match';
 
 const MAX_COUNT = 100;
 
@@ -31,6 +31,9 @@ export interface LogPattern extends Omit<PatternInput, 'id' | 'name'> {
   name: Text;
   clusterName?: string;
   updatedBy: string;
+  isBuiltIn: boolean;
+  /** A single line is only a warning. Once a user has saved the pattern, its severity applies to every line. */
+  escalates: boolean;
 }
 
 /** Names of the built-in patterns, by id. */
@@ -49,6 +52,8 @@ export const listPatterns = sharedValue('log-patterns', async (): Promise<LogPat
       ...row,
       name: (name === '' ? names[row.id] : undefined) ?? { en: name, zh: name },
       severity: severity as Severity,
+      isBuiltIn: row.id in names,
+      escalates: row.id === 'out-of-memory' && row.updatedBy === '',
       nodes: nodes.split(',').filter(Boolean),
       ...(cluster && { clusterName: cluster.name }),
     }))
@@ -60,7 +65,7 @@ const trial = [`${'a'.repeat(400)} ${'0'.repeat(400)}!`];
 
 function requireUsable(pattern: PatternInput): void {
   try {
-    firstMatch(pattern, trial);
+    matchingLines(pattern, trial);
   } catch (error) {
     throw new AppError('ALERT-PATTERN', {
       en: 'This regular expression is invalid or too slow.',

@@ -6,6 +6,7 @@ import type { HostLogReader } from '@/lib/monitoring/logs/host-reader';
 import { prefilterOf } from '@/lib/monitoring/logs/prefilter';
 import type { LogReader } from '@/lib/monitoring/logs/reader';
 import type { LogCursor } from '@/lib/monitoring/logs/types';
+import { REPEATS } from './log-hit';
 import type { Wanted } from './log-match';
 
 const MIB = 1024 * 1024;
@@ -21,9 +22,9 @@ const TAIL_BYTES = 16 * 1024;
 
 /** One node's patterns during one round. */
 export interface Scan {
-  /** Those that have not matched yet. */
   wanted(): Wanted[];
-  take(entries: string[]): Promise<void>;
+  /** Matches entries, oldest first, with one pattern or with all. Returns the number of matches. */
+  take(entries: string[], only?: Wanted): Promise<number>;
   /** Why lines may be missing. */
   gaps: Text[];
 }
@@ -73,24 +74,24 @@ async function searchRange(
   range: { file: string; from: number; to: number },
   scan: Scan,
 ): Promise<void> {
-  const fetch = async (wanted: Wanted[], skip: number, bytes: number) => {
-    const pages = await reader.candidates(wanted.map(prefilterOf), { ...range, skip, bytes });
-    await scan.take(pages.flatMap(({ entries }) => entries));
-    return pages;
-  };
+  const fetch = (wanted: Wanted[], skip: number, bytes: number) =>
+    reader.candidates(wanted.map(prefilterOf), { ...range, skip, bytes });
   const [firstBytes = 0, ...later] = PAGE_BYTES;
   const all = scan.wanted();
   const first = await fetch(all, 0, firstBytes);
   for (const [at, wanted] of all.entries()) {
     let page = first[at];
     let skip = 0;
-    const isOpen = (): boolean => page?.more === true && scan.wanted().includes(wanted);
+    const take = (): Promise<number> => scan.take(page?.entries.toReversed() ?? [], wanted);
+    let matches = await take();
+    const isOpen = (): boolean => page?.more === true && matches < REPEATS && scan.wanted().includes(wanted);
     for (const bytes of later) {
       if (!isOpen()) break;
       skip += page?.entries.length ?? 0;
       [page] = await fetch([wanted], skip, bytes);
+      matches += await take();
     }
-    if (isOpen()) scan.gaps.push(tooBroad(wanted));
+    if (matches === 0 && isOpen()) scan.gaps.push(tooBroad(wanted));
   }
 }
 

@@ -11,6 +11,7 @@ import { signedIn } from '@/lib/monitoring/logs/open';
 import { renamedLogOf } from '@/lib/monitoring/logs/renamed';
 import { ServerLogReader } from '@/lib/monitoring/logs/server-reader';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
+import type { LogClock } from './log-hit';
 import type { HostLog, LogSources } from './new-log-lines';
 
 const CONNECT_MS = 6000;
@@ -32,17 +33,26 @@ function hostLog(conn: HostConnection, node: ResolvedNode): HostLog {
 export async function withLogSources<T>(
   clusterId: string,
   node: ResolvedNode,
-  work: (sources: LogSources) => Promise<T>,
+  work: (sources: LogSources, clock: () => Promise<LogClock | undefined>) => Promise<T>,
 ): Promise<T> {
+  let searched: HostLog | undefined;
   const onHost: LogSources['onHost'] = async (search) => {
     const conn = await sharedConnection(node.hostId, { timeoutMs: CONNECT_MS });
-    return closeAfter(conn, () => search(hostLog(conn, node)));
+    return closeAfter(conn, () => {
+      searched = hostLog(conn, node);
+      return search(searched);
+    });
   };
   const session = await signedIn(node, { clusterId }).catch(toAppError);
   if (isAppError(session)) {
     if (session.code !== 'DDB-TIMEOUT') throw session;
-    return work({ server: { read: () => Promise.reject(session) }, onHost });
+    return work(
+      { server: { read: () => Promise.reject(session) }, onHost },
+      async () => searched?.named.clock,
+    );
   }
   const server = new ServerLogReader(session, node.alias);
-  return closeAfter(server, () => work({ server: server.snapshot(), onHost }));
+  // A container may be in a different time zone from its host.
+  const clock = async () => (await server.clock()) ?? searched?.named.clock;
+  return closeAfter(server, () => work({ server: server.snapshot(), onHost }, clock));
 }

@@ -7,7 +7,7 @@ import { HostLogReader } from '@/lib/monitoring/logs/host-reader';
 import { localHost } from '@/lib/testing/local-host';
 import { longLog, MemoryLog } from '@/lib/testing/logs';
 import { dirForTest } from '@/lib/testing/temp-dir';
-import { firstMatch, type Wanted } from './log-match';
+import { matchingLines, type Wanted } from './log-match';
 import type { Scan } from './log-scan';
 import { type LogSources, type Position, scanNewLines } from './new-log-lines';
 
@@ -30,22 +30,24 @@ async function watched(patterns: Wanted[], without?: 'host' | 'server') {
       server: without === 'server' ? { read: refuse } : new MemoryLog(readFileSync(path)),
       onHost: without === 'host' ? refuse : (work) => work({ named, renamed: async () => undefined }),
     };
-    let open = patterns;
+    const matched = new Set<Wanted>();
     let fetched = 0;
     const scan: Scan = {
       gaps: [],
-      wanted: () => open,
-      async take(entries) {
+      wanted: () => patterns,
+      async take(entries, only) {
         fetched += entries.length;
-        open = open.filter(({ text, isRegex }) =>
-          isRegex
-            ? !entries.some(RegExp.prototype.test, new RegExp(text, 'i'))
-            : firstMatch({ text, isRegex }, entries) < 0,
-        );
+        return (only ? [only] : patterns).flatMap((each) => {
+          const lines = each.isRegex
+            ? entries.filter(RegExp.prototype.test, new RegExp(each.text, 'i'))
+            : matchingLines(each, entries);
+          if (lines.length > 0) matched.add(each);
+          return lines;
+        }).length;
       },
     };
     position = await scanNewLines(sources, position, scan);
-    const found = patterns.filter((each) => !open.includes(each)).map(({ text }) => text);
+    const found = patterns.filter((each) => matched.has(each)).map(({ text }) => text);
     return { found, fetched, gaps: scan.gaps };
   }
   write(line('old'));
@@ -121,7 +123,7 @@ test('a pattern means the same on the host as in Deck', async () => {
 test('reports the part of a huge backlog that it skips without the host', async () => {
   const size = 100 * 1024 * 1024;
   const read = async (from: number) => ({ from, bytes: new Uint8Array(), size, file: '' });
-  const scan: Scan = { gaps: [], wanted: () => [], take: async () => {} };
+  const scan: Scan = { gaps: [], wanted: () => [], take: async () => 0 };
   await scanNewLines({ server: { read }, onHost: refuse }, { end: 0 }, scan);
   expect(scan.gaps).toMatchObject([{ en: expect.stringContaining('not scanned') }]);
 });
