@@ -23,7 +23,7 @@ import {
 } from './faults';
 import { isKeptDown } from './scope';
 import { serviceOf } from './service';
-import { instabilitiesOf, slowNodes, unstableNodes } from './stability';
+import { instabilitiesOf, isFlap, slowNodes, unstableNodes } from './stability';
 import type { ClusterState, HostState, NodeCondition, NodeState, SkippedWork } from './types';
 import { fewHosts, fewNodes, type Names, names } from './wording';
 
@@ -98,16 +98,12 @@ function instabilities(state: ClusterState, claim: Claim): Found[] {
 }
 
 function* hostFaults(state: ClusterState, claim: Claim): Iterable<Found> {
-  const unstable = unstableNodes(state);
-  const flaps = (host: HostState): boolean =>
-    unstable.length > 0 && nodesAt(state, [host]).every((node) => unstable.includes(node));
   for (const cause of Object.keys(HOST_TITLES) as HostFault[]) {
     const onlyDeck = cause === 'host-hidden' || cause === 'host-without-ssh';
     const isSilent = onlyDeck || cause === 'host-unreachable';
-    const isOfNetwork = ['host-unreachable', 'host-hidden', 'host-cut-off'].includes(cause);
     // A host in maintenance is expected to be off at times.
     const hosts = hostsWith(state, cause).filter(
-      (host) => !(isSilent && host.maintenance === 'down') && !(isOfNetwork && flaps(host)),
+      (host) => !(isSilent && host.maintenance === 'down') && !isFlap(state, host, cause),
     );
     if (hosts.length === 0) continue;
     const nodes = claim(
@@ -253,7 +249,7 @@ function* skippedWork(state: ClusterState, claim: Claim): Iterable<Found> {
 /** These are causes only if no missing node explains them. */
 function* clusterFaults(state: ClusterState): Iterable<Found> {
   if (state.activeRun?.background === false) return;
-  const isOneOfMany = effectOf(state).kind === 'intermittent';
+  const isOneOfMany = instabilitiesOf(state).length > 0 && effectOf(state).kind === 'intermittent';
   if (hasFailedElection(state) && !isOneOfMany) {
     const title = {
       en: 'The controllers are running, but have no leader',

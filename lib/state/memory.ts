@@ -12,6 +12,9 @@ const SAMPLE_MS = 15_000;
 /** A process that started this soon after a failure is the end of that failure. */
 const START_MS = 10_000;
 
+/** A shorter recovery is only Deck's sources disagreeing. */
+const FLICKER_MS = 1000;
+
 /** A `blip` is a failure that began and ended between two samples. */
 type Sample = 'good' | 'unknown' | 'failing' | 'blip' | 'repaired';
 
@@ -34,8 +37,13 @@ function advance(before: Streak | undefined, sample: Sample, at: number, ms: num
     return { ...before, failedAt, quietMs: quietMs + ms, ...(sample === 'good' && ended) };
   }
   const streak = { since: at, failures: 0, longestMs: 0, ...before, failedAt: at, quietMs: 0 };
+  const isFlicker = before && Math.abs(at - before.failedAt) < FLICKER_MS;
   if (streak.failingMs === undefined)
-    return { ...streak, failures: streak.failures + 1, failingMs: sample === 'blip' ? undefined : 0 };
+    return {
+      ...streak,
+      failures: streak.failures + (isFlicker ? 0 : 1),
+      failingMs: sample === 'blip' ? undefined : 0,
+    };
   const failingMs = streak.failingMs + ms;
   // What came before so long a failure no longer describes it.
   return { ...streak, failingMs, ...(failingMs > QUIET_MS && { failures: 1 }) };
@@ -72,7 +80,10 @@ export function remember(before: Memory | undefined, state: ClusterState, given:
   });
   const ofCluster = (name: 'reads' | 'writes' | 'elections' | 'probes', sample: Sample): Streak | undefined =>
     advance(before?.[name], given.busy.size > 0 ? planned : sample, at, ms);
-  const service = serviceOf(state);
+  // Most samples are of a sound cluster.
+  const isSound =
+    leader && !state.failing && !before?.reads && !before?.writes && state.nodes.every(isServing);
+  const service = isSound ? ({ reads: 'yes', writes: 'yes' } as const) : serviceOf(state);
   const served = (each: Availability): Sample =>
     fails(each) ? 'failing' : each === 'yes' ? 'good' : 'unknown';
   const isElected = leader && before?.leader && leader !== before.leader;

@@ -1,5 +1,6 @@
 // What the memory shows: failures that repeat, and slowness.
 import type { Text } from '@/lib/core/text';
+import { type HostFault, nodesAt } from './faults';
 import type { ClusterState, HostState, NodeState, Streak } from './types';
 import { fewHosts, fewNodes } from './wording';
 
@@ -68,6 +69,13 @@ export function instabilitiesOf(state: ClusterState): Instability[] {
 
 export const unstableNodes = (state: ClusterState): NodeState[] =>
   instabilitiesOf(state).flatMap(({ nodes = [] }) => nodes);
+
+/** Returns whether a host's fault is only the latest of its drop-outs. */
+export function isFlap(state: ClusterState, host: HostState, fault: HostFault): boolean {
+  if (fault !== 'host-unreachable' && fault !== 'host-hidden' && fault !== 'host-cut-off') return false;
+  const unstable = unstableNodes(state);
+  return unstable.length > 0 && nodesAt(state, [host]).every((node) => unstable.includes(node));
+}
 
 const SLOW_NOTE: Text = {
   en: 'A slow node is alive and needs no restart. Check its load, and the network between Deck and its host.',

@@ -70,7 +70,18 @@ describe('evaluate', () => {
   test('a value between the raise and clear thresholds neither raises nor clears an alert', () => {
     expect(play(each(100, 'between'))).toEqual([]);
     expect(types(play([...each(11, 'bad'), ...each(100, 'between')]))).toEqual(['11 raise']);
-    expect(play([...each(9, 'bad'), ...each(1, 'between'), ...each(9, 'bad')])).toEqual([]);
+    expect(play([...each(9, 'bad'), ...each(9, 'between'), ...each(9, 'bad')])).toEqual([]);
+  });
+
+  test.each([0, 5])('one better sample does not reset the wait, with clearS %i', (clearS) => {
+    for (const state of ['good', 'between'] as const) {
+      const sequence = [...each(9, 'bad'), ...each(1, state), ...each(9, 'bad')];
+      expect(types(play(sequence, [{ ...rule, clearS }]))).toEqual(['13 raise']);
+    }
+  });
+
+  test('a condition that has been over for clearS starts a new wait', () => {
+    expect(play([...each(9, 'bad'), ...each(6, 'good'), ...each(10, 'bad')])).toEqual([]);
   });
 
   test('missing data neither raises nor clears an alert, and pauses the timers', () => {

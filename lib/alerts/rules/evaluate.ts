@@ -3,9 +3,10 @@ import type { AlertEvent, AlertKind, Observation, Rule } from '../types';
 /** The state of one rule and subject between evaluations. Times in ms. */
 interface Watch {
   open: boolean;
-  /** When it became continuously bad, or continuously good. */
-  bad?: number;
-  good?: number;
+  last?: Observation['state'];
+  /** How much longer it has been bad than not, and how long it has been good without a break. */
+  badMs: number;
+  goodMs: number;
   /** When it was last evaluated. */
   at: number;
   /** What the open alert lists. Unknown after a restart. */
@@ -25,7 +26,7 @@ function fromKey(key: string): { kind: AlertKind; subject: string } {
 
 /** Returns the initial state of a newly started process, with these alerts open. */
 export function memoryOf(open: { kind: AlertKind; subject: string }[], now: number): Memory {
-  return new Map(open.map((alert) => [keyOf(alert), { open: true, at: now }]));
+  return new Map(open.map((alert) => [keyOf(alert), { open: true, at: now, badMs: 0, goodMs: 0 }]));
 }
 
 /** Returns the alerts that are open. */
@@ -36,29 +37,23 @@ export const openOf = (memory: Memory) =>
 export const subjectsOf = (memory: Memory): Set<string> =>
   new Set([...memory.keys()].map((key) => fromKey(key).subject));
 
-/** Shifts the timers by the unobserved time, or by a jump of the clock. */
-function paused(watch: Watch, now: number): Watch {
-  const gap = now - watch.at;
+/** The time since the last evaluation counts for what was seen then, unless it was unobserved or the clock jumped. */
+function evaluated(before: Watch | undefined, state: Observation['state'], now: number): Watch {
+  const { open = false, at = now, last, badMs = 0, goodMs = 0 } = before ?? {};
+  const ms = now < at || now - at > unseenMs ? 0 : now - at;
   return {
-    ...watch,
+    open,
     at: now,
-    ...(watch.bad === undefined ? {} : { bad: watch.bad + gap }),
-    ...(watch.good === undefined ? {} : { good: watch.good + gap }),
+    last: state,
+    badMs: open ? 0 : Math.max(0, badMs + (last === 'bad' ? ms : -ms)),
+    goodMs: state === 'good' && last === 'good' ? goodMs + ms : 0,
   };
 }
 
-function evaluated(before: Watch | undefined, state: Observation['state'], now: number): Watch {
-  const watch = before && Math.abs(now - before.at) > unseenMs ? paused(before, now) : before;
-  const open = watch?.open ?? false;
-  if (state === 'bad') return { open, at: now, bad: watch?.bad ?? now };
-  if (state === 'good') return { open, at: now, good: watch?.good ?? now };
-  return { open, at: now };
-}
-
-const lasted = (since: number | undefined, seconds: number, now: number) =>
-  since !== undefined && now - since >= seconds * 1000;
-
-/** Raises an alert after `forS` of bad observations, and clears it after `clearS` of good ones. Timers stop while a subject is not observed. Alerts of disabled rules are cleared. `now` is in ms. */
+/**
+ * Raises an alert once its subject has been bad for `forS` longer than not, so one good sample resets nothing. Only
+ * `clearS` of good ones do, and clear the alert. Alerts of disabled rules are cleared. `now` is in ms.
+ */
 export function evaluate(
   observations: Observation[],
   rules: Rule[],
@@ -70,7 +65,7 @@ export function evaluate(
   const next = new Map<string, Watch>();
   for (const [key, watch] of memory) {
     const { kind, subject } = fromKey(key);
-    if (enabled.has(kind)) next.set(key, paused(watch, now));
+    if (enabled.has(kind)) next.set(key, { ...watch, at: now });
     else if (watch.open) events.push({ type: 'clear', kind, subject });
   }
   for (const observation of observations) {
@@ -83,10 +78,11 @@ export function evaluate(
     const listed = memory.get(key)?.names;
     const names = state === 'bad' || state === 'superseded' ? observation.names : listed;
     if (names) watch.names = names;
-    if (!watch.open && lasted(watch.bad, rule.forS, now)) {
+    const isOver = state === 'good' && watch.goodMs >= rule.clearS * 1000;
+    if (!watch.open && state === 'bad' && watch.badMs >= rule.forS * 1000) {
       events.push({ type: 'raise', kind, subject, severity, message, seen });
       watch.open = true;
-    } else if (watch.open && lasted(watch.good, rule.clearS, now)) {
+    } else if (watch.open && isOver) {
       events.push({ type: 'clear', kind, subject });
       watch.open = false;
     } else if (watch.open && names && names.join() !== listed?.join()) {
@@ -100,7 +96,8 @@ export function evaluate(
         isWorse: state === 'bad' && names.some((name) => !known.has(name)),
       });
     }
-    if (watch.open || watch.bad !== undefined) next.set(key, watch);
+    const isPending = state === 'bad' || (watch.badMs > 0 && !(isOver && watch.goodMs > 0));
+    if (watch.open || isPending) next.set(key, watch);
     else next.delete(key);
   }
   return { events, memory: next };

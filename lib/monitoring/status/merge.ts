@@ -94,7 +94,8 @@ function surroundingsOf(nodes: Node[], all: Observed): Surroundings {
     strangers: new Set(
       table?.from === 'leader' ? online.filter(({ spec }) => !spec).map(({ row }) => row?.role) : [],
     ),
-    peers: links && peerViews(nodes, ports, links, table?.leader?.alias ?? table?.hiddenLeader),
+    // The bad link may be that of a leader whom Deck does not reach either, so such a leader is no yardstick.
+    peers: links && peerViews(nodes, ports, links, table?.leader?.alias),
   };
 }
 

@@ -88,6 +88,7 @@ export const nodeKeys: (keyof Plain)[] = [
   'hidden',
   'slow',
   'unconfirmed',
+  'suspended',
   'cutOff',
   'superseded',
   'displaced',
