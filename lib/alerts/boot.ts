@@ -43,7 +43,7 @@ const logsMs = 60_000;
 const pruneMs = 24 * 3_600_000;
 
 const stateOf = ({ source, leader, nodes }: ClusterStatus): string =>
-  `${source} ${leader?.alias} ${nodes.map(({ health }) => health)}`;
+  `${source} ${leader?.alias} ${nodes.map(({ health, unconfirmed }) => (unconfirmed ? `${health}?` : health))}`;
 
 const quietly = (work: Promise<unknown>) =>
   work.catch((err: unknown) => logger().error({ err }, 'a background alert task failed'));

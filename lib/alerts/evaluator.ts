@@ -10,6 +10,8 @@ import { expectations, noteSeenRunning } from '@/lib/monitoring/state/planned-st
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
 import { sharedValue } from '@/lib/platform/db/shared-value';
 import { addReason } from './incidents/add-reason';
+import type { Sample } from './incidents/membership';
+import { withSample } from './incidents/samples';
 import { openAlertKeys, storeEvents } from './incidents/store';
 import { wasMissedInMaintenance } from './maintenance';
 import { observe, observeGone } from './observe';
@@ -25,6 +27,7 @@ const destroyed = sharedValue('destroyed-clusters', destroyedIds);
 
 interface Watched {
   memory: Memory;
+  samples?: Sample[];
   /** An evaluation is in progress. They run one at a time, because each builds on the previous one. */
   busy: boolean;
 }
@@ -59,7 +62,7 @@ export class Evaluator {
 
   /** Evaluates one cluster. Never throws. */
   async evaluate(clusterId: string): Promise<void> {
-    const watched = this.clusters.get(clusterId) ?? { memory: new Map(), busy: false };
+    const watched: Watched = this.clusters.get(clusterId) ?? { memory: new Map(), busy: false };
     this.clusters.set(clusterId, watched);
     if (watched.busy) return;
     watched.busy = true;
@@ -100,9 +103,18 @@ export class Evaluator {
       open.filter(({ kind, subject }) => !seen.has(`${kind} ${subject}`)),
     );
     const { events, memory } = evaluate([...observations, ...gone], rules, watched.memory, now);
-    await storeEvents(clusterId, await withReasons(clusterId, events), new Date(now));
+    const samples = withSample(watched.samples ?? [], state, now);
+    const dated = events.map((event) => ({
+      at: now - (rules.find(({ kind }) => kind === event.kind)?.forS ?? 0) * 1000,
+      ...event,
+    }));
+    await storeEvents(clusterId, await withReasons(clusterId, dated), new Date(now), {
+      nodes: state.nodes,
+      samples,
+    });
     // Update the state last, so that the evaluation is repeated if storing failed.
     watched.memory = memory;
+    watched.samples = samples;
   }
 }
 

@@ -1,7 +1,10 @@
-import { formatTime } from '@/lib/core/format/units';
+import { formatDuration, formatTime } from '@/lib/core/format/units';
 import { counted, type Locale, pick, type Text } from '@/lib/core/text';
 import type { AnnouncedEvent } from '@/lib/platform/announcements/announce';
+import type { Effect } from '@/lib/state/answers';
 import { addedEvidence } from '../evidence';
+import { gravity, harmsClients } from '../incidents/course';
+import { effectText } from '../incidents/effect-text';
 import { kinds } from '../kinds';
 import type { AlertKind, Severity } from '../types';
 import { severityNames, subjectLabel } from '../words';
@@ -22,6 +25,19 @@ export interface NoticeItem {
   seen: string;
   raisedAt: string;
   clearedAt: string | null;
+  incidentId?: string | null;
+  /** What the cluster's clients experience now. */
+  effect?: Effect | undefined;
+  /** For people, the alert stands for its whole incident. */
+  summary?: {
+    /** The incident's own share of the effect. */
+    effect: Effect | undefined;
+    cause: Text | undefined;
+    /** The alert's own message no longer holds. */
+    isPast: boolean;
+    others: Pick<NoticeItem, 'rule' | 'subject'>[];
+    affectedMs?: { reads: number; writes: number } | undefined;
+  };
 }
 
 /** One message, as text and as JSON (docs/reference/checks.md). */
@@ -40,23 +56,39 @@ const KEYWORD = 'DolphinDB Deck';
 
 /** More alerts than this are only counted. */
 const listed = 20;
+const related = 5;
 
 const over: Text = { en: 'resolved', zh: '已恢复' };
-const repeated: Text = { en: 'critical, not acknowledged', zh: '严重，仍未确认' };
+const repeated: Text = { en: ', not acknowledged', zh: '，仍未确认' };
 const seenWord: Text = { en: 'Observed', zh: '观测值' };
 const remedyWord: Text = { en: 'What to do', zh: '处理建议' };
 const sinceWord: Text = { en: 'Since', zh: '发生时间' };
 const untilWord: Text = { en: 'Resolved', zh: '恢复时间' };
+const alsoWord: Text = { en: 'Related alerts', zh: '相关告警' };
+const affectedWords = [
+  ['reads', { en: 'Reads affected', zh: '读取受影响时长' }],
+  ['writes', { en: 'Writes affected', zh: '写入受影响时长' }],
+] as const;
+const notSeen: Text = { en: 'not observed', zh: '未观测到' };
+
+const dotted = (...parts: (string | undefined)[]): string => parts.filter(Boolean).join(' · ');
+
+/** A problem that has no part in the effect states it without a label. */
+function effectOn({ summary, effect }: NoticeItem, locale: Locale): string | undefined {
+  const known = summary && effect?.kind !== 'unknown' ? effect?.headline : undefined;
+  const own = summary?.effect;
+  const isOthersOutage = effect && own && harmsClients(effect) && !harmsClients(own);
+  const text = own && !isOthersOutage ? effectText(own) : known;
+  return text && pick(text, locale).replace(/[.。]$/, '');
+}
+
+const nameOf = ({ rule, subject }: Pick<NoticeItem, 'rule' | 'subject'>, locale: Locale): string =>
+  dotted(pick(kinds[rule].name, locale), pick(subjectLabel(subject), locale));
 
 function headline(item: NoticeItem, locale: Locale): string {
-  const open = item.repeat ? repeated : severityNames[item.severity];
-  const mark = item.event === 'cleared' ? over : open;
-  const location = [
-    item.cluster?.name,
-    pick(kinds[item.rule].name, locale),
-    pick(subjectLabel(item.subject), locale),
-  ].filter(Boolean);
-  return `[${pick(mark, locale)}] ${location.join(' · ')}`;
+  const open = pick(severityNames[item.severity], locale) + (item.repeat ? pick(repeated, locale) : '');
+  const mark = item.event === 'cleared' ? pick(over, locale) : open;
+  return `[${mark}] ${dotted(effectOn(item, locale), item.cluster?.name, nameOf(item, locale))}`;
 }
 
 function paragraph(item: NoticeItem, earlier: NoticeItem[], locale: Locale): string {
@@ -75,7 +107,19 @@ function paragraph(item: NoticeItem, earlier: NoticeItem[], locale: Locale): str
           ...(isAdvised ? [] : [line(remedyWord, pick(item.remedy ?? kinds[item.rule].remedy, locale))]),
           raised,
         ];
-  return [headline(item, locale), pick(item.message, locale), ...more].join('\n');
+  const { cause, isPast, others = [], affectedMs } = item.summary ?? {};
+  const names = [
+    ...others.slice(0, related).map((each) => nameOf(each, locale)),
+    ...moreAlerts(others.length - related, locale),
+  ];
+  if (names.length > 0) more.push(line(alsoWord, names.join(locale === 'zh' ? '；' : '; ')));
+  if (affectedMs)
+    for (const [what, word] of affectedWords)
+      more.push(line(word, affectedMs[what] > 0 ? formatDuration(affectedMs[what]) : pick(notSeen, locale)));
+  const what = [cause, !(cause && isPast) && item.message].flatMap((text) =>
+    text ? pick(text, locale) : [],
+  );
+  return [headline(item, locale), ...what, ...more].join('\n');
 }
 
 function subjectOf(items: NoticeItem[], locale: Locale): string {
@@ -90,11 +134,14 @@ function subjectOf(items: NoticeItem[], locale: Locale): string {
       : [raised ? counted(raised, 'alert') : '', cleared ? `${cleared} resolved` : '']
           .filter(Boolean)
           .join(', ');
-  return `${KEYWORD} [${counts}] ${names}`.trimEnd();
+  return `${KEYWORD} [${counts}] ${dotted(only && effectOn(only, locale), names)}`.trimEnd();
 }
 
 const worst = (item: NoticeItem) =>
   (item.event === 'cleared' ? 10 : 0) + Object.keys(severityNames).indexOf(item.severity);
+
+const harm = ({ event, summary }: NoticeItem): number =>
+  event === 'raised' && summary?.effect && harmsClients(summary.effect) ? gravity(summary.effect) : 0;
 
 const envelope = (sentAt: Date) => ({ version: 1, source: 'dolphindb-deck', sentAt: sentAt.toISOString() });
 
@@ -114,9 +161,9 @@ function latest(items: NoticeItem[]): NoticeItem[] {
   return items.filter((item) => kept.has(item));
 }
 
-/** Combines alerts into one message, most severe first. `link` is Deck's Alerts page. */
+/** Combines alerts into one message, outages first, then by severity. `link` is Deck's Alerts page. */
 export function composeNotice(items: NoticeItem[], locale: Locale, link: string, sentAt: Date): Notice {
-  const sorted = [...items].sort((a, b) => worst(a) - worst(b));
+  const sorted = [...items].sort((a, b) => harm(b) - harm(a) || worst(a) - worst(b));
   const current = latest(sorted);
   const total = current.length;
   const paragraphs = current
@@ -128,6 +175,7 @@ export function composeNotice(items: NoticeItem[], locale: Locale, link: string,
   const outline = { title: total === 1 ? KEYWORD : subject, paragraphs, total, link, locale };
   const alerts = sorted.map((item) => ({
     ...item,
+    effect: item.effect && { ...item.effect, headline: pick(item.effect.headline, locale) },
     name: pick(kinds[item.rule].name, locale),
     message: pick(item.message, locale),
     remedy: pick(item.remedy ?? kinds[item.rule].remedy, locale),

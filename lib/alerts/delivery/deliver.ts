@@ -2,17 +2,17 @@ import 'server-only';
 import { groupBy } from '@/lib/core/group-by';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
+import type { AlertChannel } from '@/lib/platform/db/generated/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
 import type { Outcome } from '../channels/channel-schemas';
 import { fitsChat } from '../transports/chat-text';
 import { alertsLink, type Channel } from '../transports/send';
 import { retryAfterMs } from './backoff';
-import { combine } from './combine';
 import { composeAnnouncement } from './compose';
 import { dropNeedlessRepeats } from './follow-ups';
 import { isReport, pending, type Queued, readQueue, updateQueued, updateRetries } from './queue';
 import { forgetRecipients, rejectionOf, sendAlerts, sendAnnouncements } from './send-alerts';
-import { chatServiceOf, takeTurn } from './turns';
+import { chatServiceOf, isReadByPeople, takeTurn } from './turns';
 
 /** The maximum number of events per message. The rest go in another message. */
 const AT_ONCE = { alert: 200, announcement: 20 };
@@ -23,9 +23,25 @@ function dueOf(queue: Queued[], now: Date): Set<Queued> {
   return new Set(queue.filter((row, at) => at <= (lastDue.get(row.key) ?? -1)));
 }
 
-/** A JSON webhook is read by a program, which gets every event as it comes. */
-const isReadByPeople = (channel: Channel): boolean =>
-  channel.kind === 'email' || chatServiceOf(channel) !== undefined;
+/** A message about an incident says all that is known, so it takes the incident's other events along. */
+function gatherIncidents(queue: Queued[], now: Date): Queued[] {
+  const incidentOf = (row: Queued): string => (row.kind === 'alert' && row.item.incidentId) || row.id;
+  const due = new Set(queue.filter(({ nextAt }) => nextAt <= now).map(incidentOf));
+  return queue.map((row) => (row.attempts === 0 && due.has(incidentOf(row)) ? { ...row, nextAt: now } : row));
+}
+
+const REPORTS_WAIT_MS = 5 * 60_000;
+
+/** Reports wait for others that were due at the same time. */
+async function gatherReports(queue: Queued[]): Promise<Queued[]> {
+  const reports = queue.filter((row) => isReport(row) && row.attempts === 0);
+  const [oldest] = reports;
+  if (!oldest) return queue;
+  const where = { dueAt: { lte: new Date(oldest.at) }, cluster: { deployedAt: { not: null } } };
+  if ((await db().reportSchedule.count({ where })) === 0) return queue;
+  const nextAt = new Date(oldest.at + REPORTS_WAIT_MS);
+  return queue.map((row) => (reports.includes(row) ? { ...row, nextAt } : row));
+}
 
 function reportsFit(channel: Channel, rows: Queued[]): boolean {
   if (!isReadByPeople(channel) || !rows.every(isReport)) return false;
@@ -52,7 +68,7 @@ const sending = () => singleton('alert-sending', () => new Set<string>());
 /** Channels that have just failed to take their oldest message, and still have events due. */
 const stuck = () => singleton('alert-stuck', () => new Set<string>());
 
-function sendBatch(channel: Channel, batch: Queued[], now: Date): Promise<Outcome> {
+function sendBatch(channel: AlertChannel, batch: Queued[], now: Date): Promise<Outcome> {
   const alerts = batch.filter((row) => row.kind === 'alert');
   const announcements = batch.filter((row) => row.kind === 'announcement');
   return alerts.length > 0
@@ -83,7 +99,8 @@ async function sendNext(channelId: string, now: Date): Promise<boolean> {
   const channel = await db().alertChannel.findUnique({ where: { id: channelId } });
   if (channel) await dropNeedlessRepeats(channel, now);
   const stored = await readQueue(channelId);
-  const queue = channel?.enabled && isReadByPeople(channel) ? await combine(channelId, stored, now) : stored;
+  const queue =
+    channel?.enabled && isReadByPeople(channel) ? await gatherReports(gatherIncidents(stored, now)) : stored;
   const due = dueOf(queue, now);
   if (!channel?.enabled || due.size === 0) {
     stuck().delete(channelId);

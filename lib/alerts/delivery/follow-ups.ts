@@ -5,33 +5,41 @@ import { db, type Tx } from '@/lib/platform/db/client';
 import type { AlertChannel } from '@/lib/platform/db/generated/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
 import { nudgeDeliveries } from '../events';
-import { activeSilences, covers } from '../rules/silences';
+import { unsilenced } from '../rules/silences';
+import { receives } from './enqueue';
 import { pending } from './queue';
+import { isReadByPeople } from './turns';
 
 type Reader = Pick<Tx, 'alert' | 'alertChannel' | 'alertDelivery' | 'alertSilence'>;
 
 const unattended = {
   clearedAt: null,
   acknowledgedAt: null,
+  incident: { isNot: { acknowledgedAt: { not: null } } },
   withheld: false,
   rule: { not: 'run-ended' },
 } as const;
 
-async function unattendedAlerts(tx: Reader, now: Date) {
-  const silences = await activeSilences(tx, now);
-  const alerts = await tx.alert.findMany({
-    where: unattended,
-    select: { id: true, clusterId: true, rule: true, subject: true, severity: true },
-  });
-  return alerts.filter((alert) => !silences.some((silence) => covers(silence, alert)));
-}
+const unattendedAlerts = async (tx: Reader, now: Date) =>
+  unsilenced(
+    tx,
+    await tx.alert.findMany({
+      where: unattended,
+      include: { incident: { select: { closedAt: true, alerts: { select: { id: true } } } } },
+    }),
+    now,
+  );
 
 /** Returns, by alert and channel, when the last delivery ended. It is infinite while one waits, so that none pile up. */
 async function lastDeliveries(tx: Reader): Promise<Map<string, number>> {
   const groups = await tx.alertDelivery.groupBy({
     by: ['alertId', 'channelId'],
-    // What was dropped without an attempt, because the channel was off, is still owed.
-    where: { alert: unattended, OR: [{ givenUpAt: null }, { attempts: { gt: 0 } }] },
+    where: {
+      alert: { OR: [{ clearedAt: null }, { incident: { closedAt: null } }] },
+      // What was dropped without an attempt, because the channel was off, is still owed.
+      // Earlier versions marked an alert as covered if the message about its cause stood for it.
+      OR: [{ givenUpAt: null }, { attempts: { gt: 0 } }, { event: 'covered' }],
+    },
     _count: { _all: true, deliveredAt: true, givenUpAt: true },
     _max: { deliveredAt: true, givenUpAt: true },
   });
@@ -50,19 +58,17 @@ async function owed(tx: Reader, now: Date) {
   const alerts = channels.length > 0 ? await unattendedAlerts(tx, now) : [];
   if (alerts.length === 0) return [];
   const last = await lastDeliveries(tx);
-  const covered = await tx.alertDelivery.findMany({ where: { alert: unattended, event: 'covered' } });
-  // The message about its cause stands for such an alert, and only the cause is repeated.
-  for (const key of covered.map(({ alertId, channelId }) => `${alertId} ${channelId}`))
-    if (!last.has(key)) last.set(key, Number.POSITIVE_INFINITY);
   return channels.flatMap((channel) => {
     const { repeatMinutes } = routingOf(channel);
+    const isForPeople = isReadByPeople(channel);
     return alerts.flatMap((alert) => {
-      const isOwnFailure = alert.rule === 'channel-failing' && alert.subject === channel.name;
-      if (isOwnFailure || !accepts(channel, alert)) return [];
+      // For people, any message about the incident stands for all of its alerts.
+      const incident = isForPeople ? alert.incident : null;
+      if (incident?.closedAt || !receives(channel, alert)) return [];
       const row = { alertId: alert.id, channelId: channel.id, nextAt: now };
-      const at = last.get(`${alert.id} ${channel.id}`);
-      if (at === undefined) return [{ ...row, event: 'raised' }];
-      const isDue = repeatMinutes !== null && now.getTime() - at >= repeatMinutes * 60_000;
+      const times = (incident?.alerts ?? [alert]).flatMap(({ id }) => last.get(`${id} ${channel.id}`) ?? []);
+      if (times.length === 0) return [{ ...row, event: 'raised' }];
+      const isDue = repeatMinutes !== null && +now - Math.max(...times) >= repeatMinutes * 60_000;
       return isDue && alert.severity === 'critical' ? [{ ...row, event: 'repeat' }] : [];
     });
   });

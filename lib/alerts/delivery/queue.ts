@@ -3,6 +3,7 @@ import 'server-only';
 import type { Text } from '@/lib/core/text';
 import type { AnnouncedEvent } from '@/lib/platform/announcements/announce';
 import { db } from '@/lib/platform/db/client';
+import type { Alert } from '@/lib/platform/db/generated/client';
 import { nudgeDeliveries } from '../events';
 import type { AlertKind, Severity } from '../types';
 import type { NoticeItem } from './compose';
@@ -27,6 +28,15 @@ interface Progress {
   lastError?: string | null;
 }
 
+export const alertFields = ({ id, rule, severity, subject, message, seen }: Alert) => ({
+  id,
+  rule: rule as AlertKind,
+  severity: severity as Severity,
+  subject,
+  message: message as unknown as Text,
+  seen,
+});
+
 async function waitingAlerts(channelId: string): Promise<Queued[]> {
   const rows = await db().alertDelivery.findMany({
     where: { ...pending, channelId },
@@ -46,13 +56,9 @@ async function waitingAlerts(channelId: string): Promise<Queued[]> {
       item: {
         event: event === 'cleared' ? 'cleared' : 'raised',
         ...(event === 'repeat' && { repeat: true }),
-        id: alert.id,
-        rule: alert.rule as AlertKind,
-        severity: alert.severity as Severity,
+        ...alertFields(alert),
         cluster: alert.cluster,
-        subject: alert.subject,
-        message: alert.message as unknown as Text,
-        seen: alert.seen,
+        incidentId: alert.incidentId,
         raisedAt: alert.raisedAt.toISOString(),
         clearedAt: clearedAt?.toISOString() ?? null,
       },

@@ -3,10 +3,11 @@ import { groupBy } from '@/lib/core/group-by';
 import { singleton } from '@/lib/core/singleton';
 import type { Locale } from '@/lib/core/text';
 import type { AnnouncedEvent } from '@/lib/platform/announcements/announce';
+import type { AlertChannel } from '@/lib/platform/db/generated/client';
 import { EmailConfig, type Outcome } from '../channels/channel-schemas';
-import { explainer } from '../incidents/explain';
 import { alertsLink, type Channel, send } from '../transports/send';
 import { composeAnnouncement, composeNotice, type Notice, type NoticeItem } from './compose';
+import { currentItems } from './items';
 
 /** An event to be delivered to one channel. */
 interface Delivery<T> {
@@ -69,15 +70,16 @@ async function sendTogether<T>(
 }
 
 export async function sendAlerts(
-  channel: Channel,
+  channel: AlertChannel,
   deliveries: Delivery<NoticeItem>[],
   now: Date,
 ): Promise<Outcome> {
-  const explain = await explainer(deliveries.flatMap(({ item }) => (item.event === 'raised' ? item : [])));
-  const current = deliveries.map(({ id, item }) => ({
-    id,
-    item: item.event === 'raised' ? { ...item, remedy: explain(item).remedy } : item,
-  }));
+  const items = await currentItems(
+    channel,
+    deliveries.map(({ item }) => item),
+    now,
+  );
+  const current = deliveries.map(({ id, item }, at) => ({ id, item: items[at] ?? item }));
   return sendTogether(composeNotice, channel, current, now);
 }
 

@@ -1,17 +1,18 @@
 import 'server-only';
 import { noteFault } from '@/lib/core/scheduler/faults';
+import type { Text } from '@/lib/core/text';
 import { observedState } from '@/lib/monitoring/state/observed';
-import type { Answers } from '@/lib/state/answers';
+import type { Answers, Effect } from '@/lib/state/answers';
 import type { NodeState } from '@/lib/state/types';
 import { incidentBehind, occurrenceOf } from '../causes';
 import { answersFor } from './answers';
-import { advisedRemedy } from './remedies';
+import { adviceText, advisedRemedy } from './remedies';
 import type { AlertRow } from './view';
 
 type Open = Pick<AlertRow, 'rule' | 'subject' | 'severity' | 'seen' | 'cluster'>;
-type Explanation = Pick<AlertRow, 'incident' | 'remedy'>;
+type Explanation = Pick<AlertRow, 'remedy'> & { effect?: Effect | undefined; advice?: Text | undefined };
 
-/** Returns a function that gives any of these open alerts its incident, and the remedy that holds now. */
+/** Returns a function that gives any of these alerts its remedy, and its cluster's effect and next step, as of now. */
 export async function explainer(alerts: Open[]): Promise<(alert: Open) => Explanation> {
   const known = new Map<string | undefined, Answers & { nodes: NodeState[] }>();
   for (const clusterId of new Set(alerts.flatMap(({ cluster }) => cluster?.id ?? []))) {
@@ -24,10 +25,10 @@ export async function explainer(alerts: Open[]): Promise<(alert: Open) => Explan
     }
   }
   return (alert) => {
-    const { incidents = [], nextStep = null, nodes = [] } = known.get(alert.cluster?.id) ?? {};
+    const { incidents = [], nextStep = null, nodes = [], effect } = known.get(alert.cluster?.id) ?? {};
     const occurrence = occurrenceOf(alert, nodes);
     const incident = incidentBehind(occurrence, incidents, nodes);
     const remedy = advisedRemedy(occurrence.topic, incident, nextStep);
-    return { ...(incident && { incident: incident.key }), ...(remedy && { remedy }) };
+    return { effect, remedy, advice: nextStep ? adviceText(nextStep) : undefined };
   };
 }

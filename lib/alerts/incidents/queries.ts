@@ -1,31 +1,36 @@
 import 'server-only';
 import { type Access, fullAccess, visibleClusters, wantedClusters } from '@/lib/core/access';
+import { groupBy } from '@/lib/core/group-by';
 import type { Text } from '@/lib/core/text';
 import { forNodes } from '@/lib/inventory/hosts/node-address';
 import type { AlertCounts } from '@/lib/monitoring/status/hub';
 import { db } from '@/lib/platform/db/client';
 import type { Prisma } from '@/lib/platform/db/generated/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
+import { kinds } from '../kinds';
 import { type AlertKind, type Severity, severities } from '../types';
+import { gravity } from './course';
 import { explainer } from './explain';
-import type { AlertRow, HistoryFilter, OpenAlerts } from './view';
+import { courseOf, leadFirst, rankOf, severityOf } from './membership';
+import { timelineOf } from './timeline';
+import type { AlertRow, HistoryFilter, IncidentView, OpenAlerts, OpenIncidents } from './view';
 
-/** Returns the number of open alerts, in total and by cluster, and their worst severities. */
+/** Returns the numbers of open alerts and incidents, and the incidents' worst severities. */
 export const openAlertCounts = sharedValue('open-alert-counts', async (): Promise<AlertCounts> => {
-  const groups = await db().alert.groupBy({
-    by: ['clusterId', 'severity'],
-    where: { clearedAt: null },
-    _count: { _all: true },
-  });
-  const open = groups.reduce((sum, group) => sum + group._count._all, 0);
-  const byCluster: Record<string, number> = {};
-  const worst: Record<string, Severity> = {};
-  for (const { clusterId, severity, _count } of groups) {
-    if (clusterId) byCluster[clusterId] = (byCluster[clusterId] ?? 0) + _count._all;
-    const key = clusterId ?? '';
-    worst[key] = severities.find((each) => each === severity || each === worst[key]) ?? 'warning';
+  const alerts = await db().alert.findMany({ where: { clearedAt: null }, include: { incident: true } });
+  const counts: Required<AlertCounts> = { open: alerts.length, byCluster: {}, incidents: {}, worst: {} };
+  for (const [key, own] of groupBy(alerts, ({ clusterId }) => clusterId ?? '')) {
+    if (key) counts.byCluster[key] = own.length;
+    const current = own.filter(({ incident }) => !incident?.closedAt);
+    const found = current.map((each) =>
+      severityOf([each], each.incident ? courseOf(each.incident)?.now.effect : undefined),
+    );
+    const worst = severities.find((each) => found.includes(each));
+    if (!worst) continue;
+    counts.incidents[key] = new Set(current.map(({ incidentId }) => incidentId)).size;
+    counts.worst[key] = worst;
   }
-  return { open, byCluster, worst };
+  return counts;
 });
 
 const include = { cluster: { select: { id: true, name: true } } } satisfies Prisma.AlertInclude;
@@ -83,12 +88,83 @@ export async function openAlerts(clusterId?: string | { in: string[] }): Promise
       ? openRows(clusterId)
       : allOpen());
   const explain = await explainer(rows);
-  const alerts = rows.map((row) => ({ ...row, ...explain(row) }));
-  const rank = ({ severity }: AlertRow) => severities.indexOf(severity);
-  return { alerts: alerts.sort((a, b) => rank(a) - rank(b)), now: Date.now() };
+  const alerts = rows.map((row) => ({ ...row, remedy: explain(row).remedy }));
+  return { alerts: alerts.sort((a, b) => rankOf(a) - rankOf(b)), now: Date.now() };
+}
+
+/** Returns incidents, newest first. */
+export async function findIncidents(
+  where: Prisma.AlertIncidentWhereInput,
+  take: number,
+  after?: string,
+): Promise<IncidentView[]> {
+  const found = await db().alertIncident.findMany({
+    where,
+    include: { ...include, alerts: true },
+    orderBy: [{ openedAt: 'desc' }, { id: 'desc' }],
+    take,
+    ...(after ? { cursor: { id: after } } : {}),
+  });
+  const all = await rowsOf(
+    found.flatMap(({ alerts, cluster }) => alerts.map((each) => ({ ...each, cluster }))),
+  );
+  const rows = new Map(all.map((row) => [row.id, row]));
+  const explain = await explainer(all.filter(({ clearedAt }) => !clearedAt));
+  return found.flatMap((incident) => {
+    const { id, cluster, closedAt } = incident;
+    const alerts = leadFirst(incident.alerts).flatMap((each) => rows.get(each.id) ?? []);
+    const [lead] = alerts;
+    if (!lead) return [];
+    const course = courseOf(incident);
+    const effect = closedAt ? course?.worst : course?.now.effect;
+    const cause = closedAt ? course?.title : course?.now.cause?.title;
+    const { advice, remedy = kinds[lead.rule].remedy } = explain(lead);
+    return {
+      id,
+      cluster,
+      effect,
+      alerts,
+      severity: severityOf(
+        incident.alerts.filter(({ clearedAt }) => closedAt || !clearedAt),
+        effect,
+      ),
+      title: cause ?? lead.message,
+      remedy: closedAt ? undefined : (cause && advice) || remedy,
+      openedAt: incident.openedAt.toISOString(),
+      closedAt: closedAt?.toISOString(),
+      acknowledgedAt: incident.acknowledgedAt?.toISOString(),
+      acknowledgedBy: incident.acknowledgedBy ?? undefined,
+      affectedMs: course?.affectedMs ?? { reads: 0, writes: 0 },
+      timeline: timelineOf(incident),
+    };
+  });
+}
+
+/** Returns the open incidents of all clusters or of some, worst first, then newest first. */
+export async function openIncidents(clusterId?: string | { in: string[] }): Promise<OpenIncidents> {
+  const found =
+    (await openAlertCounts()).open > 0 ? await findIncidents({ clusterId, closedAt: null }, maxOpen) : [];
+  const harm = ({ effect }: IncidentView): number => (effect ? gravity(effect) : 0);
+  return { incidents: found.sort((a, b) => rankOf(a) - rankOf(b) || harm(b) - harm(a)), now: Date.now() };
 }
 
 const pageSize = 50;
+
+/** Returns one page of the incidents that have a matching alert, newest first. Pass `next` as `after` to get the next page. */
+export async function incidentHistory(
+  { cluster, rule, severity, after }: HistoryFilter,
+  access: Access = fullAccess,
+): Promise<{ rows: IncidentView[]; next?: string }> {
+  const where = {
+    clusterId: wantedClusters(access, cluster),
+    alerts: { some: { rule, severity } },
+    id: { not: after },
+  };
+  const found = await findIncidents(where, pageSize + 1, after);
+  const rows = found.slice(0, pageSize);
+  const last = rows.at(-1);
+  return { rows, ...(found.length > pageSize && last ? { next: last.id } : {}) };
+}
 
 /** Returns one page of cleared and open alerts, newest first. Pass `next` as `after` to get the next page. */
 export async function alertHistory(

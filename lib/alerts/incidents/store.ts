@@ -1,15 +1,21 @@
 import 'server-only';
 import { clockHold } from '@/lib/inventory/hosts/clocks';
-import { channelsFor } from '@/lib/platform/announcements/announce';
-import { db, type Tx } from '@/lib/platform/db/client';
+import { db } from '@/lib/platform/db/client';
 import type { Alert } from '@/lib/platform/db/generated/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
+import { GATHER_MS, queueCleared, queueRaised } from '../delivery/enqueue';
 import { emitAlertsChange, nudgeDeliveries } from '../events';
-import { activeSilences, covers } from '../rules/silences';
+import { unsilenced } from '../rules/silences';
 import type { AlertEvent, AlertKind } from '../types';
-
-/** Alerts that occur within this time of each other are sent in one message. */
-const gatherMs = 1500;
+import {
+  fileAlert,
+  followIncidents,
+  movesIncidents,
+  type Round,
+  recentIncidents,
+  unacknowledged,
+} from './follow';
+import type { Situation } from './membership';
 
 /** Returns the open alerts of every cluster, for a process that has just started. */
 export async function openAlertKeys(): Promise<{ clusterId: string; kind: AlertKind; subject: string }[]> {
@@ -22,118 +28,87 @@ export async function openAlertKeys(): Promise<{ clusterId: string; kind: AlertK
   );
 }
 
-type Raise = Extract<AlertEvent, { type: 'raise' }>;
-
-async function raise(tx: Tx, clusterId: string | null, event: Raise, at: Date): Promise<void> {
-  const { kind, subject, severity, seen } = event;
-  const location = { clusterId, rule: kind, subject };
-  if (await tx.alert.findFirst({ where: { ...location, clearedAt: null }, select: { id: true } })) return;
-  const message = { ...event.message };
-  const withheld = (await activeSilences(tx, at)).some((silence) => covers(silence, location));
-  const alert = await tx.alert.create({
-    data: { ...location, severity, message, seen, withheld, raisedAt: at },
-  });
-  if (!withheld) await queueRaised(tx, alert, at);
+async function report(round: Round, alert: Alert, since: Date): Promise<void> {
+  const filed = await fileAlert(round, alert, since);
+  if (!alert.withheld) await queueRaised(round.tx, filed, round.at, round.worse.has(filed.incidentId ?? ''));
 }
 
-async function queueRaised(tx: Tx, alert: Alert, at: Date): Promise<void> {
-  // A channel could only receive the news of its own failure once that is over.
-  const failing =
-    alert.rule === 'channel-failing'
-      ? await tx.alertChannel.findUnique({ where: { name: alert.subject }, select: { id: true } })
-      : null;
-  const channelIds = (await channelsFor(tx, alert)).filter((id) => id !== failing?.id);
-  const nextAt = new Date(at.getTime() + gatherMs);
-  await tx.alertDelivery.createMany({
-    data: channelIds.map((channelId) => ({ alertId: alert.id, channelId, event: 'raised', nextAt })),
-  });
-}
-
-type Change = Extract<AlertEvent, { type: 'change' }>;
-
-/** An acknowledgement covers only what the alert said at the time. */
-async function change(tx: Tx, clusterId: string | null, event: Change, at: Date): Promise<void> {
+async function storeEvent(round: Round, event: AlertEvent): Promise<void> {
+  const { tx, clusterId, at } = round;
   const location = { clusterId, rule: event.kind, subject: event.subject };
-  const alert = await tx.alert.findFirst({ where: { ...location, clearedAt: null } });
-  if (!alert || (alert.message as { en: string }).en === event.message.en) return;
-  const where = { id: alert.id };
-  await tx.alert.update({ where, data: { message: { ...event.message }, seen: event.seen } });
-  if (!event.isWorse) return;
-  const withheld = (await activeSilences(tx, at)).some((silence) => covers(silence, location));
-  await tx.alert.update({ where, data: { acknowledgedAt: null, acknowledgedBy: null, withheld } });
-  if (!withheld) await queueRaised(tx, alert, at);
+  const open = await tx.alert.findMany({ where: { ...location, clearedAt: null } });
+  if (event.type === 'clear') {
+    for (const { id } of open)
+      await queueCleared(tx, await tx.alert.update({ where: { id }, data: { clearedAt: at } }), at);
+    return;
+  }
+  const [alert] = open;
+  const content = { message: { ...event.message }, seen: event.seen };
+  const withheld = (await unsilenced(tx, [location], at)).length === 0;
+  if (event.type === 'raise') {
+    const data = { ...location, ...content, severity: event.severity, withheld, raisedAt: at };
+    if (!alert)
+      await report(round, await tx.alert.create({ data }), new Date(Math.min(event.at ?? +at, +at)));
+    return;
+  }
+  if (!alert) return;
+  const { severity = alert.severity } = event;
+  if ((alert.message as { en: string }).en === event.message.en && severity === alert.severity) return;
+  // An acknowledgement covers only what the alert said at the time.
+  const data = { ...content, severity, ...(event.isWorse && { ...unacknowledged, withheld }) };
+  const changed = await tx.alert.update({ where: { id: alert.id }, data });
+  if (event.isWorse) await report(round, changed, at);
 }
 
 const waiting = { clearedAt: null, withheld: true } as const;
 const withheldAlerts = sharedValue('withheld-alerts', () =>
-  db().alert.findMany({ where: waiting, orderBy: { raisedAt: 'asc' } }),
+  db().alert.findMany({ where: waiting, include: { incident: true }, orderBy: { raisedAt: 'asc' } }),
 );
 
 /** Queues the open alerts that a silence withheld and that no silence covers any longer. */
 export async function releaseWithheld(now: Date): Promise<void> {
-  const alerts = await withheldAlerts();
-  if (alerts.length === 0) return;
-  const silences = await activeSilences(db(), now);
-  const released = alerts.filter((alert) => !silences.some((silence) => covers(silence, alert)));
+  const released = await unsilenced(db(), await withheldAlerts(), now);
   if (released.length === 0) return;
   await db().$transaction(async (tx) => {
     for (const alert of released) {
       const where = { id: alert.id, ...waiting };
       const { count } = await tx.alert.updateMany({ where, data: { withheld: false } });
-      if (count > 0) await queueRaised(tx, alert, now);
+      if (count > 0) await queueRaised(tx, alert, now, !alert.incident?.isSettled);
     }
   });
-  nudgeDeliveries(gatherMs);
+  nudgeDeliveries(GATHER_MS);
 }
 
-/** Clears an alert and notifies the channels that received it or have it queued. */
-async function clear(
-  tx: Tx,
+/**
+ * Atomically stores an evaluation's events, what they and its sample mean for the incidents, and the resulting
+ * messages. At most one alert is open per cluster, rule and subject. Alerts about Deck itself have no cluster.
+ */
+export async function storeEvents(
   clusterId: string | null,
-  kind: AlertKind,
-  subject: string,
+  events: AlertEvent[],
   at: Date,
+  situation: Situation = { nodes: [], samples: [] },
 ): Promise<void> {
-  const told = [
-    { event: 'raised', givenUpAt: null },
-    { event: 'repeat', deliveredAt: { not: null } },
-  ];
-  const open = await tx.alert.findMany({
-    where: { clusterId, rule: kind, subject, clearedAt: null },
-    include: { deliveries: { where: { OR: told, channel: { enabled: true } } } },
-  });
-  for (const { id, deliveries } of open) {
-    await tx.alert.update({ where: { id }, data: { clearedAt: at } });
-    const channelIds = [...new Set(deliveries.map(({ channelId }) => channelId))];
-    const nextAt = new Date(at.getTime() + gatherMs);
-    await tx.alertDelivery.createMany({
-      data: channelIds.map((channelId) => ({ alertId: id, channelId, event: 'cleared', nextAt })),
-    });
-  }
-}
-
-/** Atomically stores an evaluation's events and the resulting messages. At most one alert is open per cluster, rule and subject. Alerts about Deck itself have no cluster. */
-export async function storeEvents(clusterId: string | null, events: AlertEvent[], at: Date): Promise<void> {
-  if (events.length === 0) return;
+  if (events.length === 0 && !(await movesIncidents(clusterId, situation, at))) return;
   await db().$transaction(async (tx) => {
-    for (const event of events) {
-      if (event.type === 'raise') await raise(tx, clusterId, event, at);
-      else if (event.type === 'change') await change(tx, clusterId, event, at);
-      else await clear(tx, clusterId, event.kind, event.subject, at);
-    }
+    const recent = events.length > 0 ? await recentIncidents(tx, clusterId, at) : [];
+    const round: Round = { tx, clusterId, at, situation, recent, worse: new Set() };
+    for (const event of events) await storeEvent(round, event);
+    await followIncidents(round);
   });
   emitAlertsChange();
-  nudgeDeliveries(gatherMs);
+  nudgeDeliveries(GATHER_MS);
 }
 
 const keptDays = 365;
 const keptRepeatsMs = 8 * 86_400_000;
 
-/** Removes alerts, silences and announcements that ended over a year ago. */
+/** Removes alerts, incidents, silences and announcements that ended over a year ago. */
 export async function pruneAlerts(now: Date): Promise<void> {
   if (await clockHold()) return;
   const clearedAt = { lt: new Date(now.getTime() - keptDays * 86_400_000) };
   await db().alert.deleteMany({ where: { clearedAt } });
+  await db().alertIncident.deleteMany({ where: { alerts: { none: {} } } });
   // An ignored alert adds hundreds of rows a day. A channel's health counts only the last week's.
   const nextAt = { lt: new Date(now.getTime() - keptRepeatsMs) };
   await db().alertDelivery.deleteMany({ where: { event: 'repeat', nextAt } });

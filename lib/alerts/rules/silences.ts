@@ -34,6 +34,9 @@ export interface SilenceRow {
 
 type Scope = Pick<AlertSilence, 'clusterId' | 'rule' | 'subject'>;
 
+/** Whoever expects a node to go down also expects it to do so repeatedly. */
+const REPEATED: Record<string, string[]> = { 'node-down': ['node-crashing', 'node-unstable'] };
+
 /** Returns whether an alert is in a silence's scope. The subject of a log alert is a node alias followed by the pattern. */
 export function covers(
   scope: Scope,
@@ -46,13 +49,23 @@ export function covers(
   return (
     isSubject &&
     (scope.clusterId ?? alert.clusterId) === alert.clusterId &&
-    (scope.rule ?? alert.rule) === alert.rule
+    ((scope.rule ?? alert.rule) === alert.rule || REPEATED[scope.rule ?? '']?.includes(alert.rule) === true)
   );
 }
 
 /** Returns the silences that are in force at `now`, the one that ends last first. */
 export function activeSilences(tx: Pick<Tx, 'alertSilence'>, now: Date): Promise<AlertSilence[]> {
   return tx.alertSilence.findMany({ where: { endsAt: { gt: now } }, orderBy: { endsAt: 'desc' } });
+}
+
+/** Returns the alerts that no silence covers at `now`. */
+export async function unsilenced<T extends Parameters<typeof covers>[1]>(
+  tx: Pick<Tx, 'alertSilence'>,
+  alerts: T[],
+  now: Date,
+): Promise<T[]> {
+  const silences = alerts.length > 0 ? await activeSilences(tx, now) : [];
+  return alerts.filter((alert) => !silences.some((silence) => covers(silence, alert)));
 }
 
 async function auditObject(tx: Tx, { id, clusterId }: Pick<AlertSilence, 'id' | 'clusterId'>) {

@@ -25,6 +25,7 @@ const Alert = named(
     clearedAt: Time.nullable(),
     acknowledgedAt: Time.nullable(),
     acknowledgedBy: z.string().nullable(),
+    incidentId: z.string().nullable(),
   }),
 );
 export type Alert = z.infer<typeof Alert>;
