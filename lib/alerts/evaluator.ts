@@ -9,12 +9,11 @@ import { observedState } from '@/lib/monitoring/state/observed';
 import { expectations, noteSeenRunning } from '@/lib/monitoring/state/planned-stops';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
 import { sharedValue } from '@/lib/platform/db/shared-value';
+import { judgeAlerts } from './checks/judge';
 import { addReason } from './incidents/add-reason';
 import type { Sample } from './incidents/membership';
 import { withSample } from './incidents/samples';
 import { openAlertKeys, storeEvents } from './incidents/store';
-import { wasMissedInMaintenance } from './maintenance';
-import { observe, observeGone } from './observe';
 import { readFacts } from './observe/facts';
 import { evaluate, type Memory, memoryOf, openOf, subjectsOf } from './rules/evaluate';
 import { rulesFor } from './rules/rules';
@@ -93,16 +92,8 @@ export class Evaluator {
       now,
       tracked: subjectsOf(watched.memory),
     };
-    const observations = observe(scene, rules).filter((each) => !wasMissedInMaintenance(scene, each));
-    const open = openOf(watched.memory);
-    const seen = new Set(
-      open.length > 0 ? observations.map(({ kind, subject }) => `${kind} ${subject}`) : [],
-    );
-    const gone = observeGone(
-      scene,
-      open.filter(({ kind, subject }) => !seen.has(`${kind} ${subject}`)),
-    );
-    const { events, memory } = evaluate([...observations, ...gone], rules, watched.memory, now);
+    const observations = judgeAlerts(scene, rules, openOf(watched.memory));
+    const { events, memory } = evaluate(observations, rules, watched.memory, now);
     const samples = withSample(watched.samples ?? [], state, now);
     const dated = events.map((event) => ({
       at: now - (rules.find(({ kind }) => kind === event.kind)?.forS ?? 0) * 1000,

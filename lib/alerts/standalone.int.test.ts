@@ -21,7 +21,7 @@ import { addresses, consoleAccount } from '@/lib/testing/sandbox';
 import { onHost } from '@/lib/testing/ssh/sandbox';
 import { deployStandalone } from '@/lib/testing/standalone';
 import { withWorld } from '@/lib/testing/world';
-import { observe } from './observe';
+import { observe } from './checks/judge';
 import { readFacts } from './observe/facts';
 import { failedJobsOf, sampleFailedJobs } from './observe/failed-jobs';
 import { logHitsOf, sampleLogLines } from './observe/logs/log-lines';

@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import { DisplayName } from '@/lib/core/display-name';
 import { ANNOUNCEMENTS, type Routing } from '@/lib/platform/announcements/routing';
-import { alertKinds, severities } from '../types';
+import { alertKinds } from '../checks/list';
+import { severities } from '../types';
 
 export const presets = ['json', 'wecom', 'dingtalk', 'feishu', 'slack'] as const;
 export type Preset = (typeof presets)[number];

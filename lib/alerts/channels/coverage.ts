@@ -4,8 +4,7 @@ import { isStandalone } from '@/lib/core/topology/roles';
 import { accepts } from '@/lib/platform/announcements/routing';
 import { db } from '@/lib/platform/db/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
-import { kinds } from '../kinds';
-import { deckKinds } from '../kinds-deck';
+import { checks } from '../checks/list';
 import { currentRules } from '../rules/rules';
 import type { AlertKind, Rule } from '../types';
 import { channelHealth } from './channel-health';
@@ -37,9 +36,15 @@ const enabledChannels = sharedValue('enabled-channels', () =>
 type Channel = Awaited<ReturnType<typeof enabledChannels>>[number];
 
 function reach(clusterId: string | null, channels: Channel[], all: Rule[]) {
-  const rules = all.filter(({ kind, enabled }) => enabled && kind in deckKinds === (clusterId === null));
+  const rules = all.filter(
+    ({ kind, enabled }) => enabled && 'judgeDeck' in checks[kind] === (clusterId === null),
+  );
   const gets = (channel: Channel, { kind, severity }: Rule): boolean =>
-    accepts(channel, { clusterId, rule: kind, severity: kinds[kind].hasOwnSeverity ? 'critical' : severity });
+    accepts(channel, {
+      clusterId,
+      rule: kind,
+      severity: checks[kind].hasOwnSeverity ? 'critical' : severity,
+    });
   return {
     reached: channels.filter((channel) => rules.some((rule) => gets(channel, rule))),
     unsent: rules

@@ -2,10 +2,10 @@ import { formatDuration, formatTime } from '@/lib/core/format/units';
 import { counted, type Locale, pick, type Text } from '@/lib/core/text';
 import type { AnnouncedEvent } from '@/lib/platform/announcements/announce';
 import type { Effect } from '@/lib/state/answers';
-import { addedEvidence } from '../evidence';
+import { checks } from '../checks/list';
+import { addedEvidence } from '../checks/present';
 import { gravity, harmsClients } from '../incidents/course';
 import { effectText } from '../incidents/effect-text';
-import { kinds } from '../kinds';
 import type { AlertKind, Severity } from '../types';
 import { severityNames, subjectLabel } from '../words';
 
@@ -83,7 +83,7 @@ function effectOn({ summary, effect }: NoticeItem, locale: Locale): string | und
 }
 
 const nameOf = ({ rule, subject }: Pick<NoticeItem, 'rule' | 'subject'>, locale: Locale): string =>
-  dotted(pick(kinds[rule].name, locale), pick(subjectLabel(subject), locale));
+  dotted(pick(checks[rule].name, locale), pick(subjectLabel(subject), locale));
 
 function headline(item: NoticeItem, locale: Locale): string {
   const open = pick(severityNames[item.severity], locale) + (item.repeat ? pick(repeated, locale) : '');
@@ -104,7 +104,7 @@ function paragraph(item: NoticeItem, earlier: NoticeItem[], locale: Locale): str
       ? [raised, ...(item.clearedAt ? [line(untilWord, formatTime(item.clearedAt, locale))] : [])]
       : [
           ...(seen ? [line(seenWord, seen)] : []),
-          ...(isAdvised ? [] : [line(remedyWord, pick(item.remedy ?? kinds[item.rule].remedy, locale))]),
+          ...(isAdvised ? [] : [line(remedyWord, pick(item.remedy ?? checks[item.rule].remedy, locale))]),
           raised,
         ];
   const { cause, isPast, others = [], affectedMs } = item.summary ?? {};
@@ -176,9 +176,9 @@ export function composeNotice(items: NoticeItem[], locale: Locale, link: string,
   const alerts = sorted.map((item) => ({
     ...item,
     effect: item.effect && { ...item.effect, headline: pick(item.effect.headline, locale) },
-    name: pick(kinds[item.rule].name, locale),
+    name: pick(checks[item.rule].name, locale),
     message: pick(item.message, locale),
-    remedy: pick(item.remedy ?? kinds[item.rule].remedy, locale),
+    remedy: pick(item.remedy ?? checks[item.rule].remedy, locale),
   }));
   const isUrgent = current.some(({ event, severity }) => event === 'raised' && severity === 'critical');
   return { subject, text, outline, isUrgent, body: { ...envelope(sentAt), subject, text, link, alerts } };

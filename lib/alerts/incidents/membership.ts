@@ -10,7 +10,7 @@ import {
   occurrenceOf,
   type PlacedNode,
   sharesMessage,
-} from '../causes';
+} from '../checks/causes';
 import { type AlertKind, type Severity, severities } from '../types';
 import { type Course, harmsClients, type Sighting } from './course';
 

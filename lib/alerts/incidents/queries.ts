@@ -7,7 +7,8 @@ import type { AlertCounts } from '@/lib/monitoring/status/hub';
 import { db } from '@/lib/platform/db/client';
 import type { Prisma } from '@/lib/platform/db/generated/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
-import { kinds } from '../kinds';
+import { checks } from '../checks/list';
+import { presented } from '../checks/present';
 import { type AlertKind, type Severity, severities } from '../types';
 import { gravity } from './course';
 import { explainer } from './explain';
@@ -47,7 +48,7 @@ async function rowsOf(alerts: Stored[]): Promise<AlertRow[]> {
   return alerts.map((alert): AlertRow => {
     const { id, cluster, subject, seen, clearedAt, acknowledgedAt, acknowledgedBy } = alert;
     const hostId = hostIds.get(subject);
-    return {
+    const row = {
       id,
       cluster,
       subject,
@@ -62,6 +63,7 @@ async function rowsOf(alerts: Stored[]): Promise<AlertRow[]> {
       ...(acknowledgedAt ? { acknowledgedAt: acknowledgedAt.toISOString() } : {}),
       ...(acknowledgedBy ? { acknowledgedBy } : {}),
     };
+    return { ...row, ...presented(row) };
   });
 }
 
@@ -118,7 +120,7 @@ export async function findIncidents(
     const course = courseOf(incident);
     const effect = closedAt ? course?.worst : course?.now.effect;
     const cause = closedAt ? course?.title : course?.now.cause?.title;
-    const { advice, remedy = kinds[lead.rule].remedy } = explain(lead);
+    const { advice, remedy = checks[lead.rule].remedy } = explain(lead);
     return {
       id,
       cluster,

@@ -10,8 +10,8 @@ import { node, stateOf, status } from '@/lib/testing/alerts/observations';
 import { newCluster } from '@/lib/testing/runs/database';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { createChannel } from '../channels/channels';
+import { checks } from '../checks/list';
 import { deliverDue } from '../delivery/deliver';
-import { kinds } from '../kinds';
 import { endedRuns } from '../observe/ended-runs';
 import { openAlerts } from './queries';
 import { storeEvents } from './store';
@@ -51,7 +51,7 @@ async function remedyOf(kind): Promise<string> {
   const body = JSON.parse(sink.posted.at(-1).body);
   const [{ remedy }] = body.alerts;
   const row = (await openAlerts(clusterId)).alerts.find(({ rule }) => rule === kind);
-  expect((row.remedy ?? kinds[kind].remedy).en).toBe(remedy);
+  expect((row.remedy ?? checks[kind].remedy).en).toBe(remedy);
   expect(body.text).toContain(remedy);
   return remedy;
 }
@@ -67,7 +67,7 @@ test.each(['node-down', 'no-leader', 'quorum-lost', 'quorum-at-risk'])(
     const run = { id: 'r', kind: 'upgrade', status: 'failed', resumable: true, needsHosts: [] };
     given({ unfinished: [{ kind: 'upgrade', title: text('Upgrade'), run, holds: ['d1'], exits: {} }] });
     expect(await remedyOf(kind)).toMatch(/^Next step.*: Resume/);
-    expect(await remedyOf('disk-low')).toBe(kinds['disk-low'].remedy.en);
+    expect(await remedyOf('disk-low')).toBe(checks['disk-low'].remedy.en);
   },
 );
 
@@ -81,7 +81,7 @@ test.each(['host-unreachable', 'node-down'])(
 
 test('an alert is sent even if the state cannot be read', async () => {
   vi.mocked(observedState).mockRejectedValue(new Error('damaged'));
-  expect(await remedyOf('node-down')).toBe(kinds['node-down'].remedy.en);
+  expect(await remedyOf('node-down')).toBe(checks['node-down'].remedy.en);
 });
 
 test('advice names the freeze, the approval and the role that stand in its way', async () => {

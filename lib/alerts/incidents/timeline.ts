@@ -1,5 +1,5 @@
 import type { Text } from '@/lib/core/text';
-import { kinds } from '../kinds';
+import { checks } from '../checks/list';
 import type { AlertKind } from '../types';
 import { subjectLabel } from '../words';
 import { bounded, type Moment } from './course';
@@ -14,7 +14,7 @@ export function timelineOf(incident: Stored): IncidentView['timeline'] {
   const moments = [
     ...(courseOf(incident)?.timeline ?? []),
     ...alerts.flatMap(({ rule, subject, raisedAt }) => {
-      const { en, zh } = kinds[rule as AlertKind].name;
+      const { en, zh } = checks[rule as AlertKind].name;
       return moment(raisedAt, {
         en: `Alert: ${en} ${subject}`.trim(),
         zh: `告警：${zh} ${subjectLabel(subject).zh}`.trim(),

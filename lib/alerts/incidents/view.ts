@@ -1,10 +1,12 @@
 import { z } from 'zod';
 import type { Text } from '@/lib/core/text';
 import type { Effect } from '@/lib/state/answers';
-import { type AlertKind, alertKinds, type Severity, severities } from '../types';
+import { alertKinds } from '../checks/list';
+import type { Presented } from '../checks/present';
+import { type AlertKind, type Severity, severities } from '../types';
 
 /** An alert as pages show it; times are ISO 8601 in UTC. */
-export interface AlertRow {
+export interface AlertRow extends Presented {
   id: string;
   rule: AlertKind;
   severity: Severity;

@@ -6,8 +6,8 @@ import type { QueueLimits } from '@/lib/monitoring/streams/rows';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
-import { kinds, standardRule } from '../kinds';
-import { type AlertKind, alertKinds, type Rule, severities } from '../types';
+import { alertKinds, checks, standardRule } from '../checks/list';
+import { type AlertKind, type Rule, severities } from '../types';
 
 const seconds = z.number().int().min(0).max(86_400);
 
@@ -68,7 +68,7 @@ export async function queueLimits(clusterId: string): Promise<QueueLimits> {
 
 /** Throws ALERT-LIMIT if the limit is out of its rule's range. */
 export function checkLimit({ kind, threshold }: Pick<Rule, 'kind' | 'threshold'>): void {
-  const { limit } = kinds[kind];
+  const { limit } = checks[kind];
   const inRange = limit
     ? threshold !== null && threshold >= limit.min && threshold <= limit.max
     : threshold === null;

@@ -3,7 +3,8 @@ import { z } from 'zod';
 import { type Access, notVisible, visibleClusters } from '@/lib/core/access';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
-import { type AlertKind, alertKinds } from '../types';
+import { alertKinds } from '../checks/list';
+import type { AlertKind } from '../types';
 import { checkLimit } from './rules';
 
 export const ThresholdInput = z.object({

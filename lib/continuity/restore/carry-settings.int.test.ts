@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { unpackRelease } from '@/e2e/compatibility/fixtures';
 import { openSecrets } from '@/lib/alerts/channels/channel-secrets';
 import { createChannel } from '@/lib/alerts/channels/channels';
-import { standardRule } from '@/lib/alerts/kinds';
+import { standardRule } from '@/lib/alerts/checks/list';
 import { resetRule, rulesFor, saveRule } from '@/lib/alerts/rules/rules';
 import { saveThreshold } from '@/lib/alerts/rules/thresholds';
 import { backupSettings } from '@/lib/operations/metadata-backup/settings';

@@ -3,7 +3,6 @@
 import { groupBy } from '@/lib/core/group-by';
 import type { Text } from '@/lib/core/text';
 import { isLaunched } from '@/lib/core/topology/roles';
-import type { ProbeRule } from '@/lib/monitoring/probes/results';
 import { leaderAmong } from '@/lib/monitoring/status/live-state';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
 import { remember } from '@/lib/state/memory';
@@ -13,7 +12,7 @@ import { observedNode, withRestartedWorkers } from './build-nodes';
 import { type Observations, unlessRepaired } from './observations';
 
 function failingOf(all: Observations): ClusterState['failing'] {
-  const why = (rule: ProbeRule): Text | undefined =>
+  const why = (rule: string): Text | undefined =>
     unlessRepaired(all.tables, all)?.problems.find((problem) => problem.rule === rule)?.message;
   const reads = why('read-failed') ?? why('databases-missing');
   const writes = why('write-failed');

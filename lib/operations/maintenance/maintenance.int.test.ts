@@ -8,7 +8,6 @@ import { Clients, RECOVERY_MS } from '@/e2e/lifecycle-model/clients';
 import { SERVERS } from '@/e2e/lifecycle-model/layouts';
 import { Model } from '@/e2e/lifecycle-model/model';
 import { startAlerts } from '@/lib/alerts/boot';
-import { kinds } from '@/lib/alerts/kinds';
 import { approveRequest } from '@/lib/change-control/decide';
 import { reviewHostMaintenance, startHostMaintenance } from '@/lib/change-control/host-maintenance';
 import { saveRules } from '@/lib/change-control/save-rules';

@@ -1,5 +1,5 @@
-import { standardRule } from '@/lib/alerts/kinds';
-import { observe } from '@/lib/alerts/observe';
+import { observe } from '@/lib/alerts/checks/judge';
+import { standardRule } from '@/lib/alerts/checks/list';
 import type { AlertKind, Facts, Scene } from '@/lib/alerts/types';
 import { holdsData } from '@/lib/core/topology/roles';
 import { liveState } from '@/lib/monitoring/status/live-state';

@@ -1,14 +1,13 @@
 import { afterEach, beforeEach, vi } from 'vitest';
-import { standardRule } from '@/lib/alerts/kinds';
-import { streamKinds } from '@/lib/alerts/kinds-streams';
-import { observe } from '@/lib/alerts/observe';
+import { observe } from '@/lib/alerts/checks/judge';
+import { alertKinds, checks, standardRule } from '@/lib/alerts/checks/list';
 import { evaluate, type Memory, openOf, subjectsOf } from '@/lib/alerts/rules/evaluate';
-import type { AlertKind, Facts, Scene } from '@/lib/alerts/types';
+import type { Facts, Scene } from '@/lib/alerts/types';
 import { type ClusterStreams, newNode } from '@/lib/monitoring/streams/state';
 import { type Listings, readListings, streamingCluster } from '../streams';
 import { scene, status } from './observations';
 
-const rules = (Object.keys(streamKinds) as AlertKind[]).map(standardRule);
+const rules = alertKinds.filter((kind) => checks[kind].source === 'streams').map(standardRule);
 
 /** Two nodes under the default rules. Time starts at 17:00 on the nodes' clocks. */
 class StreamScene {
