@@ -77,7 +77,7 @@ export function isFlap(state: ClusterState, host: HostState, fault: HostFault): 
   return unstable.length > 0 && nodesAt(state, [host]).every((node) => unstable.includes(node));
 }
 
-const SLOW_NOTE: Text = {
+export const SLOW_NOTE: Text = {
   en: 'A slow node is alive and needs no restart. Check its load, and the network between Deck and its host.',
   zh: '响应慢的节点仍在运行，无需重启。请检查其负载，以及 Deck 与主机之间的网络。',
 };

@@ -69,7 +69,7 @@ export function evaluate(
     else if (watch.open) events.push({ type: 'clear', kind, subject });
   }
   for (const observation of observations) {
-    const { kind, subject, state, message, seen } = observation;
+    const { kind, subject, state, message, seen, at } = observation;
     const rule = enabled.get(kind);
     if (!rule) continue;
     const { severity = rule.severity } = observation;
@@ -80,7 +80,7 @@ export function evaluate(
     if (names) watch.names = names;
     const isOver = state === 'good' && watch.goodMs >= rule.clearS * 1000;
     if (!watch.open && state === 'bad' && watch.badMs >= rule.forS * 1000) {
-      events.push({ type: 'raise', kind, subject, severity, message, seen });
+      events.push({ type: 'raise', kind, subject, severity, message, seen, ...(at && { at }) });
       watch.open = true;
     } else if (watch.open && isOver) {
       events.push({ type: 'clear', kind, subject });
@@ -93,6 +93,7 @@ export function evaluate(
         subject,
         message,
         seen,
+        ...(observation.severity && { severity }),
         isWorse: state === 'bad' && names.some((name) => !known.has(name)),
       });
     }
