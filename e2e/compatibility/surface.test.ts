@@ -140,6 +140,8 @@ function webhook(): string[] {
     message: { en: 'm', zh: 'm' },
     raisedAt: '2030-01-15T10:00:00Z',
     clearedAt: null,
+    incidentId: 'i',
+    effect: { kind: 'none', reads: 'yes', writes: 'yes', headline: { en: 'h', zh: 'h' } },
   };
   const items = [raised, { ...raised, event: 'cleared' as const, clearedAt: raised.raisedAt }];
   const notice = composeNotice(items, 'en', 'https://deck.example', new Date());

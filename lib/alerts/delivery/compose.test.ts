@@ -134,6 +134,19 @@ test('a message that is too long drops whole alerts, but keeps their count and t
   for (const each of [text, long]) expect(Buffer.byteLength(each)).toBeLessThanOrEqual(2048);
 });
 
+test('an outage leads the subject, and a chat message that is cut', () => {
+  const headline = { en: 'Writes fail.', zh: '写入失败。' };
+  const effect = { kind: 'outage', reads: 'yes', writes: 'no', headline } as const;
+  const outage = item({ summary: { effect, cause: undefined, isPast: false, others: [] } });
+  const many = [...Array.from({ length: 30 }, (_, i) => item({ subject: `n${i}` })), outage];
+  expect(composeNotice([outage], 'zh', link, at).subject).toMatch(
+    /^DolphinDB Deck \[严重\] 服务中断：写入失败 · /,
+  );
+  expect(chatText('wecom', composeNotice(many, 'en', link, at))).toMatch(
+    /^DolphinDB Deck \[31 alerts\] OUTAGE: Writes fail · market-data\n\n\[critical\] OUTAGE/,
+  );
+});
+
 test('when a node goes down again, the text shows only the open alert and the JSON includes every event', () => {
   const again = item({ id: 'a2', raisedAt: '2030-01-15T10:00:01.000Z' });
   const { text, body } = composeNotice([item(), item({ event: 'cleared' }), again], 'en', link, at);

@@ -58,7 +58,10 @@ async function forPeople(channel: AlertChannel, items: NoticeItem[], now: Date):
   return items.map((item) => {
     const incident = incidents.find(({ id }) => id === item.incidentId);
     const alerts = incident?.alerts.filter(({ id }) => shown.has(id)) ?? [];
-    return incident ? aboutIncident(item, { ...incident, alerts }, now) : item;
+    // A late record is not resolved by the end of its incident.
+    const isLate =
+      incident?.isSettled && item.event === 'raised' && alerts.every(({ clearedAt }) => !clearedAt);
+    return incident && !isLate ? aboutIncident(item, { ...incident, alerts }, now) : item;
   });
 }
 

@@ -79,7 +79,7 @@ export function advance(before: Course | undefined, { at, failedMs, ...now }: Si
   const { reads = 0, writes = 0 } = before?.affectedMs ?? {};
   const kind = newsOf(told, now);
   const isWorst = gravity(effect) >= gravity(worst);
-  const isFailing = now.nodes.length > 0 || harmsClients(effect);
+  const isFailing = now.nodes.length > 0 || harmsClients(effect) || effect.kind === 'unknown';
   const texts = [
     ...(cause && cause.key !== before?.now.cause?.key ? [cause.title] : []),
     ...(before && gravity(effect) === gravity(before.now.effect) ? [] : [effectText(effect)]),

@@ -49,7 +49,7 @@ export async function fileAlert(round: Round, alert: Alert, since: Date): Promis
     incident = { ...(await tx.alertIncident.create({ data: { clusterId, openedAt: since } })), alerts: [] };
     recent.push(incident);
   }
-  if ((isAgain && !isRecord(alert)) || addsNews(alert, incident, situation)) worse.add(incident.id);
+  if (!alert.withheld && addsNews(alert, incident, situation)) worse.add(incident.id);
   incident.alerts.push(alert);
   return tx.alert.update({ where: { id: alert.id, clusterId }, data: { incidentId: incident.id } });
 }
@@ -137,6 +137,6 @@ export async function followIncidents({ tx, clusterId, at, situation, worse }: R
         data: unacknowledged,
       });
     if (isSettled) await queueAllClear(tx, incident, at);
-    else if (hasNews || isWorse) await queueNews(tx, incident, at);
+    else if (isTold && (isWorse || course?.news)) await queueNews(tx, incident, at);
   }
 }

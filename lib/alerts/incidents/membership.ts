@@ -151,8 +151,11 @@ export function incidentFor(
 /** Returns whether an alert says more than people know from the incident that it joins. */
 export function addsNews(alert: Alert, incident: Stored, { nodes, samples }: Situation): boolean {
   const others = incident.alerts.filter(({ id }) => id !== alert.id);
-  if (others.every((other) => rankOf(alert) < rankOf(other))) return true;
   const course = courseOf(incident);
+  const isMember = alert.incidentId === incident.id;
+  // The course reports a changing effect, once the change has lasted.
+  if (isMember && !isRecord(alert)) return !(course && isOfService(alert));
+  if (others.every((other) => rankOf(alert) < rankOf(other))) return true;
   if (course && isOfNodes(alert)) {
     const known = [
       ...course.told.nodes,

@@ -73,7 +73,6 @@ export const alertRoutes: ApiRoute[] = [
   }),
   route({
     id: 'acknowledgeAlert',
-    actions: ['acknowledgeAlertAction'],
     method: 'POST',
     exempt: 'deck-only',
     path: '/alerts/{alertId}/acknowledge',
