@@ -13,6 +13,7 @@ import { Table, Td } from '@/components/ui/table';
 import type { ClusterSummary } from '@/lib/cluster/records/schemas';
 import { useT } from '@/lib/core/i18n/client';
 import { counted, type Text } from '@/lib/core/text';
+import { verdicts as badges } from '@/lib/health/types';
 import {
   arrangeFleet,
   type ClusterCondition,
@@ -176,7 +177,8 @@ export function ClusterTable({
       summary,
       alerts,
       version,
-      isHealthy: verdicts[cluster.id]?.verdict === 'healthy',
+      severity: [...badges].reverse().indexOf(verdicts[cluster.id]?.current ?? 'unknown'),
+      risks: verdicts[cluster.id]?.risks ?? 0,
       name: cluster.name,
       ...rowCondition(summary),
     };

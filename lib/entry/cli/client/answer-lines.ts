@@ -45,7 +45,9 @@ export function answerLines(
   reasons: Status['reasons'],
   locale: Locale,
 ): string[] {
-  const { headline, service, nextStep } = answers;
+  const { service, nextStep } = answers;
+  // An older Deck sends no effect.
+  const { headline } = answers.effect ?? answers;
   const tolerance = toleranceWords(service);
   return [
     labelled({ en: name, zh: name }, headline[locale], locale),
