@@ -119,6 +119,17 @@ function PatternCells({ pattern }: { pattern: LogPattern }) {
       </Td>
       <Td>
         <SeverityBadge severity={severity} />
+        {pattern.escalates ? (
+          <p
+            className="whitespace-nowrap text-[12px] text-muted"
+            title={t({
+              en: 'Fewer than 3 lines in 5 minutes are a warning.',
+              zh: '5 分钟内不足 3 行时为警告。',
+            })}
+          >
+            {t({ en: 'if repeated', zh: '反复出现时' })}
+          </p>
+        ) : null}
       </Td>
     </>
   );

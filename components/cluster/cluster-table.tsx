@@ -165,12 +165,12 @@ export function ClusterTable({
   const isOutdated = useOutdated(pollS);
   const t = useT();
   const summaries = new Map(useLiveSummaries().map((summary) => [summary.clusterId, summary]));
-  const { byCluster } = useAlertCounts();
+  const { incidents } = useAlertCounts();
   const [text, setText] = useState('');
   const [onlyProblems, setOnlyProblems] = useState(false);
   const all = clusters.map((cluster) => {
     const summary = summaries.get(cluster.id);
-    const alerts = byCluster[cluster.id] ?? summary?.openAlerts ?? 0;
+    const alerts = incidents?.[cluster.id] ?? 0;
     const version = summary?.version ?? cluster.version ?? '';
     return {
       cluster,

@@ -4,7 +4,7 @@ import type { HealthEntry, HealthSummary } from './types';
 import { levelWords, verdictWords } from './words';
 
 /** In the order of display. */
-const titles = {
+export const groupTitles = {
   broken: { en: 'Broken now', zh: '当前故障' },
   risk: { en: 'Risks', zh: '风险' },
   past: { en: 'Earlier events', zh: '此前的事件' },
@@ -12,7 +12,7 @@ const titles = {
   accepted: { en: 'Accepted risks', zh: '已接受的风险' },
   info: { en: 'Notes', zh: '提示' },
 } satisfies Record<string, Text>;
-type GroupName = keyof typeof titles;
+type GroupName = keyof typeof groupTitles;
 
 /** An older Deck sends no nature. */
 type Member = Pick<HealthEntry, 'level' | 'accepted'> & Partial<Pick<HealthEntry, 'nature'>>;
@@ -31,12 +31,12 @@ export function groupOf({ level, accepted, nature = 'broken' }: Member): GroupNa
 
 /** Returns the groups that have entries. The title of the risks counts the critical ones, since no badge shows them. */
 export function grouped<E extends Member>(all: E[]): Group<E>[] {
-  return (Object.keys(titles) as GroupName[]).flatMap((name) => {
+  return (Object.keys(groupTitles) as GroupName[]).flatMap((name) => {
     const entries = all.filter((each) => groupOf(each) === name);
     const critical = name === 'risk' && entries.filter(({ level }) => level === 'critical').length;
     const title = {
-      en: `${titles[name].en} (${entries.length}${critical ? `, ${critical} critical` : ''})`,
-      zh: `${titles[name].zh}（${entries.length}${critical ? `，${critical} 项严重` : ''}）`,
+      en: `${groupTitles[name].en} (${entries.length}${critical ? `, ${critical} critical` : ''})`,
+      zh: `${groupTitles[name].zh}（${entries.length}${critical ? `，${critical} 项严重` : ''}）`,
     };
     return entries.length > 0 ? { name, title, entries } : [];
   });

@@ -6,7 +6,7 @@ import { useT } from '@/lib/core/i18n/client';
 import type { Answers } from '@/lib/state/answers';
 import type { Effect } from '@/lib/state/effect';
 
-export function serviceTone({ kind }: Pick<Effect, 'kind'>): 'running' | 'plain' | 'failed' {
+export function serviceTone({ kind }: Effect): 'running' | 'plain' | 'failed' {
   if (kind === 'outage' || kind === 'intermittent') return 'failed';
   return kind === 'unknown' ? 'plain' : 'running';
 }
@@ -25,7 +25,7 @@ const grounds = {
 /** The background behind the headline. It is green only if nothing is wrong. */
 export function serviceGround({ effect, incidents }: Answers): string {
   const tone = serviceTone(effect);
-  return tone === 'running' && incidents.some(({ level }) => level !== 'info')
+  return tone === 'running' && (effect.kind !== 'none' || incidents.some(({ level }) => level !== 'info'))
     ? 'live bg-panel'
     : grounds[tone];
 }
@@ -39,11 +39,7 @@ const icons: Record<Effect['kind'], [typeof XCircle, string]> = {
 };
 
 /** Says whether reads and writes work. */
-export function Headline({
-  effect: { kind, headline },
-}: {
-  effect: Pick<Effect, 'kind' | 'headline'>;
-}): ReactNode {
+export function Headline({ effect: { kind, headline } }: { effect: Effect }): ReactNode {
   const [Icon, colour] = icons[kind];
   return (
     <h2 aria-live="polite" className="flex items-center gap-2 font-semibold text-base">

@@ -45,9 +45,7 @@ export function answerLines(
   reasons: Status['reasons'],
   locale: Locale,
 ): string[] {
-  const { service, nextStep } = answers;
-  // An older Deck sends no effect.
-  const { headline } = answers.effect ?? answers;
+  const { headline, service, nextStep } = answers;
   const tolerance = toleranceWords(service);
   return [
     labelled({ en: name, zh: name }, headline[locale], locale),

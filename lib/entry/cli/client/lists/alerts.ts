@@ -1,4 +1,3 @@
-import { addedEvidence } from '@/lib/alerts/evidence';
 import { severityNames } from '@/lib/alerts/words';
 import type { Text } from '@/lib/core/text';
 import type { Alert } from '@/lib/entry/api/routes/alerts';
@@ -10,12 +9,6 @@ import { CLUSTER, listCommand, STATE, timeOf } from './list';
 function stateOf({ clearedAt, acknowledgedAt }: Alert): Text {
   if (clearedAt) return { en: 'resolved', zh: '已恢复' };
   return acknowledgedAt ? { en: 'acknowledged', zh: '已确认' } : { en: 'open', zh: '未恢复' };
-}
-
-/** A message may refer to paths or nodes that only the evidence lists. */
-function messageOf(alert: Alert): Text {
-  const seen = addedEvidence(alert).replaceAll('\n', '; ');
-  return { en: `${alert.message.en} ${seen}`.trim(), zh: `${alert.message.zh}${seen}` };
 }
 
 export const alerts: ClientCommand = listCommand<Alert & { clusterName: string | null }>({
@@ -38,7 +31,8 @@ export const alerts: ClientCommand = listCommand<Alert & { clusterName: string |
     [{ en: 'SEVERITY', zh: '级别' }, ({ severity }) => severityNames[severity]],
     [STATE, stateOf],
     [{ en: 'RAISED', zh: '触发时间' }, ({ raisedAt }) => timeOf(raisedAt)],
-    [{ en: 'MESSAGE', zh: '内容' }, messageOf],
+    [{ en: 'MESSAGE', zh: '内容' }, ({ message }) => message],
+    [{ en: 'OBSERVED', zh: '观测值' }, ({ seen }) => seen.replaceAll('\n', '; ')],
   ],
   empty: {
     en: 'There are no open alerts. Resolved alerts, if any, are listed with --all.',
@@ -49,12 +43,12 @@ export const alerts: ClientCommand = listCommand<Alert & { clusterName: string |
 
 export const acknowledge: ClientCommand = async (id, { api, out }) => {
   const alert = await api.post<Alert>(`/alerts/${encodeURIComponent(id)}/acknowledge`);
-  const { acknowledgedBy } = alert;
-  const message = messageOf(alert);
+  const { acknowledgedBy, message } = alert;
   out.line({
     en: `Acknowledged by ${acknowledgedBy}: ${message.en}`,
     zh: `已由 ${acknowledgedBy} 确认：${message.zh}`,
   });
+  if (alert.seen) out.line(alert.seen.replace(/^/gm, '  '));
   out.result({ alert });
   return EXIT.ok;
 };
