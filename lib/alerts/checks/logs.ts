@@ -1,6 +1,8 @@
 import { lineHead } from '@/lib/monitoring/logs/format';
+import type { LogHit } from '../observe/types';
 import { type Checks, type Observed, type Scene, type Setting, standard } from './check';
-import { type Condition, follows, sameNodes, UNWRITABLE } from './links';
+import { excuseFor } from './excuses';
+import { type Condition, DOWN, follows, sameNodes, soonAfter, UNWRITABLE } from './links';
 import { onceRead } from './results';
 
 const hourMs = 3_600_000;
@@ -10,6 +12,16 @@ const nodeOf = (subject: string): string => subject.split(' ', 1)[0] as string;
 
 const ofFullDisk: Condition = (cause, line, all) =>
   /^\S+ (disk-full|No space left)/.test(line.subject) && sameNodes(cause, line, all);
+
+const ofThatOutage: Condition = (...both) => sameNodes(...both) && soonAfter(...both);
+
+/** The outage or run has not ended yet, but the node is back or on its way. */
+const isBeingRepaired = (scene: Scene, { alias, at, trouble }: LogHit): boolean =>
+  trouble === 'ending' &&
+  (excuseFor(scene, alias) === 'run' ||
+    (scene.status?.nodes ?? []).some(
+      (node) => node.alias === alias && ['starting', 'running'].includes(node.health) && node.since > at,
+    ));
 
 export const logChecks = {
   'log-line': {
@@ -32,22 +44,35 @@ export const logChecks = {
       return `logs?${new URLSearchParams({ node: nodeOf(subject), ...(at && { at }) })}`;
     },
     label: nodeOf,
-    causes: [follows(UNWRITABLE, ofFullDisk)],
+    causes: [follows(UNWRITABLE, ofFullDisk), follows([...DOWN, 'incident node-crashing'], ofThatOutage)],
     // A log line is a quotation, even if the pattern is named after it.
     evidence: (seen) => seen,
     isOver: onceRead('logHits'),
-    judge({ facts, now }: Scene, { threshold }: Setting): Observed[] {
-      const recent = (facts.logHits ?? []).filter(({ at }) => now - at <= (threshold ?? 0) * hourMs);
-      return recent.map(({ alias, pattern, name, severity, line }) => ({
-        subject: `${alias} ${pattern}`,
-        state: 'bad',
-        severity,
-        message: {
-          en: `A line in the log of ${alias} matches the alert pattern “${name.en}”.`,
-          zh: `${alias} 的日志中有一行匹配监控内容“${name.zh}”。`,
-        },
-        seen: line,
-      }));
+    *judge(scene: Scene, { threshold }: Setting): Iterable<Observed> {
+      const isRecent = (time: number): boolean => scene.now - time <= (threshold ?? 0) * hourMs;
+      for (const hit of scene.facts.logHits ?? []) {
+        const { alias, pattern, name, at, repeatedAt } = hit;
+        if (!isRecent(at) || hit.trouble === 'over') continue;
+        const repeats = repeatedAt !== undefined && isRecent(repeatedAt);
+        yield {
+          subject: `${alias} ${pattern}`,
+          state: isBeingRepaired(scene, hit) ? 'between' : 'bad',
+          severity: repeats ? 'critical' : hit.severity,
+          // A new name has an open alert sent again.
+          ...(repeatedAt !== undefined && { names: repeats ? [alias] : [] }),
+          message: repeats
+            ? {
+                en: `The log of ${alias} matched the alert pattern “${name.en}” at least three times in five minutes.`,
+                zh: `${alias} 的日志在五分钟内至少三次匹配监控内容“${name.zh}”。`,
+              }
+            : {
+                en: `A line in the log of ${alias} matches the alert pattern “${name.en}”.`,
+                zh: `${alias} 的日志中有一行匹配监控内容“${name.zh}”。`,
+              },
+          seen: hit.line,
+          at,
+        };
+      }
     },
   },
 } satisfies Checks;

@@ -20,7 +20,7 @@ import { protectionOf } from '@/lib/table-backups/policies/state';
 import type { Facts } from '../types';
 import { endedRuns } from './ended-runs';
 import { failedJobsOf } from './failed-jobs';
-import { logHitsOf } from './logs/log-lines';
+import { datedHits } from './logs/troubles';
 
 const day = /^\d{4}-\d{2}-\d{2}$/;
 
@@ -103,7 +103,7 @@ export async function readFacts(clusterId: string, now: number): Promise<Facts |
   const { facts, addresses } = stored;
   const isPresent = Math.abs(now - Date.now()) < PRESENT_MS;
   const failedJobs = failedJobsOf(clusterId);
-  const logHits = logHitsOf(clusterId);
+  const logHits = await datedHits(clusterId);
   return {
     ...facts,
     ...(!isPresent && (await factsAt(clusterId, now))),
