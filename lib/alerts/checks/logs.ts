@@ -44,7 +44,10 @@ export const logChecks = {
       return `logs?${new URLSearchParams({ node: nodeOf(subject), ...(at && { at }) })}`;
     },
     label: nodeOf,
-    causes: [follows(UNWRITABLE, ofFullDisk), follows([...DOWN, 'incident node-crashing'], ofThatOutage)],
+    causes: [
+      follows(UNWRITABLE, ofFullDisk),
+      follows([...DOWN, 'node-crashing', 'incident node-crashing'], ofThatOutage),
+    ],
     // A log line is a quotation, even if the pattern is named after it.
     evidence: (seen) => seen,
     isOver: onceRead('logHits'),

@@ -12,6 +12,7 @@ import { logHitsOf } from './log-lines';
 const OUTAGES: AlertKind[] = [
   'service-down',
   'node-down',
+  'node-crashing',
   'host-unreachable',
   'directory-unwritable',
   'no-leader',
