@@ -26,7 +26,7 @@ export interface Scene {
   now: number;
 }
 
-/** Broken now, liable to break, or over. Most urgent first. */
+/** Broken now, liable to break, or over. */
 export type Nature = 'broken' | 'risk' | 'past';
 
 /** A check's result for one subject, or without one for the cluster. An unknown state has no result. */
@@ -95,6 +95,9 @@ export interface Check<Name extends string = string> extends Related<Name> {
   hasOwnSeverity?: boolean;
   standard: Omit<Setting, 'kind'>;
   nature: Nature;
+  /** Its part in an incident of availability: nodes that are out, the cluster's service, or a trace that outlasts both. */
+  concerns?: 'nodes' | 'service' | 'record';
+  onCharts?: 'outage' | 'restart';
   /** The readings that it judges, which give its area and age in Health. Without them, Health omits it. */
   source?: Watched | ProbeName | 'runs';
   /** Replaces the rule's threshold in Health. */

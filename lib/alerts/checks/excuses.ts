@@ -1,6 +1,6 @@
 // What a run, a maintenance or a deliberate stop excuses. No check decides this by itself.
 
-import { keepsDown, type Maintenance } from '@/lib/cluster/records/maintenance';
+import type { Maintenance } from '@/lib/cluster/records/maintenance';
 import { hasMajority } from '@/lib/core/majority';
 import { holdsData, holdsMetadata } from '@/lib/core/topology/roles';
 import type { ClusterState, NodeState } from '@/lib/state/types';
@@ -11,8 +11,8 @@ const CATCH_UP_MS = 30 * 60_000;
 
 /** Returns the hosts whose nodes may be down. A run that fails to bring one back ends its silence. */
 const hostsAway = ({ facts, busy }: Scene): Maintenance[] =>
-  (facts.maintenance ?? []).filter(
-    (host) => keepsDown(host) || (host.phase === 'leaving' && host.aliases.some((alias) => busy.has(alias))),
+  (facts.maintenance ?? []).filter(({ phase, aliases }) =>
+    phase === 'leaving' ? aliases.some((alias) => busy.has(alias)) : phase !== 'over',
   );
 
 export const subjectsAway = (scene: Scene): string[] =>

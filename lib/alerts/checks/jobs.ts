@@ -1,4 +1,4 @@
-import { describeMissing } from '@/lib/cluster/workloads/missing';
+import { describeMissing } from '@/lib/cluster/workloads/words';
 import { groupBy } from '@/lib/core/group-by';
 import { jobFamily, jobName } from '@/lib/monitoring/streams/jobs';
 import type { FailedJob } from '../observe/types';

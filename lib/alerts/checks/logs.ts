@@ -38,6 +38,7 @@ export const logChecks = {
     hasOwnSeverity: true,
     standard: standard('warning', 0, 0, 24),
     nature: 'past',
+    concerns: 'record',
     source: 'logs',
     page({ subject, seen }): string {
       const at = lineHead(seen)?.stamp;

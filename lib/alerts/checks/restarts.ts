@@ -55,6 +55,8 @@ export const restartChecks = {
     },
     standard: standard('warning', 0, 0),
     nature: 'past',
+    concerns: 'record',
+    onCharts: 'restart',
     source: 'nodes',
     causes: [
       follows(['incident host-rebooted'], atBoot),

@@ -7,7 +7,7 @@ import {
   lostDirectory,
   mountRemedy,
   type Trouble,
-} from '@/lib/table-backups/restore-points/directories';
+} from '@/lib/table-backups/restore-points/directory';
 import { isUsable } from '@/lib/table-backups/restore-points/retention';
 import { rowLosses } from '@/lib/table-backups/restore-points/row-loss';
 import { type Checks, type Observed, type Page, type Scene, standard } from './check';

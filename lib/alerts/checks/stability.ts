@@ -12,6 +12,7 @@ import { allClear, isIgnored } from './results';
 const repeated = (cause: Instability['cause']): Omit<Check<never>, 'name' | 'explanation' | 'remedy'> => ({
   standard: standard('warning', 0, 0),
   nature: 'broken',
+  concerns: 'nodes',
   source: 'nodes',
   advice: 'if-explained',
   isOver: () => true,
@@ -39,6 +40,7 @@ export const stabilityChecks = {
     remedy: seeNextStep,
     standard: standard('critical', 15, 15),
     nature: 'broken',
+    concerns: 'service',
     source: 'tables',
     advice: 'always',
     causes: [follows(['any-incident'])],

@@ -20,6 +20,7 @@ export const statusChecks = {
     limit: { unit: { en: 's', zh: '秒' }, min: 15, max: 86_400, step: 1, stricter: 'lower' },
     standard: standard('warning', 10, 10, 60),
     nature: 'broken',
+    concerns: 'service',
     advice: 'if-explained',
     causes: [follows(LEADERLESS), follows(DOWN, allControllers), worsens(DOWN, aController)],
     isExcused: majorityIsAway,
@@ -51,6 +52,7 @@ export const statusChecks = {
     },
     standard: standard('warning', 60, 15),
     nature: 'broken',
+    concerns: 'service',
     advice: 'if-explained',
     causes: [follows([...DOWN, ...SILENT, 'status-stale'])],
     judge(scene: Scene): Observed[] {

@@ -5,7 +5,7 @@ import { aboutAll } from '@/lib/alerts/checks/table-backups';
 import type { Text } from '@/lib/core/text';
 import type { Protection } from '@/lib/table-backups/policies/state';
 import type { Verdict } from '@/lib/table-backups/policies/verdict';
-import { lostDirectory } from '@/lib/table-backups/restore-points/directories';
+import { lostDirectory } from '@/lib/table-backups/restore-points/directory';
 import type { HealthFacts } from '../facts';
 import type { Problem, Source } from '../problem';
 

@@ -7,9 +7,9 @@ export const probeNames = ['readiness', 'tables'] as const;
 export type ProbeName = (typeof probeNames)[number];
 
 /** At most one per rule and subject. */
-export interface ProbeProblem {
+export interface ProbeProblem<Kind extends string = string> {
   /** The check that reports it. */
-  rule: string;
+  rule: Kind;
   /** An alias, an address, or empty for the cluster. */
   subject: string;
   message: Text;
