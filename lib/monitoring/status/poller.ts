@@ -7,18 +7,20 @@ import { sightingsOf } from '@/lib/monitoring/probes/sightings';
 import { LATE_MS, repliesLate, usualDelayMs } from '@/lib/protocols/dolphindb/reply-times';
 import { withNewSessions } from '@/lib/protocols/dolphindb/session-pool';
 import { Cadence, type CadenceHooks, hasWorsened } from './cadence';
-import { CallWatch } from './calls';
+import { CallWatch, MAX_HELD } from './calls';
 import { isOverdue, SILENT_TIMES } from './decide';
 import type { WatchedCluster } from './inventory';
 import { FactsWatch } from './leader-facts';
 import { type Inspection, LeaderLink, siteKey } from './leader-link';
 import { Loop } from './loop';
 import { allNodes, mergeStatus, type Observed, unlistedControllers } from './merge';
-import { type NamedAddress, PortWatch } from './ports';
+import { PortWatch } from './ports';
 import { ProcessWatch } from './processes';
 import type { ClusterStatus } from './types';
 
 export interface PollerHooks extends CadenceHooks {
+  /** Whether Deck can afford to call the data nodes in every round. The leader's table misses most of a stall. */
+  hasSpareTime?: () => boolean;
   changed: (status: ClusterStatus, before: ClusterStatus | undefined) => void;
   /** Called after every response from a controller, even if nothing changed. */
   confirmed: (status: ClusterStatus) => void;
@@ -214,7 +216,7 @@ export class ClusterPoller {
   }
 
   private async probe(): Promise<void> {
-    const nodes: NamedAddress[] = allNodes(this.cluster.nodes, this.table?.rows ?? []);
+    const nodes = allNodes(this.cluster.nodes, this.table?.rows ?? []);
     const suspect = (alias: string) => !this.online.has(alias);
     const unlisted = unlistedControllers(this.cluster.nodes, this.table?.rows ?? []);
     // An open probe stays open when the network is cut, so a call without a response triggers a new probe.
@@ -224,14 +226,19 @@ export class ClusterPoller {
     const open = nodes.filter(({ alias }) => this.ports.seen.get(alias)?.result === 'accepts');
     const isDue = (alias: string) =>
       suspect(alias) || (this.isPollLate && alias === this.status?.leader?.alias);
-    const asked = this.cadence.isAttentive ? open : open.filter(({ alias }) => isDue(alias));
+    const { isAttentive } = this.cadence;
+    const asksData = nodes.length <= MAX_HELD && this.hooks.hasSpareTime?.() === true;
+    const asked = open.filter(
+      ({ alias, spec }) => isAttentive || isDue(alias) || (asksData && spec?.role === 'datanode'),
+    );
     const changed = (alias: string): void => {
       this.soon();
       if (!this.isQuiet(alias)) return;
+      if (this.online.has(alias) && !this.loaded.has(alias)) this.cadence.attend();
       this.checkProcesses();
       this.loops[1]?.wake();
     };
-    void this.calls.round(asked, isDue, changed, this.cadence.isAttentive);
+    void this.calls.round(asked, isDue, changed, isAttentive || asksData);
     if (this.isPollLate) this.checkProcesses();
     // While a controller responds, its next poll rebuilds the status anyway. Changes were reported above.
     if (!this.table) this.soon();
