@@ -53,7 +53,7 @@ export interface Setting {
   kind: string;
   enabled: boolean;
   severity: Severity;
-  /** Limit in the unit of the kind; null where the kind has none. */
+  /** Limit in the unit of the kind; null where it has none. */
   threshold: number | null;
   /** Seconds that the condition must last before the alert is raised. */
   forS: number;
