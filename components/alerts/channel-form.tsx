@@ -7,7 +7,7 @@ import type { Action } from '@/components/form/use-action';
 import { CheckboxField, SelectField, TextField } from '@/components/ui/field';
 import { WordOptions } from '@/components/ui/word-options';
 import type { ChannelInput, ChannelRow } from '@/lib/alerts/channels/channel-schemas';
-import { severities } from '@/lib/alerts/types';
+import { severities } from '@/lib/alerts/severity';
 import { useLocale, useT } from '@/lib/core/i18n/client';
 import { type ChannelDraft, draftOf, inputOf } from './channel-draft';
 import { EmailFields } from './email-fields';

@@ -5,7 +5,7 @@ import { Button } from '@/components/ui/button';
 import { Table, Td } from '@/components/ui/table';
 import { useWhen } from '@/components/ui/time';
 import type { ChannelRow } from '@/lib/alerts/channels/channel-schemas';
-import type { Severity } from '@/lib/alerts/types';
+import type { Severity } from '@/lib/alerts/severity';
 import { useT } from '@/lib/core/i18n/client';
 import { EnabledBadge } from './alert-cells';
 import { ChannelAdvice } from './channel-advice';

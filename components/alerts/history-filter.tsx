@@ -4,7 +4,7 @@ import { NamedOptions, SelectField } from '@/components/ui/field';
 import { Link } from '@/components/ui/link';
 import { alertKinds, checks } from '@/lib/alerts/checks/list';
 import type { HistoryFilter } from '@/lib/alerts/incidents/view';
-import { severities } from '@/lib/alerts/types';
+import { severities } from '@/lib/alerts/severity';
 import { severityNames } from '@/lib/alerts/words';
 import { getT } from '@/lib/core/i18n/locale';
 

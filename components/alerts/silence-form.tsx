@@ -5,8 +5,8 @@ import { ActionForm } from '@/components/form/action-form';
 import { fieldsOf } from '@/components/form/fields-of';
 import type { Action } from '@/components/form/use-action';
 import { NamedOptions, SelectField, TextField } from '@/components/ui/field';
+import type { AlertKind } from '@/lib/alerts/checks/list';
 import type { SilenceInput } from '@/lib/alerts/rules/silences';
-import type { AlertKind } from '@/lib/alerts/types';
 import { useT } from '@/lib/core/i18n/client';
 import { useRules } from './rule-texts';
 

@@ -5,8 +5,8 @@ import { ActionForm } from '@/components/form/action-form';
 import type { Action } from '@/components/form/use-action';
 import { NamedOptions, SelectField, TextField } from '@/components/ui/field';
 import type { Limit } from '@/lib/alerts/checks/check';
+import type { Rule } from '@/lib/alerts/checks/list';
 import type { ThresholdInput, ThresholdRow } from '@/lib/alerts/rules/thresholds';
-import type { Rule } from '@/lib/alerts/types';
 import { useT } from '@/lib/core/i18n/client';
 import { useRules } from './rule-texts';
 

@@ -8,11 +8,11 @@ import { restart, withDatabase } from '@/lib/testing/runs/with-database';
 import type { ChannelInput } from './channels/channel-schemas';
 import { createChannel, deleteChannel, listChannels, updateChannel } from './channels/channels';
 import { testChannel } from './channels/test-channel';
+import type { AlertEvent } from './checks/judge';
 import { deliverDue } from './delivery/deliver';
 import { acknowledgeAlert } from './incidents/acknowledge';
 import { alertHistory, openAlerts } from './incidents/queries';
 import { storeEvents } from './incidents/store';
-import type { AlertEvent } from './types';
 
 const anna = { userId: undefined, userName: 'anna' };
 const minute = 60_000;

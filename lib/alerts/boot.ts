@@ -11,6 +11,7 @@ import { SWEEP_MS } from '@/lib/monitoring/streams/pace';
 import { onRunEvent } from '@/lib/runs/events';
 import { enabledChannelHealth, requireWorkingChannels } from './channels/channel-health';
 import { holdChannels } from './channels/held-channels';
+import type { AlertKind } from './checks/list';
 import { DeckEvaluator } from './deck-evaluator';
 import { deliverDue } from './delivery/deliver';
 import { queueFollowUps } from './delivery/follow-ups';
@@ -22,7 +23,6 @@ import { sampleFailedJobs } from './observe/failed-jobs';
 import { sampleLogLines } from './observe/logs/log-lines';
 import { listPatterns } from './observe/logs/log-patterns';
 import { currentRules } from './rules/rules';
-import type { AlertKind } from './types';
 
 /** The evaluator's sources of cluster status. */
 export interface AlertSources {

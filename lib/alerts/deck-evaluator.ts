@@ -2,11 +2,11 @@ import 'server-only';
 import { type JobState, jobStates } from '@/lib/core/scheduler/scheduler';
 import { db } from '@/lib/platform/db/client';
 import { CHANNEL_FAILING, enabledChannelHealth } from './channels/channel-health';
-import { alertKinds, checks } from './checks/list';
+import type { Observation } from './checks/judge';
+import { type AlertKind, alertKinds, checks } from './checks/list';
 import { storeEvents } from './incidents/store';
 import { evaluate, type Memory, memoryOf, openOf } from './rules/evaluate';
 import { currentRules } from './rules/rules';
-import type { AlertKind, Observation } from './types';
 
 const deckKinds = alertKinds.filter((kind) => checks[kind].judgeDeck);
 

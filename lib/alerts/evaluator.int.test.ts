@@ -11,11 +11,10 @@ import { newCluster } from '@/lib/testing/runs/database';
 import { planOf } from '@/lib/testing/runs/plans';
 import { restart, withDatabase } from '@/lib/testing/runs/with-database';
 import { ledArgs } from '@/lib/testing/step-args';
-import { alertKinds } from './checks/list';
+import { type AlertKind, alertKinds } from './checks/list';
 import { Evaluator } from './evaluator';
 import { alertHistory, openAlertCounts, openAlerts } from './incidents/queries';
 import { currentRules, listRules, resetRule, saveRule } from './rules/rules';
-import type { AlertKind } from './types';
 
 const anna = { userId: undefined, userName: 'anna' };
 let clusterId: string;

@@ -9,7 +9,7 @@ import { observedState } from '@/lib/monitoring/state/observed';
 import { expectations, noteSeenRunning } from '@/lib/monitoring/state/planned-stops';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
 import { sharedValue } from '@/lib/platform/db/shared-value';
-import { judgeAlerts } from './checks/judge';
+import { type AlertEvent, judgeAlerts } from './checks/judge';
 import { addReason } from './incidents/add-reason';
 import type { Sample } from './incidents/membership';
 import { withSample } from './incidents/samples';
@@ -17,7 +17,6 @@ import { openAlertKeys, storeEvents } from './incidents/store';
 import { readFacts } from './observe/facts';
 import { evaluate, type Memory, memoryOf, openOf, subjectsOf } from './rules/evaluate';
 import { rulesFor } from './rules/rules';
-import type { AlertEvent } from './types';
 
 /** The longest that an alert waits for its cause to be determined. */
 const reasonMs = 5000;

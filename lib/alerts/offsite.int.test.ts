@@ -6,8 +6,8 @@ import { newPoint } from '@/lib/testing/restore-point-files';
 import { newCluster } from '@/lib/testing/runs/database';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { policyInput } from '@/lib/testing/table-backups';
+import type { Scene } from './checks/check';
 import { checks, standardRule } from './checks/list';
-import type { Scene } from './types';
 
 withDatabase();
 const hour = (count: number) => new Date(Date.UTC(2020, 0, 1) + count * 3_600_000);

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { DisplayName } from '@/lib/core/display-name';
 import { ANNOUNCEMENTS, type Routing } from '@/lib/platform/announcements/routing';
 import { alertKinds } from '../checks/list';
-import { severities } from '../types';
+import { severities } from '../severity';
 
 export const presets = ['json', 'wecom', 'dingtalk', 'feishu', 'slack'] as const;
 export type Preset = (typeof presets)[number];

@@ -4,9 +4,8 @@ import { isStandalone } from '@/lib/core/topology/roles';
 import { accepts } from '@/lib/platform/announcements/routing';
 import { db } from '@/lib/platform/db/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
-import { checks } from '../checks/list';
+import { type AlertKind, checks, type Rule } from '../checks/list';
 import { currentRules } from '../rules/rules';
-import type { AlertKind, Rule } from '../types';
 import { channelHealth } from './channel-health';
 
 interface Coverage {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Scene } from '../types';
+import type { Scene } from './check';
 import { observe, observeGone } from './judge';
 import { standardRule } from './list';
 

@@ -1,6 +1,6 @@
 import { describeMissing } from '@/lib/cluster/workloads/words';
 import { groupBy } from '@/lib/core/group-by';
-import { jobFamily, jobName } from '@/lib/monitoring/streams/jobs';
+import { jobFamily, jobName } from '@/lib/monitoring/streams/job-names';
 import type { FailedJob } from '../observe/types';
 import { type Checks, type Observed, type Scene, type Setting, standard } from './check';
 import { wasMissedInMaintenance } from './excuses';

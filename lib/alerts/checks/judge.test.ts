@@ -1,10 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { ClusterStatus, NodeStatus } from '@/lib/monitoring/status/types';
 import { node, now, reports, scene, status } from '@/lib/testing/alerts/observations';
+import type { Facts, LogHit } from '../observe/types';
 import { evaluate } from '../rules/evaluate';
-import type { AlertKind, Facts, LogHit, Scene } from '../types';
+import type { Scene } from './check';
 import { observe, observeGone } from './judge';
-import { standardRule } from './list';
+import { type AlertKind, standardRule } from './list';
 
 describe('node down', () => {
   const nodes = (

@@ -1,11 +1,20 @@
 // Runs the checks. Pure.
 
-import type { Observation, Rule } from '../types';
-import type { Scene } from './check';
-import { checkOf, checks } from './list';
+import type { Severity } from '../severity';
+import type { Observed, Scene } from './check';
+import { type AlertKind, checkOf, checks, type Rule } from './list';
 import { allClear } from './results';
 
+/** The subject is an alias, an address, a job, or empty for the cluster itself. */
+export type Observation = Observed & { kind: AlertKind; subject: string };
+
 type Open = Pick<Observation, 'kind' | 'subject'>;
+type Told = Open & Pick<Observation, 'message' | 'seen' | 'severity'>;
+
+export type AlertEvent =
+  | (Told & { type: 'raise'; severity: Severity; at?: number })
+  | (Told & { type: 'change'; isWorse: boolean })
+  | (Open & { type: 'clear' });
 
 /** Returns the results for each enabled rule, without those that are excused. */
 export function observe(scene: Scene, rules: Rule[]): Observation[] {

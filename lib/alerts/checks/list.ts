@@ -54,6 +54,7 @@ const declared = {
 };
 
 export type AlertKind = keyof typeof declared;
+export type Rule = Setting & { kind: AlertKind };
 
 /** The problems that raise no alert, but explain one. */
 type HealthKey = 'node-stopped' | 'no-backup-policy' | 'upgrade-unfinished';
@@ -69,7 +70,7 @@ export const alertKinds = Object.keys(declared) as [AlertKind, ...AlertKind[]];
 export const checkOf = (key: string): Check<Topic> | undefined =>
   Object.hasOwn(checks, key) ? checks[key as AlertKind] : undefined;
 
-export const standardRule = (kind: AlertKind): Setting & { kind: AlertKind } => ({
+export const standardRule = (kind: AlertKind): Rule => ({
   kind,
   ...checks[kind].standard,
 });

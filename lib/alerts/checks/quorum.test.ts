@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { ClusterStatus, NodeStatus } from '@/lib/monitoring/status/types';
 import { node, now, reports, scene, status } from '@/lib/testing/alerts/observations';
 import { evaluate } from '../rules/evaluate';
-import type { Scene } from '../types';
+import type { Scene } from './check';
 import { observe } from './judge';
 import { standardRule } from './list';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Rule, Scene } from '../types';
-import { checks } from './list';
+import type { Scene } from './check';
+import { checks, type Rule } from './list';
 
 const now = Date.parse('2027-01-01T00:00:00Z');
 const sceneOf = (facts: object, hosts: object[] = [], condition = 'running') =>

@@ -2,11 +2,11 @@ import { formatDuration, formatTime } from '@/lib/core/format/units';
 import { counted, type Locale, pick, type Text } from '@/lib/core/text';
 import type { AnnouncedEvent } from '@/lib/platform/announcements/announce';
 import type { Effect } from '@/lib/state/answers';
-import { checks } from '../checks/list';
+import { type AlertKind, checks } from '../checks/list';
 import { addedEvidence } from '../checks/present';
 import { gravity, harmsClients } from '../incidents/course';
 import { effectText } from '../incidents/effect-text';
-import type { AlertKind, Severity } from '../types';
+import type { Severity } from '../severity';
 import { severityNames, subjectLabel } from '../words';
 
 /** One alert in a message, either raised or resolved. Times are ISO 8601 in UTC. */

@@ -13,6 +13,7 @@ import { newCluster } from '@/lib/testing/runs/database';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import type { Preset } from '../channels/channel-schemas';
 import { createChannel } from '../channels/channels';
+import type { AlertEvent } from '../checks/judge';
 import { type AlertKind, alertKinds, checks, standardRule } from '../checks/list';
 import { acknowledgeAlert, acknowledgeIncident } from '../incidents/acknowledge';
 import type { Sample } from '../incidents/membership';
@@ -20,7 +21,6 @@ import { incidentHistory, openAlertCounts, openIncidents } from '../incidents/qu
 import { withSample } from '../incidents/samples';
 import { storeEvents } from '../incidents/store';
 import { createSilence } from '../rules/silences';
-import type { AlertEvent } from '../types';
 import { deliverDue } from './deliver';
 import { queueFollowUps } from './follow-ups';
 

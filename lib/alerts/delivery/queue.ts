@@ -4,8 +4,9 @@ import type { Text } from '@/lib/core/text';
 import type { AnnouncedEvent } from '@/lib/platform/announcements/announce';
 import { db } from '@/lib/platform/db/client';
 import type { Alert } from '@/lib/platform/db/generated/client';
+import type { AlertKind } from '../checks/list';
 import { nudgeDeliveries } from '../events';
-import type { AlertKind, Severity } from '../types';
+import type { Severity } from '../severity';
 import type { NoticeItem } from './compose';
 
 export const pending = { deliveredAt: null, givenUpAt: null } as const;

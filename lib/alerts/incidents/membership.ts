@@ -11,7 +11,8 @@ import {
   type PlacedNode,
   sharesMessage,
 } from '../checks/causes';
-import { type AlertKind, type Severity, severities } from '../types';
+import type { AlertKind } from '../checks/list';
+import { type Severity, severities } from '../severity';
 import { type Course, harmsClients, type Sighting } from './course';
 
 export type Stored = AlertIncident & { alerts: Alert[] };

@@ -3,10 +3,11 @@ import { clockHold } from '@/lib/inventory/hosts/clocks';
 import { db } from '@/lib/platform/db/client';
 import type { Alert } from '@/lib/platform/db/generated/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
+import type { AlertEvent } from '../checks/judge';
+import type { AlertKind } from '../checks/list';
 import { GATHER_MS, queueCleared, queueRaised } from '../delivery/enqueue';
 import { emitAlertsChange, nudgeDeliveries } from '../events';
 import { unsilenced } from '../rules/silences';
-import type { AlertEvent, AlertKind } from '../types';
 import {
   fileAlert,
   followIncidents,

@@ -1,6 +1,5 @@
 import type { Text } from '@/lib/core/text';
-import { checks } from '../checks/list';
-import type { AlertKind } from '../types';
+import { type AlertKind, checks } from '../checks/list';
 import { subjectLabel } from '../words';
 import { bounded, type Moment } from './course';
 import { courseOf, type Stored } from './membership';

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import type { Text } from '@/lib/core/text';
 import type { Effect } from '@/lib/state/answers';
-import { alertKinds } from '../checks/list';
+import { type AlertKind, alertKinds } from '../checks/list';
 import type { Presented } from '../checks/present';
-import { type AlertKind, type Severity, severities } from '../types';
+import { type Severity, severities } from '../severity';
 
 /** An alert as pages show it; times are ISO 8601 in UTC. */
 export interface AlertRow extends Presented {

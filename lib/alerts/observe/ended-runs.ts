@@ -7,8 +7,7 @@ import { kindsWith } from '@/lib/runs/policy';
 import { storedHeading } from '@/lib/runs/stored-plan';
 import { activeStatuses } from '@/lib/runs/transitions';
 import type { RunError, RunStatus } from '@/lib/runs/view';
-import type { EndedRun, Facts } from '../types';
-import { hasStopped } from './types';
+import { type EndedRun, type Facts, hasStopped } from './types';
 
 /** An alert is not about a run that ended this long before it. */
 const BEFORE_ALERT_MS = 3_600_000;

@@ -6,7 +6,7 @@ import { noteFault } from '@/lib/core/scheduler/faults';
 import { singleton } from '@/lib/core/singleton';
 import { sweepNodes } from '@/lib/monitoring/streams/collect';
 import { allStreams } from '@/lib/monitoring/streams/store';
-import type { FailedJob } from '../types';
+import type { FailedJob } from './types';
 
 const swept = () => singleton('alert-swept-clusters', () => new Set<string>());
 

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { AlertEvent, Observation, Rule } from '../types';
+import type { AlertEvent, Observation } from '../checks/judge';
+import type { Rule } from '../checks/list';
 import { evaluate, type Memory, memoryOf } from './evaluate';
 
 const rule: Rule = {

@@ -1,4 +1,5 @@
-import type { AlertEvent, AlertKind, Observation, Rule } from '../types';
+import type { AlertEvent, Observation } from '../checks/judge';
+import type { AlertKind, Rule } from '../checks/list';
 
 /** The state of one rule and subject between evaluations. Times in ms. */
 interface Watch {

@@ -6,8 +6,8 @@ import type { QueueLimits } from '@/lib/monitoring/streams/rows';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
-import { alertKinds, checks, standardRule } from '../checks/list';
-import { type AlertKind, type Rule, severities } from '../types';
+import { type AlertKind, alertKinds, checks, type Rule, standardRule } from '../checks/list';
+import { severities } from '../severity';
 
 const seconds = z.number().int().min(0).max(86_400);
 

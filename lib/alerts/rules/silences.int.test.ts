@@ -6,9 +6,9 @@ import { type HttpSink, httpSink } from '@/lib/testing/alerts/http-sink';
 import { newCluster } from '@/lib/testing/runs/database';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { createChannel } from '../channels/channels';
+import type { AlertEvent } from '../checks/judge';
 import { deliverDue } from '../delivery/deliver';
 import { releaseWithheld, storeEvents } from '../incidents/store';
-import type { AlertEvent } from '../types';
 import { covers, createSilence, endSilence } from './silences';
 
 const anna = { userName: 'anna' };

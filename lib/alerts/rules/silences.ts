@@ -5,9 +5,8 @@ import { AppError } from '@/lib/core/errors';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { AlertSilence } from '@/lib/platform/db/generated/client';
-import { alertKinds } from '../checks/list';
+import { type AlertKind, alertKinds } from '../checks/list';
 import { emitAlertsChange } from '../events';
-import type { AlertKind } from '../types';
 
 const MAX_DAYS = 90;
 

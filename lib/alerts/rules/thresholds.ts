@@ -3,8 +3,7 @@ import { z } from 'zod';
 import { type Access, notVisible, visibleClusters } from '@/lib/core/access';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
-import { alertKinds } from '../checks/list';
-import type { AlertKind } from '../types';
+import { type AlertKind, alertKinds } from '../checks/list';
 import { checkLimit } from './rules';
 
 export const ThresholdInput = z.object({

@@ -1,7 +1,7 @@
-import { observe, observeGone } from '@/lib/alerts/checks/judge';
-import { checkOf, checks } from '@/lib/alerts/checks/list';
+import { type Observation, observe, observeGone } from '@/lib/alerts/checks/judge';
+import { type AlertKind, checkOf, checks } from '@/lib/alerts/checks/list';
 import { subjectHref } from '@/lib/alerts/checks/present';
-import type { AlertKind, Observation, Severity } from '@/lib/alerts/types';
+import type { Severity } from '@/lib/alerts/severity';
 import type { Text } from '@/lib/core/text';
 import { areaOf } from '../checks';
 import type { HealthFacts } from '../facts';

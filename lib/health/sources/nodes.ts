@@ -1,6 +1,6 @@
+import type { Scene } from '@/lib/alerts/checks/check';
 import { excuseFor } from '@/lib/alerts/checks/excuses';
 import { follows, overlaps } from '@/lib/alerts/checks/links';
-import type { Scene } from '@/lib/alerts/types';
 import type { Text } from '@/lib/core/text';
 import type { ClusterStatus, NodeStatus } from '@/lib/monitoring/status/types';
 import { headlineOf, serviceOf } from '@/lib/state/service';

@@ -1,8 +1,9 @@
 import { afterEach, beforeEach, vi } from 'vitest';
+import type { Scene } from '@/lib/alerts/checks/check';
 import { observe } from '@/lib/alerts/checks/judge';
 import { alertKinds, checks, standardRule } from '@/lib/alerts/checks/list';
+import type { Facts } from '@/lib/alerts/observe/types';
 import { evaluate, type Memory, openOf, subjectsOf } from '@/lib/alerts/rules/evaluate';
-import type { Facts, Scene } from '@/lib/alerts/types';
 import { type ClusterStreams, newNode } from '@/lib/monitoring/streams/state';
 import { type Listings, readListings, streamingCluster } from '../streams';
 import { scene, status } from './observations';

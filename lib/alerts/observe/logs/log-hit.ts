@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { severities } from '@/lib/alerts/types';
+import { severities } from '@/lib/alerts/severity';
 import { lineHead, microsOf } from '@/lib/monitoring/logs/format';
 import { maskLikelySecrets } from '@/lib/monitoring/logs/redactor';
 import type { LogPattern } from './log-patterns';

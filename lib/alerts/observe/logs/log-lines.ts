@@ -1,7 +1,6 @@
 import 'server-only';
 import { setImmediate } from 'node:timers/promises';
 import { z } from 'zod';
-import { currentRules } from '@/lib/alerts/rules/rules';
 import { resolveNodes } from '@/lib/cluster/records/resolve-nodes';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { toAppError } from '@/lib/core/errors';
@@ -11,6 +10,7 @@ import { singleton } from '@/lib/core/singleton';
 import type { Text } from '@/lib/core/text';
 import { type Clean, lineCleaner } from '@/lib/monitoring/logs/clean';
 import { db } from '@/lib/platform/db/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
 import { sharingSessions } from '@/lib/protocols/dolphindb/session-pool';
 import { json } from '@/lib/runs/store';
 import { requireAccount } from '../failed-jobs';
@@ -118,8 +118,11 @@ function warnOnce(key: string, details: { err: unknown; clusterId: string; alias
   failing().add(key);
 }
 
-const isRuleOn = async (): Promise<boolean> =>
-  (await currentRules()).some(({ kind, enabled }) => kind === 'log-line' && enabled);
+const isRuleOn = sharedValue(
+  'log-rule-on',
+  async (): Promise<boolean> =>
+    (await db().alertRule.count({ where: { kind: 'log-line', enabled: false } })) === 0,
+);
 
 const patternsFor = async (clusterId: string): Promise<LogPattern[]> =>
   (await listPatterns()).filter((each) => each.enabled && (each.clusterId ?? clusterId) === clusterId);

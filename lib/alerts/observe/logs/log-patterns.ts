@@ -1,6 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
-import { type Severity, severities } from '@/lib/alerts/types';
+import { type Severity, severities } from '@/lib/alerts/severity';
 import { DisplayName } from '@/lib/core/display-name';
 import { AppError } from '@/lib/core/errors';
 import type { Text } from '@/lib/core/text';

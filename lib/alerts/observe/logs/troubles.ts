@@ -1,6 +1,6 @@
 // Deck often reads a log only after the node is back. What the node wrote meanwhile must not alert anybody then.
 import 'server-only';
-import type { AlertKind } from '@/lib/alerts/types';
+import type { AlertKind } from '@/lib/alerts/checks/list';
 import { sharedLayout } from '@/lib/cluster/records/resolve-cluster';
 import { db } from '@/lib/platform/db/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';

@@ -1,6 +1,5 @@
 // Settings that decide whether people hear of a problem. Whatever alerts sooner or louder is stricter.
-import { checks } from '@/lib/alerts/checks/list';
-import type { AlertKind } from '@/lib/alerts/types';
+import { type AlertKind, checks } from '@/lib/alerts/checks/list';
 import type { Text } from '@/lib/core/text';
 import {
   common,

@@ -1,7 +1,7 @@
 import 'server-only';
 import { z } from 'zod';
 import { acknowledgeAlert } from '@/lib/alerts/incidents/acknowledge';
-import { severities } from '@/lib/alerts/types';
+import { severities } from '@/lib/alerts/severity';
 import { notVisible, requireOn, wantedClusters } from '@/lib/core/access';
 import { db } from '@/lib/platform/db/client';
 import type { Alert as Stored } from '@/lib/platform/db/generated/client';

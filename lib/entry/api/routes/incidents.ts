@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { acknowledgeIncident } from '@/lib/alerts/incidents/acknowledge';
 import { findIncidents } from '@/lib/alerts/incidents/queries';
 import type { IncidentView } from '@/lib/alerts/incidents/view';
-import { severities } from '@/lib/alerts/types';
+import { severities } from '@/lib/alerts/severity';
 import { notVisible, requireOn, wantedClusters } from '@/lib/core/access';
 import { effectKinds } from '@/lib/state/effect';
 import { olderThanCursor, Paging, pageOf, toPage } from '../paging';
