@@ -11,7 +11,7 @@ import { testChannel } from './channels/test-channel';
 import type { AlertEvent } from './checks/judge';
 import { deliverDue } from './delivery/deliver';
 import { acknowledgeAlert } from './incidents/acknowledge';
-import { alertHistory, openAlerts } from './incidents/queries';
+import { incidentHistory, openAlerts } from './incidents/queries';
 import { storeEvents } from './incidents/store';
 
 const anna = { userId: undefined, userName: 'anna' };
@@ -263,12 +263,12 @@ test('an open alert is acknowledged and audited only once, and a cleared alert c
 test('history is paginated and can be filtered by cluster, rule and severity', async () => {
   const events = Array.from({ length: 60 }, (_, i) => raise(`d${i}`, i % 2 ? 'critical' : 'warning'));
   await storeEvents(clusterId, events, at);
-  const first = await alertHistory({});
-  const second = await alertHistory({ after: first.next });
+  const first = await incidentHistory({});
+  const second = await incidentHistory({ after: first.next });
   expect([first.rows.length, second.rows.length, second.next]).toEqual([50, 10, undefined]);
   const ids = [...first.rows, ...second.rows].map(({ id }) => id);
   expect(new Set(ids).size).toBe(60);
-  expect((await alertHistory({ severity: 'warning' })).rows).toHaveLength(30);
-  expect((await alertHistory({ rule: 'disk-low' })).rows).toEqual([]);
-  expect((await alertHistory({ cluster: 'other' })).rows).toEqual([]);
+  expect((await incidentHistory({ severity: 'warning' })).rows).toHaveLength(30);
+  expect((await incidentHistory({ rule: 'disk-low' })).rows).toEqual([]);
+  expect((await incidentHistory({ cluster: 'other' })).rows).toEqual([]);
 });

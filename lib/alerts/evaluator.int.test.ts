@@ -13,7 +13,7 @@ import { restart, withDatabase } from '@/lib/testing/runs/with-database';
 import { ledArgs } from '@/lib/testing/step-args';
 import { type AlertKind, alertKinds } from './checks/list';
 import { Evaluator } from './evaluator';
-import { alertHistory, openAlertCounts, openAlerts } from './incidents/queries';
+import { incidentHistory, openAlertCounts, openAlerts } from './incidents/queries';
 import { currentRules, listRules, resetRule, saveRule } from './rules/rules';
 
 const anna = { userId: undefined, userName: 'anna' };
@@ -89,8 +89,9 @@ describe('evaluation', () => {
     health = { d1: 'running', d2: 'running' };
     await watch(second, 20);
     expect(await open()).toEqual([]);
-    expect((await alertHistory({ cluster: clusterId })).rows[0]).toMatchObject({
-      clearedAt: expect.any(String),
+    expect((await incidentHistory({ cluster: clusterId })).rows[0]).toMatchObject({
+      closedAt: expect.any(String),
+      alerts: [{ clearedAt: expect.any(String) }],
     });
   });
 

@@ -5,6 +5,7 @@ import { db } from '@/lib/platform/db/client';
 import type { AlertChannel } from '@/lib/platform/db/generated/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
 import type { Outcome } from '../channels/channel-schemas';
+import { isReadByPeople } from '../incidents/enqueue';
 import { fitsChat } from '../transports/chat-text';
 import { alertsLink, type Channel } from '../transports/send';
 import { retryAfterMs } from './backoff';
@@ -12,7 +13,7 @@ import { composeAnnouncement } from './compose';
 import { dropNeedlessRepeats } from './follow-ups';
 import { isReport, pending, type Queued, readQueue, updateQueued, updateRetries } from './queue';
 import { forgetRecipients, rejectionOf, sendAlerts, sendAnnouncements } from './send-alerts';
-import { chatServiceOf, isReadByPeople, takeTurn } from './turns';
+import { chatServiceOf, takeTurn } from './turns';
 
 /** The maximum number of events per message. The rest go in another message. */
 const AT_ONCE = { alert: 200, announcement: 20 };

@@ -5,10 +5,9 @@ import { db, type Tx } from '@/lib/platform/db/client';
 import type { AlertChannel } from '@/lib/platform/db/generated/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
 import { nudgeDeliveries } from '../events';
+import { isReadByPeople, receives } from '../incidents/enqueue';
 import { unsilenced } from '../rules/silences';
-import { receives } from './enqueue';
 import { pending } from './queue';
-import { isReadByPeople } from './turns';
 
 type Reader = Pick<Tx, 'alert' | 'alertChannel' | 'alertDelivery' | 'alertSilence'>;
 

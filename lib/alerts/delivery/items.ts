@@ -3,13 +3,12 @@ import 'server-only';
 import { db } from '@/lib/platform/db/client';
 import type { AlertChannel } from '@/lib/platform/db/generated/client';
 import { gravity } from '../incidents/course';
+import { isReadByPeople, receives } from '../incidents/enqueue';
 import { explainer } from '../incidents/explain';
 import { courseOf, holding, leadFirst, type Stored, severityOf } from '../incidents/membership';
 import { unsilenced } from '../rules/silences';
 import type { NoticeItem } from './compose';
-import { receives } from './enqueue';
 import { alertFields } from './queue';
-import { isReadByPeople } from './turns';
 
 /** A lull just before sending must not replace the news, because the next failure would count as told. */
 const FRESH_MS = 15_000;

@@ -22,10 +22,6 @@ export function chatServiceOf({ config }: Channel): ChatService | undefined {
   return preset === 'json' ? undefined : preset;
 }
 
-/** A JSON webhook is read by a program, which gets every event as it comes. */
-export const isReadByPeople = (channel: Channel): boolean =>
-  channel.kind === 'email' || chatServiceOf(channel) !== undefined;
-
 function addressOf(channel: Channel): string {
   try {
     return openSecrets(channel).url ?? channel.id;

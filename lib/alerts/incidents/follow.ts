@@ -3,14 +3,13 @@ import 'server-only';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { Alert, Prisma } from '@/lib/platform/db/generated/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
-import { queueAllClear, queueNews } from '../delivery/enqueue';
 import { advance, asTold, type Course, dueNews, harmsClients, hasWorsened, isQuiet } from './course';
+import { queueAllClear, queueNews } from './enqueue';
 import {
   addsNews,
   courseOf,
   holding,
   incidentFor,
-  isRecord,
   type Situation,
   type Stored,
   sightingOf,

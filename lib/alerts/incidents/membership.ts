@@ -3,14 +3,7 @@ import { holdsData, holdsMetadata } from '@/lib/core/topology/roles';
 import type { Alert, AlertIncident } from '@/lib/platform/db/generated/client';
 import type { Answers, Incident as Cause } from '@/lib/state/answers';
 import { fails } from '@/lib/state/service';
-import {
-  explains,
-  incidentBehind,
-  type Occurrence,
-  occurrenceOf,
-  type PlacedNode,
-  sharesMessage,
-} from '../checks/causes';
+import { explains, incidentBehind, occurrenceOf, sharesMessage } from '../checks/causes';
 import type { AlertKind } from '../checks/list';
 import { type Severity, severities } from '../severity';
 import { type Course, harmsClients, type Sighting } from './course';
@@ -32,23 +25,10 @@ export interface Situation {
 }
 
 type Ruled = { rule: string };
-const among =
-  (...kinds: AlertKind[]) =>
-  ({ rule }: Ruled): boolean =>
-    kinds.includes(rule as AlertKind);
-
-const isOfNodes = among('node-down', 'host-unreachable', 'node-crashing', 'node-unstable');
-const isOfService = among(
-  'service-down',
-  'service-unknown',
-  'status-stale',
-  'no-leader',
-  'quorum-lost',
-  'read-failed',
-  'write-failed',
-);
+const isOfNodes = ({ rule }: Ruled): boolean => checkOf(rule)?.concerns === 'nodes';
+const isOfService = ({ rule }: Ruled): boolean => checkOf(rule)?.concerns === 'service';
 /** These record a past event, and stay open long after it. */
-export const isRecord = among('node-restarted', 'log-line');
+const isRecord = ({ rule }: Ruled): boolean => checkOf(rule)?.concerns === 'record';
 const isOfAvailability = (alert: Ruled): boolean => isOfNodes(alert) || isOfService(alert);
 
 /** Deck may notice a cause and its effects this far apart. */
@@ -82,10 +62,8 @@ export function severityOf(alerts: Alert[], effect: Answers['effect'] | undefine
   return severities[Math.min(...ranks)] ?? 'info';
 }
 
-const occurrence = (alert: Alert, nodes: PlacedNode[]): Occurrence => ({
-  ...occurrenceOf({ ...alert, severity: alert.severity as Severity }, nodes),
-  raisedAt: alert.raisedAt.getTime(),
-});
+const occurrence = (alert: Alert, nodes: PlacedNode[]): Occurrence =>
+  occurrenceOf({ ...alert, severity: alert.severity as Severity }, nodes);
 const aliasesOf = (alert: Alert, nodes: PlacedNode[]): string[] =>
   occurrence(alert, nodes).nodes.map(({ alias }) => alias);
 const overlap = <T>(some: T[], others: T[]): boolean => some.some((each) => others.includes(each));

@@ -168,24 +168,6 @@ export async function incidentHistory(
   return { rows, ...(found.length > pageSize && last ? { next: last.id } : {}) };
 }
 
-/** Returns one page of cleared and open alerts, newest first. Pass `next` as `after` to get the next page. */
-export async function alertHistory(
-  filter: HistoryFilter,
-  access: Access = fullAccess,
-): Promise<{ rows: AlertRow[]; next?: string }> {
-  const { cluster, rule, severity, after } = filter;
-  const found = await db().alert.findMany({
-    where: { clusterId: wantedClusters(access, cluster), rule, severity, id: { not: after } },
-    include,
-    orderBy: [{ raisedAt: 'desc' }, { id: 'desc' }],
-    take: pageSize + 1,
-    ...(after ? { cursor: { id: after } } : {}),
-  });
-  const rows = await rowsOf(found.slice(0, pageSize));
-  const last = rows.at(-1);
-  return { rows, ...(found.length > pageSize && last ? { next: last.id } : {}) };
-}
-
 /** Returns the clusters that have or had alerts, for the filter's list. */
 export async function alertedClusters(access: Access = fullAccess): Promise<{ id: string; name: string }[]> {
   return db().cluster.findMany({

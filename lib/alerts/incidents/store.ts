@@ -5,9 +5,9 @@ import type { Alert } from '@/lib/platform/db/generated/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
 import type { AlertEvent } from '../checks/judge';
 import type { AlertKind } from '../checks/list';
-import { GATHER_MS, queueCleared, queueRaised } from '../delivery/enqueue';
 import { emitAlertsChange, nudgeDeliveries } from '../events';
 import { unsilenced } from '../rules/silences';
+import { GATHER_MS, queueCleared, queueRaised } from './enqueue';
 import {
   fileAlert,
   followIncidents,

@@ -53,18 +53,14 @@ export function covers(
   );
 }
 
-/** Returns the silences that are in force at `now`, the one that ends last first. */
-export function activeSilences(tx: Pick<Tx, 'alertSilence'>, now: Date): Promise<AlertSilence[]> {
-  return tx.alertSilence.findMany({ where: { endsAt: { gt: now } }, orderBy: { endsAt: 'desc' } });
-}
-
 /** Returns the alerts that no silence covers at `now`. */
 export async function unsilenced<T extends Parameters<typeof covers>[1]>(
   tx: Pick<Tx, 'alertSilence'>,
   alerts: T[],
   now: Date,
 ): Promise<T[]> {
-  const silences = alerts.length > 0 ? await activeSilences(tx, now) : [];
+  const silences =
+    alerts.length > 0 ? await tx.alertSilence.findMany({ where: { endsAt: { gt: now } } }) : [];
   return alerts.filter((alert) => !silences.some((silence) => covers(silence, alert)));
 }
 

@@ -3,12 +3,15 @@ import 'server-only';
 import { accepts } from '@/lib/platform/announcements/routing';
 import type { Tx } from '@/lib/platform/db/client';
 import type { Alert, AlertChannel, Prisma } from '@/lib/platform/db/generated/client';
-import { leadFirst, type Stored } from '../incidents/membership';
 import { unsilenced } from '../rules/silences';
-import { isReadByPeople } from './turns';
+import { leadFirst, type Stored } from './membership';
 
 /** Events that occur within this time of each other are sent in one message. */
 export const GATHER_MS = 1500;
+
+/** A JSON webhook is read by a program, which gets every event as it comes. */
+export const isReadByPeople = ({ config }: { config: unknown }): boolean =>
+  (config as { preset?: string } | null)?.preset !== 'json';
 
 /** A channel could only receive the news of its own failure once that is over. */
 export const receives = (
