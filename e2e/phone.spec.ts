@@ -59,11 +59,17 @@ test('on a phone, an alert’s link leads through sign-in to acknowledging, sile
   await test.step('acknowledge and silence', async () => {
     await page.goto('/alerts');
     await expect(alert).toContainText('datanode1');
+    await tap(alert.locator('summary'));
     await fits(page, 'alerts');
     expect(await findingsInBothThemes(page)).toEqual([]);
     await tap(button(alert, 'Acknowledge'));
     await expect(alert).toContainText('admin');
-    await tap(alert.getByRole('link', { name: 'Silence…' }));
+    await tap(
+      alert
+        .getByRole('listitem')
+        .filter({ hasText: 'Rule: Node down' })
+        .getByRole('link', { name: 'Silence…' }),
+    );
     await dialog.getByLabel('Reason').fill('Looking into it');
     await fits(page, 'silence');
     await tap(button(dialog, 'Start silence'));

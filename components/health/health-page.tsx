@@ -42,7 +42,7 @@ export function HealthPage({ clusterId, actions, children }: Props): ReactNode {
     ) : null;
   };
   const groups = grouped(health.entries.filter(({ accepted, incident }) => accepted || !incident));
-  const hasIncidents = health.answers.incidents.length > 0;
+  const hasIncidents = health.answers.incidents.some(({ level }) => level !== 'info');
   return (
     <div className="flex flex-col gap-3">
       <HealthAnswers
