@@ -4,7 +4,8 @@ import type { Alert, AlertIncident } from '@/lib/platform/db/generated/client';
 import type { Answers, Incident as Cause } from '@/lib/state/answers';
 import { fails } from '@/lib/state/service';
 import { explains, incidentBehind, occurrenceOf, sharesMessage } from '../checks/causes';
-import type { AlertKind } from '../checks/list';
+import type { Occurrence, PlacedNode } from '../checks/links';
+import { checkOf } from '../checks/list';
 import { type Severity, severities } from '../severity';
 import { type Course, harmsClients, type Sighting } from './course';
 
