@@ -10,11 +10,11 @@ import { expectations, noteSeenRunning } from '@/lib/monitoring/state/planned-st
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
 import { sharedValue } from '@/lib/platform/db/shared-value';
 import { type AlertEvent, judgeAlerts } from './checks/judge';
+import { readFacts } from './facts';
 import { addReason } from './incidents/add-reason';
 import type { Sample } from './incidents/membership';
 import { withSample } from './incidents/samples';
 import { openAlertKeys, storeEvents } from './incidents/store';
-import { readFacts } from './observe/facts';
 import { evaluate, type Memory, memoryOf, openOf, subjectsOf } from './rules/evaluate';
 import { rulesFor } from './rules/rules';
 

@@ -22,7 +22,7 @@ import { onHost } from '@/lib/testing/ssh/sandbox';
 import { deployStandalone } from '@/lib/testing/standalone';
 import { withWorld } from '@/lib/testing/world';
 import { observe } from './checks/judge';
-import { readFacts } from './observe/facts';
+import { readFacts } from './facts';
 import { failedJobsOf, sampleFailedJobs } from './observe/failed-jobs';
 import { logHitsOf, sampleLogLines } from './observe/logs/log-lines';
 import { currentRules } from './rules/rules';

@@ -97,6 +97,8 @@ export interface Check<Name extends string = string> extends Related<Name> {
   nature: Nature;
   /** Its part in an incident of availability: nodes that are out, the cluster's service, or a trace that outlasts both. */
   concerns?: 'nodes' | 'service' | 'record';
+  /** The errors that its nodes log while it is open are its evidence, and no news. */
+  explainsLogs?: boolean;
   onCharts?: 'outage' | 'restart';
   /** The readings that it judges, which give its area and age in Health. Without them, Health omits it. */
   source?: Watched | ProbeName | 'runs';

@@ -64,6 +64,7 @@ export const nodeChecks = {
     source: 'nodes',
     fixPage: '',
     advice: 'always',
+    explainsLogs: true,
     causes: [
       follows(['nodes-out'], overlaps),
       follows(['host-unreachable'], sameNodes),
@@ -103,6 +104,7 @@ export const nodeChecks = {
     onCharts: 'outage',
     source: 'nodes',
     advice: 'always',
+    explainsLogs: true,
     causes: [follows([...SILENT, 'nodes-out'], overlaps)],
     evidence: () => '',
     isExcused: isAway,

@@ -47,6 +47,7 @@ export const readinessChecks = {
     nature: 'broken',
     ...probedBy('readiness'),
     fixPage: '/hosts',
+    explainsLogs: true,
     causes: [follows(['incident host-unwritable'], overlaps)],
     includes: ['H-DSK-02'],
     isProbeExcused: isItsHost,

@@ -43,6 +43,7 @@ export const stabilityChecks = {
     concerns: 'service',
     source: 'tables',
     advice: 'always',
+    explainsLogs: true,
     causes: [follows(['any-incident'])],
     judge({ state }: Scene): Observed[] {
       const effect = effectOf(state);
@@ -63,6 +64,7 @@ export const stabilityChecks = {
       zh: '请查看该节点崩溃前的日志，并在主机上用“dmesg -T”检查是否内存不足。',
     },
     ...repeated('node-crashing'),
+    explainsLogs: true,
     causes: [follows(['incident node-crashing'])],
   },
   'node-unstable': {

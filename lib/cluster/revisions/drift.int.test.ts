@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { readFacts } from '@/lib/alerts/observe/facts';
+import { readFacts } from '@/lib/alerts/facts';
 import { adoptDrift, reviewAdoption } from '@/lib/operations/configure/adopt-drift';
 import { readBack } from '@/lib/operations/configure/read-back';
 import { restoreDrift } from '@/lib/operations/configure/restore-drift';

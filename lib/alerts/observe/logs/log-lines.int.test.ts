@@ -3,6 +3,7 @@ import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { observe } from '@/lib/alerts/checks/judge';
 import { standardRule } from '@/lib/alerts/checks/list';
+import { datedHits } from '@/lib/alerts/incidents/log-troubles';
 import { evaluate } from '@/lib/alerts/rules/evaluate';
 import { stampOf } from '@/lib/monitoring/logs/format';
 import { HostLogReader } from '@/lib/monitoring/logs/host-reader';
@@ -15,7 +16,6 @@ import { withDatabase } from '@/lib/testing/runs/with-database';
 import { dirForTest } from '@/lib/testing/temp-dir';
 import { logScanOf, sampleLogLines } from './log-lines';
 import { withLogSources } from './log-sources';
-import { datedHits } from './troubles';
 
 vi.mock('./log-sources', () => ({ withLogSources: vi.fn() }));
 vi.mock('../failed-jobs', () => ({ requireAccount: async () => {} }));

@@ -1,23 +1,15 @@
 // Deck often reads a log only after the node is back. What the node wrote meanwhile must not alert anybody then.
 import 'server-only';
-import type { AlertKind } from '@/lib/alerts/checks/list';
 import { sharedLayout } from '@/lib/cluster/records/resolve-cluster';
 import { db } from '@/lib/platform/db/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
 import { kindsWith } from '@/lib/runs/policy';
 import { activeStatuses } from '@/lib/runs/transitions';
-import type { LogHit } from '../types';
-import { logHitsOf } from './log-lines';
+import { alertKinds, checks } from '../checks/list';
+import { logHitsOf } from '../observe/logs/log-lines';
+import type { LogHit } from '../observe/types';
 
-const OUTAGES: AlertKind[] = [
-  'service-down',
-  'node-down',
-  'node-crashing',
-  'host-unreachable',
-  'directory-unwritable',
-  'no-leader',
-  'quorum-lost',
-];
+const OUTAGES = alertKinds.filter((kind) => checks[kind].explainsLogs);
 /** A fault is logged before its alert is raised. */
 const LEAD_MS = 2 * 60_000;
 /** Any later run may be the repair of a failed one, so only the lines soon after the failure count as part of it. */

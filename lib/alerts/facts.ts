@@ -17,10 +17,10 @@ import { db } from '@/lib/platform/db/client';
 import { expiresIn, memoryInput, sharedValue } from '@/lib/platform/db/shared-value';
 import { offsiteStates } from '@/lib/table-backups/policies/offsite';
 import { protectionOf } from '@/lib/table-backups/policies/state';
-import { endedRuns } from './ended-runs';
-import { failedJobsOf } from './failed-jobs';
-import { datedHits } from './logs/troubles';
-import type { Facts } from './types';
+import { datedHits } from './incidents/log-troubles';
+import { endedRuns } from './observe/ended-runs';
+import { failedJobsOf } from './observe/failed-jobs';
+import type { Facts } from './observe/types';
 
 const day = /^\d{4}-\d{2}-\d{2}$/;
 
