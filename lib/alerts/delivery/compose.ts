@@ -64,6 +64,7 @@ const seenWord: Text = { en: 'Observed', zh: '观测值' };
 const remedyWord: Text = { en: 'What to do', zh: '处理建议' };
 const sinceWord: Text = { en: 'Since', zh: '发生时间' };
 const untilWord: Text = { en: 'Resolved', zh: '恢复时间' };
+const wasWord: Text = { en: 'The problem was', zh: '此前的问题' };
 const alsoWord: Text = { en: 'Related alerts', zh: '相关告警' };
 const affectedWords = [
   ['reads', { en: 'Reads affected', zh: '读取受影响时长' }],
@@ -116,9 +117,9 @@ function paragraph(item: NoticeItem, earlier: NoticeItem[], locale: Locale): str
   if (affectedMs)
     for (const [what, word] of affectedWords)
       more.push(line(word, affectedMs[what] > 0 ? formatDuration(affectedMs[what]) : pick(notSeen, locale)));
-  const what = [cause, !(cause && isPast) && item.message].flatMap((text) =>
-    text ? pick(text, locale) : [],
-  );
+  const message = pick(item.message, locale);
+  const title = cause ? pick(cause, locale) : message;
+  const what = isPast ? [line(wasWord, title)] : [...(message.startsWith(title) ? [] : [title]), message];
   return [headline(item, locale), ...what, ...more].join('\n');
 }
 

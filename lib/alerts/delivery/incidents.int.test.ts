@@ -199,14 +199,16 @@ test('an outage is told with its effect, then its step, then the time that Deck 
   await play('0 =unresponsive d1 d2, 10, 15 +node-down d1, 20 +node-down d2, 25 +service-down, 30, 35');
   expect(await openAlertCounts()).toMatchObject({ open: 3, incidents: { [clusterId]: 1 } });
   await play(
-    '1000, 1010, 1015 =running d1 d2, 1030 -node-down d1, 1030 -node-down d2, 1030 -service-down, 1075',
+    '1000, 1010, 1011 =stopped d1 d2, 1015 =running d1 d2, 1030 -node-down d1, 1030 -node-down d2, 1030 -service-down, 1075',
   );
   expect(bodies.map((body) => JSON.parse(body).text)).toEqual([
     expect.stringMatching(
       /^DolphinDB Deck\s+\[critical\] OUTAGE: .*writes fail.*not responding.*: Wait.*<@U1234567>/s,
     ),
     expect.stringMatching(/\[critical\] OUTAGE: .*: Restart/s),
-    expect.stringMatching(/\[resolved\] Reads and writes work.*Writes affected: 45.0 s/s),
+    expect.stringMatching(
+      /\[resolved\] Reads and writes work.*was: d1 and d2 are not responding.*Writes affected: 46.0 s/s,
+    ),
   ]);
   const [incident] = (await incidentHistory({})).rows;
   expect(incident).toMatchObject({ openedAt: second(0).toISOString(), effect: { kind: 'outage' } });

@@ -31,13 +31,19 @@ function aboutIncident(item: NoticeItem, incident: Stored, now: Date): NoticeIte
   return {
     ...item,
     ...lead,
+    ...(!isSettled && open.length === 0 && cause && { message: cause.title }),
     event: isSettled ? 'cleared' : 'raised',
     severity: severityOf(alerts, effect),
     raisedAt: openedAt.toISOString(),
     clearedAt: isSettled ? (closedAt?.toISOString() ?? null) : null,
     summary: isSettled
       ? { effect, cause: course?.title, isPast: true, others: [], affectedMs: course?.affectedMs }
-      : { effect, cause: cause?.title, isPast: open.length === 0, others: open.length > 0 ? others : [] },
+      : {
+          effect,
+          cause: cause?.title,
+          isPast: !cause && open.length === 0,
+          others: open.length > 0 ? others : [],
+        },
   };
 }
 

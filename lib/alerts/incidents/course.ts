@@ -40,7 +40,7 @@ export interface Course {
   /** What the last message said. */
   told: Standing & { at: number };
   news?: { kind: News; since: number } | undefined;
-  /** The cause at the worst moment. */
+  /** The cause as it was told at the worst moment. */
   title?: Text | undefined;
   worst: Effect;
   /** Every node that it has kept out of service. */
@@ -78,7 +78,6 @@ export function advance(before: Course | undefined, { at, failedMs, ...now }: Si
   const { told = { ...now, at }, worst = effect, nodes = [], timeline = [], news, title } = before ?? {};
   const { reads = 0, writes = 0 } = before?.affectedMs ?? {};
   const kind = newsOf(told, now);
-  const isWorst = gravity(effect) >= gravity(worst);
   const isFailing = now.nodes.length > 0 || harmsClients(effect) || effect.kind === 'unknown';
   const texts = [
     ...(cause && cause.key !== before?.now.cause?.key ? [cause.title] : []),
@@ -89,7 +88,7 @@ export function advance(before: Course | undefined, { at, failedMs, ...now }: Si
     told,
     // A clock that was set back must not prolong a wait.
     news: kind && { kind, since: news?.kind === kind ? Math.min(news.since, at) : at },
-    title: cause && (!title || cause.repeats || (isWorst && !cause.isEnding)) ? cause.title : title,
+    title,
     worst: gravity(effect) > gravity(worst) ? effect : worst,
     nodes: [...new Set([...nodes, ...now.nodes])],
     affectedMs: { reads: reads + failedMs.reads, writes: writes + failedMs.writes },
@@ -109,10 +108,16 @@ export const dueNews = ({ news }: Course, at: number): News | undefined =>
 export const hasWorsened = ({ now, told }: Course): boolean =>
   gravity(now.effect) > gravity(told.effect) || now.nodes.some((alias) => !told.nodes.includes(alias));
 
+const titleOf = ({ now: { cause, effect }, title, worst }: Course): Text | undefined =>
+  cause && !cause.isEnding && (!title || cause.repeats || gravity(effect) >= gravity(worst))
+    ? cause.title
+    : title;
+
 /** Only the first end of a wait is news. */
 export const asTold = (course: Course, at: number): Course => ({
   ...course,
   news: undefined,
+  title: titleOf(course),
   told: { ...course.now, at, hasStep: course.now.hasStep || course.told.hasStep },
 });
 

@@ -66,7 +66,7 @@ function nextCourse(incident: Stored, { nodes, samples }: Situation, notBefore: 
   const signs = earlier.map(({ cause, effect }) => cause !== undefined || harmsClients(effect));
   const start = now.cause?.repeats ? [...signs, true].indexOf(true) : signs.lastIndexOf(false) + 1;
   const course = advance(earlier.slice(start).reduce<Course | undefined>(advance, undefined), now);
-  return { ...course, news: undefined, told: { ...course.now, at: now.at } };
+  return { ...asTold(course, now.at), told: { ...course.now, at: now.at } };
 }
 
 function progressOf(incident: Stored, situation: Situation, at: Date, notBefore = 0) {

@@ -48,8 +48,9 @@ export const holding = (alerts: Alert[]): Alert[] =>
 
 /** Sorts first the alert that says most: an open one, and a cause before its effects. */
 export function leadFirst(alerts: Alert[]): Alert[] {
+  const depth = (alert: Alert): number => (isOfService(alert) ? 2 : Number(isOfNodes(alert)));
   const weight = (alert: Alert): number =>
-    (isRecord(alert) ? 16 : 0) + (alert.clearedAt ? 8 : 0) + rankOf(alert) * 2 + (isOfService(alert) ? 1 : 0);
+    (isRecord(alert) ? 1000 : 0) + (alert.clearedAt ? 100 : 0) + rankOf(alert) * 10 + depth(alert);
   return alerts.toSorted(
     (a, b) => weight(a) - weight(b) || +a.raisedAt - +b.raisedAt || a.subject.localeCompare(b.subject),
   );
