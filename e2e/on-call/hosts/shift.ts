@@ -118,7 +118,8 @@ export class Shift implements Stage {
     const { model } = this;
     const before = model.newest;
     await expect.poll(() => model.newest, { message: 'a new row' }).toBeGreaterThan(before);
-    const [upTo, count] = [model.newest, model.count()];
+    const upTo = model.newest;
+    const count = model.count();
     model.requireRows(await this.client(Writer).read(RECOVERY_MS), upTo);
     this.note(`all ${count} acknowledged rows are there`);
   }

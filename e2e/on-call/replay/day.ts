@@ -60,7 +60,8 @@ async function live(world: World, deck: Deck, scenes: DayScene[], record: Entry[
 export async function playDay(seed: number, all: DayScene[]): Promise<Entry[]> {
   const record: Entry[] = [];
   const log: Log = (entry) => void record.push(entry);
-  const [pick, jitter] = [picker(seed), picker(seed + 1000)];
+  const pick = picker(seed);
+  const jitter = picker(seed + 1000);
   const spec = specOf(seed);
   const scenes = all
     .filter(({ needsCluster }) => !needsCluster || spec.nodes.length > 1)

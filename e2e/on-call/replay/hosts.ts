@@ -41,7 +41,8 @@ async function probeReadiness(world: World, clusterId: string): Promise<ProbeOut
   const at = Date.now();
   const off = [...world.off];
   const cluster = await monitoredCluster(clusterId);
-  const [sights, restarts] = [await sightWatches(cluster), await restartWatches(cluster)];
+  const sights = await sightWatches(cluster);
+  const restarts = await restartWatches(cluster);
   const reached = cluster.installations.flatMap(nodesIn).filter(({ address }) => !off.includes(address));
   const outlooks = reached.map((node): Outlook => {
     const { state, isReadOnly } = world.at(node.address, node.port);

@@ -117,7 +117,8 @@ export class World {
   }
 
   private track(what: 'reads' | 'writes' | 'degraded', isBad: boolean): void {
-    const [from, to] = [this.since.get(what), Date.now()];
+    const from = this.since.get(what);
+    const to = Date.now();
     if (isBad) this.since.set(what, from ?? to);
     if (isBad || from === undefined) return;
     this.since.delete(what);
