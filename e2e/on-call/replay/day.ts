@@ -3,6 +3,7 @@ import { jobStates } from '@/lib/core/scheduler/scheduler';
 import { placedSpec } from '@/lib/core/topology/defaults';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { standaloneSpec } from '@/lib/core/topology/standalone';
+import { statusHub } from '@/lib/monitoring/status/hub';
 import { freshDatabase } from '@/lib/testing/runs/database';
 import { picker } from '../../hand-built/random';
 import type { Entry, Log } from '../record';
@@ -41,8 +42,9 @@ async function live(world: World, deck: Deck, scenes: DayScene[], record: Entry[
   await deck.start();
   await pause(60);
   for (const [index, { play, ...traits }] of scenes.entries()) {
-    // Deck sleeps through the calm, and then has at least one round of probes.
+    // Skips the calm. Without a poll, the status would be stale.
     vi.setSystemTime(Math.max(Date.now(), began + Math.round((index * 86_400_000) / scenes.length)));
+    for (const poller of statusHub().pollers.values()) poller.wake();
     await pause(30 + 60 * world.pick(FRACTIONS));
     const from = Date.now();
     await play(world, deck);

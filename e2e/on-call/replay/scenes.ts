@@ -159,7 +159,7 @@ export const SCENES: DayScene[] = [
     name: 'planned stop, and Deck restarts',
     causes: 0,
     async play(world, deck) {
-      const nodes = most(world, world.data);
+      const nodes = world.pick([world.data, [world.pick(world.data)]]);
       await deck.run('stop', nodes);
       await withRestart(world, deck)();
       await deck.run('start', nodes);
