@@ -28,9 +28,13 @@ function lacksRedundancy(state: ClusterState): boolean {
 /** Says what clients experience, whether or not it is planned. */
 export function effectOf(state: ClusterState): Effect {
   const service = serviceOf(state);
-  const isUnstable = instabilitiesOf(state).length > 0;
-  const judge = (what: 'reads' | 'writes'): Availability | 'intermittent' =>
-    isUnstable && repeats(state.memory?.[what], 2) ? 'intermittent' : service[what];
+  const unstable = instabilitiesOf(state);
+  const judge = (what: 'reads' | 'writes'): Availability | 'intermittent' => {
+    const streak = state.memory?.[what];
+    // Outages that were over before an instability began are not its effect.
+    const isEffect = repeats(streak, 2) && unstable.some(({ since = 0 }) => since <= streak.failedAt);
+    return isEffect ? 'intermittent' : service[what];
+  };
   const reads = judge('reads');
   const writes = judge('writes');
   const effect = (kind: Effect['kind']): Effect => ({

@@ -74,6 +74,10 @@ test.each([-1, 1])('a jump of the clock (%i hour) is no quiet period', (hours) =
   expect(summary(end([[5]], { ...unstable, at: unstable.at + hours * 3_600_000 }))).toBe(STALLS);
 });
 
+test('earlier outages are no effect of a later crash loop', () => {
+  expect(summary(end([...times(2, [5, failing], [5]), ...times(3, [5, dead], [5])]))).toBe(CRASHES);
+});
+
 const busy = new Set(['datanode2', 'datanode3']);
 const doubted = having(/datanode/, 'unresponsive', 'unknown');
 

@@ -36,7 +36,8 @@ function advance(before: Streak | undefined, sample: Sample, at: number, ms: num
     const failedAt = before.failingMs === undefined ? before.failedAt : at;
     return { ...before, failedAt, quietMs: quietMs + ms, ...(sample === 'good' && ended) };
   }
-  const streak = { since: at, failures: 0, longestMs: 0, ...before, failedAt: at, quietMs: 0 };
+  const since = Math.min(at, before?.since ?? at);
+  const streak = { failures: 0, longestMs: 0, ...before, since, failedAt: at, quietMs: 0 };
   const isFlicker = before && Math.abs(at - before.failedAt) < FLICKER_MS;
   if (streak.failingMs === undefined)
     return {
