@@ -68,6 +68,8 @@ export type Task =
   | 'repair-disk'
   | 'finish-restore'
   | 'repair-node'
+  /** Of repeated failures, or of slowness. */
+  | 'find-cause'
   | 'repair-replicas'
   | 'add-host'
   | 'deploy-cluster'

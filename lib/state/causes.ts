@@ -17,6 +17,7 @@ import {
   missedWork,
   missingReplicas,
   nodesAt,
+  rejectsSudo,
   stalled,
   unexplainedFailures,
   unlistedHosts,
@@ -69,6 +70,11 @@ const HOST_TITLES: Record<HostFault, (hosts: Names) => Text> = {
   }),
 };
 
+const sudoTitle = ({ en, zh }: Names): Text => ({
+  en: `${en} rejected Deck’s sudo password`,
+  zh: `${zh} 拒绝了 Deck 的 sudo 密码`,
+});
+
 const UNMANAGED: Text = {
   en: 'Deck cannot check, start, stop or back up anything there.',
   zh: 'Deck 无法在其上执行检查、启停或备份。',
@@ -111,7 +117,7 @@ function* hostFaults(state: ClusterState, claim: Claim): Iterable<Found> {
     );
     yield {
       cause,
-      title: HOST_TITLES[cause](fewHosts(hosts)),
+      title: (hosts.every(rejectsSudo) ? sudoTitle : HOST_TITLES[cause])(fewHosts(hosts)),
       hosts,
       nodes,
       notes: isSilent ? [UNMANAGED] : [],

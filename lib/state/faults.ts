@@ -20,6 +20,8 @@ const KEY_ERRORS = ['SSH-HOST-KEY-CHANGED', 'SSH-HOST-KEY-UNKNOWN', 'HOST-KEY-MI
 
 export const hasOtherKey = ({ accessError = '' }: HostState): boolean => KEY_ERRORS.includes(accessError);
 
+export const rejectsSudo = ({ accessError }: HostState): boolean => accessError === 'SSH-SUDO-PASSWORD';
+
 /** Returns whether a node is known to have no process. */
 export const isIdle = ({ condition }: NodeState): boolean =>
   condition === 'down' || condition === 'stopped' || condition === 'held';
