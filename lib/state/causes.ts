@@ -22,6 +22,7 @@ import {
   unexplainedFailures,
   unlistedHosts,
 } from './faults';
+import { HOST_TITLES } from './host-titles';
 import { isKeptDown } from './scope';
 import { serviceOf } from './service';
 import { instabilitiesOf, isFlap, slowNodes, unstableNodes } from './stability';
@@ -44,31 +45,6 @@ export interface Found {
 
 /** Returns those of these nodes that are out of service, and that no earlier cause explains. */
 type Claim = (nodes: NodeState[]) => NodeState[];
-
-const HOST_TITLES: Record<HostFault, (hosts: Names) => Text> = {
-  'host-lost': ({ en, zh, is }) => ({ en: `${en} ${is} permanently lost`, zh: `${zh} 已永久丢失` }),
-  'host-unreachable': ({ en, zh, is }) => ({ en: `${en} ${is} not responding`, zh: `${zh} 无响应` }),
-  'host-emptied': ({ en, zh, has, its }) => ({
-    en: `${en} ${has} lost some or all of ${its} DolphinDB files`,
-    zh: `${zh} 上的部分或全部 DolphinDB 文件已丢失`,
-  }),
-  'host-cut-off': ({ en, zh, is }) => ({
-    en: `${en} ${is} cut off from the cluster’s other hosts`,
-    zh: `${zh} 与集群其他主机之间的网络不通`,
-  }),
-  'host-unwritable': ({ en, zh }) => ({
-    en: `DolphinDB cannot write to disk on ${en}`,
-    zh: `${zh} 上的 DolphinDB 无法写入磁盘`,
-  }),
-  'host-hidden': ({ en, zh }) => ({
-    en: `Deck cannot reach ${en}, but the cluster can`,
-    zh: `Deck 无法连接 ${zh}，但集群内部通信正常`,
-  }),
-  'host-without-ssh': ({ en, zh }) => ({
-    en: `Deck cannot sign in to ${en} over SSH`,
-    zh: `Deck 无法通过 SSH 登录 ${zh}`,
-  }),
-};
 
 const sudoTitle = ({ en, zh }: Names): Text => ({
   en: `${en} rejected Deck’s sudo password`,
