@@ -44,7 +44,11 @@ beforeAll(async () => {
 afterEach(() => void vi.restoreAllMocks());
 afterAll(() => void vi.useRealTimers());
 
-const evaluator = new Evaluator((id) => statusWith(id, { datanode1: 'running' }, Date.now()));
+// The default clock would be the real one, because the fake one is installed later.
+const evaluator = new Evaluator(
+  (id) => statusWith(id, { datanode1: 'running' }, Date.now()),
+  () => Date.now(),
+);
 const deck = new DeckEvaluator();
 
 /** Returns the tables that the frequent jobs and the pages query in one round. */

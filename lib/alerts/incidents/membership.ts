@@ -138,6 +138,8 @@ export function addsNews(alert: Alert, incident: Stored, { nodes, samples }: Sit
   if (isMember && !isRecord(alert)) return !(course && isOfService(alert));
   if (others.every((other) => rankOf(alert) < rankOf(other))) return true;
   if (course && isOfNodes(alert)) {
+    // Nodes that stall together are found unstable one by one.
+    if (alert.rule === 'node-unstable' && course.told.effect.kind === 'intermittent') return false;
     const known = [
       ...course.told.nodes,
       ...others
@@ -168,7 +170,10 @@ export function sightingOf(incident: Stored, sample: Sample, nodes: PlacedNode[]
       ({ cause, level }) =>
         level === 'critical' || cause === 'replicas-missing' || cause === 'host-unwritable',
     ) ||
-    open.some(isOfService);
+    // What names no known node cannot be shown to be harmless.
+    open.some(
+      (alert) => isOfAvailability(alert) && (isOfService(alert) || aliasesOf(alert, nodes).length === 0),
+    );
   const isOthersFault = first?.level !== 'critical' && sample.incidents[0]?.level === 'critical';
   const share = isOthersFault ? 'redundancy-lost' : sample.effect.kind;
   const effect = { ...sample.effect, kind: matters ? share : ('none' as const) };
@@ -177,7 +182,7 @@ export function sightingOf(incident: Stored, sample: Sample, nodes: PlacedNode[]
   return {
     at: sample.at,
     cause: first && {
-      key: [first.key, ...out].join(' '),
+      key: first.cause === 'node-unstable' ? first.key : [first.key, ...out].join(' '),
       title: first.title,
       repeats: first.cause === 'node-crashing' || first.cause === 'node-unstable',
       isEnding: first.cause === 'node-starting',
