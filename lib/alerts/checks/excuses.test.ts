@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import type { Maintenance } from '@/lib/cluster/records/maintenance';
 import type { NodeHealth } from '@/lib/monitoring/status/types';
 import { node, now, reports, scene, status } from '@/lib/testing/alerts/observations';
+import { judgeAlerts } from './judge';
+import { standardRule } from './list';
 
 const KINDS = ['node-down', 'host-unreachable', 'quorum-at-risk', 'quorum-lost', 'backup-missing'] as const;
 
@@ -45,4 +47,16 @@ test('a second host’s failure alerts', () => {
 test('a failed return and the backups of an overdue maintenance alert', () => {
   expect(bad(['stopped', 'running', 'running'], { phase: 'leaving' })).toContain('node-down c0 bad');
   expect(bad(['stopped', 'running', 'running'], { until: now - 1 })).toEqual(['backup-missing bad']);
+});
+
+test.each([
+  [['c0', 'c1'], 0],
+  [['c0'], 1],
+])('an outage with %j stopped on purpose raises %i alerts about clients', (stopped, count) => {
+  const controllers = [0, 1, 2].map((at) =>
+    node(`c${at}`, { role: 'controller', host: `h${at}`, health: at < 2 ? 'stopped' : 'running' }),
+  );
+  const given = scene(status([...controllers, node('d')]), { stopped: new Set(stopped) });
+  expect(reports('service-down', given)).toEqual([' bad']);
+  expect(judgeAlerts(given, [standardRule('service-down')], [])).toHaveLength(count);
 });

@@ -3,6 +3,7 @@
 import type { Maintenance } from '@/lib/cluster/records/maintenance';
 import { hasMajority } from '@/lib/core/majority';
 import { holdsData, holdsMetadata } from '@/lib/core/topology/roles';
+import { incidentsOf } from '@/lib/state/incidents';
 import type { ClusterState, NodeState } from '@/lib/state/types';
 import type { Observed, Scene } from './check';
 
@@ -38,6 +39,15 @@ export function isOutagePlanned({ activeRun, hosts, nodes }: ClusterState): bool
   return nodes
     .filter(holdsData)
     .every(({ condition, host }) => condition === 'stopped' || away.includes(host));
+}
+
+/** Whether only a maintenance or deliberate stops have a part in an outage. A fault that had one would be critical. */
+export function isOutageByChoice(state: ClusterState): boolean {
+  const incidents = incidentsOf(state);
+  return (
+    incidents.every(({ level }) => level !== 'critical') &&
+    incidents.some(({ cause }) => cause === 'maintenance' || cause === 'node-stopped')
+  );
 }
 
 export const isAway = (scene: Scene, { subject = '' }: Observed): boolean =>

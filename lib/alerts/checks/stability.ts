@@ -4,7 +4,7 @@ import { fails } from '@/lib/state/service';
 import { type Instability, instabilitiesOf, SLOW_NOTE, unstableNodes } from '@/lib/state/stability';
 import { addressesOf, aliasesOf, sentences } from '@/lib/state/wording';
 import { type Check, type Checks, type Observed, type Scene, seeNextStep, standard } from './check';
-import { isOutagePlanned } from './excuses';
+import { isOutageByChoice, isOutagePlanned } from './excuses';
 import { follows } from './links';
 import { allClear, isIgnored } from './results';
 
@@ -50,7 +50,7 @@ export const stabilityChecks = {
       const names = (['reads', 'writes'] as const).filter((what) => fails(effect[what]));
       if (names.length === 0) return effect.kind === 'unknown' ? [] : [allClear('')];
       if (isOutagePlanned(state)) return state.activeRun ? [] : [allClear('')];
-      return [{ state: 'bad', names, message: effect.headline, seen: '' }];
+      return [{ state: 'bad', names, message: effect.headline, seen: '', isQuiet: isOutageByChoice(state) }];
     },
   },
   'node-crashing': {
