@@ -57,6 +57,13 @@ function greenSince(record: Entry[], until: number): number {
   return badges[badges.findLastIndex(({ badge }) => badge !== GREEN) + 1]?.at ?? Infinity;
 }
 
+/** The badge may be green for a moment of service between two failures. */
+const staysGreen = (record: Entry[], { from, to }: Period): boolean =>
+  only(record, 'badge').some(
+    ({ at, badge }, index, all) =>
+      badge === GREEN && Math.min(to, all[index + 1]?.at ?? to) - Math.max(from, at) > GAP_MS,
+  );
+
 const messagesIn = (record: Entry[], from: number, until: number) =>
   only(record, 'chat')
     .filter(({ at }) => at > from && at <= until)
@@ -99,10 +106,8 @@ function scoreScene(record: Entry[], scene: Scene): Score {
       if (outage.to - from < limitMs) continue;
       delays.push(Math.max(0, toldAt - from));
       if (toldAt - from > limitMs) misses.push(`failing ${access} reported: ${seconds(toldAt - from)}`);
-      const shown = only(record, 'badge').filter(
-        ({ at }, index, all) => at < outage.to && (all[index + 1]?.at ?? Infinity) > from + limitMs,
-      );
-      if (shown.some(({ badge }) => badge === GREEN)) misses.push(`green badge while ${access} fail`);
+      if (staysGreen(record, { from: from + limitMs, to: outage.to }))
+        misses.push(`green badge while ${access} fail`);
       if (messages.findLast(({ at }) => at < outage.to)?.isAllClear)
         misses.push(`all-clear while ${access} fail`);
     }
