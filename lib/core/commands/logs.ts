@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { errorCases, errorPattern } from '@/lib/core/system-errors';
 import { quote } from './quote';
 
 /** A log file's path and, to select one specific file, its identity `device.inode`. */
@@ -22,7 +23,7 @@ function locate({ path: file, identity }: LogFile): string[] {
   return [
     `f=${quote(file)}; d=${quote(path.posix.dirname(file))}; w=${quote(wanted || '-')}; g=$f`,
     `c=$(stat -Lc %d.%i -- "$f" 2>/dev/null) || c=-`,
-    `[ "$c" != - ] || case $(stat -L -- "$f" 2>&1) in *'Permission denied') echo denied; exit 0;; *'No such file'*|*'Not a directory') ;; *) stat -L -- "$f" >/dev/null;; esac`,
+    `[ "$c" != - ] || case $(stat -L -- "$f" 2>&1) in ${errorCases('denied')}) echo denied; exit 0;; ${errorCases('missing', 'not-directory')}) ;; *) stat -L -- "$f" >/dev/null;; esac`,
     wanted
       ? `if [ "$c" != "$w" ]; then g=$([ ! -d "$d" ] || find "$d/" -maxdepth 1 -ignore_readdir_race -type f -inum ${inode} | head -n 1); [ -n "$g" ] || { echo gone; exit 0; }; fi`
       : '',
@@ -213,7 +214,7 @@ export function logFailure(stderr: string): string | undefined {
   const failed =
     /^([gm]?awk|gzip|tail|head|tr|grep|cut|od|stat|find): |^Killed|\d Killed|\b(gzip|tail|head|tr|cut|od|stat|find|nice): (command )?not found$/;
   // `head` closes the pipe once it has enough.
-  const harmless = /Broken pipe|write error$|trailing .* ignored|: warning: /;
+  const harmless = new RegExp(`${errorPattern('broken-pipe')}|write error$|trailing .* ignored|: warning: `);
   return stderr.split('\n').find((line) => failed.test(line) && !harmless.test(line));
 }
 
