@@ -1,3 +1,4 @@
+import { mentionsError } from '@/lib/core/system-errors';
 import { lineHead } from '@/lib/monitoring/logs/format';
 import type { LogHit } from '../observe/types';
 import { type Checks, type Observed, type Scene, type Setting, standard } from './check';
@@ -11,7 +12,7 @@ const hourMs = 3_600_000;
 const nodeOf = (subject: string): string => subject.split(' ', 1)[0] as string;
 
 const ofFullDisk: Condition = (cause, line, all) =>
-  /^\S+ (disk-full|No space left)/.test(line.subject) && sameNodes(cause, line, all);
+  (/^\S+ disk-full/.test(line.subject) || mentionsError(line.subject, 'full')) && sameNodes(cause, line, all);
 
 const ofThatOutage: Condition = (...both) => sameNodes(...both) && soonAfter(...both);
 
