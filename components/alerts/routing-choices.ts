@@ -1,4 +1,5 @@
-import type { RuleTexts } from '@/lib/alerts/checks/present';
+import { kinds } from '@/lib/alerts/kinds';
+import { alertKinds } from '@/lib/alerts/types';
 import type { Text } from '@/lib/core/text';
 import { ANNOUNCEMENTS, DECK_ITSELF } from '@/lib/platform/announcements/routing';
 
@@ -14,7 +15,7 @@ export const clusterChoices = (clusters: Clusters): Choice[] => [
   { id: DECK_ITSELF, name: { en: 'Deck itself', zh: 'Deck 自身' } },
 ];
 
-export const ruleChoices = (rules: RuleTexts): Choice[] => [
+export const ruleChoices: Choice[] = [
   { id: ANNOUNCEMENTS, name: { en: 'Approvals and other events', zh: '审批及其他事件' } },
-  ...Object.entries(rules).map(([id, { name }]) => ({ id, name })),
+  ...alertKinds.map((id) => ({ id, name: kinds[id].name })),
 ];

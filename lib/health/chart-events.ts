@@ -1,6 +1,6 @@
 // Collects the events that explain a cluster's charts.
 import 'server-only';
-import { alertKinds, checkOf, checks } from '@/lib/alerts/checks/list';
+import type { AlertKind } from '@/lib/alerts/types';
 import { probeNote } from '@/lib/cluster/records/probe-notes';
 import type { Text } from '@/lib/core/text';
 import { type ChartEvent, mergeEvents } from '@/lib/monitoring/overview/chart-events';
@@ -15,6 +15,8 @@ interface Range {
   to: number;
 }
 
+const OUTAGES: AlertKind[] = ['node-down', 'host-unreachable', 'no-leader', 'quorum-lost'];
+const RESTART: AlertKind = 'node-restarted';
 const MOST_RUNS = 50;
 const MOST_ALERTS = 1000;
 
@@ -43,7 +45,7 @@ async function alerts({ clusterId, from, to }: Range): Promise<ChartEvent[]> {
   const rows = await db().alert.findMany({
     where: {
       clusterId,
-      rule: { in: alertKinds.filter((kind) => checks[kind].onCharts) },
+      rule: { in: [...OUTAGES, RESTART] },
       raisedAt: { lte: new Date(to) },
       OR: [{ clearedAt: { gte: new Date(from) } }, { clearedAt: null }],
     },
@@ -52,9 +54,9 @@ async function alerts({ clusterId, from, to }: Range): Promise<ChartEvent[]> {
     take: MOST_ALERTS,
   });
   return rows.map(({ rule, message, raisedAt, clearedAt }) => ({
-    kind: checkOf(rule)?.onCharts ?? 'outage',
+    kind: rule === RESTART ? 'restart' : 'outage',
     from: raisedAt.getTime(),
-    to: (checkOf(rule)?.nature === 'past' ? raisedAt : clearedAt)?.getTime(),
+    to: (rule === RESTART ? raisedAt : clearedAt)?.getTime(),
     text: message as unknown as Text,
   }));
 }

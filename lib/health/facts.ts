@@ -1,11 +1,10 @@
 import 'server-only';
-import { coverageOf } from '@/lib/alerts/channels/coverage';
-import type { Scene } from '@/lib/alerts/checks/check';
-import type { Rule } from '@/lib/alerts/checks/list';
+import { answersFor } from '@/lib/alerts/answers';
+import { coverageOf } from '@/lib/alerts/coverage';
 import { readFacts } from '@/lib/alerts/facts';
-import { answersFor } from '@/lib/alerts/incidents/answers';
-import { type LogScan, logScanOf } from '@/lib/alerts/observe/logs/log-lines';
-import { rulesFor } from '@/lib/alerts/rules/rules';
+import { type LogScan, logScanOf } from '@/lib/alerts/log-lines';
+import { rulesFor } from '@/lib/alerts/rules';
+import type { Rule, Scene } from '@/lib/alerts/types';
 import { storedReport } from '@/lib/cluster/compatibility/check';
 import type { CompatibilityReport } from '@/lib/cluster/compatibility/report';
 import { hasPublishedPassword } from '@/lib/cluster/records/console-account';

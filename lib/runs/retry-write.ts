@@ -1,6 +1,5 @@
 import 'server-only';
-import { isDatabaseUnreachable } from '@/lib/core/errors';
-import { isDiskFull } from '@/lib/core/system-errors';
+import { isDatabaseUnreachable, isDiskFull } from '@/lib/core/errors';
 
 const TRIES = 5;
 const MAX_WAIT_MS = 2000;

@@ -2,12 +2,11 @@
 import { majorityOf } from '@/lib/core/majority';
 import type { Text } from '@/lib/core/text';
 import { holdsData, holdsMetadata, isStandalone } from '@/lib/core/topology/roles';
-import type { Effect, Incident } from './answers';
+import type { Incident, Service } from './answers';
 import { causesOf, type Found } from './causes';
-import { effectOf } from './effect';
 import { isMetadataLost, isStopped } from './faults';
 import { quorumOf } from './quorum';
-import { fails } from './service';
+import { headlineOf, serviceOf } from './service';
 import type { ClusterState, NodeState } from './types';
 import { addressesOf, aliasesOf, names, sentences } from './wording';
 
@@ -79,25 +78,24 @@ function* quorumConsequences(state: ClusterState, { cause, hosts = [], nodes = [
 /** Returns whether a cause has a part in failing reads or writes. */
 function harms(
   state: ClusterState,
-  { kind, reads, writes }: Effect,
+  { reads, writes }: Service,
   { cause, nodes = [], level }: Found,
 ): boolean {
-  if (!fails(reads) && !fails(writes)) return false;
+  if (![reads, writes].some((each) => each === 'no' || each === 'partial')) return false;
   if (level === 'critical') return true;
   if (isStopped(state) && cause !== 'unfinished') return cause === 'node-stopped';
-  if (cause === 'node-unstable' && nodes.length === 0) return true;
-  const lacksQuorum = kind === 'intermittent' || quorumOf(state).majority === 'no';
+  const lacksQuorum = quorumOf(state).majority === 'no';
   return (
     cause === 'host-unwritable' ||
     nodes.some((node) => holdsData(node) || (lacksQuorum && holdsMetadata(node)))
   );
 }
 
-function levelOf(state: ClusterState, effect: Effect, found: Found): Incident['level'] {
+function levelOf(state: ClusterState, service: Service, found: Found): Incident['level'] {
   const isGone = found.cause === 'host-unreachable' || found.cause === 'host-lost';
   return (
     found.level ??
-    (harms(state, effect, found) || (isGone && effect.reads === 'unknown') ? 'critical' : 'warning')
+    (harms(state, service, found) || (isGone && service.reads === 'unknown') ? 'critical' : 'warning')
   );
 }
 
@@ -105,12 +103,12 @@ function levelOf(state: ClusterState, effect: Effect, found: Found): Incident['l
 export function incidentsOf(state: ClusterState): Incident[] {
   const causes = causesOf(state);
   if (causes.length === 0) return [];
-  const effect = effectOf(state);
-  const isOutage = causes.some((found) => levelOf(state, effect, found) === 'critical');
+  const service = serviceOf(state);
+  const isOutage = causes.some((found) => levelOf(state, service, found) === 'critical');
   const incidents = causes.map((found): Incident => {
     const { cause, subject, title, hosts, nodes = [], notes = [] } = found;
-    const isHarmful = harms(state, effect, found);
-    const level = levelOf(state, effect, found);
+    const isHarmful = harms(state, service, found);
+    const level = levelOf(state, service, found);
     const since = found.since ?? Math.min(...nodes.flatMap((node) => node.since ?? []));
     return {
       key: subject ? `${cause}:${subject}` : cause,
@@ -124,7 +122,7 @@ export function incidentsOf(state: ClusterState): Incident[] {
       consequences: [
         ...nodeConsequences(found),
         ...quorumConsequences(state, found),
-        ...(isHarmful ? [effect.headline] : []),
+        ...(isHarmful ? [headlineOf(service)] : []),
         ...notes,
       ],
     };

@@ -1,7 +1,8 @@
 'use client';
 
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { useRunNudge } from '@/components/monitoring/status/use-live';
+import { useLiveSummary, useRunNudge } from '@/components/monitoring/status/use-live';
+import type { AlertRow } from '@/lib/alerts/view';
 import { fetchJson } from '@/lib/core/http/fetch-json';
 import type { Outage } from '@/lib/monitoring/outages/types';
 import { isUnavailable } from '@/lib/monitoring/overview/rows';
@@ -9,16 +10,18 @@ import type { NodeStatus } from '@/lib/monitoring/status/types';
 
 interface Problems {
   outages: Outage[];
+  alerts: AlertRow[];
 }
 
 const renewMs = 15_000;
 
-/** Fetches outage causes when a node goes down, then periodically. */
+/** Fetches outage causes and alerts when a node goes down or an alert is raised, then periodically. */
 export function useProblems(clusterId: string, nodes: NodeStatus[]): Problems {
-  const [known, setKnown] = useState<Problems>({ outages: [] });
+  const [known, setKnown] = useState<Problems>({ outages: [], alerts: [] });
+  const alerts = useLiveSummary(clusterId)?.openAlerts ?? 0;
   const away = nodes.filter(isUnavailable).map(({ alias, since, health }) => `${alias} ${since} ${health}`);
-  const key = away.join();
-  const any = away.length > 0;
+  const key = [...away, alerts].join();
+  const any = away.length > 0 || alerts > 0;
   const asked = useRef(0);
   const ask = useCallback(async () => {
     const turn = ++asked.current;
@@ -34,5 +37,5 @@ export function useProblems(clusterId: string, nodes: NodeStatus[]): Problems {
     return () => clearInterval(timer);
   }, [ask, any, key]);
   useRunNudge(clusterId, () => void (any && ask()));
-  return any ? known : { outages: [] };
+  return any ? known : { outages: [], alerts: [] };
 }

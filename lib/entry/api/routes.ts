@@ -17,7 +17,6 @@ import { draftRoutes } from './routes/drafts';
 import { healthRoutes } from './routes/health';
 import { hostMaintenanceRoutes } from './routes/host-maintenance';
 import { hostRoutes } from './routes/hosts';
-import { incidentRoutes } from './routes/incidents';
 import { logRoutes } from './routes/logs';
 import { maintenanceRoutes } from './routes/maintenance';
 import { offsiteRoutes } from './routes/offsite';
@@ -70,7 +69,6 @@ export const apiRoutes: readonly ApiRoute[] = [
   ...packageRoutes,
   ...upgradeRoutes,
   ...alertRoutes,
-  ...incidentRoutes,
   ...backupPolicyRoutes,
   ...accountRoutes,
   ...alertRuleRoutes,

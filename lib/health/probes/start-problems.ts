@@ -1,6 +1,4 @@
 // Sums up the nodes of each host, because they usually share a cause. Pure.
-
-import type { AlertKind } from '@/lib/alerts/checks/list';
 import { groupBy } from '@/lib/core/group-by';
 import { type Text, targetsOf } from '@/lib/core/text';
 import type { ProbeProblem } from '@/lib/monitoring/probes/results';
@@ -14,7 +12,7 @@ const joined = (texts: Text[]): Text => ({
   ...targetsOf(...texts),
 });
 
-function startProblems(subject: string, outlooks: Outlook[]): ProbeProblem<AlertKind>[] {
+function startProblems(subject: string, outlooks: Outlook[]): ProbeProblem[] {
   const all = outlooks.flatMap(({ hazards }) => hazards);
   if (all.length === 0) return [];
   const alike = [...groupBy(all, ({ rule }) => rule).values()];
@@ -36,7 +34,7 @@ function startProblems(subject: string, outlooks: Outlook[]): ProbeProblem<Alert
   ];
 }
 
-export function writeProblems(subject: string, outlooks: Outlook[]): ProbeProblem<AlertKind>[] {
+export function writeProblems(subject: string, outlooks: Outlook[]): ProbeProblem[] {
   const faults = outlooks.flatMap(({ unwritable }) => unwritable);
   if (faults.length === 0) return [];
   const names = outlooks.flatMap(({ node, unwritable }) => (unwritable.length > 0 ? node.alias : []));
@@ -58,7 +56,7 @@ export function writeProblems(subject: string, outlooks: Outlook[]): ProbeProble
   return [{ rule: 'directory-unwritable', subject, message: joined([what, ...causes]), seen, names }];
 }
 
-export const hostProblems = (outlooks: Outlook[]): ProbeProblem<AlertKind>[] =>
+export const hostProblems = (outlooks: Outlook[]): ProbeProblem[] =>
   [...groupBy(outlooks, ({ node }) => node.address)].flatMap(([address, own]) => [
     ...startProblems(address, own),
     ...writeProblems(address, own),

@@ -53,7 +53,6 @@ export interface Decision {
   evidence?: Text;
   /** Only Deck's own wait speaks against the node. */
   unconfirmed?: true;
-  suspended?: true;
 }
 
 /**
@@ -78,10 +77,7 @@ function contradicted(seen: string, seenZh: string): Decision {
   );
 }
 
-const frozen: Decision = {
-  ...because('unresponsive', 'The process is suspended (SIGSTOP).', '进程已被挂起（SIGSTOP）。'),
-  suspended: true,
-};
+const frozen = because('unresponsive', 'The process is suspended (SIGSTOP).', '进程已被挂起（SIGSTOP）。');
 
 function hasFailed({ row, call }: Evidence): boolean {
   if (call?.result === 'hung') return true;

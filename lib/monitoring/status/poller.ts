@@ -6,21 +6,22 @@ import { holdsMetadata } from '@/lib/core/topology/roles';
 import { sightingsOf } from '@/lib/monitoring/probes/sightings';
 import { LATE_MS, repliesLate, usualDelayMs } from '@/lib/protocols/dolphindb/reply-times';
 import { withNewSessions } from '@/lib/protocols/dolphindb/session-pool';
-import { Cadence, type CadenceHooks, hasWorsened } from './cadence';
-import { CallWatch, MAX_HELD } from './calls';
+import { CallWatch } from './calls';
 import { isOverdue, SILENT_TIMES } from './decide';
 import type { WatchedCluster } from './inventory';
 import { FactsWatch } from './leader-facts';
 import { type Inspection, LeaderLink, siteKey } from './leader-link';
 import { Loop } from './loop';
 import { allNodes, mergeStatus, type Observed, unlistedControllers } from './merge';
-import { PortWatch } from './ports';
+import { type NamedAddress, PortWatch } from './ports';
 import { ProcessWatch } from './processes';
 import type { ClusterStatus } from './types';
 
-export interface PollerHooks extends CadenceHooks {
-  /** Whether Deck can afford to call the data nodes in every round. The leader's table misses most of a stall. */
-  hasSpareTime?: () => boolean;
+export interface PollerHooks {
+  /** Milliseconds between polls, depending on whether the cluster is watched. */
+  intervalMs: (watched: boolean) => number;
+  /** Resolves when a background poll may start. Undefined means at once. */
+  nextTurn?: () => Promise<void> | undefined;
   changed: (status: ClusterStatus, before: ClusterStatus | undefined) => void;
   /** Called after every response from a controller, even if nothing changed. */
   confirmed: (status: ClusterStatus) => void;
@@ -29,8 +30,6 @@ export interface PollerHooks extends CadenceHooks {
 /** After a poll has taken this long, its predecessor's table stands only while the leader is known to run. */
 const OUTDATED_MS = 8000;
 const GUARD_MS = { watched: 100, idle: 1000 };
-/** A usual delay beyond the leader's heartbeat time-out may come from stalls instead of load. */
-const STALL_MS = 8000;
 
 const controllersOf = ({ nodeArgs }: WatchedCluster): NodeArgs[] =>
   [...nodeArgs.values()].filter(holdsMetadata);
@@ -38,8 +37,7 @@ const controllersOf = ({ nodeArgs }: WatchedCluster): NodeArgs[] =>
 /** Keeps one cluster's status current from three independent sources: the leader, port probes and, for silent nodes, SSH. */
 export class ClusterPoller {
   status: ClusterStatus | undefined;
-  readonly cadence: Cadence;
-  private readonly ports = new PortWatch(() => this.loops[1]?.wake());
+  private readonly ports = new PortWatch();
   private readonly calls = new CallWatch((site, timeoutMs) =>
     opener([...this.cluster.nodeArgs.values()])(site, timeoutMs),
   );
@@ -48,12 +46,14 @@ export class ClusterPoller {
   private table: Observed['table'];
   /** Aliases that the table lists as online. */
   private online = new Set<string>();
-  /** The slow nodes whose delay load can explain. */
-  private loaded = new Set<string>();
+  private slow = new Set<string>();
   private isPollLate = false;
   private readonly facts = new FactsWatch();
+  private watchers = 0;
   private hasPolled = false;
   private isStopped = false;
+  /** Callbacks that cut short the waits in `paced`. */
+  private readonly waits = new Set<() => void>();
   private merging: NodeJS.Immediate | undefined;
   private mergeError: unknown;
   private readonly loops: Loop[];
@@ -64,8 +64,7 @@ export class ClusterPoller {
     private readonly hooks: PollerHooks,
   ) {
     this.link = new LeaderLink(controllersOf(cluster));
-    this.cadence = new Cadence(hooks, () => this.wake());
-    const interval = (): number => this.cadence.nextMs();
+    const interval = () => hooks.intervalMs(this.watchers > 0);
     this.loops = [
       new Loop(() => this.paced(() => this.poll()), interval),
       // Wait for the first poll. Before it, every node would be a suspect and get a throwaway connection.
@@ -82,7 +81,7 @@ export class ClusterPoller {
     if (!this.link.alive) this.wake();
     this.guard = setTimeout(
       () => this.guardLink(),
-      this.cadence.isWatched ? GUARD_MS.watched : GUARD_MS.idle,
+      this.watchers > 0 ? GUARD_MS.watched : GUARD_MS.idle,
     ).unref();
   }
 
@@ -113,7 +112,14 @@ export class ClusterPoller {
 
   /** Registers a viewer. Returns a function that unregisters it. */
   watch(): () => void {
-    return this.cadence.watch();
+    this.watchers++;
+    for (const end of this.waits) end();
+    this.wake();
+    let done = false;
+    return () => {
+      if (!done) this.watchers--;
+      done = true;
+    };
   }
 
   /** Triggers a poll now that also queries the version and licence again. */
@@ -125,7 +131,8 @@ export class ClusterPoller {
   /** Call after nodes were started or stopped: what Deck saw of their processes is no longer true. */
   nodesChanged(): void {
     this.processes.forget();
-    this.cadence.hurry();
+    for (const end of this.waits) end();
+    this.wake();
   }
 
   /** Connects to a host's ports again, because an open probe outlasts a cut in the network. */
@@ -150,8 +157,14 @@ export class ClusterPoller {
     this.link.close();
   }
 
+  /** Polls of an unwatched cluster wait for their turn. A new viewer cuts the wait short. */
   private async paced(work: () => Promise<void>): Promise<void> {
-    await this.cadence.turn();
+    const turn = this.watchers === 0 && this.hooks.nextTurn?.();
+    if (turn)
+      await new Promise<void>((resolve) => {
+        this.waits.add(resolve);
+        void turn.then(resolve).then(() => this.waits.delete(resolve));
+      });
     // A run that wakes the poller must not pass on its signed-in sessions.
     if (!this.isStopped) await withNewSessions(work);
   }
@@ -190,7 +203,7 @@ export class ClusterPoller {
   /** Returns whether a node keeps Deck waiting for longer than it usually does. */
   private isQuiet(alias: string): boolean {
     const call = this.calls.seen.get(alias);
-    return isOverdue(call) || (call?.result === 'late' && !this.loaded.has(alias));
+    return isOverdue(call) || (call?.result === 'late' && !this.slow.has(alias));
   }
 
   private checkProcesses(): void {
@@ -203,20 +216,16 @@ export class ClusterPoller {
     const at = Date.now();
     const { source, leader, hiddenLeader, nodes } = inspection;
     this.table = source === 'none' ? undefined : { at, from: source, rows: nodes, leader, hiddenLeader };
-    const runs = (alias: string): boolean =>
-      this.status?.nodes.find((node) => node.alias === alias)?.health === 'running';
-    const isDropped = nodes.some(({ alias, online }) => !online && this.online.has(alias) && runs(alias));
     this.online = new Set(this.table?.rows.filter((row) => row.online).map(({ alias }) => alias));
     for (const { alias, address, port } of controllersOf(this.cluster)) {
       const answer = inspection.asked.get(siteKey({ host: address, port }));
       if (answer) this.calls.note(alias, answer, at);
     }
-    if (isDropped) this.cadence.attend();
     this.merge();
   }
 
   private async probe(): Promise<void> {
-    const nodes = allNodes(this.cluster.nodes, this.table?.rows ?? []);
+    const nodes: NamedAddress[] = allNodes(this.cluster.nodes, this.table?.rows ?? []);
     const suspect = (alias: string) => !this.online.has(alias);
     const unlisted = unlistedControllers(this.cluster.nodes, this.table?.rows ?? []);
     // An open probe stays open when the network is cut, so a call without a response triggers a new probe.
@@ -226,19 +235,14 @@ export class ClusterPoller {
     const open = nodes.filter(({ alias }) => this.ports.seen.get(alias)?.result === 'accepts');
     const isDue = (alias: string) =>
       suspect(alias) || (this.isPollLate && alias === this.status?.leader?.alias);
-    const { isAttentive } = this.cadence;
-    const asksData = nodes.length <= MAX_HELD && this.hooks.hasSpareTime?.() === true;
-    const asked = open.filter(
-      ({ alias, spec }) => isAttentive || isDue(alias) || (asksData && spec?.role === 'datanode'),
-    );
+    const asked = this.watchers > 0 ? open : open.filter(({ alias }) => isDue(alias));
     const changed = (alias: string): void => {
       this.soon();
       if (!this.isQuiet(alias)) return;
-      if (this.online.has(alias) && !this.loaded.has(alias)) this.cadence.attend();
       this.checkProcesses();
       this.loops[1]?.wake();
     };
-    void this.calls.round(asked, isDue, changed, isAttentive || asksData);
+    void this.calls.round(asked, isDue, changed, this.watchers > 0);
     if (this.isPollLate) this.checkProcesses();
     // While a controller responds, its next poll rebuilds the status anyway. Changes were reported above.
     if (!this.table) this.soon();
@@ -257,8 +261,7 @@ export class ClusterPoller {
     const before = this.status;
     const { links, joining } = sightingsOf(id);
     const { roundAt } = this.ports;
-    const slow = nodes.filter((node) => repliesLate(siteKey(node)));
-    this.loaded = new Set(slow.flatMap((node) => (usualDelayMs(siteKey(node)) < STALL_MS ? node.alias : [])));
+    this.slow = new Set(nodes.filter((node) => repliesLate(siteKey(node))).map(({ alias }) => alias));
     this.processes.expire((alias) => !this.table || this.isQuiet(alias));
     if (this.table) this.processes.problems.clear();
     const delayMs = this.table?.leader ? usualDelayMs(siteKey(this.table.leader)) : 0;
@@ -267,7 +270,7 @@ export class ClusterPoller {
         {
           clusterId: id,
           now: Date.now(),
-          intervalMs: this.hooks.intervalMs(this.cadence.isWatched) + LATE_MS * Math.floor(delayMs / LATE_MS),
+          intervalMs: this.hooks.intervalMs(this.watchers > 0) + LATE_MS * Math.floor(delayMs / LATE_MS),
           ha,
           nodes,
           restartFor,
@@ -276,7 +279,7 @@ export class ClusterPoller {
           joining,
           ports: this.ports.seen,
           calls: this.calls.seen,
-          slow: new Set(slow.map(({ alias }) => alias)),
+          slow: this.slow,
           processes: this.processes.seen,
           ...(roundAt === undefined ? {} : { probedAt: roundAt }),
           ...this.facts.seen,
@@ -285,7 +288,6 @@ export class ClusterPoller {
         before,
       );
       if (this.status.seq !== before?.seq) this.hooks.changed(this.status, before);
-      if (before && hasWorsened(before, this.status)) this.cadence.attend();
       this.mergeError = undefined;
     } catch (err) {
       this.mergeError = err;

@@ -1,7 +1,6 @@
 import 'server-only';
 import { setTimeout } from 'node:timers/promises';
-import { missingWork } from '@/lib/cluster/workloads/missing';
-import { describeMissing } from '@/lib/cluster/workloads/words';
+import { describeMissing, missingWork } from '@/lib/cluster/workloads/missing';
 import { type Access, can } from '@/lib/core/access';
 import { logger } from '@/lib/core/logger';
 import { holdsMetadata } from '@/lib/core/topology/roles';

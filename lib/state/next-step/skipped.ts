@@ -4,13 +4,9 @@ import { missedWork } from '../faults';
 import type { ClusterState, SkippedWork } from '../types';
 import { type Candidates, operation } from './steps';
 
-export function* missed(
-  state: ClusterState,
-  kinds: SkippedWork['operation'][],
-  hosts = state.hosts,
-): Candidates {
+function* missed(state: ClusterState, kinds: SkippedWork['operation'][]): Candidates {
   for (const kind of kinds)
-    for (const host of hosts) {
+    for (const host of state.hosts) {
       const { address } = host;
       const work = missedWork(state, host).find((each) => each.operation === kind);
       if (!work) continue;

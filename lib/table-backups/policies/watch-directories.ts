@@ -7,18 +7,16 @@ import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
 import { within } from '@/lib/protocols/dolphindb/deadline';
 import {
-  hostTargets,
-  identityOf,
-  setTrouble,
-  troublesOf,
-} from '@/lib/table-backups/restore-points/directories';
-import {
   type Directory,
   directoryKey,
   directoryOf,
+  hostTargets,
+  identityOf,
   isGone,
+  setTrouble,
   type Trouble,
-} from '@/lib/table-backups/restore-points/directory';
+  troublesOf,
+} from '@/lib/table-backups/restore-points/directories';
 import type { Damage } from '@/lib/table-backups/restore-points/evidence';
 import { examineAlone, isAbsent, placeKey, placeOf } from '@/lib/table-backups/restore-points/examine';
 import { expectedIn, identifyCommand, matchOf } from '@/lib/table-backups/restore-points/identity';

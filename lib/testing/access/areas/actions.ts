@@ -9,7 +9,7 @@ export default {
     'viewer on any': ['changeOwnPasswordAction'],
     'operator on any': ['addLicenceAction'],
     'operator on cluster': [
-      'acknowledgeIncidentAction',
+      'acknowledgeAlertAction',
       'adoptDriftAction',
       'beginOperationAction',
       'cancelRunAction',
@@ -95,7 +95,7 @@ export default {
     ],
   },
   inputs: {
-    acknowledgeIncidentAction: ({ alertId }) => ({ id: alertId }),
+    acknowledgeAlertAction: ({ alertId }) => ({ id: alertId }),
     beginOperationAction: operation,
     dryRunOperationAction: operation,
     reviewOperationAction: operation,

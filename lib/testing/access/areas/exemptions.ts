@@ -86,9 +86,8 @@ export default {
     ],
     'deck-only': [
       'API POST /alerts/{alertId}/acknowledge',
-      'API POST /incidents/{incidentId}/acknowledge',
       'POST /api/packages/upload',
-      'acknowledgeIncidentAction',
+      'acknowledgeAlertAction',
       'addHostsAction',
       'addLicenceAction',
       'adoptDriftAction',
