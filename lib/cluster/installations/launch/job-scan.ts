@@ -72,6 +72,16 @@ const processes = (pids: string, mentions: string, system: boolean) =>
   printf '%s:%s:@%s %s\\n' "$w" "\${p#/proc/}" $kind "$t $f $(readlink $p/cwd)"
 done`;
 
+/** Deck's own checks run beside the scan, and their programs name start scripts too. They may have ended by now. */
+const RUNS_BY_ITSELF = `runs_by_itself() {
+  up=$1
+  while [ "\${up:-0}" -gt 1 ]; do
+    ! grep -qsz '^_c=' /proc/$up/cmdline || return 1
+    up=$(sed -n 's/^PPid:[[:space:]]*//p' /proc/$up/status 2>/dev/null)
+  done
+  [ -d /proc/$1 ]
+}`;
+
 /**
  * Returns a command that lists the jobs that start this node: the job, or a file up to five references away, names
  * the installation and a start command, or starts one of `services`. It follows patterns and directories of configuration files, and forks equally often for one file or a hundred. Its output may hold passwords from scripts.
@@ -105,6 +115,7 @@ export function jobsCommand(
   return `words() { tr -s ' \\t;&|()<>=,[]"'"'" '\\n'; }
 add() { case $known in *" $1 "*) ;; *) known="$known$1 " files="$files $1";; esac; }
 unread() { [ -r "$1" ] || ${absentTest('"$1"')} || printf 'UNREAD\\t%s\\n' "$1" >&3; }
+${RUNS_BY_ITSELF}
 exec 3>&1
 for f in ${crontabs}; do [ ! -f "$f" ] || unread "$f"; done
 included() {
@@ -147,6 +158,7 @@ grep -aE '^[^:]*:[0-9]+:[[:space:]]*[0-9*@]' | grep -av 'run-parts.* /etc/cron[.
   case $text in *start*|*-mode*|*dolphindb*) ;; *) continue;; esac
   text=$(printf '%s\\n' "$text" | sed -E ${quote(searches)})
   if { printf '%s\\n' "$text" | grep -qE -e ${quote(starts)} && printf '%s\\n' "$text" | inside; }${names ? ` || printf '%s\\n' "$text" | grep -qE ${quote(byService)}` : ''}; then
+    case $job in @process*|@shell*) runs_by_itself "$line" || continue;; esac
     s=; case $job in @shell*) s=$({ tr '\\0' '\\n' </proc/$line/cmdline; head -c 65536 "$file" | grep -I ''; } 2>/dev/null | base64 -w0);; esac
     printf 'JOB\\t%s\\t%s\\t%s\\t%s\\n' "$file" "$line" "$(printf '%s\\n' "$job" | awk '{print /^ *@/ ? $1 : $1 " " $2 " " $3 " " $4 " " $5}')" "$s"
   fi

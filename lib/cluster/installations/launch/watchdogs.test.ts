@@ -125,3 +125,14 @@ test.each(['bash', 'sh'])(
     expect(found('', calls)).toMatchObject([{ rule: 'LAUNCH-WATCHDOG' }]);
   },
 );
+
+test.each([
+  ['another shell', ':', 'LAUNCH-WATCHDOG'],
+  ['a command of Deck', '_c=1', undefined],
+])('classifies a program under %s that names the start script', async (_, mark, rule) => {
+  const script = `${mark}; "$0" -e 'console.log(String(process.pid)); process.stdin.resume()' "$1"; true`;
+  const shell = spawn('sh', ['-c', script, process.execPath, `${work}/startAgent.sh`]);
+  onTestFinished(() => void shell.stdin.end());
+  const [pid] = await once(shell.stdout, 'data');
+  expect(found('', Number(String(pid)))[0]?.rule).toBe(rule);
+});
