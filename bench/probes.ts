@@ -3,7 +3,7 @@ import { until } from '@/e2e/support/poll';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { roundMs, runProbe } from '@/lib/health/probes/rounds';
 import { keepHostConnections } from '@/lib/inventory/hosts/connections';
-import { PROBE_RULES, type ProbeName, probeResults } from '@/lib/monitoring/probes/results';
+import { probeNames, probeResults } from '@/lib/monitoring/probes/results';
 import { startStatus } from '@/lib/monitoring/status/manager';
 import { statusOf } from '@/lib/monitoring/status/status';
 import { verdict } from './measure';
@@ -24,7 +24,7 @@ export async function benchProbes(): Promise<void> {
   keepHostConnections();
   await startStatus();
   await until('a leader', async () => statusOf(clusterId)?.leader ?? undefined, 60_000);
-  const names = Object.keys(PROBE_RULES) as ProbeName[];
+  const names = probeNames;
   const used = new Map<string, number>();
   // The first rounds warm up the code.
   for (let round = -3 * ROUNDS; round < ROUNDS; round++) {

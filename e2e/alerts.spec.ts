@@ -91,7 +91,7 @@ async function healthOf(page: Page, clusterId: string, alias: string): Promise<s
 test.use({ scenario: leanCluster, shared: true });
 
 test.describe('on a running cluster', () => {
-  test('a killed node raises an alert that clears when it is back; a node stopped through Deck raises none', async ({
+  test('a killed node opens one incident that ends when it is back; a node stopped through Deck opens none', async ({
     page,
     deck,
     arranged,
@@ -109,7 +109,15 @@ test.describe('on a running cluster', () => {
     await onHost(address, `kill -9 ${pid}`);
     const row = page.getByRole('row').filter({ hasText: alias });
     await expect(row).toContainText('Node down');
-    await expect(row).toContainText('is not running');
+    await expect(page.getByRole('region', { name: 'Broken now' }).getByRole('row')).toHaveCount(2);
+    await expect(row.locator('p').first()).toHaveText('Redundancy lost: Reads and writes work.');
+    await expect(row.locator('p').nth(1)).toContainText(`${alias} is down`);
+    await expect(row).toContainText(`Start ${alias}`);
+    const timeline = row.getByRole('list', { name: 'Timeline' });
+    await expect(timeline).toBeHidden();
+    await row.locator('summary').press('Enter');
+    await expect(timeline).toContainText(`Alert: Node down ${alias}`);
+    await expect(row.getByRole('list', { name: 'Alerts' })).toContainText('is not running');
     await expect(
       page
         .getByRole('navigation', { name: 'Main' })
@@ -124,8 +132,9 @@ test.describe('on a running cluster', () => {
     await signIn(other, viewer);
     await other.goto('/alerts');
     await expect(other.getByRole('row').filter({ hasText: alias })).toContainText('not yet');
+    await expect(other.getByText('Silence…')).toHaveCount(0);
     await row.getByRole('button', { name: 'Acknowledge' }).click();
-    await expect(row).toContainText('admin');
+    await expect(timeline).toContainText('Acknowledged by admin');
     await expect(other.getByRole('row').filter({ hasText: alias })).toContainText('admin');
 
     await startThroughLeader(page, clusterId, alias);
@@ -133,7 +142,12 @@ test.describe('on a running cluster', () => {
     await until('the webhook is told that it is over', () => told().includes(`cleared node-down ${alias}`));
     expect(told()).toEqual([`raised node-down ${alias}`, `cleared node-down ${alias}`]);
     await other.goto('/alerts/history');
-    await expect(other.getByRole('row').filter({ hasText: alias })).toContainText('admin');
+    const past = other.getByRole('row').filter({ hasText: alias });
+    await expect(past).toContainText(/At its worst.*Reads: .*Writes: /);
+    await past.locator('summary').click();
+    await expect(past.getByRole('list', { name: 'Timeline' })).toContainText(
+      /Alert: Node down.*Acknowledged by admin.*Resolved/,
+    );
     await context.close();
 
     await stopNode(page, clusterId, alias);

@@ -122,9 +122,9 @@ test('the deck command applies configuration, and obeys confirmations, freezes a
   const { call } = await clientFrom(deck.url, token);
   await until('a healthy cluster', async () => (await call('getStatus', { clusterId })).healthy);
   const { name } = await call('getCluster', { clusterId });
-  const html = await (await page.request.get(`/clusters/${clusterId}`)).text();
-  expect(html).toContain('Needs attention');
-  expect(html).not.toContain('No verdict');
+  const html = async () => (await page.request.get(`/clusters/${clusterId}`)).text();
+  await expect.poll(html).toMatch(/>Healthy<.*>\d+ risks</);
+  expect(await html()).not.toContain('No verdict');
   expect(run('status', name)).toMatchObject({ code: 0, text: expect.stringMatching(/datanode1 .* running/) });
 
   const dir = info.outputPath('config');

@@ -69,7 +69,9 @@ test('a password changed outside Deck causes only one failed login, even across 
   expect([await clusterFailures(), await sshSince()]).toEqual([1, hosts.map(() => 1)]);
 
   await page.goto('/alerts');
-  await expect(page.getByText('Cluster market-data rejected the password of admin.').last()).toBeVisible();
+  await expect(
+    page.getByRole('row').filter({ hasText: 'Cluster market-data rejected the password of admin.' }),
+  ).toBeVisible();
   await page.getByRole('link', { name: 'Fix', exact: true }).click();
   const notices = page.getByRole('status').filter({ hasText: /rejected the/ });
   await expect(notices).toHaveCount(hosts.length + 1);

@@ -33,8 +33,6 @@ test('a viewer finds the largest table and the location of its replicas, and an 
   await expect(page.getByText('You need the operator role to view rows.')).toBeVisible();
 
   const table = page.url();
-  // An open page would poll while it has no session.
-  await page.goto('about:blank');
   await signIn(page);
   await page.goto(table);
   await page.getByRole('button', { name: 'Show 100 rows' }).click();

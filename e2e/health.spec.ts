@@ -16,7 +16,7 @@ test.use({ scenario: runningCluster });
 
 const day = (days: number) =>
   new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10).replaceAll('-', '.');
-const entries = (page: Page, list = 'Problems') =>
+const entries = (page: Page, list: string | RegExp = /^(Broken now|Risks)/) =>
   page.getByRole('list', { name: list }).getByRole('listitem');
 const keys = (page: Page) => entries(page).evaluateAll((rows) => rows.map((row) => row.dataset.key));
 
@@ -81,16 +81,14 @@ test('eleven problems are listed once each, and their buttons and remedies lead 
     await page.goto(`${cluster}/health`);
     await press(page, 'Check now');
   };
-  // An open Health page would poll between the two sessions.
   const openAs = async (user?) => {
-    await page.goto('about:blank');
     await signIn(page, user);
     await page.goto(`${cluster}/health`);
   };
   await plant();
   await signIn(page);
 
-  await test.step('the overview lists the next steps, and Health lists every problem, worst first', async () => {
+  await test.step('the overview lists the next steps, and Health lists what is broken before the risks', async () => {
     await page.goto(cluster);
     await expect(page.getByRole('list', { name: 'Finish setting up' }).getByRole('link')).toHaveText([
       'Change the password',
@@ -98,7 +96,7 @@ test('eleven problems are listed once each, and their buttons and remedies lead 
       'Set up start at boot',
       'Set up alert channels',
     ]);
-    await expect(page.getByRole('main').getByText('Critical', { exact: true })).toHaveCount(1);
+    await expect(page.getByRole('main').getByText('Needs attention', { exact: true })).toHaveCount(1);
     await saveShots(page, 'health overview');
     await checkNow();
     await expect
@@ -106,16 +104,18 @@ test('eleven problems are listed once each, and their buttons and remedies lead 
         timeout: 120_000,
       })
       .toEqual([
+        'stream-failing',
         'config-drift',
         'default-password',
         'no-backup-policy',
-        'stream-failing',
         'SERVICES-NOT-AT-BOOT',
         'INSPECT-PARTITIONS-ENDING',
         'INSPECT-CORE-FILE',
         'INSPECT-OPEN-FILES',
         'no-channel',
       ]);
+    await expect(entries(page, 'Broken now')).toHaveCount(1);
+    await expect(page.getByRole('link', { name: /8 risks$/ })).toBeVisible();
     await unfold('computenode3 is down', 'node-down');
     await unfold('too few replicas', 'replica-damaged');
     await expect(entry('INSPECT-OPEN-FILES')).toContainText(hosts.join(''));
@@ -206,8 +206,9 @@ insert into feed values(2)`);
   await test.step('a sound cluster shows no problem', async () => {
     await checkNow();
     await expect.poll(() => entries(page).allInnerTexts(), { timeout: 120_000 }).toEqual([]);
-    await expect(page.getByRole('heading', { name: /^(No problems found|1 accepted risk)$/ })).toBeVisible();
+    await expect(page.getByText('Nothing is broken, and every check has a current result.')).toBeVisible();
     await expect(page.getByRole('main').getByText(/^Healthy/)).toHaveCount(1);
+    await expect(page.getByText(/^Earlier events/)).toHaveCount(0);
     await saveShots(page, 'health sound');
     await page.goto('/clusters');
     await expect(page.getByRole('link', { name: 'Healthy' })).toBeVisible();

@@ -175,7 +175,7 @@ test('a larger licence loads online, a smaller one needs a restart, and an expir
     await expect(page.getByText(new RegExp(`${tenDays}, (9|10) days left`))).toBeVisible();
     await page.goto('/alerts');
     await expect(
-      page.getByText(new RegExp(`The licence expires in (9|10) days, on ${tenDays}\\.`)),
+      page.getByText(new RegExp(`The licence expires in (9|10) days, on ${tenDays}\\.`)).first(),
     ).toBeVisible();
   });
 

@@ -160,8 +160,6 @@ test('the node table supports sorting, filters, column choice and keyboard use, 
   });
 
   await test.step('a viewer sees the nodes but cannot select or operate them', async () => {
-    // The open page would poll between the two sessions.
-    await page.goto('about:blank');
     await signIn(page, viewer);
     await page.goto('/clusters');
     const line = page.getByRole('row').filter({ hasText: 'market-data' });

@@ -59,11 +59,17 @@ test('on a phone, an alert’s link leads through sign-in to acknowledging, sile
   await test.step('acknowledge and silence', async () => {
     await page.goto('/alerts');
     await expect(alert).toContainText('datanode1');
+    await tap(alert.locator('summary'));
     await fits(page, 'alerts');
     expect(await findingsInBothThemes(page)).toEqual([]);
     await tap(button(alert, 'Acknowledge'));
     await expect(alert).toContainText('admin');
-    await tap(alert.getByRole('link', { name: 'Silence…' }));
+    await tap(
+      alert
+        .getByRole('listitem')
+        .filter({ hasText: 'Rule: Node down' })
+        .getByRole('link', { name: 'Silence…' }),
+    );
     await dialog.getByLabel('Reason').fill('Looking into it');
     await fits(page, 'silence');
     await tap(button(dialog, 'Start silence'));
@@ -109,7 +115,6 @@ test('on a phone, one user requests a restart and another approves it', async ({
   await tap(button(page, 'Save'));
   await expect(page.getByText('Saved.')).toBeVisible();
 
-  await page.goto('about:blank');
   await signIn(page, viewer);
   await page.goto(cluster);
   await tap(button(page.getByRole('grid'), 'computenode1'));
@@ -121,7 +126,6 @@ test('on a phone, one user requests a restart and another approves it', async ({
   await tap(button(page, 'Request approval'));
   await expect(button(page, 'Withdraw')).toBeVisible();
 
-  await page.goto('about:blank');
   await signIn(page);
   await open(page, '/runs');
   await fits(page, 'runs');

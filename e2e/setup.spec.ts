@@ -218,8 +218,6 @@ test('nodes are added to a running cluster, then removed and re-added by reverti
   await page.goto('/audit?text=change-nodes');
   await expect(page.getByRole('row', { name: /cluster.change-nodes|market-data/ })).toHaveCount(5);
 
-  // An open page that loses its session goes to the sign-in form, and would abort the next navigation.
-  await page.goto('about:blank');
   await signIn(page, viewer);
   await page.goto(`/clusters/${id}/config/setup`);
   await expect(page.getByRole('cell', { name: 'datanode4', exact: true })).toBeVisible();

@@ -61,12 +61,10 @@ test('a slow handler raises the backlog alert, which clears when it catches up',
   await test.step('a viewer cannot dismiss a lost subscription, and an administrator can', async () => {
     const address = page.url();
     const dismiss = { name: 'No longer needed' };
-    await page.goto('about:blank');
     await signIn(page, viewer);
     await page.goto(address);
     await expect(rows.nth(1)).toContainText('lost');
     await expect(page.getByRole('button', dismiss)).toHaveCount(0);
-    await page.goto('about:blank');
     await signIn(page);
     await page.goto(address);
     await broken.getByRole('button', dismiss).click();

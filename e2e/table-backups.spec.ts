@@ -115,8 +115,9 @@ database("dfs://scratch", VALUE, 1..2).createPartitionedTable(t, "t", "k")`);
   await expect(database('dfs://scratch')).toContainText('no policy');
   await inspect(page);
 
+  const protection = page.url();
   await signIn(page, viewer);
-  await page.reload();
+  await page.goto(protection);
   await expect(page.getByRole('region', { name: 'Policies' })).toContainText('succeeded');
   await expect(page.getByRole('button', { name: /Back up now|New policy|Edit/ })).toHaveCount(0);
 });

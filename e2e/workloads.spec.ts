@@ -90,7 +90,7 @@ test('a rolling restart names what did not come back, and pauses before the next
   });
   await expect(async () => {
     await page.goto('/alerts');
-    await expect(page.getByText(gone).first()).toBeVisible({ timeout: 2000 });
+    await expect(page.getByRole('row').filter({ hasText: gone }).first()).toBeVisible({ timeout: 2000 });
   }).toPass();
 });
 

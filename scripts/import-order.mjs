@@ -13,7 +13,9 @@ const ORDER = {
     within('health', 'reports', 'support'),
     'health',
     'health/inspection',
+    // Facts flow upwards: from observations through checks and incidents to the evaluators and the delivery.
     'alerts',
+    within('alerts', 'incidents', 'rules', 'checks', 'observe', 'events.ts', 'words.ts', 'severity.ts'),
     // Schedules start runs and save settings through change control, as a user does.
     'table-backups/policies',
     'change-control',
@@ -46,7 +48,9 @@ const ORDER = {
       'health',
       'monitoring/streams',
       'monitoring/overview',
+      // Facts flow upwards: from observations through checks and incidents to the evaluators and the delivery.
       'alerts',
+      within('alerts', 'incidents', 'rules', 'checks', 'observe', 'events.ts', 'words.ts', 'severity.ts'),
       'cluster/connections',
       'inventory/hosts',
       'operations/metadata-backup',

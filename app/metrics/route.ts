@@ -1,4 +1,4 @@
-import { channelMetricsText } from '@/lib/alerts/channel-metrics';
+import { channelMetricsText } from '@/lib/alerts/channels/channel-metrics';
 import { toResponse } from '@/lib/core/http/http';
 import { jobMetricsText } from '@/lib/core/scheduler/metrics';
 import { verdictMetricsText } from '@/lib/health/metrics';

@@ -1,8 +1,8 @@
 'use client';
 
-import type { ChannelRow } from '@/lib/alerts/channel-schemas';
-import { mailAdvice } from '@/lib/alerts/mail-advice';
-import { webhookAdvice } from '@/lib/alerts/webhook-advice';
+import type { ChannelRow } from '@/lib/alerts/channels/channel-schemas';
+import { mailAdvice } from '@/lib/alerts/transports/mail-advice';
+import { webhookAdvice } from '@/lib/alerts/transports/webhook-advice';
 import { useT } from '@/lib/core/i18n/client';
 
 /** Names the setting to change, if a channel's answer is a known symptom. */

@@ -1,4 +1,4 @@
-import type { ChannelInput, ChannelRow } from '@/lib/alerts/channel-schemas';
+import type { ChannelInput, ChannelRow } from '@/lib/alerts/channels/channel-schemas';
 import { routingOf } from '@/lib/platform/announcements/routing';
 
 export interface PartProps {

@@ -10,7 +10,7 @@ import { Dialog } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Notice } from '@/components/ui/notice';
 import { EmptyState, Panel } from '@/components/ui/panel';
-import type { ChannelInput, ChannelRow, Outcome } from '@/lib/alerts/channel-schemas';
+import type { ChannelInput, ChannelRow, Outcome } from '@/lib/alerts/channels/channel-schemas';
 import { useT } from '@/lib/core/i18n/client';
 import { ChannelAdvice } from './channel-advice';
 import { ChannelForm } from './channel-form';

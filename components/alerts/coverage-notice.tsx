@@ -4,11 +4,12 @@ import type { ReactNode } from 'react';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
-import type { CoverageGaps } from '@/lib/alerts/coverage';
-import { kinds } from '@/lib/alerts/kinds';
+import type { CoverageGaps } from '@/lib/alerts/channels/coverage';
+import type { RuleTexts } from '@/lib/alerts/checks/present';
 import { groupBy } from '@/lib/core/group-by';
 import { useT } from '@/lib/core/i18n/client';
 import type { Locale, Text } from '@/lib/core/text';
+import { useRules } from './rule-texts';
 
 const NAMED = 5;
 
@@ -21,7 +22,7 @@ function some(names: string[]): Text {
   };
 }
 
-function linesOf({ hasChannel, uncovered, partly, isDeckUncovered }: CoverageGaps): Text[] {
+function linesOf({ hasChannel, uncovered, partly, isDeckUncovered }: CoverageGaps, kinds: RuleTexts): Text[] {
   if (!hasChannel)
     return [
       {
@@ -52,7 +53,8 @@ function linesOf({ hasChannel, uncovered, partly, isDeckUncovered }: CoverageGap
 /** Says which alerts reach no channel. `next` is what this user can do about it. */
 export function CoverageNotice({ gaps, next }: { gaps: CoverageGaps; next?: 'edit' | 'ask' }): ReactNode {
   const t = useT();
-  const lines = linesOf(gaps);
+  const kinds = useRules();
+  const lines = linesOf(gaps, kinds);
   if (lines.length === 0) return null;
   return (
     <div className="mb-3">

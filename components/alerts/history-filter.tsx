@@ -2,9 +2,9 @@ import Form from 'next/form';
 import { Button, buttonClass } from '@/components/ui/button';
 import { NamedOptions, SelectField } from '@/components/ui/field';
 import { Link } from '@/components/ui/link';
-import { kinds } from '@/lib/alerts/kinds';
-import { alertKinds, severities } from '@/lib/alerts/types';
-import type { HistoryFilter } from '@/lib/alerts/view';
+import { alertKinds, checks } from '@/lib/alerts/checks/list';
+import type { HistoryFilter } from '@/lib/alerts/incidents/view';
+import { severities } from '@/lib/alerts/severity';
 import { severityNames } from '@/lib/alerts/words';
 import { getT } from '@/lib/core/i18n/locale';
 
@@ -25,7 +25,7 @@ export async function HistoryFilterForm({ filter, clusters }: Props) {
     {
       name: 'rule' as const,
       label: { en: 'Rule', zh: '规则' },
-      options: alertKinds.map((kind) => ({ id: kind, name: t(kinds[kind].name) })),
+      options: alertKinds.map((kind) => ({ id: kind, name: t(checks[kind].name) })),
     },
     {
       name: 'severity' as const,

@@ -7,8 +7,8 @@ import type { Action } from '@/components/form/use-action';
 import { CheckboxField, NamedOptions, SelectField, TextField } from '@/components/ui/field';
 import { toggled } from '@/components/ui/toggled';
 import { WordOptions } from '@/components/ui/word-options';
-import type { LogPattern, PatternInput } from '@/lib/alerts/log-patterns';
-import { severities } from '@/lib/alerts/types';
+import type { LogPattern, PatternInput } from '@/lib/alerts/observe/logs/log-patterns';
+import { severities } from '@/lib/alerts/severity';
 import { severityNames } from '@/lib/alerts/words';
 import { useT } from '@/lib/core/i18n/client';
 

@@ -1,5 +1,4 @@
-import { kinds } from '@/lib/alerts/kinds';
-import { alertKinds } from '@/lib/alerts/types';
+import type { RuleTexts } from '@/lib/alerts/checks/present';
 import type { Text } from '@/lib/core/text';
 import { ANNOUNCEMENTS, DECK_ITSELF } from '@/lib/platform/announcements/routing';
 
@@ -15,7 +14,7 @@ export const clusterChoices = (clusters: Clusters): Choice[] => [
   { id: DECK_ITSELF, name: { en: 'Deck itself', zh: 'Deck 自身' } },
 ];
 
-export const ruleChoices: Choice[] = [
+export const ruleChoices = (rules: RuleTexts): Choice[] => [
   { id: ANNOUNCEMENTS, name: { en: 'Approvals and other events', zh: '审批及其他事件' } },
-  ...alertKinds.map((id) => ({ id, name: kinds[id].name })),
+  ...Object.entries(rules).map(([id, { name }]) => ({ id, name })),
 ];

@@ -4,11 +4,12 @@ import type { ReactNode } from 'react';
 import { Button } from '@/components/ui/button';
 import { CheckboxField, TextField } from '@/components/ui/field';
 import { toggled } from '@/components/ui/toggled';
-import { mentionHelp } from '@/lib/alerts/mentions';
+import { mentionHelp } from '@/lib/alerts/transports/mentions';
 import { useT } from '@/lib/core/i18n/client';
 import type { Routing } from '@/lib/platform/announcements/routing';
 import type { PartProps } from './channel-draft';
 import { type Choice, type Clusters, clusterChoices, ruleChoices } from './routing-choices';
+import { useRules } from './rule-texts';
 
 interface FilterProps {
   label: string;
@@ -52,6 +53,7 @@ function Filter({ label, choices, value, onChange }: FilterProps): ReactNode {
 
 export function RoutingFields({ draft, set, clusters }: PartProps & { clusters: Clusters }): ReactNode {
   const t = useT();
+  const kinds = useRules();
   const { routing } = draft;
   const route = (change: Partial<Routing>) => set({ routing: { ...routing, ...change } });
   const help = draft.kind === 'webhook' && draft.preset !== 'json' ? mentionHelp[draft.preset] : undefined;
@@ -65,7 +67,7 @@ export function RoutingFields({ draft, set, clusters }: PartProps & { clusters: 
       />
       <Filter
         label={t({ en: 'Only some rules', zh: '仅限部分规则' })}
-        choices={ruleChoices}
+        choices={ruleChoices(kinds)}
         value={routing.rules}
         onChange={(rules) => route({ rules })}
       />

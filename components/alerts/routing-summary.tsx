@@ -6,9 +6,11 @@ import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import type { Routing } from '@/lib/platform/announcements/routing';
 import { type Choice, type Clusters, clusterChoices, ruleChoices } from './routing-choices';
+import { useRules } from './rule-texts';
 
 export function RoutingSummary({ routing, clusters }: { routing: Routing; clusters: Clusters }): ReactNode {
   const t = useT();
+  const kinds = useRules();
   const { repeatMinutes, mentions } = routing;
   const only = (ids: string[] | null, choices: Choice[], none: Text): ReactNode => {
     if (!ids) return null;
@@ -27,7 +29,7 @@ export function RoutingSummary({ routing, clusters }: { routing: Routing; cluste
         en: 'its clusters were removed',
         zh: '所选集群已移除',
       })}
-      {only(routing.rules, ruleChoices, { en: 'health reports only', zh: '仅健康报告' })}
+      {only(routing.rules, ruleChoices(kinds), { en: 'health reports only', zh: '仅健康报告' })}
       {repeatMinutes ? (
         <p>{t({ en: `Repeats every ${repeatMinutes} min`, zh: `每 ${repeatMinutes} 分钟重复提醒` })}</p>
       ) : null}

@@ -5,15 +5,17 @@ import { ActionForm } from '@/components/form/action-form';
 import type { Action } from '@/components/form/use-action';
 import { CheckboxField, SelectField, TextField } from '@/components/ui/field';
 import { WordOptions } from '@/components/ui/word-options';
-import { kinds } from '@/lib/alerts/kinds';
-import { type Rule, type Severity, severities } from '@/lib/alerts/types';
+import type { Rule } from '@/lib/alerts/checks/list';
+import { type Severity, severities } from '@/lib/alerts/severity';
 import { severityNames } from '@/lib/alerts/words';
 import { useT } from '@/lib/core/i18n/client';
+import { useRules } from './rule-texts';
 
 export type SaveRule = Action<Rule, void>;
 
 export function RuleForm({ rule, save, done }: { rule: Rule; save: SaveRule; done: () => void }) {
   const t = useT();
+  const kinds = useRules();
   const [draft, setDraft] = useState(rule);
   const { limit, explanation, hasOwnSeverity } = kinds[rule.kind];
   const set = (change: Partial<Rule>) => setDraft({ ...draft, ...change });

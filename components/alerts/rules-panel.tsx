@@ -7,12 +7,12 @@ import { Dialog } from '@/components/ui/dialog';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
-import { kinds } from '@/lib/alerts/kinds';
-import type { RuleRow } from '@/lib/alerts/rules';
-import type { AlertKind } from '@/lib/alerts/types';
+import type { AlertKind } from '@/lib/alerts/checks/list';
+import type { RuleRow } from '@/lib/alerts/rules/rules';
 import { useT } from '@/lib/core/i18n/client';
 import { EnabledBadge, SeverityBadge } from './alert-cells';
 import { RuleForm, type SaveRule } from './rule-form';
+import { useRules } from './rule-texts';
 import { type ThresholdChoices, ThresholdForm } from './threshold-form';
 
 interface Props extends ThresholdChoices {
@@ -24,6 +24,7 @@ interface Props extends ThresholdChoices {
 
 export function RulesPanel({ rules, mayEdit, save, reset, ...choices }: Props) {
   const t = useT();
+  const kinds = useRules();
   const [editing, setEditing] = useState<RuleRow>();
   const [limiting, setLimiting] = useState<RuleRow>();
   const taking = useAction(reset, {
@@ -103,6 +104,7 @@ const ruleOf = ({ kind, enabled, severity, threshold, forS, clearS }: RuleRow) =
 
 function RuleCells({ rule, thresholds }: { rule: RuleRow } & Pick<Props, 'thresholds'>) {
   const t = useT();
+  const kinds = useRules();
   const { name, explanation, limit, hasOwnSeverity } = kinds[rule.kind];
   const seconds = (value: number) => t({ en: `${value} s`, zh: `${value} 秒` });
   return (

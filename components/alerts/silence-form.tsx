@@ -5,10 +5,10 @@ import { ActionForm } from '@/components/form/action-form';
 import { fieldsOf } from '@/components/form/fields-of';
 import type { Action } from '@/components/form/use-action';
 import { NamedOptions, SelectField, TextField } from '@/components/ui/field';
-import { kinds } from '@/lib/alerts/kinds';
-import type { SilenceInput } from '@/lib/alerts/silences';
-import { type AlertKind, alertKinds } from '@/lib/alerts/types';
+import type { AlertKind } from '@/lib/alerts/checks/list';
+import type { SilenceInput } from '@/lib/alerts/rules/silences';
 import { useT } from '@/lib/core/i18n/client';
+import { useRules } from './rule-texts';
 
 export interface SilenceChoices {
   /** The clusters whose alerts the user may silence. */
@@ -32,6 +32,7 @@ export function SilenceForm({
   done,
 }: SilenceChoices & { done: () => void }) {
   const t = useT();
+  const kinds = useRules();
   const [draft, setDraft] = useState(() => ({
     clusterId: suggested?.clusterId ?? clusters[0]?.id ?? '',
     rule: (suggested?.rule ?? '') as AlertKind | '',
@@ -60,7 +61,7 @@ export function SilenceForm({
       </SelectField>
       <SelectField label={t({ en: 'Rule', zh: '规则' })} {...field('rule')}>
         <option value="">{t({ en: 'All rules', zh: '所有规则' })}</option>
-        <NamedOptions of={alertKinds.map((id) => ({ id, name: t(kinds[id].name) }))} />
+        <NamedOptions of={Object.entries(kinds).map(([id, { name }]) => ({ id, name: t(name) }))} />
       </SelectField>
       <TextField
         label={t({ en: 'Subject', zh: '对象' })}

@@ -10,10 +10,10 @@ import { Dialog } from '@/components/ui/dialog';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { Table, Td } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
-import { kinds } from '@/lib/alerts/kinds';
-import type { SilenceRow } from '@/lib/alerts/silences';
+import type { SilenceRow } from '@/lib/alerts/rules/silences';
 import { actorName } from '@/lib/core/format/actor-name';
 import { useT } from '@/lib/core/i18n/client';
+import { useRules } from './rule-texts';
 import { type SilenceChoices, SilenceForm } from './silence-form';
 
 interface Props extends SilenceChoices {
@@ -35,6 +35,7 @@ const endLabel = { en: 'End silence', zh: '结束静默' };
 
 export function SilencesPanel({ rows, end, ...choices }: Props) {
   const t = useT();
+  const kinds = useRules();
   const mayChange = (clusterId: string | undefined) =>
     choices.maySilenceAll || choices.clusters.some(({ id }) => id === clusterId);
   const [adding, setAdding] = useState(Boolean(choices.suggested && mayChange(choices.suggested.clusterId)));

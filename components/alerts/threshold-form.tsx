@@ -4,10 +4,11 @@ import { type ReactNode, useState } from 'react';
 import { ActionForm } from '@/components/form/action-form';
 import type { Action } from '@/components/form/use-action';
 import { NamedOptions, SelectField, TextField } from '@/components/ui/field';
-import { kinds, type Limit } from '@/lib/alerts/kinds';
-import type { ThresholdInput, ThresholdRow } from '@/lib/alerts/thresholds';
-import type { Rule } from '@/lib/alerts/types';
+import type { Limit } from '@/lib/alerts/checks/check';
+import type { Rule } from '@/lib/alerts/checks/list';
+import type { ThresholdInput, ThresholdRow } from '@/lib/alerts/rules/thresholds';
 import { useT } from '@/lib/core/i18n/client';
+import { useRules } from './rule-texts';
 
 export interface ThresholdChoices {
   thresholds: ThresholdRow[];
@@ -23,8 +24,9 @@ export function ThresholdForm({
   done,
 }: ThresholdChoices & { rule: Rule; done: () => void }): ReactNode {
   const t = useT();
+  const kinds = useRules();
   const { kind } = rule;
-  const { unit, ...range } = kinds[kind].limit as Limit;
+  const { unit, min, max, step } = kinds[kind].limit as Limit;
   const stored = (id: string) => ({
     clusterId: id,
     typed: String(thresholds.find((each) => each.kind === kind && each.cluster.id === id)?.threshold ?? ''),
@@ -46,7 +48,9 @@ export function ThresholdForm({
       <TextField
         label={`${t({ en: 'Limit', zh: '阈值' })} (${t(unit)})`}
         type="number"
-        {...range}
+        min={min}
+        max={max}
+        step={step}
         value={typed}
         onChange={({ target }) => setDraft({ clusterId, typed: target.value })}
         help={t({

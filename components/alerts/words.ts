@@ -1,6 +1,6 @@
 import type { Tone } from '@/components/ui/badge';
-import type { Preset, tlsModes } from '@/lib/alerts/channel-schemas';
-import type { Severity } from '@/lib/alerts/types';
+import type { Preset, tlsModes } from '@/lib/alerts/channels/channel-schemas';
+import type { Severity } from '@/lib/alerts/severity';
 import type { Text } from '@/lib/core/text';
 
 export const severityTones: Record<Severity, Tone> = {

@@ -13,6 +13,7 @@ import { Table, Td } from '@/components/ui/table';
 import type { ClusterSummary } from '@/lib/cluster/records/schemas';
 import { useT } from '@/lib/core/i18n/client';
 import { counted, type Text } from '@/lib/core/text';
+import { verdicts as badges } from '@/lib/health/types';
 import {
   arrangeFleet,
   type ClusterCondition,
@@ -164,19 +165,20 @@ export function ClusterTable({
   const isOutdated = useOutdated(pollS);
   const t = useT();
   const summaries = new Map(useLiveSummaries().map((summary) => [summary.clusterId, summary]));
-  const { byCluster } = useAlertCounts();
+  const { incidents } = useAlertCounts();
   const [text, setText] = useState('');
   const [onlyProblems, setOnlyProblems] = useState(false);
   const all = clusters.map((cluster) => {
     const summary = summaries.get(cluster.id);
-    const alerts = byCluster[cluster.id] ?? summary?.openAlerts ?? 0;
+    const alerts = incidents?.[cluster.id] ?? 0;
     const version = summary?.version ?? cluster.version ?? '';
     return {
       cluster,
       summary,
       alerts,
       version,
-      isHealthy: verdicts[cluster.id]?.verdict === 'healthy',
+      severity: [...badges].reverse().indexOf(verdicts[cluster.id]?.current ?? 'unknown'),
+      risks: verdicts[cluster.id]?.risks ?? 0,
       name: cluster.name,
       ...rowCondition(summary),
     };

@@ -2,5 +2,5 @@
 
 import { lazily } from '@/components/ui/lazily';
 
-/** A cluster's verdict, as a link to its Health page. */
+/** What is broken now and the number of risks, as a link to the Health page. */
 export const HealthBadge = lazily(() => import('./verdict-link'));

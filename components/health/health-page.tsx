@@ -6,7 +6,7 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { Panel } from '@/components/ui/panel';
 import { Spinner } from '@/components/ui/spinner';
 import { useT } from '@/lib/core/i18n/client';
-import { countWords } from '@/lib/health/words';
+import { grouped } from '@/lib/health/groups';
 import type { Incident } from '@/lib/state/answers';
 import { isOutage } from './answers/headline';
 import { HealthAnswers } from './answers/health-answers';
@@ -41,18 +41,8 @@ export function HealthPage({ clusterId, actions, children }: Props): ReactNode {
       </details>
     ) : null;
   };
-  const separate = health.entries.filter(({ accepted, incident }) => !accepted && !incident);
-  const open = separate.filter(({ level }) => level !== 'info');
-  const { incidents } = health.answers;
-  const unchecked = open.filter(({ level }) => level === 'unknown');
-  const later = open.filter(({ level }) => level === 'warning' && isOutage(health.answers));
-  const urgent = open.filter((entry) => entry.level !== 'unknown' && !later.includes(entry));
-  const uncheckedTitle = t({ en: `Not checked (${unchecked.length})`, zh: `未检查（${unchecked.length}）` });
-  const laterTitle = t({ en: `Less urgent (${later.length})`, zh: `可稍后处理（${later.length}）` });
-  const notes = separate.filter(({ level }) => level === 'info');
-  const risks = health.entries.filter(({ accepted }) => accepted);
-  const risksTitle = t({ en: `Accepted risks (${risks.length})`, zh: `已接受的风险（${risks.length}）` });
-  const notesTitle = t({ en: `Notes (${notes.length})`, zh: `提示（${notes.length}）` });
+  const groups = grouped(health.entries.filter(({ accepted, incident }) => accepted || !incident));
+  const hasIncidents = health.answers.incidents.some(({ level }) => level !== 'info');
   return (
     <div className="flex flex-col gap-3">
       <HealthAnswers
@@ -62,11 +52,7 @@ export function HealthPage({ clusterId, actions, children }: Props): ReactNode {
         details={explained}
       />
       <Panel
-        title={t(
-          incidents.some(({ level }) => level !== 'info')
-            ? { en: 'Other checks', zh: '其他检查' }
-            : countWords(health),
-        )}
+        title={t(hasIncidents ? { en: 'Other checks', zh: '其他检查' } : { en: 'Checks', zh: '各项检查' })}
         actions={
           <>
             {health.checking ? checking : null}
@@ -79,22 +65,27 @@ export function HealthPage({ clusterId, actions, children }: Props): ReactNode {
         }
       >
         <div className="divide-y divide-line">
-          {urgent.length > 0 ? rows(t({ en: 'Problems', zh: '问题' }), urgent) : null}
-          {open.length === 0 ? (
+          {groups.some(({ name }) => ['broken', 'risk', 'unknown'].includes(name)) ? null : (
             <p className="px-4 py-3 text-muted">
               {t(
-                incidents.length > 0
+                hasIncidents
                   ? { en: 'Deck has found no other problem.', zh: '未发现其他问题。' }
-                  : { en: 'Every check has a current result.', zh: '各项检查均有最新结果。' },
+                  : {
+                      en: 'Nothing is broken, and every check has a current result.',
+                      zh: '当前没有故障，各项检查均有最新结果。',
+                    },
               )}
             </p>
-          ) : null}
-          {later.length > 0 ? <Fold title={laterTitle}>{rows(laterTitle, later)}</Fold> : null}
-          {unchecked.length > 0 ? (
-            <Fold title={uncheckedTitle}>{rows(uncheckedTitle, unchecked)}</Fold>
-          ) : null}
-          {risks.length > 0 ? <Fold title={risksTitle}>{rows(risksTitle, risks)}</Fold> : null}
-          {notes.length > 0 ? <Fold title={notesTitle}>{rows(notesTitle, notes)}</Fold> : null}
+          )}
+          {groups.map(({ name, title, entries }) => (
+            <Fold
+              key={name}
+              title={t(title)}
+              open={name === 'broken' || (name === 'risk' && !isOutage(health.answers))}
+            >
+              {rows(t(title), entries)}
+            </Fold>
+          ))}
           <AreaList health={health} />
           {children}
         </div>

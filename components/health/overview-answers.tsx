@@ -9,8 +9,8 @@ import { Link } from '@/components/ui/link';
 import { Notice } from '@/components/ui/notice';
 import { useT } from '@/lib/core/i18n/client';
 import { incidentPage } from '@/lib/health/fix-label';
+import { grouped, groupOf } from '@/lib/health/groups';
 import type { Health, HealthEntry } from '@/lib/health/types';
-import { countWords } from '@/lib/health/words';
 import type { Incident } from '@/lib/state/answers';
 import { withoutRepeats } from '@/lib/state/repeats';
 import { AnswersPanel } from './answers/answers-panel';
@@ -19,8 +19,6 @@ import { IncidentLine, ProblemLine } from './answers/incident-row';
 import { OverviewFigures } from './overview-figures';
 import { useHealth } from './use-health';
 
-/** The incidents say this sooner, and these alerts outlast their cause by a moment. */
-const FROM_STATE = ['node-down', 'host-unreachable', 'no-leader', 'quorum-lost', 'quorum-at-risk'];
 /** More would push the nodes off the first screen. */
 const MOST_LINES = 3;
 const link = 'text-accent underline';
@@ -37,10 +35,13 @@ interface Props {
 /** What a new cluster still needs, and how much more Health has to say. */
 function LastRow({ health, omitted }: { health: Health; omitted: number }): ReactNode {
   const t = useT();
-  const isServing = serviceTone(health.answers.service) === 'running' && !isOutage(health.answers);
+  const isServing = serviceTone(health.answers.effect) === 'running' && !isOutage(health.answers);
   const chores = health.entries.filter(({ nextStep, accepted }) => isServing && nextStep && !accepted);
-  if (chores.length + omitted === 0 && (health.verdict === 'healthy' || !isServing)) return null;
-  const more = { en: `${omitted} more under Health`, zh: `另有 ${omitted} 项，见“健康”页` };
+  const rest = grouped(health.entries.filter(({ incident }) => isServing && !incident))
+    .filter(({ name }) => ['risk', 'past', 'unknown'].includes(name))
+    .map(({ title }) => title);
+  if (omitted > 0) rest.unshift({ en: `${omitted} more under Health`, zh: `另有 ${omitted} 项，见“健康”页` });
+  if (chores.length + rest.length === 0) return null;
   const title = t({ en: 'Finish setting up', zh: '待完成的设置' });
   return (
     <div className="flex flex-wrap items-center gap-x-3 gap-y-1 px-3 py-1 text-[13px]">
@@ -59,8 +60,8 @@ function LastRow({ health, omitted }: { health: Health; omitted: number }): Reac
           </ul>
         </>
       ) : null}
-      <Link className={`${link} md:ml-auto`} href={`/clusters/${health.clusterId}/health`}>
-        {t(omitted > 0 ? more : countWords(health))}
+      <Link className={`${link} empty:hidden md:ml-auto`} href={`/clusters/${health.clusterId}/health`}>
+        {rest.map(t).join(' · ')}
       </Link>
     </div>
   );
@@ -70,7 +71,7 @@ function Current({ clusterId, initial, hostIds, mayOperate }: Props): ReactNode 
   const t = useT();
   const { data: health = initial, error } = useHealth(clusterId);
   const nodes = useLiveCluster(clusterId)?.nodes ?? [];
-  const { outages, alerts } = useProblems(clusterId, nodes);
+  const { outages } = useProblems(clusterId, nodes);
   // Old answers could show a failing cluster as working.
   if (!health || error)
     return (
@@ -83,10 +84,9 @@ function Current({ clusterId, initial, hostIds, mayOperate }: Props): ReactNode 
     );
   const { answers, entries } = health;
   const said = answers.incidents.flatMap(({ consequences }) => consequences.map(({ en }) => en)).join();
-  const raised = entries
-    .filter(({ key, incident, accepted }) => !incident && !accepted && !FROM_STATE.includes(key))
-    .filter(({ evidence }) => evidence.some(({ message }) => !said.includes(message.en)))
-    .filter(({ key }) => alerts.some((each) => each.rule === key && !each.acknowledgedAt));
+  const broken = entries
+    .filter((entry) => !entry.incident && groupOf(entry) === 'broken')
+    .filter(({ evidence }) => evidence.some(({ message }) => !said.includes(message.en)));
   const pageOf = (incident: Incident): HealthEntry['fix'] | undefined => {
     const page = incidentPage(clusterId, incident, hostIds);
     // The next step already has this button.
@@ -103,7 +103,7 @@ function Current({ clusterId, initial, hostIds, mayOperate }: Props): ReactNode 
         fix={pageOf(incident)}
       />
     )),
-    ...raised.map((entry) => <ProblemLine key={entry.key} entry={entry} />),
+    ...broken.map((entry) => <ProblemLine key={entry.key} entry={entry} />),
   ];
   return (
     <AnswersPanel

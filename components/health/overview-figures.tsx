@@ -125,7 +125,7 @@ export function OverviewFigures({ health: { clusterId, answers, figures } }: { h
           serviceGround(answers),
         )}
       >
-        <Headline answers={answers} />
+        <Headline effect={answers.effect} />
       </div>
       <ToleranceTile answers={answers} />
       <LiveTiles clusterId={clusterId} />

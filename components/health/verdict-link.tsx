@@ -6,9 +6,10 @@ import { Badge, type Tone } from '@/components/ui/badge';
 import { Link } from '@/components/ui/link';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
+import { besideBadge } from '@/lib/health/groups';
 import { liveState } from '@/lib/health/live-state';
 import type { HealthSummary } from '@/lib/health/types';
-import { countWords, verdictWords } from '@/lib/health/words';
+import { verdictWords } from '@/lib/health/words';
 import type { Availability } from '@/lib/state/answers';
 import { healthTones } from './tones';
 import { watchVerdict } from './verdict-store';
@@ -35,15 +36,15 @@ export default function VerdictLink({ clusterId, initial, inRun }: Props): React
   useEffect(() => watchVerdict(clusterId, setSummary), [clusterId, state]);
   const accepted = summary?.verdict === 'healthy' ? summary.counts.accepted : 0;
   const [tone, writes] = inRun && summary?.answers ? writeWords[summary.answers.service.writes] : [];
+  const beside = summary && !writes && besideBadge(summary);
   return (
     <Link
       href={`/clusters/${clusterId}/health`}
-      title={summary && t(countWords(summary))}
-      className="inline-flex gap-3"
+      className="inline-flex flex-wrap items-center gap-x-2 gap-y-1"
     >
-      {writes && summary?.verdict !== 'critical' ? null : (
-        <Badge tone={healthTones[summary?.verdict ?? 'unknown']}>
-          {t(summary ? verdictWords[summary.verdict] : { en: 'No verdict', zh: '暂无结论' })}
+      {writes && summary?.current !== 'critical' ? null : (
+        <Badge tone={healthTones[summary?.current ?? 'unknown']}>
+          {t(summary ? verdictWords[summary.current] : { en: 'No verdict', zh: '暂无结论' })}
           {accepted > 0 ? t({ en: `, ${accepted} accepted`, zh: `，已接受 ${accepted} 项风险` }) : null}
         </Badge>
       )}
@@ -51,6 +52,9 @@ export default function VerdictLink({ clusterId, initial, inRun }: Props): React
         <Badge tone={tone} className="live">
           {t(writes)}
         </Badge>
+      ) : null}
+      {beside ? (
+        <span className="whitespace-nowrap text-[13px] text-muted underline">{t(beside)}</span>
       ) : null}
     </Link>
   );

@@ -1,7 +1,6 @@
 import { Clients, PARTITIONS } from '../lifecycle-model/clients';
 import type { Period } from './verdicts';
 
-const ANSWER_MS = 60_000;
 /** Chosen: a write that takes longer was held up by more than its own transaction, such as by an election. */
 const STALL_MS = 5000;
 /** A backup has locked the table, which is no outage. */
@@ -19,13 +18,14 @@ export class Writer extends Clients {
   /** When writes failed on every node, or stalled. */
   readonly outages: Period[] = [];
   private readonly sessions = new Map<string, string>();
+  protected readonly answerMs: number = 60_000;
 
   private async call(site: string, functionName: string, ...args: string[]): Promise<unknown> {
     const params = args.map((value) => ({ value }));
     const response = await fetch(`http://${site}`, {
       method: 'POST',
       body: JSON.stringify({ sessionID: this.sessions.get(site), functionName, params, length: 100_000 }),
-      signal: AbortSignal.timeout(ANSWER_MS),
+      signal: AbortSignal.timeout(this.answerMs),
     });
     const { sessionID, resultCode, msg, object } = (await response.json()) as Reply;
     if (resultCode !== '0') throw new Error(msg);

@@ -3,10 +3,13 @@
 
 import path from 'node:path';
 import { beforeAll, expect, test, vi } from 'vitest';
-import { openSecrets } from '@/lib/alerts/channel-secrets';
-import { listPatterns } from '@/lib/alerts/log-patterns';
-import { listRules, rulesFor } from '@/lib/alerts/rules';
-import { listSilences } from '@/lib/alerts/silences';
+import { openSecrets } from '@/lib/alerts/channels/channel-secrets';
+import { queueFollowUps } from '@/lib/alerts/delivery/follow-ups';
+import { openIncidents } from '@/lib/alerts/incidents/queries';
+import { storeEvents } from '@/lib/alerts/incidents/store';
+import { listPatterns } from '@/lib/alerts/observe/logs/log-patterns';
+import { listRules, rulesFor } from '@/lib/alerts/rules/rules';
+import { listSilences } from '@/lib/alerts/rules/silences';
 import { resumeOperation } from '@/lib/change-control/start';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
@@ -69,6 +72,23 @@ test('keeps the open, the acknowledged and the silenced alert, and shows them in
   expect(await listSilences(fullAccess)).toMatchObject([
     { rule: 'node-down', subject: 'computenode3', reason: 'Memory swap' },
   ]);
+});
+
+test('gives each alert an incident with its acknowledgement, and queues nothing again', async () => {
+  const alerts = await db().alert.findMany({ include: { incident: true } });
+  for (const { incident, raisedAt, clearedAt, acknowledgedBy } of alerts)
+    expect(incident).toMatchObject({
+      openedAt: raisedAt,
+      closedAt: clearedAt,
+      isSettled: clearedAt !== null,
+      acknowledgedBy,
+    });
+  expect((await openIncidents()).incidents).toHaveLength(alerts.filter(({ clearedAt }) => !clearedAt).length);
+  const where = { event: { not: 'repeat' } };
+  const before = await db().alertDelivery.count({ where });
+  await storeEvents(clusterId, [], new Date());
+  await queueFollowUps(new Date());
+  expect(await db().alertDelivery.count({ where })).toBe(before);
 });
 
 test('keeps the changed rules, the cluster’s own limit and the log pattern', async () => {

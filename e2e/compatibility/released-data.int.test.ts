@@ -3,7 +3,7 @@ import { cpSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { verifyPassword } from 'better-auth/crypto';
 import { beforeAll, describe, expect, test, vi } from 'vitest';
-import { openSecrets } from '@/lib/alerts/channel-secrets';
+import { openSecrets } from '@/lib/alerts/channels/channel-secrets';
 import { launchStore } from '@/lib/cluster/installations/launch/store';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { getCluster, listClusters } from '@/lib/cluster/records/queries';

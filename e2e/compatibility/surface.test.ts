@@ -4,8 +4,8 @@ import path from 'node:path';
 import { Registry } from 'prom-client';
 import { expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
-import { composeNotice, type NoticeItem } from '@/lib/alerts/compose';
-import { webhookRequest } from '@/lib/alerts/presets';
+import { composeNotice, type NoticeItem } from '@/lib/alerts/delivery/compose';
+import { webhookRequest } from '@/lib/alerts/transports/presets';
 import { metricNames } from '@/lib/core/perf-columns';
 import { readSpec } from '@/lib/core/topology/read-spec';
 import { ClusterSpec } from '@/lib/core/topology/spec';
@@ -140,6 +140,8 @@ function webhook(): string[] {
     message: { en: 'm', zh: 'm' },
     raisedAt: '2030-01-15T10:00:00Z',
     clearedAt: null,
+    incidentId: 'i',
+    effect: { kind: 'none', reads: 'yes', writes: 'yes', headline: { en: 'h', zh: 'h' } },
   };
   const items = [raised, { ...raised, event: 'cleared' as const, clearedAt: raised.raisedAt }];
   const notice = composeNotice(items, 'en', 'https://deck.example', new Date());

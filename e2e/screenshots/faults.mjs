@@ -110,7 +110,14 @@ async function onPhone(eyes) {
 }
 
 async function alerts({ page, both }) {
-  await both('26-alerts', `${base}/alerts`, () => page.getByRole('row').nth(3).waitFor({ timeout: 60_000 }));
+  await both('26-alerts', `${base}/alerts`, () =>
+    page
+      .getByRole('row')
+      .filter({ hasText: /OUTAGE|服务中断/ })
+      .first()
+      .locator('summary')
+      .click({ timeout: 60_000 }),
+  );
   await both('27-alert-rules', `${base}/alerts/rules`);
   await both('28-alert-channels', `${base}/alerts/channels`);
 }

@@ -82,7 +82,9 @@ async function adaptRecords(dataDir: string): Promise<void> {
     `UPDATE NodeData SET record = replace(record, '"contents":{', '"contents":{"final":true,')`,
   );
   // Deck would take these hosts and processes for a reboot and a crash of those that it saw.
-  await database.execute(`DELETE FROM Setting WHERE key LIKE 'probe:%:boots' OR key LIKE 'probe:%:starts'`);
+  await database.execute(
+    `DELETE FROM Setting WHERE key LIKE 'probe:%:boots' OR key LIKE 'probe:%:starts' OR key LIKE 'probe:%:memory'`,
+  );
   database.close();
 }
 

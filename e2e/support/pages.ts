@@ -1,8 +1,10 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { administrator } from './arrange.ts';
 
-/** Signs the browser in by posting the form as it would be without scripts. Opens no page. */
+/** Signs the browser in by posting the form as it would be without scripts. Leaves the page blank. */
 export async function signIn(page: Page, { username, password } = administrator): Promise<void> {
+  // An open page would poll while it has no session.
+  if (page.url() !== 'about:blank') await page.goto('about:blank');
   await page.context().clearCookies({ name: /session_token/ });
   const form = await (await page.request.get('/sign-in', { maxRetries: 3 })).text();
   const hidden = [...form.matchAll(/name="(\$ACTION[^"]*)"(?: value="([^"]*)")?/g)].map(

@@ -26,7 +26,6 @@ export const keyOf = (host: string): Promise<string> =>
 /** The browser only creates the token. */
 export async function pipeline(page: Page, { url }: Deck) {
   await signIn(page);
-  await page.goto('about:blank');
   const create = serverActions().find(({ name }) => name === 'createTokenAction') as ServerAction;
   const answer = await act(page.request, url, create, {
     name: 'ci',

@@ -9,7 +9,7 @@ import { statusWith } from '@/lib/testing/alerts/scene';
 import { newCluster } from '@/lib/testing/runs/database';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { Evaluator } from './evaluator';
-import { openAlerts } from './queries';
+import { openAlerts } from './incidents/queries';
 
 const anna = { userName: 'anna' };
 const hour = 3_600_000;

@@ -9,20 +9,20 @@ import { showAlerts } from '@/lib/monitoring/status/manager';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
 import { SWEEP_MS } from '@/lib/monitoring/streams/pace';
 import { onRunEvent } from '@/lib/runs/events';
-import { enabledChannelHealth, requireWorkingChannels } from './channel-health';
+import { enabledChannelHealth, requireWorkingChannels } from './channels/channel-health';
+import { holdChannels } from './channels/held-channels';
+import type { AlertKind } from './checks/list';
 import { DeckEvaluator } from './deck-evaluator';
-import { deliverDue } from './deliver';
+import { deliverDue } from './delivery/deliver';
+import { queueFollowUps } from './delivery/follow-ups';
 import { Evaluator } from './evaluator';
 import { onAlertsChange, onNudge } from './events';
-import { sampleFailedJobs } from './failed-jobs';
-import { queueFollowUps } from './follow-ups';
-import { holdChannels } from './held-channels';
-import { sampleLogLines } from './log-lines';
-import { listPatterns } from './log-patterns';
-import { openAlertCounts } from './queries';
-import { currentRules } from './rules';
-import { pruneAlerts, releaseWithheld } from './store';
-import type { AlertKind } from './types';
+import { openAlertCounts } from './incidents/queries';
+import { pruneAlerts, releaseWithheld } from './incidents/store';
+import { sampleFailedJobs } from './observe/failed-jobs';
+import { sampleLogLines } from './observe/logs/log-lines';
+import { listPatterns } from './observe/logs/log-patterns';
+import { currentRules } from './rules/rules';
 
 /** The evaluator's sources of cluster status. */
 export interface AlertSources {
@@ -43,7 +43,7 @@ const logsMs = 60_000;
 const pruneMs = 24 * 3_600_000;
 
 const stateOf = ({ source, leader, nodes }: ClusterStatus): string =>
-  `${source} ${leader?.alias} ${nodes.map(({ health }) => health)}`;
+  `${source} ${leader?.alias} ${nodes.map(({ health, unconfirmed }) => (unconfirmed ? `${health}?` : health))}`;
 
 const quietly = (work: Promise<unknown>) =>
   work.catch((err: unknown) => logger().error({ err }, 'a background alert task failed'));

@@ -6,10 +6,10 @@ import { jobStates, startJob } from '@/lib/core/scheduler/scheduler';
 import { httpSink } from '@/lib/testing/alerts/http-sink';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { startAlerts } from './boot';
-import { createChannel } from './channels';
+import { createChannel } from './channels/channels';
 import { DeckEvaluator } from './deck-evaluator';
-import { deliverDue } from './deliver';
-import { openAlerts } from './queries';
+import { deliverDue } from './delivery/deliver';
+import { openAlerts } from './incidents/queries';
 
 const broken = new AppError('TEST-BROKEN', { en: 'Broken.', zh: '故障。', seen: 'cn=bind,dc=bank' });
 const stateOf = (job: string) => jobStates().find(({ name }) => name === job);

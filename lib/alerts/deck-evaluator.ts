@@ -1,49 +1,24 @@
 import 'server-only';
 import { type JobState, jobStates } from '@/lib/core/scheduler/scheduler';
 import { db } from '@/lib/platform/db/client';
-import { CHANNEL_FAILING, enabledChannelHealth } from './channel-health';
-import type { ChannelHealth } from './channel-schemas';
-import { evaluate, type Memory, memoryOf, openOf } from './evaluate';
-import { deckKinds } from './kinds-deck';
-import { currentRules } from './rules';
-import { storeEvents } from './store';
-import type { AlertKind, Observation } from './types';
+import { CHANNEL_FAILING, enabledChannelHealth } from './channels/channel-health';
+import type { Observation } from './checks/judge';
+import { type AlertKind, alertKinds, checks } from './checks/list';
+import { storeEvents } from './incidents/store';
+import { evaluate, type Memory, memoryOf, openOf } from './rules/evaluate';
+import { currentRules } from './rules/rules';
 
-/** A job that has not succeeded since a restart keeps its alert. */
-const stateOf = {
-  waiting: 'between',
-  retrying: 'between',
-  ok: 'good',
-  unused: 'good',
-  failing: 'bad',
-} as const;
+const deckKinds = alertKinds.filter((kind) => checks[kind].judgeDeck);
 
-/** Viewers and chat groups read alerts, so the error's details stay on the administrators' page. */
-function observeJob({ name, title, health, lastError }: JobState): Observation {
-  return {
-    kind: 'deck-job-failing',
-    subject: name,
-    // Each failing channel has its own alert.
-    state: lastError?.code === CHANNEL_FAILING ? 'good' : stateOf[health],
-    message: {
-      en: `Deck’s background job “${title.en}” is failing. ${lastError?.text.en ?? ''}`.trim(),
-      zh: `Deck 的后台作业“${title.zh}”持续失败。${lastError?.text.zh ?? ''}`,
-    },
-    seen: lastError?.code ?? '',
-  };
-}
-
-function observeChannel({ name, hasUndelivered }: ChannelHealth & { name: string }): Observation {
-  return {
-    kind: 'channel-failing',
-    subject: name,
-    state: hasUndelivered ? 'bad' : 'good',
-    message: {
-      en: `Deck cannot deliver alerts and messages to the channel “${name}”.`,
-      zh: `Deck 无法向渠道“${name}”发送告警和通知。`,
-    },
-    seen: '',
-  };
+async function observeDeck(): Promise<Observation[]> {
+  // Each failing channel has its own alert.
+  const jobs = jobStates().map(
+    (job): JobState => (job.lastError?.code === CHANNEL_FAILING ? { ...job, health: 'ok' } : job),
+  );
+  const facts = { jobs, channels: await enabledChannelHealth() };
+  return deckKinds.flatMap((kind) =>
+    (checks[kind].judgeDeck?.(facts) ?? []).map((result) => ({ kind, subject: '', ...result })),
+  );
 }
 
 /** Raises and clears the alerts about Deck itself. There is one instance per process. */
@@ -54,7 +29,7 @@ export class DeckEvaluator {
     const before = this.memory ?? (await this.load(now));
     // A failure restarts the delays, so that jobs can recover from a database outage before they raise alerts.
     this.memory = undefined;
-    const observed = [...jobStates().map(observeJob), ...(await enabledChannelHealth()).map(observeChannel)];
+    const observed = await observeDeck();
     // A channel can be removed or turned off, and so can a job such as the daily backup.
     const gone = openOf(before)
       .filter(({ kind, subject }) => !observed.some((each) => each.kind === kind && each.subject === subject))
@@ -66,7 +41,7 @@ export class DeckEvaluator {
 
   private async load(now: number): Promise<Memory> {
     const open = await db().alert.findMany({
-      where: { rule: { in: Object.keys(deckKinds) }, clearedAt: null },
+      where: { rule: { in: deckKinds }, clearedAt: null },
       select: { rule: true, subject: true },
     });
     return memoryOf(

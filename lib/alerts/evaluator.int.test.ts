@@ -11,10 +11,10 @@ import { newCluster } from '@/lib/testing/runs/database';
 import { planOf } from '@/lib/testing/runs/plans';
 import { restart, withDatabase } from '@/lib/testing/runs/with-database';
 import { ledArgs } from '@/lib/testing/step-args';
+import { type AlertKind, alertKinds } from './checks/list';
 import { Evaluator } from './evaluator';
-import { alertHistory, openAlertCounts, openAlerts } from './queries';
-import { currentRules, listRules, resetRule, saveRule } from './rules';
-import { type AlertKind, alertKinds } from './types';
+import { incidentHistory, openAlertCounts, openAlerts } from './incidents/queries';
+import { currentRules, listRules, resetRule, saveRule } from './rules/rules';
 
 const anna = { userId: undefined, userName: 'anna' };
 let clusterId: string;
@@ -89,8 +89,9 @@ describe('evaluation', () => {
     health = { d1: 'running', d2: 'running' };
     await watch(second, 20);
     expect(await open()).toEqual([]);
-    expect((await alertHistory({ cluster: clusterId })).rows[0]).toMatchObject({
-      clearedAt: expect.any(String),
+    expect((await incidentHistory({ cluster: clusterId })).rows[0]).toMatchObject({
+      closedAt: expect.any(String),
+      alerts: [{ clearedAt: expect.any(String) }],
     });
   });
 

@@ -9,14 +9,14 @@ import { observedState } from '@/lib/monitoring/state/observed';
 import { expectations, noteSeenRunning } from '@/lib/monitoring/state/planned-stops';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
 import { sharedValue } from '@/lib/platform/db/shared-value';
-import { addReason } from './add-reason';
-import { evaluate, type Memory, memoryOf, openOf, subjectsOf } from './evaluate';
+import { type AlertEvent, judgeAlerts } from './checks/judge';
 import { readFacts } from './facts';
-import { wasMissedInMaintenance } from './maintenance';
-import { observe, observeGone } from './observe';
-import { rulesFor } from './rules';
-import { openAlertKeys, storeEvents } from './store';
-import type { AlertEvent } from './types';
+import { addReason } from './incidents/add-reason';
+import type { Sample } from './incidents/membership';
+import { withSample } from './incidents/samples';
+import { openAlertKeys, storeEvents } from './incidents/store';
+import { evaluate, type Memory, memoryOf, openOf, subjectsOf } from './rules/evaluate';
+import { rulesFor } from './rules/rules';
 
 /** The longest that an alert waits for its cause to be determined. */
 const reasonMs = 5000;
@@ -25,6 +25,7 @@ const destroyed = sharedValue('destroyed-clusters', destroyedIds);
 
 interface Watched {
   memory: Memory;
+  samples?: Sample[];
   /** An evaluation is in progress. They run one at a time, because each builds on the previous one. */
   busy: boolean;
 }
@@ -59,7 +60,7 @@ export class Evaluator {
 
   /** Evaluates one cluster. Never throws. */
   async evaluate(clusterId: string): Promise<void> {
-    const watched = this.clusters.get(clusterId) ?? { memory: new Map(), busy: false };
+    const watched: Watched = this.clusters.get(clusterId) ?? { memory: new Map(), busy: false };
     this.clusters.set(clusterId, watched);
     if (watched.busy) return;
     watched.busy = true;
@@ -90,19 +91,20 @@ export class Evaluator {
       now,
       tracked: subjectsOf(watched.memory),
     };
-    const observations = observe(scene, rules).filter((each) => !wasMissedInMaintenance(scene, each));
-    const open = openOf(watched.memory);
-    const seen = new Set(
-      open.length > 0 ? observations.map(({ kind, subject }) => `${kind} ${subject}`) : [],
-    );
-    const gone = observeGone(
-      scene,
-      open.filter(({ kind, subject }) => !seen.has(`${kind} ${subject}`)),
-    );
-    const { events, memory } = evaluate([...observations, ...gone], rules, watched.memory, now);
-    await storeEvents(clusterId, await withReasons(clusterId, events), new Date(now));
+    const observations = judgeAlerts(scene, rules, openOf(watched.memory));
+    const { events, memory } = evaluate(observations, rules, watched.memory, now);
+    const samples = withSample(watched.samples ?? [], state, now);
+    const dated = events.map((event) => ({
+      at: now - (rules.find(({ kind }) => kind === event.kind)?.forS ?? 0) * 1000,
+      ...event,
+    }));
+    await storeEvents(clusterId, await withReasons(clusterId, dated), new Date(now), {
+      nodes: state.nodes,
+      samples,
+    });
     // Update the state last, so that the evaluation is repeated if storing failed.
     watched.memory = memory;
+    watched.samples = samples;
   }
 }
 

@@ -17,10 +17,10 @@ import { db } from '@/lib/platform/db/client';
 import { expiresIn, memoryInput, sharedValue } from '@/lib/platform/db/shared-value';
 import { offsiteStates } from '@/lib/table-backups/policies/offsite';
 import { protectionOf } from '@/lib/table-backups/policies/state';
-import { endedRuns } from './ended-runs';
-import { failedJobsOf } from './failed-jobs';
-import { logHitsOf } from './log-lines';
-import type { Facts } from './types';
+import { datedHits } from './incidents/log-troubles';
+import { endedRuns } from './observe/ended-runs';
+import { failedJobsOf } from './observe/failed-jobs';
+import type { Facts } from './observe/types';
 
 const day = /^\d{4}-\d{2}-\d{2}$/;
 
@@ -103,7 +103,7 @@ export async function readFacts(clusterId: string, now: number): Promise<Facts |
   const { facts, addresses } = stored;
   const isPresent = Math.abs(now - Date.now()) < PRESENT_MS;
   const failedJobs = failedJobsOf(clusterId);
-  const logHits = logHitsOf(clusterId);
+  const logHits = await datedHits(clusterId);
   return {
     ...facts,
     ...(!isPresent && (await factsAt(clusterId, now))),

@@ -6,9 +6,8 @@ import { newPoint } from '@/lib/testing/restore-point-files';
 import { newCluster } from '@/lib/testing/runs/database';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { policyInput } from '@/lib/testing/table-backups';
-import { standardRule } from './kinds';
-import { observeOffsite } from './observe-offsite';
-import type { Scene } from './types';
+import type { Scene } from './checks/check';
+import { checks, standardRule } from './checks/list';
 
 withDatabase();
 const hour = (count: number) => new Date(Date.UTC(2020, 0, 1) + count * 3_600_000);
@@ -32,15 +31,20 @@ test('a copy that cannot start is retried later, and newer backups do not reset 
     { pendingPointId, attempt: { status: 'failed', error: { en: expect.any(String) } } },
   ]);
   const alertAt = (count: number) =>
-    observeOffsite({ facts: { offsite }, now: +hour(count) } as Scene, standardRule('offsite-behind'))[0]
-      ?.state;
+    checks['offsite-behind'].judge(
+      { facts: { offsite }, now: +hour(count) } as Scene,
+      standardRule('offsite-behind'),
+    )[0]?.state;
   expect([alertAt(11.9), alertAt(12)]).toEqual(['good', 'bad']);
 });
 
 test('a failed copy is reported for its policy until a copy succeeds', () => {
   const stateOf = (status?: string) => {
     const offsite = [status ? { pendingPointId: 'p', attempt: { status, runId: 'r' } } : {}];
-    return observeOffsite({ facts: { offsite }, now: 0 } as Scene, standardRule('offsite-behind'))[0]?.state;
+    return checks['offsite-behind'].judge(
+      { facts: { offsite }, now: 0 } as Scene,
+      standardRule('offsite-behind'),
+    )[0]?.state;
   };
   expect([stateOf('failed'), stateOf('running'), stateOf()]).toEqual(['bad', 'between', 'good']);
 });

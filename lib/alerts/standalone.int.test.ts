@@ -21,11 +21,11 @@ import { addresses, consoleAccount } from '@/lib/testing/sandbox';
 import { onHost } from '@/lib/testing/ssh/sandbox';
 import { deployStandalone } from '@/lib/testing/standalone';
 import { withWorld } from '@/lib/testing/world';
+import { observe } from './checks/judge';
 import { readFacts } from './facts';
-import { failedJobsOf, sampleFailedJobs } from './failed-jobs';
-import { logHitsOf, sampleLogLines } from './log-lines';
-import { observe } from './observe';
-import { currentRules } from './rules';
+import { failedJobsOf, sampleFailedJobs } from './observe/failed-jobs';
+import { logHitsOf, sampleLogLines } from './observe/logs/log-lines';
+import { currentRules } from './rules/rules';
 
 const SERVER = '/opt/dolphindb/server';
 const patience = { timeout: 60_000, interval: 100 };
@@ -134,17 +134,17 @@ test('a new line of dolphindb.log is matched with the patterns', async () => {
   await onHost(0, `sed -i '/No space left/d' ${SERVER}/dolphindb.log`);
 });
 
-test('a hung or dead server raises only node-down, and its end is explained', async () => {
+test('a hung or dead server raises only node-down and its effect, and its end is explained', async () => {
   const before = await raised();
   const added = async () => (await raised()).filter((kind) => !before.includes(kind));
   await signal('STOP');
   await becomes('unresponsive');
   await vi.waitUntil(() => !poller.status?.nodes[0]?.unconfirmed, patience);
-  expect(await added()).toEqual(['node-down']);
+  expect(await added()).toEqual(['node-down', 'service-down']);
   await signal('KILL');
   await becomes('stopped');
   await sweepNodes(clusterId);
-  expect(await added()).toEqual(['node-down']);
+  expect(await added()).toEqual(['node-down', 'service-down']);
   expect(await outagesOf(clusterId)).toMatchObject([
     { died: true, why: { en: expect.stringContaining('killed') } },
   ]);

@@ -1,5 +1,5 @@
 import type { Text } from '@/lib/core/text';
-import type { Severity } from './types';
+import type { Severity } from './severity';
 
 export const severityNames: Record<Severity, Text> = {
   critical: { en: 'critical', zh: '严重' },

@@ -1,5 +1,7 @@
 import 'server-only';
+import { type Access, can } from '@/lib/core/access';
 import { AppError } from '@/lib/core/errors';
+import type { Text } from '@/lib/core/text';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import type { UnlockInput } from './policy-schema';
@@ -10,12 +12,15 @@ import { changeSetting } from './setting-requests';
 export const locksDirectChanges = (rules: StoredRules): boolean =>
   rules.lockDirect && (rules.approval || freezeOf(rules) !== undefined);
 
-async function beforeChange(clusterId: string): Promise<void> {
+async function beforeChange(
+  clusterId: string,
+  which: Text = { en: 'the cluster', zh: '集群' },
+): Promise<void> {
   const rules = await rulesOf(clusterId);
   if (rules.unlockedUntil || !locksDirectChanges(rules)) return;
   throw new AppError('CHANGE-LOCKED', {
-    en: 'Deck blocked this action because it would change the cluster immediately, with no plan to review first. This cluster’s rules forbid such actions during a change freeze or when changes need a second user’s approval.',
-    zh: '该操作会不经审核立即修改集群，已被 Deck 阻止。集群处于变更冻结期或启用了双人审批时，不允许此类操作。',
+    en: `Deck blocked this action because it would change ${which.en} immediately, with no plan to review first. That cluster’s rules forbid such actions during a change freeze or when changes need a second user’s approval.`,
+    zh: `该操作会不经审核立即修改${which.zh}，已被 Deck 阻止。该集群处于变更冻结期或启用了双人审批时，不允许此类操作。`,
     remedy: {
       en: 'An administrator can allow immediate changes to the cluster for one hour: open the cluster’s Maintenance → Change control page, and click “Unlock for one hour”. If the cluster needs approval, a second user must approve the unlock.',
       zh: '管理员可以在集群的“运维 → 变更管控”中点击“解锁一小时”，临时允许此类操作。若已启用双人审批，解锁也需要另一位用户批准。',
@@ -24,10 +29,20 @@ async function beforeChange(clusterId: string): Promise<void> {
   });
 }
 
-async function beforeHostChange(hostId?: string): Promise<void> {
+async function beforeHostChange(hostId: string | undefined, access: Access | undefined): Promise<void> {
   const where = hostId === undefined ? {} : { cluster: { hosts: { some: { hostId } } } };
-  const policies = await db().changePolicy.findMany({ where, orderBy: { clusterId: 'asc' } });
-  for (const { clusterId } of policies) await beforeChange(clusterId);
+  const policies = await db().changePolicy.findMany({
+    where,
+    select: { clusterId: true, cluster: { select: { name: true } } },
+    orderBy: { clusterId: 'asc' },
+  });
+  for (const { clusterId, cluster } of policies)
+    await beforeChange(
+      clusterId,
+      access && can(access, 'viewer', clusterId)
+        ? { en: `a host of the cluster ${cluster.name}`, zh: `集群 ${cluster.name} 的主机` }
+        : { en: 'a host of another cluster', zh: '其他集群的主机' },
+    );
 }
 
 /** Removing a cluster and taking it over again would drop its rules. */

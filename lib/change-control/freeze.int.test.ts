@@ -126,3 +126,15 @@ test('changes outside runs are locked during a freeze, unless an administrator u
   expect(await direct()).toBe('CHANGE-LOCKED');
   expect(await audit()).toEqual(expect.arrayContaining(['ada change.rules ok', 'ada change.unlock ok']));
 });
+
+test('a blocked change of a host names the frozen cluster to those who may see it', async () => {
+  await db().changePolicy.deleteMany({ where: { clusterId: { not: scene.clusterId } } });
+  await setRules(tradingHours);
+  const { id, name } = await db().cluster.findUniqueOrThrow({ where: { id: scene.clusterId } });
+  const refusal = (visible: string) =>
+    changeLock()
+      ?.beforeHostChange(undefined, { clusters: { [visible]: 'viewer' } })
+      .catch(({ text }) => text.en);
+  expect(await refusal(id)).toContain(`a host of the cluster ${name}`);
+  expect(await refusal('other')).toContain('a host of another cluster');
+});

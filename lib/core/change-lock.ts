@@ -1,3 +1,4 @@
+import type { Access } from './access';
 import { isAppError } from './errors';
 import { singleton } from './singleton';
 
@@ -6,7 +7,7 @@ interface ChangeLock {
   /** Before a change to a cluster, such as a script or a new account. */
   beforeChange(clusterId: string): Promise<void>;
   /** Before a change to a host, which concerns every cluster on it. Without a host, it concerns all clusters. */
-  beforeHostChange(hostId?: string): Promise<void>;
+  beforeHostChange(hostId: string | undefined, access: Access | undefined): Promise<void>;
   /** Before a cluster is removed from Deck. */
   beforeRemove(clusterId: string): Promise<void>;
   /** Returns whether a second user must approve changes to the cluster. Does not throw. */

@@ -1,5 +1,6 @@
 import type { Finding } from './finding';
 import { finding } from './make-finding';
+import { isDiskFull } from './system-errors';
 import { joinTexts, type Text } from './text';
 import { logUnexpected, noteUnexpected } from './unexpected';
 
@@ -88,14 +89,6 @@ export function databaseProblem(error: unknown): typeof databaseUnreachable {
 
 export function isDatabaseUnreachable(error: unknown): boolean {
   return (error as { code?: unknown } | null)?.code === databaseUnreachable.code;
-}
-
-/**
- * Returns whether an error was caused by Deck's disk being full. The database reports this only in message text,
- * from several layers.
- */
-export function isDiskFull(error: unknown): boolean {
-  return error instanceof Error && /database or disk is full|^ENOSPC/.test(error.message);
 }
 
 /** Returns whether a code stands for an internal error. Each has its log entry's id, so they cannot be listed. */

@@ -1,6 +1,7 @@
-import { addedEvidence } from '@/lib/alerts/evidence';
+import { addedEvidence } from '@/lib/alerts/checks/present';
 import { groupBy } from '@/lib/core/group-by';
 import { areaOf, notChecked } from './checks';
+import { countRisks, currentVerdict } from './current';
 import { fixLabel } from './fix-label';
 import { explained, levelsIn, type Situation } from './incidents';
 import { oldest, type Problem, type Source } from './problem';
@@ -37,6 +38,9 @@ function entryOf(clusterId: string, key: string, all: Problem[]): HealthEntry {
     key,
     area,
     level: worst(all.map((each) => each.level)) as Level,
+    nature:
+      (['broken', 'risk'] as const).find((each) => all.some(({ nature = 'risk' }) => nature === each)) ??
+      'past',
     title,
     subjects: [...new Set(all.flatMap((each) => subjectsOf(key, each)))].sort(),
     evidence: problems.slice(0, MAX_EVIDENCE).map(({ subject, message, seen, at, remedy, ...rest }) => ({
@@ -86,6 +90,8 @@ export function assess(
     clusterId,
     at: now,
     verdict: (['critical', 'warning', 'unknown'] as const).find((level) => counts[level] > 0) ?? 'healthy',
+    current: situation ? currentVerdict(entries, situation) : 'unknown',
+    risks: countRisks(entries),
     counts,
     entries,
     areas: areas.flatMap((area) => {

@@ -1,6 +1,6 @@
 // Collects the events that explain a cluster's charts.
 import 'server-only';
-import type { AlertKind } from '@/lib/alerts/types';
+import { alertKinds, checkOf, checks } from '@/lib/alerts/checks/list';
 import { probeNote } from '@/lib/cluster/records/probe-notes';
 import type { Text } from '@/lib/core/text';
 import { type ChartEvent, mergeEvents } from '@/lib/monitoring/overview/chart-events';
@@ -15,8 +15,6 @@ interface Range {
   to: number;
 }
 
-const OUTAGES: AlertKind[] = ['node-down', 'host-unreachable', 'no-leader', 'quorum-lost'];
-const RESTART: AlertKind = 'node-restarted';
 const MOST_RUNS = 50;
 const MOST_ALERTS = 1000;
 
@@ -45,7 +43,7 @@ async function alerts({ clusterId, from, to }: Range): Promise<ChartEvent[]> {
   const rows = await db().alert.findMany({
     where: {
       clusterId,
-      rule: { in: [...OUTAGES, RESTART] },
+      rule: { in: alertKinds.filter((kind) => checks[kind].onCharts) },
       raisedAt: { lte: new Date(to) },
       OR: [{ clearedAt: { gte: new Date(from) } }, { clearedAt: null }],
     },
@@ -54,9 +52,9 @@ async function alerts({ clusterId, from, to }: Range): Promise<ChartEvent[]> {
     take: MOST_ALERTS,
   });
   return rows.map(({ rule, message, raisedAt, clearedAt }) => ({
-    kind: rule === RESTART ? 'restart' : 'outage',
+    kind: checkOf(rule)?.onCharts ?? 'outage',
     from: raisedAt.getTime(),
-    to: (rule === RESTART ? raisedAt : clearedAt)?.getTime(),
+    to: (checkOf(rule)?.nature === 'past' ? raisedAt : clearedAt)?.getTime(),
     text: message as unknown as Text,
   }));
 }

@@ -1,7 +1,7 @@
 // Runs the existing checks again. Each stores its own result, as it does when its page or job starts it.
 import 'server-only';
-import { requireAccount, sampleFailedJobs } from '@/lib/alerts/failed-jobs';
-import { sampleLogLines } from '@/lib/alerts/log-lines';
+import { requireAccount, sampleFailedJobs } from '@/lib/alerts/observe/failed-jobs';
+import { sampleLogLines } from '@/lib/alerts/observe/logs/log-lines';
 import { checkCompatibility } from '@/lib/cluster/compatibility/check';
 import { monitoredCluster } from '@/lib/cluster/records/resolve-cluster';
 import { checkDrift } from '@/lib/cluster/revisions/drift';

@@ -1,6 +1,6 @@
-import type { Need } from '@/lib/alerts/causes';
 import { isFuture } from '@/lib/core/clock';
 import type { Text } from '@/lib/core/text';
+import { gapCauses, type Need } from './gap-causes';
 import type { CheckName, CheckState, Gap, Problem } from './problem';
 import type { Area } from './types';
 import { areaWords } from './words';
@@ -71,7 +71,7 @@ export function notChecked(check: CheckState, now: number): Problem[] {
   const needs = NEEDS[check.name]?.filter(
     (need) => check.gaps.length > 0 || need === 'leader' || need === 'data-node',
   );
-  return gapsOf(check, now).map(({ subject, why, href = CHECKS[check.name].href }) => ({
+  return gapsOf(check, now).map(({ subject, why, nature, href = CHECKS[check.name].href }) => ({
     key: `not-checked:${area}`,
     area,
     level: 'unknown',
@@ -80,7 +80,9 @@ export function notChecked(check: CheckState, now: number): Problem[] {
     message: why,
     at: check.at,
     remedy,
-    needs,
+    nature,
+    causes: gapCauses(needs),
+    advice: 'if-explained',
     href,
   }));
 }

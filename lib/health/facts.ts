@@ -1,10 +1,11 @@
 import 'server-only';
-import { answersFor } from '@/lib/alerts/answers';
-import { coverageOf } from '@/lib/alerts/coverage';
+import { coverageOf } from '@/lib/alerts/channels/coverage';
+import type { Scene } from '@/lib/alerts/checks/check';
+import type { Rule } from '@/lib/alerts/checks/list';
 import { readFacts } from '@/lib/alerts/facts';
-import { type LogScan, logScanOf } from '@/lib/alerts/log-lines';
-import { rulesFor } from '@/lib/alerts/rules';
-import type { Rule, Scene } from '@/lib/alerts/types';
+import { answersFor } from '@/lib/alerts/incidents/answers';
+import { type LogScan, logScanOf } from '@/lib/alerts/observe/logs/log-lines';
+import { rulesFor } from '@/lib/alerts/rules/rules';
 import { storedReport } from '@/lib/cluster/compatibility/check';
 import type { CompatibilityReport } from '@/lib/cluster/compatibility/report';
 import { hasPublishedPassword } from '@/lib/cluster/records/console-account';

@@ -82,8 +82,12 @@ const verdictOf = sharedValue('verdict', async (clusterId): Promise<Kept> => {
   memoryInput(() => containerReport(clusterId).at);
   memoryInput(() => memoryOf(clusterId).checksEnded);
   expiresIn(EXPIRES_MS);
-  const { verdict, counts, at, figures, entries, answers } = await healthOf(clusterId);
-  return { summary: { clusterId, verdict, counts, backups: figures.backup.verdict, at }, entries, answers };
+  const { verdict, current, risks, counts, at, figures, entries, answers } = await healthOf(clusterId);
+  return {
+    summary: { clusterId, verdict, current, risks, counts, backups: figures.backup.verdict, at },
+    entries,
+    answers,
+  };
 });
 
 /** Returns a cluster's verdict, from metrics that are at most this old. Undefined if it cannot be assessed. */

@@ -1,6 +1,8 @@
 // Makes the results of the checks agree with the cluster's state. Pure.
-import { entryFor, incidentBehind, type Occurrence, occurrenceOf } from '@/lib/alerts/causes';
-import { adviceText, advisedRemedy } from '@/lib/alerts/remedies';
+import { entryFor, incidentBehind, occurrenceOf } from '@/lib/alerts/checks/causes';
+import type { Occurrence } from '@/lib/alerts/checks/links';
+import { checkOf } from '@/lib/alerts/checks/list';
+import { adviceText, advisedRemedy } from '@/lib/alerts/incidents/remedies';
 import { joinTexts } from '@/lib/core/text';
 import { holdsData } from '@/lib/core/topology/roles';
 import type { Answers, Incident } from '@/lib/state/answers';
@@ -15,34 +17,6 @@ export interface Situation {
 
 const isOfHosts = ({ cause }: Incident): boolean => cause.startsWith('host');
 
-/** A user who stops everything, or starts a run, has asked for the outage. */
-function isIntended({ activeRun, hosts, nodes }: ClusterState): boolean {
-  if (activeRun && !activeRun.background) return true;
-  const away = hosts.flatMap(({ address, maintenance }) => (maintenance ? address : []));
-  return nodes
-    .filter(holdsData)
-    .every(({ condition, host }) => condition === 'stopped' || away.includes(host));
-}
-
-function serviceProblems({ state, answers: { service, headline, incidents } }: Situation): Problem[] {
-  const failing = (['reads', 'writes'] as const).filter((what) => ['no', 'partial'].includes(service[what]));
-  if (failing.length === 0 || isIntended(state)) return [];
-  return [
-    {
-      key: 'service-down',
-      area: 'tables',
-      level: 'critical',
-      title: { en: 'Clients are affected', zh: '业务受到影响' },
-      subject: '',
-      names: failing,
-      message: headline,
-      at: state.at,
-      href: '',
-      incident: incidents[0]?.key,
-    },
-  ];
-}
-
 function problemOf(incident: Incident, at: number): Problem {
   const { key, cause, level, title, hosts, nodes, consequences } = incident;
   const names = [...hosts, ...nodes];
@@ -53,6 +27,7 @@ function problemOf(incident: Incident, at: number): Problem {
     ...(cause === 'unfinished' ? { area: 'runs', href: 'runs' } : place),
     key: `incident:${cause}`,
     level,
+    nature: 'broken',
     title,
     subject: '',
     names: names.length > 0 ? names : [key],
@@ -66,30 +41,33 @@ function problemOf(incident: Incident, at: number): Problem {
 function unreported(problems: Problem[], situation: Situation): Problem[] {
   const { state, answers } = situation;
   const reported = new Set(problems.flatMap(({ level, incident }) => (level === 'unknown' ? [] : incident)));
-  return [
-    ...answers.incidents
+  return (
+    answers.incidents
       // A node that is starting is listed as not checked.
       .filter(({ key, level, cause }) => level !== 'info' && cause !== 'node-starting' && !reported.has(key))
-      .map((incident) => problemOf(incident, state.at)),
-    ...serviceProblems(situation),
-  ].map((each) => ({ ...each, remedy: answers.nextStep ? adviceText(answers.nextStep) : undefined }));
+      .map((incident) => problemOf(incident, state.at))
+      .map((each) => ({ ...each, remedy: answers.nextStep ? adviceText(answers.nextStep) : undefined }))
+  );
 }
 
 /** Returns the problems, each with its incident, the entry that includes it, and the remedy that holds now. */
 export function explained(found: Problem[], situation: Situation): Problem[] {
   const { nodes } = situation.state;
   const { incidents, nextStep } = situation.answers;
-  const occurrences = found.map(({ key, subject, level, seen, needs }) =>
-    occurrenceOf({ rule: key, subject, seen, needs, severity: level === 'unknown' ? 'info' : level }, nodes),
+  const occurrences = found.map(({ key, level, raisedAt = situation.state.at, ...rest }) =>
+    occurrenceOf({ ...rest, rule: key, raisedAt, severity: level === 'unknown' ? 'info' : level }, nodes),
   );
   const problems = found.map((problem, at): Problem => {
     const occurrence = occurrences[at] as Occurrence;
     const incident = incidentBehind(occurrence, incidents, nodes);
+    const advised = advisedRemedy(occurrence, incident, nextStep, nodes);
     return {
       ...problem,
       partOf: entryFor(occurrence, occurrences, nodes),
       incident: incident?.key,
-      remedy: advisedRemedy(occurrence.topic, incident, nextStep) ?? problem.remedy,
+      remedy:
+        (occurrence.advice ? (advised ?? problem.remedy) : (problem.remedy ?? advised)) ??
+        checkOf(problem.key)?.remedy,
     };
   });
   return [...problems, ...unreported(problems, situation)];

@@ -1,5 +1,8 @@
 // What a source of the Health page returns. Sources translate the results of existing checks and judge nothing anew.
-import type { Need } from '@/lib/alerts/causes';
+
+import type { Nature } from '@/lib/alerts/checks/check';
+import type { Related } from '@/lib/alerts/checks/links';
+import type { Topic } from '@/lib/alerts/checks/list';
 import type { Finding } from '@/lib/core/finding';
 import { defaultRemedy } from '@/lib/core/remedies/remedies';
 import type { Text } from '@/lib/core/text';
@@ -8,13 +11,17 @@ import type { Area, Evidence, HealthEntry } from './types';
 /** One occurrence. Problems with the same key become one entry. `href` is absolute, or relative to the cluster. */
 export interface Problem
   extends Evidence,
+    Related<Topic>,
     Pick<HealthEntry, 'key' | 'area' | 'level' | 'title' | 'nextStep'> {
   /** What the message lists. An accepted risk covers only the names that it was accepted for. */
   names?: string[];
   /** The key of another problem, whose entry includes this one. */
   partOf?: string | undefined;
   incident?: string | undefined;
-  needs?: Need[] | undefined;
+  /** A risk by default. */
+  nature?: Nature | undefined;
+  /** When its alert was raised. */
+  raisedAt?: number | undefined;
 }
 
 export type CheckName = Exclude<Area, 'notifications' | 'runs'> | 'clocks';
@@ -24,6 +31,8 @@ export interface Gap {
   subject: string;
   why: Text;
   href?: string;
+  /** `broken` if Deck therefore cannot tell whether clients are served. */
+  nature?: Nature;
 }
 
 /** When a check last had a result, and what it missed. */

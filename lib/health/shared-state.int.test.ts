@@ -1,11 +1,11 @@
 // @needs hosts=0
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { DeckEvaluator } from '@/lib/alerts/deck-evaluator';
-import { deliverDue } from '@/lib/alerts/deliver';
+import { deliverDue } from '@/lib/alerts/delivery/deliver';
+import { queueFollowUps } from '@/lib/alerts/delivery/follow-ups';
 import { Evaluator } from '@/lib/alerts/evaluator';
 import { readFacts } from '@/lib/alerts/facts';
-import { queueFollowUps } from '@/lib/alerts/follow-ups';
-import { releaseWithheld } from '@/lib/alerts/store';
+import { releaseWithheld } from '@/lib/alerts/incidents/store';
 import { noteLost } from '@/lib/cluster/records/lost-hosts';
 import { setLease } from '@/lib/core/lease';
 import { logger } from '@/lib/core/logger';
@@ -44,7 +44,11 @@ beforeAll(async () => {
 afterEach(() => void vi.restoreAllMocks());
 afterAll(() => void vi.useRealTimers());
 
-const evaluator = new Evaluator((id) => statusWith(id, { datanode1: 'running' }, Date.now()));
+// The default clock would be the real one, because the fake one is installed later.
+const evaluator = new Evaluator(
+  (id) => statusWith(id, { datanode1: 'running' }, Date.now()),
+  () => Date.now(),
+);
 const deck = new DeckEvaluator();
 
 /** Returns the tables that the frequent jobs and the pages query in one round. */

@@ -118,7 +118,7 @@ test('controllers and data nodes that take up to four seconds are slow, and need
     datanode2: SLOW,
     service: { writes: 'yes' },
     incidents: [{ cause: 'node-slow', level: 'info' }],
-    nextStep: null,
+    nextStep: { task: 'find-cause' },
   };
   await shows(slow);
   expect(await fresh()).toMatchObject(slow);

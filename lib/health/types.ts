@@ -1,3 +1,4 @@
+import type { Nature } from '@/lib/alerts/checks/check';
 import type { Text } from '@/lib/core/text';
 import type { Answers } from '@/lib/state/answers';
 import type { Verdict as BackupVerdict } from '@/lib/table-backups/policies/verdict';
@@ -56,6 +57,7 @@ export interface HealthEntry {
   key: string;
   area: Area;
   level: Level;
+  nature: Nature;
   title: Text;
   /** Everything that it affects. */
   subjects: string[];
@@ -84,6 +86,10 @@ export interface HealthSummary {
   clusterId: string;
   /** Ignores accepted risks. */
   verdict: Verdict;
+  /** Only what is broken now. `unknown` means that Deck cannot tell whether clients are served. */
+  current: Verdict;
+  /** The risks that are neither notes, accepted nor part of an incident. */
+  risks: number;
   counts: Record<Level | 'accepted', number>;
   /** The state of the least protected database. Only in lists of clusters. */
   backups?: BackupVerdict;

@@ -6,6 +6,7 @@ import { survey } from '@/lib/cluster/installations/sessions/survey';
 import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { reviewAgain } from '@/lib/cluster/records/typed-name';
 import { withOwnCommands } from '@/lib/cluster/rollout/own-commands';
+import { withSnapshot } from '@/lib/cluster/rollout/status-snapshot';
 import { freshState } from '@/lib/cluster/state/fresh';
 import { joined } from '@/lib/cluster/workloads/words';
 import { type AppError, refusalOf } from '@/lib/core/errors';
@@ -142,9 +143,11 @@ async function examine<I extends Asked, F, S>(operation: Operation<I, F, S>, inp
   requireSupport(operation.name ?? operation.kind, cluster);
   await renewLogins(cluster.id);
   const at = steadyNow().toISOString();
-  const state = await freshState(cluster);
-  const facts = await operation.gatherFacts(cluster, input, state);
-  const it = { id: randomUUID(), at, cluster, state, input, facts };
+  const it = await withSnapshot(async () => {
+    const state = await freshState(cluster);
+    const facts = await operation.gatherFacts(cluster, input, state);
+    return { id: randomUUID(), at, cluster, state, input, facts };
+  });
   const decided = decide(operation, it);
   const first = decided.plan.stages.length > 0 ? await operation.prerequisites?.(it) : undefined;
   const gate = first ?? { findings: [], stages: [] };

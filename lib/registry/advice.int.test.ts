@@ -86,11 +86,16 @@ function follow(world: World, solved: Set<string>, trail: string[]): void {
   const state = observe(world);
   const nextStep = nextStepOf(state, resourcesIn(world));
   if (!world.open) checkReport(world, state);
-  if (isWhole(world)) need(!nextStep, 'no step for a sound cluster');
-  else {
+  if (isWhole(world)) {
+    const isSlow = world.nodes.some(({ replies }) => replies === 'late');
+    const isHint = nextStep?.kind === 'task' && nextStep.task === 'find-cause';
+    need(isSlow ? isHint : !nextStep, 'no step for a sound cluster, unless it is slow');
+  } else {
     need(nextStep, 'a next step');
 
     need(trail.push(nextStep.label.en) <= MOST_STEPS, 'to end');
+    if (nextStep.otherwise?.kind === 'operation' && nextStep.otherwise.operation === 'stop')
+      follow(after(world, state, nextStep.otherwise), solved, [...trail]);
     let next = after(world, state, nextStep);
     if (nextStep.otherwise && keyOf(next) === key) {
       trail.push(`otherwise: ${nextStep.otherwise.label.en}`);

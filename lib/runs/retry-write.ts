@@ -1,5 +1,6 @@
 import 'server-only';
-import { isDatabaseUnreachable, isDiskFull } from '@/lib/core/errors';
+import { isDatabaseUnreachable } from '@/lib/core/errors';
+import { isDiskFull } from '@/lib/core/system-errors';
 
 const TRIES = 5;
 const MAX_WAIT_MS = 2000;

@@ -20,6 +20,15 @@ export interface Service {
   tolerance: Tolerance;
 }
 
+/** What clients experience. Unlike `Service`, it stays the same between the failures of an unstable cluster. */
+export interface Effect {
+  kind: 'outage' | 'intermittent' | 'unknown' | 'redundancy-lost' | 'none';
+  /** `partial` also stands for "at times". */
+  reads: Availability;
+  writes: Availability;
+  headline: Text;
+}
+
 export type Cause =
   | 'host-unreachable'
   | 'host-lost'
@@ -37,6 +46,9 @@ export type Cause =
   | 'maintenance'
   | 'node-down'
   | 'node-unresponsive'
+  | 'node-crashing'
+  /** Nodes, whole hosts, the leadership or Deck's test queries fail again and again. */
+  | 'node-unstable'
   | 'node-slow'
   | 'node-stopped'
   | 'node-held'
@@ -56,6 +68,8 @@ export type Task =
   | 'repair-disk'
   | 'finish-restore'
   | 'repair-node'
+  /** Of repeated failures, or of slowness. */
+  | 'find-cause'
   | 'repair-replicas'
   | 'add-host'
   | 'deploy-cluster'
@@ -103,6 +117,7 @@ export interface Incident {
 
 export interface Answers {
   service: Service;
+  effect: Effect;
   /** One sentence that says what works. */
   headline: Text;
   /** Worst first. */

@@ -4,6 +4,7 @@ import { counted, type Text } from '@/lib/core/text';
 import { isStandalone } from '@/lib/core/topology/roles';
 import type { Cause } from './answers';
 import { isRunning } from './condition';
+import { effectOf } from './effect';
 import {
   canElect,
   type HostFault,
@@ -16,13 +17,15 @@ import {
   missedWork,
   missingReplicas,
   nodesAt,
+  rejectsSudo,
   stalled,
   unexplainedFailures,
   unlistedHosts,
 } from './faults';
+import { HOST_TITLES } from './host-titles';
 import { isKeptDown } from './scope';
 import { serviceOf } from './service';
-import { slowNodes } from './slow-nodes';
+import { instabilitiesOf, isFlap, slowNodes, unstableNodes } from './stability';
 import type { ClusterState, HostState, NodeCondition, NodeState, SkippedWork } from './types';
 import { fewHosts, fewNodes, type Names, names } from './wording';
 
@@ -43,30 +46,10 @@ export interface Found {
 /** Returns those of these nodes that are out of service, and that no earlier cause explains. */
 type Claim = (nodes: NodeState[]) => NodeState[];
 
-const HOST_TITLES: Record<HostFault, (hosts: Names) => Text> = {
-  'host-lost': ({ en, zh, is }) => ({ en: `${en} ${is} permanently lost`, zh: `${zh} 已永久丢失` }),
-  'host-unreachable': ({ en, zh, is }) => ({ en: `${en} ${is} not responding`, zh: `${zh} 无响应` }),
-  'host-emptied': ({ en, zh, has, its }) => ({
-    en: `${en} ${has} lost some or all of ${its} DolphinDB files`,
-    zh: `${zh} 上的部分或全部 DolphinDB 文件已丢失`,
-  }),
-  'host-cut-off': ({ en, zh, is }) => ({
-    en: `${en} ${is} cut off from the cluster’s other hosts`,
-    zh: `${zh} 与集群其他主机之间的网络不通`,
-  }),
-  'host-unwritable': ({ en, zh }) => ({
-    en: `DolphinDB cannot write to disk on ${en}`,
-    zh: `${zh} 上的 DolphinDB 无法写入磁盘`,
-  }),
-  'host-hidden': ({ en, zh }) => ({
-    en: `Deck cannot reach ${en}, but the cluster can`,
-    zh: `Deck 无法连接 ${zh}，但集群内部通信正常`,
-  }),
-  'host-without-ssh': ({ en, zh }) => ({
-    en: `Deck cannot sign in to ${en} over SSH`,
-    zh: `Deck 无法通过 SSH 登录 ${zh}`,
-  }),
-};
+const sudoTitle = ({ en, zh }: Names): Text => ({
+  en: `${en} rejected Deck’s sudo password`,
+  zh: `${zh} 拒绝了 Deck 的 sudo 密码`,
+});
 
 const UNMANAGED: Text = {
   en: 'Deck cannot check, start, stop or back up anything there.',
@@ -91,19 +74,26 @@ function* changedHosts(state: ClusterState): Iterable<Found> {
   };
 }
 
+function instabilities(state: ClusterState, claim: Claim): Found[] {
+  claim(unstableNodes(state));
+  return instabilitiesOf(state);
+}
+
 function* hostFaults(state: ClusterState, claim: Claim): Iterable<Found> {
   for (const cause of Object.keys(HOST_TITLES) as HostFault[]) {
     const onlyDeck = cause === 'host-hidden' || cause === 'host-without-ssh';
     const isSilent = onlyDeck || cause === 'host-unreachable';
     // A host in maintenance is expected to be off at times.
-    const hosts = hostsWith(state, cause).filter(({ maintenance }) => !(isSilent && maintenance === 'down'));
+    const hosts = hostsWith(state, cause).filter(
+      (host) => !(isSilent && host.maintenance === 'down') && !isFlap(state, host, cause),
+    );
     if (hosts.length === 0) continue;
     const nodes = claim(
       nodesAt(state, hosts).filter(({ condition }) => !onlyDeck || condition === 'unknown'),
     );
     yield {
       cause,
-      title: HOST_TITLES[cause](fewHosts(hosts)),
+      title: (hosts.every(rejectsSudo) ? sudoTitle : HOST_TITLES[cause])(fewHosts(hosts)),
       hosts,
       nodes,
       notes: isSilent ? [UNMANAGED] : [],
@@ -241,7 +231,8 @@ function* skippedWork(state: ClusterState, claim: Claim): Iterable<Found> {
 /** These are causes only if no missing node explains them. */
 function* clusterFaults(state: ClusterState): Iterable<Found> {
   if (state.activeRun?.background === false) return;
-  if (hasFailedElection(state)) {
+  const isOneOfMany = instabilitiesOf(state).length > 0 && effectOf(state).kind === 'intermittent';
+  if (hasFailedElection(state) && !isOneOfMany) {
     const title = {
       en: 'The controllers are running, but have no leader',
       zh: '控制节点在运行，但未选出 leader',
@@ -263,7 +254,7 @@ function* clusterFaults(state: ClusterState): Iterable<Found> {
         };
   }
   const notes = unexplainedFailures(state);
-  if (notes.length === 0) return;
+  if (notes.length === 0 || isOneOfMany) return;
   const title = state.failing?.reads
     ? { en: 'Deck’s test query fails', zh: 'Deck 的测试查询失败' }
     : { en: 'Deck’s test write fails', zh: 'Deck 的测试写入失败' };
@@ -277,6 +268,7 @@ const FINDERS: ((state: ClusterState, claim: Claim) => Iterable<Found>)[] = [
   maintenance,
   operations,
   skippedWork,
+  instabilities,
   reboots,
   nodeFaults,
   clusterFaults,

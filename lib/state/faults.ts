@@ -4,7 +4,7 @@ import { hasMajority } from '@/lib/core/majority';
 import type { Text } from '@/lib/core/text';
 import { holdsData, holdsMetadata, isStandalone } from '@/lib/core/topology/roles';
 import { isRunning, isServing } from './condition';
-import { serviceOf } from './service';
+import { fails, serviceOf } from './service';
 import type { ClusterState, HostState, NodeState, SkippedWork, Unfinished } from './types';
 
 export type HostFault =
@@ -19,6 +19,8 @@ export type HostFault =
 const KEY_ERRORS = ['SSH-HOST-KEY-CHANGED', 'SSH-HOST-KEY-UNKNOWN', 'HOST-KEY-MISSING'];
 
 export const hasOtherKey = ({ accessError = '' }: HostState): boolean => KEY_ERRORS.includes(accessError);
+
+export const rejectsSudo = ({ accessError }: HostState): boolean => accessError === 'SSH-SUDO-PASSWORD';
 
 /** Returns whether a node is known to have no process. */
 export const isIdle = ({ condition }: NodeState): boolean =>
@@ -66,7 +68,7 @@ export function isMetadataLost(state: ClusterState): boolean {
 /** Returns whether reads or writes are known to fail, at least in part. */
 export function isImpaired(state: ClusterState): boolean {
   const { reads, writes } = serviceOf(state);
-  return [reads, writes].some((each) => each === 'no' || each === 'partial');
+  return fails(reads) || fails(writes);
 }
 
 /** Returns whether the cluster is stopped on purpose, as far as Deck can see its nodes. */

@@ -2,11 +2,12 @@
 import { majorityOf } from '@/lib/core/majority';
 import type { Text } from '@/lib/core/text';
 import { holdsData, holdsMetadata, isStandalone } from '@/lib/core/topology/roles';
-import type { Incident, Service } from './answers';
+import type { Effect, Incident } from './answers';
 import { causesOf, type Found } from './causes';
+import { effectOf } from './effect';
 import { isMetadataLost, isStopped } from './faults';
 import { quorumOf } from './quorum';
-import { headlineOf, serviceOf } from './service';
+import { fails } from './service';
 import type { ClusterState, NodeState } from './types';
 import { addressesOf, aliasesOf, names, sentences } from './wording';
 
@@ -78,24 +79,25 @@ function* quorumConsequences(state: ClusterState, { cause, hosts = [], nodes = [
 /** Returns whether a cause has a part in failing reads or writes. */
 function harms(
   state: ClusterState,
-  { reads, writes }: Service,
+  { kind, reads, writes }: Effect,
   { cause, nodes = [], level }: Found,
 ): boolean {
-  if (![reads, writes].some((each) => each === 'no' || each === 'partial')) return false;
+  if (!fails(reads) && !fails(writes)) return false;
   if (level === 'critical') return true;
   if (isStopped(state) && cause !== 'unfinished') return cause === 'node-stopped';
-  const lacksQuorum = quorumOf(state).majority === 'no';
+  if (cause === 'node-unstable' && nodes.length === 0) return true;
+  const lacksQuorum = kind === 'intermittent' || quorumOf(state).majority === 'no';
   return (
     cause === 'host-unwritable' ||
     nodes.some((node) => holdsData(node) || (lacksQuorum && holdsMetadata(node)))
   );
 }
 
-function levelOf(state: ClusterState, service: Service, found: Found): Incident['level'] {
+function levelOf(state: ClusterState, effect: Effect, found: Found): Incident['level'] {
   const isGone = found.cause === 'host-unreachable' || found.cause === 'host-lost';
   return (
     found.level ??
-    (harms(state, service, found) || (isGone && service.reads === 'unknown') ? 'critical' : 'warning')
+    (harms(state, effect, found) || (isGone && effect.reads === 'unknown') ? 'critical' : 'warning')
   );
 }
 
@@ -103,12 +105,12 @@ function levelOf(state: ClusterState, service: Service, found: Found): Incident[
 export function incidentsOf(state: ClusterState): Incident[] {
   const causes = causesOf(state);
   if (causes.length === 0) return [];
-  const service = serviceOf(state);
-  const isOutage = causes.some((found) => levelOf(state, service, found) === 'critical');
+  const effect = effectOf(state);
+  const isOutage = causes.some((found) => levelOf(state, effect, found) === 'critical');
   const incidents = causes.map((found): Incident => {
     const { cause, subject, title, hosts, nodes = [], notes = [] } = found;
-    const isHarmful = harms(state, service, found);
-    const level = levelOf(state, service, found);
+    const isHarmful = harms(state, effect, found);
+    const level = levelOf(state, effect, found);
     const since = found.since ?? Math.min(...nodes.flatMap((node) => node.since ?? []));
     return {
       key: subject ? `${cause}:${subject}` : cause,
@@ -122,7 +124,7 @@ export function incidentsOf(state: ClusterState): Incident[] {
       consequences: [
         ...nodeConsequences(found),
         ...quorumConsequences(state, found),
-        ...(isHarmful ? [headlineOf(service)] : []),
+        ...(isHarmful ? [effect.headline] : []),
         ...notes,
       ],
     };

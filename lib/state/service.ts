@@ -91,10 +91,15 @@ export function serviceOf(state: ClusterState): Service {
   };
 }
 
-function clause(availability: Availability, { en, zh }: Text): Text {
+type Experience = Availability | 'intermittent';
+
+export const fails = (each: Experience): boolean => each === 'no' || each === 'partial';
+
+function clause(availability: Experience, { en, zh }: Text): Text {
   return {
     yes: { en: `${en} work`, zh: `${zh}正常` },
     partial: { en: `some ${en} fail`, zh: `部分${zh}失败` },
+    intermittent: { en: `${en} fail intermittently`, zh: `${zh}间歇性失败` },
     no: { en: `${en} fail`, zh: `无法${zh}` },
     unknown: { en: `Deck cannot tell whether ${en} work`, zh: `无法确定${zh}是否正常` },
   }[availability];
@@ -106,7 +111,7 @@ const sentence = ({ en, zh }: Text): Text => ({
 });
 
 /** Says in one sentence what works. */
-export function headlineOf({ reads, writes }: Pick<Service, 'reads' | 'writes'>): Text {
+export function headlineOf({ reads, writes }: Record<'reads' | 'writes', Experience>): Text {
   if (reads === writes) return sentence(clause(reads, { en: 'reads and writes', zh: '读写' }));
   const first = clause(reads, { en: 'reads', zh: '读取' });
   const second = clause(writes, { en: 'writes', zh: '写入' });

@@ -69,6 +69,8 @@ export interface NodeState {
   condition: NodeCondition;
   /** Whether it is in contact with the leader or, without one, with the largest group of running nodes. */
   inContact: Answer;
+  /** Its process is suspended, so it is not merely busy. */
+  suspended?: boolean;
   /** When `condition` last changed. */
   since?: number;
   /** It has returned or is being rebuilt, and Deck has not yet seen that its replicas are current. */
@@ -150,6 +152,33 @@ export interface Unfinished {
   exits: Partial<Record<'finish' | 'repeat' | 'revert' | 'close', OperationRequest>>;
 }
 
+/** Failures of one thing, with no quiet period between them. Durations count only what Deck has observed. */
+export interface Streak {
+  since: number;
+  failures: number;
+  /** When its latest failure was last seen, or was seen to end. */
+  failedAt: number;
+  /** The length of the present failure, if there is one, and of the longest before it. */
+  failingMs?: number;
+  longestMs: number;
+  quietMs: number;
+  /** In its latest failure, the node had no process. */
+  hasExited?: boolean;
+}
+
+/** What the recent samples have shown. It has at most one streak for each thing. */
+export interface Memory {
+  at: number;
+  /** The last known leader. */
+  leader?: string;
+  nodes: (Streak & { alias: string })[];
+  reads?: Streak;
+  writes?: Streak;
+  /** Changes of leader, and failed test queries, that no node's failure explains. */
+  elections?: Streak;
+  probes?: Streak;
+}
+
 export interface ClusterState {
   clusterId: string;
   name: string;
@@ -171,6 +200,8 @@ export interface ClusterState {
   hasBadReplicas?: boolean;
   /** Why Deck's latest real read or write failed. */
   failing?: { reads?: Text; writes?: Text };
+  /** Only the incidents, the effect and the advice read it. No guard does. */
+  memory?: Memory;
   unfinished: Unfinished[];
   /** A run beside which nodes may be started is `background`. */
   activeRun?: { id: string; kind: RunKind; title: Text; background: boolean };

@@ -2,26 +2,26 @@
 
 import { revalidatePath } from 'next/cache';
 import { z } from 'zod';
-import { acknowledgeAlert } from '@/lib/alerts/acknowledge';
-import { ChannelInput } from '@/lib/alerts/channel-schemas';
-import { createChannel, deleteChannel, updateChannel } from '@/lib/alerts/channels';
-import { deletePattern, PatternInput, savePattern } from '@/lib/alerts/log-patterns';
-import { RuleInput, resetRule, saveRule } from '@/lib/alerts/rules';
-import { testChannel } from '@/lib/alerts/test-channel';
-import { saveThreshold, ThresholdInput } from '@/lib/alerts/thresholds';
+import { ChannelInput } from '@/lib/alerts/channels/channel-schemas';
+import { createChannel, deleteChannel, updateChannel } from '@/lib/alerts/channels/channels';
+import { testChannel } from '@/lib/alerts/channels/test-channel';
+import { acknowledgeIncident } from '@/lib/alerts/incidents/acknowledge';
+import { deletePattern, PatternInput, savePattern } from '@/lib/alerts/observe/logs/log-patterns';
+import { RuleInput, resetRule, saveRule } from '@/lib/alerts/rules/rules';
+import { saveThreshold, ThresholdInput } from '@/lib/alerts/rules/thresholds';
 import { defineAction } from '@/lib/identity/auth/action';
-import { clusterOfAlert } from '@/lib/identity/auth/scope';
+import { clusterOfIncident } from '@/lib/identity/auth/scope';
 import { asChange } from '../change';
 
 const rules = '/alerts/rules';
 const channels = '/alerts/channels';
 const Id = z.object({ id: z.string() });
 
-export const acknowledgeAlertAction = defineAction(
+export const acknowledgeIncidentAction = defineAction(
   'operator',
   Id,
-  ({ id }, { actor }) => acknowledgeAlert(id, actor),
-  { on: ({ id }) => clusterOfAlert(id), exempt: 'deck-only' },
+  ({ id }, { actor }) => acknowledgeIncident(id, actor),
+  { on: ({ id }) => clusterOfIncident(id), exempt: 'deck-only' },
 );
 
 export const saveRuleAction = defineAction('administrator', RuleInput, asChange(saveRule, rules), {

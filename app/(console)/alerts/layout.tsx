@@ -1,7 +1,9 @@
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
+import { RuleTextsProvider } from '@/components/alerts/rule-texts';
 import { PageTabs } from '@/components/entry/shell/page-tabs';
 import { PageHeader } from '@/components/ui/panel';
+import { ruleTexts } from '@/lib/alerts/checks/present';
 import { getT } from '@/lib/core/i18n/locale';
 import { navigation } from '@/lib/entry/search/navigation';
 import { pageUser } from '@/lib/identity/auth/session';
@@ -22,7 +24,7 @@ export default async function AlertsLayout({ children }: { children: ReactNode }
       />
       <div className="flex flex-col gap-4">
         <PageTabs sections={navigation(access, t)} />
-        {children}
+        <RuleTextsProvider value={ruleTexts}>{children}</RuleTextsProvider>
       </div>
     </>
   );

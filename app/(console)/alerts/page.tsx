@@ -1,12 +1,12 @@
 import { CoverageNotice } from '@/components/alerts/coverage-notice';
 import { OpenAlertsView } from '@/components/alerts/open-alerts';
 import { QueriesProvider } from '@/components/form/queries-provider';
-import { coverageGaps } from '@/lib/alerts/coverage';
-import { openAlerts } from '@/lib/alerts/queries';
+import { coverageGaps } from '@/lib/alerts/channels/coverage';
+import { openIncidents } from '@/lib/alerts/incidents/queries';
 import { can, highestRole, visibleClusters } from '@/lib/core/access';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';
-import { acknowledgeAlertAction } from './actions';
+import { acknowledgeIncidentAction } from './actions';
 
 export default async function AlertsPage() {
   const user = await pageUser('viewer', 'any');
@@ -17,9 +17,9 @@ export default async function AlertsPage() {
         next={can(user.access, 'administrator') ? 'edit' : 'ask'}
       />
       <OpenAlertsView
-        initial={await openAlerts(visibleClusters(user.access))}
+        initial={await openIncidents(visibleClusters(user.access))}
         mayAcknowledge={hasRole(highestRole(user.access), 'operator')}
-        acknowledge={acknowledgeAlertAction}
+        acknowledge={acknowledgeIncidentAction}
       />
     </QueriesProvider>
   );

@@ -14,7 +14,7 @@ export function Nav({ sections, icons }: { sections: NavSection[]; icons: Record
   const t = useT();
   const path = usePathname();
   const current = locate(sections, path)?.section.href;
-  const alerts = useAlertCounts().open;
+  const alerts = Object.values(useAlertCounts().incidents ?? {}).reduce((sum, count) => sum + count, 0);
   const help = t({ en: 'Help for this page', zh: '本页帮助' });
   return (
     <nav aria-label={t({ en: 'Main', zh: '主导航' })}>

@@ -3,17 +3,17 @@
 import { AlertTriangle, CheckCircle2, CircleHelp, XCircle } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useT } from '@/lib/core/i18n/client';
-import type { Answers, Service } from '@/lib/state/answers';
+import type { Answers } from '@/lib/state/answers';
+import type { Effect } from '@/lib/state/effect';
 
-export function serviceTone({ reads, writes }: Service): 'running' | 'plain' | 'failed' {
-  const both = [reads, writes];
-  if (both.includes('no') || both.includes('partial')) return 'failed';
-  return both.includes('unknown') ? 'plain' : 'running';
+export function serviceTone({ kind }: Effect): 'running' | 'plain' | 'failed' {
+  if (kind === 'outage' || kind === 'intermittent') return 'failed';
+  return kind === 'unknown' ? 'plain' : 'running';
 }
 
 /** In an outage, what can wait must not compete with the next step. */
-export const isOutage = ({ service, incidents }: Answers): boolean =>
-  service.writes === 'no' ||
+export const isOutage = ({ effect, incidents }: Answers): boolean =>
+  serviceTone(effect) === 'failed' ||
   incidents.some(({ cause, level }) => cause.startsWith('host') && level !== 'info');
 
 const grounds = {
@@ -23,26 +23,27 @@ const grounds = {
 };
 
 /** The background behind the headline. It is green only if nothing is wrong. */
-export function serviceGround({ service, incidents }: Answers): string {
-  const tone = serviceTone(service);
-  return tone === 'running' && incidents.some(({ level }) => level !== 'info')
+export function serviceGround({ effect, incidents }: Answers): string {
+  const tone = serviceTone(effect);
+  return tone === 'running' && (effect.kind !== 'none' || incidents.some(({ level }) => level !== 'info'))
     ? 'live bg-panel'
     : grounds[tone];
 }
 
-function ServiceIcon({ service }: { service: Service }): ReactNode {
-  const tone = serviceTone(service);
-  if (tone === 'running') return <CheckCircle2 aria-hidden className="size-5 shrink-0 text-running" />;
-  if (tone === 'plain') return <CircleHelp aria-hidden className="size-5 shrink-0 text-attention" />;
-  const Icon = [service.reads, service.writes].includes('no') ? XCircle : AlertTriangle;
-  return <Icon aria-hidden className="size-5 shrink-0 text-failed" />;
-}
+const icons: Record<Effect['kind'], [typeof XCircle, string]> = {
+  outage: [XCircle, 'text-failed'],
+  intermittent: [AlertTriangle, 'text-failed'],
+  unknown: [CircleHelp, 'text-attention'],
+  'redundancy-lost': [AlertTriangle, 'text-attention'],
+  none: [CheckCircle2, 'text-running'],
+};
 
 /** Says whether reads and writes work. */
-export function Headline({ answers: { service, headline } }: { answers: Answers }): ReactNode {
+export function Headline({ effect: { kind, headline } }: { effect: Effect }): ReactNode {
+  const [Icon, colour] = icons[kind];
   return (
     <h2 aria-live="polite" className="flex items-center gap-2 font-semibold text-base">
-      <ServiceIcon service={service} />
+      <Icon aria-hidden className={`size-5 shrink-0 ${colour}`} />
       {useT()(headline)}
     </h2>
   );

@@ -36,7 +36,7 @@ export function HealthAnswers({ clusterId, answers, mayOperate, details }: Props
         <header
           className={`flex flex-wrap items-center gap-x-4 gap-y-0.5 rounded-t px-3 py-3 ${serviceGround(answers)}`}
         >
-          <Headline answers={answers} />
+          <Headline effect={answers.effect} />
           {tolerance ? <p>{t(tolerance)}</p> : null}
         </header>
       }

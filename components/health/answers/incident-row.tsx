@@ -153,10 +153,10 @@ export function IncidentLine({ fix, ...props }: Props & { fix: Fix | undefined }
 /** A problem that no incident explains. */
 export function ProblemLine({ entry: { level, title, evidence, fix } }: { entry: HealthEntry }): ReactNode {
   const t = useT();
-  const message = evidence[0] && t(evidence[0].message);
+  const message = evidence[0] && `${t(evidence[0].message)} ${evidence[0].seen ?? ''}`;
   return (
     <Row level={level} buttons={<FixLink fix={fix} />}>
-      <p className="md:truncate" title={message}>
+      <p className="max-md:line-clamp-3 md:truncate" title={message}>
         <strong className="mr-1 font-semibold">{t(title)}</strong> {message}
       </p>
     </Row>

@@ -1,8 +1,7 @@
 'use client';
 
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { useLiveSummary, useRunNudge } from '@/components/monitoring/status/use-live';
-import type { AlertRow } from '@/lib/alerts/view';
+import { useRunNudge } from '@/components/monitoring/status/use-live';
 import { fetchJson } from '@/lib/core/http/fetch-json';
 import type { Outage } from '@/lib/monitoring/outages/types';
 import { isUnavailable } from '@/lib/monitoring/overview/rows';
@@ -10,18 +9,16 @@ import type { NodeStatus } from '@/lib/monitoring/status/types';
 
 interface Problems {
   outages: Outage[];
-  alerts: AlertRow[];
 }
 
 const renewMs = 15_000;
 
-/** Fetches outage causes and alerts when a node goes down or an alert is raised, then periodically. */
+/** Fetches outage causes when a node goes down, then periodically. */
 export function useProblems(clusterId: string, nodes: NodeStatus[]): Problems {
-  const [known, setKnown] = useState<Problems>({ outages: [], alerts: [] });
-  const alerts = useLiveSummary(clusterId)?.openAlerts ?? 0;
+  const [known, setKnown] = useState<Problems>({ outages: [] });
   const away = nodes.filter(isUnavailable).map(({ alias, since, health }) => `${alias} ${since} ${health}`);
-  const key = [...away, alerts].join();
-  const any = away.length > 0 || alerts > 0;
+  const key = away.join();
+  const any = away.length > 0;
   const asked = useRef(0);
   const ask = useCallback(async () => {
     const turn = ++asked.current;
@@ -37,5 +34,5 @@ export function useProblems(clusterId: string, nodes: NodeStatus[]): Problems {
     return () => clearInterval(timer);
   }, [ask, any, key]);
   useRunNudge(clusterId, () => void (any && ask()));
-  return any ? known : { outages: [], alerts: [] };
+  return any ? known : { outages: [] };
 }

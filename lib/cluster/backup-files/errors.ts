@@ -1,4 +1,5 @@
 import { AppError } from '@/lib/core/errors';
+import { mentionsError } from '@/lib/core/system-errors';
 import { counted } from '@/lib/core/text';
 
 const gigabytes = (bytes: number) => `${(bytes / 1e9).toFixed(2)} GB`;
@@ -30,7 +31,7 @@ export function noSpace(address: string, path: string, need: number, free: numbe
 
 /** The error for a copy that failed. */
 export function copyFailed(address: string, path: string, seen: string): AppError {
-  const full = /No space left|disk full/i.test(seen);
+  const full = mentionsError(seen, 'full');
   return new AppError(full ? 'BACKUP-NO-SPACE' : 'BACKUP-COPY', {
     ...(full
       ? {

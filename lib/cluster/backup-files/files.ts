@@ -8,6 +8,7 @@ import type { InstalledAt } from '@/lib/cluster/records/node';
 import { freeKilobytes } from '@/lib/core/commands/files';
 import { requireVisible } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
+import { mentionsError } from '@/lib/core/system-errors';
 import type { HostContext } from '@/lib/runs/action';
 import type { RestoreBackupArgs, TakeBackupArgs } from './args';
 import { copyPart, listAndCopyPart, listEntries, type Part, parseEntries } from './commands';
@@ -83,7 +84,7 @@ async function runCopy(
     check: false,
   });
   ctx.signal.throwIfAborted();
-  if (exitCode !== 0 || /No space left/i.test(stderr))
+  if (exitCode !== 0 || mentionsError(stderr, 'full'))
     throw copyFailed(ctx.conn.address, to, stderr.trim().slice(-600) || `exit ${exitCode}`);
   return stdout;
 }

@@ -2,6 +2,7 @@ import { execWhole } from '@/lib/cluster/installations/remote';
 import { isHidden } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
+import { errorEnding } from '@/lib/core/system-errors';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { chosen, type Part } from './commands';
 
@@ -62,7 +63,7 @@ export interface LinksOfPart {
 }
 
 /** Running nodes delete directories, and only root can read a file system's own. */
-const HARMLESS = /: No such file or directory$|\/lost\+found.?: /;
+const HARMLESS = new RegExp(`: ${errorEnding('missing')}|/lost[+]found.?: `);
 
 /** Lists the links of each part, in the order of the parts. A part that does not exist has none. */
 export async function listLinks(remote: Remote, parts: readonly Part[]): Promise<LinksOfPart[]> {

@@ -1,8 +1,10 @@
 // The one test for an installation that is gone as a whole, as after a new system or without its disk.
+
 import type { InstalledAt } from '@/lib/cluster/records/node';
 import { shell } from '@/lib/core/commands/quote';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
+import { errorPattern } from '@/lib/core/system-errors';
 import { ROLE_FILES } from '@/lib/core/topology/roles';
 import { fileOf, pathsOf } from './paths';
 
@@ -10,7 +12,7 @@ import { fileOf, pathsOf } from './paths';
 export function missingCommand(at: InstalledAt): string {
   const files = Object.values(ROLE_FILES).map(({ config }) => fileOf(at, config));
   const { binary } = pathsOf(at);
-  return shell`[ -e ${binary} ] || LC_ALL=C ls -Ld -- ${[binary, ...files]} 2>&1 | grep -qv 'No such' || echo NOT-INSTALLED`;
+  return shell`[ -e ${binary} ] || LC_ALL=C ls -Ld -- ${[binary, ...files]} 2>&1 | grep -qvE ${errorPattern('missing')} || echo NOT-INSTALLED`;
 }
 
 export const showsMissing = (output: string): boolean => /^NOT-INSTALLED$/m.test(output);

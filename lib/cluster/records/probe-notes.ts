@@ -3,7 +3,7 @@ import 'server-only';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { type SettingKey, writeSetting } from '@/lib/platform/db/write-setting';
 import { json } from '@/lib/runs/store';
-import type { SkippedWork } from '@/lib/state/types';
+import type { Memory, SkippedWork } from '@/lib/state/types';
 
 /** Times are in ms since 1970, on Deck's clock. */
 export interface NodeStarts {
@@ -79,6 +79,7 @@ export interface OutageNote {
 
 interface Notes {
   outages: OutageNote[];
+  memory: Memory;
   leaders: LeaderNote[];
   lost: LostNote[];
   skipped: SkippedNote[];

@@ -21,7 +21,16 @@ export function controllersDownFindings(down: { alias: string }[]): Finding[] {
 }
 
 /** Returns the warning for a recovery that the gate would wait for. It does not block, because most recoveries finish. */
-export function recoveryFindings(state: ChunkState | undefined): Finding[] {
+export function recoveryFindings(state: ChunkState | undefined, unanswered?: string): Finding[] {
+  if (!state && unanswered)
+    return [
+      finding.warning('ROLLING-RECOVERY', {
+        en: 'Deck could not check whether data is being recovered. If it is, the run waits up to 60 minutes before it stops a node.',
+        zh: 'Deck 无法确认是否有数据正在恢复。如果有，任务在停止节点前最多等待 60 分钟。',
+        seen: unanswered,
+        remedy: { en: 'Review the operation again to repeat the check.', zh: '重新审阅该操作即可再次检查。' },
+      }),
+    ];
   if (!state || state.incomplete + state.recovering === 0) return [];
   const { chunks, incomplete, recovering } = state;
   return [

@@ -1,5 +1,5 @@
 import 'server-only';
-import { askSettled, onProvenLeader, strangerIn } from '@/lib/cluster/installations/sessions/leader';
+import { onProvenLeader, strangerIn } from '@/lib/cluster/installations/sessions/leader';
 import type { ResolvedInstallation } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { nodesOf } from '@/lib/core/topology/nodes';
@@ -10,10 +10,10 @@ import { restartInterval } from '@/lib/protocols/dolphindb/dynamic-config';
 import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { scalar } from '@/lib/protocols/dolphindb/values';
-import { withoutExited } from './exited-nodes';
 import { FailedQueries } from './failed-queries';
 import type { OperateFacts, Operation } from './operate-facts';
 import { strangerRefusal } from './refusals';
+import { nodeStatus } from './status-snapshot';
 
 const askMs = 3000;
 
@@ -88,7 +88,7 @@ async function dataFacts(
  */
 export async function operateFacts(input: FactsInput): Promise<OperateFacts> {
   const { controllers } = input;
-  const view = await withoutExited(await askSettled(controllers), input.installations ?? []);
+  const view = await nodeStatus(controllers, input.installations ?? []);
   const cutOff = controllers.flatMap(({ alias }, at) => (view.controllers[at]?.cutOff ? alias : []));
   const up = controllers.flatMap(({ alias }, at) => (view.controllers[at]?.reachable ? alias : []));
   const { leader } = view;

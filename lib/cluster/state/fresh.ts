@@ -3,13 +3,13 @@ import pMap from 'p-map';
 import { findNode } from '@/lib/cluster/installations/process/process-scan';
 import { processesOf } from '@/lib/cluster/installations/process/processes';
 import { CHECK_MS } from '@/lib/cluster/installations/remote';
-import { askSettled } from '@/lib/cluster/installations/sessions/leader';
 import { openNode } from '@/lib/cluster/installations/sessions/open-node';
 import { survey } from '@/lib/cluster/installations/sessions/survey';
 import { versionOf } from '@/lib/cluster/installations/sessions/version';
 import { controllersOf, nodesIn, type ResolvedInstallation } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import { isElecting, takeSnapshot } from '@/lib/cluster/rollout/status-snapshot';
 import { closeAfter } from '@/lib/core/async/closing';
 import { isAppError, toAppError } from '@/lib/core/errors';
 import { groupBy } from '@/lib/core/group-by';
@@ -120,7 +120,7 @@ export function freshState(cluster: ResolvedCluster): Promise<ClusterState> {
     await refreshUnfinished(cluster.id);
     const recorded = await recordedState(cluster.id);
     if (cluster.installations.length === 0) return recorded;
-    const asking = askSettled(controllersOf(cluster));
+    const asking = takeSnapshot(controllersOf(cluster));
     const byHost = groupBy(cluster.installations, ({ hostId }) => hostId).values();
     const [view, hosts] = await Promise.all([
       asking,
@@ -137,9 +137,13 @@ export function freshState(cluster: ResolvedCluster): Promise<ClusterState> {
       hosts.filter(isInDoubt).map(({ address }) => address),
       hosts.flatMap(({ address, signedIn }) => (signedIn ? [] : address)),
     );
+    // While Deck waited for the hosts, an election may have ended, or the leader may have dropped a dead host.
+    const isStale =
+      isElecting(view) ||
+      (view.leader && hosts.some(({ error, responding }) => error && !responding?.length));
     const state = withEvidence(
       recorded,
-      view,
+      isStale ? await takeSnapshot(controllersOf(cluster)) : view,
       hosts.map((host) => ({ ...host, peers: peers.get(host.address) })),
     );
     return withEmptied(cluster, state);

@@ -7,11 +7,11 @@ import { AppError } from '@/lib/core/errors';
 import type { ActionContext } from '@/lib/runs/action';
 import { withScripts, withWorkload } from './compare';
 import { compareItems, lacksRows, merged } from './items';
-import { describeMissing, type MissingWork } from './missing';
+import type { MissingWork } from './missing';
 import { readWorkload } from './read';
 import { storedWork, updateWork } from './store';
 import type { WorkItem, Workload } from './types';
-import { joined } from './words';
+import { describeMissing, joined } from './words';
 
 /** A script may leave work to a job, and subscribers reconnect on their own schedule. */
 const GRACE_MS = 15_000;

@@ -6,7 +6,6 @@ import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { onHost } from '@/lib/cluster/revisions/read-files';
 import { type NodeScripts, scriptsOf } from '@/lib/cluster/rollout/await-scripts';
 import { isAppError } from '@/lib/core/errors';
-import type { Text } from '@/lib/core/text';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { json } from '@/lib/runs/store';
@@ -15,7 +14,6 @@ import { withScripts, withWorkload } from './compare';
 import { NODES_AT_ONCE, readWorkload, readWorkloads } from './read';
 import { NOTHING, type StoredWork, storedWork, updateWork } from './store';
 import type { WorkItem, WorkState } from './types';
-import { joined, nameItems } from './words';
 
 const LOG_MS = 30_000;
 /** A node that has just started may still be subscribing, and its subscribers reconnecting. */
@@ -33,29 +31,6 @@ export async function missingWork(clusterId: string): Promise<MissingWork[]> {
   return (await storedWork(clusterId))
     .filter(({ missing, scriptError, unchecked }) => missing.length > 0 || scriptError || unchecked)
     .map((row) => ({ ...row, items: row.missing }));
-}
-
-/** Says what is wrong, without the script's error text. */
-export function describeMissing({ alias, items, expected, scriptError, unchecked }: MissingWork): Text {
-  const gone = nameItems(items);
-  const open = nameItems(expected);
-  const parts: Text[] = [];
-  if (items.length > 0)
-    parts.push({
-      en: `Not back on ${alias} since it stopped: ${gone.en}.`,
-      zh: `${alias} 停止后未恢复：${gone.zh}。`,
-    });
-  if (scriptError)
-    parts.push({
-      en: `A start-up script of ${alias} logged an error or did not finish.`,
-      zh: `${alias} 的启动脚本报错或未执行完毕。`,
-    });
-  if (unchecked)
-    parts.push({
-      en: `Deck could not check on ${alias}: ${open.en}. ${unchecked.en}`,
-      zh: `Deck 无法在 ${alias} 上确认：${open.zh}。${unchecked.zh}`,
-    });
-  return joined(parts, ' ', '');
 }
 
 async function scriptsNow(node: NodeArgs): Promise<NodeScripts | undefined> {

@@ -2,7 +2,7 @@ import { groupBy } from '@/lib/core/group-by';
 import { counted, type Locale, type Text } from '@/lib/core/text';
 import { fates } from './fates';
 import type { ListedItem } from './items';
-import type { WorkItem, WorkKind } from './types';
+import type { WorkItem, WorkKind, WorkState } from './types';
 
 const MAX_NAMES = 20;
 
@@ -78,4 +78,33 @@ export function describeFates(items: ListedItem[]): Text {
     return { en: `• ${en.charAt(0).toUpperCase()}${en.slice(1)}. ${fate.en}`, zh: `• ${zh}：${fate.zh}` };
   });
   return joined(lines);
+}
+
+/** Says what is wrong, without the script's error text. */
+export function describeMissing({
+  alias,
+  items,
+  expected,
+  scriptError,
+  unchecked,
+}: WorkState & { alias: string; items: WorkItem[] }): Text {
+  const gone = nameItems(items);
+  const open = nameItems(expected);
+  const parts: Text[] = [];
+  if (items.length > 0)
+    parts.push({
+      en: `Not back on ${alias} since it stopped: ${gone.en}.`,
+      zh: `${alias} 停止后未恢复：${gone.zh}。`,
+    });
+  if (scriptError)
+    parts.push({
+      en: `A start-up script of ${alias} logged an error or did not finish.`,
+      zh: `${alias} 的启动脚本报错或未执行完毕。`,
+    });
+  if (unchecked)
+    parts.push({
+      en: `Deck could not check on ${alias}: ${open.en}. ${unchecked.en}`,
+      zh: `Deck 无法在 ${alias} 上确认：${open.zh}。${unchecked.zh}`,
+    });
+  return joined(parts, ' ', '');
 }

@@ -1,8 +1,8 @@
 // @needs hosts=0
 import { existsSync, readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { createChannel } from '@/lib/alerts/channels';
-import { deliverDue } from '@/lib/alerts/deliver';
+import { createChannel } from '@/lib/alerts/channels/channels';
+import { deliverDue } from '@/lib/alerts/delivery/deliver';
 import { dataPath } from '@/lib/core/env';
 import { AppError } from '@/lib/core/errors';
 import { db } from '@/lib/platform/db/client';

@@ -1,8 +1,8 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
-import { heldChannels } from '@/lib/alerts/held-channels';
-import type { Channel } from '@/lib/alerts/send';
-import { sendAnnouncements } from '@/lib/alerts/send-alerts';
+import { heldChannels } from '@/lib/alerts/channels/held-channels';
+import { sendAnnouncements } from '@/lib/alerts/delivery/send-alerts';
+import type { Channel } from '@/lib/alerts/transports/send';
 import { isAppError, messageAndRemedy, toAppError } from '@/lib/core/errors';
 import { formatTime } from '@/lib/core/format/units';
 import { logger } from '@/lib/core/logger';

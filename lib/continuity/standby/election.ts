@@ -51,15 +51,17 @@ function reporter(): (notice: Notice, line: string) => void {
 
 async function awaitLease(store: LeaseStore, self: Instance) {
   const report = reporter();
-  let failedAt = elapsedMs();
+  let backAt: number | undefined;
   for (; ; await sleep(POLL_MS)) {
     try {
       const view = await store.read(dataPath());
       requireSameKey(view);
       const askedAt = elapsedMs();
+      backAt ??= askedAt;
       const lease = view.isHeld ? undefined : await store.acquire(self, LEASE_MS);
       // There is no gap before the first start, nor while another Deck has kept renewing its lease.
-      const isCovered = !view.holder || (view.isHeld && askedAt - failedAt > LEASE_MS + POLL_MS);
+      // A database that hung still executes the last renewal of a Deck that has given up since.
+      const isCovered = !view.holder || (view.isHeld && askedAt - backAt > LEASE_MS + WORK_MS);
       if (isCovered && openOutage()) recordOutage(undefined);
       if (lease) return { lease, askedAt, previous: view.holder };
       // After a crash, the lease may still be that of this Deck's earlier process.
@@ -72,7 +74,7 @@ async function awaitLease(store: LeaseStore, self: Instance) {
     } catch (error) {
       if (!isAppError(error) || !error.cause) throw error;
       report({ state: 'no-database', error }, `${error.text.en} / ${error.text.zh}`);
-      failedAt = elapsedMs();
+      backAt = undefined;
       void noteDatabaseDown(error);
     }
   }

@@ -1,10 +1,11 @@
 // A Deck that loses PostgreSQL restarts after 15 seconds, so what it knows of the outage is also kept in a file.
 import 'server-only';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
-import type { Channel } from '@/lib/alerts/send';
+import type { Channel } from '@/lib/alerts/transports/send';
 import { dataPath } from '@/lib/core/env';
 import { logger } from '@/lib/core/logger';
 import { singleton } from '@/lib/core/singleton';
+import { isSystemError } from '@/lib/core/system-errors';
 import type { Text } from '@/lib/core/text';
 
 /** A time during which Deck could not use its own database. */
@@ -26,7 +27,7 @@ function read(): DatabaseOutage | undefined {
     // The process that wrote it has not seen the database return.
     return { ...(JSON.parse(readFileSync(file(), 'utf8')) as DatabaseOutage), isConfirmed: true };
   } catch (err) {
-    if ((err as NodeJS.ErrnoException).code !== 'ENOENT')
+    if (!isSystemError(err, 'missing'))
       logger().warn({ err }, 'cannot read the record of the last database outage, so it is not reported');
     return undefined;
   }

@@ -1,6 +1,7 @@
+import { errorPattern } from '@/lib/core/system-errors';
+
 /** Files come and go under a running node, links may loop, and a reader such as `head` may close the pipe. */
-const HARMLESS =
-  'No such file|Not a directory|loop detected|levels of symbolic links|Broken pipe|write error|warning:';
+const HARMLESS = `${errorPattern('missing', 'not-directory', 'link-loop', 'broken-pipe')}|loop detected|write error|warning:`;
 
 /**
  * Returns a command that runs a pipeline, and exits with the reason if a `find` in it met a fault such as an I/O error.
@@ -8,6 +9,6 @@ const HARMLESS =
  */
 export const failingOnFindErrors = (pipeline: string): string =>
   [
-    `{ _errors=$( (export LC_ALL=C; ${pipeline}) 2>&1 >&3 | LC_ALL=C awk '/^find: / && !/${HARMLESS}|Permission denied/ && n++ < 5'); } 3>&1`,
+    `{ _errors=$( (export LC_ALL=C; ${pipeline}) 2>&1 >&3 | LC_ALL=C awk '/^find: / && !/${HARMLESS}|${errorPattern('denied')}/ && n++ < 5'); } 3>&1`,
     `[ -z "$_errors" ] || { printf '%s\\n' "$_errors" >&2; exit 74; }`,
   ].join('; ');

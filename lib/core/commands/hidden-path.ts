@@ -1,9 +1,11 @@
+import { errorCases } from '@/lib/core/system-errors';
+
 /**
  * Returns the condition that a path may exist although `[ -e ]` is false, as below a closed directory or on a failing
  * disk. It leaves the reason in `$_why`. The path is a shell word.
  */
 export const isHidden = (word: string): string =>
-  `{ [ ! -e ${word} ] && ! _why=$(LC_ALL=C stat -L -- ${word} 2>&1) && case $_why in (*': No such file or directory' | *': Not a directory') false ;; esac; }`;
+  `{ [ ! -e ${word} ] && ! _why=$(LC_ALL=C stat -L -- ${word} 2>&1) && case $_why in (${errorCases('missing', 'not-directory')}) false ;; esac; }`;
 
 /** Returns the command that exits with the reason unless the host can tell whether the path exists. */
 export const requireVisible = (word: string): string =>

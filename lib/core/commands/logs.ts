@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { errorCases, errorPattern } from '@/lib/core/system-errors';
 import { quote } from './quote';
 
 /** A log file's path and, to select one specific file, its identity `device.inode`. */
@@ -22,7 +23,7 @@ function locate({ path: file, identity }: LogFile): string[] {
   return [
     `f=${quote(file)}; d=${quote(path.posix.dirname(file))}; w=${quote(wanted || '-')}; g=$f`,
     `c=$(stat -Lc %d.%i -- "$f" 2>/dev/null) || c=-`,
-    `[ "$c" != - ] || case $(stat -L -- "$f" 2>&1) in *'Permission denied') echo denied; exit 0;; *'No such file'*|*'Not a directory') ;; *) stat -L -- "$f" >/dev/null;; esac`,
+    `[ "$c" != - ] || case $(stat -L -- "$f" 2>&1) in ${errorCases('denied')}) echo denied; exit 0;; ${errorCases('missing', 'not-directory')}) ;; *) stat -L -- "$f" >/dev/null;; esac`,
     wanted
       ? `if [ "$c" != "$w" ]; then g=$([ ! -d "$d" ] || find "$d/" -maxdepth 1 -ignore_readdir_race -type f -inum ${inode} | head -n 1); [ -n "$g" ] || { echo gone; exit 0; }; fi`
       : '',
@@ -69,12 +70,13 @@ const JOIN_ENTRIES = String.raw`{sub(/\r$/, ""); h = /^[0-9][0-9][0-9][0-9]-[0-9
 !h && n && n < 500 {n++; if (length(e) < 16000) e = e "\013" $0; next}
 {if (NR > 1) print substr(e, 1, 16000); e = $0; n = h}
 END {if (NR) print substr(e, 1, 16000)}`;
-const PAGE =
-  'NR <= k {next} t > b {m = 1; exit} {t += length($0) + 1; print "|" $0} END {print m ? "more" : "end"}';
+/** Keeps only as many of the last matches as a page of short lines can need. */
+const PAGE = `{a[NR] = $0; delete a[NR - k - int(b / 64) - 1]}
+END {for (i = NR - k; (i in a) && t <= b; i--) {t += length(a[i]) + 1; print "|" a[i]}; print (i > 0 ? "more" : "end")}`;
 
 /**
  * Returns the command that searches a range once per expression, so that no expression uses up another's page. It
- * prints each match after `|`, then `more` or `end`, packed as by `readLogParts`.
+ * prints each match after `|`, newest first, then `more` or `end`, packed as by `readLogParts`.
  */
 export function findCandidates(file: LogFile, expressions: Buffer[], order: CandidateOrder): string {
   const { from, to, skip, bytes } = order;
@@ -212,7 +214,7 @@ export function logFailure(stderr: string): string | undefined {
   const failed =
     /^([gm]?awk|gzip|tail|head|tr|grep|cut|od|stat|find): |^Killed|\d Killed|\b(gzip|tail|head|tr|cut|od|stat|find|nice): (command )?not found$/;
   // `head` closes the pipe once it has enough.
-  const harmless = /Broken pipe|write error$|trailing .* ignored|: warning: /;
+  const harmless = new RegExp(`${errorPattern('broken-pipe')}|write error$|trailing .* ignored|: warning: `);
   return stderr.split('\n').find((line) => failed.test(line) && !harmless.test(line));
 }
 

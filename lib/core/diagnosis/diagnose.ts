@@ -6,6 +6,7 @@ import type { Explanation } from './signature';
 
 const tableOrder = signatures.map(({ code }) => code);
 const ENTRY_LINES = 20;
+const UNKNOWN_SHOWN = 3;
 const VAGUE = new Set(['START-DATA-NODE-FAILED', 'START-CONTROLLER-FAILED']);
 
 /** A lower rank is more likely the cause: fatal problems, then those a node can survive, then messages without a known reason. */
@@ -30,6 +31,21 @@ export function diagnose(output: string): LogFinding | undefined {
 /** Returns why a running node exited, or why its next start failed, from its last log lines. Errors that a node survives never count. */
 export function diagnoseExit(lastLines: readonly string[]): LogFinding | undefined {
   return likeliestFirst(lastLines, true).find(({ impact }) => impact === 'fatal' || impact === 'startup');
+}
+
+/**
+ * Returns one line for each of the most frequent unknown errors, except single ones that `shown` has already. The counts
+ * are lower bounds, because a host sends only one example of each older error.
+ */
+export function unknownErrorLines(lines: readonly string[], shown: string): string[] {
+  const scanner = new LogScanner();
+  // A node's console output repeats lines of its log.
+  for (const line of new Set(lines)) scanner.add(line);
+  scanner.finish();
+  return scanner.unknown.mostFrequent(UNKNOWN_SHOWN).flatMap(({ count, line }) => {
+    if (count > 1) return `≥${count}× ${line}`;
+    return shown.includes(line.slice(0, 100)) ? [] : line;
+  });
 }
 
 /** Explains full disks, given by mount point. They outrank the log, which the node may not have been able to write. */

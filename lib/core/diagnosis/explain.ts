@@ -58,6 +58,12 @@ export function levelOf(line: string): string {
   return level === 'WARN' ? 'WARNING' : level;
 }
 
+/** Returns an entry without its head. Some errors end with the user's script, which says nothing about the cause. */
+export function ownMessage(entry: string, level: string = levelOf(entry)): string {
+  const [own = ''] = entry.replace(level ? HEAD : PREFIX, '').split(" script: '", 1);
+  return own.trim();
+}
+
 function match(signature: Signature, message: string): Explanation | undefined {
   const found = signature.pattern.exec(message);
   if (!found) return undefined;
@@ -94,9 +100,7 @@ function byText(message: string, level: string, running: boolean): Explanation |
 export function explainEntry(entry: string, running = false): Explanation | undefined {
   const level = levelOf(entry);
   if (level === 'DEBUG') return undefined;
-  // Some errors end with the user's script, which says nothing about the cause.
-  const [own = ''] = entry.replace(level ? HEAD : PREFIX, '').split(" script: '", 1);
-  const message = own.trim();
+  const message = ownMessage(entry, level);
   const startFailed = START_FAILED.test(message);
   const refIds = refIdsIn(message);
   const coded = refIds.map(explainRefId).find((known) => known !== undefined);

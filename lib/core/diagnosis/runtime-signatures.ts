@@ -104,12 +104,15 @@ export const runtimeSignatures: Signature[] = [
   sign(
     'LOG-REPLICAS-MISSING',
     'runtime',
-    /<DataNodeNotAvail>|fewer than the replication factor|No available replica for the chunk|(?:not enough|insufficient) (?:data ?nodes|replicas)/i,
+    /<DataNodeNotAvail>|fewer than the replication factor|No available replica for the chunk|Cannot find any replica information|no replica is available|(?:not enough|insufficient) (?:data ?nodes|replicas)/i,
     {
       en: 'Fewer data nodes are online than dfsReplicationFactor requires, or no replica of a partition can be reached.',
       zh: '在线数据节点数少于 dfsReplicationFactor，或某个分区没有可访问的副本。',
     },
-    { en: 'Start the data nodes that are down.', zh: '请启动已停止的数据节点。' },
+    {
+      en: 'Start the data nodes that are down. If all are running, check that no volume was removed, and compare the chunk’s versions in getClusterChunksStatus and getAllChunks. They can differ after an interrupted write.',
+      zh: '请启动已停止的数据节点。若所有节点都在运行，请确认没有磁盘卷被移除，并用 getClusterChunksStatus 和 getAllChunks 比较该 chunk 的版本：写入中断后，版本可能不一致。',
+    },
   ),
   sign(
     'LOG-NODE-NOT-READY',

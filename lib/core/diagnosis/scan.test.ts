@@ -61,3 +61,42 @@ test('an offline node is reported until the controller itself restarts', () => {
   expect(scan(...lost)).toEqual(['LOG-NODE-OFFLINE:2']);
   expect(scan(...lost, '<INFO> :Initializing AclManager with Raft enabled', started)).toEqual([]);
 });
+
+function unknownCounts(messages: string[]): number[] {
+  const scanner = new LogScanner(true);
+  for (const message of messages) scanner.add(`2024-01-05 09:30:00.123456 <ERROR> :${message}`);
+  scanner.finish();
+  return scanner.unknown.mostFrequent(Number.POSITIVE_INFINITY).map(({ count }) => count);
+}
+
+test('unknown errors are grouped by their wording, whatever their paths, names and numbers', () => {
+  expect(
+    unknownCounts([
+      ...['[/a/price.col]. 50', '[dfs://b]. 7', "'my table'. 1f0c-abcd"].map((each) => `Can't use ${each}`),
+      ...['dn1', 'dn2, dn3'].map((each) => `stale report from ${each}`),
+      ...['S99001', 'S99002'].map((each) => `Odd. RefId: ${each}`),
+    ]),
+  ).toEqual([3, 2, 1, 1]);
+});
+
+test('known errors, script errors and those of a normal shutdown are not unknown', () => {
+  expect(
+    unknownCounts([
+      'Out of memory',
+      'Failed to read the request with IO error type 1',
+      'Wrong. RefId: S02000',
+      'Syntax Error: [line #1] Cannot recognize the token prcie',
+      ' The socket server ended.',
+      'AsynchronousSubscriberImp::run Shut down the subscription daemon.',
+    ]),
+  ).toEqual([]);
+});
+
+test('a frequent error is found late among thousands of others, of which few are kept', () => {
+  const word = (n: number): string => String(n).replace(/\d/g, (digit) => 'ghijklmnop'.charAt(Number(digit)));
+  const counts = unknownCounts(
+    Array.from({ length: 6000 }, (_, n) => (n >= 3000 && n % 30 === 0 ? 'Version Conflict' : word(n >> 1))),
+  );
+  expect(counts[0]).toBe(100);
+  expect(counts.length).toBeLessThanOrEqual(400);
+});

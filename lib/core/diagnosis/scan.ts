@@ -1,7 +1,9 @@
-import { explainEntry, levelOf } from './explain';
+import { isScriptError, refIdsIn } from './error-codes';
+import { explainEntry, levelOf, ownMessage } from './explain';
 import { asWritten } from './pasted';
 import type { Explanation } from './signature';
 import { completesStart, showsStarting } from './start-phase';
+import { UnknownErrors } from './unknown-errors';
 
 /** A known problem at a position in a log. */
 export interface LogFinding extends Explanation {
@@ -27,9 +29,13 @@ const FOLLOW_UPS: Record<string, string[]> = {
   'START-RAFT-DAMAGED': ['START-CONTROLLER-FAILED'],
 };
 const FOLLOW_UP_LINES = 20;
+/** A user's typo, and the two errors of every shutdown. */
+const HARMLESS = /^(?:$|Syntax Error|The socket server ended|AsynchronousSubscriberImp::run Shut down)/;
 
 /** Reads one log line by line in constant memory, and keeps the last occurrence of each known problem. */
 export class LogScanner {
+  /** Complete after `finish`. */
+  readonly unknown = new UnknownErrors();
   private readonly found = new Map<string, LogFinding>();
   private pending: { text: string; lineNumber: number; hasLevel: boolean } | undefined;
   private lineNumber = 0;
@@ -70,11 +76,20 @@ export class LogScanner {
       for (const code of UNTIL_STOPPED) this.found.delete(code);
     }
     const known = explainEntry(text, this.running);
+    if (!known && levelOf(text) === 'ERROR') this.countUnknown(text, lineNumber);
     if (!known) return;
     if (known.impact === 'stop' || known.impact === 'fatal') this.running = false;
     if (known.impact === 'stop') for (const code of UNTIL_STOPPED) this.found.delete(code);
     if (!this.followsCause(known.code, lineNumber))
       this.found.set(known.code, { ...known, lineNumber, line: text.trim().slice(0, SHOWN_CHARS) });
+  }
+
+  private countUnknown(text: string, lineNumber: number): void {
+    const message = ownMessage(text);
+    if (HARMLESS.test(message) || refIdsIn(message).some(isScriptError)) return;
+    // Known, but a problem only during a start.
+    if (this.running && explainEntry(text)) return;
+    this.unknown.add(message, text.trim().slice(0, SHOWN_CHARS), lineNumber);
   }
 
   private followsCause(code: string, lineNumber: number): boolean {

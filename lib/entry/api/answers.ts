@@ -1,6 +1,7 @@
 // What works, why not and what to do next, as the API publishes it.
 import { z } from 'zod';
 import type * as model from '@/lib/state/answers';
+import { effectKinds } from '@/lib/state/effect';
 import { EpochMs, named, Service, Text } from './schemas';
 import { commandOf } from './step-command';
 
@@ -38,6 +39,9 @@ export const Answers = named(
   z.object({
     headline: Text.describe('One sentence that says what works.'),
     service: Service,
+    effect: z
+      .object({ kind: z.enum(effectKinds), headline: Text })
+      .describe('What clients experience. Unlike `service`, it also covers failures that come and go.'),
     incidents: z.array(Incident).describe('One per cause, worst first.'),
     nextStep: Step.extend({
       otherwise: Step.optional().describe(

@@ -128,7 +128,7 @@ async function dispatch(request: Request, headers: Headers): Promise<Response> {
     const role = await authorize(access, route.role, params, route.on);
     const scope = { access, clusterId: params.clusterId };
     Object.assign(params, await idsOf(params, scope));
-    if (method !== 'GET') await requireUnlocked(params, route);
+    if (method !== 'GET') await requireUnlocked(params, route, access);
     const query = parseStrictly(route.query ?? Nothing, queryOf(url));
     const body = route.upload ? {} : parseStrictly(route.body ?? Nothing, await readJson(request));
     const result = await route.handle({

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { kinds } from '@/lib/alerts/kinds';
+import { checks } from '@/lib/alerts/checks/list';
 import { fingerprintOf } from '@/lib/change-control/fingerprint';
 import type { Subject } from '@/lib/change-control/subject';
 import { AppError } from '@/lib/core/errors';
@@ -8,7 +8,6 @@ import { codeTargets } from '@/lib/core/remedies/code-targets';
 import { pageRoutes, partsOf, type Target } from '@/lib/core/remedies/target';
 import { sha256 } from '@/lib/core/sha256';
 import type { Text } from '@/lib/core/text';
-import { alertRemedy } from '@/lib/health/sources/alert-remedy';
 import { runError } from '@/lib/runs/error-view';
 import { openApiDocument } from './openapi';
 
@@ -16,8 +15,7 @@ import { openApiDocument } from './openapi';
 const CONSOLE_ONLY = /\.test\.|testing\/|generated|identity\/sign-in|workspace\/query|monitoring\/logs/;
 const CONSOLE_ONLY_TEXT = /Sign-in settings|“New token”|“Source: automatic”|^Existing data is not moved/;
 /** The remedies in these files get their targets by alert rule or by code. */
-const IN_BROWSER =
-  /^alerts\/kinds|replicas\/health\/alert|certificate-trust|config-signatures|syslog\/advice/;
+const IN_BROWSER = /^alerts\/checks\/|certificate-trust|config-signatures|syslog\/advice/;
 const LIST = /\btargets"?: \[((?:[^[\]]|\[\])*)\]/g;
 const PAIR =
   /(?:\ben"?:|\btext\()\s*(['"`])(.*)\1,\s*(?:"?zh"?:\s*)?(['"`])(.*)\3(?:,\s*"?targets"?: \[((?:[^[\]]|\[\])*)\])?/g;
@@ -47,9 +45,9 @@ const texts = [
         isRemedy: !NOTICE.test(en) && !DESCRIPTION.test(source.slice(Math.max(0, index - 200), index)),
       })),
     ),
-  ...Object.keys(kinds).map((kind) => ({
+  ...Object.keys(checks).map((kind) => ({
     targets: [],
-    ...alertRemedy(kind as keyof typeof kinds),
+    ...checks[kind as keyof typeof checks].remedy,
     file: kind,
     isRemedy: true,
   })),

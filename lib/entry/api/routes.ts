@@ -17,6 +17,7 @@ import { draftRoutes } from './routes/drafts';
 import { healthRoutes } from './routes/health';
 import { hostMaintenanceRoutes } from './routes/host-maintenance';
 import { hostRoutes } from './routes/hosts';
+import { incidentRoutes } from './routes/incidents';
 import { logRoutes } from './routes/logs';
 import { maintenanceRoutes } from './routes/maintenance';
 import { offsiteRoutes } from './routes/offsite';
@@ -69,6 +70,7 @@ export const apiRoutes: readonly ApiRoute[] = [
   ...packageRoutes,
   ...upgradeRoutes,
   ...alertRoutes,
+  ...incidentRoutes,
   ...backupPolicyRoutes,
   ...accountRoutes,
   ...alertRuleRoutes,

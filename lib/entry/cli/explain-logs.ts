@@ -1,8 +1,10 @@
 import { createReadStream } from 'node:fs';
 import { levelOf } from '@/lib/core/diagnosis/explain';
 import { type LogFinding, LogScanner } from '@/lib/core/diagnosis/scan';
+import type { UnknownErrors } from '@/lib/core/diagnosis/unknown-errors';
 import { decodeLines } from '@/lib/core/encoding/decode-stream';
 import { show } from '@/lib/core/show';
+import { errnoText } from '@/lib/core/system-errors';
 import { UsageError } from './usage-error';
 
 /** A known problem in a log file. */
@@ -24,10 +26,7 @@ const CONTROL = /[\x01-\x08\x0e-\x1a]/g;
 const ARCHIVE = /^(?:PK\x03\x04|BZh\d1AY|Rar!\x1a|.{0,4}7zXZ)/;
 
 const REASONS: Record<string, string> = {
-  ENOENT: 'no such file or directory',
-  ENOTDIR: 'not a directory',
   EISDIR: 'is a directory; give the paths of the log files in it instead',
-  EACCES: 'permission denied',
   Z_BUF_ERROR: 'the gzip file is incomplete',
   Z_DATA_ERROR: 'the gzip file is damaged',
 };
@@ -51,7 +50,7 @@ async function scan(file: string, scanner: LogScanner): Promise<string | undefin
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === undefined) throw error;
-    return REASONS[code] ?? `cannot be read (${code})`;
+    return REASONS[code] ?? errnoText(code) ?? `cannot be read (${code})`;
   }
   // A log that only starts with damaged bytes is still a log.
   if (hasLogLines || !isBinary(sample)) return undefined;
@@ -59,7 +58,9 @@ async function scan(file: string, scanner: LogScanner): Promise<string | undefin
 }
 
 /** Returns each known problem in a log (`-` is standard input) once, with its last line. With `unreadable`, only a part was read. */
-export async function explainLog(file: string): Promise<{ troubles: Trouble[]; unreadable?: string }> {
+export async function explainLog(
+  file: string,
+): Promise<{ troubles: Trouble[]; unknown: UnknownErrors; unreadable?: string }> {
   const scanner = new LogScanner();
   const reason = await scan(file, scanner);
   const troubles = scanner
@@ -67,7 +68,7 @@ export async function explainLog(file: string): Promise<{ troubles: Trouble[]; u
     .filter(({ impact }) => impact !== 'stop')
     .map(({ line, lineNumber, ...known }) => ({ ...known, file, line: lineNumber, seen: line }));
   const name = file === '-' ? 'standard input' : [...file].map(show).join('');
-  return { troubles, ...(reason && { unreadable: `${name}: ${reason}` }) };
+  return { troubles, unknown: scanner.unknown, ...(reason && { unreadable: `${name}: ${reason}` }) };
 }
 
 /** Returns the known problems in several logs; throws `UsageError` naming the first that cannot be read. */

@@ -48,6 +48,28 @@ test.each<[string, string | Buffer]>([
   });
 });
 
+test.each(['utf8', 'gbk', 'utf16'])(
+  'unknown errors in %s are grouped and masked, beside the same JSON',
+  async (encoding) => {
+    const lines = ['Version Conflict', ...[1, 2].map((n) => `行情 ${n} failed: password=Hunter22`)];
+    const log = lines.map((line) => `${at} <ERROR> :${line}\n`).join('');
+    const { err, ...rest } = await explain(write('unknown.log', iconv.encode(log, encoding)));
+    expect(rest).toEqual({ code: 0, rows: [] });
+    expect(err).toMatch(/does not recognise: 3\..*\n +2× .*:3 +行情 2 failed.*\n +1× .*Version Conflict\n$/);
+    expect(err).not.toContain('Hunter22');
+  },
+);
+
+test.each([
+  'No available replica for the chunk FileBlock[/market/domain, 1f0c]',
+  'Cannot find any replica information about this partition FileBlock[/market/domain, 1f0c] on the controller',
+  "Can't drop partition Tablet[/market/20250303/2, 1f0c] because no replica is available.",
+])('names the missing replica, with advice for running nodes too: %s', async (line) => {
+  expect((await explain(write('replica.log', `${at} <ERROR> :${line}`))).rows).toMatchObject([
+    { code: 'LOG-REPLICAS-MISSING', remedy: expect.stringContaining('versions') },
+  ]);
+});
+
 const noise = createHash('shake256', { outputLength: 4000 }).update('x').digest();
 
 test.each<[string, () => string]>([

@@ -1,5 +1,6 @@
 import { isAppError } from '@/lib/core/errors';
 import { show } from '@/lib/core/show';
+import { errnoText } from '@/lib/core/system-errors';
 import { readArguments } from './commands/arguments';
 import { resolve } from './commands/resolve';
 import { printable } from './printable';
@@ -34,11 +35,6 @@ async function run(argv: string[]): Promise<number> {
 }
 
 const REASONS: Record<string, string> = {
-  ENOENT: 'no such file or directory',
-  ENOTDIR: 'not a directory',
-  EISDIR: 'is a directory',
-  EACCES: 'permission denied',
-  EROFS: 'read-only file system',
   ENOSPC: 'no space left on the disk',
   ELOOP: 'is a symbolic link; Deck does not write files through symbolic links',
 };
@@ -47,7 +43,8 @@ function explain(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   if (error instanceof UsageError) return error.message;
   const { code, path } = error as NodeJS.ErrnoException;
-  if (code !== undefined && path !== undefined) return `${show(path)}: ${REASONS[code] ?? code}`;
+  if (code !== undefined && path !== undefined)
+    return `${show(path)}: ${REASONS[code] ?? errnoText(code) ?? code}`;
   return error.stack ?? error.message;
 }
 

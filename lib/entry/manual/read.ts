@@ -2,6 +2,7 @@ import 'server-only';
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { AppError } from '@/lib/core/errors';
+import { isSystemError } from '@/lib/core/system-errors';
 import type { Locale } from '@/lib/core/text';
 import { fileOf } from './page-files';
 import type { ManualText } from './render';
@@ -15,7 +16,7 @@ async function readDoc(name: string): Promise<Buffer> {
   try {
     return await readFile(path.join(process.cwd(), 'docs', name));
   } catch (error) {
-    throw (error as NodeJS.ErrnoException).code === 'ENOENT' ? noSuchPage() : error;
+    throw isSystemError(error, 'missing') ? noSuchPage() : error;
   }
 }
 

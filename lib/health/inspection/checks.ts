@@ -14,6 +14,8 @@ import { checkPlugins, checkVersions } from './versions';
 
 export interface Check extends Pick<InspectedCheck, 'id' | 'title' | 'page'> {
   clusterOnly?: true;
+  /** It finds traces of earlier events. The others find risks. */
+  nature?: 'past';
   /** Pure. */
   run(facts: InspectionFacts): Outcome;
 }
@@ -119,6 +121,7 @@ export const CHECKS: Check[] = [
     id: 'core-files',
     title: { en: 'Core files', zh: 'core 文件' },
     page: 'logs',
+    nature: 'past',
     run: ({ hosts }) => checkCoreFiles(hosts),
   },
   {

@@ -1,6 +1,8 @@
 // Finds where the kernel puts core files, and lists them: https://man7.org/linux/man-pages/man5/core.5.html
+
 import { posix } from 'node:path';
 import { shell } from '@/lib/core/commands/quote';
+import { errorEnding, errorPattern } from '@/lib/core/system-errors';
 
 const NEW_MINUTES = 7 * 24 * 60;
 const MAX_FILES = 200;
@@ -48,12 +50,12 @@ done`;
 export function directoryCommand({ path, glob, depth }: CoreDirectory): string {
   return [
     shell`d=${path}`,
-    `stat -L --printf 'OWNER %u %g %a\\0' "$d" 2>&1 | sed 's/.*Permission denied$/DENIED/'; printf '\\0'`,
+    `stat -L --printf 'OWNER %u %g %a\\0' "$d" 2>&1 | sed -r 's/.*${errorEnding('denied')}/DENIED/'; printf '\\0'`,
     `[ ! -d "$d" ] || { [ -r "$d" ] && [ -x "$d" ]; } || printf 'DENIED\\0'`,
     shell`{ { find -H "$d" -maxdepth ${depth} -name lost+found -prune -o -name ${HANDLED} -prune -o -type f -name ${glob} -mmin ${`-${NEW_MINUTES}`} -printf '%T@ %p\\0' |`,
     shell`sort -zrn | sed -zn ${`1,${MAX_FILES}s/^[^ ]* //p`} | xargs -0 sh -c ${DESCRIBE} sh; } 2>&1 >&3 |`,
     // Files may vanish, and an unreadable one is judged by its name.
-    `sed -n '/No such file/d; /^od: .*Permission denied/d; s/.*: /FAILED /p' | tail -n 1 | tr '\\n' '\\0'; } 3>&1`,
+    `sed -rn '/${errorPattern('missing')}/d; /^od: .*${errorPattern('denied')}/d; s/.*: /FAILED /p' | tail -n 1 | tr '\\n' '\\0'; } 3>&1`,
   ].join('\n');
 }
 

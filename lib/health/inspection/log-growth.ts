@@ -1,4 +1,5 @@
 // Large logs that DolphinDB never deletes.
+
 import { posix } from 'node:path';
 import { logOf, pathsOf } from '@/lib/cluster/installations/paths';
 import type { NodeArgs } from '@/lib/cluster/records/node';
@@ -8,6 +9,7 @@ import { expandForNode } from '@/lib/core/config/expand';
 import { formatBytes } from '@/lib/core/format/units';
 import { below } from '@/lib/core/lint/version';
 import { finding } from '@/lib/core/make-finding';
+import { errorPattern } from '@/lib/core/system-errors';
 import { isWorker } from '@/lib/core/topology/nodes';
 import { configFileOf, runsQueries } from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
@@ -108,7 +110,7 @@ export function sizeCommand({ dir, patterns }: Logs): string {
   // An error comes before the sum, and replaces it.
   return `{ find ${path} -maxdepth 1 -type f \\( ${names} \\) -printf '%s\\n' | head -n ${MOST_FILES} |
 awk '{ sum += $1 } END { printf "%.0f\\n", sum }'; } 2>&1 |
-awk -F ': ' '/No such file|Broken pipe|write error/ { next } !seen++ { printf "%s", $NF }'`;
+awk -F ': ' '/${errorPattern('missing', 'broken-pipe')}|write error/ { next } !seen++ { printf "%s", $NF }'`;
 }
 
 function growing(

@@ -1,3 +1,4 @@
+import { checkOf } from '@/lib/alerts/checks/list';
 import { keepsDown, type Maintenance } from '@/lib/cluster/records/maintenance';
 import type { ProbeOutcome, ProbeProblem } from '@/lib/monitoring/probes/results';
 
@@ -7,9 +8,7 @@ const why = { en: 'A host was in maintenance during this check.', zh: '检查时
 export function withoutMaintenance({ problems, gaps }: ProbeOutcome, all: Maintenance[]): ProbeOutcome {
   const hosts = all.filter(keepsDown);
   const isExpected = ({ rule, subject }: ProbeProblem): boolean =>
-    rule === 'read-failed' || rule === 'write-failed'
-      ? hosts.some(({ isOutage }) => isOutage)
-      : rule !== 'removed-node-running' && hosts.some(({ address }) => address === subject);
+    hosts.some((host) => checkOf(rule)?.isProbeExcused?.(host, subject));
   return {
     problems: problems.filter((each) => !isExpected(each)),
     gaps: [...gaps, ...problems.filter(isExpected).map(({ subject }) => ({ subject, why }))],

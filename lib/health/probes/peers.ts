@@ -1,4 +1,6 @@
 // Whether the hosts reach each other's nodes. Pure.
+
+import type { AlertKind } from '@/lib/alerts/checks/list';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { groupBy } from '@/lib/core/group-by';
 import { connectTo, parseReached } from '@/lib/inventory/hosts/probe/reach-commands';
@@ -61,7 +63,7 @@ export function blockedPaths(questions: PeerQuestion[], { outputs }: Answers): s
   });
 }
 
-export function peerProblems(names: string[]): ProbeProblem[] {
+export function peerProblems(names: string[]): ProbeProblem<AlertKind>[] {
   if (names.length === 0) return [];
   const problem = {
     rule: 'peer-unreachable' as const,

@@ -2,7 +2,7 @@
 
 import { execFileSync } from 'node:child_process';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { logHitsOf, logScanOf, sampleLogLines } from '@/lib/alerts/log-lines';
+import { logHitsOf, logScanOf, sampleLogLines } from '@/lib/alerts/observe/logs/log-lines';
 import * as remote from '@/lib/cluster/installations/remote';
 import { checkDrift } from '@/lib/cluster/revisions/drift';
 import { collectFaults } from '@/lib/core/scheduler/faults';

@@ -1,5 +1,6 @@
 // Does a removed node run again? Deck asks its port as a guest, because the host may have left with it.
 import 'server-only';
+import type { AlertKind } from '@/lib/alerts/checks/list';
 import { checkIdentity } from '@/lib/cluster/installations/sessions/identity';
 import { identityAt } from '@/lib/cluster/installations/sessions/open-node';
 import { witness } from '@/lib/cluster/installations/sessions/port-verifier';
@@ -12,7 +13,7 @@ import { howToDisable, type RemovedNode, removedNodesOf } from '@/lib/operations
 import { findUnfinishedChange } from '@/lib/operations/nodes/unfinished-change';
 import { db } from '@/lib/platform/db/client';
 
-const rule = 'removed-node-running';
+const rule: AlertKind = 'removed-node-running';
 const RECENT_MS = 86_400_000;
 const ASK_MS = 3000;
 /** A slow reply must not clear the alert. */

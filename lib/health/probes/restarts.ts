@@ -1,6 +1,6 @@
 // Notices restarts by the nodes' processes, so that one between two polls counts too.
 import 'server-only';
-import { RESTARTS_MS } from '@/lib/alerts/observe-service';
+import { RESTARTS_MS } from '@/lib/alerts/checks/restarts';
 import { openNode } from '@/lib/cluster/installations/sessions/open-node';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';

@@ -1,4 +1,6 @@
 // Sums up the nodes of each host, because they usually share a cause. Pure.
+
+import type { AlertKind } from '@/lib/alerts/checks/list';
 import { groupBy } from '@/lib/core/group-by';
 import { type Text, targetsOf } from '@/lib/core/text';
 import type { ProbeProblem } from '@/lib/monitoring/probes/results';
@@ -12,7 +14,7 @@ const joined = (texts: Text[]): Text => ({
   ...targetsOf(...texts),
 });
 
-function startProblems(subject: string, outlooks: Outlook[]): ProbeProblem[] {
+function startProblems(subject: string, outlooks: Outlook[]): ProbeProblem<AlertKind>[] {
   const all = outlooks.flatMap(({ hazards }) => hazards);
   if (all.length === 0) return [];
   const alike = [...groupBy(all, ({ rule }) => rule).values()];
@@ -34,7 +36,7 @@ function startProblems(subject: string, outlooks: Outlook[]): ProbeProblem[] {
   ];
 }
 
-export function writeProblems(subject: string, outlooks: Outlook[]): ProbeProblem[] {
+export function writeProblems(subject: string, outlooks: Outlook[]): ProbeProblem<AlertKind>[] {
   const faults = outlooks.flatMap(({ unwritable }) => unwritable);
   if (faults.length === 0) return [];
   const names = outlooks.flatMap(({ node, unwritable }) => (unwritable.length > 0 ? node.alias : []));
@@ -56,7 +58,7 @@ export function writeProblems(subject: string, outlooks: Outlook[]): ProbeProble
   return [{ rule: 'directory-unwritable', subject, message: joined([what, ...causes]), seen, names }];
 }
 
-export const hostProblems = (outlooks: Outlook[]): ProbeProblem[] =>
+export const hostProblems = (outlooks: Outlook[]): ProbeProblem<AlertKind>[] =>
   [...groupBy(outlooks, ({ node }) => node.address)].flatMap(([address, own]) => [
     ...startProblems(address, own),
     ...writeProblems(address, own),

@@ -1,10 +1,11 @@
-import { cutText } from '@/lib/alerts/chat-text';
-import { moreAlerts } from '@/lib/alerts/compose';
+import { moreAlerts } from '@/lib/alerts/delivery/compose';
+import { cutText } from '@/lib/alerts/transports/chat-text';
 import type { Locale, Text } from '@/lib/core/text';
 import type { Announcement } from '@/lib/platform/announcements/announce';
 import { countWords, levelWords, verdictWords } from '../words';
+import { headline } from './headline';
 import type { Known, Report } from './types';
-import { changeCounts, changeWords, headline, reportsPath, reportTitle } from './words';
+import { changeCounts, changeWords, reportsPath, reportTitle } from './words';
 
 const LISTED = 20;
 const LINE_BYTES = 240;

@@ -1,8 +1,8 @@
 // @needs hosts=0
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Preset } from '@/lib/alerts/channel-schemas';
-import { createChannel, deleteChannel } from '@/lib/alerts/channels';
-import { deliverDue } from '@/lib/alerts/deliver';
+import type { Preset } from '@/lib/alerts/channels/channel-schemas';
+import { createChannel, deleteChannel } from '@/lib/alerts/channels/channels';
+import { deliverDue } from '@/lib/alerts/delivery/deliver';
 import { announce } from '@/lib/platform/announcements/announce';
 import { db } from '@/lib/platform/db/client';
 import { type HttpSink, httpSink } from '@/lib/testing/alerts/http-sink';

@@ -1,7 +1,5 @@
-import { isIncluded } from '@/lib/alerts/causes';
-import { subjectLabel } from '@/lib/alerts/words';
 import type { Text } from '@/lib/core/text';
-import { type ChangeKind, changeKinds, type Known, type Report } from './types';
+import { type ChangeKind, changeKinds, type Report } from './types';
 
 export const reportTitle: Text = { en: 'Health report', zh: '健康报告' };
 
@@ -24,19 +22,6 @@ export function changeCounts({ previous, changes }: Report): Text {
   return {
     en: parts.map(({ en, count }) => `${count} ${en.toLowerCase()}`).join(', '),
     zh: parts.map(({ zh, count }) => `${zh} ${count} 项`).join('，'),
-  };
-}
-
-const NAMED = 3;
-
-/** A problem's title with the first of its subjects. */
-export function headline({ title, subjects }: Known): Text {
-  const all = subjects.filter((each) => each && !isIncluded(each) && !each.includes(title.en));
-  if (all.length === 0) return title;
-  const names = all.length > NAMED ? [...all.slice(0, NAMED), `+${all.length - NAMED}`] : all;
-  return {
-    en: `${title.en} (${names.join(', ')})`,
-    zh: `${title.zh}（${names.map((name) => subjectLabel(name).zh).join('、')}）`,
   };
 }
 

@@ -1,50 +1,13 @@
-import { subjectHref } from '@/lib/alerts/href';
-import { kinds } from '@/lib/alerts/kinds';
-import { observe, observeGone } from '@/lib/alerts/observe';
-import type { AlertKind, Observation, Severity } from '@/lib/alerts/types';
+import { type Observation, observe, observeGone } from '@/lib/alerts/checks/judge';
+import { type AlertKind, checkOf, checks } from '@/lib/alerts/checks/list';
+import { subjectHref } from '@/lib/alerts/checks/present';
+import type { Severity } from '@/lib/alerts/severity';
 import type { Text } from '@/lib/core/text';
-import { probeOf } from '@/lib/monitoring/probes/results';
 import { areaOf } from '../checks';
 import type { HealthFacts } from '../facts';
-import type { CheckName, CheckState, Problem } from '../problem';
-import { alertRemedy } from './alert-remedy';
+import type { CheckState, Problem } from '../problem';
 
-/** The check whose result each rule reads. The first match counts, and the other rules read the node status. */
-const READS: [RegExp, CheckName | 'runs'][] = [
-  [/^ssh-/, 'readiness'],
-  [/^clock-/, 'clocks'],
-  [/^replica-/, 'replicas'],
-  [/^licence-/, 'licence'],
-  [/^(config|restart)-/, 'configuration'],
-  [/^(backup|table|restore|database|offsite)-/, 'backups'],
-  [/^(job|work|stream|replication)-/, 'streams'],
-  [/^log-/, 'logs'],
-  [/^run-/, 'runs'],
-];
-
-/** An alert links to its evidence. These are fixed elsewhere. */
-const FIX_PAGES: Partial<Record<AlertKind, string>> = {
-  'node-down': '',
-  'start-at-risk': '/hosts',
-  'directory-unwritable': '/hosts',
-  'peer-unreachable': '/hosts',
-  'removed-node-running': '/hosts',
-  'read-failed': 'logs',
-  'write-failed': 'logs',
-  'databases-missing': '',
-  'disk-low': 'data',
-  'memory-high': 'work',
-  'replica-damaged': 'data/replicas',
-  'licence-expired': 'licence',
-  'licence-expiring': 'licence',
-  'config-drift': 'config/drift',
-  'restart-pending': 'config/revisions',
-};
-
-/** Good news, and what the page lists as "not checked". */
-const NO_PROBLEM: string[] = ['run-ended', 'status-stale', 'service-unknown'];
-
-type Seen = Omit<Observation, 'state'> & { at?: number };
+type Seen = Omit<Observation, 'state'>;
 
 const idOf = ({ kind, subject }: Pick<Seen, 'kind' | 'subject'>): string => `${kind} ${subject}`;
 
@@ -53,7 +16,7 @@ function observed({ scene, rules, alerts }: HealthFacts): Seen[] {
   const all = rules.map((rule) => ({
     ...rule,
     enabled: true,
-    threshold: rule.kind === 'restart-pending' ? 0 : rule.threshold,
+    threshold: checks[rule.kind].healthThreshold ?? rule.threshold,
   }));
   const observations = observe(scene, all);
   const open = alerts.map(
@@ -69,37 +32,36 @@ function observed({ scene, rules, alerts }: HealthFacts): Seen[] {
   const states = new Map(
     [...observeGone(scene, open), ...observations].map((each) => [idOf(each), each.state]),
   );
-  // The rule skips a node during and just after a run.
-  for (const { alias, health } of scene.status?.nodes ?? [])
-    if (health === 'running') states.set(idOf({ kind: 'node-down', subject: alias }), 'good');
   return [
     ...observations.filter(({ state }) => state === 'bad'),
     // An open alert stands until Deck sees that it is over.
     ...open.filter((each) => (states.get(idOf(each)) ?? 'between') === 'between'),
-  ].filter(({ kind }) => kind in kinds && !NO_PROBLEM.includes(kind));
+  ];
 }
 
-/** Returns what the alert rules find now. */
-export function alertProblems(facts: HealthFacts, checks: CheckState[]): Problem[] {
-  const { clusterId, scene, rules, hosts } = facts;
-  return observed(facts).map(({ kind, subject, severity, message, seen, names, at, remedy }): Problem => {
-    const check = probeOf(kind) ?? READS.find(([pattern]) => pattern.test(kind))?.[1] ?? 'nodes';
+/** Returns what the checks that also alert find now. */
+export function alertProblems(facts: HealthFacts, readings: CheckState[]): Problem[] {
+  const { clusterId, scene, rules, hosts, alerts } = facts;
+  const raised = new Map(
+    alerts.map(({ rule, subject, raisedAt }) => [`${rule} ${subject}`, raisedAt.getTime()]),
+  );
+  return observed(facts).flatMap((found): Problem | [] => {
+    const { kind, subject, seen } = found;
+    const check = checkOf(kind);
+    if (!check?.source) return [];
     const hostId = hosts.find(({ address }) => address === subject)?.id;
     return {
+      ...found,
       key: kind,
-      area: check === 'runs' ? check : areaOf(check),
-      level: severity ?? rules.find((rule) => rule.kind === kind)?.severity ?? 'warning',
-      title: kinds[kind].name,
-      subject,
-      names: kind === 'config-drift' ? scene.facts.drift : names,
-      message,
-      seen,
-      at: at ?? checks.find(({ name }) => name === check)?.at ?? scene.now,
-      remedy: remedy ?? alertRemedy(kind),
+      area: check.source === 'runs' ? 'runs' : areaOf(check.source),
+      level: found.severity ?? rules.find((rule) => rule.kind === kind)?.severity ?? 'warning',
+      nature: found.nature ?? check.nature,
+      title: check.name,
+      names: found.affects ?? found.names,
+      at: found.at ?? readings.find(({ name }) => name === check.source)?.at ?? scene.now,
+      raisedAt: raised.get(idOf(found)),
       href:
-        (seen.includes(`START-INSTALLATION: ${subject}`) ? `health#rebuild=${subject}` : FIX_PAGES[kind]) ??
-        subjectHref({ cluster: { id: clusterId }, rule: kind, subject, seen, hostId }) ??
-        '',
+        subjectHref({ cluster: { id: clusterId }, rule: kind, subject, seen, hostId }, check.fixPage) ?? '',
     };
   });
 }

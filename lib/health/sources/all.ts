@@ -1,4 +1,4 @@
-import { subjectsAway } from '@/lib/alerts/maintenance';
+import { subjectsAway } from '@/lib/alerts/checks/excuses';
 import type { HealthFacts } from '../facts';
 import type { Source } from '../problem';
 import { alertProblems } from './alerts';

@@ -1,9 +1,11 @@
 // Gaps in a cluster's protection that raise no alert, because nothing has failed.
-import { aboutAll } from '@/lib/alerts/observe-protection';
+
+import { aDataNode, follows, SILENT } from '@/lib/alerts/checks/links';
+import { aboutAll } from '@/lib/alerts/checks/table-backups';
 import type { Text } from '@/lib/core/text';
 import type { Protection } from '@/lib/table-backups/policies/state';
 import type { Verdict } from '@/lib/table-backups/policies/verdict';
-import { lostDirectory } from '@/lib/table-backups/restore-points/directories';
+import { lostDirectory } from '@/lib/table-backups/restore-points/directory';
 import type { HealthFacts } from '../facts';
 import type { Problem, Source } from '../problem';
 
@@ -69,6 +71,8 @@ function* tableGaps({ policies, databases }: Protection): Iterable<Found> {
         title: { en: 'A backup policy cannot run', zh: '备份策略无法执行' },
         subject: policy.name,
         message: obstacle,
+        advice: 'if-explained',
+        causes: [follows(['nodes-out', ...SILENT], aDataNode)],
       };
   for (const { policy, missing = [] } of enabled)
     for (const each of affected(missing, { en: 'Not found', zh: '未找到' }))

@@ -7,6 +7,7 @@ import { isAboutPlannedUse } from '@/lib/core/host-codes';
 import type { Text } from '@/lib/core/text';
 import { holdsData } from '@/lib/core/topology/roles';
 import type { HealthFacts } from '../facts';
+import { CHECKS } from '../inspection/checks';
 import { type CheckState, fromFinding, oldest, type Source } from '../problem';
 import { hostsChanged } from './records';
 
@@ -127,10 +128,11 @@ export function inspectionSource({ inspection = [] }: HealthFacts): Source {
     },
   }));
   return {
-    problems: inspection.flatMap(({ title, findings, checkedAt, page }) =>
+    problems: inspection.flatMap(({ id, title, findings, checkedAt, page }) =>
       findings.map((found) =>
         fromFinding(found, {
           area: 'inspection',
+          nature: CHECKS.find((check) => check.id === id)?.nature,
           title,
           at: timeOf(found.seenAt ?? checkedAt),
           subject: found.alias ?? found.host ?? found.subject ?? '',

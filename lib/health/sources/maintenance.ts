@@ -1,3 +1,4 @@
+import { follows } from '@/lib/alerts/checks/links';
 import type { Maintenance } from '@/lib/cluster/records/maintenance';
 import type { HealthFacts } from '../facts';
 import type { Problem, Source } from '../problem';
@@ -16,11 +17,13 @@ function* problemsOf(host: Maintenance, { status, now }: HealthFacts['scene']): 
     en: 'Leave maintenance when the work is done, or extend it.',
     zh: '工作完成后请退出维护，或延长维护时间。',
   };
+  const causes = [follows(['incident maintenance'])];
   yield now > until
     ? {
         ...place,
         message,
         remedy,
+        causes,
         key: 'maintenance-overdue',
         level: 'warning',
         title: { en: 'Maintenance is overdue', zh: '维护已超时' },
@@ -29,6 +32,7 @@ function* problemsOf(host: Maintenance, { status, now }: HealthFacts['scene']): 
         ...place,
         message,
         remedy,
+        causes,
         key: 'host-maintenance',
         level: isOutage ? 'warning' : 'info',
         title: { en: 'Host in maintenance', zh: '主机维护中' },

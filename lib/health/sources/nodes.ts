@@ -1,12 +1,11 @@
-import { kinds } from '@/lib/alerts/kinds';
-import { subjectsAway } from '@/lib/alerts/maintenance';
-import type { Scene } from '@/lib/alerts/types';
+import type { Scene } from '@/lib/alerts/checks/check';
+import { excuseFor } from '@/lib/alerts/checks/excuses';
+import { follows, overlaps } from '@/lib/alerts/checks/links';
 import type { Text } from '@/lib/core/text';
 import type { ClusterStatus, NodeStatus } from '@/lib/monitoring/status/types';
 import { headlineOf, serviceOf } from '@/lib/state/service';
 import type { HealthFacts } from '../facts';
 import type { Gap, Problem, Source } from '../problem';
-import { alertRemedy } from './alert-remedy';
 
 const STALE_MS = 60_000;
 const stale: Text = { en: 'Deck has no current status of the nodes.', zh: 'Deck 未获取到节点的最新状态。' };
@@ -22,26 +21,19 @@ const noLicence: Text = {
 };
 
 /** Covers the states that raise no alert, although the node does no work. */
-function outOfService(
-  { alias, host, health, unconfirmed }: NodeStatus,
-  { stopped }: Scene,
-  status: ClusterStatus,
-): Problem[] {
-  const place = { area: 'nodes', subject: alias, at: status.at, href: '' } as const;
-  const hostResponds = () =>
-    status.nodes.some((node) => node.host === host && !['unreachable', 'unknown'].includes(node.health));
-  if (health === 'unreachable' && !unconfirmed && hostResponds()) {
-    const message = { en: `Deck cannot reach the port of ${alias}.`, zh: `Deck 无法连接 ${alias} 的端口。` };
-    const remedy = alertRemedy('host-unreachable');
-    return [
-      { ...place, key: 'node-down', level: 'critical', title: kinds['node-down'].name, message, remedy },
-    ];
-  }
-  if (health !== 'paused' && !stopped.has(alias)) return [];
+function outOfService({ alias, health }: NodeStatus, scene: Scene): Problem[] {
+  const excuse = excuseFor(scene, alias);
+  if (health === 'running' || (excuse ? excuse !== 'stopped' : health !== 'paused')) return [];
   return [
     {
-      ...place,
       key: 'node-stopped',
+      area: 'nodes',
+      subject: alias,
+      at: scene.status?.at,
+      href: '',
+      nature: 'broken',
+      advice: 'always',
+      causes: [follows(['nodes-out'], overlaps)],
       level: 'warning',
       title: { en: 'Node out of service', zh: '节点已停止服务' },
       message:
@@ -56,9 +48,11 @@ function outOfService(
   ];
 }
 
-function statusGaps(status: ClusterStatus, { now, busy, state }: Scene): Gap[] {
+function statusGaps(status: ClusterStatus, scene: Scene): Gap[] {
+  const { now, state } = scene;
   const isStale = now - status.at > Math.max(STALE_MS, 2 * status.intervalMs);
-  if (isStale || status.source === 'none' || status.nodes.length === 0) return [{ subject: '', why: stale }];
+  if (isStale || status.source === 'none' || status.nodes.length === 0)
+    return [{ subject: '', why: stale, nature: 'broken' }];
   const service = serviceOf(state);
   const isUnknown = service.reads === 'unknown' || service.writes === 'unknown';
   return [
@@ -68,21 +62,17 @@ function statusGaps(status: ClusterStatus, { now, busy, state }: Scene): Gap[] {
       why,
     })),
     ...status.nodes.flatMap(({ alias: subject, health, unconfirmed }) => {
-      if (health !== 'running' && busy.has(subject)) return [{ subject, why: inRun }];
+      if (health !== 'running' && excuseFor(scene, subject) === 'run') return [{ subject, why: inRun }];
       return unconfirmed || health === 'starting' || health === 'unknown' ? [{ subject, why: notUp }] : [];
     }),
   ];
 }
 
 export function nodeSource({ scene }: HealthFacts): Source {
-  const { status, busy } = scene;
+  const { status } = scene;
   const at = status?.at;
-  const away = subjectsAway(scene);
   return {
-    problems:
-      status?.nodes
-        .filter(({ alias, health }) => health !== 'running' && !busy.has(alias) && !away.includes(alias))
-        .flatMap((node) => outOfService(node, scene, status)) ?? [],
+    problems: status?.nodes.flatMap((node) => outOfService(node, scene)) ?? [],
     checks: [
       { name: 'nodes', at, gaps: status ? statusGaps(status, scene) : [] },
       { name: 'licence', at, gaps: status?.licenceExpires ? [] : [{ subject: '', why: noLicence }] },

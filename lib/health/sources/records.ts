@@ -1,12 +1,13 @@
 // What Deck's own records show: who gets alerts, an open upgrade, unknown hosts, metadata without a copy,
 // security settings that wait for a restart, and the default password.
 
-import { kinds, seeNextStep } from '@/lib/alerts/kinds';
+import { seeNextStep } from '@/lib/alerts/checks/check';
+import { follows } from '@/lib/alerts/checks/links';
+import { checks } from '@/lib/alerts/checks/list';
 import { isSecuritySetting } from '@/lib/core/lint/security-rules';
 import type { Text } from '@/lib/core/text';
 import type { HealthFacts } from '../facts';
 import type { Problem, Source } from '../problem';
-import { alertRemedy } from './alert-remedy';
 
 type Found = Pick<Problem, 'key' | 'area' | 'title' | 'message' | 'remedy' | 'href'> & Partial<Problem>;
 
@@ -30,8 +31,8 @@ function* channelGaps({ channels, unsent }: HealthFacts['coverage']): Iterable<F
       key: 'alerts-unsent',
       title: { en: 'Some critical alerts reach nobody', zh: '部分严重告警不会通知任何人' },
       message: {
-        en: `No channel receives: ${unsent.map((kind) => kinds[kind].name.en).join(', ')}.`,
-        zh: `没有渠道接收：${unsent.map((kind) => kinds[kind].name.zh).join('、')}。`,
+        en: `No channel receives: ${unsent.map((kind) => checks[kind].name.en).join(', ')}.`,
+        zh: `没有渠道接收：${unsent.map((kind) => checks[kind].name.zh).join('、')}。`,
       },
       names: unsent,
       remedy: {
@@ -46,18 +47,23 @@ function* channelGaps({ channels, unsent }: HealthFacts['coverage']): Iterable<F
       ...place,
       key: 'channel-failing',
       level: failing.length === channels.length ? 'critical' : 'warning',
-      title: kinds['channel-failing'].name,
+      title: checks['channel-failing'].name,
       message: {
         en: `Channels that Deck cannot deliver to: ${failing.length} of ${channels.length}.`,
         zh: `${channels.length} 个渠道中有 ${failing.length} 个无法送达。`,
       },
       names: failing,
-      remedy: alertRemedy('channel-failing'),
+      remedy: checks['channel-failing'].remedy,
     };
 }
 
 function openUpgrade({ toVersion, state }: NonNullable<HealthFacts['upgrade']>): Found {
-  const place = { area: 'runs', href: 'upgrade', names: [toVersion] } satisfies Partial<Found>;
+  const place = {
+    area: 'runs',
+    href: 'upgrade',
+    names: [toVersion],
+    causes: [follows(['incident unfinished'])],
+  } satisfies Partial<Found>;
   const message = {
     en: `The upgrade to ${toVersion} is still open. It blocks most other changes.`,
     zh: `升级到 ${toVersion} 的操作尚未结束，期间无法进行大多数其他变更。`,
@@ -78,7 +84,9 @@ function openUpgrade({ toVersion, state }: NonNullable<HealthFacts['upgrade']>):
         message,
         key: 'upgrade-unfinished',
         title: { en: 'Upgrade unfinished', zh: '升级未完成' },
+        nature: 'broken',
         remedy: seeNextStep,
+        advice: 'always',
       };
 }
 
@@ -144,7 +152,10 @@ const outdated = (hosts: string[]): Found => ({
   title: { en: 'The cluster’s hosts have changed', zh: '集群的主机已变更' },
   message: hostsChanged(hosts),
   names: hosts,
+  causes: [follows(['incident hosts-changed'])],
+  nature: 'broken',
   remedy: seeNextStep,
+  advice: 'always',
   href: '/hosts',
 });
 

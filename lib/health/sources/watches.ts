@@ -1,4 +1,6 @@
 // How current the readings are that the alert rules for replicas, streams and logs rest on.
+
+import { follows } from '@/lib/alerts/checks/links';
 import type { Text } from '@/lib/core/text';
 import { unreadOf } from '@/lib/monitoring/streams/rows';
 import type { ReplicaReport } from '@/lib/operations/replicas/health/types';
@@ -29,6 +31,8 @@ function recovering(report: ReplicaReport | undefined): Problem[] {
     {
       key: 'replica-recovering',
       area: 'replicas',
+      nature: 'broken',
+      causes: [follows(['incident replicas-missing'])],
       level: 'warning',
       title: { en: 'Replicas are recovering', zh: '副本正在恢复' },
       subject: '',

@@ -1,5 +1,6 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { AppError } from '@/lib/core/errors';
+import { mentionsError } from '@/lib/core/system-errors';
 import type { Trace } from './trace-command';
 import { limits } from './types';
 
@@ -64,7 +65,7 @@ export function traceError(
         zh: `节点可能正在等待磁盘。请在 ${address} 上以 root 执行：cat /proc/${pid}/task/*/stack`,
       },
     });
-  if (/not permitted|permission denied|ptrace/i.test(text))
+  if (mentionsError(text, 'denied', 'not-permitted') || /ptrace/i.test(text))
     return new AppError('STACK-DENIED', {
       en: `${address} does not allow Deck to attach to ${alias} (ptrace).`,
       zh: `${address} 不允许 Deck 附加到 ${alias}（ptrace）。`,

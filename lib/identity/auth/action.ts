@@ -33,7 +33,7 @@ export function defineAction<S extends z.ZodType, T>(
       requireAnywhere(caller.access, needed);
       const parsed = schema.parse(input);
       const user = { ...caller, role: await authorize(caller.access, needed, parsed, options.on) };
-      await requireUnlocked(parsed, options);
+      await requireUnlocked(parsed, options, user.access);
       const data = await run(parsed, { user, actor: await actorOf(user) });
       return { ok: true, data: withRemedies(data) };
     } catch (error) {

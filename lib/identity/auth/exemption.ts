@@ -1,4 +1,5 @@
 import 'server-only';
+import type { Access } from '@/lib/core/access';
 import { changeLock } from '@/lib/core/change-lock';
 import { clusterOf, type Scope } from './scope';
 
@@ -18,10 +19,14 @@ export interface HandlerOptions<I> {
 }
 
 /** Throws CHANGE-LOCKED unless the handler is exempt. One that names no cluster or host could change any cluster. */
-export async function requireUnlocked<I>(input: I, { on, exempt }: HandlerOptions<I>): Promise<void> {
+export async function requireUnlocked<I>(
+  input: I,
+  { on, exempt }: HandlerOptions<I>,
+  access: Access,
+): Promise<void> {
   if (exempt) return;
   const clusterId = await clusterOf(input, on);
   const { hostId } = (input ?? {}) as { hostId?: unknown };
   if (clusterId) await changeLock()?.beforeChange(clusterId);
-  else await changeLock()?.beforeHostChange(typeof hostId === 'string' ? hostId : undefined);
+  else await changeLock()?.beforeHostChange(typeof hostId === 'string' ? hostId : undefined, access);
 }

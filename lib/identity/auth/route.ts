@@ -67,7 +67,7 @@ export function defineRoute<S extends z.ZodType>(
       // The cluster in the path counts even if the schema drops it.
       const named = on ? input : { ...(input as object), ...params };
       const user = { ...caller, role: await authorize(caller.access, needed, named as z.output<S>, on) };
-      if (!isRead) await requireUnlocked(named as z.output<S>, options);
+      if (!isRead) await requireUnlocked(named as z.output<S>, options, user.access);
       const given = await answer(input, {
         request,
         user,

@@ -17,10 +17,10 @@ export async function clusterOfRun(runId: string): Promise<string | null> {
   return run?.clusterId ?? null;
 }
 
-/** Returns the cluster of an alert, or null if it has none or does not exist. */
-export async function clusterOfAlert(id: string): Promise<string | null> {
-  const alert = await db().alert.findUnique({ where: { id }, select: { clusterId: true } });
-  return alert?.clusterId ?? null;
+/** Returns the cluster of an incident, or null if it has none or does not exist. */
+export async function clusterOfIncident(id: string): Promise<string | null> {
+  const incident = await db().alertIncident.findUnique({ where: { id }, select: { clusterId: true } });
+  return incident?.clusterId ?? null;
 }
 
 /** Returns the cluster that a request with this input is about, or null. */

@@ -155,7 +155,7 @@ export async function fixHost(
     ...about('host', host.id, host.name),
   };
   try {
-    await changeLock()?.beforeHostChange(host.id);
+    await changeLock()?.beforeHostChange(host.id, actor.access);
     await withHost(host.id, (conn) =>
       applyFix(conn, input.fix, {
         installDir: input.planned?.installDir,

@@ -16,6 +16,7 @@ import type { ResolvedNode } from '@/lib/cluster/records/resolve-nodes';
 import { BOOT_COMMAND, parseBoot } from '@/lib/core/commands/boot-time';
 import { quote } from '@/lib/core/commands/quote';
 import type { Finding } from '@/lib/core/finding';
+import { errorEnding, errorPattern } from '@/lib/core/system-errors';
 import { logPath } from '@/lib/monitoring/logs/log-path';
 
 /** Evidence about a host. Times are epoch ms on Deck's clock. */
@@ -50,8 +51,8 @@ const KERNEL_EVENTS = '/dolphindb/ && /segfault|[Oo]ut of memory|oom-kill|[Kk]il
 
 /** Prints DENIED if the login cannot access the log or a directory above it, or UNREADABLE and any other error. */
 function accessCommand(log: string): string {
-  const verdict = '/No such file/d; s/.*Permission denied$/DENIED/; s/.*: /UNREADABLE /';
-  return `LC_ALL=C tail -c 65536 ${quote(log)} 2>&1 >/dev/null | sed '${verdict}'`;
+  const verdict = `/${errorPattern('missing')}/d; s/.*${errorEnding('denied')}/DENIED/; s/.*: /UNREADABLE /`;
+  return `LC_ALL=C tail -c 65536 ${quote(log)} 2>&1 >/dev/null | sed -r '${verdict}'`;
 }
 
 /** Returns a command that collects evidence of why these nodes of one host stopped. */

@@ -19,3 +19,10 @@ test('a busy log does not hide why a node exited, and a line that the node outli
   expect(shownLines(after('00:00:02'))).toContain(crash);
   expect(why(after('00:05:00'))).toContain('killed');
 });
+
+test('without a known cause, the most frequent unknown errors come before the last lines', () => {
+  const errors = ['odd', 'stale dn1', 'stale dn2'].map((text) => crash.replace('Received signal 11', text));
+  const lines = shownLines([...errors, ...after('00:00:02').slice(1)]);
+  expect(lines.slice(0, 2)).toEqual([`≥2× ${errors[2]}`, errors[0]]);
+  expect(shownLines([...errors, ...after('00:00:02')])[0]).toBe(crash);
+});

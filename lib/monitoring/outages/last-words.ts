@@ -1,4 +1,4 @@
-import { diagnoseExit } from '@/lib/core/diagnosis/diagnose';
+import { diagnoseExit, unknownErrorLines } from '@/lib/core/diagnosis/diagnose';
 import { completesStart, showsStarting } from '@/lib/core/diagnosis/start-phase';
 import { microsOf } from '@/lib/monitoring/logs/format';
 
@@ -16,9 +16,10 @@ export function lastWords(log: string[]): string[] {
   return log.slice(-Math.max(LAST_LINES, log.length - before - 1));
 }
 
-/** Returns the last lines, after the fatal one if they have pushed it out. */
+/** Returns the last lines, after the fatal one if they have pushed it out, or else after the most frequent unknown errors. */
 export function shownLines(log: string[]): string[] {
   const words = lastWords(log);
   const at = (diagnoseExit(words)?.lineNumber ?? 0) - 1;
-  return words.filter((_, each) => each === at || each >= words.length - SHOWN_LINES);
+  const last = words.filter((_, each) => each === at || each >= words.length - SHOWN_LINES);
+  return at < 0 ? [...unknownErrorLines(log, last.join('\n')), ...last] : last;
 }

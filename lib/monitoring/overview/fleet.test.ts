@@ -10,7 +10,8 @@ const row = (name: string, running: number | undefined, more = {}, alerts = 0) =
     name,
     version: name === 'tick' ? '3.00.2' : '2.00.11',
     alerts,
-    isHealthy: true,
+    severity: 0,
+    risks: 0,
     ...rowCondition(running === undefined ? undefined : summary),
   };
 };
@@ -34,11 +35,19 @@ test('the filter matches names and versions, ignoring case and full-width charac
   expect(names(' ＲＩ ')).toEqual(['risk']);
   expect(names('3.00')).toEqual(['tick']);
   expect(names('on 2.00')).toEqual(['options', 'bonds']);
-  expect(names('', true)).toEqual(['tick', 'risk', 'options', 'bonds', 'new', 'fx']);
+  expect(names('', true)).toEqual(['tick', 'risk', 'options', 'bonds', 'new']);
 });
 
-test('a running cluster that is not healthy counts as having problems', () => {
-  expect(arrangeFleet([{ ...row('archive', 6), isHealthy: false }], '', true)).toHaveLength(1);
+test('what is broken now decides the order and the filter, and risks only break ties', () => {
+  const fleet = [
+    row('sound', 6),
+    { ...row('risky', 6), risks: 9 },
+    { ...row('stopped', 0), severity: 2 },
+    { ...row('failing', 6), severity: 3 },
+  ];
+  const shown = (only) => arrangeFleet(fleet, '', only).map(({ name }) => name);
+  expect(shown(false)).toEqual(['failing', 'stopped', 'risky', 'sound']);
+  expect(shown(true)).toEqual(['failing', 'stopped']);
 });
 
 test('a standalone server has no quorum to lose', () => {

@@ -21,12 +21,12 @@ export interface FleetRow extends ClusterCondition {
   name: string;
   version: string;
   alerts: number;
-  /** By the verdict of its Health page. */
-  isHealthy: boolean;
+  /** Of what is broken now: 0 for nothing, and higher for a worse badge. */
+  severity: number;
+  risks: number;
 }
 
-const hasProblems = ({ state, alerts, isHealthy }: FleetRow): boolean =>
-  state !== 'running' || alerts > 0 || !isHealthy;
+const hasProblems = ({ state, severity }: FleetRow): boolean => state !== 'running' || severity > 0;
 
 /** Returns the clusters whose name or version contains every word, worst first. Equal ones keep their order. */
 export function arrangeFleet<T extends FleetRow>(rows: T[], text: string, onlyProblems: boolean): T[] {
@@ -37,6 +37,10 @@ export function arrangeFleet<T extends FleetRow>(rows: T[], text: string, onlyPr
     .filter((row) => matches(row) && (!onlyProblems || hasProblems(row)))
     .sort(
       (a, b) =>
-        CONDITIONS.indexOf(a.state) - CONDITIONS.indexOf(b.state) || b.down - a.down || b.alerts - a.alerts,
+        b.severity - a.severity ||
+        CONDITIONS.indexOf(a.state) - CONDITIONS.indexOf(b.state) ||
+        b.down - a.down ||
+        b.alerts - a.alerts ||
+        b.risks - a.risks,
     );
 }

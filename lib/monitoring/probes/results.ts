@@ -3,18 +3,13 @@ import type { Finding } from '@/lib/core/finding';
 import { singleton } from '@/lib/core/singleton';
 import type { Text } from '@/lib/core/text';
 
-/** The alert rules that each probe decides. */
-export const PROBE_RULES = {
-  readiness: ['start-at-risk', 'directory-unwritable', 'peer-unreachable', 'removed-node-running'],
-  tables: ['read-failed', 'write-failed', 'databases-missing'],
-} as const;
-
-export type ProbeName = keyof typeof PROBE_RULES;
-export type ProbeRule = (typeof PROBE_RULES)[ProbeName][number];
+export const probeNames = ['readiness', 'tables'] as const;
+export type ProbeName = (typeof probeNames)[number];
 
 /** At most one per rule and subject. */
-export interface ProbeProblem {
-  rule: ProbeRule;
+export interface ProbeProblem<Kind extends string = string> {
+  /** The check that reports it. */
+  rule: Kind;
   /** An alias, an address, or empty for the cluster. */
   subject: string;
   message: Text;
@@ -49,6 +44,3 @@ export function probeResults(clusterId: string): ProbeResults {
   all.set(clusterId, results);
   return results;
 }
-
-export const probeOf = (rule: string): ProbeName | undefined =>
-  (Object.keys(PROBE_RULES) as ProbeName[]).find((name) => PROBE_RULES[name].some((each) => each === rule));

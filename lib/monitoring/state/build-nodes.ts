@@ -96,6 +96,7 @@ export function observedNode(subject: Subject, all: Observations): NodeState {
   const condition = conditionOf(live, subject, all);
   const node: NodeState = { ...recorded, condition, inContact: contactOf(live, condition, subject, all) };
   if (live.since !== undefined) node.since = Math.max(live.since, host.rebootedAt ?? 0);
+  if (status.suspended) node.suspended = true;
   const version = all.versions.get(node.alias);
   if (version) node.version = version;
   if (host.access === 'unreachable') return node;

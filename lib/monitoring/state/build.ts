@@ -3,16 +3,16 @@
 import { groupBy } from '@/lib/core/group-by';
 import type { Text } from '@/lib/core/text';
 import { isLaunched } from '@/lib/core/topology/roles';
-import type { ProbeRule } from '@/lib/monitoring/probes/results';
 import { leaderAmong } from '@/lib/monitoring/status/live-state';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
+import { remember } from '@/lib/state/memory';
 import type { ClusterState } from '@/lib/state/types';
 import { observedHost } from './build-hosts';
 import { observedNode, withRestartedWorkers } from './build-nodes';
 import { type Observations, unlessRepaired } from './observations';
 
 function failingOf(all: Observations): ClusterState['failing'] {
-  const why = (rule: ProbeRule): Text | undefined =>
+  const why = (rule: string): Text | undefined =>
     unlessRepaired(all.tables, all)?.problems.find((problem) => problem.rule === rule)?.message;
   const reads = why('read-failed') ?? why('databases-missing');
   const writes = why('write-failed');
@@ -78,7 +78,7 @@ export function withObservations(recorded: ClusterState, given: Observations): C
   });
   const nodes = all.restartsWorkers ? withRestartedWorkers(seen) : seen;
   const unlistedHosts = unlistedHostsOf(recorded, all);
-  return {
+  const state: ClusterState = {
     ...recorded,
     at: all.now,
     hosts: [...hosts.values()],
@@ -89,4 +89,6 @@ export function withObservations(recorded: ClusterState, given: Observations): C
     failing: failingOf(all),
     ...(unlistedHosts.length > 0 && { unlistedHosts }),
   };
+  const isRepaired = activeRun?.background !== false && all.lastRun?.succeeded === true;
+  return { ...state, memory: remember(all.memory, state, { ...all, isRepaired }) };
 }

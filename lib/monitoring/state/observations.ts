@@ -2,13 +2,15 @@ import type { HostBoot } from '@/lib/cluster/records/probe-notes';
 import type { ProbeResult } from '@/lib/monitoring/probes/results';
 import type { Sightings } from '@/lib/monitoring/probes/sightings';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
-import type { ReplicaGroup } from '@/lib/state/types';
+import type { Memory, ReplicaGroup } from '@/lib/state/types';
 
 /** What earlier checks and runs have left in the database. Times are in ms since 1970. */
 export interface Stored {
   boots: HostBoot[];
   /** The version that each node last ran, by alias. */
   versions: Map<string, string | undefined>;
+  /** When each process started that Deck did not start, by alias. */
+  restartedAt?: Map<string, number>;
   replicas?: ReplicaGroup[];
   /** The last replica check. It is not settled while chunks recover. */
   replicaCheck?: { at: number; isSettled: boolean };
@@ -26,6 +28,8 @@ export interface Observations
     Pick<Sightings, 'hosts' | 'readiness' | 'failedStarts' | 'joining'> {
   now: number;
   status: ClusterStatus;
+  /** That of the previous state. */
+  memory?: Memory;
   tables?: ProbeResult;
   /** When a run last saw that all replicas had recovered. */
   recoveredAt?: number | undefined;

@@ -8,19 +8,24 @@ import type { ClusterStatus } from '@/lib/monitoring/status/types';
 import { sharedValue } from '@/lib/platform/db/shared-value';
 import type { ClusterState } from '@/lib/state/types';
 import { withObservations } from './build';
+import { keptMemory, saveMemory } from './memory';
 import { expectations } from './planned-stops';
 import { readStored } from './stored';
 
 const recordsOf = sharedValue('recorded-state', recordedState);
 const storedOf = sharedValue('stored-observations', async (id) => readStored(await recordsOf(id)));
 
-/** Returns the recorded state with what the poller and the probes have seen. Contacts nobody. Throws NOT-FOUND. */
+/** Returns the recorded state with what the poller and the probes have seen, and remembers it. Contacts nobody. Throws NOT-FOUND. */
 export async function observedState(clusterId: string, given?: ClusterStatus): Promise<ClusterState> {
-  const [recorded, stored] = await Promise.all([recordsOf(clusterId), storedOf(clusterId)]);
+  const [recorded, stored, kept] = await Promise.all([
+    recordsOf(clusterId),
+    storedOf(clusterId),
+    keptMemory(clusterId),
+  ]);
   const status = given ?? statusOf(clusterId);
   const now = Date.now();
   if (!status) return { ...recorded, at: now };
-  return withObservations(recorded, {
+  const state = withObservations(recorded, {
     ...stored,
     ...sightingsOf(clusterId),
     ...expectations(clusterId, now, status.intervalMs),
@@ -28,5 +33,11 @@ export async function observedState(clusterId: string, given?: ClusterStatus): P
     status,
     recoveredAt: recoveredAt(clusterId),
     tables: probeResults(clusterId).tables,
+    memory: kept.memory,
   });
+  // A status that has been overtaken would count one failure twice.
+  if (status.seq < (statusOf(clusterId)?.seq ?? 0)) return { ...state, memory: kept.memory };
+  kept.memory = state.memory;
+  await saveMemory(clusterId);
+  return state;
 }

@@ -35,6 +35,11 @@ export async function readStored(recorded: ClusterState): Promise<Stored> {
   return {
     boots,
     versions: new Map(starts.map(({ alias, version }) => [alias, version])),
+    restartedAt: new Map(
+      starts.flatMap(({ alias, startedAt, restarts }) =>
+        restarts.some((at) => at >= startedAt) ? [[alias, startedAt] as const] : [],
+      ),
+    ),
     replicas:
       report &&
       currentGroups(

@@ -21,7 +21,7 @@ const ROTATION_SIZE = 2;
 /** DolphinDB logs every new connection, so a non-suspect node is called no more often than this. */
 const TURN_MS = 30_000;
 /** In a larger cluster, a call to every node in every round would cost too much. */
-const MAX_HELD = 64;
+export const MAX_HELD = 64;
 
 /** The result of one call. */
 export type Answer = Pick<CallSeen, 'result' | 'who'>;

@@ -53,6 +53,7 @@ export interface Decision {
   evidence?: Text;
   /** Only Deck's own wait speaks against the node. */
   unconfirmed?: true;
+  suspended?: true;
 }
 
 /**
@@ -77,7 +78,10 @@ function contradicted(seen: string, seenZh: string): Decision {
   );
 }
 
-const frozen = because('unresponsive', 'The process is suspended (SIGSTOP).', '进程已被挂起（SIGSTOP）。');
+const frozen: Decision = {
+  ...because('unresponsive', 'The process is suspended (SIGSTOP).', '进程已被挂起（SIGSTOP）。'),
+  suspended: true,
+};
 
 function hasFailed({ row, call }: Evidence): boolean {
   if (call?.result === 'hung') return true;

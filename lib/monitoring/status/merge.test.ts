@@ -170,3 +170,23 @@ describe('the status snapshot of a cluster', () => {
     expect(status.nodes[2]?.restartFor).toBe(4);
   });
 });
+
+it('a leader on a bad link is no evidence against a host that the others reach', () => {
+  const nodes = ['a', 'b', 'c'].map((host) => ({
+    alias: host,
+    role: 'controller' as const,
+    host,
+    port: 8800,
+  }));
+  const each = <T>(value: (alias: string) => T) => new Map(nodes.map(({ alias }) => [alias, value(alias)]));
+  const status = mergeStatus(
+    observed({
+      nodes,
+      table: { at: now, from: 'controller', rows: [], leader: null, hiddenLeader: 'a' },
+      ports: each(() => ({ ...refused, result: 'accepts' })),
+      calls: each(() => ({ result: 'answers', at: now, times: 1 })),
+      links: { at: now, from: each((from) => each((to) => from === to || (from !== 'a' && to !== 'a'))) },
+    }),
+  );
+  expect(status.nodes.map(({ health }) => health)).toEqual(['isolated', 'running', 'running']);
+});

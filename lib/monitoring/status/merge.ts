@@ -94,7 +94,8 @@ function surroundingsOf(nodes: Node[], all: Observed): Surroundings {
     strangers: new Set(
       table?.from === 'leader' ? online.filter(({ spec }) => !spec).map(({ row }) => row?.role) : [],
     ),
-    peers: links && peerViews(nodes, ports, links, table?.leader?.alias ?? table?.hiddenLeader),
+    // The bad link may be that of a leader whom Deck does not reach either, so such a leader is no yardstick.
+    peers: links && peerViews(nodes, ports, links, table?.leader?.alias),
   };
 }
 
@@ -119,7 +120,7 @@ function nodeStatus(node: Node, all: Observed, around: Surroundings, before?: No
   // The process and the port are those of its successor.
   const isReplaced = seen.call?.result === 'other' && all.joining?.includes(`${node.host}:${node.port}`);
   if (isReplaced) seen.process = undefined;
-  const { health, evidence, hidden, unconfirmed } = withMembers(decide(seen), seen, {
+  const { health, evidence, hidden, unconfirmed, suspended } = withMembers(decide(seen), seen, {
     isController: spec?.role === 'controller',
     isFollowed: alias === all.table?.hiddenLeader,
     peers: around.peers?.get(alias),
@@ -144,6 +145,7 @@ function nodeStatus(node: Node, all: Observed, around: Surroundings, before?: No
   if (lasts ? before.witnessed : before !== undefined && before.health !== 'unknown') status.witnessed = true;
   if (!row && around.strangers.has(spec?.role)) status.superseded = true;
   if (health === 'stopped' && seen.call?.result === 'other' && !isReplaced) status.displaced = true;
+  if (suspended) status.suspended = true;
   if (hidden) status.hidden = true;
   if (unconfirmed) status.unconfirmed = true;
   if (health === 'stopped' && around.peers?.get(alias)?.cutOff) status.cutOff = true;

@@ -6,22 +6,21 @@ import { holdsMetadata } from '@/lib/core/topology/roles';
 import { sightingsOf } from '@/lib/monitoring/probes/sightings';
 import { LATE_MS, repliesLate, usualDelayMs } from '@/lib/protocols/dolphindb/reply-times';
 import { withNewSessions } from '@/lib/protocols/dolphindb/session-pool';
-import { CallWatch } from './calls';
+import { Cadence, type CadenceHooks, hasWorsened } from './cadence';
+import { CallWatch, MAX_HELD } from './calls';
 import { isOverdue, SILENT_TIMES } from './decide';
 import type { WatchedCluster } from './inventory';
 import { FactsWatch } from './leader-facts';
 import { type Inspection, LeaderLink, siteKey } from './leader-link';
 import { Loop } from './loop';
 import { allNodes, mergeStatus, type Observed, unlistedControllers } from './merge';
-import { type NamedAddress, PortWatch } from './ports';
+import { PortWatch } from './ports';
 import { ProcessWatch } from './processes';
 import type { ClusterStatus } from './types';
 
-export interface PollerHooks {
-  /** Milliseconds between polls, depending on whether the cluster is watched. */
-  intervalMs: (watched: boolean) => number;
-  /** Resolves when a background poll may start. Undefined means at once. */
-  nextTurn?: () => Promise<void> | undefined;
+export interface PollerHooks extends CadenceHooks {
+  /** Whether Deck can afford to call the data nodes in every round. The leader's table misses most of a stall. */
+  hasSpareTime?: () => boolean;
   changed: (status: ClusterStatus, before: ClusterStatus | undefined) => void;
   /** Called after every response from a controller, even if nothing changed. */
   confirmed: (status: ClusterStatus) => void;
@@ -30,6 +29,8 @@ export interface PollerHooks {
 /** After a poll has taken this long, its predecessor's table stands only while the leader is known to run. */
 const OUTDATED_MS = 8000;
 const GUARD_MS = { watched: 100, idle: 1000 };
+/** A usual delay beyond the leader's heartbeat time-out may come from stalls instead of load. */
+const STALL_MS = 8000;
 
 const controllersOf = ({ nodeArgs }: WatchedCluster): NodeArgs[] =>
   [...nodeArgs.values()].filter(holdsMetadata);
@@ -37,7 +38,8 @@ const controllersOf = ({ nodeArgs }: WatchedCluster): NodeArgs[] =>
 /** Keeps one cluster's status current from three independent sources: the leader, port probes and, for silent nodes, SSH. */
 export class ClusterPoller {
   status: ClusterStatus | undefined;
-  private readonly ports = new PortWatch();
+  readonly cadence: Cadence;
+  private readonly ports = new PortWatch(() => this.loops[1]?.wake());
   private readonly calls = new CallWatch((site, timeoutMs) =>
     opener([...this.cluster.nodeArgs.values()])(site, timeoutMs),
   );
@@ -46,14 +48,12 @@ export class ClusterPoller {
   private table: Observed['table'];
   /** Aliases that the table lists as online. */
   private online = new Set<string>();
-  private slow = new Set<string>();
+  /** The slow nodes whose delay load can explain. */
+  private loaded = new Set<string>();
   private isPollLate = false;
   private readonly facts = new FactsWatch();
-  private watchers = 0;
   private hasPolled = false;
   private isStopped = false;
-  /** Callbacks that cut short the waits in `paced`. */
-  private readonly waits = new Set<() => void>();
   private merging: NodeJS.Immediate | undefined;
   private mergeError: unknown;
   private readonly loops: Loop[];
@@ -64,7 +64,8 @@ export class ClusterPoller {
     private readonly hooks: PollerHooks,
   ) {
     this.link = new LeaderLink(controllersOf(cluster));
-    const interval = () => hooks.intervalMs(this.watchers > 0);
+    this.cadence = new Cadence(hooks, () => this.wake());
+    const interval = (): number => this.cadence.nextMs();
     this.loops = [
       new Loop(() => this.paced(() => this.poll()), interval),
       // Wait for the first poll. Before it, every node would be a suspect and get a throwaway connection.
@@ -81,7 +82,7 @@ export class ClusterPoller {
     if (!this.link.alive) this.wake();
     this.guard = setTimeout(
       () => this.guardLink(),
-      this.watchers > 0 ? GUARD_MS.watched : GUARD_MS.idle,
+      this.cadence.isWatched ? GUARD_MS.watched : GUARD_MS.idle,
     ).unref();
   }
 
@@ -112,14 +113,7 @@ export class ClusterPoller {
 
   /** Registers a viewer. Returns a function that unregisters it. */
   watch(): () => void {
-    this.watchers++;
-    for (const end of this.waits) end();
-    this.wake();
-    let done = false;
-    return () => {
-      if (!done) this.watchers--;
-      done = true;
-    };
+    return this.cadence.watch();
   }
 
   /** Triggers a poll now that also queries the version and licence again. */
@@ -131,8 +125,7 @@ export class ClusterPoller {
   /** Call after nodes were started or stopped: what Deck saw of their processes is no longer true. */
   nodesChanged(): void {
     this.processes.forget();
-    for (const end of this.waits) end();
-    this.wake();
+    this.cadence.hurry();
   }
 
   /** Connects to a host's ports again, because an open probe outlasts a cut in the network. */
@@ -157,14 +150,8 @@ export class ClusterPoller {
     this.link.close();
   }
 
-  /** Polls of an unwatched cluster wait for their turn. A new viewer cuts the wait short. */
   private async paced(work: () => Promise<void>): Promise<void> {
-    const turn = this.watchers === 0 && this.hooks.nextTurn?.();
-    if (turn)
-      await new Promise<void>((resolve) => {
-        this.waits.add(resolve);
-        void turn.then(resolve).then(() => this.waits.delete(resolve));
-      });
+    await this.cadence.turn();
     // A run that wakes the poller must not pass on its signed-in sessions.
     if (!this.isStopped) await withNewSessions(work);
   }
@@ -203,7 +190,7 @@ export class ClusterPoller {
   /** Returns whether a node keeps Deck waiting for longer than it usually does. */
   private isQuiet(alias: string): boolean {
     const call = this.calls.seen.get(alias);
-    return isOverdue(call) || (call?.result === 'late' && !this.slow.has(alias));
+    return isOverdue(call) || (call?.result === 'late' && !this.loaded.has(alias));
   }
 
   private checkProcesses(): void {
@@ -216,16 +203,20 @@ export class ClusterPoller {
     const at = Date.now();
     const { source, leader, hiddenLeader, nodes } = inspection;
     this.table = source === 'none' ? undefined : { at, from: source, rows: nodes, leader, hiddenLeader };
+    const runs = (alias: string): boolean =>
+      this.status?.nodes.find((node) => node.alias === alias)?.health === 'running';
+    const isDropped = nodes.some(({ alias, online }) => !online && this.online.has(alias) && runs(alias));
     this.online = new Set(this.table?.rows.filter((row) => row.online).map(({ alias }) => alias));
     for (const { alias, address, port } of controllersOf(this.cluster)) {
       const answer = inspection.asked.get(siteKey({ host: address, port }));
       if (answer) this.calls.note(alias, answer, at);
     }
+    if (isDropped) this.cadence.attend();
     this.merge();
   }
 
   private async probe(): Promise<void> {
-    const nodes: NamedAddress[] = allNodes(this.cluster.nodes, this.table?.rows ?? []);
+    const nodes = allNodes(this.cluster.nodes, this.table?.rows ?? []);
     const suspect = (alias: string) => !this.online.has(alias);
     const unlisted = unlistedControllers(this.cluster.nodes, this.table?.rows ?? []);
     // An open probe stays open when the network is cut, so a call without a response triggers a new probe.
@@ -235,14 +226,19 @@ export class ClusterPoller {
     const open = nodes.filter(({ alias }) => this.ports.seen.get(alias)?.result === 'accepts');
     const isDue = (alias: string) =>
       suspect(alias) || (this.isPollLate && alias === this.status?.leader?.alias);
-    const asked = this.watchers > 0 ? open : open.filter(({ alias }) => isDue(alias));
+    const { isAttentive } = this.cadence;
+    const asksData = nodes.length <= MAX_HELD && this.hooks.hasSpareTime?.() === true;
+    const asked = open.filter(
+      ({ alias, spec }) => isAttentive || isDue(alias) || (asksData && spec?.role === 'datanode'),
+    );
     const changed = (alias: string): void => {
       this.soon();
       if (!this.isQuiet(alias)) return;
+      if (this.online.has(alias) && !this.loaded.has(alias)) this.cadence.attend();
       this.checkProcesses();
       this.loops[1]?.wake();
     };
-    void this.calls.round(asked, isDue, changed, this.watchers > 0);
+    void this.calls.round(asked, isDue, changed, isAttentive || asksData);
     if (this.isPollLate) this.checkProcesses();
     // While a controller responds, its next poll rebuilds the status anyway. Changes were reported above.
     if (!this.table) this.soon();
@@ -261,7 +257,8 @@ export class ClusterPoller {
     const before = this.status;
     const { links, joining } = sightingsOf(id);
     const { roundAt } = this.ports;
-    this.slow = new Set(nodes.filter((node) => repliesLate(siteKey(node))).map(({ alias }) => alias));
+    const slow = nodes.filter((node) => repliesLate(siteKey(node)));
+    this.loaded = new Set(slow.flatMap((node) => (usualDelayMs(siteKey(node)) < STALL_MS ? node.alias : [])));
     this.processes.expire((alias) => !this.table || this.isQuiet(alias));
     if (this.table) this.processes.problems.clear();
     const delayMs = this.table?.leader ? usualDelayMs(siteKey(this.table.leader)) : 0;
@@ -270,7 +267,7 @@ export class ClusterPoller {
         {
           clusterId: id,
           now: Date.now(),
-          intervalMs: this.hooks.intervalMs(this.watchers > 0) + LATE_MS * Math.floor(delayMs / LATE_MS),
+          intervalMs: this.hooks.intervalMs(this.cadence.isWatched) + LATE_MS * Math.floor(delayMs / LATE_MS),
           ha,
           nodes,
           restartFor,
@@ -279,7 +276,7 @@ export class ClusterPoller {
           joining,
           ports: this.ports.seen,
           calls: this.calls.seen,
-          slow: this.slow,
+          slow: new Set(slow.map(({ alias }) => alias)),
           processes: this.processes.seen,
           ...(roundAt === undefined ? {} : { probedAt: roundAt }),
           ...this.facts.seen,
@@ -288,6 +285,7 @@ export class ClusterPoller {
         before,
       );
       if (this.status.seq !== before?.seq) this.hooks.changed(this.status, before);
+      if (before && hasWorsened(before, this.status)) this.cadence.attend();
       this.mergeError = undefined;
     } catch (err) {
       this.mergeError = err;

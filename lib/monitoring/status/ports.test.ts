@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { PortWatch } from './ports';
 
 test('polling a healthy node reuses one connection, and the node’s exit is detected without the leader', async () => {
@@ -26,4 +26,22 @@ test('polling a healthy node reuses one connection, and the node’s exit is det
   server.close();
   for (const socket of sockets) socket.destroy();
   await expect.poll(poll).toBe('refuses');
+});
+
+test('an exit between two rounds is reported at once', async () => {
+  const server = createServer();
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const connected = once(server, 'connection');
+  const exited = vi.fn();
+  const node = { alias: 'd1', host: '127.0.0.1', port: (server.address() as AddressInfo).port };
+  await new PortWatch(exited).round(
+    [node],
+    () => false,
+    () => {},
+  );
+  const later = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 6000);
+  onTestFinished(() => later.mockRestore());
+  (await connected)[0].destroy();
+  server.close();
+  await expect.poll(() => exited).toHaveBeenCalled();
 });

@@ -18,6 +18,9 @@ const PARALLEL = 128;
 /** Probes are renewed at random times within this range, so that a fleet's are not all due at once. */
 const HOLD_MS = { min: 300_000, max: 900_000 };
 
+/** A proxy that hangs up sooner must not cause one probe after another. */
+const HANG_UP_MS = 3000;
+
 const ACCEPTS: Inspection = { result: 'accepts' };
 const ACCEPTS_THROUGH_SSH: Inspection = { result: 'accepts', throughSsh: true };
 
@@ -53,6 +56,9 @@ export class PortWatch {
   readonly seen = new Map<string, PortSeen>();
   /** When the last round ended, in ms since 1970. */
   roundAt: number | undefined;
+
+  /** `exited` is called when a node closes its probe. */
+  constructor(private readonly exited?: () => void) {}
 
   /**
    * Probes each node once. Calls `changed` as soon as a result differs from the previous one or is confirmed by a
@@ -117,9 +123,13 @@ export class PortWatch {
     const { alias, host, port } = node;
     this.release(alias);
     return probePort(node, this.limitFor(node), (stream) => {
-      const end = () => stream.destroy();
+      const openedAt = performance.now();
+      const end = (): void => {
+        stream.destroy();
+        if (performance.now() - openedAt > HANG_UP_MS) this.exited?.();
+      };
       stream.on('error', end).on('end', end).resume();
-      if (isSuspect || this.closed) end();
+      if (isSuspect || this.closed) stream.destroy();
       else
         this.held.set(alias, {
           stream,

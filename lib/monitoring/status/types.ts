@@ -39,6 +39,8 @@ export interface NodeStatus {
   slow?: true;
   /** It is silent to Deck, and nothing else shows that it has failed. */
   unconfirmed?: true;
+  /** Its process is suspended. */
+  suspended?: true;
   /** It is stopped, and its host cannot connect to the running controllers. */
   cutOff?: true;
   /** The leader lists nodes that Deck does not know instead of it, so Deck's records are out of date. */

@@ -8,5 +8,11 @@ export function visibleCounts(counts: AlertCounts, access: Access): AlertCounts 
     Object.fromEntries(Object.entries(all).filter(([id]) => id && can(access, 'viewer', id)));
   const byCluster = visible(counts.byCluster);
   const open = Object.values(byCluster).reduce((sum, count) => sum + count, 0);
-  return { open, byCluster, ...(counts.worst && { worst: visible(counts.worst) }) };
+  const { worst, incidents } = counts;
+  return {
+    open,
+    byCluster,
+    ...(worst && { worst: visible(worst) }),
+    ...(incidents && { incidents: visible(incidents) }),
+  };
 }

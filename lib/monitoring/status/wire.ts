@@ -17,7 +17,9 @@ export interface LiveEvents {
   alerts: {
     open: number;
     byCluster: Record<string, number>;
-    /** The worst severity by cluster. Deck's own alerts have the empty key. */
+    /** Open incidents by cluster. Deck's own have the empty key. */
+    incidents?: Record<string, number>;
+    /** Their worst severity, by the same keys. */
     worst?: Record<string, 'critical' | 'warning' | 'info'>;
   };
   /** A run changed. This is only a hint to fetch it again. */
@@ -88,6 +90,7 @@ export const nodeKeys: (keyof Plain)[] = [
   'hidden',
   'slow',
   'unconfirmed',
+  'suspended',
   'cutOff',
   'superseded',
   'displaced',

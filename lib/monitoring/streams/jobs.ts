@@ -3,6 +3,7 @@ import { groupBy } from '@/lib/core/group-by';
 import { errorOf, type Row, textOf, type WallTime, wallTimeOf } from '@/lib/protocols/dolphindb/listing';
 import { dueTimes, isRunOf, type ScheduledJob } from '@/lib/protocols/dolphindb/scheduled-jobs';
 import { isDeckJob } from '@/lib/protocols/dolphindb/server-jobs';
+import { jobFamily, jobName } from './job-names';
 
 export interface Schedule {
   id: string;
@@ -61,13 +62,6 @@ export function followSchedules(before: Schedule[], jobs: ScheduledJob[], lists:
   const known = new Map(before.map((schedule) => [schedule.id, schedule]));
   return jobs.map((job) => followSchedule(job, known.get(job.id), lists));
 }
-
-/** The server adds a date and a counter to the id of each further run. Different jobs can share an id. */
-export const jobName = ({ id, text }: Pick<JobFailure, 'id' | 'text'>): string =>
-  `${id.replace(/(?<=.)20\d\d[01]\d[0-3]\d(\d{3,6})?$/, '')} ${text.slice(0, 60)}`.trim();
-
-/** Jobs that differ only in their number, such as one for each stock. */
-export const jobFamily = ({ id }: { id: string }): string => id.replace(/\d+$/, '') || id;
 
 /** Returns the last failure of each job. Earlier ones are kept, because a node's list is short and a restart empties it. */
 export function followFailures(

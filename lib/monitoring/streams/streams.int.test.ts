@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { failedJobsOf, sampleFailedJobs } from '@/lib/alerts/failed-jobs';
-import type { AlertKind } from '@/lib/alerts/types';
+import type { AlertKind } from '@/lib/alerts/checks/list';
+import { failedJobsOf, sampleFailedJobs } from '@/lib/alerts/observe/failed-jobs';
 import { onNode } from '@/lib/cluster/installations/sessions/login-session';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { type Access, fullAccess } from '@/lib/core/access';

@@ -1,6 +1,7 @@
 import 'server-only';
 import { setTimeout } from 'node:timers/promises';
-import { describeMissing, missingWork } from '@/lib/cluster/workloads/missing';
+import { missingWork } from '@/lib/cluster/workloads/missing';
+import { describeMissing } from '@/lib/cluster/workloads/words';
 import { type Access, can } from '@/lib/core/access';
 import { logger } from '@/lib/core/logger';
 import { holdsMetadata } from '@/lib/core/topology/roles';

@@ -7,6 +7,7 @@ import { CHECK_MS, hostAction } from '@/lib/cluster/installations/remote';
 import { sources } from '@/lib/cluster/records/sources';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
+import { mentionsError } from '@/lib/core/system-errors';
 import type { Text } from '@/lib/core/text';
 import type { HostContext } from '@/lib/runs/action';
 import { needsPackageFile } from './package-file';
@@ -23,9 +24,9 @@ const elsewhere = {
 };
 
 /** Known causes, by the container engine's error message. */
-const CAUSES: { pattern: RegExp; code: string; text: Text; remedy: Text }[] = [
+const CAUSES: { pattern: Pick<RegExp, 'test'>; code: string; text: Text; remedy: Text }[] = [
   {
-    pattern: /no space left/i,
+    pattern: { test: (seen: string) => mentionsError(seen, 'full') },
     code: 'IMAGE-NO-SPACE',
     text: { en: 'the disk that stores images is full', zh: '存放镜像的磁盘已满' },
     remedy: {

@@ -10,6 +10,7 @@ import { VACATED_FILE } from '@/lib/core/commands/contents';
 import { mergeFunction } from '@/lib/core/commands/merge';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
+import { mentionsError } from '@/lib/core/system-errors';
 import type { HostContext } from '@/lib/runs/action';
 
 /** The files that identify a zip as a DolphinDB package. */
@@ -62,7 +63,7 @@ export async function unzip(ctx: HostContext, zip: string, temporary: string): P
   const { exitCode, stdout, seen } = await tryLong(ctx, unzipCommand(zip, temporary), `unzip ${zip}`);
   if (exitCode === 0) return;
   await run(ctx, `rm -rf ${quote(temporary)}`);
-  if (/No space left|disk full|write error/i.test(seen)) throw diskFull(ctx.conn.address, temporary, seen);
+  if (mentionsError(seen, 'full')) throw diskFull(ctx.conn.address, temporary, seen);
   if (exitCode === 5)
     throw badPackage(
       ctx.conn.address,

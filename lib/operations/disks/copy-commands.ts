@@ -2,6 +2,7 @@
 
 import type { Piece } from '@/lib/cluster/storage/move';
 import { EVICT_FILES, flush } from '@/lib/core/commands/flush';
+import { errorNumbers } from '@/lib/core/system-errors';
 import { CHOOSE, FUNCTIONS, listBoth, listOriginal, READ_PAIR } from './copy-record';
 import { entries, MOUNTS_IN_DIR, script } from './script';
 
@@ -26,7 +27,7 @@ case $(df --output=fstype "$old" | tail -n 1) in ext4 | xfs) echo 'ctime reliabl
 /**
  * Like `cp -a`, it goes without ACLs and extended attributes where they are refused. Only sparse files get `-S`, which
  * is slow. They are not continued, because `--append` with `-S` can erase the part that is already there. While the
- * node runs, files may vanish, but not fail with EPERM, EIO, EACCES, ENOSPC, EROFS or EDQUOT.
+ * node runs, files may vanish, but a fault of the disk or of permissions still fails the copy.
  */
 const RSYNC = String.raw`send() { list=$1; shift
   { status=0; rsync -aH --numeric-ids --partial --no-h $progress --from0 --files-from="$list.names" "$@" "$old/" "$copy/" 2>errors || status=$?; echo "$status" >status; } |
@@ -38,7 +39,7 @@ transfer() { [ -s "$1.names" ] || return 0
   ! grep -aq 'not supported' errors || send "$@"
   case $pass-$status in
     *-0) ;;
-    live-23 | live-24) if grep -aE ' \((1|5|13|28|30|122)\)$' errors >&2; then exit 1; fi;;
+    live-23 | live-24) if grep -aE ' \((${errorNumbers('not-permitted', 'io', 'denied', 'full', 'read-only').join('|')})\)$' errors >&2; then exit 1; fi;;
     *) tail -n 10 errors >&2; echo "rsync: exit code $status" >&2; exit 1;;
   esac; }
 by_density() { walk each "$old" "$1" sh -c 'find "$@" -maxdepth 0 -type f -size +8 -printf "%S %p\0" -o -printf "1 %p\0"' sh >density

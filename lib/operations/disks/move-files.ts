@@ -6,6 +6,7 @@ import { asideOf, Move, type Piece, stagingOf } from '@/lib/cluster/storage/move
 import { shell } from '@/lib/core/commands/quote';
 import { isAppError, refusalOf } from '@/lib/core/errors';
 import { forbids } from '@/lib/core/finding';
+import { mentionsError } from '@/lib/core/system-errors';
 import type { HostContext } from '@/lib/runs/action';
 import { stepsOf } from '@/lib/runs/find-steps';
 import { observe } from '@/lib/safety/next-start/next-start';
@@ -40,7 +41,7 @@ export const inspectMove = hostAction<Move>({
 
 /** A failed copy stays for the next attempt, unless it has filled a disk that nodes use, or cannot be continued. */
 async function freeFullDisk(ctx: HostContext, move: Move, piece: Piece, error: unknown): Promise<void> {
-  if (!isAppError(error) || !/No space left|quota exceeded/.test(error.detail.seen ?? '')) return;
+  if (!isAppError(error) || !mentionsError(error.detail.seen ?? '', 'full')) return;
   const used = (await usedOnHost(await resolveCluster(ctx.clusterId), move.node)).map(({ path }) => path);
   const command = shell`copy=${stagingOf(move.id, piece)}
 if ! command -v rsync >/dev/null || stat -L -c %d -- ${[piece.from, ...used]} | grep -qx "$(stat -c %d "$copy")"; then rm -rfv --one-file-system "$copy" | tail -n 1; fi`;

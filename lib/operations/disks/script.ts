@@ -3,6 +3,7 @@
 import { asideOf, type Piece, stagingOf } from '@/lib/cluster/storage/move';
 import { FILE_SYSTEM_ENTRIES } from '@/lib/core/commands/contents';
 import { quoteAll, shell } from '@/lib/core/commands/quote';
+import { errorEnding } from '@/lib/core/system-errors';
 
 /** The directory inside Deck's copy that holds the record of what has been verified. */
 export const RECORD = '.deck-record';
@@ -20,7 +21,7 @@ export const below = (piece: Piece, tests: string): string =>
 
 /** Defines `walk COMMAND…`, for files that a running node may delete. Any other error is printed, and fails it. */
 export const WALK = `walk() { { errors=$("$@" 2>&1 >&4) || printf '%s\\n' "\${errors:-$1 failed}" |
-{ ! grep -aEv ': (No such file or directory|Not a directory)$' >&2; }; } 4>&1; }`;
+{ ! grep -aEv ': ${errorEnding('missing', 'not-directory')}' >&2; }; } 4>&1; }`;
 
 /** Prints the mounts at and below the path in the variable `dir`. */
 export const MOUNTS_IN_DIR = `awk '{gsub(/\\\\040/, " ", $2)} index($2 "/", ENVIRON["dir"] "/") == 1 {print $2 " (mount)"}' /proc/self/mounts`;

@@ -110,6 +110,11 @@ describe('checking a licence before making changes', () => {
     expect(codes({}, { memoryGb: 128 })).toEqual([]);
   });
 
+  test('warns if it lowers the memory of a node whose setting is unknown', () => {
+    expect(rules(ask({ maxMemoryPerNodeGb: 8 }), 'warning')).toEqual(['LICENCE-MEMORY']);
+    expect(ask({ maxMemoryPerNodeGb: 8 }, { memoryGb: 4 }).findings).toEqual([]);
+  });
+
   test('warns if it expires soon, expires before the current licence, or allows fewer cores than workers', () => {
     const found = ask({ expiration: '2026-01-20', maxCoresPerNode: 4 }, { workers: 8 });
     expect(rules(found)).toEqual([]);

@@ -84,6 +84,21 @@ function tooOldFor({ version }: LicenceTerms, nodes: PredictedNode[]): Finding[]
 const least = (...limits: (number | null | undefined)[]) =>
   Math.min(...limits.map((limit) => limitOf(limit ?? null)));
 
+function uncheckedMemory(allowed: number, nodes: PredictedNode[]): Finding[] {
+  const unread = nodes.find(
+    ({ role, memoryGb, loaded }) =>
+      role !== 'agent' && !memoryGb && loaded && allowed < least(loaded.maxMemoryPerNodeGb),
+  );
+  if (!unread) return [];
+  return [
+    finding.warning('LICENCE-MEMORY', {
+      en: `The licence lowers the memory per node to ${allowed} GB, and Deck could not read maxMemSize on ${unread.alias}.`,
+      zh: `该授权许可将每节点内存上限降至 ${allowed} GB，而 Deck 无法读取 ${unread.alias} 的 maxMemSize。`,
+      remedy: { en: 'Check that every node fits this limit.', zh: '请确认各节点所需内存均未超过该上限。' },
+    }),
+  ];
+}
+
 /** Compares the new limit with the memory that nodes are configured for and that their current licence allows. */
 function tooLittleMemory(candidate: LicenceTerms, nodes: PredictedNode[]): Finding[] {
   const allowed = limitOf(candidate.maxMemoryPerNodeGb);
@@ -91,7 +106,7 @@ function tooLittleMemory(candidate: LicenceTerms, nodes: PredictedNode[]): Findi
     ({ memoryGb, loaded }) => memoryGb && allowed < least(memoryGb, loaded?.maxMemoryPerNodeGb),
   );
   const [first] = short;
-  if (!first) return [];
+  if (!first) return uncheckedMemory(allowed, nodes);
   const text = {
     en: `The licence allows only ${allowed} GB of memory per node, but maxMemSize on ${first.alias} is ${first.memoryGb} GB.${short.length > 1 ? ` maxMemSize also exceeds the limit on ${counted(short.length - 1, 'other node')}.` : ''}`,
     zh: `授权许可每节点仅允许 ${allowed} GB 内存，低于 ${first.alias}${short.length > 1 ? ` 等 ${short.length} 个节点` : ''}的 maxMemSize=${first.memoryGb}。`,

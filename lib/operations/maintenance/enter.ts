@@ -2,6 +2,7 @@ import type { z } from 'zod';
 import { installedAt } from '@/lib/cluster/records/node';
 import { contextOf } from '@/lib/cluster/records/resolve-cluster';
 import { awaitLeader } from '@/lib/cluster/rollout/await-leader';
+import { operateNotices } from '@/lib/cluster/rollout/notices';
 import { loneRefusal, majorityRefusal } from '@/lib/cluster/rollout/refusals';
 import { gate } from '@/lib/cluster/rollout/round-steps';
 import { checkStage } from '@/lib/cluster/rollout/steps';
@@ -102,6 +103,8 @@ function validate(it: It): Finding[] {
   const { lone } = it.facts;
   return [
     ...(lone && replica ? [loneRefusal(data, lone)] : []),
+    // The agent stops too, so the leader cannot restart these nodes.
+    ...operateNotices(data, it.facts, false),
     ...(data.length > 0 ? copyFindings(it) : []),
   ];
 }

@@ -8,7 +8,7 @@ import { Clients, RECOVERY_MS } from '@/e2e/lifecycle-model/clients';
 import { SERVERS } from '@/e2e/lifecycle-model/layouts';
 import { Model } from '@/e2e/lifecycle-model/model';
 import { startAlerts } from '@/lib/alerts/boot';
-import { kinds } from '@/lib/alerts/kinds';
+import { checks } from '@/lib/alerts/checks/list';
 import { approveRequest } from '@/lib/change-control/decide';
 import { reviewHostMaintenance, startHostMaintenance } from '@/lib/change-control/host-maintenance';
 import { saveRules } from '@/lib/change-control/save-rules';
@@ -98,7 +98,7 @@ async function checkWhileOff(): Promise<void> {
     .poll(() => statusOf(clusterId)?.nodes.filter(({ health }) => health === 'unreachable'), patiently)
     .toHaveLength(3);
   // Health applies the alert rules without their delays.
-  expect((await problems()).filter((key) => key in kinds || /maintenance|stopped/.test(key))).toEqual([
+  expect((await problems()).filter((key) => key in checks || /maintenance|stopped/.test(key))).toEqual([
     'host-maintenance',
   ]);
   expect(await problems(Date.now() + 5 * 3_600_000)).toContain('maintenance-overdue');
@@ -144,7 +144,7 @@ test('the manual’s script reboots all hosts under a writer, without a lost row
   await clients.stopWriter();
   model.requireRows(await clients.read(RECOVERY_MS), model.newest);
   for (const probe of ['readiness', 'tables'] as const) await runProbe(probe, clusterId, true);
-  expect((await problems()).filter((key) => key in kinds || /maintenance/.test(key))).toEqual([]);
+  expect((await problems()).filter((key) => key in checks || /maintenance/.test(key))).toEqual([]);
   expect(await alerts()).toEqual([]);
 }, 600_000);
 

@@ -53,6 +53,14 @@ test.each<[string, Parameters<typeof caseWith>, string[]]>([
   expect(actions.filter((name) => name.startsWith('start-'))).toEqual(expected);
 });
 
+test('entering asks before it stops data nodes whose replicas could not be checked', () => {
+  const it = caseWith(3, [1, 2, 3], []);
+  Object.assign(it.facts, { lone: undefined, unanswered: 'timed out' });
+  expect(decide(enterMaintenance, it).findings).toMatchObject([
+    { rule: 'OPERATE-REPLICAS', accept: 'read', seen: 'timed out' },
+  ]);
+});
+
 test('leaving keeps the nodes and the hold file of an unfinished operation as they are', () => {
   const it = caseWith(3, [2], [1]);
   const holds = it.state.nodes.map(({ alias }) => alias);

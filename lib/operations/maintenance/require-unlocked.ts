@@ -8,13 +8,14 @@ import { onHost } from '@/lib/cluster/revisions/read-files';
 import { refused } from '@/lib/cluster/rollout/refusals';
 import { quote } from '@/lib/core/commands/quote';
 import { isAppError } from '@/lib/core/errors';
+import { errorCases } from '@/lib/core/system-errors';
 import { inMaintenanceRefusal } from '@/lib/state/refusals/messages';
 
 const LOST = ['SSH-UNREACHABLE', 'SSH-HOST-KEY-CHANGED'];
 
 /** A missing lock counts only if the executable can be seen, or is known to be gone. */
 const reportLock = (binary: string): string =>
-  `if ${lockedTest(binary)}; then echo locked; elif ! e=$(stat -L -- ${quote(binary)} 2>&1); then case $e in *'No such file or directory') ;; *) echo "$e" >&2; exit 1;; esac; fi`;
+  `if ${lockedTest(binary)}; then echo locked; elif ! e=$(stat -L -- ${quote(binary)} 2>&1); then case $e in ${errorCases('missing')}) ;; *) echo "$e" >&2; exit 1;; esac; fi`;
 
 async function isLocked(hostId: string, binaries: string[]): Promise<boolean> {
   const command = binaries.map(reportLock).join('\n');

@@ -5,6 +5,7 @@ import { candidatesOf, chooseItems, type Settings, volumesOf } from '@/lib/clust
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { quote, quoteAll } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
+import { errorEnding } from '@/lib/core/system-errors';
 import type { Text } from '@/lib/core/text';
 
 /** What is known about a standalone server's paths before its host is searched. */
@@ -67,7 +68,7 @@ export async function locateMetadata(remote: Remote, node: NodeArgs, clues: Clue
     remote,
     // A volume that cannot be searched may hold data, unless the server says that it has none.
     [
-      `LC_ALL=C find ${chunks} -type f -print -quit ${clues.hasDatabases === false ? '2>/dev/null' : `2>&1 | grep -v ': No such file or directory$'`}`,
+      `LC_ALL=C find ${chunks} -type f -print -quit ${clues.hasDatabases === false ? '2>/dev/null' : `2>&1 | grep -vE ': ${errorEnding('missing')}'`}`,
     ],
     'search for table data',
   );

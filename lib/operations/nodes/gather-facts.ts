@@ -1,5 +1,5 @@
 import type { ServiceState } from '@/lib/cluster/installations/process/systemd-host';
-import { withoutExited } from '@/lib/cluster/rollout/exited-nodes';
+import { nodeStatus } from '@/lib/cluster/rollout/status-snapshot';
 import { losesMajority, majorityLost } from '@/lib/core/topology/change-nodes-gone';
 import { inheritedOptions } from '@/lib/operations/deploy/options/deployed';
 import type { PreparedHost } from '@/lib/operations/deploy/options/stages';
@@ -18,7 +18,6 @@ import { providedHosts, withoutProvided } from './provided-directories';
 import { changedCluster } from './target-cluster';
 import 'server-only';
 import { type JoiningAccount, joiningAccount } from '@/lib/cluster/installations/sessions/confirm-account';
-import { askSettled } from '@/lib/cluster/installations/sessions/leader';
 import { controllersOf, nodesIn, type StoredInstallation, storedOf } from '@/lib/cluster/records/layout';
 import { type LintContext, lintContext } from '@/lib/cluster/records/lint-draft';
 import { readClaims } from '@/lib/cluster/records/read-claims';
@@ -37,7 +36,7 @@ import type { Survey } from '@/lib/operations/custom-files/survey';
 import { backupSettings } from '@/lib/operations/metadata-backup/settings';
 import { tableBackupFindings } from './backup-findings';
 import { surveyCustomFiles } from './custom-files';
-import { ASK_MS, controllerFindings, lintFindings, listFindings, restartFindings } from './findings';
+import { controllerFindings, lintFindings, listFindings, restartFindings } from './findings';
 import { type HaFacts, haFacts, offlineFindings } from './high-availability';
 import { hostFindings, joiningHosts } from './joining';
 import { goneWithRemedies } from './removed-nodes';
@@ -116,10 +115,10 @@ export async function gatherFacts(
   const undoing = input.undoes === undefined ? undefined : await planRevert(known, input.undoes);
   const cluster = undoing?.cluster ?? known;
   const { id, spec } = cluster;
-  // First, because it waits for an election: the host that was lost may have had the leader.
+  // First, to give an election time: the host that was lost may have had the leader.
   const { documents } = await configView(id, { fresh: true });
   const [live, candidates, claims, context] = await Promise.all([
-    askSettled(controllersOf(cluster), ASK_MS).then((view) => withoutExited(view, cluster.installations)),
+    nodeStatus(controllersOf(cluster), cluster.installations, { afterElection: true }),
     joiningHosts(cluster),
     readClaims(id),
     lintContext(id),

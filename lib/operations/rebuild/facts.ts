@@ -1,9 +1,8 @@
 import 'server-only';
-import { askSettled } from '@/lib/cluster/installations/sessions/leader';
 import { onLeaderOf } from '@/lib/cluster/installations/sessions/with-session';
 import { controllersOf, dataHoldersOf } from '@/lib/cluster/records/layout';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { withoutExited } from '@/lib/cluster/rollout/exited-nodes';
+import { nodeStatus } from '@/lib/cluster/rollout/status-snapshot';
 import { forbids } from '@/lib/core/finding';
 import { ASK_MS } from '@/lib/operations/nodes/findings';
 import { peerFindings } from '@/lib/operations/nodes/presence';
@@ -28,10 +27,10 @@ export const seemingLost = ({ hosts }: ResolvedCluster, { nodes, address }: Rein
 
 export async function gatherFacts(cluster: ResolvedCluster, input: { host: string }): Promise<RebuildFacts> {
   const host = await requireHost(cluster, input.host);
-  // First, because it waits for an election: the host may have had the leader.
+  // First, to give an election time: the host may have had the leader.
   const reinstall = await gatherReinstall(cluster, host.id);
   const controllers = controllersOf(cluster);
-  const live = await withoutExited(await askSettled(controllers, ASK_MS), cluster.installations);
+  const live = await nodeStatus(controllers, cluster.installations, { afterElection: true });
   const down = reinstall.nodes.filter(({ isRunning }) => !isRunning).map(({ alias }) => alias);
   const up = [
     ...live.nodes.filter((node) => node.online),

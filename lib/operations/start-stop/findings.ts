@@ -92,7 +92,7 @@ function gateFindings({ verb, it: { facts }, context, nodes }: Scope): Finding[]
   // This has its own blocker.
   const isUnled = !facts.leader && !hasMajority(facts.controllersUp.length, controllers.length);
   if (verb !== 'rolling-restart' || !isGated || isUnled) return [];
-  return [...controllersDownFindings(down), ...recoveryFindings(facts.chunks)];
+  return [...controllersDownFindings(down), ...recoveryFindings(facts.chunks, facts.unanswered)];
 }
 
 function hostFindings({ verb, it, nodes, skipped }: Scope): Finding[] {

@@ -99,6 +99,12 @@ describe('stage order', () => {
   });
 });
 
+test('a rolling restart says so if the state of recovery could not be read', () => {
+  expect(plan({ operation: 'rolling-restart' }, { unanswered: 'timed out' }).findings).toMatchObject([
+    { rule: 'ROLLING-RECOVERY', severity: 'warning', seen: 'timed out' },
+  ]);
+});
+
 describe('blocking findings', () => {
   test('blocks stopping or restarting a majority of controllers', () => {
     const two = plan({ operation: 'stop', aliases: ['controller1', 'controller2'] });

@@ -27,7 +27,7 @@ export type AnnouncedEvent = Required<Announcement> & {
 };
 
 /** Returns the ids of the enabled channels that accept a message. */
-export async function channelsFor(tx: Pick<Tx, 'alertChannel'>, topic: Topic): Promise<string[]> {
+async function channelsFor(tx: Pick<Tx, 'alertChannel'>, topic: Topic): Promise<string[]> {
   const channels = await tx.alertChannel.findMany({
     where: { enabled: true },
     select: { id: true, severity: true, routing: true },

@@ -20,7 +20,7 @@ export type SettingPattern =
   | 'key-mark'
   | 'last-write'
   | 'metrics-token'
-  | `probe:*:${'boots' | 'data' | 'files' | 'leaders' | 'lost' | 'maintenance' | 'outages' | 'skipped' | 'starts' | 'writes'}`
+  | `probe:*:${'boots' | 'data' | 'files' | 'leaders' | 'lost' | 'maintenance' | 'memory' | 'outages' | 'skipped' | 'starts' | 'writes'}`
   | 'removed-nodes:*'
   | 'restore-hold'
   | 'sealed-by-rule'

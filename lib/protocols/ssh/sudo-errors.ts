@@ -1,12 +1,14 @@
 // Errors of a login that works, but cannot become root or the DolphinDB user.
+
 import { AppError } from '@/lib/core/errors';
+import { errorPattern } from '@/lib/core/system-errors';
 import type { Text } from '@/lib/core/text';
 import { PASSWORD_EXPIRED, renewPassword } from './session-errors';
 
 type Cause = Text & { remedy: Text };
 
 /** Matches what the shell prints if sudo has started it, but lets it start nothing. `head` reads a long script. */
-export const NOEXEC = /^deck: .*(?:\/bin\/sh|\bhead): Permission denied/m;
+export const NOEXEC = new RegExp(`^deck: .*(?:/bin/sh|\\bhead): ${errorPattern('denied')}`, 'm');
 /** Matches sudo, sudo-rs and runuser. */
 const NO_USER = /unknown user|user '.*' not found|user \S+ does not exist/;
 

@@ -1,5 +1,7 @@
 // Read-only scripts whose failures cannot pass for an empty result.
+
 import { type CheckContext, execWhole, isNoRoot } from '@/lib/cluster/installations/remote';
+import { endsWithError } from '@/lib/core/system-errors';
 import type { ExecOptions } from '@/lib/protocols/ssh/types';
 import type { ActionContext } from '@/lib/runs/action';
 
@@ -23,9 +25,7 @@ const CHECKED = `checked() { { said=$("$@" 2>&1 >&3); status=$?; } 3>&1
 [ $status -le 1 ] || [ $status = 2 -a -n "$said" ] || said=
 [ $status = 0 ] || printf '\\0${FAILED}%s\\0' "\${said:-$1: exit status $status}"; }`;
 
-const ABSENT =
-  /(No such file or directory|Not a directory|Too many levels of symbolic links|File name too long)$/;
-export const isDenied = (error: string): boolean => error.endsWith('Permission denied');
+export const isDenied = (error: string): boolean => endsWithError(error, 'denied');
 
 /** Returns what a script of any length prints, split at zero bytes. Put `checked` before each command that can fail. */
 export async function readRecords(
@@ -50,7 +50,7 @@ export async function readRecords(
     records: all.filter((each) => !each.startsWith(FAILED)),
     errors: all
       .flatMap((each) => (each.startsWith(FAILED) ? each.slice(FAILED.length).split('\n') : []))
-      .filter((error) => !ABSENT.test(error)),
+      .filter((error) => !endsWithError(error, 'missing', 'not-directory', 'link-loop', 'long-name')),
   };
 }
 

@@ -4,6 +4,7 @@ import type { Contents, DataDirectory, SeenFile } from '@/lib/cluster/records/no
 import { filesIn } from '@/lib/cluster/storage/directories';
 import { OF_FILE_SYSTEM } from '@/lib/core/commands/contents';
 import { quote, quoteAll, shell } from '@/lib/core/commands/quote';
+import { errorPattern } from '@/lib/core/system-errors';
 
 const LISTED = 200;
 const SAMPLED = 16;
@@ -25,7 +26,7 @@ function findFiles(dir: DataDirectory, tag: string): string {
 }
 
 /** Files come and go while a node runs, a list is cut short on purpose, and a link to a parent hides nothing. */
-const HARMLESS = 'No such file|Not a directory|Broken pipe|write error|EOF on|loop detected';
+const HARMLESS = `${errorPattern('missing', 'not-directory', 'broken-pipe')}|write error|EOF on|loop detected`;
 
 /** Turns a command's error messages into rows, so that "cannot be read" differs from "is not there". */
 const withErrors = (command: string): string =>

@@ -8,6 +8,7 @@ import type { NodeArgs } from '@/lib/cluster/records/node';
 import { FILE_SYSTEM_PATTERN, OF_FILE_SYSTEM } from '@/lib/core/commands/contents';
 import { isServer, type ServerProcess, valueAfter } from '@/lib/core/commands/processes';
 import { quote, shell } from '@/lib/core/commands/quote';
+import { errorPattern } from '@/lib/core/system-errors';
 import { configFileOf, isLaunched } from '@/lib/core/topology/roles';
 import type { Launch } from './launcher';
 import type { InstallationScan } from './sources';
@@ -183,7 +184,8 @@ export function startFilesCommand(check: FileCheck, scan: InstallationScan): str
       ? [shell`[ -s ${next.starter} ] || say absent ${next.starter}`]
       : []),
     ...(next.required ?? []).map(
-      (path) => shell`[ -e ${path} ] || ! ls -L ${path} 2>&1 | grep -q 'No such' || say absent ${path}`,
+      (path) =>
+        shell`[ -e ${path} ] || ! ls -L ${path} 2>&1 | grep -qE ${errorPattern('missing')} || say absent ${path}`,
     ),
     ...(next.units ?? []).map(
       (unit) =>

@@ -3,7 +3,15 @@ import { span } from '@/lib/core/format/when';
 import { counted, type Text } from '@/lib/core/text';
 import { holdsData } from '@/lib/core/topology/roles';
 import type { Resources, Step } from '../answers';
-import { hasAllDataNodes, missingReplicas, unexplainedFailures } from '../faults';
+import { effectOf } from '../effect';
+import {
+  faultOf,
+  hasAllDataNodes,
+  isImpaired,
+  missingReplicas,
+  stalled,
+  unexplainedFailures,
+} from '../faults';
 import type { ClusterState, OperationRequest } from '../types';
 import { sentences } from '../wording';
 import { type Candidates, hostTask, nodeTask, operation } from './steps';
@@ -23,7 +31,7 @@ export function restoreStep(request: OperationRequest, label: Text, why: Text): 
 }
 
 /** Which copy is right is for a person to decide, and copying adds nothing to a replica that is still listed. */
-export function* repairReplicas(state: ClusterState): Candidates {
+function* repairReplicas(state: ClusterState): Candidates {
   const { all, some } = missingReplicas(state);
   if (!state.hasBadReplicas || all + some === 0 || !hasAllDataNodes(state)) return;
   yield {
@@ -37,10 +45,7 @@ export function* repairReplicas(state: ClusterState): Candidates {
   };
 }
 
-export function* restoreLostTables(
-  state: ClusterState,
-  { restorePoint, forgetChunks }: Resources,
-): Candidates {
+function* restoreLostTables(state: ClusterState, { restorePoint, forgetChunks }: Resources): Candidates {
   const { all } = missingReplicas(state);
   if (all === 0 || !hasAllDataNodes(state)) return;
   const loss = {
@@ -94,9 +99,9 @@ export function* restoreReplicas(state: ClusterState): Candidates {
   };
 }
 
-export function* explainFailures(state: ClusterState): Candidates {
+function* explainFailures(state: ClusterState): Candidates {
   const [failure] = unexplainedFailures(state);
-  if (!failure) return;
+  if (!failure || effectOf(state).kind === 'intermittent') return;
   yield {
     ...nodeTask(state, state.nodes.filter(holdsData)),
     label: { en: 'Find out why queries fail', zh: '排查读写失败的原因' },
@@ -106,4 +111,14 @@ export function* explainFailures(state: ClusterState): Candidates {
       targets: ['POST /clusters/{clusterId}/health/check'],
     }),
   };
+}
+
+export function* repairData(state: ClusterState, resources: Resources): Candidates {
+  for (const advise of [repairReplicas, restoreLostTables, explainFailures]) yield* advise(state, resources);
+}
+
+/** Unless a host or an unfinished operation may be the cause, or may have the missing replicas. */
+export function* repairDataFirst(state: ClusterState, resources: Resources): Candidates {
+  const hasOtherCause = stalled(state).length > 0 || state.hosts.some((host) => faultOf(state, host));
+  if (!hasOtherCause && isImpaired(state)) yield* repairData(state, resources);
 }

@@ -1,6 +1,6 @@
 // Faults of hosts and networks, which only a person can repair.
 import type { Resources, Step } from '../answers';
-import { hasOtherKey, hostsWith, nodesAt, unlistedHosts } from '../faults';
+import { hasOtherKey, hostsWith, nodesAt, rejectsSudo, unlistedHosts } from '../faults';
 import type { ClusterState, HostState, NodeState } from '../types';
 import { addressesOf, fewHosts, names, portList, sentences } from '../wording';
 import { isOutage } from './nodes';
@@ -26,19 +26,15 @@ export function* repairNetwork(state: ClusterState): Candidates {
   };
 }
 
-export function* repairDisks(state: ClusterState): Candidates {
-  const hosts = hostsWith(state, 'host-unwritable');
-  if (hosts.length === 0) return;
-  const { en, zh } = names(addressesOf(hosts));
-  yield {
-    ...hostTask('repair-disk', hosts),
-    label: {
-      en: `Make the disk writable on ${fewHosts(hosts).en}`,
-      zh: `恢复 ${fewHosts(hosts).zh} 的磁盘写入`,
-    },
+function enterSudoPassword(hosts: HostState[]): Step {
+  const { en, zh } = fewHosts(hosts);
+  return {
+    ...hostTask('restore-ssh', hosts, '/connections'),
+    label: { en: `Update the sudo password for ${en}`, zh: `更新 ${zh} 的 sudo 密码` },
     why: {
-      en: `On ${en}, look for a full disk (df -h, df -i), a read-only mount or changed permissions. Health names the directories. To free space, delete core files, old logs or unrelated files. Never delete chunks, redo logs or metadata.`,
-      zh: `请在 ${zh} 上检查磁盘是否已满（df -h、df -i）、是否被挂载为只读、权限是否被修改。“健康”页列出了相关目录。可删除 core 文件、旧日志或无关文件来释放空间，切勿删除 chunk、redo log 或元数据。`,
+      en: 'To avoid locking the account, Deck no longer sends the rejected password. On the Connections page, enter the current one, or retry if you have put the old one back.',
+      zh: '为避免账户被锁定，Deck 已不再发送被拒绝的密码。请在“连接”页输入当前密码；若已改回原密码，请重试。',
+      targets: ['page connections'],
     },
   };
 }
@@ -105,7 +101,8 @@ export function* restoreAccess(state: ClusterState): Candidates {
   const closed = hostsWith(state, 'host-without-ssh');
   if (closed.some(hasOtherKey)) yield acceptKey(closed.filter(hasOtherKey));
   if (hidden.length > 0) yield restoreRoute(state, hidden);
-  if (closed.length > 0) yield restoreSsh(closed);
+  if (closed.some(rejectsSudo)) yield enterSudoPassword(closed.filter(rejectsSudo));
+  if (!closed.every(rejectsSudo)) yield restoreSsh(closed.filter((host) => !rejectsSudo(host)));
 }
 
 export function declareLost(hosts: HostState[]): Step {

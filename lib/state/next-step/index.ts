@@ -5,14 +5,16 @@ import { isDestroyed, unlistedHosts } from '../faults';
 import type { ClusterState } from '../types';
 import { sentences } from '../wording';
 import { finishRestoreByHand } from './by-hand';
-import { explainFailures, repairReplicas, restoreLostTables, restoreReplicas } from './data';
-import { adoptHosts, bringHostsBack, repairDisks, repairNetwork, restoreAccess } from './hosts';
+import { repairData, repairDataFirst, restoreReplicas } from './data';
+import { repairDisks } from './disks';
+import { adoptHosts, bringHostsBack, repairNetwork, restoreAccess } from './hosts';
 import { rebuildHosts, replaceHosts } from './lost-hosts';
 import { recoverController, startAnew } from './lost-metadata';
 import { leaveMaintenanceEarly, leaveMaintenanceWhenDone } from './maintenance';
 import { repairElection, repairNodes } from './node-repairs';
 import { restartHungNodes, startDownNodes, startStoppedNodes } from './nodes';
 import { catchUp, finishSkippedStop } from './skipped';
+import { findInstability, findSlowness } from './stability';
 import { type Adviser, isAllowed, refusalsOfStep } from './steps';
 import {
   closeOperations,
@@ -22,25 +24,29 @@ import {
   rollBackFailedUpgrade,
 } from './unfinished';
 import { awaitNodes, awaitRun } from './waits';
+import { worstFirst } from './worst-first';
 
 const ADVISERS: Adviser[] = [
   // These make any repair of the nodes pointless.
   startAnew,
   finishSkippedStop,
   rollBackFailedUpgrade,
-  // Restore service with what is there.
-  startDownNodes,
-  restartHungNodes,
-  awaitNodes,
-  leaveMaintenanceEarly,
-  finishOperations,
-  // What only a person can repair.
-  repairNetwork,
-  repairDisks,
-  repairNodes,
-  bringHostsBack,
-  restoreAccess,
-  repairElection,
+  worstFirst([
+    // Restore service with what is there.
+    startDownNodes,
+    restartHungNodes,
+    awaitNodes,
+    leaveMaintenanceEarly,
+    finishOperations,
+    // What only a person can repair.
+    repairNetwork,
+    repairDisks,
+    repairNodes,
+    bringHostsBack,
+    restoreAccess,
+    repairElection,
+    repairDataFirst,
+  ]),
   // Make up for what is gone. This waits for hosts that may return, because they may have the last replicas.
   closeOperations,
   finishRestoreByHand,
@@ -49,14 +55,14 @@ const ADVISERS: Adviser[] = [
   rebuildHosts,
   replaceHosts,
   finalizeUpgrade,
-  repairReplicas,
-  restoreLostTables,
-  explainFailures,
+  repairData,
   restoreReplicas,
-  // Nothing is broken.
+  // Nothing is broken at this moment.
   catchUp,
+  findInstability,
   leaveMaintenanceWhenDone,
   startStoppedNodes,
+  findSlowness,
 ];
 
 function advisersFor(state: ClusterState): Adviser[] {
@@ -80,7 +86,7 @@ function explainRefusal(state: ClusterState, step: Step): Step {
 function bestStep(state: ClusterState, resources: Resources): NextStep | null {
   let refused: Step | undefined;
   for (const advise of advisersFor(state))
-    for (const step of advise(state, resources)) {
+    for (const { about: _, ...step } of advise(state, resources)) {
       if (isAllowed(state, step)) return step;
       refused ??= step;
     }

@@ -1,4 +1,5 @@
 // Nodes that another start would not bring back. Deck cannot see every repair, so each task offers a new attempt.
+import { groupBy } from '@/lib/core/group-by';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import {
   canElect,
@@ -23,8 +24,10 @@ import {
   startDownNodes,
   startStoppedNodes,
 } from './nodes';
+import { missed } from './skipped';
 import { type Candidates, nodeTask, operation, orElse } from './steps';
 import { finishOperations } from './unfinished';
+import { isComing, mayRespond } from './waits';
 
 /** Returns what starts these nodes once they are repaired. */
 function* attempts(state: ClusterState, repaired: NodeState[]): Candidates {
@@ -42,16 +45,15 @@ function* attempts(state: ClusterState, repaired: NodeState[]): Candidates {
     yield* advise({ ...state, nodes });
 }
 
-function* fixStart(state: ClusterState): Candidates {
-  const nodes = unstartable(state);
-  const [first] = nodes;
+/** These nodes have the same problem. */
+function* fixStart(state: ClusterState, alike: NodeState[]): Candidates {
+  const [first] = alike;
   if (!first?.startProblem) return;
   const { message, remedy: usual } = first.startProblem;
   const [direction] = state.unfinished.flatMap(({ kind }) =>
     kind === 'upgrade' || kind === 'rollback' ? [kind] : [],
   );
   const remedy = usual && direction ? remedyDuring(direction, usual) : usual;
-  const alike = nodes.filter(({ startProblem }) => startProblem?.message.en === message.en);
   const { en, zh } = withSites(alike);
   const revertible = state.unfinished.find(({ exits }) => exits.revert)?.title;
   const step = {
@@ -74,9 +76,12 @@ function* fixStart(state: ClusterState): Candidates {
       },
     ),
   };
+  // The licence that a host has kept may have expired.
+  const own = state.hosts.filter(({ address }) => alike.some(({ host }) => host === address));
+  for (const licence of missed(state, ['licence'], own)) yield { ...licence, otherwise: step, about: alike };
   const rebuilds = first.startProblem.mayNeedRebuild && canElect(state);
   const hosts = rebuilds ? state.hosts.filter(({ address }) => address === first.host) : [];
-  yield orElse(state, step, [...hosts.map(rebuild), ...attempts(state, nodes)]);
+  yield orElse(state, step, [...hosts.map(rebuild), ...attempts(state, unstartable(state))]);
 }
 
 function* endHungProcess(state: ClusterState): Candidates {
@@ -85,6 +90,7 @@ function* endHungProcess(state: ClusterState): Candidates {
     (node) =>
       node.condition === 'unresponsive' &&
       node.inContact === 'no' &&
+      !mayRespond(state, node) &&
       (!free.includes(node) || canElect(state, free) || isMetadataLost(state) || resistsRestart(state, node)),
   );
   if (nodes.length === 0) return;
@@ -102,7 +108,7 @@ function* endHungProcess(state: ClusterState): Candidates {
 
 function* checkSilence(state: ClusterState): Candidates {
   const nodes = nodesAt(state, hostsWith(state, undefined)).filter(
-    ({ condition, inContact }) => condition === 'unresponsive' && inContact === 'unknown',
+    (node) => node.condition === 'unresponsive' && node.inContact === 'unknown' && !mayRespond(state, node),
   );
   if (nodes.length === 0) return;
   const { en, zh } = withSites(nodes);
@@ -119,7 +125,7 @@ function* checkSilence(state: ClusterState): Candidates {
 function* checkSlowStart(state: ClusterState): Candidates {
   if (!canElect(state) || hasFailedElection(state)) return;
   const nodes = freeNodes(state, 'starting', 'running', 'slow').filter(
-    ({ condition, inContact }) => condition === 'starting' || inContact === 'no',
+    (node) => (node.condition === 'starting' || node.inContact === 'no') && !isComing(state, node),
   );
   if (nodes.length === 0) return;
   const { en, zh, has } = withSites(nodes);
@@ -135,7 +141,11 @@ function* checkSlowStart(state: ClusterState): Candidates {
 }
 
 export function* repairNodes(state: ClusterState): Candidates {
-  for (const advise of [checkSilence, fixStart, endHungProcess, checkSlowStart]) yield* advise(state);
+  yield* checkSilence(state);
+  for (const alike of groupBy(unstartable(state), ({ startProblem }) => startProblem?.message.en).values())
+    yield* fixStart(state, alike);
+  yield* endHungProcess(state);
+  yield* checkSlowStart(state);
 }
 
 export function* repairElection(state: ClusterState): Candidates {

@@ -22,8 +22,9 @@ import { missedWrites } from '../service-words';
 import { withStarted } from '../transitions';
 import type { ClusterState, NodeCondition, NodeState } from '../types';
 import { aliasesOf, fewNodes, names, sentences, withSites } from '../wording';
+import { crashAdvice } from './stability';
 import { type Candidates, operation } from './steps';
-import { isComing, mayRespond } from './waits';
+import { isComing, mayRespond, silenceNote } from './waits';
 
 /** Returns the nodes in these conditions that neither their host nor an operation keeps from starting. */
 export function freeNodes(state: ClusterState, ...conditions: NodeCondition[]): NodeState[] {
@@ -78,6 +79,7 @@ function* start(state: ClusterState, wanted: NodeState[], reason?: Text): Candid
     reason,
     { en: `Deck starts ${sites.en}.`, zh: `Deck 将启动 ${sites.zh}。` },
     gainOf(state, nodes),
+    crashAdvice(state, nodes),
   );
   // A start of the whole cluster remembers the hosts that it skips, and offers their part when they return.
   const skipped = nodesAt(state, hostsWith(state, 'host-unreachable'));
@@ -120,7 +122,7 @@ export function* startDownNodes(state: ClusterState): Candidates {
   const owed = owedStarts(state);
   const stopped = idle.filter((node) => node.condition === 'stopped' && !owed.includes(node));
   const down = idle.filter((node) => !stopped.includes(node));
-  const overdue = down.some((node) => !isComing(state, node)) ? down : [];
+  const overdue = down.some((node) => !node.startProblem && !isComing(state, node)) ? down : [];
   const isNeeded =
     stopped.length > 0 &&
     (needsAllNodes(state) ||
@@ -154,10 +156,8 @@ export function* restart(state: ClusterState, stuck: NodeState[]): Candidates {
     why: sentences(
       { en: `Deck restarts ${sites.en}.`, zh: `Deck 将重启 ${sites.zh}。` },
       gainOf(state, nodes),
-      {
-        en: 'A node that is only busy can recover by itself, and a restart ends its queries and jobs.',
-        zh: '如果节点只是繁忙，它可能自行恢复；重启会终止其上的查询和作业。',
-      },
+      silenceNote(nodes),
+      { en: 'A restart ends its queries and jobs.', zh: '重启会终止其上的查询和作业。' },
     ),
   };
 }

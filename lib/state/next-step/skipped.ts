@@ -4,9 +4,13 @@ import { missedWork } from '../faults';
 import type { ClusterState, SkippedWork } from '../types';
 import { type Candidates, operation } from './steps';
 
-function* missed(state: ClusterState, kinds: SkippedWork['operation'][]): Candidates {
+export function* missed(
+  state: ClusterState,
+  kinds: SkippedWork['operation'][],
+  hosts = state.hosts,
+): Candidates {
   for (const kind of kinds)
-    for (const host of state.hosts) {
+    for (const host of hosts) {
       const { address } = host;
       const work = missedWork(state, host).find((each) => each.operation === kind);
       if (!work) continue;

@@ -4,8 +4,11 @@ import type { NextStep, Resources, Step, StepAction, Task } from '../answers';
 import type { ClusterState, HostState, NodeState } from '../types';
 import { addressesOf, aliasesOf } from '../wording';
 
+/** `about` has the nodes that a step is for, unless its action names them. */
+export type Candidate = NextStep & { about?: NodeState[] };
+
 /** Steps that would help, best first. Those that Deck would refuse are dropped afterwards. */
-export type Candidates = Iterable<NextStep>;
+export type Candidates = Iterable<Candidate>;
 
 export type Adviser = (state: ClusterState, resources: Resources) => Candidates;
 
@@ -20,9 +23,13 @@ export function hostTask(task: Task, hosts: readonly HostState[], href?: string)
   return { kind: 'task', task, hosts: addressesOf(hosts), href: href ?? page };
 }
 
-export const nodeTask = ({ clusterId }: ClusterState, nodes: readonly NodeState[]): StepAction => ({
+export const nodeTask = (
+  { clusterId }: ClusterState,
+  nodes: readonly NodeState[],
+  task: Task = 'repair-node',
+): StepAction & { kind: 'task' } => ({
   kind: 'task',
-  task: 'repair-node',
+  task,
   hosts: [...new Set(nodes.map(({ host }) => host))],
   nodes: aliasesOf(nodes),
   href: `/clusters/${clusterId}/logs?nodes=${aliasesOf(nodes).slice(0, 3).map(encodeURIComponent).join()}`,

@@ -1,11 +1,12 @@
 // Waiting is advice only while something is under way, and only for as long as that usually takes.
 
+import type { Text } from '@/lib/core/text';
 import { holdsMetadata, isLaunched } from '@/lib/core/topology/roles';
 import type { Step } from '../answers';
 import { isRunning } from '../condition';
 import { canElect, hasFailedElection, hostsWith, nodesAt } from '../faults';
 import type { ClusterState, NodeState } from '../types';
-import { fewNodes, withSites } from '../wording';
+import { fewNodes, sentences, withSites } from '../wording';
 import type { Candidates } from './steps';
 
 const RESTART_MS = 60_000;
@@ -32,6 +33,14 @@ export function isComing(state: ClusterState, node: NodeState): boolean {
 export const mayRespond = (state: ClusterState, node: NodeState): boolean =>
   node.condition === 'unresponsive' && changedWithin(state, node, SILENCE_MS);
 
+export const silenceNote = (nodes: NodeState[]): Text =>
+  nodes.some(({ suspended }) => suspended)
+    ? {
+        en: 'A suspended process continues if you send it “kill -CONT” on its host.',
+        zh: '被挂起的进程可在主机上用“kill -CONT”恢复。',
+      }
+    : { en: 'A node that is only busy can recover by itself.', zh: '节点如果只是繁忙，可能自行恢复。' };
+
 export const awaitRun = ({ id, title }: NonNullable<ClusterState['activeRun']>): Step => ({
   kind: 'wait',
   runId: id,
@@ -48,6 +57,7 @@ export function* awaitNodes(state: ClusterState): Candidates {
     const { en, zh } = withSites(coming);
     yield {
       kind: 'wait',
+      about: coming,
       label: { en: `Wait for ${fewNodes(coming).en} to start`, zh: `等待 ${fewNodes(coming).zh} 启动` },
       why: {
         en: `${en} should come up without your help. If that takes too long, the next step appears here.`,
@@ -59,11 +69,12 @@ export function* awaitNodes(state: ClusterState): Candidates {
   if (silent.length > 0)
     yield {
       kind: 'wait',
+      about: silent,
       label: { en: `Wait for ${fewNodes(silent).en} to respond`, zh: `等待 ${fewNodes(silent).zh} 恢复响应` },
-      why: {
-        en: 'A node that is only busy recovers by itself. If the silence lasts for 30 seconds, the next step appears here.',
-        zh: '节点如果只是繁忙，会自行恢复。若持续 30 秒仍无响应，这里会给出下一步。',
-      },
+      why: sentences(silenceNote(silent), {
+        en: 'If the silence lasts for 30 seconds, Deck offers another step.',
+        zh: '若持续 30 秒仍无响应，Deck 会给出下一步。',
+      }),
     };
   const isRecent = state.nodes.some((node) => holdsMetadata(node) && changedWithin(state, node, ELECTION_MS));
   if (isRecent && hasFailedElection(state))

@@ -3,6 +3,7 @@ import { closeAfter } from '@/lib/core/async/closing';
 import { oneLine } from '@/lib/core/commands/quote';
 import { formatBytes } from '@/lib/core/format/units';
 import { groupBy } from '@/lib/core/group-by';
+import { mentionsError } from '@/lib/core/system-errors';
 import { counted } from '@/lib/core/text';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import {
@@ -29,7 +30,7 @@ import { orLeaveOut } from './left-out';
 import { partsOf, removeLocks, stageFiles, stageFilesCommands } from './stage-files';
 import { readWorkState, type WorkState, writeWorkState } from './work-state';
 
-const NO_ACCESS = /S01068|permission denied/i;
+const lacksAccess = (text: string): boolean => text.includes('S01068') || mentionsError(text, 'denied');
 const DAMAGED = 'bad checksum';
 
 type Final = NonNullable<WorkState['final']>;
@@ -71,7 +72,7 @@ async function stageAndVerify(ctx: ActionContext, link: NodeLink, args: Database
       )
       .catch((error: unknown) => {
         // Copying again would not help a server that cannot open or lock the directory.
-        if (!isDdbError(error, 'DDB-ERROR') || NO_ACCESS.test(error.text.en)) throw error;
+        if (!isDdbError(error, 'DDB-ERROR') || lacksAccess(error.text.en)) throw error;
         // The server may have nothing to list. That is a fault only if the table has rows, which the comparison finds.
         if (final.chunks.some((chunk) => chunk.table === table.name)) ctx.log(error.text, 'err');
         return [];

@@ -4,7 +4,7 @@ import { isAppError } from '@/lib/core/errors';
 import { isSshFailure } from '@/lib/core/host-failures';
 import { db } from '@/lib/platform/db/client';
 import type { ActionContext } from '@/lib/runs/action';
-import type { Directory } from '@/lib/table-backups/restore-points/directories';
+import type { Directory } from '@/lib/table-backups/restore-points/directory';
 import { claimDirectory, requireDirectory } from '@/lib/table-backups/restore-points/identity';
 import type { Target } from './args';
 

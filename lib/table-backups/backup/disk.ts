@@ -3,6 +3,7 @@ import { shell } from '@/lib/core/commands/quote';
 import { isAppError } from '@/lib/core/errors';
 import { formatBytes } from '@/lib/core/format/units';
 import { isSshFailure } from '@/lib/core/host-failures';
+import { mentionsError } from '@/lib/core/system-errors';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { ActionContext } from '@/lib/runs/action';
 import type { Target } from './args';
@@ -60,7 +61,7 @@ export async function onBackupHost(
     return (await host.conn.exec(command, { ...longRunning(ctx, label), stdin })).stdout;
   } catch (error) {
     const seen = (isAppError(error) && error.detail.seen) || '';
-    throw /no space left|quota exceeded/i.test(seen) ? diskFull(node.address, root, seen) : error;
+    throw mentionsError(seen, 'full') ? diskFull(node.address, root, seen) : error;
   }
 }
 

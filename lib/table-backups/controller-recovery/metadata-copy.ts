@@ -19,6 +19,7 @@ import { absentTest } from '@/lib/core/commands/hidden-path';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { isAppError, messageAndRemedy } from '@/lib/core/errors';
 import { sha256 } from '@/lib/core/sha256';
+import { mentionsError } from '@/lib/core/system-errors';
 import { getBackup, listBackups } from '@/lib/operations/metadata-backup/store';
 import { pipe } from '@/lib/protocols/ssh/pipe';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
@@ -68,7 +69,7 @@ async function readIntact(conn: HostConnection, path: string, hash: string): Pro
     signal,
     check: false,
   });
-  if (/Permission denied/.test(stderr)) throw await unreadableBackup(conn, path, stderr);
+  if (mentionsError(stderr, 'denied')) throw await unreadableBackup(conn, path, stderr);
   if (exitCode !== 0 || sha256(found.text) !== hash) throw damaged(conn.address, path, []);
   return found.manifest.items;
 }

@@ -94,7 +94,7 @@ test('the metadata way keeps rows newer than the copy, and nothing starts while 
   await succeeds(resumeAccepting(cancelled.id, admin));
 
   expect([await rows('kept'), await rows('late')]).toEqual([24, 12]);
-  expect(await askNode(addresses[0], 8800, '"early" in getUserList()')).toBeTruthy();
+  expect(await askNode(addresses[0], 8800, '"early" in getUserList()')).toBe(true);
   expect(await onHost(0, `find ${storage.replace('datanode2', 'datanode1')}/CHUNKS/late -type f`)).toContain(
     '/12/',
   );

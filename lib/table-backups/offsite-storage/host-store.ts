@@ -5,6 +5,7 @@ import { EVICT_FILES, flush } from '@/lib/core/commands/flush';
 import { absentTest } from '@/lib/core/commands/hidden-path';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { isAppError } from '@/lib/core/errors';
+import { mentionsError } from '@/lib/core/system-errors';
 import { fileFailed } from '@/lib/protocols/ssh/errors';
 import type { ExecOptions, ExecResult, HostConnection } from '@/lib/protocols/ssh/types';
 import { STALL_MS } from '@/lib/table-backups/restore-points/files';
@@ -141,7 +142,7 @@ export class HostStore implements Store {
       await this.conn.exec(command, { ...this.options(`write to ${this.root}`), stdin });
     } catch (error) {
       const seen = (isAppError(error) && error.detail.seen) || '';
-      const isFull = /No space left|quota exceeded/i.test(seen);
+      const isFull = mentionsError(seen, 'full');
       throw sourceError ?? (isFull ? full(`${this.conn.address}:${this.root}`, seen) : error);
     } finally {
       stdin.destroy();

@@ -5,12 +5,14 @@ import { onStorageLeader, storageOf } from '@/lib/operations/replicas/health/sna
 import type { DatabaseEntry } from '@/lib/protocols/dolphindb/database-tree';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { missingChunks } from '@/lib/protocols/dolphindb/missing-chunks';
+import type { RestoredTable } from '@/lib/table-backups/restore/restored-tables';
 import { pointsOf } from '@/lib/table-backups/restore-points/store';
 
-/** Returns, by database, the sampled chunks of each table's newest backups that no longer exist. Undefined if unknown. */
+/** Returns, by database, the sampled chunks of each table's newest backups and restores that no longer exist. Undefined if unknown. */
 export async function goneChunks(
   clusterId: string,
   live: DatabaseEntry[],
+  restored: RestoredTable[],
 ): Promise<Map<string, string[]> | undefined> {
   const tablesOf = new Map(live.map(({ path, tables }) => [path, new Set(tables)]));
   const newest = new Map<string, { path: string; ids: string[] }>();
@@ -20,6 +22,7 @@ export async function goneChunks(
         const key = `${policyId} ${path}/${name}`;
         if (tablesOf.get(path)?.has(name) && !newest.has(key)) newest.set(key, { path, ids });
       }
+  for (const { path, chunks } of restored) newest.set(chunks.join(), { path, ids: chunks });
   const gone = new Map<string, string[]>();
   const asked = [...new Set([...newest.values()].flatMap(({ ids }) => ids))];
   if (asked.length === 0) return gone;

@@ -11,6 +11,7 @@ import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { indexesByTable } from '@/lib/protocols/dolphindb/table-backups';
 import { json } from '@/lib/runs/store';
 import { ifRunning } from '@/lib/table-backups/backup/inventory';
+import { type RestoredTable, restoredTables } from '@/lib/table-backups/restore/restored-tables';
 import { selectedTables, userDatabases } from '@/lib/table-backups/restore-points/selection';
 import { type Point, type Policy, policiesOf } from '@/lib/table-backups/restore-points/store';
 import { goneChunks } from './gone-chunks';
@@ -22,6 +23,7 @@ export type KnownDatabase = DatabaseEntry & {
   indexes?: Record<string, string> | undefined;
   /** The backups' `sampledChunks` that no longer exist. */
   gone?: string[] | undefined;
+  restored?: RestoredTable[] | undefined;
 };
 
 export async function knownDatabases(
@@ -53,6 +55,7 @@ export function withBackedUp(
         tables: [...new Set([...(before?.tables ?? []), ...tables.map(({ name }) => name)])].sort(),
         since: before?.since ?? takenAt.getTime(),
         indexes,
+        restored: before?.restored,
         gone: before?.gone?.filter((id) => !present.has(id)),
       });
     }
@@ -81,10 +84,12 @@ export async function refreshDatabases(clusterId: string): Promise<boolean> {
     );
     if (!tree) continue;
     const checkedAt = new Date();
-    const gone = await goneChunks(clusterId, tree);
+    const restored = await restoredTables(clusterId, tree);
+    const gone = await goneChunks(clusterId, tree, restored);
     const known = new Map((await knownDatabases(clusterId))?.databases.map((each) => [each.path, each]));
     const databases = tree.map((entry) => ({
       ...entry,
+      restored: restored.filter(({ path }) => path === entry.path),
       gone: gone ? gone.get(entry.path) : known.get(entry.path)?.gone,
       since: Math.min(known.get(entry.path)?.since ?? Number.POSITIVE_INFINITY, checkedAt.getTime()),
     }));

@@ -8,14 +8,8 @@ import type { Run } from '@/lib/platform/db/generated/client';
 import { isHeld } from '@/lib/platform/settings/restore-hold';
 import { activeStatuses } from '@/lib/runs/transitions';
 import type { RunError, RunStatus } from '@/lib/runs/view';
-import {
-  directoryOf,
-  isGone,
-  sameHostTargets,
-  type Trouble,
-  troubledTargets,
-  troublesOf,
-} from '@/lib/table-backups/restore-points/directories';
+import { sameHostTargets, troubledTargets, troublesOf } from '@/lib/table-backups/restore-points/directories';
+import { directoryOf, isGone, type Trouble } from '@/lib/table-backups/restore-points/directory';
 import type { Damage } from '@/lib/table-backups/restore-points/evidence';
 import type { DatabaseSummary } from '@/lib/table-backups/restore-points/manifest';
 import { missingFrom, selectedTables } from '@/lib/table-backups/restore-points/selection';

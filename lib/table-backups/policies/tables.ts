@@ -5,6 +5,9 @@ import type { KnownDatabase } from './known-databases';
 
 /** A restore point or an off-site copy. */
 export interface Backup {
+  id?: string;
+  /** Of a copy's restore point. */
+  pointId?: string;
   policyId: string | null;
   takenAt: Date;
   checkedAt: Date | null;
@@ -28,7 +31,7 @@ export interface TableEvidence {
   since: string | undefined;
 }
 
-/** Returns the evidence by `DATABASE/TABLE`. A backup of an earlier table with the same name is none, and neither is one dated in the future. */
+/** Returns the evidence by `DATABASE/TABLE`. A backup of an earlier table with the same name is none, unless the table was restored from it. Neither is one dated in the future. */
 export function evidenceByTable(
   backups: Backup[],
   live: KnownDatabase[],
@@ -36,6 +39,12 @@ export function evidenceByTable(
 ): Map<string, TableEvidence> {
   const liveIndexes = new Map(live.map(({ path, indexes }) => [path, indexes]));
   const gone = new Set(live.flatMap((each) => each.gone ?? []));
+  const areGone = (ids: string[] = []): boolean => ids.length > 0 && ids.every((id) => gone.has(id));
+  const sources = new Set(
+    live
+      .flatMap(({ restored = [] }) => restored)
+      .flatMap(({ pointId, path, name, chunks }) => (areGone(chunks) ? [] : `${pointId} ${path}/${name}`)),
+  );
   const found = new Map<string, TableEvidence>();
   const replaced = new Map<string, string | undefined>();
   for (const backup of backups.toSorted((a, b) => b.takenAt.getTime() - a.takenAt.getTime())) {
@@ -48,12 +57,12 @@ export function evidenceByTable(
       for (const { name, since } of tables) {
         const saved = indexes?.[name];
         const current = liveIndexes.get(path)?.[name];
-        const sample = sampledChunks?.[name] ?? [];
-        const isGone = sample.length > 0 && sample.every((id) => gone.has(id));
+        const isGone = areGone(sampledChunks?.[name]);
         if (isGone || (saved && current && saved !== current)) replaced.set(`${path}/${name}`, saved);
         // Older backups hold an earlier table too, unless theirs has been renamed back.
         const isBack = saved === current && saved !== replaced.get(`${path}/${name}`);
-        if (replaced.has(`${path}/${name}`) && !isBack) continue;
+        const isSource = sources.has(`${backup.pointId ?? backup.id} ${path}/${name}`);
+        if (replaced.has(`${path}/${name}`) && !isBack && !isSource) continue;
         const table = found.get(`${path}/${name}`) ?? {
           newest: condition,
           isUnreachable,

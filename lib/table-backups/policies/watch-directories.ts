@@ -7,16 +7,18 @@ import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
 import { within } from '@/lib/protocols/dolphindb/deadline';
 import {
+  hostTargets,
+  identityOf,
+  setTrouble,
+  troublesOf,
+} from '@/lib/table-backups/restore-points/directories';
+import {
   type Directory,
   directoryKey,
   directoryOf,
-  hostTargets,
-  identityOf,
   isGone,
-  setTrouble,
   type Trouble,
-  troublesOf,
-} from '@/lib/table-backups/restore-points/directories';
+} from '@/lib/table-backups/restore-points/directory';
 import type { Damage } from '@/lib/table-backups/restore-points/evidence';
 import { examineAlone, isAbsent, placeKey, placeOf } from '@/lib/table-backups/restore-points/examine';
 import { expectedIn, identifyCommand, matchOf } from '@/lib/table-backups/restore-points/identity';

@@ -1,7 +1,7 @@
 // @needs hosts=0
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { readFacts } from '@/lib/alerts/facts';
-import { pruneAlerts } from '@/lib/alerts/store';
+import { pruneAlerts } from '@/lib/alerts/incidents/store';
 import { AppError } from '@/lib/core/errors';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { createDueReports } from '@/lib/health/reports/create';

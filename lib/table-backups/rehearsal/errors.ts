@@ -8,6 +8,7 @@ import { AppError, isAppError, toAppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { isHostFailure } from '@/lib/core/host-failures';
 import { finding } from '@/lib/core/make-finding';
+import { mentionsError } from '@/lib/core/system-errors';
 import { unconfirmed } from '@/lib/core/unconfirmed';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 
@@ -43,16 +44,22 @@ const OUTAGE_CODES = [
   'TABLE-BACKUP-SPACE',
 ];
 const OUTAGE_TEXT =
-  /NotAvail|NotReady|NotLeader|UnknownLeader|InRecovery|NoPrivilege|not granted|out of memory|no space left|quota exceeded|disk (is )?full|restarted \d+ times/i;
+  /NotAvail|NotReady|NotLeader|UnknownLeader|InRecovery|NoPrivilege|not granted|out of memory|restarted \d+ times/i;
 /** A directory that the node may not use. A file that it cannot lock is Deck's doing. */
-const NO_ACCESS = /^(?!.*(\block\b|S01068)).*permission denied/is;
+const lacksAccess = (seen: string): boolean =>
+  mentionsError(seen, 'denied') && !/\block\b|S01068/i.test(seen);
 
 /** True if the error says nothing about the server's backups, because a node, a disk or a permission was missing. */
 export function isObstacle(error: unknown): boolean {
   if (!isAppError(error)) return true;
   const seen = error.detail.seen ?? '';
   if (isHostFailure(error.code) || (isDdbError(error) && error.code !== 'DDB-ERROR')) return true;
-  return OUTAGE_CODES.includes(error.code) || OUTAGE_TEXT.test(seen) || NO_ACCESS.test(seen);
+  return (
+    OUTAGE_CODES.includes(error.code) ||
+    OUTAGE_TEXT.test(seen) ||
+    mentionsError(seen, 'full') ||
+    lacksAccess(seen)
+  );
 }
 
 export function reasonOf(error: unknown): Reason {

@@ -4,6 +4,7 @@ import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { AppError, isAppError } from '@/lib/core/errors';
 import { logger } from '@/lib/core/logger';
 import { singleton } from '@/lib/core/singleton';
+import { errorEnding } from '@/lib/core/system-errors';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { db } from '@/lib/platform/db/client';
 import { Prisma } from '@/lib/platform/db/generated/client';
@@ -69,7 +70,9 @@ function suspects({ damage, databases }: Point): string[] {
 
 /** Returns whether the restore point was not on its disk, or was closed to Deck, at the last check. */
 export const isAbsent = (damage: Damage | null | undefined): boolean =>
-  !!damage && (damage.seen.endsWith(ABSENT) || /manifest\.json'?: Permission denied$/.test(damage.seen));
+  !!damage &&
+  (damage.seen.endsWith(ABSENT) ||
+    new RegExp(`manifest[.]json'?: ${errorEnding('denied')}`).test(damage.seen));
 
 function damageFrom(point: Point, { bad, unusable, errors }: Inspection): Damage | undefined {
   const { id, databases, damage: earlier } = point;

@@ -3,6 +3,7 @@ import { flushAndEvict } from '@/lib/core/commands/flush';
 import { absentTest } from '@/lib/core/commands/hidden-path';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { sha256 } from '@/lib/core/sha256';
+import { errorPattern } from '@/lib/core/system-errors';
 import type { ConnectOptions, ExecOptions, HostConnection } from '@/lib/protocols/ssh/types';
 import { FILE_LIST, MANIFEST_FILE } from './layout';
 import { damagedPoint, type Manifest, type PointFile, parseFileLine, parseManifest } from './manifest';
@@ -12,7 +13,7 @@ import { unreadableBackup } from './search';
 export const STALL_MS = 15 * 60_000;
 
 /** Other failures, such as a denied permission, say nothing about a file. */
-const DAMAGE = /No such file|(Not|Is) a directory|Input\/output error|Bad message|Structure needs cleaning/;
+const DAMAGE = new RegExp(errorPattern('missing', 'not-directory', 'is-directory', 'io', 'corrupt'));
 
 /** Reads a file of any size. Throws RESTORE-POINT-DAMAGED if it is missing or damaged, and BACKUP-UNREADABLE. */
 export async function readWhole(

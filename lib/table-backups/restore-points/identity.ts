@@ -16,18 +16,8 @@ import { db } from '@/lib/platform/db/client';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { ActionContext } from '@/lib/runs/action';
 import { requireAccepted } from '@/lib/runs/rules';
-import {
-  type Directory,
-  directoryKey,
-  directoryOf,
-  hostTargets,
-  type Identity,
-  identityOf,
-  lostDirectory,
-  mountRemedy,
-  setIdentity,
-  setTrouble,
-} from './directories';
+import { hostTargets, type Identity, identityOf, setIdentity, setTrouble } from './directories';
+import { type Directory, directoryKey, directoryOf, lostDirectory, mountRemedy } from './directory';
 import { IDENTITY_FILE } from './layout';
 import { unreadableBackup } from './search';
 

@@ -106,7 +106,7 @@ export interface DatabaseSummary {
 }
 
 /** The last partition survives the removal of old data, and the first survives a reload of recent data. */
-function sampleOf({ partitions }: ManifestTable): string[] {
+export function sampleOf(partitions: { path: string; chunkId?: string | undefined }[]): string[] {
   const sorted = partitions.toSorted((a, b) => (a.path < b.path ? -1 : 1));
   return [...new Set([0, sorted.length >> 1, -1].flatMap((at) => sorted.at(at)?.chunkId ?? []))];
 }
@@ -118,7 +118,7 @@ export function summarise({ databases }: Pick<Manifest, 'databases'>): DatabaseS
     lockMs,
     ...(hostTime && { hostTime }),
     ...(indexes && { indexes }),
-    sampledChunks: Object.fromEntries(tables.map((table) => [table.name, sampleOf(table)])),
+    sampledChunks: Object.fromEntries(tables.map((table) => [table.name, sampleOf(table.partitions)])),
     tables: tables.map(({ name, partitions, since }) => ({
       name,
       ...(since && { since }),

@@ -4,6 +4,7 @@ import { openSignedIn } from '@/lib/cluster/installations/sessions/login-session
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { AppError } from '@/lib/core/errors';
+import { mentionsError } from '@/lib/core/system-errors';
 import { cancelJob } from '@/lib/protocols/dolphindb/activity';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { repliesLate } from '@/lib/protocols/dolphindb/reply-times';
@@ -40,7 +41,7 @@ const isOutage = (error: unknown) =>
   isDdbError(error, 'DDB-UNREACHABLE', 'DDB-TIMEOUT', 'DDB-CLOSED', 'DDB-NOT-READY', 'DDB-NOT-LEADER');
 
 function jobFailed(alias: string, seen: string): AppError {
-  if (/ENOSPC|no space left|disk (is )?full|quota exceeded/i.test(seen)) {
+  if (mentionsError(seen, 'full')) {
     return new AppError('SERVER-JOB-DISK-FULL', {
       en: `The job on ${alias} failed because a disk is full.`,
       zh: `磁盘空间已满，${alias} 上的作业失败。`,

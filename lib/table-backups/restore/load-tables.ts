@@ -11,6 +11,7 @@ import type { ManifestDatabase, ManifestTable } from '@/lib/table-backups/restor
 import { NodeLink } from '@/lib/table-backups/restore-points/node-job';
 import { LoadArgs } from './args';
 import { requireUnreplicated } from './guard';
+import { noteRestored } from './restored-tables';
 import { partitionsIn, total } from './select';
 import { watchingDisks } from './space-watch';
 import { tableState } from './table-state';
@@ -30,6 +31,7 @@ export async function savedDatabase(ctx: ActionContext, args: Source): Promise<M
 async function verify(
   ctx: ActionContext,
   link: NodeLink,
+  { database: path, point }: Source,
   table: ManifestTable,
   to: TableName,
 ): Promise<number> {
@@ -45,6 +47,8 @@ async function verify(
     });
   else if (rule === 'exact' ? queried !== rows : queried > rows)
     throw rowsDiffer(to, [`count(*): expected ${rows} rows, found ${queried}`]);
+  if (to.database === path)
+    await noteRestored(ctx.runId, { path, name: table.name, pointId: point.id, ...found.identity });
   return [...found.partitions.values()].reduce((sum, each) => sum + each.rows, 0);
 }
 
@@ -87,14 +91,14 @@ export async function loadTables(
     const showProgress = () => showRestored(ctx, link, { done, inJob: table.partitions.length, all });
     const beforeSubmit = () => link.ask((session) => requireUnreplicated(session, to.database));
     await link.runJob({ call, resource: args.workspace, beforeSubmit }, showProgress);
-    const stored = await skippable(ctx, sameRows(table), (waiting) => verify(waiting, link, table, to)).catch(
-      async (error: unknown) => {
-        // The server would skip partitions that look unchanged, so a retry has to start from nothing.
-        if (isAppError(error) && error.code === 'RESTORE-ROWS')
-          await link.ask((session) => dropTable(session, to));
-        throw error;
-      },
-    );
+    const stored = await skippable(ctx, sameRows(table), (waiting) =>
+      verify(waiting, link, args, table, to),
+    ).catch(async (error: unknown) => {
+      // The server would skip partitions that look unchanged, so a retry has to start from nothing.
+      if (isAppError(error) && error.code === 'RESTORE-ROWS')
+        await link.ask((session) => dropTable(session, to));
+      throw error;
+    });
     const partitions = table.partitions.length;
     const rows = total(table.partitions, 'rows');
     done += partitions;

@@ -11,6 +11,8 @@ import { databaseTree } from '@/lib/protocols/dolphindb/database-tree';
 import { resumeRun } from '@/lib/runs/resume';
 import { tableBackup } from '@/lib/table-backups/backup/operation';
 import { startDueDrills } from '@/lib/table-backups/policies/drills';
+import { refreshDatabases } from '@/lib/table-backups/policies/known-databases';
+import { protectionOf } from '@/lib/table-backups/policies/state';
 import { getPoint, getPolicy, type Point, pointsOf } from '@/lib/table-backups/restore-points/store';
 import { askNode, withNode } from '@/lib/testing/data';
 import { faultInTest } from '@/lib/testing/faults';
@@ -119,6 +121,9 @@ test('restoring a database keeps the replaced tables under new names, and leaves
   );
   expect([await sum('ticks'), await sum('codes'), await takeKept()]).toEqual([SAVED, SAVED, SAVED + 36_000]);
   expect(await tables()).toContain('later');
+  await refreshDatabases(clusterId);
+  const lacking = (await protectionOf(clusterId)).databases.flatMap(({ notBackedUp }) => notBackedUp);
+  expect(lacking.filter((name) => ['ticks', 'codes', 'later'].includes(name))).toEqual(['later']);
   expect([await fingerprint(), await copies()]).toEqual([untouched, '']);
 });
 

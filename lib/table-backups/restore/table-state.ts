@@ -12,7 +12,7 @@ import {
   type TableChunk,
 } from '@/lib/protocols/dolphindb/table-chunks';
 import type { TableName } from '@/lib/protocols/dolphindb/tables';
-import { partitionPath } from '@/lib/table-backups/restore-points/manifest';
+import { partitionPath, sampleOf } from '@/lib/table-backups/restore-points/manifest';
 
 export interface PartitionState {
   /** A hash of its chunks' ids and versions. It changes with every write. */
@@ -30,6 +30,8 @@ export interface TableState {
   unseen: UnseenNodes;
   /** The ids of the listed chunks of which no data node has rows. */
   unstored: string[];
+  /** Its physical index and a few of its chunks, which a rename keeps. */
+  identity: { index: string; chunks: string[] };
 }
 
 const ABSENT: PartitionState = { version: '', rows: 0, isWritten: false, hasReplica: false };
@@ -83,6 +85,10 @@ export async function tableState(
     .filter((alias) => !answers.has(alias) || nodes.stopped.includes(alias));
   const storedIds = new Set(replicas.map(({ id }) => id));
   return {
+    identity: {
+      index: filter?.index ?? '',
+      chunks: sampleOf(listed.map(({ id, path }) => ({ path, chunkId: id }))),
+    },
     unstored: listed.flatMap(({ id }) => (storedIds.has(id) ? [] : id)),
     partitions: new Map([...paths].map((path) => [path, stateOf(path)])),
     unseen: { unknown: nodes.unknown, silent },

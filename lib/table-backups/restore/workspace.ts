@@ -3,6 +3,7 @@ import { longRunning } from '@/lib/cluster/installations/remote';
 import { shell } from '@/lib/core/commands/quote';
 import { AppError, isAppError } from '@/lib/core/errors';
 import { formatBytes } from '@/lib/core/format/units';
+import { mentionsError } from '@/lib/core/system-errors';
 import { pipe } from '@/lib/protocols/ssh/pipe';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { Action, ActionContext, Needs } from '@/lib/runs/action';
@@ -14,8 +15,6 @@ import { mountFindings } from '@/lib/table-backups/restore-points/mounted';
 import { CopyArgs, WorkspaceArgs } from './args';
 import { filesOfPart } from './select';
 import { watchingDisks } from './space-watch';
-
-const DISK_FULL = /no space left|quota exceeded/i;
 
 const names = (files: PointFile[]) => files.map(({ path }) => `${path}\0`).join('');
 
@@ -99,7 +98,7 @@ async function copyVerified(ctx: ActionContext, args: CopyArgs): Promise<PointFi
     if (ctx.signal.aborted || !isAppError(error) || !source.alive || !target.alive) throw error;
     await deleteWorkspace(ctx, args);
     const seen = error.detail.seen ?? '';
-    if (DISK_FULL.test(seen)) throw diskFull(args, seen.slice(0, 1000));
+    if (mentionsError(seen, 'full')) throw diskFull(args, seen.slice(0, 1000));
     const bad = await badFiles(ctx, source, point.path, files);
     throw bad ? damagedPoint(bad) : error;
   }

@@ -26,8 +26,12 @@ export async function storeTarget(name: string, subnet: number): Promise<Target>
   const run = await db().run.create({
     data: { clusterId, kind: 'start', status: 'failed', plan, requestedBy: name },
   });
+  // One id names both the alert and its incident.
+  const { id } = await db().alertIncident.create({ data: { clusterId, openedAt: new Date() } });
   const alert = await db().alert.create({
     data: {
+      id,
+      incidentId: id,
       clusterId,
       rule: 'node-down',
       subject: name,

@@ -1,5 +1,5 @@
-import { standardRule } from '@/lib/alerts/kinds';
-import { alertKinds, type Facts } from '@/lib/alerts/types';
+import { alertKinds, standardRule } from '@/lib/alerts/checks/list';
+import type { Facts } from '@/lib/alerts/observe/types';
 import type { Text } from '@/lib/core/text';
 import { assess, type Risk } from '@/lib/health/assess';
 import type { HealthFacts } from '@/lib/health/facts';

@@ -1,6 +1,7 @@
-import { standardRule } from '@/lib/alerts/kinds';
-import { observe } from '@/lib/alerts/observe';
-import type { AlertKind, Facts, Scene } from '@/lib/alerts/types';
+import type { Scene } from '@/lib/alerts/checks/check';
+import { observe } from '@/lib/alerts/checks/judge';
+import { type AlertKind, standardRule } from '@/lib/alerts/checks/list';
+import type { Facts } from '@/lib/alerts/observe/types';
 import { holdsData } from '@/lib/core/topology/roles';
 import { liveState } from '@/lib/monitoring/status/live-state';
 import type { ClusterStatus, NodeStatus } from '@/lib/monitoring/status/types';

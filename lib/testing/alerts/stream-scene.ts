@@ -1,14 +1,14 @@
 import { afterEach, beforeEach, vi } from 'vitest';
-import { evaluate, type Memory, openOf, subjectsOf } from '@/lib/alerts/evaluate';
-import { standardRule } from '@/lib/alerts/kinds';
-import { streamKinds } from '@/lib/alerts/kinds-streams';
-import { observe } from '@/lib/alerts/observe';
-import type { AlertKind, Facts, Scene } from '@/lib/alerts/types';
+import type { Scene } from '@/lib/alerts/checks/check';
+import { observe } from '@/lib/alerts/checks/judge';
+import { alertKinds, checks, standardRule } from '@/lib/alerts/checks/list';
+import type { Facts } from '@/lib/alerts/observe/types';
+import { evaluate, type Memory, openOf, subjectsOf } from '@/lib/alerts/rules/evaluate';
 import { type ClusterStreams, newNode } from '@/lib/monitoring/streams/state';
 import { type Listings, readListings, streamingCluster } from '../streams';
 import { scene, status } from './observations';
 
-const rules = (Object.keys(streamKinds) as AlertKind[]).map(standardRule);
+const rules = alertKinds.filter((kind) => checks[kind].source === 'streams').map(standardRule);
 
 /** Two nodes under the default rules. Time starts at 17:00 on the nodes' clocks. */
 class StreamScene {

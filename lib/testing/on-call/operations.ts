@@ -4,6 +4,7 @@ import type { UnfinishedKind } from '@/lib/state/types';
 import {
   canSignIn,
   dropReplicas,
+  factorOf,
   type Host,
   hasLostFiles,
   hasLostMajority,
@@ -14,6 +15,7 @@ import {
   type Node,
   needsAgent,
   nodesOn,
+  reads,
   refill,
   stores,
   votes,
@@ -193,6 +195,15 @@ function replaceLostChunks(world: World): void {
   refill(world, true);
 }
 
+function stopFailed(world: World, nodes: Node[]): void {
+  const hasFailed = ({ host }: Node): unknown => hostAt(world, host).full;
+  need(nodes.every(hasFailed), 'a failed disk');
+  for (const node of nodes) node.process = 'stopped';
+  const left = world.nodes.filter((node) => stores(node) && isOnline(world, node));
+  need(reads(world) && left.length >= factorOf(world), 'other nodes that can serve');
+  supersede(world);
+}
+
 export function resume(world: World): void {
   need(world.open?.run?.resumable, 'a resumable run');
   need(world.open.run.errorCode !== 'SETUP-HA-WRITTEN', 'to discard writes');
@@ -215,6 +226,7 @@ export const effects: Record<string, (world: World, input: Input) => void> = {
     supersede(world);
   },
   stop(world, input) {
+    if (input.aliases) return stopFailed(world, chosen(world, input));
     need(
       !leaderOf(world) || world.nodes.some(({ process }) => process !== 'up'),
       'a cluster that is not in service',

@@ -52,7 +52,7 @@ export interface World {
 export const votes = ({ role }: NodeSpec): boolean => role === 'controller' || role === 'single';
 export const stores = ({ role }: NodeSpec): boolean => role === 'datanode' || role === 'single';
 export const needsAgent = ({ role }: NodeSpec): boolean => role === 'datanode' || role === 'computenode';
-const factorOf = ({ spec }: Pick<World, 'spec'>): number =>
+export const factorOf = ({ spec }: Pick<World, 'spec'>): number =>
   Number(spec.controllerSettings.dfsReplicationFactor ?? 1);
 export const canSignIn = ({ off, ssh, hidden }: Host): boolean => !off && !ssh && !hidden;
 export const hasLostFiles = ({ off, emptied }: Host): boolean => off === 'for ever' || emptied === true;

@@ -1,7 +1,7 @@
 import { ChannelsPanel } from '@/components/alerts/channels-panel';
 import { CoverageNotice } from '@/components/alerts/coverage-notice';
-import { listChannels } from '@/lib/alerts/channels';
-import { coverageGaps } from '@/lib/alerts/coverage';
+import { listChannels } from '@/lib/alerts/channels/channels';
+import { coverageGaps } from '@/lib/alerts/channels/coverage';
 import { clusterNodes } from '@/lib/cluster/records/queries';
 import { hasRole } from '@/lib/core/roles';
 import { pageUser } from '@/lib/identity/auth/session';

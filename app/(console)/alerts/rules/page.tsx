@@ -1,8 +1,8 @@
 import { LogPatterns } from '@/components/alerts/log-patterns';
 import { RulesPanel } from '@/components/alerts/rules-panel';
-import { listPatterns } from '@/lib/alerts/log-patterns';
-import { listRules } from '@/lib/alerts/rules';
-import { listThresholds } from '@/lib/alerts/thresholds';
+import { listPatterns } from '@/lib/alerts/observe/logs/log-patterns';
+import { listRules } from '@/lib/alerts/rules/rules';
+import { listThresholds } from '@/lib/alerts/rules/thresholds';
 import { clusterNodes } from '@/lib/cluster/records/queries';
 import { can } from '@/lib/core/access';
 import { hasRole } from '@/lib/core/roles';

@@ -1,7 +1,7 @@
 'use server';
 
 import { z } from 'zod';
-import { createSilence, endSilence, SilenceInput } from '@/lib/alerts/silences';
+import { createSilence, endSilence, SilenceInput } from '@/lib/alerts/rules/silences';
 import { defineAction } from '@/lib/identity/auth/action';
 import { asChange } from '../../change';
 

@@ -1,5 +1,5 @@
 import { SilencesPanel } from '@/components/alerts/silences-panel';
-import { listSilences, SilenceInput, silenceableClusters } from '@/lib/alerts/silences';
+import { listSilences, SilenceInput, silenceableClusters } from '@/lib/alerts/rules/silences';
 import { can } from '@/lib/core/access';
 import { pageUser } from '@/lib/identity/auth/session';
 import { createSilenceAction, endSilenceAction } from './actions';

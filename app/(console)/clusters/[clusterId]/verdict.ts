@@ -1,15 +1,18 @@
 import { cache } from 'react';
+import { groupOf } from '@/lib/health/groups';
 import { healthIfKnown, keptHealth } from '@/lib/health/health';
 import type { Health, HealthSummary } from '@/lib/health/types';
 import { currentUser } from '@/lib/identity/auth/session';
 
-/** Returns the answers, the verdict and the set-up chores for the first HTML, read once per request. */
+/** Returns as much of Health as Overview's first HTML shows, read once per request. */
 export const initialVerdict = cache(async (clusterId: string): Promise<Health | undefined> => {
   const health = await healthIfKnown(clusterId, (await currentUser())?.access);
   if (!health) return undefined;
-  const entries = health.entries.flatMap((each) =>
-    each.nextStep ? { ...each, subjects: [], evidence: [] } : [],
-  );
+  const entries = health.entries.map((each) => ({
+    ...each,
+    subjects: [],
+    evidence: each.evidence.slice(0, groupOf(each) === 'broken' ? 1 : 0),
+  }));
   return { ...health, entries, areas: [] };
 });
 

@@ -2,7 +2,7 @@ import type { Metadata } from 'next';
 import { ChannelTable } from '@/components/alerts/channel-table';
 import { JobsPanel } from '@/components/platform/settings/jobs-panel';
 import { PageHeader, Panel } from '@/components/ui/panel';
-import { listChannels } from '@/lib/alerts/channels';
+import { listChannels } from '@/lib/alerts/channels/channels';
 import { clusterNodes } from '@/lib/cluster/records/queries';
 import { getT } from '@/lib/core/i18n/locale';
 import { withRemedies } from '@/lib/core/remedies/remedies';

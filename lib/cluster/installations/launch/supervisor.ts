@@ -1,6 +1,7 @@
 import { posix } from 'node:path';
 import { valueAfter } from '@/lib/core/commands/processes';
 import { quote, quoteAll } from '@/lib/core/commands/quote';
+import { errorPattern } from '@/lib/core/system-errors';
 import type { HostContext } from '@/lib/runs/action';
 import { runCheck } from '../remote';
 import type { Supervised } from './launcher';
@@ -60,7 +61,9 @@ export function parseStopSettings(output: string, names: string[]) {
     .find(Boolean);
   const value = (key: string) => new RegExp(`^${key}\\s*[=:]\\s*(\\w+)`, 'm').exec(section ?? '')?.[1];
   const isOn = (key: string) => /^(true|yes|on|1)$/i.test(value(key) ?? '');
-  const unread = !section && /^grep: (?!.*: (?:No such file|Is a directory))(.*)$/m.exec(output)?.[1];
+  const unread =
+    !section &&
+    new RegExp(`(?<=^grep: )(?!.*: ${errorPattern('missing', 'is-directory')}).*$`, 'm').exec(output)?.[0];
   return {
     ...(unread && { unread }),
     stopSignal: (value('stopsignal') ?? 'TERM').toUpperCase().replace(/^SIG/, ''),

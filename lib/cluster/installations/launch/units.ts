@@ -1,6 +1,7 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { quote, quoteAll } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
+import { errorPattern, mentionsError } from '@/lib/core/system-errors';
 import type { HostContext } from '@/lib/runs/action';
 import { needsRoot } from '../process/systemd';
 import { isNoRoot, runCheck } from '../remote';
@@ -74,7 +75,7 @@ export function parseUnitFacts(name: UnitName, output: string): UnitFacts {
  * without a manager and a name that no unit can have are answers: there is no such unit.
  */
 export const askSystemd = (show: string): string =>
-  `_o=$(${show} 2>&1) || case $_o in *LoadState=*|*'No such file'*|*' valid'*|*'instance name'*) ;; *) [ ! -d /run/systemd/system ] || { echo "$_o" >&2; exit 1; };; esac; printf '%s\\n' "$_o"`;
+  `_o=$(${show} 2>&1) || case $_o in *LoadState=*|*' valid'*|*'instance name'*) ;; *) [ ! -d /run/systemd/system ] || echo "$_o" | grep -qE '${errorPattern('missing')}' || { echo "$_o" >&2; exit 1; };; esac; printf '%s\\n' "$_o"`;
 
 /** Queries systemd about a unit. System units do not need root for this. */
 export async function unitFacts(ctx: HostContext, { unit, uid }: UnitName): Promise<UnitFacts> {
@@ -85,7 +86,7 @@ export async function unitFacts(ctx: HostContext, { unit, uid }: UnitName): Prom
     ? ctx.conn.exec(command, options)
     : onManager(ctx, name, command));
   // Without D-Bus, only root gets an answer.
-  const needsRetry = uid === undefined && stdout.includes('No such file') && !stdout.includes('LoadState=');
+  const needsRetry = uid === undefined && mentionsError(stdout, 'missing') && !stdout.includes('LoadState=');
   return parseUnitFacts(name, needsRetry ? await runCheck(ctx, command, options.label) : stdout);
 }
 

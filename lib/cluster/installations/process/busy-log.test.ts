@@ -105,3 +105,11 @@ test('a port that was taken only during the start is still named', async () => {
   write(BIND);
   expect(await codeOf('gone', before)).toBe('START-PORT-TAKEN');
 });
+
+test('a failed start shows an unknown error that routine lines have pushed out', async () => {
+  for (const n of [1, 2, 3]) write(`<ERROR> :Chunk ${n}: Version Conflict`);
+  for (let n = 0; n < 20; n++) write(`<INFO> :query ${n}`);
+  const { code, detail } = startError(node, 'gone', await collectEvidence(ctx, node));
+  expect(code).toBe('START-EXITED');
+  expect(detail.seen).toMatch(/^≥3× .*Version Conflict\n/);
+});

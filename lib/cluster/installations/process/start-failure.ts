@@ -1,7 +1,7 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { TICKS } from '@/lib/core/commands/processes';
 import { quote } from '@/lib/core/commands/quote';
-import { diagnose, diskFull } from '@/lib/core/diagnosis/diagnose';
+import { diagnose, diskFull, unknownErrorLines } from '@/lib/core/diagnosis/diagnose';
 import { onNewerMetadata } from '@/lib/core/diagnosis/newer-metadata';
 import { completesStart, REPLAY_STEPS } from '@/lib/core/diagnosis/start-phase';
 import { AppError } from '@/lib/core/errors';
@@ -157,12 +157,12 @@ export function startError(node: NodeArgs, failure: Failure, evidence: Evidence)
   if (remnant?.process && (remnant.unit || !found)) return startedAsOther(remnant);
   const { code, text } = failures[failure];
   const cause = found?.cause;
-  const told = line?.line.slice(0, 300);
   const last = lastLines(evidence.output) || 'nothing in its log';
   const full = evidence.fullDisks.map((disk) => `${disk}: no space left`);
-  const seen = [...full, ...evidence.owners, ...(told && !last.includes(told) ? [told] : []), last].join(
-    '\n',
-  );
+  const told = (line ? [line.line] : unknownErrorLines(evidence.output.split('\n'), last))
+    .map((each) => each.slice(0, 300))
+    .filter((each) => !last.includes(each));
+  const seen = [...full, ...evidence.owners, ...told, last].join('\n');
   return new AppError(found?.code ?? code, {
     en: `${node.alias} on ${node.address} did not start: ${text.en}.${cause ? ` ${cause.en}` : ''}`,
     zh: `${node.address} 上的 ${node.alias} 启动失败：${text.zh}。${cause?.zh ?? ''}`,

@@ -1,6 +1,7 @@
 import type { InstalledAt } from '@/lib/cluster/records/node';
 import { quote } from '@/lib/core/commands/quote';
 import { STARTING } from '@/lib/core/diagnosis/start-phase';
+import { errorPattern } from '@/lib/core/system-errors';
 import { logOf, outputsOf, pathsOf } from '../paths';
 import { DATED, type LogMark, logAfter, logEnd, logSince } from './log-range';
 import { startClock, startMarkers } from './start-marker';
@@ -28,8 +29,7 @@ export function outputFiles(node: Node): string[] {
 }
 
 /** Words of the usual causes. These lines have their own allowance, so that clients' errors cannot displace them. */
-const GRAVE =
-  'No space left|quota exceeded|[Ll]icen[cs]e|Failed to (bind|load|start|decrypt|deserialize)|failed to init|nmarshall|Raft|redo log|librar|bad_alloc|open files|terminate called|Received signal';
+const GRAVE = `${errorPattern('full')}|[Ll]icen[cs]e|Failed to (bind|load|start|decrypt|deserialize)|failed to init|nmarshall|Raft|redo log|librar|bad_alloc|open files|terminate called|Received signal`;
 
 /**
  * Returns a filter that prints the last lines, preceded by the latest example of each kind of problem that they have

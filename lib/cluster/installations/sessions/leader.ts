@@ -39,11 +39,11 @@ const ASK_MS = 3000;
 const SETTLE_MS = 2500;
 
 /** Like `askLeader`, but gives a controller that has just started the time to make contact. */
-export async function askSettled(controllers: NodeArgs[], timeoutMs = ASK_MS): Promise<LeaderView> {
+export async function askSettled(controllers: NodeArgs[]): Promise<LeaderView> {
   const until = performance.now() + SETTLE_MS;
   for (;;) {
     const isLast = performance.now() > until;
-    const view = await askLeader(controllers, timeoutMs);
+    const view = await askLeader(controllers, ASK_MS);
     if (!view.controllers.some(({ cutOff }) => cutOff) || isLast) return view;
     await sleep(500);
   }

@@ -1,6 +1,5 @@
 // Settings that decide whether people hear of a problem. Whatever alerts sooner or louder is stricter.
-import { kinds } from '@/lib/alerts/kinds';
-import type { AlertKind } from '@/lib/alerts/types';
+import { type AlertKind, checks } from '@/lib/alerts/checks/list';
 import type { Text } from '@/lib/core/text';
 import {
   common,
@@ -23,40 +22,23 @@ const state: Text = { en: 'State', zh: '状态' };
 const severity: Text = { en: 'Severity', zh: '级别' };
 const endsAt = protective({ en: 'End', zh: '结束时间' }, earlier);
 
-/** The limit of a rule that is not listed needs confirmation. */
-const stricterLimit: Partial<Record<AlertKind, Chooser<number>>> = {
-  'certificate-expiring': higher,
-  'disk-low': higher,
-  'job-failed': higher,
-  'job-missed': higher,
-  'licence-expiring': higher,
-  'log-line': higher,
-  'backup-missing': lower,
-  'clock-skew': lower,
-  'memory-high': lower,
-  'offsite-behind': lower,
-  'replication-behind': lower,
-  'replication-stopped': lower,
-  'restart-pending': lower,
-  'restore-drill-overdue': lower,
-  'status-stale': lower,
-  'stream-backlog': lower,
-  'stream-queue-full': lower,
-  'table-backup-overdue': lower,
-};
-
+/** The limit of another version's rule needs confirmation. */
 const threshold = protective({ en: 'Limit', zh: '阈值' }, (backup, later, pair) =>
-  (stricterLimit[pair.backup.kind as AlertKind] ?? neither)(backup, later, pair),
+  ({ higher, lower, neither })[checks[pair.backup.kind as AlertKind]?.limit?.stricter ?? 'neither'](
+    backup,
+    later,
+    pair,
+  ),
 );
 
 /** Undefined for a rule of another version. */
 function standardRow({ kind }: Values): Values | undefined {
-  const standard = kinds[kind as AlertKind]?.standard;
+  const standard = checks[kind as AlertKind]?.standard;
   return standard && { ...standard, enabled: Number(standard.enabled) };
 }
 
 function ruleTitle({ kind }: Values): Text {
-  const name = kinds[kind as AlertKind]?.name;
+  const name = checks[kind as AlertKind]?.name;
   return { en: `Alert rule “${name?.en ?? kind}”`, zh: `告警规则“${name?.zh ?? kind}”` };
 }
 

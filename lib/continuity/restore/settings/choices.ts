@@ -1,5 +1,5 @@
 // The ways in which one value of a setting can be stricter than another.
-import { severities } from '@/lib/alerts/types';
+import { severities } from '@/lib/alerts/severity';
 import type { Text } from '@/lib/core/text';
 import { type Row, type TableName, type Tables, timeOf } from '../tables';
 import type { Choice, Chooser, Protective, Values } from './types';

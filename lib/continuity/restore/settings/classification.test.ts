@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { kinds } from '@/lib/alerts/kinds';
+import { checks } from '@/lib/alerts/checks/list';
 import { compare, UNREADABLE } from './compare';
 import { comparedTables, otherModels } from './models';
 import type { Values } from './types';
@@ -92,6 +92,6 @@ test('a database that is older than the backup takes away no address, and brings
 });
 
 test('every limit of an alert rule has a stricter side', () => {
-  for (const [kind] of Object.entries(kinds).filter(([, { limit }]) => limit))
+  for (const [kind] of Object.entries(checks).filter(([, { limit }]) => limit))
     expect(outcome('AlertRule', { kind, threshold: 1 }, { kind, threshold: 2 })[1], kind).toBe('decides');
 });

@@ -94,7 +94,7 @@ export const otherModels: OtherModels = {
   ...plain('ClusterHost', 'NodeLaunch', 'Run', 'RunObservation', 'NodeData', 'NodeWork', 'StreamWatch'),
   ...plain('RunStep', 'RunLog', 'AuditRange', 'NodeSample', 'MetricBlock', 'ConfigRevision'),
   ...plain('RestartMark', 'ConfigDrift', 'CompatibilityCheck', 'ReplicaCheck', 'RebalanceBatch'),
-  ...plain('Alert', 'LogWatch', 'Announcement', 'AlertDelivery', 'Backup', 'ScrubCursor'),
+  ...plain('Alert', 'AlertIncident', 'LogWatch', 'Announcement', 'AlertDelivery', 'Backup', 'ScrubCursor'),
   ...plain('OffsiteBadFile', 'OffsiteCopy', 'OffsiteAttempt', 'RestoreDrill', 'KnownDatabases'),
   ...plain('Upgrade', 'ServerMove', 'Inspection', 'ServiceCheck', 'HealthReport', 'StackTrace'),
 };

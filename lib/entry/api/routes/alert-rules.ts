@@ -1,8 +1,13 @@
 import 'server-only';
 import { z } from 'zod';
-import { deletePattern, listPatterns, PatternInput, savePattern } from '@/lib/alerts/log-patterns';
-import { listRules, RuleInput, resetRule, saveRule } from '@/lib/alerts/rules';
-import { listThresholds, saveThreshold, ThresholdInput } from '@/lib/alerts/thresholds';
+import {
+  deletePattern,
+  listPatterns,
+  PatternInput,
+  savePattern,
+} from '@/lib/alerts/observe/logs/log-patterns';
+import { listRules, RuleInput, resetRule, saveRule } from '@/lib/alerts/rules/rules';
+import { listThresholds, saveThreshold, ThresholdInput } from '@/lib/alerts/rules/thresholds';
 import { can, notVisible } from '@/lib/core/access';
 import type { Actor } from '@/lib/platform/audit/write';
 import { changesOf } from '../changes';

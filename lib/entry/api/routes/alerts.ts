@@ -1,7 +1,7 @@
 import 'server-only';
 import { z } from 'zod';
-import { acknowledgeAlert } from '@/lib/alerts/acknowledge';
-import { severities } from '@/lib/alerts/types';
+import { acknowledgeAlert } from '@/lib/alerts/incidents/acknowledge';
+import { severities } from '@/lib/alerts/severity';
 import { notVisible, requireOn, wantedClusters } from '@/lib/core/access';
 import { db } from '@/lib/platform/db/client';
 import type { Alert as Stored } from '@/lib/platform/db/generated/client';
@@ -25,6 +25,7 @@ const Alert = named(
     clearedAt: Time.nullable(),
     acknowledgedAt: Time.nullable(),
     acknowledgedBy: z.string().nullable(),
+    incidentId: z.string().nullable(),
   }),
 );
 export type Alert = z.infer<typeof Alert>;
@@ -72,7 +73,6 @@ export const alertRoutes: ApiRoute[] = [
   }),
   route({
     id: 'acknowledgeAlert',
-    actions: ['acknowledgeAlertAction'],
     method: 'POST',
     exempt: 'deck-only',
     path: '/alerts/{alertId}/acknowledge',

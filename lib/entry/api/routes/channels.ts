@@ -1,8 +1,8 @@
 import 'server-only';
 import { z } from 'zod';
-import { ChannelInput, EmailConfig, WebhookConfig } from '@/lib/alerts/channel-schemas';
-import { createChannel, deleteChannel, listChannels, updateChannel } from '@/lib/alerts/channels';
-import { testChannel } from '@/lib/alerts/test-channel';
+import { ChannelInput, EmailConfig, WebhookConfig } from '@/lib/alerts/channels/channel-schemas';
+import { createChannel, deleteChannel, listChannels, updateChannel } from '@/lib/alerts/channels/channels';
+import { testChannel } from '@/lib/alerts/channels/test-channel';
 import { DECK_ITSELF } from '@/lib/platform/announcements/routing';
 import { Paging, pageList, pageOf } from '../paging';
 import { type ApiRoute, command, route } from '../route';

@@ -1,6 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
-import { answersFor } from '@/lib/alerts/answers';
+import { answersFor } from '@/lib/alerts/incidents/answers';
 import { listClusters } from '@/lib/cluster/records/queries';
 import type { ClusterSummary } from '@/lib/cluster/records/schemas';
 import type { Access } from '@/lib/core/access';
@@ -19,6 +19,7 @@ import { Paging, pageList, pageOf } from '../paging';
 import { type ApiRoute, route } from '../route';
 import { named, Text, Time } from '../schemas';
 import { requireDeployed } from './existing-cluster';
+import { badgeFields, Nature } from './health';
 
 const Health = named(
   'Health',
@@ -27,16 +28,21 @@ const Health = named(
     healthy: z
       .boolean()
       .describe('True if every node is running and the cluster has a leader controller. See also `verdict`.'),
-    verdict: z.enum(verdicts).describe('The verdict on the Health page.'),
+    verdict: z.enum(verdicts).describe('The worst of `reasons`, including risks and earlier events.'),
+    ...badgeFields,
     answers: Answers.optional(),
     reasons: z
       .array(
         z.object({
           key: z.string(),
           level: z.enum(levels),
+          nature: Nature,
           title: Text,
           incident: z.string().optional().describe('The key of the incident that explains it.'),
           messages: z.array(Text),
+          seen: z
+            .array(z.string())
+            .describe('For each message, what was observed, such as paths. It may be empty.'),
           omitted: z.number().optional().describe('The number of further messages, if any.'),
         }),
       )
@@ -124,33 +130,37 @@ const Status = named(
 );
 export type Status = z.infer<typeof Status>;
 
-type Judged = Pick<Status, 'verdict' | 'reasons' | 'answers' | 'versions'>;
+type Judged = Pick<Status, 'verdict' | 'current' | 'risks' | 'reasons' | 'answers' | 'versions'>;
 type Polled = Omit<Status, keyof Judged>;
 
 const reasonsOf = (entries: Assessed['entries']): Status['reasons'] =>
   entries
     .filter(({ level, accepted }) => level !== 'info' && !accepted)
-    .map(({ key, level, title, incident, evidence, omitted }) => ({
+    .map(({ key, level, nature, title, incident, evidence, omitted }) => ({
       key,
       level,
+      nature,
       title,
       incident,
       messages: evidence.slice(0, 3).map(({ message }) => message),
+      seen: evidence.slice(0, 3).map(({ seen = '' }) => seen),
       ...(evidence.length > 3 && { omitted: evidence.length - 3 + omitted }),
     }));
 
 async function judged(
-  health: Pick<Assessed, 'clusterId' | 'verdict' | 'entries'> | undefined,
+  health: Pick<Assessed, 'clusterId' | 'verdict' | 'current' | 'risks' | 'entries'> | undefined,
   access: Access,
 ): Promise<Judged> {
-  if (!health) return { verdict: 'unknown', reasons: [] };
-  const { clusterId, verdict, entries } = health;
+  if (!health) return { verdict: 'unknown', current: 'unknown', risks: 0, reasons: [] };
+  const { clusterId, verdict, current, risks, entries } = health;
   // A list may reuse an older verdict, but advice must be current.
   const state = await observedState(clusterId);
   const { name, nodes } = state;
   const versions = [...new Set(nodes.flatMap(({ version }) => version ?? []))].sort();
   return {
     verdict,
+    current,
+    risks,
     reasons: reasonsOf(entries),
     answers: publishedAnswers(await answersFor(state, access), name),
     ...(versions.length > 1 && { versions }),

@@ -8,6 +8,7 @@ import {
 } from '@/lib/cluster/installations/sessions/fix-login';
 import { AcceptCertificateInput, acceptCertificate } from '@/lib/cluster/records/certificates';
 import { visibleConnections } from '@/lib/cluster/records/connection-problems';
+import { rejectedLogins } from '@/lib/cluster/records/rejected-logins';
 import { forward } from '../forward';
 import { type ApiRoute, command, route } from '../route';
 import { Time } from '../schemas';
@@ -83,8 +84,14 @@ export const connectionRoutes: ApiRoute[] = [
     path: '/hosts/{hostId}/login/retry',
     summary: 'Retry a stored SSH or sudo login that was rejected',
     actions: ['retryLoginAction'],
-    body: HostLogin,
-    handle: ({ params, body, actor }) => retryLogin({ ...body, targetId: params.hostId }, actor),
+    body: z.object({
+      kind: z.enum(['ssh', 'sudo']).optional().describe('By default SSH, and sudo too if it was rejected.'),
+    }),
+    async handle({ params: { hostId: targetId }, body: { kind }, actor }) {
+      const rejected = kind ? [] : (await rejectedLogins()).filter((each) => each.targetId === targetId);
+      const kinds = rejected.length > 0 ? rejected.map((each) => each.kind) : [kind ?? 'ssh'];
+      for (const each of kinds) await retryLogin({ kind: each, targetId }, actor);
+    },
   }),
   command({
     ...write,

@@ -10,6 +10,13 @@ import { type ApiRoute, route } from '../route';
 import { Text, Time } from '../schemas';
 import { existingCluster } from './existing-cluster';
 
+export const Nature = z.enum(['broken', 'risk', 'past']).describe('Broken now, a risk, or an earlier event.');
+
+export const badgeFields = {
+  current: z.enum(verdicts).describe('The badge in the console. Only what is broken now counts.'),
+  risks: z.number().describe('The number of risks that nobody has accepted.'),
+};
+
 export const Health = z.object({
   verdict: z
     .enum(verdicts)
@@ -20,6 +27,7 @@ export const Health = z.object({
       key: z.string().describe('Stays the same for as long as the problem lasts.'),
       area: z.enum(areas),
       level: z.enum(levels),
+      nature: Nature.optional().describe(`${Nature.description} Absent in reports of older releases.`),
       title: Text,
       subjects: z.array(z.string()).describe('Everything that the problem affects.'),
       incident: z.string().optional().describe('The key of the incident that explains it.'),
@@ -49,11 +57,12 @@ export const publishedHealth = ({
   verdict,
   checking,
   entries: entries.map(
-    ({ key, area, level, title, subjects, fix, evidence, omitted, accepted, incident }) => ({
+    ({ key, area, level, nature, title, subjects, fix, evidence, omitted, accepted, incident }) => ({
       key,
       incident,
       area,
       level,
+      nature,
       title,
       subjects,
       omitted,
@@ -64,10 +73,12 @@ export const publishedHealth = ({
   ),
 });
 
-const CurrentHealth = Health.extend({ answers: Answers });
+const CurrentHealth = Health.extend({ ...badgeFields, answers: Answers });
 
 const currentHealth = (view: HealthView): z.infer<typeof CurrentHealth> => ({
   ...publishedHealth(view),
+  current: view.current,
+  risks: view.risks,
   answers: publishedAnswers(view.answers, view.clusterName),
 });
 

@@ -1,6 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
-import { createSilence, endSilence, listSilences, SilenceInput } from '@/lib/alerts/silences';
+import { createSilence, endSilence, listSilences, SilenceInput } from '@/lib/alerts/rules/silences';
 import { Paging, pageList, pageOf } from '../paging';
 import { type ApiRoute, command, route } from '../route';
 import { named, Time } from '../schemas';

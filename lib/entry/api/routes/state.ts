@@ -1,6 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
-import { answersFor } from '@/lib/alerts/answers';
+import { answersFor } from '@/lib/alerts/incidents/answers';
 import { observedState } from '@/lib/monitoring/state/observed';
 import { Answers, publishedAnswers } from '../answers';
 import { type ApiRoute, route } from '../route';

@@ -1,6 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
-import { queueLimits } from '@/lib/alerts/rules';
+import { queueLimits } from '@/lib/alerts/rules/rules';
 import { dismissLost, dismissMissing, expectAgain } from '@/lib/monitoring/streams/dismiss';
 import {
   DismissLostInput,

@@ -244,6 +244,19 @@ test.each([
   }
 });
 
+test('status shows a critical risk beside the badge, and still exits with 1', async () => {
+  health = {
+    healthy: true,
+    verdict: 'critical',
+    current: 'healthy',
+    risks: 1,
+    running: 1,
+    total: 1,
+    problems: [],
+  };
+  expect(await deck('status prod')).toEqual({ code: 1, output: expect.stringContaining('Healthy (1 risk)') });
+});
+
 test('--fail-on-warning changes only the exit code of a run with a warning', async () => {
   const strict = { 'fail-on-warning': true };
   expect((await deck('runs wait r1', strict)).code).toBe(0);

@@ -1,4 +1,6 @@
+import { isSystemError } from '@/lib/core/system-errors';
+
 /** A `catch` handler for a file that may not exist. Other failures, such as a denied directory, stay errors. */
 export function ifMissing(error: NodeJS.ErrnoException): undefined {
-  if (error.code !== 'ENOENT') throw error;
+  if (!isSystemError(error, 'missing')) throw error;
 }

@@ -1,6 +1,8 @@
 // The format: https://man.openbsd.org/sshd.8#SSH_KNOWN_HOSTS_FILE_FORMAT
+
 import { createHmac } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
+import { isSystemError } from '@/lib/core/system-errors';
 import type { Endpoint } from '@/lib/inventory/hosts/address-range';
 import { describeHostKey } from '@/lib/protocols/ssh/fingerprint';
 import { UsageError } from '../usage-error';
@@ -14,7 +16,7 @@ export async function readKnownHosts(given?: string): Promise<string> {
     readFile(pathFrom('.', file), 'utf8').catch(({ code }: NodeJS.ErrnoException) => {
       if (given) throw new UsageError(`${file}: cannot read this known_hosts file (${code})`);
       // It may list or revoke the host's key.
-      if (code !== 'ENOENT' && code !== 'ENOTDIR')
+      if (!isSystemError({ code }, 'missing', 'not-directory'))
         process.stderr.write(
           `deck: ${file} cannot be read (${code}), so host keys are not compared with it\n`,
         );

@@ -3,6 +3,7 @@ import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import path from 'node:path';
 import { z } from 'zod';
+import { isSystemError } from '@/lib/core/system-errors';
 import { UsageError } from '../usage-error';
 
 export const TOKEN = /^deck_[\w-]+$/;
@@ -24,7 +25,7 @@ export function loginFile(): string {
 }
 
 function unlessMissing(error: NodeJS.ErrnoException): undefined {
-  if (error.code === 'ENOENT' || error.code === 'ENOTDIR') return undefined;
+  if (isSystemError(error, 'missing', 'not-directory')) return undefined;
   throw error;
 }
 

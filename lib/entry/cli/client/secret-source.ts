@@ -1,6 +1,7 @@
 import { homedir } from 'node:os';
 import path from 'node:path';
 import { z } from 'zod';
+import { isSystemError } from '@/lib/core/system-errors';
 import { readDecoded } from '../read-files';
 import { UsageError } from '../usage-error';
 
@@ -26,7 +27,9 @@ export async function readSecret(source: SecretSource, label: string, baseDir = 
     throw new UsageError(`${label}: the environment variable${name} is not set, or is empty`);
   }
   const { text } = await readDecoded(pathFrom(baseDir, source.file)).catch((error: NodeJS.ErrnoException) => {
-    const why = error.code === 'ENOENT' ? 'does not exist' : `cannot be read (${error.code ?? 'not text'})`;
+    const why = isSystemError(error, 'missing')
+      ? 'does not exist'
+      : `cannot be read (${error.code ?? 'not text'})`;
     throw new UsageError(`${label}: the file ${why}`);
   });
   const value = text.replace(/[\r\n]+$/, '');

@@ -3,6 +3,7 @@ import { quote } from '@/lib/core/commands/quote';
 import type { Locale, Text } from '@/lib/core/text';
 import type { Cluster, Status } from '@/lib/entry/api/routes/clusters';
 import type { Outage } from '@/lib/entry/api/routes/logs';
+import { besideBadge, grouped } from '@/lib/health/groups';
 import { type Level, levels } from '@/lib/health/types';
 import { levelWords, verdictWords } from '@/lib/health/words';
 import { answerLines } from './answer-lines';
@@ -61,6 +62,14 @@ function printAnswers(clusters: Cluster[], { out }: Context): void {
   }
 }
 
+/** An older Deck sends only the verdict, or not even that. */
+function badgeOf({ health }: Cluster): Text | undefined {
+  if (!health?.verdict) return undefined;
+  const word = verdictWords[health.current ?? health.verdict];
+  const beside = besideBadge(health);
+  return beside ? { en: `${word.en} (${beside.en})`, zh: `${word.zh}（${beside.zh}）` } : word;
+}
+
 export const clusterColumns: Column<Cluster>[] = [
   [CLUSTER, ({ name }) => name],
   [STATE, stateOf],
@@ -68,36 +77,44 @@ export const clusterColumns: Column<Cluster>[] = [
   ['LEADER', ({ health }) => health?.leader],
   [{ en: 'VERSION', zh: '版本' }, ({ health, version }) => health?.versions?.join(',') ?? version],
   [{ en: 'ACTIVE RUN', zh: '当前任务' }, ({ activeRun }) => activeRun],
-  [{ en: 'HEALTH', zh: '健康状况' }, ({ health }) => health?.verdict && verdictWords[health.verdict]],
+  [{ en: 'HEALTH', zh: '健康状况' }, badgeOf],
 ];
 
 const printClusters = (clusters: Cluster[], { out }: Context): void =>
   out.table(rowsOf(clusterColumns, clusters));
 
-/** An older Deck sends no verdict and no reasons. Checks that an incident prevents are listed with the incident. */
+type Reason = Status['reasons'][number] & { name: string };
+
+function reasonText({ name, key, level, title, messages, seen = [], omitted }: Reason): Text {
+  const more = { en: `… and ${omitted} more`, zh: `……另有 ${omitted} 条` };
+  const evidence = (at: number): string[] => (seen[at] ? seen[at].split('\n') : []);
+  const text = (locale: Locale): string =>
+    [
+      `${name} [${levelWords[level][locale]}] ${title[locale]} (${key})`,
+      ...new Set(messages.map((message, at) => [message[locale], ...evidence(at)].join('\n    '))),
+      ...(omitted ? [more[locale]] : []),
+    ].join('\n  ');
+  return { en: text('en'), zh: text('zh') };
+}
+
+/** An older Deck sends no reasons. Checks that an incident prevents are listed with the incident. */
 export function reasonLines(
-  name: string,
-  health: Cluster['health'],
+  clusters: Pick<Cluster, 'name' | 'health'>[],
   shown: readonly Level[] = levels,
 ): Text[] {
-  return (health?.reasons ?? [])
-    .filter(({ level, incident }) => shown.includes(level) && !(incident && level === 'unknown'))
-    .map(({ key, level, title, messages, omitted }) => {
-      const more = { en: `… and ${omitted} more`, zh: `……另有 ${omitted} 条` };
-      const text = (locale: Locale): string =>
-        [
-          `${name} [${levelWords[level][locale]}] ${title[locale]} (${key})`,
-          ...new Set(messages.map((message) => message[locale])),
-          ...(omitted ? [more[locale]] : []),
-        ].join('\n  ');
-      return { en: text('en'), zh: text('zh') };
-    });
+  const reasons = clusters
+    .flatMap(({ name, health }) => (health?.reasons ?? []).map((each) => ({ ...each, name })))
+    .filter(({ level, incident }) => shown.includes(level) && !(incident && level === 'unknown'));
+  return grouped(reasons).flatMap(({ title, entries }) => [
+    { en: '', zh: '' },
+    title,
+    ...entries.map(reasonText),
+  ]);
 }
 
 /** Prints the problems, and returns the exit code. */
 function conclude(clusters: Cluster[], { out }: Context): number {
-  const lines = clusters.flatMap(({ name, health }) => reasonLines(name, health));
-  if (lines.length > 0) for (const line of ['', ...lines]) out.line(line);
+  for (const line of reasonLines(clusters)) out.line(line);
   const passes = ({ deployed, health }: Cluster): boolean =>
     !deployed || (health?.healthy === true && health.verdict !== 'critical');
   return clusters.every(passes) ? EXIT.ok : EXIT.problem;

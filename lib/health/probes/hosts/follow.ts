@@ -150,11 +150,12 @@ export class Follower {
     ];
   }
 
-  /** A node that returns may have stale replicas. */
+  /** A node that returns may have stale replicas. One whose disk fails can stop only if others have them all. */
   private followReplicas({ clusterId, nodes, leader }: ClusterStatus): Promise<void>[] {
     const dataNodes = nodes.filter(holdsData);
     const offline = dataNodes.filter(({ health }) => health !== 'running').length;
-    const basis = `${digestOf(dataNodes)} ${leader !== null}`;
+    const failed = dataNodes.filter(({ alias }) => this.sightings.readiness.get(alias)?.cannotStore).length;
+    const basis = `${digestOf(dataNodes)} ${leader !== null} ${failed}`;
     return this.when('replicas', { basis, isOpen: this.replicas.checksLeft > 0 }, async () => {
       const left = basis === this.replicas.basis ? this.replicas.checksLeft : REPLICA_CHECKS;
       const isSettled = !leader || (await checkAfterChange(clusterId, offline));

@@ -1,5 +1,6 @@
 // Tells a node that returned without its data from a drop. Hosts are asked only when something has gone.
 import 'server-only';
+import type { AlertKind } from '@/lib/alerts/checks/list';
 import { controllersOf, dataHoldersOf } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { probeNote, type SeenData, saveProbeNote } from '@/lib/cluster/records/probe-notes';
@@ -74,7 +75,7 @@ async function emptyNodes(sources: Sources, was: SeenData, gone: string[], now?:
   return [...empty];
 }
 
-function problemOf(empty: string[], gone: string[], isRejected: boolean): ProbeProblem {
+function problemOf(empty: string[], gone: string[], isRejected: boolean): ProbeProblem<AlertKind> {
   const message = {
     en: `After a restart, data is missing on ${empty.join(', ')}.${isRejected ? ' Deck’s password is rejected too, so the default password of admin may work again.' : ''}`,
     zh: `${empty.join('、')} 重启后缺少原有数据。${isRejected ? 'Deck 的密码也被拒绝，admin 的默认密码可能已重新生效。' : ''}`,

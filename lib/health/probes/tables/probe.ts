@@ -4,7 +4,9 @@ import { probeNote } from '@/lib/cluster/records/probe-notes';
 import { monitoredCluster, type ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { isAppError } from '@/lib/core/errors';
 import type { ProbeOutcome } from '@/lib/monitoring/probes/results';
+import { statusHub } from '@/lib/monitoring/status/hub';
 import { statusOf } from '@/lib/monitoring/status/status';
+import type { NodeStatus } from '@/lib/monitoring/status/types';
 import { hasTablets } from '@/lib/protocols/dolphindb/table-probes';
 import { forgetList, listDatabases, recentList } from './listing';
 import { type Listing, missingData } from './missing';
@@ -37,6 +39,15 @@ function asGap(error: unknown): ProbeOutcome {
 const probeMissing = (cluster: ResolvedCluster, now?: Listing): Promise<ProbeOutcome> =>
   missingData(cluster, now).then((problems) => ({ problems, gaps: [] }), asGap);
 
+/** A time-out proves nothing, so the poller has to find out whether a node that seems sound stalls. */
+function reportTimeouts(clusterId: string, errors: NodeError[]): void {
+  const poller = statusHub().pollers.get(clusterId);
+  const late = errors.flatMap(({ alias, error }) => (error.code === 'DDB-TIMEOUT' ? alias : []));
+  const isSurprise = ({ alias, health, slow, hidden }: NodeStatus): boolean =>
+    late.includes(alias) && health === 'running' && !slow && !hidden;
+  if (late.length > 0 && poller?.status?.nodes.some(isSurprise)) poller.cadence.attend();
+}
+
 async function probe(
   cluster: ResolvedCluster,
   readers: Reader[],
@@ -49,6 +60,7 @@ async function probe(
   );
   const open = readers.filter(({ session }) => session.open);
   const unasked = [...absent, ...errors];
+  reportTimeouts(cluster.id, unasked);
   if (open.length === 0) {
     forgetList(cluster.id);
     const rejected = absent.find(({ error }) => error.code === 'DDB-AUTH');

@@ -1,6 +1,7 @@
 // Reads a few tables through every data node.
 import 'server-only';
 import { randomInt } from 'node:crypto';
+import type { AlertKind } from '@/lib/alerts/checks/list';
 import { singleton } from '@/lib/core/singleton';
 import { counted } from '@/lib/core/text';
 import type { ProbeOutcome, ProbeProblem } from '@/lib/monitoring/probes/results';
@@ -96,7 +97,7 @@ const hasFailed = ({ errors }: Tried): boolean => errors.some(({ error }) => isF
 const isAmong = (tables: TableName[], table: TableName): boolean =>
   tables.some((each) => fullName(each) === fullName(table));
 
-function problemOf(failed: Tried[]): ProbeProblem {
+function problemOf(failed: Tried[]): ProbeProblem<AlertKind> {
   const names = failed.map(({ table }) => fullName(table)).sort();
   const lines = failed.flatMap(({ table, errors }) =>
     errors

@@ -1,5 +1,6 @@
 // The write probe. Its database lasts only for a moment, so that no metadata backup, rollback or move depends on its chunks.
 import 'server-only';
+import type { AlertKind } from '@/lib/alerts/checks/list';
 import { openUpgradeOf } from '@/lib/cluster/records/open-upgrade';
 import { probeNote } from '@/lib/cluster/records/probe-notes';
 import { type AppError, isAppError } from '@/lib/core/errors';
@@ -84,7 +85,7 @@ async function attempt(readers: Reader[]): Promise<ProbeOutcome> {
       zh: 'Deck 无法写入并读回测试数据。',
     };
     const { subject, seen } = failureOf(WRITE_PROBE, error);
-    return { problems: [{ rule: 'write-failed', subject, message, seen }], gaps: [] };
+    return { problems: [{ rule: 'write-failed' satisfies AlertKind, subject, message, seen }], gaps: [] };
   } finally {
     // Dropping a database during a write can hang the cluster.
     if (!mayBeWriting) await remove(readers);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { checks } from '@/lib/alerts/checks/list';
 import { isAsReviewed, type Target, targetOf } from '@/lib/operations/replicas/repair-target';
-import { observeReplicas } from './alert';
 import { diagnose, repairsOf, type Snapshot, STUCK_MS } from './diagnose';
 import { confirm, isOutdated } from './summary';
 import type { Problem } from './types';
@@ -148,6 +148,7 @@ test('the alert waits for DolphinDB’s own recovery, is critical without a good
   const base = { chunks: 1, nodes: [], offline: [] };
   const stale = diagnose(snapshot({ a: { listed: 4 }, b: {} }, { state: 'RECOVERING' }));
   const early = confirm(stale, stale, [], 0);
+  const observeReplicas = (replicas: object) => checks['replica-damaged'].judge({ facts: { replicas } });
   expect(observeReplicas({ ...base, ...early })).toMatchObject([{ state: 'between' }]);
   const [late] = observeReplicas({ ...base, ...confirm(stale, stale, early.problems, STUCK_MS) });
   expect([late?.state, late?.severity]).toEqual(['bad', undefined]);

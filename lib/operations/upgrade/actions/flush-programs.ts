@@ -3,6 +3,7 @@ import { tryLong } from '@/lib/cluster/installations/on-host';
 import { EVICT_FILES, flush } from '@/lib/core/commands/flush';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
+import { mentionsError } from '@/lib/core/system-errors';
 import type { HostContext } from '@/lib/runs/action';
 
 /** Missing files are left to the comparison. Links may lead to other file systems, so one file of each is flushed. */
@@ -21,7 +22,7 @@ async function onDisk(ctx: HostContext, command: string, folder: string): Promis
   const { exitCode, seen } = await tryLong(ctx, command, 'write the binaries to disk');
   if (exitCode === 0) return;
   const host = ctx.conn.address;
-  if (/No space left/i.test(seen)) throw upgradeNoSpace(host, seen);
+  if (mentionsError(seen, 'full')) throw upgradeNoSpace(host, seen);
   throw new AppError('UPGRADE-WRITE', {
     en: `The new binaries in ${folder} on ${host} could not be written to disk.`,
     zh: `${host} 上 ${folder} 中的新程序未能写入磁盘。`,

@@ -13,6 +13,7 @@ import {
 import type { InstalledAt } from '@/lib/cluster/records/node';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { quote, shell } from '@/lib/core/commands/quote';
+import { mentionsError } from '@/lib/core/system-errors';
 import { applyEdits } from '@/lib/operations/custom-files/keep-edits';
 import type { HostContext } from '@/lib/runs/action';
 import { flushPrograms } from './flush-programs';
@@ -49,7 +50,7 @@ async function replaceFiles(ctx: HostContext, args: NewProgramsArgs): Promise<vo
   const sha256 = (await readyPackage(ctx, dir)) ?? '';
   const command = replaceCommand(args, await keptLinks(ctx, args));
   const { exitCode, seen } = await tryLong(ctx, command, 'replace the binaries');
-  if (exitCode !== 0 && /No space left/i.test(seen)) throw upgradeNoSpace(ctx.conn.address, seen);
+  if (exitCode !== 0 && mentionsError(seen, 'full')) throw upgradeNoSpace(ctx.conn.address, seen);
   if (exitCode !== 0 && seen) ctx.log(seen, 'err');
   await flushPrograms(ctx, dir, pathsOf(args).programs);
   await requireInPlace(ctx, args);

@@ -13,6 +13,7 @@ import { pathsOf } from '@/lib/cluster/installations/paths';
 import { CHECK_MS, hostAction } from '@/lib/cluster/installations/remote';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
+import { mentionsError } from '@/lib/core/system-errors';
 import { saveLinkedCommand } from '@/lib/operations/custom-files/linked';
 import { verifyStaged } from './flush-programs';
 import { closedLinks } from './linked-programs';
@@ -64,7 +65,7 @@ export const unpackNew = hostAction<NewProgramsArgs>({
     if (exitCode !== 0) {
       const { root } = newPathsOf(dir);
       await run(ctx, `rm -rf ${quote(root)}`);
-      throw /No space left|disk full|write error/i.test(seen)
+      throw mentionsError(seen, 'full')
         ? upgradeNoSpace(ctx.conn.address, seen)
         : badPackage(ctx.conn.address, seen || `exit ${exitCode}`);
     }

@@ -1,6 +1,6 @@
 import 'server-only';
 import { heldSessionIds } from '@/lib/cluster/installations/sessions/held';
-import { askSettled, onProvenLeader, strangerIn } from '@/lib/cluster/installations/sessions/leader';
+import { onProvenLeader, strangerIn } from '@/lib/cluster/installations/sessions/leader';
 import { onNode } from '@/lib/cluster/installations/sessions/login-session';
 import { versionOf } from '@/lib/cluster/installations/sessions/version';
 import { onLeaderOf } from '@/lib/cluster/installations/sessions/with-session';
@@ -8,8 +8,8 @@ import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { controllersOf, nodesIn } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { withoutExited } from '@/lib/cluster/rollout/exited-nodes';
 import { FailedQueries } from '@/lib/cluster/rollout/failed-queries';
+import { nodeStatus } from '@/lib/cluster/rollout/status-snapshot';
 import { isAppError, messageAndRemedy } from '@/lib/core/errors';
 import { nodesOf, nodesOn } from '@/lib/core/topology/nodes';
 import { capabilitiesOf, runsQueries } from '@/lib/core/topology/roles';
@@ -89,7 +89,7 @@ async function workOf(nodes: NodeArgs[], account: Account, failed: FailedQueries
 export async function gatherCluster({ id, installations }: ResolvedCluster): Promise<ClusterPart> {
   const controllers = controllersOf({ installations });
   const all = installations.flatMap(nodesIn);
-  const view = await withoutExited(await askSettled(controllers, ASK_MS), installations);
+  const view = await nodeStatus(controllers, installations);
   const failed = new FailedQueries();
   const nodes = await nodesNow(all, view, failed);
   const leader = view.leader?.alias ?? (view.leader ? `${view.leader.host}:${view.leader.port}` : null);
@@ -157,7 +157,12 @@ export async function gatherRolling(cluster: ResolvedCluster, nodes: NodeFacts[]
         : { count: 0, examples: [] };
       found.push({ ...each, lone });
     }
-    const replicationFactor = await factorOf(session).catch(() => undefined);
-    return { hosts: found, ...(replicationFactor !== undefined && { replicationFactor }) };
+    return factorOf(session).then(
+      (replicationFactor) => ({
+        hosts: found,
+        ...(replicationFactor !== undefined && { replicationFactor }),
+      }),
+      (error: unknown) => ({ hosts: found, failure: reasonOf(error) }),
+    );
   }).catch((error) => ({ hosts, failure: reasonOf(error) }));
 }

@@ -105,5 +105,6 @@ describe('a rolling upgrade', () => {
   test('warns when new partitions cannot be created while a host is down', () => {
     expect(check({ hosts: three, replicationFactor: 3 }).warnings).toContain('V-REP-06');
     expect(check({ hosts: three, replicationFactor: 2 }).warnings).not.toContain('V-REP-06');
+    expect(check({ hosts: three, failure: 'timed out' }).warnings).toContain('V-REP-06');
   });
 });

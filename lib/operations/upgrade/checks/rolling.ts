@@ -107,7 +107,15 @@ function online({ nodes }: Pick<UpgradeFacts, 'nodes'>): Finding[] {
   ];
 }
 
-function factor({ hosts, replicationFactor }: RollingFacts): Finding[] {
+function factor({ hosts, replicationFactor, failure }: RollingFacts): Finding[] {
+  if (failure)
+    return [
+      finding.warning('V-REP-06', {
+        en: 'Could not check whether enough data nodes keep running for writes while a host is being upgraded',
+        zh: '无法确认升级某台主机期间，剩余的数据节点是否足以支持写入',
+        seen: failure,
+      }),
+    ];
   const all = hosts.reduce((sum, { dataNodes }) => sum + dataNodes, 0);
   const max = Math.max(0, ...hosts.map(({ dataNodes }) => dataNodes));
   if (replicationFactor === undefined || all === 0 || all - max >= replicationFactor) return [];

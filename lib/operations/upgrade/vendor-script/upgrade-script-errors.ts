@@ -1,5 +1,6 @@
 import { upgradeNoSpace } from '@/lib/cluster/installations/new-programs';
 import { AppError } from '@/lib/core/errors';
+import { mentionsError } from '@/lib/core/system-errors';
 import type { Text } from '@/lib/core/text';
 import { BUSY, WRONG_PACKAGE } from './upgrade-script';
 
@@ -44,7 +45,7 @@ export function scriptFailure(address: string, end: ScriptEnd): AppError | undef
       remedy: { en: 'Wait for upgrade.sh to finish, then resume.', zh: '请等待其结束后继续执行。' },
     });
   if (exitCode === 0 && printed('UpgradeSuccess')) return undefined;
-  if (/No space left|disk full|write error/i.test(text)) return upgradeNoSpace(address, seen);
+  if (mentionsError(text, 'full')) return upgradeNoSpace(address, seen);
   if (printed('Start to wget') && !printed('DownLoadSuccess'))
     return new AppError('UPGRADE-SCRIPT-DOWNLOAD', {
       en: `upgrade.sh on ${address} could not download the package.`,

@@ -9,7 +9,7 @@ export default {
     'viewer on any': ['changeOwnPasswordAction'],
     'operator on any': ['addLicenceAction'],
     'operator on cluster': [
-      'acknowledgeAlertAction',
+      'acknowledgeIncidentAction',
       'adoptDriftAction',
       'beginOperationAction',
       'cancelRunAction',
@@ -95,7 +95,7 @@ export default {
     ],
   },
   inputs: {
-    acknowledgeAlertAction: ({ alertId }) => ({ id: alertId }),
+    acknowledgeIncidentAction: ({ alertId }) => ({ id: alertId }),
     beginOperationAction: operation,
     dryRunOperationAction: operation,
     reviewOperationAction: operation,

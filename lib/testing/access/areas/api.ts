@@ -17,6 +17,7 @@ export default {
         '/packages',
         '/licences',
         '/alerts',
+        '/incidents',
         '/audit',
       ),
       ...get('/requests', '/offsite-copies', '/open-items'),
@@ -40,10 +41,14 @@ export default {
         '/runs/{runId}/pause',
         '/runs/{runId}/cancel',
         '/alerts/{alertId}/acknowledge',
+        '/incidents/{incidentId}/acknowledge',
       ),
     ],
     'administrator on cluster': post('/runs/{runId}/skip-wait'),
   },
   changes: { locked: ['skipWaitAction', ...post('/runs/{runId}/skip-wait')] },
-  inputs: { 'API POST /alerts/{alertId}/acknowledge': ({ alertId }) => ({ alertId }) },
+  inputs: {
+    'API POST /alerts/{alertId}/acknowledge': ({ alertId }) => ({ alertId }),
+    'API POST /incidents/{incidentId}/acknowledge': ({ alertId }) => ({ incidentId: alertId }),
+  },
 } satisfies Area;

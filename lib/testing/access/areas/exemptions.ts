@@ -86,8 +86,9 @@ export default {
     ],
     'deck-only': [
       'API POST /alerts/{alertId}/acknowledge',
+      'API POST /incidents/{incidentId}/acknowledge',
       'POST /api/packages/upload',
-      'acknowledgeAlertAction',
+      'acknowledgeIncidentAction',
       'addHostsAction',
       'addLicenceAction',
       'adoptDriftAction',

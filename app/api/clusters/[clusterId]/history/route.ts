@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { rulesFor } from '@/lib/alerts/rules';
+import { rulesFor } from '@/lib/alerts/rules/rules';
 import { OfCluster } from '@/lib/cluster/records/schemas';
 import { chartEvents } from '@/lib/health/chart-events';
 import { defineRoute } from '@/lib/identity/auth/route';

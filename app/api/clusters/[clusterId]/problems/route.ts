@@ -1,4 +1,4 @@
-import { openAlerts } from '@/lib/alerts/queries';
+import { openAlerts } from '@/lib/alerts/incidents/queries';
 import { OfCluster } from '@/lib/cluster/records/schemas';
 import { defineRoute } from '@/lib/identity/auth/route';
 import { outagesOf } from '@/lib/monitoring/outages/outages';

@@ -1,4 +1,4 @@
-import { queueLimits } from '@/lib/alerts/rules';
+import { queueLimits } from '@/lib/alerts/rules/rules';
 import { defineRoute } from '@/lib/identity/auth/route';
 import { StreamsQuery } from '@/lib/monitoring/streams/schemas';
 import { streamsView } from '@/lib/monitoring/streams/view';

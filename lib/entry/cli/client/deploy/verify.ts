@@ -72,7 +72,7 @@ export async function requireMatching(
   if (!status?.healthy) throw notRunning(name, status, context);
   const { nodes, ...health } = status;
   for (const { en, zh } of unchecked) out.progress({ en: `Not checked: ${en}`, zh: `未检查：${zh}` });
-  for (const line of reasonLines(name, health, ['critical'])) out.progress(line);
+  for (const line of reasonLines([{ name, health }], ['critical'])) out.progress(line);
   const stale = nodes.flatMap(({ alias, restartFor }) => (restartFor ? [alias] : [])).join(', ');
   if (stale)
     out.progress({

@@ -32,6 +32,7 @@ export const alerts: ClientCommand = listCommand<Alert & { clusterName: string |
     [STATE, stateOf],
     [{ en: 'RAISED', zh: '触发时间' }, ({ raisedAt }) => timeOf(raisedAt)],
     [{ en: 'MESSAGE', zh: '内容' }, ({ message }) => message],
+    [{ en: 'OBSERVED', zh: '观测值' }, ({ seen }) => seen.replaceAll('\n', '; ')],
   ],
   empty: {
     en: 'There are no open alerts. Resolved alerts, if any, are listed with --all.',
@@ -47,6 +48,7 @@ export const acknowledge: ClientCommand = async (id, { api, out }) => {
     en: `Acknowledged by ${acknowledgedBy}: ${message.en}`,
     zh: `已由 ${acknowledgedBy} 确认：${message.zh}`,
   });
+  if (alert.seen) out.line(alert.seen.replace(/^/gm, '  '));
   out.result({ alert });
   return EXIT.ok;
 };

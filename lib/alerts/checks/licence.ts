@@ -1,0 +1,67 @@
+import { licenceDaysLeft } from '@/lib/core/licence-days';
+import { counted } from '@/lib/core/text';
+import { type Checks, type Observed, type Scene, type Setting, standard } from './check';
+
+function daysLeft({ status, facts, now }: Scene): { days: number; last: string } | undefined {
+  const last = status?.licenceExpires ?? facts.licenceExpires;
+  const days = licenceDaysLeft(last, new Date(now));
+  return last === undefined || days === undefined ? undefined : { days, last };
+}
+
+export const licenceChecks = {
+  'licence-expired': {
+    name: { en: 'Licence expired', zh: '授权许可已过期' },
+    explanation: {
+      en: 'The licence has expired. Stopped nodes cannot start.',
+      zh: '授权许可已过有效期，节点将无法再启动。',
+    },
+    remedy: {
+      en: 'Get a new licence from DolphinDB and install it on the cluster’s Maintenance → Licence page. Then start any stopped nodes.',
+      zh: '请向 DolphinDB 官方获取新的授权许可文件，在集群的“运维 → 授权许可”页更换，然后启动已退出的节点。',
+      targets: ['page licence'],
+    },
+    standard: standard('critical', 60, 60),
+    nature: 'broken',
+    source: 'licence',
+    fixPage: 'licence',
+    *judge(scene: Scene): Iterable<Observed> {
+      const left = daysLeft(scene);
+      if (!left) return;
+      yield {
+        state: left.days < 0 ? 'bad' : 'good',
+        message: { en: `The licence expired on ${left.last}.`, zh: `授权许可已于 ${left.last} 过期。` },
+        seen: left.last,
+      };
+    },
+  },
+  'licence-expiring': {
+    name: { en: 'Licence expiring', zh: '授权许可即将到期' },
+    explanation: {
+      en: 'The licence expires within the number of days set in this rule.',
+      zh: '授权许可将在本规则设定的天数内到期。',
+    },
+    remedy: {
+      en: 'Order a new licence now and install it on the cluster’s Maintenance → Licence page. Replacing a licence usually needs no downtime.',
+      zh: '请尽快申请新的授权许可，在集群的“运维 → 授权许可”页更换，通常无需停止节点。',
+      targets: ['page licence'],
+    },
+    limit: { unit: { en: 'days', zh: '天' }, min: 1, max: 365, step: 1, stricter: 'higher' },
+    standard: standard('warning', 60, 60, 30),
+    nature: 'risk',
+    source: 'licence',
+    fixPage: 'licence',
+    *judge(scene: Scene, { threshold }: Setting): Iterable<Observed> {
+      const left = daysLeft(scene);
+      if (!left) return;
+      const { days, last } = left;
+      yield {
+        state: days >= 0 && days <= (threshold ?? 0) ? 'bad' : 'good',
+        message: {
+          en: `The licence expires in ${counted(days, 'day')}, on ${last}.`,
+          zh: `授权许可将于 ${last} 到期，剩余 ${days} 天。`,
+        },
+        seen: last,
+      };
+    },
+  },
+} satisfies Checks;

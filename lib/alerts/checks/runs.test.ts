@@ -1,0 +1,14 @@
+import { expect, test } from 'vitest';
+import { checks } from './list';
+
+const paused = (why?: object) =>
+  checks['run-failed'].judge({
+    facts: { lastRun: { title: { en: 'Restart', zh: '重启' }, status: 'paused', at: 0, why } },
+  });
+
+test('a run that Deck paused raises an alert, and one that a user paused does not', () => {
+  expect(paused({ en: 'New work.', zh: '新业务。' })).toMatchObject([
+    { state: 'bad', names: ['Restart: paused. New work.'] },
+  ]);
+  expect(paused()).toMatchObject([{ state: 'good' }]);
+});

@@ -1,0 +1,81 @@
+// Nodes that run, but fail their clients.
+import { type Checks, standard } from './check';
+import { takesDataAway } from './excuses';
+import {
+  aDataNode,
+  allControllers,
+  DOWN,
+  follows,
+  LEADERLESS,
+  overlaps,
+  restates,
+  soonAfter,
+  UNWRITABLE,
+  worsens,
+} from './links';
+import { probedBy } from './results';
+
+const OF_QUERIES = [
+  follows([...LEADERLESS, 'incident replicas-missing', 'incident queries-failing']),
+  follows(DOWN, allControllers),
+  worsens(DOWN, aDataNode),
+  restates(['peer-unreachable'], soonAfter),
+  follows(['incident node-unstable']),
+];
+
+export const tableChecks = {
+  'read-failed': {
+    name: { en: 'Tables cannot be read', zh: '表无法读取' },
+    explanation: {
+      en: 'Deck’s regular query of a table failed twice, although all data nodes are running.',
+      zh: '所有数据节点均在运行，但 Deck 对某张表的定期查询连续两次失败。',
+    },
+    remedy: {
+      en: 'Read the logs of the listed nodes, and check that their disks are mounted. If files are lost, repair the replicas or restore a table backup.',
+      zh: '请查看所列节点的日志，并确认数据盘已挂载。若文件已丢失，请修复副本或从库表备份恢复。',
+    },
+    standard: standard('critical', 0, 0),
+    nature: 'broken',
+    concerns: 'service',
+    ...probedBy('tables'),
+    fixPage: 'logs',
+    advice: 'if-explained',
+    causes: [restates(['databases-missing'], soonAfter), ...OF_QUERIES],
+    isProbeExcused: takesDataAway,
+  },
+  'write-failed': {
+    name: { en: 'Writes fail', zh: '写入失败' },
+    explanation: {
+      en: 'The write probe failed twice. An administrator turns it on for each cluster, on the Health page.',
+      zh: '写入探测连续两次失败。该探测由管理员在各集群的健康状况页开启。',
+    },
+    remedy: {
+      en: 'Read the logs of the data nodes and the controller. Check that their disks have free space and can be written to.',
+      zh: '请查看数据节点和控制节点的日志，并确认磁盘有剩余空间且可写。',
+    },
+    standard: standard('critical', 0, 0),
+    nature: 'broken',
+    concerns: 'service',
+    ...probedBy('tables'),
+    fixPage: 'logs',
+    advice: 'if-explained',
+    causes: [restates(UNWRITABLE, soonAfter), follows(['databases-missing'], soonAfter), ...OF_QUERIES],
+    isProbeExcused: takesDataAway,
+  },
+  'databases-missing': {
+    name: { en: 'Node returned without its databases', zh: '节点重启后数据库缺失' },
+    explanation: {
+      en: 'A node has started without the data that it had. Dropping a database does not raise this alert.',
+      zh: '节点启动后缺少原有数据。正常删除数据库不会触发此告警。',
+    },
+    remedy: {
+      en: 'Stop all writers and the listed nodes. Mount their disks or move the files back, then start them. If the files are lost, restore a backup. To give up the data, restart these nodes in Deck.',
+      zh: '请停止所有写入和所列节点，挂载数据盘或将文件移回原处后再启动。若文件已丢失，请从备份恢复。如确定放弃这些数据，请在 Deck 中重启这些节点。',
+    },
+    standard: standard('critical', 0, 0),
+    nature: 'broken',
+    ...probedBy('tables'),
+    fixPage: '',
+    causes: [follows(['incident host-emptied'], overlaps), follows(['incident queries-failing'])],
+  },
+} satisfies Checks;

@@ -1,0 +1,228 @@
+import { formatDuration, formatTime } from '@/lib/core/format/units';
+import { counted, type Locale, pick, type Text } from '@/lib/core/text';
+import type { AnnouncedEvent } from '@/lib/platform/announcements/announce';
+import type { Effect } from '@/lib/state/answers';
+import { type AlertKind, checks } from '../checks/list';
+import { addedEvidence } from '../checks/present';
+import { gravity, harmsClients } from '../incidents/course';
+import { effectText } from '../incidents/effect-text';
+import type { Severity } from '../severity';
+import { severityNames, subjectLabel } from '../words';
+
+/** One alert in a message, either raised or resolved. Times are ISO 8601 in UTC. */
+export interface NoticeItem {
+  event: 'raised' | 'cleared';
+  /** A reminder of an alert that is still unacknowledged. */
+  repeat?: true;
+  id: string;
+  rule: AlertKind;
+  severity: Severity;
+  cluster: { id: string; name: string } | null;
+  subject: string;
+  message: Text;
+  /** Replaces the rule's remedy. */
+  remedy?: Text | undefined;
+  seen: string;
+  raisedAt: string;
+  clearedAt: string | null;
+  incidentId?: string | null;
+  /** What the cluster's clients experience now. */
+  effect?: Effect | undefined;
+  /** For people, the alert stands for its whole incident. */
+  summary?: {
+    /** The incident's own share of the effect. */
+    effect: Effect | undefined;
+    cause: Text | undefined;
+    /** The alert's own message no longer holds. */
+    isPast: boolean;
+    others: Pick<NoticeItem, 'rule' | 'subject'>[];
+    affectedMs?: { reads: number; writes: number } | undefined;
+  };
+}
+
+/** One message, as text and as JSON (docs/reference/checks.md). */
+export interface Notice {
+  subject: string;
+  text: string;
+  body: Record<string, unknown>;
+  /** The channel's people are mentioned. */
+  isUrgent?: boolean;
+  /** The parts of `text`, for services with a size limit. `total` counts alerts without a paragraph too. */
+  outline?: { title: string; paragraphs: string[]; total: number; link: string; locale: Locale };
+}
+
+/** Every chat message starts with this, so that it can be used as a robot's keyword. */
+const KEYWORD = 'DolphinDB Deck';
+
+/** More alerts than this are only counted. */
+const listed = 20;
+const related = 5;
+
+const over: Text = { en: 'resolved', zh: '已恢复' };
+const repeated: Text = { en: ', not acknowledged', zh: '，仍未确认' };
+const seenWord: Text = { en: 'Observed', zh: '观测值' };
+const remedyWord: Text = { en: 'What to do', zh: '处理建议' };
+const sinceWord: Text = { en: 'Since', zh: '发生时间' };
+const untilWord: Text = { en: 'Resolved', zh: '恢复时间' };
+const wasWord: Text = { en: 'The problem was', zh: '此前的问题' };
+const alsoWord: Text = { en: 'Related alerts', zh: '相关告警' };
+const affectedWords = [
+  ['reads', { en: 'Reads affected', zh: '读取受影响时长' }],
+  ['writes', { en: 'Writes affected', zh: '写入受影响时长' }],
+] as const;
+const notSeen: Text = { en: 'not observed', zh: '未观测到' };
+
+const dotted = (...parts: (string | undefined)[]): string => parts.filter(Boolean).join(' · ');
+
+/** A problem that has no part in the effect states it without a label. */
+function effectOn({ summary, effect }: NoticeItem, locale: Locale): string | undefined {
+  const known = summary && effect?.kind !== 'unknown' ? effect?.headline : undefined;
+  const own = summary?.effect;
+  const isOthersOutage = effect && own && harmsClients(effect) && !harmsClients(own);
+  const text = own && !isOthersOutage ? effectText(own) : known;
+  return text && pick(text, locale).replace(/[.。]$/, '');
+}
+
+const nameOf = ({ rule, subject }: Pick<NoticeItem, 'rule' | 'subject'>, locale: Locale): string =>
+  dotted(pick(checks[rule].name, locale), pick(subjectLabel(subject), locale));
+
+function headline(item: NoticeItem, locale: Locale): string {
+  const open = pick(severityNames[item.severity], locale) + (item.repeat ? pick(repeated, locale) : '');
+  const mark = item.event === 'cleared' ? pick(over, locale) : open;
+  return `[${mark}] ${dotted(effectOn(item, locale), item.cluster?.name, nameOf(item, locale))}`;
+}
+
+function paragraph(item: NoticeItem, earlier: NoticeItem[], locale: Locale): string {
+  // Alerts about one cluster's state share its next step.
+  const isAdvised =
+    item.remedy &&
+    earlier.some(({ cluster, remedy }) => cluster?.id === item.cluster?.id && remedy?.en === item.remedy?.en);
+  const line = (word: Text, value: string) => `${pick(word, locale)}${locale === 'zh' ? '：' : ': '}${value}`;
+  const raised = line(sinceWord, formatTime(item.raisedAt, locale));
+  const seen = addedEvidence(item);
+  const more =
+    item.event === 'cleared'
+      ? [raised, ...(item.clearedAt ? [line(untilWord, formatTime(item.clearedAt, locale))] : [])]
+      : [
+          ...(seen ? [line(seenWord, seen)] : []),
+          ...(isAdvised ? [] : [line(remedyWord, pick(item.remedy ?? checks[item.rule].remedy, locale))]),
+          raised,
+        ];
+  const { cause, isPast, others = [], affectedMs } = item.summary ?? {};
+  const names = [
+    ...others.slice(0, related).map((each) => nameOf(each, locale)),
+    ...moreAlerts(others.length - related, locale),
+  ];
+  if (names.length > 0) more.push(line(alsoWord, names.join(locale === 'zh' ? '；' : '; ')));
+  if (affectedMs)
+    for (const [what, word] of affectedWords)
+      more.push(line(word, affectedMs[what] > 0 ? formatDuration(affectedMs[what]) : pick(notSeen, locale)));
+  const message = pick(item.message, locale);
+  const title = cause ? pick(cause, locale) : message;
+  const what = isPast ? [line(wasWord, title)] : [...(message.startsWith(title) ? [] : [title]), message];
+  return [headline(item, locale), ...what, ...more].join('\n');
+}
+
+function subjectOf(items: NoticeItem[], locale: Locale): string {
+  const [only] = items;
+  if (items.length === 1 && only) return `${KEYWORD} ${headline(only, locale)}`;
+  const raised = items.filter(({ event }) => event === 'raised').length;
+  const cleared = items.length - raised;
+  const names = [...new Set(items.flatMap(({ cluster }) => (cluster ? [cluster.name] : [])))].join(', ');
+  const counts =
+    locale === 'zh'
+      ? [raised ? `${raised} 条告警` : '', cleared ? `${cleared} 条恢复` : ''].filter(Boolean).join('，')
+      : [raised ? counted(raised, 'alert') : '', cleared ? `${cleared} resolved` : '']
+          .filter(Boolean)
+          .join(', ');
+  return `${KEYWORD} [${counts}] ${dotted(only && effectOn(only, locale), names)}`.trimEnd();
+}
+
+const worst = (item: NoticeItem) =>
+  (item.event === 'cleared' ? 10 : 0) + Object.keys(severityNames).indexOf(item.severity);
+
+const harm = ({ event, summary }: NoticeItem): number =>
+  event === 'raised' && summary?.effect && harmsClients(summary.effect) ? gravity(summary.effect) : 0;
+
+const envelope = (sentAt: Date) => ({ version: 1, source: 'dolphindb-deck', sentAt: sentAt.toISOString() });
+
+/** Returns the paragraph that counts alerts left out, if any were. */
+export function moreAlerts(count: number, locale: Locale): string[] {
+  return count > 0 ? [pick({ en: `… and ${count} more`, zh: `……另有 ${count} 条` }, locale)] : [];
+}
+
+/** Keeps the last event of each subject, so that a reader cannot take an outdated one for the present state. */
+function latest(items: NoticeItem[]): NoticeItem[] {
+  const order = (item: NoticeItem): string => `${item.raisedAt} ${item.event === 'cleared' ? 1 : 0}`;
+  const inTime = items.toSorted((a, b) => order(a).localeCompare(order(b)));
+  const last = new Map(
+    inTime.map((item) => [JSON.stringify([item.cluster?.id, item.rule, item.subject]), item]),
+  );
+  const kept = new Set(last.values());
+  return items.filter((item) => kept.has(item));
+}
+
+/** Combines alerts into one message, outages first, then by severity. `link` is Deck's Alerts page. */
+export function composeNotice(items: NoticeItem[], locale: Locale, link: string, sentAt: Date): Notice {
+  const sorted = [...items].sort((a, b) => harm(b) - harm(a) || worst(a) - worst(b));
+  const current = latest(sorted);
+  const total = current.length;
+  const paragraphs = current
+    .slice(0, listed)
+    .map((item, at) => paragraph(item, current.slice(0, at), locale));
+  const text = [...paragraphs, ...moreAlerts(total - listed, locale), link].join('\n\n');
+  const subject = subjectOf(current, locale);
+  // The subject of a single alert is already its paragraph's first line.
+  const outline = { title: total === 1 ? KEYWORD : subject, paragraphs, total, link, locale };
+  const alerts = sorted.map((item) => ({
+    ...item,
+    effect: item.effect && { ...item.effect, headline: pick(item.effect.headline, locale) },
+    name: pick(checks[item.rule].name, locale),
+    message: pick(item.message, locale),
+    remedy: pick(item.remedy ?? checks[item.rule].remedy, locale),
+  }));
+  const isUrgent = current.some(({ event, severity }) => event === 'raised' && severity === 'critical');
+  return { subject, text, outline, isUrgent, body: { ...envelope(sentAt), subject, text, link, alerts } };
+}
+
+/** Combines events that are not alerts into one message. Their paths are resolved against `base`. */
+export function composeAnnouncement(
+  items: AnnouncedEvent[],
+  locale: Locale,
+  base: string,
+  sentAt: Date,
+): Notice {
+  const events = items.map(({ path, title, message, isReport: _, ...rest }) => ({
+    ...rest,
+    title: pick(title, locale),
+    message: pick(message, locale),
+    link: new URL(path, base).href,
+  }));
+  const heads = events.map(({ title, cluster }) => [`[${title}]`, cluster?.name].filter(Boolean).join(' '));
+  const hasOwnLinks = items.length > 1 && items.every(({ isReport }) => isReport);
+  const paragraphs = events.map(({ message, link }, at) =>
+    [heads[at], message, ...(hasOwnLinks ? [link] : [])].join('\n'),
+  );
+  const links = new Set(events.map(({ link }) => link));
+  const link = (links.size === 1 && events[0]?.link) || new URL('/', base).href;
+  const subject = [KEYWORD, heads[0], ...moreAlerts(events.length - 1, locale)].join(' ');
+  const text = [...paragraphs, link].join('\n\n');
+  const outline = { title: KEYWORD, paragraphs, total: events.length, link, locale };
+  return { subject, text, outline, body: { ...envelope(sentAt), subject, text, link, alerts: [], events } };
+}
+
+/** Returns the message that the test button sends. It mentions people, because no service reports a wrong id. */
+export function testNotice(locale: Locale, link: string, sentAt: Date): Notice {
+  const subject = pick({ en: 'DolphinDB Deck test message', zh: 'DolphinDB Deck 测试消息' }, locale);
+  const reports = pick(
+    { en: 'This channel receives alerts from DolphinDB Deck.', zh: '此渠道将接收 DolphinDB Deck 的告警。' },
+    locale,
+  );
+  const text = `${subject}\n\n${reports}\n\n${link}`;
+  return {
+    subject,
+    text,
+    isUrgent: true,
+    body: { ...envelope(sentAt), test: true, subject, text, link, alerts: [] },
+  };
+}

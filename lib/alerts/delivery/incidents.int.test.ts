@@ -1,0 +1,326 @@
+// @needs hosts=0
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { observedState } from '@/lib/monitoring/state/observed';
+import type { NodeHealth, NodeStatus } from '@/lib/monitoring/status/types';
+import { queueReport } from '@/lib/platform/announcements/announce';
+import { type Routing, routingOf } from '@/lib/platform/announcements/routing';
+import { db } from '@/lib/platform/db/client';
+import type { ClusterState } from '@/lib/state/types';
+import { type HttpSink, httpSink } from '@/lib/testing/alerts/http-sink';
+import { node, stateOf, status } from '@/lib/testing/alerts/observations';
+import { smtpFake } from '@/lib/testing/alerts/smtp-fake';
+import { newCluster } from '@/lib/testing/runs/database';
+import { withDatabase } from '@/lib/testing/runs/with-database';
+import type { Preset } from '../channels/channel-schemas';
+import { createChannel } from '../channels/channels';
+import type { AlertEvent } from '../checks/judge';
+import { type AlertKind, alertKinds, checks, standardRule } from '../checks/list';
+import { acknowledgeAlert, acknowledgeIncident } from '../incidents/acknowledge';
+import type { Sample } from '../incidents/membership';
+import { incidentHistory, openAlertCounts, openIncidents } from '../incidents/queries';
+import { withSample } from '../incidents/samples';
+import { storeEvents } from '../incidents/store';
+import { createSilence } from '../rules/silences';
+import { deliverDue } from './deliver';
+import { queueFollowUps } from './follow-ups';
+
+vi.mock('@/lib/monitoring/state/observed', { spy: true });
+
+const anna = { userName: 'anna' };
+const common = { enabled: true, severity: 'info', language: 'en' } as const;
+let nodes: NodeStatus[];
+let samples: Sample[];
+let bodies: string[];
+let clusterId: string;
+let sink: HttpSink;
+let start: number;
+const second = (count: number) => new Date(start + count * 1000);
+
+withDatabase();
+beforeEach(async () => {
+  start = Date.now();
+  samples = [];
+  bodies = [];
+  nodes = [1, 2, 3].flatMap((n) =>
+    (['controller', 'agent', 'datanode'] as const).map((role) =>
+      node(`${role[0]}${n}`, { role, host: `h${n}`, since: 0 }),
+    ),
+  );
+  clusterId = await newCluster();
+  await db().cluster.updateMany({ data: { deployedAt: new Date() } });
+  sink = await httpSink();
+  sink.answer = (response) => void response.end('{"errcode":0}');
+});
+afterEach(async () => {
+  await sink.close();
+  await db().alertChannel.deleteMany();
+  await db().cluster.deleteMany();
+});
+
+const webhook = (preset: Preset, name = 'ops', routing: Partial<Routing> = {}) =>
+  createChannel(
+    {
+      ...common,
+      kind: 'webhook',
+      name,
+      preset,
+      url: `${sink.url}?${clusterId}`,
+      routing: routingOf({ routing }),
+    },
+    anna,
+  );
+
+/** Two of the three data nodes are needed for writes. */
+function stateAt(at: number): ClusterState {
+  const state = stateOf(status(nodes, { at, clusterId }));
+  const running = nodes.filter(({ role, health }) => role === 'controller' && health === 'running');
+  const placements = state.placements?.map((each) => ({ ...each, copies: 2 }));
+  return { ...state, placements, leader: running.length > 1 ? 'c3' : null };
+}
+
+function eventOf(sign: string, kind: AlertKind, subject: string): AlertEvent {
+  const severity = kind === 'log-line' ? 'critical' : standardRule(kind).severity;
+  return {
+    type: sign === '+' ? 'raise' : 'clear',
+    kind,
+    subject,
+    severity,
+    message: { en: kind, zh: '' },
+    seen: '',
+  };
+}
+
+function inShort(headline: string): string {
+  const parts = headline.split(' · ');
+  const kind = alertKinds.find((each) => parts.includes(checks[each].name.en)) as AlertKind;
+  const subject = parts[parts.indexOf(checks[kind].name.en) + 1];
+  const sign = headline.startsWith('[resolved]') ? '-' : '+';
+  return [sign + kind, subject, headline.includes('] OUTAGE') && 'OUTAGE'].filter(Boolean).join(' ');
+}
+
+/** Plays steps such as "0 =stopped d1 h2", "30 +node-down d1" or only a second, and returns the messages in that form. */
+async function play(story: string): Promise<string[]> {
+  const sent: string[] = [];
+  for (const step of story.split(', ')) {
+    const [, count, sign, what, subject = ''] = /^(\d+) ?([-+=])?(\S+)? ?(.*)/.exec(step) ?? [];
+    const at = second(Number(count));
+    if (sign === '=')
+      nodes = nodes.map((each) =>
+        subject.includes(each.alias) || subject.includes(each.host)
+          ? { ...each, health: what as NodeHealth, since: +at }
+          : each,
+      );
+    const state = stateAt(+at);
+    vi.mocked(observedState).mockResolvedValue(state);
+    // A story without a change of state tests the checks' declared causes alone.
+    if (sign === '=' || samples.length > 0) samples = withSample(samples, state, +at);
+    const events = sign && sign !== '=' ? [eventOf(sign, what as AlertKind, subject)] : [];
+    await storeEvents(clusterId, events, at, { nodes, samples });
+    await queueFollowUps(at);
+    await deliverDue(second(Number(count) + 2));
+    for (const { body } of sink.posted.splice(0)) {
+      bodies.push(body);
+      const headlines = String(JSON.parse(body).text).match(/^\[.*/gm) ?? [];
+      sent.push([count, ...headlines.map(inShort).sort()].join(' '));
+    }
+  }
+  return sent;
+}
+
+const POWER_CUT =
+  '56 +host-unreachable h1, 86 +quorum-at-risk, 615 +node-down d1, 630 -host-unreachable h1, 680 -quorum-at-risk, 730 -node-down d1';
+const ONE_DOWN = '0 =stopped d1, 15 +node-down d1';
+
+test.each([
+  [
+    'a dead host',
+    `${POWER_CUT}, 750 +node-restarted d1, 2000, 4000 -node-restarted d1`,
+    ['56 +host-unreachable h1', '730 -host-unreachable h1'],
+  ],
+  [
+    'a crashed node',
+    '15 +node-down c1, 60 +quorum-at-risk, 100 +node-restarted c1, 115 -node-down c1, 160 -quorum-at-risk',
+    ['15 +node-down c1', '160 -node-down c1'],
+  ],
+  [
+    'a lost majority',
+    '0 =unreachable h1 h2, 10 +quorum-lost, 15 +no-leader, 30 +host-unreachable h1, 70 +read-failed, 300 =running h1 h2, 315 -quorum-lost, 322 -no-leader, 330 -host-unreachable h1, 360 -read-failed',
+    ['10 +quorum-lost OUTAGE', '360 -host-unreachable h1'],
+  ],
+  [
+    'a full disk',
+    '5 +log-line d1 disk-full, 50 +directory-unwritable h1, 60 +write-failed, 300 +disk-low d1, 600 -directory-unwritable h1, 610 -write-failed, 850, 900 -disk-low d1, 5000',
+    ['5 +log-line d1 disk-full', '50 +directory-unwritable h1', '900 -directory-unwritable h1'],
+  ],
+  [
+    'a blocked port',
+    '0 +peer-unreachable, 10 +read-failed, 100 -peer-unreachable, 110 -read-failed',
+    ['0 +peer-unreachable', '110 -peer-unreachable'],
+  ],
+  [
+    'an effect that outlasts its cause',
+    '0 =unreachable h1, 30 +host-unreachable h1, 100 =stopped d1, 100 =running c1 a1, 115 +node-down d1, 130 -host-unreachable h1, 270, 280, 340 =running d1, 400 -node-down d1',
+    ['30 +host-unreachable h1', '280 +node-down d1', '400 -host-unreachable h1'],
+  ],
+  [
+    'a majority that returns before the dead host',
+    '0 =unreachable h1 h2, 10 +quorum-lost, 30 +host-unreachable h1, 85 =running h2, 100 -quorum-lost, 130',
+    ['10 +quorum-lost OUTAGE', '130 +host-unreachable h1'],
+  ],
+  [
+    'worse news',
+    '0 =unreachable h1, 30 +host-unreachable h1, 100 +read-failed, 190 =unreachable h2, 200 +quorum-lost, 230',
+    ['30 +host-unreachable h1', '100 +host-unreachable h1', '200 +host-unreachable h1 OUTAGE'],
+  ],
+  [
+    'an effect that flaps',
+    `${ONE_DOWN}, 20 =stopped d2, 25 =running d2, 40 =stopped d2, 50, 60 =running d2, 80 =stopped d2`,
+    ['15 +node-down d1', '50 +node-down d1 OUTAGE'],
+  ],
+  [
+    'a node that dies again before the all-clear',
+    `${ONE_DOWN}, 20 =running d1, 35 -node-down d1, 75 =stopped d1, 85, 90 +node-down d1, 100 =running d1, 115 -node-down d1, 390, 400`,
+    ['15 +node-down d1', '400 -node-down d1'],
+  ],
+  [
+    'a rule that is turned off while the node is down',
+    `${ONE_DOWN}, 30 -node-down d1, 500, 600 =running d1, 660`,
+    ['15 +node-down d1', '660 -node-down d1'],
+  ],
+])('%s', async (_, story, messages) => {
+  await webhook('slack', 'ops', { repeatMinutes: 30 });
+  expect(await play(`${story}, ${Number.parseInt(story.split(', ').at(-1) ?? '', 10) + 600}`)).toEqual(
+    messages,
+  );
+});
+
+test('an outage is told with its effect, then its step, then the time that Deck saw it last', async () => {
+  await webhook('slack', 'ops', { mentions: ['U1234567'] });
+  await play('0 =unresponsive d1 d2, 10, 15 +node-down d1, 20 +node-down d2, 25 +service-down, 30, 35');
+  expect(await openAlertCounts()).toMatchObject({ open: 3, incidents: { [clusterId]: 1 } });
+  await play(
+    '1000, 1010, 1011 =stopped d1 d2, 1015 =running d1 d2, 1030 -node-down d1, 1030 -node-down d2, 1030 -service-down, 1075',
+  );
+  expect(bodies.map((body) => JSON.parse(body).text)).toEqual([
+    expect.stringMatching(
+      /^DolphinDB Deck\s+\[critical\] OUTAGE: .*writes fail.*not responding.*: Wait.*<@U1234567>/s,
+    ),
+    expect.stringMatching(/\[critical\] OUTAGE: .*: Restart/s),
+    expect.stringMatching(
+      /\[resolved\] Reads and writes work.*was: d1 and d2 are not responding.*Writes affected: 46.0 s/s,
+    ),
+  ]);
+  const [incident] = (await incidentHistory({})).rows;
+  expect(incident).toMatchObject({ openedAt: second(0).toISOString(), effect: { kind: 'outage' } });
+  expect(incident?.timeline.map(({ text }) => text.en).join('\n')).toMatch(
+    /not responding\nOUTAGE.*Alert: .*Reads and writes work.\nResolved$/s,
+  );
+});
+
+test.each([
+  ['a1', '[warning] Reads and writes work', false],
+  ['d1', '[critical] Redundancy lost: Reads and writes work', true],
+])('the loss of %s opens with %s', async (alias, opening, mentions) => {
+  await webhook('slack', 'ops', { mentions: ['U1234567'] });
+  await webhook('json', 'program');
+  await play(`0 =stopped ${alias}, 15 +node-down ${alias}`);
+  const all = bodies.map((body) => JSON.parse(body));
+  const { text } = all.find(({ alerts }) => !alerts);
+  expect(text).toContain(opening);
+  expect(text.includes('<@U1234567>')).toBe(mentions);
+  expect(all.flatMap(({ alerts = [] }) => alerts)).toMatchObject([
+    { severity: 'critical', incidentId: expect.any(String), effect: { reads: 'yes', writes: 'yes' } },
+  ]);
+});
+
+test.each([
+  ['a worse effect', '1000 =stopped d2, 1010'],
+  ['another node', '1000 =stopped a3, 1015 +node-down a3'],
+])('one acknowledgement stops the repeats, until %s clears it', async (_, story) => {
+  await webhook('slack', 'ops', { repeatMinutes: 5 });
+  const incident = async () => (await openIncidents()).incidents[0];
+  expect(await play('0 =stopped c1 d1, 15 +node-down d1, 20 +node-down c1, 60 +quorum-at-risk')).toHaveLength(
+    1,
+  );
+  await acknowledgeAlert((await incident()).alerts[2].id, anna);
+  expect(await play('320, 330')).toHaveLength(1);
+  await acknowledgeIncident((await incident()).id, anna);
+  expect(await play('900')).toEqual([]);
+  expect((await incident()).acknowledgedBy).toBe('anna');
+  expect(await play(story)).toHaveLength(1);
+  expect((await incident()).acknowledgedBy).toBeUndefined();
+  expect(await play('1400')).toHaveLength(1);
+});
+
+test('a silence of node-down covers its updates and crash loops, but not an outage', async () => {
+  await webhook('slack');
+  await play(ONE_DOWN);
+  await createSilence(
+    { clusterId, rule: 'node-down', reason: 'work', endsAt: second(9000).toISOString() },
+    anna,
+  );
+  expect(
+    await play('50 +node-crashing d1, 100 =stopped d2, 110, 115 +node-down d2, 120 +service-down'),
+  ).toEqual(['120 +service-down OUTAGE']);
+});
+
+test.each([
+  '0 +host-unreachable h1, 10 +node-down d2, 20 +start-at-risk h1, 30 +databases-missing, 40 +directory-unwritable h1, 50 +peer-unreachable, 60 +node-restarted d3, 2000 +stream-lost d3',
+  '0 +host-unreachable h1, 100 -host-unreachable h1, 160 +node-down d1, 170 +disk-low d2, 180 +directory-unwritable h2',
+])('independent problems are sent at once (%#)', async (story) => {
+  await webhook('slack');
+  expect(await play(story)).toEqual(story.split(', '));
+});
+
+test('a crash loop is sent, although its first crash was', async () => {
+  await webhook('slack');
+  expect(await play('15 +node-down d1, 40 -node-down d1, 50 +node-restarted d1')).toHaveLength(2);
+  const loop = { subject: 'd1', message: { en: 'twice', zh: '' }, seen: '10:00\n10:01', isWorse: true };
+  await storeEvents(clusterId, [{ type: 'change', kind: 'node-restarted', ...loop }], second(110), {
+    nodes,
+    samples,
+  });
+  expect(await play('110')).toEqual(['110 +node-restarted d1']);
+  expect(bodies.at(-1)).toContain('twice');
+});
+
+test('a cause that the channel does not receive hides nothing', async () => {
+  await webhook('slack', 'ops', { rules: ['node-down'] });
+  expect(await play(POWER_CUT)).toEqual(['615 +node-down d1', '730 -node-down d1']);
+});
+
+test('e-mail gets two messages where a JSON webhook gets every alert', async () => {
+  const smtp = await smtpFake();
+  onTestFinished(() => smtp.close());
+  const server = { host: '127.0.0.1', port: smtp.port, tls: 'none', user: '' } as const;
+  await createChannel(
+    { ...common, ...server, kind: 'email', name: 'mail', from: 'a@b.example', to: ['c@b.example'] },
+    anna,
+  );
+  await webhook('json');
+  expect(await play(POWER_CUT)).toEqual(POWER_CUT.split(', '));
+  expect(smtp.mails).toHaveLength(2);
+});
+
+test('channels that share a robot share its limit, and take turns', async () => {
+  await webhook('slack', 'a', { rules: ['node-down'] });
+  await webhook('slack', 'b', { rules: ['memory-high'] });
+  expect(await play('0 +node-down d1, 1 +memory-high d3, 3 +node-down d2, 5, 10')).toEqual([
+    '0 +node-down d1',
+    '5 +memory-high d3',
+    '10 +node-down d2',
+  ]);
+});
+
+test('reports that are due together share messages, each whole and with its link', async () => {
+  const id = await webhook('wecom');
+  const message = { en: 'x'.repeat(600), zh: '' };
+  await db().reportSchedule.create({ data: { clusterId, settings: {}, dueAt: second(-1) } });
+  for (const path of ['/r1', '/r2', '/r3'])
+    await queueReport(db(), id, { event: 'health.report', title: { en: 'Report', zh: '' }, message, path });
+  await deliverDue(second(100));
+  expect(sink.posted).toEqual([]);
+  await db().reportSchedule.deleteMany();
+  for (const at of [110, 120]) await deliverDue(second(at));
+  expect(sink.posted.map(({ body }) => body.match(/x{600}(\\n)+http[^\\]+\/r\d/g)?.length)).toEqual([2, 1]);
+});

@@ -1,0 +1,36 @@
+import 'server-only';
+import { noteFault } from '@/lib/core/scheduler/faults';
+import type { Text } from '@/lib/core/text';
+import { observedState } from '@/lib/monitoring/state/observed';
+import type { Answers, Effect } from '@/lib/state/answers';
+import type { NodeState } from '@/lib/state/types';
+import { incidentBehind, occurrenceOf } from '../checks/causes';
+import { answersFor } from './answers';
+import { adviceText, advisedRemedy } from './remedies';
+import type { AlertRow } from './view';
+
+type Open = Pick<AlertRow, 'rule' | 'subject' | 'severity' | 'seen' | 'cluster'> & {
+  raisedAt: string | Date;
+};
+type Explanation = Pick<AlertRow, 'remedy'> & { effect?: Effect | undefined; advice?: Text | undefined };
+
+/** Returns a function that gives any of these alerts its remedy, and its cluster's effect and next step, as of now. */
+export async function explainer(alerts: Open[]): Promise<(alert: Open) => Explanation> {
+  const known = new Map<string | undefined, Answers & { nodes: NodeState[] }>();
+  for (const clusterId of new Set(alerts.flatMap(({ cluster }) => cluster?.id ?? []))) {
+    try {
+      const state = await observedState(clusterId);
+      known.set(clusterId, { ...(await answersFor(state)), nodes: state.nodes });
+    } catch (error) {
+      // The alert itself must still get through.
+      noteFault(error);
+    }
+  }
+  return (alert) => {
+    const { incidents = [], nextStep = null, nodes = [], effect } = known.get(alert.cluster?.id) ?? {};
+    const occurrence = occurrenceOf(alert, nodes);
+    const incident = incidentBehind(occurrence, incidents, nodes);
+    const remedy = advisedRemedy(occurrence, incident, nextStep, nodes);
+    return { effect, remedy, advice: nextStep ? adviceText(nextStep) : undefined };
+  };
+}

@@ -1,0 +1,178 @@
+import 'server-only';
+import { type Access, fullAccess, visibleClusters, wantedClusters } from '@/lib/core/access';
+import { groupBy } from '@/lib/core/group-by';
+import type { Text } from '@/lib/core/text';
+import { forNodes } from '@/lib/inventory/hosts/node-address';
+import type { AlertCounts } from '@/lib/monitoring/status/hub';
+import { db } from '@/lib/platform/db/client';
+import type { Prisma } from '@/lib/platform/db/generated/client';
+import { sharedValue } from '@/lib/platform/db/shared-value';
+import { type AlertKind, checks } from '../checks/list';
+import { presented } from '../checks/present';
+import { type Severity, severities } from '../severity';
+import { gravity } from './course';
+import { explainer } from './explain';
+import { courseOf, leadFirst, rankOf, severityOf } from './membership';
+import { timelineOf } from './timeline';
+import type { AlertRow, HistoryFilter, IncidentView, OpenAlerts, OpenIncidents } from './view';
+
+/** Returns the numbers of open alerts and incidents, and the incidents' worst severities. */
+export const openAlertCounts = sharedValue('open-alert-counts', async (): Promise<AlertCounts> => {
+  const alerts = await db().alert.findMany({ where: { clearedAt: null }, include: { incident: true } });
+  const counts: Required<AlertCounts> = { open: alerts.length, byCluster: {}, incidents: {}, worst: {} };
+  for (const [key, own] of groupBy(alerts, ({ clusterId }) => clusterId ?? '')) {
+    if (key) counts.byCluster[key] = own.length;
+    const current = own.filter(({ incident }) => !incident?.closedAt);
+    const found = current.map((each) =>
+      severityOf([each], each.incident ? courseOf(each.incident)?.now.effect : undefined),
+    );
+    const worst = severities.find((each) => found.includes(each));
+    if (!worst) continue;
+    counts.incidents[key] = new Set(current.map(({ incidentId }) => incidentId)).size;
+    counts.worst[key] = worst;
+  }
+  return counts;
+});
+
+const include = { cluster: { select: { id: true, name: true } } } satisfies Prisma.AlertInclude;
+type Stored = Prisma.AlertGetPayload<{ include: typeof include }>;
+
+async function rowsOf(alerts: Stored[]): Promise<AlertRow[]> {
+  if (alerts.length === 0) return [];
+  const subjects = [...new Set(alerts.map(({ subject }) => subject))].filter(Boolean);
+  const hosts = await db().host.findMany({
+    where: { OR: [{ address: { in: subjects } }, { nodeAddress: { in: subjects } }] },
+    select: { id: true, address: true, nodeAddress: true },
+  });
+  const hostIds = new Map(hosts.map(forNodes).map(({ id, address }) => [address, id]));
+  return alerts.map((alert): AlertRow => {
+    const { id, cluster, subject, seen, clearedAt, acknowledgedAt, acknowledgedBy } = alert;
+    const hostId = hostIds.get(subject);
+    const row = {
+      id,
+      cluster,
+      subject,
+      seen,
+      rule: alert.rule as AlertKind,
+      severity: alert.severity as Severity,
+      message: alert.message as unknown as Text,
+      raisedAt: alert.raisedAt.toISOString(),
+      ...(hostId ? { hostId } : {}),
+      ...(alert.withheld && { withheld: true }),
+      ...(clearedAt ? { clearedAt: clearedAt.toISOString() } : {}),
+      ...(acknowledgedAt ? { acknowledgedAt: acknowledgedAt.toISOString() } : {}),
+      ...(acknowledgedBy ? { acknowledgedBy } : {}),
+    };
+    return { ...row, ...presented(row) };
+  });
+}
+
+const maxOpen = 500;
+
+async function openRows(clusterId?: string | { in: string[] }): Promise<AlertRow[]> {
+  const found = await db().alert.findMany({
+    where: { clearedAt: null, ...(clusterId !== undefined && { clusterId }) },
+    include,
+    orderBy: [{ raisedAt: 'desc' }, { id: 'desc' }],
+    take: maxOpen,
+  });
+  return rowsOf(found);
+}
+
+const allOpen = sharedValue('open-alerts', () => openRows());
+const openOf = sharedValue('cluster-open-alerts', (clusterId: string) => openRows(clusterId));
+
+/** Returns the open alerts of all clusters or of one, most severe first, then newest first. */
+export async function openAlerts(clusterId?: string | { in: string[] }): Promise<OpenAlerts> {
+  const rows = await (typeof clusterId === 'string'
+    ? openOf(clusterId)
+    : clusterId
+      ? openRows(clusterId)
+      : allOpen());
+  const explain = await explainer(rows);
+  const alerts = rows.map((row) => ({ ...row, remedy: explain(row).remedy }));
+  return { alerts: alerts.sort((a, b) => rankOf(a) - rankOf(b)), now: Date.now() };
+}
+
+/** Returns incidents, newest first. */
+export async function findIncidents(
+  where: Prisma.AlertIncidentWhereInput,
+  take: number,
+  after?: string,
+): Promise<IncidentView[]> {
+  const found = await db().alertIncident.findMany({
+    where,
+    include: { ...include, alerts: true },
+    orderBy: [{ openedAt: 'desc' }, { id: 'desc' }],
+    take,
+    ...(after ? { cursor: { id: after } } : {}),
+  });
+  const all = await rowsOf(
+    found.flatMap(({ alerts, cluster }) => alerts.map((each) => ({ ...each, cluster }))),
+  );
+  const rows = new Map(all.map((row) => [row.id, row]));
+  const explain = await explainer(all.filter(({ clearedAt }) => !clearedAt));
+  return found.flatMap((incident) => {
+    const { id, cluster, closedAt } = incident;
+    const alerts = leadFirst(incident.alerts).flatMap((each) => rows.get(each.id) ?? []);
+    const [lead] = alerts;
+    if (!lead) return [];
+    const course = courseOf(incident);
+    const effect = closedAt ? course?.worst : course?.now.effect;
+    const cause = closedAt ? course?.title : course?.now.cause?.title;
+    const { advice, remedy = checks[lead.rule].remedy } = explain(lead);
+    return {
+      id,
+      cluster,
+      effect,
+      alerts,
+      severity: severityOf(
+        incident.alerts.filter(({ clearedAt }) => closedAt || !clearedAt),
+        effect,
+      ),
+      title: cause ?? lead.message,
+      remedy: closedAt ? undefined : (cause && advice) || remedy,
+      openedAt: incident.openedAt.toISOString(),
+      closedAt: closedAt?.toISOString(),
+      acknowledgedAt: incident.acknowledgedAt?.toISOString(),
+      acknowledgedBy: incident.acknowledgedBy ?? undefined,
+      affectedMs: course?.affectedMs ?? { reads: 0, writes: 0 },
+      timeline: timelineOf(incident),
+    };
+  });
+}
+
+/** Returns the open incidents of all clusters or of some, worst first, then newest first. */
+export async function openIncidents(clusterId?: string | { in: string[] }): Promise<OpenIncidents> {
+  const found =
+    (await openAlertCounts()).open > 0 ? await findIncidents({ clusterId, closedAt: null }, maxOpen) : [];
+  const harm = ({ effect }: IncidentView): number => (effect ? gravity(effect) : 0);
+  return { incidents: found.sort((a, b) => rankOf(a) - rankOf(b) || harm(b) - harm(a)), now: Date.now() };
+}
+
+const pageSize = 50;
+
+/** Returns one page of the incidents that have a matching alert, newest first. Pass `next` as `after` to get the next page. */
+export async function incidentHistory(
+  { cluster, rule, severity, after }: HistoryFilter,
+  access: Access = fullAccess,
+): Promise<{ rows: IncidentView[]; next?: string }> {
+  const where = {
+    clusterId: wantedClusters(access, cluster),
+    alerts: { some: { rule, severity } },
+    id: { not: after },
+  };
+  const found = await findIncidents(where, pageSize + 1, after);
+  const rows = found.slice(0, pageSize);
+  const last = rows.at(-1);
+  return { rows, ...(found.length > pageSize && last ? { next: last.id } : {}) };
+}
+
+/** Returns the clusters that have or had alerts, for the filter's list. */
+export async function alertedClusters(access: Access = fullAccess): Promise<{ id: string; name: string }[]> {
+  return db().cluster.findMany({
+    where: { id: visibleClusters(access), alerts: { some: {} } },
+    select: { id: true, name: true },
+    orderBy: { name: 'asc' },
+  });
+}

@@ -1,0 +1,59 @@
+import 'server-only';
+import { latestCredible } from '@/lib/core/clock';
+import { scheduleActor } from '@/lib/platform/audit/write';
+import { db } from '@/lib/platform/db/client';
+import type { Prisma } from '@/lib/platform/db/generated/client';
+import { kindsWith } from '@/lib/runs/policy';
+import { storedHeading } from '@/lib/runs/stored-plan';
+import { activeStatuses } from '@/lib/runs/transitions';
+import type { RunError, RunStatus } from '@/lib/runs/view';
+import { type EndedRun, type Facts, hasStopped } from './types';
+
+/** An alert is not about a run that ended this long before it. */
+const BEFORE_ALERT_MS = 3_600_000;
+
+/** The others have alerts of their own, which another policy's run does not clear. */
+const REPORTED: Prisma.RunWhereInput = {
+  kind: { notIn: ['scheduled-backup', 'table-backup'] },
+  NOT: { kind: 'offsite-copy', requestedBy: scheduleActor.userName },
+};
+
+/** Only a newer run of the same group makes up for a failure: a change for a change, and a backup for a backup. */
+const groups = (): Prisma.RunWhereInput[] => [
+  { AND: REPORTED, kind: { notIn: [...kindsWith(['none']), 'backup'] } },
+  { OR: [{ kind: 'backup' }, { kind: 'scheduled-backup', status: 'succeeded' }] },
+];
+
+async function latestRun(
+  clusterId: string,
+  among: Prisma.RunWhereInput,
+  now: number,
+): Promise<EndedRun | undefined> {
+  const run = await db().run.findFirst({
+    where: { ...among, clusterId, createdAt: { lte: latestCredible(now) } },
+    orderBy: { createdAt: 'desc' },
+    select: { status: true, plan: true, createdAt: true, endedAt: true, error: true },
+  });
+  if (!run || activeStatuses.some((status) => status === run.status)) return undefined;
+  const { title } = storedHeading(run);
+  const error = run.error as unknown as RunError | null;
+  const at = (run.endedAt ?? run.createdAt).getTime();
+  return { title, status: run.status as RunStatus, at, ...(error && { why: error.text }) };
+}
+
+export async function endedRuns(
+  clusterId: string,
+  now: number,
+): Promise<Pick<Facts, 'lastRun' | 'earlierFailure'>> {
+  const lastRun = await latestRun(clusterId, REPORTED, now);
+  if (!lastRun) return {};
+  const where = { clusterId, rule: 'run-failed', clearedAt: null };
+  const alert = !hasStopped(lastRun) && (await db().alert.findFirst({ where, select: { raisedAt: true } }));
+  if (!alert) return { lastRun };
+  for (const group of groups()) {
+    const run = await latestRun(clusterId, group, now);
+    if (run && hasStopped(run) && run.at > alert.raisedAt.getTime() - BEFORE_ALERT_MS)
+      return { lastRun, earlierFailure: run };
+  }
+  return { lastRun };
+}

@@ -1,0 +1,69 @@
+import { beforeEach, expect, test, vi } from 'vitest';
+import { controllersOf } from '@/lib/cluster/records/layout';
+import { nodeStatus, withSnapshot } from '@/lib/cluster/rollout/status-snapshot';
+import { AppError } from '@/lib/core/errors';
+import { soundState } from '@/lib/state/layout';
+import { caseOf } from '@/lib/testing/case';
+import { knownCluster } from '@/lib/testing/operations/known';
+import { freshState } from './fresh';
+
+const { findLeader, connect } = vi.hoisted(() => ({ findLeader: vi.fn(), connect: vi.fn() }));
+vi.mock('@/lib/protocols/dolphindb/leader', () => ({ findLeader }));
+vi.mock('@/lib/inventory/hosts/connections', () => ({ sharedConnection: connect }));
+vi.mock('@/lib/cluster/installations/sessions/open-node', () => ({ openNode: connect }));
+vi.mock('@/lib/cluster/installations/sessions/version', () => ({ versionOf: async () => '3.00.2' }));
+vi.mock('@/lib/cluster/installations/process/processes', () => ({ processesOf: async () => [] }));
+vi.mock('./recorded', () => ({ recordedState: async () => soundState(cluster.spec) }));
+vi.mock('./unfinished', () => ({ refreshUnfinished: async () => undefined }));
+vi.mock('./peers', () => ({ askPeers: async () => new Map() }));
+vi.mock('./emptied', () => ({ withEmptied: (_: unknown, state: unknown) => state }));
+
+const { cluster } = caseOf(knownCluster(), {}, {});
+const controllers = controllersOf(cluster);
+
+/** Each query finds the next of these leaders. 0 is an election. */
+function leaders(...numbers: number[]): void {
+  for (const n of numbers)
+    findLeader.mockResolvedValueOnce({
+      leader: n > 0 ? { alias: `controller${n}` } : null,
+      quorum: true,
+      controllers: controllers.map(({ alias }) => ({ alias, reachable: true })),
+      nodes: cluster.spec.nodes.map(({ alias }) => ({ alias, online: true })),
+    });
+}
+
+/** Returns the leader of the state, and that of the facts. */
+const review = (asked = controllers, afterElection = false): Promise<unknown[]> =>
+  withSnapshot(async () => [
+    (await freshState(cluster)).leader,
+    (await nodeStatus(asked, [], { afterElection })).leader?.alias,
+  ]);
+
+beforeEach(() => {
+  findLeader.mockReset();
+  connect.mockResolvedValue({ close: () => undefined });
+});
+
+test('state and facts share one query, which no later caller reuses', async () => {
+  leaders(1, 2, 3);
+  expect(await review()).toEqual(['controller1', 'controller1']);
+  expect(await review(controllers, true)).toEqual(['controller2', 'controller2']);
+  expect((await nodeStatus(controllers, [])).leader?.alias).toBe('controller3');
+});
+
+test('other controllers than the recorded ones are asked themselves', async () => {
+  leaders(1, 2);
+  expect(await review(controllers.slice(1))).toEqual(['controller1', 'controller2']);
+});
+
+test('a wait for a dead host does not leave the snapshot stale', async () => {
+  leaders(1, 2);
+  connect.mockRejectedValue(new AppError('SSH-TIMEOUT', { en: 'No reply.', zh: '无响应。' }));
+  expect(await review()).toEqual(['controller2', 'controller2']);
+});
+
+test('an election may end while the hosts are checked', async () => {
+  leaders(0, 2, 0, 0, 3);
+  expect(await review()).toEqual(['controller2', 'controller2']);
+  expect((await review(controllers, true))[1]).toBe('controller3');
+});

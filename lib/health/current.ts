@@ -1,0 +1,32 @@
+// The badge: what is broken now, judged by its effect. Pure.
+import { isOutagePlanned } from '@/lib/alerts/checks/excuses';
+import type { Situation } from './incidents';
+import type { HealthEntry, Level, Verdict } from './types';
+
+function* levelsOf(
+  entries: HealthEntry[],
+  { state, answers: { effect, incidents } }: Situation,
+): Iterable<Level> {
+  const broken = entries.filter(({ nature }) => nature === 'broken');
+  const accepted = broken.flatMap((each) => (each.accepted && each.incident) || []);
+  // Accepting a risk never hides that clients fail.
+  if (effect.kind === 'outage' || effect.kind === 'intermittent')
+    yield isOutagePlanned(state) ? 'warning' : 'critical';
+  if (effect.kind === 'unknown') yield 'unknown';
+  if (effect.kind === 'redundancy-lost' && accepted.length === 0) yield 'warning';
+  for (const { key, level } of incidents) if (!accepted.includes(key)) yield level;
+  // A node's alert is critical even while the others serve in its place.
+  for (const { level, area, incident } of broken.filter((each) => !each.accepted))
+    yield level === 'critical' && (incident || area === 'nodes') ? 'warning' : level;
+}
+
+export function currentVerdict(entries: HealthEntry[], situation: Situation): Verdict {
+  const found = new Set(levelsOf(entries, situation));
+  return (['critical', 'unknown', 'warning'] as const).find((level) => found.has(level)) ?? 'healthy';
+}
+
+export const countRisks = (entries: HealthEntry[]): number =>
+  entries.filter(
+    ({ nature, level, accepted, incident }) =>
+      nature === 'risk' && (level === 'critical' || level === 'warning') && !accepted && !incident,
+  ).length;

@@ -1,0 +1,51 @@
+// A node that cannot write stays online, and fails every transaction in which it takes part.
+import { isServing } from '../condition';
+import { hostsWith, isAlive, nodesAt } from '../faults';
+import { serviceOf } from '../service';
+import { unstableNodes } from '../stability';
+import { withStopped } from '../transitions';
+import type { ClusterState, NodeState } from '../types';
+import { addressesOf, aliasesOf, fewHosts, fewNodes, names } from '../wording';
+import { type Candidates, hostTask, operation, orElse } from './steps';
+
+function hasOtherReplicas(state: ClusterState): boolean {
+  const unstable = unstableNodes(state);
+  const isCurrent = (node: NodeState): boolean =>
+    isServing(node) && !node.cannotStore && !node.catchingUp && !node.lacksChunks && !unstable.includes(node);
+  const current = new Set(aliasesOf(state.nodes.filter(isCurrent)));
+  return state.replicas?.every(({ holders }) => holders.some((alias) => current.has(alias))) ?? false;
+}
+
+function* stopFailed({ failing: _, ...state }: ClusterState, nodes: NodeState[]): Candidates {
+  const failed = nodes.filter((node) => node.role === 'datanode' && node.cannotStore && isAlive(node));
+  const aliases = aliasesOf(failed);
+  if (failed.length === 0 || !hasOtherReplicas(state)) return;
+  if (serviceOf(withStopped(state, aliases)).writes !== 'yes') return;
+  const { en, zh, it } = fewNodes(failed);
+  yield {
+    ...operation('stop', { aliases }),
+    label: { en: `Stop ${en} to restore writes`, zh: `停止 ${zh} 以恢复写入` },
+    why: {
+      en: `Do this first if the repair takes time. Every chunk has a current replica on another node, and enough data nodes remain for writes. Accept the warning that ${en} may not start again, and leave ${it} stopped until the disk is repaired.`,
+      zh: `若无法立即修复，请先执行此操作。每个 chunk 在其他节点上都有最新副本，剩余的数据节点也足以支持写入。请接受 ${zh} 可能无法再次启动的警告，并在磁盘修复之前保持停止。`,
+    },
+  };
+}
+
+export function* repairDisks(state: ClusterState): Candidates {
+  const hosts = hostsWith(state, 'host-unwritable');
+  if (hosts.length === 0) return;
+  const { en, zh } = names(addressesOf(hosts));
+  const repair = {
+    ...hostTask('repair-disk', hosts),
+    label: {
+      en: `Make the disk writable on ${fewHosts(hosts).en}`,
+      zh: `恢复 ${fewHosts(hosts).zh} 的磁盘写入`,
+    },
+    why: {
+      en: `On ${en}, look for a full disk (df -h, df -i), a read-only mount or changed permissions. Health names the directories. If the disk has turned read-only, check “dmesg -T” for disk errors before you remount it. To free space, delete core files, old logs or unrelated files. Never delete chunks, redo logs or metadata.`,
+      zh: `请在 ${zh} 上检查磁盘是否已满（df -h、df -i）、是否被挂载为只读、权限是否被修改。“健康”页列出了相关目录。若磁盘变为只读，重新挂载前请先用“dmesg -T”检查磁盘错误。可删除 core 文件、旧日志或无关文件来释放空间，切勿删除 chunk、redo log 或元数据。`,
+    },
+  };
+  yield orElse(state, repair, stopFailed(state, nodesAt(state, hosts)));
+}
