@@ -6,11 +6,10 @@ import { buttonClass } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { Link } from '@/components/ui/link';
 import { useWhen } from '@/components/ui/time';
-import { effectText } from '@/lib/alerts/incidents/effect-text';
+import { affectedTexts, effectText } from '@/lib/alerts/incidents/effect-text';
 import type { AlertRow, IncidentView } from '@/lib/alerts/incidents/view';
-import { formatDuration } from '@/lib/core/format/units';
 import { useT } from '@/lib/core/i18n/client';
-import { counted, type Text } from '@/lib/core/text';
+import { counted } from '@/lib/core/text';
 import { SeverityBadge } from './alert-cells';
 import { useRules } from './rule-texts';
 
@@ -62,14 +61,6 @@ function AlertItem({ alert, maySilence }: { alert: AlertRow; maySilence: boolean
   );
 }
 
-function affected(what: Text, ms: number): Text {
-  if (ms === 0) return { en: `${what.en}: no failure seen`, zh: `${what.zh}：未发现失败` };
-  return {
-    en: `${what.en}: affected for ${formatDuration(ms)}`,
-    zh: `${what.zh}：受影响 ${formatDuration(ms)}`,
-  };
-}
-
 /** The effect on clients, the cause and the next step, and on demand the timeline and the alerts. */
 export function IncidentDetails({
   incident,
@@ -98,8 +89,9 @@ export function IncidentDetails({
       {remedy ? <p className="whitespace-pre-line text-[13px]">→ {t(remedy)}</p> : null}
       {effect ? (
         <p className="flex flex-wrap gap-x-3 text-[13px] text-muted">
-          <span>{t(affected({ en: 'Reads', zh: '读取' }, affectedMs.reads))}</span>
-          <span>{t(affected({ en: 'Writes', zh: '写入' }, affectedMs.writes))}</span>
+          {affectedTexts(affectedMs).map((text) => (
+            <span key={text.en}>{t(text)}</span>
+          ))}
         </p>
       ) : null}
       <p className={facts}>

@@ -7,6 +7,7 @@ interface Reading {
   isReminder: boolean;
   /** What its opening says that clients cannot do, or not always. */
   failing: Access[];
+  isPossibleOutage: boolean;
 }
 
 export function readMessage(text: string): Reading {
@@ -22,6 +23,7 @@ export function readMessage(text: string): Reading {
     isCritical: open.some((line) => line.startsWith('[critical')),
     isAllClear: headlines.length > 0 && open.length === 0,
     isReminder: open.length > 0 && open.every((line) => line.includes('not acknowledged]')),
+    isPossibleOutage: open.some((line) => line.includes('] possible outage')),
     failing: (['reads', 'writes'] as const).filter((access) => claims.includes(access)),
   };
 }

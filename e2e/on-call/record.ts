@@ -13,6 +13,8 @@ export interface Traits {
   flaps?: boolean;
   /** The controllers do not notice it. */
   probeOnly?: boolean;
+  /** No other node can confirm it, so “possible outage” is all that Deck can truthfully say. */
+  unwitnessed?: boolean;
 }
 
 export type Access = 'reads' | 'writes';

@@ -20,7 +20,7 @@ vi.mock('node:crypto', async (original) => ({
 const SHORT_DAYS = [
   /^(stalls|rolling restart|dead controllers|host off, then a dead node)$/,
   /^(hung data nodes|dead agent|slow nodes|read-only disk)$/,
-  /^(crash loop|flapping host|damaged table|(outage|planned stop), and Deck restarts)$/,
+  /^(crash loop|flapping host|host off|swapping|damaged table|(outage|planned stop), and Deck restarts)$/,
 ];
 
 const { ON_CALL_DAYS, ON_CALL_SCENES } = process.env;

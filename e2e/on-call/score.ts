@@ -57,12 +57,15 @@ function greenSince(record: Entry[], until: number): number {
   return badges[badges.findLastIndex(({ badge }) => badge !== GREEN) + 1]?.at ?? Infinity;
 }
 
-/** The badge may be green for a moment of service between two failures. */
-const staysGreen = (record: Entry[], { from, to }: Period): boolean =>
-  only(record, 'badge').some(
-    ({ at, badge }, index, all) =>
-      badge === GREEN && Math.min(to, all[index + 1]?.at ?? to) - Math.max(from, at) > GAP_MS,
-  );
+/** The badge may turn green only while clients are served, and must notice the next failure by its next reading. */
+function isFalselyGreen(record: Entry[], access: Access, { from, to }: Period): boolean {
+  const failures = only(record, 'client').filter((each) => !each.ok && each.access === access);
+  return only(record, 'badge').some(({ at, badge }, index, all) => {
+    const until = Math.min(to, all[index + 1]?.at ?? to);
+    if (badge !== GREEN || until <= Math.max(from, at)) return false;
+    return covers(failures, at) || until - at > 2 * GAP_MS;
+  });
+}
 
 const messagesIn = (record: Entry[], from: number, until: number) =>
   only(record, 'chat')
@@ -95,7 +98,9 @@ function scoreScene(record: Entry[], scene: Scene): Score {
     for (const outage of outages[access]) {
       const standing = messages.findLast(({ at }) => at < outage.from);
       const told = messages.find(
-        (each) => (each === standing || each.at >= outage.from) && each.failing.includes(access),
+        (each) =>
+          (each === standing || each.at >= outage.from) &&
+          (each.failing.includes(access) || (scene.unwitnessed && each.isPossibleOutage)),
       );
       const toldAt = told?.at ?? Infinity;
       // A restart before the message gives Deck its time anew.
@@ -106,7 +111,7 @@ function scoreScene(record: Entry[], scene: Scene): Score {
       if (outage.to - from < limitMs) continue;
       delays.push(Math.max(0, toldAt - from));
       if (toldAt - from > limitMs) misses.push(`failing ${access} reported: ${seconds(toldAt - from)}`);
-      if (staysGreen(record, { from: from + limitMs, to: outage.to }))
+      if (isFalselyGreen(record, access, { from: from + limitMs, to: outage.to }))
         misses.push(`green badge while ${access} fail`);
       if (messages.findLast(({ at }) => at < outage.to)?.isAllClear)
         misses.push(`all-clear while ${access} fail`);

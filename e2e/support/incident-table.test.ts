@@ -22,7 +22,7 @@ const outage = {
   effect: { kind: 'outage', headline: text('Writes fail.') },
   title: text('Two nodes are down.'),
   remedy: text('Start them.'),
-  affectedMs: { reads: 0, writes: 95_000 },
+  affectedMs: { reads: 0, writes: 95_000, unknown: 0 },
   timeline: [{ at: at(0), text: text('First sign') }],
   alerts: [alert('d1'), alert('d2', { clearedAt: at(1) })],
 };

@@ -1,8 +1,8 @@
 // What clients experience: the service of this moment, and the failures that keep returning.
-import { holdsData, holdsMetadata } from '@/lib/core/topology/roles';
+import { holdsData, holdsMetadata, isStandalone } from '@/lib/core/topology/roles';
 import type { Availability, Effect } from './answers';
 import { missingReplicas } from './faults';
-import { fails, headlineOf, serviceOf } from './service';
+import { type Experience, fails, headlineOf, serviceOf } from './service';
 import { instabilitiesOf, repeats, unstableNodes } from './stability';
 import type { ClusterState } from './types';
 
@@ -25,26 +25,32 @@ function lacksRedundancy(state: ClusterState): boolean {
   return isEssential || missingReplicas(state).some > 0;
 }
 
+const availabilityOf = (each: Experience): Availability =>
+  each === 'intermittent' ? 'partial' : each === 'suspected' ? 'unknown' : each;
+
 /** Says what clients experience, whether or not it is planned. */
 export function effectOf(state: ClusterState): Effect {
   const service = serviceOf(state);
   const unstable = instabilitiesOf(state);
-  const judge = (what: 'reads' | 'writes'): Availability | 'intermittent' => {
+  // A standalone server has no second node to serve in its place.
+  const isSuspected = unstable.some(({ isUnconfirmed }) => isUnconfirmed || isStandalone(state));
+  const judge = (what: 'reads' | 'writes'): Experience => {
     const streak = state.memory?.[what];
     // Outages that were over before an instability began are not its effect.
     const isEffect = repeats(streak, 2) && unstable.some(({ since = 0 }) => since <= streak.failedAt);
-    return isEffect ? 'intermittent' : service[what];
+    if (isEffect) return 'intermittent';
+    return !fails(service[what]) && isSuspected ? 'suspected' : service[what];
   };
   const reads = judge('reads');
   const writes = judge('writes');
   const effect = (kind: Effect['kind']): Effect => ({
     kind,
-    reads: reads === 'intermittent' ? 'partial' : reads,
-    writes: writes === 'intermittent' ? 'partial' : writes,
+    reads: availabilityOf(reads),
+    writes: availabilityOf(writes),
     headline: headlineOf({ reads, writes }),
   });
   if (fails(reads) || fails(writes)) return effect('outage');
-  for (const kind of ['intermittent', 'unknown'] as const)
-    if (reads === kind || writes === kind) return effect(kind);
+  if ([reads, writes].includes('intermittent')) return effect('intermittent');
+  if (reads !== 'yes' || writes !== 'yes') return effect('unknown');
   return effect(lacksRedundancy(state) ? 'redundancy-lost' : 'none');
 }

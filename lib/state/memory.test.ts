@@ -78,6 +78,22 @@ test('earlier outages are no effect of a later crash loop', () => {
   expect(summary(end([...times(2, [5, failing], [5]), ...times(3, [5, dead], [5])]))).toBe(CRASHES);
 });
 
+const unseen = {
+  ...having(/./, 'unknown', 'unknown'),
+  leader: undefined,
+  hosts: sound.hosts.map((host) => ({ ...host, access: 'unreachable', seenByPeers: 'unknown' })),
+};
+
+test('silences that no node can confirm are one incident, which claims no outage', () => {
+  const states = play(times(2, [25, unseen], [20]), end(times(2, [25, unseen], [20])));
+  expect([...new Set(states.map(summary))]).toEqual([
+    'unknown, warning: Deck keeps losing contact with 3 hosts',
+  ]);
+  expect(effectOf(states.at(-1) as ClusterState).headline.en).toBe(
+    'Reads and writes may fail intermittently.',
+  );
+});
+
 const busy = new Set(['datanode2', 'datanode3']);
 const doubted = having(/datanode/, 'unresponsive', 'unknown');
 

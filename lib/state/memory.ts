@@ -1,7 +1,8 @@
 // Folds samples of a state into streaks of failures. Only observed time counts, so a pause or a clock jump ends none.
+import { isStandalone } from '@/lib/core/topology/roles';
 import type { Availability } from './answers';
 import { isServing } from './condition';
-import { unexplainedFailures } from './faults';
+import { hostsWith, nodesAt, unexplainedFailures } from './faults';
 import { fails, serviceOf } from './service';
 import type { ClusterState, Memory, NodeState, Streak } from './types';
 
@@ -61,30 +62,42 @@ function sampleOf(node: NodeState, before: Streak | undefined): Sample {
   return inContact === 'no' ? 'failing' : 'unknown';
 }
 
+/** Returns the silent nodes for which no leader can vouch. Elsewhere, heartbeats tell a busy node from a stalled one. */
+function unwitnessed(state: ClusterState): NodeState[] {
+  const stalled = isStandalone(state)
+    ? state.nodes.filter(({ condition }) => condition === 'unresponsive')
+    : [];
+  const silent = [...stalled, ...nodesAt(state, hostsWith(state, 'host-unreachable'))];
+  return silent.filter(({ inContact }) => inContact === 'unknown');
+}
+
 /** Returns the memory after one more sample. */
 export function remember(before: Memory | undefined, state: ClusterState, given: Circumstances): Memory {
   const { at, leader } = state;
   const ms = Math.min(SAMPLE_MS, Math.max(0, at - (before?.at ?? at)));
   const planned = given.isRepaired ? 'repaired' : 'unknown';
+  // Most samples are of a sound cluster.
+  const isSound =
+    leader && !state.failing && !before?.reads && !before?.writes && state.nodes.every(isServing);
+  const service = isSound ? ({ reads: 'yes', writes: 'yes' } as const) : serviceOf(state);
+  const doubted = new Set(service.reads === 'unknown' ? unwitnessed(state) : []);
   const earlier = new Map(before?.nodes.map((streak) => [streak.alias, streak]));
   const nodes = state.nodes.flatMap((node) => {
     const { alias } = node;
     const last = earlier.get(alias);
-    const seen = given.busy.has(alias) ? planned : sampleOf(node, last);
+    const seen = given.busy.has(alias) ? planned : doubted.has(node) ? 'failing' : sampleOf(node, last);
     const startedAt = given.restartedAt?.get(alias) ?? Number.NEGATIVE_INFINITY;
     const isNew = startedAt <= at && startedAt > (last?.failedAt ?? at - QUIET_MS / 2) + START_MS;
     const sample = seen === 'good' && isNew && last?.failingMs === undefined ? 'blip' : seen;
     const streak = advance(last, sample, at, ms);
     if (!streak) return [];
     const hasExited = sample === 'failing' ? node.condition === 'down' : sample === 'blip' || last?.hasExited;
-    return { ...streak, alias, hasExited };
+    const isFailure = sample === 'failing' || sample === 'blip';
+    const isUnconfirmed = (last?.isUnconfirmed ?? !last) && (doubted.has(node) || !isFailure);
+    return { ...streak, alias, hasExited, isUnconfirmed };
   });
   const ofCluster = (name: 'reads' | 'writes' | 'elections' | 'probes', sample: Sample): Streak | undefined =>
     advance(before?.[name], given.busy.size > 0 ? planned : sample, at, ms);
-  // Most samples are of a sound cluster.
-  const isSound =
-    leader && !state.failing && !before?.reads && !before?.writes && state.nodes.every(isServing);
-  const service = isSound ? ({ reads: 'yes', writes: 'yes' } as const) : serviceOf(state);
   const served = (each: Availability): Sample =>
     fails(each) ? 'failing' : each === 'yes' ? 'good' : 'unknown';
   const isElected = leader && before?.leader && leader !== before.leader;

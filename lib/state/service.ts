@@ -91,7 +91,8 @@ export function serviceOf(state: ClusterState): Service {
   };
 }
 
-type Experience = Availability | 'intermittent';
+/** `intermittent` has been seen, and `suspected` only inferred from Deck's own silences. */
+export type Experience = Availability | 'intermittent' | 'suspected';
 
 export const fails = (each: Experience): boolean => each === 'no' || each === 'partial';
 
@@ -100,6 +101,7 @@ function clause(availability: Experience, { en, zh }: Text): Text {
     yes: { en: `${en} work`, zh: `${zh}正常` },
     partial: { en: `some ${en} fail`, zh: `部分${zh}失败` },
     intermittent: { en: `${en} fail intermittently`, zh: `${zh}间歇性失败` },
+    suspected: { en: `${en} may fail intermittently`, zh: `${zh}可能间歇性失败` },
     no: { en: `${en} fail`, zh: `无法${zh}` },
     unknown: { en: `Deck cannot tell whether ${en} work`, zh: `无法确定${zh}是否正常` },
   }[availability];

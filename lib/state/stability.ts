@@ -17,6 +17,8 @@ export interface Instability {
   hosts?: HostState[];
   since?: number;
   level?: 'info';
+  /** Only Deck has seen the failures, so its own network may be at fault. */
+  isUnconfirmed?: boolean;
 }
 
 export function repeats(streak: Streak | undefined, times = REPEATS): streak is Streak {
@@ -44,11 +46,13 @@ function ofNodes(state: ClusterState, haveExited: boolean): Instability[] {
   const isOfHosts = !haveExited && nodes.length > 1 && !hosts.some(({ address }) => shared.has(address));
   const { en, zh, is } = isOfHosts ? fewHosts(hosts) : fewNodes(nodes);
   const keeps = is === 'is' ? 'keeps' : 'keep';
-  const title = haveExited
-    ? { en: `${en} ${keeps} crashing`, zh: `${zh} 反复崩溃` }
+  const isUnconfirmed = streaks.every((each) => each.isUnconfirmed);
+  const dropsOut = isUnconfirmed
+    ? { en: `Deck keeps losing contact with ${en}`, zh: `Deck 与 ${zh} 反复失去联系` }
     : { en: `${en} ${is} unstable and ${keeps} dropping out`, zh: `${zh} 不稳定，反复失去响应` };
+  const title = haveExited ? { en: `${en} ${keeps} crashing`, zh: `${zh} 反复崩溃` } : dropsOut;
   const cause = haveExited ? 'node-crashing' : 'node-unstable';
-  return [{ cause, title, nodes, ...(isOfHosts && { hosts }), ...historyOf(streaks) }];
+  return [{ cause, title, nodes, isUnconfirmed, ...(isOfHosts && { hosts }), ...historyOf(streaks) }];
 }
 
 const OF_CLUSTER = [

@@ -164,6 +164,8 @@ export interface Streak {
   quietMs: number;
   /** In its latest failure, the node had no process. */
   hasExited?: boolean;
+  /** Each of its failures was only a silence that no other node could confirm or deny. */
+  isUnconfirmed?: boolean;
 }
 
 /** What the recent samples have shown. It has at most one streak for each thing. */

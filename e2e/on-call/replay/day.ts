@@ -17,6 +17,8 @@ import { pause, TICK_MS, World } from './world';
 const HOSTS = [1, 2, 3].map((n) => ({ name: `P${n}`, address: `127.0.0.8${n}` }));
 const FRACTIONS = Array.from({ length: 1000 }, (_, n) => n / 1000);
 const LOOK_S = 10;
+/** With the pause before the next scene, this is enough to make two faults unrelated. */
+const CALM_S = 290;
 
 function specOf(seed: number): ClusterSpec {
   if (seed % 3 === 0) return standaloneSpec(HOSTS[0]!);
@@ -54,6 +56,8 @@ async function live(world: World, deck: Deck, scenes: DayScene[], record: Entry[
     const failed = jobStates().find(({ lastError }) => Number(lastError?.at) >= from);
     record.push({ type: 'scene', ...scene, until: Date.now(), error: JSON.stringify(failed) });
     process.stdout.write(reportLast(record));
+    // Deck counts only the calm that it has seen.
+    if (traits.causes > 0) await pause(Math.max(0, CALM_S - (Date.now() - scene.to) / 1000));
   }
   await deck.stop();
 }
@@ -67,7 +71,11 @@ export async function playDay(seed: number, all: DayScene[]): Promise<Entry[]> {
   const spec = specOf(seed);
   const scenes = all
     .filter(({ needsCluster }) => !needsCluster || spec.nodes.length > 1)
-    .map((scene) => ({ ...scene, order: pick(FRACTIONS) }))
+    .map((scene) => ({
+      ...scene,
+      unwitnessed: scene.isSilent && spec.nodes.length === 1,
+      order: pick(FRACTIONS),
+    }))
     .sort((a, b) => a.order - b.order);
   const closeDatabase = await freshDatabase({ sqliteOnly: true });
   const restoreClock = fakeClock();

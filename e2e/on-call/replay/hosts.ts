@@ -107,7 +107,10 @@ export function connectHosts(world: World): void {
     await signIn(world, address, 4);
     const at = performance.now();
     return new Map(
-      nodes.map(({ alias, port }) => [alias, { state: PROCESS[world.at(address, port).state], at }]),
+      nodes.map(({ alias, port }) => {
+        const { state, isSwapping } = world.at(address, port);
+        return [alias, { state: isSwapping ? 'running' : PROCESS[state], at }];
+      }),
     );
   });
   vi.spyOn(peers, 'askPeer').mockImplementation(async (host, nodes) => {

@@ -5,6 +5,8 @@ import { type Node, pause, type World } from './world';
 
 export interface DayScene extends Traits {
   needsCluster?: boolean;
+  /** Its victims only fall silent, as they would if Deck's own network failed. */
+  isSilent?: boolean;
   play(world: World, deck: Deck): Promise<unknown>;
 }
 
@@ -57,10 +59,22 @@ async function repeat(times: number, betweenS: number, fault: Wait): Promise<voi
   for (let time = 1; time < times; time++) await pause(betweenS).then(fault);
 }
 
+const stall = ({ pick }: World, nodes: Node[], times = pick([10, 16])): Promise<void> =>
+  repeat(times, 3, () => frozen(nodes, () => pause(12)));
+
 function crashLoop(world: World, times: number): Promise<void> {
   const node = world.pick(world.data);
   return repeat(times, world.pick([6, 20]), () => dead(world, [node], () => pause(30)));
 }
+
+const plannedStop =
+  (choose: (world: World) => Node[]): DayScene['play'] =>
+  async (world, deck) => {
+    const nodes = choose(world);
+    await deck.run('stop', nodes);
+    await withRestart(world, deck)();
+    await deck.run('start', nodes);
+  };
 
 export const SCENES: DayScene[] = [
   { name: 'dead data node', causes: 1, play: (world) => dead(world, [world.pick(world.data)]) },
@@ -83,7 +97,7 @@ export const SCENES: DayScene[] = [
     needsCluster: true,
     play: (world) => dead(world, [world.pick(world.having('agent'))]),
   },
-  { name: 'host off', causes: 1, play: (world) => off(world, world.pick(world.data)) },
+  { name: 'host off', causes: 1, isSilent: true, play: (world) => off(world, world.pick(world.data)) },
   {
     name: 'read-only disk',
     causes: 1,
@@ -100,17 +114,22 @@ export const SCENES: DayScene[] = [
       world.isTableDamaged = false;
     },
   },
+  { name: 'stalls', causes: 1, flaps: true, play: (world) => stall(world, most(world, world.data)) },
   {
-    name: 'stalls',
+    name: 'swapping',
+    isSilent: true,
     causes: 1,
     flaps: true,
-    play(world) {
+    async play(world) {
       const nodes = most(world, world.data);
-      return repeat(world.pick([10, 16]), 3, () => frozen(nodes, () => pause(12)));
+      for (const node of nodes) node.isSwapping = true;
+      await stall(world, nodes, 40);
+      for (const node of nodes) node.isSwapping = false;
     },
   },
   {
     name: 'flapping host',
+    isSilent: true,
     causes: 1,
     flaps: true,
     play(world) {
@@ -155,15 +174,12 @@ export const SCENES: DayScene[] = [
       ),
   },
   { name: 'rolling restart', causes: 0, play: (world, deck) => deck.run('restart', world.nodes) },
+  { name: 'one node stopped', causes: 0, play: plannedStop((world) => [world.pick(world.data)]) },
+  { name: 'all nodes stopped', causes: 0, needsCluster: true, play: plannedStop(({ data }) => data) },
   {
     name: 'planned stop, and Deck restarts',
     causes: 0,
-    async play(world, deck) {
-      const nodes = world.pick([world.data, [world.pick(world.data)]]);
-      await deck.run('stop', nodes);
-      await withRestart(world, deck)();
-      await deck.run('start', nodes);
-    },
+    play: plannedStop((world) => most(world, world.data)),
   },
   { name: 'Deck restarts', causes: 0, play: (_world, deck) => deck.restart() },
   {
@@ -173,6 +189,7 @@ export const SCENES: DayScene[] = [
   },
   {
     name: 'host off, and Deck restarts',
+    isSilent: true,
     causes: 1,
     play: (world, deck) => off(world, world.pick(world.data), withRestart(world, deck)),
   },

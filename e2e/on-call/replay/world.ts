@@ -23,6 +23,8 @@ export interface Node extends Site {
   /** Each closes a connection. */
   onExit: Set<() => void>;
   isSlow?: boolean;
+  /** Its host lists it as running even while it is frozen, as with heavy swapping. */
+  isSwapping?: boolean;
   isReadOnly?: boolean;
 }
 

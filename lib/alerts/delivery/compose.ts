@@ -1,11 +1,11 @@
-import { formatDuration, formatTime } from '@/lib/core/format/units';
+import { formatTime } from '@/lib/core/format/units';
 import { counted, type Locale, pick, type Text } from '@/lib/core/text';
 import type { AnnouncedEvent } from '@/lib/platform/announcements/announce';
 import type { Effect } from '@/lib/state/answers';
 import { type AlertKind, checks } from '../checks/list';
 import { addedEvidence } from '../checks/present';
-import { gravity, harmsClients } from '../incidents/course';
-import { effectText } from '../incidents/effect-text';
+import { type Affected, gravity, harmsClients } from '../incidents/course';
+import { affectedTexts, effectText } from '../incidents/effect-text';
 import type { Severity } from '../severity';
 import { severityNames, subjectLabel } from '../words';
 
@@ -36,7 +36,7 @@ export interface NoticeItem {
     /** The alert's own message no longer holds. */
     isPast: boolean;
     others: Pick<NoticeItem, 'rule' | 'subject'>[];
-    affectedMs?: { reads: number; writes: number } | undefined;
+    affectedMs?: Affected | undefined;
   };
 }
 
@@ -66,11 +66,6 @@ const sinceWord: Text = { en: 'Since', zh: '发生时间' };
 const untilWord: Text = { en: 'Resolved', zh: '恢复时间' };
 const wasWord: Text = { en: 'The problem was', zh: '此前的问题' };
 const alsoWord: Text = { en: 'Related alerts', zh: '相关告警' };
-const affectedWords = [
-  ['reads', { en: 'Reads affected', zh: '读取受影响时长' }],
-  ['writes', { en: 'Writes affected', zh: '写入受影响时长' }],
-] as const;
-const notSeen: Text = { en: 'not observed', zh: '未观测到' };
 
 const dotted = (...parts: (string | undefined)[]): string => parts.filter(Boolean).join(' · ');
 
@@ -114,9 +109,7 @@ function paragraph(item: NoticeItem, earlier: NoticeItem[], locale: Locale): str
     ...moreAlerts(others.length - related, locale),
   ];
   if (names.length > 0) more.push(line(alsoWord, names.join(locale === 'zh' ? '；' : '; ')));
-  if (affectedMs)
-    for (const [what, word] of affectedWords)
-      more.push(line(word, affectedMs[what] > 0 ? formatDuration(affectedMs[what]) : pick(notSeen, locale)));
+  if (affectedMs) more.push(...affectedTexts(affectedMs).map((text) => pick(text, locale)));
   const message = pick(item.message, locale);
   const title = cause ? pick(cause, locale) : message;
   const what = isPast ? [line(wasWord, title)] : [...(message.startsWith(title) ? [] : [title]), message];

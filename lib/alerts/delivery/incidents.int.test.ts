@@ -5,16 +5,15 @@ import type { NodeHealth, NodeStatus } from '@/lib/monitoring/status/types';
 import { queueReport } from '@/lib/platform/announcements/announce';
 import { type Routing, routingOf } from '@/lib/platform/announcements/routing';
 import { db } from '@/lib/platform/db/client';
-import type { ClusterState } from '@/lib/state/types';
 import { type HttpSink, httpSink } from '@/lib/testing/alerts/http-sink';
-import { node, stateOf, status } from '@/lib/testing/alerts/observations';
+import { node } from '@/lib/testing/alerts/observations';
 import { smtpFake } from '@/lib/testing/alerts/smtp-fake';
+import { eventOf, inShort, stateAt } from '@/lib/testing/alerts/story';
 import { newCluster } from '@/lib/testing/runs/database';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import type { Preset } from '../channels/channel-schemas';
 import { createChannel } from '../channels/channels';
-import type { AlertEvent } from '../checks/judge';
-import { type AlertKind, alertKinds, checks, standardRule } from '../checks/list';
+import type { AlertKind } from '../checks/list';
 import { acknowledgeAlert, acknowledgeIncident } from '../incidents/acknowledge';
 import type { Sample } from '../incidents/membership';
 import { incidentHistory, openAlertCounts, openIncidents } from '../incidents/queries';
@@ -70,34 +69,6 @@ const webhook = (preset: Preset, name = 'ops', routing: Partial<Routing> = {}) =
     anna,
   );
 
-/** Two of the three data nodes are needed for writes. */
-function stateAt(at: number): ClusterState {
-  const state = stateOf(status(nodes, { at, clusterId }));
-  const running = nodes.filter(({ role, health }) => role === 'controller' && health === 'running');
-  const placements = state.placements?.map((each) => ({ ...each, copies: 2 }));
-  return { ...state, placements, leader: running.length > 1 ? 'c3' : null };
-}
-
-function eventOf(sign: string, kind: AlertKind, subject: string): AlertEvent {
-  const severity = kind === 'log-line' ? 'critical' : standardRule(kind).severity;
-  return {
-    type: sign === '+' ? 'raise' : 'clear',
-    kind,
-    subject,
-    severity,
-    message: { en: kind, zh: '' },
-    seen: '',
-  };
-}
-
-function inShort(headline: string): string {
-  const parts = headline.split(' · ');
-  const kind = alertKinds.find((each) => parts.includes(checks[each].name.en)) as AlertKind;
-  const subject = parts[parts.indexOf(checks[kind].name.en) + 1];
-  const sign = headline.startsWith('[resolved]') ? '-' : '+';
-  return [sign + kind, subject, headline.includes('] OUTAGE') && 'OUTAGE'].filter(Boolean).join(' ');
-}
-
 /** Plays steps such as "0 =stopped d1 h2", "30 +node-down d1" or only a second, and returns the messages in that form. */
 async function play(story: string): Promise<string[]> {
   const sent: string[] = [];
@@ -110,7 +81,7 @@ async function play(story: string): Promise<string[]> {
           ? { ...each, health: what as NodeHealth, since: +at }
           : each,
       );
-    const state = stateAt(+at);
+    const state = stateAt(clusterId, nodes, +at);
     vi.mocked(observedState).mockResolvedValue(state);
     // A story without a change of state tests the checks' declared causes alone.
     if (sign === '=' || samples.length > 0) samples = withSample(samples, state, +at);
@@ -207,7 +178,7 @@ test('an outage is told with its effect, then its step, then the time that Deck 
     ),
     expect.stringMatching(/\[critical\] OUTAGE: .*: Restart/s),
     expect.stringMatching(
-      /\[resolved\] Reads and writes work.*was: d1 and d2 are not responding.*Writes affected: 46.0 s/s,
+      /\[resolved\] Reads and writes work.*was: d1 and d2 are not responding.*Writes: affected for 46.0 s/s,
     ),
   ]);
   const [incident] = (await incidentHistory({})).rows;

@@ -4,6 +4,9 @@ import type { Effect } from '@/lib/state/answers';
 import { effectKinds } from '@/lib/state/effect';
 import { effectText } from './effect-text';
 
+/** For how long reads and writes were seen to fail, and for how long Deck could not tell. */
+export type Affected = Record<'reads' | 'writes' | 'unknown', number>;
+
 /** An incident's share of the cluster's state at one moment. */
 export interface Sighting {
   at: number;
@@ -12,8 +15,8 @@ export interface Sighting {
   /** The nodes that it keeps out of service. */
   nodes: string[];
   effect: Effect;
-  /** For how long since the previous sample clients were seen to fail. */
-  failedMs: { reads: number; writes: number };
+  /** Since the previous sample. */
+  failedMs: Affected;
   /** There is something to do other than wait. */
   hasStep: boolean;
 }
@@ -45,7 +48,7 @@ export interface Course {
   worst: Effect;
   /** Every node that it has kept out of service. */
   nodes: string[];
-  affectedMs: Sighting['failedMs'];
+  affectedMs: Affected;
   recoveredAt?: number | undefined;
   hasRelapsed: boolean;
   timeline: Moment[];
@@ -76,7 +79,7 @@ function newsOf(told: Standing, now: Standing): News | undefined {
 export function advance(before: Course | undefined, { at, failedMs, ...now }: Sighting): Course {
   const { cause, effect } = now;
   const { told = { ...now, at }, worst = effect, nodes = [], timeline = [], news, title } = before ?? {};
-  const { reads = 0, writes = 0 } = before?.affectedMs ?? {};
+  const { reads = 0, writes = 0, unknown = 0 } = before?.affectedMs ?? {};
   const kind = newsOf(told, now);
   const isFailing = now.nodes.length > 0 || harmsClients(effect) || effect.kind === 'unknown';
   const texts = [
@@ -91,7 +94,11 @@ export function advance(before: Course | undefined, { at, failedMs, ...now }: Si
     title,
     worst: gravity(effect) > gravity(worst) ? effect : worst,
     nodes: [...new Set([...nodes, ...now.nodes])],
-    affectedMs: { reads: reads + failedMs.reads, writes: writes + failedMs.writes },
+    affectedMs: {
+      reads: reads + failedMs.reads,
+      writes: writes + failedMs.writes,
+      unknown: unknown + failedMs.unknown,
+    },
     recoveredAt: isFailing ? undefined : Math.min(before?.recoveredAt ?? at, at),
     // A cause that repeats ends only after a quiet period of its own.
     hasRelapsed:

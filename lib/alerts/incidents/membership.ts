@@ -179,6 +179,7 @@ export function sightingOf(incident: Stored, sample: Sample, nodes: PlacedNode[]
   const effect = { ...sample.effect, kind: matters ? share : ('none' as const) };
   const failed = (what: 'reads' | 'writes'): number =>
     harmsClients(effect) && fails(sample.service[what]) ? sample.ms : 0;
+  const isUnknown = matters && [sample.service.reads, sample.service.writes].includes('unknown');
   return {
     at: sample.at,
     cause: first && {
@@ -189,7 +190,7 @@ export function sightingOf(incident: Stored, sample: Sample, nodes: PlacedNode[]
     },
     nodes: out,
     effect,
-    failedMs: { reads: failed('reads'), writes: failed('writes') },
+    failedMs: { reads: failed('reads'), writes: failed('writes'), unknown: isUnknown ? sample.ms : 0 },
     hasStep: sample.hasStep,
   };
 }

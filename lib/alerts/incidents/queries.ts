@@ -136,7 +136,7 @@ export async function findIncidents(
       closedAt: closedAt?.toISOString(),
       acknowledgedAt: incident.acknowledgedAt?.toISOString(),
       acknowledgedBy: incident.acknowledgedBy ?? undefined,
-      affectedMs: course?.affectedMs ?? { reads: 0, writes: 0 },
+      affectedMs: course?.affectedMs ?? { reads: 0, writes: 0, unknown: 0 },
       timeline: timelineOf(incident),
     };
   });

@@ -4,6 +4,7 @@ import type { Effect } from '@/lib/state/answers';
 import { type AlertKind, alertKinds } from '../checks/list';
 import type { Presented } from '../checks/present';
 import { type Severity, severities } from '../severity';
+import type { Affected } from './course';
 
 /** An alert as pages show it; times are ISO 8601 in UTC. */
 export interface AlertRow extends Presented {
@@ -47,8 +48,7 @@ export interface IncidentView {
   closedAt?: string | undefined;
   acknowledgedAt?: string | undefined;
   acknowledgedBy?: string | undefined;
-  /** For how long Deck has seen reads and writes fail. */
-  affectedMs: { reads: number; writes: number };
+  affectedMs: Affected;
   timeline: { at: string; text: Text }[];
   /** The one that says most comes first. */
   alerts: AlertRow[];

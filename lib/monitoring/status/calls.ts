@@ -54,7 +54,7 @@ export class CallWatch {
   }
 
   /** Makes one call, on the node's kept session if it has one. */
-  private async ping(node: NamedAddress, site: string): Promise<Answer | 'again' | undefined> {
+  private async ping(node: NamedAddress, site: string): Promise<Answer | 'again'> {
     const session = this.held.get(node.alias);
     try {
       if (session) await session.call('getNodeAlias', [], { timeoutMs: HUNG_MS });
@@ -64,7 +64,7 @@ export class CallWatch {
       if (!isDdbError(error)) throw error;
       if (session) this.held.release(node.alias);
       if (session || error.code === 'DDB-TIMEOUT') return 'again';
-      return answerOf(error) ?? (error.code === 'DDB-NOT-READY' ? undefined : { result: 'fails' });
+      return answerOf(error) ?? { result: error.code === 'DDB-NOT-READY' ? 'not-ready' : 'fails' };
     }
   }
 
@@ -72,12 +72,11 @@ export class CallWatch {
   private async ask(node: NamedAddress, isSuspect: boolean, changed: (alias: string) => void): Promise<void> {
     const { alias } = node;
     const site = `${node.host}:${node.port}`;
-    const record = (answer: Answer | undefined): void => {
+    const record = (answer: Answer): void => {
       // The first response of a node that the leader reports online changes nothing.
       const assumed = this.seen.get(alias)?.result ?? (isSuspect ? undefined : 'answers');
-      if (answer) this.note(alias, answer);
-      else this.seen.delete(alias);
-      if (assumed !== answer?.result) changed(alias);
+      this.note(alias, answer);
+      if (assumed !== answer.result) changed(alias);
     };
     const stop = timeSilence(site, (result) => record({ result }));
     this.waiting.set(alias, stop);
@@ -148,6 +147,7 @@ export class CallWatch {
     const now = Date.now();
     const first = nodes.filter(({ alias }) => {
       const seen = this.seen.get(alias);
+      if (seen?.result === 'not-ready') return suspect(alias);
       if (seen?.result === 'fails' && suspect(alias))
         return seen.times < 2 || now - seen.at >= FAILED_AGAIN_MS;
       return suspect(alias) && (!seen || now - seen.at >= AGAIN_MS);

@@ -28,6 +28,15 @@ describe('the health of a node', () => {
     expect(health({ ...online, port: port('accepts') })).toBe('running');
   });
 
+  it('is starting until it has replied, although its process runs and its port is open', () => {
+    const open = { port: port('accepts'), process: { state: 'running' as const, at: 0 } };
+    const notReady = { ...open, call: { result: 'not-ready' as const, at: now, times: 1 } };
+    expect(health(notReady)).toBe('starting');
+    expect(health({ ...open, before: 'stopped' })).toBe('starting');
+    expect(health({ ...open, ...answers, before: 'starting' })).toBe('running');
+    expect(health({ ...notReady, before: 'running' })).toBe('running');
+  });
+
   it('is paused for state 2, even if the port accepts connections', () => {
     expect(health({ row: { state: 2, from: 'leader' }, port: port('accepts') })).toBe('paused');
   });

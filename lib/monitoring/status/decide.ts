@@ -20,7 +20,7 @@ export interface PortSeen {
 
 /** The result of a small call to the node. `other` means a different node responded, and `fails` any other error. */
 export interface CallSeen {
-  result: 'answers' | Silence | 'other' | 'fails';
+  result: 'answers' | Silence | 'other' | 'not-ready' | 'fails';
   who?: Text;
   at: number;
   /** How many times in a row this result occurred. */
@@ -186,6 +186,14 @@ function accepting(all: Evidence): Decision {
     if (answers) return notListed;
     return before === 'running' || before === 'unresponsive' ? { health: before } : notListed;
   }
+  // The port opens before the node has replayed its logs.
+  const wasDown = process?.state === 'running' && (before === 'starting' || before === 'stopped');
+  if (call?.result === 'not-ready' ? before !== 'running' : wasDown && (!call || call.result === 'late'))
+    return because(
+      'starting',
+      'The port is open, but the node is not ready yet.',
+      '端口已打开，但节点尚未就绪。',
+    );
   // The evidence for an earlier failure has gone, and no reply has come yet.
   if (!answers && before === 'unresponsive' && call?.result !== 'fails') return noAnswer(all);
   // An open port alone does not identify the process behind it.

@@ -41,7 +41,6 @@ function newPoller(cluster: WatchedCluster): ClusterPoller {
   return new ClusterPoller(cluster, {
     intervalMs: (watched) => 1000 * (watched ? statusSettings().watchedS : statusSettings().idleS),
     nextTurn: () => (hub().pollers.size >= FLEET ? whenIdle() : undefined),
-    hasSpareTime: () => hub().pollers.size < FLEET,
     isChanging: () => hub().activeRuns.has(cluster.id) && !hub().activeRuns.get(cluster.id)?.background,
     changed: (status, before) => {
       hub().events.emit('status', status, before);

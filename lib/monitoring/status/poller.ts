@@ -19,8 +19,6 @@ import { ProcessWatch } from './processes';
 import type { ClusterStatus } from './types';
 
 export interface PollerHooks extends CadenceHooks {
-  /** Whether Deck can afford to call the data nodes in every round. The leader's table misses most of a stall. */
-  hasSpareTime?: () => boolean;
   changed: (status: ClusterStatus, before: ClusterStatus | undefined) => void;
   /** Called after every response from a controller, even if nothing changed. */
   confirmed: (status: ClusterStatus) => void;
@@ -227,7 +225,8 @@ export class ClusterPoller {
     const isDue = (alias: string) =>
       suspect(alias) || (this.isPollLate && alias === this.status?.leader?.alias);
     const { isAttentive } = this.cadence;
-    const asksData = nodes.length <= MAX_HELD && this.hooks.hasSpareTime?.() === true;
+    // The leader's table misses most of a stall.
+    const asksData = nodes.length <= MAX_HELD;
     const asked = open.filter(
       ({ alias, spec }) => isAttentive || isDue(alias) || (asksData && spec?.role === 'datanode'),
     );

@@ -3,7 +3,7 @@ import type { Text } from '@/lib/core/text';
 import { isEssential } from '../forecast';
 import { instabilitiesOf } from '../stability';
 import type { ClusterState, NodeState } from '../types';
-import { fewNodes } from '../wording';
+import { fewNodes, sentences } from '../wording';
 import { type Candidates, nodeTask } from './steps';
 
 const AFTER_CRASHES: Text = {
@@ -16,6 +16,11 @@ const AFTER_STALLS: Text = {
   zh: '请在主机上检查是否频繁换页（vmstat 1）、磁盘是否饱和（iostat -x 1）、网络是否丢包（ping、ip -s link），并在日志中查看当时执行的操作。重启通常无济于事。',
 };
 
+const AFTER_SILENCES: Text = {
+  en: 'Try a query from a client, because only Deck’s own network may be at fault.',
+  zh: '请先从客户端执行一次查询：故障可能只在 Deck 自身的网络。',
+};
+
 /** Returns what to add to a start of these nodes, if one of them keeps crashing. */
 export const crashAdvice = (state: ClusterState, started: NodeState[]): Text | false =>
   instabilitiesOf(state).some(
@@ -26,11 +31,11 @@ export function* findInstability(state: ClusterState): Candidates {
   const all = instabilitiesOf(state);
   const worst = all.find(({ nodes }) => nodes?.some(isEssential)) ?? all[0];
   if (!worst) return;
-  const { cause, title, nodes = state.nodes.filter(isEssential) } = worst;
+  const { cause, title, isUnconfirmed, nodes = state.nodes.filter(isEssential) } = worst;
   yield {
     ...nodeTask(state, nodes, 'find-cause'),
     label: { en: `Find out why ${title.en.replace(/^The /, 'the ')}`, zh: `排查 ${title.zh}的原因` },
-    why: cause === 'node-crashing' ? AFTER_CRASHES : AFTER_STALLS,
+    why: cause === 'node-crashing' ? AFTER_CRASHES : sentences(isUnconfirmed && AFTER_SILENCES, AFTER_STALLS),
   };
 }
 

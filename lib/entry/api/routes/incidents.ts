@@ -24,8 +24,8 @@ const Incident = named(
         'Its effect on clients now or, once it has closed, at its worst. Null if it does not concern the service.',
       ),
     affectedMs: z
-      .object({ reads: z.number(), writes: z.number() })
-      .describe('For how long Deck has seen reads and writes fail.'),
+      .object({ reads: z.number(), writes: z.number(), unknown: z.number() })
+      .describe('For how long Deck has seen reads and writes fail, and for how long it could not tell.'),
     timeline: z.array(z.object({ at: Time, text: Text })),
     alertIds: z.array(z.string()),
     openedAt: Time,
