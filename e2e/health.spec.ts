@@ -110,12 +110,13 @@ test('eleven problems are listed once each, and their buttons and remedies lead 
         'no-backup-policy',
         'SERVICES-NOT-AT-BOOT',
         'INSPECT-PARTITIONS-ENDING',
-        'INSPECT-CORE-FILE',
         'INSPECT-OPEN-FILES',
         'no-channel',
       ]);
     await expect(entries(page, 'Broken now')).toHaveCount(1);
-    await expect(page.getByRole('link', { name: /8 risks$/ })).toBeVisible();
+    await expect(page.getByRole('link', { name: /7 risks$/ })).toBeVisible();
+    await page.getByText(/^Earlier events/).click();
+    await expect(entries(page, 'Earlier events').and(entry('INSPECT-CORE-FILE'))).toBeVisible();
     await unfold('computenode3 is down', 'node-down');
     await unfold('too few replicas', 'replica-damaged');
     await expect(entry('INSPECT-OPEN-FILES')).toContainText(hosts.join(''));
