@@ -9,7 +9,7 @@ export function RuleTextsProvider(props: { value: RuleTexts; children: ReactNode
   return <Context {...props} />;
 }
 
-/** Returns the texts of all rules, in their order. The Alerts layout provides them. */
+/** Returns the texts of all rules, in their order. A page outside the Alerts layout must provide them itself. */
 export function useRules(): RuleTexts {
   const texts = useContext(Context);
   if (!texts) throw new Error('useRules needs a RuleTextsProvider');

@@ -1,8 +1,10 @@
 import type { Metadata } from 'next';
 import { ChannelTable } from '@/components/alerts/channel-table';
+import { RuleTextsProvider } from '@/components/alerts/rule-texts';
 import { JobsPanel } from '@/components/platform/settings/jobs-panel';
 import { PageHeader, Panel } from '@/components/ui/panel';
 import { listChannels } from '@/lib/alerts/channels/channels';
+import { ruleTexts } from '@/lib/alerts/checks/present';
 import { clusterNodes } from '@/lib/cluster/records/queries';
 import { getT } from '@/lib/core/i18n/locale';
 import { withRemedies } from '@/lib/core/remedies/remedies';
@@ -28,10 +30,12 @@ export default async function HealthPage() {
         <JobsPanel jobs={withRemedies(jobStates())} />
         {channels.length > 0 ? (
           <Panel title={t({ en: 'Where alerts are sent', zh: '告警发送到' })}>
-            <ChannelTable
-              rows={channels}
-              clusters={(await clusterNodes()).map(({ id, name }) => ({ id, name }))}
-            />
+            <RuleTextsProvider value={ruleTexts}>
+              <ChannelTable
+                rows={channels}
+                clusters={(await clusterNodes()).map(({ id, name }) => ({ id, name }))}
+              />
+            </RuleTextsProvider>
           </Panel>
         ) : null}
       </div>
