@@ -73,11 +73,9 @@ async function examine<I extends Asked, F, S>(operation: Operation<I, F, S>, inp
   requireSupport(operation.name ?? operation.kind, cluster);
   await renewLogins(cluster.id);
   const at = steadyNow().toISOString();
-  const it = await withSnapshot(async () => {
-    const state = await freshState(cluster);
-    const facts = await operation.gatherFacts(cluster, input, state);
-    return { id: randomUUID(), at, cluster, state, input, facts };
-  });
+  const state = await freshState(cluster);
+  const facts = await operation.gatherFacts(cluster, input, state);
+  const it = { id: randomUUID(), at, cluster, state, input, facts };
   const decided = decide(operation, it);
   const first = decided.plan.stages.length > 0 ? await operation.prerequisites?.(it) : undefined;
   const gate = first ?? { findings: [], stages: [] };
@@ -132,7 +130,7 @@ async function examinePlan<I extends Asked, F, S>(
 export const examineWhole = <I extends Asked, F, S>(
   operation: Operation<I, F, S>,
   input: I,
-): Promise<Examined<I, F>> => survey(() => examinePlan(operation, input));
+): Promise<Examined<I, F>> => survey(() => withSnapshot(() => examinePlan(operation, input)));
 
 /**
  * Returns the standard error for a rejected operation. For a finding that was merely not accepted, it asks the user

@@ -1,6 +1,7 @@
-// Gives a review's fact gatherers the controllers' replies from which its state was built.
+// Gives a review's checks the controllers' replies from which its state was built.
 import 'server-only';
 import { AsyncLocalStorage } from 'node:async_hooks';
+import { askControllers } from '@/lib/cluster/installations/sessions/controllers';
 import { askSettled, siteOf } from '@/lib/cluster/installations/sessions/leader';
 import type { ResolvedInstallation } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
@@ -18,7 +19,7 @@ const keyOf = (controllers: NodeArgs[]): string => JSON.stringify(controllers.ma
 
 export const isElecting = ({ leader, quorum }: LeaderView): boolean => quorum && !leader;
 
-/** During `work`, `nodeStatus` answers from what `freshState` has seen. */
+/** During `work`, `seenOrAsked` and `nodeStatus` answer from what `freshState` has seen. */
 export async function withSnapshot<T>(work: () => Promise<T>): Promise<T> {
   const scope: Scope = { views: new Map() };
   try {
@@ -35,6 +36,10 @@ export async function takeSnapshot(controllers: NodeArgs[]): Promise<LeaderView>
   scopes.getStore()?.views?.set(keyOf(controllers), view);
   return view;
 }
+
+/** Returns the review's snapshot. Outside a review, asks the controllers. */
+export const seenOrAsked = async (controllers: NodeArgs[]): Promise<LeaderView> =>
+  scopes.getStore()?.views?.get(keyOf(controllers)) ?? askControllers(controllers);
 
 /**
  * Returns the review's snapshot without the nodes that have just exited; outside a review, a new one. `afterElection`

@@ -1,6 +1,6 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { controllersOf } from '@/lib/cluster/records/layout';
-import { nodeStatus, withSnapshot } from '@/lib/cluster/rollout/status-snapshot';
+import { nodeStatus, seenOrAsked, withSnapshot } from '@/lib/cluster/rollout/status-snapshot';
 import { AppError } from '@/lib/core/errors';
 import { soundState } from '@/lib/state/layout';
 import { caseOf } from '@/lib/testing/case';
@@ -49,6 +49,13 @@ test('state and facts share one query, which no later caller reuses', async () =
   expect(await review()).toEqual(['controller1', 'controller1']);
   expect(await review(controllers, true)).toEqual(['controller2', 'controller2']);
   expect((await nodeStatus(controllers, [])).leader?.alias).toBe('controller3');
+});
+
+test('the safety rules of a review share it too, and ask for themselves in a run', async () => {
+  leaders(1, 2);
+  const seen = await withSnapshot(() => freshState(cluster).then(() => seenOrAsked(controllers)));
+  expect(seen.leader?.alias).toBe('controller1');
+  expect((await seenOrAsked(controllers)).leader?.alias).toBe('controller2');
 });
 
 test('other controllers than the recorded ones are asked themselves', async () => {

@@ -1,12 +1,12 @@
 import 'server-only';
 import pMap from 'p-map';
-import { askControllers } from '@/lib/cluster/installations/sessions/controllers';
 import { openNode } from '@/lib/cluster/installations/sessions/open-node';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { controllersOf } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { withoutExited } from '@/lib/cluster/rollout/exited-nodes';
+import { seenOrAsked } from '@/lib/cluster/rollout/status-snapshot';
 import { closeAfter } from '@/lib/core/async/closing';
 import { isAppError } from '@/lib/core/errors';
 import { unfinishedJobs } from '@/lib/protocols/dolphindb/activity';
@@ -156,7 +156,7 @@ export function readWorkloads(clusterId: string, nodes: NodeArgs[]): Promise<Wor
 export async function readBeforeStop(cluster: ResolvedCluster, nodes: NodeArgs[]): Promise<Workload[]> {
   const works = await readWorkloads(cluster.id, nodes);
   if (works.every(({ state }) => state !== 'down')) return works;
-  const view = await withoutExited(await askControllers(controllersOf(cluster)), cluster.installations);
+  const view = await withoutExited(await seenOrAsked(controllersOf(cluster)), cluster.installations);
   const online = new Set(view.nodes.flatMap((row) => (row.online ? row.alias : [])));
   return works.map((work) =>
     work.state === 'down' && online.has(work.node.alias) ? { ...work, state: 'unread' } : work,

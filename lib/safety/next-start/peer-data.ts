@@ -2,10 +2,10 @@
 import 'server-only';
 import pMap from 'p-map';
 import { about } from '@/lib/cluster/installations/launch/finding-subject';
-import { askControllers } from '@/lib/cluster/installations/sessions/controllers';
 import { controllersOf } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { DataDirectory } from '@/lib/cluster/records/node-data';
+import { seenOrAsked } from '@/lib/cluster/rollout/status-snapshot';
 import { isAppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
@@ -67,7 +67,7 @@ export async function peerDataFindings(
 ): Promise<Finding[]> {
   const dataNodes = nodes.filter(holdsData);
   if (staying(dataNodes, downtimes).length === 0) return [];
-  const view = await askControllers(controllersOf(sources.cluster));
+  const view = await seenOrAsked(controllersOf(sources.cluster));
   const online = dataNodes.filter(({ alias }) => view.nodes.some((row) => row.online && row.alias === alias));
   const check = async (node: NodeArgs): Promise<Finding[]> => {
     const paths = (await lostBy(sources, node)).map(({ path }) => path);
