@@ -4,8 +4,8 @@ import type { AnnouncedEvent } from '@/lib/platform/announcements/announce';
 import type { Effect } from '@/lib/state/answers';
 import { type AlertKind, checks } from '../checks/list';
 import { addedEvidence } from '../checks/present';
-import { type Affected, gravity, harmsClients } from '../incidents/course';
-import { affectedTexts, effectText } from '../incidents/effect-text';
+import { gravity, harmsClients } from '../incidents/course';
+import { type Affected, affectedTexts, effectText } from '../incidents/effect-text';
 import type { Severity } from '../severity';
 import { severityNames, subjectLabel } from '../words';
 

@@ -2,10 +2,7 @@
 import type { Text } from '@/lib/core/text';
 import type { Effect } from '@/lib/state/answers';
 import { effectKinds } from '@/lib/state/effect';
-import { effectText } from './effect-text';
-
-/** For how long reads and writes were seen to fail, and for how long Deck could not tell. */
-export type Affected = Record<'reads' | 'writes' | 'unknown', number>;
+import { type Affected, effectText } from './effect-text';
 
 /** An incident's share of the cluster's state at one moment. */
 export interface Sighting {

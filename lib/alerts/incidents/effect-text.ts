@@ -1,7 +1,9 @@
 import { formatDuration } from '@/lib/core/format/units';
 import type { Text } from '@/lib/core/text';
 import type { Effect } from '@/lib/state/answers';
-import type { Affected } from './course';
+
+/** For how long reads and writes were seen to fail, and for how long Deck could not tell. */
+export type Affected = Record<'reads' | 'writes' | 'unknown', number>;
 
 const LABELS: Partial<Record<Effect['kind'], Text>> = {
   outage: { en: 'OUTAGE', zh: '服务中断' },

@@ -4,7 +4,7 @@ import type { Effect } from '@/lib/state/answers';
 import { type AlertKind, alertKinds } from '../checks/list';
 import type { Presented } from '../checks/present';
 import { type Severity, severities } from '../severity';
-import type { Affected } from './course';
+import type { Affected } from './effect-text';
 
 /** An alert as pages show it; times are ISO 8601 in UTC. */
 export interface AlertRow extends Presented {
