@@ -43,6 +43,9 @@ test('recognises the errors of Node', () => {
   expect(isSystemError({ code: 'ENOENT' }, 'missing')).toBe(true);
   expect(isSystemError({ code: 'ENOTDIR' }, 'missing')).toBe(false);
   expect(isSystemError(undefined, 'missing')).toBe(false);
+  const unnamed = 'Unknown system error -122';
+  expect(isSystemError({ code: unnamed }, 'full')).toBe(true);
+  expect(isDiskFull(new Error(`${unnamed}: ${unnamed}, write`))).toBe(true);
   expect(isDiskFull(new Error('EDQUOT: disk quota exceeded, write'))).toBe(true);
 });
 

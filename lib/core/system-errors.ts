@@ -62,16 +62,22 @@ export const endsWithError = (message: string, ...kinds: Kinds): boolean =>
 export const mentionsError = (output: string, ...kinds: Kinds): boolean =>
   kinds.some((kind) => (REWORDED[kind] ?? new RegExp(errorPattern(kind))).test(output));
 
+/** Node 20 has no name for some of these errors. */
+const codesOf = ([code, number]: Errno): unknown[] => [code, `Unknown system error -${number}`];
+
 /** Tests an error that Node has thrown. */
 export const isSystemError = (error: unknown, ...kinds: Kinds): boolean =>
-  errnosOf(kinds).some(([code]) => code === (error as { code?: unknown } | null)?.code);
+  errnosOf(kinds)
+    .flatMap(codesOf)
+    .includes((error as { code?: unknown } | null)?.code);
 
 /** Returns the words for one of Node's codes. */
 export const errnoText = (code: string): string | undefined =>
   errnosOf(Object.keys(ERRORS) as Kind[])
-    .find(([own]) => own === code)?.[2]
+    .find((own) => codesOf(own).includes(code))?.[2]
     ?.toLowerCase();
 
 /** Returns whether Deck's own disk is full. The database reports this only in message text, from several layers. */
 export const isDiskFull = (error: unknown): boolean =>
-  error instanceof Error && /database or disk is full|^(ENOSPC|EDQUOT)/.test(error.message);
+  error instanceof Error &&
+  /database or disk is full|^(ENOSPC|EDQUOT|Unknown system error -122)/.test(error.message);

@@ -31,7 +31,7 @@ export function causesOf(steps: Step[], ofRun?: RunError): Cause[] {
     const lines = alike.flatMap(({ step, error }) =>
       (error.seen?.split('\n') ?? []).map((line) => ({
         line,
-        key: withoutNames(line.replace(/^\d{4}-\d\d-\d\d[ T][\d:.]+/, ''), step),
+        key: withoutNames(line.replace(/^\d{4}-\d\d-\d\d[ T][\d:.]+(,[\da-f]+)?/, ''), step),
       })),
     );
     const seen = [...groupBy(lines, ({ key }) => key).values()].map(([{ line }]) => line).join('\n');

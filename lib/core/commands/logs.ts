@@ -178,7 +178,7 @@ export interface LogSearchOrder {
   limit: number;
 }
 
-const STAMP = '[0-9]{4}-[0-9]{2}-[0-9]{2}[ T][0-9:.]{8,18} *<';
+const STAMP = '[0-9]{4}-[0-9]{2}-[0-9]{2}[ T][0-9:.]{8,18}(,[0-9a-f]+)? *<';
 const word = (level: string) => level.replace(/[^A-Z]/g, '');
 const either = (levels: readonly string[]) => `(${levels.map(word).join('|')})>`;
 

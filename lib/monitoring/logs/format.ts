@@ -1,6 +1,7 @@
 import { type LogLevel, logLevels } from './types';
 
-const HEAD = /^(\d{4}-\d{2}-\d{2})[ T](\d{2}:\d{2}:\d{2}(?:\.\d{1,9})?)\s*(?:<(\w+)>)?/;
+/** Newer servers put a thread id after the time. */
+const HEAD = /^(\d{4}-\d{2}-\d{2})[ T](\d{2}:\d{2}:\d{2}(?:\.\d{1,9})?)(?:,[\da-f]+)?\s*(?:<(\w+)>)?/;
 /** Job logs have timestamps inside the line, with dots or dashes in the date. */
 const ANYWHERE = /\b(\d{4})[.-](\d{2})[.-](\d{2})[ T](\d{2}:\d{2}:\d{2}(?:\.\d{1,9})?)/;
 const FIRST_CHARS = 400;
@@ -35,7 +36,7 @@ export function jobHead(line: string): LineHead | undefined {
 /** Returns the message without time, level and colon, so that time and level can have their own columns. */
 export function messageOf(text: string): string {
   return text.replace(
-    /^\d{4}-\d{2}-\d{2}[ T]\d{2}:\d{2}:\d{2}(?:\.\d{1,9})?\s*(?:<(?:DEBUG|INFO|WARNING|ERROR)>)?\s*:?/,
+    /^\d{4}-\d{2}-\d{2}[ T]\d{2}:\d{2}:\d{2}(?:\.\d{1,9})?(?:,[\da-f]+)?\s*(?:<(?:DEBUG|INFO|WARNING|ERROR)>)?\s*:?/,
     '',
   );
 }

@@ -103,6 +103,12 @@ describe('search on the host', () => {
   const options = { kind: 'log' as const, limit: 20 };
   const newest = (filter: LogFilter) => searchOlder(reader(), undefined, { ...options, filter });
 
+  test('finds a level behind a thread id', async () => {
+    writeFileSync(file, `${at(1)}000,7f3a <ERROR> :bad\n${at(2)}000,b <INFO> :fine\n`);
+    const { entries } = await newest({ ...none, levels: ['ERROR'] });
+    expect(entries.map(({ text }) => text.split(':').at(-1))).toEqual(['bad']);
+  });
+
   test('returns the newest matches and the total count, and can continue from a cursor', async () => {
     const filter = { ...none, levels: ['ERROR' as const] };
     const first = await newest(filter);
