@@ -25,6 +25,8 @@ export const Piece = z.object({
   links: z.enum(['directory', 'entries', 'none']),
   /** `to` is a link to `from`, as an earlier move leaves it. */
   replacesLink: z.boolean(),
+  /** The mount point that held the destination at the review. Device numbers can change with a reboot. */
+  mount: z.string().optional(),
 });
 export type Piece = z.infer<typeof Piece>;
 

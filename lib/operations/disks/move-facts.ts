@@ -91,7 +91,10 @@ async function prepare(storage: NodeStorage, dir: DataDirectory, to: string): Pr
   const raft = own.filter(({ parameter }) => parameter === 'raft').map((each) => say.staying([each.path]));
   return {
     continues,
-    pieces: parts.flatMap((part) => part.piece ?? []),
+    // A move that is started again must still go to the same disk.
+    pieces: parts.flatMap((part, at) =>
+      part.piece ? { ...part.piece, mount: (isSame && last.move.pieces[at]?.mount) || part.piece.mount } : [],
+    ),
     findings: [
       ...parts.flatMap(({ findings }) => findings),
       ...raft,

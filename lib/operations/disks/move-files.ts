@@ -1,21 +1,19 @@
 import { run, runLong } from '@/lib/cluster/installations/on-host';
 import { processOf } from '@/lib/cluster/installations/process/processes';
 import { hostAction, hostOf } from '@/lib/cluster/installations/remote';
-import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { asideOf, Move, type Piece, stagingOf } from '@/lib/cluster/storage/move';
-import { shell } from '@/lib/core/commands/quote';
+import { asideOf, Move, type Piece } from '@/lib/cluster/storage/move';
 import { isAppError, refusalOf } from '@/lib/core/errors';
 import { forbids } from '@/lib/core/finding';
-import { mentionsError } from '@/lib/core/system-errors';
 import type { HostContext } from '@/lib/runs/action';
 import { stepsOf } from '@/lib/runs/find-steps';
 import { observe } from '@/lib/safety/next-start/next-start';
 import * as commands from './commands';
 import { completeCopy, copyLive } from './copy';
 import { changedCommand, checkedFinalPass, passCommand } from './copy-commands';
+import { afterFailedCopy, requireSameDisks } from './destination';
 import { halfSwitched, ranMeanwhile } from './findings';
 import { inspectFiles, occupants } from './inspect-files';
-import { sourcesIn, usedOnHost } from './storage';
+import { sourcesIn } from './storage';
 
 /** A review must not wait for a walk through millions of files. */
 const WALK_SECONDS = 10;
@@ -39,19 +37,6 @@ export const inspectMove = hostAction<Move>({
   },
 });
 
-/** A failed copy stays for the next attempt, unless it has filled a disk that nodes use, or cannot be continued. */
-async function freeFullDisk(ctx: HostContext, move: Move, piece: Piece, error: unknown): Promise<void> {
-  if (!isAppError(error) || !mentionsError(error.detail.seen ?? '', 'full')) return;
-  const used = (await usedOnHost(await resolveCluster(ctx.clusterId), move.node)).map(({ path }) => path);
-  const command = shell`copy=${stagingOf(move.id, piece)}
-if ! command -v rsync >/dev/null || stat -L -c %d -- ${[piece.from, ...used]} | grep -qx "$(stat -c %d "$copy")"; then rm -rfv --one-file-system "$copy" | tail -n 1; fi`;
-  if (await runLong(ctx, command, 'discard the copy'))
-    ctx.log({
-      en: 'deleted the unfinished copy, because it filled the disk',
-      zh: '未完成的副本占满了磁盘，已将其删除',
-    });
-}
-
 /** Copies and verifies while the node runs, which leaves only the changes for `moveFiles`. */
 export const copyFiles = hostAction<Move>({
   name: 'copy-directory',
@@ -60,10 +45,10 @@ export const copyFiles = hostAction<Move>({
   needs: () => [{ programs: ['rsync'] }],
   describe: ({ id, pieces }) => ({ commands: pieces.map((piece) => passCommand(id, piece, 'live')) }),
   async apply(ctx, move) {
+    await requireSameDisks(ctx, move);
     for (const piece of await piecesAt(ctx, move, 'unmoved'))
       await copyLive(ctx, move, piece).catch(async (error: unknown) => {
-        await freeFullDisk(ctx, move, piece, error);
-        throw error;
+        throw await afterFailedCopy(ctx, move, piece, error, false);
       });
   },
 });
@@ -74,8 +59,8 @@ async function copyAll(ctx: HostContext, move: Move, pieces: Piece[]): Promise<v
   for (const piece of pieces)
     await completeCopy(ctx, move, piece).catch(async (error: unknown) => {
       if (!isAppError(error) || error.code !== 'DISK-COPY') throw error;
-      await freeFullDisk(ctx, move, piece, error);
-      throw (await processOf(ctx, node)) ? ranMeanwhile(node) : error;
+      const reported = await afterFailedCopy(ctx, move, piece, error, true);
+      throw (await processOf(ctx, node)) ? ranMeanwhile(node) : reported;
     });
   const against = await occupants(ctx, move, pieces);
   if (against.length > 0) throw refusalOf(against);
@@ -93,6 +78,7 @@ export const moveFiles = hostAction<Move>({
   needs: () => [{ programs: ['cmp', 'flock', 'stdbuf', 'timeout', 'xargs'] }],
   async preflight(ctx, move) {
     const remote = await hostOf(ctx);
+    await requireSameDisks(remote, move);
     // The stored plans of earlier versions have no step that completes the searches.
     const isLastChance = ctx.runId && stepsOf(ctx.plan, inspectMove).length === 0;
     const pieces = await piecesAt(remote, move, 'unmoved');
@@ -104,11 +90,15 @@ export const moveFiles = hostAction<Move>({
       ...pieces.map((piece) => commands.switchCommand(id, piece)),
     ],
   }),
-  check: async (ctx, move) =>
-    (await piecesAt(ctx, move, 'moved')).length === move.pieces.length ? 'done' : 'needed',
+  async check(ctx, move) {
+    // Without its disk, a half-switched directory looks moved.
+    await requireSameDisks(ctx, move);
+    return (await piecesAt(ctx, move, 'moved')).length === move.pieces.length ? 'done' : 'needed';
+  },
   async apply(ctx, move) {
     const { id, node } = move;
     if (await processOf(ctx, node)) throw ranMeanwhile(node);
+    await requireSameDisks(ctx, move);
     const begun = await piecesAt(ctx, move, 'switching');
     for (const piece of begun) {
       const seen = (await runLong(ctx, commands.writtenSinceCommand(id, piece), 'list the files')).trim();

@@ -10,6 +10,7 @@ import type { Finding } from '@/lib/core/finding';
 import { isSystemPath } from '@/lib/operations/metadata-backup/follow-links';
 import type { HostContext } from '@/lib/runs/action';
 import * as say from './findings';
+import { notAtBoot } from './mount-findings';
 import type { NodeStorage, Used } from './storage';
 
 interface Place {
@@ -18,8 +19,10 @@ interface Place {
   /** Of the file system that holds the path, or would hold it. */
   device: string;
   type: string;
-  /** `fixed`: it cannot be renamed, or holds Deck's own files. */
-  is(flag: 'directory' | 'link' | 'fixed'): boolean;
+  /** Its mount point. */
+  mount: string;
+  /** `fixed`: it cannot be renamed, or holds Deck's own files. `by-hand`: nothing is known to mount it at boot. */
+  is(flag: 'directory' | 'link' | 'fixed' | 'by-hand'): boolean;
 }
 
 export const tidied = (path: string): string => posix.normalize(path.trim()).replace(/(.)\/$/, '$1');
@@ -31,12 +34,15 @@ export const isUsable = (path: string): boolean =>
 export async function placeOf(remote: HostContext, path: string): Promise<Place> {
   const command = shell`p=${path}; r=$(readlink -m -- "$p"); d=$r; while [ ! -e "$d" ]; do d=$(dirname "$d"); done
 printf '%s\\n' "$r"; stat -c %d "$d" && stat -f -c %T "$d" || exit 1
+m=$(r=$r awk '{gsub(/\\\\040/, " ", $2)} index(ENVIRON["r"] "/", $2 "/") == 1 && length($2) > length(m) {m = $2} END {print m ? m : "/"}' /proc/self/mounts)
+printf '%s\\n' "$m"
+[ "$m" = / ] || findmnt -s "$m" >/dev/null || systemctl is-enabled "$(systemd-escape -p --suffix=mount "$m")" 2>/dev/null | grep -qx enabled || echo by-hand
 [ ! -d "$r" ] || echo directory; [ ! -L "$p" ] || echo link
 [ -w "$r/.." ] && ! grep -qF " $r " /proc/self/mounts && ! ls -A "$r" | grep -qF .deck- || echo fixed`;
-  const [real = path, device = '', type = '', ...flags] = (
+  const [real = path, device = '', type = '', mount = '', ...flags] = (
     await run(remote, command, `inspect ${path}`)
   ).split('\n');
-  return { path, real, device, type, is: (flag) => flags.includes(flag) };
+  return { path, real, device, type, mount, is: (flag) => flags.includes(flag) };
 }
 
 /** Checks that a new place is not part of a directory in use, and is on a disk that helps. */
@@ -48,7 +54,13 @@ export function placeFindings({ node }: NodeStorage, present: Place, to: Place, 
   if (clash) return [say.taken(node, to.path, clash.path)];
   if (to.type === 'tmpfs' && present.type !== 'tmpfs') return [say.inMemory(node, to.path)];
   if (isTemporary(to.real)) return [say.temporary(node, to.path)];
-  return to.device === present.device ? [say.sameDisk(node, present.path, to.path)] : [];
+  return [
+    ...(to.device === present.device ? [say.sameDisk(node, present.path, to.path)] : []),
+    // ZFS mounts its file systems itself.
+    ...(to.mount !== present.mount && to.type !== 'zfs' && to.is('by-hand')
+      ? [notAtBoot(node, to.mount)]
+      : []),
+  ];
 }
 
 /** Returns the names of a directory's entries that lead to other directories in use. */
@@ -105,8 +117,9 @@ export async function pieceOf(
   const links = isWhole ? 'directory' : isStore(parameter) ? 'entries' : 'none';
   const except = only ? [] : [...new Set([...nested, ...kept])];
   const rivals = used.filter((each) => !only || !joined.includes(each) || each.parameter === parameter);
+  const { mount } = replacesLink ? await placeOf(remote, posix.dirname(target)) : to;
   return {
-    piece: { named, from: from.real, to: target, ...(only && { only }), except, links, replacesLink },
+    piece: { named, from: from.real, to: target, ...(only && { only }), except, links, replacesLink, mount },
     findings: [
       ...(replacesLink ? [] : placeFindings(storage, from, to, rivals)),
       ...(nested.length > 0 && !only ? [say.staying(nested.map((name) => `${named}/${name}`))] : []),
