@@ -27,8 +27,8 @@ export const tableChecks = {
   'read-failed': {
     name: { en: 'Tables cannot be read', zh: '表无法读取' },
     explanation: {
-      en: 'Deck’s regular query of a table failed twice, although all data nodes are running.',
-      zh: '所有数据节点均在运行，但 Deck 对某张表的定期查询连续两次失败。',
+      en: 'Deck’s regular query of a table failed twice, although the running data nodes should have all its chunks.',
+      zh: '运行中的数据节点本应拥有全部 chunk，但 Deck 对某张表的定期查询连续两次失败。',
     },
     remedy: {
       en: 'Read the logs of the listed nodes, and check that their disks are mounted. If files are lost, repair the replicas or restore a table backup.',

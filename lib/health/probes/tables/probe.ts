@@ -4,10 +4,12 @@ import { probeNote } from '@/lib/cluster/records/probe-notes';
 import { monitoredCluster, type ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { isAppError } from '@/lib/core/errors';
 import type { ProbeOutcome } from '@/lib/monitoring/probes/results';
+import { observedState } from '@/lib/monitoring/state/observed';
 import { statusHub } from '@/lib/monitoring/status/hub';
 import { statusOf } from '@/lib/monitoring/status/status';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
 import { hasTablets } from '@/lib/protocols/dolphindb/table-probes';
+import { serviceOf } from '@/lib/state/service';
 import { forgetList, listDatabases, recentList } from './listing';
 import { type Listing, missingData } from './missing';
 import { type NodeError, onEach, type Reader, withReaders } from './readers';
@@ -21,6 +23,14 @@ function isSettled(clusterId: string): boolean {
   const { nodes = [], leaderSince = 0 } = statusOf(clusterId) ?? {};
   const changes = nodes.flatMap(({ witnessed, since }) => (witnessed ? since : []));
   return [leaderSince, ...changes].every((at) => Math.abs(Date.now() - at) > SETTLE_MS);
+}
+
+/** Whether the missing nodes are known to be out, and the others have every chunk. */
+async function shouldServe(clusterId: string, missing: string[]): Promise<boolean> {
+  const { failing: _, ...state } = await observedState(clusterId);
+  const isOut = (alias: string): boolean =>
+    state.nodes.some((node) => node.alias === alias && node.inContact === 'no');
+  return missing.every(isOut) && serviceOf(state).reads === 'yes';
 }
 
 /** Changes with a restart, an election, or a node that has lost its partitions. */
@@ -68,7 +78,9 @@ async function probe(
       ? [asGap(rejected.error), await probeMissing(cluster)]
       : unasked.slice(0, 1).map(({ error }) => asGap(error));
   }
-  const isWhole = absent.length === 0 && open.length === readers.length && (full || isSettled(cluster.id));
+  const isSteady = open.length === readers.length && (full || isSettled(cluster.id));
+  const missing = absent.map(({ alias }) => alias);
+  const isWhole = isSteady && (missing.length === 0 || (await shouldServe(cluster.id, missing)));
   if (full) forgetList(cluster.id);
   const state = `${isWhole} ${await stateOf(cluster.id, holds)}`;
   const { at, databases } = await recentList(cluster.id, state, () => listDatabases(open));
@@ -76,7 +88,7 @@ async function probe(
     { problems: [], gaps: unasked.map(({ alias, error }) => ({ subject: alias, why: error.text })) },
     await probeMissing(cluster, { at, holds, databases: databases.map(({ path }) => path) }),
     await probeReads(cluster.id, open, databases, { full, isWhole }).catch(asGap),
-    await probeWrites(cluster.id, open, isWhole),
+    await probeWrites(cluster.id, open, isWhole && missing.length === 0),
   ];
 }
 

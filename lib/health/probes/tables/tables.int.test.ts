@@ -1,8 +1,11 @@
-import { beforeAll, describe, expect, test, vi } from 'vitest';
+import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { processesOf } from '@/e2e/support/hosts';
 import { readDataState } from '@/lib/cluster/backup-files/data-state';
 import { probeNote } from '@/lib/cluster/records/probe-notes';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { freshState } from '@/lib/cluster/state/fresh';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
+import * as observed from '@/lib/monitoring/state/observed';
 import { operate } from '@/lib/operations/start-stop/operation';
 import { db } from '@/lib/platform/db/client';
 import { heldCounts } from '@/lib/protocols/dolphindb/chunk-census';
@@ -100,8 +103,19 @@ describe('a cluster', () => {
     expect(await db().auditEntry.count({ where: { action: { contains: 'write-probe' } } })).toBe(2);
   });
 
-  test('takes a stopped data node for a gap, and notices that it returns empty', async () => {
+  test('reports an unreadable table while a data node is stopped, if the other should serve it', async () => {
     await run('stop', ['datanode1']);
+    const state = await freshState(await resolveCluster(clusterId));
+    const spy = vi.spyOn(observed, 'observedState').mockResolvedValue(state);
+    onTestFinished(() => spy.mockRestore());
+    expect((await probe(true)).problems).toEqual([]);
+    await inChunks(1, 'mv b/7 ../aside');
+    expect((await probe(true)).problems).toMatchObject([{ rule: 'read-failed', names: ['dfs://b/t'] }]);
+    await inChunks(1, 'mv ../aside b/7');
+    expect((await probe(true)).problems).toEqual([]);
+  });
+
+  test('takes a stopped data node for a gap, and notices that it returns empty', async () => {
     expect(await probe()).toMatchObject({ problems: [], gaps: [{ subject: 'datanode1' }] });
     await inChunks(0, 'cd ../.. && mv storage unmounted');
     await askNode(addresses[0], 8800, 'startDataNode(["datanode1"])\n1');
