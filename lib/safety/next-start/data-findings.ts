@@ -59,8 +59,8 @@ export function dataFindings(start: NextStart, isOlder: boolean): Finding[] {
       zh: `${alias} 在 ${address} 上的所列目录已被替换。Deck 未能在节点停止后查看原目录，无法判断现有目录是否包含最后写入的数据。`,
       ...of(isUnproven ? stale : []),
       remedy: {
-        en: 'Put the original directories back. Confirm only if the copy was made after the node had stopped.',
-        zh: '请放回原目录。只有确定这份数据是在节点停止之后复制的，才可确认。',
+        en: 'Keep both copies, and find out which one the node wrote to last. If it is the original, stop the node and put that back. Confirm only if the node last wrote to the replacement, or if that was made after the node had stopped.',
+        zh: '请保留两份数据，并查明节点最后写入的是哪一份。若是原目录，请停止节点后将其放回。只有节点最后写入的是现有目录，或现有目录是在节点停止之后复制的，才可确认。',
       },
     }),
     finding.error('RESTORE-STORAGE-MOVED', {
