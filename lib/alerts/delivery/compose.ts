@@ -37,6 +37,8 @@ export interface NoticeItem {
     isPast: boolean;
     others: Pick<NoticeItem, 'rule' | 'subject'>[];
     affectedMs?: Affected | undefined;
+    /** It is good news, or somebody is dealing with it. Nobody is mentioned. */
+    isCalm?: boolean;
   };
 }
 
@@ -60,6 +62,7 @@ const related = 5;
 
 const over: Text = { en: 'resolved', zh: '已恢复' };
 const repeated: Text = { en: ', not acknowledged', zh: '，仍未确认' };
+const remains: Text = { en: 'Another problem remains: ', zh: '仍有其他问题：' };
 const seenWord: Text = { en: 'Observed', zh: '观测值' };
 const remedyWord: Text = { en: 'What to do', zh: '处理建议' };
 const sinceWord: Text = { en: 'Since', zh: '发生时间' };
@@ -70,12 +73,13 @@ const alsoWord: Text = { en: 'Related alerts', zh: '相关告警' };
 const dotted = (...parts: (string | undefined)[]): string => parts.filter(Boolean).join(' · ');
 
 /** A problem that has no part in the effect states it without a label. */
-function effectOn({ summary, effect }: NoticeItem, locale: Locale): string | undefined {
+function effectOn({ event, summary, effect }: NoticeItem, locale: Locale): string | undefined {
   const known = summary && effect?.kind !== 'unknown' ? effect?.headline : undefined;
   const own = summary?.effect;
   const isOthersOutage = effect && own && harmsClients(effect) && !harmsClients(own);
   const text = own && !isOthersOutage ? effectText(own) : known;
-  return text && pick(text, locale).replace(/[.。]$/, '');
+  const lead = event === 'cleared' && effect && harmsClients(effect) ? pick(remains, locale) : '';
+  return text && lead + pick(text, locale).replace(/[.。]$/, '');
 }
 
 const nameOf = ({ rule, subject }: Pick<NoticeItem, 'rule' | 'subject'>, locale: Locale): string =>
@@ -174,7 +178,9 @@ export function composeNotice(items: NoticeItem[], locale: Locale, link: string,
     message: pick(item.message, locale),
     remedy: pick(item.remedy ?? checks[item.rule].remedy, locale),
   }));
-  const isUrgent = current.some(({ event, severity }) => event === 'raised' && severity === 'critical');
+  const isUrgent = current.some(
+    ({ event, severity, summary }) => event === 'raised' && severity === 'critical' && !summary?.isCalm,
+  );
   return { subject, text, outline, isUrgent, body: { ...envelope(sentAt), subject, text, link, alerts } };
 }
 

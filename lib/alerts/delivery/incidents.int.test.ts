@@ -2,13 +2,12 @@
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { observedState } from '@/lib/monitoring/state/observed';
 import type { NodeHealth, NodeStatus } from '@/lib/monitoring/status/types';
-import { queueReport } from '@/lib/platform/announcements/announce';
-import { type Routing, routingOf } from '@/lib/platform/announcements/routing';
+import type { Routing } from '@/lib/platform/announcements/routing';
 import { db } from '@/lib/platform/db/client';
 import { type HttpSink, httpSink } from '@/lib/testing/alerts/http-sink';
 import { node } from '@/lib/testing/alerts/observations';
 import { smtpFake } from '@/lib/testing/alerts/smtp-fake';
-import { eventOf, inShort, stateAt } from '@/lib/testing/alerts/story';
+import { addWebhook, eventOf, inShort, stateAt } from '@/lib/testing/alerts/story';
 import { newCluster } from '@/lib/testing/runs/database';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import type { Preset } from '../channels/channel-schemas';
@@ -57,17 +56,7 @@ afterEach(async () => {
 });
 
 const webhook = (preset: Preset, name = 'ops', routing: Partial<Routing> = {}) =>
-  createChannel(
-    {
-      ...common,
-      kind: 'webhook',
-      name,
-      preset,
-      url: `${sink.url}?${clusterId}`,
-      routing: routingOf({ routing }),
-    },
-    anna,
-  );
+  addWebhook(`${sink.url}?${clusterId}`, preset, name, routing);
 
 /** Plays steps such as "0 =stopped d1 h2", "30 +node-down d1" or only a second, and returns the messages in that form. */
 async function play(story: string): Promise<string[]> {
@@ -151,7 +140,7 @@ test.each([
   [
     'a node that dies again before the all-clear',
     `${ONE_DOWN}, 20 =running d1, 35 -node-down d1, 75 =stopped d1, 85, 90 +node-down d1, 100 =running d1, 115 -node-down d1, 390, 400`,
-    ['15 +node-down d1', '400 -node-down d1'],
+    ['15 +node-down d1', '90 +node-down d1', '400 -node-down d1'],
   ],
   [
     'a rule that is turned off while the node is down',
@@ -223,6 +212,29 @@ test.each([
   expect(await play('1400')).toHaveLength(1);
 });
 
+test('a relapse clears the acknowledgement, and gets its own next step', async () => {
+  await webhook('slack');
+  await play('0 =stopped d1 d2, 15 +node-down d1');
+  await acknowledgeIncident((await openIncidents()).incidents[0].id, anna);
+  await play('20 =running d1 d2, 35 -node-down d1, 50 =unresponsive d1 d2, 65 +node-down d1, 85, 90');
+  expect((await openIncidents()).incidents).toMatchObject([{ acknowledgedBy: undefined }]);
+  expect(bodies.map((body) => /OUTAGE.*cluster: (\w+)/s.exec(body)?.[1])).toEqual([
+    'Start',
+    'Wait',
+    'Restart',
+  ]);
+});
+
+test('good news mentions nobody, and the end of another problem is no all-clear', async () => {
+  await webhook('slack', 'ops', { mentions: ['U1234567'] });
+  await play(
+    '0 +memory-high d3, 10 =stopped d1 d2, 25 +node-down d1, 40 -memory-high d3, 50 =running d2, 100',
+  );
+  expect(bodies[2]).toContain('[resolved] Another problem remains: ');
+  expect(bodies[3]).toContain('Redundancy lost');
+  expect(bodies.map((body) => body.includes('<@U1234567>'))).toEqual([false, true, false, false]);
+});
+
 test('a silence of node-down covers its updates and crash loops, but not an outage', async () => {
   await webhook('slack');
   await play(ONE_DOWN);
@@ -281,17 +293,4 @@ test('channels that share a robot share its limit, and take turns', async () => 
     '5 +memory-high d3',
     '10 +node-down d2',
   ]);
-});
-
-test('reports that are due together share messages, each whole and with its link', async () => {
-  const id = await webhook('wecom');
-  const message = { en: 'x'.repeat(600), zh: '' };
-  await db().reportSchedule.create({ data: { clusterId, settings: {}, dueAt: second(-1) } });
-  for (const path of ['/r1', '/r2', '/r3'])
-    await queueReport(db(), id, { event: 'health.report', title: { en: 'Report', zh: '' }, message, path });
-  await deliverDue(second(100));
-  expect(sink.posted).toEqual([]);
-  await db().reportSchedule.deleteMany();
-  for (const at of [110, 120]) await deliverDue(second(at));
-  expect(sink.posted.map(({ body }) => body.match(/x{600}(\\n)+http[^\\]+\/r\d/g)?.length)).toEqual([2, 1]);
 });

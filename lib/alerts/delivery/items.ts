@@ -43,6 +43,7 @@ function aboutIncident(item: NoticeItem, incident: Stored, now: Date): NoticeIte
           cause: cause?.title,
           isPast: !cause && open.length === 0,
           others: open.length > 0 ? others : [],
+          isCalm: incident.acknowledgedAt !== null || (course?.told.isBetter === true && !item.repeat),
         },
   };
 }

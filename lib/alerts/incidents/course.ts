@@ -38,7 +38,7 @@ export interface Moment {
 export interface Course {
   now: Standing;
   /** What the last message said. */
-  told: Standing & { at: number };
+  told: Standing & { at: number; isBetter?: boolean };
   news?: { kind: News; since: number } | undefined;
   /** The cause as it was told at the worst moment. */
   title?: Text | undefined;
@@ -47,6 +47,8 @@ export interface Course {
   nodes: string[];
   affectedMs: Affected;
   recoveredAt?: number | undefined;
+  /** It has recovered since the last message, if only for a moment. */
+  wasOver?: boolean;
   hasRelapsed: boolean;
   timeline: Moment[];
 }
@@ -97,6 +99,7 @@ export function advance(before: Course | undefined, { at, failedMs, ...now }: Si
       unknown: unknown + failedMs.unknown,
     },
     recoveredAt: isFailing ? undefined : Math.min(before?.recoveredAt ?? at, at),
+    wasOver: before?.wasOver === true || !isFailing,
     // A cause that repeats ends only after a quiet period of its own.
     hasRelapsed:
       !cause?.repeats &&
@@ -117,12 +120,18 @@ const titleOf = ({ now: { cause, effect }, title, worst }: Course): Text | undef
     ? cause.title
     : title;
 
-/** Only the first end of a wait is news. */
-export const asTold = (course: Course, at: number): Course => ({
+/** Only the first end of a wait is news, until a relapse. */
+export const asTold = (course: Course, at: number, isRelapse = false): Course => ({
   ...course,
   news: undefined,
   title: titleOf(course),
-  told: { ...course.now, at, hasStep: course.now.hasStep || course.told.hasStep },
+  wasOver: false,
+  told: {
+    ...course.now,
+    at,
+    hasStep: course.now.hasStep || (course.told.hasStep && !isRelapse),
+    isBetter: !isRelapse && gravity(course.now.effect) < gravity(course.told.effect) && !hasWorsened(course),
+  },
 });
 
 /** Returns whether the recovery has lasted long enough for an all-clear. */

@@ -13,8 +13,10 @@ const LABELS: Partial<Record<Effect['kind'], Text>> = {
 };
 
 /** Returns the effect on clients, led by a label that tells its kind at a glance. */
-export function effectText({ kind, headline }: Effect): Text {
-  const label = LABELS[kind];
+export function effectText({ kind, reads, writes, headline }: Effect): Text {
+  // Another incident may be causing an outage meanwhile.
+  const isBelied = kind === 'redundancy-lost' && (reads !== 'yes' || writes !== 'yes');
+  const label = isBelied ? undefined : LABELS[kind];
   return label ? { en: `${label.en}: ${headline.en}`, zh: `${label.zh}：${headline.zh}` } : headline;
 }
 

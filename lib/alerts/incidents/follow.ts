@@ -117,6 +117,7 @@ export async function followIncidents({ tx, clusterId, at, situation, worse }: R
     );
     if (!hasChanged && !worse.has(id)) continue;
     const isTold = hasNews || worse.has(id);
+    const isRelapse = worse.has(id) && incident.closedAt !== null;
     const isWorse = isTold && course !== undefined && hasWorsened(course);
     await tx.alertIncident.update({
       where: { id, clusterId },
@@ -125,7 +126,7 @@ export async function followIncidents({ tx, clusterId, at, situation, worse }: R
         isSettled,
         openedAt: new Date(Math.min(+openedAt, course?.timeline[0]?.at ?? +openedAt)),
         ...(course && {
-          course: (isTold ? asTold(course, +at) : course) as unknown as Prisma.InputJsonObject,
+          course: (isTold ? asTold(course, +at, isRelapse) : course) as unknown as Prisma.InputJsonObject,
         }),
         ...((isWorse || worse.has(id)) && unacknowledged),
       },

@@ -34,6 +34,8 @@ const isOfAvailability = (alert: Ruled): boolean => isOfNodes(alert) || isOfServ
 
 /** Deck may notice a cause and its effects this far apart. */
 const LAG_MS = 3 * 60_000;
+/** Faults that begin within this time share the blame. */
+const TOGETHER_MS = 30_000;
 
 export const courseOf = ({ course }: AlertIncident): Course | undefined =>
   (course as unknown as Course | null) ?? undefined;
@@ -74,11 +76,20 @@ const overlap = <T>(some: T[], others: T[]): boolean => some.some((each) => othe
 const faultsIn = (sample?: Sample): Cause[] =>
   sample?.incidents.filter(({ level }) => level !== 'info') ?? [];
 
+/** Returns the critical cause that began last. It has turned the earlier ones into an outage. */
+const lastStraw = (sample: Sample): Cause | undefined =>
+  sample.incidents
+    .filter(({ level }) => level === 'critical')
+    .reduce<Cause | undefined>(
+      (last, each) =>
+        !last || (each.since ?? sample.at) > (last.since ?? sample.at) + TOGETHER_MS ? each : last,
+      undefined,
+    );
+
 function causeOf(alert: Alert, sample: Sample | undefined, nodes: PlacedNode[]): Cause | undefined {
   const faults = faultsIn(sample);
-  if (faults.length === 0) return undefined;
-  if (isOfService(alert) && faults[0]?.level === 'critical') return faults[0];
-  return incidentBehind(occurrence(alert, nodes), faults, nodes);
+  if (!sample || faults.length === 0) return undefined;
+  return (isOfService(alert) && lastStraw(sample)) || incidentBehind(occurrence(alert, nodes), faults, nodes);
 }
 
 const nodesOf = (incident: Stored, nodes: PlacedNode[]): string[] => [
@@ -134,6 +145,8 @@ export function addsNews(alert: Alert, incident: Stored, { nodes, samples }: Sit
   const others = incident.alerts.filter(({ id }) => id !== alert.id);
   const course = courseOf(incident);
   const isMember = alert.incidentId === incident.id;
+  // People may have seen it recover, although no all-clear has gone out yet.
+  if (incident.closedAt && course?.wasOver && isOfAvailability(alert)) return true;
   // The course reports a changing effect, once the change has lasted.
   if (isMember && !isRecord(alert)) return !(course && isOfService(alert));
   if (others.every((other) => rankOf(alert) < rankOf(other))) return true;
@@ -174,7 +187,10 @@ export function sightingOf(incident: Stored, sample: Sample, nodes: PlacedNode[]
     open.some(
       (alert) => isOfAvailability(alert) && (isOfService(alert) || aliasesOf(alert, nodes).length === 0),
     );
-  const isOthersFault = first?.level !== 'critical' && sample.incidents[0]?.level === 'critical';
+  const last = lastStraw(sample);
+  const before = courseOf(incident)?.now.effect;
+  const hasPart = first?.level === 'critical' && (!before || harmsClients(before));
+  const isOthersFault = last && !causes.includes(last) && !hasPart;
   const share = isOthersFault ? 'redundancy-lost' : sample.effect.kind;
   const effect = { ...sample.effect, kind: matters ? share : ('none' as const) };
   const failed = (what: 'reads' | 'writes'): number =>

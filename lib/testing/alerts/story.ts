@@ -1,7 +1,10 @@
 // Translates between the steps of a story, such as "30 +node-down d1", and states, events and messages.
+import type { Preset } from '@/lib/alerts/channels/channel-schemas';
+import { createChannel } from '@/lib/alerts/channels/channels';
 import type { AlertEvent } from '@/lib/alerts/checks/judge';
 import { type AlertKind, alertKinds, checks, standardRule } from '@/lib/alerts/checks/list';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
+import { type Routing, routingOf } from '@/lib/platform/announcements/routing';
 import type { ClusterState } from '@/lib/state/types';
 import { stateOf, status } from './observations';
 
@@ -32,3 +35,23 @@ export function inShort(headline: string): string {
   const sign = headline.startsWith('[resolved]') ? '-' : '+';
   return [sign + kind, subject, headline.includes('] OUTAGE') && 'OUTAGE'].filter(Boolean).join(' ');
 }
+
+export const addWebhook = (
+  url: string,
+  preset: Preset,
+  name = 'ops',
+  routing: Partial<Routing> = {},
+): Promise<string> =>
+  createChannel(
+    {
+      kind: 'webhook',
+      enabled: true,
+      severity: 'info',
+      language: 'en',
+      name,
+      preset,
+      url,
+      routing: routingOf({ routing }),
+    },
+    { userName: 'anna' },
+  );
