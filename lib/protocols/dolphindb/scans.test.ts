@@ -6,6 +6,7 @@ import { DdbInt } from './client';
 import { budgeted, isPausing, pauseOf, SHARES } from './scan-budget';
 import { timerBesideScans } from './scan-time';
 import { openSession, type Session } from './session';
+import { noteListing } from './signs-of-life';
 import { scalar } from './values';
 
 const SCAN = 'select count(*) from getClusterChunksStatus()';
@@ -129,6 +130,15 @@ describe('slow scans', () => {
     const frozen = () => slowScan('frozen', 1e7, { isAlive: async () => false });
     expect(await timed(() => budgeted('frozen', 'replicas', frozen))).toEqual([5, 'DDB-TIMEOUT']);
     expect(isPausing('frozen', 'replicas')).toBe(false);
+  });
+
+  test('cause no pause if the leader dropped the node meanwhile', async () => {
+    const stalled = async () => {
+      setTimeout(() => noteListing('stalled', false), 9000);
+      await slowScan('stalled', 12_000);
+    };
+    expect(await timed(() => budgeted('stalled', 'replicas', stalled))).toEqual([12]);
+    expect(isPausing('stalled', 'replicas')).toBe(false);
   });
 
   test('do not count against an outer time limit', async () => {

@@ -6,6 +6,7 @@ import { EXPIRED, within } from './deadline';
 import { isDdbError } from './errors';
 import { repliesLate, usualDelayMs } from './reply-times';
 import { activeMeters, SLOW_MS } from './scan-time';
+import { wasDropped } from './signs-of-life';
 import { callTimeout } from './transport-errors';
 
 /** The shortest time limit. It grows to a multiple of the node's slowest recent scan. */
@@ -172,7 +173,10 @@ export async function queueScan(scan: Scan): Promise<DdbObj> {
     });
   } finally {
     signal.removeEventListener('abort', leave);
-    const busyMs = caller?.sentAt === undefined ? 0 : workIn(site, performance.now() - caller.sentAt);
+    const sentAt = caller?.sentAt;
+    // A stall must not put off the check that follows it.
+    const busyMs =
+      sentAt === undefined || wasDropped(site, sentAt) ? 0 : workIn(site, performance.now() - sentAt);
     for (const meter of meters) meter.end(site, busyMs);
   }
 }

@@ -7,6 +7,7 @@ const LISTING_MS = 8000;
 interface Signs {
   repliedAt?: number;
   listing?: { at: number; online: boolean };
+  droppedAt?: number;
 }
 
 const nodes = singleton('signs-of-life', () => new Map<string, Signs>());
@@ -23,7 +24,12 @@ export function noteReply(site: string): void {
 
 export function noteListing(site: string, online: boolean): void {
   signsOf(site).listing = { at: performance.now(), online };
+  if (!online) signsOf(site).droppedAt = performance.now();
 }
+
+/** Returns whether the leader has missed the node's heartbeats since, or just before, a time of `performance.now()`. */
+export const wasDropped = (site: string, since: number): boolean =>
+  (nodes.get(site)?.droppedAt ?? Number.NEGATIVE_INFINITY) > since - LISTING_MS;
 
 /** Returns when the node last answered a call of any kind, even with an error, as `performance.now()`. */
 export const lastReplyAt = (site: string): number | undefined => nodes.get(site)?.repliedAt;
