@@ -9,6 +9,8 @@ import { score, undelivered } from './score';
 
 const MINUTES = Number(process.env.ON_CALL_MINUTES ?? 0);
 
+const isChosen = ({ name }: HostScene): boolean => name.match(process.env.ON_CALL_SCENES ?? '') !== null;
+
 const calm = (seconds: number): HostScene => ({
   name: 'calm',
   causes: 0,
@@ -41,8 +43,8 @@ async function allScenes(shift: Shift): Promise<void> {
   await setTiming(DOCUMENTED);
   // A new cluster's risks are reported now.
   await shift.hold(120);
-  for (const scene of SCENES) await shift.play(scene);
-  for (const scene of FURTHER_SCENES) if (minutesLeft() > 4) await shift.play(scene);
+  for (const scene of SCENES.filter(isChosen)) await shift.play(scene);
+  for (const scene of FURTHER_SCENES.filter(isChosen)) if (minutesLeft() > 4) await shift.play(scene);
   if (minutesLeft() > 0) await shift.play(calm(60 * Math.max(0, minutesLeft() - 2.5)));
   process.stdout.write(HEADER + report(shift.record));
   expect(score(shift.record).flatMap(({ misses }) => misses)).toEqual([]);
