@@ -18,7 +18,7 @@ vi.mock('node:crypto', async (original) => ({
 
 /** Each kind of fault occurs on one layout. */
 const SHORT_DAYS = [
-  /^(stalls|rolling restart|dead controllers|host off, then a dead node)$/,
+  /^(stalls|rolling restart|one node stopped|dead controllers|host off, then a dead node)$/,
   /^(hung data nodes|dead agent|slow nodes|read-only disk)$/,
   /^(crash loop|flapping host|host off|swapping|damaged table|(outage|planned stop), and Deck restarts)$/,
 ];

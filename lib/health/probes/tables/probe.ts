@@ -28,9 +28,13 @@ function isSettled(clusterId: string): boolean {
 /** Whether the missing nodes are known to be out, and the others have every chunk. */
 async function shouldServe(clusterId: string, missing: string[]): Promise<boolean> {
   const { failing: _, ...state } = await observedState(clusterId);
-  const isOut = (alias: string): boolean =>
-    state.nodes.some((node) => node.alias === alias && node.inContact === 'no');
-  return missing.every(isOut) && serviceOf(state).reads === 'yes';
+  // Queries go to a stopped node until the leader misses its heartbeats.
+  const out = state.nodes.filter(
+    ({ inContact, since = 0 }) => inContact === 'no' && state.at - since > SETTLE_MS,
+  );
+  return (
+    missing.every((alias) => out.some((node) => node.alias === alias)) && serviceOf(state).reads === 'yes'
+  );
 }
 
 /** Changes with a restart, an election, or a node that has lost its partitions. */
