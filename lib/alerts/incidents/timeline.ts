@@ -1,3 +1,4 @@
+import { actorName } from '@/lib/core/format/actor-name';
 import type { Text } from '@/lib/core/text';
 import { type AlertKind, checks } from '../checks/list';
 import { subjectLabel } from '../words';
@@ -10,6 +11,7 @@ const moment = (at: Date | null, text: Text): Moment[] => (at ? [{ at: at.getTim
 /** Returns what the state showed, together with the alerts and the acknowledgement, oldest first. */
 export function timelineOf(incident: Stored): IncidentView['timeline'] {
   const { alerts, openedAt, closedAt, acknowledgedAt, acknowledgedBy } = incident;
+  const by = actorName(acknowledgedBy ?? '');
   const moments = [
     ...(courseOf(incident)?.timeline ?? []),
     ...alerts.flatMap(({ rule, subject, raisedAt }) => {
@@ -19,7 +21,7 @@ export function timelineOf(incident: Stored): IncidentView['timeline'] {
         zh: `告警：${zh} ${subjectLabel(subject).zh}`.trim(),
       });
     }),
-    ...moment(acknowledgedAt, { en: `Acknowledged by ${acknowledgedBy}`, zh: `${acknowledgedBy} 已确认` }),
+    ...moment(acknowledgedAt, { en: `Acknowledged by ${by.en}`, zh: `${by.zh} 已确认` }),
     ...moment(closedAt, { en: 'Resolved', zh: '已恢复' }),
   ];
   if (moments.every(({ at }) => at > +openedAt))
