@@ -22,12 +22,12 @@ import {
   unexplainedFailures,
   unlistedHosts,
 } from './faults';
-import { HOST_TITLES } from './host-titles';
+import { blockedTitle, HOST_TITLES, sudoTitle } from './host-titles';
 import { isKeptDown } from './scope';
 import { serviceOf } from './service';
 import { instabilitiesOf, isFlap, slowNodes, unstableNodes } from './stability';
 import type { ClusterState, HostState, NodeCondition, NodeState, SkippedWork } from './types';
-import { fewHosts, fewNodes, type Names, names } from './wording';
+import { fewHosts, fewNodes, names } from './wording';
 
 export interface Found {
   cause: Cause;
@@ -45,11 +45,6 @@ export interface Found {
 
 /** Returns those of these nodes that are out of service, and that no earlier cause explains. */
 type Claim = (nodes: NodeState[]) => NodeState[];
-
-const sudoTitle = ({ en, zh }: Names): Text => ({
-  en: `${en} rejected Deck’s sudo password`,
-  zh: `${zh} 拒绝了 Deck 的 sudo 密码`,
-});
 
 const UNMANAGED: Text = {
   en: 'Deck cannot check, start, stop or back up anything there.',
@@ -91,9 +86,11 @@ function* hostFaults(state: ClusterState, claim: Claim): Iterable<Found> {
     const nodes = claim(
       nodesAt(state, hosts).filter(({ condition }) => !onlyDeck || condition === 'unknown'),
     );
+    const blocked = cause === 'host-cut-off' ? nodesAt(state, hosts).filter((node) => node.blocked) : [];
+    const title = (hosts.every(rejectsSudo) ? sudoTitle : HOST_TITLES[cause])(fewHosts(hosts));
     yield {
       cause,
-      title: (hosts.every(rejectsSudo) ? sudoTitle : HOST_TITLES[cause])(fewHosts(hosts)),
+      ...(blocked.length > 0 ? { title: blockedTitle(fewNodes(blocked)), level: 'critical' } : { title }),
       hosts,
       nodes,
       notes: isSilent ? [UNMANAGED] : [],

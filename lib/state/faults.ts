@@ -41,6 +41,7 @@ export function faultOf(state: ClusterState, host: HostState): HostFault | undef
   if (access === 'unreachable') return seenByPeers === 'yes' ? 'host-hidden' : 'host-unreachable';
   if (host.emptied) return 'host-emptied';
   if (host.cutOff) return 'host-cut-off';
+  if (state.nodes.some((node) => node.blocked && node.host === host.address)) return 'host-cut-off';
   // Its peers do not see a host whose nodes are stopped either.
   if (seenByPeers === 'no' && nodesAt(state, [host]).some((node) => isAlive(node) && node.inContact === 'no'))
     return 'host-cut-off';

@@ -26,3 +26,13 @@ export const HOST_TITLES: Record<HostFault, (hosts: Names) => Text> = {
     zh: `Deck 无法通过 SSH 登录 ${zh}`,
   }),
 };
+
+export const sudoTitle = ({ en, zh }: Names): Text => ({
+  en: `${en} rejected Deck’s sudo password`,
+  zh: `${zh} 拒绝了 Deck 的 sudo 密码`,
+});
+
+export const blockedTitle = ({ en, zh }: Names): Text => ({
+  en: `Other hosts of the cluster cannot connect to ${en}`,
+  zh: `集群的其他主机无法连接 ${zh}`,
+});

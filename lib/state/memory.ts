@@ -5,6 +5,7 @@ import { isServing } from './condition';
 import { hostsWith, nodesAt, unexplainedFailures } from './faults';
 import { fails, serviceOf } from './service';
 import type { ClusterState, Memory, NodeState, Streak } from './types';
+import { aliasesOf } from './wording';
 
 /** A streak ends after this long without a failure. */
 const QUIET_MS = 5 * 60_000;
@@ -107,6 +108,8 @@ export function remember(before: Memory | undefined, state: ClusterState, given:
     at,
     leader: leader ?? before?.leader,
     nodes,
+    cannotStore: aliasesOf(state.nodes.filter((node) => node.cannotStore || node.mayNotStore)),
+    blocked: aliasesOf(state.nodes.filter((node) => node.blocked)),
     reads: ofCluster('reads', served(service.reads)),
     writes: ofCluster('writes', served(service.writes)),
     elections: ofCluster('elections', isElected && !hasLostLeader ? 'blip' : 'good'),

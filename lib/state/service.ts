@@ -15,7 +15,11 @@ function bounds({ nodes }: ClusterState, counts: (node: NodeState) => Answer): [
 function readsWith(state: ClusterState, up: Counted): Availability {
   const { nodes, replicas } = state;
   if (!nodes.some((node) => holdsData(node) && up.has(node.alias))) return 'no';
-  if (replicaMargin(state, up) > 0) return 'yes';
+  if (replicaMargin(state, up) > 0) {
+    const blocked = nodes.flatMap((node) => (node.blocked ? node.alias : []));
+    const reached = (): Counted => new Map([...up].filter(([alias]) => !blocked.includes(alias)));
+    return blocked.length === 0 || replicaMargin(state, reached()) > 0 ? 'yes' : 'partial';
+  }
   return replicas?.every(({ holders }) => !holders.some((alias) => up.has(alias))) ? 'no' : 'partial';
 }
 
@@ -29,7 +33,9 @@ function writesWith(state: ClusterState, up: Counted): Availability {
   // A node that cannot write stays online, so it fails every transaction in which it takes part.
   const areAllOnline = online.length === state.nodes.filter(holdsData).length;
   if (areAllOnline && factorMargin(state, writable, false) === 0) return 'no';
-  return stuck.length === 0 && writeMargin(state, up) > 0 ? 'yes' : 'partial';
+  if (stuck.length > 0 || online.some(({ blocked }) => blocked) || writeMargin(state, up) === 0)
+    return 'partial';
+  return state.nodes.some(({ alias, mayNotStore }) => mayNotStore && up.has(alias)) ? 'unknown' : 'yes';
 }
 
 const writeMargin = (state: ClusterState, up: Counted): number =>
@@ -59,8 +65,9 @@ export function serviceOf(state: ClusterState): Service {
     const given = (up: Counted): Availability => (hasLeader(up) ? rule(state, up) : 'no');
     const worst = given(certain);
     if (worst !== given(possible)) return 'unknown';
-    if (worst !== 'yes') return worst;
+    if (fails(worst)) return worst;
     if (failure) return 'partial';
+    if (worst === 'unknown') return worst;
     return state.nodes.some(({ alias, mayBeEmpty }) => mayBeEmpty && possible.has(alias)) ? 'unknown' : 'yes';
   };
   const reads = availability(readsWith, state.failing?.reads);

@@ -83,6 +83,10 @@ export interface NodeState {
   startProblem?: { message: Text; remedy?: Text; mayNeedRebuild?: true };
   /** It cannot write to its volumes, redo logs or metadata. */
   cannotStore?: boolean;
+  /** It could not when Deck last looked, and Deck cannot look now. */
+  mayNotStore?: boolean;
+  /** A data node in contact with the leader, whose port some serving host cannot reach. */
+  blocked?: boolean;
   /** It runs without chunks that it had, although the leader may still list them. */
   lacksChunks?: boolean;
   version?: string;
@@ -179,6 +183,9 @@ export interface Memory {
   /** Changes of leader, and failed test queries, that no node's failure explains. */
   elections?: Streak;
   probes?: Streak;
+  /** The aliases of the nodes last seen with these faults. */
+  cannotStore?: string[];
+  blocked?: string[];
 }
 
 export interface ClusterState {
@@ -202,7 +209,7 @@ export interface ClusterState {
   hasBadReplicas?: boolean;
   /** Why Deck's latest real read or write failed. */
   failing?: { reads?: Text; writes?: Text };
-  /** Only the incidents, the effect and the advice read it. No guard does. */
+  /** Only the incidents, the effect and the advice read it. A guard observes afresh. */
   memory?: Memory;
   unfinished: Unfinished[];
   /** A run beside which nodes may be started is `background`. */

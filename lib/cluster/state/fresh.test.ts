@@ -7,7 +7,12 @@ import { caseOf } from '@/lib/testing/case';
 import { knownCluster } from '@/lib/testing/operations/known';
 import { freshState } from './fresh';
 
-const { findLeader, connect } = vi.hoisted(() => ({ findLeader: vi.fn(), connect: vi.fn() }));
+const { findLeader, connect, askPeers, probeNote } = vi.hoisted(() => ({
+  findLeader: vi.fn(),
+  connect: vi.fn(),
+  askPeers: vi.fn(),
+  probeNote: vi.fn(),
+}));
 vi.mock('@/lib/protocols/dolphindb/leader', () => ({ findLeader }));
 vi.mock('@/lib/inventory/hosts/connections', () => ({ sharedConnection: connect }));
 vi.mock('@/lib/cluster/installations/sessions/open-node', () => ({ openNode: connect }));
@@ -15,7 +20,8 @@ vi.mock('@/lib/cluster/installations/sessions/version', () => ({ versionOf: asyn
 vi.mock('@/lib/cluster/installations/process/processes', () => ({ processesOf: async () => [] }));
 vi.mock('./recorded', () => ({ recordedState: async () => soundState(cluster.spec) }));
 vi.mock('./unfinished', () => ({ refreshUnfinished: async () => undefined }));
-vi.mock('./peers', () => ({ askPeers: async () => new Map() }));
+vi.mock('./peers', () => ({ askPeers }));
+vi.mock('@/lib/cluster/records/probe-notes', () => ({ probeNote }));
 vi.mock('./emptied', () => ({ withEmptied: (_: unknown, state: unknown) => state }));
 
 const { cluster } = caseOf(knownCluster(), {}, {});
@@ -41,6 +47,8 @@ const review = (asked = controllers, afterElection = false): Promise<unknown[]> 
 
 beforeEach(() => {
   findLeader.mockReset();
+  probeNote.mockReset();
+  askPeers.mockResolvedValue(new Map());
   connect.mockResolvedValue({ close: () => undefined });
 });
 
@@ -56,6 +64,18 @@ test('the safety rules of a review share it too, and ask for themselves in a run
   const seen = await withSnapshot(() => freshState(cluster).then(() => seenOrAsked(controllers)));
   expect(seen.leader?.alias).toBe('controller1');
   expect((await seenOrAsked(controllers)).leader?.alias).toBe('controller2');
+});
+
+test.each([
+  [['agent1'], 'no'],
+  [['agent1', 'datanode1'], 'yes'],
+])('a node that was blocked counts only if its peers reach it again: %j', async (listening, inContact) => {
+  leaders(1);
+  const { host } = cluster.spec.nodes.find(({ alias }) => alias === 'datanode1');
+  probeNote.mockResolvedValue({ blocked: ['datanode1'] });
+  askPeers.mockResolvedValue(new Map([[host, { seen: 'yes', listening }]]));
+  const { nodes } = await freshState(cluster);
+  expect(nodes.find(({ alias }) => alias === 'datanode1')).toMatchObject({ inContact });
 });
 
 test('other controllers than the recorded ones are asked themselves', async () => {

@@ -20,6 +20,7 @@ import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
 import { repliesLate } from '@/lib/protocols/dolphindb/reply-times';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { ClusterState } from '@/lib/state/types';
+import { withBlocked } from './blocked';
 import { withEmptied } from './emptied';
 import { type HostEvidence, listedOnline, withEvidence } from './evidence';
 import { askPeers } from './peers';
@@ -146,6 +147,6 @@ export function freshState(cluster: ResolvedCluster): Promise<ClusterState> {
       isStale ? await takeSnapshot(controllersOf(cluster)) : view,
       hosts.map((host) => ({ ...host, peers: peers.get(host.address) })),
     );
-    return withEmptied(cluster, state);
+    return withEmptied(cluster, await withBlocked(cluster, state));
   });
 }

@@ -2,6 +2,7 @@
 import { sha256 } from '@/lib/core/sha256';
 import { type Readiness, sightingsOf } from '@/lib/monitoring/probes/sightings';
 import { digestOf, type Outlook } from '@/lib/safety/next-start/outlook';
+import { blockedFrom } from './peers';
 import { STRAY_HOLD } from './start-files';
 import { writeProblems } from './start-problems';
 
@@ -42,6 +43,7 @@ export function noteReadiness(
   outlooks: Outlook[],
   outputs: (string | undefined)[],
   at: number,
+  closedPaths: string[] = [],
 ): void {
   const sightings = sightingsOf(clusterId);
   sightings.readiness = new Map(
@@ -49,7 +51,8 @@ export function noteReadiness(
       const { alias } = outlook.node;
       const output = outputs[index];
       if (outlook.error || output === undefined) return [];
-      return [[alias, readinessOf(outlook, output, at, sightings.readiness.get(alias))]];
+      const readiness = readinessOf(outlook, output, at, sightings.readiness.get(alias));
+      return [[alias, { ...readiness, blockedFrom: blockedFrom(closedPaths, alias) }]];
     }),
   );
 }

@@ -63,6 +63,10 @@ export function blockedPaths(questions: PeerQuestion[], { outputs }: Answers): s
   });
 }
 
+/** Returns the addresses from which these paths lead to a node. */
+export const blockedFrom = (paths: string[], alias: string): string[] =>
+  paths.flatMap((path) => (path.includes(` → ${alias} (`) ? path.split(' ', 1) : []));
+
 export function peerProblems(names: string[]): ProbeProblem<AlertKind>[] {
   if (names.length === 0) return [];
   const problem = {

@@ -11,6 +11,7 @@ import { checkHost } from '@/lib/inventory/hosts/check-hosts';
 import { sampleClocks } from '@/lib/inventory/hosts/clocks';
 import { keepHostConnections, renewLogins } from '@/lib/inventory/hosts/connections';
 import { probeResults } from '@/lib/monitoring/probes/results';
+import { sightingsOf } from '@/lib/monitoring/probes/sightings';
 import { review } from '@/lib/operations/operation';
 import { checkBoot } from '@/lib/operations/services/boot-check';
 import { db } from '@/lib/platform/db/client';
@@ -192,6 +193,7 @@ test('a port that is closed between hosts', async () => {
   expect(problems).toMatchObject([
     { rule: 'peer-unreachable', seen: `${addresses[0]} → datanode2 (${addresses[1]}:8802)` },
   ]);
+  expect(sightingsOf(clusterId).readiness.get('datanode2')?.blockedFrom).toEqual([addresses[0]]);
   expect(await round()).toEqual([]);
 });
 

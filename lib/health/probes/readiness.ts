@@ -157,17 +157,14 @@ async function probe(sources: Sources, full: boolean): Promise<ProbeOutcome> {
     ...outlook,
     hazards: [...outlook.hazards, ...found.filter(({ alias }) => alias === outlook.node.alias)],
   }));
-  noteReadiness(
-    cluster.id,
-    outlooks,
-    checked.files.map((each) => answers.outputs.get(each)),
-    beganAt,
-  );
   // A node may have stopped or started between the hosts' attempts.
   const blocked = blockedPaths(checked.peers, answers);
   const still = blocked.length > 0 ? blockedPaths(checked.peers, await askHosts(ctx, checked.peers)) : [];
+  const closed = still.filter((path) => blocked.includes(path));
+  const outputs = checked.files.map((each) => answers.outputs.get(each));
+  noteReadiness(cluster.id, outlooks, outputs, beganAt, closed);
   return {
-    problems: [...hostProblems(outlooks), ...peerProblems(still.filter((path) => blocked.includes(path)))],
+    problems: [...hostProblems(outlooks), ...peerProblems(closed)],
     backups: found.filter(({ alias }) => !alias),
     gaps: [...gapsOf(sources, checked, answers), ...peerGaps(checked.peers, answers)],
   };

@@ -33,6 +33,8 @@ export interface Readiness {
   lacksChunks?: boolean;
   unwritable?: boolean;
   cannotStore?: boolean;
+  /** The addresses of the hosts that could not connect to it. */
+  blockedFrom?: string[];
   /** A digest of the files that its start depends on. */
   files: string;
   /** They last changed at some time after this. */

@@ -90,6 +90,20 @@ function contactOf(live: NodeState, condition: NodeCondition, subject: Subject, 
   return live.inContact;
 }
 
+/** A host that is itself cut off, or was during the test, reaches nobody. */
+function isBlocked(status: NodeStatus, all: Observations): boolean {
+  const { at = 0, blockedFrom = [] } = unlessRepaired(all.readiness.get(status.alias), all) ?? {};
+  const hasServed = ({ health, witnessed, since }: NodeStatus): boolean =>
+    health === 'running' && (!witnessed || since < at);
+  return (
+    blockedFrom.length > 0 &&
+    hasServed(status) &&
+    all.status.nodes.some(
+      (node) => node.role !== 'agent' && blockedFrom.includes(node.host) && hasServed(node),
+    )
+  );
+}
+
 export function observedNode(subject: Subject, all: Observations): NodeState {
   const { recorded, status, host } = subject;
   const live = liveNode(status);
@@ -101,6 +115,9 @@ export function observedNode(subject: Subject, all: Observations): NodeState {
   if (version) node.version = version;
   if (host.access === 'unreachable') return node;
   if (all.readiness.get(node.alias)?.cannotStore) node.cannotStore = true;
+  if (!all.readiness.has(node.alias) && all.memory?.cannotStore?.includes(node.alias))
+    node.mayNotStore = true;
+  if (node.role === 'datanode' && isBlocked(status, all)) node.blocked = true;
   if (all.readiness.get(node.alias)?.lacksChunks) node.lacksChunks = true;
   const startProblem = startProblemOf(subject, all);
   if (startProblem) node.startProblem = startProblem;

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { mergeStatus } from '@/lib/monitoring/status/merge';
+import { answersOf } from '@/lib/state/answer';
 import { conditionOf } from '@/lib/state/condition';
 import { faultOf } from '@/lib/state/faults';
 import { soundState } from '@/lib/state/layout';
@@ -294,4 +295,33 @@ test('a half-rebuilt data node that is online is no evidence that queries work',
   const recorded = { unfinished: [{ kind: 'rebuild', title: why, holds: [], exits }] };
   const state = observe({ online: 'abc', leader: true, recorded });
   expect(serviceOf(state)).toMatchObject({ reads: 'unknown', writes: 'unknown', tolerance: { data: 0 } });
+});
+
+const blockedFrom = (alias, host) => ({ readiness: new Map([[alias, { at: now, blockedFrom: [host] }]]) });
+
+test('a data node that a peer cannot reach fails writes, and reads once it has the last replica', () => {
+  const state = observe({ ...led, ...blockedFrom('datanode2', 'a') });
+  expect(answersOf(state, { spareHosts: [] })).toMatchObject({
+    service: { reads: 'yes', writes: 'partial' },
+    incidents: [{ level: 'critical', title: { en: expect.stringContaining('connect to datanode2') } }],
+    nextStep: { task: 'repair-network', hosts: ['b'] },
+  });
+  expect(state.memory.blocked).toEqual(['datanode2']);
+  const worse = observe({ ...led, ports: { datanode1: 'refuses' }, ...blockedFrom('datanode2', 'c') });
+  expect(serviceOf(worse).reads).toBe('partial');
+});
+
+test('a host that is cut off does not make the nodes of the others look blocked', () => {
+  const links = { a: 'b', b: 'a', c: '' };
+  const state = observe({ online: 'ab', leader: true, links, ...blockedFrom('datanode2', 'c') });
+  expect(serviceOf(state)).toMatchObject({ reads: 'yes', writes: 'yes' });
+});
+
+test('a failed disk that Deck can no longer check is not taken for repaired', () => {
+  const { memory } = observe({ ...led, readiness: new Map([['datanode2', { at: now, cannotStore: true }]]) });
+  const unchecked = observe({ ...led, memory });
+  expect(serviceOf(unchecked)).toMatchObject({ reads: 'yes', writes: 'unknown' });
+  expect(unchecked.memory.cannotStore).toEqual(['datanode2']);
+  const checked = observe({ ...led, memory, readiness: new Map([['datanode2', { at: now }]]) });
+  expect([serviceOf(checked).writes, checked.memory.cannotStore]).toEqual(['yes', []]);
 });

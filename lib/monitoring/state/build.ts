@@ -15,7 +15,7 @@ function failingOf(all: Observations): ClusterState['failing'] {
   const why = (rule: string): Text | undefined =>
     unlessRepaired(all.tables, all)?.problems.find((problem) => problem.rule === rule)?.message;
   const reads = why('read-failed') ?? why('databases-missing');
-  const writes = why('write-failed');
+  const writes = why('write-failed') ?? why('databases-missing');
   return reads || writes ? { reads, writes } : undefined;
 }
 

@@ -20,15 +20,23 @@ const all = (): Map<string, Kept> => singleton('state-memory', () => new Map());
 const inTurn = keyedMutex();
 
 /** Changes with each failure and each quiet minute, so a sound cluster costs no write. */
-const digestOf = ({ nodes = [], reads, writes, elections, probes }: Partial<Memory> = {}): string =>
-  [...nodes, reads, writes, elections, probes]
-    .map((each) => each && [each.failures, each.failingMs === undefined, Math.floor(each.quietMs / 60_000)])
-    .join(';');
+function digestOf(memory: Partial<Memory> = {}): string {
+  const { nodes = [], reads, writes, elections, probes, cannotStore, blocked } = memory;
+  const streaks = [...nodes, reads, writes, elections, probes].map(
+    (each) => each && [each.failures, each.failingMs === undefined, Math.floor(each.quietMs / 60_000)],
+  );
+  return [...streaks, cannotStore, blocked].join(';');
+}
 
 /** Returns the live object. */
 export async function keptMemory(clusterId: string): Promise<Kept> {
   const stored = all().has(clusterId) ? undefined : await probeNote(clusterId, 'memory');
-  const memory = stored && Math.abs(Date.now() - stored.at) < VALID_MS ? stored : undefined;
+  const isCurrent = stored && Math.abs(Date.now() - stored.at) < VALID_MS;
+  // A failed disk does not mend with time.
+  const failed = stored?.cannotStore?.length
+    ? { at: stored.at, nodes: [], cannotStore: stored.cannotStore }
+    : undefined;
+  const memory = isCurrent ? stored : failed;
   const kept = all().get(clusterId) ?? { memory, saved: digestOf(stored) };
   all().set(clusterId, kept);
   return kept;

@@ -20,8 +20,8 @@ export function* repairNetwork(state: ClusterState): Candidates {
     ...hostTask('repair-network', hosts),
     label: { en: `Repair the network of ${fewHosts(hosts).en}`, zh: `修复 ${fewHosts(hosts).zh} 的网络` },
     why: {
-      en: `${en} cannot reach ${peers.en}. Check firewalls and routes in both directions for TCP and UDP ports ${ports}. Running nodes then rejoin by themselves. Until then, stop no controller.`,
-      zh: `${zh} 无法连接 ${peers.zh}。请双向检查 TCP 和 UDP 端口 ${ports} 的防火墙和路由。网络恢复后，运行中的节点会自动重新加入；在此之前不要停止任何控制节点。`,
+      en: `Connections between ${en} and ${peers.en} fail. Check firewalls and routes in both directions for TCP and UDP ports ${ports}. Running nodes then rejoin by themselves. Until then, stop no controller.`,
+      zh: `${zh} 与 ${peers.zh} 之间的连接失败。请双向检查 TCP 和 UDP 端口 ${ports} 的防火墙和路由。网络恢复后，运行中的节点会自动重新加入；在此之前不要停止任何控制节点。`,
     },
   };
 }

@@ -2,9 +2,9 @@
 
 import { holdsData, holdsMetadata } from '@/lib/core/topology/roles';
 import type { NextStep, Resources, Step } from '../answers';
-import { goneHosts, hostsWith, isMetadataLost } from '../faults';
+import { goneHosts, hostsWith, isAlive, isMetadataLost, nodesAt } from '../faults';
 import type { ClusterState } from '../types';
-import { addressesOf, fewHosts, names, sentences } from '../wording';
+import { addressesOf, fewHosts, fewNodes, names, sentences } from '../wording';
 import { lossSince, restoreStep } from './data';
 import { declareLost } from './hosts';
 import { addSpares, rebuild } from './lost-hosts';
@@ -153,14 +153,19 @@ function* giveUp(state: ClusterState, resources: Resources): Candidates {
   const undeclared = goneHosts(state).filter(({ declaredLost }) => !declaredLost);
   if (undeclared.length === 0) return yield newCluster(state, resources);
   const { en, zh } = fewHosts(undeclared);
+  const running = fewNodes(nodesAt(state, undeclared).filter((node) => holdsMetadata(node) && isAlive(node)));
+  const stop = running.en !== '' && {
+    en: `${running.en} started without the files, and will not notice their return. Stop the writers and ${running.it} first, and start ${running.it} once the files are back.`,
+    zh: `${running.zh} 是在缺少这些文件的情况下启动的，文件放回后也不会重新加载。请先停止写入和该节点，放回文件后再启动。`,
+  };
   yield {
     ...hostTask('repair-disk', undeclared),
     label: { en: `Bring back the files on ${en}`, zh: `找回 ${zh} 上的文件` },
-    why: {
+    why: sentences(stop, {
       en: `Too little of the metadata is left to run ${state.name}. If a disk of ${en} has survived, mount it at its old path. If only the installation is missing then, choose “Rebuild the host…” on the Health tab.`,
       zh: `剩余的元数据不足以运行 ${state.name}。如果 ${zh} 的磁盘还在，请挂载到原路径。若之后只缺安装目录，请在“健康”页选择“重建主机…”。`,
       targets: ['operation rebuild-host'],
-    },
+    }),
     otherwise: declareLost(undeclared),
   };
 }

@@ -134,7 +134,7 @@ export class Follower {
     const basis = `${troubles} ${digestOf(nodes)}`;
     const isBroken =
       down.some(({ alias }) => readiness.get(alias)?.problem || this.sightings.failedStarts.has(alias)) ||
-      [...readiness.values()].some(({ unwritable }) => unwritable) ||
+      [...readiness.values()].some(({ unwritable, blockedFrom }) => unwritable || blockedFrom?.length) ||
       Boolean(probeResults(clusterId).tables?.problems.length);
     const dormant = dormantControllers().get(clusterId) ?? [];
     return [
