@@ -55,7 +55,7 @@ test('every encrypted column and every module that uses the key is on the key ro
     .filter((name) => /(?<!\.test)\.ts$/.test(name) && !/testing|generated/.test(name))
     .filter((name) => /\b(seal|derivedKey)\(/.test(readFileSync(`lib/${name}`, 'utf8')));
   expect(writers.sort()).toEqual([
-    'alerts/channels.ts',
+    'alerts/channels/channels.ts',
     'change-control/store.ts',
     'cluster/installations/launch/store.ts',
     'cluster/installations/sessions/fix-login.ts',
