@@ -14,14 +14,18 @@ export function* repairNetwork(state: ClusterState): Candidates {
   if (hosts.length === 0) return;
   const { en, zh } = names(addressesOf(hosts));
   const others = state.hosts.filter((host) => !hosts.includes(host));
-  const peers = others.length > 0 ? names(addressesOf(others)) : { en: 'each other', zh: '彼此' };
+  const rest = names(addressesOf(others));
+  const peers =
+    others.length > 0
+      ? { en: ` and the other hosts (${rest.en})`, zh: `与 ${rest.zh} ` }
+      : { en: '', zh: '' };
   const ports = nodePorts(state.nodes);
   yield {
     ...hostTask('repair-network', hosts),
     label: { en: `Repair the network of ${fewHosts(hosts).en}`, zh: `修复 ${fewHosts(hosts).zh} 的网络` },
     why: {
-      en: `Connections between ${en} and ${peers.en} fail. Check firewalls and routes in both directions for TCP and UDP ports ${ports}. Running nodes then rejoin by themselves. Until then, stop no controller.`,
-      zh: `${zh} 与 ${peers.zh} 之间的连接失败。请双向检查 TCP 和 UDP 端口 ${ports} 的防火墙和路由。网络恢复后，运行中的节点会自动重新加入；在此之前不要停止任何控制节点。`,
+      en: `Connections between ${en}${peers.en} fail. Check firewalls and routes in both directions for TCP and UDP ports ${ports}. Running nodes then rejoin by themselves. Until then, stop no controller.`,
+      zh: `${zh} ${peers.zh}之间的连接失败。请双向检查 TCP 和 UDP 端口 ${ports} 的防火墙和路由。网络恢复后，运行中的节点会自动重新加入；在此之前不要停止任何控制节点。`,
     },
   };
 }
