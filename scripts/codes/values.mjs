@@ -7,6 +7,8 @@ import { choose, decide, valueKey } from './conditions.mjs';
 import { callsOf, declarationOf, descendants, isFunction, isWrapper, keyOf } from './syntax.mjs';
 
 const DEEPEST = 40;
+/** Text that passes through more callers is part of some large object, and only known at run time. */
+const MAX_CALLERS = 4;
 const NO_ARGS = new Map();
 /** The entry of `args` that lists the functions being read, to stop at recursion. */
 const STACK = Symbol('stack');
@@ -24,6 +26,7 @@ function argument({ owner, index, fallback, id }, args, reading) {
   if (!reading.facts.has(owner)) {
     const holdsText = reading.isText || /^(en|zh)$/.test(id.name);
     if (reading.guess || !holdsText || callsOf(owner).length === 0) return undefined;
+    if ([...reading.facts.keys()].filter(isFunction).length >= MAX_CALLERS) return undefined;
     fork(callsOf(owner).map((call) => [[owner, call]]));
   }
   if (!reading.isText && !/^(en|zh)$/.test(id.name)) return undefined;
