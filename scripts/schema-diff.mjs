@@ -15,6 +15,7 @@ const onlyInMigrations = new Set([
   'index Run_one_active_per_cluster',
   'index Run_one_auxiliary_per_cluster',
   'index Run_one_background_per_cluster',
+  'index Run_one_urgent_per_cluster',
 ]);
 
 async function shapeOf(url) {

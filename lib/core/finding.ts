@@ -29,6 +29,8 @@ export interface Finding {
   routine?: boolean;
   /** What a confirmation covers, such as paths or databases. A run asks again if the list grows. */
   covers?: string[];
+  /** How long the bytes or chunks that it counts take to copy, in ms. */
+  takesMs?: number;
   /** The message says, with `WILL_NOT_START`, that a value keeps the node from starting. */
   stopsStart?: true;
   /** The entry of docs/assumptions.md that it rests on. Only an administrator can confirm it. */

@@ -150,6 +150,15 @@ export interface StepType<A, Input = A> {
 /** One kind of step. `check` reports whether it is already done; `apply` does it and verifies the result. */
 export interface Action<A, Input = A, Context = ActionContext> extends StepType<A, Input> {
   impact: Impact;
+  /**
+   * For work that grows with the data, and loses nothing if it is cut short. A pause interrupts it once it has run for
+   * this long. A plan with such a step counts as long, so nodes can be started beside it.
+   */
+  pausableAfterMs?: number;
+  /** The engine may repeat it after a short loss of the network. Routine and pausable steps need not say so. */
+  isRepeatable?: true;
+  /** Its result goes out of date. A resume repeats it and the steps after it, unless the run has stopped or started a node since. */
+  expires?: true;
   /** For arguments that hold the time of the plan: returns them with this time, when a resumed run starts over. */
   withPlanTime?(args: Input, time: string): Input;
   describe(args: A, step: PlanStep): StepPreview;
@@ -158,6 +167,8 @@ export interface Action<A, Input = A, Context = ActionContext> extends StepType<
   needs?(args: A): Needs[];
   /** Checks what `needs` cannot express, at the same two moments. Changes nothing; an error blocks the run. */
   preflight?(ctx: PreflightContext, args: A): Promise<Finding[]>;
+  /** Repeats a part of the review when a run is resumed before this step. Changes nothing; an error blocks the resume. */
+  beforeResume?(ctx: PreflightContext, args: A): Promise<Finding[]>;
   /** Once this step is done, repeats its check just before each later step (`ctx.step`) that stops nodes. Throws to prevent the stop. */
   beforeStop?(ctx: ActionContext, args: A): Promise<void>;
   /** Read-only. Returns `done` to skip or `needed` to apply. Throws AppError if the host is in a state that must not be touched. */

@@ -1,8 +1,10 @@
 import 'server-only';
 import { AppError } from '@/lib/core/errors';
-import { db } from '@/lib/platform/db/client';
+import { db, type Tx } from '@/lib/platform/db/client';
 import { Prisma } from '@/lib/platform/db/generated/client';
 import { laneOf } from '@/lib/state/operation-table';
+import { activeRuns } from './active-runs';
+import { isLong } from './footprint';
 import { storedHeading } from './stored-plan';
 import { blockingRuns } from './transitions';
 
@@ -11,12 +13,22 @@ export function isUniqueViolation(error: unknown): boolean {
   return error instanceof Prisma.PrismaClientKnownRequestError && error.code === 'P2002';
 }
 
+/** The database lets a start overlap an exclusive run. Throws RUN-ACTIVE unless that run is long, and came first. */
+export async function requireNoOverlap(tx: Tx, run: { clusterId: string; kind: string }): Promise<void> {
+  const lane = laneOf(run.kind);
+  if (lane !== 'exclusive' && lane !== 'urgent') return;
+  const others = await activeRuns(run.clusterId, [lane === 'exclusive' ? 'urgent' : 'exclusive'], tx);
+  if (others.some(({ plan }) => run.kind !== 'start' || !plan || !isLong(plan)))
+    throw await activeError(run, undefined, tx);
+}
+
 /** Returns RUN-ACTIVE with the active run that blocks a run of this kind, who requested it and when. */
 export async function activeError(
   { clusterId, kind }: { clusterId: string; kind: string },
   cause: unknown,
+  tx: Tx = db(),
 ): Promise<AppError> {
-  const run = await db().run.findFirst({
+  const run = await tx.run.findFirst({
     where: { clusterId, ...blockingRuns, ...(laneOf(kind) === 'auxiliary' && { lane: 'auxiliary' }) },
     // If two runs overlap, report the urgent one: it blocks every run except another background run.
     orderBy: { lane: 'desc' },

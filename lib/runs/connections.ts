@@ -40,6 +40,8 @@ export function runRedactor(targets: Iterable<SshTarget>, clusterSecrets: string
 /** The connections of one run: one per host, opened on first use, replaced when lost, and closed with the run. */
 export class RunConnections {
   private readonly open = new Map<string, Promise<HostConnection>>();
+  /** The last connection that each host accepted, and when. */
+  private readonly made = new Map<string, { connection: HostConnection; at: number }>();
   private closed = false;
 
   constructor(
@@ -54,8 +56,16 @@ export class RunConnections {
     return untilAborted(this.shared(hostId), signal);
   }
 
+  /** Returns the hosts whose connection has broken. `seenAt` is a time at which the host was up. */
+  lost(): { hostId: string; address: string; seenAt: number }[] {
+    return [...this.made].flatMap(([hostId, { connection, at }]) =>
+      connection.alive ? [] : { hostId, address: connection.address, seenAt: at },
+    );
+  }
+
   /** Closes the connection to one host. The next `get` opens another. */
   closeHost(hostId: string): void {
+    this.made.delete(hostId);
     void this.open.get(hostId)?.then(
       (made) => made.close(),
       () => undefined,
@@ -91,7 +101,9 @@ export class RunConnections {
     if (this.closed) throw new StopError('shutdown');
     const target = this.targets.get(hostId);
     if (!target) throw unknownHost(hostId);
-    return this.deps.connectHost(target, { timeoutMs: CONNECT_MS, signal: this.runSignal });
+    const connection = await this.deps.connectHost(target, { timeoutMs: CONNECT_MS, signal: this.runSignal });
+    this.made.set(hostId, { connection, at: Date.now() });
+    return connection;
   }
 }
 

@@ -5,7 +5,7 @@ import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { laneOf } from '@/lib/state/operation-table';
 import { acceptedDetails } from './accepted';
-import { activeError, isUniqueViolation, runNotFound } from './conflict';
+import { activeError, isUniqueViolation, requireNoOverlap, runNotFound } from './conflict';
 import { nudgeEngine } from './engine';
 import { emitRunEvent } from './events';
 import { type Clearance, guardAdmission, guardCreate, guardQueue } from './guards';
@@ -61,6 +61,7 @@ function insert(
   );
   return db().$transaction(async (tx) => {
     await guardQueue(tx, clusterId, plan);
+    await requireNoOverlap(tx, { clusterId, kind });
     const requester = { requestedBy: actor.userName, requestedById: actor.userId ?? null };
     const { id: runId } = await tx.run.create({
       data: { clusterId, kind, lane: laneOf(kind), plan: json(plan), accepted, ...requester },

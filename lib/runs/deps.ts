@@ -12,6 +12,8 @@ export interface RunDeps {
   logCapLines: number;
   /** How long the engine waits for a step after aborting it. */
   stopGraceMs: number;
+  /** How long a step that can be repeated waits for a host that it has lost. */
+  reconnectMs: number;
 }
 
 /** Returns the production dependencies. Modules load on first use, so that nothing opens at import. */
@@ -23,5 +25,6 @@ export function productDeps(): RunDeps {
     clusterSecrets: async (clusterId) => (await import('./cluster-secrets')).clusterSecrets(clusterId),
     logCapLines: 5000,
     stopGraceMs: 15_000,
+    reconnectMs: 30_000,
   };
 }

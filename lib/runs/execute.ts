@@ -1,21 +1,25 @@
 import 'server-only';
-import { joinTexts } from '@/lib/core/text';
+import { joinTexts, type Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
 import { sharingSessions } from '@/lib/protocols/dolphindb/session-pool';
 import { loadTargets, RunConnections, runRedactor } from './connections';
 import type { RunDeps } from './deps';
 import { type Redact, runError } from './error-view';
+import { isLong } from './footprint';
+import { withLeftOut } from './left-out-stages';
 import { livePlans } from './live';
 import { RunLog } from './log';
 import { skippedLine } from './log-words';
 import { isBoundary } from './pause-points';
 import { takePauseRequest } from './pause-request';
+import { awaitingUser } from './pausing';
 import type { Plan, PlanStage } from './plan';
 import { planHosts, planSteps } from './plan-schema';
 import { stored } from './retry-write';
 import { hooksFor } from './rules';
 import { runStage } from './stage';
-import { checkOutcome, type RunScope, runHook, type StepEnd } from './step';
+import { inStartsTurn } from './start-beside';
+import { afterStartBeside, checkOutcome, type RunScope, runHook, type StepEnd } from './step';
 import { isStopError } from './stop';
 import { claimRun, finishRun, type RunEnd, saveLostNodes } from './store';
 import { storedPlan } from './stored-plan';
@@ -54,12 +58,16 @@ export async function executeRun(runId: string, signal: AbortSignal, deps: RunDe
     redact = runRedactor(targets.values(), secrets, plan);
     const connections = new RunConnections(targets, deps, signal);
     const log = await RunLog.open({ runId, redact, capLines: deps.logCapLines });
-    const scope = { runId, clusterId: run.clusterId, signal, log, connections, redact };
+    const { clusterId } = run;
+    const { stopGraceMs, reconnectMs } = deps;
+    const admitsStart = run.lane === 'exclusive' && isLong(plan);
     const skipped = new Set<string>();
+    const scope = { runId, clusterId, plan, admitsStart, signal, log, connections, redact, skipped };
+    const work = (): Promise<End> =>
+      sharingSessions(() => runPlan({ ...scope, stopGraceMs, reconnectMs }, run));
     try {
-      end = await sharingSessions(() =>
-        runPlan({ ...scope, skipped, stopGraceMs: deps.stopGraceMs }, plan, run),
-      );
+      const waiter = { clusterId, signal, log: (text: Text) => log.write(null, text) };
+      end = await (run.kind === 'start' ? inStartsTurn(waiter, plan, work) : work());
       if (end.end === 'failed' && end.error) end.error = await withUndo(runId, plan, end.error);
       if (skipped.size > 0) log.write(null, skippedLine(skipped.size));
     } finally {
@@ -73,16 +81,13 @@ export async function executeRun(runId: string, signal: AbortSignal, deps: RunDe
   await stored(() => finishRun(runId, end.end, end.error));
 }
 
-async function runPlan(
-  shared: Omit<RunScope, 'watch' | 'hooks' | 'runWait'>,
-  plan: Plan,
-  run: ClaimedRun,
-): Promise<End> {
+async function runPlan(shared: Omit<RunScope, 'watch' | 'hooks' | 'runWait'>, run: ClaimedRun): Promise<End> {
+  const { plan } = shared;
   const done = new Set(run.steps.filter((step) => isDone(step.status)).map((step) => step.key));
   const lost = (run.lostNodes ?? []) as unknown as LostNode[];
   const saveLost = (nodes: LostNode[]) => stored(() => saveLostNodes(run.id, nodes));
   const begun = new Set(run.steps.filter(({ attempt }) => attempt > 0).map(({ key }) => key));
-  const watch = new RunWatch(plan, (key) => done.has(key), lost, saveLost);
+  const watch = new RunWatch(plan, (key) => done.has(key), lost, saveLost, shared.admitsStart);
   const scope = {
     ...shared,
     watch,
@@ -103,7 +108,14 @@ async function runPlan(
   for (const [at, stage] of plan.stages.entries()) {
     const bad = await runStage(scope, stage, (key) => done.has(key));
     const stopped = stopOf(scope.signal, bad);
+    if (stopped?.end === 'paused' && !stopped.error)
+      return requestedEnd(scope, (await takePauseRequest(scope.runId)) ?? 'pause');
     if (stopped) return afterFailure(scope, stage, stopped);
+    const waits = stage.awaitsUser && (await awaitingUser(scope.runId, stage.key));
+    if (waits) {
+      scope.log.write(null, waits.text);
+      return { end: 'paused', error: runError(waits, scope.redact) };
+    }
     const request = isBoundary(plan, at, (key) => begun.has(key))
       ? await takePauseRequest(scope.runId)
       : undefined;
@@ -126,13 +138,14 @@ async function afterFailure(scope: RunScope, { steps: [step] }: PlanStage, stopp
 }
 
 async function finalChecks(scope: RunScope, plan: Plan): Promise<End> {
+  await afterStartBeside(scope);
   const last = planSteps(plan).at(-1);
   const after = last && (await runHook(scope, last, scope.hooks?.after));
   const bad = after && after.status !== 'paused' ? [after] : await checkOutcome(scope);
   return (
     (bad.length > 0 && stopOf(scope.signal, bad)) || {
       end: 'succeeded',
-      error: await withSkippedWaits(scope.runId, after?.error),
+      error: await withSkippedWaits(scope.runId, await withLeftOut(scope.runId, plan, after?.error)),
     }
   );
 }

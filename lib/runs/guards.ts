@@ -1,11 +1,11 @@
 import 'server-only';
 import { roleTooLow } from '@/lib/core/access';
-import { isAppError } from '@/lib/core/errors';
+import { type AppError, isAppError } from '@/lib/core/errors';
 import type { RunKind } from '@/lib/core/run-kind';
 import { singleton } from '@/lib/core/singleton';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
-import type { Plan } from './plan';
+import type { Plan, PlanStep } from './plan';
 import { policyOf } from './policy';
 
 /** Permissions that change control has verified for one start. */
@@ -26,6 +26,14 @@ export interface Admission {
   clearance?: Clearance | undefined;
 }
 
+/** A running operation that has no node down, and is about to stop some. */
+export interface NextDowntime {
+  clusterId: string;
+  runId: string;
+  plan: Plan;
+  step: PlanStep;
+}
+
 /** Keeps runs out. Each check throws an AppError to reject the run. */
 export interface RunGuard {
   name: string;
@@ -36,6 +44,8 @@ export interface RunGuard {
   beforeResume?(tx: Tx, runId: string): Promise<void>;
   /** Checked in the same transaction, once the run is queued. Decides who may start it now. */
   admit?(tx: Tx, admission: Admission): Promise<void>;
+  /** Unlike the other checks, it returns its reason, and the run pauses with it. */
+  holdBack?(next: NextDowntime): Promise<AppError | undefined>;
 }
 
 const guards = () => singleton('run-guards', () => new Map<string, RunGuard>());
@@ -66,6 +76,13 @@ export function requireRoleFor(kind: string, actor: Actor): void {
 export async function guardAdmission(tx: Tx, admission: Admission): Promise<void> {
   requireRoleFor(admission.plan.kind, admission.actor);
   for (const guard of guards().values()) await guard.admit?.(tx, admission);
+}
+
+export async function guardDowntime(next: NextDowntime): Promise<AppError | undefined> {
+  for (const guard of guards().values()) {
+    const reason = await guard.holdBack?.(next);
+    if (reason) return reason;
+  }
 }
 
 export async function guardResume(tx: Tx, runId: string): Promise<void> {

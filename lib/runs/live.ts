@@ -23,6 +23,10 @@ export function liveStep(runId: string, stepKey: string): Readonly<LiveStep> | u
   return live().get(id(runId, stepKey));
 }
 
+const ESTIMATE_AFTER_S = 10;
+/** The units of work that grows with the data. */
+const GROWING: StepProgress['unit'][] = ['bytes', 'chunks', 'files'];
+
 /** A step that copies several things counts each from the beginning. */
 function withRate(progress: StepProgress, known?: LiveStep): Pick<LiveStep, 'progress' | 'began'> {
   const { done, total } = progress;
@@ -30,9 +34,15 @@ function withRate(progress: StepProgress, known?: LiveStep): Pick<LiveStep, 'pro
   const goesOn = known?.progress?.total === total && known.progress.done <= done;
   const began = (goesOn && known.began) || { done, at };
   const seconds = (at - began.at) / 1000;
+  const rate = (done - began.done) / seconds;
+  const isSteady = seconds >= ESTIMATE_AFTER_S && rate > 0 && done < total && GROWING.includes(progress.unit);
   return {
     began,
-    progress: { ...progress, ...(seconds >= 1 && { rate: Math.round((done - began.done) / seconds) }) },
+    progress: {
+      ...progress,
+      ...(seconds >= 1 && { rate: Math.round(rate) }),
+      ...(isSteady && { remainingMs: Math.round(((total - done) / rate) * 1000) }),
+    },
   };
 }
 

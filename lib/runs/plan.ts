@@ -28,6 +28,10 @@ const PlanStage = z.object({
   steps: z.array(PlanStep),
   /** The cluster is fully up after this stage, so a run may be paused or cancelled here. */
   pauseAfter: z.boolean().optional(),
+  /** The run pauses when it first gets past this stage, so that the user chooses the time of what follows. */
+  awaitsUser: z.boolean().optional(),
+  /** If a step fails with one of these codes, the run leaves out the rest of the stage, and ends with a warning. */
+  leaveOutOn: z.array(z.string()).optional(),
 });
 export type PlanStage = z.infer<typeof PlanStage>;
 

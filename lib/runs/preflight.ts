@@ -12,7 +12,7 @@ import { unmetNeeds } from './needs';
 import type { Plan, PlanStep } from './plan';
 import { planSteps } from './plan-schema';
 import { PreviewHosts } from './preview-hosts';
-import { bindStep, effectsOf } from './registry';
+import { bindStep, checkBeforeResume, effectsOf } from './registry';
 import { openFindings, ruleFindings } from './rules';
 import { withSharedAnswers } from './shared-answers';
 import { settledOrLeft, stopScope } from './stop';
@@ -106,13 +106,17 @@ export function preflightPlan(
   ]);
 }
 
-/** Returns the hazards of the remaining steps of a run that nobody has accepted yet. */
+/** Returns what blocks the remaining steps of a run, and their hazards that nobody has accepted yet. */
 export function reviewResume(
   run: Reviewed,
   pending: PlanStep[],
   deps: RunDeps = productDeps(),
 ): Promise<Finding[]> {
-  return reviewed(run, deps, async (ctx) => openFindings(run.runId, await hazards(ctx, run.plan, pending)));
+  return reviewed(run, deps, async (ctx) => {
+    const found: Finding[] = [];
+    for (const step of pending) found.push(...(await checkBeforeResume({ ...ctx, step, plan: run.plan })));
+    return openFindings(run.runId, [...found, ...(await hazards(ctx, run.plan, pending))]);
+  });
 }
 
 async function hazards(ctx: Context, plan: Plan, pending: PlanStep[]): Promise<Finding[]> {

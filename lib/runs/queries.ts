@@ -3,10 +3,11 @@ import { withRemedies } from '@/lib/core/remedies/remedies';
 import type { RunKind } from '@/lib/core/run-kind';
 import { db } from '@/lib/platform/db/client';
 import type { Run, RunStep } from '@/lib/platform/db/generated/client';
+import { mayAbandon } from './abandon';
 import { runNotFound } from './conflict';
 import { livePlans, liveStep } from './live';
 import { type LogQuery, readLog } from './log-reader';
-import { hasBoundaryAhead } from './pause-points';
+import { canPause } from './pause-points';
 import type { Plan, PlanStep } from './plan';
 import { type Presenter, policyOf } from './policy';
 import { isResumable } from './resumable';
@@ -57,9 +58,10 @@ export async function getRunView(runId: string): Promise<RunView> {
     ...summary(run, plan, present),
     stages,
     ...(run.wish && { wish: { wish: run.wish as PauseRequest, by: run.wishBy ?? '' } }),
-    canWish: isUnderWay && hasBoundaryAhead(plan, (key) => (byKey.get(key)?.attempt ?? 0) > 0),
+    canWish: isUnderWay && canPause(plan, run.steps, Date.now()),
     canCancel: isUnderWay || run.status === 'paused',
     canResume,
+    canAbandon: canResume && mayAbandon(run),
     waits: await waitsOf(runId, run.attempt, canResume),
     serverTime: new Date().toISOString(),
   };

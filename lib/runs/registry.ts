@@ -108,6 +108,15 @@ export function declaredImpact(step: PlanStep): Impact {
   return actions().get(step.action)?.impact ?? 'disruptive';
 }
 
+type Traits = Pick<Action<unknown>, 'pausableAfterMs' | 'isRepeatable' | 'expires'>;
+
+export const traitsOf = (step: PlanStep): Traits => actions().get(step.action) ?? {};
+
+export async function checkBeforeResume(ctx: PreflightContext): Promise<Finding[]> {
+  const action = actions().get(ctx.step.action);
+  return (await action?.beforeResume?.(ctx, argsOf(ctx.step, action))) ?? [];
+}
+
 /** Returns the step as if it had been planned at this time. */
 export function withPlanTime(step: PlanStep, time: string): PlanStep {
   const action = actions().get(step.action);

@@ -5,14 +5,15 @@ import { db, type Tx } from '@/lib/platform/db/client';
 import { Prisma } from '@/lib/platform/db/generated/client';
 import { steadyNow } from '@/lib/platform/db/steady-clock';
 import { accept, acceptedDetails } from './accepted';
-import { activeError, isUniqueViolation, runNotFound } from './conflict';
+import { activeError, isUniqueViolation, requireNoOverlap, runNotFound } from './conflict';
 import { nudgeEngine } from './engine';
 import { emitRunEvent } from './events';
+import { takesDown } from './footprint';
 import { type Clearance, guardAdmission, guardQueue, guardResume } from './guards';
 import type { Plan, PlanStep } from './plan';
 import { planSteps } from './plan-schema';
 import { kindsWith, superseding } from './policy';
-import { effectsOf, withPlanTime } from './registry';
+import { effectsOf, traitsOf, withPlanTime } from './registry';
 import { auditRun, json, moveRun, moveSteps } from './store';
 import { storedPlan } from './stored-plan';
 import { isDone, resumableStatuses } from './transitions';
@@ -76,8 +77,23 @@ export async function remainingWork(runId: string): Promise<RemainingWork> {
   return { clusterId, status, attempt, plan: left, whole: plan, pending };
 }
 
-function unfinished({ steps }: Resumed, plan: Plan): Plan {
-  const done = new Set(steps.filter(({ status }) => isDone(status)).map(({ key }) => key));
+/** Returns the keys of the completed steps whose results may be out of date. */
+function expired({ steps }: Resumed, plan: Plan): string[] {
+  const byKey = new Map(steps.map((step) => [step.key, step]));
+  const all = planSteps(plan);
+  const isFinished = ({ key }: PlanStep): boolean => isDone(byKey.get(key)?.status ?? 'pending');
+  const hasBegun = (step: PlanStep): boolean => (byKey.get(step.key)?.attempt ?? 0) > 0;
+  const movesNodes = (step: PlanStep): boolean => takesDown(step) || effectsOf(step).starts.length > 0;
+  const since = all.slice(all.findLastIndex((step) => movesNodes(step) && hasBegun(step)) + 1);
+  const first = since.findIndex((step) => traitsOf(step).expires && isFinished(step));
+  // Without a stop ahead, nothing rests on them any more.
+  if (first < 0 || !since.slice(first).some(takesDown)) return [];
+  return since.slice(first).flatMap((step) => (isFinished(step) ? step.key : []));
+}
+
+function unfinished(run: Resumed, plan: Plan): Plan {
+  const done = new Set(run.steps.filter(({ status }) => isDone(status)).map(({ key }) => key));
+  for (const key of expired(run, plan)) done.delete(key);
   const stages = plan.stages.map((stage) => ({
     ...stage,
     steps: stage.steps.filter(({ key }) => !done.has(key)),
@@ -91,6 +107,7 @@ async function requeue(tx: Tx, { runId, actor, accepted, clearance, also }: Resu
   const run = await tx.run.findUniqueOrThrow({ where: { id: runId }, include: { steps: true } });
   const plan = storedPlan(run);
   await guardQueue(tx, run.clusterId, plan);
+  if (resumableStatuses.includes(run.status as RunStatus)) await requireNoOverlap(tx, run);
   await clearPauseRequest(tx, runId);
   const startsOver = await mustRecheck(tx, run, plan);
   const next = {
@@ -105,7 +122,7 @@ async function requeue(tx: Tx, { runId, actor, accepted, clearance, also }: Resu
   const which = { runId, ...(startsOver && { from: ENDED }) };
   const reset = { startedAt: null, endedAt: null, error: Prisma.DbNull };
   await moveSteps(tx, which, 'pending', reset);
-  for (const key of unprovenStarts(run, plan))
+  for (const key of [...unprovenStarts(run, plan), ...expired(run, plan)])
     await moveSteps(tx, { runId, key, from: ENDED }, 'pending', reset);
   if (accepted?.length) await accept(runId, accepted, tx);
   await auditRun(tx, runId, { action: 'run.resume', details: acceptedDetails(accepted) }, actor);

@@ -4,6 +4,7 @@ import type { RunWatch } from './watch';
 import 'server-only';
 import { watchProgress } from '@/lib/core/async/progress';
 import { isAppError } from '@/lib/core/errors';
+import { db } from '@/lib/platform/db/client';
 import { retryTimedOut } from '@/lib/protocols/dolphindb/retry';
 import type { ActionContext, WaitRunner } from './action';
 import type { RunConnections } from './connections';
@@ -12,10 +13,13 @@ import type { Hook, HookContext, RunHooks } from './hooks';
 import { dropStep, touchStep } from './live';
 import type { RunLog } from './log';
 import { logOut } from './log-out';
-import type { PlanStep } from './plan';
+import { onPauseRequest } from './pausing';
+import type { Plan, PlanStep } from './plan';
+import { mayRepeat, reconnecting } from './reconnect';
 import { bindStep } from './registry';
 import { stored } from './retry-write';
 import { reverse } from './reversal';
+import { awaitStartBeside, startBeside } from './start-beside';
 import { type ProgressTracker, trackProgress } from './step-progress';
 import { isStopError, StopError, settledOrLeft, stopScope } from './stop';
 import { endStep, startStep } from './store';
@@ -28,11 +32,15 @@ const HOOK_MS = 60 * 60_000;
 export interface RunScope {
   runId: string;
   clusterId: string;
+  plan: Plan;
+  /** A start may run beside it. */
+  admitsStart: boolean;
   signal: AbortSignal;
   log: RunLog;
   connections: RunConnections;
   redact: Redact;
   stopGraceMs: number;
+  reconnectMs: number;
   watch: RunWatch;
   runWait: WaitRunner;
   hooks: RunHooks | undefined;
@@ -45,21 +53,40 @@ export interface StepEnd {
   error?: RunError;
 }
 
-/** A step itself never pauses: the run does, before the step starts. */
-type Performed = StepEnd & { status: Exclude<StepEnd['status'], 'paused'> };
+/** Waits for the start that runs beside this run, if there is one. */
+export async function afterStartBeside(run: RunScope): Promise<void> {
+  if (run.admitsStart) await awaitStartBeside(run.runId, runContext(run, run.signal));
+}
+
+/** A start is admitted by the steps that have begun, so no further step may begin until it has ended. */
+async function begin(run: RunScope, step: PlanStep): Promise<StepEnd | undefined> {
+  const { runId, clusterId, signal } = run;
+  const unless = run.admitsStart ? { clusterId, ...startBeside(runId) } : undefined;
+  for (;;) {
+    await afterStartBeside(run);
+    if (signal.aborted) return endOf(signal.reason, signal, run.redact);
+    const held = await runHook(run, step, run.hooks?.before?.(step));
+    if (held) return held;
+    if (await stored(() => startStep(runId, step.key, unless))) return undefined;
+    const where = { runId, key: step.key, status: 'pending' };
+    if (!unless || (await stored(() => db().runStep.count({ where }))) === 0)
+      throw new Error(`step ${step.key} was not pending`);
+  }
+}
 
 /** Runs one step (check, then apply if needed) within its deadline and stores the outcome. Never rejects because of the step itself. */
-export async function runStep(run: RunScope, step: PlanStep): Promise<StepEnd> {
-  const held = await runHook(run, step, run.hooks?.before?.(step));
+export async function runStep(run: RunScope, step: PlanStep, leaveOutOn: string[] = []): Promise<StepEnd> {
+  const held = await begin(run, step);
   if (held) return held;
-  if (!(await stored(() => startStep(run.runId, step.key))))
-    throw new Error(`step ${step.key} was not pending`);
   touchStep(run.runId, step.key);
   const end = await performed(run, step);
+  if (end.status === 'failed' && leaveOutOn.includes(end.error?.code ?? '')) end.status = 'skipped';
   if (end.error) run.log.write(step.key, told(end.error), 'err');
   if (end.status === 'skipped' && !end.error) run.skipped.add(step.key);
   dropStep(run.runId, step.key);
-  await stored(() => endStep(run.runId, step.key, end.status, end.error));
+  await stored(() =>
+    endStep(run.runId, step.key, end.status === 'paused' ? 'pending' : end.status, end.error),
+  );
   return end;
 }
 
@@ -71,14 +98,16 @@ export async function runHook(run: RunScope, step: PlanStep, hook?: Hook): Promi
     ...runContext(run, scope.signal),
     step: { ...step, timeoutMs: HOOK_MS },
     reverse: (reversal) =>
-      reverse(reversal, { ...run, signal: scope.signal }, (signal) => runContext(run, signal)),
+      run.watch.inTurn(ctx, () =>
+        reverse(reversal, { ...run, signal: scope.signal }, (signal) => runContext(run, signal)),
+      ),
     async guard(other) {
       const problem = await run.hooks?.before?.(other)?.({ ...ctx, step: { ...other, timeoutMs: HOOK_MS } });
       if (problem) throw problem;
     },
   };
   const end = await settledOrLeft(
-    scope.run(() => hook(ctx)),
+    scope.run(() => reconnecting(run, ctx, () => hook(ctx))),
     scope.signal,
     run.stopGraceMs,
   )
@@ -91,20 +120,28 @@ export async function runHook(run: RunScope, step: PlanStep, hook?: Hook): Promi
   return end;
 }
 
-async function performed(run: RunScope, step: PlanStep): Promise<Performed> {
-  const scope = stopScope(run.signal, step.timeoutMs);
+async function performed(run: RunScope, step: PlanStep): Promise<StepEnd> {
+  const pause = new AbortController();
+  const unwatch = onPauseRequest(run, step, () => pause.abort(new StopError('cancel')));
+  const scope = stopScope(AbortSignal.any([run.signal, pause.signal]), step.timeoutMs);
   const tracker = trackProgress((progress) => touchStep(run.runId, step.key, progress), scope.renew);
   const ctx = contextOf(run, step, scope.signal, tracker);
+  const once = (): Promise<'succeeded' | 'skipped'> => checkedOrApplied(run, ctx);
   try {
     const status = await settledOrLeft(
-      scope.run(() => watchProgress(tracker.onActivity, () => checkedOrApplied(run, ctx))),
+      scope.run(() =>
+        watchProgress(tracker.onActivity, mayRepeat(step) ? () => reconnecting(run, ctx, once) : once),
+      ),
       scope.signal,
       run.stopGraceMs,
     );
     return { status };
   } catch (error) {
-    return endOf(error, scope.signal, run.redact);
+    const isPause =
+      !run.signal.aborted && pause.signal.aborted && scope.signal.reason === pause.signal.reason;
+    return isPause ? { status: 'paused' } : endOf(error, scope.signal, run.redact);
   } finally {
+    unwatch();
     scope.end();
   }
 }
@@ -162,7 +199,7 @@ export async function checkOutcome(run: RunScope): Promise<StepEnd[]> {
   }
 }
 
-function endOf(error: unknown, signal: AbortSignal, redact: Redact): Performed {
+function endOf(error: unknown, signal: AbortSignal, redact: Redact): StepEnd {
   const stop = signal.aborted && isStopError(signal.reason) ? signal.reason : undefined;
   if (stop?.stopCause === 'cancel') return { status: 'cancelled' };
   if (stop?.stopCause === 'shutdown') return { status: 'interrupted' };

@@ -49,18 +49,21 @@ export async function saveLostNodes(runId: string, nodes: readonly object[]): Pr
   await db().run.update({ where: { id: runId }, data: { lostNodes: json(nodes) } });
 }
 
-/** Records that a step has started. Returns false if it is no longer pending. */
-export async function startStep(runId: string, key: string): Promise<boolean> {
+/** Records that a step has started. Returns false if it is no longer pending, or if its cluster has a run that matches `unless`. */
+export async function startStep(runId: string, key: string, unless?: Prisma.RunWhereInput): Promise<boolean> {
   const data = { startedAt: new Date(), endedAt: null, error: Prisma.DbNull, attempt: { increment: 1 } };
-  const moved = await moveSteps(db(), { runId, key }, 'running', data);
+  const move = (tx: Steps): Promise<number> => moveSteps(tx, { runId, key }, 'running', data);
+  const moved = unless
+    ? await db().$transaction(async (tx) => ((await tx.run.count({ where: unless })) > 0 ? 0 : move(tx)))
+    : await move(db());
   emitRunEvent({ runId, what: 'step' });
   return moved === 1;
 }
 
-/** Records the outcome of a running step. */
+/** Records the outcome of a running step. One that a pause has cut short is pending again. */
 export async function endStep(runId: string, key: string, to: StepStatus, error?: RunError): Promise<void> {
   await moveSteps(db(), { runId, key }, to, {
-    endedAt: new Date(),
+    ...(to === 'pending' ? { startedAt: null } : { endedAt: new Date() }),
     ...(error ? { error: json(error) } : {}),
   });
   emitRunEvent({ runId, what: 'step' });

@@ -39,6 +39,8 @@ export interface StepProgress {
   partitions?: { done: number; total: number };
   /** Units per second since this count started; absent in its first second. */
   rate?: number;
+  /** How long the rest of this count takes at that speed. */
+  remainingMs?: number;
 }
 
 /** One cell of the run page. All times are ISO 8601 in UTC. */
@@ -107,10 +109,11 @@ export interface RunView extends RunSummary {
   waits?: WaitView[];
   /** A pause or cancel request that waits for the run's next boundary. `by` is who requested it. */
   wish?: { wish: PauseRequest; by: string };
-  /** The run has a pause boundary ahead. */
+  /** A request to pause can still take effect. */
   canWish: boolean;
   canCancel: boolean;
   canResume: boolean;
+  canAbandon: boolean;
   /** The server's time when this view was built. Ages are measured against it, not the browser's clock. */
   serverTime: string;
 }

@@ -9,6 +9,7 @@ import type { Plan, PlanStep } from './plan';
 import { planSteps } from './plan-schema';
 import { preflight } from './preflight';
 import { type BoundStep, checkBeforeStop, effectsOf } from './registry';
+import { inLongRunsTurn, takeStartedBeside } from './start-beside';
 
 export interface ObservedNodes {
   /** The running nodes by alias, each with an identifier of its process if that could be observed. */
@@ -80,6 +81,7 @@ export class RunWatch {
     /** Nodes that earlier attempts lost. They must run again before the next stop. */
     private lost: LostNode[],
     private readonly saveLost: (lost: LostNode[]) => Promise<void>,
+    private readonly admitsStart = false,
   ) {
     this.pending = new Set(planSteps(plan).filter(({ key }) => !isDone(key)));
     this.onlyChecks = this.pending.size === 0;
@@ -93,13 +95,24 @@ export class RunWatch {
     if (isStop) this.stopping++;
     try {
       if (isStop || (holds && apply)) {
-        this.prepared ??= this.prepare(ctx);
-        await this.prepared;
+        const preparing = this.prepared ?? this.prepare(ctx);
+        this.prepared = preparing;
+        await preparing.catch((error: unknown) => {
+          // The step may be repeated after a loss of the network.
+          if (this.prepared === preparing) this.prepared = undefined;
+          throw error;
+        });
       }
-      const applying = isStop ? await this.beforeStop(ctx, hooks) : ctx;
-      for (const alias of stops) this.expected.delete(alias);
-      if (apply && starts.length > 0 && ctx.step.hostId) this.starting.add(ctx.step.hostId);
-      if (apply) await whileStopping(stops, () => apply(applying));
+      if (isStop) await checkBeforeStop(ctx, this.done());
+      const act = async (hasWaited: boolean): Promise<void> => {
+        // A node that has just been started may have missed writes.
+        if (isStop && hasWaited) await checkBeforeStop(ctx, this.done());
+        const applying = isStop ? await this.clearedToStop(ctx, hooks) : ctx;
+        for (const alias of stops) this.expected.delete(alias);
+        if (apply && starts.length > 0 && ctx.step.hostId) this.starting.add(ctx.step.hostId);
+        if (apply) await whileStopping(stops, () => apply(applying));
+      };
+      await (apply && stops.length + starts.length > 0 ? this.inTurn(ctx, act) : act(false));
     } finally {
       if (isStop) this.stopping--;
     }
@@ -109,10 +122,18 @@ export class RunWatch {
     this.pending.delete(ctx.step);
   }
 
+  /** Runs work that stops or starts nodes, while no start runs beside this run. */
+  inTurn(ctx: Context, work: (hasWaited: boolean) => Promise<void>): Promise<void> {
+    return this.admitsStart ? inLongRunsTurn(ctx, work) : work(false);
+  }
+
+  private done(): PlanStep[] {
+    return planSteps(this.plan).filter((step) => !this.pending.has(step));
+  }
+
   /** Returns the context in which the step may stop its nodes. */
-  private async beforeStop(ctx: ActionContext, hooks?: RunHooks): Promise<ActionContext> {
-    const done = planSteps(this.plan).filter((step) => !this.pending.has(step));
-    await checkBeforeStop(ctx, done);
+  private async clearedToStop(ctx: ActionContext, hooks?: RunHooks): Promise<ActionContext> {
+    const done = this.done();
     await this.lastCheck(ctx, done, hooks);
     const checkedAt = performance.now();
     const confirmStop = async (): Promise<void> => {
@@ -203,6 +224,8 @@ export class RunWatch {
   private async compare(ctx: Context, mayBeDown: Set<string>): Promise<ObservedNodes | undefined> {
     const seen = await observer().observe?.({ ...ctx, plan: this.plan });
     if (!seen) return undefined;
+    for (const alias of this.admitsStart ? takeStartedBeside(ctx.clusterId) : [])
+      if (this.expected.has(alias)) this.expected.set(alias, undefined);
     const down: string[] = [];
     for (const [alias, before] of this.expected) {
       if (mayBeDown.has(alias) || seen.unknown.has(alias)) continue;

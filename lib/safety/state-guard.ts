@@ -1,6 +1,7 @@
 // Enforces the operation table in reviews, and again whenever a run is queued.
 import 'server-only';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { activeRunOf } from '@/lib/cluster/state/active-run';
 import { freshState } from '@/lib/cluster/state/fresh';
 import { requestOf } from '@/lib/cluster/state/planned';
 import { recordedLayout, recordedState } from '@/lib/cluster/state/recorded';
@@ -11,7 +12,7 @@ import { type Finding, forbids } from '@/lib/core/finding';
 import { overStates } from '@/lib/platform/db/upgrade-states';
 import type { RunGuard } from '@/lib/runs/guards';
 import type { Plan } from '@/lib/runs/plan';
-import { holdRefusals, resumeRefusals } from '@/lib/state/allowed';
+import { besideRefusals, holdRefusals, resumeRefusals } from '@/lib/state/allowed';
 import { rowOf } from '@/lib/state/operation-table';
 import { quorumOf } from '@/lib/state/quorum';
 import { faultRefusals } from '@/lib/state/refusals/faults';
@@ -92,7 +93,10 @@ export const stateGuard = {
   },
   async beforeQueue(tx, clusterId, plan) {
     const state = await recordedLayout(clusterId, tx);
-    refuse(holdRefusals(state, requestOf(state.hosts, plan)));
+    const request = requestOf(state.hosts, plan);
+    refuse(holdRefusals(state, request));
+    const activeRun = plan.kind === 'start' ? await activeRunOf(state, ['exclusive'], tx) : undefined;
+    refuse(besideRefusals({ ...state, ...(activeRun && { activeRun }) }, request));
   },
   async beforeResume(tx, runId) {
     const where = { OR: [{ runId }, { rollbackRunId: runId }], state: { in: overStates } };

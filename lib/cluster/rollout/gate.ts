@@ -44,7 +44,7 @@ const POLL_EVERY_MS = 1000;
 /** The gate must be open for this many polls in a row, because the leader notices a lagging replica only after its node has reported. */
 const STEADY_POLLS = 3;
 const TOLD_AGAIN_MS = 30_000;
-/** Longer than an election or a brief network outage. After this, a lost majority fails any wait, and a missing leader fails a wait for data: controllers cannot be started during a run. */
+/** Longer than an election or a brief network outage. After this, a lost majority fails any wait, and a missing leader fails a wait for data. */
 const UNLED_MS = 45_000;
 /** Long enough for replicas being written, and for nodes to report theirs to a new leader. Waiting longer does not help data with no other replica. */
 const LONE_MS = 120_000;

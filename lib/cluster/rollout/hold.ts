@@ -29,6 +29,7 @@ export const releasing = (dir: string) => `rm -f ${quote(holdPath(dir))}`;
 export const holdServices: Action<HoldArgs> = {
   name: 'hold-services',
   impact: 'disruptive',
+  isRepeatable: true,
   args: HoldArgs,
   effects: () => ({ holds: true }),
   needs: ({ dir }) => [{ writable: [ownPathsOf(dir).staging] }],

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { registerOperations } from '@/lib/registry/register';
 import type { Plan, PlanStep } from '@/lib/runs/plan';
 import { ledArgs, nodeArgs } from '@/lib/testing/step-args';
-import { lastSteps, nodesHeldDown, plannedNodes } from './plan-effects';
+import { lastSteps, plannedNodes } from './plan-effects';
 
 registerOperations();
 
@@ -26,7 +26,7 @@ test('a stop counts its target nodes as stopped, but not the controllers that it
     plan(stop('d1', 'd2'), step('stop-agent', { node: nodeArgs('a1', 'agent') })),
     () => true,
   );
-  expect(found).toEqual({ touched: ['d1', 'd2', 'a1'], stopped: ['d1', 'd2', 'a1'], started: [] });
+  expect(found).toEqual({ stopped: ['d1', 'd2', 'a1'], started: [] });
 });
 
 test('a stop step that has not started counts no nodes as stopped', () => {
@@ -38,7 +38,7 @@ test('a stop step that has not started counts no nodes as stopped', () => {
 test('a restart expects its nodes to be running, even if it is interrupted after the stop', () => {
   const halt = stop('d1');
   const found = plannedNodes(plan(halt, step('start-nodes', ledArgs('d1'))), (key) => key === halt.key);
-  expect(found).toEqual({ touched: ['d1'], stopped: [], started: ['d1'] });
+  expect(found).toEqual({ stopped: [], started: ['d1'] });
 });
 
 test('a rolling restart expects its node to be running, and a removed node is expected to be stopped', () => {
@@ -48,7 +48,7 @@ test('a rolling restart expects its node to be running, and a removed node is ex
     since: new Date(0).toISOString(),
     confirmed: false,
   });
-  expect(plannedNodes(plan(restart), () => true)).toEqual({ touched: ['d1'], stopped: [], started: ['d1'] });
+  expect(plannedNodes(plan(restart), () => true)).toEqual({ stopped: [], started: ['d1'] });
   expect(
     plannedNodes(
       plan(step('remove-nodes', { ...ledArgs('d1'), staying: [], settings: { add: [], remove: [] } })),
@@ -58,7 +58,10 @@ test('a rolling restart expects its node to be running, and a removed node is ex
 });
 
 test('read-only steps affect no nodes', () => {
-  expect(plannedNodes(plan(step('await-agents', ledArgs('a1'))), () => true).touched).toEqual([]);
+  expect(plannedNodes(plan(step('await-agents', ledArgs('a1'))), () => true)).toEqual({
+    stopped: [],
+    started: [],
+  });
 });
 
 test('the last started step determines whether a run stopped a node or was starting it', () => {
@@ -69,19 +72,4 @@ test('the last started step determines whether a run stopped a node or was start
   expect(after()).toBeUndefined();
   expect(after(halt)).toEqual({ key: halt.key, starts: false });
   expect(after(halt, start)).toEqual({ key: start.key, starts: true });
-});
-
-test('a run accounts for a node’s downtime from when its stop step starts until its start step finishes', () => {
-  const steps = [stop('d1'), step('start-nodes', ledArgs('d1')), stop('d2')];
-  const after = (...done: boolean[]) =>
-    nodesHeldDown(plan(...steps), new Map(done.map((is, at) => [steps[at]?.key ?? '', is])));
-  expect([after(), after(false), after(true, false), after(true, true)]).toEqual([[], ['d1'], ['d1'], []]);
-});
-
-test('a rolling run does not excuse a node before its round', () => {
-  const round = (alias) => [step('gate', { ...ledArgs(alias), confirmed: false }), stop(alias)];
-  const steps = ['d1', 'd2', 'd3'].flatMap(round);
-  const after = (count) =>
-    plannedNodes(plan(...steps), (key) => steps.findIndex((each) => each.key === key) < count).touched;
-  expect([0, 2, 3, 6].map(after)).toEqual([['d1'], ['d1'], ['d1', 'd2'], ['d1', 'd2', 'd3']]);
 });

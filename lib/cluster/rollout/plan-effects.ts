@@ -3,8 +3,6 @@ import { effectsOf } from '@/lib/runs/registry';
 
 /** The effect of a plan on the nodes that it stops or starts. */
 export interface PlannedNodes {
-  /** The nodes that the plan stops or starts, without those of later rounds. */
-  touched: string[];
   /** Nodes that the plan leaves stopped and whose stop has begun. */
   stopped: string[];
   /** Nodes that the plan leaves running. */
@@ -26,16 +24,11 @@ function touchedBy(step: PlanStep): [alias: string, starts: boolean][] {
 export function plannedNodes(plan: Plan, begun: (stepKey: string) => boolean): PlannedNodes {
   const last = new Map<string, { up: boolean; begun: boolean }>();
   const steps = plan.stages.flatMap((stage) => stage.steps);
-  const nextRound = steps
-    .filter((step) => effectsOf(step).gates)
-    .find(({ key }, at) => at > 0 && !begun(key));
-  const reached = nextRound ? steps.slice(0, steps.indexOf(nextRound)) : steps;
   for (const step of steps) {
     for (const [alias, up] of touchedBy(step)) last.set(alias, { up, begun: begun(step.key) });
   }
   const all = [...last];
   return {
-    touched: [...new Set(reached.flatMap(touchedBy).map(([alias]) => alias))],
     stopped: all.filter(([, end]) => !end.up && end.begun).map(([alias]) => alias),
     started: all.filter(([, end]) => end.up).map(([alias]) => alias),
   };
@@ -62,10 +55,4 @@ export function stoppingSteps(plan: Plan): { key: string; aliases: string[] }[] 
   return steps
     .map((step) => ({ key: step.key, aliases: effectsOf(step).stops }))
     .filter(({ aliases }) => aliases.length > 0);
-}
-
-/** Returns the nodes that a run has stopped or is starting and that are not back yet. `steps` maps each started step to whether it is done. */
-export function nodesHeldDown(plan: Plan, steps: Map<string, boolean>): string[] {
-  const last = [...lastSteps(plan, (key) => steps.has(key))];
-  return last.filter(([, { key, starts }]) => !starts || !steps.get(key)).map(([alias]) => alias);
 }

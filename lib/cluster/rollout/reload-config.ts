@@ -12,6 +12,7 @@ const ASK_MS = 10_000;
 export const reloadConfig: Action<ControllersArgs> = {
   name: 'reload-config',
   impact: 'change',
+  isRepeatable: true,
   args: ControllersArgs,
   describe: ({ controllers }) => ({
     commands: controllers.map(

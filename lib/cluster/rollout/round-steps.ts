@@ -80,6 +80,7 @@ const complete =
 export const gate: Action<RoundArgs> = {
   name: 'gate',
   impact: 'disruptive',
+  pausableAfterMs: 0,
   args: RoundArgs,
   withPlanTime: withSince,
   effects: () => ({ gates: true }),
@@ -136,6 +137,8 @@ export const ready: Action<ReadyArgs> = {
 export const settle: Action<ControllersArgs> = {
   name: 'rolling-settle',
   impact: 'routine',
+  // A pause should find the data recovered, unless that takes long.
+  pausableAfterMs: 60_000,
   args: ControllersArgs,
   describe: () => ({ commands: [complete] }),
   apply: (ctx, args) => awaitReplicas(ctx, { ...args, leaving: [], confirmed: true }, deadlineOf(ctx)),

@@ -100,6 +100,7 @@ async function terminateAll(ctx: ActionContext, running: Running[]): Promise<voi
 export const stopNodesAction: Action<StopNodesArgs> = {
   name: 'stop-nodes',
   impact: 'disruptive',
+  isRepeatable: true,
   args: StopNodesArgs,
   withPlanTime: withRoundSince,
   effects: ({ nodes }) => ({ stops: nodes.map(({ alias }) => alias) }),

@@ -43,6 +43,7 @@ function stopAction(role: 'controller' | 'agent'): Action<StopArgs> {
   return {
     ...stopStepType(role),
     impact: 'disruptive',
+    isRepeatable: true,
     withPlanTime: withRoundSince,
     effects: ({ node }) => ({ stops: [node.alias] }),
     preflight: (ctx, { node }) => stopProcessPreflight(ctx, node),

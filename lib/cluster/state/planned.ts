@@ -26,6 +26,7 @@ export function scopeOfSteps(hosts: Hosts, steps: PlanStep[]): Scope {
   return {
     hosts: [...new Set([...used, ...starts.map(({ host }) => host)])],
     starts,
+    stops: steps.flatMap((step) => effectsOf(step).stops),
     backsUp: steps.some(({ action }) => action === takeBackupType.name),
   };
 }

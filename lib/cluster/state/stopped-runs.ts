@@ -1,6 +1,8 @@
 import 'server-only';
 import type { RunKind } from '@/lib/core/run-kind';
 import { db } from '@/lib/platform/db/client';
+import { isAbandoned } from '@/lib/runs/abandon';
+import { footprintOf } from '@/lib/runs/footprint';
 import { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { isResumable } from '@/lib/runs/resumable';
@@ -21,12 +23,13 @@ export async function describeRun(
 ): Promise<Pick<Unfinished, 'title' | 'run'>> {
   const row = await db().run.findUnique({
     where: { id },
-    include: { steps: { select: { key: true, status: true } } },
+    include: { steps: { select: { key: true, status: true, attempt: true } } },
   });
   const { title } = storedHeading(row ?? { plan: undefined });
   if (!row || !isStopped(row.status)) return { title };
   const errorCode = (row.error as unknown as RunError | null)?.code;
-  const known = { id, kind: row.kind as RunKind, status: row.status, ...(errorCode && { errorCode }) };
+  const status = isAbandoned(row) ? 'cancelled' : row.status;
+  const known = { id, kind: row.kind as RunKind, status, ...(errorCode && { errorCode }) };
   const plan = Plan.safeParse(row.plan).data;
   if (!plan) return { title, run: { ...known, resumable: false, needsHosts: [] } };
   const done = new Set(row.steps.flatMap(({ key, status }) => (isDone(status) ? key : [])));
@@ -39,6 +42,7 @@ export async function describeRun(
       resumable: await isResumable(row),
       needsHosts: scopeOfSteps(hosts, pending).hosts,
       startsOn: hostsToStart(request, request.planned),
+      out: footprintOf(plan, row.steps).out,
     },
   };
 }

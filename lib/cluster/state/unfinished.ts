@@ -4,10 +4,9 @@ import type { RunKind } from '@/lib/core/run-kind';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
 import { policyOf, resumableAfter } from '@/lib/runs/policy';
-import { storedHeading } from '@/lib/runs/stored-plan';
 import { activeStatuses } from '@/lib/runs/transitions';
-import { laneOf } from '@/lib/state/operation-table';
 import type { ClusterState, Unfinished } from '@/lib/state/types';
+import { activeRunOf } from './active-run';
 import { describeRun, isStopped } from './stopped-runs';
 
 export interface UnfinishedReader {
@@ -58,18 +57,6 @@ async function stoppedRuns(state: ClusterState, all: Newest[], known: Unfinished
     .map((each) => ({ kind: 'run', ...each, holds: [], exits: {} }));
 }
 
-async function activeRunOf(clusterId: string, all: Newest[]): Promise<ClusterState['activeRun']> {
-  const OR = all.filter(
-    ({ kind, status }) => laneOf(kind) !== 'auxiliary' && activeStatuses.some((each) => each === status),
-  );
-  if (OR.length === 0) return undefined;
-  // If two runs overlap, the urgent one blocks more.
-  const run = await db().run.findFirst({ where: { clusterId, OR }, orderBy: { lane: 'desc' } });
-  if (!run) return undefined;
-  const { title } = storedHeading(run);
-  return { id: run.id, kind: run.kind as RunKind, title, background: run.lane === 'background' };
-}
-
 /** Loads no plan unless a run is active or has stopped partway. */
 export async function readRuns(state: ClusterState): Promise<Pick<ClusterState, 'unfinished' | 'activeRun'>> {
   const { clusterId } = state;
@@ -85,7 +72,8 @@ export async function readRuns(state: ClusterState): Promise<Pick<ClusterState, 
     ({ after }) => !after || all.some(({ kind, status }) => kind === after && status !== 'succeeded'),
   );
   const known = (await Promise.all(due.map((reader) => reader.read(state)))).flat();
-  const activeRun = await activeRunOf(clusterId, all);
+  const isActive = all.some(({ status }) => activeStatuses.some((each) => each === status));
+  const activeRun = isActive ? await activeRunOf(state) : undefined;
   return {
     unfinished: [...state.unfinished, ...known, ...(await stoppedRuns(state, all, known))],
     ...(activeRun && { activeRun }),

@@ -11,6 +11,8 @@ export interface OpenMove {
   move: Move;
   /** Its run succeeded, including the check of the data. */
   isVerified: boolean;
+  /** One of its runs has got as far as the switch, so the new copy may be the one in use. */
+  mayHaveSwitched: boolean;
   /** A host has been rebuilt since. */
   mayBeLast: boolean;
 }
@@ -40,6 +42,7 @@ export async function openMoves(clusterId: string): Promise<OpenMove[]> {
         open.set(args.id, {
           move: args,
           isVerified: run.status === 'succeeded',
+          mayHaveSwitched: key.startsWith('move-directory@') || open.get(args.id)?.mayHaveSwitched === true,
           mayBeLast: run.createdAt < rebuiltAt,
         });
     for (const { key, args } of stepsOf(plan, { name: 'delete-old-directory', args: Move }))

@@ -1,6 +1,8 @@
 // The SSH connections that all background jobs and the pages' short reads share (ADR 008). Runs have their own.
 import 'server-only';
+import { closeAfter } from '@/lib/core/async/closing';
 import { onShutdown } from '@/lib/core/async/shutdown';
+import { isAppError } from '@/lib/core/errors';
 import { isInJob } from '@/lib/core/scheduler/faults';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
@@ -29,7 +31,22 @@ export function keepHostConnections(): void {
 
 /** The caller closes it. A user's request asks sudo again, because they may just have changed its rules. */
 export async function sharedConnection(hostId: string, options: PoolOptions): Promise<HostConnection> {
-  return hostPool().get(await targetFor(hostId), { retrySudo: !isInJob(), ...options });
+  const target = await targetFor(hostId);
+  const get = (): Promise<HostConnection> => hostPool().get(target, { retrySudo: !isInJob(), ...options });
+  const connection = await get();
+  // A job looks again by itself, and takes the loss as a sign.
+  return isInJob() ? connection : withSecondTry(connection, get);
+}
+
+/** A firewall may have dropped a kept connection unnoticed, so a read that loses it is sent once more. */
+function withSecondTry(connection: HostConnection, get: () => Promise<HostConnection>): HostConnection {
+  const exec: HostConnection['exec'] = (command, how) =>
+    connection.exec(command, how).catch(async (error: unknown) => {
+      if (!how.readOnly || !isAppError(error) || error.code !== 'SSH-LOST') throw error;
+      const fresh = await get().catch(() => Promise.reject(error));
+      return closeAfter(fresh, () => fresh.exec(command, how));
+    });
+  return Object.assign(Object.create(connection) as HostConnection, { exec });
 }
 
 /** Makes the next use of a cluster's hosts sign in again, so that it sees what a run would. */

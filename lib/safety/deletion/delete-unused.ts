@@ -72,7 +72,10 @@ export async function deleteUnused(
   const against = await proveUnused(ctx, deletion);
   if (against.length > 0) throw refusalOf(against);
   await onProved?.();
-  const command = [deleteCommand(dirs), ...dirs.map((dir) => shell`[ ! -e ${dir} ]`)].join(' && ');
+  // Nothing can be deleted from a directory that is read-only, even by its owner.
+  const open = shell`find ${dirs} -xdev -type d ! -perm -200 -exec chmod u+w {} + 2>/dev/null`;
+  const remove = `{ ${deleteCommand(dirs)} 2>/dev/null || { ${open}; ${deleteCommand(dirs)}; }; }`;
+  const command = [remove, ...dirs.map((dir) => shell`[ ! -e ${dir} ]`)].join(' && ');
   const label = 'delete the old files';
   await (asRoot ? runCheck(ctx, command, label, longRunning(ctx)) : runLong(ctx, command, label));
 }
