@@ -5,16 +5,28 @@ import { laneOf, rowOf } from './operation-table';
 import { faultRefusals, hostRefusals, leaderRefusals } from './refusals/faults';
 import { holdsAgainst, hostsToStart, maintenanceRefusals } from './refusals/holds';
 import { layoutRefusals } from './refusals/layout';
-import { busy, notResumable, stillPaused } from './refusals/messages';
+import { busy, heldByRun, notResumable, stillPaused } from './refusals/messages';
 import { destroyed, heldBy, type WayName, waysRemedy } from './refusals/unfinished';
 import { type Request, scopeOf } from './scope';
 import type { ClusterState, StoppedRun, Unfinished } from './types';
 
 export { skippedHosts } from './scope';
 
-/** The database enforces the same when a run is queued. */
-function busyRefusals({ activeRun }: ClusterState, operation: string): Finding[] {
+/** Returns what a long run has against a start beside it. */
+export function besideRefusals(state: ClusterState, request: Request): Finding[] {
+  const { title, holds } = state.activeRun ?? {};
+  if (!title || !holds || request.operation !== 'start') return [];
+  const { starts, stops = [] } = scopeOf(state, request);
+  const held = [...starts.flatMap(({ alias }) => (holds.includes(alias) ? alias : [])), ...stops];
+  return held.length > 0 ? [heldByRun(title, [...new Set(held)])] : [];
+}
+
+/** The engine enforces the same when a run is queued. */
+function busyRefusals(state: ClusterState, request: Request): Finding[] {
+  const { activeRun } = state;
+  const { operation } = request;
   if (!activeRun) return [];
+  if (operation === 'start' && activeRun.holds) return besideRefusals(state, request);
   const lanes = [laneOf(operation), laneOf(activeRun.kind)];
   const mayOverlap = lanes[0] !== lanes[1] && (lanes.includes('auxiliary') || !lanes.includes('exclusive'));
   return mayOverlap ? [] : [busy(activeRun.title)];
@@ -36,7 +48,7 @@ function allRefusals(state: ClusterState, request: Request, explain: typeof expl
   return [
     ...layoutRefusals(state, request.operation),
     ...holdRefusals(state, request, explain),
-    ...busyRefusals(state, request.operation),
+    ...busyRefusals(state, request),
     ...faultRefusals(state, request),
   ];
 }
@@ -49,7 +61,7 @@ export function resumeRefusals(state: ClusterState, run: StoppedRun): Finding[] 
   const isDestroyed = state.unfinished.some(({ kind }) => kind === 'destroy' && !during.includes(kind));
   return [
     ...(isDestroyed ? [destroyed] : []),
-    ...busyRefusals(state, run.kind),
+    ...busyRefusals(state, { operation: run.kind, input: {} }),
     ...(run.resumable ? [] : [notResumable]),
     ...maintenanceRefusals(state, run.startsOn ?? []),
     ...hostRefusals(state, { operation: run.kind, input: {} }, run.needsHosts),

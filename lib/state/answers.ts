@@ -81,12 +81,14 @@ export type Task =
 export interface Obstacle {
   kind: 'freeze' | 'approval' | 'role';
   message: Text;
+  /** A freeze that should be overridden, because reads or writes fail. */
+  isUrgent?: true;
 }
 
 export type StepAction =
   /** `clusterId` is set only if it runs on another cluster. */
   | ({ kind: 'operation'; clusterId?: string } & OperationRequest)
-  | { kind: 'run'; action: 'resume' | 'cancel'; runId: string }
+  | { kind: 'run'; action: 'resume' | 'pause' | 'cancel'; runId: string }
   | { kind: 'task'; task: Task; hosts: string[]; nodes?: string[]; href?: string }
   | { kind: 'wait'; runId?: string };
 

@@ -1,7 +1,7 @@
 // Finds what is wrong, and gives each node that is out of service to one cause.
 
 import { counted, type Text } from '@/lib/core/text';
-import { isStandalone } from '@/lib/core/topology/roles';
+import { holdsMetadata, isStandalone } from '@/lib/core/topology/roles';
 import type { Cause } from './answers';
 import { isRunning } from './condition';
 import { effectOf } from './effect';
@@ -185,12 +185,15 @@ const NODE_CAUSES: [NodeCondition, Cause, Text][] = [
 ];
 
 function* nodeFaults(state: ClusterState, claim: Claim): Iterable<Found> {
-  const isChanging = state.activeRun?.background === false;
+  const away = state.activeRun?.away ?? [];
   for (const [condition, cause, word] of NODE_CAUSES) {
-    // A run stops, holds and starts nodes as part of its work. Without a majority, no start can finish.
-    if (isChanging && condition !== 'down' && condition !== 'unresponsive') continue;
+    // Without a majority, no start can finish.
     if (condition === 'starting' && !canElect(state)) continue;
-    const nodes = claim(state.nodes.filter((node) => node.condition === condition));
+    // A run stops, holds and starts its nodes as part of its work.
+    const excused = condition === 'down' || condition === 'unresponsive' ? [] : away;
+    const nodes = claim(
+      state.nodes.filter((node) => node.condition === condition && !excused.includes(node.alias)),
+    );
     if (nodes.length === 0) continue;
     const { en, zh, is } = fewNodes(nodes);
     const title =
@@ -227,7 +230,8 @@ function* skippedWork(state: ClusterState, claim: Claim): Iterable<Found> {
 
 /** These are causes only if no missing node explains them. */
 function* clusterFaults(state: ClusterState): Iterable<Found> {
-  if (state.activeRun?.background === false) return;
+  const away = state.nodes.filter(({ alias }) => state.activeRun?.away?.includes(alias));
+  if (away.some(holdsMetadata)) return;
   const isOneOfMany = instabilitiesOf(state).length > 0 && effectOf(state).kind === 'intermittent';
   if (hasFailedElection(state) && !isOneOfMany) {
     const title = {
@@ -237,7 +241,9 @@ function* clusterFaults(state: ClusterState): Iterable<Found> {
     yield { cause: 'no-leader', title, level: 'critical' };
   }
   const { all, some } = missingReplicas(state);
-  if (all + some > 0 && hasAllDataNodes(state)) {
+  // Replicas lag after a restart, and are missing while they move.
+  const lacking = state.activeRun?.background === false ? all : all + some;
+  if (lacking > 0 && away.length === 0 && hasAllDataNodes(state)) {
     const chunks = counted(all || some, 'chunk has', 'chunks have');
     yield all > 0
       ? {

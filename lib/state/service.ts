@@ -67,7 +67,7 @@ export function serviceOf(state: ClusterState): Service {
     if (worst !== given(possible)) return 'unknown';
     if (fails(worst)) return worst;
     if (failure) return 'partial';
-    if (worst === 'unknown') return worst;
+    if (worst === 'unknown' || state.isUnprobed) return 'unknown';
     return state.nodes.some(({ alias, mayBeEmpty }) => mayBeEmpty && possible.has(alias)) ? 'unknown' : 'yes';
   };
   const reads = availability(readsWith, state.failing?.reads);

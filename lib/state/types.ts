@@ -125,6 +125,22 @@ export interface StoppedRun {
   needsHosts: string[];
   /** The addresses of the hosts whose maintenance would keep it from starting their nodes. */
   startsOn?: string[];
+  /** The aliases of the nodes that it took down and did not bring back. */
+  out?: string[];
+}
+
+export interface ActiveRun {
+  id: string;
+  kind: RunKind;
+  title: Text;
+  /** It never stops or starts a node. */
+  background: boolean;
+  /** The aliases of the nodes whose absence it explains. It excuses no other node. */
+  away?: string[];
+  /** The aliases of the nodes that may not be started beside it. Absent if no node may, unless it is `background`. */
+  holds?: string[];
+  /** From this time on, a pause interrupts its present work. */
+  pausableFrom?: number;
 }
 
 /** What a run touches. */
@@ -132,6 +148,8 @@ export interface Scope {
   /** The addresses of the hosts on which it has work. */
   hosts: string[];
   starts: Pick<NodeState, 'alias' | 'role' | 'host'>[];
+  /** The aliases of the nodes that it stops. Known only from a plan. */
+  stops?: string[];
   /** It backs up metadata. */
   backsUp: boolean;
 }
@@ -212,6 +230,8 @@ export interface ClusterState {
   /** Only the incidents, the effect and the advice read it. A guard observes afresh. */
   memory?: Memory;
   unfinished: Unfinished[];
-  /** A run beside which nodes may be started is `background`. */
-  activeRun?: { id: string; kind: RunKind; title: Text; background: boolean };
+  /** If a start runs beside a long run, this is the start, and `away` covers both. */
+  activeRun?: ActiveRun;
+  /** A run has kept Deck from testing reads and writes for some minutes. */
+  isUnprobed?: boolean;
 }

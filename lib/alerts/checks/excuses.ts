@@ -3,7 +3,9 @@
 import type { Maintenance } from '@/lib/cluster/records/maintenance';
 import { hasMajority } from '@/lib/core/majority';
 import { holdsData, holdsMetadata } from '@/lib/core/topology/roles';
+import { isImpaired } from '@/lib/state/faults';
 import { incidentsOf } from '@/lib/state/incidents';
+import { withStopped } from '@/lib/state/transitions';
 import type { ClusterState, NodeState } from '@/lib/state/types';
 import type { Observed, Scene } from './check';
 
@@ -32,9 +34,24 @@ export const staysDown = (scene: Scene, alias: string): boolean =>
 
 export const isRestartingNodes = ({ busy }: Scene): boolean => busy.size > 0;
 
-/** A user who stops everything, or starts a run, has asked for the outage. */
-export function isOutagePlanned({ activeRun, hosts, nodes }: ClusterState): boolean {
-  if (activeRun && !activeRun.background) return true;
+/** Whether the nodes that a run is working on explain an outage: by themselves, or because no fault has a part in it. */
+function isOutageOfRun(state: ClusterState): boolean {
+  const { away = [] } = state.activeRun ?? {};
+  if (away.length === 0) return false;
+  const sound = state.nodes.map(({ alias, role, host, port }): NodeState => {
+    return { alias, role, host, port, condition: 'running', inContact: 'yes' };
+  });
+  const { failing: _, leader: __, ...rest } = state;
+  return (
+    isImpaired(withStopped({ ...rest, nodes: sound }, away)) ||
+    incidentsOf(state).every(({ level }) => level !== 'critical')
+  );
+}
+
+/** A user who stops everything, or starts a run that has to stop the service, has asked for the outage. */
+export function isOutagePlanned(state: ClusterState): boolean {
+  const { hosts, nodes } = state;
+  if (isOutageOfRun(state)) return true;
   const away = hosts.flatMap(({ address, maintenance }) => (maintenance ? address : []));
   return nodes
     .filter(holdsData)

@@ -1,6 +1,9 @@
-import type { Text } from '@/lib/core/text';
+import { joinTexts, type Text } from '@/lib/core/text';
 import type { RunStatus } from '@/lib/runs/view';
-import { hasStopped } from '../observe/types';
+import { isAlive } from '@/lib/state/faults';
+import type { ClusterState } from '@/lib/state/types';
+import { fewNodes } from '@/lib/state/wording';
+import { type EndedRun, hasStopped } from '../observe/types';
 import { type Checks, type Observed, type Scene, standard } from './check';
 import { details, follows } from './links';
 import { minuteOf } from './results';
@@ -15,12 +18,20 @@ const endings: Partial<Record<RunStatus, Text>> = {
   paused: { en: 'paused', zh: '已暂停' },
 };
 
+function nodesLeftDown({ unfinished, nodes }: ClusterState, { id }: EndedRun): Text | undefined {
+  const out = unfinished.find(({ run }) => run && run.id === id)?.run?.out ?? [];
+  const down = nodes.filter((node) => out.includes(node.alias) && !isAlive(node));
+  if (down.length === 0) return undefined;
+  const { en, zh } = fewNodes(down);
+  return { en: `A run has left ${en} stopped.`, zh: `任务中止后，${zh} 仍处于停止状态。` };
+}
+
 export const runChecks = {
   'run-failed': {
     name: { en: 'Run failed', zh: '任务失败' },
     explanation: {
-      en: 'The latest operation on a cluster, such as a restart, failed, was interrupted or was paused by Deck. It has not been resumed. A separate alert rule covers scheduled backups.',
-      zh: '集群最近一次任务（如重启）失败、被中断或被 Deck 暂停，且尚未继续执行。定时备份由单独的告警规则监控。',
+      en: 'An operation on a cluster, such as a restart, failed, was interrupted or was paused by Deck. The alert clears when its work is finished, undone or abandoned. A separate alert rule covers scheduled backups.',
+      zh: '集群的任务（如重启）失败、被中断或被 Deck 暂停。任务完成、撤销或放弃后告警解除。定时备份由单独的告警规则监控。',
     },
     remedy: {
       en: 'Open the run to see why it stopped and how to continue.',
@@ -32,7 +43,7 @@ export const runChecks = {
     page: 'runs',
     advice: 'if-explained',
     causes: [follows(['incident unfinished']), details(['upgrade-unfinished'])],
-    judge({ facts }: Scene): Observed[] {
+    judge({ facts, state }: Scene): Observed[] {
       const run = facts.earlierFailure ?? facts.lastRun;
       if (!run) return [];
       const { title, status, at, why } = run;
@@ -41,8 +52,17 @@ export const runChecks = {
         en: `${title.en}: ${en}. ${why?.en ?? ''}`.trim(),
         zh: `${title.zh}：${zh}。${why?.zh ?? ''}`,
       };
+      const down = nodesLeftDown(state, run);
       // A resumed run that stops for another reason is news.
-      return [{ state: hasStopped(run) ? 'bad' : 'good', names: [message.en], message, seen: minuteOf(at) }];
+      const names = [message.en];
+      return [
+        {
+          state: hasStopped(run) ? 'bad' : 'good',
+          names,
+          message: down ? joinTexts(down, message) : message,
+          seen: minuteOf(at),
+        },
+      ];
     },
   },
   'run-ended': {

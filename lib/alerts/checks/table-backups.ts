@@ -59,8 +59,8 @@ export const tableBackupChecks = {
       zh: '某个备份策略的最近一次备份失败或未能开始。备份成功后，告警解除。',
     },
     remedy: {
-      en: 'Open the failed backup run from the cluster’s Backups tab. Fix the cause, then resume the run or back up again.',
-      zh: '请在集群的“备份”页打开该任务，排除原因后继续执行或重新备份。',
+      en: 'The cluster’s Backups tab shows why the backup failed or could not start. Fix the cause, then back up again, or resume the run if there is one.',
+      zh: '集群的“备份”页会显示备份失败或未能开始的原因。排除后请重新备份；若已有任务，也可继续执行。',
       targets: ['page metadata-backups', 'page backup-policies'],
     },
     standard: standard('warning', 0, 0),

@@ -15,11 +15,13 @@ export async function answersFor(state: ClusterState, access?: Access): Promise<
   const resources = await resourcesOf(state);
   const answers = answersOf(state, resources);
   if (!answers.nextStep) return answers;
+  // Nodes that were stopped on purpose are no emergency.
+  const isOutage = answers.incidents.some(({ level }) => level === 'critical');
   const checked = async (step: Step): Promise<Step> => {
     const isBeyond = reachesBeyond(step, resources);
     if (isBeyond && !access?.deck) return withheldStep;
     const role = access && roleOn(access, isBeyond ? null : state.clusterId);
-    const obstacles = await obstaclesTo(step, state.clusterId, role);
+    const obstacles = await obstaclesTo(step, state.clusterId, role, isOutage);
     return obstacles.length > 0 ? { ...step, obstacles } : step;
   };
   const { otherwise, ...first } = answers.nextStep;

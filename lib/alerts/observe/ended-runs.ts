@@ -1,8 +1,10 @@
 import 'server-only';
+import { recordedState } from '@/lib/cluster/state/recorded';
 import { latestCredible } from '@/lib/core/clock';
 import { scheduleActor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import type { Prisma } from '@/lib/platform/db/generated/client';
+import { isAbandoned } from '@/lib/runs/abandon';
 import { kindsWith } from '@/lib/runs/policy';
 import { storedHeading } from '@/lib/runs/stored-plan';
 import { activeStatuses } from '@/lib/runs/transitions';
@@ -12,14 +14,21 @@ import { type EndedRun, type Facts, hasStopped } from './types';
 /** An alert is not about a run that ended this long before it. */
 const BEFORE_ALERT_MS = 3_600_000;
 
+/** The channels are told of a freeze that holds a run. */
+const PLANNED_PAUSES = ['RUN-HELD-BY-FREEZE', 'RUN-AWAITS-GO-AHEAD'];
+
 /** The others have alerts of their own, which another policy's run does not clear. */
 const REPORTED: Prisma.RunWhereInput = {
   kind: { notIn: ['scheduled-backup', 'table-backup'] },
   NOT: { kind: 'offsite-copy', requestedBy: scheduleActor.userName },
 };
 
-/** Only a newer run of the same group makes up for a failure: a change for a change, and a backup for a backup. */
-const groups = (): Prisma.RunWhereInput[] => [
+/**
+ * Only a newer run of the same group makes up for a failure: a change for a change, and a backup for a backup. An
+ * operation that is still unfinished has not been made up for.
+ */
+const groups = (unfinished: string[]): Prisma.RunWhereInput[] => [
+  ...unfinished.map((id) => ({ AND: REPORTED, id })),
   { AND: REPORTED, kind: { notIn: [...kindsWith(['none']), 'backup'] } },
   { OR: [{ kind: 'backup' }, { kind: 'scheduled-backup', status: 'succeeded' }] },
 ];
@@ -32,13 +41,29 @@ async function latestRun(
   const run = await db().run.findFirst({
     where: { ...among, clusterId, createdAt: { lte: latestCredible(now) } },
     orderBy: { createdAt: 'desc' },
-    select: { status: true, plan: true, createdAt: true, endedAt: true, error: true },
+    select: {
+      id: true,
+      cancelRequestedAt: true,
+      status: true,
+      plan: true,
+      createdAt: true,
+      endedAt: true,
+      error: true,
+    },
   });
   if (!run || activeStatuses.some((status) => status === run.status)) return undefined;
   const { title } = storedHeading(run);
   const error = run.error as unknown as RunError | null;
   const at = (run.endedAt ?? run.createdAt).getTime();
-  return { title, status: run.status as RunStatus, at, ...(error && { why: error.text }) };
+  const isExpected = isAbandoned(run) || PLANNED_PAUSES.includes(error?.code ?? '');
+  return {
+    id: run.id,
+    title,
+    status: run.status as RunStatus,
+    at,
+    isExpected,
+    ...(error && { why: error.text }),
+  };
 }
 
 export async function endedRuns(
@@ -50,7 +75,8 @@ export async function endedRuns(
   const where = { clusterId, rule: 'run-failed', clearedAt: null };
   const alert = !hasStopped(lastRun) && (await db().alert.findFirst({ where, select: { raisedAt: true } }));
   if (!alert) return { lastRun };
-  for (const group of groups()) {
+  const unfinished = (await recordedState(clusterId)).unfinished.flatMap(({ run }) => run?.id ?? []);
+  for (const group of groups(unfinished)) {
     const run = await latestRun(clusterId, group, now);
     if (run && hasStopped(run) && run.at > alert.raisedAt.getTime() - BEFORE_ALERT_MS)
       return { lastRun, earlierFailure: run };

@@ -21,11 +21,14 @@ export interface Clock {
 
 /** A cluster's most recent finished run. `at` is in ms since 1970. */
 export interface EndedRun {
+  id?: string;
   title: Text;
   status: RunStatus;
   at: number;
   /** Why it failed. */
   why?: Text;
+  /** It waits as planned, or a user has given it up. */
+  isExpected?: boolean;
 }
 
 /** A background job that failed; `at` in ms since 1970. */
@@ -85,5 +88,6 @@ export interface Facts {
 }
 
 /** Returns whether a run failed, was interrupted or waits for a decision. Only a run that Deck paused has a reason. */
-export const hasStopped = ({ status, why }: EndedRun): boolean =>
-  status === 'failed' || status === 'interrupted' || (status === 'paused' && why !== undefined);
+export const hasStopped = ({ status, why, isExpected }: EndedRun): boolean =>
+  !isExpected &&
+  (status === 'failed' || status === 'interrupted' || (status === 'paused' && why !== undefined));

@@ -6,14 +6,17 @@ import { survey } from '@/lib/cluster/installations/sessions/survey';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { controllersOf } from '@/lib/cluster/records/layout';
 import { hostsInMaintenance, keepsDown } from '@/lib/cluster/records/maintenance';
+import type { NodeArgs } from '@/lib/cluster/records/node';
 import { monitoredCluster } from '@/lib/cluster/records/resolve-cluster';
 import { type GroupContent, groupTexts, readGroup } from '@/lib/cluster/revisions/read-group';
 import { readWorkloads } from '@/lib/cluster/workloads/read';
 import { closeAfter } from '@/lib/core/async/closing';
 import type { Finding } from '@/lib/core/finding';
+import { groupBy } from '@/lib/core/group-by';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { sha256 } from '@/lib/core/sha256';
 import { singleton } from '@/lib/core/singleton';
+import { namesOf } from '@/lib/core/topology/nodes';
 import { type Undetermined, undetermined } from '@/lib/core/undetermined';
 import type { ProbeOutcome } from '@/lib/monitoring/probes/results';
 import { statusOf } from '@/lib/monitoring/status/status';
@@ -24,9 +27,10 @@ import { withSources } from '@/lib/safety/next-start/outside-run';
 import type { Sources } from '@/lib/safety/next-start/sources';
 import { workFindings } from '@/lib/safety/work-review/review';
 import { memoryOf } from '../memory';
+import type { ProbeOptions } from './during-runs';
 import { type Answers, askHosts, type HostWatch, type Question } from './host-round';
 import { noteReadiness } from './node-readiness';
-import { blockedPaths, type PeerQuestion, peerGaps, peerProblems, peerQuestions } from './peers';
+import { blockedFrom, blockedPaths, type PeerQuestion, peerGaps, peerProblems, peerQuestions } from './peers';
 import { strayHolds } from './start-files';
 import { hostProblems } from './start-problems';
 import { WATCHES } from './watches';
@@ -117,7 +121,7 @@ async function readWatches(watches: HostWatch[], { outputs }: Answers): Promise<
   return found;
 }
 
-async function probe(sources: Sources, full: boolean): Promise<ProbeOutcome> {
+async function probe(sources: Sources, { full, inRun }: ProbeOptions): Promise<ProbeOutcome> {
   const { cluster, ctx } = sources;
   const beganAt = Date.now();
   const all = singleton('readiness', () => new Map<string, Checked>());
@@ -161,14 +165,31 @@ async function probe(sources: Sources, full: boolean): Promise<ProbeOutcome> {
   const blocked = blockedPaths(checked.peers, answers);
   const still = blocked.length > 0 ? blockedPaths(checked.peers, await askHosts(ctx, checked.peers)) : [];
   const closed = still.filter((path) => blocked.includes(path));
-  const outputs = checked.files.map((each) => answers.outputs.get(each));
-  noteReadiness(cluster.id, outlooks, outputs, beganAt, closed);
+  const run = await inRun?.();
+  const isChanging = ({ node }: Outlook): boolean => Boolean(run?.isAll || run?.nodes.includes(node.alias));
+  const changing = outlooks.filter(isChanging).map(({ node }) => node);
+  // What was seen of them in between must not last.
+  if (changing.length > 0) all.delete(cluster.id);
+  const outputs = outlooks.map((each, at) => {
+    const question = checked.files[at];
+    return question && !isChanging(each) ? answers.outputs.get(question) : undefined;
+  });
+  const lasting = closed.filter((path) =>
+    changing.every(({ alias }) => blockedFrom([path], alias).length === 0),
+  );
+  if (!run?.isAll) noteReadiness(cluster.id, outlooks, outputs, beganAt, lasting);
   return {
-    problems: [...hostProblems(outlooks), ...peerProblems(closed)],
+    problems: [...hostProblems(outlooks.filter((each) => !isChanging(each))), ...peerProblems(lasting)],
     backups: found.filter(({ alias }) => !alias),
-    gaps: [...gapsOf(sources, checked, answers), ...peerGaps(checked.peers, answers)],
+    gaps: [...gapsOf(sources, checked, answers), ...peerGaps(checked.peers, answers), ...runGaps(changing)],
   };
 }
+
+const runGaps = (changing: NodeArgs[]): ProbeOutcome['gaps'] =>
+  [...groupBy(changing, ({ address }) => address)].map(([subject, nodes]) => ({
+    subject,
+    why: { en: `A run is working on ${namesOf(nodes)}.`, zh: `任务正在处理 ${namesOf(nodes, 'zh')}。` },
+  }));
 
 /** These checks read the same files, but have longer intervals. */
 function recheckFiles(clusterId: string): void {
@@ -177,7 +198,7 @@ function recheckFiles(clusterId: string): void {
   memory.triedAt = 0;
 }
 
-export async function probeReadiness(clusterId: string, { full }: { full: boolean }): Promise<ProbeOutcome> {
+export async function probeReadiness(clusterId: string, options: ProbeOptions): Promise<ProbeOutcome> {
   const cluster = await monitoredCluster(clusterId);
-  return survey(() => withSources(cluster, (sources) => probe(sources, full)));
+  return survey(() => withSources(cluster, (sources) => probe(sources, options)));
 }

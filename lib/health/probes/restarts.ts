@@ -14,6 +14,11 @@ import { statusOf } from '@/lib/monitoring/status/status';
 import { db } from '@/lib/platform/db/client';
 import { restoreHold } from '@/lib/platform/settings/restore-hold';
 import { version } from '@/lib/protocols/dolphindb/nodes';
+import { stepStates } from '@/lib/runs/active-runs';
+import { isLong, type StepState } from '@/lib/runs/footprint';
+import { Plan } from '@/lib/runs/plan';
+import { planSteps } from '@/lib/runs/plan-schema';
+import { effectsOf } from '@/lib/runs/registry';
 import { activeStatuses } from '@/lib/runs/transitions';
 import { skipHost } from '@/lib/safety/next-start/learn';
 import type { HostWatch } from './host-round';
@@ -25,8 +30,24 @@ const ASK_MS = 3000;
 /** The earliest and the latest time at which a process may have started. */
 export type Span = [from: number, to: number];
 
-/** Returns the status of each run that was changing the cluster then. */
-export async function runsDuring(clusterId: string, [from, to]: Span): Promise<string[]> {
+/** A long run accounts only for the starts between the first and the last of its steps on that node. */
+function worksOn(run: { plan: unknown; steps: StepState[] }, alias: string, [from, to]: Span): boolean {
+  const plan = Plan.safeParse(run.plan).data;
+  if (!plan || !isLong(plan)) return true;
+  const keys = planSteps(plan).flatMap((step) => {
+    const { stops, starts, awaits, joins } = effectsOf(step);
+    return [stops, starts, awaits, joins].flat().includes(alias) ? step.key : [];
+  });
+  const own = run.steps.filter(({ key }) => keys.includes(key));
+  return (
+    // A resume clears the times of the steps that it repeats.
+    own.some(({ attempt, startedAt }) => attempt > (startedAt ? 1 : 0) || (startedAt && +startedAt <= to)) &&
+    own.some(({ endedAt }) => !endedAt || +endedAt >= from)
+  );
+}
+
+/** Returns the status of each run that was changing the cluster then, or with `alias`, that node. */
+export async function runsDuring(clusterId: string, [from, to]: Span, alias?: string): Promise<string[]> {
   const runs = await db().run.findMany({
     where: {
       clusterId,
@@ -34,15 +55,15 @@ export async function runsDuring(clusterId: string, [from, to]: Span): Promise<s
       createdAt: { lte: new Date(to) },
       OR: [{ status: { in: activeStatuses } }, { steps: { some: { endedAt: { gte: new Date(from) } } } }],
     },
-    select: { status: true },
+    select: { status: true, plan: true, steps: stepStates },
   });
-  return runs.map(({ status }) => status);
+  return runs.filter((run) => !alias || worksOn(run, alias, [from, to])).map(({ status }) => status);
 }
 
 async function isPlanned(clusterId: string, last: NodeStarts, span: Span): Promise<boolean> {
   // A restored Deck lacks the runs since its backup.
   if (span[0] < Date.parse((await restoreHold())?.restoredAt ?? '')) return true;
-  if ((await runsDuring(clusterId, span)).length > 0) return true;
+  if ((await runsDuring(clusterId, span, last.alias)).length > 0) return true;
   // Whoever has acknowledged an outage is expected to end it.
   const OR = [{ clearedAt: null }, { clearedAt: { gte: new Date(span[0]) } }];
   const where = {

@@ -7,18 +7,19 @@ import { noteFault } from '@/lib/core/scheduler/faults';
 import { startJob } from '@/lib/core/scheduler/scheduler';
 import { singleton } from '@/lib/core/singleton';
 import { type ProbeName, type ProbeOutcome, probeResults } from '@/lib/monitoring/probes/results';
+import { sightingsOf } from '@/lib/monitoring/probes/sightings';
 import { db } from '@/lib/platform/db/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
-import { activeStatuses } from '@/lib/runs/transitions';
+import { changedSince, type InRun, type ProbeOptions } from './during-runs';
 import { withoutMaintenance } from './maintenance';
 import { probeReadiness } from './readiness';
 import { withRemovedNodes } from './removed-nodes';
 import { probeTables } from './tables/probe';
 
 const TICK_MS = 5000;
+const RETRY_MS = 15_000;
 
-/** With `full`, a probe relies on nothing that it remembers. */
-type Probe = (clusterId: string, options: { full: boolean }) => Promise<ProbeOutcome>;
+type Probe = (clusterId: string, options: ProbeOptions) => Promise<ProbeOutcome>;
 
 const PROBES: Record<ProbeName, Probe> = {
   readiness: (id, options) => withRemovedNodes(id, probeReadiness(id, options)),
@@ -40,24 +41,38 @@ const state = () =>
     afterRun: new Set<string>(),
   }));
 
-/** Whether a run changes the cluster, or has since this time. Its nodes and files are then in between. */
-async function isChanging(clusterId: string, since: Date): Promise<boolean> {
-  const OR = [{ status: { in: activeStatuses } }, { endedAt: { gte: since, lte: new Date() } }];
-  return (await db().run.count({ where: { clusterId, lane: { in: ['exclusive', 'urgent'] }, OR } })) > 0;
+/** Without a controller, a query says nothing. While a node comes or goes, only its success does. */
+function isUsable(name: ProbeName, inRun: InRun | undefined, hasNewProblem = false): boolean {
+  if (!inRun) return true;
+  return !inRun.isAll && (name !== 'tables' || !(inRun.hasMetadata || (hasNewProblem && inRun.isMoving)));
 }
 
-/** Runs one probe and keeps its result, unless a run has got in between. */
+/** Returns whether it kept a result. */
+async function probeOnce(name: ProbeName, clusterId: string, full: boolean): Promise<boolean> {
+  const began = new Date();
+  const inRun = (): Promise<InRun | undefined> => changedSince(clusterId, began);
+  if (!isUsable(name, await inRun())) return false;
+  const outcome = await PROBES[name](clusterId, { full, inRun }).catch((error: unknown): ProbeOutcome => {
+    if (!isAppError(error)) noteFault(error);
+    return { problems: [], gaps: [{ subject: '', why: toAppError(error).text }] };
+  });
+  const kept = withoutMaintenance(outcome, await hostsInMaintenance(clusterId));
+  const known = probeResults(clusterId)[name]?.problems.map(({ rule }) => rule) ?? [];
+  const hasNewProblem = kept.problems.some(({ rule }) => !known.includes(rule));
+  if (!isUsable(name, await inRun(), hasNewProblem)) return false;
+  probeResults(clusterId)[name] = { ...outcome, ...kept, at: Date.now(), everyMs: state().everyMs };
+  return true;
+}
+
+/** Runs one probe and keeps its result, unless a run has made it meaningless. */
 export function runProbe(name: ProbeName, clusterId: string, full: boolean): Promise<void> {
   return state().inTurn(`${name} ${clusterId}`, async () => {
-    const began = new Date();
-    if (await isChanging(clusterId, began)) return;
-    const outcome = await PROBES[name](clusterId, { full }).catch((error: unknown): ProbeOutcome => {
-      if (!isAppError(error)) noteFault(error);
-      return { problems: [], gaps: [{ subject: '', why: toAppError(error).text }] };
-    });
-    const kept = withoutMaintenance(outcome, await hostsInMaintenance(clusterId));
-    if (await isChanging(clusterId, began)) return;
-    probeResults(clusterId)[name] = { ...outcome, ...kept, at: Date.now(), everyMs: state().everyMs };
+    const isKept = await probeOnce(name, clusterId, full);
+    // The run may be between two rounds in a moment.
+    if (!isKept) state().beganAt.set(clusterId, performance.now() - state().everyMs + RETRY_MS);
+    const sightings = sightingsOf(clusterId);
+    if (name === 'tables')
+      sightings.tablesSkippedAt = isKept ? undefined : (sightings.tablesSkippedAt ?? Date.now());
   });
 }
 

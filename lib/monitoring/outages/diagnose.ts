@@ -177,8 +177,8 @@ export function diagnoseOutage(node: Gone, host: HostEvidence, observed: NodeEvi
       at: host.bootedAt,
       why: { en: 'The host restarted.', zh: '所在主机重新启动过。' },
       remedy: {
-        en: 'Start the node. To start DolphinDB automatically after a reboot, install systemd services on the Maintenance → Services page.',
-        zh: '请启动该节点。安装系统服务（“运维 → 系统服务”页）后，DolphinDB 可随主机自动启动。',
+        en: 'Start the node. If it should have started by itself, the Maintenance → Services page shows whether it has a working systemd service.',
+        zh: '请启动该节点。若它本应随主机自动启动，可在“运维 → 系统服务”页查看其系统服务是否已安装且正常。',
         targets: ['page services'],
       },
     };

@@ -50,6 +50,8 @@ export interface Sightings {
   links?: Links;
   /** The addresses, as `host:port`, at which an unfinished change may have started new nodes. */
   joining?: string[];
+  /** Since this time, a run has kept Deck from testing reads and writes. */
+  tablesSkippedAt?: number | undefined;
   /** These two are by alias. */
   readiness: Map<string, Readiness>;
   failedStarts: Map<string, StartProblem & { at: number }>;

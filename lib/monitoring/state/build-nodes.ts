@@ -33,7 +33,7 @@ const bootOf = ({ id }: HostState, { boots }: Observations): number =>
 function absenceOf({ recorded, status, host, activeRun, isHeld }: Subject, all: Observations): NodeCondition {
   const { alias } = recorded;
   if (isHeld) return 'held';
-  if (all.stopped.has(alias) || (activeRun && all.busy.has(alias))) return 'stopped';
+  if (all.stopped.has(alias) || activeRun?.away?.includes(alias)) return 'stopped';
   const endedAt = all.lastRun?.endedAt ?? 0;
   if (all.busy.has(alias) && status.since < endedAt && all.now - endedAt < CATCH_UP_MS) return 'starting';
   return isLaunched(recorded) && all.hosts.get(host.id)?.held?.includes(alias) ? 'held' : 'down';
@@ -125,8 +125,15 @@ export function observedNode(subject: Subject, all: Observations): NodeState {
   return node;
 }
 
-/** The leader starts data and compute nodes through their agent, so both must be there or on their way. */
-export function withRestartedWorkers(nodes: NodeState[]): NodeState[] {
+/**
+ * The leader starts data and compute nodes through their agent, so both must be there or on their way. It leaves
+ * alone those that a run has told it to stop.
+ */
+export function withRestartedWorkers(
+  nodes: NodeState[],
+  unfinished: ClusterState['unfinished'],
+): NodeState[] {
+  const stopped = unfinished.flatMap(({ run }) => run?.out ?? []);
   const coming = nodes.filter(
     (node) =>
       node.inContact === 'yes' ||
@@ -136,7 +143,7 @@ export function withRestartedWorkers(nodes: NodeState[]): NodeState[] {
   if (!hasMajority(coming.filter(holdsMetadata).length, nodes.filter(holdsMetadata).length)) return nodes;
   const served = new Set(coming.flatMap(({ role, host }) => (role === 'agent' ? host : [])));
   return nodes.map((node) =>
-    node.condition === 'down' && !isLaunched(node) && served.has(node.host)
+    node.condition === 'down' && !isLaunched(node) && served.has(node.host) && !stopped.includes(node.alias)
       ? { ...node, restartsItself: true }
       : node,
   );

@@ -48,9 +48,24 @@ function withoutStartChecks({ nodes }: ClusterState, all: Observations): Observa
   return { ...all, readiness };
 }
 
+/** Adds the nodes that the run has just brought back, which the poller may not have seen yet. */
+function withGrace({ activeRun }: ClusterState, { busy }: Observations): ClusterState['activeRun'] {
+  if (!activeRun || activeRun.background) return activeRun;
+  return { ...activeRun, away: [...new Set([...(activeRun.away ?? []), ...busy])] };
+}
+
+/** By then, a round of probes has been left out. */
+const UNPROBED_MS = 30_000;
+
+const isUnprobed = ({ activeRun }: ClusterState, { tablesSkippedAt, now }: Observations): boolean =>
+  activeRun?.background === false && tablesSkippedAt !== undefined && now - tablesSkippedAt > UNPROBED_MS;
+
 export function withObservations(recorded: ClusterState, given: Observations): ClusterState {
-  const { activeRun } = recorded;
-  const held = new Set(recorded.unfinished.flatMap(({ holds }) => holds));
+  const activeRun = withGrace(recorded, given);
+  // An active run holds all the nodes of its operation, but has stopped only some.
+  const isOwn = (alias: string): boolean =>
+    activeRun?.background !== false || Boolean(activeRun.away?.includes(alias));
+  const held = new Set(recorded.unfinished.flatMap(({ holds, run }) => (run ? holds : holds.filter(isOwn))));
   const hasSwitched = recorded.unfinished.some(({ kind }) => kind === 'node-change' || kind === 'rehearsal');
   const all = hasSwitched ? withoutStartChecks(recorded, given) : given;
   const lacksDataNode = all.status.nodes.some(
@@ -76,7 +91,7 @@ export function withObservations(recorded: ClusterState, given: Observations): C
     const isUnchecked = checkedAt < status.since && all.now - status.since < CONFIRM_MS;
     return { ...observed, catchingUp: true, ...(lacksDataNode && isUnchecked && { mayBeEmpty: true }) };
   });
-  const nodes = all.restartsWorkers ? withRestartedWorkers(seen) : seen;
+  const nodes = all.restartsWorkers ? withRestartedWorkers(seen, recorded.unfinished) : seen;
   const unlistedHosts = unlistedHostsOf(recorded, all);
   const state: ClusterState = {
     ...recorded,
@@ -87,6 +102,8 @@ export function withObservations(recorded: ClusterState, given: Observations): C
     replicas: all.replicas,
     hasBadReplicas: all.hasBadReplicas,
     failing: failingOf(all),
+    ...(activeRun && { activeRun }),
+    ...(isUnprobed(recorded, all) && { isUnprobed: true }),
     ...(unlistedHosts.length > 0 && { unlistedHosts }),
   };
   const isRepaired = activeRun?.background !== false && all.lastRun?.succeeded === true;

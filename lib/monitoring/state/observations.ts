@@ -25,7 +25,7 @@ export interface Stored {
 
 export interface Observations
   extends Stored,
-    Pick<Sightings, 'hosts' | 'readiness' | 'failedStarts' | 'joining'> {
+    Pick<Sightings, 'hosts' | 'readiness' | 'failedStarts' | 'joining' | 'tablesSkippedAt'> {
   now: number;
   status: ClusterStatus;
   /** That of the previous state. */
@@ -33,7 +33,7 @@ export interface Observations
   tables?: ProbeResult;
   /** When a run last saw that all replicas had recovered. */
   recoveredAt?: number | undefined;
-  /** The nodes that a run stops or starts, or has just now. */
+  /** The nodes that a run is stopping or starting, has stopped, or has brought back just now. */
   busy: ReadonlySet<string>;
   /** The nodes that were stopped on purpose. */
   stopped: ReadonlySet<string>;

@@ -1,12 +1,14 @@
 import 'server-only';
 import { z } from 'zod';
 import { noteSkipped } from '@/lib/cluster/rollout/note-skipped';
-import { plannedNodes } from '@/lib/cluster/rollout/plan-effects';
+import { lastSteps, plannedNodes } from '@/lib/cluster/rollout/plan-effects';
 import { singleton } from '@/lib/core/singleton';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
 import { db } from '@/lib/platform/db/client';
 import { writeSetting } from '@/lib/platform/db/write-setting';
+import { stepStates } from '@/lib/runs/active-runs';
 import { stepsOf } from '@/lib/runs/find-steps';
+import { footprintOf, footprintSince } from '@/lib/runs/footprint';
 import { getRunPlan } from '@/lib/runs/queries';
 import { activeStatuses } from '@/lib/runs/transitions';
 
@@ -14,17 +16,18 @@ import { activeStatuses } from '@/lib/runs/transitions';
 const Stopped = z.record(z.string(), z.record(z.string(), z.number()));
 type Stopped = z.infer<typeof Stopped>;
 
+const RECENT_MS = 2000;
 const key = 'alerts-stopped-on-purpose';
 
 interface Expectations {
   stopped: Stopped;
-  /** Nodes that a run stops or starts, by cluster. `endedAt` is set once the run has finished. */
-  busy: Map<string, { runId: string; aliases: Set<string>; endedAt?: number }>;
+  /** By cluster, then by alias: the run that last explained a node's absence, and until when. */
+  busy: Map<string, Map<string, { runId: string; until: number }>>;
   /** When this process started monitoring. */
   began: number;
 }
 
-/** Grace period after a run: two polls, but at least this long. */
+/** Grace period after a run has brought a node back: two polls, but at least this long. */
 const leastGraceMs = 15_000;
 const graceOf = (intervalMs: number) => Math.max(leastGraceMs, 2 * intervalMs);
 
@@ -54,35 +57,47 @@ export async function loadExpectations(): Promise<void> {
 }
 
 /**
- * Tracks a run. While it is active, the nodes that it stops or starts are not evaluated. Nodes that it leaves
- * stopped count as stopped on purpose.
+ * Tracks a run. The nodes that it is working on are not evaluated. Nodes that it leaves stopped count as stopped
+ * on purpose.
  */
 export async function noteRun(runId: string, now: number): Promise<void> {
   const run = await db().run.findUnique({
     where: { id: runId },
-    select: { clusterId: true, status: true, steps: { select: { key: true, status: true } } },
+    select: { clusterId: true, status: true, steps: stepStates },
   });
   if (!run) return;
   const begun = new Set(run.steps.filter(({ status }) => status !== 'pending').map((step) => step.key));
   const plan = await getRunPlan(runId);
-  const { touched, stopped, started } = plannedNodes(plan, (step) => begun.has(step));
-  const { busy } = memory();
+  const { stopped, started } = plannedNodes(plan, (step) => begun.has(step));
   const isActive = activeStatuses.includes(run.status as (typeof activeStatuses)[number]);
-  // A move can copy for days before it stops its node.
-  const isCopying = run.steps.some(
-    ({ key, status }) => key.startsWith('copy-directory@') && status !== 'succeeded',
-  );
-  if (isActive && !isCopying && touched.length > 0)
-    busy.set(run.clusterId, { runId, aliases: new Set(touched) });
-  const work = busy.get(run.clusterId);
-  if (!isActive && work?.runId === runId) work.endedAt ??= now;
+  const away = isActive ? footprintOf(plan, run.steps).away : [];
+  const reached = lastSteps(plan, (step) => begun.has(step));
+  // Several steps can pass between two calls.
+  const recent = footprintSince(plan, run.steps, new Date(now - RECENT_MS)).away;
+  noteAway(run.clusterId, runId, { away, recent }, now);
   // The run was meant for the nodes of a skipped host too.
   for (const { key, args } of stepsOf(plan, noteSkipped)) {
     const aliases = args.hosts.flatMap(({ input }) => (input.aliases as string[] | undefined) ?? []);
     if (args.operation === 'start') started.push(...aliases);
     if (args.operation === 'stop' && begun.has(key)) stopped.push(...aliases);
   }
-  if (begun.size > 0 && remember(run.clusterId, stopped, started, now)) await save();
+  // A node that a user has stopped stays excused until the run gets to it.
+  const due = started.filter((alias) => !isActive || reached.has(alias));
+  if (begun.size > 0 && remember(run.clusterId, stopped, due, now)) await save();
+}
+
+function noteAway(
+  clusterId: string,
+  runId: string,
+  nodes: Record<'away' | 'recent', string[]>,
+  now: number,
+): void {
+  const busy = memory().busy.get(clusterId) ?? new Map();
+  memory().busy.set(clusterId, busy);
+  for (const work of busy.values()) if (work.runId === runId) work.until = Math.min(work.until, now);
+  for (const alias of nodes.recent)
+    if (busy.get(alias)?.until !== Number.POSITIVE_INFINITY) busy.set(alias, { runId, until: now });
+  for (const alias of nodes.away) busy.set(alias, { runId, until: Number.POSITIVE_INFINITY });
 }
 
 /** Returns whether anything changed. */
@@ -96,8 +111,8 @@ function remember(clusterId: string, stopped: string[], started: string[], now: 
 }
 
 function worksOn(clusterId: string, now: number, graceMs: number): ReadonlySet<string> {
-  const work = memory().busy.get(clusterId);
-  return !work || (work.endedAt !== undefined && now - work.endedAt > graceMs) ? new Set() : work.aliases;
+  const busy = [...(memory().busy.get(clusterId) ?? [])];
+  return new Set(busy.flatMap(([alias, { until }]) => (now - until > graceMs ? [] : alias)));
 }
 
 /** Clears a node's "stopped on purpose" mark once it runs again, or if it never stopped. */
@@ -108,12 +123,12 @@ export async function noteSeenRunning(status: ClusterStatus, now: number): Promi
   const before = stopped[clusterId];
   if (!before) return;
   const working = worksOn(clusterId, now, graceMs);
-  const idleSince = busy.get(clusterId)?.endedAt ?? began;
+  const idleSince = (alias: string): number => busy.get(clusterId)?.get(alias)?.until ?? began;
   const running = nodes.filter(
     ({ alias, health, since }) =>
       health === 'running' &&
       !working.has(alias) &&
-      (since > (before[alias] ?? Number.MAX_SAFE_INTEGER) || now - idleSince > 4 * graceMs),
+      (since > (before[alias] ?? Number.MAX_SAFE_INTEGER) || now - idleSince(alias) > 4 * graceMs),
   );
   const aliases = running.map(({ alias }) => alias);
   if (running.length > 0 && remember(clusterId, [], aliases, now)) await save();

@@ -1,7 +1,6 @@
 import 'server-only';
 import { dequal } from 'dequal/lite';
 import { onOwnChange } from '@/lib/cluster/records/changes';
-import { nodesHeldDown } from '@/lib/cluster/rollout/plan-effects';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { onShutdown } from '@/lib/core/async/shutdown';
 import { logger } from '@/lib/core/logger';
@@ -9,9 +8,11 @@ import { noteFault } from '@/lib/core/scheduler/faults';
 import { startJob } from '@/lib/core/scheduler/scheduler';
 import { db } from '@/lib/platform/db/client';
 import { loadStatusSettings, statusSettings } from '@/lib/platform/settings/status';
+import { stepStates } from '@/lib/runs/active-runs';
 import { onRunEvent } from '@/lib/runs/events';
+import { footprintOf } from '@/lib/runs/footprint';
 import { getRunPlan } from '@/lib/runs/queries';
-import { activeStatuses, isDone } from '@/lib/runs/transitions';
+import { activeStatuses } from '@/lib/runs/transitions';
 import { startHistory } from './history';
 import { type AlertCounts, statusHub } from './hub';
 import { type WatchedCluster, watchedClusters } from './inventory';
@@ -41,7 +42,7 @@ function newPoller(cluster: WatchedCluster): ClusterPoller {
   return new ClusterPoller(cluster, {
     intervalMs: (watched) => 1000 * (watched ? statusSettings().watchedS : statusSettings().idleS),
     nextTurn: () => (hub().pollers.size >= FLEET ? whenIdle() : undefined),
-    isChanging: () => hub().activeRuns.has(cluster.id) && !hub().activeRuns.get(cluster.id)?.background,
+    isChanging: () => Boolean(hub().activeRuns.get(cluster.id)?.away.length),
     changed: (status, before) => {
       hub().events.emit('status', status, before);
       publishSummary(status.clusterId);
@@ -85,14 +86,19 @@ async function readActiveRuns(): Promise<void> {
       clusterId: true,
       lane: true,
       requestedBy: true,
-      steps: { where: { attempt: { gt: 0 } }, select: { key: true, status: true } },
+      steps: stepStates,
     },
   });
   const planned = await Promise.all(runs.map(async (run) => ({ ...run, plan: await getRunPlan(run.id) })));
+  const footprints = planned.map(({ clusterId, plan, steps }) => ({
+    clusterId,
+    away: footprintOf(plan, steps).absent,
+  }));
   const before = hub().activeRuns;
   hub().activeRuns = new Map(
-    planned.map(({ id, clusterId, requestedBy: by, steps, plan, ...run }) => {
-      const away = nodesHeldDown(plan, new Map(steps.map(({ key, status }) => [key, isDone(status)])));
+    planned.map(({ id, clusterId, requestedBy: by, plan, ...run }) => {
+      // A start may run beside a long run.
+      const away = footprints.flatMap((each) => (each.clusterId === clusterId ? each.away : []));
       return [
         clusterId,
         {

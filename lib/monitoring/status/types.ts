@@ -122,7 +122,7 @@ export interface StatusSummary {
     by: string;
     /** Aliases of the nodes that the run currently keeps out of service. */
     away: string[];
-    /** Nodes can be started while it runs. */
+    /** It never stops or starts a node. */
     background?: true;
   };
 }

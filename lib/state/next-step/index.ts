@@ -2,11 +2,12 @@
 
 import type { NextStep, Resources, Step } from '../answers';
 import { isDestroyed, unlistedHosts } from '../faults';
-import type { ClusterState } from '../types';
+import type { ActiveRun, ClusterState } from '../types';
 import { sentences } from '../wording';
 import { finishRestoreByHand } from './by-hand';
 import { repairData, repairDataFirst, restoreReplicas } from './data';
 import { repairDisks } from './disks';
+import { awaitRun, besideRun, repairBeside } from './during-run';
 import { adoptHosts, bringHostsBack, repairNetwork, restoreAccess } from './hosts';
 import { rebuildHosts, replaceHosts } from './lost-hosts';
 import { recoverController, startAnew } from './lost-metadata';
@@ -23,7 +24,7 @@ import {
   resumeRun,
   rollBackFailedUpgrade,
 } from './unfinished';
-import { awaitNodes, awaitRun } from './waits';
+import { awaitNodes } from './waits';
 import { worstFirst } from './worst-first';
 
 const ADVISERS: Adviser[] = [
@@ -65,6 +66,18 @@ const ADVISERS: Adviser[] = [
   findSlowness,
 ];
 
+/** What cannot wait for the end of a run. */
+const repairs = worstFirst([
+  startDownNodes,
+  restartHungNodes,
+  awaitNodes,
+  repairNetwork,
+  repairDisks,
+  repairNodes,
+  bringHostsBack,
+  restoreAccess,
+]);
+
 function advisersFor(state: ClusterState): Adviser[] {
   if (isDestroyed(state)) return [finishOperations];
   // Any other advice would rest on a layout that is out of date.
@@ -93,13 +106,23 @@ function bestStep(state: ClusterState, resources: Resources): NextStep | null {
   return refused ? explainRefusal(state, refused) : null;
 }
 
+function stepDuring(run: ActiveRun, state: ClusterState, resources: Resources): NextStep | null {
+  const { activeRun: _, ...afterwards } = state;
+  if (run.background) {
+    const best = bestStep(afterwards, resources);
+    if (!best || [best, best.otherwise].every((step) => !step || isAllowed(state, step))) return best;
+    const repair = repairBeside(state, repairs(afterwards, resources));
+    return repair ?? (isAllowed(state, best) ? best : awaitRun(run));
+  }
+  // A short run ends or fails by itself.
+  return (run.holds && repairBeside(state, repairs(besideRun(state), resources))) || awaitRun(run);
+}
+
 /** Returns the best next step, or null if there is nothing to do. Deck never takes it unasked. */
 export function nextStepOf(state: ClusterState, resources: Resources): NextStep | null {
-  const { activeRun, ...afterwards } = state;
-  if (activeRun && !activeRun.background) return awaitRun(activeRun);
-  const best = bestStep(afterwards, resources);
+  const { activeRun } = state;
+  const best = activeRun ? stepDuring(activeRun, state, resources) : bestStep(state, resources);
   if (!best) return null;
-  if (activeRun && !isAllowed(state, best)) return awaitRun(activeRun);
   const { otherwise, ...step } = best;
   return { ...tidy(step), ...(otherwise && isAllowed(state, otherwise) && { otherwise: tidy(otherwise) }) };
 }

@@ -85,6 +85,30 @@ function* exitsOf(item: Unfinished, ...exits: Exit[]): Candidates {
 function* resume({ hosts }: ClusterState, { kind, title, run }: Unfinished): Candidates {
   if (!run?.resumable) return;
   const { id, status, errorCode } = run;
+  if (errorCode === 'RUN-AWAITS-GO-AHEAD') {
+    yield {
+      kind: 'run',
+      action: 'resume',
+      runId: id,
+      label: { en: 'Switch to the copy', zh: '切换到新目录' },
+      why: {
+        en: `“${title.en}” has made its copy. Resume it when the node may stop. Deck first copies what has changed since.`,
+        zh: `“${title.zh}”已完成复制。请在允许停止节点时继续该任务，Deck 会先复制此后变化的文件。`,
+      },
+    };
+    return;
+  }
+  if (errorCode === 'RUN-HELD-BY-FREEZE') {
+    yield {
+      kind: 'wait',
+      label: { en: 'Wait for the freeze to end', zh: '等待冻结期结束' },
+      why: {
+        en: `A change freeze holds “${title.en}” before its next stop, and Deck resumes it afterwards. To continue now, an administrator can resume it and override the freeze.`,
+        zh: `“${title.zh}”因变更冻结暂停在下一次停止节点之前，冻结期结束后 Deck 会自动继续。如需立即继续，管理员可在继续任务时强制执行。`,
+      },
+    };
+    return;
+  }
   const joining = run.needsHosts.filter((each) => !hosts.some(({ address }) => address === each));
   yield {
     kind: 'run',

@@ -2,7 +2,6 @@
 
 import type { Text } from '@/lib/core/text';
 import { holdsMetadata, isLaunched } from '@/lib/core/topology/roles';
-import type { Step } from '../answers';
 import { isRunning } from '../condition';
 import { canElect, hasFailedElection, hostsWith, nodesAt } from '../faults';
 import type { ClusterState, NodeState } from '../types';
@@ -40,16 +39,6 @@ export const silenceNote = (nodes: NodeState[]): Text =>
         zh: '被挂起的进程可在主机上用“kill -CONT”恢复。',
       }
     : { en: 'A node that is only busy can recover by itself.', zh: '节点如果只是繁忙，可能自行恢复。' };
-
-export const awaitRun = ({ id, title }: NonNullable<ClusterState['activeRun']>): Step => ({
-  kind: 'wait',
-  runId: id,
-  label: { en: 'Wait for the run', zh: '等待任务结束' },
-  why: {
-    en: `“${title.en}” is running. Its page shows the progress, and lets you cancel it.`,
-    zh: `“${title.zh}”正在执行。可在任务页面查看进度或取消。`,
-  },
-});
 
 export function* awaitNodes(state: ClusterState): Candidates {
   const coming = nodesAt(state, hostsWith(state, undefined)).filter((node) => isComing(state, node));

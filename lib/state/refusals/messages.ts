@@ -5,6 +5,7 @@ import type { Text } from '@/lib/core/text';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import { isKeptDown, isOutOfReach } from '../scope';
 import type { ClusterState, HostState } from '../types';
+import { names } from '../wording';
 
 export function inMaintenanceRefusal({ name }: { name: string }): Finding {
   return finding.error('HOST-IN-MAINTENANCE', {
@@ -95,6 +96,18 @@ export const busy = (title: Text): Finding =>
       zh: '请等待集群当前的任务结束，或取消该任务，然后重试。',
     },
   });
+
+export function heldByRun(title: Text, aliases: string[]): Finding {
+  const { en, zh } = names(aliases);
+  return finding.error('RUN-ACTIVE', {
+    en: `"${title.en}" is running, and does not let you start ${en} now. It needs these nodes down, or is changing their files.`,
+    zh: `“${title.zh}”正在执行，目前不能启动 ${zh}：该任务需要这些节点保持停止，或正在修改其文件。`,
+    remedy: {
+      en: 'Start only the other nodes, or take the next step that the cluster’s Overview and “deck status” show.',
+      zh: '请只启动其他节点，或执行集群“概览”页或“deck status”给出的下一步。',
+    },
+  });
+}
 
 export const notResumable: Finding = finding.error('RUN-NOT-RESUMABLE', {
   en: 'This run’s plan no longer fits the cluster, so you cannot resume it.',

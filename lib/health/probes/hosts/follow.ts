@@ -72,7 +72,8 @@ export class Follower {
     return [
       ...this.followHosts(idle, down),
       ...this.followLinks(status, busy),
-      ...(busy.size > 0 ? [] : [...this.followNodes(status, down), ...this.followReplicas(status)]),
+      ...this.followNodes({ ...status, nodes: idle }, down),
+      ...(busy.size > 0 ? [] : this.followReplicas(status)),
     ];
   }
 

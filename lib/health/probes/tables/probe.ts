@@ -3,21 +3,19 @@ import 'server-only';
 import { probeNote } from '@/lib/cluster/records/probe-notes';
 import { monitoredCluster, type ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { isAppError } from '@/lib/core/errors';
-import type { ProbeOutcome } from '@/lib/monitoring/probes/results';
+import { type ProbeOutcome, probeResults } from '@/lib/monitoring/probes/results';
 import { observedState } from '@/lib/monitoring/state/observed';
 import { statusHub } from '@/lib/monitoring/status/hub';
 import { statusOf } from '@/lib/monitoring/status/status';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
 import { hasTablets } from '@/lib/protocols/dolphindb/table-probes';
 import { serviceOf } from '@/lib/state/service';
+import { type ProbeOptions, SETTLE_MS } from '../during-runs';
 import { forgetList, listDatabases, recentList } from './listing';
 import { type Listing, missingData } from './missing';
 import { type NodeError, onEach, type Reader, withReaders } from './readers';
 import { probeReads } from './reads';
 import { probeWrites } from './writes';
-
-/** After a start or an election, the nodes have yet to report their chunks. */
-const SETTLE_MS = 30_000;
 
 function isSettled(clusterId: string): boolean {
   const { nodes = [], leaderSince = 0 } = statusOf(clusterId) ?? {};
@@ -50,8 +48,17 @@ function asGap(error: unknown): ProbeOutcome {
   return { problems: [], gaps: [{ subject: '', why: error.text }] };
 }
 
-const probeMissing = (cluster: ResolvedCluster, now?: Listing): Promise<ProbeOutcome> =>
-  missingData(cluster, now).then((problems) => ({ problems, gaps: [] }), asGap);
+async function probeMissing(
+  cluster: ResolvedCluster,
+  { inRun }: ProbeOptions,
+  now?: Listing,
+): Promise<ProbeOutcome> {
+  const run = await inRun?.();
+  if (!run?.hasStarted && !run?.nodes.length)
+    return missingData(cluster, now).then((problems) => ({ problems, gaps: [] }), asGap);
+  const known = probeResults(cluster.id).tables?.problems ?? [];
+  return { problems: known.filter(({ rule }) => rule === 'databases-missing'), gaps: [] };
+}
 
 /** A time-out proves nothing, so the poller has to find out whether a node that seems sound stalls. */
 function reportTimeouts(clusterId: string, errors: NodeError[]): void {
@@ -66,8 +73,9 @@ async function probe(
   cluster: ResolvedCluster,
   readers: Reader[],
   absent: NodeError[],
-  full: boolean,
+  options: ProbeOptions,
 ): Promise<ProbeOutcome[]> {
+  const { full } = options;
   const holds = new Map<string, boolean>();
   const errors = await onEach(readers, async ({ alias, session }) =>
     holds.set(alias, await hasTablets(session)),
@@ -79,7 +87,7 @@ async function probe(
     forgetList(cluster.id);
     const rejected = absent.find(({ error }) => error.code === 'DDB-AUTH');
     return rejected
-      ? [asGap(rejected.error), await probeMissing(cluster)]
+      ? [asGap(rejected.error), await probeMissing(cluster, options)]
       : unasked.slice(0, 1).map(({ error }) => asGap(error));
   }
   const isSteady = open.length === readers.length && (full || isSettled(cluster.id));
@@ -90,14 +98,14 @@ async function probe(
   const { at, databases } = await recentList(cluster.id, state, () => listDatabases(open));
   return [
     { problems: [], gaps: unasked.map(({ alias, error }) => ({ subject: alias, why: error.text })) },
-    await probeMissing(cluster, { at, holds, databases: databases.map(({ path }) => path) }),
+    await probeMissing(cluster, options, { at, holds, databases: databases.map(({ path }) => path) }),
     await probeReads(cluster.id, open, databases, { full, isWhole }).catch(asGap),
     await probeWrites(cluster.id, open, isWhole && missing.length === 0),
   ];
 }
 
-export async function probeTables(clusterId: string, { full }: { full: boolean }): Promise<ProbeOutcome> {
+export async function probeTables(clusterId: string, options: ProbeOptions): Promise<ProbeOutcome> {
   const cluster = await monitoredCluster(clusterId);
-  const parts = await withReaders(cluster, (readers, absent) => probe(cluster, readers, absent, full));
+  const parts = await withReaders(cluster, (readers, absent) => probe(cluster, readers, absent, options));
   return { problems: parts.flatMap(({ problems }) => problems), gaps: parts.flatMap(({ gaps }) => gaps) };
 }

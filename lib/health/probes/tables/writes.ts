@@ -6,7 +6,6 @@ import { probeNote } from '@/lib/cluster/records/probe-notes';
 import { type AppError, isAppError } from '@/lib/core/errors';
 import type { Text } from '@/lib/core/text';
 import type { ProbeOutcome } from '@/lib/monitoring/probes/results';
-import { db } from '@/lib/platform/db/client';
 import { isHeld } from '@/lib/platform/settings/restore-hold';
 import { WRITE_PROBE } from '@/lib/protocols/dolphindb/dfs-path';
 import { fromServerText, isDdbError } from '@/lib/protocols/dolphindb/errors';
@@ -18,7 +17,10 @@ import {
   someTablets,
   writeProbeRow,
 } from '@/lib/protocols/dolphindb/table-probes';
-import { activeStatuses } from '@/lib/runs/transitions';
+import { type ActiveRun, activeRuns } from '@/lib/runs/active-runs';
+import { interruptibleFrom } from '@/lib/runs/pause-points';
+import { planSteps } from '@/lib/runs/plan-schema';
+import { effectsOf } from '@/lib/runs/registry';
 import { failureOf } from '@/lib/safety/data-check/read-tables';
 import { isFrozen } from '@/lib/table-backups/policies/waiting';
 import { anySession, beforeRetry, isFailure, onEach, type Reader } from './readers';
@@ -28,6 +30,13 @@ const MOST_PASSES = 8;
 const NOTHING: ProbeOutcome = { problems: [], gaps: [] };
 
 const gap = (why: Text): ProbeOutcome => ({ problems: [], gaps: [{ subject: WRITE_PROBE, why }] });
+
+/** Whether a run is in work that goes on for a while, with all nodes up. A gate may open for a stop at any moment. */
+function isCopying({ plan, steps }: ActiveRun): boolean {
+  if (!plan || interruptibleFrom(plan, steps) === undefined) return false;
+  const running = steps.flatMap(({ key, status }) => (status === 'running' ? key : []));
+  return planSteps(plan).every((step) => !running.includes(step.key) || !effectsOf(step).gates);
+}
 
 async function awaited(clusterId: string, isWhole: boolean): Promise<Text | undefined> {
   if (!isWhole) return { en: 'all data nodes are ready', zh: '所有数据节点就绪' };
@@ -39,9 +48,7 @@ async function awaited(clusterId: string, isWhole: boolean): Promise<Text | unde
       en: 'this cluster is confirmed on the “Review after restore” page',
       zh: '管理员于“恢复后确认”页确认该集群',
     };
-  const OR = [{ lane: { in: ['exclusive', 'urgent'] } }, { kind: { in: ['backup', 'scheduled-backup'] } }];
-  const runs = await db().run.count({ where: { clusterId, status: { in: activeStatuses }, OR } });
-  return runs > 0 ? { en: 'the run ends', zh: '任务结束' } : undefined;
+  return (await activeRuns(clusterId)).every(isCopying) ? undefined : { en: 'the run ends', zh: '任务结束' };
 }
 
 /** Writes through every node, and returns those that stored nothing. */
