@@ -1,9 +1,10 @@
 'use client';
 
+import type { ReactNode } from 'react';
 import { Button } from '@/components/ui/button';
 import { CheckboxField, SelectField, TextField } from '@/components/ui/field';
 import type { FreezeException, FreezeWindow } from '@/lib/change-control/policy-schema';
-import { exceptionKinds, weekdays } from '@/lib/change-control/words';
+import { exceptionKinds, holdsRunsLabel, weekdays } from '@/lib/change-control/words';
 import { useT } from '@/lib/core/i18n/client';
 
 interface Props<T> {
@@ -14,6 +15,23 @@ interface Props<T> {
 }
 
 const rowClass = 'flex flex-wrap items-end gap-3 rounded border border-line px-3 py-2';
+
+function HoldsRuns<T extends FreezeWindow | FreezeException>({
+  value,
+  onChange,
+}: Pick<Props<T>, 'value' | 'onChange'>): ReactNode {
+  const t = useT();
+  return (
+    <div className="flex h-8 items-center">
+      <CheckboxField
+        checked={value.holdsRuns === true}
+        onChange={(holdsRuns) => onChange({ ...value, holdsRuns })}
+      >
+        {t(holdsRunsLabel)}
+      </CheckboxField>
+    </div>
+  );
+}
 
 export function WindowRow({ label, value, onChange, onRemove }: Props<FreezeWindow>) {
   const t = useT();
@@ -51,6 +69,7 @@ export function WindowRow({ label, value, onChange, onRemove }: Props<FreezeWind
         value={to}
         onChange={({ target }) => onChange({ ...value, to: target.value })}
       />
+      <HoldsRuns value={value} onChange={onChange} />
       <Button onClick={onRemove}>{t({ en: 'Remove', zh: '删除' })}</Button>
     </fieldset>
   );
@@ -95,6 +114,7 @@ export function ExceptionRow({ label, value, onChange, onRemove }: Props<FreezeE
         value={note}
         onChange={({ target }) => onChange({ ...value, note: target.value })}
       />
+      {kind === 'frozen' ? <HoldsRuns value={value} onChange={onChange} /> : null}
       <Button onClick={onRemove}>{t({ en: 'Remove', zh: '删除' })}</Button>
     </fieldset>
   );

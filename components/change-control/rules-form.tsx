@@ -24,8 +24,8 @@ interface Props {
   save: Action<SaveRulesInput, void>;
 }
 
-const tradingDay = { days: [1, 2, 3, 4, 5], from: '09:00', to: '15:30' };
-const holiday = { kind: 'open', from: '', to: '', note: '' } as const;
+const tradingDay = { days: [1, 2, 3, 4, 5], from: '09:00', to: '15:30', holdsRuns: true };
+const holiday = { kind: 'open', from: '', to: '', note: '', holdsRuns: true } as const;
 
 function whyInvalid({ timeZone, windows }: ChangeRules): Text | undefined {
   const badZone = zoneProblem(timeZone);
@@ -61,8 +61,8 @@ export function RulesForm({ clusterId, initial, save }: Props) {
       <h3 className="font-semibold">{t({ en: 'Freeze windows', zh: '冻结时段' })}</h3>
       <p className="text-muted">
         {t({
-          en: 'During a freeze window, Deck blocks operations that could disturb clients, such as a restart or an upgrade. You can always start a node that is down.',
-          zh: '冻结期内，Deck 会阻止可能影响业务的任务。启动已停止的节点不受限制。',
+          en: 'During a freeze window, Deck blocks operations that could disturb clients, such as a restart or an upgrade. You can always start a node that is down. A freeze that holds running operations also pauses them before their next stop, and Deck resumes them when it ends.',
+          zh: '冻结期内，Deck 会阻止可能影响业务的任务。启动已停止的节点不受限制。勾选“暂停执行中的任务”后，已开始的任务会在下一次停止节点之前暂停，冻结期结束后自动继续。',
         })}
       </p>
       <ZoneField className="max-w-md" value={rules.timeZone} onChange={(timeZone) => set({ timeZone })} />

@@ -1,5 +1,5 @@
 import type { ChangeRules } from '@/lib/change-control/policy-schema';
-import { exceptionText, windowText } from '@/lib/change-control/words';
+import { freezeLines } from '@/lib/change-control/words';
 import { getT } from '@/lib/core/i18n/locale';
 import { NextFreeze } from './next-freeze';
 
@@ -7,7 +7,7 @@ import { NextFreeze } from './next-freeze';
 export async function RulesSummary({ rules }: { rules: ChangeRules }) {
   const t = await getT();
   const { timeZone, approval, windows, exceptions } = rules;
-  const lines = new Set([...windows.map(windowText), ...exceptions.map(exceptionText)].map(t));
+  const lines = new Set(freezeLines([...windows, ...exceptions]).map(t));
   return (
     <div className="flex flex-col gap-2 px-4 py-3">
       <p>

@@ -3,20 +3,23 @@ import { registerChangeLock } from '@/lib/core/change-lock';
 import { startJob } from '@/lib/core/scheduler/scheduler';
 import { registerGuard } from '@/lib/runs/guards';
 import { directChangeLock } from './direct-changes';
-import { changeGuard } from './guard';
+import { changeControl } from './held-runs';
+import { resumeHeldRuns } from './resume-held';
 import { processRequests } from './scheduler';
 
 const TICK_MS = 5000;
 
 /** Enforces change control and starts scheduled runs. Call once at boot, before anything can create a run. */
 export function startChangeControl(): void {
-  registerGuard(changeGuard);
+  registerGuard(changeControl);
   registerChangeLock(directChangeLock);
   startJob({
     name: 'change-requests',
     title: { en: 'Start scheduled runs', zh: '启动定时任务' },
     firstMs: TICK_MS,
     everyMs: TICK_MS,
-    run: (round) => round.waitBriefly(processRequests()),
+    run: async (round) => {
+      await Promise.all([processRequests(), resumeHeldRuns()].map((work) => round.waitBriefly(work)));
+    },
   });
 }

@@ -45,6 +45,13 @@ export function freezesFrom(calendar: Calendar, now: number): Freeze[] {
   return merged.filter(({ to }) => to > now).map(({ from, to }) => ({ from, to: to < horizon ? to : null }));
 }
 
+/** Returns the calendar of the freezes that hold running operations. */
+export const holding = <C extends Calendar>(calendar: C): C => ({
+  ...calendar,
+  windows: calendar.windows.filter(({ holdsRuns }) => holdsRuns),
+  exceptions: calendar.exceptions.filter(({ kind, holdsRuns }) => kind === 'open' || holdsRuns),
+});
+
 /** Returns the first freeze that overlaps the moment `at` or the `lastingMs` after it. */
 export function freezeAt(freezes: Freeze[], at: number, lastingMs = 0): Freeze | undefined {
   return freezes.find(({ from, to }) => from <= at + lastingMs && (to === null || at < to));

@@ -1,22 +1,27 @@
 import 'server-only';
 import type { Finding } from '@/lib/core/finding';
-import { span } from '@/lib/core/format/when';
 import { zoned } from '@/lib/core/format/zones';
 import { finding } from '@/lib/core/make-finding';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
-import type { Plan } from '@/lib/runs/plan';
+import { takesDown } from '@/lib/runs/footprint';
+import { planSteps } from '@/lib/runs/plan-schema';
 import { MINUTE } from '@/lib/runs/steps';
-import { freezeAt, freezesFrom } from './calendar';
+import { freezeAt, freezesFrom, holding } from './calendar';
 import { frozenRemedy, frozenText } from './errors';
+import { mayBeHeld } from './held-runs';
 import { impactOf } from './impact';
 import type { ChangeRules } from './policy-schema';
 import { withRole } from './rights';
 import type { Control } from './schemas';
 import type { Subject } from './subject';
+import { aheadText } from './words';
 
-/** Estimates a run's duration: 30 seconds per sequential step, or the longest of the cluster's last three such runs if that is longer. */
-export async function estimateMs(clusterId: string, { kind, stages }: Plan): Promise<number> {
+/**
+ * Estimates a run's duration: 30 seconds per sequential step, plus the time for the bytes and chunks that its review
+ * has counted. If one of the cluster's last three such runs took longer, that counts.
+ */
+export async function estimateMs({ clusterId, plan: { kind, stages }, review }: Subject): Promise<number> {
   const runs = await db().run.findMany({
     where: { clusterId, kind, status: 'succeeded', attempt: 1 },
     select: { startedAt: true, endedAt: true },
@@ -28,11 +33,15 @@ export async function estimateMs(clusterId: string, { kind, stages }: Plan): Pro
     (sum, { steps, parallelism }) => sum + Math.ceil(steps.length / parallelism),
     0,
   );
-  return Math.max((rounds * MINUTE) / 2, ...took);
+  const dataMs = review.findings.reduce((sum, { takesMs = 0 }) => sum + takesMs, 0);
+  return Math.max((rounds * MINUTE) / 2 + dataMs, ...took);
 }
 
 export const needsApproval = (rules: ChangeRules, { plan, approved }: Subject): boolean =>
   rules.approval && !approved && impactOf(plan) !== 'routine';
+
+const isHoldable = async ({ clusterId, plan }: Subject): Promise<boolean> =>
+  planSteps(plan).some(takesDown) && mayBeHeld(clusterId, plan);
 
 /** Returns how a cluster's rules apply to a plan. */
 export async function controlOf(rules: ChangeRules, subject: Subject, actor: Actor): Promise<Control> {
@@ -42,7 +51,8 @@ export async function controlOf(rules: ChangeRules, subject: Subject, actor: Act
   return {
     approval: needsApproval(rules, subject),
     freezes,
-    estimateMs: await estimateMs(clusterId, plan),
+    estimateMs: await estimateMs(subject),
+    holding: freezes.length > 0 && (await isHoldable(subject)) ? freezesFrom(holding(rules), Date.now()) : [],
     mayOverride: freezes.length > 0 && Boolean(await withRole(actor, clusterId, 'administrator')),
   };
 }
@@ -52,14 +62,7 @@ function freezeFindings(control: Control, at: number, zone: string): Finding[] {
   if (!freeze) return [];
   if (freeze.from <= at)
     return [finding.warning('CHANGE-FROZEN', { ...frozenText(freeze, zone), remedy: frozenRemedy })];
-  const length = span(control.estimateMs);
-  const begins = zoned(freeze.from, zone);
-  return [
-    finding.warning('CHANGE-FREEZE-AHEAD', {
-      en: `This run may take ${length.en}, and a change freeze begins at ${begins}. The freeze will not stop a run that has started.`,
-      zh: `该任务可能需要 ${length.zh}，而冻结期从 ${begins} 开始。已开始的任务不会因冻结期而停止。`,
-    }),
-  ];
+  return [finding.warning('CHANGE-FREEZE-AHEAD', aheadText(control, freeze, zoned(freeze.from, zone)))];
 }
 
 /** Returns the change control findings for the review of a run that starts at `at`. */

@@ -56,7 +56,7 @@ async function resumeDemand(runId: string): Promise<Demand | undefined> {
 
 async function demandOf(step: StepAction): Promise<Demand | undefined> {
   if (step.kind === 'run')
-    return step.action === 'resume' ? resumeDemand(step.runId) : { kind: 'cancel', impact: 'routine' };
+    return step.action === 'resume' ? resumeDemand(step.runId) : { kind: step.action, impact: 'routine' };
   if (step.kind !== 'operation') return undefined;
   const kind = step.operation;
   return { kind, role: operations[kind as Kind]?.policy.role, impact: IMPACTS[kind] ?? 'disruptive' };
@@ -66,6 +66,12 @@ const needsRole = (role: RoleName): Text => ({
   en: `This step needs the ${role} role on the cluster. Ask a user who has it.`,
   zh: `此步骤需要该集群的${roleNames[role].zh}角色，请联系具有该角色的用户。`,
 });
+
+const overrideNow: Text = {
+  en: 'Clients are failing, so do not wait for it to end: an administrator can override the freeze by giving a reason.',
+  zh: '业务已受影响，不应等待冻结期结束：管理员可以填写原因后强制执行。',
+  targets: ['field overrideReason'],
+};
 
 const requested: Text = {
   en: 'A request for this operation is already open.',
@@ -88,6 +94,7 @@ export async function obstaclesTo(
   step: StepAction,
   advisedFor: string,
   role: RoleName = 'operator',
+  isOutage = false,
 ): Promise<Obstacle[]> {
   const demand = await demandOf(step);
   if (!demand) return [];
@@ -97,8 +104,10 @@ export async function obstaclesTo(
   const clusterId = (step.kind === 'operation' && step.clusterId) || advisedFor;
   const rules = await rulesOf(clusterId);
   const freeze = impact === 'disruptive' && !isOverridden && freezeOf(rules);
-  if (freeze)
-    obstacles.push({ kind: 'freeze', message: joinTexts(frozenText(freeze, rules.timeZone), frozenRemedy) });
+  if (freeze) {
+    const message = joinTexts(frozenText(freeze, rules.timeZone), isOutage ? overrideNow : frozenRemedy);
+    obstacles.push({ kind: 'freeze', message, ...(isOutage && { isUrgent: true }) });
+  }
   if (rules.approval && !isApproved)
     obstacles.push({ kind: 'approval', message: await approvalText(clusterId, kind) });
   return obstacles;

@@ -5,12 +5,20 @@ import { isZone } from '@/lib/core/format/zones';
 
 const TimeOfDay = z.string().regex(/^([01]\d|2[0-3]):[0-5]\d$/, 'Enter a time such as 09:30.');
 
+const holdsRuns = z
+  .boolean()
+  .optional()
+  .describe(
+    'Also pauses a running operation before it next stops a node. If you omit it, a freeze keeps the setting of the one that it replaces, and a new freeze does not hold runs.',
+  );
+
 const FreezeWindow = z.object({
   /** The days on which the window begins: 1 is Monday, 7 is Sunday. */
   days: z.array(z.number().int().min(1).max(7)).min(1).max(7),
   from: TimeOfDay,
   /** On the next day if it is not later than `from`. */
   to: TimeOfDay,
+  holdsRuns,
 });
 export type FreezeWindow = z.infer<typeof FreezeWindow>;
 
@@ -22,6 +30,7 @@ const FreezeException = z
     /** The last day, inclusive. */
     to: z.iso.date(),
     note: z.string().trim().max(200),
+    holdsRuns,
   })
   .refine(({ from, to }) => from <= to, { path: ['to'], error: 'The last day is before the first day.' });
 export type FreezeException = z.infer<typeof FreezeException>;

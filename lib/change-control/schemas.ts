@@ -135,6 +135,8 @@ export interface Control {
   approval: boolean;
   /** The current and coming freezes. Empty if the plan is not disruptive. */
   freezes: Freeze[];
+  /** The parts of them in which the run would pause before a stop. */
+  holding?: Freeze[];
   estimateMs: number;
   mayOverride: boolean;
 }

@@ -15,6 +15,7 @@ import {
   storePolicy,
 } from '@/lib/table-backups/restore-points/policy-store';
 import type { Policy } from '@/lib/table-backups/restore-points/store';
+import { withKeptHolds } from './kept-holds';
 import { ChangeRules, type SaveRulesInput, type UnlockInput } from './policy-schema';
 import { rulesOf } from './rules';
 import { storeRules, storeUnlock } from './store-rules';
@@ -71,8 +72,8 @@ const findPolicy = async (tx: Tx, { clusterId, policyId }: Inputs['delete-backup
 
 const settings: { [K in keyof Inputs]: (tx: Tx, input: Inputs[K]) => Promise<SettingChange> } = {
   async 'change-rules'(tx, { clusterId, ...given }) {
-    const rules = ChangeRules.parse(given);
     const { saved: _saved, unlockedUntil: _until, ...current } = await rulesOf(clusterId, tx);
+    const rules = withKeptHolds(ChangeRules.parse(given), current);
     const scheduled = await tx.backupPolicy.count({
       where: { clusterId, enabled: true, cron: { not: null } },
     });

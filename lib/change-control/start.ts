@@ -106,7 +106,7 @@ export async function start(
     ...it,
     ...terms,
     note: options.note ?? '',
-    estimateMs: await estimateMs(subject.clusterId, subject.plan),
+    estimateMs: await estimateMs(subject),
   };
   return db().$transaction(async (tx) => {
     const waiting: Started = { requestId: await insertRequest(tx, request, actor), state: 'waiting' };

@@ -7,7 +7,7 @@ import type { ChangeRules, UnlockInput } from './policy-schema';
 import { rulesOf } from './rules';
 import type { StoredReview } from './schemas';
 import { partiesOf } from './store';
-import { exceptionText, windowText } from './words';
+import { freezeLines } from './words';
 
 // Writes that change control has already allowed. Users' changes come through `changeSetting`.
 
@@ -19,8 +19,8 @@ const described = ({ approval, lockDirect, timeZone, windows, exceptions }: Chan
   approval,
   lockDirect,
   zone: timeZone,
-  windows: orNone(windows.map(windowText)),
-  exceptions: orNone(exceptions.map(exceptionText)),
+  windows: orNone(freezeLines(windows)),
+  exceptions: orNone(freezeLines(exceptions)),
 });
 
 /** Sends the runs that were scheduled without approval to the approvers. They keep their start time. */

@@ -3,7 +3,7 @@ import type { Text } from '@/lib/core/text';
 import type { BackupSettings } from '@/lib/operations/metadata-backup/schemas';
 import type { PolicyFields } from '@/lib/table-backups/restore-points/policy-store';
 import type { Selection } from '@/lib/table-backups/restore-points/selection';
-import { freezesFrom } from './calendar';
+import { freezesFrom, holding } from './calendar';
 import type { ChangeRules, FreezeException, FreezeWindow } from './policy-schema';
 import { exceptionText, windowText } from './words';
 
@@ -40,10 +40,16 @@ export function weakerRules(before: ChangeRules, after: ChangeRules, now: number
   const coming = ({ exceptions }: ChangeRules, kind: FreezeException['kind']) =>
     exceptions.filter((each) => each.kind === kind && each.to >= past);
   const frozenDays = coming(before, 'frozen');
-  const lost = [
-    ...before.windows.filter((each) => !isWindowKept(each, after.windows)).map(windowText),
-    ...frozenDays.filter((each) => !isAmong(each, after.exceptions)).map(exceptionText),
+  const lostFrom = (old: ChangeRules, next: ChangeRules): Text[] => [
+    ...old.windows.filter((each) => !isWindowKept(each, next.windows)).map(windowText),
+    ...coming(old, 'frozen')
+      .filter((each) => !isAmong(each, next.exceptions))
+      .map(exceptionText),
   ];
+  const lost = lostFrom(before, after);
+  const released = lostFrom(holding(before), holding(after)).filter(
+    ({ en }) => !lost.some((each) => each.en === en),
+  );
   const opened = coming(after, 'open').filter(
     (each) => before.windows.length > 0 && !isAmong(each, before.exceptions),
   );
@@ -63,6 +69,10 @@ export function weakerRules(before: ChangeRules, after: ChangeRules, now: number
     ...lost.map(({ en, zh }) => ({
       en: `This freeze is shortened or removed: ${en}.`,
       zh: `以下冻结时段被缩短或删除：${zh}。`,
+    })),
+    ...released.map(({ en, zh }) => ({
+      en: `This freeze will no longer hold running operations: ${en}.`,
+      zh: `以下冻结时段将不再暂停执行中的任务：${zh}。`,
     })),
     ...opened
       .map(exceptionText)

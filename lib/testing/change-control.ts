@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, vi } from 'vitest';
 import { directChangeLock } from '@/lib/change-control/direct-changes';
-import { changeGuard } from '@/lib/change-control/guard';
+import { changeControl } from '@/lib/change-control/held-runs';
 import type { ChangeRules } from '@/lib/change-control/policy-schema';
 import { getRequest } from '@/lib/change-control/queries';
 import { saveRules } from '@/lib/change-control/save-rules';
@@ -29,7 +29,7 @@ export async function addUser(userName: string, role: RoleName): Promise<Actor &
 
 /** Enforces change control as at boot, but leaves running the scheduler to the test. */
 export function enforceChangeControl(): void {
-  registerGuard(changeGuard);
+  registerGuard(changeControl);
   registerChangeLock(directChangeLock);
 }
 

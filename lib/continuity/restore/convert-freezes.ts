@@ -19,7 +19,7 @@ const daysMoved = ({ from }: FreezeWindow, shift: number): number =>
 function shiftWindow(window: FreezeWindow, shift: number): FreezeWindow {
   const clock = (time: string) => new Date(shiftedTime(time, shift)).toISOString().slice(11, 16);
   const days = window.days.map((day) => ((day + 6 + daysMoved(window, shift)) % 7) + 1);
-  return { days: days.sort((a, b) => a - b), from: clock(window.from), to: clock(window.to) };
+  return { ...window, days: days.sort((a, b) => a - b), from: clock(window.from), to: clock(window.to) };
 }
 
 /** Frozen days are whole days, so they grow to every day that they touch. */

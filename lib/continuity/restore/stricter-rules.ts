@@ -7,8 +7,14 @@ import { convertFreezes } from './convert-freezes';
 const MAX_WINDOWS = 20;
 const MAX_EXCEPTIONS = 200;
 
-const distinct = <T>(items: T[]): T[] =>
-  items.filter((item, index) => items.findIndex((other) => isDeepStrictEqual(other, item)) === index);
+/** Of two freezes that differ only in that, the one that holds runs stays. */
+const distinct = <T extends { holdsRuns?: boolean | undefined }>(items: T[]): T[] =>
+  items
+    .filter(
+      (item) =>
+        item.holdsRuns || !items.some((other) => isDeepStrictEqual(other, { ...item, holdsRuns: true })),
+    )
+    .filter((item, index, all) => all.findIndex((other) => isDeepStrictEqual(other, item)) === index);
 
 const freezesAnything = ({ windows, exceptions }: ChangeRules): boolean =>
   windows.length > 0 || exceptions.some(({ kind }) => kind === 'frozen');
