@@ -6,6 +6,7 @@ import type { Action } from '@/lib/runs/action';
 export const recordRevision: Action<RecordRevisionArgs> = {
   name: 'record-revision',
   impact: 'change',
+  isRepeatable: true,
   args: RecordRevisionArgs,
   effects: () => ({ commits: true }),
   describe: ({ number, restart }) => ({

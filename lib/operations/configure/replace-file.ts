@@ -43,6 +43,7 @@ async function standing(ctx: HostContext, args: ReplaceFileArgs): Promise<'done'
 export const replaceFile = hostAction<ReplaceFileArgs>({
   name: 'replace-file',
   impact: 'change',
+  isRepeatable: true,
   args: ReplaceFileArgs,
   effects: ({ path, text }) => ({ puts: [{ path, text }] }),
   needs: ({ path }) => [{ writable: [dirname(path)] }],

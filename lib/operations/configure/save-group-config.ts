@@ -88,6 +88,7 @@ async function saveAll(ctx: ActionContext, args: SaveGroupArgs): Promise<void> {
 export const saveGroupConfig: Action<SaveGroupArgs> = {
   name: 'save-group-config',
   impact: 'change',
+  isRepeatable: true,
   args: SaveGroupArgs,
   effects: ({ documents }) => ({ saves: documents }),
   describe: ({ documents }) => ({

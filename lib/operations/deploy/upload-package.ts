@@ -51,6 +51,7 @@ async function fetchFrom(
 export const uploadPackage = hostAction<PackageOnHostArgs>({
   name: 'upload-package',
   impact: 'disruptive',
+  isRepeatable: true,
   args: PackageOnHostArgs,
   describe({ dirs, zip, package: pkg, near }) {
     const user = '"$USER"';

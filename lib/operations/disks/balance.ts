@@ -55,6 +55,7 @@ const notMoved = (left: number, seen: string): AppError =>
 export const balanceChunks: Action<z.infer<typeof Args>> = {
   name: 'balance-volumes',
   impact: 'disruptive',
+  pausableAfterMs: 0,
   args: Args,
   describe: ({ node, days }) => ({
     commands: [

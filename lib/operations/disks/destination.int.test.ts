@@ -6,6 +6,7 @@ import { resumeAccepting } from '@/lib/testing/case';
 import { id as clusterId, withDeployed } from '@/lib/testing/configured';
 import { succeed } from '@/lib/testing/container-cluster';
 import { createTable, rowsIn } from '@/lib/testing/data';
+import { outcome } from '@/lib/testing/outcome';
 import { ended } from '@/lib/testing/runs/plans';
 import { sandboxSpec } from '@/lib/testing/sandbox';
 import { onHost } from '@/lib/testing/ssh/sandbox';
@@ -61,7 +62,7 @@ test.each([
   before(action, `umount ${disk}`);
   const runId = await beginAccepting(moveDirectory, { ...node(), to }, admin);
   expect((await ended(runId)).error?.code).toBe('DISK-UNMOUNTED');
-  expect((await ended(await resumeAccepting(runId, admin))).error?.code).toBe('DISK-UNMOUNTED');
+  expect(await outcome(resumeAccepting(runId, admin))).toBe('DISK-UNMOUNTED');
   expect(await onHost(0, `ls -A ${disk}`)).toBe('');
   await onHost(0, mount);
   expect((await ended(await resumeAccepting(runId, admin))).status).toBe('succeeded');

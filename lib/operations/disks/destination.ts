@@ -5,6 +5,7 @@ import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { type Move, type Piece, stagingOf } from '@/lib/cluster/storage/move';
 import { shell } from '@/lib/core/commands/quote';
 import { type AppError, isAppError, refusalOf } from '@/lib/core/errors';
+import type { Finding } from '@/lib/core/finding';
 import { mentionsError } from '@/lib/core/system-errors';
 import type { HostContext } from '@/lib/runs/action';
 import { copyFailed } from './findings';
@@ -12,13 +13,19 @@ import { unmounted } from './mount-findings';
 import { placeOf } from './places';
 import { usedOnHost } from './storage';
 
-/** Throws DISK-UNMOUNTED unless each destination is on the mount that the review saw. */
-export async function requireSameDisks(ctx: HostContext, { id, node, pieces }: Move): Promise<void> {
+/** Returns DISK-UNMOUNTED unless each destination is on the mount that the review saw. */
+export async function unmountedDisks(ctx: HostContext, { id, node, pieces }: Move): Promise<Finding[]> {
   for (const piece of pieces) {
     if (!piece.mount) continue;
     const { mount } = await placeOf(ctx, posix.dirname(stagingOf(id, piece)));
-    if (mount !== piece.mount) throw refusalOf([unmounted(node, piece.to, piece.mount, mount)]);
+    if (mount !== piece.mount) return [unmounted(node, piece.to, piece.mount, mount)];
   }
+  return [];
+}
+
+export async function requireSameDisks(ctx: HostContext, move: Move): Promise<void> {
+  const gone = await unmountedDisks(ctx, move);
+  if (gone.length > 0) throw refusalOf(gone);
 }
 
 /** The copy keeps its errors on the destination, so a full disk may leave no message. */

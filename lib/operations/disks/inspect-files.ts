@@ -9,9 +9,12 @@ import type { Finding } from '@/lib/core/finding';
 import type { HostContext } from '@/lib/runs/action';
 import { unmetNeeds } from '@/lib/runs/needs';
 import * as commands from './commands';
+import { copyTime } from './copy-findings';
 import * as say from './findings';
 
 const TIMED_OUT = 124;
+
+const usedCommand = (path: string): string => shell`df -B1 --output=used ${path} | tail -n 1`;
 
 export async function occupants(ctx: HostContext, { id, node }: Move, pieces: Piece[]): Promise<Finding[]> {
   const found: Finding[] = [];
@@ -48,6 +51,7 @@ export async function inspectFiles(
   const { id, node } = move;
   const found = await occupants(ctx, move, pieces);
   const space: { dir: string; bytes: number }[] = [];
+  let limit = 0;
   for (const piece of pieces) {
     const command = commands.writersCommand(piece, pathsOf(node).binary);
     const writers = (await runCheck(ctx, command, 'find other writers', longRunning(ctx))).trim();
@@ -62,8 +66,14 @@ export async function inspectFiles(
     else if ([obstacles, links, size].some((each) => each.isCutShort))
       found.push(say.inspectedLater(piece.from));
     const bytes = size.isCutShort || size.error ? 0 : Math.max(0, Number(size.seen));
+    if (size.isCutShort) limit += Number(await run(ctx, usedCommand(piece.from), 'check the disk')) || 0;
     space.push({ dir: posix.dirname(stagingOf(id, piece)), bytes });
   }
   const writable = [...space.map(({ dir }) => dir), ...pieces.map(({ from }) => from)];
-  return [...found, ...(await unmetNeeds(ctx.conn, [{ space, writable }], ctx.signal))];
+  const total = space.reduce((sum, { bytes }) => sum + bytes, limit);
+  return [
+    ...found,
+    ...copyTime(node, total, limit > 0),
+    ...(await unmetNeeds(ctx.conn, [{ space, writable }], ctx.signal)),
+  ];
 }

@@ -26,6 +26,10 @@ export const MoveInput = OnNode.extend({
   /** Needed only to choose among several volumes. */
   from: z.string().max(1000).optional(),
   to: z.string().max(1000),
+  pauseBeforeSwitch: z
+    .boolean()
+    .optional()
+    .describe('Copies now, and pauses before the node stops. Resume the run to switch.'),
 });
 export type MoveInput = z.infer<typeof MoveInput>;
 

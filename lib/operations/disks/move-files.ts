@@ -10,7 +10,7 @@ import { observe } from '@/lib/safety/next-start/next-start';
 import * as commands from './commands';
 import { completeCopy, copyLive } from './copy';
 import { changedCommand, checkedFinalPass, passCommand } from './copy-commands';
-import { afterFailedCopy, requireSameDisks } from './destination';
+import { afterFailedCopy, requireSameDisks, unmountedDisks } from './destination';
 import { halfSwitched, ranMeanwhile } from './findings';
 import { inspectFiles, occupants } from './inspect-files';
 import { sourcesIn } from './storage';
@@ -29,6 +29,7 @@ export async function piecesAt(ctx: HostContext, move: Move, progress: commands.
 export const inspectMove = hostAction<Move>({
   name: 'inspect-directory',
   impact: 'routine',
+  pausableAfterMs: 0,
   args: Move,
   describe: ({ id, pieces }) => ({ commands: pieces.map((piece) => commands.obstaclesCommand(id, piece)) }),
   async apply(ctx, move) {
@@ -41,6 +42,8 @@ export const inspectMove = hostAction<Move>({
 export const copyFiles = hostAction<Move>({
   name: 'copy-directory',
   impact: 'change',
+  pausableAfterMs: 0,
+  expires: true,
   args: Move,
   needs: () => [{ programs: ['rsync'] }],
   describe: ({ id, pieces }) => ({ commands: pieces.map((piece) => passCommand(id, piece, 'live')) }),
@@ -73,6 +76,7 @@ async function copyAll(ctx: HostContext, move: Move, pieces: Piece[]): Promise<v
 export const moveFiles = hostAction<Move>({
   name: 'move-directory',
   impact: 'disruptive',
+  isRepeatable: true,
   args: Move,
   effects: ({ pieces }) => ({ moves: pieces.map(({ named, to }) => ({ from: named, to })) }),
   needs: () => [{ programs: ['cmp', 'flock', 'stdbuf', 'timeout', 'xargs'] }],
@@ -83,6 +87,16 @@ export const moveFiles = hostAction<Move>({
     const isLastChance = ctx.runId && stepsOf(ctx.plan, inspectMove).length === 0;
     const pieces = await piecesAt(remote, move, 'unmoved');
     return inspectFiles(remote, move, pieces, isLastChance ? undefined : WALK_SECONDS);
+  },
+  async beforeResume(ctx, move) {
+    // A host that does not respond is the business of the other checks.
+    const remote = await hostOf(ctx).catch(() => undefined);
+    if (!remote) return [];
+    const gone = await unmountedDisks(remote, move);
+    if (gone.length > 0) return gone;
+    return (await inspectFiles(remote, move, await piecesAt(remote, move, 'unmoved'), WALK_SECONDS)).filter(
+      forbids,
+    );
   },
   describe: ({ id, pieces }) => ({
     commands: [

@@ -13,6 +13,7 @@ import type { Case, Operation } from '@/lib/operations/operation';
 import type { PlanStage } from '@/lib/runs/plan';
 import { MINUTE, type Plannable, stage, stepOn } from '@/lib/runs/steps';
 import { changeFindings } from './config-change';
+import { noLiveCopy } from './copy-findings';
 import { keepLinks, noRsync } from './findings';
 import { type MoveFacts, MoveInput, type MoveShown, moveFacts } from './move-facts';
 import { copyFiles, inspectMove, moveFiles } from './move-files';
@@ -34,7 +35,7 @@ function validate(it: It): Finding[] {
     ...changeFindings(it, facts.change),
     ...restartOf(cluster).validate({ ...it, input, facts: facts.restart }),
     ...facts.findings,
-    ...(facts.hasRsync ? [] : [noRsync(facts.node)]),
+    ...(facts.hasRsync ? [] : [(it.input.pauseBeforeSwitch ? noLiveCopy : noRsync)(facts.node)]),
     ...linkNotes(facts),
   ];
 }
@@ -65,10 +66,11 @@ function plan(it: It): PlanStage[] {
     stage(key, title, [stepOn(node, action, title, { id, node, parameter, pieces }, STALL_MS)]);
   // A conflicting edit must be found before the node stops, and the live copy can take days.
   const check = writing.slice(0, 1);
+  const waits = it.input.pauseBeforeSwitch && { awaitsUser: true };
   const before = [
     ...check,
     onFiles('inspect', inspectMove, titles.inspect),
-    ...(hasRsync ? [onFiles('copy', copyFiles, titles.live), ...check.map(again)] : []),
+    ...(hasRsync ? [{ ...onFiles('copy', copyFiles, titles.live), ...waits }, ...check.map(again)] : []),
   ];
   const change = [onFiles('move', moveFiles, hasRsync ? titles.rest : titles.all), ...writing.slice(1)];
   if (isStandalone(cluster.spec))
@@ -106,14 +108,20 @@ export const moveDirectory: Operation<MoveInput, MoveFacts, MoveShown | undefine
   validate,
   plan,
   show: ({ facts }) => facts.shown,
-  summary({ facts }) {
+  summary({ facts, input }) {
     if ('blockers' in facts) return {};
     const routes = facts.pieces.map(({ named, to }) => `${named} → ${to}`);
     const { alias } = facts.node;
+    const when = input.pauseBeforeSwitch
+      ? {
+          en: ' The run pauses before that stop, until you resume it.',
+          zh: '任务会在停止节点之前暂停，等待您继续。',
+        }
+      : { en: '', zh: '' };
     const downtime = facts.hasRsync
       ? {
-          en: `${alias} keeps running during the copy, and stops for the final pass.`,
-          zh: `复制期间 ${alias} 保持运行，仅在最后一轮同步时停止。`,
+          en: `${alias} keeps running during the copy, and stops for the final pass.${when.en}`,
+          zh: `复制期间 ${alias} 保持运行，仅在最后一轮同步时停止。${when.zh}`,
         }
       : { en: `${alias} is stopped while its files are copied.`, zh: `复制文件期间 ${alias} 保持停止。` };
     return {

@@ -174,6 +174,7 @@ async function finish(ctx: HostContext, args: TakeBackupArgs, items: ManifestIte
 /** Copies one installation's metadata, configuration and binaries into a directory with a manifest of hashes. */
 export const takeBackup = hostAction<TakeBackupArgs>({
   ...takeBackupType,
+  isRepeatable: true,
   impact: 'routine',
   needs: (args) => [
     { programs: BACKUP_PROGRAMS, writable: [folderOf(args.place)] },

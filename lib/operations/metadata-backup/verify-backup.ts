@@ -68,6 +68,7 @@ async function inspect(ctx: HostContext, args: VerifyBackupArgs): Promise<string
 export const verifyBackup = hostAction<VerifyBackupArgs>({
   name: 'verify-backup',
   impact: 'routine',
+  expires: true,
   args: VerifyBackupArgs,
   needs: ({ how }) => [{ programs: how === 'proof' ? BACKUP_PROGRAMS : ['find', 'xargs', 'sha256sum'] }],
   async preflight(base, { place, fits }) {

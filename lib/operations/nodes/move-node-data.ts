@@ -95,6 +95,7 @@ async function carry(ctx: ActionContext, { source, target }: Ends, handed: Hande
 export const moveNodeData: Action<CarryNodeArgs> = {
   name: 'carry-node',
   impact: 'disruptive',
+  isRepeatable: true,
   args: CarryNodeArgs,
   effects: ({ from, paths }) => ({
     puts: paths.flatMap((path) => [{ path }, { hostId: from.hostId, path }]),

@@ -168,6 +168,8 @@ const placed: Wait = {
 export const placeReplicas: Action<PlaceReplicasArgs> = {
   name: 'place-replicas',
   impact: 'disruptive',
+  pausableAfterMs: 0,
+  expires: true,
   args: PlaceReplicasArgs,
   effects: () => ({ replicates: true }),
   describe: (args) => ({

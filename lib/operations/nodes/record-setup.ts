@@ -13,6 +13,7 @@ import { setupStore } from './setup-store';
 export const recordSetup: Action<RecordSetupArgs> = {
   ...recordSetupType,
   impact: 'disruptive',
+  isRepeatable: true,
   effects: () => ({ commits: true }),
   describe: ({ wish: nodeChange }) => ({
     commands: [

@@ -124,6 +124,7 @@ async function waitUntilOut(ctx: ActionContext, args: RemoveNodesArgs): Promise<
 export const removeNodes: Action<RemoveNodesArgs> = {
   name: 'remove-nodes',
   impact: 'disruptive',
+  isRepeatable: true,
   args: RemoveNodesArgs,
   effects: ({ nodes }) => ({ stops: aliasesOf(nodes) }),
   describe({ nodes, settings }) {

@@ -19,6 +19,9 @@ import { replicasStage } from './place-replicas';
 
 const aliasesOf = (nodes: NodeSpec[]) => nodes.map(({ alias }) => alias);
 
+/** A cautious guess for a chunk of a few hundred MB. A run shows its real speed. */
+const CHUNK_MS = 3000;
+
 /** Runs a check on the leader, signed in and with the list of running nodes. An unreachable leader is a finding too. */
 export async function foundOnLeader(
   cluster: ResolvedCluster,
@@ -117,6 +120,7 @@ export async function replicaFindings(
         : finding.info('SETUP-REPLICAS', {
             en: `Deck will copy ${counted(held, 'chunk')} stored on ${away.join(', ')} to other data nodes. A chunk is read-only while it is being copied`,
             zh: `${away.join('、')} 上的 ${held} 个 chunk 将在其他数据节点上建立副本，复制期间对应 chunk 不可写入`,
+            takesMs: held * CHUNK_MS,
           }),
       busy,
     ];

@@ -99,6 +99,7 @@ export const unlistLostReplicas: Action<Args> = {
 export const verifyRefilled: Action<Args> = {
   name: 'verify-refilled',
   impact: 'routine',
+  pausableAfterMs: 0,
   args: Args,
   describe: () => ({ commands: [COMPARE] }),
   apply: (ctx, args) => untilAgreed(ctx, args),

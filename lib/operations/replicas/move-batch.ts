@@ -118,6 +118,7 @@ async function remainingOf(session: DdbSession, args: MoveBatchArgs, moves: Move
 export const moveBatch: Action<MoveBatchArgs> = {
   name: 'move-replica-batch',
   impact: 'disruptive',
+  isRepeatable: true,
   args: MoveBatchArgs,
   describe: () => ({
     commands: [

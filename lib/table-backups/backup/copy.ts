@@ -169,6 +169,7 @@ export class DatabaseCopy {
 export const copyDatabase: Action<DatabaseArgs> = {
   name: 'table-backup-copy',
   impact: 'disruptive',
+  pausableAfterMs: 0,
   args: DatabaseArgs,
   describe: ({ node, root, database, tables }) => ({
     commands: [

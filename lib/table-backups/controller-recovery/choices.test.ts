@@ -40,6 +40,21 @@ test('each table comes from its newest usable backup, and dropped databases stay
   expect(unusable).toEqual(['5: h RESTORE-POINT-DAMAGED (gone)']);
 });
 
+test('a database whose files are missing comes from an older backup, and a failed list hides nothing', async () => {
+  const findMissing = async () => ({ at: 0, files: [], seen: 'b/k.col: missing', databases: ['b'] });
+  const chosen = await chooseSources(
+    [
+      candidate('2', ['a', 'b'], { findMissing }),
+      candidate('1', ['a', 'b'], { findMissing: () => Promise.reject(new Error('slow')) }),
+    ],
+    [],
+  );
+  expect(chosen.map(({ manifest, tables }) => `${manifest.id} ${tables.map(({ from }) => from)}`)).toEqual([
+    '2 a',
+    '1 b',
+  ]);
+});
+
 test.each([
   ['1', '1', true],
   ['2', '0', true],

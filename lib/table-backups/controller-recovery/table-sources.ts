@@ -4,14 +4,22 @@ import { capabilities } from '@/lib/protocols/dolphindb/capabilities';
 import { hasArrived } from '@/lib/protocols/dolphindb/releases';
 import { targetArgs } from '@/lib/table-backups/offsite/shared';
 import { evidenceOf } from '@/lib/table-backups/offsite-storage/damage';
-import { pointsDir } from '@/lib/table-backups/offsite-storage/layout';
+import { HostStore } from '@/lib/table-backups/offsite-storage/host-store';
+import { filesDir, objectPath, pointsDir } from '@/lib/table-backups/offsite-storage/layout';
 import type { Connector } from '@/lib/table-backups/offsite-storage/open-store';
 import { withStore } from '@/lib/table-backups/offsite-storage/open-store';
-import { describeCopy } from '@/lib/table-backups/offsite-storage/read-copy';
+import {
+  describeCopy,
+  type Point,
+  readCopy,
+  readLocalPoint,
+} from '@/lib/table-backups/offsite-storage/read-copy';
 import { targetById } from '@/lib/table-backups/offsite-storage/targets';
 import { objectOf } from '@/lib/table-backups/restore/facts';
+import { damageOf } from '@/lib/table-backups/restore-points/damaged-files';
 import type { Damage } from '@/lib/table-backups/restore-points/evidence';
 import { readManifest } from '@/lib/table-backups/restore-points/files';
+import type { PointFile } from '@/lib/table-backups/restore-points/manifest';
 import { pointsOf } from '@/lib/table-backups/restore-points/store';
 import { whyUnusable } from './metadata-copy';
 import type { Recovery, RecoveryInput, TableSource } from './types';
@@ -25,6 +33,18 @@ export interface Candidate {
   place: string;
   damage: Damage | undefined;
   read(): Promise<Omit<TableSource, 'tables' | 'place'>>;
+  /** Returns the damage that a list of its files shows now. */
+  findMissing?(): Promise<Damage | undefined>;
+}
+
+function missingFrom(
+  { manifest, files }: Point,
+  isPresent: (file: PointFile) => boolean,
+): Damage | undefined {
+  const missing = files.flatMap((file) => (isPresent(file) ? [] : file.path));
+  return missing.length > 0
+    ? damageOf(manifest.databases, { files: missing, seen: `${missing[0]}: missing` })
+    : undefined;
 }
 
 /** Returns a cluster's restore points and off-site copies, newest first. A restore point comes before its copy. */
@@ -48,7 +68,12 @@ export async function candidatesFor(
       point,
       manifest: await readManifest(await connector.connect(hostId), point, options),
     });
-    return [{ ...row, id, place: address, read }];
+    const findMissing = async (): Promise<Damage | undefined> => {
+      const store = new HostStore(await connector.connect(hostId), path, connector.signal);
+      const present = await store.list('.');
+      return missingFrom(await readLocalPoint(store, manifestSha256), (file) => present.has(file.path));
+    };
+    return [{ ...row, id, place: address, read, findMissing }];
   });
   const remote = copies.map(
     (copy): Candidate => ({
@@ -62,6 +87,19 @@ export async function candidatesFor(
           describeCopy(store, await store.list(pointsDir(copy.policyId)), copy, copy.manifestSha256),
         );
         return { manifest, offsite: { copy, target: targetArgs(target) } };
+      },
+      async findMissing() {
+        const target = await targetById(copy.targetId, clusterId);
+        return withStore(target, { ...connector, retryMs: [] }, async (store) => {
+          const point = await readCopy(
+            store,
+            await store.list(pointsDir(copy.policyId)),
+            copy,
+            copy.manifestSha256,
+          );
+          const present = await store.list(filesDir(copy.policyId));
+          return missingFrom(point, ({ sha256 }) => present.has(objectPath(copy.policyId, sha256)));
+        });
       },
     }),
   );
@@ -80,7 +118,7 @@ export async function chooseSources(candidates: Candidate[], unusable: string[])
   const sources: TableSource[] = [];
   const taken = new Set<string>();
   const lacking = new Map<string | null, string[]>();
-  for (const { id, policyId, place, damage, read } of candidates) {
+  for (const { id, policyId, place, damage, read, findMissing } of candidates) {
     const wanted = lacking.get(policyId);
     if (wanted?.length === 0) continue;
     const found = damage?.databases === null ? 'RESTORE-POINT-DAMAGED' : await read().catch(whyUnusable);
@@ -89,7 +127,15 @@ export async function chooseSources(candidates: Candidate[], unusable: string[])
       continue;
     }
     const { databases, leftOut = [] } = found.manifest;
-    const bad = [...(damage?.databases ?? []), ...leftOut.map(({ path }) => path)];
+    // If the list fails, the run still finds out.
+    const missing = await findMissing?.().catch(() => undefined);
+    if (missing?.databases?.length)
+      unusable.push(`${id}: ${place} ${missing.databases.join(', ')} (${missing.seen})`);
+    const bad = [
+      ...(damage?.databases ?? []),
+      ...(missing?.databases ?? []),
+      ...leftOut.map(({ path }) => path),
+    ];
     const good = databases.filter(({ path }) => !bad.includes(path) && (wanted?.includes(path) ?? true));
     if (policyId)
       lacking.set(

@@ -84,10 +84,14 @@ function stagesOf({ id, at, input }: RecoveryCase, recovery: Recovery, source: T
     const steps = planRestore({ id, at, cluster: recovery.after, input: asked, facts }).flatMap(
       (each) => each.steps,
     );
-    return keyed(
-      `db${number}`,
-      stage('restore', { en: `Restore ${database}`, zh: `恢复 ${database}` }, steps, 1),
-    );
+    const title = includeSettings
+      ? { en: `Restore ${database} and the accounts`, zh: `恢复 ${database} 和账户` }
+      : { en: `Restore ${database}`, zh: `恢复 ${database}` };
+    // Some damage shows only when the files are read.
+    return keyed(`db${number}`, {
+      ...stage('restore', title, steps, 1),
+      leaveOutOn: ['RESTORE-POINT-DAMAGED'],
+    });
   });
   return {
     restore,

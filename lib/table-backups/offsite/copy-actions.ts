@@ -52,6 +52,7 @@ function notReread(checkedAt: Date | null): Text {
 export const uploadCopy: Action<z.infer<typeof UploadArgs>> = {
   name: 'offsite-upload',
   impact: 'routine',
+  pausableAfterMs: 0,
   args: UploadArgs,
   describe: ({ pointId }) => ({
     commands: [

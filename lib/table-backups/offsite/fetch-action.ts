@@ -83,6 +83,7 @@ async function download(ctx: ActionContext, { target, copy, databases }: Args, s
 export const downloadCopy: Action<Args> = {
   name: 'offsite-download',
   impact: 'change',
+  pausableAfterMs: 0,
   args: Args,
   describe: ({ root, id }) => ({
     commands: [

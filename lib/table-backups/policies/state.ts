@@ -26,8 +26,8 @@ import { isBusy } from './waiting';
 /** How the latest backup or drill of a policy went. */
 export interface Attempt {
   state: 'running' | 'waiting' | 'succeeded' | 'failed' | 'cancelled';
-  /** Why an interrupted backup has not been resumed. After a `long-freeze`, it is too old to resume. */
-  waitsFor?: 'run' | 'freeze' | 'long-freeze' | undefined;
+  /** Why an interrupted or paused backup has not been resumed. After a `long-freeze`, it is too old to resume. */
+  waitsFor?: 'run' | 'freeze' | 'long-freeze' | 'user' | undefined;
   runId?: string | undefined;
   error?: RunError | undefined;
 }
@@ -74,6 +74,7 @@ async function attemptOf(runId: string | null): Promise<Attempt | undefined> {
   if (waitsFor) return { state: 'waiting', waitsFor, runId: run.id };
   if (activeStatuses.includes(status) || resumes) return { state: 'running', runId: run.id };
   if (status === 'succeeded' || status === 'cancelled') return { state: status, runId: run.id };
+  if (status === 'paused') return { state: 'waiting', waitsFor: 'user', runId: run.id };
   return { state: 'failed', runId: run.id, error: (run.error as unknown as RunError | null) ?? undefined };
 }
 

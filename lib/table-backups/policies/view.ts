@@ -11,7 +11,7 @@ import { defaultDirectory } from '@/lib/table-backups/restore-points/layout';
 import { knownDatabases, refreshDatabases } from './known-databases';
 import type { PolicyInput } from './policy-input';
 import { type Attempt, type PolicyState, type Protection, protectionOf } from './state';
-import { type NextStart, nextStart } from './waiting';
+import { isBusy, type NextStart, nextStart } from './waiting';
 
 /** How long the page waits for the cluster's list of databases, with and without a stored list to fall back on. */
 const WAIT_MS = 1000;
@@ -56,6 +56,7 @@ function policyRow(
   { policy, backup, drill, obstacle }: PolicyState,
   targets: PolicyChoices['offsiteTargets'],
   rules: ChangeRules,
+  busy: boolean,
 ): PolicyRow {
   const { name, enabled, selection, includeSettings, nodeAlias, directory, timeZone } = policy;
   const { keepDaily, keepWeekly, keepMonthly } = policy;
@@ -76,8 +77,8 @@ function policyRow(
       drillCron: policy.drillCron ?? '',
       offsiteTargetId: policy.offsiteTargetId ?? '',
     },
-    nextBackup: policy.nextBackupAt ? nextStart(rules, policy.nextBackupAt) : undefined,
-    nextDrill: policy.nextDrillAt ? nextStart(rules, policy.nextDrillAt) : undefined,
+    nextBackup: policy.nextBackupAt ? nextStart(rules, policy.nextBackupAt, Date.now(), busy) : undefined,
+    nextDrill: policy.nextDrillAt ? nextStart(rules, policy.nextDrillAt, Date.now(), busy) : undefined,
     backup,
     drill,
     obstacle,
@@ -101,16 +102,17 @@ export async function protectionView(clusterId: string): Promise<ProtectionView>
       refreshDatabases(clusterId).catch(() => false),
       waitMs,
     )) === true;
-  const [destinations, known, protection, offsiteTargets, rules] = await Promise.all([
+  const [destinations, known, protection, offsiteTargets, rules, busy] = await Promise.all([
     destinationsOf(clusterId),
     knownDatabases(clusterId),
     protectionOf(clusterId),
     listTargetNames(clusterId),
     rulesOf(clusterId),
+    isBusy(clusterId),
   ]);
   return {
     databases: protection.databases,
-    policies: protection.policies.map((state) => policyRow(state, offsiteTargets, rules)),
+    policies: protection.policies.map((state) => policyRow(state, offsiteTargets, rules, busy)),
     choices: {
       ...destinations,
       databases: known?.databases ?? [],

@@ -122,6 +122,7 @@ export async function loadTables(
 export const restoreBeside: Action<LoadArgs> = {
   name: 'restore-tables',
   impact: 'disruptive',
+  pausableAfterMs: 0,
   args: LoadArgs,
   describe: ({ node, workspace, database, target, tables }) => ({
     commands: tables.map(

@@ -153,6 +153,7 @@ export const copyCommands = ({ node, workspace, point }: WorkspaceArgs): string[
 export const copyRestorePoint: Action<CopyArgs> = {
   name: 'copy-restore-point',
   impact: 'disruptive',
+  pausableAfterMs: 0,
   args: CopyArgs,
   describe: (args) => ({ commands: copyCommands(args) }),
   needs: workspaceNeeds,

@@ -16,6 +16,7 @@ const Args = z.object({ pointId: PointId, path: z.string(), hostId: z.string() }
 export const verifyPointAction: Action<z.infer<typeof Args>> = {
   name: 'verify-restore-point',
   impact: 'routine',
+  pausableAfterMs: 0,
   args: Args,
   describe: ({ path }) => ({
     commands: [

@@ -8,7 +8,9 @@ import { startJob } from '@/lib/core/scheduler/scheduler';
 import { db } from '@/lib/platform/db/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
 import { isPausing, pauseOf } from '@/lib/protocols/dolphindb/scan-budget';
+import { activeRuns } from '@/lib/runs/active-runs';
 import { onRunEvent } from '@/lib/runs/events';
+import { footprintOf } from '@/lib/runs/footprint';
 import { activeStatuses } from '@/lib/runs/transitions';
 import { checkReplicas } from './check';
 import { isSettled } from './groups';
@@ -35,19 +37,16 @@ function warn(err: unknown): void {
   logger().warn({ err }, 'checking replicas failed');
 }
 
-const activeMoves = sharedValue('active-moves', () =>
-  db().run.count({ where: { kind: 'move-directory', status: { in: activeStatuses } } }),
+const activeCount = sharedValue('active-run-count', () =>
+  db().run.count({ where: { status: { in: activeStatuses } } }),
 );
 
 /** A slow check would hold up a run's own scans, and its picture of the run's middle would stay for long. */
 async function mayScan(clusterId: string): Promise<boolean> {
-  // A node's replicas lag while a move keeps it down, but not during the live copy before that.
-  const steps = { none: { key: { startsWith: 'copy-directory@' }, status: 'running' } };
-  const copying = { clusterId, kind: 'move-directory', status: { in: activeStatuses }, steps };
-  if ((await activeMoves()) > 0 && (await db().run.count({ where: copying })) > 0) return false;
-  if (pauseOf(clusterId, 'replicas') === 0) return true;
-  const where = { clusterId, status: { in: activeStatuses }, lane: { in: ['exclusive', 'urgent'] } };
-  return !isPausing(clusterId, 'replicas') && (await db().run.count({ where })) === 0;
+  const runs = (await activeCount()) > 0 ? await activeRuns(clusterId) : [];
+  // A node's replicas lag while a run keeps it down.
+  if (runs.some(({ plan, steps }) => plan && footprintOf(plan, steps).out.length > 0)) return false;
+  return pauseOf(clusterId, 'replicas') === 0 || (!isPausing(clusterId, 'replicas') && runs.length === 0);
 }
 
 /** Checks the clusters that are due, one at a time. */

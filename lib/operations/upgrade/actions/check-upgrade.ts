@@ -67,6 +67,7 @@ async function inspect(ctx: ActionContext, args: CheckUpgradeArgs): Promise<Text
 export const checkUpgradeHost: Action<CheckUpgradeArgs> = {
   name: 'check-upgrade',
   impact: 'disruptive',
+  isRepeatable: true,
   args: CheckUpgradeArgs,
   describe: (args) => ({
     commands: [

@@ -106,6 +106,7 @@ const meanings: Record<RecordUpgradeArgs['state'], Text> = {
 export const recordUpgrade: Action<RecordUpgradeArgs> = {
   name: 'record-upgrade',
   impact: 'change',
+  isRepeatable: true,
   args: RecordUpgradeArgs,
   describe: ({ state }) => ({
     commands: [shell`# in Deck: ${meanings[state].en}`],

@@ -63,6 +63,7 @@ async function replaceFiles(ctx: HostContext, args: NewProgramsArgs): Promise<vo
 export const replacePrograms = hostAction<NewProgramsArgs>({
   name: 'replace-programs',
   impact: 'disruptive',
+  isRepeatable: true,
   args: NewProgramsArgs,
   effects: ({ dir }) => ({ replaces: [dir] }),
   needs: (args) => [

@@ -40,6 +40,7 @@ function badPackage(address: string, seen: string): AppError {
 export const unpackNew = hostAction<NewProgramsArgs>({
   name: 'unpack-new',
   impact: 'disruptive',
+  isRepeatable: true,
   args: NewProgramsArgs,
   needs: () => [{ programs: ['unzip', 'find', 'xargs', 'sha256sum'] }],
   describe: ({ dir, zip }) => ({
