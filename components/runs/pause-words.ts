@@ -37,5 +37,27 @@ const byBatch: typeof byHost = {
   },
 };
 
+const atSafePoint: typeof byHost = {
+  pause: { en: 'Pause', zh: '暂停' },
+  pausing: { en: 'Pausing at the next safe point', zh: '将在下一个安全点暂停' },
+  paused: { en: 'Paused.', zh: '已暂停。' },
+  whilePaused: {
+    en: 'No step is running, and the run has no node stopped. DolphinDB finishes any replica moves that it has begun. Click “Resume” to continue. Until then, the run stays paused, even if Deck restarts.',
+    zh: '当前没有正在执行的步骤，也没有节点被该任务停止。已开始的副本迁移会由 DolphinDB 继续完成。点击“继续”可接着执行。在此之前任务将保持暂停，即使 Deck 重启也是如此。',
+  },
+  cancel: { en: 'Cancel at the next safe point', zh: '在下一个安全点取消' },
+  cancelling: { en: 'Cancelling at the next safe point', zh: '将在下一个安全点取消' },
+  finishes: {
+    en: 'Deck first brings back any node that this run has stopped.',
+    zh: 'Deck 会先恢复该任务已停止的节点。',
+  },
+  safer: {
+    en: 'If you cancel now, nodes that the run has stopped stay down. It is safer to let Deck bring them back first:',
+    zh: '立即取消时，该任务已停止的节点将保持停止。更稳妥的做法是先让 Deck 将其恢复：',
+  },
+};
+
+const BY_KIND: Record<string, typeof byHost> = { rebalance: byBatch, upgrade: byHost };
+
 /** Returns the texts about pausing a run of this kind. */
-export const pauseWords = (kind: string): typeof byHost => (kind === 'rebalance' ? byBatch : byHost);
+export const pauseWords = (kind: string): typeof byHost => BY_KIND[kind] ?? atSafePoint;

@@ -1,6 +1,6 @@
 'use client';
 
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useAction } from '@/components/form/use-action';
 import { useStart } from '@/components/operations/review/use-start';
 import { Button } from '@/components/ui/button';
@@ -17,14 +17,15 @@ interface Props {
   handlers: RunHandlers;
 }
 
-/** The buttons of a run: pause, resume, cancel. */
+/** The buttons of a run: pause, resume, cancel, abandon. */
 export function RunActions({ run, mayOperate, handlers }: Props) {
   const t = useT();
-  const [asking, setAsking] = useState(false);
+  const [asking, setAsking] = useState<'cancel' | 'abandon'>();
   const resuming = useStart(handlers.resume);
   const pausing = useAction(handlers.requestPause);
   if (!mayOperate) return null;
   const error = resuming.error ?? pausing.error;
+  const Asking = asking === 'abandon' ? AbandonDialog : CancelDialog;
   return (
     <>
       <ErrorNotice error={error} />
@@ -39,17 +40,45 @@ export function RunActions({ run, mayOperate, handlers }: Props) {
         </Button>
       ) : null}
       {run.canCancel ? (
-        <Button kind="danger" onClick={() => setAsking(true)}>
+        <Button kind="danger" onClick={() => setAsking('cancel')}>
           {t({ en: 'Cancel run', zh: '取消任务' })}
         </Button>
       ) : null}
+      {run.canAbandon ? (
+        <Button onClick={() => setAsking('abandon')}>{t({ en: 'Abandon…', zh: '放弃…' })}</Button>
+      ) : null}
       {resuming.dialog}
-      {asking ? <CancelDialog run={run} handlers={handlers} onClose={() => setAsking(false)} /> : null}
+      {asking ? <Asking run={run} handlers={handlers} onClose={() => setAsking(undefined)} /> : null}
     </>
   );
 }
 
-function CancelDialog({ run, handlers, onClose }: Omit<Props, 'mayOperate'> & { onClose: () => void }) {
+type DialogProps = Omit<Props, 'mayOperate'> & { onClose: () => void };
+
+function AbandonDialog({ run, handlers, onClose }: DialogProps): ReactNode {
+  const t = useT();
+  const abandoning = useAction(handlers.abandon, { done: onClose });
+  return (
+    <ConfirmDialog
+      open
+      onClose={onClose}
+      onConfirm={() => abandoning.run({ runId: run.id })}
+      busy={abandoning.busy}
+      title={t({ en: 'Abandon this run?', zh: '放弃此任务？' })}
+      action={t({ en: 'Abandon', zh: '放弃' })}
+    >
+      <p>
+        {t({
+          en: 'Deck clears the run’s alert. It undoes nothing and starts no node, and you can still resume the run.',
+          zh: 'Deck 将解除该任务的告警，不会撤销任何步骤，也不会启动节点。之后仍可继续该任务。',
+        })}
+      </p>
+      <ErrorNotice error={abandoning.error} />
+    </ConfirmDialog>
+  );
+}
+
+function CancelDialog({ run, handlers, onClose }: DialogProps) {
   const t = useT();
   const cancelling = useAction(handlers.cancel, { done: onClose });
   const pausing = useAction(handlers.requestPause, { done: onClose });

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { Badge } from '@/components/ui/badge';
 import { cx } from '@/components/ui/cx';
 import { Progress } from '@/components/ui/progress';
-import { formatProgress } from '@/lib/core/format/progress';
+import { formatProgress, timeLeft } from '@/lib/core/format/progress';
 import { formatDuration } from '@/lib/core/format/units';
 import { useT } from '@/lib/core/i18n/client';
 import type { LogLine, StepView } from '@/lib/runs/view';
@@ -41,6 +41,9 @@ export function CurrentStep({
         {host ? <span className="font-mono text-muted">{step.host}</span> : null}
         <Duration step={step} now={now} />
         {progress ? <span className="text-muted">{formatProgress(progress)}</span> : null}
+        {progress?.remainingMs ? (
+          <span className="text-muted">{t(timeLeft(progress.remainingMs))}</span>
+        ) : null}
         {progress?.partitions ? (
           <span className="text-muted">
             {t({ en: 'Partitions: ', zh: '分区：' })}

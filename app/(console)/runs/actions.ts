@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { PageOptions } from '@/lib/change-control/schemas';
 import { startFromPage } from '@/lib/change-control/start';
 import { defineAction } from '@/lib/identity/auth/action';
+import { abandonRun } from '@/lib/runs/abandon';
 import { cancelRun } from '@/lib/runs/cancel';
 import { requestPause } from '@/lib/runs/pause-request';
 import { skipWait } from '@/lib/runs/skip-wait';
@@ -18,6 +19,13 @@ export const cancelRunAction = defineAction(
   { exempt: 'first-aid' },
 );
 
+export const abandonRunAction = defineAction(
+  'operator',
+  Which,
+  ({ runId }, { actor }) => abandonRun({ runId, actor }),
+  { exempt: 'first-aid' },
+);
+
 export const resumeRunAction = defineAction(
   'operator',
   Which.extend(PageOptions.shape),
@@ -25,7 +33,7 @@ export const resumeRunAction = defineAction(
   { exempt: 'request' },
 );
 
-/** Requests a pause or cancellation between two hosts, or withdraws the request. */
+/** Requests a pause or cancellation at the next safe point, or withdraws the request. */
 export const requestPauseAction = defineAction(
   'operator',
   Options,

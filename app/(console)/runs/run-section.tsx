@@ -10,7 +10,13 @@ import type { RunView } from '@/lib/runs/view';
 import { undoOf } from '@/lib/safety/rewind/undo';
 import { clusterOr404 } from '../clusters/[clusterId]/cluster';
 import { or404 } from '../or-404';
-import { cancelRunAction, requestPauseAction, resumeRunAction, skipWaitAction } from './actions';
+import {
+  abandonRunAction,
+  cancelRunAction,
+  requestPauseAction,
+  resumeRunAction,
+  skipWaitAction,
+} from './actions';
 
 /** Returns a run of the cluster on which the page has checked the user's role. */
 export const runOr404 = cache(async (runId: string, clusterId: string | null): Promise<RunView> => {
@@ -43,6 +49,7 @@ export async function RunSection({ runId, clusterId, role, ...rest }: Props): Pr
       maySkip={hasRole(role, 'administrator')}
       handlers={{
         cancel: cancelRunAction,
+        abandon: abandonRunAction,
         resume: resumeRunAction,
         requestPause: requestPauseAction,
         skipWait: skipWaitAction,

@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useState } from 'react';
 import { OperationDialog } from '@/components/operations/review/operation-dialog';
-import { SelectField, TextField } from '@/components/ui/field';
+import { CheckboxField, SelectField, TextField } from '@/components/ui/field';
 import type { Movable } from '@/lib/cluster/storage/named-directories';
 import { useT } from '@/lib/core/i18n/client';
 import { InstallRsync } from './install-rsync';
@@ -104,11 +104,23 @@ export function MoveDirectoryDialog({
   const [field, to] = usePathField(initial);
   // A new key reviews the move again.
   const [installs, setInstalls] = useState(0);
+  const [pauses, setPauses] = useState(false);
   return (
     <OperationDialog
       key={installs}
       kind="move-directory"
-      input={to ? { clusterId, alias, parameter: parameter as Movable, from, to } : undefined}
+      input={
+        to
+          ? {
+              clusterId,
+              alias,
+              parameter: parameter as Movable,
+              from,
+              to,
+              ...(pauses && { pauseBeforeSwitch: true }),
+            }
+          : undefined
+      }
       title={t({ en: `Move a directory of ${alias}`, zh: `迁移 ${alias} 的目录` })}
       verb={{ en: 'Move', zh: '迁移' }}
       form={
@@ -117,6 +129,9 @@ export function MoveDirectoryDialog({
             {parameter}: {from}
           </p>
           {field}
+          <CheckboxField checked={pauses} onChange={setPauses}>
+            {t({ en: 'Copy now, switch when I say', zh: '先复制，由我决定何时切换' })}
+          </CheckboxField>
         </>
       }
       {...events}

@@ -7,7 +7,7 @@ import { Notice } from '@/components/ui/notice';
 import { useWhen } from '@/components/ui/time';
 import type { Freeze } from '@/lib/change-control/calendar';
 import type { Control } from '@/lib/change-control/schemas';
-import { span } from '@/lib/core/format/when';
+import { aheadText } from '@/lib/change-control/words';
 import { useT, useZone } from '@/lib/core/i18n/client';
 import { fieldValue, type Terms, type Verdict } from './start-terms';
 
@@ -48,18 +48,10 @@ function FrozenNotice({ freeze: { to }, onPostpone }: { freeze: Freeze; onPostpo
   );
 }
 
-function AheadNotice({ freeze, estimateMs }: { freeze: Freeze; estimateMs: number }) {
+function AheadNotice({ freeze, control }: { freeze: Freeze; control: Control }) {
   const t = useT();
-  const length = t(span(estimateMs));
   const begins = useWhen().time(new Date(freeze.from));
-  return (
-    <Notice kind="warning">
-      {t({
-        en: `This run may take ${length}, and a change freeze begins at ${begins}. The freeze will not stop a run that has started.`,
-        zh: `该任务可能需要 ${length}，而冻结期从 ${begins} 开始。已开始的任务不会因冻结期而停止。`,
-      })}
-    </Notice>
-  );
+  return <Notice kind="warning">{t(aheadText(control, freeze, begins))}</Notice>;
 }
 
 /** Opens the field for the start time. */
@@ -86,7 +78,7 @@ export function StartFields({ control, terms, verdict: { freeze, ahead }, onChan
   return (
     <>
       {freeze ? <FrozenNotice freeze={freeze} onPostpone={startAt} /> : null}
-      {ahead ? <AheadNotice freeze={ahead} estimateMs={control.estimateMs} /> : null}
+      {ahead ? <AheadNotice freeze={ahead} control={control} /> : null}
       {terms.when === undefined ? null : (
         <div className="flex items-start gap-2">
           <TextField

@@ -45,6 +45,7 @@ const waits: Record<NonNullable<Attempt['waitsFor']>, Text> = {
     en: 'Deck resumes it when the current run or host maintenance ends.',
     zh: '当前任务或主机维护结束后将自动继续。',
   },
+  user: { en: 'A user paused it. Open the run to resume it.', zh: '已被用户暂停，请打开任务继续执行。' },
   freeze: { en: 'Deck resumes it when the freeze ends.', zh: '冻结期结束后将自动继续。' },
   'long-freeze': {
     en: 'It will be too old to resume when the freeze ends. Back up again after the freeze.',
@@ -52,7 +53,12 @@ const waits: Record<NonNullable<Attempt['waitsFor']>, Text> = {
   },
 };
 
-function nextText(due: string | undefined, afterFreeze: boolean): Text {
+function nextText(due: string | undefined, { afterFreeze, isWaiting }: NextStart): Text {
+  if (isWaiting)
+    return {
+      en: 'Next: waiting for the current run or host maintenance to end',
+      zh: '下次：正在等待当前任务或主机维护结束',
+    };
   if (!due) return { en: 'Next: when the freeze ends', zh: '下次：冻结期结束后' };
   if (afterFreeze) return { en: `Next: ${due}, when the freeze ends`, zh: `下次：${due}（冻结期结束后）` };
   return { en: `Next: ${due}`, zh: `下次：${due}` };
@@ -74,7 +80,7 @@ function ScheduleCell({
   return (
     <Td className="max-w-72">
       {t(describeSchedule(cron))}
-      {next ? <div className="text-[13px] text-muted">{t(nextText(due, next.afterFreeze))}</div> : null}
+      {next ? <div className="text-[13px] text-muted">{t(nextText(due, next))}</div> : null}
       {last ? (
         <div className="text-[13px] text-muted">
           {t({ en: 'Last: ', zh: '上次：' })}

@@ -13,7 +13,7 @@ const Step = z.object({
   operation: z.string().optional().describe('With `operation`: review and start it with `input`.'),
   input: z.record(z.string(), z.unknown()).optional(),
   clusterId: z.string().optional().describe('Present if the operation runs on another cluster.'),
-  action: z.enum(['resume', 'cancel']).optional().describe('With `run`: what to do with `runId`.'),
+  action: z.enum(['resume', 'pause', 'cancel']).optional().describe('With `run`: what to do with `runId`.'),
   runId: z.string().optional(),
   task: z.string().optional().describe('With `task`: what a person must do, such as `bring-host-back`.'),
   hosts: z.array(z.string()).optional(),

@@ -1,5 +1,5 @@
 import { quoteAll } from '@/lib/core/commands/quote';
-import type { StepAction } from '@/lib/state/answers';
+import type { Step, StepAction } from '@/lib/state/answers';
 
 /** --set splits a list at commas, trims its items, and reads one that starts with a bracket as JSON. */
 const isPlainItem = (item: unknown): boolean => typeof item === 'string' && /^[^\s,[]+$/.test(item);
@@ -28,7 +28,8 @@ function wordsOf(step: StepAction, cluster: string): string[] | undefined {
 }
 
 /** Returns the command that takes a step. It never accepts a hazard, and never types the cluster's name for the user. */
-export function commandOf(step: StepAction, cluster: string): string | undefined {
+export function commandOf(step: StepAction & Pick<Step, 'obstacles'>, cluster: string): string | undefined {
   const words = wordsOf(step, cluster);
-  return words && quoteAll(['deck', ...words]);
+  const override = step.obstacles?.some(({ isUrgent }) => isUrgent) ? ['--override-freeze', 'Outage'] : [];
+  return words && quoteAll(['deck', ...words, ...override]);
 }

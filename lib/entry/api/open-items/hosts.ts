@@ -1,11 +1,13 @@
 import 'server-only';
 import { hostsInMaintenance } from '@/lib/cluster/records/maintenance';
 import { openMoves } from '@/lib/cluster/storage/open-moves';
+import type { Text } from '@/lib/core/text';
 import { remainsOf } from '@/lib/operations/destroy/remains';
 import { db } from '@/lib/platform/db/client';
 import { kindsWith } from '@/lib/runs/policy';
 import { refusalsOf } from '@/lib/state/allowed';
-import { requestFor, runWay, type Source, way } from './item';
+import { type BackupWait, waitingBackups } from '@/lib/table-backups/policies/waiting';
+import { type Found, requestFor, runWay, type Source, way } from './item';
 
 const maintenance: Source = async ({ id, state }) =>
   (await hostsInMaintenance(id)).map(({ name, address: host }) => ({
@@ -18,19 +20,60 @@ const maintenance: Source = async ({ id, state }) =>
   }));
 
 const movedDirectories: Source = async (cluster) => {
-  const moved = [
-    ...new Set((await openMoves(cluster.id)).map(({ move }) => `${move.node.alias}.${move.parameter}`)),
+  const moves = await openMoves(cluster.id);
+  const named = (switched: boolean): string[] => [
+    ...new Set(
+      moves.flatMap(({ move, mayHaveSwitched }) =>
+        mayHaveSwitched === switched ? `${move.node.alias}.${move.parameter}` : [],
+      ),
+    ),
   ];
-  if (moved.length === 0) return [];
-  const message = {
+  const moved = named(true);
+  const copied = named(false);
+  // That hazard is the deletion itself. The review still stops for any other.
+  const item = (message: Text, label: Text, mayDelete = true): Found => ({
+    kind: 'moved-directories',
+    message,
+    commands: mayDelete
+      ? runWay(label, cluster, requestFor('move-directory-finalize'), '--accept', 'DISK-DELETE')
+      : [],
+  });
+  const old = {
     en: `These moves are not finalized, so two copies take up space: ${moved.join(', ')}.`,
     zh: `以下迁移尚未确认完成，新旧副本都在占用空间：${moved.join('、')}。`,
   };
-  const label = { en: 'Once the tables can be read, delete the old copies', zh: '确认库表可读后删除旧副本' };
-  // That hazard is the deletion itself. The review still stops for any other.
-  const commands = runWay(label, cluster, requestFor('move-directory-finalize'), '--accept', 'DISK-DELETE');
-  return [{ kind: 'moved-directories', message, commands }];
+  const partial = {
+    en: `These moves have not switched to their copy, which takes up space: ${copied.join(', ')}.`,
+    zh: `以下迁移尚未切换到新目录，已复制的文件仍占用空间：${copied.join('、')}。`,
+  };
+  const deleteOld = {
+    en: 'Once the tables can be read, delete the old copies',
+    zh: '确认库表可读后删除旧副本',
+  };
+  const discard = { en: 'To give up the move, discard its copy', zh: '如需放弃迁移，删除已复制的文件' };
+  const isCopying = cluster.state.activeRun?.kind === 'move-directory';
+  return [
+    // Finalizing deletes both.
+    ...(moved.length > 0 ? [item(old, deleteOld, copied.length === 0)] : []),
+    ...(copied.length > 0 && !isCopying ? [item(partial, discard)] : []),
+  ];
 };
+
+const WAITS: Record<BackupWait, Text> = {
+  run: { en: 'the current run', zh: '当前任务' },
+  maintenance: { en: 'the host maintenance', zh: '主机维护' },
+  freeze: { en: 'the freeze', zh: '冻结期' },
+};
+
+const delayedBackups: Source = async ({ id }) =>
+  (await waitingBackups(id)).map(({ policy, waitsFor }) => ({
+    kind: 'waiting-backup',
+    message: {
+      en: `${policy ? `The backup of policy ${policy}` : 'The scheduled metadata backup'} is due, and waits for ${WAITS[waitsFor].en} to end.`,
+      zh: `${policy ? `策略 ${policy} 的备份` : '定时元数据备份'}已到执行时间，正在等待${WAITS[waitsFor].zh}结束。`,
+    },
+    commands: [],
+  }));
 
 /** Users delete these files by hand, which Deck does not see. So it names them only until the next change. */
 const savedFiles: Source = async ({ id: clusterId }) => {
@@ -48,7 +91,7 @@ const savedFiles: Source = async ({ id: clusterId }) => {
   return [{ kind: 'saved-files', message, commands: [] }];
 };
 
-export const hostSources: Source[] = [maintenance, movedDirectories, savedFiles];
+export const hostSources: Source[] = [maintenance, movedDirectories, savedFiles, delayedBackups];
 
 export const remains: Source = async (cluster) => {
   const left = await remainsOf(cluster.id);

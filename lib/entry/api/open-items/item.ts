@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { quoteAll } from '@/lib/core/commands/quote';
+import { isStandalone } from '@/lib/core/topology/roles';
 import type { Kind } from '@/lib/registry/kinds';
 import { refusalsOf } from '@/lib/state/allowed';
 import type { ClusterState, OperationRequest } from '@/lib/state/types';
@@ -56,7 +57,9 @@ export function runWay(
   const { operation, input } = request;
   // The API finds the open upgrade itself.
   const sets = settingsOf({ ...input, upgradeId: undefined }).flatMap((setting) => ['--set', setting]);
-  const confirm = NAMED.includes(operation) ? ['--confirm', name] : [];
+  // In a cluster, a move asks for the node whose data it takes offline.
+  const word = operation === 'move-directory' && !isStandalone(state) ? String(input.alias) : name;
+  const confirm = NAMED.includes(operation) ? ['--confirm', word] : [];
   const warned =
     operation === 'upgrade-rollback'
       ? { en: `${label.en} (stops the whole cluster)`, zh: `${label.zh}（会停止整个集群）` }

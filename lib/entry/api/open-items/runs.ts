@@ -2,6 +2,7 @@ import 'server-only';
 import { waysAfterRun } from '@/lib/cluster/state/run-ways';
 import { joinTexts, type Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
+import { isAbandoned } from '@/lib/runs/abandon';
 import { policyOf, superseding } from '@/lib/runs/policy';
 import { getRunView } from '@/lib/runs/queries';
 import { activeStatuses } from '@/lib/runs/transitions';
@@ -33,7 +34,7 @@ export const runs: Source = async (cluster) => {
   const clusterId = cluster.id;
   const recent = await db().run.findMany({
     where: { clusterId },
-    select: { id: true, clusterId: true, kind: true, status: true, createdAt: true },
+    select: { id: true, clusterId: true, kind: true, status: true, createdAt: true, cancelRequestedAt: true },
     orderBy: [{ createdAt: 'desc' }, { id: 'desc' }],
     take: RECENT_RUNS,
   });
@@ -46,7 +47,7 @@ export const runs: Source = async (cluster) => {
       if ((await db().run.count({ where: superseding(run) })) > 0) continue;
     }
     const { title, canResume } = await getRunView(run.id);
-    if (!isActive && !canResume) continue;
+    if (!isActive && (!canResume || isAbandoned(run))) continue;
     const { en, zh } = stopped[run.status] ?? { en: 'is in progress', zh: '正在执行' };
     const message = { en: `The run “${title.en}” ${en}.`, zh: `任务“${title.zh}”${zh}。` };
     const wait = way({ en: 'Wait for it', zh: '等待完成' }, 'runs', 'wait', run.id);

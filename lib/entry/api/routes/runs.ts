@@ -7,6 +7,7 @@ import { wantedClusters } from '@/lib/core/access';
 import { MAX_STORED_INTEGER } from '@/lib/core/stored-integer';
 import { observedState } from '@/lib/monitoring/state/observed';
 import { db } from '@/lib/platform/db/client';
+import { abandonRun } from '@/lib/runs/abandon';
 import { cancelRun } from '@/lib/runs/cancel';
 import { runNotFound } from '@/lib/runs/conflict';
 import { readLog } from '@/lib/runs/log-reader';
@@ -59,7 +60,14 @@ const Step = z.object({
   status: z.enum(['pending', 'running', 'succeeded', 'skipped', 'failed', 'cancelled', 'interrupted']),
   startedAt: Time.optional(),
   endedAt: Time.optional(),
-  progress: z.object({ done: z.number(), total: z.number(), unit: z.string() }).optional(),
+  progress: z
+    .object({
+      done: z.number(),
+      total: z.number(),
+      unit: z.string(),
+      remainingMs: z.number().optional().describe('An estimate from the speed so far.'),
+    })
+    .optional(),
   error: Problem.optional(),
 });
 
@@ -81,6 +89,7 @@ const Run = named(
     canPause: z.boolean(),
     canCancel: z.boolean(),
     canResume: z.boolean(),
+    canAbandon: z.boolean(),
     resumeObstacle: Problem.optional().describe(
       'Why a resume would be refused at the moment, such as a host that is down.',
     ),
@@ -267,6 +276,19 @@ export const runRoutes: ApiRoute[] = [
       await (body.when === 'now'
         ? cancelRun({ runId, actor })
         : requestPause({ runId, request: 'cancel', actor }));
+      return runView(runId);
+    },
+  }),
+  route({
+    ...act,
+    id: 'abandonRun',
+    actions: ['abandonRunAction'],
+    path: '/runs/{runId}/abandon',
+    summary: 'Give up a failed or interrupted run',
+    description: 'Clears the run’s alert. It changes nothing on the cluster, and the run keeps its status.',
+    response: Run,
+    async handle({ params: { runId }, actor }) {
+      await abandonRun({ runId, actor });
       return runView(runId);
     },
   }),

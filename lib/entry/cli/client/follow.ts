@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { RequestSummary, Started } from '@/lib/change-control/schemas';
 import { stateNames } from '@/lib/change-control/state-names';
 import { quote } from '@/lib/core/commands/quote';
-import { formatProgress } from '@/lib/core/format/progress';
+import { formatProgress, timeLeft } from '@/lib/core/format/progress';
 import type { Text } from '@/lib/core/text';
 import type { DryRun, Review } from '@/lib/entry/api/routes/operations';
 import type { Run } from '@/lib/entry/api/routes/runs';
@@ -83,7 +83,8 @@ function progressPrinter({ out }: Context): (run: Run) => void {
     const now = performance.now();
     for (const { key, title, host, progress } of stages.flatMap(({ steps }) => steps)) {
       if (!progress || now < (due.get(key) ?? 0)) continue;
-      if (due.has(key)) out.progress(`  ${out.step(title, host)}  ${formatProgress(progress)}`);
+      const left = progress.remainingMs ? ` · ${out.t(timeLeft(progress.remainingMs))}` : '';
+      if (due.has(key)) out.progress(`  ${out.step(title, host)}  ${formatProgress(progress)}${left}`);
       due.set(key, now + PROGRESS_MS);
     }
   };

@@ -31,6 +31,12 @@ export const cancel: ClientCommand = async (id, context) => {
   return finish({ run, exitCode: EXIT.ok }, context);
 };
 
+export const abandon: ClientCommand = async (id, context) => {
+  const run = await context.api.post<Run>(`${pathOf(id)}/abandon`);
+  context.out.line({ en: `Run ${id} is abandoned.`, zh: `已放弃任务 ${id}。` });
+  return finish({ run, exitCode: EXIT.ok }, context);
+};
+
 export const skipWait: ClientCommand = async (id, context) => {
   const { api, flags, out } = context;
   const [waitId, ...others] = flags.accept ?? [];

@@ -3,7 +3,7 @@ import type { OpenItem } from '@/lib/entry/api/open-items/item';
 import type { Context } from './context';
 import { EXIT, Failure } from './failure';
 
-async function readOpen(path: string, { api, out }: Context): Promise<OpenItem[]> {
+export async function readOpen(path: string, { api, out }: Context): Promise<OpenItem[]> {
   try {
     return (await api.get<{ open?: OpenItem[] }>(path)).open ?? [];
   } catch (error) {
@@ -20,6 +20,7 @@ async function readOpen(path: string, { api, out }: Context): Promise<OpenItem[]
 const asking = (command: string, cluster: string): string =>
   command
     .replace(` --confirm ${quote(cluster)}`, '')
+    .replace(/ --confirm [\w.-]+/, '')
     .replace(/( --accept \S+)* --yes --wait$/, ' --interactive --wait');
 
 /** Prints the unfinished work of the command's clusters to standard error, and returns it. Never fails the command. */

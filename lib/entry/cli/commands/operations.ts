@@ -110,6 +110,20 @@ export const operationCommands: Command[] = [
     load: async () => (await import('../client/runs')).cancel,
   },
   {
+    name: 'runs abandon',
+    kind: 'client',
+    summary: { en: 'Give up a failed or interrupted run', zh: '放弃失败或被中断的任务' },
+    positionals: [RUN],
+    flags: [],
+    examples: [
+      [
+        'deck runs abandon RUN',
+        { en: 'Clear its alert, and change nothing', zh: '解除其告警，不做任何变更' },
+      ],
+    ],
+    load: async () => (await import('../client/runs')).abandon,
+  },
+  {
     name: 'runs skip-wait',
     kind: 'client',
     summary: { en: 'Continue a run without one of its waits', zh: '跳过任务中的一项等待' },

@@ -24,6 +24,7 @@ export default {
       'queryLogoutAction',
       'renewAccountAction',
       'requestPauseAction',
+      'abandonRunAction',
       'restoreDriftAction',
       'resumeRunAction',
       'retryLoginAction',

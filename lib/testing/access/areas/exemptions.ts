@@ -52,6 +52,7 @@ export default {
       'enterClusterPasswordAction',
       'enterHostPasswordAction',
       'requestPauseAction',
+      'abandonRunAction',
       'retryLoginAction',
     ],
     reads: [

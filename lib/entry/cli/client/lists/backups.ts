@@ -3,6 +3,7 @@ import type { Text } from '@/lib/core/text';
 import type { Cluster } from '@/lib/entry/api/routes/clusters';
 import type { RestorePoint } from '@/lib/entry/api/routes/table-backups';
 import type { ClientCommand } from '../context';
+import { readOpen } from '../still-open';
 import { CLUSTER, listCommand, STATE, timeOf } from './list';
 
 type Point = RestorePoint & { clusterId: string; clusterName: string };
@@ -23,14 +24,14 @@ const firstFew = (names: string[]): string =>
 const contentsOf = ({ databases }: Point): string =>
   firstFew(databases.map(({ path, tables }) => `${path} (${firstFew(tables.map(({ name }) => name))})`));
 
-export const backups: ClientCommand = listCommand<Point>({
+const points = listCommand<Point>({
   key: 'backups',
   async read({ api, cluster, most }) {
-    const points: Point[] = [];
+    const found: Point[] = [];
     for (const { id, name } of cluster ? [cluster] : await api.list<Cluster>('/clusters'))
       for (const point of await api.list<RestorePoint>(`/clusters/${id}/restore-points`, {}, most))
-        points.push({ ...point, clusterId: id, clusterName: name });
-    return points.sort((a, b) => b.takenAt.localeCompare(a.takenAt));
+        found.push({ ...point, clusterId: id, clusterName: name });
+    return found.sort((a, b) => b.takenAt.localeCompare(a.takenAt));
   },
   columns: [
     ['ID', ({ id }) => id],
@@ -53,3 +54,12 @@ export const backups: ClientCommand = listCommand<Point>({
     zh: '恢复一张表：deck backups restore CLUSTER ID --database DATABASE --table TABLE',
   },
 });
+
+export const backups: ClientCommand = async (name, context) => {
+  const exitCode = await points(name, context);
+  const chosen = name || context.flags.cluster;
+  const path = chosen ? `/open-items?clusterId=${(await context.api.cluster(chosen)).id}` : '/open-items';
+  for (const { kind, cluster, message } of await readOpen(path, context))
+    if (kind === 'waiting-backup') context.out.progress(`${cluster}: ${context.out.t(message)}`);
+  return exitCode;
+};
