@@ -103,8 +103,11 @@ export class Api {
 
   checkReplicas = (): Promise<unknown> => this.call(`/clusters/${this.clusterId}/replicas/check`, {});
 
-  async cancel(runId: string): Promise<string[]> {
-    await this.call(`/runs/${runId}/cancel`, {});
+  cancel = (runId: string): Promise<string[]> => this.halt(runId, 'cancel');
+  pause = (runId: string): Promise<string[]> => this.halt(runId, 'pause');
+
+  private async halt(runId: string, how: string): Promise<string[]> {
+    await this.call(`/runs/${runId}/${how}`, {});
     await ended(runId);
     return [];
   }

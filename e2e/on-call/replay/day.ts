@@ -20,7 +20,7 @@ const LOOK_S = 10;
 /** With the pause before the next scene, this is enough to make two faults unrelated. */
 const CALM_S = 290;
 
-function specOf(seed: number): ClusterSpec {
+export function specOf(seed: number): ClusterSpec {
   if (seed % 3 === 0) return standaloneSpec(HOSTS[0]!);
   const spec = placedSpec(HOSTS, {
     controllers: HOSTS.slice(0, seed % 3 === 1 ? 3 : 1),

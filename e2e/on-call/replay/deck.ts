@@ -15,6 +15,7 @@ import { startReplicaJob } from '@/lib/operations/replicas/health/job';
 import { db } from '@/lib/platform/db/client';
 import { startEngine } from '@/lib/runs/boot';
 import { createRun } from '@/lib/runs/create';
+import type { RunDeps } from '@/lib/runs/deps';
 import { registerAction } from '@/lib/runs/registry';
 import { stopEngine } from '@/lib/runs/shutdown';
 import { json } from '@/lib/runs/store';
@@ -26,7 +27,7 @@ import { connectHosts } from './hosts';
 import { connectNodes } from './nodes';
 import { type Node, pause, type World } from './world';
 
-const clusterId = 'lab';
+export const clusterId = 'lab';
 /** The world has no clocks, jobs, logs or files. */
 const IDLE_JOBS = /^(host-clocks|failed-jobs|log-patterns|health-checks|container.*)$/;
 
@@ -58,9 +59,10 @@ async function storeCluster(spec: ClusterSpec): Promise<void> {
 export class Deck {
   readonly witness: Witness;
   isUp = false;
+  protected deps: Partial<RunDeps> = fakeDeps;
 
   constructor(
-    private readonly world: World,
+    protected readonly world: World,
     private readonly log: Log,
   ) {
     this.witness = new Witness(clusterId, log);
@@ -99,7 +101,7 @@ export class Deck {
       },
     });
     const clusterIds = (): string[] => [clusterId];
-    await startEngine(fakeDeps);
+    await startEngine(this.deps);
     await startStatus();
     await startAlerts({ clusterIds, statusOf, onStatusChange });
     startReplicaJob(() => (statusOf(clusterId)?.leader ? [clusterId] : []));
