@@ -218,7 +218,7 @@ describe('on hosts', { timeout: 20 * 60_000 }, () => {
     );
     const { runId } = await during('move-replica-batch', 0, 'rebalance');
     await restartDeck();
-    await expect.poll(nextStep, SOON).toMatchObject({ action: 'resume', runId });
+    await expect.poll(openAlerts, SOON).toContain('run-failed ');
     await scene.api.resume(runId);
     const repair = await during('place-replicas', 0, 'restore-replicas');
     await crashAndStart(1, 'agent2');

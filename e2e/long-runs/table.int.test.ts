@@ -95,10 +95,9 @@ const PLAYS = {
     if (plan.kind !== 'table-backup')
       await within(NOTICE_S, 'a message', () => told().includes('interrupted'));
     const { nextStep } = await deck.answers();
-    // A backup or a restore under other names leaves nothing half done, so only its alert mentions it.
-    await deck.take(
-      plan.kind.startsWith('table-') ? { kind: 'run', action: 'resume', runId: (await run()).id } : nextStep,
-    );
+    // These leave nothing half done, so only their alerts mention them.
+    const isHarmless = ['table-backup', 'table-restore', 'rebalance'].includes(plan.kind);
+    await deck.take(isHarmless ? { kind: 'run', action: 'resume', runId: (await run()).id } : nextStep);
     await finish();
   },
 };

@@ -22,7 +22,7 @@ export const mayAbandon = (run: Stopped): boolean =>
   ENDINGS.includes(run.status) &&
   !isAbandoned(run) &&
   policyOf(run.kind).effect !== 'none' &&
-  !run.kind.startsWith('upgrade');
+  !policyOf(run.kind).hasOwnRecord;
 
 /** Changes nothing on the cluster. Throws RUN-NOT-ABANDONABLE and NOT-FOUND. */
 export async function abandonRun({ runId, actor }: { runId: string; actor: Actor }): Promise<void> {

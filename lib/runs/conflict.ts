@@ -2,7 +2,7 @@ import 'server-only';
 import { AppError } from '@/lib/core/errors';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { Prisma } from '@/lib/platform/db/generated/client';
-import { laneOf } from '@/lib/state/operation-table';
+import { joiningKinds, laneOf } from '@/lib/state/operation-table';
 import { activeRuns } from './active-runs';
 import { isLong } from './footprint';
 import { storedHeading } from './stored-plan';
@@ -18,7 +18,7 @@ export async function requireNoOverlap(tx: Tx, run: { clusterId: string; kind: s
   const lane = laneOf(run.kind);
   if (lane !== 'exclusive' && lane !== 'urgent') return;
   const others = await activeRuns(run.clusterId, [lane === 'exclusive' ? 'urgent' : 'exclusive'], tx);
-  if (others.some(({ plan }) => run.kind !== 'start' || !plan || !isLong(plan)))
+  if (others.some(({ plan }) => !joiningKinds.includes(run.kind) || !plan || !isLong(plan)))
     throw await activeError(run, undefined, tx);
 }
 

@@ -2,6 +2,7 @@ import 'server-only';
 import { joinTexts, type Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
 import { sharingSessions } from '@/lib/protocols/dolphindb/session-pool';
+import { joiningKinds } from '@/lib/state/operation-table';
 import { loadTargets, RunConnections, runRedactor } from './connections';
 import type { RunDeps } from './deps';
 import { type Redact, runError } from './error-view';
@@ -67,7 +68,7 @@ export async function executeRun(runId: string, signal: AbortSignal, deps: RunDe
       sharingSessions(() => runPlan({ ...scope, stopGraceMs, reconnectMs }, run));
     try {
       const waiter = { clusterId, signal, log: (text: Text) => log.write(null, text) };
-      end = await (run.kind === 'start' ? inStartsTurn(waiter, plan, work) : work());
+      end = await (joiningKinds.includes(run.kind) ? inStartsTurn(waiter, plan, work) : work());
       if (end.end === 'failed' && end.error) end.error = await withUndo(runId, plan, end.error);
       if (skipped.size > 0) log.write(null, skippedLine(skipped.size));
     } finally {

@@ -12,6 +12,8 @@ export interface RunPolicy {
   effect: RunEffect;
   /** An interrupted run can be resumed while all newer runs have one of these effects. */
   resumeAfter: readonly Exclude<RunEffect, 'change'>[];
+  /** The operation has a record of its own, which says what is left of a stopped run and how to give it up. */
+  hasOwnRecord?: true;
   /** The role needed to review, start, approve and resume a run. Defaults to operator. */
   role?: 'administrator';
   /** Fits the stored errors of its runs to the cluster's present state, whenever they are shown. */

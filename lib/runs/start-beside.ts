@@ -5,6 +5,7 @@ import { progressReporter } from '@/lib/core/async/progress';
 import { singleton } from '@/lib/core/singleton';
 import type { Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
+import { joiningKinds } from '@/lib/state/operation-table';
 import type { Plan } from './plan';
 import { planSteps } from './plan-schema';
 import { effectsOf } from './registry';
@@ -57,7 +58,7 @@ const FOR_START: Text = {
 /** The query condition for the start that runs, or waits to run, beside this run. */
 export const startBeside = (runId: string) => ({
   id: { not: runId },
-  kind: 'start',
+  kind: { in: joiningKinds },
   status: { in: activeStatuses },
 });
 

@@ -15,7 +15,7 @@ export { skippedHosts } from './scope';
 /** Returns what a long run has against a start beside it. */
 export function besideRefusals(state: ClusterState, request: Request): Finding[] {
   const { title, holds } = state.activeRun ?? {};
-  if (!title || !holds || request.operation !== 'start') return [];
+  if (!title || !holds || !rowOf(request.operation).joinsLongRuns) return [];
   const { starts, stops = [] } = scopeOf(state, request);
   const held = [...starts.flatMap(({ alias }) => (holds.includes(alias) ? alias : [])), ...stops];
   return held.length > 0 ? [heldByRun(title, [...new Set(held)])] : [];
@@ -26,7 +26,7 @@ function busyRefusals(state: ClusterState, request: Request): Finding[] {
   const { activeRun } = state;
   const { operation } = request;
   if (!activeRun) return [];
-  if (operation === 'start' && activeRun.holds) return besideRefusals(state, request);
+  if (rowOf(operation).joinsLongRuns && activeRun.holds) return besideRefusals(state, request);
   const lanes = [laneOf(operation), laneOf(activeRun.kind)];
   const mayOverlap = lanes[0] !== lanes[1] && (lanes.includes('auxiliary') || !lanes.includes('exclusive'));
   return mayOverlap ? [] : [busy(activeRun.title)];

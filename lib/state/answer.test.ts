@@ -71,7 +71,10 @@ describe('why not', () => {
       otherwise: { operation: 'upgrade-rollback' },
     });
     interrupt(world, { kind: 'upgrade', holds: 'all' });
-    expect(ask(world, { activeRun: { id: 'r', kind: 'upgrade', title, background: false } })).toMatchObject({
+    const away = world.nodes.map(({ alias }) => alias);
+    expect(
+      ask(world, { activeRun: { id: 'r', kind: 'upgrade', title, background: false, away } }),
+    ).toMatchObject({
       incidents: [],
       nextStep: { kind: 'wait', runId: 'r' },
     });

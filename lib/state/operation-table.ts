@@ -25,6 +25,8 @@ export interface OperationRow {
   noContainers?: true;
   /** Defaults to `exclusive`. A `background` run must never stop or start a node. */
   lane?: RunLane;
+  /** It may run beside an exclusive run that is long. */
+  joinsLongRuns?: true;
 }
 
 const NOTHING = [] as const;
@@ -46,7 +48,7 @@ export const operationTable: Record<OperationName, OperationRow> = {
   'take-over': { during: NOTHING, ...tolerates },
   rescan: { during: NOTHING, ...tolerates },
 
-  start: { during: OPEN, ...skips, starts: true, lane: 'urgent' },
+  start: { during: OPEN, ...skips, starts: true, lane: 'urgent', joinsLongRuns: true },
   stop: { during: ANY_CHANGE, ...skips },
   restart: { during: OPEN, ...restarts },
   'rolling-restart': { during: OPEN, ...restarts, needsLeader: true, layout: 'rolling' },
@@ -119,3 +121,5 @@ export const rowOf = (operation: string): OperationRow =>
   operationTable[operation as OperationName] ?? STRICTEST;
 
 export const laneOf = (operation: string): RunLane => rowOf(operation).lane ?? 'exclusive';
+
+export const joiningKinds: string[] = Object.keys(operationTable).filter((kind) => rowOf(kind).joinsLongRuns);

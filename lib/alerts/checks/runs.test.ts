@@ -4,6 +4,7 @@ import { checks } from './list';
 const paused = (why?: object) =>
   checks['run-failed'].judge({
     facts: { lastRun: { title: { en: 'Restart', zh: '重启' }, status: 'paused', at: 0, why } },
+    state: { unfinished: [], nodes: [] },
   });
 
 test('a run that Deck paused raises an alert, and one that a user paused does not', () => {

@@ -36,9 +36,8 @@ interface Newest {
 
 /** A failed backup or check leaves nothing half done, and a newer run has taken over from an older one. */
 function isLeftOpen({ kind, status, createdAt }: Newest, all: Newest[]): boolean {
-  if (!isStopped(status) || policyOf(kind).effect === 'none') return false;
-  // The upgrade's own record says what is left of these.
-  if (kind === 'upgrade' || kind === 'upgrade-rollback') return false;
+  const { effect, hasOwnRecord } = policyOf(kind);
+  if (!isStopped(status) || effect === 'none' || hasOwnRecord) return false;
   const harmless = resumableAfter(kind).filter((each) => each !== kind);
   return all.every((other) => other.createdAt <= createdAt || harmless.includes(other.kind));
 }

@@ -176,7 +176,11 @@ test('a search that is cut short or fails says so, and keeps what it has found',
     { rule: 'DISK-NOT-INSPECTED', seen: expect.stringContaining('Input') },
   ]);
   stub('du', 'sleep 60');
-  expect(await inspect(0.2)).toMatchObject([{ rule: 'DISK-INSPECTED-LATER' }]);
+  stub('df', 'case "$*" in *=used*) echo 6291456000;; *) real "$@";; esac');
+  expect(await inspect(0.2)).toMatchObject([
+    { rule: 'DISK-INSPECTED-LATER' },
+    { rule: 'DISK-COPY-TIME', takesMs: 120_000, message: { en: expect.stringContaining('up to') } },
+  ]);
   sh('rm bin/du; ln -s ../../up a/x/link');
   stub('find', 'case "$1 $*" in ./*-readable*) real "$@" -exec sleep 60 ";";; *) real "$@";; esac');
   expect((await inspect(3)).map(({ rule }) => rule)).toContain('DISK-NOT-COPYABLE');

@@ -21,6 +21,7 @@ function withoutRoutine(seen: string): string {
 export const upgradePolicy: RunPolicy = {
   effect: 'change',
   resumeAfter: ['none'],
+  hasOwnRecord: true,
   async presenter(clusterId) {
     const open = await unfinishedUpgradeOf(clusterId);
     return (error): RunError => ({

@@ -40,6 +40,7 @@ export default {
         '/runs/{runId}/resume/review',
         '/runs/{runId}/pause',
         '/runs/{runId}/cancel',
+        '/runs/{runId}/abandon',
         '/alerts/{alertId}/acknowledge',
         '/incidents/{incidentId}/acknowledge',
       ),

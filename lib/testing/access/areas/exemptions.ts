@@ -43,6 +43,7 @@ export default {
     ],
     'first-aid': [
       'API POST /runs/{runId}/cancel',
+      'API POST /runs/{runId}/abandon',
       'API POST /runs/{runId}/pause',
       'POST /api/clusters/[clusterId]/shell/cancel',
       'acceptCertificateAction',
