@@ -96,7 +96,7 @@ const PLAYS = {
       await within(NOTICE_S, 'a message', () => told().includes('interrupted'));
     const { nextStep } = await deck.answers();
     // These leave nothing half done, so only their alerts mention them.
-    const isHarmless = ['table-backup', 'table-restore', 'rebalance'].includes(plan.kind);
+    const isHarmless = ['table-backup', 'table-restore', 'rebalance', 'restore-replicas'].includes(plan.kind);
     await deck.take(isHarmless ? { kind: 'run', action: 'resume', runId: (await run()).id } : nextStep);
     await finish();
   },

@@ -10,7 +10,7 @@ withDatabase();
 test('the database lets a background run overlap with an urgent run, and one auxiliary run with any other', async () => {
   const clusterId = await newCluster();
   const add = (lane: string) =>
-    db().run.create({ data: { clusterId, lane, kind: 'start', plan: {}, requestedBy: 'anna' } });
+    db().run.create({ data: { clusterId, lane, kind: 'restart', plan: {}, requestedBy: 'anna' } });
   const lanes = ['exclusive', 'background', 'urgent', 'auxiliary'];
   const allowed: string[] = [];
   for (const first of lanes) {
@@ -33,4 +33,20 @@ test('the database lets a background run overlap with an urgent run, and one aux
     'auxiliary background',
     'auxiliary urgent',
   ]);
+});
+
+test('the database lets one start overlap with an exclusive run, but not with an urgent one', async () => {
+  const clusterId = await newCluster();
+  const add = (kind, lane) =>
+    db()
+      .run.create({ data: { clusterId, lane, kind, plan: {}, requestedBy: 'anna' } })
+      .then(
+        () => true,
+        (error) => !isUniqueViolation(error),
+      );
+  expect(await add('upgrade', 'exclusive')).toBe(true);
+  expect(await add('start', 'urgent')).toBe(true);
+  expect(await add('start', 'urgent')).toBe(false);
+  await db().run.deleteMany({ where: { kind: 'upgrade' } });
+  expect(await add('restart', 'urgent')).toBe(false);
 });

@@ -107,6 +107,24 @@ describe('a start beside a long run', () => {
     expect((await ended(runId)).error).toBeUndefined();
   });
 
+  test.each([
+    ['while it ran', 'done'],
+    ['while it was paused', 'done'],
+    ['after it failed', 'RUN-SUPERSEDED'],
+  ])('%s decides whether a strict run can be resumed: %s', async (when, result) => {
+    const copy = hold('copy');
+    world.behaviours.set('stop a', () => Promise.reject(new Error('no')));
+    const runId = await create('upgrade', planOf({ steps: longSteps('a') }));
+    await copy.begun;
+    if (when === 'while it ran') await ended(await start());
+    if (when === 'while it was paused') await requestPause({ runId, request: 'pause', actor: anna });
+    else copy.open();
+    await ended(runId);
+    if (when !== 'while it ran') await ended(await start());
+    world.behaviours.clear();
+    expect(await outcome(resumeRun({ runId, actor: anna }))).toBe(result);
+  });
+
   test('is refused beside a short run, and keeps a long run out', async () => {
     const step = hold('stop a');
     const runId = await create('restart', planOf({ steps: longSteps('a').slice(1) }));

@@ -1,5 +1,7 @@
 import type { RunKind } from '@/lib/core/run-kind';
 import { singleton } from '@/lib/core/singleton';
+import type { Prisma, Run } from '@/lib/platform/db/generated/client';
+import { joiningKinds } from '@/lib/state/operation-table';
 import type { RunError } from './view';
 
 export type Presenter = (error: RunError) => RunError;
@@ -42,8 +44,15 @@ export function kindsWith(effects: readonly RunEffect[]): string[] {
 export const resumableAfter = (kind: string): string[] => kindsWith(policyOf(kind).resumeAfter);
 
 /** Returns the query condition for the runs after which this one cannot be resumed. */
-export function superseding(run: { id: string; clusterId: string; createdAt: Date; kind: string }) {
-  const { id, clusterId, createdAt, kind } = run;
+export function superseding(
+  run: Pick<Run, 'id' | 'clusterId' | 'createdAt' | 'kind' | 'status' | 'endedAt'>,
+): Prisma.RunWhereInput {
+  const { id, clusterId, createdAt, kind, status, endedAt } = run;
   const newer = { clusterId, id: { not: id }, createdAt: { gt: createdAt }, lane: { not: 'auxiliary' } };
-  return { ...newer, kind: { notIn: resumableAfter(kind) } };
+  // A start beside a run leaves that run's nodes alone, and a paused run has none stopped.
+  const beside = {
+    kind: { in: joiningKinds },
+    ...(status !== 'paused' && endedAt && { createdAt: { lt: endedAt } }),
+  };
+  return { ...newer, kind: { notIn: resumableAfter(kind) }, NOT: beside };
 }

@@ -34,7 +34,7 @@ export async function resumeRun(input: ResumeInput): Promise<void> {
   const { runId } = input;
   const run = await db().run.findUnique({
     where: { id: runId },
-    select: { id: true, clusterId: true, createdAt: true, kind: true },
+    select: { id: true, clusterId: true, createdAt: true, kind: true, status: true, endedAt: true },
   });
   if (!run) throw runNotFound();
   await refuseSuperseded(run);

@@ -1,5 +1,6 @@
 // @needs hosts=0
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
+import { recordedState } from '@/lib/cluster/state/recorded';
 import { keyOf } from '@/lib/core/finding';
 import { deleteCluster } from '@/lib/operations/destroy/delete-cluster';
 import { begin, review } from '@/lib/operations/operation';
@@ -107,6 +108,15 @@ describe('an upgrade that has stopped nothing yet', () => {
     const { runId } = await db().upgrade.findUniqueOrThrow({ where: { id } });
     await expect(resumeRun({ runId, actor: anna })).rejects.toMatchObject({ code: 'UPGRADE-OVER' });
     await expect(endIt(operator)).rejects.toMatchObject({ code: 'UPGRADE-END-STATE' });
+  });
+
+  test('lets a crashed node be started, unlike one that has begun to stop nodes', async () => {
+    const held = async () => (await recordedState(world.clusterId)).unfinished.flatMap(({ holds }) => holds);
+    await failed(prepared);
+    expect(await held()).toEqual([]);
+    await db().upgrade.updateMany({ data: { state: 'ended' } });
+    await failed(untilReplaced);
+    expect(await held()).not.toEqual([]);
   });
 
   test('cannot be closed while its run is active', async () => {

@@ -1,5 +1,6 @@
 import 'server-only';
 import { openUpgradeOf } from '@/lib/cluster/records/open-upgrade';
+import { holdServices } from '@/lib/cluster/rollout/hold';
 import { describeRun } from '@/lib/cluster/state/stopped-runs';
 import { allAliases, type UnfinishedReader } from '@/lib/cluster/state/unfinished';
 import { versionName } from '@/lib/inventory/packages/name';
@@ -9,11 +10,11 @@ import type { StoredState } from '@/lib/platform/db/upgrade-states';
 import { isDone } from '@/lib/runs/transitions';
 import type { RunStatus } from '@/lib/runs/view';
 import type { Unfinished } from '@/lib/state/types';
+import { hasStartedAction } from './queries';
 import { needsNewPlan, offersOf, upgradeState } from './state';
 
 /** During a rolling upgrade, crashed nodes may be started as long as no host's binaries are partly replaced. */
-async function isWholeEverywhere({ clusterId, createdAt, state }: Upgrade): Promise<boolean> {
-  if (state !== 'running') return false;
+async function isWholeEverywhere({ clusterId, createdAt }: Upgrade): Promise<boolean> {
   const run = { clusterId, kind: 'upgrade', createdAt: { gte: createdAt } };
   const replacements = await db().runStep.findMany({
     where: { run, key: { startsWith: 'replace-programs@' }, attempt: { gt: 0 } },
@@ -22,6 +23,13 @@ async function isWholeEverywhere({ clusterId, createdAt, state }: Upgrade): Prom
   });
   const last = new Map(replacements.map(({ key, status }) => [key, status]));
   return [...last.values()].every(isDone);
+}
+
+async function allowsStarts(upgrade: Upgrade): Promise<boolean> {
+  if (upgrade.state !== 'running') return false;
+  return upgrade.method === 'rolling'
+    ? isWholeEverywhere(upgrade)
+    : !(await hasStartedAction(upgrade, holdServices));
 }
 
 async function exitsOf({
@@ -65,7 +73,7 @@ export const upgradeReader: UnfinishedReader = {
     if (run && needsNewPlan(run.errorCode)) run.resumable = false;
     // A paused run that can be resumed is not planned again.
     if (run?.status === 'paused' && run.resumable) delete exits.finish;
-    const holds = open.method === 'rolling' && (await isWholeEverywhere(open)) ? [] : allAliases(state);
+    const holds = (await allowsStarts(open)) ? [] : allAliases(state);
     return [{ kind: isBack ? 'rollback' : 'upgrade', title, ...(run && { run }), holds, exits }];
   },
 };

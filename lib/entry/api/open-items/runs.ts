@@ -34,7 +34,7 @@ export const runs: Source = async (cluster) => {
   const clusterId = cluster.id;
   const recent = await db().run.findMany({
     where: { clusterId },
-    select: { id: true, clusterId: true, kind: true, status: true, createdAt: true, cancelRequestedAt: true },
+    omit: { plan: true },
     orderBy: [{ createdAt: 'desc' }, { id: 'desc' }],
     take: RECENT_RUNS,
   });
