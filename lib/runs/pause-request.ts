@@ -16,7 +16,8 @@ interface PauseRequestInput {
 
 /** Requests or withdraws a pause or cancel at the run's next boundary, without interrupting any step. Throws RUN-NO-PAUSE if no boundary is ahead, NOT-FOUND. */
 export async function requestPause({ runId, request, actor }: PauseRequestInput): Promise<void> {
-  if (!(await getRunView(runId)).canWish) throw noPausePoint();
+  const { canWish, status } = await getRunView(runId);
+  if (!canWish) throw status === 'paused' ? alreadyPaused() : noPausePoint();
   const data = { wish: request, wishBy: request && actor.userName };
   const noted = await db().$transaction(async (tx) => {
     const where = { id: runId, status: { in: ['queued', 'running'] } };
@@ -43,5 +44,13 @@ function noPausePoint(): AppError {
   return new AppError('RUN-NO-PAUSE', {
     en: 'This run has passed the last point at which it can be paused.',
     zh: '该任务之后已没有可以暂停的位置。',
+  });
+}
+
+function alreadyPaused(): AppError {
+  return new AppError('RUN-NO-PAUSE', {
+    en: 'This run is already paused.',
+    zh: '该任务已经暂停。',
+    remedy: { en: 'Resume it or cancel it.', zh: '请继续或取消该任务。' },
   });
 }

@@ -114,3 +114,28 @@ test.each([
   expect(await ran(unrelated)).toBe('failed');
   expect(await ran(related)).toBeUndefined();
 });
+
+test.each([
+  ['failed', 2000, 'failed'],
+  ['paused', 500, 'paused'],
+  ['failed', 500, 'succeeded'],
+])('after a start, a run that was %s at %i ms counts as %s', async (status, end, counted) => {
+  await db().run.deleteMany();
+  const at = (ms) => new Date(Date.now() - 10_000 + ms);
+  const run = { clusterId, plan: {}, requestedBy: 'anna' };
+  const error = { code: 'RUN-NOT-RESUMED', text: { en: 'Why.', zh: '原因。' } };
+  await db().run.create({
+    data: { ...run, kind: 'upgrade', status, error, createdAt: at(0), endedAt: at(end) },
+  });
+  await db().run.create({
+    data: {
+      ...run,
+      kind: 'start',
+      lane: 'urgent',
+      status: 'succeeded',
+      createdAt: at(1000),
+      endedAt: at(1500),
+    },
+  });
+  expect((await endedRuns(clusterId, Date.now())).lastRun.status).toBe(counted);
+});

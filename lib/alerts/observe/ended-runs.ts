@@ -9,6 +9,7 @@ import { kindsWith } from '@/lib/runs/policy';
 import { storedHeading } from '@/lib/runs/stored-plan';
 import { activeStatuses } from '@/lib/runs/transitions';
 import type { RunError, RunStatus } from '@/lib/runs/view';
+import { joiningKinds } from '@/lib/state/operation-table';
 import { type EndedRun, type Facts, hasStopped } from './types';
 
 /** An alert is not about a run that ended this long before it. */
@@ -37,12 +38,13 @@ async function latestRun(
   clusterId: string,
   among: Prisma.RunWhereInput,
   now: number,
-): Promise<EndedRun | undefined> {
+): Promise<(EndedRun & { kind: string; createdAt: number }) | undefined> {
   const run = await db().run.findFirst({
     where: { ...among, clusterId, createdAt: { lte: latestCredible(now) } },
     orderBy: { createdAt: 'desc' },
     select: {
       id: true,
+      kind: true,
       cancelRequestedAt: true,
       status: true,
       plan: true,
@@ -58,6 +60,8 @@ async function latestRun(
   const isExpected = isAbandoned(run) || PLANNED_PAUSES.includes(error?.code ?? '');
   return {
     id: run.id,
+    kind: run.kind,
+    createdAt: run.createdAt.getTime(),
     title,
     status: run.status as RunStatus,
     at,
@@ -66,11 +70,19 @@ async function latestRun(
   };
 }
 
+/** A start beside a run, or during its pause, is newer than that run and does not make up for it. */
+async function lastReported(clusterId: string, now: number): Promise<EndedRun | undefined> {
+  const last = await latestRun(clusterId, REPORTED, now);
+  if (!last || !joiningKinds.includes(last.kind)) return last;
+  const long = await latestRun(clusterId, { AND: REPORTED, lane: 'exclusive' }, now);
+  return long && hasStopped(long) && (long.status === 'paused' || long.at >= last.createdAt) ? long : last;
+}
+
 export async function endedRuns(
   clusterId: string,
   now: number,
 ): Promise<Pick<Facts, 'lastRun' | 'earlierFailure'>> {
-  const lastRun = await latestRun(clusterId, REPORTED, now);
+  const lastRun = await lastReported(clusterId, now);
   if (!lastRun) return {};
   const where = { clusterId, rule: 'run-failed', clearedAt: null };
   const alert = !hasStopped(lastRun) && (await db().alert.findFirst({ where, select: { raisedAt: true } }));

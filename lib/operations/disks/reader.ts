@@ -19,11 +19,15 @@ export const directoryMoveReader: UnfinishedReader = {
     });
     if (!last || !isStopped(last.status) || last.steps.length === 0) return [];
     if ((await db().run.count({ where: superseding(last) })) > 0) return [];
-    const [step] = stepsOf(storedPlan(last), { name: 'move-directory', args: Move }, { skipInvalid: true });
+    const plan = storedPlan(last);
+    const [step] = stepsOf(plan, { name: 'move-directory', args: Move }, { skipInvalid: true });
     if (!step || last.steps.some(({ key, status }) => key === step.key && isDone(status))) return [];
     const { node, parameter, pieces } = step.args;
     const input = { alias: node.alias, parameter, from: pieces[0]?.named, to: pieces[0]?.to };
-    const exits = { repeat: { operation: 'move-directory', input } };
-    return [{ kind: 'run', ...(await describeRun(state, last.id)), holds: [], exits }];
+    const waits = plan.stages.some(({ awaitsUser }) => awaitsUser) && { pauseBeforeSwitch: true };
+    const repeat = { operation: 'move-directory', input: { ...input, ...waits } };
+    const described = await describeRun(state, last.id);
+    const isWaiting = last.status === 'paused' && described.run?.resumable;
+    return [{ kind: 'run', ...described, holds: [], exits: isWaiting ? {} : { repeat } }];
   },
 };

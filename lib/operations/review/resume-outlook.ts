@@ -8,6 +8,7 @@ import type { Plan, PlanStep } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
 import { openFindings } from '@/lib/runs/rules';
+import { agentFindings } from '@/lib/safety/keep-serving/agents';
 import { servedDowntimes, worseFindings } from '@/lib/safety/keep-serving/look-again';
 import { outageFindings, silentFindings } from './downtime';
 import { foresee } from './foresee';
@@ -34,6 +35,10 @@ export async function foreseeResume(
   return {
     // A recovery's steps do not tell which layout it leaves.
     summary: plan.kind === 'recover-controller' ? { changes, interrupts, impact, back } : summary,
-    hazards: await openFindings(runId, [...silentFindings(outlook), ...outage]),
+    hazards: await openFindings(runId, [
+      ...silentFindings(outlook),
+      ...outage,
+      ...agentFindings(cluster, state, ahead, pending),
+    ]),
   };
 }

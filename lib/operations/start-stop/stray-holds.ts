@@ -85,8 +85,8 @@ export function holdFindings(stray: NodeArgs[], { held }: OperateFacts): Finding
             },
           })
         : finding.info('START-HOLD-RELEASED', {
-            en: `${holdPath(dir)} on ${address} keeps the services from starting nodes. No unfinished operation needs it, so Deck will delete it.`,
-            zh: `${address} 上的 ${holdPath(dir)} 会阻止系统服务启动节点。没有未完成的操作需要该文件，Deck 将删除它。`,
+            en: `${holdPath(dir)} on ${address} keeps the services from starting nodes. Nothing needs these nodes to stay down, so Deck will delete it.`,
+            zh: `${address} 上的 ${holdPath(dir)} 会阻止系统服务启动节点。目前没有操作要求这些节点保持停止，Deck 将删除该文件。`,
             host: address,
             remedy: {
               en: 'To keep a host’s nodes down, put it in maintenance.',

@@ -1,6 +1,7 @@
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { examineIntent } from '@/lib/change-control/subject';
 import { configView } from '@/lib/cluster/revisions/view';
+import { checkOperation } from '@/lib/cluster/rollout/check-operation';
 import { startNodesAction } from '@/lib/cluster/rollout/start-nodes';
 import { stopNodesAction } from '@/lib/cluster/rollout/stop-nodes';
 import { AppError } from '@/lib/core/errors';
@@ -87,6 +88,19 @@ test('no node stops after another has frozen, and a resume asks only until that 
   expect(await pidOf(1)).toBe(pid);
   expect(whileFrozen).toMatchObject([{ covers: expect.arrayContaining(['datanode3']) }]);
   await until(async () => (await asked()).length === 0, 'datanode3 is back');
+});
+
+test('no node stops after its agent has died, and a resume is refused until the agent is back', async () => {
+  const pid = await pidOf(1);
+  after(checkOperation, 'apply', () =>
+    onHost(0, `kill -9 $(ss -Hltnp 'sport = :8801' | grep -oP 'pid=\\K\\d+')`),
+  );
+  const halted = await restartFirst();
+  expect(halted.error?.code).toBe('OPERATE-AGENT-DOWN');
+  await expect(resume(halted)).rejects.toMatchObject({ code: 'OPERATE-AGENT-DOWN' });
+  expect(await pidOf(1)).toBe(pid);
+  await startAll();
+  expect(await resume(halted)).toMatchObject({ status: 'succeeded' });
 });
 
 test('a crash during a stop ends with the stopped node running, and writes work', async () => {

@@ -18,6 +18,7 @@ import { checkBeforeStop, effectsOf } from '@/lib/runs/registry';
 import { openFindings } from '@/lib/runs/rules';
 import type { ClusterState } from '@/lib/state/types';
 import { missingForStop } from '@/lib/state/worse-case';
+import { agentFindings } from './agents';
 
 const REVIEWED = 'serving-at-review';
 /** Longer than an election, after which the new leader lists every node as offline until its next heartbeat. */
@@ -77,9 +78,15 @@ export async function worseFindings(
   return openFindings(runId, missing.size > 0 ? [worseFinding([...missing])] : []);
 }
 
-/** Observes the cluster afresh. Throws OPERATE-OUTAGE if the stop relies on nodes that no longer serve. */
-export async function lookAgain(ctx: ActionContext, downtime: Downtime, done: PlanStep[]): Promise<void> {
+/** Observes the cluster afresh. Throws OPERATE-OUTAGE or OPERATE-AGENT-DOWN if the stop relies on nodes that no longer serve. */
+export async function lookAgain(
+  ctx: ActionContext,
+  plan: Plan,
+  downtime: Downtime,
+  done: PlanStep[],
+): Promise<void> {
   const cluster = await resolveCluster(ctx.clusterId);
+  const pending = planSteps(plan).filter((step) => !done.includes(step));
   let open: Finding[] = [];
   const isDecided = async (): Promise<true | undefined> => {
     const isFirst = open.length === 0;
@@ -87,7 +94,10 @@ export async function lookAgain(ctx: ActionContext, downtime: Downtime, done: Pl
     // A run that an older Deck stored has no such list, so its first look stands in for the review.
     if (!(await observation(ctx.runId, REVIEWED)))
       await saveObservation(ctx.runId, REVIEWED, servingIn(state));
-    open = await worseFindings(ctx.runId, state, [downtime], done);
+    open = [
+      ...(await worseFindings(ctx.runId, state, [downtime], done)),
+      ...agentFindings(cluster, state, [downtime], pending),
+    ];
     const missing = open.flatMap(({ covers = [] }) => covers);
     const hasExited = state.nodes.some(
       ({ alias, condition }) => condition === 'down' && missing.includes(alias),

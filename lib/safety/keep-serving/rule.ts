@@ -17,7 +17,7 @@ export const keepServingRule: SafetyRule = {
         const { gate, steps } = downtime;
         // Outside a round, nothing would bring back the nodes that have already stopped.
         if (!gate && steps.some((step) => done.includes(step) && effectsOf(step).stops.length > 0)) return;
-        await lookAgain(ctx, downtime, done);
+        await lookAgain(ctx, plan, downtime, done);
         if (gate) await noteStopping(ctx, gate);
       },
       afterFailure: (ctx) => bringBack(ctx, plan),
