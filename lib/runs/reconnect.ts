@@ -11,6 +11,7 @@ import type { RunConnections } from './connections';
 import { isPausable } from './footprint';
 import type { PlanStep } from './plan';
 import { declaredImpact, traitsOf } from './registry';
+import { stopScope } from './stop';
 
 const RETRY_MS = 2000;
 /** So many losses end a step, unless it has worked for `QUIET_MS` in between. */
@@ -68,11 +69,12 @@ export async function reconnecting<T>(link: Link, ctx: ActionContext, work: () =
         en: `lost the connection to ${hosts}; trying to reconnect`,
         zh: `与 ${hosts} 的连接中断，正在重连`,
       });
-      const signal = AbortSignal.any([ctx.signal, AbortSignal.timeout(link.reconnectMs)]);
+      // A timeout signal that only `AbortSignal.any` refers to can be garbage-collected before it fires.
+      const { signal, end } = stopScope(ctx.signal, link.reconnectMs);
       const waiting = { ...ctx, connect: (hostId: string) => link.connections.get(hostId, signal) };
       const back = await Promise.all(
         lost.map(({ hostId, seenAt }) => isBack(waiting, hostId, seenAt, signal)),
-      );
+      ).finally(end);
       if (back.includes(false)) throw error;
       ctx.log({ en: 'reconnected; repeating the step', zh: '已重新连接，重新执行该步骤' });
     }
