@@ -84,6 +84,8 @@ export async function openThrough(
   { timeoutMs, signal }: ConnectOptions,
 ): Promise<Duplex> {
   const time = AbortSignal.timeout(Math.ceil(timeoutMs));
+  // Without a listener of its own, Node.js may garbage-collect it before it fires.
+  time.addEventListener('abort', () => undefined);
   const over = signal ? AbortSignal.any([signal, time]) : time;
   const { client: opening, giveBack, banned } = carriers().lend(via, timeoutMs);
   try {
