@@ -10,6 +10,7 @@ import type { StoredState } from '@/lib/platform/db/upgrade-states';
 import { isDone } from '@/lib/runs/transitions';
 import type { RunStatus } from '@/lib/runs/view';
 import type { Unfinished } from '@/lib/state/types';
+import { replacePrograms } from './actions/replace-programs';
 import { hasStartedAction } from './queries';
 import { needsNewPlan, offersOf, upgradeState } from './state';
 
@@ -27,9 +28,10 @@ async function isWholeEverywhere({ clusterId, createdAt }: Upgrade): Promise<boo
 
 async function allowsStarts(upgrade: Upgrade): Promise<boolean> {
   if (upgrade.state !== 'running') return false;
-  return upgrade.method === 'rolling'
-    ? isWholeEverywhere(upgrade)
-    : !(await hasStartedAction(upgrade, holdServices));
+  if (upgrade.method === 'rolling') return isWholeEverywhere(upgrade);
+  return (
+    !(await hasStartedAction(upgrade, holdServices)) && !(await hasStartedAction(upgrade, replacePrograms))
+  );
 }
 
 async function exitsOf({
