@@ -170,7 +170,7 @@ export interface Action<A, Input = A, Context = ActionContext> extends StepType<
   /** Repeats a part of the review when a run is resumed before this step. Changes nothing; an error blocks the resume. */
   beforeResume?(ctx: PreflightContext, args: A): Promise<Finding[]>;
   /** Once this step is done, repeats its check just before each later step (`ctx.step`) that stops nodes. Throws to prevent the stop. */
-  beforeStop?(ctx: ActionContext, args: A): Promise<void>;
+  beforeStop?(ctx: ActionContext, args: A, own: PlanStep): Promise<void>;
   /** Read-only. Returns `done` to skip or `needed` to apply. Throws AppError if the host is in a state that must not be touched. */
   check?(ctx: Context, args: A): Promise<'done' | 'needed'>;
   /** Waits until the step's nodes may stop. Changes nothing. The engine then checks the cluster once more, and calls `apply`. */

@@ -60,7 +60,7 @@ export function bindStep(step: PlanStep): BoundStep {
 export async function checkBeforeStop(ctx: ActionContext, done: PlanStep[]): Promise<void> {
   for (const step of done) {
     const action = actions().get(step.action);
-    await action?.beforeStop?.(ctx, argsOf(step, action));
+    await action?.beforeStop?.(ctx, argsOf(step, action), step);
   }
   const own = actionFor(ctx.step.action);
   await own.awaitStop?.(ctx, argsOf(ctx.step, own));

@@ -116,10 +116,11 @@ test.each([
 });
 
 test.each([
-  ['failed', 2000, 'failed'],
-  ['paused', 500, 'paused'],
-  ['failed', 500, 'succeeded'],
-])('after a start, a run that was %s at %i ms counts as %s', async (status, end, counted) => {
+  ['start', 'failed', 2000, 'failed'],
+  ['start', 'paused', 500, 'paused'],
+  ['maintenance-enter', 'paused', 500, 'paused'],
+  ['start', 'failed', 500, 'succeeded'],
+])('after a %s, a run that was %s at %i ms counts as %s', async (kind, status, end, counted) => {
   await db().run.deleteMany();
   const at = (ms) => new Date(Date.now() - 10_000 + ms);
   const run = { clusterId, plan: {}, requestedBy: 'anna' };
@@ -130,7 +131,7 @@ test.each([
   await db().run.create({
     data: {
       ...run,
-      kind: 'start',
+      kind,
       lane: 'urgent',
       status: 'succeeded',
       createdAt: at(1000),

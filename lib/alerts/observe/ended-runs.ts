@@ -38,7 +38,7 @@ async function latestRun(
   clusterId: string,
   among: Prisma.RunWhereInput,
   now: number,
-): Promise<(EndedRun & { kind: string; createdAt: number }) | undefined> {
+): Promise<(EndedRun & { kind: string; createdAt: number; code?: string }) | undefined> {
   const run = await db().run.findFirst({
     where: { ...among, clusterId, createdAt: { lte: latestCredible(now) } },
     orderBy: { createdAt: 'desc' },
@@ -66,16 +66,24 @@ async function latestRun(
     status: run.status as RunStatus,
     at,
     isExpected,
-    ...(error && { why: error.text }),
+    ...(error && { why: error.text, code: error.code }),
   };
 }
 
-/** A start beside a run, or during its pause, is newer than that run and does not make up for it. */
+/** Returns the last run, or an older one that stopped during or after it. A start does not end a pause either. */
 async function lastReported(clusterId: string, now: number): Promise<EndedRun | undefined> {
   const last = await latestRun(clusterId, REPORTED, now);
-  if (!last || !joiningKinds.includes(last.kind)) return last;
-  const long = await latestRun(clusterId, { AND: REPORTED, lane: 'exclusive' }, now);
-  return long && hasStopped(long) && (long.status === 'paused' || long.at >= last.createdAt) ? long : last;
+  if (!last || hasStopped(last)) return last;
+  const OR = [{ endedAt: { gt: new Date(last.createdAt), lte: latestCredible(now) } }, { status: 'paused' }];
+  const older = await latestRun(
+    clusterId,
+    { AND: REPORTED, OR, id: { not: last.id }, lane: 'exclusive' },
+    now,
+  );
+  if (!older || !hasStopped(older)) return last;
+  // A held run gets its reason when the freeze ends, long after it paused.
+  const isNews = older.at > last.createdAt || older.code === 'RUN-NOT-RESUMED';
+  return isNews || joiningKinds.includes(last.kind) ? older : last;
 }
 
 export async function endedRuns(

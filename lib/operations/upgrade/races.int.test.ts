@@ -1,6 +1,7 @@
 // @needs hosts=0
 
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { recordedState } from '@/lib/cluster/state/recorded';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { db } from '@/lib/platform/db/client';
 import type { Upgrade } from '@/lib/platform/db/generated/client';
@@ -8,6 +9,7 @@ import { registerOperations } from '@/lib/registry/register';
 import { createRun } from '@/lib/runs/create';
 import { guardCreate } from '@/lib/runs/guards';
 import { json } from '@/lib/runs/store';
+import { holdRefusals } from '@/lib/state/allowed';
 import { newCluster } from '@/lib/testing/runs/database';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { planUpgrade } from '@/lib/testing/upgrade-plans';
@@ -91,6 +93,19 @@ describe('the first run of a rolling upgrade', () => {
       data: { attempt: 1, status: 'failed' },
     });
     await expect(guardCreate(clusterId, 'start')).rejects.toMatchObject({ code: 'UPGRADE-UNFINISHED' });
+  });
+
+  test('lets the nodes of the other hosts start meanwhile', async () => {
+    const { runId } = await begun();
+    await endRun(runId, 'failed');
+    const { key } = await db().runStep.findFirstOrThrow({ where: stepsOf(runId, 'replace-programs') });
+    await db().runStep.updateMany({ where: { runId, key }, data: { attempt: 1, status: 'failed' } });
+    const state = await recordedState(clusterId);
+    const refused = state.nodes.filter(
+      ({ alias }) => holdRefusals(state, { operation: 'start', input: { aliases: [alias] } }).length > 0,
+    );
+    expect(refused).toEqual(state.nodes.filter(({ host }) => key.endsWith(`@${host}`)));
+    expect(refused.length).toBeLessThan(state.nodes.length);
   });
 });
 

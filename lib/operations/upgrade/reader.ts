@@ -9,13 +9,13 @@ import type { Upgrade } from '@/lib/platform/db/generated/client';
 import type { StoredState } from '@/lib/platform/db/upgrade-states';
 import { isDone } from '@/lib/runs/transitions';
 import type { RunStatus } from '@/lib/runs/view';
-import type { Unfinished } from '@/lib/state/types';
+import type { ClusterState, Unfinished } from '@/lib/state/types';
 import { replacePrograms } from './actions/replace-programs';
 import { hasStartedAction } from './queries';
 import { needsNewPlan, offersOf, upgradeState } from './state';
 
-/** During a rolling upgrade, crashed nodes may be started as long as no host's binaries are partly replaced. */
-async function isWholeEverywhere({ clusterId, createdAt }: Upgrade): Promise<boolean> {
+/** Returns the addresses of the hosts whose binaries are partly replaced. */
+async function halfReplaced({ clusterId, createdAt }: Upgrade): Promise<string[]> {
   const run = { clusterId, kind: 'upgrade', createdAt: { gte: createdAt } };
   const replacements = await db().runStep.findMany({
     where: { run, key: { startsWith: 'replace-programs@' }, attempt: { gt: 0 } },
@@ -23,15 +23,22 @@ async function isWholeEverywhere({ clusterId, createdAt }: Upgrade): Promise<boo
     select: { key: true, status: true },
   });
   const last = new Map(replacements.map(({ key, status }) => [key, status]));
-  return [...last.values()].every(isDone);
+  return [...last].flatMap(([key, status]) => (isDone(status) ? [] : (key.split(/[@/]/)[1] ?? '')));
 }
 
-async function allowsStarts(upgrade: Upgrade): Promise<boolean> {
-  if (upgrade.state !== 'running') return false;
-  if (upgrade.method === 'rolling') return isWholeEverywhere(upgrade);
-  return (
-    !(await hasStartedAction(upgrade, holdServices)) && !(await hasStartedAction(upgrade, replacePrograms))
-  );
+/** Returns the nodes that must not start. In a rolling upgrade, those on the other hosts are meant to run. */
+async function heldNodes(upgrade: Upgrade, state: ClusterState): Promise<string[]> {
+  if (upgrade.state !== 'running') return allAliases(state);
+  if (upgrade.method !== 'rolling') {
+    const hasBegun =
+      (await hasStartedAction(upgrade, holdServices)) || (await hasStartedAction(upgrade, replacePrograms));
+    return hasBegun ? allAliases(state) : [];
+  }
+  const addresses = await halfReplaced(upgrade);
+  // A host may have got another address since.
+  if (addresses.some((each) => !state.hosts.some(({ address }) => address === each)))
+    return allAliases(state);
+  return state.nodes.flatMap(({ alias, host }) => (addresses.includes(host) ? alias : []));
 }
 
 async function exitsOf({
@@ -75,7 +82,7 @@ export const upgradeReader: UnfinishedReader = {
     if (run && needsNewPlan(run.errorCode)) run.resumable = false;
     // A paused run that can be resumed is not planned again.
     if (run?.status === 'paused' && run.resumable) delete exits.finish;
-    const holds = (await allowsStarts(open)) ? [] : allAliases(state);
+    const holds = await heldNodes(open, state);
     return [{ kind: isBack ? 'rollback' : 'upgrade', title, ...(run && { run }), holds, exits }];
   },
 };

@@ -1,6 +1,8 @@
 // @needs hosts=1
 
 import { beforeAll, expect, test } from 'vitest';
+import { holdServices } from '@/lib/cluster/rollout/hold';
+import { recordedState } from '@/lib/cluster/state/recorded';
 import { setBackupStore } from '@/lib/operations/metadata-backup/backup-store';
 import { backup, remove, verify } from '@/lib/operations/metadata-backup/operation';
 import { restore } from '@/lib/operations/metadata-backup/restore';
@@ -19,6 +21,7 @@ import { onHost, until } from '@/lib/testing/ssh/sandbox';
 import { deployStandalone } from '@/lib/testing/standalone';
 import { admin, beginAccepting, cancelAt, giveProgram, logOf, withWorld } from '@/lib/testing/world';
 import { replacePrograms } from './actions/replace-programs';
+import { continueUpgrade } from './continue';
 import { upgrade } from './operation';
 import { rollback } from './rollback';
 
@@ -97,6 +100,30 @@ test('an upgrade is refused for other methods, and while something shares the bi
   await db().installation.create({ data: { clusterId: id, hostId: `host-${addresses[0]}`, number: 1, dir } });
   expect(await blockers()).toContain('UPGRADE-SHARED-BINARIES');
   await db().cluster.delete({ where: { id } });
+});
+
+test('an upgrade whose unpacked package is deleted stops nothing', async () => {
+  const pid = () => inServer('ss -Hltnp sport = :8848 | grep -oPm1 "(?<=pid=)[0-9]+"');
+  const before = await pid();
+  registerAction({
+    ...holdServices,
+    async apply(ctx, args) {
+      await inServer('rm -r ../.deck/upgrade/server');
+      await holdServices.apply(ctx, args);
+    },
+    check: undefined,
+  });
+  const { error } = await ended(await beginAccepting(upgrade, request(), admin));
+  registerAction(holdServices);
+  expect([error?.code, await pid()]).toEqual(['UPGRADE-NOT-STAGED', before]);
+  const input = { clusterId, upgradeId: (await db().upgrade.findFirstOrThrow()).id };
+  expect((await recordedState(clusterId)).unfinished).toMatchObject([
+    { run: { resumable: false }, exits: { finish: { operation: 'continue-upgrade' } } },
+  ]);
+  await succeeded(await beginAccepting(continueUpgrade, input, admin));
+  expect(await ask('version()')).toContain(NEXT);
+  await succeeded(await beginAccepting(rollback, input, admin));
+  await db().upgrade.deleteMany();
 });
 
 test('an interrupted upgrade and its rollback keep the rows and all files that are not the package’s', async () => {

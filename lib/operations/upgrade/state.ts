@@ -45,9 +45,9 @@ export function offersOf(state: UpgradeState, resumable: boolean): Offer[] {
   }
 }
 
-/** Returns whether a run failed because a stopped node was running again. Only a new plan stops it. */
+/** Returns whether a run failed because a completed step no longer holds, such as a stop. Only a new plan repeats it. */
 export const needsNewPlan = (errorCode = ''): boolean =>
-  ['BACKUP-RUNNING', 'UPGRADE-RUNNING', 'STOP-STILL-RUNNING'].includes(errorCode);
+  ['BACKUP-RUNNING', 'UPGRADE-RUNNING', 'STOP-STILL-RUNNING', 'UPGRADE-NOT-STAGED'].includes(errorCode);
 
 const refused = {
   continue: ['UPGRADE-STATE', 'This upgrade cannot be resumed now.', '该升级当前不能继续。'],

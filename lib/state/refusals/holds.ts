@@ -13,7 +13,11 @@ function admits(open: Unfinished, { operation, input }: Request, { starts, backs
     case 'rollback':
       // Neither version starts with an expired licence.
       if (operation === 'licence') return starts.length === 0;
-      return operation === 'start' && open.kind === 'upgrade' && open.holds.length === 0;
+      if (operation !== 'start' || open.kind !== 'upgrade') return false;
+      return (
+        open.holds.length === 0 ||
+        (starts.length > 0 && !starts.some(({ alias }) => open.holds.includes(alias)))
+      );
     case 'node-change':
     case 'rehearsal':
       return operation === 'setup' && (input.undoes ?? input.finishes) !== undefined;
