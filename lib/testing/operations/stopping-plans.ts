@@ -104,6 +104,7 @@ function directoryMoves(cluster: ResolvedCluster): PlanStage[] | string {
         at: '2026-01-01T00:00:00.000Z',
         cluster,
         state: soundState(cluster.spec),
+        input: {},
         facts,
       } as never);
     });
