@@ -3,9 +3,12 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { startChangeControl } from '@/lib/change-control/boot';
 import { saveRules } from '@/lib/change-control/save-rules';
+import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { freshState } from '@/lib/cluster/state/fresh';
 import { setupRecords } from '@/lib/operations/nodes/record';
 import { setSetupStore } from '@/lib/operations/nodes/setup-store';
 import { db } from '@/lib/platform/db/client';
+import { records } from '@/lib/protocols/dolphindb/values';
 import { operations } from '@/lib/registry/kinds';
 import { registerOperations } from '@/lib/registry/register';
 import { startEngine } from '@/lib/runs/boot';
@@ -15,6 +18,7 @@ import { stopEngine } from '@/lib/runs/shutdown';
 import { savePolicy } from '@/lib/table-backups/policies/policies';
 import { beginAccepting } from '@/lib/testing/case';
 import { addUser } from '@/lib/testing/change-control';
+import { withNode } from '@/lib/testing/data';
 import { ended, gate, untilStopped } from '@/lib/testing/runs/plans';
 import { sandboxSpec, useSandboxSources as setSandboxSources } from '@/lib/testing/sandbox';
 import { crash, fault, onHost } from '@/lib/testing/ssh/sandbox';
@@ -92,6 +96,22 @@ async function crashAndStart(host, alias) {
   await scene.api.operate(await nextStep());
 }
 
+async function loseReplica() {
+  const { leader } = await freshState(await resolveCluster(clusterId));
+  const { host, port } = nodes().find(({ alias }) => alias === leader);
+  await withNode(
+    port,
+    async (session) => {
+      const run = (source) => session.run(source, { timeoutMs: 60_000 });
+      const [{ chunkId, replicas }] = records(
+        await run('select * from getClusterChunksStatus() where size == 0'),
+      );
+      await run(`deleteReplicas("${chunkId}", "${String(replicas).split(':')[0]}")`);
+    },
+    host,
+  );
+}
+
 async function restartDeck() {
   await stopEngine();
   forgetMemory();
@@ -145,7 +165,8 @@ describe('on hosts', { timeout: 20 * 60_000 }, () => {
   });
 
   test('Deck restarts during a config change', async () => {
-    const { input } = await configuring(scene.api, 'maxBatchJobWorker', '3');
+    // The node that a later test adds must fit its host's memory.
+    const { input } = await configuring(scene.api, 'maxMemSize', '2');
     const { runId } = await during('gate', 1, 'configure', input);
     await restartDeck();
     await expect.poll(openAlerts, SOON).toContain('run-failed ');
@@ -220,6 +241,8 @@ describe('on hosts', { timeout: 20 * 60_000 }, () => {
     await restartDeck();
     await expect.poll(openAlerts, SOON).toContain('run-failed ');
     await scene.api.resume(runId);
+    await succeeds(runId);
+    await loseReplica();
     const repair = await during('place-replicas', 0, 'restore-replicas');
     await crashAndStart(1, 'agent2');
     repair.goOn();

@@ -52,7 +52,7 @@ export function superseding(
   // A start beside a run leaves that run's nodes alone, and a paused run has none stopped.
   const beside = {
     kind: { in: joiningKinds },
-    ...(status !== 'paused' && endedAt && { createdAt: { lt: endedAt } }),
+    ...(status !== 'paused' && { createdAt: { lt: endedAt ?? createdAt } }),
   };
   return { ...newer, kind: { notIn: resumableAfter(kind) }, NOT: beside };
 }
