@@ -42,8 +42,7 @@ export async function deploy(page: Page, url: string): Promise<string> {
   await page.goto(`${url}/clusters/new/${id}/start`);
   const start = page.getByRole('button', { name: 'Deploy and start', exact: true });
   await expect(start).toBeEnabled();
-  // An archive older than 0.11 does not ask whether the new password is saved.
-  for (const box of await page.getByRole('checkbox', { name: 'I have saved it' }).all()) await box.check();
+  await page.getByRole('checkbox', { name: 'I have saved it' }).check();
   await start.click();
   await runEnds(page);
   for (const address of nodeHosts) expect(await processesOf(address)).toHaveLength(4);
