@@ -8,8 +8,7 @@ import { EVICT_FILES, flush } from '@/lib/core/commands/flush';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import { counted } from '@/lib/core/text';
-import { pipeHostToHost, WORTH_BYTES } from '@/lib/protocols/ssh/host-to-host-copy';
-import { pipe } from '@/lib/protocols/ssh/pipe';
+import { copyTree } from '@/lib/protocols/ssh/copy-tree';
 import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
 import { type Entry, FileSet, hashFiles, listSet, pathList, pathText, type Remote } from './listing';
 
@@ -120,29 +119,24 @@ if [ -d "$f" ]; then [ -d "$t" ] || { mkdir "$t" && chmod --reference="$f" "$t" 
 elif [ -n "$REPLACE" ] || [ ! -e "$t" ]; then cp -p "$f" "$t.deck-part" && mv -fT "$t.deck-part" "$t"
 fi || exit 1; done`;
 
-async function transfer(ctx: HostContext, { set, files, directories }: Due, staging: string): Promise<void> {
-  const total = files.reduce((sum, { size }) => sum + size, 0);
-  const from = {
-    conn: await ctx.connect(set.hostId),
-    command: `cd ${quote(set.from)} && base64 -d | tar -h --hard-dereference --null --no-recursion -T - -cf -`,
-    stdin: pathList([...directories, ...files]),
-  };
-  const into = { conn: ctx.conn, command: shell`tar -C ${staging} --no-same-owner -xpf -` };
-  const options = {
-    timeoutMs: ctx.step.timeoutMs,
-    signal: ctx.signal,
-    label: `copy ${set.from}`,
-    onBytes: (sent: number) => ctx.progress(Math.min(sent, total), total, 'bytes'),
-  };
-  if (total < WORTH_BYTES || !(await pipeHostToHost(from, into, options))) await pipe(from, into, options);
-}
-
 async function copy(ctx: HostContext, args: CopyFilesArgs, due: Due): Promise<void> {
-  const { set, files } = due;
+  const { set, files, directories } = due;
   const staging = `${ownPathsOf(args.dir).staging}/files`;
   const clear = shell`[ ! -d ${staging} ] || { chmod -R u+rwX ${staging} && rm -rf ${staging}; }`;
   await runLong(ctx, `${clear} && ${shell`mkdir -p -m 700 ${staging}`}`, 'prepare the copy');
-  await transfer(ctx, due, staging);
+  const { conn, ...options } = remoteOf(ctx);
+  const bytes = files.reduce((sum, { size }) => sum + size, 0);
+  await copyTree(
+    {
+      conn: await ctx.connect(set.hostId),
+      dir: set.from,
+      list: pathList([...directories, ...files]),
+      isBase64: true,
+      tarFlags: ['-h', '--hard-dereference', '--no-recursion'],
+    },
+    { conn, dir: staging, tarFlags: ['--no-same-owner'] },
+    { ...options, label: `copy ${set.from}`, bytes, tryDirect: true, progress: ctx.progress },
+  );
   const root = !(await succeeds(ctx, writableTest(posix.join(set.to, set.only ?? ''))));
   const location = [
     shell`cd ${staging} && find . -type d -exec chmod u+rwx {} + && umask 022 && mkdir -p ${set.to} || exit 1`,
@@ -150,7 +144,6 @@ async function copy(ctx: HostContext, args: CopyFilesArgs, due: Due): Promise<vo
     `${flush(quote(set.to))} || exit 1`,
     `find . -type f -print0 | (cd ${quote(set.to)} && xargs -0 -r ${EVICT_FILES})`,
   ].join('\n');
-  const { conn, ...options } = remoteOf(ctx);
   const { exitCode, stderr } = await conn.exec(location, {
     ...options,
     root,

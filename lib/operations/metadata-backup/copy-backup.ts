@@ -2,19 +2,17 @@ import { CopyBackupArgs } from '@/lib/cluster/backup-files/args';
 import { longRunning } from '@/lib/cluster/installations/remote';
 import { flush, flushAndEvict } from '@/lib/core/commands/flush';
 import { shell } from '@/lib/core/commands/quote';
-import { pipe } from '@/lib/protocols/ssh/pipe';
+import { copyTree, packCommand } from '@/lib/protocols/ssh/copy-tree';
 import type { Action } from '@/lib/runs/action';
 
 /** Imported when a step runs, because actions do not open the database themselves. */
 const store = () => import('./store');
 
-const pack = (path: string) => shell`tar -C ${path} -cf - .`;
-
 /** Removes earlier attempts first. The copy gets its final name only after it is verified. */
-const unpack = (path: string): string =>
+const unpackVerified = (path: string, tar: string): string =>
   [
     shell`umask 077 && rm -rf "$(dirname ${path})"/*.part && mkdir -p ${path}.part && cd ${path}.part`,
-    'tar --no-same-owner -xpf - && [ -s manifest.json ] && [ -s restore.sh ]',
+    `${tar} && [ -s manifest.json ] && [ -s restore.sh ]`,
     flushAndEvict('.'),
     'sha256sum -c --quiet SHA256SUMS',
     shell`rm -rf ${path} && mv -T ${path}.part ${path}`,
@@ -28,7 +26,7 @@ export const copyBackup: Action<CopyBackupArgs> = {
   args: CopyBackupArgs,
   describe: ({ from, to }) => ({
     commands: [
-      shell`ssh ${from.address} ${pack(from.path)} | tar -C ${to.path}.part --no-same-owner -xpf -`,
+      shell`ssh ${from.address} ${packCommand({ dir: from.path })} | tar -C ${to.path}.part --no-same-owner -xpf -`,
       '# write the copy to disk, and compare it there with SHA256SUMS',
       shell`mv -T ${to.path}.part ${to.path}`,
     ],
@@ -40,10 +38,15 @@ export const copyBackup: Action<CopyBackupArgs> = {
   },
   async apply(ctx, args) {
     const { from, to } = args;
-    await pipe(
-      { conn: await ctx.connect(from.hostId), command: pack(from.path) },
-      { conn: await ctx.connect(to.hostId), command: unpack(to.path) },
-      { ...longRunning(ctx), label: `copy to ${to.path}`, onBytes: () => {} },
+    await copyTree(
+      { conn: await ctx.connect(from.hostId), dir: from.path },
+      {
+        conn: await ctx.connect(to.hostId),
+        dir: `${to.path}.part`,
+        tarFlags: ['--no-same-owner'],
+        wrap: (tar) => unpackVerified(to.path, tar),
+      },
+      longRunning(ctx, `copy to ${to.path}`),
     );
     await (await store()).noteCopy(args, ctx.runId);
     ctx.log({

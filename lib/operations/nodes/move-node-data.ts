@@ -8,8 +8,7 @@ import { CarryNodeArgs, ReturnNodeArgs } from '@/lib/cluster/rollout/node-change
 import { flushAndEvict } from '@/lib/core/commands/flush';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { BACKUP_PROGRAMS } from '@/lib/operations/metadata-backup/preflight';
-import { pipeHostToHost, WORTH_BYTES } from '@/lib/protocols/ssh/host-to-host-copy';
-import { pipe } from '@/lib/protocols/ssh/pipe';
+import { copyTree } from '@/lib/protocols/ssh/copy-tree';
 import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
 import { deleteUnused } from '@/lib/safety/deletion/delete-unused';
 import {
@@ -47,23 +46,17 @@ async function copy(ctx: ActionContext, { source, target }: Ends, handed: Handed
   const missing = wanted.filter((each) => !sameAs(each, seen));
   await requireSpace(target, to, missing);
   const total = missing.reduce((sum, { size }) => sum + size, 0);
-  const from = {
-    conn: source.conn,
-    command: `cd ${quote(path)} && tar --null --no-recursion -T - -cf -`,
-    stdin: ['.', ...missing.map((each) => `./${each.path}`)].map((name) => `${name}\0`).join(''),
-  };
-  const into = { conn: target.conn, command: `tar -C ${quote(to)} -xpf -` };
-  const options = {
-    ...longRunning(ctx, `copy ${path}`),
-    onBytes: (sent: number) => ctx.progress(Math.min(sent, total), total, 'bytes'),
-  };
-  const isStraight = total >= WORTH_BYTES && (await pipeHostToHost(from, into, options));
-  if (isStraight)
+  const list = ['.', ...missing.map((each) => `./${each.path}`)].map((name) => `${name}\0`).join('');
+  const route = await copyTree(
+    { conn: source.conn, dir: path, list, tarFlags: ['--no-recursion'] },
+    { conn: target.conn, dir: to },
+    { ...longRunning(ctx, `copy ${path}`), bytes: total, tryDirect: true, progress: ctx.progress },
+  );
+  if (route === 'direct')
     ctx.log({
       en: `${path}: copied directly from ${source.conn.address}`,
       zh: `${path}：直接从 ${source.conn.address} 传输`,
     });
-  else await pipe(from, into, options);
   await runLong(target, flushAndEvict(quote(to)), `write ${to} to disk`);
   const wrong = differences(wanted, (await entriesNow(target, { path: to })) ?? []);
   if (wrong.length > 0) throw copyFailed(target.conn.address, to, wrong.slice(0, 10).join('\n'));

@@ -4,9 +4,9 @@ import { allowRetry } from '@/lib/core/login-guard';
 import { afterTest } from '@/lib/testing/faults';
 import { onHost, sandboxTarget, short, until } from '@/lib/testing/ssh/sandbox';
 import { connectHost } from './connect';
+import { copyTree } from './copy-tree';
 import { openThrough } from './dial';
 import { hostScope } from './logins';
-import { pipe } from './pipe';
 import type { HostConnection, SshTarget } from './types';
 
 const PORT = 2222;
@@ -69,7 +69,7 @@ describe('MaxSessions 1', () => {
       0,
       `grep -v '${more.length > 0 ? '^Subsystem' : '^#'}' /etc/ssh/sshd_config >/tmp/second.conf`,
     );
-    afterTest(0, 'rm -f /tmp/second.conf /tmp/one-*');
+    afterTest(0, 'rm -rf /tmp/second.conf /tmp/one-*');
     const conn = await connect(await serve(command, 'dba'));
     const meet = (at: number) =>
       `touch /tmp/one-met${at}; until [ "$(ls /tmp/one-met* | wc -l)" = 3 ]; do sleep 0.05; done`;
@@ -77,9 +77,9 @@ describe('MaxSessions 1', () => {
       ...[0, 1, 2].map((at) => conn.exec(meet(at), { ...long, root: at === 0 })),
       ...Array.from({ length: 12 }, (_, at) => conn.writeFile(`/tmp/one-${at}`, `${at}`, long)),
     ]);
-    const to = { conn, command: 'cat >/tmp/one-piped' };
-    await pipe({ conn, command: 'cat /tmp/one-11' }, to, { ...long, onBytes: () => {} });
-    expect(`${await conn.readFile('/tmp/one-piped', long)}`).toBe('11');
+    await conn.exec('mkdir /tmp/one-copy', long);
+    await copyTree({ conn, dir: '/tmp', list: 'one-11\0' }, { conn, dir: '/tmp/one-copy' }, long);
+    expect(`${await conn.readFile('/tmp/one-copy/one-11', long)}`).toBe('11');
   });
 
   test('cancelling kills a command, a tunnel works beside it, and closing ends every connection', async () => {

@@ -1,7 +1,17 @@
 import { quote, shell } from '@/lib/core/commands/quote';
 import { newKeyPair } from './key-pair';
-import type { End, PipeOptions } from './pipe';
-import type { ConnectOptions, HostConnection } from './types';
+import type { ConnectOptions, ExecOptions, HostConnection } from './types';
+
+/** A command and where it runs. */
+export interface End {
+  conn: HostConnection;
+  command: string;
+  stdin?: string;
+}
+
+export type PipeOptions = Pick<ExecOptions, 'timeoutMs' | 'untilStalled' | 'signal' | 'label'> & {
+  onBytes(sent: number): void;
+};
 
 /** Below this size, copying through Deck is faster than setting up a direct copy. */
 export const WORTH_BYTES = 64 * 1024 * 1024;

@@ -21,7 +21,7 @@ import { isAppError, messageAndRemedy } from '@/lib/core/errors';
 import { sha256 } from '@/lib/core/sha256';
 import { mentionsError } from '@/lib/core/system-errors';
 import { getBackup, listBackups } from '@/lib/operations/metadata-backup/store';
-import { pipe } from '@/lib/protocols/ssh/pipe';
+import { copyTree, packCommand, unpackCommand } from '@/lib/protocols/ssh/copy-tree';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { observation, saveObservation } from '@/lib/runs/observations';
 import type { Connector } from '@/lib/table-backups/offsite-storage/open-store';
@@ -119,9 +119,11 @@ export async function isCurrent(
   return backup.consistency === 'stopped' && (await Promise.all(nodes.map(isSame))).every(Boolean);
 }
 
-const pack = (place: string, key: string): string => shell`tar -C ${copyOf(place, { key })} -cf - .`;
-const unpack = (path: string): string =>
-  `${shell`mkdir -p ${path} && tar -C ${path} --no-same-owner --no-overwrite-dir -xpf -`} && ${flushAndEvict(quote(`${path}/`))}`;
+const destinationAt = (dir: string) => ({
+  dir,
+  tarFlags: ['--no-same-owner', '--no-overwrite-dir'],
+  wrap: (tar: string) => `${shell`mkdir -p ${dir}`} && ${tar} && ${flushAndEvict(quote(`${dir}/`))}`,
+});
 
 /** Copies parts of a backup from any host into directories that were emptied, and verifies each file. */
 export const restoreFiles = hostAction<z.infer<typeof Args>>({
@@ -134,9 +136,10 @@ export const restoreFiles = hostAction<z.infer<typeof Args>>({
   }),
   needs: ({ from }) => [{ programs: ['tar'] }, { hostId: from.hostId, programs: ['tar'] }],
   describe: ({ from, parts }) => ({
-    commands: parts.map(
-      ({ key, path }) => `${shell`ssh ${from.address} ${pack(from.path, key)}`} | (${unpack(path)})`,
-    ),
+    commands: parts.map(({ key, path }) => {
+      const pack = packCommand({ dir: copyOf(from.path, { key }) });
+      return `${shell`ssh ${from.address} ${pack}`} | (${unpackCommand(destinationAt(path))})`;
+    }),
   }),
   async apply(ctx, { id, from, node, parts }) {
     await requireStopped(ctx, { ...node, server: node });
@@ -149,10 +152,10 @@ export const restoreFiles = hostAction<z.infer<typeof Args>>({
       await saveObservation(ctx.runId, begun, {});
       const item = items.find((each) => each.key === key);
       if (!item) throw damaged(from.address, from.path, [key]);
-      await pipe(
-        { conn: source.conn, command: pack(from.path, key) },
-        { conn: ctx.conn, command: unpack(path) },
-        { ...longRunning(ctx, `copy to ${path}`), onBytes: () => {} },
+      await copyTree(
+        { conn: source.conn, dir: copyOf(from.path, { key }) },
+        { conn: ctx.conn, ...destinationAt(path) },
+        longRunning(ctx, `copy to ${path}`),
       );
       const { state, changed } = await partState(ctx, { ...item, path });
       if (state !== 'same') throw copyFailed(node.address, path, changed.slice(0, 20).join('\n'));

@@ -4,7 +4,7 @@ import { shell } from '@/lib/core/commands/quote';
 import { AppError, isAppError } from '@/lib/core/errors';
 import { formatBytes } from '@/lib/core/format/units';
 import { mentionsError } from '@/lib/core/system-errors';
-import { pipe } from '@/lib/protocols/ssh/pipe';
+import { copyTree } from '@/lib/protocols/ssh/copy-tree';
 import type { Action, ActionContext, Needs } from '@/lib/runs/action';
 import { noticingDamage } from '@/lib/table-backups/restore-points/examine';
 import { badFiles, readFileList, readManifest } from '@/lib/table-backups/restore-points/files';
@@ -19,6 +19,7 @@ const names = (files: PointFile[]) => files.map(({ path }) => `${path}\0`).join(
 
 const prepare = (workspace: string) =>
   shell`rm -rf ${workspace} && umask 022 && mkdir -p -m 700 ${workspace}`;
+const inCLocale = (command: string) => `LC_ALL=C ${command}`;
 // No hard links: the server could write through them into the restore point.
 const copyLocally = (from: string, to: string) =>
   shell`cd ${from} && LC_ALL=C xargs -0 cp --parents --reflink=auto -t ${to}`;
@@ -28,11 +29,12 @@ async function transfer(ctx: ActionContext, { node, workspace, point }: Workspac
   const target = await ctx.connect(node.hostId);
   const bytes = files.reduce((sum, file) => sum + file.bytes, 0);
   if (point.hostId !== node.hostId) {
-    return pipe(
-      { conn: source, command: shell`tar -C ${point.path} --null -T - -chf -`, stdin: names(files) },
-      { conn: target, command: shell`LC_ALL=C tar -C ${workspace} --no-same-owner -xf -` },
-      { ...longRunning(ctx), onBytes: (sent) => ctx.progress(Math.min(sent, bytes), bytes, 'bytes') },
+    await copyTree(
+      { conn: source, dir: point.path, list: names(files), tarFlags: ['-h'] },
+      { conn: target, dir: workspace, tarFlags: ['--no-same-owner'], usesUmask: true, wrap: inCLocale },
+      { ...longRunning(ctx), bytes, progress: ctx.progress },
     );
+    return;
   }
   // In batches, so that the step can show progress.
   const size = Math.max(1000, Math.ceil(files.length / 100));
