@@ -1,4 +1,5 @@
-// Files a new alert under one of the stored incidents. Pure; times in ms.
+// Decides which stored incident a new alert belongs to, so that one failure is reported once. Start reading at
+// `incidentFor`. Pure; times in ms.
 //
 // A stored incident groups alerts for people, and keeps its id. A cause is what the cluster's state shows in one
 // sample, and changes its name on the way: unresponsive, down, starting. The two are matched by their nodes.
@@ -21,7 +22,7 @@ import {
 
 /** Deck may notice a cause and its effects this far apart. */
 const LAG_MS = 3 * 60_000;
-/** Causes that begin within this time share the blame. */
+/** Causes that begin within this time count as simultaneous, and the one listed first is chosen. */
 const TOGETHER_MS = 30_000;
 
 export const asOccurrence = (alert: Alert, nodes: PlacedNode[]): Occurrence =>
@@ -64,11 +65,12 @@ export function causeOfAlert(
 
 /** Returns the causes in a sample that explain an incident's open alerts, or that keep its nodes out. */
 export function causesOfIncident(incident: Stored, sample: Sample, nodes: PlacedNode[]): Cause[] {
-  // An old warning does not become the incident of a new failure that could also explain it.
-  const isFollowed = (alert: Alert): boolean =>
+  // Old alerts that are not about availability are left out. Otherwise a new failure that could also explain an old
+  // warning would be filed under that warning's incident.
+  const mayShareCause = (alert: Alert): boolean =>
     isAboutAvailability(alert) || incident.course !== null || sample.at - +alert.raisedAt < LAG_MS;
   const ofAlerts = holding(incident.alerts)
-    .filter(isFollowed)
+    .filter(mayShareCause)
     .map((alert) => causeOfAlert(alert, sample, nodes));
   const aliases = aliasesIn(incident, nodes);
   return faultsIn(sample).filter((cause) => ofAlerts.includes(cause) || overlap(cause.nodes, aliases));
@@ -86,8 +88,11 @@ export function isAnotherElection(alert: Alert, { alerts }: Stored, nodes: Place
 
 const isRecent = (time: Date | null, at: number): boolean => !time || at - +time <= LAG_MS;
 
-/** A closed incident takes a relapse until its all-clear. It also takes a late record, unless that needs a message. */
-function mayTake({ closedAt, isSettled }: Stored, alert: Alert, at: number): boolean {
+/**
+ * An open incident accepts any alert. A closed one accepts a returning problem until it is settled by its all-clear
+ * message. It also accepts a late record of a past event, such as a restart, unless that is critical and needs a message.
+ */
+function acceptsAlert({ closedAt, isSettled }: Stored, alert: Alert, at: number): boolean {
   if (!closedAt) return true;
   return isRecord(alert) ? isRecent(closedAt, at) && !isCritical(alert) : !isSettled;
 }
@@ -113,13 +118,19 @@ export function incidentFor(
   const sample = samples.at(-1);
   const cause = causeOfAlert(alert, sample, nodes);
   const aliases = isAboutNodes(alert) || alert.rule === 'node-restarted' ? aliasesOf(alert, nodes) : [];
-  const open = recent.filter((incident) => mayTake(incident, alert, at));
+  const candidates = recent.filter((incident) => acceptsAlert(incident, alert, at));
+  const sharesNode = (incident: Stored) => overlap(aliases, aliasesIn(incident, nodes));
+  const sharesCause = (incident: Stored) =>
+    sample && cause && causesOfIncident(incident, sample, nodes).includes(cause);
+  const hasLinkedAlert = ({ alerts }: Stored) =>
+    alerts.some((earlier) => areLinked(earlier, alert, nodes, at));
+  const isAlsoAboutService = ({ alerts }: Stored) => isAboutService(alert) && alerts.some(isAboutService);
   // The strongest reason comes first.
   return (
-    open.find((incident) => isAnotherElection(alert, incident, nodes)) ??
-    open.find((incident) => overlap(aliases, aliasesIn(incident, nodes))) ??
-    open.find((incident) => sample && cause && causesOfIncident(incident, sample, nodes).includes(cause)) ??
-    open.find(({ alerts }) => alerts.some((earlier) => areLinked(earlier, alert, nodes, at))) ??
-    open.find(({ alerts }) => isAboutService(alert) && alerts.some(isAboutService))
+    candidates.find((incident) => isAnotherElection(alert, incident, nodes)) ??
+    candidates.find(sharesNode) ??
+    candidates.find(sharesCause) ??
+    candidates.find(hasLinkedAlert) ??
+    candidates.find(isAlsoAboutService)
   );
 }

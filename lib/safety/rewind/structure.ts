@@ -22,7 +22,10 @@ export interface Structure {
   unread: Difference[];
 }
 
-/** Not the bare path, or consent to lose an empty database would cover rows that are written later. */
+/**
+ * A user accepts a loss by its subject, and lost rows have their database's path as theirs. The prefix keeps the two
+ * apart, so that accepting the loss of an empty database does not also accept the loss of rows written to it later.
+ */
 const subjectOf = ({ database, table }: Definition): string =>
   table ? `table ${database}/${table}` : `database ${database}`;
 

@@ -54,13 +54,13 @@ class NodeProgress {
     );
     const hasMoved = mark !== undefined && now.positions.some((each) => !this.positions.has(each));
     for (const each of now.positions) this.positions.add(each);
-    this.mark = now.mark;
-    this.replayed += now.replayed;
-    if (!this.noteLeft(now.left) && !hasMoved) return;
+    this.mark = now.logMark;
+    this.replayed += now.replayLines;
+    if (!this.noteLeft(now.transactionsLeft) && !hasMoved) return;
     progressReporter()();
     if (performance.now() - this.toldAt < TOLD_AGAIN_MS) return;
     this.toldAt = performance.now();
-    ctx.log(progressLine(node, phase, this.replayed, now.left));
+    ctx.log(progressLine(node, phase, this.replayed, now.transactionsLeft));
   }
 }
 
