@@ -22,6 +22,7 @@ const requested = (requestId: string) =>
     en: 'This change weakens the protection of the cluster, so Deck has sent it to a second user for approval. It is not in effect yet.',
     zh: '该修改会削弱对集群的保护，已提交给另一位用户审批，目前尚未生效。',
     seen: requestPath(requestId),
+    requestId,
     remedy: {
       en: 'Ask another operator of this cluster to approve the request.',
       zh: '请联系该集群的其他操作员审批。',

@@ -39,9 +39,10 @@ export const notVisible = (): AppError =>
   new AppError('NOT-FOUND', {
     en: 'This item does not exist, or you do not have access to it.',
     zh: '该对象不存在，或您无权访问。',
+    isHidden: true,
   });
 
-export const isNotVisible = ({ text }: AppError): boolean => text.en === notVisible().text.en;
+export const isNotVisible = ({ detail }: AppError): boolean => detail.isHidden === true;
 
 /** The error for a role that is too low. Without `held`, the user has roles on single clusters only. */
 export function roleTooLow(needed: RoleName, held: RoleName | undefined): AppError {

@@ -5,19 +5,38 @@ import { isDiskFull } from './system-errors';
 import { joinTexts, type Text } from './text';
 import { logUnexpected, noteUnexpected } from './unexpected';
 
+/**
+ * What code needs to know about an error besides its code. Decisions read these fields and never the message, so
+ * that it can be reworded. They are not stored, and only `requestId` is sent to clients.
+ */
+export interface ErrorFacts {
+  /** The error only means that a check has no answer. */
+  cannotTell?: CannotTell | undefined;
+  /** NOT-FOUND: the item may exist, but the user may not see it. */
+  isHidden?: boolean;
+  /** CHANGE-REQUESTED: the request that waits for approval. */
+  requestId?: string;
+  /** SSH-UNREACHABLE: the system's error code, such as ENOTFOUND, or its message if Deck does not know the code. */
+  systemError?: string;
+  /** RESTORE-POINT-DAMAGED: the bad files, and folders such as `data/NAME/` that may have more. */
+  badFiles?: string[];
+  /** RESTORE-POINT-DAMAGED: the off-site target's key does not open a file. */
+  isWrongKey?: boolean;
+  /** SERVER-JOB-FAILED: the job never finished, because its node kept restarting. */
+  keptRestarting?: boolean;
+}
+
 /** An error that a user may see: a stable code, what happened and what to do, in both languages. */
 export class AppError extends Error {
   override name = 'AppError';
   /** Recognises the class across Next's module graphs, where `instanceof` fails. */
   readonly isDeckError = true;
   readonly text: Text;
-  readonly detail: {
+  readonly detail: ErrorFacts & {
     remedy?: Text;
     seen?: string;
     fields?: Record<string, Text>;
     cause?: unknown;
-    /** Set if the error only means that a check has no answer. */
-    cannotTell?: CannotTell | undefined;
   };
   constructor(
     readonly code: string,

@@ -1,8 +1,7 @@
 import type { Text } from './text';
 
-/** Returns whether a system error's code, or what Deck's socket reported, stands for a failed name lookup. */
-export const isLookupFailure = (seen = ''): boolean =>
-  /ENOTFOUND|EAI_\w+|name not found|name lookup/.test(seen);
+/** Returns whether a system error's code or message stands for a failed name lookup. */
+export const isLookupFailure = (systemError = ''): boolean => /ENOTFOUND|EAI_\w+/.test(systemError);
 
 /** Explains that the machine that runs Deck cannot resolve the name in `site`, which may have a port. */
 export function unresolvedByDeck(site: string): Text & { remedy: Text } {

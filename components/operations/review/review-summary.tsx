@@ -86,7 +86,7 @@ export function SummaryLines({ lines }: { lines: Omit<SummaryDetail, 'key'>[] })
     <dl className="flex flex-col gap-2">
       {lines.map(({ label, text }) => (
         <div key={`${label.en} ${text.en}`}>
-          <dt className={label.en === HAND_EDIT.en ? 'font-semibold text-attention' : 'font-semibold'}>
+          <dt className={label === HAND_EDIT ? 'font-semibold text-attention' : 'font-semibold'}>
             {t(label)}
           </dt>
           <dd className="break-words">{t(text)}</dd>

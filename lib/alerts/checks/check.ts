@@ -73,7 +73,12 @@ export interface Limit {
 /** A path that is absolute, or relative to the cluster. */
 export type Page =
   | string
-  | ((found: { subject: string; seen: string; hostId?: string | undefined }) => string);
+  | ((found: {
+      subject: string;
+      seen: string;
+      names?: string[] | undefined;
+      hostId?: string | undefined;
+    }) => string);
 
 export interface DeckFacts {
   jobs: JobState[];

@@ -8,6 +8,8 @@ interface Shown {
   rule: string;
   subject: string;
   seen: string;
+  /** Only fresh results have them. */
+  names?: string[] | undefined;
   hostId?: string | undefined;
   cluster: { id: string } | null;
 }

@@ -24,13 +24,14 @@ export function publicError(error: unknown) {
       ? invalidInput(error)
       : (ofDatabase(error) ?? ofLeft(error) ?? toAppError(error));
   const field = fieldOf[known.code];
-  const { remedy, seen, fields = field ? { [field]: known.text } : undefined } = known.detail;
+  const { remedy, seen, requestId, fields = field ? { [field]: known.text } : undefined } = known.detail;
   return {
     code: known.code,
     text: known.text,
     ...(remedy ? { remedy } : {}),
     ...(seen ? { seen } : {}),
     ...(fields ? { fields } : {}),
+    ...(requestId ? { requestId } : {}),
   };
 }
 export type PublicError = ReturnType<typeof publicError>;

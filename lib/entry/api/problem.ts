@@ -11,7 +11,5 @@ export function apiProblem(error: Problem): Problem {
     ...problem,
     // Older commands print only `seen`.
     ...(others.length > 0 && !seen && { seen: others.map(([name, { en }]) => `${name}: ${en}`).join('\n') }),
-    // `seen` is the path of the request's page.
-    ...(code === 'CHANGE-REQUESTED' && { requestId: seen?.split('/').at(-1) }),
   };
 }

@@ -65,13 +65,13 @@ export function alertProblems(facts: HealthFacts, readings: CheckState[]): Probl
     alerts.map(({ rule, subject, raisedAt }) => [`${rule} ${subject}`, raisedAt.getTime()]),
   );
   return observed(facts).flatMap((found): Problem | [] => {
-    const { kind, subject, seen } = found;
+    const { kind, subject, seen, names } = found;
     const check = checkOf(kind);
     if (!check?.source) return [];
     const { name, nature, source, fixPage } = check;
     const hostId = hosts.find(({ address }) => address === subject)?.id;
     const page =
-      subjectHref({ cluster: { id: clusterId }, rule: kind, subject, seen, hostId }, fixPage) ?? '';
+      subjectHref({ cluster: { id: clusterId }, rule: kind, subject, seen, names, hostId }, fixPage) ?? '';
     const area = source === 'clocks' ? 'hosts' : source;
     const severity = rules.find((rule) => rule.kind === kind)?.severity;
     const at = readings.find((each) => each.name === source)?.at ?? scene.now;

@@ -25,7 +25,7 @@ interface Reached {
   free: number | undefined;
 }
 
-function closed(address: string, port: number, { detail: { seen } }: AppError): Finding {
+function closed(address: string, port: number, { detail: { seen, systemError } }: AppError): Finding {
   return finding.warning('H-NET-02', {
     en: `Deck cannot connect to ${address}:${port} directly.`,
     zh: `Deck 无法直接连接 ${address}:${port}。`,
@@ -39,7 +39,7 @@ function closed(address: string, port: number, { detail: { seen } }: AppError): 
       zh: '请将本主机的“节点端口”设为“经 SSH 转发”，或在防火墙中对 Deck 开放节点端口。',
       targets: ['field nodePorts=ssh'],
     },
-    ...(isLookupFailure(seen) && unresolvedByDeck(address)),
+    ...(isLookupFailure(systemError) && unresolvedByDeck(address)),
     fix: THROUGH_SSH,
   });
 }

@@ -2,7 +2,6 @@ import 'server-only';
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { Duplex } from 'node:stream';
 import { isAppError } from '@/lib/core/errors';
-import { isLookupFailure } from '@/lib/core/name-lookup';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
 import { sharedValue } from '@/lib/platform/db/shared-value';
@@ -61,8 +60,8 @@ export async function directAddresses(): Promise<Map<string, string>> {
 /** This connection does not use SSH, so its failure must read like that of any direct one. */
 function asSystemError(error: unknown): never {
   if (error instanceof Error && error.cause) throw error.cause;
-  const seen = (isAppError(error) && error.detail.seen) || 'timed out';
-  throw Object.assign(new Error(seen), { code: isLookupFailure(seen) ? 'EAI_AGAIN' : 'ETIMEDOUT' });
+  const { seen = 'timed out', systemError = 'ETIMEDOUT' } = isAppError(error) ? error.detail : {};
+  throw Object.assign(new Error(seen), { code: systemError });
 }
 
 const routedHosts = sharedValue('node-routes', () => Promise.all([hostsThroughSsh(), directAddresses()]));

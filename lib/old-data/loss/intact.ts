@@ -3,8 +3,8 @@ import { longRunning } from '@/lib/cluster/installations/remote';
 import { formatBytes } from '@/lib/core/format/units';
 import type { ActionContext } from '@/lib/runs/action';
 import { noticingDamage } from '@/lib/table-backups/restore-points/examine';
-import { badFiles, readFileList, readManifest } from '@/lib/table-backups/restore-points/files';
-import { damagedPoint, type ManifestDatabase } from '@/lib/table-backups/restore-points/manifest';
+import { badFiles, damagedFiles, readFileList, readManifest } from '@/lib/table-backups/restore-points/files';
+import type { ManifestDatabase } from '@/lib/table-backups/restore-points/manifest';
 import type { Point } from '@/lib/table-backups/restore-points/store';
 import type { Piece } from './amounts';
 import type { Amount } from './types';
@@ -41,6 +41,6 @@ export function requireIntact(
       zh: `正在校验保存了这些分区的恢复点 ${point.id}（${size}）。`,
     });
     const bad = await badFiles(conn, point.path, files, options);
-    if (bad) throw damagedPoint(bad);
+    if (bad) throw damagedFiles(bad);
   });
 }

@@ -6,7 +6,7 @@ import { makeAuthChooser } from './auth';
 import { badKey, cancelled } from './errors';
 import type { KeyCheck } from './fingerprint';
 import { dropped, isOtherService, type LoginTrace, lateError, noAlgorithm, notSsh } from './handshake-errors';
-import { loginBrokenOff, loginFailed, NO_LOGIN, PARTIAL } from './login-errors';
+import { loginBrokenOff, loginFailed, NO_LOGIN, OFFERED, PARTIAL } from './login-errors';
 import { takeHostSlot, VERDICT_MS } from './logins';
 import { unreachable } from './network-errors';
 import { makeRedactor } from './redact';
@@ -151,7 +151,7 @@ function preferring(keyType = ''): Algorithms {
 function readFailure({ password }: SshTarget, trace: LoginTrace, error?: Error & { level?: string }) {
   const isDenied = error?.level === 'client-authentication';
   const how = isDenied
-    ? `offered: ${trace.offered?.join(', ') || 'no method'}`
+    ? `${OFFERED}${trace.offered?.join(', ') || 'no method'}`
     : (error?.message ?? 'the host closed the connection during sign-in');
   const said = makeRedactor([password])(trace.messages.join(' ')).replace(/\s+/g, ' ').trim();
   return {

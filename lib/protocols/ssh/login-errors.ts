@@ -7,8 +7,12 @@ import type { SshTarget } from './types';
 
 /** pam_nologin rejects all logins during boot and shutdown, whatever the password. */
 export const NO_LOGIN = /system is (booting up|going down)/i;
-/** Deck's note that the host accepted one method and demanded another. */
+
+// These two notes are stored with a rejection and read back, so their wording is fixed.
+/** The host accepted one method and demanded another. */
 export const PARTIAL = 'partial success';
+/** Precedes the methods that the host offered. */
+export const OFFERED = 'offered: ';
 
 /** Returns SSH-AUTH. It is never retried automatically, because hosts lock accounts. */
 export function loginFailed(target: SshTarget, detail: { seen: string; cause?: unknown }): AppError {
@@ -70,7 +74,7 @@ export function loginRemedy({ username, privateKey, password }: SshTarget, seen:
       en: `The host demands a second authentication method, which Deck does not support. Allow a single method for ${username} in /etc/ssh/sshd_config (AuthenticationMethods) and /etc/pam.d/sshd, and reload sshd.`,
       zh: `该主机要求第二种认证方式，Deck 不支持。请在 /etc/ssh/sshd_config（AuthenticationMethods）和 /etc/pam.d/sshd 中允许 ${username} 仅用一种方式认证，并重新加载 sshd。`,
     };
-  const offered = /^offered: (.*)/.exec(seen)?.[1]?.split(', ');
+  const offered = new RegExp(`^${OFFERED}(.*)`).exec(seen)?.[1]?.split(', ');
   const usable = [
     ...(privateKey ? ['publickey'] : []),
     ...(password === undefined ? [] : ['password', 'keyboard-interactive']),

@@ -2,9 +2,9 @@
 import { AppError } from '@/lib/core/errors';
 import type { Text } from '@/lib/core/text';
 
-/** Returns the layer that failed and its remedy, from the words of Deck's socket or of a jump host's sshd. */
+/** Returns the layer that failed and its remedy, from a system error or the words of a jump host's sshd. */
 export function networkFailure(seen: string): Text & { remedy: Text } {
-  if (/\bname\b|hostname/i.test(seen))
+  if (/^(ENOTFOUND|EAI_AGAIN)$|\bname\b|hostname/i.test(seen))
     return {
       en: 'The name lookup failed.',
       zh: '主机名解析失败。',
@@ -26,13 +26,13 @@ export function networkFailure(seen: string): Text & { remedy: Text } {
     en: 'Check the address, that the host is up, and that no firewall or cloud security group blocks the port.',
     zh: '请检查地址是否正确、主机是否开机，以及防火墙或云安全组是否拦截了该端口。',
   };
-  if (/no route|unreachable/i.test(seen))
+  if (/^E(HOST|NET)UNREACH$|no route|unreachable/i.test(seen))
     return {
       en: 'The network reported no route for the TCP connection.',
       zh: '建立 TCP 连接时，网络报告没有可用路由。',
       remedy,
     };
-  if (/timed out/i.test(seen))
+  if (/^ETIMEDOUT$|timed out/i.test(seen))
     return { en: 'The TCP connection got no answer.', zh: 'TCP 连接没有得到响应。', remedy };
   return { en: 'The TCP connection failed.', zh: 'TCP 连接失败。', remedy };
 }
@@ -41,9 +41,9 @@ export function networkFailure(seen: string): Text & { remedy: Text } {
 export function unreachable(
   address: string,
   port: number,
-  detail: { seen: string; cause?: unknown },
+  detail: { seen: string; systemError?: string; cause?: unknown },
 ): AppError {
-  const { en, zh, remedy } = networkFailure(detail.seen);
+  const { en, zh, remedy } = networkFailure(detail.systemError ?? detail.seen);
   return new AppError('SSH-UNREACHABLE', {
     en: `${address}:${port} cannot be reached over SSH. ${en}`,
     zh: `无法通过 SSH 连接 ${address}:${port}。${zh}`,

@@ -3,6 +3,9 @@ import { cancelled } from './errors';
 import { unreachable } from './network-errors';
 import type { ConnectOptions, SshTarget } from './types';
 
+const NO_ANSWER = { seen: 'timed out', systemError: 'ETIMEDOUT' };
+const NO_LOOKUP = { seen: 'name lookup timed out', systemError: 'EAI_AGAIN' };
+
 /** Opens a TCP connection; throws SSH-UNREACHABLE or SSH-CANCELLED. */
 export function openSocket(
   { address, port }: Pick<SshTarget, 'address' | 'port'>,
@@ -22,20 +25,18 @@ export function openSocket(
       reject(error);
     };
     const onAbort = () => fail(cancelled(address, 'connect'));
-    let late = isIP(address) ? 'timed out' : 'name lookup timed out';
+    let late = isIP(address) ? NO_ANSWER : NO_LOOKUP;
     socket.once('lookup', () => {
-      late = 'timed out';
+      late = NO_ANSWER;
     });
-    const timer = setTimeout(() => fail(unreachable(address, port, { seen: late })), timeoutMs);
+    const timer = setTimeout(() => fail(unreachable(address, port, late)), timeoutMs);
     const settle = () => {
       clearTimeout(timer);
       signal?.removeEventListener('abort', onAbort);
       socket.removeAllListeners('error');
       socket.on('error', () => {});
     };
-    socket.once('error', (error) =>
-      fail(unreachable(address, port, { seen: describe(error), cause: error })),
-    );
+    socket.once('error', (error) => fail(unreachable(address, port, { ...describe(error), cause: error })));
     socket.once('connect', () => {
       settle();
       resolve(socket);
@@ -55,6 +56,7 @@ const WORDS: Record<string, string> = {
   ECONNRESET: 'connection reset',
 };
 
-function describe(error: NodeJS.ErrnoException): string {
-  return WORDS[error.code ?? ''] ?? error.message;
+function describe({ code = '', message }: NodeJS.ErrnoException): { seen: string; systemError: string } {
+  const seen = WORDS[code];
+  return seen ? { seen, systemError: code } : { seen: message, systemError: message };
 }

@@ -181,7 +181,7 @@ export class SshPool {
 /** A caller keeps its own deadline, even if the login in progress has a later one. */
 function awaitLogin(entry: Entry, { timeoutMs, signal }: ConnectOptions): Promise<HostConnection> {
   const { address, port } = entry.target;
-  const late = () => unreachable(address, port, { seen: 'timed out' });
+  const late = () => unreachable(address, port, { seen: 'timed out', systemError: 'ETIMEDOUT' });
   const login =
     timeoutMs < entry.timeoutMs
       ? untilAborted(entry.connection, AbortSignal.timeout(timeoutMs), late)

@@ -17,7 +17,11 @@ export function clearProbed(clusterId: string): void {
   byCluster().set(clusterId, new Map());
 }
 
-/** After a restart of Deck, only the open alert is left. Its lines read `alias, table: error`. */
+/** Returns a line of the `read-failed` alert's details. `alerted` reads stored lines back, so the format is fixed. */
+export const failedReadLine = (alias: string, table: string, error: string | undefined): string =>
+  `${alias}, ${table}: ${error}`;
+
+/** After a restart of Deck, only the open alert is left. */
 async function alerted(clusterId: string): Promise<Readability> {
   const alert = await db().alert.findFirst({ where: { clusterId, rule: 'read-failed', clearedAt: null } });
   const lines = (alert?.seen ?? '').matchAll(/^\S+, (dfs:\/\/.+?): /gm);

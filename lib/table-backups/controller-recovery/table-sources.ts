@@ -1,4 +1,4 @@
-import { AppError } from '@/lib/core/errors';
+import { AppError, isAppError } from '@/lib/core/errors';
 import { db } from '@/lib/platform/db/client';
 import { capabilities } from '@/lib/protocols/dolphindb/capabilities';
 import { hasCatalogs } from '@/lib/protocols/dolphindb/catalogs';
@@ -167,12 +167,12 @@ export async function recordedNames(candidates: Candidate[], tables: string[]): 
   const failed = new Set<string>();
   for (const { policyId, place, read } of candidates) {
     if (policies.has(policyId) || failed.has(`${policyId} ${place}`)) continue;
-    const source = await read().catch(whyUnusable);
-    // A place that is gone would make every older backup wait too.
-    if (typeof source === 'string') {
-      if (!source.startsWith('RESTORE-POINT-DAMAGED')) failed.add(`${policyId} ${place}`);
-      continue;
-    }
+    const source = await read().catch((error: unknown) => {
+      if (!isAppError(error)) throw error;
+      // A place that is gone would make every older backup wait too.
+      if (error.code !== 'RESTORE-POINT-DAMAGED') failed.add(`${policyId} ${place}`);
+    });
+    if (!source) continue;
     policies.add(policyId);
     const { manifest } = source;
     for (const { path, catalogNames } of manifest.databases)

@@ -10,7 +10,6 @@ import { damageOf } from '@/lib/table-backups/restore-points/damaged-files';
 import { MANIFEST_FILE } from '@/lib/table-backups/restore-points/layout';
 import { summarise } from '@/lib/table-backups/restore-points/manifest';
 import { setCopyDamage } from './damage';
-import { OTHER_KEY } from './encrypted-store';
 import { isUnreadable } from './errors';
 import { cursorOf } from './folder';
 import { copiesIn, ENCRYPTED_SUFFIX, fileListPath, manifestPath } from './layout';
@@ -130,7 +129,7 @@ export async function scanTarget({ id: targetId }: { id: string }, actor: Actor)
       } catch (error) {
         if (!isUnreadable(error)) throw error;
         const seen = error.detail.seen?.slice(0, 300) ?? '';
-        unreadable.push({ path, message: seen.includes(OTHER_KEY) ? WRONG_KEY : error.text, seen });
+        unreadable.push({ path, message: error.detail.isWrongKey ? WRONG_KEY : error.text, seen });
       }
     }
   });

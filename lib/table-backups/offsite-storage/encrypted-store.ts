@@ -24,7 +24,6 @@ import {
 } from './store';
 
 const HASH_NAME = /(?<=\/)[0-9a-f]{64}$/;
-export const OTHER_KEY = 'damaged, or encrypted with a different key';
 const NO_IV = Buffer.alloc(16);
 
 /** Encrypts the files of another store with age. Its callers see the names, sizes and contents of an unencrypted target. */
@@ -77,7 +76,8 @@ export class EncryptedStore implements Store {
     try {
       for (const { path, bytes } of files) {
         const key = this.identity.openFile(await reader.take(START_BYTES, path));
-        if (!key) throw damagedPoint(`${path}: ${OTHER_KEY}`);
+        if (!key)
+          throw damagedPoint(`${path}: damaged, or encrypted with a different key`, { isWrongKey: true });
         for (let left = bytes, index = 0; left > 0 || index === 0; index++) {
           const size = Math.min(left, CHUNK_BYTES);
           left -= size;

@@ -60,7 +60,9 @@ export class Reading {
       if (listing.get(file.path) !== file.bytes)
         faults.set(file, listing.has(file.path) ? 'wrong size' : 'missing');
     const probe = async (file: T): Promise<void> => {
-      if (await store.isArchived?.(file.path)) faults.set(file, `in an archive class (${ARCHIVED})`);
+      if (!(await store.isArchived?.(file.path))) return;
+      this.sawArchive = true;
+      faults.set(file, `in an archive class (${ARCHIVED})`);
     };
     await pMap(
       objects.filter(({ path }) => listing.cold?.has(path)),

@@ -6,6 +6,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { dataPath } from '@/lib/core/env';
 import { db } from '@/lib/platform/db/client';
 import { examineSoon, noticingDamage, reportDamage } from '@/lib/table-backups/restore-points/examine';
+import { damagedFiles } from '@/lib/table-backups/restore-points/files';
 import { databaseFolder } from '@/lib/table-backups/restore-points/layout';
 import { damagedPoint } from '@/lib/table-backups/restore-points/manifest';
 import { pointsOf } from '@/lib/table-backups/restore-points/store';
@@ -124,7 +125,7 @@ test('damage that a restore sees in one restore point marks the others at once',
   const [first] = await threePoints();
   await scrubAfter(0);
   writeFileSync(`${first.dir}/${SHARED}`, 'pr1ces');
-  const read = () => Promise.reject(damagedPoint(`${SHARED}: FAILED\nsha256sum: WARNING: 1 did NOT match`));
+  const read = () => Promise.reject(damagedFiles(`${SHARED}: FAILED\nsha256sum: WARNING: 1 did NOT match`));
   await expect(noticingDamage(first.pointId, read)).rejects.toThrow('RESTORE-POINT-DAMAGED');
   expect(await states()).toEqual([[A], [A], 'verified']);
 });

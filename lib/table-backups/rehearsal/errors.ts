@@ -45,7 +45,7 @@ const OUTAGE_CODES = [
   'TABLE-BACKUP-SPACE',
 ];
 const OUTAGE_TEXT =
-  /NotAvail|NotReady|NotLeader|UnknownLeader|InRecovery|NoPrivilege|not granted|out of memory|restarted \d+ times/i;
+  /NotAvail|NotReady|NotLeader|UnknownLeader|InRecovery|NoPrivilege|not granted|out of memory/i;
 /** A directory that the node may not use. A file that it cannot lock is Deck's doing. */
 const lacksAccess = (seen: string): boolean =>
   mentionsError(seen, 'denied') && !/\block\b|S01068/i.test(seen);
@@ -54,8 +54,9 @@ const lacksAccess = (seen: string): boolean =>
 export function isObstacle(error: unknown): boolean {
   if (!isAppError(error)) return true;
   if (isUnread(error)) return false;
-  const seen = error.detail.seen ?? '';
-  if (isHostFailure(error.code) || (isDdbError(error) && error.code !== 'DDB-ERROR')) return true;
+  const { seen = '', keptRestarting } = error.detail;
+  if (keptRestarting || isHostFailure(error.code) || (isDdbError(error) && error.code !== 'DDB-ERROR'))
+    return true;
   return (
     OUTAGE_CODES.includes(error.code) ||
     OUTAGE_TEXT.test(seen) ||

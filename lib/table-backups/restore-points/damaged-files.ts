@@ -4,10 +4,15 @@ import type { DatabaseSummary } from './manifest';
 
 const MAX_FILES = 200;
 
-/** Describes the damage that bad files do to a restore point or copy. Without `files`, all of it is affected. */
+export interface DamageReport extends Pick<Damage, 'seen' | 'lasting'> {
+  /** Without it, the whole restore point or copy is affected. */
+  files?: string[] | undefined;
+}
+
+/** Describes the damage that bad files do to a restore point or copy. */
 export function damageOf(
   databases: Pick<DatabaseSummary, 'path'>[],
-  { files, seen, lasting }: { files?: string[] | undefined; seen: string; lasting?: true },
+  { files, seen, lasting }: DamageReport,
   earlier?: Damage | null,
 ): Damage {
   const all = [...new Set([...(earlier?.files ?? []), ...(files ?? [])])];

@@ -16,6 +16,8 @@ export interface Damage {
   seen: string;
   /** Matching hashes do not end it, because DolphinDB itself rejected the files. */
   lasting?: true;
+  /** Whether the restore point's manifest was not there. Unset for off-site copies, and by Deck 0.11 and earlier. */
+  notFound?: boolean;
 }
 
 /** What is known about a restore point or an off-site copy. */

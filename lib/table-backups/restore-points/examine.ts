@@ -1,8 +1,11 @@
+// Keeps the recorded damage of restore points in step with their files. `inspectFiles` reports what is bad on the
+// host now. This file decides what to read, and when that is enough to mark a restore point or to clear its mark.
 import 'server-only';
 import { posix } from 'node:path';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { AppError, isAppError } from '@/lib/core/errors';
 import { logger } from '@/lib/core/logger';
+import { saidNotFound } from '@/lib/core/old-wording';
 import { singleton } from '@/lib/core/singleton';
 import { errorEnding } from '@/lib/core/system-errors';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
@@ -12,17 +15,22 @@ import { EXPIRED, within } from '@/lib/protocols/dolphindb/deadline';
 import { cancelled, timedOut } from '@/lib/protocols/ssh/errors';
 import type { ConnectOptions, HostConnection } from '@/lib/protocols/ssh/types';
 import { json } from '@/lib/runs/store';
-import { damageOf } from './damaged-files';
+import { type DamageReport, damageOf } from './damaged-files';
 import { type Damage, statusOf } from './evidence';
 import { STALL_MS } from './files';
-import { ABSENT, type Inspection, inspectFiles, type Reading } from './inspect-files';
+import { type Inspection, inspectFiles, type Reading } from './inspect-files';
 import { databaseFolder } from './layout';
 import { type Point, pointsOf } from './store';
 
-/** How long a failing review or step waits for the other restore points to be checked. The check then continues alone. */
+/** How long a failing review or step waits for related restore points to be checked. The check then continues in the background. */
 const WAIT_MS = 20_000;
-/** How long an examination waits for a scrub of the same place. */
+/** How long an examination waits for another one of the same directory, such as a scrub. */
 export const EXAMINE_MS = 48 * 3_600_000;
+/** A list of this many bad files may have been cut off. */
+const LONG_LIST = 100;
+const MANIFEST_DENIED = new RegExp(`manifest[.]json'?: ${errorEnding('denied')}`);
+
+type Connection = Pick<HostConnection, 'exec' | 'address'>;
 
 /** One `points` directory. Its restore points share files through hard links, so they are examined together. */
 export interface Place {
@@ -50,7 +58,7 @@ export async function pointsAt(place: Place): Promise<Point[]> {
   );
 }
 
-/** A restore point that is being deleted keeps that state. */
+/** Stores or clears a restore point's damage, unless it is being deleted. */
 export async function setDamage(
   { id, databases }: Pick<Point, 'id' | 'databases'>,
   damage: Damage | undefined,
@@ -63,115 +71,148 @@ export async function setDamage(
   });
 }
 
-/** Returns what must be read again before a restore point's damage can count as gone. */
-function suspects({ damage, databases }: Point): string[] {
+/** Returns whether, at the last check, the restore point was not on its disk or Deck was not allowed to read it. */
+export function isAbsent(damage: Damage | null | undefined): boolean {
+  if (!damage) return false;
+  return (damage.notFound ?? saidNotFound(damage.seen)) || MANIFEST_DENIED.test(damage.seen);
+}
+
+const damagedDatabases = (point: Point, damage: Damage): string[] =>
+  damage.databases ?? point.databases.map(({ path }) => path);
+
+/** Returns the files or folders to hash again, to see whether a restore point's recorded damage is still there. */
+function filesToRecheck(point: Point): string[] {
+  const { damage } = point;
   if (!damage) return [];
-  const folders = (damage.databases ?? databases.map(({ path }) => path)).map(databaseFolder);
-  const isComplete = damage.files.length < 100 && !damage.files.some((file) => file.endsWith('/'));
-  return isComplete ? damage.files : [...folders, 'settings.bin'];
+  const namesEveryFile = damage.files.length < LONG_LIST && !damage.files.some((file) => file.endsWith('/'));
+  if (namesEveryFile) return damage.files;
+  return [...damagedDatabases(point, damage).map(databaseFolder), 'settings.bin'];
 }
 
-/** Returns whether the restore point was not on its disk, or was closed to Deck, at the last check. */
-export const isAbsent = (damage: Damage | null | undefined): boolean =>
-  !!damage &&
-  (damage.seen.endsWith(ABSENT) ||
-    new RegExp(`manifest[.]json'?: ${errorEnding('denied')}`).test(damage.seen));
+/** Returns a restore point's damage according to an inspection, or undefined if it has none. */
+function damageAfter(inspection: Inspection, { id, databases, damage: earlier }: Point): Damage | undefined {
+  // Without its manifest or file list, nothing in the restore point can be used.
+  const whyUnusable = inspection.unusable.get(id);
+  if (whyUnusable !== undefined)
+    return { ...damageOf(databases, { seen: whyUnusable }, earlier), notFound: inspection.notFound.has(id) };
 
-function damageFrom(point: Point, { bad, unusable, errors }: Inspection): Damage | undefined {
-  const { id, databases, damage: earlier } = point;
-  const why = unusable.get(id);
-  const files = bad.get(id);
-  if (why !== undefined) return damageOf(databases, { seen: why }, earlier);
-  if (!files && !earlier?.lasting) return undefined;
-  if (!files) return earlier && isAbsent(earlier) ? { ...earlier, seen: 'checkBackup' } : earlier;
-  const seen = [errors.get(id) ?? [], files.slice(0, 10).map((file) => `${file}: FAILED`)].flat();
-  const found = damageOf(databases, { files, seen: seen.join('\n') }, earlier?.lasting ? earlier : null);
-  return { ...found, at: earlier?.at ?? found.at };
-}
-
-/** What has damaged one file may have damaged others. A disk that was only away keeps its earlier verification. */
-function needsWholeReading({ damage: before, databases }: Point, after: Damage | undefined): boolean {
-  if (!before || (isAbsent(before) && before.files.length === 0)) return false;
-  const hit = (damage: Damage): string[] => damage.databases ?? databases.map(({ path }) => path);
-  return !after || hit(before).some((path) => !hit(after).includes(path));
-}
-
-/** `unread` are the restore points that look better now, but keep their mark until all their files are read. */
-async function examineOnce(
-  conn: Pick<HostConnection, 'exec' | 'address'>,
-  place: Place,
-  reading: Reading,
-  options: ConnectOptions,
-): Promise<{ found: Inspection; unread: string[] }> {
-  const points = await pointsAt(place);
-  const names = [...new Set([...(reading.names ?? []), ...points.flatMap(suspects)])];
-  const found = await inspectFiles(
-    conn,
-    place.dir,
-    points,
-    { ...reading, names },
-    { ...options, timeoutMs: STALL_MS },
-  );
-  const now = new Map((await pointsAt(place)).map(({ id, damage }) => [id, JSON.stringify(damage)]));
-  const { range, pointId, pointIds = [pointId] } = reading;
-  const unread: string[] = [];
-  for (const point of points) {
-    const damage = damageFrom(point, found);
-    const before = JSON.stringify(point.damage);
-    // Damage that was reported during the reading is newer evidence. It gets its own examination.
-    if (now.get(point.id) !== before || JSON.stringify(damage) === before) continue;
-    const isRead = pointIds.includes(point.id) || (range?.after === '' && range.until === 'ffff');
-    if (!isRead && needsWholeReading(point, damage)) unread.push(point.id);
-    else await setDamage(point, damage);
+  // Hashes cannot disprove damage that DolphinDB's checkBackup found. They replace all other earlier damage.
+  const lasting = earlier?.lasting ? earlier : undefined;
+  const files = inspection.bad.get(id);
+  if (files) {
+    const lines = [inspection.errors.get(id) ?? [], files.slice(0, 10).map((file) => `${file}: FAILED`)];
+    const found = damageOf(databases, { files, seen: lines.flat().join('\n') }, lasting);
+    return { ...found, at: earlier?.at ?? found.at, notFound: false };
   }
-  return { found, unread };
+  // The restore point is back on its disk, so DolphinDB's rejection is the only reason left.
+  if (lasting && isAbsent(lasting)) return { ...lasting, seen: 'checkBackup', notFound: false };
+  return lasting;
 }
 
 /**
- * Checks every restore point of a place and records what is damaged now. Damage ends only when the whole restore
- * point has been read. `timeoutMs` limits only the wait for another examination. Throws as `inspectFiles`.
+ * Returns whether all files must be hashed before `after` may replace the recorded damage. That is so if it would
+ * make a database usable again, because whatever damaged one file may have damaged others.
  */
-export async function examine(
-  conn: Pick<HostConnection, 'exec' | 'address'>,
+function needsFullRead(point: Point, after: Damage | undefined): boolean {
+  const before = point.damage;
+  if (!before) return false;
+  // The disk was only unavailable, and no file was ever bad. Its earlier verification still counts.
+  if (isAbsent(before) && before.files.length === 0) return false;
+  if (!after) return true;
+  const stillDamaged = damagedDatabases(point, after);
+  return damagedDatabases(point, before).some((path) => !stillDamaged.includes(path));
+}
+
+function readsAllFiles(
+  { range, pointId, pointIds = pointId ? [pointId] : [] }: Reading,
+  id: string,
+): boolean {
+  const coversAllHashes = range?.after === '' && range.until === 'ffff';
+  return coversAllHashes || pointIds.includes(id);
+}
+
+/**
+ * Inspects the directory once and stores the changes. `postponed` lists the restore points that look better now,
+ * but keep their recorded damage until all their files have been hashed.
+ */
+async function inspectAndRecord(
+  conn: Connection,
+  place: Place,
+  reading: Reading,
+  options: ConnectOptions,
+): Promise<{ inspection: Inspection; postponed: string[] }> {
+  const points = await pointsAt(place);
+  const names = [...new Set([...(reading.names ?? []), ...points.flatMap(filesToRecheck)])];
+  const limits = { ...options, timeoutMs: STALL_MS };
+  const inspection = await inspectFiles(conn, place.dir, points, { ...reading, names }, limits);
+
+  const storedNow = new Map((await pointsAt(place)).map(({ id, damage }) => [id, JSON.stringify(damage)]));
+  const postponed: string[] = [];
+  for (const point of points) {
+    const storedBefore = JSON.stringify(point.damage);
+    // Damage that was reported during the inspection is newer than its result, and gets its own examination.
+    if (storedNow.get(point.id) !== storedBefore) continue;
+    const damage = damageAfter(inspection, point);
+    if (JSON.stringify(damage) === storedBefore) continue;
+    if (needsFullRead(point, damage) && !readsAllFiles(reading, point.id)) postponed.push(point.id);
+    else await setDamage(point, damage);
+  }
+  return { inspection, postponed };
+}
+
+/** Makes up to three passes. Returns the last one's result, with the bytes and repairs of all. */
+async function inspectInPasses(
+  conn: Connection,
   place: Place,
   reading: Reading,
   options: ConnectOptions,
 ): Promise<Inspection> {
-  let hasTurn = false;
-  const work = singleton('examine-turns', keyedMutex)(placeKey(place), async () => {
-    hasTurn = true;
-    let { found, unread } = await examineOnce(conn, place, reading, options);
-    if (unread.length === 0) return found;
-    const again = async (pointIds: string[]): Promise<void> => {
-      const next = (await examineOnce(conn, place, { pointIds, repair: reading.repair }, options)).found;
-      found = {
-        ...next,
-        readBytes: found.readBytes + next.readBytes,
-        repaired: found.repaired + next.repaired,
-      };
-    };
-    await again(unread);
-    // Marks the other restore points that share the bad files.
-    if (unread.some((id) => found.bad.has(id))) await again([]);
-    return found;
+  const { inspection, postponed } = await inspectAndRecord(conn, place, reading, options);
+  if (postponed.length === 0) return inspection;
+
+  const addPass = async (soFar: Inspection, pointIds: string[]): Promise<Inspection> => {
+    const next = (await inspectAndRecord(conn, place, { pointIds, repair: reading.repair }, options))
+      .inspection;
+    return { ...next, readBytes: soFar.readBytes + next.readBytes, repaired: soFar.repaired + next.repaired };
+  };
+  // The second pass hashes all files of the postponed restore points.
+  const second = await addPass(inspection, postponed);
+  // If it finds bad files, a third pass marks the other restore points that share them.
+  return postponed.some((id) => second.bad.has(id)) ? addPass(second, []) : second;
+}
+
+/**
+ * Checks every restore point in a directory and records what is damaged now. Examinations of one directory take
+ * turns, and `timeoutMs` limits only the wait for a turn. Throws as `inspectFiles`.
+ */
+export async function examine(
+  conn: Connection,
+  place: Place,
+  reading: Reading,
+  options: ConnectOptions,
+): Promise<Inspection> {
+  let hasStarted = false;
+  const work = singleton('examine-turns', keyedMutex)(placeKey(place), () => {
+    hasStarted = true;
+    return inspectInPasses(conn, place, reading, options);
   });
-  const found = await within(work, options.timeoutMs, options.signal);
-  if (found !== EXPIRED) return found;
-  if (hasTurn) return work;
+  const inspection = await within(work, options.timeoutMs, options.signal);
+  if (inspection !== EXPIRED) return inspection;
+  if (hasStarted) return work;
   const label = 'verify restore points';
   throw options.signal?.aborted
     ? cancelled(conn.address, label)
     : timedOut(conn.address, label, options.timeoutMs);
 }
 
-/** Examines a place over a connection of its own. A failure is left to the scrub. */
+/** Examines a directory over a new connection. A failure is only logged, because the next scrub checks again. */
 export async function examineAlone(place: Place, names: string[] = []): Promise<void> {
   await withHost(place.hostId, (conn) => examine(conn, place, { names }, { timeoutMs: EXAMINE_MS })).catch(
     (err: unknown) => logger().warn({ err, dir: place.dir }, 'cannot verify the restore points'),
   );
 }
 
-/** Has the other restore points of a place checked for files that were seen to be bad. */
+/** Like `examineAlone`, but waits only briefly. `names` are files to hash because they were bad elsewhere. */
 export async function examineSoon(place: Place, names: string[] = []): Promise<void> {
   await within(examineAlone(place, names), WAIT_MS);
 }
@@ -182,27 +223,27 @@ const findElsewhere = {
 };
 
 /** Records damage that was seen in one restore point, and marks the others that share the files. */
-export async function reportDamage(id: string, report: Parameters<typeof damageOf>[1]): Promise<void> {
+export async function reportDamage(id: string, report: DamageReport): Promise<void> {
   const row = await db().restorePoint.findUnique({ where: { id }, select: { clusterId: true } });
   const [point] = row ? await pointsOf({ clusterId: row.clusterId, id }) : [];
   if (!point) return;
-  await setDamage(point, damageOf(point.databases, report, point.damage));
+  await setDamage(point, { ...damageOf(point.databases, report, point.damage), notFound: false });
   await examineSoon(placeOf(point));
 }
 
-/** Runs work that reads a restore point, and records the damage if it throws RESTORE-POINT-DAMAGED. */
+/**
+ * Runs work that reads a restore point, and records the damage if it throws RESTORE-POINT-DAMAGED. If the host is
+ * unreachable, the error says where else to find the restore point.
+ */
 export async function noticingDamage<T>(id: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {
-    if (isAppError(error) && error.code === 'SSH-UNREACHABLE')
-      throw new AppError(error.code, { ...error.text, ...error.detail, remedy: findElsewhere });
-    if (!isAppError(error) || error.code !== 'RESTORE-POINT-DAMAGED') throw error;
-    const seen = error.detail.seen ?? '';
-    const named = [...seen.matchAll(/^(settings\.bin|data\/.+?): /gm)].map(([, path = '']) => path);
-    // A long report was cut off, so the rest of those databases is suspect too.
-    const folders = seen.split('\n').length < 10 ? [] : named.map((path) => `data/${path.split('/')[1]}/`);
-    await reportDamage(id, { seen, files: named.length > 0 ? [...named, ...folders] : undefined });
+    if (!isAppError(error)) throw error;
+    const { code, text, detail } = error;
+    if (code === 'SSH-UNREACHABLE') throw new AppError(code, { ...text, ...detail, remedy: findElsewhere });
+    if (code === 'RESTORE-POINT-DAMAGED')
+      await reportDamage(id, { seen: detail.seen ?? '', files: detail.badFiles });
     throw error;
   }
 }

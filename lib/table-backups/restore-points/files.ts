@@ -2,6 +2,7 @@ import { Writable } from 'node:stream';
 import { flushAndEvict } from '@/lib/core/commands/flush';
 import { absentTest } from '@/lib/core/commands/hidden-path';
 import { quote, shell } from '@/lib/core/commands/quote';
+import type { AppError } from '@/lib/core/errors';
 import { sha256 } from '@/lib/core/sha256';
 import { errorPattern } from '@/lib/core/system-errors';
 import type { ConnectOptions, ExecOptions, HostConnection } from '@/lib/protocols/ssh/types';
@@ -14,6 +15,9 @@ export const STALL_MS = 15 * 60_000;
 
 /** Other failures, such as a denied permission, say nothing about a file. */
 const DAMAGE = new RegExp(errorPattern('missing', 'not-directory', 'is-directory', 'io', 'corrupt'));
+
+/** How many lines of the output of `sha256sum -c` are kept. */
+const MAX_COMPLAINTS = 10;
 
 /** Reads a file of any size. Throws RESTORE-POINT-DAMAGED if it is missing or damaged, and BACKUP-UNREADABLE. */
 export async function readWhole(
@@ -81,7 +85,17 @@ export async function failedHashes(
     untilStalled: true,
     label: `verify the files in ${dir}`,
   });
-  return stdout.trim().split('\n').slice(0, 10).join('\n') || undefined;
+  return stdout.trim().split('\n').slice(0, MAX_COMPLAINTS).join('\n') || undefined;
+}
+
+/** Returns RESTORE-POINT-DAMAGED for the complaints of `sha256sum -c`, with the files that they name. */
+export function damagedFiles(complaints: string): AppError {
+  const named = [...complaints.matchAll(/^(settings\.bin|data\/.+?): /gm)].map(([, path = '']) => path);
+  if (named.length === 0) return damagedPoint(complaints);
+  // If the output was cut off, other files of the same databases may be bad too.
+  const isCutOff = complaints.split('\n').length >= MAX_COMPLAINTS;
+  const folders = isCutOff ? named.map((path) => `data/${path.split('/')[1]}/`) : [];
+  return damagedPoint(complaints, { badFiles: [...named, ...folders] });
 }
 
 /** Hashes the files whose path starts with `below`, on the host. Throws RESTORE-POINT-DAMAGED with the first bad ones. */
@@ -94,7 +108,7 @@ export async function verifyFiles(
   const select = 'index($3, below) == 1 || below == "" { print $1 "  " $3 }';
   const command = shell`cd ${path} && { echo ${`${manifest.files.sha256}  ${FILE_LIST}`}; awk -F '\t' -v ${`below=${below}`} ${select} ${FILE_LIST}; } | LC_ALL=C sha256sum -c --quiet --strict`;
   const bad = await failedHashes(conn, path, command, options);
-  if (bad) throw damagedPoint(bad);
+  if (bad) throw damagedFiles(bad);
 }
 
 /** Hashes these files below `dir`, on the host. Returns the first that are missing or differ. */

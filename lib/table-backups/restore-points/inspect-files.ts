@@ -8,8 +8,8 @@ import { unreadableBackup } from './search';
 /** Beyond this many bad files in one restore point, only their database folders are named. */
 const NAMED_FILES = 100;
 
-/** The end of the reason for a restore point that is not there at all. */
-export const ABSENT = `${MANIFEST_FILE}: not found`;
+/** How the script reports a restore point that is not there at all. */
+const ABSENT = `${MANIFEST_FILE}: not found`;
 
 /** Which files to read. All others are only checked for presence and size. */
 export interface Reading {
@@ -30,6 +30,8 @@ export interface Inspection {
   bad: Map<string, string[]>;
   /** By restore point: why its manifest or file list cannot be used. */
   unusable: Map<string, string>;
+  /** The unusable restore points whose manifest is not there. */
+  notFound: Set<string>;
   /** By restore point: the first error while its files were listed. */
   errors: Map<string, string>;
   readBytes: number;
@@ -122,6 +124,7 @@ export async function inspectFiles(
   const found: Inspection = {
     bad: new Map(),
     unusable: new Map(),
+    notFound: new Set(),
     errors: new Map(),
     readBytes: 0,
     repaired: 0,
@@ -132,6 +135,7 @@ export async function inspectFiles(
     if (kind === 'WHY') found.errors.set(id, text);
     if (kind === 'BAD') found.bad.set(id, [...(found.bad.get(id) ?? []), text]);
     if (kind === 'UNUSABLE') found.unusable.set(id, text);
+    if (kind === 'UNUSABLE' && text.endsWith(ABSENT)) found.notFound.add(id);
     if (kind === 'READ') found.readBytes = Number(id);
     if (kind === 'REPAIRED') found.repaired++;
   }

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { AppError } from '@/lib/core/errors';
+import { AppError, type ErrorFacts } from '@/lib/core/errors';
 import { faultyPaths } from '@/lib/core/input/problems';
 import { PartitionLevel } from '@/lib/protocols/dolphindb/partition-scheme';
 import { RetentionPolicy } from '@/lib/protocols/dolphindb/retention';
@@ -173,8 +173,9 @@ export function summarise({ databases }: Pick<Manifest, 'databases'>): DatabaseS
   }));
 }
 
-export function damagedPoint(seen: string): AppError {
+export function damagedPoint(seen: string, facts?: ErrorFacts): AppError {
   return new AppError('RESTORE-POINT-DAMAGED', {
+    ...facts,
     en: 'Files of this restore point are missing or damaged.',
     zh: '该恢复点的文件缺失或已损坏。',
     seen,

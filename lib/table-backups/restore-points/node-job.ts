@@ -4,7 +4,7 @@ import { openSignedIn } from '@/lib/cluster/installations/sessions/login-session
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { shell } from '@/lib/core/commands/quote';
-import { AppError, isAppError } from '@/lib/core/errors';
+import { AppError, type ErrorFacts, isAppError } from '@/lib/core/errors';
 import { mentionsError } from '@/lib/core/system-errors';
 import { cancelJob } from '@/lib/protocols/dolphindb/activity';
 import { unreadableReply } from '@/lib/protocols/dolphindb/cannot-tell';
@@ -34,7 +34,6 @@ const CALL_MS = 30_000;
 /** A job that keeps disappearing may be what crashes the node. */
 const MAX_LOST = 3;
 const CHECK_MS = 72 * 3_600_000;
-const RESTARTED = /restarted \d+ times/;
 const LOCKED = /S00002|ChunkInTransaction/;
 const UNAVAILABLE = /NotAvail|NotReady|NotLeader|UnknownLeader|ChunkInRecovery|S0100[58]|S01012/;
 
@@ -52,7 +51,7 @@ interface Job extends JobRequest {
 const isOutage = (error: unknown) =>
   isDdbError(error, 'DDB-UNREACHABLE', 'DDB-TIMEOUT', 'DDB-CLOSED', 'DDB-NOT-READY', 'DDB-NOT-LEADER');
 
-function jobFailed(alias: string, seen: string): AppError {
+function jobFailed(alias: string, seen: string, facts?: ErrorFacts): AppError {
   if (mentionsError(seen, 'full')) {
     return new AppError('SERVER-JOB-DISK-FULL', {
       en: `The job on ${alias} failed because a disk is full.`,
@@ -62,6 +61,7 @@ function jobFailed(alias: string, seen: string): AppError {
     });
   }
   return new AppError('SERVER-JOB-FAILED', {
+    ...facts,
     en: `The job on ${alias} failed.`,
     zh: `${alias} 上的作业失败。`,
     seen,
@@ -142,7 +142,8 @@ export class NodeLink {
       const { done, error } = await this.attempt(job, onPoll);
       if (done) return done.result;
       if (error === undefined) {
-        if (++lost > MAX_LOST) throw jobFailed(alias, `${alias} restarted ${lost} times during the job`);
+        if (++lost > MAX_LOST)
+          throw jobFailed(alias, `${alias} restarted ${lost} times during the job`, { keptRestarting: true });
         this.ctx.log({
           en: `${alias} restarted and lost the job that Deck had submitted to it. Deck is submitting the job again.`,
           zh: `${alias} 已重启，Deck 提交给它的作业已丢失，正在重新提交。`,
@@ -164,8 +165,9 @@ export class NodeLink {
   async checkBackup(dir: string, database: string, resource: string): Promise<ReturnType<typeof badChunks>> {
     const call = checkBackupCall(dir, database);
     const result = await this.runJob({ call, resource }).catch((error: unknown) => {
-      const seen = isAppError(error) && error.code === 'SERVER-JOB-FAILED' ? (error.detail.seen ?? '') : '';
-      if (!seen || RESTARTED.test(seen) || !isMisfit('checkBackup', seen)) throw error;
+      if (!isAppError(error) || error.code !== 'SERVER-JOB-FAILED') throw error;
+      const { seen, keptRestarting } = error.detail;
+      if (!seen || keptRestarting || !isMisfit('checkBackup', seen)) throw error;
       throw unreadableReply('checkBackup', redactError(seen));
     });
     const options = { timeoutMs: CHECK_MS, signal: this.ctx.signal };

@@ -26,6 +26,7 @@ function inWords(sentence: string, locale: Locale, subject: Subject): string {
 export function advise(text: Text, locale: Locale, known: Subject): string {
   const { sentence, targets } = withoutApi(text);
   if (targets.length === 0) return inWords(pick(text, locale), locale, known);
+  // biome-ignore lint/plugin: the API's remedies have no field that says which cluster they are about.
   const subject = ELSEWHERE.test(sentence.en) ? { ...known, cluster: undefined } : known;
   const commandOf = (target: Target): string | undefined => commandFor(target, subject);
   const said = withoutButtons(inWords(pick(sentence, locale), locale, subject), locale, targets, commandOf);

@@ -33,6 +33,7 @@ function replacement({ from }: TokenSource): Text {
 /** Says where a rejected token came from, and replaces the advice about HTTP headers. */
 export function tokenAdvice(problem: Problem, source: TokenSource): Problem {
   // A paused token has its own remedy, because it can work again.
+  // biome-ignore lint/plugin: the API has one code for every rejected token, and the header's name cannot be reworded.
   const own = problem.remedy?.en.includes('Authorization') ? undefined : problem.remedy;
   return { ...problem, remedy: joinTexts(originOf(source), own ?? replacement(source)) };
 }

@@ -17,7 +17,7 @@ import {
   type TableSchema,
   tableSchema,
 } from '@/lib/protocols/dolphindb/tables';
-import { noteProbed } from '@/lib/safety/data-check/probed-tables';
+import { failedReadLine, noteProbed } from '@/lib/safety/data-check/probed-tables';
 import { failureOf, fullName, interleaved } from '@/lib/safety/data-check/read-tables';
 import { forgetList, listDatabases } from './listing';
 import { beforeRetry, isFailure, type NodeError, onEach, type Reader } from './readers';
@@ -102,7 +102,7 @@ function problemOf(failed: Tried[]): ProbeProblem<AlertKind> {
   const lines = failed.flatMap(({ table, errors }) =>
     errors
       .slice(0, 3)
-      .map(({ alias, error }) => `${alias}, ${fullName(table)}: ${failureOf(alias, error).seen}`),
+      .map(({ alias, error }) => failedReadLine(alias, fullName(table), failureOf(alias, error).seen)),
   );
   const message = {
     en: `Deck could not read ${counted(names.length, 'table')} of those that it tried.`,

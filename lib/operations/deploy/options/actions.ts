@@ -87,9 +87,10 @@ export const dedicateUser = hostAction<HandOverArgs>({
   },
 });
 
+/** `row` is the limit's name in /proc/self/limits. */
 const LIMITS = [
-  { item: 'nofile', least: MIN_OPEN_FILES, en: 'open files', zh: '最大打开文件数' },
-  { item: 'nproc', least: MIN_PROCESSES, en: 'processes', zh: '最大进程数' },
+  { item: 'nofile', row: 'Max open files', least: MIN_OPEN_FILES, en: 'open files', zh: '最大打开文件数' },
+  { item: 'nproc', row: 'Max processes', least: MIN_PROCESSES, en: 'processes', zh: '最大进程数' },
 ] as const;
 type Raise = (typeof LIMITS)[number] & { from: number; to: number };
 
@@ -98,7 +99,7 @@ async function dueRaises(ctx: HostContext): Promise<Raise[]> {
   const limits = await run(ctx, 'cat /proc/self/limits');
   const due: Raise[] = [];
   for (const limit of LIMITS) {
-    const [, soft, hard] = new RegExp(`^Max ${limit.en} +(\\d+) +(\\S+)`, 'm').exec(limits) ?? [];
+    const [, soft, hard] = new RegExp(`^${limit.row} +(\\d+) +(\\S+)`, 'm').exec(limits) ?? [];
     const from = Number(soft ?? limit.least);
     if (from >= limit.least) continue;
     const { stdout } = await ctx.conn.exec(allowedLimit(limit.item), {

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { isAbsent } from './examine';
+import { damagedFiles } from './files';
+
+const damage = { at: 1, files: [], databases: null };
+
+test.each([
+  ['/backups/points/p1/manifest.json: not found', true],
+  ['cat: /backups/points/p1/manifest.json: Permission denied', true],
+  ['manifest.json: FAILED', false],
+])('damage that Deck 0.11 stored as "%s" is an absence: %s', (seen, expected) => {
+  expect(isAbsent({ ...damage, seen })).toBe(expected);
+});
+
+test('the stored field decides, whatever the wording', () => {
+  expect(isAbsent({ ...damage, seen: 'gone', notFound: true })).toBe(true);
+  expect(isAbsent({ ...damage, seen: 'manifest.json: not found', notFound: false })).toBe(false);
+});
+
+test('an error lists the files that sha256sum names, and their folders if its output was cut off', () => {
+  const filesIn = (...lines: string[]) => damagedFiles(lines.join('\n')).detail.badFiles;
+  expect(filesIn('files.tsv: FAILED')).toBeUndefined();
+  expect(filesIn('data/a/1: FAILED', 'settings.bin: FAILED', 'sha256sum failed')).toEqual([
+    'data/a/1',
+    'settings.bin',
+  ]);
+  expect(filesIn(...Array.from({ length: 10 }, (_, at) => `data/a/${at}: FAILED`))).toContain('data/a/');
+});
