@@ -7,9 +7,9 @@ import { mentionsError } from '@/lib/core/system-errors';
 import { copyTree } from '@/lib/protocols/ssh/copy-tree';
 import type { Action, ActionContext, Needs } from '@/lib/runs/action';
 import { noticingDamage } from '@/lib/table-backups/restore-points/examine';
-import { badFiles, readFileList, readManifest } from '@/lib/table-backups/restore-points/files';
+import { badFiles, damagedFiles, readFileList, readManifest } from '@/lib/table-backups/restore-points/files';
 import { MANIFEST_FILE } from '@/lib/table-backups/restore-points/layout';
-import { damagedPoint, type Manifest, type PointFile } from '@/lib/table-backups/restore-points/manifest';
+import type { Manifest, PointFile } from '@/lib/table-backups/restore-points/manifest';
 import { mountFindings } from '@/lib/table-backups/restore-points/mounted';
 import { CopyArgs, WorkspaceArgs } from './args';
 import { filesOfPart } from './select';
@@ -94,7 +94,7 @@ async function copyVerified(ctx: ActionContext, args: CopyArgs): Promise<PointFi
     const seen = error.detail.seen ?? '';
     if (mentionsError(seen, 'full')) throw diskFull(args, seen.slice(0, 1000));
     const bad = await badFiles(source, point.path, files, longRunning(ctx));
-    throw bad ? damagedPoint(bad) : error;
+    throw bad ? damagedFiles(bad) : error;
   }
   // The node may run as a different user from Deck's login.
   const handOver = shell`chmod -R u+rwX ${workspace}; chown -R ${`--reference=${pathsOf(node).data}`} ${workspace}`;
