@@ -1,3 +1,5 @@
+import { nearestExisting } from '@/lib/core/commands/directories';
+import { parseDisk, statDisk } from '@/lib/core/commands/disk-space';
 import { quote } from '@/lib/core/commands/quote';
 import { type AppError, isAppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
@@ -9,9 +11,6 @@ import type { Needs } from './action';
 const CHECK_MS = 20_000;
 
 const unique = (values: string[]): string[] => [...new Set(values)];
-
-/** Sets `d` to the directory, or to its nearest parent that exists. */
-const nearest = (dir: string): string => `d=${quote(dir)}; while [ ! -e "$d" ]; do d=$(dirname "$d"); done`;
 
 /** The options of the topmost mount that holds `d`. */
 const MOUNT_OPTIONS = '"$(findmnt -n -o OPTIONS -T "$d" 2>/dev/null | tail -n 1)"';
@@ -25,13 +24,13 @@ function needsCommand(all: readonly Needs[]): string {
     ),
     ...unique(all.flatMap(({ writable = [] }) => writable)).map(
       (dir) =>
-        `${nearest(dir)}; [ -w "$d" ] && [ -x "$d" ] || printf 'closed\\t%s\\t%s\\t%s\\n' "$d" ${quote(dir)} ${MOUNT_OPTIONS}`,
+        `${nearestExisting(quote(dir))}; [ -w "$d" ] && [ -x "$d" ] || printf 'closed\\t%s\\t%s\\t%s\\n' "$d" ${quote(dir)} ${MOUNT_OPTIONS}`,
     ),
     ...all
       .flatMap(({ space = [] }) => space)
       .map(
         ({ dir, bytes }) =>
-          `${nearest(dir)}; printf 'space\\t%s\\t${Math.ceil(bytes)}\\t%s\\n' "$d" "$(stat -L -c %d "$d" 2>&1) $(stat -f -c '%a %S' "$d" 2>&1)"`,
+          `${nearestExisting(quote(dir))}; printf 'space\\t%s\\t${Math.ceil(bytes)}\\t%s\\n' "$d" "$({ ${statDisk('"$d"')}; } 2>&1)"`,
       ),
   ].join('\n');
 }
@@ -108,10 +107,10 @@ const spaceUnknown = (host: string, dir: string, seen: string): Finding =>
 function spaceFindings(host: string, rows: string[][]): Finding[] {
   const disks = new Map<string, { dir: string; needed: number; free: number }>();
   for (const [dir = '', bytes, stats = ''] of rows) {
-    if (!/^\d+ \d+ \d+$/.test(stats)) return [spaceUnknown(host, dir, stats)];
-    const [device = '', blocks, blockSize] = stats.split(' ');
-    const disk = disks.get(device) ?? { dir, needed: 0, free: Number(blocks) * Number(blockSize) };
-    disks.set(device, { ...disk, needed: disk.needed + Number(bytes) });
+    const found = parseDisk(stats);
+    if (!found) return [spaceUnknown(host, dir, stats)];
+    const disk = disks.get(found.device) ?? { dir, needed: 0, free: found.freeBytes };
+    disks.set(found.device, { ...disk, needed: disk.needed + Number(bytes) });
   }
   return [...disks.values()]
     .filter(({ needed, free }) => needed > free)

@@ -5,7 +5,7 @@ import { findNode } from '@/lib/cluster/installations/process/process-scan';
 import { processesOf } from '@/lib/cluster/installations/process/processes';
 import { execWhole, longRunning, runCheck } from '@/lib/cluster/installations/remote';
 import type { InstalledAt } from '@/lib/cluster/records/node';
-import { freeKilobytes } from '@/lib/core/commands/files';
+import { freeKilobytes, parseFreeBytes } from '@/lib/core/commands/disk-space';
 import { requireVisible } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
 import { mentionsError } from '@/lib/core/system-errors';
@@ -108,9 +108,13 @@ export async function requireSpace(
   entries: readonly BackupEntry[],
 ): Promise<void> {
   const need = entries.reduce((sum, { size }) => sum + Math.ceil(size / BLOCK) * BLOCK, SPARE_BYTES);
-  const stdout = await run(ctx, `mkdir -p ${quote(at)} && ${freeKilobytes(at)} | grep .`, 'free space');
-  const free = Number(stdout.trim()) * 1024;
-  if (!(free >= need)) throw noSpace(ctx.conn.address, at, need, free || 0);
+  const stdout = await run(
+    ctx,
+    `mkdir -p ${quote(at)} && ${freeKilobytes(quote(at))} | grep .`,
+    'free space',
+  );
+  const free = parseFreeBytes(stdout) ?? 0;
+  if (free < need) throw noSpace(ctx.conn.address, at, need, free);
 }
 
 /** Reads the manifest of a complete backup. Returns undefined if there is none. */

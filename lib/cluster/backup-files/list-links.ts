@@ -1,4 +1,5 @@
 import { execWhole } from '@/lib/cluster/installations/remote';
+import { nearestExisting } from '@/lib/core/commands/directories';
 import { isHidden } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
@@ -29,7 +30,7 @@ export interface Link {
 const DESCRIBE = [
   'for l; do r=$(readlink -m -- "$l")',
   'if [ -d "$l" ]; then k=directory; elif [ -f "$l" ]; then k=file; elif [ -e "$l" ]; then k=other',
-  'else d=$r; while [ ! -e "$d" ]; do d=$(dirname -- "$d"); done; k=nothing; [ ! -d "$d" ] || [ -x "$d" ] || k=closed; fi',
+  `else ${nearestExisting('$r')}; k=nothing; [ ! -d "$d" ] || [ -x "$d" ] || k=closed; fi`,
   `printf '%s\\t%s\\t%s\\t%s\\n' $k "\${l#./}" "$(readlink -- "$l")" "$r"; done`,
 ].join('\n');
 

@@ -1,4 +1,6 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
+import { nearestExisting } from '@/lib/core/commands/directories';
+import { freeKilobytes, parseFreeBytesOrZero } from '@/lib/core/commands/disk-space';
 import { quote } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
@@ -23,8 +25,8 @@ function factsCommand(dir: string, tools: string[]): string {
   return [
     'echo "MACHINE $(uname -m)"',
     ...tools.map((tool) => `command -v ${quote(tool)} >/dev/null 2>&1 || echo "MISSING ${tool}"`),
-    `d=${quote(dir)}; while [ ! -d "$d" ]; do d=$(dirname "$d"); done`,
-    `df -Pk "$d" | awk 'NR > 1 {print "FREE " $4}'`,
+    nearestExisting(quote(dir), 'directory'),
+    `echo "FREE $(${freeKilobytes('"$d"')})"`,
   ].join('\n');
 }
 
@@ -45,7 +47,7 @@ export async function quickFacts(ctx: HostContext, dir: string, tools: string[])
     missingTools: valuesOf(stdout, 'MISSING'),
     machine: valuesOf(stdout, 'MACHINE')[0] ?? '',
     clockOffsetMs: Math.round(Number.parseFloat(clock.stdout) * 1000 - middle),
-    freeBytes: Number(valuesOf(stdout, 'FREE')[0] ?? 0) * 1024,
+    freeBytes: parseFreeBytesOrZero(valuesOf(stdout, 'FREE')[0]),
   };
 }
 

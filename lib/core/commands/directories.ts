@@ -1,4 +1,5 @@
 import { listInstallContents } from './contents';
+import { fileSystemType, freeInodes, freeKilobytes, mountPoint, parseFreeBytes } from './disk-space';
 import { quote } from './quote';
 
 /** What is in the way of a directory, whoever owns it: a file or broken link, a closed parent, or the mount. */
@@ -36,18 +37,18 @@ export interface DirectoryState {
 export function describeDirectories(paths: string[]): string {
   return [
     'deck_dir() {',
-    '_o= _n=$1; while [ ! -d "$_n" ] && [ "$_n" != / ] && [ "$_n" != . ]; do',
+    '_o=; _n=$1; while [ ! -d "$_n" ] && [ "$_n" != / ] && [ "$_n" != . ]; do',
     '[ ! -e "$_n" ] && [ ! -L "$_n" ] || _o=file:$_n; _n=$(dirname -- "$_n"); done',
     '_e=no; [ -e "$1" ] && _e=other _o=; [ -d "$1" ] && _e=dir',
     '_w=no; [ -w "$1" ] && _w=yes; _nw=no; [ -w "$_n" ] && [ -z "$_o" ] && _nw=yes',
     '[ -x "$_n" ] || { _w=no _nw=no; [ $_e = dir ] || _o=closed:$_n; }',
-    '_f=$(LC_ALL=C df -Pk -- "$_n" 2>/dev/null | awk \'NR==2{print $4}\'); _i=$(LC_ALL=C df -Pi -- "$_n" 2>/dev/null | awk \'NR==2&&$2>0{print $4}\')',
-    '_t=$(LC_ALL=C df -PT -- "$_n" 2>/dev/null | awk \'NR==2{print $2}\')',
-    '_m=$(LC_ALL=C df -P -- "$_n" 2>/dev/null | awk \'NR==2{print $6}\'); _x=$(awk -v m="$_m" \'$2==m{o=$4} END{print o}\' /proc/mounts 2>/dev/null)',
+    `{ _f=$(${freeKilobytes('"$_n"')}); _i=$(${freeInodes('"$_n"')})`,
+    `_t=$(${fileSystemType('"$_n"')}); _m=$(${mountPoint('"$_n"')})`,
+    `_x=$(awk -v m="$_m" '$2==m{o=$4} END{print o}' /proc/mounts); } 2>/dev/null`,
     'case ,$_x, in *,ro,*) _o=read-only:$_m;; esac',
-    'case ,$_x, in *,noexec,*) _x=noexec;; *) _x=exec;; esac',
+    'case ,$_x, in *,noexec,*) _x=noexec;; *) _x="exec";; esac',
     `_l=$(${listInstallContents('"$1"/')} 2>/dev/null | head -n 8 | tr '\\t\\n' ' /')`,
-    `_c=$(cat "$1/.deck.json" 2>/dev/null | tr -d ' \\t\\n' | sed -n 's/.*"cluster":{"id":"\\([A-Za-z0-9_-]*\\)".*/\\1/p')`,
+    `_c=$(tr -d ' \\t\\n' 2>/dev/null < "$1/.deck.json" | sed -n 's/.*"cluster":{"id":"\\([A-Za-z0-9_-]*\\)".*/\\1/p')`,
     'printf \'dir\\t%s\\t%s\\t%s\\t%s\\t%s\\t%s\\t%s\\t%s\\t%s\\t%s\\t%s\\t%s\\t%s\\n\' "$1" "$_e" "$_w" "$(readlink -f -- "$1" 2>/dev/null || echo "$1")" "$_n" "$_nw" "$_f" "$_i" "$_t" "$_x" "$_l" "$_c" "$_o"',
     '}',
     ...paths.map((path) => `deck_dir ${quote(path)}`),
@@ -85,8 +86,8 @@ export function parseDirectories(text: string): DirectoryState[] {
         realPath: realPath || path,
         nearest: nearest || '/',
         nearestWritable: nearestWritable === 'yes',
-        freeBytes: toNumber(free, 1024),
-        freeInodes: toNumber(inodes, 1),
+        freeBytes: parseFreeBytes(free) ?? null,
+        freeInodes: /^\d+$/.test(inodes ?? '') ? Number(inodes) : null,
         fsType: fsType || null,
         noexec: exec === 'noexec',
         ...(cluster && { cluster }),
@@ -96,9 +97,9 @@ export function parseDirectories(text: string): DirectoryState[] {
   });
 }
 
-function toNumber(text: string | undefined, factor: number): number | null {
-  return text && /^\d+$/.test(text) ? Number(text) * factor : null;
-}
+/** Sets `d` to a path, given as a shell word, or else to its nearest parent that exists. Links are followed. */
+export const nearestExisting = (word: string, kind: 'entry' | 'directory' = 'entry'): string =>
+  `d=${word}; while [ ! ${kind === 'directory' ? '-d' : '-e'} "$d" ]; do d=$(dirname "$d"); done`;
 
 /** Most systems delete the files in these directories, at boot or by age. */
 export const isTemporary = (path: string): boolean => /^(\/var)?\/tmp(\/|$)/.test(path);

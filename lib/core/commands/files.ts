@@ -1,3 +1,4 @@
+import { freeKilobytes } from './disk-space';
 import { quote } from './quote';
 
 /** The shell function `deck_hash`, which hashes standard input with openssl if available (three times as fast), else sha256sum, else shasum. */
@@ -6,11 +7,6 @@ const HASH_FUNCTION = [
   'if command -v openssl >/dev/null 2>&1; then openssl dgst -sha256 -r; elif command -v sha256sum >/dev/null 2>&1; then sha256sum; else shasum -a 256; fi',
   '}',
 ].join('\n');
-
-/** Returns the command that prints the free kilobytes available to an ordinary user in a directory. */
-export function freeKilobytes(directory: string): string {
-  return `LC_ALL=C df -Pk -- ${quote(directory)} | awk 'NR==2{print $4}'`;
-}
 
 export interface ReceiveOptions {
   file: string;
@@ -70,13 +66,13 @@ export function receiveUpload({
     'umask 077',
     HASH_FUNCTION,
     ...removeOnExit(temp),
-    `_free=$(${freeKilobytes(directory)})`,
+    `_free=$(${freeKilobytes(quote(directory))})`,
     `[ "\${_free:-0}" -ge ${kilobytes} ] || { echo "deck-space \${_free:-0}"; [ -d ${quote(directory)} ] || exit 74; exit 75; }`,
     `: > ${temp} || exit 74`,
     `if python3 -ISc 'import hashlib' 2>/dev/null; then echo deck-ready; _h=$(python3 -ISc ${quote(PYTHON_RECEIVER)} ${temp})`,
     `else echo deck-ready; cat > ${temp}; _h=$(deck_hash < ${temp} | cut -c1-64); fi`,
     // Free space distinguishes a full disk from a truncated transfer.
-    `[ "$(wc -c < ${temp})" -eq ${sizeBytes} ] || { _free=$(${freeKilobytes(directory)}); [ "\${_free:-0}" -lt ${kilobytes} ] || { echo "deck-hash \${_h:-}"; exit 76; }; echo "deck-space \${_free:-0}"; exit 75; }`,
+    `[ "$(wc -c < ${temp})" -eq ${sizeBytes} ] || { _free=$(${freeKilobytes(quote(directory))}); [ "\${_free:-0}" -lt ${kilobytes} ] || { echo "deck-hash \${_h:-}"; exit 76; }; echo "deck-space \${_free:-0}"; exit 75; }`,
     ...putInPlace(temp, quote(file), sha256, mode),
   ].join('\n');
 }

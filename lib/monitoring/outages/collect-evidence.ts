@@ -7,13 +7,10 @@ import {
   parseScan,
   pathsCommand,
 } from '@/lib/cluster/installations/process/process-scan';
-import {
-  fullDisksCommand,
-  parseFullDisks,
-  startOutputCommand,
-} from '@/lib/cluster/installations/process/start-output';
+import { fullDisksCommand, startOutputCommand } from '@/lib/cluster/installations/process/start-output';
 import type { ResolvedNode } from '@/lib/cluster/records/resolve-nodes';
 import { BOOT_COMMAND, parseBoot } from '@/lib/core/commands/boot-time';
+import { parseFullMounts } from '@/lib/core/commands/disk-space';
 import { quote } from '@/lib/core/commands/quote';
 import type { Finding } from '@/lib/core/finding';
 import { errorEnding, errorPattern } from '@/lib/core/system-errors';
@@ -96,7 +93,7 @@ function nodeEvidence(
     ...(/^DENIED$/m.test(section) && { denied: true as const }),
     ...(unreadable && { unreadable }),
     ...(showsMissing(section) && { missing: installationMissing(node) }),
-    fullDisks: parseFullDisks(section),
+    fullDisks: parseFullMounts(section),
     ...(pid !== undefined && { pid }),
     portTaken: listening.has(node.port),
   };

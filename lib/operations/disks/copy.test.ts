@@ -176,7 +176,8 @@ test('a search that is cut short or fails says so, and keeps what it has found',
     { rule: 'DISK-NOT-INSPECTED', seen: expect.stringContaining('Input') },
   ]);
   stub('du', 'sleep 60');
-  stub('df', 'case "$*" in *=used*) echo 6291456000;; *) real "$@";; esac');
+  // The disk has 6,000 MiB in use.
+  stub('stat', 'case $1 in -f) echo 1048576 9000 3000 2000 0 0;; *) real "$@";; esac');
   expect(await inspect(0.2)).toMatchObject([
     { rule: 'DISK-INSPECTED-LATER' },
     { rule: 'DISK-COPY-TIME', takesMs: 120_000, message: { en: expect.stringContaining('up to') } },

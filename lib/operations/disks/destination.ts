@@ -3,7 +3,8 @@ import { posix } from 'node:path';
 import { run, runLong } from '@/lib/cluster/installations/on-host';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { type Move, type Piece, stagingOf } from '@/lib/cluster/storage/move';
-import { shell } from '@/lib/core/commands/quote';
+import { parseSpace, statSpace } from '@/lib/core/commands/disk-space';
+import { quote, shell } from '@/lib/core/commands/quote';
 import { type AppError, isAppError, refusalOf } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { mentionsError } from '@/lib/core/system-errors';
@@ -31,8 +32,8 @@ export async function requireSameDisks(ctx: HostContext, move: Move): Promise<vo
 /** The copy keeps its errors on the destination, so a full disk may leave no message. */
 async function isFull(ctx: HostContext, copy: string, error: AppError): Promise<boolean> {
   if (mentionsError(error.detail.seen ?? '', 'full')) return true;
-  const command = shell`df -k --output=avail,itotal,iavail ${copy} 2>/dev/null | awk 'NR == 2 && ($1 < 1024 || ($2 > 0 && $3 == 0))'`;
-  return (await run(ctx, command, 'check the free space')).trim() !== '';
+  const space = parseSpace(await run(ctx, `${statSpace(quote(copy))} || true`, 'check the free space'));
+  return space !== undefined && (space.freeBytes < 2 ** 20 || space.freeInodes === 0);
 }
 
 /**

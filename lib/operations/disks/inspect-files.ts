@@ -4,7 +4,8 @@ import { run } from '@/lib/cluster/installations/on-host';
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import { longRunning, runCheck } from '@/lib/cluster/installations/remote';
 import { type Move, type Piece, stagingOf } from '@/lib/cluster/storage/move';
-import { shell } from '@/lib/core/commands/quote';
+import { parseSpace, statSpace } from '@/lib/core/commands/disk-space';
+import { quote, shell } from '@/lib/core/commands/quote';
 import type { Finding } from '@/lib/core/finding';
 import type { HostContext } from '@/lib/runs/action';
 import { unmetNeeds } from '@/lib/runs/needs';
@@ -14,7 +15,8 @@ import * as say from './findings';
 
 const TIMED_OUT = 124;
 
-const usedCommand = (path: string): string => shell`df -B1 --output=used ${path} | tail -n 1`;
+const usedOnDisk = async (ctx: HostContext, path: string): Promise<number> =>
+  parseSpace(await run(ctx, `${statSpace(quote(path))} || true`, 'check the disk'))?.usedBytes ?? 0;
 
 export async function occupants(ctx: HostContext, { id, node }: Move, pieces: Piece[]): Promise<Finding[]> {
   const found: Finding[] = [];
@@ -66,7 +68,7 @@ export async function inspectFiles(
     else if ([obstacles, links, size].some((each) => each.isCutShort))
       found.push(say.inspectedLater(piece.from));
     const bytes = size.isCutShort || size.error ? 0 : Math.max(0, Number(size.seen));
-    if (size.isCutShort) limit += Number(await run(ctx, usedCommand(piece.from), 'check the disk')) || 0;
+    if (size.isCutShort) limit += await usedOnDisk(ctx, piece.from);
     space.push({ dir: posix.dirname(stagingOf(id, piece)), bytes });
   }
   const writable = [...space.map(({ dir }) => dir), ...pieces.map(({ from }) => from)];

@@ -4,8 +4,8 @@ import { run } from '@/lib/cluster/installations/on-host';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import type { DataDirectory } from '@/lib/cluster/records/node-data';
 import { METADATA, type Piece, STORAGE } from '@/lib/cluster/storage/move';
-import { isTemporary } from '@/lib/core/commands/directories';
-import { shell } from '@/lib/core/commands/quote';
+import { isTemporary, nearestExisting } from '@/lib/core/commands/directories';
+import { quote, shell } from '@/lib/core/commands/quote';
 import type { Finding } from '@/lib/core/finding';
 import { isSystemPath } from '@/lib/operations/metadata-backup/follow-links';
 import type { HostContext } from '@/lib/runs/action';
@@ -32,7 +32,7 @@ export const isUsable = (path: string): boolean =>
   /^(\/[\w.@+-]+)+$/.test(path) && !/\.deck|^\/(etc|boot)(\/|$)/.test(path) && !isSystemPath(path);
 
 export async function placeOf(remote: HostContext, path: string): Promise<Place> {
-  const command = shell`p=${path}; r=$(readlink -m -- "$p"); d=$r; while [ ! -e "$d" ]; do d=$(dirname "$d"); done
+  const command = `p=${quote(path)}; r=$(readlink -m -- "$p"); ${nearestExisting('$r')}
 printf '%s\\n' "$r"; stat -c %d "$d" && stat -f -c %T "$d" || exit 1
 m=$(r=$r awk '{gsub(/\\\\040/, " ", $2)} index(ENVIRON["r"] "/", $2 "/") == 1 && length($2) > length(m) {m = $2} END {print m ? m : "/"}' /proc/self/mounts)
 printf '%s\\n' "$m"

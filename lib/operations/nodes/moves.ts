@@ -6,6 +6,8 @@ import { isWithin } from '@/lib/cluster/installations/sessions/identity';
 import { canBeOwn, nodesIn, type ResolvedInstallation } from '@/lib/cluster/records/layout';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { MoveLink } from '@/lib/cluster/storage/links';
+import { nearestExisting } from '@/lib/core/commands/directories';
+import { freeKilobytesAndMount, parseFreeBytesOrZero } from '@/lib/core/commands/disk-space';
 import { quote } from '@/lib/core/commands/quote';
 import type { ConfigDocument } from '@/lib/core/config/document';
 import { findingOf } from '@/lib/core/errors';
@@ -109,8 +111,8 @@ const writtenFor = ({ path, byContent }: Handed): string => (byContent ? path : 
 /** Prints, for each directory, the free kilobytes at its destination, the file system, and whether the user can create it there. */
 const roomFor = (each: Handed) =>
   [
-    `d=${quote(writtenFor(each))}; while [ ! -d "$d" ]; do d=$(dirname "$d"); done; [ -w "$d" ] && w=open || w="closed $d"`,
-    `LC_ALL=C df -Pk -- "$d" | u="$(id -un)" awk -v w="$w" 'NR==2{print $4 "\\t" $6 "\\t" w "\\t" ENVIRON["u"]}'`,
+    `${nearestExisting(quote(writtenFor(each)), 'directory')}; [ -w "$d" ] && w=open || w="closed $d"`,
+    `r=$(${freeKilobytesAndMount('"$d"')}); [ -z "$r" ] || printf '%s\\t%s\\t%s\\n' "$r" "$w" "$(id -un)"`,
   ].join('\n');
 
 /** A mount point on either host is handed over separately. Mounts deeper inside it cannot be. */
@@ -215,7 +217,7 @@ async function weighOne(asked: Move): Promise<Weighed> {
       host: to.address,
       disk,
       need: sizes[at] ?? 0,
-      free: Number(kilobytes) * 1024,
+      free: parseFreeBytesOrZero(kilobytes),
     })),
     findings: [
       ...findings,

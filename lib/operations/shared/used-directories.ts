@@ -7,6 +7,7 @@ import { runCheck } from '@/lib/cluster/installations/remote';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { onHost } from '@/lib/cluster/revisions/read-files';
 import { DESTROYED_PREFIX, OF_FILE_SYSTEM, VACATED_FILE } from '@/lib/core/commands/contents';
+import { nearestExisting } from '@/lib/core/commands/directories';
 import { absentTest } from '@/lib/core/commands/hidden-path';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { digestOf } from '@/lib/core/digest';
@@ -36,7 +37,7 @@ const CLOSED = 'not writable';
 
 /** A path can also be a file, such as a log. */
 const writableCommand = (path: string): string =>
-  shell`d=${path}; while [ ! -e "$d" ]; do d=$(dirname "$d"); done; { [ -w ${path} ] || [ -w "$d/." ]; } || echo ${CLOSED}`;
+  `${nearestExisting(quote(path))}; ${shell`{ [ -w ${path} ] || [ -w "$d/." ]; } || echo ${CLOSED}`}`;
 
 /** A question, not an error, because the node may run as another user than Deck's. */
 const notWritable = ({ alias, address }: NodeArgs, dir: string): Finding =>

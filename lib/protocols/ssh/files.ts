@@ -2,7 +2,9 @@ import { randomBytes } from 'node:crypto';
 import path from 'node:path';
 import ssh2, { type SFTPWrapper } from 'ssh2';
 import { untilAborted } from '@/lib/core/async/until-aborted';
-import { freeKilobytes, readAsBase64, receiveFile } from '@/lib/core/commands/files';
+import { freeKilobytes, parseFreeBytes } from '@/lib/core/commands/disk-space';
+import { readAsBase64, receiveFile } from '@/lib/core/commands/files';
+import { quote } from '@/lib/core/commands/quote';
 import { isAppError } from '@/lib/core/errors';
 import { sha256 } from '@/lib/core/sha256';
 import { cancelled, fileFailed, fileTooLarge, hashMismatch, noSpace, timedOut } from './errors';
@@ -236,9 +238,8 @@ async function freeByShell(
   directory: string,
   { timeoutMs, root }: WriteFileOptions,
 ): Promise<number | undefined> {
-  const result = await runRemote(link, freeKilobytes(directory), { timeoutMs, root, partial: true });
-  const kilobytes = Number.parseInt(result.stdout, 10);
-  return Number.isNaN(kilobytes) ? undefined : kilobytes * 1024;
+  const result = await runRemote(link, freeKilobytes(quote(directory)), { timeoutMs, root, partial: true });
+  return parseFreeBytes(result.stdout);
 }
 
 async function readByShell(

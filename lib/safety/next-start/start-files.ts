@@ -4,8 +4,9 @@ import { X509Certificate } from 'node:crypto';
 import { posix } from 'node:path';
 import { runnableTest } from '@/lib/cluster/installations/executable-lock';
 import { fileOf, logOf, pathsOf } from '@/lib/cluster/installations/paths';
+import { parseSpace, statSpace } from '@/lib/core/commands/disk-space';
 import { isServer, valueAfter } from '@/lib/core/commands/processes';
-import { quote, shell } from '@/lib/core/commands/quote';
+import { quote, quoteAll, shell } from '@/lib/core/commands/quote';
 import { errorPattern } from '@/lib/core/system-errors';
 import { configFileOf, isLaunched } from '@/lib/core/topology/roles';
 import { accessLines, type FileCheck, SAY } from './access';
@@ -153,16 +154,18 @@ export function startFilesCommand(check: FileCheck, scan: InstallationScan): str
     ...(keys ? certificateLines(keys) : []),
     ...spillLines(check),
     ...accessLines(check, executableOf(check), scan),
-    shell`stat -f --printf 'SPACE\\t%n\\t%b\\t%a\\t%c\\t%d\\n' -- ${[...written, logs]}`,
+    statSpace(quoteAll([...written, logs]), 'SPACE\\t%n\\t'),
   ].join('\n');
 }
 
 export function parseStartFiles(rows: string[][]): StartFiles {
   const faults = rows.flatMap(([tag, first = '', ...rest]): StartFiles['faults'] => {
     if (tag === 'FAULT') return [{ fault: first as FileFault, subject: rest.join(' ') }];
-    const [blocks, freeBlocks = 0, inodes, freeInodes = 0] = rest.map(Number);
+    const space = tag === 'SPACE' && parseSpace(rest.join(' '));
+    if (!space) return [];
     // Writes fail before the last few blocks are used.
-    const isFull = tag === 'SPACE' && ((blocks && freeBlocks < 16) || (inodes && freeInodes < 4));
+    const { sizeBytes, freeBytes, blockBytes, freeInodes = Infinity } = space;
+    const isFull = (sizeBytes > 0 && freeBytes < 16 * blockBytes) || freeInodes < 4;
     return isFull ? [{ fault: 'full', subject: first }] : [];
   });
   const [, path, changed = '', content = ''] = rows.find(([tag]) => tag === 'LICENCE') ?? [];

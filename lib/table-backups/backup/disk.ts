@@ -1,5 +1,7 @@
 import { CHECK_MS, hostOf, longRunning } from '@/lib/cluster/installations/remote';
-import { shell } from '@/lib/core/commands/quote';
+import { nearestExisting } from '@/lib/core/commands/directories';
+import { parseDisk, statDisk } from '@/lib/core/commands/disk-space';
+import { quote, shell } from '@/lib/core/commands/quote';
 import { isAppError } from '@/lib/core/errors';
 import { formatBytes } from '@/lib/core/format/units';
 import { isSshFailure } from '@/lib/core/host-failures';
@@ -20,11 +22,10 @@ export interface Disk {
 
 /** Returns the disk of a directory, or of its nearest parent that exists. */
 export async function diskOf(conn: HostConnection, dir: string, signal?: AbortSignal): Promise<Disk> {
-  const command = shell`d=${dir}; while [ ! -e "$d" ]; do d=$(dirname "$d"); done; stat -f -c '%a %b %S' "$d" && stat -L -c %d "$d"`;
+  const command = `${nearestExisting(quote(dir))}; ${statDisk('"$d"')}`;
   const { stdout } = await conn.exec(command, { timeoutMs: CHECK_MS, signal, label: 'check free space' });
-  const [free = 0, total = 0, block = 0, device] = stdout.trim().split(/\s/).map(Number);
-  const reserveBytes = Math.min(2 ** 30, Math.round(total * block * 0.05));
-  return { freeBytes: free * block, reserveBytes, device: String(device) };
+  const { freeBytes = 0, sizeBytes = 0, device = '' } = parseDisk(stdout) ?? {};
+  return { freeBytes, reserveBytes: Math.min(2 ** 30, Math.round(sizeBytes * 0.05)), device };
 }
 
 /** Throws TABLE-BACKUP-SPACE unless `bytes` fit on the backup disk. */

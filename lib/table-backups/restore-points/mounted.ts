@@ -6,6 +6,7 @@ import { pathsOf } from '@/lib/cluster/installations/paths';
 import { portOwners } from '@/lib/cluster/installations/process/processes';
 import { runCheck } from '@/lib/cluster/installations/remote';
 import type { NodeArgs } from '@/lib/cluster/records/node';
+import { nearestExisting } from '@/lib/core/commands/directories';
 import { quote } from '@/lib/core/commands/quote';
 import { isAppError, refusalOf } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
@@ -20,7 +21,7 @@ const IDENTIFY = quote('cd -P "$1" 2>/dev/null || exit 0; stat -c %d:%i . && pwd
 
 /** Mounts alone do not show a link that leads out of them, or a disk that was mounted after the container started. */
 const command = (pid: number, path: string): string => `c=${containerOfProcess(pid)}; p=${quote(path)}
-d=$p; while [ ! -d "$d" ]; do d=$(dirname "$d"); done
+${nearestExisting('$p', 'directory')}
 j=$(docker container inspect "$c" 2>&1) || { printf %s "$j"; exit 0; }
 i=$(docker exec "$c" sh -c ${IDENTIFY} sh "$d" 2>&1) || { printf %s "$i"; exit 0; }
 printf '%s\\n#\\n' "$j" "$(stat -L -c %d:%i "$d")" "$i" "$(readlink -m "$(dirname "$p")")"`;

@@ -2,6 +2,7 @@
 import { posix } from 'node:path';
 import { CHECK_MS, execWhole, linesOf } from '@/lib/cluster/installations/remote';
 import { OF_FILE_SYSTEM } from '@/lib/core/commands/contents';
+import { nearestExisting } from '@/lib/core/commands/directories';
 import { shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import { visible } from '@/lib/core/show';
@@ -26,8 +27,8 @@ const report = (kind: 'closed' | 'file' | 'parent'): string[] => ['-printf', `${
 /** Prints the user, and what is closed to it at, above or below the path. Files count only if they match `pattern`. */
 const searchCommand = (path: string, pattern: string): string =>
   [
-    shell`export LC_ALL=C; id -un; p=${path}; d=$p`,
-    'while [ ! -e "$d" ]; do d=$(dirname "$d"); done',
+    shell`export LC_ALL=C; id -un; p=${path}`,
+    nearestExisting('$p'),
     shell`if [ "$d" != "$p" ] && [ -d "$d" ] && [ ! -x "$d" ]; then find -H "$d" -maxdepth 0 ${report('parent')}; exit; fi`,
     shell`find -H "$p" -maxdepth 4 ${CLOSED_DIRECTORY} -prune '(' ${OF_FILE_SYSTEM} -o ${report('closed')} ')' \\`,
     shell`  -o -type f -path ${pattern} '(' -readable -printf 'found\\t%p\\n' -o ${report('file')} ')'`,

@@ -1,4 +1,5 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
+import { parseFullMounts } from '@/lib/core/commands/disk-space';
 import { TICKS } from '@/lib/core/commands/processes';
 import { quote } from '@/lib/core/commands/quote';
 import { diagnose, diskFull, unknownErrorLines } from '@/lib/core/diagnosis/diagnose';
@@ -14,7 +15,7 @@ import { runCheck } from '../remote';
 import { type LogMark, markCommand, parseLogMarks } from './log-range';
 import { describeOwner } from './port-scan';
 import { portOwners, processOf } from './processes';
-import { fullDisksCommand, outputFiles, parseFullDisks, startOutputCommand } from './start-output';
+import { fullDisksCommand, outputFiles, startOutputCommand } from './start-output';
 
 const SHOWN_LINES = 12;
 const SHOWN_CHARS = 1500;
@@ -100,7 +101,7 @@ export async function collectEvidence(ctx: HostContext, node: NodeArgs, before?:
     ? owners.some(({ pid }) => pid !== undefined && pid !== process.pid)
     : owners.length > 0 || (before !== undefined && !hasRun);
   const output = (isPortAtFault ? lines : withoutSecondCopies(lines, node)).join('\n');
-  const fullDisks = parseFullDisks(await runCheck(ctx, fullDisksCommand(node), 'check for full disks'));
+  const fullDisks = parseFullMounts(await runCheck(ctx, fullDisksCommand(node), 'check for full disks'));
   const newer = 'newerMetadata' in Object(ctx.step.args) && ON_NEWER_METADATA;
   const [remnant] = await remnantsOn(ctx, [node]);
   return { output, owners: owners.map(describeOwner), fullDisks, remnant, ...newer };

@@ -2,11 +2,12 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
+import { parseFullMounts } from '@/lib/core/commands/disk-space';
 import { diagnose } from '@/lib/core/diagnosis/diagnose';
 import { dirForTest } from '@/lib/testing/temp-dir';
 import { logOf, pathsOf } from '../paths';
 import { markCommand, parseLogMarks } from './log-range';
-import { fullDisksCommand, outputFiles, parseFullDisks, startOutputCommand } from './start-output';
+import { fullDisksCommand, outputFiles, startOutputCommand } from './start-output';
 
 let dir: string;
 const node = () => ({ dir, role: 'datanode', alias: 'datanode1' });
@@ -90,7 +91,7 @@ describe('the full-disk check', () => {
     mkdirSync(bin, { recursive: true });
     const script = `#!/bin/sh\necho Filesystem\ncase $1 in -Pk) printf '%s\\n' "${kilobytes}";; *) printf '%s\\n' "${inodes}";; esac\n`;
     writeFileSync(join(bin, 'df'), script, { mode: 0o755 });
-    return parseFullDisks(sh(`PATH=${bin}:$PATH\n${fullDisksCommand(node())}`));
+    return parseFullMounts(sh(`PATH=${bin}:$PATH\n${fullDisksCommand(node())}`));
   }
   const roomy = '/dev/a 1000 10 990 1% /';
 
@@ -107,6 +108,6 @@ describe('the full-disk check', () => {
   });
 
   test('does not fail when directories are missing', () => {
-    expect(parseFullDisks(sh(fullDisksCommand({ ...node(), dir: '/nowhere' })))).toEqual([]);
+    expect(parseFullMounts(sh(fullDisksCommand({ ...node(), dir: '/nowhere' })))).toEqual([]);
   });
 });

@@ -1,4 +1,5 @@
 import type { InstalledAt } from '@/lib/cluster/records/node';
+import { fullMounts } from '@/lib/core/commands/disk-space';
 import { quote } from '@/lib/core/commands/quote';
 import { STARTING } from '@/lib/core/diagnosis/start-phase';
 import { errorPattern } from '@/lib/core/system-errors';
@@ -9,8 +10,6 @@ import { startClock, startMarkers } from './start-marker';
 const LINES = 60;
 /** How far back Deck looks for a process of which it knows nothing. */
 const UNKNOWN_BYTES = 64_000_000;
-/** Below this much free space a disk counts as full for logging, regardless of the space reserved for root. */
-const FULL_KB = 64;
 
 interface Node extends InstalledAt {
   role: string;
@@ -81,15 +80,5 @@ export function startOutputCommand(node: Node, { marks, startedAt }: StartEviden
 /** Returns a command that lists the mount points of a node's log and home that are out of space or inodes. */
 export function fullDisksCommand(node: Node): string {
   const { log, data } = pathsOf(node);
-  const paths = `${quote(log)} ${quote(data)}`;
-  const mount = '{$1 = $2 = $3 = $4 = $5 = ""; sub(/^ +/, ""); print "FULL " $0}';
-  return [
-    `{ df -Pk ${paths} 2>/dev/null | awk 'NR > 1 && $4 + 0 < ${FULL_KB} ${mount}'`,
-    `df -Pi ${paths} 2>/dev/null | awk 'NR > 1 && $2 + 0 > 0 && $4 + 0 == 0 ${mount}'; } | sort -u`,
-  ].join('\n');
-}
-
-/** Reads the output of `fullDisksCommand`. */
-export function parseFullDisks(output: string): string[] {
-  return output.split('\n').flatMap((line) => (line.startsWith('FULL ') ? [line.slice(5).trim()] : []));
+  return fullMounts(`${quote(log)} ${quote(data)}`);
 }

@@ -1,4 +1,5 @@
 import { listInstallContents } from '@/lib/core/commands/contents';
+import { nearestExisting } from '@/lib/core/commands/directories';
 import { userAndGroup } from '@/lib/core/commands/owner';
 import { quote } from '@/lib/core/commands/quote';
 import type { Text } from '@/lib/core/text';
@@ -85,7 +86,7 @@ export const setLimit = (user: string, item: LimitItem, value: number): string =
 
 /** Returns the command that prints the directory that keeps the user from writing to `dir`, or nothing. */
 export const closedParent = (dir: string): string =>
-  `d=${quote(dir)}; [ -w "$d" ] && [ -x "$d" ] && exit 0; while [ ! -e "$d" ]; do d=$(dirname "$d"); done; echo "$d"`;
+  `p=${quote(dir)}; [ -w "$p" ] && [ -x "$p" ] && exit 0; ${nearestExisting('$p')}; echo "$d"`;
 
 /** Returns the remedy for the directory that `closedParent` has printed. */
 export const openParent = (closed: string): Text => ({

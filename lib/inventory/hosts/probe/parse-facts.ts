@@ -1,4 +1,5 @@
 import { parseDirectories } from '@/lib/core/commands/directories';
+import { parseMountSpace } from '@/lib/core/commands/disk-space';
 import { parsePorts } from '@/lib/core/commands/ports';
 import { isServer, parseProcesses } from '@/lib/core/commands/processes';
 import { usableCores } from './cores';
@@ -104,32 +105,10 @@ const NO_DISK =
   /^(proc|sysfs|devtmpfs|devpts|cgroup2?|securityfs|debugfs|tracefs|pstore|efivarfs|squashfs|ramfs|autofs|mqueue|hugetlbfs|fuse\.lxcfs)$/;
 const NO_DATA = /^\/(dev|proc|sys|run)(\/|$)/;
 
-/** Older `df` puts a long device name on a line of its own. */
-const dfRows = (text: string) => lines(text.replace(/^(\S+)\n[ \t]+/gm, '$1 '));
-
-function parseMounts(df: string, inodes: string): HostFacts['mounts'] {
-  const inodesOf = new Map<string, { inodes: number; freeInodes: number }>();
-  for (const line of dfRows(inodes)) {
-    const match = /^(.+?)\s+(\d+)\s+\d+\s+(\d+)\s+\S+\s+(\/.*)$/.exec(line);
-    if (match?.[4] && Number(match[2]) > 0)
-      inodesOf.set(match[4], { inodes: Number(match[2]), freeInodes: Number(match[3]) });
-  }
-  return dfRows(df).flatMap((line) => {
-    const match = /^(.+?)\s+(\S+)\s+(\d+)\s+\d+\s+(\d+)\s+\S+\s+(\/.*)$/.exec(line);
-    const [, device = '', fsType = '', size, free, path = ''] = match ?? [];
-    if (!match || NO_DISK.test(fsType) || NO_DATA.test(path) || path.startsWith('/usr/local/bin/')) return [];
-    return [
-      {
-        device,
-        fsType,
-        path,
-        sizeBytes: Number(size) * 1024,
-        freeBytes: Number(free) * 1024,
-        ...inodesOf.get(path),
-      },
-    ];
-  });
-}
+const parseMounts = (sizes: string, inodes: string): HostFacts['mounts'] =>
+  parseMountSpace(sizes, inodes).filter(
+    ({ fsType, path }) => !NO_DISK.test(fsType) && !NO_DATA.test(path) && !path.startsWith('/usr/local/bin/'),
+  );
 
 function parseLimit(text: string): number | null {
   return /^\d+$/.test(text) ? Number(text) : null;

@@ -1,4 +1,5 @@
 import { describeDirectories } from '@/lib/core/commands/directories';
+import { MOUNT_INODES, MOUNT_SIZES } from '@/lib/core/commands/disk-space';
 import { listListening } from '@/lib/core/commands/ports';
 import { listProcesses } from '@/lib/core/commands/processes';
 import { CPU_LIMITS, eachCgroup } from './cores';
@@ -76,8 +77,8 @@ export function userScript(directories: string[]): string {
       'cat /etc/os-release 2>/dev/null || cat /etc/redhat-release /etc/system-release /etc/SuSE-release /etc/issue 2>/dev/null',
     ),
     section('memory', `cat /proc/meminfo; ${MEMORY_LIMIT}`),
-    section('mounts', timed('df -PkT')),
-    section('inodes', timed('df -Pi')),
+    section('mounts', timed(MOUNT_SIZES)),
+    section('inodes', timed(MOUNT_INODES)),
     section('limits', 'ulimit -S -n; ulimit -H -n'),
     section('threads', `awk '/^Max processes/{print $3; print $4}' /proc/self/limits 2>/dev/null`),
     section('logout', LOGOUT),

@@ -4,7 +4,8 @@ import { programsCommand } from '@/lib/cluster/installations/image';
 import { newPathsOf } from '@/lib/cluster/installations/new-programs';
 import { ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
 import type { InstalledAt } from '@/lib/cluster/records/node';
-import { freeKilobytes } from '@/lib/core/commands/files';
+import { nearestExisting } from '@/lib/core/commands/directories';
+import { freeKilobytes, parseFreeBytes } from '@/lib/core/commands/disk-space';
 import { requireVisible } from '@/lib/core/commands/hidden-path';
 import { quote } from '@/lib/core/commands/quote';
 
@@ -38,10 +39,10 @@ const sizeLine = (item: BackupItem) => `printf '%s ' ${item.kind}; ${bytesOfPart
 
 /** Inspects the backup directory, or its nearest existing parent. */
 const baseLines = (dir: string, baseDir: string) => [
-  `echo "@@base"; echo looked; b=${quote(baseDir)}; while [ ! -d "$b" ]; do b=$(dirname "$b"); done`,
-  '[ -w "$b" ] && [ -x "$b" ] && echo writable',
-  `[ "$(stat -c %d "$b")" = "$(stat -c %d ${quote(dir)})" ] && echo same`,
-  `echo "@@basefree"; LC_ALL=C df -Pk -- "$b" | awk 'NR==2{print $4}'`,
+  `echo "@@base"; echo looked; ${nearestExisting(quote(baseDir), 'directory')}`,
+  '[ -w "$d" ] && [ -x "$d" ] && echo writable',
+  `[ "$(stat -c %d "$d")" = "$(stat -c %d ${quote(dir)})" ] && echo same`,
+  `echo "@@basefree"; ${freeKilobytes('"$d"')}`,
 ];
 
 const printIfThere = (path: string): string =>
@@ -55,7 +56,7 @@ export function inspectCommand(at: InstalledAt, backup?: BackupAhead): string {
   const { oldMarker } = newPathsOf(dir);
   return [
     'echo "@@arch"; uname -m',
-    `echo "@@free"; ${freeKilobytes(dir)}`,
+    `echo "@@free"; ${freeKilobytes(quote(dir))}`,
     ...(backup ? ['echo "@@backup"', ...backup.items.map(sizeLine)] : []),
     ...(backup?.baseDir ? baseLines(dir, backup.baseDir) : []),
     `echo "@@tools"; for t in ${tools.join(' ')}; do command -v $t >/dev/null || echo $t; done`,
@@ -78,11 +79,6 @@ function sections(output: string): Map<string, string> {
   return found;
 }
 
-function bytesOf(text: string | undefined): number | undefined {
-  const kilobytes = text?.trim();
-  return kilobytes && /^\d+$/.test(kilobytes) ? Number(kilobytes) * 1024 : undefined;
-}
-
 /** Sums the `kind bytes` lines of one kind, or of all kinds if none is given. */
 function sumOf(lines: string[], kind: string): number {
   const sizes = lines.map((line) => line.split(' ')).filter(([of]) => kind === '' || of === kind);
@@ -93,8 +89,8 @@ function sumOf(lines: string[], kind: string): number {
 export function parseInspection(output: string): Inspection {
   const at = sections(output);
   const lines = (name: string) => (at.get(name) ?? '').split('\n').filter(Boolean);
-  const free = bytesOf(at.get('free'));
-  const baseFree = bytesOf(at.get('basefree'));
+  const free = parseFreeBytes(at.get('free'));
+  const baseFree = parseFreeBytes(at.get('basefree'));
   const [backup, base] = ['backup', 'base'].map((name) => (at.has(name) ? lines(name) : undefined));
   const hash = /^[0-9a-f]{64}/.exec(at.get('hash') ?? '')?.[0];
   const [marker, oldMarker, licence, arch] = ['marker', 'before', 'licence', 'arch'].map((name) =>

@@ -1,0 +1,64 @@
+// biome-ignore-all lint/style/noRestrictedImports: the commands are tested in a real shell.
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, statfsSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { afterAll, expect, test } from 'vitest';
+import { nearestExisting } from './directories';
+import {
+  freeKilobytes,
+  parseDisk,
+  parseFreeBytes,
+  parseFreeBytesOrZero,
+  parseSpace,
+  statDisk,
+  statSpace,
+} from './disk-space';
+import { quote } from './quote';
+
+const dir = mkdtempSync(`${tmpdir()}/it's 磁盘-`);
+afterAll(() => rmSync(dir, { recursive: true }));
+
+const sh = (command: string) => spawnSync('sh', ['-c', command], { encoding: 'utf8' });
+
+test('df and stat report the space that is available to the user, in bytes', () => {
+  const { blocks, bavail, bsize } = statfsSync(dir);
+  const disk = parseDisk(sh(statDisk(quote(dir))).stdout);
+  expect(disk).toMatchObject({ device: String(statSync(dir).dev), sizeBytes: blocks * bsize });
+  // Other tests write to the same disk.
+  for (const free of [disk?.freeBytes, parseFreeBytes(sh(freeKilobytes(quote(dir))).stdout)])
+    expect(Math.abs(Number(free) - bavail * bsize)).toBeLessThan(2 ** 30);
+});
+
+test('the blocks that are reserved for root are neither used nor free', () => {
+  expect(parseSpace('4096 100 30 25 50 7\n')).toEqual({
+    sizeBytes: 100 * 4096,
+    usedBytes: 70 * 4096,
+    freeBytes: 25 * 4096,
+    blockBytes: 4096,
+    freeInodes: 7,
+  });
+});
+
+test('a link is measured where it leads, and a file system without inodes is not out of them', () => {
+  symlinkSync('/proc', `${dir}/link`);
+  expect(parseDisk(sh(statDisk(quote(`${dir}/link`))).stdout)).toMatchObject({
+    device: String(statSync('/proc').dev),
+    freeInodes: undefined,
+  });
+});
+
+test('the space at a missing path is unknown', () => {
+  const missing = quote(`${dir}/missing`);
+  const df = sh(freeKilobytes(missing));
+  expect([df.status, parseFreeBytes(df.stdout), parseFreeBytesOrZero(df.stdout)]).toEqual([0, undefined, 0]);
+  expect(sh(statDisk(missing)).status).toBe(1);
+  expect(parseDisk(sh(`{ ${statDisk(missing)}; } 2>&1`).stdout)).toBeUndefined();
+  expect(parseSpace(sh(`${statSpace(missing)} 2>&1`).stdout)).toBeUndefined();
+});
+
+test('the nearest existing path may be a file, unless a directory is required', () => {
+  writeFileSync(`${dir}/file`, '');
+  const path = quote(`${dir}/file/a/b`);
+  expect(sh(`${nearestExisting(path)}; printf %s "$d"`).stdout).toBe(`${dir}/file`);
+  expect(sh(`${nearestExisting(path, 'directory')}; printf %s "$d"`).stdout).toBe(dir);
+});
