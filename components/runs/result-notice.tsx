@@ -8,7 +8,7 @@ import { useShortList } from '@/components/ui/short-list';
 import { grouped } from '@/lib/core/format/exact';
 import { fetchJson } from '@/lib/core/http/fetch-json';
 import { useT } from '@/lib/core/i18n/client';
-import type { RunResult } from '@/lib/entry/pages/run-result/types';
+import type { RunResult } from '@/lib/runs/result';
 import { tablePath } from '@/lib/workspace/data/address';
 
 /** Shows where a drop's partitions are. The page supplies it, because it opens a restore. */

@@ -9,7 +9,7 @@ import { Notice } from '@/components/ui/notice';
 import type { HostVersion } from '@/lib/cluster/rollout/lanes';
 import type { RunLayout } from '@/lib/cluster/rollout/run-layout';
 import { useT } from '@/lib/core/i18n/client';
-import type { RunResult } from '@/lib/entry/pages/run-result/types';
+import type { RunResult } from '@/lib/runs/result';
 import type { RunView } from '@/lib/runs/view';
 import type { Undo } from '@/lib/safety/rewind/undo';
 import { InterruptedNotice } from './interrupted-notice';

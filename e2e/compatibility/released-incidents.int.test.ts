@@ -11,7 +11,7 @@ import { resumeOperation } from '@/lib/change-control/start';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { keyOf } from '@/lib/core/finding';
-import { resultOfRun } from '@/lib/entry/pages/run-result/result';
+import { resultOfRun } from '@/lib/entry/pages/run-result';
 import { db } from '@/lib/platform/db/client';
 import * as preflight from '@/lib/runs/preflight';
 import { getRunView } from '@/lib/runs/queries';

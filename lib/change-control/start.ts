@@ -1,7 +1,6 @@
 import 'server-only';
 import { isAppError } from '@/lib/core/errors';
 import { forbids } from '@/lib/core/finding';
-import type { RunKind } from '@/lib/core/run-kind';
 import type { Text } from '@/lib/core/text';
 import { forRole } from '@/lib/core/unconfirmed';
 import type { Consent, Review } from '@/lib/operations/operation';
@@ -11,6 +10,7 @@ import type { Actor } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { Kind } from '@/lib/registry/kinds';
 import { auditRefused } from '@/lib/runs/create';
+import type { RunKind } from '@/lib/state/operation-table';
 import { freezeAt } from './calendar';
 import { controlFindings, controlOf, estimateMs, needsApproval } from './control';
 import { frozen } from './errors';

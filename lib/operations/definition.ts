@@ -2,13 +2,12 @@
 import type { z } from 'zod';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { Finding } from '@/lib/core/finding';
-import type { RunKind } from '@/lib/core/run-kind';
 import type { Text } from '@/lib/core/text';
 import type { Actor } from '@/lib/platform/audit/write';
 import type { Tx } from '@/lib/platform/db/client';
+import type { RunDeclaration } from '@/lib/runs/declaration';
 import type { PlanSummary } from '@/lib/runs/outline-view';
 import type { PlanStage } from '@/lib/runs/plan';
-import type { RunPolicy } from '@/lib/runs/policy';
 import type { NextConfig } from '@/lib/safety/work-review/later-starts';
 import type { OperationName } from '@/lib/state/operation-table';
 import type { ClusterState } from '@/lib/state/types';
@@ -43,12 +42,13 @@ export interface Prerequisites {
  * An operation on a cluster. `I` is the input, `F` the gathered facts, and `S` what is shown beside the findings
  * and plan.
  */
-export interface Operation<I extends Asked, F, S = undefined> {
+export interface Operation<I extends Asked, F, S = undefined> extends RunDeclaration {
   /** Its row in the operation table, if that is not `kind`. */
   name?: OperationName;
-  /** Kind of its runs. */
-  kind: RunKind;
-  policy: RunPolicy;
+  /** For the API reference, the manual and `deck run NAME --help`. `notes` explains the input's fields. */
+  help: { summary: Text; notes?: string };
+  /** A typical input, without the cluster. Words in capitals stand for ids. A test parses it. */
+  example: { [Field in keyof I]?: unknown };
   input: z.ZodType<I>;
   title(it: Case<I, F>): Text;
   /** Queries the cluster, hosts and database. Read-only. A failure to respond is recorded as a fact, not thrown. */

@@ -8,20 +8,21 @@ import { startStages } from '@/lib/cluster/rollout/start-stages';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { actionFor, withPlanTime } from '@/lib/runs/registry';
+import { operationTable } from '@/lib/state/operation-table';
 import { clusterContext } from '@/lib/testing/case';
 import { hosts } from '@/lib/testing/hosts';
 import { planOf } from '@/lib/testing/runs/plans';
 import { sampleArgs } from '@/lib/testing/sample-args';
 import { allActions } from './actions';
-import { operations } from './kinds';
+import { declarations, operations } from './kinds';
 import { registerOperations } from './register';
 
 registerOperations();
 
 const EXPORTS_ONE = /^export const \w+(: (Action|Operation)<| = \w+Action\b)/m;
 
-test('every exported action is in lib/registry/actions.ts, and every operation in lib/registry/kinds.ts', async () => {
-  const files = ['lib/cluster', 'lib/operations', 'lib/table-backups']
+test('every exported action is declared, and every operation is in lib/registry/kinds.ts', async () => {
+  const files = ['lib/cluster', 'lib/operations', 'lib/table-backups', 'lib/old-data']
     .flatMap((dir) => readdirSync(dir, { recursive: true }).map((file) => `${dir}/${file}`))
     .filter((file) => /(?<!\.test)\.ts$/.test(file) && EXPORTS_ONE.test(readFileSync(file, 'utf8')));
   const names = allActions.map(({ name }) => name);
@@ -30,13 +31,19 @@ test('every exported action is in lib/registry/actions.ts, and every operation i
   for (const file of files) {
     for (const [name, value] of Object.entries(await import(path.resolve(file)))) {
       const exported = Object(value);
-      if (exported.impact && !names.includes(exported.name)) missing.push(`actions.ts: ${name} of ${file}`);
+      if (exported.impact && !names.includes(exported.name))
+        missing.push(`an operation's actions: ${name} of ${file}`);
       if (exported.gatherFacts && !listed.includes(value)) missing.push(`kinds.ts: ${name} of ${file}`);
     }
   }
   expect(files.length).toBeGreaterThan(50);
   expect(missing).toEqual([]);
   expect(names.filter((name, at) => names.indexOf(name) !== at)).toEqual([]);
+});
+
+test('every row of the operation table has one declaration', () => {
+  const names = declarations.map((each) => ('name' in each ? each.name : each.kind));
+  expect(names.sort()).toEqual(Object.keys(operationTable).sort());
 });
 
 test.each(Object.values(knownSteps))('lib/cluster can read the arguments of $name', ({ name, args }) => {

@@ -9,6 +9,7 @@ import { downtimeFindings } from '@/lib/operations/review/downtime';
 import { outlookOf } from '@/lib/operations/review/outlook';
 import { summaryOf } from '@/lib/operations/review/summary';
 import { operate } from '@/lib/operations/start-stop/operation';
+import { registerDeclaration } from '@/lib/runs/declaration';
 import type { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { registerAction } from '@/lib/runs/registry';
@@ -19,9 +20,11 @@ import { hosts } from '@/lib/testing/hosts';
 import { decideNodes } from '@/lib/testing/nodes';
 import { knownCluster } from '@/lib/testing/operations/known';
 import { allActions } from './actions';
+import { declarations } from './kinds';
 
 beforeAll(() => {
   for (const action of allActions) registerAction(action);
+  for (const declaration of declarations) registerDeclaration(declaration);
 });
 
 const spec = defaultHaSpec(hosts(3));

@@ -11,6 +11,7 @@ import { endChecks } from '@/lib/operations/review/end-checks';
 import { outlookOf } from '@/lib/operations/review/outlook';
 import { summaryOf } from '@/lib/operations/review/summary';
 import { targetOf } from '@/lib/operations/review/target';
+import { registerDeclaration } from '@/lib/runs/declaration';
 import type { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { registerAction } from '@/lib/runs/registry';
@@ -21,9 +22,11 @@ import { hosts } from '@/lib/testing/hosts';
 import { decideNodes } from '@/lib/testing/nodes';
 import { knownCluster } from '@/lib/testing/operations/known';
 import { allActions } from './actions';
+import { declarations } from './kinds';
 
 beforeAll(() => {
   for (const action of allActions) registerAction(action);
+  for (const declaration of declarations) registerDeclaration(declaration);
 });
 
 const three = defaultHaSpec(hosts(3));

@@ -31,11 +31,13 @@ import { repairReplicas } from '@/lib/operations/replicas/repair';
 import { rescan } from '@/lib/operations/rescan/operation';
 import { services } from '@/lib/operations/services/operation';
 import { operate } from '@/lib/operations/start-stop/operation';
+import { takeOverRuns } from '@/lib/operations/take-over/plan';
 import { continueUpgrade } from '@/lib/operations/upgrade/continue';
 import { end } from '@/lib/operations/upgrade/end';
 import { finalize } from '@/lib/operations/upgrade/finalize';
 import { upgrade } from '@/lib/operations/upgrade/operation';
 import { rollback } from '@/lib/operations/upgrade/rollback';
+import type { RunDeclaration } from '@/lib/runs/declaration';
 import { deletePoint } from '@/lib/table-backups/backup/delete';
 import { tableBackup } from '@/lib/table-backups/backup/operation';
 import { recoverController } from '@/lib/table-backups/controller-recovery/operation';
@@ -111,6 +113,13 @@ export const operations = {
   'upgrade-finalize': finalize,
   'upgrade-end': end,
 };
+
+/** Every kind of run, including those that no page requests as an operation. */
+export const declarations: RunDeclaration[] = [
+  ...Object.values(operations),
+  backup('scheduled'),
+  takeOverRuns,
+];
 
 export type Kind = keyof typeof operations;
 export type InputOf<K extends Kind> =

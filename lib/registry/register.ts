@@ -3,25 +3,21 @@ import { observeNodes } from '@/lib/cluster/rollout/observe-nodes';
 import { registerReaders } from '@/lib/cluster/state/unfinished';
 import { onAccessChange } from '@/lib/inventory/hosts/access-changes';
 import { fitMeasured } from '@/lib/operations/deploy/unmeasured';
-import { backup } from '@/lib/operations/metadata-backup/operation';
-import { takeOverPolicy } from '@/lib/operations/take-over/plan';
+import { registerDeclaration } from '@/lib/runs/declaration';
 import { registerGuard, reserveGuard } from '@/lib/runs/guards';
-import { registerPolicy } from '@/lib/runs/policy';
 import { registerAction } from '@/lib/runs/registry';
 import { registerRule } from '@/lib/runs/rules';
 import { registerUndo } from '@/lib/runs/undo-advice';
 import { registerNodeObserver } from '@/lib/runs/watch';
 import { undoOf } from '@/lib/safety/rewind/undo';
 import { allActions } from './actions';
-import { operations } from './kinds';
+import { declarations } from './kinds';
 import { guards, readers, rules } from './safety-order';
 
-/** Registers every operation's actions, run policies and guards with the engine. */
+/** Registers every operation's actions, declarations and guards with the engine. */
 export function registerOperations(): void {
   for (const action of allActions) registerAction(action);
-  for (const { kind, policy } of [...Object.values(operations), backup('scheduled')])
-    registerPolicy(kind, policy);
-  registerPolicy('take-over', takeOverPolicy);
+  for (const declaration of declarations) registerDeclaration(declaration);
   registerUndo(undoOf);
   registerNodeObserver(observeNodes);
   registerReaders(readers);

@@ -1,9 +1,8 @@
 import 'server-only';
 import { type AppError, isAppError } from '@/lib/core/errors';
-import type { RunKind } from '@/lib/core/run-kind';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
-import { laneOf } from '@/lib/state/operation-table';
+import { laneOf, type RunKind } from '@/lib/state/operation-table';
 import { acceptedDetails } from './accepted';
 import { activeError, isUniqueViolation, requireNoOverlap, runNotFound } from './conflict';
 import { nudgeEngine } from './engine';

@@ -1,10 +1,10 @@
 import 'server-only';
 import { roleTooLow } from '@/lib/core/access';
 import { AppError, isAppError } from '@/lib/core/errors';
-import type { RunKind } from '@/lib/core/run-kind';
 import { singleton } from '@/lib/core/singleton';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
+import type { RunKind } from '@/lib/state/operation-table';
 import type { Plan, PlanStep } from './plan';
 import { planSteps } from './plan-schema';
 import { policyOf, type RunPolicy } from './policy';

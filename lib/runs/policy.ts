@@ -1,5 +1,5 @@
-import type { RunKind } from '@/lib/core/run-kind';
 import { singleton } from '@/lib/core/singleton';
+import type { RunKind } from '@/lib/state/operation-table';
 import type { Plan } from './plan';
 import type { RunError } from './view';
 

@@ -1,9 +1,9 @@
 import 'server-only';
 import { withRemedies } from '@/lib/core/remedies/remedies';
-import type { RunKind } from '@/lib/core/run-kind';
 import { joinTexts, type Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
 import type { Run, RunStep } from '@/lib/platform/db/generated/client';
+import type { RunKind } from '@/lib/state/operation-table';
 import { mayAbandon } from './abandon';
 import { runNotFound } from './conflict';
 import { livePlans, liveStep } from './live';

@@ -1,6 +1,6 @@
 import type { CheckName } from '@/lib/core/cannot-tell';
-import type { RunKind } from '@/lib/core/run-kind';
 import type { Text } from '@/lib/core/text';
+import type { RunKind } from '@/lib/state/operation-table';
 
 export const runStatuses = [
   'queued',

@@ -4,9 +4,9 @@ import { standaloneSpec } from '@/lib/core/topology/standalone';
 import { hosts } from '@/lib/testing/hosts';
 import { refusalsOf, skippedHosts } from './allowed';
 import { soundState } from './layout';
-import { operationTable } from './operation-table';
+import { operationTable, type UnfinishedKind } from './operation-table';
 import { withStopped } from './transitions';
-import type { ClusterState, HostState, StoppedRun, Unfinished, UnfinishedKind } from './types';
+import type { ClusterState, HostState, StoppedRun, Unfinished } from './types';
 import { waysOn } from './ways-on';
 
 const sound = soundState(defaultHaSpec(hosts(3)));

@@ -1,10 +1,27 @@
 // What each operation requires of a cluster's state. Reviews, the engine and the advice all read this table.
-import type { RunKind, RunLane } from '@/lib/core/run-kind';
 import type { LayoutCapabilities } from '@/lib/core/topology/roles';
-import type { UnfinishedKind } from './types';
 
-/** The last three create runs of another operation's kind. */
-export type OperationName = RunKind | 'continue-upgrade' | 'server-move-backup' | 'server-move-restore';
+export type UnfinishedKind =
+  /** Verified but not finalized, so its backup must still fit the cluster. */
+  | 'open-upgrade'
+  | 'upgrade'
+  | 'rollback'
+  /** A move or a change of controllers, after which a controller could start without its metadata. */
+  | 'node-change'
+  /** The same, in a rehearsal of high availability. */
+  | 'rehearsal'
+  | 'restore'
+  | 'rebuild'
+  | 'recovery'
+  | 'destroy'
+  /** Any other run that stopped partway. It blocks nothing. */
+  | 'run';
+
+/**
+ * Which runs of a cluster may be active together. An `exclusive` run is alone. One `background` run, such as a long backup, may overlap with one `urgent` run,
+ * which only starts nodes. One `auxiliary` run, which never uses the nodes, may overlap with any of them. The database enforces it.
+ */
+export type RunLane = 'exclusive' | 'background' | 'urgent' | 'auxiliary';
 
 export interface OperationRow {
   /**
@@ -42,7 +59,7 @@ const restarts = { ...needs, starts: true } as const;
 const inBackground = { ...tolerates, lane: 'background' } as const;
 const onTables = { ...inBackground, needsLeader: true } as const;
 
-export const operationTable: Record<OperationName, OperationRow> = {
+export const operationTable = {
   // These check their hosts themselves.
   deploy: { during: NOTHING, ...tolerates, starts: true },
   'take-over': { during: NOTHING, ...tolerates },
@@ -119,7 +136,15 @@ export const operationTable: Record<OperationName, OperationRow> = {
   destroy: { during: [...ANY_CHANGE, 'destroy'], ...tolerates },
   'destroy-revert': { during: [...ANY_CHANGE, 'destroy'], ...tolerates },
   'destroy-finalize': { during: [...ANY_CHANGE, 'destroy'], ...tolerates },
-};
+} satisfies Record<string, OperationRow>;
+
+export type OperationName = keyof typeof operationTable;
+
+/** The kinds of runs. They are stored with each run, so none may be renamed. Three operations create runs of another's kind. */
+export type RunKind = Exclude<
+  OperationName,
+  'continue-upgrade' | 'server-move-backup' | 'server-move-restore'
+>;
 
 /** For a stored run whose kind this version does not know. */
 const STRICTEST: OperationRow = { during: NOTHING, ...restarts, noContainers: true };

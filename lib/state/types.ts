@@ -1,9 +1,9 @@
 // The one value that describes a cluster's state. Times are in ms since 1970.
 import type { CannotTell } from '@/lib/core/cannot-tell';
-import type { RunKind } from '@/lib/core/run-kind';
 import type { Text } from '@/lib/core/text';
 import type { Placement } from '@/lib/core/topology/replicas';
 import type { NodeSpec } from '@/lib/core/topology/spec';
+import type { RunKind, UnfinishedKind } from './operation-table';
 
 export type Answer = 'yes' | 'no' | 'unknown';
 
@@ -108,22 +108,6 @@ export interface ReplicaGroup {
   holders: string[];
   chunks: number;
 }
-
-export type UnfinishedKind =
-  /** Verified but not finalized, so its backup must still fit the cluster. */
-  | 'open-upgrade'
-  | 'upgrade'
-  | 'rollback'
-  /** A move or a change of controllers, after which a controller could start without its metadata. */
-  | 'node-change'
-  /** The same, in a rehearsal of high availability. */
-  | 'rehearsal'
-  | 'restore'
-  | 'rebuild'
-  | 'recovery'
-  | 'destroy'
-  /** Any other run that stopped partway. It blocks nothing. */
-  | 'run';
 
 export interface StoppedRun {
   id: string;

@@ -5,7 +5,7 @@ import { RunPage } from '@/components/runs/run-page';
 import { DroppedPartitions } from '@/components/table-backups/restore/dropped-partitions';
 import { runLayout } from '@/lib/cluster/rollout/run-layout';
 import { hasRole, type RoleName } from '@/lib/core/roles';
-import { resultOfRun } from '@/lib/entry/pages/run-result/result';
+import { resultOfRun } from '@/lib/entry/pages/run-result';
 import { wayBack } from '@/lib/old-data/drop/way-back';
 import { runVersions } from '@/lib/operations/upgrade/run-versions';
 import { getRunPlan, getRunView } from '@/lib/runs/queries';

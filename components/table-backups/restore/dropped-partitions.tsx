@@ -6,7 +6,7 @@ import { lazily } from '@/components/ui/lazily';
 import { useShortList } from '@/components/ui/short-list';
 import { useT } from '@/lib/core/i18n/client';
 import { counted } from '@/lib/core/text';
-import type { RestoreOffer, WayBack } from '@/lib/old-data/drop/way-back';
+import type { RestoreOffer, WayBack } from '@/lib/runs/result';
 
 const RestoreDialog = lazily(() => import('./restore-dialog'));
 

@@ -1,8 +1,7 @@
-import type { RunKind } from '@/lib/core/run-kind';
 import { db } from '@/lib/platform/db/client';
 import { json } from '@/lib/runs/store';
 import { storedPlan } from '@/lib/runs/stored-plan';
-import { laneOf } from '@/lib/state/operation-table';
+import { laneOf, type RunKind } from '@/lib/state/operation-table';
 import { after, audit, type Day, inTurn, MINUTE_MS } from './day.ts';
 
 const KINDS: [RunKind, en: string, zh: string][] = [

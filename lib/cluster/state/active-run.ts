@@ -1,11 +1,11 @@
 // Describes the active run in the terms of the cluster's state.
 import 'server-only';
-import type { RunKind } from '@/lib/core/run-kind';
 import type { Tx } from '@/lib/platform/db/client';
 import { activeRuns } from '@/lib/runs/active-runs';
 import { type Footprint, footprintOf, isLong } from '@/lib/runs/footprint';
 import { interruptibleFrom } from '@/lib/runs/pause-points';
 import { storedHeading } from '@/lib/runs/stored-plan';
+import type { RunKind } from '@/lib/state/operation-table';
 import type { ActiveRun, ClusterState } from '@/lib/state/types';
 
 type Layout = Pick<ClusterState, 'clusterId' | 'hosts' | 'nodes'>;

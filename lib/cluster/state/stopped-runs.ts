@@ -1,5 +1,4 @@
 import 'server-only';
-import type { RunKind } from '@/lib/core/run-kind';
 import { db } from '@/lib/platform/db/client';
 import { isAbandoned } from '@/lib/runs/abandon';
 import { footprintOf } from '@/lib/runs/footprint';
@@ -9,6 +8,7 @@ import { isResumable } from '@/lib/runs/resumable';
 import { storedHeading } from '@/lib/runs/stored-plan';
 import { isDone, resumableStatuses } from '@/lib/runs/transitions';
 import type { RunError } from '@/lib/runs/view';
+import type { RunKind } from '@/lib/state/operation-table';
 import { hostsToStart } from '@/lib/state/refusals/holds';
 import type { ClusterState, OperationRequest, StoppedRun, Unfinished } from '@/lib/state/types';
 import { requestOf, scopeOfSteps } from './planned';

@@ -1,10 +1,10 @@
 // Finds a cluster's unfinished operations. Each operation knows its own runs, so it registers a reader.
 import 'server-only';
-import type { RunKind } from '@/lib/core/run-kind';
 import { singleton } from '@/lib/core/singleton';
 import { db } from '@/lib/platform/db/client';
 import { policyOf, resumableAfter } from '@/lib/runs/policy';
 import { activeStatuses } from '@/lib/runs/transitions';
+import type { RunKind } from '@/lib/state/operation-table';
 import type { ClusterState, Unfinished } from '@/lib/state/types';
 import { activeRunOf } from './active-run';
 import { describeRun, isStopped, restOfRestart } from './stopped-runs';

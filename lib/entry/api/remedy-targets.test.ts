@@ -13,7 +13,7 @@ import { openApiDocument } from './openapi';
 
 /** These texts never reach a script. */
 const CONSOLE_ONLY =
-  /\.test\.|testing\/|generated|identity\/sign-in|workspace\/query|monitoring\/logs|pages\/run-result/;
+  /\.test\.|testing\/|generated|identity\/sign-in|workspace\/query|monitoring\/logs|runs\/result\.ts/;
 const CONSOLE_ONLY_TEXT = /Sign-in settings|“New token”|“Source: automatic”|^Existing data is not moved/;
 /** The remedies in these files get their targets by alert rule or by code. */
 const IN_BROWSER = /^alerts\/checks\/|certificate-trust|config-signatures|syslog\/advice/;
@@ -23,7 +23,7 @@ const DESCRIPTION =
   /(?:(?:finding\.\w+|AppError|\.log|\.gap|\.push)\([^{};]*|\b(?:message|why|back): )\{[^{}]*$/;
 /** Other texts that mention a page, and are no remedies. */
 const NOTICE =
-  /^(Second approval is off|The package (file )?\$|Deck deleted nothing|The last replica check|Before the restore)/;
+  /^(Second approval is off|The package (file )?\$|Deck deleted nothing|The last replica check|Before the restore|The Upgrade page shows whether)/;
 
 const files = sourcesExcept(CONSOLE_ONLY);
 

@@ -5,8 +5,8 @@ import { readArguments } from '@/lib/entry/cli/commands/arguments';
 import { resolve } from '@/lib/entry/cli/commands/resolve';
 import type { Kind } from '@/lib/registry/kinds';
 import type { StepAction } from '@/lib/state/answers';
+import operationHelp from '../cli/help/operations.generated.json';
 import { jsonSchema } from './json-schema';
-import { operationExamples } from './routes/operation-examples';
 import { inputOf } from './routes/operations';
 import { commandOf } from './step-command';
 
@@ -19,7 +19,7 @@ function pasted(step: StepAction) {
 }
 
 test.each([
-  ...Object.entries(operationExamples),
+  ...Object.entries(operationHelp).map(([name, { example }]) => [name, example]),
   ['start', { aliases: ['a,b', ' c', '[d'] }],
   ['start', { aliases: undefined }],
 ] as [Kind, Record<string, unknown>][])(

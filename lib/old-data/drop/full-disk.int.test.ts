@@ -4,7 +4,7 @@ import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { examineIntent } from '@/lib/change-control/subject';
 import { isHazard } from '@/lib/core/finding';
 import { showRun } from '@/lib/entry/cli/client/lists/runs';
-import { resultOfRun } from '@/lib/entry/pages/run-result/result';
+import { resultOfRun } from '@/lib/entry/pages/run-result';
 import { examineWhole, review, startExamined } from '@/lib/operations/operation';
 import { db } from '@/lib/platform/db/client';
 import * as scratch from '@/lib/protocols/dolphindb/scratch-scheme';

@@ -8,6 +8,7 @@ import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { db } from '@/lib/platform/db/client';
 import { stepsOf } from '@/lib/runs/find-steps';
 import type { Plan } from '@/lib/runs/plan';
+import type { RestoreOffer, WayBack } from '@/lib/runs/result';
 import { MAX_PARTITIONS } from '@/lib/table-backups/restore/input';
 import { chunksDroppedBy } from '@/lib/table-backups/restore-points/dropped-chunks';
 import { readManifest } from '@/lib/table-backups/restore-points/files';
@@ -22,21 +23,6 @@ const READ_MS = 8000;
 /** What a table's newest backups do not hold, older ones hardly will. */
 const READS_PER_TABLE = 3;
 const NAMED = 5;
-
-/** The input of one `table-restore`. */
-export interface RestoreOffer {
-  pointId: string;
-  database: string;
-  table: string;
-  partitions: string[];
-}
-
-export interface WayBack {
-  text: Text;
-  restores: RestoreOffer[];
-  /** The dropped partitions that no restore point was found for. */
-  notHeld: { table: string; partitions: string[] }[];
-}
 
 type Dropped = DropArgs['tables'][number]['chunks'][number] & { table: string };
 

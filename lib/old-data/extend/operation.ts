@@ -6,6 +6,7 @@ import type { Case, Operation } from '@/lib/operations/operation';
 import { configValue } from '@/lib/protocols/dolphindb/dynamic-config';
 import { serverWallClock } from '@/lib/protocols/dolphindb/server-log';
 import { timeLevels } from '@/lib/protocols/dolphindb/time-levels';
+import { to } from '@/lib/runs/result';
 import { clusterStep, MINUTE, stage } from '@/lib/runs/steps';
 import { DatabasePath, onAnyNode, type Standing, standingFindings, standingOf } from '../database-change';
 import { addTimePartitions } from './add-partitions';
@@ -40,6 +41,32 @@ const adding = { en: 'Add the time partitions', zh: '添加时间分区' };
 export const extendPartitions: Operation<Input, Facts, ExtendShown> = {
   kind: 'extend-partitions',
   policy: { effect: 'none', resumeAfter: ['none', 'start-stop', 'files'] },
+  help: {
+    summary: { en: 'Add time partitions to a database', zh: '为数据库添加时间分区' },
+    notes:
+      '`until` is the last day that must have partitions, by default a year from the node’s date. One run adds at most 10,000 partitions to each time level.',
+  },
+  example: { database: 'dfs://market', until: '2031-12-31' },
+  outcome: {
+    changes: {
+      en: 'The database’s scheme gets more time partitions. No data moves.',
+      zh: '为数据库的分区方案添加时间分区，不会移动任何数据。',
+    },
+    back: {
+      en: 'The new partitions stay in the scheme. They take no space while they are empty.',
+      zh: '新分区会一直保留在分区方案中，没有数据时不占用空间。',
+    },
+  },
+  clientEffect: {
+    impact: 'some',
+    text: {
+      en: 'No node stops. Writers and subscriptions must call loadTable again to use the new partitions.',
+      zh: '不会停止任何节点。写入程序和订阅须重新执行 loadTable 才能使用新分区。',
+    },
+  },
+  result: { text: { en: 'The partition scheme is extended.', zh: '分区方案已扩展。' }, links: [to.tables] },
+  family: 'none',
+  actions: [addTimePartitions],
   input: Input,
   title: ({ input: { database } }) => ({
     en: `Extend the time partitions of ${database}`,

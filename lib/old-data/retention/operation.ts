@@ -7,6 +7,7 @@ import type { DatedDatabase } from '@/lib/cluster/time-partitions/types';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { Operation } from '@/lib/operations/operation';
+import { to } from '@/lib/runs/result';
 import { clusterStage, MINUTE } from '@/lib/runs/steps';
 import { DatabasePath, onAnyNode, standingFindings, standingOf } from '../database-change';
 import { amountOf } from '../loss/amounts';
@@ -66,6 +67,26 @@ const setting = { en: 'Set the retention and read it back', zh: '设置保留时
 export const setRetention: Operation<Input, Facts, RetentionShown | undefined> = {
   kind: 'set-retention',
   policy: { effect: 'none', resumeAfter: ['none', 'start-stop', 'files'] },
+  help: {
+    summary: { en: 'Set how long a database keeps its data', zh: '设置数据库的数据保留时间' },
+    notes:
+      'Give `days` or `hours`. The cold age and the dimension stay as they are. A first or shorter retention deletes data, and so does a longer one that reaches old partitions which DolphinDB has overlooked. These need the administrator role, and the path of `database` as the word.',
+  },
+  example: { database: 'dfs://market', days: 365 },
+  outcome: {
+    changes: {
+      en: 'The database gets a new retention. DolphinDB deletes its partitions as they pass it.',
+      zh: '修改数据库的保留时间，DolphinDB 会删除到期的分区。',
+    },
+    back: {
+      en: 'You can set another retention, but not remove it. Deleted partitions come back only from a backup.',
+      zh: '保留时间可以再次修改，但不能取消。已删除的分区只能从备份恢复。',
+    },
+  },
+  clientEffect: 'from-plan',
+  result: { text: { en: 'The retention policy is set.', zh: '数据保留策略已设置。' }, links: [to.tables] },
+  family: 'none',
+  actions: [setRetentionPolicy],
   input: Input,
   title({ input }) {
     const hours = hoursOf(input);

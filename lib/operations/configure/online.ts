@@ -11,10 +11,13 @@ import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { show } from '@/lib/core/show';
 import { counted, type Text } from '@/lib/core/text';
+import { to } from '@/lib/runs/result';
 import { stage } from '@/lib/runs/steps';
 import type { Case, Operation } from '../operation';
 import { onlineErrors } from './online-errors';
 import { onlineStep } from './plan';
+import { describeRevision } from './record-revision';
+import { setOnlineAction } from './set-online';
 
 const Input = z.object({
   clusterId: z.string().max(100),
@@ -65,6 +68,31 @@ function titleOf(it: It): Text {
 export const setOnline: Operation<z.infer<typeof Input>, Finding[]> = {
   kind: 'set-online',
   policy: { effect: 'change', resumeAfter: ['none'] },
+  help: {
+    summary: {
+      en: 'Set a parameter on running nodes without changing files',
+      zh: '在线设置参数，不修改文件',
+    },
+  },
+  example: { aliases: ['datanode1', 'datanode2'], name: 'maxMemSize', value: '32' },
+  outcome: {
+    changes: {
+      en: 'The value changes on running nodes. No file changes.',
+      zh: '修改运行中节点的取值，不改动文件。',
+    },
+    back: {
+      en: 'Set the old value again. A restart returns to the value in the config file.',
+      zh: '重新设置为原值。重启后恢复为配置文件中的取值。',
+    },
+  },
+  clientEffect: 'from-plan',
+  result: {
+    text: { en: 'The running nodes use the new value.', zh: '运行中的节点已使用新值。' },
+    links: [to.revisions],
+    describe: describeRevision,
+  },
+  family: 'configure',
+  actions: [setOnlineAction],
   input: Input,
   title: titleOf,
   async gatherFacts(cluster, input) {

@@ -23,11 +23,14 @@ import { finding } from '@/lib/core/make-finding';
 import { counted } from '@/lib/core/text';
 import { usedDirectories } from '@/lib/operations/shared/used-directories';
 import { db } from '@/lib/platform/db/client';
+import { to } from '@/lib/runs/result';
 import type { Case, Operation } from '../operation';
+import { configureActions } from './actions';
 import { holdsOwnData, moveOffers } from './changed-paths';
 import { lossyLines, overriddenFindings, unresolvedMasks } from './findings';
 import { safeOffers } from './live-offers';
 import { type DocumentChange, type FileChange, onlineStages, writeStages } from './plan';
+import { describeRevision } from './record-revision';
 import { gatherRestartFacts, type RestartFacts, restartOf } from './restart';
 import { ChangeInput } from './schemas';
 import { identityRefusal } from './server-identity';
@@ -237,6 +240,30 @@ function plan({ facts, ...it }: It) {
 export const configure: Operation<ConfigChange, Facts, ConfigReview> = {
   kind: 'configure',
   policy: { effect: 'change', resumeAfter: ['none', 'start-stop', 'files'] },
+  help: {
+    summary: { en: 'Change parameters in config files', zh: '修改配置文件中的参数' },
+    notes:
+      'Get the config files from `/clusters/{clusterId}/config`, which returns a `hash` for each file. For each file that you change, send its `key`, the whole new `text`, and its `hash` as `baseHash`. Parameters of data and compute nodes are in `cluster.cfg`. If you send `***` for a secret, its current value is not changed. With `restart: "rolling"`, the run restarts the affected nodes one at a time. With `online: true`, the run also sets values on running nodes where DolphinDB allows that. With `online: "auto"`, it skips the values that a node cannot take safely. A standalone server has only `dolphindb.cfg:ALIAS`, and `restart: "rolling"` restarts it with downtime.',
+  },
+  example: {
+    documents: [{ key: 'cluster.cfg', text: 'maxMemSize=32\nworkerNum=8\n', baseHash: '0'.repeat(64) }],
+    restart: 'rolling',
+  },
+  outcome: {
+    changes: { en: 'The configuration is saved as a new revision.', zh: '配置保存为新的修订。' },
+    back: {
+      en: 'Revert to the previous revision. Nodes that have loaded the change may need a restart.',
+      zh: '恢复到上一个修订。已加载本次变更的节点可能需要重启。',
+    },
+  },
+  clientEffect: 'from-plan',
+  result: {
+    text: { en: 'The configuration is saved.', zh: '配置已保存。' },
+    links: [to.revisions],
+    describe: describeRevision,
+  },
+  family: 'configure',
+  actions: configureActions,
   input: ChangeInput,
   title: ({ cluster: { name }, facts: { number } }) => ({
     en: `Configure ${name}: revision ${number}`,

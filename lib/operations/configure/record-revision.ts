@@ -1,6 +1,8 @@
 import { RecordRevisionArgs } from '@/lib/cluster/revisions/args';
 import { shell } from '@/lib/core/commands/quote';
+import { db } from '@/lib/platform/db/client';
 import type { Action } from '@/lib/runs/action';
+import { type DescribeResult, to } from '@/lib/runs/result';
 
 /** Makes a revision the cluster's current one, and marks the nodes that need a restart. */
 export const recordRevision: Action<RecordRevisionArgs> = {
@@ -28,4 +30,17 @@ export const recordRevision: Action<RecordRevisionArgs> = {
         zh: `本次修改将在 ${waiting.join('、')} 重启后生效`,
       });
   },
+};
+
+export const describeRevision: DescribeResult = async ({ id, clusterId }) => {
+  const revision = await db().configRevision.findFirst({
+    where: { clusterId, runId: id, status: 'applied' },
+    select: { number: true },
+  });
+  if (!revision) return undefined;
+  const { number } = revision;
+  return {
+    text: { en: `The change is saved as revision ${number}.`, zh: `变更已保存为修订 ${number}。` },
+    links: [{ path: `${to.revisions.path}/${number}`, label: { en: 'Open the revision', zh: '查看修订' } }],
+  };
 };

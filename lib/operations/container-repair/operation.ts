@@ -6,9 +6,11 @@ import type { ConfigChange } from '@/lib/core/config/document';
 import { findingOf } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
+import { to } from '@/lib/runs/result';
 import { inspectContainers } from '@/lib/safety/next-start/containers/inspect';
 import { type Facts as ConfigFacts, configure, gatherConfigFacts } from '../configure/operation';
 import type { Case, Operation } from '../operation';
+import { copyContainerData, mountContainerData } from './actions';
 import { repairFindings } from './findings';
 import { type Occupied, withMovedPaths } from './moves';
 import { repairStages } from './plan';
@@ -80,6 +82,25 @@ function validate(it: Case<Input, Facts>): Finding[] {
 export const containerRepair: Operation<Input, Facts> = {
   kind: 'container-repair',
   policy: { effect: 'change', resumeAfter: ['none', 'start-stop', 'files'] },
+  help: {
+    summary: {
+      en: 'Move node data from inside containers to their hosts',
+      zh: '将容器内的节点数据移到主机上',
+    },
+    notes: 'Stops the affected nodes for the copy. A parameter whose path cannot be mounted gets a new path.',
+  },
+  example: {},
+  outcome: {
+    changes: {
+      en: 'Data moves from inside the containers to their hosts, and the containers are replaced.',
+      zh: '将容器内的数据移到主机上，并替换容器。',
+    },
+    back: { en: 'Deck does not move the data back.', zh: 'Deck 不会将数据移回容器。' },
+  },
+  clientEffect: 'from-plan',
+  result: { text: { en: 'The containers are repaired.', zh: '容器已修复。' }, links: [to.overview] },
+  family: 'startStop',
+  actions: [copyContainerData, mountContainerData],
   input: Input,
   title: ({ cluster: { name } }) => ({
     en: `Move the data of ${name} out of its containers`,

@@ -4,6 +4,7 @@ import { consoleAccount, requestedPassword } from '@/lib/cluster/records/console
 import { nodesIn } from '@/lib/cluster/records/layout';
 import { lintDraft } from '@/lib/cluster/records/lint-draft';
 import { PASSWORD, passwordRule } from '@/lib/cluster/records/password';
+import { misnamedIn } from '@/lib/cluster/records/reported-versions';
 import { type ResolvedCluster, resolveLayout } from '@/lib/cluster/records/resolve-cluster';
 import { newestApplied } from '@/lib/cluster/revisions/store';
 import { findingOf } from '@/lib/core/errors';
@@ -13,17 +14,32 @@ import { EVERYWHERE } from '@/lib/inventory/hosts/address-range';
 import { plannedPackage } from '@/lib/inventory/packages/to-plan-package';
 import { usedDirectories } from '@/lib/operations/shared/used-directories';
 import { db } from '@/lib/platform/db/client';
+import { stepsOf } from '@/lib/runs/find-steps';
+import { type DescribeResult, to } from '@/lib/runs/result';
 import type { Operation } from '../operation';
+import { loadImage, pullImage } from './bring-image';
+import { checkEngine } from './check-engine';
+import { checkHost } from './check-host';
+import { comparePackages } from './compare-packages';
 import { configFindings } from './config-findings';
+import { downloadPackage } from './download-package';
 import { hostWarnings } from './host-warnings';
+import { dedicateUser, raiseLimits, scheduleBackups } from './options/actions';
 import { type Choice, chooseOptions } from './options/choose';
 import { noServices } from './options/no-services';
 import { DeployOptions, type OptionState } from './options/schema';
 import { withOptionStages } from './options/stages';
 import { storeOptions } from './options/store';
+import { placeLicence } from './place-licence';
 import { type DeployInput, deployStages } from './plan';
+import { setPassword } from './set-password';
 import { unmeasuredFindings } from './unmeasured';
+import { unpackPackage } from './unpack-package';
+import { uploadPackage } from './upload-package';
+import { verifyCluster } from './verify-cluster';
 import { wizardSteps } from './wizard-steps';
+import { writeConfig } from './write-config';
+import { writeProject } from './write-project';
 
 const Input = z.object({
   clusterId: z.string().max(100),
@@ -87,10 +103,59 @@ async function findingsOf({ id, spec }: ResolvedCluster, until: Input['until']):
   return findings;
 }
 
+/** The wizard can deploy in several runs. */
+const describe: DescribeResult = async ({ clusterId, plan }) => {
+  const isDraft = (await db().cluster.count({ where: { id: clusterId, deployedAt: null } })) > 0;
+  if (!isDraft)
+    return misnamedIn(clusterId, stepsOf(plan, verifyCluster, { skipInvalid: true })[0]?.args.version);
+  return {
+    text: { en: 'This part of the deployment is done.', zh: '这部分部署已完成。' },
+    links: [to.wizard],
+  };
+};
+
 /** Deploys a draft, fully or up to a wizard step. Completed steps are skipped. */
 export const deploy: Operation<Input, Facts, Shown> = {
   kind: 'deploy',
   policy: { effect: 'change', resumeAfter: ['none'] },
+  help: {
+    summary: { en: 'Deploy a draft', zh: '部署草稿' },
+    notes:
+      '`until` names the last step of the deployment to run: `download`, `licence`, `configuration` or `start`. Set `password` to replace DolphinDB’s default admin password.',
+  },
+  example: { until: 'start' },
+  outcome: {
+    changes: { en: 'DolphinDB’s files are installed on the hosts.', zh: '在主机上安装 DolphinDB 的文件。' },
+    back: {
+      en: 'An administrator can destroy the cluster, also a half-deployed one.',
+      zh: '管理员可以销毁该集群，未部署完成的集群也可销毁。',
+    },
+  },
+  clientEffect: 'from-plan',
+  result: {
+    text: { en: 'DolphinDB is deployed.', zh: 'DolphinDB 已部署。' },
+    links: [to.overview, to.query],
+    describe,
+  },
+  family: 'configure',
+  actions: [
+    checkHost,
+    uploadPackage,
+    downloadPackage,
+    comparePackages,
+    unpackPackage,
+    placeLicence,
+    writeConfig,
+    checkEngine,
+    pullImage,
+    loadImage,
+    writeProject,
+    setPassword,
+    verifyCluster,
+    dedicateUser,
+    raiseLimits,
+    scheduleBackups,
+  ],
   input: Input,
   title: ({ cluster: { name } }) => ({ en: `Deploy ${name}`, zh: `部署 ${name}` }),
   async gatherFacts(cluster, { until, password, options, recommended }) {

@@ -4,6 +4,8 @@ import { typeName } from '@/lib/cluster/records/typed-name';
 import { digestOf } from '@/lib/core/digest';
 import { forbids } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
+import { permanent } from '@/lib/operations/review/words';
+import { to } from '@/lib/runs/result';
 import { MINUTE, stageOf, stepOn } from '@/lib/runs/steps';
 import { type Deletion, deleteCommand, deleteUnused, proveUnused } from '@/lib/safety/deletion/delete-unused';
 import type { Operation } from '../operation';
@@ -47,6 +49,22 @@ export const deleteAside = hostAction<AsideArgs>({
 export const finalizeDestroy: Operation<DestroyInput, Inspected<AsideArgs>, Listed> = {
   kind: 'destroy-finalize',
   policy: destroyPolicy,
+  help: {
+    summary: { en: 'Delete the files of a destroyed cluster', zh: '删除已销毁集群的文件' },
+    notes: 'Needs the administrator role.',
+  },
+  example: {},
+  outcome: {
+    changes: { en: 'The files that were set aside are deleted.', zh: '删除已移开的文件。' },
+    back: permanent,
+  },
+  clientEffect: 'from-plan',
+  result: {
+    text: { en: 'The files that were set aside are deleted.', zh: '移走的文件已删除。' },
+    links: [to.remains],
+  },
+  family: 'destroy',
+  actions: [deleteAside],
   input: DestroyInput,
   title: ({ cluster: { name } }) => ({ en: `Delete the files of ${name}`, zh: `删除 ${name} 的文件` }),
   async gatherFacts({ id }, input) {

@@ -7,6 +7,7 @@ import { stillStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
 import { forbids } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
+import { to } from '@/lib/runs/result';
 import { MINUTE, stageOf, stepOn } from '@/lib/runs/steps';
 import type { Case, Operation } from '../operation';
 import { removeUnit } from '../services/units';
@@ -15,7 +16,7 @@ import { nothingAside } from './findings';
 import { DestroyInput, listedOf } from './inspect';
 import { type Listed, listText, totalOf } from './listed';
 import { destroyPolicy } from './policy';
-import { destroyedName, formerCluster, recordStage } from './record';
+import { destroyedName, formerCluster, recordDestroy, recordStage } from './record';
 import { setAside } from './set-aside';
 
 /** Stops only the installations with this cluster's marker: a later cluster may have the others' paths and ports. */
@@ -38,6 +39,31 @@ function stopping({ cluster, facts: { hosts, was } }: Case<DestroyInput, Destroy
 export const destroy: Operation<DestroyInput, DestroyFacts, Listed> = {
   kind: 'destroy',
   policy: destroyPolicy,
+  help: {
+    summary: {
+      en: 'Stop a cluster that Deck deployed, remove its services and set its files aside',
+      zh: '销毁 Deck 部署的集群：停止节点、移除服务并移走文件',
+    },
+    notes: 'Needs the administrator role. The cluster keeps its id, and is renamed to NAME-destroyed-ID.',
+  },
+  example: {},
+  outcome: {
+    changes: {
+      en: 'The nodes stop, their services are removed, and their files are set aside.',
+      zh: '停止节点，移除系统服务，并移开其文件。',
+    },
+    back: {
+      en: 'You can bring the cluster back until you delete its files.',
+      zh: '删除文件之前，可以撤销销毁。',
+    },
+  },
+  clientEffect: 'from-plan',
+  result: {
+    text: { en: 'DolphinDB is stopped and removed from use.', zh: 'DolphinDB 已停止并下线。' },
+    links: [to.remains],
+  },
+  family: 'destroy',
+  actions: [recordDestroy, setAside],
   input: DestroyInput,
   title: ({ cluster: { name } }) => ({ en: `Destroy ${name}`, zh: `销毁 ${name}` }),
   gatherFacts: gatherDestroyFacts,

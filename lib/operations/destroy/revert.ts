@@ -9,6 +9,7 @@ import { type Finding, forbids } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { db } from '@/lib/platform/db/client';
 import type { HostContext } from '@/lib/runs/action';
+import { to } from '@/lib/runs/result';
 import { MINUTE, stageOf, stepOn } from '@/lib/runs/steps';
 import { findUses, listUses } from '@/lib/safety/deletion/find-uses';
 import type { Operation } from '../operation';
@@ -112,6 +113,28 @@ const tooLate = finding.error('DESTROY-FINAL', {
 export const revertDestroy: Operation<DestroyInput, Facts, Listed> = {
   kind: 'destroy-revert',
   policy: destroyPolicy,
+  help: {
+    summary: {
+      en: 'Put back the files and services of a destroyed cluster',
+      zh: '恢复已销毁集群的文件和服务',
+    },
+    notes: 'Needs the administrator role.',
+  },
+  example: {},
+  outcome: {
+    changes: {
+      en: 'The files and services are put back. Start the nodes afterwards.',
+      zh: '放回文件并恢复系统服务。完成后请启动节点。',
+    },
+    back: { en: 'Destroy the cluster again.', zh: '再次销毁该集群。' },
+  },
+  clientEffect: 'from-plan',
+  result: {
+    text: { en: 'The files that were set aside are back in place.', zh: '移走的文件已放回原处。' },
+    links: [to.overview],
+  },
+  family: 'destroy',
+  actions: [putBack],
   input: DestroyInput,
   title: ({ cluster: { name } }) => ({ en: `Bring ${name} back`, zh: `撤销销毁 ${name}` }),
   async gatherFacts(cluster, input) {

@@ -22,6 +22,7 @@ import { addVolume as addOnline } from '@/lib/protocols/dolphindb/volumes';
 import type { Action, HostContext } from '@/lib/runs/action';
 import { calledOn } from '@/lib/runs/log-words';
 import type { PlanStage } from '@/lib/runs/plan';
+import { to } from '@/lib/runs/result';
 import { MINUTE, stage, stepOn } from '@/lib/runs/steps';
 import { withVolumes } from '@/lib/safety/next-start/added-volumes';
 import { updateUnits } from '@/lib/safety/next-start/learn';
@@ -142,6 +143,32 @@ function plan(it: Case<Input, Facts>): PlanStage[] {
 export const addVolume: Operation<Input, Facts> = {
   kind: 'add-volume',
   policy: { effect: 'change', resumeAfter: ['none', 'start-stop', 'files'] },
+  help: {
+    summary: { en: 'Add a volume to a data node', zh: '为数据节点添加数据卷' },
+    notes: '`path` is a new or empty directory on the host of the node `alias`.',
+  },
+  example: { alias: 'datanode1', path: '/disk2/datanode1' },
+  outcome: {
+    changes: {
+      en: 'The node gets another volume for new chunks.',
+      zh: '为节点增加一个数据卷，用于存放新的 chunk。',
+    },
+    back: {
+      en: 'Once the volume holds chunks, you can move it but not remove it.',
+      zh: '数据卷存有 chunk 后，只能迁移，不能移除。',
+    },
+  },
+  clientEffect: 'from-plan',
+  result: {
+    text: { en: 'The volume is added.', zh: '存储卷已添加。' },
+    advice: {
+      en: 'To move existing data to it, balance the node’s volumes.',
+      zh: '如需将已有数据迁入该卷，请平衡该节点的存储卷。',
+    },
+    links: [to.overview],
+  },
+  family: 'disks',
+  actions: [attachVolume, createVolume],
   input: Input,
   title: ({ cluster: { name }, input: { alias, path } }) => ({
     en: `Add the volume ${path} to ${alias} (${name})`,

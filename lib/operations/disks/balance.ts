@@ -20,6 +20,7 @@ import { counted } from '@/lib/core/text';
 import { hasColdVolumes } from '@/lib/core/topology/replicas';
 import { holdsData, holdsMetadata } from '@/lib/core/topology/roles';
 import type { Case, Operation } from '@/lib/operations/operation';
+import { copying } from '@/lib/operations/review/words';
 import { recoveryFailures, recoveryTasks } from '@/lib/protocols/dolphindb/chunks';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { coldAmong } from '@/lib/protocols/dolphindb/read-only-chunks';
@@ -27,6 +28,7 @@ import { type LocalChunk, listChunks, localChunks } from '@/lib/protocols/dolphi
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { balanceWithinNode, type VolumeMove } from '@/lib/protocols/dolphindb/volumes';
 import type { Action } from '@/lib/runs/action';
+import { to } from '@/lib/runs/result';
 import { clusterStage, MINUTE } from '@/lib/runs/steps';
 import { noVolumes } from './findings';
 import { type Blocked, blockedBy, nodeNamed } from './storage';
@@ -145,7 +147,7 @@ async function gatherFacts(cluster: ResolvedCluster, { alias, olderThanDays }: I
     if (
       olderThanDays === undefined ||
       !isDdbError(error, 'DDB-ERROR') ||
-      !/argument\(s\)/.test(error.text.en)
+      !/argument\(s\)/.test(error.detail.seen ?? '')
     )
       throw error;
   });
@@ -184,6 +186,22 @@ function validate({ facts, input: { alias } }: Case<Input, Facts>): Finding[] {
 export const balanceVolumes: Operation<Input, Facts> = {
   kind: 'balance-volumes',
   policy: { effect: 'none', resumeAfter: ['none', 'start-stop'] },
+  help: {
+    summary: { en: 'Even out the volumes of a data node', zh: '均衡数据节点的各数据卷' },
+    notes: 'Chunks written in the last `olderThanDays` days stay. The server’s default is 7.',
+  },
+  example: { alias: 'datanode1' },
+  outcome: {
+    changes: { en: 'Chunks move between the node’s volumes.', zh: '在节点的数据卷之间迁移 chunk。' },
+    back: {
+      en: 'None is needed. If you cancel, DolphinDB still finishes the moves.',
+      zh: '无需回退。即使取消任务，DolphinDB 也会完成迁移。',
+    },
+  },
+  clientEffect: copying,
+  result: { text: { en: 'The volumes are balanced.', zh: '存储卷已平衡。' }, links: [to.overview] },
+  family: 'replicas',
+  actions: [balanceChunks],
   input: Input,
   title: ({ cluster: { name }, input: { alias } }) => ({
     en: `Even out the volumes of ${alias} (${name})`,

@@ -13,6 +13,7 @@ import { finding } from '@/lib/core/make-finding';
 import type { Locale, Text } from '@/lib/core/text';
 import type { Operation } from '@/lib/operations/operation';
 import type { HostContext } from '@/lib/runs/action';
+import { to } from '@/lib/runs/result';
 import { MINUTE, stage, stepOn } from '@/lib/runs/steps';
 import {
   type Deletion,
@@ -205,6 +206,25 @@ export function finalizeFindings(open: Inspected[]): Finding[] {
 export const finalizeDirectoryMove: Operation<z.infer<typeof Input>, Inspected[]> = {
   kind: 'move-directory-finalize',
   policy: { effect: 'change', resumeAfter: ['none', 'start-stop', 'files'] },
+  help: {
+    summary: { en: 'Delete the old copies of moved directories', zh: '删除已迁移目录的旧副本' },
+    notes: '`alias` limits this to one node, and `move` to the move with that id, as “Still open” prints it.',
+  },
+  example: { alias: 'datanode1' },
+  outcome: {
+    changes: { en: 'The old copies of moved directories are deleted.', zh: '删除目录迁移留下的旧数据。' },
+    back: {
+      en: 'This cannot be undone, but you can still move a directory back.',
+      zh: '无法撤销，但仍可将目录迁回。',
+    },
+  },
+  clientEffect: 'from-plan',
+  result: {
+    text: { en: 'The old copy of the directory is deleted.', zh: '旧目录已删除。' },
+    links: [to.overview],
+  },
+  family: 'disks',
+  actions: [deleteOldDirectory],
   input: Input,
   title: ({ cluster: { name } }) => ({
     en: `Finalize the directory moves of ${name}`,

@@ -11,12 +11,14 @@ import { configure } from '@/lib/operations/configure/operation';
 import { restartOf } from '@/lib/operations/configure/restart';
 import type { Case, Operation } from '@/lib/operations/operation';
 import type { PlanStage } from '@/lib/runs/plan';
+import { to } from '@/lib/runs/result';
 import { MINUTE, type Plannable, stage, stepOn } from '@/lib/runs/steps';
 import { changeFindings } from './config-change';
 import { noLiveCopy } from './copy-findings';
 import { keepLinks, noRsync } from './findings';
 import { type MoveFacts, MoveInput, type MoveShown, moveFacts } from './move-facts';
 import { copyFiles, inspectMove, moveFiles } from './move-files';
+import { restoreLinks } from './restore-links';
 
 type It = Case<MoveInput, MoveFacts>;
 
@@ -97,6 +99,36 @@ function plan(it: It): PlanStage[] {
 export const moveDirectory: Operation<MoveInput, MoveFacts, MoveShown | undefined> = {
   kind: 'move-directory',
   policy: { effect: 'change', resumeAfter: ['none', 'start-stop', 'files'] },
+  help: {
+    summary: {
+      en: 'Move a volume, or a metadata or redo directory',
+      zh: '迁移数据卷、元数据目录或重做日志目录',
+    },
+    notes:
+      '`parameter` defaults to `volumes`. `from` chooses among several volumes. The node stops for the final pass, or for the whole copy if its host has no rsync.',
+  },
+  example: { alias: 'datanode1', parameter: 'volumes', to: '/disk2/datanode1' },
+  outcome: {
+    changes: {
+      en: 'A directory and its parameter get a new path.',
+      zh: '将目录迁移到新路径，并修改相应参数。',
+    },
+    back: {
+      en: 'Move the directory back. The old copy stays until you finalize the move.',
+      zh: '可将目录再迁回。确认完成之前，旧数据一直保留。',
+    },
+  },
+  clientEffect: 'from-plan',
+  result: {
+    text: { en: 'The directory has moved.', zh: '目录已迁移。' },
+    advice: {
+      en: 'The old copy uses disk space until you finalize the move.',
+      zh: '确认完成迁移之前，旧目录仍占用磁盘空间。',
+    },
+    links: [to.overview],
+  },
+  family: 'disks',
+  actions: [copyFiles, inspectMove, moveFiles, restoreLinks],
   input: MoveInput,
   title: ({ cluster: { name }, input: { alias, to } }) => ({
     en: `Move a directory of ${alias} to ${to} (${name})`,

@@ -7,6 +7,7 @@ import { saying } from '@/lib/core/input/rule';
 import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
 import { about as auditSubject, writeAudit } from '@/lib/platform/audit/write';
+import { to } from '@/lib/runs/result';
 import { MINUTE, stage } from '@/lib/runs/steps';
 import type { Case, Operation } from '../operation';
 import { commandFindings } from './check-commands';
@@ -116,6 +117,22 @@ export const launchCommands: Operation<Input, NodeLaunchView[], NodeLaunchView[]
     resumeAfter: [],
   },
   shellAccess: true,
+  help: {
+    summary: { en: 'Set start and stop commands', zh: '设置启停命令' },
+    notes:
+      'Each entry of `nodes` replaces what is stored for that controller or agent. `accepted` takes the keys of the questions in the review’s `details`. The token needs the operator role on all clusters.',
+  },
+  example: {
+    nodes: [{ alias: 'agent1', commands: { start: '/opt/ops/agent start', stop: '/opt/ops/agent stop' } }],
+  },
+  outcome: {
+    changes: { en: 'Deck stores how to start and stop these nodes.', zh: 'Deck 保存这些节点的启停方式。' },
+    back: { en: 'Edit or clear the commands.', zh: '修改或清空这些命令。' },
+  },
+  clientEffect: 'from-plan',
+  result: { text: { en: 'The launch commands are saved.', zh: '启动命令已保存。' }, links: [to.services] },
+  family: 'none',
+  actions: [saveLaunchDecision],
   input: Input,
   title: ({ cluster: { name } }) => ({ en: `${title.en} (${name})`, zh: `${title.zh}（${name}）` }),
   gatherFacts: (cluster, { nodes }) =>

@@ -10,17 +10,22 @@ import { candidateTerms, commonTerms, type LicenceTerms } from '@/lib/inventory/
 import { licenceContent } from '@/lib/operations/shared/sources';
 import { operate } from '@/lib/operations/start-stop/operation';
 import { db } from '@/lib/platform/db/client';
+import { to } from '@/lib/runs/result';
 import { electionRefusals } from '@/lib/safety/skipped-hosts/findings';
 import { aliasesOn, type SkippedHost, skippedStages } from '@/lib/safety/skipped-hosts/skip';
 import type { ClusterState } from '@/lib/state/types';
 import type { Case, Operation } from '../operation';
 import { clusterLicences } from './gather-facts';
 import { inContainers, oneByOneFindings } from './image-licence';
+import { inspectLicence } from './inspect-licence';
 import { licenceStages } from './plan';
 import { type LicencePrediction, predictLicence } from './predict';
+import { recordLicence, replaceLicence } from './replace-licence';
 import { withKnownRestarts } from './restart-needed';
 import { spares } from './spares';
 import { cannotRoll, skipFindings, skippedOf } from './unreachable';
+import { updateLicences } from './update-licences';
+import { verifyLicences } from './verify-licences';
 import type { ClusterLicences } from './view';
 
 const Input = z.object({
@@ -146,6 +151,22 @@ function plan({ facts, ...it }: It) {
 export const licence: Operation<Input, Facts, Shown> = {
   kind: 'licence',
   policy: { effect: 'change', resumeAfter: ['none', 'files'], spares },
+  help: {
+    summary: { en: 'Replace the licence', zh: '更换授权许可' },
+    notes: '`licenceId` is the file name, client or id of an uploaded licence.',
+  },
+  example: { licenceId: 'dolphindb.lic', restart: 'rolling' },
+  outcome: {
+    changes: { en: 'The licence file is replaced.', zh: '替换授权许可文件。' },
+    back: {
+      en: 'Replace it again with the previous licence, while that is valid. Lower limits need a restart.',
+      zh: '在原授权许可有效期内，再次更换为原授权许可。降低授权限额需要重启。',
+    },
+  },
+  clientEffect: 'from-plan',
+  result: { text: { en: 'The licence file is replaced.', zh: '授权文件已替换。' }, links: [to.licence] },
+  family: 'licence',
+  actions: [inspectLicence, replaceLicence, updateLicences, verifyLicences, recordLicence],
   input: Input,
   title: ({ cluster: { name } }) => ({ en: `Replace the licence of ${name}`, zh: `更换 ${name} 的授权许可` }),
   gatherFacts,

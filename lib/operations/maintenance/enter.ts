@@ -12,9 +12,11 @@ import { hasMajority } from '@/lib/core/majority';
 import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
 import type { PlanStage } from '@/lib/runs/plan';
+import { to } from '@/lib/runs/result';
 import { clusterStage, MINUTE, stage, stepOn } from '@/lib/runs/steps';
 import type { Case, Operation } from '../operation';
 import { lockNodes } from './lock';
+import { recordMaintenance } from './record';
 import {
   gatherMaintenanceFacts,
   HostInput,
@@ -164,6 +166,32 @@ function plan(it: It): PlanStage[] {
 export const enterMaintenance: Operation<Input, MaintenanceFacts> = {
   kind: 'maintenance-enter',
   policy: { effect: 'start-stop', resumeAfter: ['none'] },
+  help: {
+    summary: {
+      en: 'Stop this cluster’s nodes on a host and keep them down',
+      zh: '让主机进入维护，停止本集群在其上的节点',
+    },
+    notes: 'To cover all clusters on the host, use `POST /hosts/{hostId}/maintenance`.',
+  },
+  example: { host: '10.0.0.81', hours: 2, reason: 'Kernel update' },
+  outcome: {
+    changes: {
+      en: 'The host’s nodes stay down, also after a reboot. Scheduled backups wait.',
+      zh: '该主机的节点保持停止，主机重启后也不会启动。定时备份暂缓执行。',
+    },
+    back: { en: 'Leave maintenance.', zh: '退出维护。' },
+  },
+  clientEffect: 'from-plan',
+  result: {
+    text: { en: 'The host is in maintenance.', zh: '主机已进入维护。' },
+    advice: {
+      en: 'End the maintenance when your work on the host is done.',
+      zh: '主机上的工作完成后，请结束维护。',
+    },
+    links: [to.overview],
+  },
+  family: 'startStop',
+  actions: [lockNodes, recordMaintenance],
   input: Input,
   title: (it) => maintenanceTitle('enter', scopeOf(it).nodes[0]?.address ?? it.input.host, it.cluster.name),
   // An outage of a cluster on several hosts has its own confirmation.

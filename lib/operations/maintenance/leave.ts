@@ -10,6 +10,7 @@ import { hasMajority } from '@/lib/core/majority';
 import { finding } from '@/lib/core/make-finding';
 import { isStandaloneNode } from '@/lib/core/topology/roles';
 import type { PlanStage } from '@/lib/runs/plan';
+import { to } from '@/lib/runs/result';
 import { clusterStage, MINUTE, stage, stepOn } from '@/lib/runs/steps';
 import { isOutOfReach, staysHeld } from '@/lib/state/scope';
 import type { Case, Operation } from '../operation';
@@ -156,6 +157,25 @@ function plan(it: It): PlanStage[] {
 export const leaveMaintenance: Operation<HostInput, Facts> = {
   kind: 'maintenance-leave',
   policy: { effect: 'start-stop', resumeAfter: ['none'] },
+  help: {
+    summary: {
+      en: 'Start this cluster’s nodes on a host in maintenance',
+      zh: '结束主机维护，启动本集群在其上的节点',
+    },
+    notes: 'To cover all clusters on the host, use `POST /hosts/{hostId}/maintenance`.',
+  },
+  example: { host: '10.0.0.81' },
+  outcome: {
+    changes: {
+      en: 'The host returns to service, and its alerts apply again.',
+      zh: '该主机恢复服务，其告警重新生效。',
+    },
+    back: { en: 'Enter maintenance again.', zh: '再次进入维护。' },
+  },
+  clientEffect: 'from-plan',
+  result: { text: { en: 'The host’s maintenance has ended.', zh: '主机维护已结束。' }, links: [to.overview] },
+  family: 'startStop',
+  actions: [unlockNodes],
   input: HostInput,
   title: (it) => maintenanceTitle('leave', scopeOf(it).nodes[0]?.address ?? it.input.host, it.cluster.name),
   async gatherFacts(cluster, { host }) {

@@ -9,22 +9,31 @@ import { allNodes } from '@/lib/cluster/rollout/steps';
 import { stillStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
 import { digestOf } from '@/lib/core/digest';
 import type { Finding } from '@/lib/core/finding';
+import { formatBytes } from '@/lib/core/format/units';
 import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
+import { harmless, permanent } from '@/lib/operations/review/words';
 import { db } from '@/lib/platform/db/client';
 import { isHeld } from '@/lib/platform/settings/restore-hold';
+import { type DescribeResult, to } from '@/lib/runs/result';
 import { backupSkips, electionRefusals } from '@/lib/safety/skipped-hosts/findings';
 import { aliasesOn, hostsToSkip, skippedStages } from '@/lib/safety/skipped-hosts/skip';
 import { hostNeeded } from '@/lib/state/refusals/messages';
 import type { ClusterState } from '@/lib/state/types';
 import type { Case, Operation } from '../operation';
+import { copyBackup } from './copy-backup';
+import { deleteBackup, forgetBackup } from './delete-backup';
+import { discoverBackups } from './discover-backups';
 import { deletableNow, leftBehind, neededBy, onKnownHosts, tooMany } from './disposal';
 import { backupPaths, installedVersion } from './paths';
 import { copyStage, deleteStages, type ListedBackup, verifyStage } from './plan';
+import { recordBackup } from './record-backup';
 import { TakeRequest } from './schemas';
 import { backupSettings } from './settings';
 import { type BackupOptions, backupLocations, backupStages } from './stages';
 import { getBackup } from './store';
+import { takeBackup } from './take-backup';
+import { verifyBackup } from './verify-backup';
 
 const One = z.object({ clusterId: z.string().max(64), id: z.string().max(64) });
 type One = z.infer<typeof One>;
@@ -137,6 +146,16 @@ function takeStages({ id, cluster, state, input, facts }: Case<TakeRequest, Take
   ];
 }
 
+const describe: DescribeResult = async ({ id, clusterId }) => {
+  const backup = await db().backup.findFirst({
+    where: { clusterId, runId: id },
+    select: { sizeBytes: true },
+  });
+  if (!backup) return undefined;
+  const size = formatBytes(backup.sizeBytes);
+  return { text: { en: `The metadata backup holds ${size}.`, zh: `元数据备份已完成，共 ${size}。` } };
+};
+
 /** Backs up a cluster: by stopping and restarting it, while it is already stopped, or while it runs. */
 export const backup = (kind: Kind): Operation<TakeRequest, TakeFacts> => ({
   kind: RUN_KINDS[kind],
@@ -145,6 +164,27 @@ export const backup = (kind: Kind): Operation<TakeRequest, TakeFacts> => ({
     effect: kind === 'scheduled' ? 'none' : 'start-stop',
     resumeAfter: [],
   },
+  help: {
+    summary: { en: 'Back up metadata and configuration', zh: '备份元数据和配置' },
+    notes:
+      'Set `mode` to `stop` to have Deck stop the cluster for the backup. Use `stopped` if the cluster is already stopped, or `running` to back it up while it runs. With `programs: true`, the backup includes the DolphinDB binaries.',
+  },
+  example: { mode: 'running' },
+  outcome: {
+    changes: {
+      en: 'Deck writes a backup of the metadata and configuration on the hosts.',
+      zh: 'Deck 在主机上备份元数据和配置。',
+    },
+    back: harmless,
+  },
+  clientEffect: 'from-plan',
+  result: {
+    text: { en: 'The metadata backup is complete.', zh: '元数据备份已完成。' },
+    links: [to.metadata],
+    describe,
+  },
+  family: kind === 'scheduled' ? 'none' : 'startStop',
+  actions: kind === 'scheduled' ? [] : [takeBackup, recordBackup, copyBackup, discoverBackups],
   input: TakeRequest,
   title: ({ cluster: { name } }) => ({ en: `Back up the metadata of ${name}`, zh: `备份 ${name} 的元数据` }),
   asksForOutage: ({ input }) => input.mode === 'stop',
@@ -172,6 +212,22 @@ export const verify: Operation<Verify, ListedBackup> = {
     effect: 'none',
     resumeAfter: [],
   },
+  help: {
+    summary: { en: 'Verify a metadata backup', zh: '校验元数据备份' },
+    notes: '`id` is an id from `/clusters/{clusterId}/backups`. `how: "proof"` runs a restore drill.',
+  },
+  example: { id: 'BACKUP_ID', how: 'hashes' },
+  outcome: {
+    changes: { en: 'Deck checks the backup and records the result.', zh: 'Deck 校验备份并记录结果。' },
+    back: harmless,
+  },
+  clientEffect: 'from-plan',
+  result: {
+    text: { en: 'The metadata backup matches its hashes.', zh: '元数据备份的哈希一致。' },
+    links: [to.metadata],
+  },
+  family: 'none',
+  actions: [verifyBackup],
   input: Verify,
   title: verifyTitle,
   gatherFacts: ({ id }, input) => getBackup(id, input.id),
@@ -195,6 +251,19 @@ export const remove: Operation<One, { backup: ListedBackup; needed: Finding[] }>
     effect: 'none',
     resumeAfter: [],
   },
+  help: {
+    summary: { en: 'Delete a metadata backup', zh: '删除元数据备份' },
+    notes: '`id` is an id from `/clusters/{clusterId}/backups`.',
+  },
+  example: { id: 'BACKUP_ID' },
+  outcome: {
+    changes: { en: 'The backup is removed from the hosts.', zh: '从主机上移除该备份。' },
+    back: permanent,
+  },
+  clientEffect: 'from-plan',
+  result: { text: { en: 'The metadata backup is deleted.', zh: '元数据备份已删除。' }, links: [to.metadata] },
+  family: 'none',
+  actions: [deleteBackup, forgetBackup],
   input: One,
   title: ({ cluster: { name } }) => ({ en: `Delete a backup of ${name}`, zh: `删除 ${name} 的备份` }),
   gatherFacts: async ({ id }, input) => ({

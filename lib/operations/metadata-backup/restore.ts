@@ -22,10 +22,12 @@ import { type Finding, forbids } from '@/lib/core/finding';
 import { formatBytes } from '@/lib/core/format/units';
 import { finding } from '@/lib/core/make-finding';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
+import { to } from '@/lib/runs/result';
 import type { Case, Operation } from '../operation';
 import { type BackupPaths, clusterCfgOf } from './items';
 import { linksOnlyFindings } from './links-only';
 import { backupPaths, installedVersion } from './paths';
+import { restoreBackup } from './restore-backup';
 import { rewindFindings } from './rewind-findings';
 import { backupStages, fitStage, type RestoreOptions, restoreStages } from './stages';
 import { getBackup } from './store';
@@ -201,6 +203,29 @@ function plan({ id, at, cluster, input, facts: { backup, settings, version, move
 export const restore: Operation<Input, Facts> = {
   kind: 'restore',
   policy: { effect: 'change', resumeAfter: ['none'] },
+  help: {
+    summary: { en: 'Restore metadata or configuration from a backup', zh: '从备份恢复元数据或配置' },
+    notes: '`id` is an id from `/clusters/{clusterId}/backups`.',
+  },
+  example: { id: 'BACKUP_ID', what: ['configuration'] },
+  outcome: {
+    changes: {
+      en: 'The chosen parts of the backup replace the current files.',
+      zh: '用备份中所选的部分替换当前文件。',
+    },
+    back: {
+      en: 'Deck backs up the current state first. Restore that backup to return to it.',
+      zh: 'Deck 会先备份当前状态，恢复该备份即可还原。',
+    },
+  },
+  clientEffect: 'from-plan',
+  result: {
+    text: { en: 'The files of the metadata backup are restored.', zh: '元数据备份中的文件已恢复。' },
+    advice: { en: 'Check your data before clients write again.', zh: '请在客户端恢复写入之前核对数据。' },
+    links: [to.health, to.overview],
+  },
+  family: 'metadataRestore',
+  actions: [restoreBackup],
   input: Input,
   title: ({ cluster: { name } }) => ({ en: `Restore ${name} from a backup`, zh: `从备份恢复 ${name}` }),
   async gatherFacts(cluster: ResolvedCluster, input) {

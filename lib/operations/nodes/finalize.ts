@@ -12,10 +12,12 @@ import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { counted } from '@/lib/core/text';
 import { isReached } from '@/lib/inventory/hosts/check-hosts';
+import { permanent } from '@/lib/operations/review/words';
 import { db } from '@/lib/platform/db/client';
 import { chunkState } from '@/lib/protocols/dolphindb/chunks';
 import type { Action, ActionContext, HostContext } from '@/lib/runs/action';
 import { stepsOf } from '@/lib/runs/find-steps';
+import { to } from '@/lib/runs/result';
 import { clusterStep, MINUTE, stage, stepOn } from '@/lib/runs/steps';
 import { storedPlan } from '@/lib/runs/stored-plan';
 import { type Deletion, deleteCommand, deleteUnused, proveUnused } from '@/lib/safety/deletion/delete-unused';
@@ -144,6 +146,28 @@ const Input = z.object({
 export const finalizeMoves: Operation<z.infer<typeof Input>, Facts> = {
   kind: KIND,
   policy: { effect: 'none', resumeAfter: [] },
+  help: {
+    summary: {
+      en: 'After moving nodes to other hosts, delete their data from the old hosts',
+      zh: '迁移节点后，删除原主机上的数据',
+    },
+    notes: '`alias` limits this to one node, and `from` to the old host with that address.',
+  },
+  example: { alias: 'datanode1' },
+  outcome: {
+    changes: {
+      en: 'The data that moved nodes left on their old hosts is deleted.',
+      zh: '删除迁移节点留在原主机上的数据。',
+    },
+    back: permanent,
+  },
+  clientEffect: 'from-plan',
+  result: {
+    text: { en: 'The old copies of the moved nodes are deleted.', zh: '已迁移节点的旧数据已删除。' },
+    links: [to.scaling],
+  },
+  family: 'disks',
+  actions: [deleteMoved],
   input: Input,
   title: ({ cluster: { name } }) => ({ en: `Finalize the move of ${name}`, zh: `确认完成 ${name} 的迁移` }),
   async gatherFacts(cluster, { alias, from }) {

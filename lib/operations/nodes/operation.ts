@@ -20,7 +20,9 @@ import {
 } from '@/lib/core/topology/change-nodes';
 import { changedDocuments } from '@/lib/core/topology/change-nodes-files';
 import type { NodesRestore } from '@/lib/core/topology/change-nodes-restore';
+import { to } from '@/lib/runs/result';
 import type { Case, Operation } from '../operation';
+import { nodeActions } from './actions';
 import {
   consequencesOf,
   downtimeConsequences,
@@ -33,6 +35,7 @@ import { gatherFacts, type SetupFacts } from './gather-facts';
 import { haConsequences, haFindings } from './high-availability';
 import { setupStages } from './plan';
 import { replicationFindings } from './replication-findings';
+import { describeNodeChange } from './result';
 import { homeConsequence, untouchedConsequence } from './revert-move';
 import { SetupInput } from './schemas';
 import { serverLimits } from './server-limits';
@@ -234,6 +237,30 @@ function show(it: It): Shown {
 export const nodes: Operation<SetupInput, SetupFacts, Shown> = {
   kind: 'setup',
   policy: { effect: 'change', resumeAfter: ['none', 'start-stop'] },
+  help: {
+    summary: {
+      en: 'Add, remove or move nodes, or change their ports and addresses',
+      zh: '添加、移除或迁移节点',
+    },
+    notes:
+      '`hosts` lists the hosts that join the cluster, `add` the new nodes and `remove` the aliases of nodes that leave. A node’s `host` is a name or an address. New nodes start unless `start` is false. To move a node, remove it and add it on another host with the same alias. To change its port, add it on its own host. `addresses` gives the nodes of a `host` another `address` of the same machine. `ha` enables high availability. By itself, it proposes the controllers: one on the current controller’s host, and the others on `hosts` or on the cluster’s own hosts. `undoes` is the id of an interrupted run to revert. `finishes` is the id of a halted rehearsal whose high availability stays.',
+  },
+  example: { add: [{ alias: 'computenode4', role: 'computenode', host: 'P3', port: 8804 }] },
+  outcome: {
+    changes: { en: 'The cluster’s node list changes.', zh: '修改集群的节点列表。' },
+    back: {
+      en: 'Make the opposite change on the Maintenance → Scaling page. It needs the old hosts, and has its own review.',
+      zh: '在“运维 → 扩缩容”页执行相反的变更。该变更需要原主机可用，并会另行检查。',
+    },
+  },
+  clientEffect: 'from-plan',
+  result: {
+    text: { en: 'The change of nodes is complete.', zh: '节点变更已完成。' },
+    links: [to.scaling],
+    describe: describeNodeChange,
+  },
+  family: 'nodes',
+  actions: nodeActions,
   input: SetupInput,
   title: titleOf,
   gatherFacts: async (cluster, input, state) =>

@@ -11,13 +11,15 @@ import { changedSpec, leavingNodes, type NodeChange } from '@/lib/core/topology/
 import { nodesOf } from '@/lib/core/topology/nodes';
 import { hasColdVolumes, needsSeparating, placementsOf } from '@/lib/core/topology/replicas';
 import type { NodeSpec } from '@/lib/core/topology/spec';
+import { permanent } from '@/lib/operations/review/words';
 import { damagedChunks, type LoneChunks, loneChunks, shortChunks } from '@/lib/protocols/dolphindb/chunks';
 import { clusterPerf } from '@/lib/protocols/dolphindb/perf';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
+import { to } from '@/lib/runs/result';
 import type { Operation } from '../operation';
 import { coldFindings, onOtherHosts, rewriteCold, withoutNodes } from './cold-chunks';
 import { ASK_MS } from './findings';
-import { replicasStage } from './place-replicas';
+import { placeReplicas, replicasStage } from './place-replicas';
 
 const aliasesOf = (nodes: NodeSpec[]) => nodes.map(({ alias }) => alias);
 
@@ -162,6 +164,22 @@ async function removalFindings(
 export const restoreReplicas: Operation<{ clusterId: string }, Finding[]> = {
   kind: 'restore-replicas',
   policy: { effect: 'none', resumeAfter: ['none', 'start-stop'] },
+  help: { summary: { en: 'Recreate missing replicas', zh: '补齐缺失的副本' } },
+  example: {},
+  outcome: {
+    changes: {
+      en: 'Chunks with too few replicas are copied to other data nodes.',
+      zh: '将副本不足的 chunk 复制到其他数据节点。',
+    },
+    back: permanent,
+  },
+  clientEffect: 'from-plan',
+  result: {
+    text: { en: 'The missing replicas are restored.', zh: '缺失的副本已补齐。' },
+    links: [to.replicas],
+  },
+  family: 'replicas',
+  actions: [placeReplicas],
   input: z.object({ clusterId: z.string().max(64) }),
   title: ({ cluster: { name } }) => ({
     en: `Restore missing replicas of ${name}`,

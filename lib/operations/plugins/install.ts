@@ -14,7 +14,9 @@ import { runsQueries } from '@/lib/core/topology/roles';
 import { isSameName } from '@/lib/inventory/plugins/description';
 import type { PluginFile } from '@/lib/inventory/plugins/schemas';
 import { fileGone, listPluginFiles, pluginZip } from '@/lib/inventory/plugins/store';
+import { to } from '@/lib/runs/result';
 import type { Case, Operation } from '../operation';
+import { placePluginFiles, stagePluginFiles } from './actions';
 import { pluginFindings, scriptFindings, takesEffect, unreadableFindings, withLines } from './findings';
 import { type Placement, placeStages, sendStages, targetOf } from './plan';
 
@@ -188,6 +190,29 @@ export const installPlugin: Operation<Input, Facts, string[]> = {
   kind: 'install-plugin',
   policy: { effect: 'files', resumeAfter: ['none', 'start-stop'] },
   shellAccess: true,
+  help: {
+    summary: {
+      en: 'Install an uploaded plugin, module or start-up script',
+      zh: '安装已上传的插件、模块或启动脚本',
+    },
+    notes:
+      '`fileId` is the name or id of an uploaded file. For a script, `script` names its parameter and defaults to `startup`. Without `aliases`, a script goes to all data and compute nodes, and a plugin or module goes to the controllers too. Needs the operator role on all clusters.',
+  },
+  example: { fileId: 'mysql' },
+  outcome: {
+    changes: {
+      en: 'The uploaded files are installed on the nodes’ hosts.',
+      zh: '将上传的文件安装到节点所在主机。',
+    },
+    back: {
+      en: 'Revert this installation on the Config → Plugins page.',
+      zh: '在“配置 → 插件”页撤销本次安装。',
+    },
+  },
+  clientEffect: 'from-plan',
+  result: { text: { en: 'The plugin is installed.', zh: '插件已安装。' }, links: [to.plugins] },
+  family: 'startStop',
+  actions: [stagePluginFiles, placePluginFiles],
   input: Input,
   title,
   gatherFacts,

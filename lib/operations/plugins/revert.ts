@@ -10,6 +10,7 @@ import { AppError } from '@/lib/core/errors';
 import { db } from '@/lib/platform/db/client';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { stepsOf } from '@/lib/runs/find-steps';
+import { to } from '@/lib/runs/result';
 import { storedPlan } from '@/lib/runs/stored-plan';
 import type { Operation } from '../operation';
 import { placePluginFiles, restorePluginFiles } from './actions';
@@ -101,6 +102,22 @@ export const revertPlugin: Operation<Input, Facts, string[]> = {
   kind: 'revert-plugin',
   policy: { effect: 'files', resumeAfter: ['none', 'start-stop'] },
   shellAccess: true,
+  help: {
+    summary: { en: 'Restore the files that an installation replaced', zh: '恢复安装时被替换的文件' },
+    notes: '`installRunId` is the id of an `install-plugin` run. Needs the operator role on all clusters.',
+  },
+  example: { installRunId: 'RUN_ID' },
+  outcome: {
+    changes: { en: 'The files from before the installation return.', zh: '恢复安装前的文件。' },
+    back: { en: 'Install the upload again.', zh: '重新安装该文件。' },
+  },
+  clientEffect: 'from-plan',
+  result: {
+    text: { en: 'The plugin’s installation is reverted.', zh: '插件安装已撤回。' },
+    links: [to.plugins],
+  },
+  family: 'startStop',
+  actions: [restorePluginFiles],
   input: Input,
   title: ({ cluster, facts: { name } }) => ({
     en: `Revert the installation of ${name} on ${cluster.name}`,

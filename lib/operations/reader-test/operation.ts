@@ -1,8 +1,9 @@
 import 'server-only';
 import { z } from 'zod';
-import { readerStages } from '@/lib/cluster/compatibility/readers/action';
+import { readerStages, testReaders } from '@/lib/cluster/compatibility/readers/action';
 import { findingOf } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
+import { to } from '@/lib/runs/result';
 import type { Operation } from '../operation';
 import { storageOf } from '../replicas/health/snapshot';
 import { unseenNodeFindings, unseenNodes } from '../replicas/health/unseen-nodes';
@@ -13,6 +14,25 @@ const Input = z.object({ clusterId: z.string().max(64) });
 export const readerTest: Operation<z.infer<typeof Input>, Finding[]> = {
   kind: 'test-readers',
   policy: { effect: 'none', resumeAfter: ['none', 'start-stop'] },
+  help: {
+    summary: {
+      en: 'Test how Deck reads the server’s replies, on a scratch table',
+      zh: '在临时表上测试 Deck 对服务器返回结果的解读',
+    },
+    notes: 'The result is in the compatibility report.',
+  },
+  example: {},
+  outcome: {
+    changes: { en: 'Deck creates a small scratch database.', zh: 'Deck 创建一个小型临时库。' },
+    back: { en: 'Not needed: Deck drops it again.', zh: '无需撤销，Deck 会将其删除。' },
+  },
+  clientEffect: 'from-plan',
+  result: {
+    text: { en: 'The test of Deck’s readers is complete.', zh: '读取项测试已完成。' },
+    links: [to.compatibility],
+  },
+  family: 'none',
+  actions: [testReaders],
   input: Input,
   title: ({ cluster: { name } }) => ({
     en: `Test Deck’s readers on ${name}`,

@@ -10,11 +10,16 @@ import { unseenStages } from '@/lib/operations/nodes/presence';
 import { keyed } from '@/lib/operations/nodes/steps';
 import type { Case, Operation } from '@/lib/operations/operation';
 import type { PlanStage } from '@/lib/runs/plan';
+import { to } from '@/lib/runs/result';
 import { clusterStage, MINUTE } from '@/lib/runs/steps';
 import { emptyStages, refillStages } from './data-stages';
 import { canStart, gatherFacts, othersDown, type RebuildFacts, seemingLost } from './facts';
 import { rebuildFindings } from './findings';
+import { unlistLostReplicas, verifyRefilled } from './lost-replicas';
+import { prepareHost } from './prepare-host';
 import { reinstallStages, unitStages } from './reinstall-stages';
+import { resetNode } from './reset-node';
+import { restoreConfig, restorePrograms, restoreUploads } from './restore-files';
 
 const Input = z.object({
   clusterId: z.string().max(64),
@@ -84,6 +89,33 @@ function plan({ id, cluster, facts }: Case<Input, RebuildFacts>): PlanStage[] {
 export const rebuildHost: Operation<Input, RebuildFacts, { isMissing: boolean }> = {
   kind: 'rebuild-host',
   policy: { effect: 'change', resumeAfter: ['none', 'start-stop'] },
+  help: {
+    summary: { en: 'Rebuild a host that came back without its files', zh: '重建文件已丢失的主机' },
+    notes: '`host` is its name, address or id. The other hosts keep serving.',
+  },
+  example: { host: '10.0.0.13' },
+  outcome: {
+    changes: {
+      en: 'The host gets back its installation, its services and its replicas. Its nodes keep their names.',
+      zh: '恢复该主机的安装、系统服务和副本，节点名称不变。',
+    },
+    back: {
+      en: 'No file is deleted. If the run fails, resume it or replace the server.',
+      zh: '不会删除任何文件。任务失败后，可继续执行或替换该服务器。',
+    },
+  },
+  clientEffect: 'from-plan',
+  result: { text: { en: 'The host is rebuilt.', zh: '主机已重建。' }, links: [to.overview, to.health] },
+  family: 'rebuild',
+  actions: [
+    prepareHost,
+    restorePrograms,
+    restoreUploads,
+    restoreConfig,
+    resetNode,
+    unlistLostReplicas,
+    verifyRefilled,
+  ],
   input: Input,
   title: ({ cluster: { name }, facts: { address } }) => ({
     en: `Rebuild ${address} in ${name}`,

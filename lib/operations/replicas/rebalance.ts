@@ -6,7 +6,9 @@ import { counted } from '@/lib/core/text';
 import type { Move } from '@/lib/operations/replicas/health/balance';
 import { storageOf } from '@/lib/operations/replicas/health/snapshot';
 import { BALANCED, imbalance } from '@/lib/operations/replicas/health/summary';
+import { copying } from '@/lib/operations/review/words';
 import { hasArrived } from '@/lib/protocols/dolphindb/releases';
+import { to } from '@/lib/runs/result';
 import { clusterStep, MINUTE, stage } from '@/lib/runs/steps';
 import { json } from '@/lib/runs/store';
 import { busy } from '../nodes/replicas';
@@ -125,6 +127,23 @@ function serverFindings({ version, tasks }: Planned, ha: boolean): Finding[] {
 export const rebalance: Operation<Input, RebalanceFacts, RebalanceShown | undefined> = {
   kind: 'rebalance',
   policy: { effect: 'none', resumeAfter: ['none', 'start-stop'] },
+  help: {
+    summary: { en: 'Even out the data on the data nodes', zh: '在数据节点间再平衡数据' },
+    notes:
+      '`batchSize` is the number of replicas that Deck moves in one batch. You can pause the operation between batches.',
+  },
+  example: { batchSize: 20 },
+  outcome: {
+    changes: { en: 'Replicas move between data nodes.', zh: '在数据节点之间迁移副本。' },
+    back: {
+      en: 'You can pause or cancel between batches. Replicas that have moved stay there.',
+      zh: '可在批次之间暂停或取消。已迁移的副本不会迁回。',
+    },
+  },
+  clientEffect: copying,
+  result: { text: { en: 'The rebalance is complete.', zh: '再平衡已完成。' }, links: [to.replicas] },
+  family: 'replicas',
+  actions: [moveBatch],
   input: Input,
   title: ({ cluster: { name } }) => ({
     en: `Rebalance the data nodes of ${name}`,

@@ -8,6 +8,8 @@ import { repairsOf } from '@/lib/operations/replicas/health/diagnose';
 import { storageOf } from '@/lib/operations/replicas/health/snapshot';
 import { coldExplanation, isDestructive, repairTexts } from '@/lib/operations/replicas/health/texts';
 import type { Problem, RepairKind } from '@/lib/operations/replicas/health/types';
+import { tableUsers } from '@/lib/operations/review/words';
+import { to } from '@/lib/runs/result';
 import { clusterStage, MINUTE, type Plannable, stageOf, stepOn } from '@/lib/runs/steps';
 import type { Case, Operation } from '../operation';
 import {
@@ -189,6 +191,26 @@ export const repairReplicas: Operation<RepairInput, RepairFacts, RepairShown> = 
     effect: 'none',
     resumeAfter: ['none', 'start-stop'],
   },
+  help: {
+    summary: { en: 'Repair bad replicas', zh: '修复异常副本' },
+    notes:
+      '`chunkIds` lists the chunks to repair. If the replicas of a chunk have different row counts, set `keep` to the node that has the correct replica.',
+  },
+  example: { repair: 'copy', chunkIds: ['3f2b8c1e-5a47-4d09-9e61-7c0d2a6b4f18'] },
+  outcome: {
+    changes: { en: 'The replicas of the chosen chunks are repaired.', zh: '修复所选 chunk 的副本。' },
+    back: {
+      en: 'This cannot be undone. Only a table backup can bring back what a repair overwrites.',
+      zh: '无法撤销。被修复覆盖的数据只能从库表备份恢复。',
+    },
+  },
+  clientEffect: tableUsers,
+  result: {
+    text: { en: 'The repair of the replicas is complete.', zh: '副本修复已完成。' },
+    links: [to.replicas],
+  },
+  family: 'replicas',
+  actions: [copyGoodReplicas, correctMetadata, deleteBadReplicas, reportChunks, verifyRepair, saveReplicas],
   input: RepairInput,
   title({ cluster: { name }, input }) {
     const { en, zh } = repairTexts[input.repair].name;

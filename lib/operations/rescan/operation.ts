@@ -5,6 +5,7 @@ import type { DocumentDiff } from '@/lib/cluster/revisions/types';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { versionName } from '@/lib/inventory/packages/name';
+import { to } from '@/lib/runs/result';
 import { clusterStage, MINUTE } from '@/lib/runs/steps';
 import type { Case, Operation } from '../operation';
 import { replaces } from '../take-over/owner';
@@ -82,6 +83,26 @@ export const rescan: Operation<Input, Comparison, { diffs: DocumentDiff[] }> = {
   // For administrators, because it decides where DolphinDB's password may go.
   policy: { effect: 'change', resumeAfter: ['none', 'start-stop'], role: 'administrator' },
   checksLogins: true,
+  help: {
+    summary: { en: 'Update Deck’s records after changes made by hand', zh: '手工变更后更新 Deck 的记录' },
+    notes:
+      'Follows node addresses, ports, paths, hosts and the version, and changes no node. If a host’s SSH address has changed, call `updateHost` first. For administrators only.',
+  },
+  example: {},
+  outcome: {
+    changes: {
+      en: 'Deck’s records follow what runs on the hosts.',
+      zh: '按主机上的实际情况更新 Deck 的记录。',
+    },
+    back: { en: 'Undo your changes on the hosts, and scan again.', zh: '在主机上撤销改动后重新扫描。' },
+  },
+  clientEffect: 'from-plan',
+  result: {
+    text: { en: 'Deck’s records now match the hosts.', zh: 'Deck 的记录已与主机一致。' },
+    links: [to.overview],
+  },
+  family: 'none',
+  actions: [recordScan],
   input: Input,
   title: ({ cluster: { name } }) => ({ en: `Scan ${name} again`, zh: `重新扫描 ${name}` }),
   gatherFacts: compareWithHosts,

@@ -1,7 +1,6 @@
 // How long a plan will take, judged by the cluster's earlier runs. It stays out of the plan, so no approval depends on it.
 import 'server-only';
 import { span } from '@/lib/core/format/when';
-import type { RunKind } from '@/lib/core/run-kind';
 import type { Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
 import type { ExpectedDuration } from '@/lib/runs/outline-view';
@@ -9,6 +8,7 @@ import { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
 import { WAIT_PREFIX } from '@/lib/runs/wait-store';
+import type { RunKind } from '@/lib/state/operation-table';
 
 const SEARCHED = 20;
 const COMPARED = 5;

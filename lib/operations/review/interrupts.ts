@@ -1,45 +1,15 @@
 // Who is interrupted at the worst moment of a plan.
-import type { RunKind } from '@/lib/core/run-kind';
 import type { Text } from '@/lib/core/text';
 import { holdsData, holdsMetadata, runsQueries } from '@/lib/core/topology/roles';
+import { declarationOf } from '@/lib/runs/declaration';
 import type { ClientImpact, PlanSummary } from '@/lib/runs/outline-view';
 import type { Service } from '@/lib/state/answers';
 import { isWorse } from '@/lib/state/forecast';
 import type { NodeState } from '@/lib/state/types';
 import type { Outlook } from './outlook';
-import { sentences, some } from './words';
+import { copying, sentences, some } from './words';
 
 const nobody: Text = { en: 'Nobody. No node stops.', zh: '无。不会停止任何节点。' };
-const copying: Text = {
-  en: 'Writes to a partition can fail while it is being copied, and queries may be slower.',
-  zh: '分区复制期间，对该分区的写入可能失败，查询也可能变慢。',
-};
-const tableUsers: Text = {
-  en: 'Only clients of the affected tables. No node stops.',
-  zh: '仅影响使用相关表的客户端，不会停止任何节点。',
-};
-
-/** Work on tables, which clients notice although the cluster's state stays as it is. */
-const tableWork: Partial<Record<RunKind, Text>> = {
-  rebalance: copying,
-  'balance-volumes': copying,
-  'restore-drill': {
-    en: 'No node stops, but queries and writes may be slower meanwhile.',
-    zh: '不会停止任何节点，但期间查询和写入可能变慢。',
-  },
-  'table-backup': {
-    en: 'Writers. Each batch blocks writes to its partitions, and the final stage blocks writes to the whole database. A blocked write fails with error S00002, and the client must retry it. Queries keep working.',
-    zh: '写入数据的客户端。每批备份会阻塞该批分区的写入，收尾阶段会阻塞整个数据库的写入。被阻塞的写入会报错 S00002，需由客户端重试。查询照常进行。',
-  },
-  'extend-partitions': {
-    en: 'No node stops. Writers and subscriptions must call loadTable again to use the new partitions.',
-    zh: '不会停止任何节点。写入程序和订阅须重新执行 loadTable 才能使用新分区。',
-  },
-  'repair-replicas': tableUsers,
-  'table-restore': tableUsers,
-  'drop-kept-table': tableUsers,
-  'drop-partitions': tableUsers,
-};
 
 /** Says what fails `then` that works `now`. */
 export function lossWords(now: Service, then: Service): Text | undefined {
@@ -71,9 +41,10 @@ export function lossWords(now: Service, then: Service): Text | undefined {
 type Interruption = Required<Pick<PlanSummary, 'interrupts' | 'impact'>> & Pick<PlanSummary, 'clients'>;
 
 function withoutStops({ plan, course }: Outlook): Interruption {
-  const work = tableWork[plan.kind as RunKind] ?? (course.replicates ? copying : undefined);
-  if (!work || plan.stages.length === 0) return { interrupts: nobody, impact: 'none' };
-  return { interrupts: work, impact: plan.kind === 'table-backup' ? 'writes' : 'some' };
+  const declared = declarationOf(plan.kind)?.clientEffect ?? 'from-plan';
+  const effect = declared === 'from-plan' ? course.replicates && copying : declared;
+  if (!effect || plan.stages.length === 0) return { interrupts: nobody, impact: 'none' };
+  return { interrupts: effect.text, impact: effect.impact };
 }
 
 function impactOf({ course, state, now, worst: { service } }: Outlook, away: NodeState[]): ClientImpact {
@@ -130,7 +101,7 @@ function inShort({ course, stops, state, now, worst }: Outlook, away: NodeState[
       },
     keepsWriting &&
       away.some(holdsData) && { en: 'Interrupted writes must be retried.', zh: '被中断的写入须重试。' },
-    course.replicates && copying,
+    course.replicates && copying.text,
   );
   return text.en
     ? text
@@ -160,6 +131,6 @@ function clientsOf({ course, stops, state, now, worst }: Outlook, away: NodeStat
         en: 'A write in progress may roll back if a node with one of its replicas stops, so writers must retry.',
         zh: '副本所在节点停止时，进行中的写入可能回滚，需由客户端重试。',
       },
-    course.replicates && copying,
+    course.replicates && copying.text,
   );
 }

@@ -1,13 +1,12 @@
-import type { RunKind } from '@/lib/core/run-kind';
 import type { Text } from '@/lib/core/text';
+import { declarationOf } from '@/lib/runs/declaration';
 import type { PlanSummary } from '@/lib/runs/outline-view';
 import { effectsOf } from '@/lib/runs/registry';
 import { detailsOf } from './details';
 import { whoIsInterrupted } from './interrupts';
 import { nodeOutcomes } from './node-outcomes';
-import { harmless, outcomes } from './outcomes';
 import type { Outlook } from './outlook';
-import { MAX_NAMES, sentences, some } from './words';
+import { harmless, MAX_NAMES, sentences, some } from './words';
 
 function nodeChanges({ state: { nodes }, pending, stops, starts }: Outlook): Text[] {
   const groups: [Text, string[]][] = [
@@ -31,14 +30,13 @@ export function summaryOf(outlook: Outlook, packaged?: string): PlanSummary {
   const interruption = whoIsInterrupted(outlook);
   if (plan.stages.length === 0)
     return { changes: { en: 'Nothing.', zh: '无。' }, ...interruption, back: harmless };
-  const kind = plan.kind as RunKind;
   // A stored run may have a kind that this version does not know.
-  const { changes, back } = outcomes[kind] ?? {
+  const { changes, back } = declarationOf(plan.kind)?.outcome ?? {
     changes: plan.title,
     back: { en: 'Not known.', zh: '未知。' },
   };
   return {
-    changes: sentences(changes, ...(kind === 'start' ? [] : nodeChanges(outlook))),
+    changes: sentences(changes, ...(plan.kind === 'start' ? [] : nodeChanges(outlook))),
     ...interruption,
     nodes: nodeOutcomes(outlook),
     back,

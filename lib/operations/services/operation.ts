@@ -8,6 +8,7 @@ import { nodeStep } from '@/lib/cluster/rollout/steps';
 import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
+import { to } from '@/lib/runs/result';
 import { MINUTE, stage, stageOf } from '@/lib/runs/steps';
 import type { Case, Operation } from '../operation';
 import { clusterServices, serviceNodes } from './services';
@@ -90,10 +91,77 @@ const nothing: Text = {
   zh: 'Deck 在这些主机上未找到可作为 systemd 服务运行的节点。',
 };
 
+const notes =
+  '`hostIds` lists the hosts to act on, by name, address or id. If you omit it, the operation applies to all hosts of the cluster.';
+
+const declared: Record<
+  UnitOperation,
+  Pick<Operation<Input, unknown>, 'help' | 'outcome' | 'result' | 'actions'>
+> = {
+  install: {
+    help: { summary: { en: 'Install systemd services', zh: '安装 systemd 服务' }, notes },
+    outcome: {
+      changes: { en: 'Deck installs systemd services for the nodes.', zh: 'Deck 为节点安装 systemd 服务。' },
+      back: { en: 'Remove them on the Maintenance → Services page.', zh: '在“运维 → 系统服务”页移除。' },
+    },
+    result: {
+      text: { en: 'The systemd services are installed.', zh: 'systemd 服务已安装。' },
+      links: [to.services],
+    },
+    actions: [installUnit],
+  },
+  enable: {
+    help: { summary: { en: 'Enable systemd services', zh: '启用 systemd 服务' }, notes },
+    outcome: {
+      changes: { en: 'The services will start when their host boots.', zh: '服务将随主机开机启动。' },
+      back: { en: 'Disable them on the Maintenance → Services page.', zh: '在“运维 → 系统服务”页禁用。' },
+    },
+    result: {
+      text: { en: 'The services now start at boot.', zh: '服务已设为开机自启。' },
+      links: [to.services],
+    },
+    actions: [enableUnit],
+  },
+  disable: {
+    help: { summary: { en: 'Disable systemd services', zh: '禁用 systemd 服务' }, notes },
+    outcome: {
+      changes: {
+        en: 'The services will no longer start when their host boots.',
+        zh: '服务不再随主机开机启动。',
+      },
+      back: { en: 'Enable them on the Maintenance → Services page.', zh: '在“运维 → 系统服务”页启用。' },
+    },
+    result: {
+      text: { en: 'The services no longer start at boot.', zh: '服务已取消开机自启。' },
+      links: [to.services],
+    },
+    actions: [disableUnit],
+  },
+  remove: {
+    help: { summary: { en: 'Remove systemd services', zh: '移除 systemd 服务' }, notes },
+    outcome: {
+      changes: { en: 'Deck removes its systemd services.', zh: 'Deck 移除其 systemd 服务。' },
+      back: {
+        en: 'Install them again on the Maintenance → Services page.',
+        zh: '在“运维 → 系统服务”页重新安装。',
+      },
+    },
+    result: {
+      text: { en: 'The systemd services are removed.', zh: 'systemd 服务已移除。' },
+      links: [to.services],
+    },
+    actions: [removeUnit],
+  },
+};
+
 /** Installs, enables, disables or removes the systemd units of controllers and agents; running processes are left alone. */
 export const services = (operation: UnitOperation): Operation<Input, ServicesHost[]> => ({
   kind: `services-${operation}`,
   policy: { effect: 'start-stop', resumeAfter: ['none'] },
+  ...declared[operation],
+  example: { hostIds: ['P1', 'P2'] },
+  clientEffect: 'from-plan',
+  family: 'startStop',
   input: Input,
   title({ cluster: { name }, input }) {
     const { en, zh } = verbOf(operation, input);

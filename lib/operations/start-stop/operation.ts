@@ -9,6 +9,7 @@ import type { Text } from '@/lib/core/text';
 import { isWorker } from '@/lib/core/topology/nodes';
 import type { PlanStage } from '@/lib/runs/plan';
 import type { RunPolicy } from '@/lib/runs/policy';
+import { to } from '@/lib/runs/result';
 import { skippedStages } from '@/lib/safety/skipped-hosts/skip';
 import type { Operation } from '../operation';
 import { gatherOperateFacts } from './facts';
@@ -105,10 +106,56 @@ function titleOf(verb: Verb, { cluster: { name }, input: { aliases } }: It): Tex
   };
 }
 
+const notes =
+  '`aliases` lists the names of the nodes to act on. If you omit it, the operation applies to the whole cluster.';
+const restarted = {
+  changes: { en: 'Nodes restart, and load their saved configuration.', zh: '重启节点，并加载已保存的配置。' },
+  back: {
+    en: 'A restart cannot be undone. If you cancel it, start any node that is still down.',
+    zh: '重启无法撤销。如中途取消，请启动仍处于停止状态的节点。',
+  },
+};
+
+const declared: Record<Verb, Pick<Operation<Input, unknown>, 'help' | 'outcome' | 'result'>> = {
+  start: {
+    help: { summary: { en: 'Start nodes', zh: '启动节点' }, notes },
+    outcome: {
+      changes: { en: 'Nodes that are not running start.', zh: '启动尚未运行的节点。' },
+      back: { en: 'Stop the nodes again.', zh: '再次停止这些节点。' },
+    },
+    result: { text: { en: 'The nodes have started.', zh: '节点已启动。' }, links: [to.overview] },
+  },
+  stop: {
+    help: { summary: { en: 'Stop nodes', zh: '停止节点' }, notes },
+    outcome: {
+      changes: { en: 'Nodes stop. Their files stay as they are.', zh: '停止节点，其文件保持不变。' },
+      back: { en: 'Start the nodes again.', zh: '重新启动这些节点。' },
+    },
+    result: { text: { en: 'The nodes have stopped.', zh: '节点已停止。' }, links: [to.overview] },
+  },
+  restart: {
+    help: { summary: { en: 'Restart nodes together', zh: '同时重启节点' }, notes },
+    outcome: restarted,
+    result: { text: { en: 'The nodes have restarted.', zh: '节点已重启。' }, links: [to.overview] },
+  },
+  'rolling-restart': {
+    help: { summary: { en: 'Restart nodes one at a time', zh: '滚动重启节点' }, notes },
+    outcome: restarted,
+    result: {
+      text: { en: 'The nodes have restarted in turn.', zh: '节点已依次重启。' },
+      links: [to.overview],
+    },
+  },
+};
+
 /** Starts, stops or restarts selected nodes or the whole cluster in the safe order. */
 export const operate = (verb: Verb): Operation<Input, OperateFacts> => ({
   kind: verb,
   policy: policies[verb],
+  ...declared[verb],
+  example: { aliases: ['datanode1', 'datanode2'] },
+  clientEffect: 'from-plan',
+  family: 'startStop',
   input: Input,
   title: (it) => titleOf(verb, it),
   asksForOutage: () => verb !== 'rolling-restart',

@@ -3,16 +3,35 @@ import { type ClusterContext, nodesIn } from '@/lib/cluster/records/layout';
 import { installedAt } from '@/lib/cluster/records/node';
 import { recordLaunchSteps } from '@/lib/cluster/rollout/record-launch';
 import { discoverBackups } from '@/lib/operations/metadata-backup/discover-backups';
+import type { RunDeclaration } from '@/lib/runs/declaration';
 import type { Plan, PlanStage } from '@/lib/runs/plan';
-import type { RunPolicy } from '@/lib/runs/policy';
+import { to } from '@/lib/runs/result';
 import { clusterStep, MINUTE, stage, stageOf, stepOn } from '@/lib/runs/steps';
 import { type MarkArgs, markInstallation } from './mark-installation';
+import { checkContainers, copyContainers, endContainers, lendAddresses } from './old-containers';
 import { recreateStages } from './recreate-containers';
 import type { Remake } from './recreation-spec';
+import { keepSettings } from './settings/keep-settings';
 
-export const takeOverPolicy: RunPolicy = {
-  effect: 'change',
-  resumeAfter: ['none', 'start-stop'],
+/** A take-over has no stored cluster yet, so it is not an `Operation`. */
+export const takeOverRuns: RunDeclaration = {
+  kind: 'take-over',
+  policy: { effect: 'change', resumeAfter: ['none', 'start-stop'] },
+  outcome: {
+    changes: { en: 'Deck starts to manage the cluster.', zh: '集群改由 Deck 管理。' },
+    back: {
+      en: '“Remove from Deck…” ends Deck’s management and leaves the nodes running.',
+      zh: '“从 Deck 移除…”可结束管理，节点照常运行。',
+      targets: ['POST /clusters/{clusterId}/delete'],
+    },
+  },
+  clientEffect: 'from-plan',
+  result: {
+    text: { en: 'Deck now manages this installation.', zh: 'Deck 已接管此部署。' },
+    links: [to.overview, to.health],
+  },
+  family: 'none',
+  actions: [markInstallation, checkContainers, endContainers, keepSettings, copyContainers, lendAddresses],
 };
 
 const mark = { en: 'Record ownership of the installations', zh: '记录安装目录的归属' };

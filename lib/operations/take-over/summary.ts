@@ -1,12 +1,12 @@
 import type { Finding } from '@/lib/core/finding';
-import { outcomes } from '@/lib/operations/review/outcomes';
 import type { PlanSummary } from '@/lib/runs/outline-view';
 import type { FoundCluster } from './clusters';
+import { takeOverRuns } from './plan';
 import { serverPaths } from './view';
 
 /** Returns the summary of a take-over, which has no plan until the cluster is stored. */
 export function takeOverSummary(cluster: FoundCluster, findings: Finding[]): PlanSummary {
-  const { back } = outcomes['take-over'];
+  const { back } = takeOverRuns.outcome;
   if (findings.some(({ rule }) => rule === 'TAKE-REMADE'))
     return {
       changes: {

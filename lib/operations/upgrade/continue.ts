@@ -9,15 +9,15 @@ import type { BackupPaths } from '@/lib/operations/metadata-backup/items';
 import { locateParts } from '@/lib/operations/metadata-backup/paths';
 import { db } from '@/lib/platform/db/client';
 import { Prisma, type Upgrade } from '@/lib/platform/db/generated/client';
+import { sameRunsAs } from '@/lib/runs/declaration';
 import { getRunPlan } from '@/lib/runs/queries';
 import { json } from '@/lib/runs/store';
 import type { Case, Operation } from '../operation';
 import type { InstallationFacts } from './checks/facts';
 import { type Gathered, gather } from './checks/gather';
 import { pluginChecks } from './checks/plugins';
-import { stagesOf, titleOf, wantsName } from './operation';
+import { stagesOf, titleOf, upgrade, wantsName } from './operation';
 import { replanFindings } from './plan-rolling';
-import { upgradePolicy } from './policy';
 import { getUpgrade } from './queries';
 import { changeUpgrade } from './record';
 import { nothingReplaced, worksReplaced } from './replacement-status';
@@ -130,8 +130,12 @@ const backupOf = ({ id, facts: { fresh, upgrade } }: Case<OfUpgrade, Rest>) =>
 /** Replans the remaining steps of an upgrade, skipping completed work. */
 export const continueUpgrade: Operation<OfUpgrade, Rest> = {
   name: 'continue-upgrade',
-  kind: 'upgrade',
-  policy: upgradePolicy,
+  ...sameRunsAs(upgrade),
+  help: {
+    summary: { en: 'Replan the remaining steps of an upgrade', zh: '重新规划升级的剩余步骤' },
+    notes: '`upgradeId` defaults to the open upgrade.',
+  },
+  example: {},
   input: OfUpgrade,
   title: ({ cluster, facts: { method, seen } }) => titleOf(cluster, method, seen),
   gatherFacts: gatherFacts,

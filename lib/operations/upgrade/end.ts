@@ -6,8 +6,10 @@ import { AppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { versionName } from '@/lib/inventory/packages/name';
+import { noRollback } from '@/lib/operations/review/words';
 import { about, writeAudit } from '@/lib/platform/audit/write';
 import type { Upgrade } from '@/lib/platform/db/generated/client';
+import { to } from '@/lib/runs/result';
 import type { Case, Operation } from '../operation';
 import type { InstallationFacts } from './checks/facts';
 import { gatherInstallations } from './checks/gather-hosts';
@@ -96,6 +98,24 @@ function packageNow({ upgrade: { fromPackageId, toPackageId }, hosts }: Facts): 
 export const end: Operation<OfUpgrade, Facts, EndHost[]> = {
   kind: 'upgrade-end',
   policy: { effect: 'none', resumeAfter: [] },
+  help: {
+    summary: { en: 'Close an upgrade without rollback', zh: '强制结束升级，不回退' },
+    notes: '`upgradeId` defaults to the open upgrade.',
+  },
+  example: {},
+  outcome: {
+    changes: {
+      en: 'Deck closes the upgrade. Each host keeps its current version.',
+      zh: 'Deck 结束本次升级，各主机保持当前版本。',
+    },
+    back: noRollback,
+  },
+  clientEffect: 'from-plan',
+  result: {
+    text: { en: 'The upgrade is closed without a rollback.', zh: '升级已强制结束，未回退。' },
+    links: [to.health, to.upgrade],
+  },
+  family: 'none',
   input: OfUpgrade,
   title: ({ cluster: { name }, facts: { view } }) =>
     view.untouched

@@ -1,5 +1,7 @@
 import 'server-only';
 import { finding } from '@/lib/core/make-finding';
+import { noRollback } from '@/lib/operations/review/words';
+import { to } from '@/lib/runs/result';
 import type { Operation } from '../operation';
 import { getUpgrade } from './queries';
 import { changeUpgrade } from './record';
@@ -10,6 +12,18 @@ import { recordStage } from './steps';
 export const finalize: Operation<OfUpgrade, Awaited<ReturnType<typeof getUpgrade>>> = {
   kind: 'upgrade-finalize',
   policy: { effect: 'none', resumeAfter: [] },
+  help: {
+    summary: { en: 'Finalize an upgrade', zh: '确认完成升级' },
+    notes: '`upgradeId` defaults to the open upgrade.',
+  },
+  example: {},
+  outcome: {
+    changes: { en: 'The upgrade becomes final. Its backup stays.', zh: '确认升级完成，其备份仍保留。' },
+    back: noRollback,
+  },
+  clientEffect: 'from-plan',
+  result: { text: { en: 'The upgrade is finalized.', zh: '升级已确认完成。' }, links: [to.overview] },
+  family: 'none',
   input: OfUpgrade,
   title: ({ cluster: { name }, facts: { view } }) => ({
     en: `Finalize the upgrade of ${name} to ${view.to}`,

@@ -11,8 +11,16 @@ import { backupPaths } from '@/lib/operations/metadata-backup/paths';
 import { about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import type { PlanStage } from '@/lib/runs/plan';
+import { to } from '@/lib/runs/result';
 import { json } from '@/lib/runs/store';
 import type { Case, Operation } from '../operation';
+import { checkPlugins } from './actions/check-plugins';
+import { checkUpgradeHost } from './actions/check-upgrade';
+import { probeData } from './actions/probe-data';
+import { noteData, recordUpgrade } from './actions/record-data-state';
+import { replacePrograms } from './actions/replace-programs';
+import { unpackNew } from './actions/unpack-new';
+import { verifyUpgrade } from './actions/verify-upgrade';
 import { checkRolling, checkUpgrade } from './checks/all';
 import { editFindings, outsideFindings } from './checks/edited-files';
 import type { UpgradeFacts } from './checks/facts';
@@ -25,9 +33,11 @@ import { type UpgradeInput, upgradeStages } from './plan';
 import { rollingStages } from './plan-rolling';
 import { upgradePolicy } from './policy';
 import { requireNoneOpen } from './queries';
-import { insertUpgrade } from './record';
+import { describeUpgrade, insertUpgrade } from './record';
 import { Id, UpgradeMethod } from './schemas';
 import { scriptModeOf } from './vendor-script/check-script';
+import { checkUpgradeScript } from './vendor-script/check-upgrade-script';
+import { runUpgradeScript } from './vendor-script/run-upgrade-script';
 
 const Input = z.object({ clusterId: Id, packageId: Id, method: UpgradeMethod });
 type Input = z.infer<typeof Input>;
@@ -142,6 +152,45 @@ function validate({ cluster, input: { method }, facts }: It): Finding[] {
 export const upgrade: Operation<Input, Facts> = {
   kind: 'upgrade',
   policy: upgradePolicy,
+  help: {
+    summary: { en: 'Upgrade DolphinDB', zh: '升级 DolphinDB' },
+    notes:
+      '`packageId` is the version, file name or id of a package. With the `method` `own`, Deck stops the cluster and replaces the binaries. `rolling` keeps the cluster running. `script-online` and `script-offline` use DolphinDB’s upgrade script.',
+  },
+  example: { packageId: '3.00.3', method: 'own' },
+  outcome: {
+    changes: {
+      en: 'Deck backs up the metadata and replaces the DolphinDB version.',
+      zh: 'Deck 先备份元数据，再更换 DolphinDB 版本。',
+    },
+    back: {
+      en: 'Roll back on the Maintenance → Upgrade page, until you finalize. A rollback stops all nodes, and can lose data written since the upgrade.',
+      zh: '确认完成之前，可在“运维 → 升级”页回退。回退会停止所有节点，并可能丢失升级后写入的数据。',
+    },
+  },
+  clientEffect: 'from-plan',
+  result: {
+    text: { en: 'The new version is installed.', zh: '新版本已安装。' },
+    advice: {
+      en: 'The Upgrade page shows whether you still have to finalize it.',
+      zh: '是否仍需确认完成升级，见“升级”页面。',
+    },
+    links: [to.upgrade],
+    describe: describeUpgrade,
+  },
+  family: 'upgrade',
+  actions: [
+    checkUpgradeHost,
+    unpackNew,
+    replacePrograms,
+    checkUpgradeScript,
+    runUpgradeScript,
+    verifyUpgrade,
+    probeData,
+    noteData,
+    recordUpgrade,
+    checkPlugins,
+  ],
   input: Input,
   title: ({ cluster, input: { method }, facts: { seen } }) => titleOf(cluster, method, seen),
   gatherFacts,

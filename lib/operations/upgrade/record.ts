@@ -1,11 +1,13 @@
 import 'server-only';
 import type { DataState } from '@/lib/cluster/backup-files/data-state';
 import { clusterFactsChanged } from '@/lib/cluster/records/changes';
+import { misnamedIn } from '@/lib/cluster/records/reported-versions';
 import { recordRolledBack } from '@/lib/cluster/revisions/rolled-back';
 import { AppError } from '@/lib/core/errors';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { Prisma, Upgrade } from '@/lib/platform/db/generated/client';
 import { overStates } from '@/lib/platform/db/upgrade-states';
+import type { DescribeResult } from '@/lib/runs/result';
 import { auditRunEffect, json } from '@/lib/runs/store';
 import type { RecordUpgradeArgs } from './args';
 import { requireNoneOpen } from './queries';
@@ -89,3 +91,22 @@ export async function recordState(
   });
   clusterFactsChanged(clusterId);
 }
+
+export const describeUpgrade: DescribeResult = async ({ id, clusterId }) => {
+  const found = await db().upgrade.findFirst({
+    where: { clusterId, OR: [{ runId: id }, { rollbackRunId: id }] },
+    select: { runId: true, fromVersion: true, toVersion: true },
+  });
+  if (!found) return undefined;
+  const { fromVersion: old, toVersion: next } = found;
+  return {
+    ...(found.runId === id && (await misnamedIn(clusterId, next))),
+    text:
+      found.runId === id
+        ? {
+            en: `Deck upgraded DolphinDB from ${old} to ${next}.`,
+            zh: `DolphinDB 已从 ${old} 升级到 ${next}。`,
+          }
+        : { en: `Deck rolled DolphinDB back to ${old}.`, zh: `DolphinDB 已回退到 ${old}。` },
+  };
+};

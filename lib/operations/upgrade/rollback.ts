@@ -26,13 +26,16 @@ import { about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import type { Upgrade } from '@/lib/platform/db/generated/client';
 import { getRunView } from '@/lib/runs/queries';
+import { to } from '@/lib/runs/result';
 import { serviceOf } from '@/lib/state/service';
 import type { Case, Operation } from '../operation';
+import { checkRollback, checkWritten } from './actions/check-rollback';
 import { replacePrograms } from './actions/replace-programs';
+import { restoreBinaries } from './actions/restore-binaries';
 import { type RollbackInput, rollbackStages } from './plan-rollback';
 import { upgradePolicy } from './policy';
 import { getUpgrade, hasStartedAction, stagesOf } from './queries';
-import { changeUpgrade } from './record';
+import { changeUpgrade, describeUpgrade } from './record';
 import { dataLossOf, type Evidence, messages, stopWriters } from './rollback-evidence';
 import { OfUpgrade } from './schemas';
 import { dataStopOf, STARTED, wasAskedAndStopped } from './state';
@@ -209,6 +212,26 @@ function imageStages(cluster: ResolvedCluster, image: PlannedPackage) {
 export const rollback: Operation<Input, Facts> = {
   kind: 'upgrade-rollback',
   policy: upgradePolicy,
+  help: {
+    summary: { en: 'Roll back an upgrade', zh: '回退升级' },
+    notes: '`upgradeId` defaults to the open upgrade.',
+  },
+  example: {},
+  outcome: {
+    changes: { en: 'The nodes return to the previous version.', zh: '节点恢复为原版本。' },
+    back: {
+      en: 'Upgrade again. That does not bring back data that the rollback undoes.',
+      zh: '重新升级，但因回退而丢失的数据不会恢复。',
+    },
+  },
+  clientEffect: 'from-plan',
+  result: {
+    text: { en: 'The upgrade is rolled back.', zh: '升级已回退。' },
+    links: [to.upgrade],
+    describe: describeUpgrade,
+  },
+  family: 'rollback',
+  actions: [checkRollback, checkWritten, restoreBinaries],
   input: Input,
   title({ cluster: { name }, facts: { upgrade } }) {
     const version = versionName({ version: upgrade.fromVersion, variant: upgrade.fromVariant });

@@ -1,8 +1,9 @@
 // What each DolphinDB feature means for each family of operations (ADR 081). The types leave no cell empty.
+
+import type { Family } from '@/lib/runs/declaration';
 import { catalogsLeftBehind } from './catalogs';
 import type { Check } from './check';
 import { groupsRemoved, groupsStopped } from './compute-groups';
-import type { Family } from './families';
 import { keysOnNewHosts, licenceFileUnused, licenceOnNewHosts } from './host-files';
 import { tokensInKeptMetadata, tokensLeftBehind, tokensOfLostController } from './tokens';
 

@@ -3,7 +3,8 @@ import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { Target } from '@/lib/core/remedies/target';
 import type { Text } from '@/lib/core/text';
-import type { Unfinished, UnfinishedKind } from '../types';
+import type { UnfinishedKind } from '@/lib/state/operation-table';
+import type { Unfinished } from '../types';
 
 export type WayName = 'resume' | keyof Unfinished['exits'];
 

@@ -10,10 +10,12 @@ import { finding } from '@/lib/core/make-finding';
 import { counted, joinTexts, type Text } from '@/lib/core/text';
 import { clockHold } from '@/lib/inventory/hosts/clocks';
 import type { Operation } from '@/lib/operations/operation';
+import { permanent } from '@/lib/operations/review/words';
 import { about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { deletionHeld, isHeld } from '@/lib/platform/settings/restore-hold';
 import type { Action, ActionContext } from '@/lib/runs/action';
+import { to } from '@/lib/runs/result';
 import { clusterStage, MINUTE } from '@/lib/runs/steps';
 import { examine, placeKey, placeOf } from '@/lib/table-backups/restore-points/examine';
 import { policyRoot } from '@/lib/table-backups/restore-points/layout';
@@ -27,6 +29,7 @@ import {
   pointsOf,
   policiesOf,
 } from '@/lib/table-backups/restore-points/store';
+import { POINT_NOTE } from '@/lib/table-backups/restore-points/words';
 
 /** True if no policy and no other restore point uses the directory, so that its working copy can go too. */
 async function isLastIn(root: string, { id, clusterId, hostId }: Point): Promise<boolean> {
@@ -236,6 +239,16 @@ export const deletePoint: Operation<z.infer<typeof Input>, Facts> = {
     effect: 'none',
     resumeAfter: ['none', 'start-stop'],
   },
+  help: { summary: { en: 'Delete a restore point', zh: '删除恢复点' }, notes: POINT_NOTE },
+  example: { pointId: 'POINT_ID' },
+  outcome: {
+    changes: { en: 'The restore point’s files are deleted.', zh: '删除该恢复点的文件。' },
+    back: permanent,
+  },
+  clientEffect: 'from-plan',
+  result: { text: { en: 'The restore point is deleted.', zh: '恢复点已删除。' }, links: [to.points] },
+  family: 'none',
+  actions: [deletePointAction],
   input: Input,
   title: ({ input: { pointId } }) => ({ en: `Delete restore point ${pointId}`, zh: `删除恢复点 ${pointId}` }),
   async gatherFacts({ id: clusterId }, { pointId }) {

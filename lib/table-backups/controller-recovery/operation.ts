@@ -1,6 +1,6 @@
 import { confirmJoining } from '@/lib/cluster/installations/sessions/confirm-account';
 import type { Operation } from '@/lib/operations/operation';
-import type { Action } from '@/lib/runs/action';
+import { to } from '@/lib/runs/result';
 import { gatherRecovery } from './facts';
 import { requireGone } from './former-nodes';
 import { lossFindings } from './losses';
@@ -17,6 +17,42 @@ import { RecoveryInput } from './types';
 export const recoverController: Operation<RecoveryInput, RecoveryFacts> = {
   kind: 'recover-controller',
   policy: { effect: 'change', resumeAfter: ['none'] },
+  help: {
+    summary: {
+      en: 'Recover from the loss of the only controller’s host',
+      zh: '在唯一控制节点的主机丢失后恢复集群',
+    },
+    notes:
+      'With `from: metadata`, the surviving data nodes keep their rows. With `from: tables`, table backups replace them; a standalone server has only this way. `host` names a spare host. Deck uses the newest readable backups, unless you set `backupId` (a metadata backup, or `none`) or `pointId`. `directory` takes downloads and temporary copies.',
+  },
+  example: { from: 'metadata' },
+  outcome: {
+    changes: {
+      en: 'The lost host’s nodes are installed again, and the data is recovered.',
+      zh: '重新安装丢失主机上的节点，并恢复数据。',
+    },
+    back: {
+      en: 'Deck deletes no surviving file. The run’s log says where they are kept.',
+      zh: 'Deck 不删除任何幸存的文件，其保存位置见任务日志。',
+    },
+  },
+  clientEffect: 'from-plan',
+  result: {
+    text: { en: 'The recovery is complete.', zh: '恢复已完成。' },
+    advice: { en: 'Check your data, then take a new backup.', zh: '请核对数据，然后重新备份。' },
+    links: [to.tables, to.health],
+  },
+  family: 'recovery',
+  actions: [
+    requireGone,
+    setAside,
+    setJobsAside,
+    restoreFiles,
+    recordRecovery,
+    regainAccount,
+    collectChunks,
+    compareTables,
+  ],
   input: RecoveryInput,
   title: ({ cluster: { name }, input }) =>
     input.from === 'metadata'
@@ -35,14 +71,3 @@ export const recoverController: Operation<RecoveryInput, RecoveryFacts> = {
     if (recovery?.account) await confirmJoining(tx, cluster.id, recovery.account, actor);
   },
 };
-
-export const recoveryActions: Action<unknown>[] = [
-  requireGone,
-  setAside,
-  setJobsAside,
-  restoreFiles,
-  recordRecovery,
-  regainAccount,
-  collectChunks,
-  compareTables,
-];

@@ -9,6 +9,7 @@ import type { Operation } from '@/lib/operations/operation';
 import { requireHost } from '@/lib/operations/rebuild/reinstall-facts';
 import { db } from '@/lib/platform/db/client';
 import type { Action } from '@/lib/runs/action';
+import { to } from '@/lib/runs/result';
 import { clusterStage, MINUTE } from '@/lib/runs/steps';
 import { lastSeen } from '@/lib/table-backups/controller-recovery/remains';
 import { auditStep } from '@/lib/table-backups/offsite/shared';
@@ -79,6 +80,30 @@ const title = { en: 'Record the loss in Deck', zh: '在 Deck 中记录主机丢�
 export const declareLost: Operation<Input, Facts> = {
   kind: 'declare-lost',
   policy: { effect: 'none', resumeAfter: [] },
+  help: {
+    summary: { en: 'Declare hosts permanently lost', zh: '声明主机永久丢失' },
+    notes:
+      'It changes no host. The next step then leads to a replacement, a recovery or a new cluster. The declaration lapses if the host returns.',
+  },
+  example: { hosts: ['10.0.0.13'] },
+  outcome: {
+    changes: {
+      en: 'Deck stops waiting for these hosts. Nothing changes on any host.',
+      zh: 'Deck 不再等待这些主机恢复，也不改动任何主机。',
+    },
+    back: {
+      en: 'The declaration lapses if a host returns before it is replaced.',
+      zh: '主机若在被替换之前恢复，声明自动失效。',
+    },
+  },
+  clientEffect: 'from-plan',
+  result: {
+    text: { en: 'Deck no longer waits for the lost hosts.', zh: 'Deck 不再等待已丢失的主机。' },
+    advice: { en: 'Restore any tables that lost data.', zh: '如有表丢失了数据，请从恢复点恢复。' },
+    links: [to.health, to.points],
+  },
+  family: 'none',
+  actions: [recordLost],
   input: Input,
   title: ({ facts: { hosts } }) => ({
     en: `Declare ${hosts.join(', ')} permanently lost`,

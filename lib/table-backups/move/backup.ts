@@ -11,6 +11,7 @@ import { Prisma } from '@/lib/platform/db/generated/client';
 import { version } from '@/lib/protocols/dolphindb/nodes';
 import { clusterPerf } from '@/lib/protocols/dolphindb/perf';
 import { functionViews } from '@/lib/protocols/dolphindb/plugins';
+import { sameRunsAs } from '@/lib/runs/declaration';
 import { json } from '@/lib/runs/store';
 import { type BackupFacts, gatherBackupFacts } from '../backup/facts';
 import { type BackupReview, tableBackup } from '../backup/operation';
@@ -104,8 +105,16 @@ const asBackup = (it: Case<Input, Facts>) => ({
 /** A table backup that first checks whether the target cluster can take it. */
 export const moveBackup: Operation<Input, Facts, BackupReview | undefined> = {
   name: 'server-move-backup',
-  kind: tableBackup.kind,
-  policy: tableBackup.policy,
+  ...sameRunsAs(tableBackup),
+  help: {
+    summary: {
+      en: 'Back up a standalone server for its move into a cluster',
+      zh: '备份单节点，以便迁入集群',
+    },
+    notes:
+      'First set up the move at `/clusters/{clusterId}/move`. `targetClusterId` is that move’s target. The token needs the operator role on both sides.',
+  },
+  example: { targetClusterId: 'new-cluster' },
   input: Input,
   title: (it) => tableBackup.title(asBackup(it)),
   gatherFacts,

@@ -5,6 +5,7 @@ import { AppError } from '@/lib/core/errors';
 import { forbids } from '@/lib/core/finding';
 import type { Case, Operation } from '@/lib/operations/operation';
 import { Prisma } from '@/lib/platform/db/generated/client';
+import { sameRunsAs } from '@/lib/runs/declaration';
 import { json } from '@/lib/runs/store';
 import { gatherRestoreFacts, objectOf, type RestoreFacts } from '../restore/facts';
 import type { RestoreCase } from '../restore/findings';
@@ -80,8 +81,13 @@ function asRestore(it: Case<Input, Facts>): Case<RestoreCase['input'], RestoreCa
 /** A table restore of everything in a move's latest backup. It runs on the target cluster. */
 export const moveRestore: Operation<Input, Facts, RestorePreview | undefined> = {
   name: 'server-move-restore',
-  kind: tableRestore.kind,
-  policy: tableRestore.policy,
+  ...sameRunsAs(tableRestore),
+  help: {
+    summary: { en: 'Restore a standalone server into this cluster', zh: '将单节点的备份恢复到本集群' },
+    notes:
+      'Restores the tables and accounts of the latest `server-move-backup`. `sourceClusterId` is the standalone server. The token needs the operator role on both sides.',
+  },
+  example: { sourceClusterId: 'old-server' },
   input: Input,
   title: ({ cluster, facts: { manifest } }) => ({
     en: `Restore ${manifest.cluster.name} into ${cluster.name}`,

@@ -3,13 +3,16 @@ import { z } from 'zod';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { Case, Operation } from '@/lib/operations/operation';
+import { harmless } from '@/lib/operations/review/words';
 import { db } from '@/lib/platform/db/client';
 import { Prisma } from '@/lib/platform/db/generated/client';
+import { to } from '@/lib/runs/result';
 import { clusterStage } from '@/lib/runs/steps';
 import { type TargetName, targetById } from '@/lib/table-backups/offsite-storage/targets';
 import { UNDAMAGED } from '@/lib/table-backups/restore-points/evidence';
 import { reviewDirectory } from '@/lib/table-backups/restore-points/identity';
 import { getPoint, type Point } from '@/lib/table-backups/restore-points/store';
+import { POINT_NOTE } from '@/lib/table-backups/restore-points/words';
 import { pruneTarget, uploadCopy } from './copy-actions';
 import { inBackground, TRANSFER_MS, targetArgs } from './shared';
 
@@ -52,6 +55,19 @@ function validate({ cluster, facts: { point, target, isCopied, directory } }: Ca
 export const offsiteCopy: Operation<Input, Facts> = {
   kind: 'offsite-copy',
   policy: inBackground,
+  help: {
+    summary: { en: 'Copy a restore point off-site', zh: '将恢复点复制到异地' },
+    notes: `${POINT_NOTE} \`targetId\` is the name or id of the policy’s off-site target.`,
+  },
+  example: { pointId: 'POINT_ID', targetId: 'archive' },
+  outcome: {
+    changes: { en: 'The restore point is copied to the off-site target.', zh: '将恢复点复制到异地存储。' },
+    back: harmless,
+  },
+  clientEffect: 'from-plan',
+  result: { text: { en: 'The off-site copy is complete.', zh: '异地副本已完成。' }, links: [to.offsite] },
+  family: 'none',
+  actions: [uploadCopy, pruneTarget],
   input: Input,
   title: ({ input: { pointId }, facts: { target } }) => ({
     en: `Copy restore point ${pointId} to ${target.name}`,

@@ -5,7 +5,9 @@ import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { Operation } from '@/lib/operations/operation';
+import { harmless } from '@/lib/operations/review/words';
 import type { OffsiteCopy } from '@/lib/platform/db/generated/client';
+import { to } from '@/lib/runs/result';
 import { stage, stepOn } from '@/lib/runs/steps';
 import { directoryRule, isBackupDirectory } from '@/lib/table-backups/offsite-storage/check-location';
 import { getCopy } from '@/lib/table-backups/offsite-storage/copies';
@@ -100,6 +102,28 @@ const download = { en: 'Download and verify the files', zh: '下载并校验文�
 export const offsiteFetch: Operation<z.infer<typeof Input>, Facts> = {
   kind: 'offsite-fetch',
   policy: inBackground,
+  help: {
+    summary: { en: 'Download an off-site copy as a restore point', zh: '将异地副本取回为恢复点' },
+    notes: '`copyId` is an id from `/offsite-copies`. Without `databases`, all of its databases are fetched.',
+  },
+  example: {
+    sourceClusterId: 'prod',
+    copyId: 'COPY_ID',
+    nodeAlias: 'datanode1',
+    directory: '/backup/fetched',
+  },
+  outcome: {
+    changes: { en: 'The off-site copy is downloaded as a restore point.', zh: '将异地副本下载为恢复点。' },
+    back: harmless,
+  },
+  clientEffect: 'from-plan',
+  result: {
+    text: { en: 'The off-site copy is fetched.', zh: '异地副本已取回。' },
+    advice: { en: 'You can now restore tables from its restore point.', zh: '现在可以从该恢复点恢复库表。' },
+    links: [to.points],
+  },
+  family: 'none',
+  actions: [downloadCopy],
   input: Input,
   title: ({ facts: { copy, target } }) => ({
     en: `Fetch restore point ${copy.pointId} from ${target.name}`,

@@ -2,10 +2,10 @@
 import 'server-only';
 import { type AppError, isAppError, toAppError } from '@/lib/core/errors';
 import { logger } from '@/lib/core/logger';
-import type { RunKind } from '@/lib/core/run-kind';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { singleton } from '@/lib/core/singleton';
 import { type HeldKind, isHeld } from '@/lib/platform/settings/restore-hold';
+import type { RunKind } from '@/lib/state/operation-table';
 import { isBusy, isFrozen } from './waiting';
 
 /** A run that is due. */

@@ -6,9 +6,12 @@ import type { Finding } from '@/lib/core/finding';
 import type { Operation } from '@/lib/operations/operation';
 import { storageOf } from '@/lib/operations/replicas/health/snapshot';
 import { unseenNodeFindings, unseenNodes } from '@/lib/operations/replicas/health/unseen-nodes';
+import { harmless } from '@/lib/operations/review/words';
 import { version } from '@/lib/protocols/dolphindb/nodes';
+import { to } from '@/lib/runs/result';
 import { onRestoreNode } from '@/lib/table-backups/restore/source';
 import { policiesOf } from '@/lib/table-backups/restore-points/store';
+import { rehearseAction } from './action';
 import type { RehearseArgs } from './args';
 import { rehearsalNote, rehearsalStage } from './gate';
 
@@ -39,6 +42,22 @@ export const rehearse: Operation<z.infer<typeof Input>, Facts> = {
     effect: 'none',
     resumeAfter: ['none', 'start-stop'],
   },
+  help: {
+    summary: { en: 'Rehearse backup and restore on scratch databases', zh: '在临时数据库上预演备份和恢复' },
+    notes: 'The result is in the compatibility report.',
+  },
+  example: {},
+  outcome: {
+    changes: {
+      en: 'Deck backs up and restores scratch databases, then drops them.',
+      zh: 'Deck 对临时数据库执行备份和恢复，随后将其删除。',
+    },
+    back: harmless,
+  },
+  clientEffect: 'from-plan',
+  result: { text: { en: 'The backup rehearsal is complete.', zh: '备份预演已完成。' }, links: [to.drills] },
+  family: 'none',
+  actions: [rehearseAction],
   input: Input,
   title: ({ cluster: { name } }) => ({
     en: `Rehearse backup and restore on ${name}`,

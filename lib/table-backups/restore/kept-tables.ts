@@ -15,8 +15,10 @@ import {
   unseenNodeFindings,
   unseenNodes,
 } from '@/lib/operations/replicas/health/unseen-nodes';
+import { permanent, tableUsers } from '@/lib/operations/review/words';
 import { version } from '@/lib/protocols/dolphindb/nodes';
 import { isReplicated, tableExists } from '@/lib/protocols/dolphindb/table-restore';
+import { to } from '@/lib/runs/result';
 import { MINUTE, stage, stepOn } from '@/lib/runs/steps';
 import type { DropArgs } from './args';
 import { dropFindings } from './defect-findings';
@@ -138,6 +140,18 @@ export const dropKeptTable: Operation<Input, Facts> = {
     effect: 'none',
     resumeAfter: ['none', 'start-stop'],
   },
+  help: {
+    summary: { en: 'Drop a table that a restore has left', zh: '删除恢复后遗留的表' },
+    notes: '`table` is the name of a `…_before_…` or `…_restoring_…` table in `database`.',
+  },
+  example: { database: 'dfs://market', table: 'trades_before_20300115_020000' },
+  outcome: {
+    changes: { en: 'The table and its rows are deleted.', zh: '删除该表及其数据。' },
+    back: permanent,
+  },
+  clientEffect: tableUsers,
+  result: { text: { en: 'The table is dropped.', zh: '表已删除。' }, links: [to.points] },
+  family: 'tableRestore',
   input: Input,
   title: ({ input: { database, table } }) => ({
     en: `Drop ${database}/${table}`,

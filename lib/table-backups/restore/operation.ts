@@ -1,13 +1,24 @@
 import 'server-only';
 import type { Operation } from '@/lib/operations/operation';
+import { tableUsers } from '@/lib/operations/review/words';
+import { to } from '@/lib/runs/result';
+import { POINT_NOTE } from '@/lib/table-backups/restore-points/words';
 import { rehearsalGate, restoreKinds } from '../rehearsal/gate';
+import { restoreTableRights, restoreUsers } from './accounts';
 import { gatherRestoreFacts, objectOf, type RestoreFacts } from './facts';
 import { directoryOf, restoreFindings } from './findings';
 import { RestoreInput } from './input';
 import { onlyAdds } from './live-partitions';
+import { restoreBeside } from './load-tables';
+import { keepPartitions, replacePartitions, stagePartitions } from './partitions';
 import { keptName, planRestore } from './plan';
+import { describeRestore } from './result';
 import { total } from './select';
 import { restoreSummary } from './summary';
+import { attachNames } from './surroundings/attach';
+import { listGaps } from './surroundings/result';
+import { dropRestoreTables, swapTables } from './swap-tables';
+import { copyRestorePoint, deleteRestoreCopy } from './workspace';
 
 /** One row of the review's table. */
 export interface RestoreLine {
@@ -37,6 +48,39 @@ export const tableRestore: Operation<RestoreInput, RestoreFacts, RestorePreview>
     effect: 'change',
     resumeAfter: ['none', 'start-stop'],
   },
+  help: {
+    summary: { en: 'Restore tables from a restore point', zh: '从恢复点恢复库表' },
+    notes: `${POINT_NOTE} To restore only part of the restore point, set \`database\`, \`table\` or \`partitions\`. Without \`newDatabase\` or \`newTable\`, the restore replaces the current data. With \`includeGrants\`, recreated tables get the grants that they had. With \`withoutRehearsal\`, a restore into new databases does not wait for a rehearsal. If the restore point belongs to another cluster, give that cluster’s name or id in \`sourceClusterId\`.`,
+  },
+  example: { pointId: 'POINT_ID', database: 'dfs://market', newDatabase: 'dfs://market_copy' },
+  outcome: {
+    changes: { en: 'Tables are restored from the restore point.', zh: '从恢复点恢复库表。' },
+    back: {
+      en: 'Drop what the restore created. Data that it replaced stays in separate tables, unless you chose to discard it.',
+      zh: '删除恢复时新建的库表。除非选择了丢弃，被替换的数据会另存为单独的表。',
+    },
+  },
+  clientEffect: tableUsers,
+  result: {
+    text: { en: 'The restore is complete.', zh: '恢复已完成。' },
+    links: [to.tables, to.points],
+    describe: describeRestore,
+  },
+  family: 'tableRestore',
+  actions: [
+    restoreTableRights,
+    restoreUsers,
+    restoreBeside,
+    keepPartitions,
+    replacePartitions,
+    stagePartitions,
+    attachNames,
+    listGaps,
+    dropRestoreTables,
+    swapTables,
+    copyRestorePoint,
+    deleteRestoreCopy,
+  ],
   input: RestoreInput,
   title({ cluster, input: { database, table, partitions, newDatabase, newTable } }) {
     const what = database && (table ? `${database}/${table}` : database);

@@ -3,13 +3,16 @@ import { z } from 'zod';
 import { formatBytes } from '@/lib/core/format/units';
 import { counted } from '@/lib/core/text';
 import type { Operation } from '@/lib/operations/operation';
+import { harmless } from '@/lib/operations/review/words';
 import { db } from '@/lib/platform/db/client';
 import type { Action } from '@/lib/runs/action';
+import { to } from '@/lib/runs/result';
 import { clusterStage } from '@/lib/runs/steps';
 import { repairFromCopies } from '@/lib/table-backups/offsite-storage/repair-points';
 import { EXAMINE_MS, examine, placeOf } from '@/lib/table-backups/restore-points/examine';
 import { damagedPoint, PointId } from '@/lib/table-backups/restore-points/manifest';
 import { getPoint, type Point } from '@/lib/table-backups/restore-points/store';
+import { POINT_NOTE } from '@/lib/table-backups/restore-points/words';
 
 const Args = z.object({ pointId: PointId, path: z.string(), hostId: z.string() });
 
@@ -59,6 +62,28 @@ export const verifyPoint: Operation<z.infer<typeof Input>, Point> = {
     effect: 'none',
     resumeAfter: ['none', 'start-stop'],
   },
+  help: {
+    summary: {
+      en: 'Read every file of a restore point and repair bad ones',
+      zh: '读取恢复点的全部文件并修复损坏的文件',
+    },
+    notes: POINT_NOTE,
+  },
+  example: { pointId: 'POINT_ID' },
+  outcome: {
+    changes: {
+      en: 'Deck reads the restore point’s files, and repairs damaged ones where it can.',
+      zh: 'Deck 读取恢复点的文件，并尽可能修复损坏的文件。',
+    },
+    back: harmless,
+  },
+  clientEffect: 'from-plan',
+  result: {
+    text: { en: 'The restore point matches its hashes.', zh: '恢复点的哈希一致。' },
+    links: [to.points],
+  },
+  family: 'none',
+  actions: [verifyPointAction],
   input: Input,
   title: ({ input: { pointId } }) => ({ en: `Verify restore point ${pointId}`, zh: `校验恢复点 ${pointId}` }),
   gatherFacts: ({ id }, { pointId }) => getPoint(id, pointId),

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { finding } from '@/lib/core/make-finding';
 import type { Operation } from '@/lib/operations/operation';
+import { to } from '@/lib/runs/result';
 import { MINUTE, stage, stepOn } from '@/lib/runs/steps';
 import { writeNote } from './write-note';
 
@@ -18,6 +19,16 @@ const empty = finding.error('NOTE-EMPTY', {
 export const note: Operation<z.infer<typeof Input>, undefined> = {
   kind: 'note',
   policy: { effect: 'none', resumeAfter: ['none'] },
+  help: { summary: leave, notes: '`text` replaces any earlier note.' },
+  example: { text: 'Back at noon' },
+  outcome: {
+    changes: { en: 'Each host gets a file named NOTE.', zh: '在每台主机上写入 NOTE 文件。' },
+    back: { en: 'Delete the file.', zh: '删除该文件。' },
+  },
+  clientEffect: 'from-plan',
+  result: { text: { en: 'The note is on every host.', zh: '已在每台主机上留言。' }, links: [to.overview] },
+  family: 'none',
+  actions: [writeNote],
   input: Input,
   title: ({ cluster: { name } }) => ({
     en: `Leave a note on the hosts of ${name}`,

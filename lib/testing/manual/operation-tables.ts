@@ -1,10 +1,8 @@
 import type { Locale, Text } from '@/lib/core/text';
-import { operationHelp } from '@/lib/entry/api/routes/operation-help';
 import { allActions } from '@/lib/registry/actions';
 import { type Kind, operations } from '@/lib/registry/kinds';
 import type { Impact } from '@/lib/runs/action';
-import { laneOf, type OperationRow, rowOf } from '@/lib/state/operation-table';
-import type { UnfinishedKind } from '@/lib/state/types';
+import { laneOf, type OperationRow, rowOf, type UnfinishedKind } from '@/lib/state/operation-table';
 import { code, table } from './markdown';
 import { operationNotes } from './operation-notes';
 
@@ -25,10 +23,7 @@ function heldBack(kind: Kind, impacts: Impact[]): Text {
 }
 
 const CONTROL: Column[] = [
-  [
-    { en: 'What it does', zh: '作用' },
-    (kind) => ({ en: operationHelp[kind][0], zh: operationNotes[kind]?.zh }),
-  ],
+  [{ en: 'What it does', zh: '作用' }, (kind) => operations[kind].help.summary],
   [{ en: 'Blocked by a freeze', zh: '冻结期内禁止' }, (kind) => heldBack(kind, ['disruptive'])],
   [{ en: 'Needs approval', zh: '需要审批' }, (kind) => heldBack(kind, ['disruptive', 'change'])],
 ];

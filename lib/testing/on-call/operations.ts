@@ -1,6 +1,6 @@
 // What each operation needs of a world to succeed, and what it does to it.
 import { changedSpec, type NodeChange } from '@/lib/core/topology/change-nodes';
-import type { UnfinishedKind } from '@/lib/state/types';
+import type { UnfinishedKind } from '@/lib/state/operation-table';
 import {
   canSignIn,
   dropReplicas,

@@ -1,6 +1,7 @@
 // A cluster as it really is, with DolphinDB's rules. It shares no logic with lib/state, which it is there to judge.
 import type { ClusterSpec, NodeSpec } from '@/lib/core/topology/spec';
-import type { StoppedRun, UnfinishedKind } from '@/lib/state/types';
+import type { UnfinishedKind } from '@/lib/state/operation-table';
+import type { StoppedRun } from '@/lib/state/types';
 
 export interface Host {
   address: string;

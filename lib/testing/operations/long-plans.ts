@@ -2,7 +2,6 @@
 import { nodesIn } from '@/lib/cluster/records/layout';
 import { contextOf, type ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { rollingRestartStages } from '@/lib/cluster/rollout/rounds';
-import type { RunKind } from '@/lib/core/run-kind';
 import { recordRevision } from '@/lib/operations/configure/record-revision';
 import { replicasStage } from '@/lib/operations/nodes/place-replicas';
 import { allActions } from '@/lib/registry/actions';
@@ -10,6 +9,7 @@ import { type Kind, operations } from '@/lib/registry/kinds';
 import type { Plan, PlanStage } from '@/lib/runs/plan';
 import { stage } from '@/lib/runs/steps';
 import { soundState } from '@/lib/state/layout';
+import type { RunKind } from '@/lib/state/operation-table';
 import { decideNodes } from '../nodes';
 import { sampleArgs } from '../sample-args';
 import { planUpgrade } from '../upgrade-plans';

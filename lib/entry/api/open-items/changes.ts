@@ -2,7 +2,7 @@ import 'server-only';
 import { restartMarks } from '@/lib/cluster/revisions/restart-marks';
 import { isStandalone } from '@/lib/core/topology/roles';
 import { openMoves } from '@/lib/operations/nodes/finalize';
-import type { UnfinishedKind } from '@/lib/state/types';
+import type { UnfinishedKind } from '@/lib/state/operation-table';
 import { waysOn } from '@/lib/state/ways-on';
 import { requestFor, runWay, type Source } from './item';
 

@@ -7,7 +7,6 @@ import { type Kind, operations } from '@/lib/registry/kinds';
 import { jsonSchema } from '../json-schema';
 import { catalogOf } from '../names/resolve';
 import { parseStrictly } from '../parse';
-import { operationExamples } from './operation-examples';
 import { inputOf } from './operations';
 
 const kinds = Object.keys(operations) as Kind[];
@@ -18,7 +17,7 @@ const fields = kinds.flatMap((kind) =>
 );
 
 test.each(kinds)('the example of %s is valid, as JSON and as flags', async (kind) => {
-  const example = operationExamples[kind];
+  const { example } = operations[kind];
   expect(parseStrictly(inputOf(kind), example)).toMatchObject(example);
   // The operation's own schema can also have rules that span fields.
   expect(

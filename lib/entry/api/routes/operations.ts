@@ -13,8 +13,6 @@ import { Paging, pageList, pageOf } from '../paging';
 import { parseStrictly } from '../parse';
 import { type ApiRoute, type Call, route } from '../route';
 import { DiffLine, Finding, named, PlanSummary, Problem, Stage, Started, Text } from '../schemas';
-import { operationExamples } from './operation-examples';
-import { operationHelp } from './operation-help';
 
 const all: Record<Kind, Operation<{ clusterId: string }, unknown, unknown>> = operations;
 const kinds = Object.keys(all) as Kind[];
@@ -138,12 +136,12 @@ async function checkedInput(kind: Kind, { params, body, actor }: InputCall): Pro
   return input;
 }
 
-const summaryOf = (kind: Kind): string => operationHelp[kind][0];
+const summaryOf = (kind: Kind): string => all[kind].help.summary.en;
 
 function routesOf(kind: Kind): ApiRoute[] {
   const name = kind.replace(/(?:^|-)(\w)/g, (_, letter: string) => letter.toUpperCase());
   const common = { method: 'POST', tag: 'Operations', role: 'operator', exempt: 'reads' } as const;
-  const described = (text: string) => [text, operationHelp[kind][1]].filter(Boolean).join('\n\n');
+  const described = (text: string) => [text, all[kind].help.notes].filter(Boolean).join('\n\n');
   const Asked = z.object({ input: inputOf(kind) });
   return [
     route({
@@ -220,8 +218,8 @@ export const operationRoutes: ApiRoute[] = [
         name,
         summary: summaryOf(name),
         input: jsonSchema(inputOf(name), 'input'),
-        notes: operationHelp[name][1],
-        example: operationExamples[name],
+        notes: all[name].help.notes,
+        example: all[name].example,
       });
       return { items: items.map(info), next };
     },

@@ -6,7 +6,6 @@ import { codeTargets } from '@/lib/core/remedies/code-targets';
 import { forScripts } from '@/lib/core/remedies/for-scripts';
 import type { Text } from '@/lib/core/text';
 import { jsonSchema } from '@/lib/entry/api/json-schema';
-import { operationExamples } from '@/lib/entry/api/routes/operation-examples';
 import { inputOf } from '@/lib/entry/api/routes/operations';
 import { commandOf } from '@/lib/entry/api/step-command';
 import type { Kind } from '@/lib/registry/kinds';
@@ -17,6 +16,7 @@ import { readArguments } from '../commands/arguments';
 import { flagsOf } from '../commands/command';
 import { resolve } from '../commands/resolve';
 import { findCommand, firstWords } from '../commands/table';
+import operationHelp from '../help/operations.generated.json';
 import { advise } from './advise';
 import { shortest } from './shortest';
 
@@ -42,7 +42,7 @@ async function paste(line: string): Promise<void> {
   if (flags.help) expect(findCommand(words), line).toBeDefined();
   else resolve(words, flags);
   if (words[0] !== 'run') return;
-  expect(operationExamples).toHaveProperty([words[1]]);
+  expect(operationHelp).toHaveProperty([words[1]]);
   if (flags.help) return;
   const schema = inputOf(words[1] as Kind);
   expect(flags.cluster, line).toBeDefined();
@@ -65,7 +65,7 @@ describe('printed commands', () => {
 
   test('the command of every next step works', async () => {
     const steps = [
-      ...Object.entries(operationExamples).map(([operation, input]) => ({
+      ...Object.entries(operationHelp).map(([operation, { example: input }]) => ({
         kind: 'operation',
         operation,
         input,
@@ -79,7 +79,10 @@ describe('printed commands', () => {
 
   test('each builder gives a command that the parser accepts, and that accepts no hazard', async () => {
     const values: Record<keyof typeof deckCommand, unknown[][]> = {
-      operation: Object.entries(operationExamples).map(([operation, input]) => [{ operation, input }, NAME]),
+      operation: Object.entries(operationHelp).map(([operation, { example: input }]) => [
+        { operation, input },
+        NAME,
+      ]),
       example: [[{ operation: 'rescan' }, NAME]],
       resume: [['r1'], ['r1', '--yes']],
       leaveMaintenance: [[NAME], [NAME, '--yes']],
@@ -133,7 +136,7 @@ describe('printed commands', () => {
       expect(command, line).toBeDefined();
       expect(flagsOf(command), line).toEqual(expect.arrayContaining(Object.keys(flags)));
       if (words[0] === 'run' && /^[a-z]/.test(words[1] ?? ''))
-        expect(operationExamples, line).toHaveProperty([words[1]]);
+        expect(operationHelp, line).toHaveProperty([words[1]]);
     }
   });
 });

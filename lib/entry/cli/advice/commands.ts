@@ -2,7 +2,7 @@
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { quote } from '@/lib/core/commands/quote';
 import { partsOf, type Target } from '@/lib/core/remedies/target';
-import { operationExamples } from '@/lib/entry/api/routes/operation-examples';
+import operationHelp from '../help/operations.generated.json';
 import { shortest } from './shortest';
 
 /** What the current command is about, as far as that is known. */
@@ -71,7 +71,7 @@ export function operationCommand(operation: string, subject: Subject, fields: st
   const settings = fields.filter((field) => field.includes('='));
   if (operation === 'upgrade' && settings.includes('method=own'))
     return filled('upgrade CLUSTER PACKAGE --method own', subject);
-  const example: object = operationExamples[operation as keyof typeof operationExamples] ?? {};
+  const example: object = operationHelp[operation as keyof typeof operationHelp]?.example ?? {};
   const isComplete =
     Object.keys(example).length === 0 ||
     (WHOLE_CLUSTER.includes(operation) && !fields.includes('aliases')) ||

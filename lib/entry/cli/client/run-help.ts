@@ -1,11 +1,9 @@
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { show } from '@/lib/core/show';
 import type { Locale } from '@/lib/core/text';
-import { operationExamples } from '@/lib/entry/api/routes/operation-examples';
-import { operationHelp } from '@/lib/entry/api/routes/operation-help';
 import type { OperationInfo } from '@/lib/entry/api/routes/operations';
-import type { Kind } from '@/lib/registry/kinds';
 import { commandFor } from '../advice/commands';
+import operationHelp from '../help/operations.generated.json';
 import type { Flags } from '../usage';
 import { UsageError } from '../usage-error';
 import { Api } from './api';
@@ -18,8 +16,7 @@ type Help = Omit<OperationInfo, 'input'> & { input?: Schema };
 
 function builtIn(name: string): Help | undefined {
   if (!Object.hasOwn(operationHelp, name)) return undefined;
-  const [summary, notes] = operationHelp[name as Kind];
-  return { name, summary, notes, example: operationExamples[name as Kind] };
+  return { name, ...operationHelp[name as keyof typeof operationHelp] };
 }
 
 /** Only a running Deck has the schemas. Help also works without one. */

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { marked } from 'marked';
 import { expect, test } from 'vitest';
-import { operationHelp } from '@/lib/entry/api/routes/operation-help';
 import { helpText } from '../help/main';
+import operationHelp from '../help/operations.generated.json';
 import { readArguments } from './arguments';
 import { flagsOf } from './command';
 import { resolve } from './resolve';

@@ -53,7 +53,7 @@ async function choicesAfter(before: string[], wantsFlag: boolean): Promise<strin
   if (completes === 'cluster' || completes === 'package' || completes === 'run')
     return namesInDeck(completes, flags);
   if (completes === 'operation')
-    return Object.keys((await import('@/lib/entry/api/routes/operation-examples')).operationExamples);
+    return Object.keys((await import('../help/operations.generated.json')).default);
   if (completes !== 'node') return Array.isArray(completes) ? completes : [];
   const [cluster = '', ...named] = call.args.slice(
     positionals.findIndex((each) => each.completes === 'cluster'),

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { resultOfRun } from '@/lib/entry/pages/run-result/result';
+import { resultOfRun } from '@/lib/entry/pages/run-result';
 import { defineRoute } from '@/lib/identity/auth/route';
 import { getRunView } from '@/lib/runs/queries';
 

@@ -1,17 +1,19 @@
 // @needs hosts=0
 import { expect, test } from 'vitest';
-import type { RunKind } from '@/lib/core/run-kind';
 import { noteAmount } from '@/lib/old-data/drop/kept';
 import { db } from '@/lib/platform/db/client';
-import { operations } from '@/lib/registry/kinds';
+import { declarations, operations } from '@/lib/registry/kinds';
+import { registerDeclaration } from '@/lib/runs/declaration';
 import { saveObservation } from '@/lib/runs/observations';
 import { json } from '@/lib/runs/store';
+import type { RunKind } from '@/lib/state/operation-table';
 import { noteRestoredRows } from '@/lib/table-backups/restore/restored-tables';
 import { newCluster } from '@/lib/testing/runs/database';
 import { withDatabase } from '@/lib/testing/runs/with-database';
-import { resultOfRun } from './result';
+import { resultOfRun } from './run-result';
 
 withDatabase();
+for (const declaration of declarations) registerDeclaration(declaration);
 
 const title = { en: 'Step', zh: '步骤' };
 

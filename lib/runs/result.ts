@@ -1,4 +1,45 @@
-import type { ResultLink } from './types';
+import type { Text } from '@/lib/core/text';
+import type { Plan } from './plan';
+
+export interface ResultLink {
+  label: Text;
+  /** Below the cluster's address. */
+  path: string;
+}
+
+/** The input of one `table-restore`. */
+export interface RestoreOffer {
+  pointId: string;
+  database: string;
+  table: string;
+  partitions: string[];
+}
+
+export interface WayBack {
+  text: Text;
+  restores: RestoreOffer[];
+  /** The dropped partitions that no restore point was found for. */
+  notHeld: { table: string; partitions: string[] }[];
+}
+
+/** What a run that succeeded has achieved, and what to do next. */
+export interface RunResult {
+  text: Text;
+  advice?: Text | undefined;
+  /** The tables that it restored. `rows` is absent if the run did not record them. */
+  tables?: { database: string; name: string; rows?: number | undefined }[];
+  /** Where the partitions that it dropped are now. */
+  dropped?: WayBack | undefined;
+  /** The first is the next step. */
+  links: [ResultLink, ...ResultLink[]];
+}
+
+/** Returns what a run's stored facts add to the plain result of its kind. Older runs may have stored none. */
+export type DescribeResult = (run: {
+  id: string;
+  clusterId: string;
+  plan: Plan;
+}) => Promise<Partial<RunResult> | undefined>;
 
 const link = (path: string, en: string, zh: string): ResultLink => ({ path, label: { en, zh } });
 
