@@ -11,11 +11,14 @@ import { codeDigest, PassRecord, recordFile } from './check/record.mjs';
 import { sum, summary } from './check/results.mjs';
 import { runBatches } from './check/schedule.mjs';
 import { selectTests } from './check/select.mjs';
+import { missingRecordings, SHELL_CHECK, startRecording } from './check/shell-step.mjs';
 import { ownFiles } from './own-files.mjs';
 import { checkNode, fail, root } from './prepare.mjs';
 
 /** Tests wait for hosts and browsers half of the time. */
 const WORKERS = availableParallelism() + 1;
+/** This share of the budget is kept for ShellCheck, which runs last. */
+const SHELL_SHARE = 0.02;
 
 function readCommand() {
   // npm runs scripts in the repository's root, and names the user's directory in INIT_CWD.
@@ -61,19 +64,14 @@ mkdirSync(reports, { recursive: true });
 const folder = mkdtempSync(`${reports}/${new Date().toISOString().slice(0, 19).replaceAll(':', '-')}-`);
 const signal = interruption();
 progress(`test files: ${tests.length}, logs: ${path.relative(root, folder)}`);
+startRecording(folder, { code: record.pass.code, resume });
 
-const machine = new Machine(tests, { folder, signal, progress });
+const machine = new Machine([...tests, SHELL_CHECK], { folder, signal, progress });
 const batches = batchesOf(tests, budgetMs ? { ...recentHistory(), lastPass: record.lastPass } : undefined);
-const results = await runBatches(batches, {
-  machine,
-  record,
-  workers: WORKERS,
-  signal,
-  progress,
-  core,
-  strict,
-  budgetMs,
-});
+const check = { machine, record, workers: WORKERS, signal, progress, core, strict };
+const results = await runBatches(batches, { ...check, budgetMs: budgetMs && budgetMs * (1 - SHELL_SHARE) });
+const shellBatch = { name: 'shellcheck', setup: SHELL_CHECK.setup, quick: true, tests: [SHELL_CHECK] };
+results.push(...missingRecordings(results), ...(await runBatches([shellBatch], check)));
 
 const total = sum([...results, { failed: signal.aborted ? 1 : 0 }]);
 progress('finished');

@@ -1,3 +1,4 @@
+import { traceShell } from '@/lib/core/commands/trace';
 import { AppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { singleton } from '@/lib/core/singleton';
@@ -50,7 +51,12 @@ export function bindStep(step: PlanStep): BoundStep {
   return {
     needs: () => action.needs?.(args) ?? [],
     ...(preflight && { preflight: (ctx: PreflightContext) => preflight(ctx, args) }),
-    describe: () => action.describe(args, step),
+    describe() {
+      const preview = action.describe(args, step);
+      // This is how an exported script runs the step.
+      traceShell({ command: ['set -eu', ...preview.commands].join('\n') });
+      return preview;
+    },
     ...(check ? { check: (ctx: ActionContext) => check(ctx, args) } : {}),
     apply: (ctx) => action.apply(ctx, args),
   };

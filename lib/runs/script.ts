@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { oneLine, quote } from '@/lib/core/commands/quote';
+import { traceShell } from '@/lib/core/commands/trace';
 import type { StepPreview } from './action';
 import type { Plan, PlanStep } from './plan';
 import { bindStep } from './registry';
@@ -26,7 +27,7 @@ export function planScript(plan: Plan): string {
       return names.length > 0 ? [`  ${quote(`${s + 1}:${host}`)}) ${names.join('; ')} ;;`] : [];
     }),
   );
-  return [
+  const script = [
     head(plan, hosts),
     ...bodies,
     '[ $# -eq 2 ] || { usage; exit 2; }',
@@ -36,6 +37,8 @@ export function planScript(plan: Plan): string {
     'esac',
     '',
   ].join('\n');
+  traceShell({ command: script });
+  return script;
 }
 
 function head(plan: Plan, hosts: string[]): string {

@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
+import { traceShell } from '@/lib/core/commands/trace';
 import { BoundedOutput, LineSplitter } from '@/lib/protocols/ssh/output';
 import type { ExecOptions, HostConnection } from '@/lib/protocols/ssh/types';
 import type { HostContext } from '@/lib/runs/action';
@@ -40,6 +41,7 @@ async function run(command: string, options: ExecOptions): Promise<ShellResult> 
 /** Returns a connection to the local machine, for commands that only need files and a shell. */
 export function localHost(): HostConnection {
   const exec = async (command: string, options: ExecOptions) => {
+    traceShell({ command, stdin: options.stdin });
     const { out, err, status } = await run(command, options);
     const stdout = kept(out, (line) => options.onLine?.('out', line));
     const stderr = kept(err, (line) => options.onLine?.('err', line));
@@ -54,6 +56,7 @@ export function localHost(): HostConnection {
     }
   };
   const write = async (path: string, content: string | Buffer, options?: { mode?: number }) => {
+    traceShell({ file: path, content });
     writeFileSync(path, content);
     if (options?.mode) chmodSync(path, options.mode);
   };

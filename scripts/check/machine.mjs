@@ -7,13 +7,18 @@ import { inSandbox, testCommand } from './commands.mjs';
 import { missingPrograms } from './programs.mjs';
 import { readReport, resultsOf } from './results.mjs';
 import { ARCHIVE_TEST } from './select.mjs';
+import { recordingOf } from './shell-step.mjs';
 
 /** @import { Batch } from './batches.mjs' */
 /** @import { FileReport, Result } from './results.mjs' */
 /** @import { TestFile } from './select.mjs' */
 /** @typedef {{ reason: string, isFault?: boolean }} Obstacle A fault is the code's. Anything else is the machine's. */
 
-const NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ''} --require ${JSON.stringify(path.join(root, 'scripts/short-lived.cjs'))}`;
+const PRELOADS = ['scripts/short-lived.cjs', 'scripts/shell/recorder.cjs'];
+const NODE_OPTIONS = [
+  process.env.NODE_OPTIONS ?? '',
+  ...PRELOADS.map((file) => `--require ${JSON.stringify(path.join(root, file))}`),
+].join(' ');
 
 export class Machine {
   /** @type {Map<string, Promise<string | undefined>>} */
@@ -106,6 +111,7 @@ export class Machine {
     );
     const env = {
       DECK_REPORT: report,
+      TEST_SHELL_LOG: recordingOf(log),
       TEST_MODULE_CACHE: this.moduleCache,
       NODE_COMPILE_CACHE: path.join(this.moduleCache, 'bytecode'),
       NODE_OPTIONS,

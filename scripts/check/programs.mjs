@@ -23,6 +23,7 @@ const DEBIAN = {
     gcc: 'cc',
     ...(process.getuid?.() !== 0 && { uidmap: 'newuidmap' }),
   },
+  shellcheck: { shellcheck: 'shellcheck' },
   slapd: { slapd: 'slapd', openssl: 'openssl' },
   unzip: { unzip: 'unzip' },
   zip: { zip: 'zip' },

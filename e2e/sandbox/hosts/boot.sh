@@ -56,7 +56,7 @@ mount_dev() {
 }
 
 become_init() {
-  cd "$1"
+  cd "$1" || exit
   mkdir -p .old
   pivot_root . .old
   cd /

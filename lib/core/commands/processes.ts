@@ -35,7 +35,7 @@ export function listProcesses(): string {
     // grep exits with 2 if a process ends during the scan. Anything higher must not look like an idle host.
     '_m=$(grep -als dolphindb /proc/[0-9]*/cmdline) || [ $? -le 2 ] || exit 1',
     's= l=; for f in $_m; do',
-    '  [ -e $f ] || continue',
+    '  [ -e "$f" ] || continue',
     `  p=\${f%/cmdline}; s="$s $f $p/stat" l="$l $p/cwd $p/exe $p/ns/pid"`,
     'done',
     `[ -z "$s" ] || LC_ALL=C grep -aHs '' $s /dev/null || [ $? -le 2 ] || exit 1`,

@@ -1,5 +1,6 @@
 import { Document } from 'yaml';
 import { oneLine, quoteAll } from '@/lib/core/commands/quote';
+import { traceShell } from '@/lib/core/commands/trace';
 import { entriesOf, parseCfg } from '@/lib/core/config/cfg';
 import { outermost } from '@/lib/core/config/data-directories';
 import { expandForNode } from '@/lib/core/config/expand';
@@ -88,6 +89,7 @@ function service(
 ) {
   const { dir, [role]: node } = at;
   const script = [...prepare(dir), ...(role === 'agent' ? agentScript(dir) : ['exec ./dolphindb "$@"'])];
+  traceShell({ command: script.join('\n') });
   const options = ['-console', '0', '-mode', role, '-home', `${dir}/data`, '-script', 'dolphindb.dos'];
   const files = ['-config', `${dir}/config/${role}.cfg`, '-logFile', `${dir}/log/${role}.log`];
   const lists = ['-nodesFile', `${dir}/config/cluster.nodes`, '-clusterConfig', `${dir}/config/cluster.cfg`];

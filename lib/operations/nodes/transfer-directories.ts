@@ -62,7 +62,7 @@ function functions({ path, byContent, except }: Handed): string {
     `own() { find "$p"/ -mindepth 1 -maxdepth 1 ${names} "$@"; }`,
     'settle() { for w in half moved; do if [ -d "$a"to-$w ]; then own -exec mv -t "$a"to-$w -- {} + && room "$a$w" && mv -T "$a"to-$w "$a$w" || return 1; fi; done',
     '  if [ -d "$a"in ]; then find "$a"in -mindepth 1 -maxdepth 1 -exec mv -t "$p" -- {} + && rmdir "$a"in; fi; }',
-    'leave() { mkdir -p "$a"to-$1 && settle; }',
+    'leave() { mkdir -p "$a"to-"$1" && settle; }',
     'enter() { mv -T "$a$1" "$a"in && settle; }',
     'here() { [ -e "$p" ] || return; first=$(own -print -quit) || exit; [ -n "$first" ]; }',
   ];

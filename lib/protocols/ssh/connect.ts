@@ -1,3 +1,4 @@
+import { traceShell } from '@/lib/core/commands/trace';
 import { dial } from './dial';
 import { readRemote, writeRemote } from './files';
 import { endOrphans, endRemote } from './kill';
@@ -21,7 +22,10 @@ export async function connectHost(
       return !link.gone;
     },
     exec: (command, how) => runCommand(link, command, how),
-    writeFile: (path, content, how) => writeRemote(link, sftp, path, Buffer.from(content), how),
+    writeFile: (path, content, how) => {
+      traceShell({ file: path, content });
+      return writeRemote(link, sftp, path, Buffer.from(content), how);
+    },
     readFile: (path, how) => readRemote(link, sftp, path, how),
     upload: (localPath, remotePath, how) => uploadFile(link, localPath, remotePath, how),
     close: () => void endRunning(link).finally(() => link.end()),

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { progressReporter } from '@/lib/core/async/progress';
 import { untilAborted } from '@/lib/core/async/until-aborted';
+import { traceShell } from '@/lib/core/commands/trace';
 import { currentLease } from '@/lib/core/lease';
 import { cancelled, commandFailed, stalled, sudoPassword, timedOut } from './errors';
 import type { Ending, ExecChannel } from './exec-channel';
@@ -27,6 +28,7 @@ export async function runRemote(
   options: FeedOptions,
   stop: Stop = new Stop(options.timeoutMs, options.signal),
 ): Promise<ExecResult> {
+  traceShell({ command });
   const label = labelOf(link, command, options);
   try {
     const how = link.becoming(options.root);

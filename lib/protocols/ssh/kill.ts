@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { traceShell } from '@/lib/core/commands/trace';
 import { dial } from './dial';
 import { Link } from './link';
 import { startRun } from './start-run';
@@ -61,7 +62,9 @@ async function tryKill(link: Link, { process, root }: Orphan): Promise<boolean> 
   try {
     const how = link.becoming(root);
     const nonce = `deck-${randomBytes(6).toString('hex')}`;
-    const line = wrap(killGroup(process), { nonce, ...how, watch: false });
+    const command = killGroup(process);
+    traceShell({ command });
+    const line = wrap(command, { nonce, ...how, watch: false });
     const open = () => link.openExec(line, AbortSignal.timeout(KILL_TIMEOUT_MS));
     const run = await startRun(link, open, { nonce, ...how }, { timeoutMs: KILL_TIMEOUT_MS });
     const ending = await Promise.race([run.ended, sleep(KILL_TIMEOUT_MS, undefined, { ref: false })]);

@@ -1,6 +1,8 @@
 // Sends read-only commands that follow each other through one SSH command (docs/adr/073-host-queries.md).
+
 import { progressReporter } from '@/lib/core/async/progress';
 import { untilAborted } from '@/lib/core/async/until-aborted';
+import { traceShell } from '@/lib/core/commands/trace';
 import { lost } from './errors';
 import { checkedResult, runRemote } from './exec';
 import type { Link } from './link';
@@ -115,6 +117,7 @@ const queues = new WeakMap<Link, Map<string, QueryQueue>>();
 
 /** Implements `HostConnection.exec`. */
 export async function runCommand(link: Link, command: string, options: ExecOptions): Promise<ExecResult> {
+  traceShell({ command, stdin: options.stdin });
   if (!canShare(command, options) || link.fewSessions.signal.aborted)
     return runRemote(link, command, options);
   const user = JSON.stringify(link.becoming(options.root));

@@ -1,4 +1,5 @@
 import { quote } from '@/lib/core/commands/quote';
+import { traceShell } from '@/lib/core/commands/trace';
 import type { Lease } from '@/lib/core/lease';
 import { reportActivity } from './activity';
 import { fenceLines } from './fence';
@@ -107,9 +108,10 @@ function scriptOf(command: string, options: WrapOptions): string {
   const fence = lease ? fenceLines(lease, READ_STAT) : [];
   const kept = as === 'plain' ? [] : [LOGIN_LOCALE];
   const environment = keepEnvironment ? kept : PREDICTABLE;
-  return [`_c=${quote(command)}`, ...environment, ...home, ...ANNOUNCE, announce, ...fence, ...run].join(
-    '\n',
-  );
+  const lines = [`_c=${quote(command)}`, ...environment, ...home, ...ANNOUNCE, announce, ...fence, ...run];
+  const script = lines.join('\n');
+  traceShell({ command: script });
+  return script;
 }
 
 /**
@@ -122,6 +124,7 @@ function lineOf(script: string, { as, user, nonce }: WrapOptions): string {
   const start = other
     ? `printf %s: ${nonce}; _l=$LC_ALL; ${other}/bin/sh -c "$(printf %b "$1")" deck "$PPID" "$_l" "$SSH_CONNECTION"`
     : 'set -- "$PPID" "$(printf %b "$1")"; eval "$2"';
+  traceShell({ command: start });
   return `exec /bin/sh -c '${start}' deck ${portable(script)}`;
 }
 
@@ -148,8 +151,9 @@ export function wrapQuietly(command: string, label: string, options: WrapOptions
     `printf ${scriptRequest(options.nonce)}`,
     `_t=$(PATH=$PATH:/usr/bin:/bin head -c ${Buffer.byteLength(script)})`,
     `case $_t in *"${end}") eval "$_t";; *) echo incomplete script >&2; exit 74;; esac`,
-  ];
-  return { line: lineOf(loader.join('; '), options), script };
+  ].join('; ');
+  traceShell({ command: loader });
+  return { line: lineOf(loader, options), script };
 }
 
 /** Parses the line with the process details. Returns undefined for any other line. */

@@ -44,8 +44,8 @@ export async function hiddenServers(scan: HostScan, targets: Target[], managed: 
       [
         `ids() { awk "/^($1):/"' {for (i = 2; i <= NF; i++) print $i}' /proc/${pid}/status; }`,
         'set -- -false',
-        'for id in $(ids Uid); do set -- "$@" -o -uid $id -o -perm -002; [ $id != 0 ] || set -- -true; done',
-        `for id in $(ids 'Gid|Groups'); do set -- "$@" -o -gid $id -perm -020; done`,
+        'for id in $(ids Uid); do set -- "$@" -o -uid "$id" -o -perm -002; [ "$id" != 0 ] || set -- -true; done',
+        `for id in $(ids 'Gid|Groups'); do set -- "$@" -o -gid "$id" -perm -020; done`,
         shell`checked find ${targets.map(({ path }) => path)} -maxdepth 1 -type d '(' "$@" ')' -exec printf '%s\\0' ${`dolphindb (pid ${pid}, ${user}): Permission denied`} ';' -quit`,
       ].join('\n'),
     ),

@@ -71,7 +71,7 @@ async function watchOf(at: Directory, points: Watched[]): Promise<DirectoryWatch
   }
   const checks = points
     .slice(0, POINTS)
-    .map(({ path }) => shell`[ -r ${`${path}/${MANIFEST_FILE}`} ]; printf $?`);
+    .map(({ path }) => shell`[ -r ${`${path}/${MANIFEST_FILE}`} ]; printf %s $?`);
   const folders = [...new Set(points.map((point) => quote(`${placeOf(point).dir}/.`)))];
   const entered = folders.map((word) => `[ -e ${word} ] || ${absentTest(word)} || echo denied`);
   const script = [identifyCommand(at, expected), ...entered, ...checks, 'echo .'].join('\n');

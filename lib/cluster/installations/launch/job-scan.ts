@@ -35,7 +35,7 @@ const units = (own: string[]) => `triggers() {
   { $1 list-units --type=timer,path --state=active --no-legend --plain; $1 list-units --type=service --state=auto-restart --no-legend --plain; } | while read -r u _; do
     case $u in systemd-*${own.map((unit) => `|${quote(unit)}`).join('')}) continue;; *.service) s=$u;; *) s=$($1 show -p Triggers "$u"); s=\${s#*=};; esac
     w=$2; case $u in *.timer) $1 cat "$u" | grep -qE '^On(Calendar|Unit)' || w=reboot;; esac
-    printf '%s:1:@%s %s\\n' "$u" $w "systemctl start $s ; $($1 cat "$s" | grep -E '^(Exec|WorkingDirectory|Environment)' | sed 's/=[-@+!]*/ /' | tr '\\n"' '  ')"
+    printf '%s:1:@%s %s\\n' "$u" "$w" "systemctl start $s ; $($1 cat "$s" | grep -E '^(Exec|WorkingDirectory|Environment)' | sed 's/=[-@+!]*/ /' | tr '\\n"' '  ')"
   done
 }
 [ ! -d /run/systemd/system ] || triggers systemctl timer
@@ -62,24 +62,24 @@ const processes = (pids: string, mentions: string, system: boolean) =>
   `seen=; { find /proc/${pids}/exe -maxdepth 0 -printf '%h %l\\n'; grep -azHs '' /proc/${pids}/cmdline /dev/null | tr '\\0\\n' '\\n '; } | LC_ALL=C awk '${JOIN_ARGUMENTS}' | while read -r p e kind t; do
   f=; n=\${e##*/}; set -f
   for w in $t; do case $w in /*) ;; *) w=$p/cwd/$w;; esac; [ -n "$f" ] || [ ! -f "$w" ] || f=$w; done; set +f
-  if [ $kind = shell ]; then for w in $p/fd/10 $p/fd/255; do [ ! -f $w ] || f=$w; done
+  if [ "$kind" = shell ]; then for w in "$p/fd/10" "$p/fd/255"; do [ ! -f "$w" ] || f=$w; done
   elif ${system}; then case $seen in *" $n "*) ;; *) seen="$seen $n "; set -- /etc/"$n"*
     [ ! -e "$1" ] || t="$t $(grep -rlsiE -e ${quote(mentions)} "$@" | tr '\\n' ' ')";; esac
   fi
   case $f$t in *[/]*|*start*|*-mode*) ;; *) continue;; esac
   [ -z "$f" ] || f=$(readlink -f "$f")
   w=\${f:-$e}; case $w in *:*) w=$(echo "$w" | tr : _);; esac
-  printf '%s:%s:@%s %s\\n' "$w" "\${p#/proc/}" $kind "$t $f $(readlink $p/cwd)"
+  printf '%s:%s:@%s %s\\n' "$w" "\${p#/proc/}" "$kind" "$t $f $(readlink "$p/cwd")"
 done`;
 
 /** Deck's own checks run beside the scan, and their programs name start scripts too. They may have ended by now. */
 const RUNS_BY_ITSELF = `runs_by_itself() {
   up=$1
   while [ "\${up:-0}" -gt 1 ]; do
-    ! grep -qsz '^_c=' /proc/$up/cmdline || return 1
-    up=$(sed -n 's/^PPid:[[:space:]]*//p' /proc/$up/status 2>/dev/null)
+    ! grep -qsz '^_c=' "/proc/$up/cmdline" || return 1
+    up=$(sed -n 's/^PPid:[[:space:]]*//p' "/proc/$up/status" 2>/dev/null)
   done
-  [ -d /proc/$1 ]
+  [ -d "/proc/$1" ]
 }`;
 
 /**
@@ -159,7 +159,7 @@ grep -aE '^[^:]*:[0-9]+:[[:space:]]*[0-9*@]' | grep -av 'run-parts.* /etc/cron[.
   text=$(printf '%s\\n' "$text" | sed -E ${quote(searches)})
   if { printf '%s\\n' "$text" | grep -qE -e ${quote(starts)} && printf '%s\\n' "$text" | inside; }${names ? ` || printf '%s\\n' "$text" | grep -qE ${quote(byService)}` : ''}; then
     case $job in @process*|@shell*) runs_by_itself "$line" || continue;; esac
-    s=; case $job in @shell*) s=$({ tr '\\0' '\\n' </proc/$line/cmdline; head -c 65536 "$file" | grep -I ''; } 2>/dev/null | base64 -w0);; esac
+    s=; case $job in @shell*) s=$({ tr '\\0' '\\n' <"/proc/$line/cmdline"; head -c 65536 "$file" | grep -I ''; } 2>/dev/null | base64 -w0);; esac
     printf 'JOB\\t%s\\t%s\\t%s\\t%s\\n' "$file" "$line" "$(printf '%s\\n' "$job" | awk '{print /^ *@/ ? $1 : $1 " " $2 " " $3 " " $4 " " $5}')" "$s"
   fi
 done; true`;

@@ -2,6 +2,7 @@ import { posix } from 'node:path';
 import type { LaunchCommands } from '@/lib/cluster/records/launch-decision';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { quote, quoteAll } from '@/lib/core/commands/quote';
+import { traceShell } from '@/lib/core/commands/trace';
 import { AppError } from '@/lib/core/errors';
 import type { HostContext } from '@/lib/runs/action';
 import { outputsOf, pathsOf } from '../paths';
@@ -34,8 +35,10 @@ function detached(node: NodeArgs, command: string): string {
 }
 
 /** Returns a command as plans and logs show it. */
-export const shownCommand = (node: NodeArgs, commands: LaunchCommands, verb: Verb): string =>
-  `cd ${quote(pathsOf(node).work)} && ${commands.root ? 'sudo ' : ''}sh -c ${quote(commands[verb])}`;
+export function shownCommand(node: NodeArgs, commands: LaunchCommands, verb: Verb): string {
+  traceShell({ userCommand: commands[verb] });
+  return `cd ${quote(pathsOf(node).work)} && ${commands.root ? 'sudo ' : ''}sh -c ${quote(commands[verb])}`;
+}
 
 /** What a command did within ten seconds. */
 export interface CommandResult {

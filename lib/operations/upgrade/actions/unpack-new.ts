@@ -64,7 +64,7 @@ export const unpackNew = hostAction<NewProgramsArgs>({
   describe: ({ dir, zip }) => ({
     commands: [
       shell`unzip -q -o ${zip} 'server/*' -d ${newPathsOf(dir).root}`,
-      shell`rm -rf ${newPathsOf(dir).server}/{${KEPT.join(',')}}   # an upgrade never replaces these`,
+      shell`rm -rf ${KEPT.map((name) => `${newPathsOf(dir).server}/${name}`)}   # an upgrade never replaces these`,
       shell`chmod +x ${newPathsOf(dir).server}/dolphindb; sha256sum of every file`,
     ],
   }),

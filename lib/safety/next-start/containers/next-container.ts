@@ -68,7 +68,7 @@ async function onHost(
       mount?.type === 'bind' &&
         shell`r=$(readlink -m ${mount.source + rest}); case $r/ in "$(readlink -m ${mount.source})"/*) ;; *) printf 'LINK\\t%s\\t%s\\n' ${path} "$r" ;; esac`,
       shared &&
-        shell`r=/proc/${present.pid}/root; [ ! -e $r/. ] || [ ! -e ${shared} ] || [ ${shared} -ef $r${path} ] || printf 'DETACHED\\t%s\\n' ${path}`,
+        shell`r=/proc/${present.pid}/root; [ ! -e "$r/." ] || [ ! -e ${shared} ] || [ ${shared} -ef "$r"${path} ] || printf 'DETACHED\\t%s\\n' ${path}`,
     ].filter(Boolean);
   });
   const binds = mounts.filter(({ type }) => type === 'bind').map(({ source }) => source);
