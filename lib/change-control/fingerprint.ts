@@ -8,7 +8,9 @@ type Replacer = (key: string, item: unknown) => unknown;
 
 /** The targets of a text are only advice, and older fingerprints lack them. */
 const withoutTargets = (item: unknown): unknown =>
-  item instanceof Object && 'en' in item && 'zh' in item ? { ...item, targets: undefined } : item;
+  item instanceof Object && 'en' in item && 'zh' in item
+    ? { ...item, targets: undefined, otherCluster: undefined }
+    : item;
 
 /** `reviewedState` changes with every write, and is read again when the run starts. */
 const withoutSizes: Replacer = (key, item) =>

@@ -7,7 +7,7 @@ import { logUnexpected, noteUnexpected } from './unexpected';
 
 /**
  * What code needs to know about an error besides its code. Decisions read these fields and never the message, so
- * that it can be reworded. They are not stored, and only `requestId` is sent to clients.
+ * that it can be reworded. Runs store only `startCause`, and only `requestId` and `isTemporary` are sent to clients.
  */
 export interface ErrorFacts {
   /** The error only means that a check has no answer. */
@@ -16,6 +16,10 @@ export interface ErrorFacts {
   isHidden?: boolean;
   /** CHANGE-REQUESTED: the request that waits for approval. */
   requestId?: string;
+  /** AUTH-REQUIRED: whether the rejected token can work again. */
+  isTemporary?: boolean;
+  /** A failed start: the known cause in English, without the node and how it failed. Empty if there is none. */
+  startCause?: string;
   /** SSH-UNREACHABLE: the system's error code, such as ENOTFOUND, or its message if Deck does not know the code. */
   systemError?: string;
   /** RESTORE-POINT-DAMAGED: the bad files, and folders such as `data/NAME/` that may have more. */

@@ -1,3 +1,4 @@
+import { NOTE } from './fixed-notes';
 import type { Text } from './text';
 
 /** A pattern in the text of a failure, and the setting to change. `$1` stands for the pattern's first group. */
@@ -30,35 +31,39 @@ export const UNTRUSTED = /self.signed|unable to (verify the first|get (local )?i
 /** Failures on the way through HTTP_PROXY or HTTPS_PROXY. They come first, because the proxy is then the peer. */
 export const proxySymptoms: Symptom[] = [
   [
-    /(HTTPS?_PROXY) is not a valid address/,
+    new RegExp(`(HTTPS?_PROXY) ${NOTE.badProxy}`),
     {
       en: 'Set $1 to an address such as http://user:password@proxy:3128, and restart Deck. Percent-encode special characters in the password. SOCKS proxies and PAC files are not supported.',
       zh: '请将 $1 设为 http://user:password@proxy:3128 形式的地址，然后重启 Deck。密码中的特殊字符须进行百分号编码。不支持 SOCKS 代理和 PAC 文件。',
     },
   ],
   [
-    /Proxy response \(407\).* in (HTTPS?_PROXY)/,
+    new RegExp(String.raw`Proxy response \(407\).*${NOTE.viaProxy} (HTTPS?_PROXY)`),
     {
       en: 'The proxy requires a login. Put the right user and password in $1, as in http://user:password@proxy:3128, and restart Deck. Only Basic authentication is supported.',
       zh: '代理服务器要求认证。请在 $1 中填写正确的用户名和密码（如 http://user:password@proxy:3128），然后重启 Deck。仅支持 Basic 认证。',
     },
   ],
   [
-    /(?:ECONNREFUSED|ENOTFOUND|EAI_AGAIN|E(?:HOST|NET)UNREACH|CONNECT_TIMEOUT).* in (HTTPS?_PROXY)/,
+    new RegExp(
+      `(?:ECONNREFUSED|ENOTFOUND|EAI_AGAIN|E(?:HOST|NET)UNREACH|CONNECT_TIMEOUT).*${NOTE.viaProxy} (HTTPS?_PROXY)`,
+    ),
     {
       en: 'Deck cannot reach the proxy. Correct its host and port in $1, or add the destination to NO_PROXY. Then restart Deck.',
       zh: 'Deck 无法连接代理服务器。请更正 $1 中的主机和端口，或将目标地址加入 NO_PROXY，然后重启 Deck。',
     },
   ],
   [
-    /WRONG_VERSION_NUMBER.* in (HTTPS?_PROXY)/,
+    new RegExp(`WRONG_VERSION_NUMBER.*${NOTE.viaProxy} (HTTPS?_PROXY)`),
     {
       en: 'The proxy or the destination does not use TLS. Most proxies need http:// in $1, even for HTTPS destinations. Otherwise start the destination’s address with http://.',
       zh: '代理服务器或目标服务未启用 TLS。即使目标是 HTTPS，$1 通常也应以 http:// 开头；否则请将目标地址改为以 http:// 开头。',
     },
   ],
   [
-    /(?:Proxy response \(\d+\)|HTTP (?:403|50[234])(?: · |(?: [A-Za-z -]+)? · <)|no response within).* in (HTTPS?_PROXY)/,
+    new RegExp(
+      String.raw`(?:Proxy response \(\d+\)|HTTP (?:403|50[234])(?: · |(?: [A-Za-z -]+)? · <)|${NOTE.noResponse}).*${NOTE.viaProxy} (HTTPS?_PROXY)`,
+    ),
     {
       en: 'The proxy in $1 may block this destination or be unable to reach it. For an internal server, add its name or address range to NO_PROXY and restart Deck. Otherwise have the proxy allow this host and port.',
       zh: '$1 指定的代理服务器可能禁止访问或无法连接该目标。若是内网服务器，请将其名称或网段加入 NO_PROXY 后重启 Deck；否则请在代理上放行该主机和端口。',
@@ -111,7 +116,7 @@ export const networkSymptoms = (host: Text, port: Text): Symptom[] => [
     },
   ],
   [
-    /E(HOST|NET)UNREACH|ETIMEDOUT|CONNECT_TIMEOUT|no (connection|response) within/,
+    new RegExp(`E(HOST|NET)UNREACH|ETIMEDOUT|CONNECT_TIMEOUT|${NOTE.noConnection}|${NOTE.noResponse}`),
     {
       en: `The server did not respond. Check “${port.en}”, and that firewalls let Deck’s host reach it.`,
       zh: `服务器没有响应。请检查“${port.zh}”，并确认防火墙允许 Deck 所在主机访问。`,
@@ -143,7 +148,7 @@ export const urlSymptoms = (field: Text): Symptom[] => [
     },
   ],
   [
-    /CONNECT_TIMEOUT|ENETUNREACH|no response within/,
+    new RegExp(`CONNECT_TIMEOUT|ENETUNREACH|${NOTE.noResponse}`),
     {
       en: `The server did not respond. Check “${field.en}” and the firewall. If Deck’s host needs a proxy to reach the server, set HTTPS_PROXY and restart Deck.`,
       zh: `服务器没有响应。请检查“${field.zh}”和防火墙。若 Deck 所在主机须经代理访问，请设置 HTTPS_PROXY 后重启 Deck。`,

@@ -6,6 +6,8 @@ export interface Text {
   zh: string;
   /** For a remedy: what scripts use in place of the pages and controls that it names, in the same order. */
   targets?: Target[];
+  /** For a remedy: its targets may be meant for another cluster, so commands must not name the current one. */
+  otherCluster?: boolean | undefined;
 }
 
 export type Locale = 'en' | 'zh';
@@ -38,9 +40,10 @@ export const counted = (count: number, one: string, many = `${one}s`): string =>
   `${count} ${count === 1 ? one : many}`;
 
 /** Returns the targets of some texts, to spread into a text that is built from them. */
-export function targetsOf(...texts: (Text | undefined)[]): Pick<Text, 'targets'> {
+export function targetsOf(...texts: (Text | undefined)[]): Pick<Text, 'targets' | 'otherCluster'> {
   const targets = texts.flatMap((text) => text?.targets ?? []);
-  return targets.length > 0 ? { targets } : {};
+  const otherCluster = texts.some((text) => text?.otherCluster);
+  return { ...(targets.length > 0 && { targets }), ...(otherCluster && { otherCluster }) };
 }
 
 /** Many messages end with a value or a name, and have no full stop. A text that ends in a line break or a colon leads into the next. */

@@ -29,3 +29,11 @@ test('the run’s error replaces that of its own group only', () => {
   const ofRun = { ...steps[1].error, text: same(`${steps[1].error.text.en} Deck has started dn1 again.`) };
   expect(causesOf(steps, ofRun).map(({ error }) => error.text)).toEqual([ofRun.text, steps[2].error.text]);
 });
+
+test('a typed cause groups failed starts, whatever their messages say', () => {
+  const steps = ['A.', 'A.', 'B.'].map((startCause, n) => ({
+    ...step(n, '', ''),
+    error: { code: 'START-EXITED', text: same(`Wording ${n}`), startCause },
+  }));
+  expect(causesOf(steps).map((cause) => cause.steps.length)).toEqual([2, 1]);
+});

@@ -1,4 +1,5 @@
 import { groupBy } from '@/lib/core/group-by';
+import { withoutFailedStart } from '@/lib/core/old-wording';
 import type { RunError, StepView } from './view';
 
 type Step = Pick<StepView, 'key' | 'title' | 'host' | 'error'>;
@@ -15,9 +16,9 @@ function withoutNames(text: string, { title, host }: Step): string {
   return text.replace(/\w(?:[\w.-]*\w)?/g, (word) => (names.includes(word) ? '' : word));
 }
 
-function keyOf(step: Step, { code, text, remedy }: RunError): string {
+function keyOf(step: Step, { code, text, remedy, startCause }: RunError): string {
   // A crashing process may be seen to exit on one host, and never be seen on another.
-  const cause = text.en.replace(/^.* did not start: [^.]*\./, '');
+  const cause = startCause ?? withoutFailedStart(text.en);
   return [code, withoutNames(cause, step), remedy?.en].join('\n');
 }
 

@@ -14,11 +14,13 @@ export function runError(error: unknown, redact: Redact): RunError {
   const shown = publicError(isAppError(error) ? error : masked(error, redact));
   const { code, text, seen } = shown;
   const remedy = shown.remedy ?? (seen && isDdbError({ code }) ? adviceFor(seen) : undefined);
+  const startCause = isAppError(error) ? error.detail.startCause : undefined;
   return {
     code,
     text: { en: redact(text.en), zh: redact(text.zh) },
     ...(seen ? { seen: redact(seen).slice(-SEEN_CHARS) } : {}),
     ...(remedy ? { remedy: { ...remedy, en: redact(remedy.en), zh: redact(remedy.zh) } } : {}),
+    ...(startCause === undefined ? {} : { startCause: redact(startCause) }),
   };
 }
 

@@ -28,6 +28,8 @@ export interface RunError {
   text: Text;
   seen?: string;
   remedy?: Text;
+  /** See `ErrorFacts`. */
+  startCause?: string;
 }
 
 /** Progress of a running step in its own units. */

@@ -1,3 +1,4 @@
+import { NOTE } from '@/lib/core/fixed-notes';
 import { adviceFor, NOT_TLS, networkSymptoms, type Symptom } from '@/lib/core/symptoms';
 import type { Text } from '@/lib/core/text';
 
@@ -73,7 +74,7 @@ const symptoms: Symptom[] = [
     },
   ],
   [
-    /RCPT TO · 5|refused for \d/,
+    new RegExp(String.raw`RCPT TO · 5|${NOTE.someRefused} \d`),
     {
       en: 'The server rejected a recipient. Check the addresses in “To”.',
       zh: '服务器拒绝了收件人。请检查“收件人”中的地址。',

@@ -1,4 +1,5 @@
 import 'server-only';
+import { NOTE } from '@/lib/core/fixed-notes';
 import { singleLine, visibleLines } from '@/lib/core/show';
 import type { EmailConfig, Outcome } from '../channels/channel-schemas';
 import type { Notice } from '../delivery/compose';
@@ -60,7 +61,8 @@ export async function sendEmail(
     const text = visibleLines(notice.text);
     const signal = AbortSignal.timeout(timeoutMs * CONVERSATION);
     const sent = await transport.sendMail({ from, to, subject, text, signal });
-    const refused = sent.rejected.length > 0 ? ` · refused for ${sent.rejected.length} of ${to.length}` : '';
+    const refused =
+      sent.rejected.length > 0 ? ` · ${NOTE.someRefused} ${sent.rejected.length} of ${to.length}` : '';
     const { rejectedErrors = [] } = sent as { rejectedErrors?: SmtpError[] };
     const isDeferred = (address: string): boolean =>
       rejectedErrors.some(

@@ -1,5 +1,6 @@
 import 'server-only';
 import type { Dispatcher, Response } from 'undici';
+import { NOTE } from '@/lib/core/fixed-notes';
 import { outbound } from '@/lib/core/http/outbound';
 import { proxyNote } from '@/lib/core/http/proxy-variable';
 import { failureText } from '@/lib/core/symptoms';
@@ -38,7 +39,7 @@ function summary(body: string): string {
 
 function failure(error: unknown, timeoutMs: number): string {
   const isLate = error instanceof Error && error.name === 'TimeoutError';
-  return isLate ? `no response within ${timeoutMs / 1000} s` : failureText(error);
+  return isLate ? `${NOTE.noResponse} ${timeoutMs / 1000} s` : failureText(error);
 }
 
 /** The chat services by their webhook paths, which private deployments keep. */
@@ -91,7 +92,7 @@ export async function sendWebhook(
     const status = `HTTP ${response.status} ${response.statusText}`.trim();
     const answer = moved ? `${status} · ${moved}` : status;
     const service = wrongService(preset, url, text);
-    if (service) return done(false, `${answer} · the address belongs to ${service}`);
+    if (service) return done(false, `${answer} · ${NOTE.otherService} ${service}`);
     return done(isAccepted(preset, response.status, text), answer);
   } catch (error) {
     return done(false, failure(error, timeoutMs));

@@ -1,10 +1,11 @@
+import { NOTE } from '@/lib/core/fixed-notes';
 import { adviceFor, proxySymptoms, type Symptom, urlSymptoms } from '@/lib/core/symptoms';
 import type { Text } from '@/lib/core/text';
 
 /** DingTalk uses one code for all its security settings, so its messages tell them apart, in either language. */
 const chatServices: Symptom[] = [
   [
-    /the address belongs to (\w+)/,
+    new RegExp(String.raw`${NOTE.otherService} (\w+)`),
     { en: 'This is a $1 address. Set “Receiver” to match.', zh: '这是 $1 的地址，请相应修改“接收方”。' },
   ],
   [

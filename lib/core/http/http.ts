@@ -24,7 +24,13 @@ export function publicError(error: unknown) {
       ? invalidInput(error)
       : (ofDatabase(error) ?? ofLeft(error) ?? toAppError(error));
   const field = fieldOf[known.code];
-  const { remedy, seen, requestId, fields = field ? { [field]: known.text } : undefined } = known.detail;
+  const {
+    remedy,
+    seen,
+    requestId,
+    isTemporary,
+    fields = field ? { [field]: known.text } : undefined,
+  } = known.detail;
   return {
     code: known.code,
     text: known.text,
@@ -32,6 +38,7 @@ export function publicError(error: unknown) {
     ...(seen ? { seen } : {}),
     ...(fields ? { fields } : {}),
     ...(requestId ? { requestId } : {}),
+    ...(isTemporary === undefined ? {} : { isTemporary }),
   };
 }
 export type PublicError = ReturnType<typeof publicError>;

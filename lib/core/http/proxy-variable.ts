@@ -1,3 +1,4 @@
+import { NOTE } from '@/lib/core/fixed-notes';
 import { bypassesProxy } from './no-proxy';
 
 export type Variable = 'HTTP_PROXY' | 'HTTPS_PROXY';
@@ -15,5 +16,5 @@ export function proxyVariable(url: URL): Variable | undefined {
 /** Returns a note for a failed request that went through a proxy, or an empty string. */
 export function proxyNote(url: string): string {
   const name = proxyVariable(new URL(url));
-  return name ? ` · through the proxy in ${name}` : '';
+  return name ? ` · ${NOTE.viaProxy} ${name}` : '';
 }

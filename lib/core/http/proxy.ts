@@ -1,4 +1,5 @@
 import { Agent, Dispatcher, ProxyAgent } from 'undici';
+import { NOTE } from '@/lib/core/fixed-notes';
 import { proxyVariable, type Variable, variable } from './proxy-variable';
 
 export { fetch, request } from 'undici';
@@ -18,7 +19,7 @@ function proxyIn(name: Variable): { url: URL; authorization?: string } {
   } catch {
     // Reported below.
   }
-  throw new Error(`${name} is not a valid address`);
+  throw new Error(`${name} ${NOTE.badProxy}`);
 }
 
 /** `fetch` would report a 407 as a network error without a cause. */

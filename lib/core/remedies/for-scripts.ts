@@ -22,15 +22,17 @@ function wordsOf(target: Target): Text[] {
   return [{ en: `${kind} ${named}`, zh: `${kind} ${named}` }];
 }
 
+// Command lines of other versions read these hints back, so their form is part of the API and must not change.
 const HINT = ' In the API: ';
 const CHINESE_HINT = '对应的 API：';
 
-function advised({ en, zh, targets = [] }: Text, more: Target[] = []): Text {
+function advised({ en, zh, targets = [], otherCluster }: Text, more: Target[] = []): Text {
+  const scope = otherCluster && { otherCluster };
   const words = [...targets, ...more].flatMap(wordsOf);
   // The command line passes on remedies that the API has already completed.
-  if (words.length === 0 || (targets.length === 0 && en.includes(HINT))) return { en, zh };
+  if (words.length === 0 || (targets.length === 0 && en.includes(HINT))) return { en, zh, ...scope };
   const list = (locale: Locale): string => [...new Set(words.map((each) => each[locale]))].join(', ');
-  return { en: `${en}${HINT}${list('en')}.`, zh: `${zh}${CHINESE_HINT}${list('zh')}。` };
+  return { en: `${en}${HINT}${list('en')}.`, zh: `${zh}${CHINESE_HINT}${list('zh')}。`, ...scope };
 }
 
 const SPELT = /(?:the (field|operation)|(GET|POST)) ([\w/{}.-]*[\w}])(?: \(([^)]*)\))?/g;

@@ -18,8 +18,8 @@ const entries = readdirSync('lib/core/remedies')
 
 test('every file of the table is loaded, and each code has one remedy in plain text in both languages', () => {
   expect(new Set(entries.map(([code]) => code)).size).toBe(entries.length);
-  for (const [code, { en, zh, targets }] of entries) {
-    expect(defaultRemedy(code), code).toEqual({ en, zh, targets });
+  for (const [code, { en, zh, targets, otherCluster }] of entries) {
+    expect(defaultRemedy(code), code).toEqual({ en, zh, targets, otherCluster });
     expect(zh, code).toMatch(/\p{sc=Han}/u);
     expect(en, code).not.toMatch(/\p{sc=Han}/u);
     expect(en + zh, code).not.toMatch(/`|\]\(|\*\*/);

@@ -1,7 +1,7 @@
 // Default remedies by code. They are added where data leaves the server, so stored data and plans never hold them.
 // The table is too large for a page's JavaScript: no client component may import this file.
 import { isUnexpected, messageAndRemedy, toAppError } from '@/lib/core/errors';
-import type { Locale, Text } from '@/lib/core/text';
+import { type Locale, type Text, targetsOf } from '@/lib/core/text';
 import access from './access.json';
 import backups from './backups.json';
 import checks from './checks.json';
@@ -10,11 +10,11 @@ import deck from './deck.json';
 import hosts from './hosts.json';
 import monitoring from './monitoring.json';
 import nodes from './nodes.json';
-import type { Target } from './target';
 import upgrades from './upgrades.json';
 
 interface Entry extends Record<Locale, string> {
   targets?: string[];
+  otherCluster?: boolean;
   /** Beside a note this would only be clutter, so it appears with errors and warnings, and in the code reference. */
   notForNotes?: boolean;
 }
@@ -36,7 +36,7 @@ const TABLE = new Map(SUBJECTS.flatMap((subject) => Object.entries(subject)));
 export function defaultRemedy(code: string, isNote = false): Text | undefined {
   const entry = TABLE.get(isUnexpected(code) ? 'UNEXPECTED' : code);
   if (!entry || (isNote && entry.notForNotes)) return undefined;
-  return { en: entry.en, zh: entry.zh, ...(entry.targets && { targets: entry.targets as Target[] }) };
+  return { en: entry.en, zh: entry.zh, ...targetsOf(entry as Text) };
 }
 
 /** Returns the default remedies of some codes, for findings that a page computes in the browser. */

@@ -9,6 +9,8 @@ import type { ClusterSpec, HostSpec, NodeSetting, NodeSpec } from './spec';
 export interface SpecProblem {
   path: string;
   text: Text;
+  /** Replaces a `text` that quotes the rejected value, where that may be a secret. */
+  withoutValue?: Text;
 }
 
 /** Entries that are rendered from the topology and therefore not allowed among the settings. */
@@ -20,6 +22,16 @@ export const RENDERED = {
 const LIMITS = { hosts: 1000, nodes: 20_000, nodeSettings: 50_000 };
 
 const report = (path: string, text: Text): SpecProblem => ({ path, text });
+
+/** Returns the problem of a value that is not a valid `what`. `hint` continues the sentence. */
+const invalid = (path: string, value: string, what: Text, hint: Text = { en: '', zh: '' }): SpecProblem => ({
+  path,
+  text: {
+    en: `“${show(value)}” is not a valid ${what.en}${hint.en}`,
+    zh: `不是合法的${what.zh}：${show(value)}${hint.zh}`,
+  },
+  withoutValue: { en: `This is not a valid ${what.en}${hint.en}`, zh: `不是合法的${what.zh}${hint.zh}` },
+});
 
 /**
  * Returns the problems that prevent rendering a spec safely: values that would break a line, a path or a name. The
@@ -71,10 +83,12 @@ function* standaloneProblems(spec: ClusterSpec): Iterable<SpecProblem> {
 
 function* hostProblems(host: HostSpec, path: string): Iterable<SpecProblem> {
   if (!isHostName(host.name)) {
-    yield report(`${path}.name`, {
-      en: `“${show(host.name)}” is not a valid host name. Use only letters, digits, dots, dashes and underscores`,
-      zh: `不是合法的主机名：${show(host.name)}（仅限字母、数字和 . _ -）`,
-    });
+    yield invalid(
+      `${path}.name`,
+      host.name,
+      { en: 'host name', zh: '主机名' },
+      { en: '. Use only letters, digits, dots, dashes and underscores', zh: '（仅限字母、数字和 . _ -）' },
+    );
   }
   if (!isAddress(host.address)) yield notAddress(`${path}.address`, host.address);
   if (host.publicName !== undefined && !isValue(host.publicName))
@@ -97,10 +111,12 @@ function* nodeProblems(node: NodeSpec, path: string, addresses: Set<string>): It
   for (const field of ['alias', 'computeGroup', 'zone'] as const) {
     const value = node[field];
     if (value !== undefined && !isAlias(value)) {
-      yield report(`${path}.${field}`, {
-        en: `“${show(value)}” is not a valid ${field}. Use only letters, digits, dashes and underscores`,
-        zh: `不是合法的${field === 'alias' ? '别名' : ` ${field}`}：${show(value)}（仅限字母、数字、_ 和 -）`,
-      });
+      yield invalid(
+        `${path}.${field}`,
+        value,
+        { en: field, zh: field === 'alias' ? '别名' : ` ${field}` },
+        { en: '. Use only letters, digits, dashes and underscores', zh: '（仅限字母、数字、_ 和 -）' },
+      );
     }
   }
   if (!isAddress(node.host)) yield notAddress(`${path}.host`, node.host);
@@ -150,9 +166,9 @@ function* recordProblems(
 
 function* settingProblems(setting: NodeSetting, path: string): Iterable<SpecProblem> {
   if (setting.qualifier !== undefined && !isQualifier(setting.qualifier)) {
-    yield report(`${path}.qualifier`, {
-      en: `“${show(setting.qualifier)}” is not a valid node alias or wildcard pattern`,
-      zh: `不是合法的节点别名或通配符表达式：${show(setting.qualifier)}`,
+    yield invalid(`${path}.qualifier`, setting.qualifier, {
+      en: 'node alias or wildcard pattern',
+      zh: '节点别名或通配符表达式',
     });
   }
   if (!isSettingName(setting.name)) yield notName(`${path}.name`, setting.name);
@@ -168,18 +184,16 @@ export function addressProblems({ hosts }: Pick<ClusterSpec, 'hosts'>): SpecProb
 
 function notAddress(path: string, value: string): SpecProblem {
   const why = addressProblem(value) ?? { en: 'IPv4 address or host name', zh: 'IPv4 地址或主机名' };
-  return report(path, {
-    en: `“${show(value)}” is not a valid address: ${why.en}`,
-    zh: `不是合法的地址：${show(value)}（${why.zh}）`,
-  });
+  return invalid(path, value, { en: 'address', zh: '地址' }, { en: `: ${why.en}`, zh: `（${why.zh}）` });
 }
-const notName = (path: string, value: string) =>
-  report(path, {
-    en: `“${show(value)}” is not a valid parameter name`,
-    zh: `不是合法的参数名：${show(value)}`,
-  });
+const notName = (path: string, value: string) => invalid(path, value, { en: 'parameter name', zh: '参数名' });
 const notValue = (path: string, value: string) =>
-  report(path, {
-    en: `“${show(value)}” is not a valid value. Enter a single non-empty line, with no control characters and no spaces at either end`,
-    zh: `不是合法的单行取值：${show(value)}（不能为空，不能含控制字符，首尾不能有空格）`,
-  });
+  invalid(
+    path,
+    value,
+    { en: 'value', zh: '单行取值' },
+    {
+      en: '. Enter a single non-empty line, with no control characters and no spaces at either end',
+      zh: '（不能为空，不能含控制字符，首尾不能有空格）',
+    },
+  );

@@ -19,7 +19,18 @@ export const Flag = z.enum(['true', 'false']);
 
 export const Text = named(
   'Text',
-  z.object({ en: z.string(), zh: z.string() }).describe('A message in English and Chinese.'),
+  z
+    .object({
+      en: z.string(),
+      zh: z.string(),
+      otherCluster: z
+        .boolean()
+        .optional()
+        .describe(
+          'For a remedy: its operation may be meant for another cluster than the one in the request.',
+        ),
+    })
+    .describe('A message in English and Chinese.'),
 );
 
 export const Problem = named(
@@ -34,6 +45,7 @@ export const Problem = named(
     remedy: Text.optional(),
     seen: z.string().optional().describe('Technical details of the error, including any additional causes.'),
     requestId: z.string().optional().describe('With CHANGE-REQUESTED: the request that waits for approval.'),
+    isTemporary: z.boolean().optional().describe('With AUTH-REQUIRED: whether the token can work again.'),
     fields: z.record(z.string(), Text).optional().describe('Describes the problem with each input field.'),
   }),
 );

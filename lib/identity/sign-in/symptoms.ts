@@ -1,5 +1,7 @@
 // The usual set-up mistakes, by what the other side reports.
+
 import { AppError } from '@/lib/core/errors';
+import { NOTE } from '@/lib/core/fixed-notes';
 import type { Text } from '@/lib/core/text';
 
 /** `when` is matched against the error's code, a space, and the evidence. The first match wins. */
@@ -50,7 +52,7 @@ const SYMPTOMS: ({ when: RegExp } & Text)[] = [
     zh: '“绑定 DN”中的账户已被锁定。请先更正“绑定密码”，再在 Active Directory 中解锁。',
   },
   {
-    when: /^LDAP-BIND padded password/,
+    when: new RegExp(`^LDAP-BIND ${NOTE.paddedPassword}`),
     en: '“Bind password” starts or ends with a space. If it was copied by mistake, enter the password without it.',
     zh: '“绑定密码”的开头或结尾有空格。如果是误复制的，请去掉后重新输入。',
   },
@@ -65,7 +67,7 @@ const SYMPTOMS: ({ when: RegExp } & Text)[] = [
     zh: '请在“绑定 DN”中填写账户的完整 DN，例如 cn=deck,ou=services,dc=example,dc=com。只有 Active Directory 接受普通用户名。',
   },
   {
-    when: /^LDAP-(BIND|BASE|SEARCH|NO-USERS) (anonymous bind|.*000004DC)/,
+    when: new RegExp(`^LDAP-(BIND|BASE|SEARCH|NO-USERS) (${NOTE.anonymousBind}|.*000004DC)`),
     en: 'The directory may not allow anonymous searches. Fill in “Bind DN” and “Bind password”, and check the base DNs.',
     zh: '目录服务可能不允许匿名查询。请填写“绑定 DN”和“绑定密码”，并检查 Base DN。',
   },
@@ -85,7 +87,7 @@ const SYMPTOMS: ({ when: RegExp } & Text)[] = [
     zh: '使用 Microsoft Entra ID 时，“Issuer 地址”须以租户 ID 加 /v2.0 结尾，不能使用 common 或 organizations。',
   },
   {
-    when: /^OIDC-DISCOVERY (unsafe endpoint|other issuer)|^OIDC-RESPONSE .*"iss"/,
+    when: new RegExp(`^OIDC-DISCOVERY (${NOTE.unsafeEndpoint}|${NOTE.otherIssuer})|^OIDC-RESPONSE .*"iss"`),
     en: 'The provider must use one HTTPS address everywhere, and “Issuer” must match it. Behind a reverse proxy, set its public address: hostname and proxy-headers in Keycloak, origin in Casdoor, or the issuer of Okta’s authorization server.',
     zh: '身份提供方须统一使用同一个 HTTPS 地址，且与“Issuer 地址”一致。位于反向代理之后时，请设置其对外地址：Keycloak 的 hostname 和 proxy-headers、Casdoor 的 origin，或 Okta 授权服务器的 Issuer。',
   },
@@ -155,37 +157,37 @@ const SYMPTOMS: ({ when: RegExp } & Text)[] = [
     zh: '请将 Deck 的“回调地址”原样登记到身份提供方。如果浏览器通过其他地址访问 Deck，请先更正 DECK_URL。',
   },
   {
-    when: /^OIDC-RESPONSE .*("alg"|JWE|no keys)/,
+    when: new RegExp(`^OIDC-RESPONSE .*("alg"|JWE|${NOTE.noKeys})`),
     en: 'In the provider’s settings for Deck’s client, set the ID token’s signing algorithm to RS256, without encryption. Authing may be set to HS256.',
     zh: '请在身份提供方的客户端设置中将 id_token 签名算法改为 RS256，且不要加密。Authing 可能设置为 HS256。',
   },
   {
-    when: /no groups claim \S+\/adfs\//i,
+    when: new RegExp(String.raw`${NOTE.noGroupsClaim} \S+\/adfs\/`, 'i'),
     en: 'AD FS sent no groups. Add a claim rule for them to the Web API, and permit allatclaims. In Deck, add allatclaims to “Scopes” and enter the claim’s name in “Groups claim”.',
     zh: 'AD FS 未发送用户组。请为 Web API 添加用户组的声明规则并允许 allatclaims；再在 Deck 的“请求的 Scope”中加入 allatclaims，并在“用户组声明”中填写声明名称。',
   },
   {
-    when: /no groups claim \S+\/protocol\/openid-connect\//,
+    when: new RegExp(String.raw`${NOTE.noGroupsClaim} \S+\/protocol\/openid-connect\/`),
     en: 'Keycloak sent no groups. If the user has some, add a Group Membership mapper to the client, for the ID token, with the name in Deck’s “Groups claim”.',
     zh: 'Keycloak 未发送用户组。如果该用户已加入用户组，请为客户端添加写入 ID 令牌的 Group Membership 映射器，名称与 Deck 的“用户组声明”一致。',
   },
   {
-    when: /no groups claim \S+\/oauth2\/v2\.0\//,
+    when: new RegExp(String.raw`${NOTE.noGroupsClaim} \S+\/oauth2\/v2\.0\/`),
     en: 'Entra ID sent no groups. Add a groups claim under the application’s “Token configuration”. To use app roles, enter roles in Deck’s “Groups claim”.',
     zh: 'Entra ID 未发送用户组。请在应用的“令牌配置”中添加组声明。如使用应用角色，请在 Deck 的“用户组声明”中填写 roles。',
   },
   {
-    when: /no groups claim \S+\/v1\/authorize/,
+    when: new RegExp(String.raw`${NOTE.noGroupsClaim} \S+\/v1\/authorize`),
     en: 'Okta sent no groups. Add a groups claim for the ID token to the application or authorization server, with a filter that matches the user’s groups.',
     zh: 'Okta 未发送用户组。请在应用或授权服务器中为 ID 令牌添加 groups 声明，且其过滤条件须匹配该用户所属的组。',
   },
   {
-    when: /no groups claim /,
+    when: new RegExp(`${NOTE.noGroupsClaim} `),
     en: 'The provider sent no groups. Ask an administrator to check “Groups claim” and “Scopes” in Deck’s Sign-in settings, and your groups at the provider.',
     zh: '身份提供方未发送用户组。请管理员检查 Deck 登录设置中的“用户组声明”和“请求的 Scope”，以及您所属的组。',
   },
   {
-    when: /^SIGN-IN-NO-ROLE similar group/,
+    when: new RegExp(`^SIGN-IN-NO-ROLE ${NOTE.similarGroup}`),
     en: 'A group with a role differs from yours only in case or prefix. An administrator must enter it as the audit log shows it. Keycloak adds “/” while “Full group path” is on, and Casdoor adds the organization.',
     zh: '某个已分配角色的用户组与您的组仅大小写或前缀不同，请管理员按审计日志中的写法填写。Keycloak 开启 Full group path 时会加上“/”，Casdoor 会加上组织名。',
   },

@@ -105,9 +105,11 @@ async function refusal(token: Stored | null, address: string | undefined): Promi
       { ...identityOf(token), address },
       { action: 'api-token.denied', ...about('api-token', token.id, token.name), details: { reason } },
     );
+  const remedy = state && remedies[state];
   return new AppError('AUTH-REQUIRED', {
     ...reason,
-    remedy: (state && remedies[state]) ?? {
+    isTemporary: Boolean(remedy),
+    remedy: remedy ?? {
       en: 'Create a token under My account → API tokens. Send it in the header "Authorization: Bearer TOKEN".',
       zh: '请在“我的账户 → API 令牌”页创建令牌，并通过请求头“Authorization: Bearer 令牌”发送。',
     },

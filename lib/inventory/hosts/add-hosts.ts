@@ -98,6 +98,7 @@ async function requireNodeAddress(tx: Tx, id: string, address: string): Promise<
         en: 'Change it on the cluster’s Maintenance → Scaling page. If you have already edited the nodes’ files on the host, correct the host’s SSH address if needed, then choose “Scan again…” on each cluster’s Overview. For a draft, remove the host from it first.',
         zh: '请在集群的“运维 → 扩缩容”页修改。若已在主机上修改了节点的配置文件，请按需更正主机的 SSH 地址，再在各集群的概览页选择“重新扫描…”。若是草稿，请先将该主机从草稿中移除。',
         targets: ['operation rescan'],
+        otherCluster: true,
       },
     });
   }

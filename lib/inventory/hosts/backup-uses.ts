@@ -47,6 +47,7 @@ export async function requireNothingAside(tx: Tx, host: { id: string; name: stri
         en: 'Open that cluster and choose “Delete the files…” first. If all its hosts are lost, skip them, then remove the cluster from Deck.',
         zh: '请先打开该集群，选择“删除文件…”。若其主机均已丢失，请跳过这些主机，再将该集群从 Deck 移除。',
         targets: ['operation destroy-finalize'],
+        otherCluster: true,
       },
     });
   }

@@ -74,6 +74,7 @@ export async function checkAddress(
           en: 'First move the other cluster’s nodes away. Or change the address in both clusters’ config files yourself, and scan each cluster again.',
           zh: '请先迁出其他集群的节点；或自行修改两个集群配置文件中的地址，再分别重新扫描。',
           targets: ['operation rescan'],
+          otherCluster: true,
         },
       }),
     );

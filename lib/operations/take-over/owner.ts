@@ -53,6 +53,7 @@ const followInstead = (name: string): Text => ({
   en: `This Deck has ${name} elsewhere. Confirm only if this is a copy. If ${name} has moved, remove any second entry of its host, edit the first one’s SSH address, and choose “Scan again…” on the cluster’s Overview. That keeps its history.`,
   zh: `本 Deck 中的 ${name} 位于别处，仅当这是其副本时才可确认。若 ${name} 的位置已变更，请移除重复的主机条目，修改原主机的 SSH 地址，再在集群的概览页选择“重新扫描…”，历史记录会保留。`,
   targets: ['operation rescan'],
+  otherCluster: true,
 });
 
 const lost = finding.info('TAKE-LOST', {
@@ -106,6 +107,7 @@ function heldByServer({ name, serverPort, installations }: Known): Finding {
       en: `Run the cluster from its own copy of the binaries. Alternatively, run this command, choose “Scan again…” on the Overview of ${name}, and then take over the cluster: ${command}`,
       zh: `请让该集群使用单独的一份程序文件。也可以执行以下命令，在 ${name} 的概览页选择“重新扫描…”，再接管该集群：${command}`,
       targets: ['operation rescan'],
+      otherCluster: true,
     },
   });
 }

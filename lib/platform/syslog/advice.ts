@@ -1,3 +1,4 @@
+import { NOTE } from '@/lib/core/fixed-notes';
 import { adviceFor, NOT_TLS, networkSymptoms, type Symptom, UNTRUSTED } from '@/lib/core/symptoms';
 import type { Text } from '@/lib/core/text';
 
@@ -15,7 +16,7 @@ const symptoms: Symptom[] = [
     },
   ],
   [NOT_TLS, withoutTls],
-  [/no TLS handshake|before secure TLS connection/, withoutTls],
+  [new RegExp(`${NOTE.noHandshake}|before secure TLS connection`), withoutTls],
   [
     UNTRUSTED,
     {
@@ -31,21 +32,21 @@ const symptoms: Symptom[] = [
     },
   ],
   [
-    /the server replied/,
+    new RegExp(NOTE.replied),
     {
       en: 'A different service listens on this port, such as an HTTP collector. In “TCP port”, enter the port of a syslog input.',
       zh: '该端口上是其他服务（如 HTTP 采集器）。请在“TCP 端口”中填写 syslog 输入的端口。',
     },
   ],
   [
-    /closed the connection early|ECONNRESET|EPIPE/,
+    new RegExp(`${NOTE.closedEarly}|ECONNRESET|EPIPE`),
     {
       en: 'The server hung up. Check that “Use TLS” and “Framing” match its input, whether it requires a “Client certificate”, and that it allows Deck’s address as a sender.',
       zh: '服务器断开了连接。请确认“使用 TLS”和“分帧方式”与其输入配置一致、是否需要“客户端证书”，以及是否允许 Deck 的地址发送日志。',
     },
   ],
   [
-    /waiting for the server to read/,
+    new RegExp(NOTE.notRead),
     {
       en: 'The server is stalled, or a load balancer keeps the connection open. Check the server’s queue, and enter the server itself in “Host”.',
       zh: '服务器处理停滞，或负载均衡器未关闭连接。请检查服务器的队列，并在“主机”中直接填写该服务器。',

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import net from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import tls from 'node:tls';
+import { NOTE } from '@/lib/core/fixed-notes';
 
 export interface Receiver {
   host: string;
@@ -24,24 +25,24 @@ async function exchange(
     ? tls.connect({ host, port, ...secure, ...(net.isIP(host) ? {} : { servername: host }) })
     : net.connect({ host, port });
   const late = new Error(
-    `timed out after ${timeoutMs / 1000} s waiting for the server to read the messages and close the connection`,
+    `timed out after ${timeoutMs / 1000} s ${NOTE.notRead} the messages and close the connection`,
   );
-  const unreachable = new Error(`no connection within ${timeoutMs / 1000} s`);
+  const unreachable = new Error(`${NOTE.noConnection} ${timeoutMs / 1000} s`);
   let overdue = unreachable;
   socket.once('connect', () => {
-    overdue = secure ? new Error(`no TLS handshake within ${timeoutMs / 1000} s`) : late;
+    overdue = secure ? new Error(`${NOTE.noHandshake} within ${timeoutMs / 1000} s`) : late;
   });
   socket.once('secureConnect', () => {
     overdue = late;
   });
   socket.once('data', (reply: Buffer) => {
     const line = OTHER_SERVICE.exec(reply.toString('latin1', 0, 80))?.[0];
-    if (line) socket.destroy(new Error(`the server replied "${line}"`));
+    if (line) socket.destroy(new Error(`${NOTE.replied} "${line}"`));
   });
   const timer = setTimeout(() => socket.destroy(overdue), timeoutMs);
   try {
     const closed = once(socket.resume(), 'end');
-    const hungUp = closed.then(() => Promise.reject(new Error('the server closed the connection early')));
+    const hungUp = closed.then(() => Promise.reject(new Error(`the server ${NOTE.closedEarly}`)));
     await Promise.race([once(socket, secure ? 'secureConnect' : 'connect'), hungUp]);
     await Promise.race([
       new Promise((written) => socket.write(text, written)).then(() => sleep(HOLD_MS)),

@@ -1,12 +1,13 @@
 import type { Duplex } from 'node:stream';
 import ssh2, { type Algorithms, type Client, type ServerHostKeyAlgorithm } from 'ssh2';
 import type { AppError } from '@/lib/core/errors';
+import { NOTE } from '@/lib/core/fixed-notes';
 import type { LoginSlot } from '@/lib/core/login-guard';
 import { makeAuthChooser } from './auth';
 import { badKey, cancelled } from './errors';
 import type { KeyCheck } from './fingerprint';
 import { dropped, isOtherService, type LoginTrace, lateError, noAlgorithm, notSsh } from './handshake-errors';
-import { loginBrokenOff, loginFailed, NO_LOGIN, OFFERED, PARTIAL } from './login-errors';
+import { loginBrokenOff, loginFailed, NO_LOGIN } from './login-errors';
 import { takeHostSlot, VERDICT_MS } from './logins';
 import { unreachable } from './network-errors';
 import { makeRedactor } from './redact';
@@ -151,11 +152,11 @@ function preferring(keyType = ''): Algorithms {
 function readFailure({ password }: SshTarget, trace: LoginTrace, error?: Error & { level?: string }) {
   const isDenied = error?.level === 'client-authentication';
   const how = isDenied
-    ? `${OFFERED}${trace.offered?.join(', ') || 'no method'}`
+    ? `${NOTE.offered}${trace.offered?.join(', ') || 'no method'}`
     : (error?.message ?? 'the host closed the connection during sign-in');
   const said = makeRedactor([password])(trace.messages.join(' ')).replace(/\s+/g, ' ').trim();
   return {
-    seen: [how, trace.isPartial && PARTIAL, said.slice(-SAID_CHARS)].filter(Boolean).join('\n'),
+    seen: [how, trace.isPartial && NOTE.secondMethod, said.slice(-SAID_CHARS)].filter(Boolean).join('\n'),
     isRefused: isDenied || /too many authentication failures/i.test(how),
   };
 }

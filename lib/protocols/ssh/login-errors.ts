@@ -1,18 +1,14 @@
 // Errors of a login. They follow from the observed text alone, which is all that is stored of a rejection.
+
 import { quote } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
+import { NOTE } from '@/lib/core/fixed-notes';
 import type { Text } from '@/lib/core/text';
 import { PASSWORD_EXPIRED, renewPassword } from './session-errors';
 import type { SshTarget } from './types';
 
 /** pam_nologin rejects all logins during boot and shutdown, whatever the password. */
 export const NO_LOGIN = /system is (booting up|going down)/i;
-
-// These two notes are stored with a rejection and read back, so their wording is fixed.
-/** The host accepted one method and demanded another. */
-export const PARTIAL = 'partial success';
-/** Precedes the methods that the host offered. */
-export const OFFERED = 'offered: ';
 
 /** Returns SSH-AUTH. It is never retried automatically, because hosts lock accounts. */
 export function loginFailed(target: SshTarget, detail: { seen: string; cause?: unknown }): AppError {
@@ -67,14 +63,14 @@ export function loginRemedy({ username, privateKey, password }: SshTarget, seen:
   const account = accountRemedy(username, seen);
   if (account) return account;
   if (
-    seen.includes(PARTIAL) ||
+    seen.includes(NOTE.secondMethod) ||
     /(verification code|one-time password|passcode|\bOTP\b|验证码|动态口令)[^.。]*[:：]/i.test(seen)
   )
     return {
       en: `The host demands a second authentication method, which Deck does not support. Allow a single method for ${username} in /etc/ssh/sshd_config (AuthenticationMethods) and /etc/pam.d/sshd, and reload sshd.`,
       zh: `该主机要求第二种认证方式，Deck 不支持。请在 /etc/ssh/sshd_config（AuthenticationMethods）和 /etc/pam.d/sshd 中允许 ${username} 仅用一种方式认证，并重新加载 sshd。`,
     };
-  const offered = new RegExp(`^${OFFERED}(.*)`).exec(seen)?.[1]?.split(', ');
+  const offered = new RegExp(`^${NOTE.offered}(.*)`).exec(seen)?.[1]?.split(', ');
   const usable = [
     ...(privateKey ? ['publickey'] : []),
     ...(password === undefined ? [] : ['password', 'keyboard-interactive']),

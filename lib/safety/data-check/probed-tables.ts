@@ -17,15 +17,18 @@ export function clearProbed(clusterId: string): void {
   byCluster().set(clusterId, new Map());
 }
 
-/** Returns a line of the `read-failed` alert's details. `alerted` reads stored lines back, so the format is fixed. */
+/** Returns a line of the `read-failed` alert's details. Stored lines are read back, so the format is fixed. */
 export const failedReadLine = (alias: string, table: string, error: string | undefined): string =>
   `${alias}, ${table}: ${error}`;
+
+/** Returns the tables that lines of `failedReadLine` name. */
+export const failedTablesIn = (seen: string): string[] =>
+  [...seen.matchAll(/^\S+, (dfs:\/\/.+?): /gm)].map(([, table = '']) => table);
 
 /** After a restart of Deck, only the open alert is left. */
 async function alerted(clusterId: string): Promise<Readability> {
   const alert = await db().alert.findFirst({ where: { clusterId, rule: 'read-failed', clearedAt: null } });
-  const lines = (alert?.seen ?? '').matchAll(/^\S+, (dfs:\/\/.+?): /gm);
-  return new Map([...lines].map(([, table = '']) => [table, false]));
+  return new Map(failedTablesIn(alert?.seen ?? '').map((table) => [table, false]));
 }
 
 /** Brings a run's reads up to date. Damage that failed a run does not become earlier damage by being seen again. */

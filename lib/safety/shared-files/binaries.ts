@@ -33,6 +33,7 @@ export async function sharedBinaries(
         en: 'Start the other one from its own copy of DolphinDB, then choose “Scan again…” on its Overview.',
         zh: '请让对方改用单独的一份 DolphinDB 启动，再在其概览页选择“重新扫描…”。',
         targets: ['operation rescan'],
+        otherCluster: true,
       },
     }),
   ];

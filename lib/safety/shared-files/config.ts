@@ -56,6 +56,7 @@ function sharedFileFinding(file: string, names: string): Finding {
     en: 'Copy the file, and restart the other server with -config pointing to the copy. If Deck manages that server, then choose “Scan again…” on its Overview.',
     zh: '请复制该文件，并用 -config 指向新文件重启另一个节点。若该节点由 Deck 管理，请随后在其概览页选择“重新扫描…”。',
     targets: ['operation rescan'],
+    otherCluster: true,
   };
   if (names)
     return finding.error('CONFIG-SHARED-FILE', {

@@ -1,4 +1,5 @@
 import { AppError } from '@/lib/core/errors';
+import { NOTE } from '@/lib/core/fixed-notes';
 import { adviceFor, proxySymptoms, type Symptom, urlSymptoms } from '@/lib/core/symptoms';
 
 /** With the bucket in the host name, the storage needs a wildcard in DNS and in its certificate. */
@@ -13,7 +14,7 @@ const bucketInName: Symptom = [
 
 const responses: Symptom[] = [
   [
-    /expected endpoint: ([\w.:-]+)/,
+    new RegExp(String.raw`${NOTE.expectedEndpoint} ([\w.:-]+)`),
     {
       en: 'The bucket is in a different region. Set “Endpoint” to $1, and “Region” to match.',
       zh: '存储桶位于其他区域。请将 Endpoint 改为 $1，并相应修改“区域”。',
@@ -21,7 +22,7 @@ const responses: Symptom[] = [
     },
   ],
   [
-    /(?:expecting '|expected region: )([\w-]+)/,
+    new RegExp(String.raw`(?:expecting '|${NOTE.expectedRegion} )([\w-]+)`),
     { en: 'Set “Region” to $1.', zh: '请将“区域”改为 $1。', targets: ['field location.region'] },
   ],
   [

@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { AwsV4Signer } from 'aws4fetch';
 import type { Dispatcher } from 'undici';
 import { type AppError, isAppError } from '@/lib/core/errors';
+import { NOTE } from '@/lib/core/fixed-notes';
 import { outbound } from '@/lib/core/http/outbound';
 import { proxyNote } from '@/lib/core/http/proxy-variable';
 import { sha256 } from '@/lib/core/sha256';
@@ -211,12 +212,12 @@ export class S3Client {
     const expected = textOf(body, 'Region');
     return [
       textOf(body, 'Message').slice(0, 200),
-      endpoint && `(expected endpoint: ${endpoint})`,
+      endpoint && `(${NOTE.expectedEndpoint} ${endpoint})`,
       // MinIO names its region in every error.
       textOf(body, 'Code').startsWith('Authorization') &&
         expected &&
         expected !== region &&
-        `(expected region: ${expected})`,
+        `(${NOTE.expectedRegion} ${expected})`,
     ]
       .filter(Boolean)
       .join(' ');

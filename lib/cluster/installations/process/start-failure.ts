@@ -168,6 +168,7 @@ export function startError(node: NodeArgs, failure: Failure, evidence: Evidence)
     en: `${node.alias} on ${node.address} did not start: ${text.en}.${cause ? ` ${cause.en}` : ''}`,
     zh: `${node.address} 上的 ${node.alias} 启动失败：${text.zh}。${cause?.zh ?? ''}`,
     seen,
+    startCause: cause?.en ?? '',
     remedy: found?.remedy ?? generalRemedy,
   });
 }

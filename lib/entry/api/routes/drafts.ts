@@ -72,12 +72,7 @@ export async function requireKnown({
     });
   const [problem] = specProblems(spec);
   if (problem)
-    invalidField(
-      ['spec', problem.path],
-      secrets.length > 0
-        ? { en: problem.text.en.replace(/“.*”/s, 'This'), zh: problem.text.zh.replace(/“.*”/s, '该值') }
-        : problem.text,
-    );
+    invalidField(['spec', problem.path], (secrets.length > 0 && problem.withoutValue) || problem.text);
 }
 
 const cluster = '/clusters/{clusterId}';

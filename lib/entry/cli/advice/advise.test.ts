@@ -4,7 +4,7 @@ import { checks } from '@/lib/alerts/checks/list';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { codeTargets } from '@/lib/core/remedies/code-targets';
 import { forScripts } from '@/lib/core/remedies/for-scripts';
-import type { Text } from '@/lib/core/text';
+import { joinTexts, type Text } from '@/lib/core/text';
 import { jsonSchema } from '@/lib/entry/api/json-schema';
 import { inputOf } from '@/lib/entry/api/routes/operations';
 import { commandOf } from '@/lib/entry/api/step-command';
@@ -192,4 +192,19 @@ test('advice about another cluster does not name this one', () => {
     targets: ['operation destroy-finalize'],
   });
   expect(advise(other, 'en', { cluster: 'lab' })).toContain('--cluster CLUSTER');
+});
+
+test('a remedy that is marked as being about another cluster needs no particular words', () => {
+  const marked: Text = { ...plain, targets: ['operation rescan'], otherCluster: true };
+  const sent = forScripts(joinTexts(plain, marked));
+  expect(advise(sent, 'en', { cluster: 'lab' })).toContain('--cluster CLUSTER');
+});
+
+test('the hint of an older Deck becomes a command', () => {
+  const sent = {
+    en: 'Do it. In the API: the operation rescan, the field workAs.',
+    zh: '请处理。对应的 API：操作 rescan, 字段 workAs。',
+  };
+  for (const locale of ['en', 'zh'] as const)
+    expect(advise(sent, locale, { cluster: 'lab' })).toMatch(/^(?!.*API).*deck run rescan.*--work-as USER/);
 });

@@ -1,12 +1,11 @@
 // Remedies arrive written for the console, and end with their routes in the API. People at a shell get commands.
+import { saidOtherCluster } from '@/lib/core/old-wording';
 import { withoutApi } from '@/lib/core/remedies/for-scripts';
 import type { Target } from '@/lib/core/remedies/target';
 import { type Locale, pick, type Text } from '@/lib/core/text';
 import { withoutButtons } from './buttons';
 import { commandFor, operationCommand, type Subject } from './commands';
 
-/** Advice about another cluster must not name the current one. */
-const ELSEWHERE = /\b(that|other|another|each|existing) (cluster|server|one)\b|Overview of |has moved/;
 /** A command that a remedy names without its cluster. */
 const UNFINISHED = /(?<=(?:use|with|run) "?|执行[“ ])deck run ([a-z-]+)(?: --cluster NAME|(?=["”]))/g;
 const ROUTE = /(?:call|(See)|调用) (GET \/[\w/{}-]+)/g;
@@ -26,8 +25,8 @@ function inWords(sentence: string, locale: Locale, subject: Subject): string {
 export function advise(text: Text, locale: Locale, known: Subject): string {
   const { sentence, targets } = withoutApi(text);
   if (targets.length === 0) return inWords(pick(text, locale), locale, known);
-  // biome-ignore lint/plugin: the API's remedies have no field that says which cluster they are about.
-  const subject = ELSEWHERE.test(sentence.en) ? { ...known, cluster: undefined } : known;
+  const subject =
+    text.otherCluster || saidOtherCluster(sentence.en) ? { ...known, cluster: undefined } : known;
   const commandOf = (target: Target): string | undefined => commandFor(target, subject);
   const said = withoutButtons(inWords(pick(sentence, locale), locale, subject), locale, targets, commandOf);
   // A command that only shows the state adds nothing to one that acts.

@@ -8,6 +8,7 @@ import { dirForFile } from '@/lib/testing/temp-dir';
 import { Api } from '../client/api';
 import { connectionOf } from '../client/connection';
 import { saveLogin } from '../client/saved-login';
+import { tokenAdvice } from './token';
 
 const work = dirForFile('deck-token-');
 const file = path.join(work, 'stale');
@@ -39,4 +40,13 @@ test.each([
   expect(shown.remedy.en).toMatch(origin);
   expect(shown.remedy.en).not.toMatch(/Authorization|deck_(stale|saved)/);
   expect(problem).toEqual(error);
+});
+
+test.each([
+  [true, 'Authorization is pending.', true],
+  [false, 'Get a new one.', false],
+  [undefined, 'Ask an administrator of Deck to confirm the token.', true],
+])('only a token that can work again keeps its remedy (%s)', (isTemporary, remedy, isKept) => {
+  const shown = tokenAdvice({ ...error, remedy: text(remedy), isTemporary }, { from: 'input' });
+  expect(shown.remedy?.en.includes(remedy)).toBe(isKept);
 });

@@ -1,4 +1,5 @@
 import { zoned } from '@/lib/core/format/zones';
+import { saidToSendToken } from '@/lib/core/old-wording';
 import { joinTexts, type Text } from '@/lib/core/text';
 import type { Problem } from '@/lib/entry/api/schemas';
 
@@ -33,8 +34,8 @@ function replacement({ from }: TokenSource): Text {
 /** Says where a rejected token came from, and replaces the advice about HTTP headers. */
 export function tokenAdvice(problem: Problem, source: TokenSource): Problem {
   // A paused token has its own remedy, because it can work again.
-  // biome-ignore lint/plugin: the API has one code for every rejected token, and the header's name cannot be reworded.
-  const own = problem.remedy?.en.includes('Authorization') ? undefined : problem.remedy;
+  const isTemporary = problem.isTemporary ?? !saidToSendToken(problem.remedy?.en ?? '');
+  const own = isTemporary ? problem.remedy : undefined;
   return { ...problem, remedy: joinTexts(originOf(source), own ?? replacement(source)) };
 }
 

@@ -1,5 +1,5 @@
 import { isSshFailure } from '@/lib/core/host-failures';
-import { pausedRemedy } from '@/lib/core/login-guard';
+import { beforePausedLogin } from '@/lib/core/old-wording';
 import { joinTexts, type Text } from '@/lib/core/text';
 import type { Host } from '@/lib/entry/api/routes/hosts';
 import { mayBecome } from '@/lib/inventory/hosts/credential-schemas';
@@ -48,9 +48,7 @@ export const retryRemedy = (where: string): Text => ({
 
 /** Keeps what Deck found out about a rejected login, and replaces the console's way to retry it. */
 export function loginAdvice(remedy: Text | undefined, where: string): Text {
-  const [en, zh] = (['en', 'zh'] as const).map((locale) =>
-    remedy?.[locale].split(pausedRemedy[locale])[0]?.trim(),
-  );
+  const [en, zh] = (['en', 'zh'] as const).map((locale) => beforePausedLogin(remedy?.[locale] ?? '').trim());
   return joinTexts(en && zh ? { en, zh } : undefined, retryRemedy(where));
 }
 

@@ -3,6 +3,7 @@ import tls from 'node:tls';
 import { Client, type Entry, ResultCodeError, type SearchOptions } from 'ldapts';
 import { untilAborted } from '@/lib/core/async/until-aborted';
 import { AppError, isAppError } from '@/lib/core/errors';
+import { NOTE } from '@/lib/core/fixed-notes';
 import { show } from '@/lib/core/show';
 import { connectionError } from '../connection-error';
 import type { LdapConfig, WithSecret } from '../schemas';
@@ -32,8 +33,8 @@ const isTemporary = (error: unknown) => [undefined, 51, 52].includes(resultCode(
 
 /** Returns what is unusual about the bind account's settings, to look up the symptom of an error. */
 export function bindEvidence({ bindDn, secret }: Ldap): string {
-  if (bindDn === '') return 'anonymous bind';
-  return secret === secret.trim() ? '' : 'padded password';
+  if (bindDn === '') return NOTE.anonymousBind;
+  return secret === secret.trim() ? '' : NOTE.paddedPassword;
 }
 
 /** Binds as the bind account; throws LDAP-BIND. */

@@ -1,4 +1,5 @@
 import { AppError } from '@/lib/core/errors';
+import { NOTE } from '@/lib/core/fixed-notes';
 import type { Mapping } from '../schemas';
 import { type Claims, type Tokens, userInfo } from './client';
 import { badResponse, type Provider } from './discovery';
@@ -21,7 +22,7 @@ interface Profile {
 }
 
 /** The endpoint shows which product the provider is. */
-const noGroupsClaim = ({ metadata }: Provider) => `no groups claim ${metadata.authorization_endpoint}`;
+const noGroupsClaim = ({ metadata }: Provider) => `${NOTE.noGroupsClaim} ${metadata.authorization_endpoint}`;
 
 function hasSimilar(groups: string[], mappings: Mapping[]): boolean {
   const bare = (name: string) => name.replace(/^.*[/\\]/, '').toLowerCase();
@@ -57,6 +58,6 @@ export async function profileOf(provider: Provider, subject: string, tokens: Tok
   };
   if (sent === undefined) return { ...profile, evidence: noGroupsClaim(provider) };
   const groups = [sent].flat().filter((group) => typeof group === 'string');
-  const evidence = hasSimilar(groups, config.mappings) ? 'similar group' : `groups ${JSON.stringify(sent)}`;
+  const evidence = hasSimilar(groups, config.mappings) ? NOTE.similarGroup : `groups ${JSON.stringify(sent)}`;
   return { ...profile, groups, evidence };
 }

@@ -1,6 +1,7 @@
 import type { ExportedJWKSCache } from 'openid-client';
 import { z } from 'zod';
 import { AppError } from '@/lib/core/errors';
+import { NOTE } from '@/lib/core/fixed-notes';
 import { show } from '@/lib/core/show';
 import { withAdvice } from '../symptoms';
 import { isSafeUrl, type Oidc, request } from './request';
@@ -63,7 +64,7 @@ export async function discover(config: Oidc): Promise<Provider> {
         },
       }),
       error.issues.some(({ code }) => code === 'custom')
-        ? 'unsafe endpoint'
+        ? NOTE.unsafeEndpoint
         : `${url} ${json.error_description}`,
     );
   if (withoutSuffix(metadata.issuer) !== withoutSuffix(config.issuer))
@@ -72,7 +73,7 @@ export async function discover(config: Oidc): Promise<Provider> {
         en: `The provider reports its issuer as ${show(metadata.issuer)}, which differs from the “Issuer” field.`,
         zh: `身份提供方声明的 Issuer 是 ${show(metadata.issuer)}，与“Issuer 地址”不一致。`,
       }),
-      `other issuer ${metadata.issuer}`,
+      `${NOTE.otherIssuer} ${metadata.issuer}`,
     );
   return { config, metadata, clockOffsetMs: Date.parse(date ?? '') - Date.now() || 0 };
 }
@@ -81,6 +82,6 @@ export async function discover(config: Oidc): Promise<Provider> {
 export async function withKeys(provider: Provider): Promise<Provider> {
   const { status, json } = await request(provider.config, provider.metadata.jwks_uri);
   if (!Array.isArray(json.keys) || json.keys.length === 0)
-    throw badResponse(`jwks_uri: HTTP ${status}, no keys`);
+    throw badResponse(`jwks_uri: HTTP ${status}, ${NOTE.noKeys}`);
   return { ...provider, keys: { keys: json.keys } };
 }
