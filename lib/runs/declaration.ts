@@ -37,7 +37,7 @@ export interface ClientEffect {
 export interface RunDeclaration {
   kind: RunKind;
   policy: RunPolicy;
-  /** What a run changes, and the way back. Its review opens with them. */
+  /** What a run changes, and how to undo it. Its review opens with them. */
   outcome: Pick<PlanSummary, 'changes' | 'back'>;
   /** `from-plan` if clients notice only the nodes that it stops and the replicas that it copies, which the review finds in the plan. */
   clientEffect: ClientEffect | 'from-plan';

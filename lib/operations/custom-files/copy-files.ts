@@ -4,6 +4,7 @@ import { runLong, succeeds } from '@/lib/cluster/installations/on-host';
 import { ownPathsOf } from '@/lib/cluster/installations/paths';
 import { hostOf } from '@/lib/cluster/installations/remote';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
+import { nearestExisting } from '@/lib/core/commands/directories';
 import { EVICT_FILES, flush } from '@/lib/core/commands/flush';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
@@ -54,7 +55,7 @@ export const replaces = ({ fresh, dir }: Pick<CopyFilesArgs, 'fresh' | 'dir'>, s
 
 /** Returns a test that succeeds if the SSH user can create files in a directory, or create the directory. */
 export const writableTest = (dir: string): string =>
-  `d=${quote(dir)}; while [ ! -d "$d" ]; do d=$(dirname "$d"); done; [ -w "$d" ]`;
+  `${nearestExisting(quote(dir), 'directory')}; [ -w "$d" ]`;
 
 interface Due {
   set: FileSet;
