@@ -6,7 +6,7 @@ import { allActions } from '@/lib/registry/actions';
 import { addToken, apiSurface, callApi, checksItself } from '@/lib/testing/access/api';
 import { exemptSteps } from '@/lib/testing/access/exempt-steps';
 import { probing } from '@/lib/testing/access/probe';
-import { type Area, loadAreas, type Rule, type Target } from '@/lib/testing/access/rules';
+import { type Area, type ClusterFixture, loadAreas, type Rule } from '@/lib/testing/access/rules';
 import { addUser, deniedAttempts, lockCluster, shareHost, storeTarget } from '@/lib/testing/access/scene';
 import {
   type Answer,
@@ -64,9 +64,9 @@ const people: Person[] = [
 const tokens: Person[] = roles.map((role) => ({ name: `token-${role}`, own: role }));
 const api = apiSurface();
 const limited = people.filter(({ deck }) => !deck);
-const missing: Target = { name: 'missing', clusterId: 'x', runId: 'x', alertId: 'x', hostId: 'x' };
-let permitted: Target;
-let forbidden: Target;
+const missing: ClusterFixture = { name: 'missing', clusterId: 'x', runId: 'x', alertId: 'x', hostId: 'x' };
+let permitted: ClusterFixture;
+let forbidden: ClusterFixture;
 let surface: Surface;
 let areas: Area[];
 let listed: [name: string, rule: Rule][];
@@ -102,7 +102,7 @@ afterEach(() => {
 async function ask(
   name: string,
   person: Person,
-  target: Target,
+  target: ClusterFixture,
   apiRoute = api.get(name)?.[0],
 ): Promise<Answer> {
   request.headers = new Headers(person.cookie ? { cookie: person.cookie } : {});
@@ -130,7 +130,7 @@ const closed = () => listed.filter(([, rule]) => rule !== 'public');
 const higher = (...held: (RoleName | undefined)[]) => roles.findLast((role) => held.includes(role));
 
 /** Returns the error codes with which a request may be rejected, or else the role that it runs with. */
-function verdict(rule: Rule, person: Person, target: Target): string[] | RoleName {
+function verdict(rule: Rule, person: Person, target: ClusterFixture): string[] | RoleName {
   if (person === guest) return ['AUTH-REQUIRED'];
   const [needed, scope] = rule.split(' on ') as [RoleName, string];
   const anywhere = higher(person.deck, person.own) ?? 'viewer';

@@ -5,7 +5,7 @@ import { checkCompatibility, storedReport } from '@/lib/cluster/compatibility/ch
 import { featureState, featuresOf } from '@/lib/cluster/compatibility/features';
 import { checkFully } from '@/lib/cluster/compatibility/full-check';
 import { hasFailed } from '@/lib/cluster/compatibility/queries/result';
-import { onLeader } from '@/lib/cluster/installations/sessions/on-leader';
+import { onClusterLeader } from '@/lib/cluster/installations/sessions/on-leader';
 import { resolveNodes } from '@/lib/cluster/records/resolve-nodes';
 import { createUser } from '@/lib/identity/auth/create-user';
 import { addLicence } from '@/lib/inventory/licences/licences';
@@ -80,7 +80,7 @@ test('tables, jobs and sessions are each listed once', async () => {
 });
 
 test('chunks are counted, and a data node’s setting changes online', () =>
-  onLeader(clusterId, async (session) => {
+  onClusterLeader(clusterId, async (session) => {
     expect(await chunkState(session)).toMatchObject({ incomplete: 0, recovering: 0 });
     const name = 'memLimitOfQueryResult';
     await (await setterFor(session, { name, role: 'single' }))?.(3);

@@ -21,7 +21,7 @@ import {
 } from '@/lib/monitoring/overview/fleet';
 import type { StatusSummary } from '@/lib/monitoring/status/types';
 import { showsQuorum } from '@/lib/state/condition';
-import type { Verdict } from '@/lib/table-backups/policies/verdict';
+import type { BackupVerdict } from '@/lib/table-backups/policies/verdict';
 import { LicenceBadge, QuorumBadge } from './badges';
 import { useOutdated } from './use-outdated';
 import { useVerdicts } from './use-verdicts';
@@ -65,7 +65,7 @@ interface RowProps {
   summary?: StatusSummary | undefined;
   alerts: number;
   version: string;
-  backups: Verdict | undefined;
+  backups: BackupVerdict | undefined;
   withLeader: boolean;
   outdated: boolean;
 }

@@ -1,7 +1,7 @@
 import type { Tone } from '@/components/ui/badge';
-import type { Level, Verdict } from '@/lib/health/types';
+import type { HealthVerdict, Level } from '@/lib/health/types';
 
-export const healthTones: Record<Level | Verdict, Tone> = {
+export const healthTones: Record<Level | HealthVerdict, Tone> = {
   critical: 'failed',
   warning: 'attention',
   unknown: 'stopped',

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { examineIntent, type Intent } from '@/lib/change-control/subject';
+import { examineIntent, type Intent } from '@/lib/change-control/intent';
 import { forbids, keyOf } from '@/lib/core/finding';
 import { db } from '@/lib/platform/db/client';
 import { ended } from '@/lib/testing/runs/plans';

@@ -1,5 +1,5 @@
 // Carries one operation through hazards and interruptions, and has the model judge every run.
-import type { Intent } from '@/lib/change-control/subject';
+import type { Intent } from '@/lib/change-control/intent';
 import type { Kind } from '@/lib/registry/kinds';
 import type { Pick } from '../hand-built/random';
 import type { Change, State } from './changes';

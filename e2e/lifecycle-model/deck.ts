@@ -1,5 +1,5 @@
 // Asks Deck for runs through the same review as its pages, and interrupts them.
-import { examineIntent, type Intent } from '@/lib/change-control/subject';
+import { examineIntent, type Intent } from '@/lib/change-control/intent';
 import { isAppError } from '@/lib/core/errors';
 import { forbids, keyOf } from '@/lib/core/finding';
 import { allActions } from '@/lib/registry/actions';

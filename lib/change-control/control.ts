@@ -11,17 +11,21 @@ import { freezeAt, freezesFrom, holding } from './calendar';
 import { frozenRemedy, frozenText } from './errors';
 import { mayBeHeld } from './held-runs';
 import { impactOf } from './impact';
+import type { ExaminedIntent } from './intent';
 import type { ChangeRules } from './policy-schema';
 import { withRole } from './rights';
 import type { Control } from './schemas';
-import type { Subject } from './subject';
 import { aheadText } from './words';
 
 /**
  * Estimates a run's duration: 30 seconds per sequential step, plus the time for the bytes and chunks that its review
  * has counted. If one of the cluster's last three such runs took longer, that counts.
  */
-export async function estimateMs({ clusterId, plan: { kind, stages }, review }: Subject): Promise<number> {
+export async function estimateMs({
+  clusterId,
+  plan: { kind, stages },
+  review,
+}: ExaminedIntent): Promise<number> {
   const runs = await db().run.findMany({
     where: { clusterId, kind, status: 'succeeded', attempt: 1 },
     select: { startedAt: true, endedAt: true },
@@ -37,14 +41,14 @@ export async function estimateMs({ clusterId, plan: { kind, stages }, review }: 
   return Math.max((rounds * MINUTE) / 2 + dataMs, ...took);
 }
 
-export const needsApproval = (rules: ChangeRules, { plan, approved }: Subject): boolean =>
+export const needsApproval = (rules: ChangeRules, { plan, approved }: ExaminedIntent): boolean =>
   rules.approval && !approved && impactOf(plan) !== 'routine';
 
-const isHoldable = async ({ clusterId, plan }: Subject): Promise<boolean> =>
+const isHoldable = async ({ clusterId, plan }: ExaminedIntent): Promise<boolean> =>
   planSteps(plan).some(takesDown) && mayBeHeld(clusterId, plan);
 
 /** Returns how a cluster's rules apply to a plan. */
-export async function controlOf(rules: ChangeRules, subject: Subject, actor: Actor): Promise<Control> {
+export async function controlOf(rules: ChangeRules, subject: ExaminedIntent, actor: Actor): Promise<Control> {
   const { clusterId, plan } = subject;
   const all = impactOf(plan) === 'disruptive' ? freezesFrom(rules, Date.now()) : [];
   const freezes = all.filter(({ to }) => to !== subject.overridden?.to);

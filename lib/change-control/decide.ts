@@ -14,6 +14,7 @@ import { badStartTime, frozen, notOpen, planChanged, rightsLost, selfApproval, s
 import { recordEvent } from './events';
 import { hasFingerprint } from './fingerprint';
 import { dependenceOf } from './independence';
+import { type ExaminedIntent, examineForCluster } from './intent';
 import { addedOverride, requestOverride } from './override';
 import { identityOf, withRole } from './rights';
 import { rulesOf } from './rules';
@@ -22,7 +23,6 @@ import type { Approved, RequestRef, RequestSummary, Started, StartOptions } from
 import { applySetting } from './setting-requests';
 import { isSetting } from './settings';
 import { closeRequest, GRACE_MS, type Override, overrideDetails, partiesOf, payloadOf } from './store';
-import { examineForCluster, type Subject } from './subject';
 import { blockingFreeze, overrideAt, overrideOf, startTimeOf } from './timing';
 
 const findRequest = ({ clusterId, id }: RequestRef) =>
@@ -41,7 +41,7 @@ const isOutdated = (error: unknown) =>
 const isRequester = (row: ChangeRequest, actor: Actor) => partiesOf(row).requester.userId === actor.userId;
 
 /** Plans the request again. If the plan has changed, voids the request and throws CHANGE-PLAN-CHANGED. */
-async function samePlan(row: ChangeRequest, actor: Actor): Promise<Subject> {
+async function samePlan(row: ChangeRequest, actor: Actor): Promise<ExaminedIntent> {
   const { intent, fingerprint } = payloadOf(row);
   try {
     const subject = await examineForCluster(intent, actor);

@@ -7,10 +7,10 @@ import { json } from '@/lib/runs/store';
 import { withStubbedRestart } from '@/lib/testing/change-control';
 import { planOf } from '@/lib/testing/runs/plans';
 import { fingerprintOf } from './fingerprint';
-import { examineIntent, type Subject } from './subject';
+import { type ExaminedIntent, examineIntent } from './intent';
 
 const { scene } = withStubbedRestart();
-const examined = (): Promise<Subject> =>
+const examined = (): Promise<ExaminedIntent> =>
   examineIntent({ kind: 'restart', input: { clusterId: scene.clusterId } }, scene.olga);
 
 async function ran(seconds: number, other: object = {}): Promise<void> {

@@ -1,5 +1,5 @@
 import { sha256 } from '@/lib/core/sha256';
-import type { Subject } from './subject';
+import type { ExaminedIntent } from './intent';
 
 /** Sizes, and the timeouts derived from them, grow with the data. They do not change what a step does. */
 const MEASURED = /^(timeoutMs|bytes|rows)$|Bytes$|Rows$/;
@@ -31,12 +31,12 @@ const withoutTitles: Replacer = (key, item) =>
   key === 'title' && item instanceof Object && 'en' in item ? undefined : withoutChecks(key, item);
 
 /** Returns a hash that is equal for two examinations exactly if they would do the same. */
-export function fingerprintOf(subject: Subject): string {
+export function fingerprintOf(subject: ExaminedIntent): string {
   return sha256(JSON.stringify(subject.work(), withoutTitles));
 }
 
 /** Returns whether the subject would do what was requested. Older stored fingerprints include the titles. */
-export function hasFingerprint(subject: Subject, stored: string): boolean {
+export function hasFingerprint(subject: ExaminedIntent, stored: string): boolean {
   const work = subject.work();
   return [withoutTitles, withoutChecks].some((replacer) => sha256(JSON.stringify(work, replacer)) === stored);
 }

@@ -14,10 +14,10 @@ import type { Actor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { activeError } from '@/lib/runs/conflict';
 import { blockingRuns } from '@/lib/runs/transitions';
+import { type ExaminedIntent, examineIntent, type Intent } from './intent';
 import { jointBasis, requireBasis } from './review-basis';
 import { Basis, Consent, type Started, StartOptions } from './schemas';
 import { type ControlledReview, reviewSubject, start, termsOf } from './start';
-import { examineIntent, type Intent, type Subject } from './subject';
 import { startTimeOf } from './timing';
 
 export const HostRequest = MaintenanceTerms.extend({
@@ -50,7 +50,7 @@ export type HostOutcome = (Named & { started?: Started | undefined })[];
 interface Part extends Named {
   actor: Actor;
   intent: Intent;
-  subject: Subject;
+  subject: ExaminedIntent;
   busy: Finding[];
 }
 

@@ -12,11 +12,11 @@ import { giveProgram } from '@/lib/testing/world';
 import { approveRequest } from './decide';
 import { fingerprintOf } from './fingerprint';
 import { impactOf } from './impact';
+import { examineIntent } from './intent';
 import { getRequest } from './queries';
 import { saveRules } from './save-rules';
 import type { Started } from './schemas';
 import { reviewOperation, startOperation } from './start';
-import { examineIntent } from './subject';
 
 withDeployed(sandboxSpec({ computeNodes: 1 }));
 let olga: Actor;

@@ -13,10 +13,10 @@ import { missed, notOpen, planChanged, rightsLost } from './errors';
 import { recordEvent } from './events';
 import { hasFingerprint } from './fingerprint';
 import { holdOf } from './hold';
+import { type ExaminedIntent, examineIntent, type Intent } from './intent';
 import { withRole } from './rights';
 import type { StoredReview } from './schemas';
 import { closeRequest, openStates, partiesOf, payloadOf } from './store';
-import { examineIntent, type Intent, type Subject } from './subject';
 import { overrideAt } from './timing';
 
 /** Clusters for which this process is starting a request. This only saves work: `claim` makes a request start once. */
@@ -40,7 +40,7 @@ async function claim(tx: Tx, row: ChangeRequest, runId: string): Promise<void> {
 }
 
 /** No one is there to try again, and one slow response, as when Deck has just started, would cost the whole window. */
-async function examineTwice(intent: Intent, actor: Actor): Promise<Subject> {
+async function examineTwice(intent: Intent, actor: Actor): Promise<ExaminedIntent> {
   const first = await examineIntent(intent, actor).catch(() => undefined);
   return first?.review.findings.every(({ severity }) => severity !== 'error')
     ? first

@@ -2,13 +2,13 @@ import { z } from 'zod';
 import type { DocumentDiff } from '@/lib/cluster/revisions/types';
 import type { Finding } from '@/lib/core/finding';
 import { Moment } from '@/lib/core/input/dates';
-import type { Target } from '@/lib/core/remedies/target';
+import type { RemedyTarget } from '@/lib/core/remedies/target';
 import type { Text } from '@/lib/core/text';
 import type { PlanSummary, StageOutline } from '@/lib/runs/outline-view';
 import type { Freeze } from './calendar';
 
 const Sentence = z.object({ en: z.string(), zh: z.string() });
-const Remedy = Sentence.extend({ targets: z.array(z.custom<Target>()).optional() });
+const Remedy = Sentence.extend({ targets: z.array(z.custom<RemedyTarget>()).optional() });
 
 export const Consent = z.object({
   accepted: z.array(z.string().max(100_000)).max(100_000).default([]),

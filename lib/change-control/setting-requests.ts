@@ -8,11 +8,11 @@ import type { ChangeRequest } from '@/lib/platform/db/generated/client';
 import { json } from '@/lib/runs/store';
 import { notOpen, planChanged, rightsLost } from './errors';
 import { recordEvent } from './events';
+import { parametersOf } from './intent';
 import { identityOf, withRole } from './rights';
 import { rulesOf } from './rules';
 import { examineSetting, type SettingChange, type SettingIntent } from './settings';
 import { closeRequest, partiesOf, payloadOf, storeRequest } from './store';
-import { parametersOf } from './subject';
 import { requestPath } from './words';
 
 const fingerprintOf = ({ current }: SettingChange) => sha256(JSON.stringify(current));

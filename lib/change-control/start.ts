@@ -14,11 +14,11 @@ import type { RunKind } from '@/lib/state/operation-table';
 import { freezeAt } from './calendar';
 import { controlFindings, controlOf, estimateMs, needsApproval } from './control';
 import { frozen } from './errors';
+import { type ExaminedIntent, examineIntent, type Intent } from './intent';
 import { requireBasis } from './review-basis';
 import { rulesOf } from './rules';
 import type { Control, PageOptions, Started, StartOptions } from './schemas';
 import { insertRequest } from './store';
-import { examineIntent, type Intent, type Subject } from './subject';
 import { blockingFreeze, overrideOf, startTimeOf } from './timing';
 
 /** Stores more rows in the transaction that stores the run or the request. */
@@ -35,7 +35,7 @@ export type ControlledReview = Review<unknown> & {
 export type PageOutcome = Started | { state: 'held'; review: ControlledReview; needsConsent?: true };
 
 export async function reviewSubject(
-  subject: Subject,
+  subject: ExaminedIntent,
   actor: Actor,
   at = new Date(),
 ): Promise<ControlledReview> {
@@ -63,7 +63,7 @@ export async function reviewOperation(
 }
 
 /** Decides whether a run must wait, and rejects early what a freeze would block. `changeGuard` makes the final decision. */
-export async function termsOf(subject: Subject, options: StartOptions, actor: Actor) {
+export async function termsOf(subject: ExaminedIntent, options: StartOptions, actor: Actor) {
   const { clusterId, plan } = subject;
   const startAt = startTimeOf(options.startAt);
   const rules = await rulesOf(clusterId);
@@ -86,14 +86,14 @@ export async function termsOf(subject: Subject, options: StartOptions, actor: Ac
 }
 
 /** A blocker says more than that the review is out of date. */
-function requireCurrent({ review, basis }: Subject, reviewed: string | undefined): void {
+function requireCurrent({ review, basis }: ExaminedIntent, reviewed: string | undefined): void {
   if (!review.findings.some(forbids)) requireBasis(basis, reviewed);
 }
 
 interface Confirmed {
   intent: Intent;
   consent: Consent;
-  subject: Subject;
+  subject: ExaminedIntent;
 }
 
 type Given = StartOptions & Pick<PageOptions, 'basis'>;

@@ -12,9 +12,9 @@ import { json } from '@/lib/runs/store';
 import { notOpen } from './errors';
 import { recordEvent } from './events';
 import { fingerprintOf } from './fingerprint';
+import { type ExaminedIntent, type Intent, storedReview } from './intent';
 import { identityOf } from './rights';
 import type { RequestState, StoredReview } from './schemas';
-import { type Intent, type Subject, storedReview } from './subject';
 
 /** How long a request without a start time waits for approval. Covers a weekend. */
 const PENDING_MS = 72 * 60 * MINUTE;
@@ -55,7 +55,7 @@ export const partiesOf = (row: Pick<ChangeRequest, 'requester' | 'approver' | 'o
   row as unknown as { requester: Actor; approver: Actor | null; override: Override | null };
 
 interface NewRequest extends Omit<Payload, 'fingerprint'> {
-  subject: Subject;
+  subject: ExaminedIntent;
   needsApproval: boolean;
   startAt: Date | undefined;
   override: Override | undefined;

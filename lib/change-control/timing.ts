@@ -3,11 +3,11 @@ import type { Actor } from '@/lib/platform/audit/write';
 import type { Freeze } from './calendar';
 import { badStartTime, overrideForbidden } from './errors';
 import { impactOf } from './impact';
+import type { ExaminedIntent } from './intent';
 import type { ChangeRules } from './policy-schema';
 import { identityOf, withRole } from './rights';
 import { freezeOf } from './rules';
 import type { Override } from './store';
-import type { Subject } from './subject';
 
 const MAX_AHEAD_MS = 30 * 86_400_000;
 
@@ -28,7 +28,7 @@ export function startTimeOf(startAt: string | undefined): Date | undefined {
 /** Returns the freeze that would block a plan at a moment. */
 export function blockingFreeze(
   rules: ChangeRules,
-  { plan, overridden }: Subject,
+  { plan, overridden }: ExaminedIntent,
   at?: Date,
 ): Freeze | undefined {
   const freeze = impactOf(plan) === 'disruptive' ? freezeOf(rules, at?.getTime()) : undefined;

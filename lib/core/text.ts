@@ -1,11 +1,11 @@
-import type { Target } from './remedies/target';
+import type { RemedyTarget } from './remedies/target';
 
 /** A sentence in both of Deck's languages. */
 export interface Text {
   en: string;
   zh: string;
   /** For a remedy: what scripts use in place of the pages and controls that it names, in the same order. */
-  targets?: Target[];
+  targets?: RemedyTarget[];
   /** For a remedy: its targets may be meant for another cluster, so commands must not name the current one. */
   otherCluster?: boolean | undefined;
 }

@@ -1,7 +1,7 @@
 // The badge: what is broken now, judged by its effect. Pure.
 import { isOutagePlanned } from '@/lib/alerts/checks/excuses';
 import type { Situation } from './incidents';
-import type { HealthEntry, Level, Verdict } from './types';
+import type { HealthEntry, HealthVerdict, Level } from './types';
 
 function* levelsOf(
   entries: HealthEntry[],
@@ -20,7 +20,7 @@ function* levelsOf(
     yield level === 'critical' && (incident || area === 'nodes') ? 'warning' : level;
 }
 
-export function currentVerdict(entries: HealthEntry[], situation: Situation): Verdict {
+export function currentVerdict(entries: HealthEntry[], situation: Situation): HealthVerdict {
   const found = new Set(levelsOf(entries, situation));
   return (['critical', 'unknown', 'warning'] as const).find((level) => found.has(level)) ?? 'healthy';
 }

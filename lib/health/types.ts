@@ -2,14 +2,14 @@ import type { Nature } from '@/lib/alerts/checks/check';
 import type { Text } from '@/lib/core/text';
 import type { HostMemory } from '@/lib/monitoring/probes/sightings';
 import type { Answers } from '@/lib/state/answers';
-import type { Verdict as BackupVerdict } from '@/lib/table-backups/policies/verdict';
+import type { BackupVerdict } from '@/lib/table-backups/policies/verdict';
 
 /** Worst first. `unknown` means that a check has no current result. Notes (`info`) do not affect the verdict. */
 export const levels = ['critical', 'warning', 'unknown', 'info'] as const;
 export type Level = (typeof levels)[number];
 
 export const verdicts = ['critical', 'warning', 'unknown', 'healthy'] as const;
-export type Verdict = (typeof verdicts)[number];
+export type HealthVerdict = (typeof verdicts)[number];
 
 export const areas = [
   'nodes',
@@ -86,9 +86,9 @@ export interface AreaState {
 export interface HealthSummary {
   clusterId: string;
   /** Ignores accepted risks. */
-  verdict: Verdict;
+  verdict: HealthVerdict;
   /** Only what is broken now. `unknown` means that Deck cannot tell whether clients are served. */
-  current: Verdict;
+  current: HealthVerdict;
   /** The risks that are neither notes, accepted nor part of an incident. */
   risks: number;
   /** One of them is critical. Only for the console's badges. */

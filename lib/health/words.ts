@@ -1,7 +1,7 @@
 import { counted, type Text } from '@/lib/core/text';
-import type { Area, HealthSummary, Level, Verdict } from './types';
+import type { Area, HealthSummary, HealthVerdict, Level } from './types';
 
-export const verdictWords: Record<Verdict, Text> = {
+export const verdictWords: Record<HealthVerdict, Text> = {
   critical: { en: 'Critical', zh: '严重' },
   warning: { en: 'Needs attention', zh: '需要关注' },
   unknown: { en: 'Not fully checked', zh: '未完全检查' },

@@ -11,7 +11,7 @@ import type { PlanStage } from '@/lib/runs/plan';
 import type { NextConfig } from '@/lib/safety/work-review/later-starts';
 import type { OperationName } from '@/lib/state/operation-table';
 import type { ClusterState } from '@/lib/state/types';
-import type { Target } from './review/target';
+import type { PlannedConfig } from './review/planned-config';
 
 /** Fields common to every input. */
 export type Asked = { clusterId: string };
@@ -62,7 +62,7 @@ export interface Operation<I extends Asked, F, S = undefined> extends RunDeclara
   /** Returns the config files that restarted nodes will read, if the run changes them. Pure. */
   nextConfig?(it: Case<I, F>): NextConfig;
   /** Returns the layout and the config files that the run leaves, if its steps do not tell. Pure. */
-  leaves?(it: Case<I, F>): Target | undefined;
+  leaves?(it: Case<I, F>): PlannedConfig | undefined;
   /** Returns whether the user chose to stop the service. Otherwise an outage needs the cluster's name, or is a hazard beside a fault. Pure. */
   asksForOutage?(it: Case<I, F>): boolean;
   /** Returns the lines of the summary that the input makes more exact than the plan does. Pure. */

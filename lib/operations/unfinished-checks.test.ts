@@ -13,7 +13,7 @@ import { localContext } from '@/lib/testing/local-host';
 import { FAILING_SYNC, restrictedHost, whileClosed } from '@/lib/testing/restricted-host';
 import { dirForTest } from '@/lib/testing/temp-dir';
 import { findEdits } from './custom-files/find-edits';
-import type { Target } from './plugins/args';
+import type { UploadToInstall } from './plugins/args';
 import { saveCommand } from './plugins/commands';
 
 const options = { timeoutMs: 60_000 };
@@ -58,7 +58,7 @@ test.each([{ sha256sum: KILLED }, { sort: KILLED }, { sync: FAILING_SYNC }])(
     const command = saveCommand({ dir, changeId: 'c' }, {
       path: `${dir}/server/modules`,
       fileId: 'f',
-    } as Target);
+    } as UploadToInstall);
     await expect(on(programs).conn.exec(command, options)).rejects.toThrow('exit');
     await on().conn.exec(command, options);
   },

@@ -9,8 +9,8 @@ import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { writeStages } from '@/lib/operations/configure/plan';
 import { endChecks } from '@/lib/operations/review/end-checks';
 import { outlookOf } from '@/lib/operations/review/outlook';
+import { plannedConfigOf } from '@/lib/operations/review/planned-config';
 import { summaryOf } from '@/lib/operations/review/summary';
-import { targetOf } from '@/lib/operations/review/target';
 import { registerDeclaration } from '@/lib/runs/declaration';
 import type { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
@@ -35,7 +35,7 @@ const known = (spec: ClusterSpec, count = spec.hosts.length) => knownCluster(spe
 
 function reviewed(spec: ClusterSpec, plan: Plan, state = soundState(spec)) {
   const documents = documentsOfSpec(spec);
-  const after = targetOf(caseOf(known(spec), {}, undefined).cluster, documents, planSteps(plan));
+  const after = plannedConfigOf(caseOf(known(spec), {}, undefined).cluster, documents, planSteps(plan));
   const outlook = outlookOf(state, after.spec, plan);
   const notes = endChecks(outlook, { applied: documents, before: { spec, documents }, after }, {}, []);
   expect(notes.filter(({ severity, accept }) => accept || severity === 'error')).toEqual([]);

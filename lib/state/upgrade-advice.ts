@@ -1,5 +1,5 @@
 // An unfinished upgrade blocks most operations, so the usual remedy of an error may be one that Deck refuses.
-import { type Page, partsOf, type Target } from '@/lib/core/remedies/target';
+import { type Page, partsOf, type RemedyTarget } from '@/lib/core/remedies/target';
 import { joinTexts, type Text } from '@/lib/core/text';
 import { rowOf } from './operation-table';
 
@@ -46,7 +46,7 @@ const BLOCKED_PAGES: string[] = [
   'scaling',
 ] satisfies Page[];
 
-function isBlocked(target: Target, direction: Direction): boolean {
+function isBlocked(target: RemedyTarget, direction: Direction): boolean {
   const { kind, name } = partsOf(target);
   if (kind === 'page') return BLOCKED_PAGES.includes(name);
   return kind === 'operation' && name !== 'licence' && !rowOf(name).during.includes(direction);

@@ -3,11 +3,11 @@ import type { RoleName } from '@/lib/core/roles';
 import { handleApi } from '@/lib/entry/api/handle';
 import { db } from '@/lib/platform/db/client';
 import { addToken } from './access/api';
-import type { Target } from './access/rules';
+import type { ClusterFixture } from './access/rules';
 import { storeTarget } from './access/scene';
 import { withDatabase } from './runs/with-database';
 
-export let target: Target;
+export let target: ClusterFixture;
 export let cluster: string;
 let admin: string;
 

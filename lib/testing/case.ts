@@ -75,7 +75,7 @@ export async function beginAccepting<I extends { clusterId: string }, F, S>(
 /** Reviews a resume, and resumes the run with every confirmation given. Returns the run's id. */
 export async function resumeAccepting(runId: string, actor: Actor): Promise<string> {
   // It loads every operation, which the unit tests of one plan do not need.
-  const { examineIntent } = await import('@/lib/change-control/subject');
+  const { examineIntent } = await import('@/lib/change-control/intent');
   const subject = await examineIntent({ kind: 'resume', input: { runId } }, actor);
   const { findings, word } = subject.review;
   await subject.requireConsent({ accepted: findings.map(keyOf), word }, actor);

@@ -1,12 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import type { Target } from '@/lib/core/remedies/target';
+import type { RemedyTarget } from '@/lib/core/remedies/target';
 import type { Text } from '@/lib/core/text';
 
 const PAIR =
   /(?:\ben"?:|\btext\()\s*(['"`])(.*)\1,\s*(?:"?zh"?:\s*)?(['"`])(.*)\3(?:,\s*"?targets"?: \[((?:[^[\]]|\[\])*)\])?/g;
 
-export const targetsIn = (list = ''): Target[] =>
-  [...list.matchAll(/'[^']*'|"(?:\\"|[^"])*"/g)].map(([each]) => each.slice(1, -1) as Target);
+export const targetsIn = (list = ''): RemedyTarget[] =>
+  [...list.matchAll(/'[^']*'|"(?:\\"|[^"])*"/g)].map(([each]) => each.slice(1, -1) as RemedyTarget);
 
 /** Returns the source files of lib, by their path in it. */
 export const sourcesExcept = (excluded: RegExp): { file: string; source: string }[] =>

@@ -1,7 +1,7 @@
 import type { Tone } from '@/components/ui/badge';
 import type { BackupView } from '@/lib/cluster/backup-files/types';
 import type { Text } from '@/lib/core/text';
-import type { Verdict } from '@/lib/operations/metadata-backup/verdict';
+import type { VerificationVerdict } from '@/lib/operations/metadata-backup/verdict';
 
 export const originWords: Record<BackupView['kind'], Text> = {
   manual: { en: 'manual', zh: '手动' },
@@ -28,7 +28,7 @@ export const consistencyWords: Record<BackupView['consistency'], { text: Text; h
 };
 
 /** Short labels for the result of a backup's last verification or drill. */
-export const verdictWords: Record<Verdict, { text: Text; tone: Tone }> = {
+export const verdictWords: Record<VerificationVerdict, { text: Text; tone: Tone }> = {
   never: { text: { en: 'verified when taken', zh: '备份时已校验' }, tone: 'plain' },
   damaged: { text: { en: 'damaged', zh: '已损坏' }, tone: 'failed' },
   partly: { text: { en: 'not all hosts', zh: '未覆盖全部主机' }, tone: 'attention' },

@@ -10,12 +10,12 @@ import type { Freeze } from '@/lib/change-control/calendar';
 import type { Control } from '@/lib/change-control/schemas';
 import { aheadText } from '@/lib/change-control/words';
 import { useT, useZone } from '@/lib/core/i18n/client';
-import { fieldValue, type Terms, type Verdict } from './start-terms';
+import { type CheckedTerms, fieldValue, type Terms } from './start-terms';
 
 interface Props {
   control: Control;
   terms: Terms;
-  verdict: Verdict;
+  verdict: CheckedTerms;
   onChange: (terms: Terms) => void;
 }
 

@@ -17,7 +17,7 @@ export const noTerms: Terms = { reason: '', note: '' };
 export const fieldValue = (at: number, zone: string): string =>
   new Date(wallTime(Math.ceil(at / 60_000) * 60_000, zone)).toISOString().slice(0, 16);
 
-export interface Verdict {
+export interface CheckedTerms {
   options: StartOptions;
   /** The freeze in force at the start time. */
   freeze?: Freeze | undefined;
@@ -42,7 +42,7 @@ export function checkTerms(
   { when, reason, note }: Terms,
   zone: string,
   earliest = 0,
-): Verdict {
+): CheckedTerms {
   const wall = Date.parse(`${when}Z`);
   // The later of two equal wall times, so that the end of a freeze is never taken for a moment within it.
   const chosen = Number.isNaN(wall) ? undefined : instantsOf(wall, zone).last;

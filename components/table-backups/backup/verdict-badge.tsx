@@ -3,9 +3,9 @@
 import { Badge, type Tone } from '@/components/ui/badge';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
-import type { Verdict } from '@/lib/table-backups/policies/verdict';
+import type { BackupVerdict } from '@/lib/table-backups/policies/verdict';
 
-export const backupWords: Record<Verdict, [Tone, Text]> = {
+export const backupWords: Record<BackupVerdict, [Tone, Text]> = {
   damaged: ['failed', { en: 'newest backup damaged', zh: '最新备份已损坏' }],
   'no-policy': ['failed', { en: 'no policy', zh: '没有策略' }],
   'cannot-run': ['failed', { en: 'policy cannot run', zh: '策略无法执行' }],
@@ -29,7 +29,7 @@ export const backupWords: Record<Verdict, [Tone, Text]> = {
   dropped: ['stopped', { en: 'dropped, still restorable', zh: '已删除，仍可恢复' }],
 };
 
-export function VerdictBadge({ verdict }: { verdict: Verdict }) {
+export function VerdictBadge({ verdict }: { verdict: BackupVerdict }) {
   const [tone, text] = backupWords[verdict];
   return <Badge tone={tone}>{useT()(text)}</Badge>;
 }

@@ -10,7 +10,7 @@ import type { Text } from '@/lib/core/text';
 import type { Workload } from '@/lib/workspace/workload/types';
 import { figure, headline, totalsWords } from '@/lib/workspace/workload/view/headline';
 import type { GroupContext } from './group-details';
-import type { Reading } from './use-workload';
+import type { WorkloadState } from './use-workload';
 
 function emptyWords({ nodes }: Workload): Text {
   return nodes.some(({ source }) => source !== 'none')
@@ -42,7 +42,7 @@ function factsOf({ totals, before, hidden, nodes }: Workload): Text[] {
   return facts;
 }
 
-function sentencesOf(reading: Reading, by: GroupContext['by']): [Text | undefined, Text[]] {
+function sentencesOf(reading: WorkloadState, by: GroupContext['by']): [Text | undefined, Text[]] {
   if (reading.type === 'result')
     return [headline(reading.workload, by) ?? emptyWords(reading.workload), factsOf(reading.workload)];
   if (reading.type === 'progress') return [{ en: 'Reading the job logs…', zh: '正在读取作业日志…' }, []];
@@ -54,7 +54,7 @@ function sentencesOf(reading: Reading, by: GroupContext['by']): [Text | undefine
 }
 
 interface Props extends Pick<GroupContext, 'by'> {
-  reading: Reading;
+  reading: WorkloadState;
   cancel: () => void;
   retry: () => void;
 }

@@ -6,14 +6,18 @@ import { offline, type ShownError } from '@/components/ui/error-notice';
 import { fetchLines } from '@/lib/core/http/fetch-lines';
 import type { Period, WorkloadEvent } from '@/lib/workspace/workload/types';
 
-export type Reading =
+export type WorkloadState =
   | Exclude<WorkloadEvent, { type: 'error' }>
   | { type: 'failed'; error: ShownError }
   | { type: 'cancelled' };
 
-const begun: Reading = { type: 'progress', readBytes: 0, totalBytes: 0 };
+const begun: WorkloadState = { type: 'progress', readBytes: 0, totalBytes: 0 };
 
-async function read(address: string, signal: AbortSignal, tell: (reading: Reading) => void): Promise<void> {
+async function read(
+  address: string,
+  signal: AbortSignal,
+  tell: (reading: WorkloadState) => void,
+): Promise<void> {
   try {
     for await (const event of fetchLines<WorkloadEvent>(address, signal)) {
       tell(event.type === 'error' ? { type: 'failed', error: { ...event, text: event.message } } : event);
@@ -26,7 +30,7 @@ async function read(address: string, signal: AbortSignal, tell: (reading: Readin
 }
 
 interface Workloads {
-  reading: Reading;
+  reading: WorkloadState;
   cancel: () => void;
   retry: () => void;
 }
@@ -35,7 +39,7 @@ interface Workloads {
 export function useWorkload(clusterId: string, { from, to }: Period): Workloads {
   const address = `/api/clusters/${clusterId}/workload?from=${from}&to=${to}`;
   const [tries, setTries] = useState(0);
-  const [latest, setLatest] = useState<{ request: string; reading: Reading }>();
+  const [latest, setLatest] = useState<{ request: string; reading: WorkloadState }>();
   const request = `${tries} ${address}`;
   const reading = latest?.request === request ? latest.reading : begun;
   const isCancelled = reading.type === 'cancelled';

@@ -1,7 +1,7 @@
 // What goes wrong, and how a person puts it right when Deck asks for that.
 import { expect } from 'vitest';
 import { killEverything } from '@/e2e/support/hosts';
-import type { Intent } from '@/lib/change-control/subject';
+import type { Intent } from '@/lib/change-control/intent';
 import type { Task } from '@/lib/state/answers';
 import { addresses } from '@/lib/testing/sandbox';
 import { crash, fault, onHost } from '@/lib/testing/ssh/sandbox';

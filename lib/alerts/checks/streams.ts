@@ -2,7 +2,12 @@
 
 import { nameOf, type Path } from '@/lib/monitoring/streams/paths';
 import { isReported } from '@/lib/monitoring/streams/reported';
-import { current, type NodeStreams, type Reading, type WatchedNode } from '@/lib/monitoring/streams/state';
+import {
+  current,
+  type LastResponse,
+  type NodeStreams,
+  type WatchedNode,
+} from '@/lib/monitoring/streams/state';
 import type { EngineRow } from '@/lib/monitoring/streams/view-types';
 import { parseTopic } from '@/lib/protocols/dolphindb/stream-topic';
 import { type Check, type Checks, type Observed, type Scene, standard } from './check';
@@ -19,7 +24,7 @@ export const OF_STREAMS: Pick<Check, 'source' | 'page' | 'isOver'> = {
 /** Observes the nodes with a current reading. Those that `isSuspect` rejects are good. */
 export function onNodes<T>(
   scene: Scene,
-  readingOf: (node: WatchedNode) => Reading<T>,
+  readingOf: (node: WatchedNode) => LastResponse<T>,
   isSuspect: (node: WatchedNode, value: T) => boolean,
   judge: (node: WatchedNode, value: T) => Observed,
 ): Observed[] {
@@ -33,7 +38,7 @@ export function onNodes<T>(
   return all;
 }
 
-export const streamsOf = ({ streams }: WatchedNode): Reading<NodeStreams> => streams;
+export const streamsOf = ({ streams }: WatchedNode): LastResponse<NodeStreams> => streams;
 
 const isTroubled = ({ activity }: WatchedNode): boolean => activity === 'troubled';
 

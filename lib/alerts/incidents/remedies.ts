@@ -1,5 +1,5 @@
 // The remedy for a problem of the cluster's state is the cluster's next step. Pure.
-import type { Target } from '@/lib/core/remedies/target';
+import type { RemedyTarget } from '@/lib/core/remedies/target';
 import { joinTexts, type Text } from '@/lib/core/text';
 import type { Incident, NextStep, Step } from '@/lib/state/answers';
 import type { NodeState } from '@/lib/state/types';
@@ -11,7 +11,7 @@ function stepText(opening: Text, { label, why, obstacles = [] }: Step): Text {
   return [named, why, ...obstacles.map(({ message }) => message)].reduce(joinTexts);
 }
 
-const STATE_ROUTE: Target = 'GET /clusters/{clusterId}/state';
+const STATE_ROUTE: RemedyTarget = 'GET /clusters/{clusterId}/state';
 
 export function adviceText(step: NextStep): Text {
   const first = stepText({ en: 'Next step for this cluster', zh: '该集群的下一步' }, step);

@@ -1,5 +1,5 @@
 import 'server-only';
-import { onLeader } from '@/lib/cluster/installations/sessions/on-leader';
+import { onClusterLeader } from '@/lib/cluster/installations/sessions/on-leader';
 import { monitoredCluster } from '@/lib/cluster/records/resolve-cluster';
 import { logger } from '@/lib/core/logger';
 import { noteFault } from '@/lib/core/scheduler/faults';
@@ -24,7 +24,7 @@ export function failedJobsOf(clusterId: string): FailedJob[] | undefined {
  * only once, which matters because servers lock accounts.
  */
 export async function requireAccount(clusterId: string): Promise<void> {
-  await onLeader(clusterId, async () => undefined, monitoredCluster);
+  await onClusterLeader(clusterId, async () => undefined, monitoredCluster);
 }
 
 /** Clusters whose jobs could not all be read last time. */

@@ -12,7 +12,7 @@ vi.mock('@/lib/cluster/installations/process/processes', () => ({
 }));
 vi.mock('@/lib/cluster/installations/sessions/controllers', () => ({
   askControllers: async () => ({ leader: {}, nodes: world.rows }),
-  onLeader: (...args: ((session: string, leader: object) => unknown)[]) =>
+  onLeaderInRun: (...args: ((session: string, leader: object) => unknown)[]) =>
     args[3]?.('leader', { alias: 'controller1' }),
 }));
 

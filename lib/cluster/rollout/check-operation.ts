@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { askControllers, onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { askControllers, onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import { strangerIn } from '@/lib/cluster/installations/sessions/leader';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { cannotTellOf } from '@/lib/core/cannot-tell';
@@ -68,7 +68,7 @@ async function requireReplicas(
   if (confirmed || data.length === 0 || !view.leader) return;
   const online = view.nodes.filter((row) => row.online && row.role === 'datanode').map(({ alias }) => alias);
   const aliases = data.map(({ alias }) => alias);
-  const lone = await onLeader(ctx, clusterId, controllers, (session) =>
+  const lone = await onLeaderInRun(ctx, clusterId, controllers, (session) =>
     loneChunks(session, aliases, online),
   ).catch((error: unknown) => loneOnNodes(ctx, error, data, online));
   if (lone.count === 0) return;

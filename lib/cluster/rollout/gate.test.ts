@@ -9,7 +9,8 @@ import { dropScan, keepScan } from './last-scan';
 vi.mock('@/lib/protocols/dolphindb/chunks');
 vi.mock('@/lib/cluster/installations/sessions/controllers', () => ({
   askControllers: vi.fn(),
-  onLeader: (_ctx: unknown, _id: unknown, _all: unknown, work: (session: unknown) => unknown) => work({}),
+  onLeaderInRun: (_ctx: unknown, _id: unknown, _all: unknown, work: (session: unknown) => unknown) =>
+    work({}),
 }));
 // Waits on the test's clock.
 vi.mock('@/lib/cluster/installations/wait', () => ({

@@ -1,4 +1,4 @@
-import { askControllers, onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { askControllers, onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import { poll } from '@/lib/cluster/installations/wait';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { watchBacklog } from '@/lib/core/async/progress';
@@ -72,7 +72,7 @@ function askData(ctx: ActionContext, args: GateArgs, view: LeaderView, earlier?:
     const scan = earlier ?? { view, tally, began, ended: performance.now() };
     return { scan, offline, recovering: await openTasks(ctx, session) };
   };
-  return onLeader(ctx, args.clusterId, args.controllers, ask, view.leader);
+  return onLeaderInRun(ctx, args.clusterId, args.controllers, ask, view.leader);
 }
 
 const changedSeen: Text = {

@@ -23,7 +23,7 @@ import {
   startError,
 } from '@/lib/cluster/installations/process/start-failure';
 import { hostOf } from '@/lib/cluster/installations/remote';
-import { onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { diagnose } from '@/lib/core/diagnosis/diagnose';
 import { groupBy } from '@/lib/core/group-by';
@@ -170,7 +170,7 @@ export class NodeStarter {
     for (const each of due) each.ordered = order;
     this.ctx.log(calledOn(`startDataNode(${JSON.stringify(aliases)})`, leader));
     try {
-      await onLeader(this.ctx, this.args.clusterId, this.args.controllers, (session) =>
+      await onLeaderInRun(this.ctx, this.args.clusterId, this.args.controllers, (session) =>
         startNodes(session, aliases),
       );
     } catch (error) {

@@ -27,7 +27,7 @@ vi.mock('@/lib/cluster/installations/remote', () => ({
   runCheck: async () => `LEFT ${Math.round(world.startMs - performance.now())}`,
 }));
 vi.mock('@/lib/cluster/installations/sessions/controllers', () => ({
-  onLeader: async () => world.request(),
+  onLeaderInRun: async () => world.request(),
   askControllers: async () => ({
     leader: { alias: 'controller1' },
     controllers: [],

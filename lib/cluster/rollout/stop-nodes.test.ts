@@ -24,7 +24,7 @@ vi.mock('@/lib/cluster/installations/process/terminate', async (original) => ({
 }));
 vi.mock('@/lib/cluster/installations/sessions/controllers', () => ({
   askControllers,
-  onLeader: (...args: ((session: string, leader: object) => unknown)[]) =>
+  onLeaderInRun: (...args: ((session: string, leader: object) => unknown)[]) =>
     args[3]?.('leader', { alias: 'controller1' }),
 }));
 vi.mock('@/lib/protocols/dolphindb/nodes', () => ({ stopNodes }));

@@ -3,7 +3,7 @@ import { pollNodes } from '@/lib/cluster/installations/process/node-progress';
 import { collectEvidence } from '@/lib/cluster/installations/process/start-failure';
 import { stillRunning, terminate } from '@/lib/cluster/installations/process/terminate';
 import { hostOf } from '@/lib/cluster/installations/remote';
-import { askControllers, onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { askControllers, onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import { shell } from '@/lib/core/commands/quote';
 import { toAppError } from '@/lib/core/errors';
@@ -46,7 +46,7 @@ async function order(
   // It can take half a minute to reach a busy leader. A request that may have been sent is not taken back.
   let confirmed = again ? undefined : Promise.resolve();
   try {
-    await onLeader(ctx, args.clusterId, args.controllers, async (session, leader) => {
+    await onLeaderInRun(ctx, args.clusterId, args.controllers, async (session, leader) => {
       confirmed ??= ctx.confirmStop?.();
       await confirmed;
       await stopNodes(session, aliases);

@@ -1,9 +1,9 @@
-import type { Target } from './target';
+import type { RemedyTarget } from './target';
 
-const hostKey: Target[] = ['POST /hosts/{hostId}/key/scan', 'POST /hosts/{hostId}/key/accept'];
+const hostKey: RemedyTarget[] = ['POST /hosts/{hostId}/key/scan', 'POST /hosts/{hostId}/key/accept'];
 
 /** The targets that every remedy of a code has, besides its own. */
-export const codeTargets = new Map<string, Target[]>([
+export const codeTargets = new Map<string, RemedyTarget[]>([
   // The console shows a button beside these errors.
   ['CHANGE-REQUESTED', ['POST /clusters/{clusterId}/requests/{requestId}/approve']],
   ['CREDENTIAL-ADDRESS', ['POST /credentials/{credentialId}/addresses']],

@@ -5,11 +5,11 @@ import { joinTexts, type Text } from '@/lib/core/text';
 import { unconfirmed } from '@/lib/core/unconfirmed';
 import { forScripts } from './for-scripts';
 import { defaultRemedy } from './remedies';
-import type { Target } from './target';
+import type { RemedyTarget } from './target';
 
 const text = { en: 'Do it.', zh: '请处理。' };
 
-test.each<[Target, string, string]>([
+test.each<[RemedyTarget, string, string]>([
   ['page hosts', 'GET /hosts', 'GET /hosts'],
   ['POST /hosts address port', 'POST /hosts (address, port)', 'POST /hosts (address, port)'],
   ['operation setup ha', 'the operation setup (ha)', '操作 setup (ha)'],

@@ -2,7 +2,7 @@
 
 import type { Locale, Text } from '@/lib/core/text';
 import { codeTargets } from './code-targets';
-import { type Page, pageRoutes, partsOf, type Target } from './target';
+import { type Page, pageRoutes, partsOf, type RemedyTarget } from './target';
 
 const FLAGS: Record<string, string> = {
   'consent.accepted': '--accept',
@@ -11,7 +11,7 @@ const FLAGS: Record<string, string> = {
   startAt: '--start-at',
 };
 
-function wordsOf(target: Target): Text[] {
+function wordsOf(target: RemedyTarget): Text[] {
   const { kind, name, fields } = partsOf(target);
   // A stored remedy may name a page that this version no longer has.
   if (kind === 'page') return (pageRoutes[name as Page] ?? []).flatMap(wordsOf);
@@ -26,7 +26,7 @@ function wordsOf(target: Target): Text[] {
 const HINT = ' In the API: ';
 const CHINESE_HINT = '对应的 API：';
 
-function advised({ en, zh, targets = [], otherCluster }: Text, more: Target[] = []): Text {
+function advised({ en, zh, targets = [], otherCluster }: Text, more: RemedyTarget[] = []): Text {
   const scope = otherCluster && { otherCluster };
   const words = [...targets, ...more].flatMap(wordsOf);
   // The command line passes on remedies that the API has already completed.
@@ -38,12 +38,12 @@ function advised({ en, zh, targets = [], otherCluster }: Text, more: Target[] = 
 const SPELT = /(?:the (field|operation)|(GET|POST)) ([\w/{}.-]*[\w}])(?: \(([^)]*)\))?/g;
 
 /** Undoes `forScripts`: returns a text without its routes, operations and fields, and these as targets. */
-export function withoutApi({ en, zh }: Text): { sentence: Text; targets: Target[] } {
-  const targets: Target[] = [];
+export function withoutApi({ en, zh }: Text): { sentence: Text; targets: RemedyTarget[] } {
+  const targets: RemedyTarget[] = [];
   const english = en.replace(new RegExp(`${HINT}(.*?)\\.(?=\\s|$)`, 'g'), (_, list: string) => {
     for (const [, word, method, name, details] of list.matchAll(SPELT)) {
       const fields = word !== 'field' && details ? details.split(', ') : [];
-      targets.push([word ?? method, name, ...fields].join(' ') as Target);
+      targets.push([word ?? method, name, ...fields].join(' ') as RemedyTarget);
     }
     return '';
   });

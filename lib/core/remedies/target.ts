@@ -47,10 +47,10 @@ export type Page = keyof typeof pageRoutes;
  * Where a remedy is carried out. Fields may follow a route or an operation: `operation configure restart=rolling`.
  * `field` is one of the request that was just sent. A test checks the names against the OpenAPI document.
  */
-export type Target = `page ${Page}` | Route | `operation ${string}` | `field ${string}`;
+export type RemedyTarget = `page ${Page}` | Route | `operation ${string}` | `field ${string}`;
 
 /** A route's `kind` is its method. */
-export function partsOf(target: Target): { kind: string; name: string; fields: string[] } {
+export function partsOf(target: RemedyTarget): { kind: string; name: string; fields: string[] } {
   const [kind = '', name = '', ...fields] = target.split(' ');
   return { kind, name, fields };
 }

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { checks } from '@/lib/alerts/checks/list';
 import { fingerprintOf } from '@/lib/change-control/fingerprint';
-import type { Subject } from '@/lib/change-control/subject';
+import type { ExaminedIntent } from '@/lib/change-control/intent';
 import { AppError } from '@/lib/core/errors';
 import { codeTargets } from '@/lib/core/remedies/code-targets';
-import { pageRoutes, partsOf, type Target } from '@/lib/core/remedies/target';
+import { pageRoutes, partsOf, type RemedyTarget } from '@/lib/core/remedies/target';
 import { sha256 } from '@/lib/core/sha256';
 import type { Text } from '@/lib/core/text';
 import { runError } from '@/lib/runs/error-view';
@@ -93,7 +93,7 @@ const hasField = (schema: string, field: string): boolean =>
     .split('.')
     .every((part) => schema.includes(`"${part}":{`));
 
-function exists(target: Target): boolean {
+function exists(target: RemedyTarget): boolean {
   const { kind, name, fields } = partsOf(target);
   if (kind === 'page') return name in pageRoutes;
   if (kind === 'field') return hasField(document, name);
@@ -105,7 +105,12 @@ function exists(target: Target): boolean {
 }
 
 test('every target exists in the API', () => {
-  const wrong: Target[] = ['operation begin', 'GET /host', 'operation start threshold', 'field nothing'];
+  const wrong: RemedyTarget[] = [
+    'operation begin',
+    'GET /host',
+    'operation start threshold',
+    'field nothing',
+  ];
   expect(wrong.filter(exists)).toEqual([]);
   const all = new Set([
     ...texts.flatMap(({ targets }) => targets),
@@ -124,6 +129,6 @@ test('a run stores a redacted remedy with its targets', () => {
 });
 
 test('a remedy’s targets are no part of an approval, but those of a step are', () => {
-  const subject = { work: () => ({ remedy, targets: ['dn1'] }) } as Subject;
+  const subject = { work: () => ({ remedy, targets: ['dn1'] }) } as ExaminedIntent;
   expect(fingerprintOf(subject)).toBe(sha256(JSON.stringify({ remedy: text, targets: ['dn1'] })));
 });

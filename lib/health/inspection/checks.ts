@@ -12,7 +12,7 @@ import { checkStamps, recoveryFindings } from './replicas';
 import { scheduleEndFindings } from './schedule-ends';
 import { checkIndexCaches, checkPartitionSizes, checkSortKeys } from './storage';
 import { checkTimeZones } from './time-zones';
-import type { InspectedCheck, Outcome, Reading } from './types';
+import type { InspectedCheck, Outcome, SourceResult } from './types';
 import { checkPlugins, checkVersions } from './versions';
 
 export interface Check extends Pick<InspectedCheck, 'id' | 'title' | 'page'> {
@@ -24,7 +24,7 @@ export interface Check extends Pick<InspectedCheck, 'id' | 'title' | 'page'> {
 }
 
 /** These readings chose what the nodes were asked. Without one of them, any node's result may be incomplete. */
-const basedOn = (readings: Reading<unknown>[], { findings, gaps }: Outcome): Outcome => ({
+const basedOn = (readings: SourceResult<unknown>[], { findings, gaps }: Outcome): Outcome => ({
   findings,
   gaps: [...gapsOf(readings).map(({ why }) => ({ source: '', why })), ...gaps],
 });

@@ -8,7 +8,7 @@ import { show } from '@/lib/core/show';
 import { type CoreFile, HANDLED } from './core-scan';
 import { type LimitSource, limitAdvice } from './limit-advice';
 import { evaluate, someOf, valuesOf } from './outcome';
-import type { InspectedFinding, Outcome, Reading } from './types';
+import type { InspectedFinding, Outcome, SourceResult } from './types';
 
 const MAX_SHOWN = 10;
 
@@ -52,7 +52,7 @@ function fileFinding(host: string, { path, bytes, at }: CoreFile): InspectedFind
   return { ...found, subject: path };
 }
 
-export function checkCoreFiles(hosts: Reading<HostCores>[]): Outcome {
+export function checkCoreFiles(hosts: SourceResult<HostCores>[]): Outcome {
   const { findings, gaps } = evaluate(hosts, ({ host, files }) =>
     files
       .toSorted((a, b) => b.at - a.at)

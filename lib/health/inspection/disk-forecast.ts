@@ -3,7 +3,7 @@ import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/make-finding';
 import { counted } from '@/lib/core/text';
 import { evaluate, someOf, valuesOf } from './outcome';
-import type { InspectedFinding, NodeName, Outcome, Reading } from './types';
+import type { InspectedFinding, NodeName, Outcome, SourceResult } from './types';
 
 const DAY_MS = 86_400_000;
 /** Long enough to see a weekly clean-up twice. */
@@ -77,7 +77,7 @@ function forecast({ alias, host, free, trend }: Disk): InspectedFinding[] {
   return [days <= URGENT_DAYS ? { ...found, severity: 'error' } : found];
 }
 
-export function checkDisks(disks: Reading<Disk>[]): Outcome {
+export function checkDisks(disks: SourceResult<Disk>[]): Outcome {
   const { findings, gaps } = evaluate(disks, forecast);
   const young = valuesOf(disks).flatMap(({ alias, trend }) => (trend ? [] : [alias]));
   const note = finding.info('INSPECT-DISK-HISTORY', {

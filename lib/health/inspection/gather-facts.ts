@@ -21,7 +21,7 @@ import { readHost } from './read-host';
 import { type MetricFacts, type NodeFacts, readMetrics, readNode } from './read-node';
 import { attempt, type Round } from './reader';
 import { sampleChunks } from './samples';
-import type { Reading } from './types';
+import type { SourceResult } from './types';
 
 const PARALLEL = { concurrency: 8 };
 /** Each phase has its own deadline, so that a slow leader leaves time for the nodes. */
@@ -31,20 +31,20 @@ const NODES_MS = 180_000;
 const STATUS_VALID_MS = 120_000;
 
 interface ServerFacts extends LeaderFacts {
-  schemes: Reading<Scheme>[];
+  schemes: SourceResult<Scheme>[];
   nodes: NodeFacts[];
-  password: Reading<OwnPassword>;
+  password: SourceResult<OwnPassword>;
 }
 
 export interface InspectionFacts extends ServerFacts, MetricFacts {
   standalone: boolean;
-  hosts: Reading<HostCores>[];
-  directories: Reading<HostDirectories>[];
+  hosts: SourceResult<HostCores>[];
+  directories: SourceResult<HostDirectories>[];
 }
 
 type Phase = <T>(ms: number, read: (round: Round) => Promise<T>) => Promise<T>;
 
-const isWhole = (readings: Reading<unknown>[]): boolean => gapsOf(readings).length === 0;
+const isWhole = (readings: SourceResult<unknown>[]): boolean => gapsOf(readings).length === 0;
 
 async function readServers(within: Phase, last: ServerFacts | undefined): Promise<ServerFacts> {
   // The first logins happen one at a time, so that a wrong password is sent once.
@@ -70,7 +70,7 @@ async function readServers(within: Phase, last: ServerFacts | undefined): Promis
 const eachHost = <T>(
   round: Round,
   read: (nodes: [NodeArgs, ...NodeArgs[]], signal: AbortSignal) => Promise<T>,
-): Promise<Reading<T>[]> =>
+): Promise<SourceResult<T>[]> =>
   pMap(
     groupBy(round.nodes, ({ address }) => address),
     ([address, nodes]) => attempt(round, address, () => read(nodes, round.signal)),
@@ -106,7 +106,7 @@ async function phasesOf(clusterId: string): Promise<Phase> {
     });
 }
 
-export const gatherPassword = async (clusterId: string): Promise<Reading<OwnPassword>> =>
+export const gatherPassword = async (clusterId: string): Promise<SourceResult<OwnPassword>> =>
   (await phasesOf(clusterId))(LEADER_MS, readPassword);
 
 /**

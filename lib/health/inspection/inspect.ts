@@ -12,7 +12,7 @@ import { gatherFacts, gatherPassword, type InspectionFacts } from './gather-fact
 import { olderLicences } from './licences';
 import { withEarlier } from './outcome';
 import { PASSWORD_CHECK } from './password-expiry';
-import type { InspectedCheck, Outcome, Reading } from './types';
+import type { InspectedCheck, Outcome, SourceResult } from './types';
 
 const inTurn = () => singleton('inspection-turns', keyedMutex);
 
@@ -58,7 +58,7 @@ function outcomeOf(check: Check, facts: InspectionFacts): Outcome {
 async function store(
   clusterId: string,
   checks: InspectedCheck[],
-  licences?: Reading<string>[],
+  licences?: SourceResult<string>[],
 ): Promise<void> {
   const report = JSON.parse(JSON.stringify(checks));
   await db().$transaction(async (tx) => {

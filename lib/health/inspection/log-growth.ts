@@ -14,7 +14,7 @@ import { isWorker } from '@/lib/core/topology/nodes';
 import { configFileOf, runsQueries } from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { gapsOf, valuesOf } from './outcome';
-import type { InspectedFinding, Outcome, Reading } from './types';
+import type { InspectedFinding, Outcome, SourceResult } from './types';
 import type { NodeVersion } from './versions';
 
 /** Only archives expire, and the current file alone can reach 1 GB. */
@@ -142,8 +142,8 @@ function growing(
 }
 
 export function checkLogGrowth(
-  hosts: Reading<{ logs: MeasuredLogs[] }>[],
-  versions: Reading<NodeVersion>[],
+  hosts: SourceResult<{ logs: MeasuredLogs[] }>[],
+  versions: SourceResult<NodeVersion>[],
 ): Outcome {
   const outcome: Outcome = { findings: [], gaps: gapsOf(hosts) };
   for (const logs of valuesOf(hosts).flatMap((host) => host.logs)) {

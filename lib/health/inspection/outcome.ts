@@ -2,18 +2,18 @@ import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/make-finding';
 import { show } from '@/lib/core/show';
 import type { Locale, Text } from '@/lib/core/text';
-import type { Gap, InspectedCheck, InspectedFinding, NodeName, Outcome, Reading } from './types';
+import type { Gap, InspectedCheck, InspectedFinding, NodeName, Outcome, SourceResult } from './types';
 
 const MAX_NAMES = 5;
 const MAX_REASONS = 3;
 
-export const gapsOf = (readings: Reading<unknown>[]): Gap[] => readings.filter((each) => 'why' in each);
+export const gapsOf = (readings: SourceResult<unknown>[]): Gap[] => readings.filter((each) => 'why' in each);
 
-export const valuesOf = <T>(readings: Reading<T>[]): T[] =>
+export const valuesOf = <T>(readings: SourceResult<T>[]): T[] =>
   readings.flatMap((each) => ('value' in each ? [each.value] : []));
 
 /** Applies a rule to each source that could be read. */
-export function evaluate<T>(readings: Reading<T>[], rule: (value: T) => InspectedFinding[]): Outcome {
+export function evaluate<T>(readings: SourceResult<T>[], rule: (value: T) => InspectedFinding[]): Outcome {
   return {
     findings: readings.flatMap((each) =>
       'value' in each ? rule(each.value).map((found) => ({ ...found, sources: [each.source] })) : [],

@@ -3,7 +3,7 @@ import { show } from '@/lib/core/show';
 import { endOf, wallText } from '@/lib/old-data/extend/keys';
 import type { DatabaseScheme, TimeLevel } from '@/lib/protocols/dolphindb/inspection';
 import { evaluate, gapsOf, someOf } from './outcome';
-import type { InspectedFinding, Outcome, Reading } from './types';
+import type { InspectedFinding, Outcome, SourceResult } from './types';
 
 const DAY_MS = 86_400_000;
 const WARN_MS = 10 * DAY_MS;
@@ -49,7 +49,7 @@ const endingLevels = ({ levels, now }: Scheme): TimeLevel[] =>
   levels.filter((level) => endOf(level) - now <= WARN_MS);
 
 /** `policies` has each data node's `newValuePartitionPolicy`. */
-export function checkPartitions(schemes: Reading<Scheme>[], policies: Reading<string>[]): Outcome {
+export function checkPartitions(schemes: SourceResult<Scheme>[], policies: SourceResult<string>[]): Outcome {
   const strict = policies.flatMap((each) =>
     'value' in each && each.value.toLowerCase() !== 'add' ? [each.source] : [],
   );

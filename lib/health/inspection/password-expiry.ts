@@ -4,7 +4,7 @@ import { counted } from '@/lib/core/text';
 import type { WallTime } from '@/lib/protocols/dolphindb/listing';
 import type { PasswordTerm } from '@/lib/protocols/dolphindb/password-status';
 import { evaluate } from './outcome';
-import type { InspectedFinding, Outcome, Reading } from './types';
+import type { InspectedFinding, Outcome, SourceResult } from './types';
 
 const DAY_MS = 86_400_000;
 
@@ -46,5 +46,6 @@ export const PASSWORD_CHECK = {
   id: 'password-expiry',
   title: { en: 'Password of Deck’s account', zh: 'Deck 所用账户的密码' },
   page: 'accounts',
-  run: ({ password }: { password: Reading<OwnPassword> }): Outcome => evaluate([password], expiryFindings),
+  run: ({ password }: { password: SourceResult<OwnPassword> }): Outcome =>
+    evaluate([password], expiryFindings),
 };

@@ -20,15 +20,15 @@ import type { Scheme } from './partitions';
 import type { OwnPassword } from './password-expiry';
 import { CALL_MS, notRunning, type Round, visit } from './reader';
 import type { Recoveries } from './replicas';
-import type { Reading } from './types';
+import type { SourceResult } from './types';
 
 const RECENT_CHUNKS = 5000;
 const MAX_TASKS = 500;
 const NODES_TRIED = 3;
 
 export interface LeaderFacts {
-  recent: Reading<RecentChunk[]>;
-  recoveries: Reading<Recoveries>[];
+  recent: SourceResult<RecentChunk[]>;
+  recoveries: SourceResult<Recoveries>[];
 }
 
 async function readRecoveries({ clean }: Round, session: DdbSession): Promise<Recoveries> {
@@ -48,7 +48,7 @@ function leaderOf({ nodes, status }: Round) {
   return candidates.find(({ alias }) => candidates.length === 1 || alias === status?.leader?.alias);
 }
 
-export async function readPassword(round: Round): Promise<Reading<OwnPassword>> {
+export async function readPassword(round: Round): Promise<SourceResult<OwnPassword>> {
   const leader = leaderOf(round);
   if (!leader) return noLeader;
   const options = { timeoutMs: CALL_MS };
@@ -79,15 +79,15 @@ async function listDatabases(session: DdbSession): Promise<{ now: number; paths:
 }
 
 /** Reads every database's scheme from the first data node that lists them. */
-export async function readSchemes(round: Round): Promise<Reading<Scheme>[]> {
+export async function readSchemes(round: Round): Promise<SourceResult<Scheme>[]> {
   const running = round.nodes.filter((node) => holdsData(node) && !round.down.has(node.alias));
-  let schemes: Reading<Scheme>[] = [{ source: '', why: notRunning }];
+  let schemes: SourceResult<Scheme>[] = [{ source: '', why: notRunning }];
   for (const node of running.slice(0, NODES_TRIED)) {
     schemes = await visit(round, node, async (ask) => {
       const listed = await ask(listDatabases, '');
       if ('why' in listed) return [listed];
       const { now, paths } = listed.value;
-      const read: Reading<Scheme>[] = [];
+      const read: SourceResult<Scheme>[] = [];
       for (const path of paths)
         read.push(await ask(async (session) => ({ ...(await databaseScheme(session, path)), now }), path));
       return read;

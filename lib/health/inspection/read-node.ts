@@ -23,7 +23,7 @@ import type { NodeStamps } from './replicas';
 import { type Engines, type Samples, sampleTablets } from './samples';
 import type { NodeSchedules } from './schedule-ends';
 import type { NodeCache, NodeSortKeys, NodeTablets } from './storage';
-import type { Reading } from './types';
+import type { SourceResult } from './types';
 import type { NodePlugins, NodeVersion } from './versions';
 
 const MAX_TABLETS = 1000;
@@ -32,16 +32,16 @@ const noMetrics = { en: 'Deck has no current metrics.', zh: 'Deck 没有最新�
 
 /** A reading is absent where the node's role or the cluster's databases make it pointless. */
 export interface NodeFacts {
-  version: Reading<NodeVersion>;
+  version: SourceResult<NodeVersion>;
   /** The last day of the licence that it has loaded. Empty if it does not report one. */
-  licence: Reading<string>;
-  schedules?: Reading<NodeSchedules>;
-  plugins?: Reading<NodePlugins>;
-  policy?: Reading<string>;
-  cache?: Reading<NodeCache>;
-  sortKeys?: Reading<NodeSortKeys>;
-  stamps?: Reading<NodeStamps>;
-  tablets?: Reading<NodeTablets>;
+  licence: SourceResult<string>;
+  schedules?: SourceResult<NodeSchedules>;
+  plugins?: SourceResult<NodePlugins>;
+  policy?: SourceResult<string>;
+  cache?: SourceResult<NodeCache>;
+  sortKeys?: SourceResult<NodeSortKeys>;
+  stamps?: SourceResult<NodeStamps>;
+  tablets?: SourceResult<NodeTablets>;
 }
 
 async function measureTablets(session: DdbSession, engines: Engines): Promise<NodeTablets['tablets']> {
@@ -102,8 +102,8 @@ export function readNode(
 }
 
 export interface MetricFacts {
-  connections: Reading<Connections>[];
-  disks: Reading<Disk>[];
+  connections: SourceResult<Connections>[];
+  disks: SourceResult<Disk>[];
 }
 
 /** Uses what Deck has polled, so it also works for a node that accepts no more connections. */

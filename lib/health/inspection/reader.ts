@@ -11,7 +11,7 @@ import type { Clean } from '@/lib/monitoring/logs/clean';
 import type { ClusterStatus } from '@/lib/monitoring/status/types';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import type { DdbCredentials } from '@/lib/protocols/dolphindb/with-leader';
-import type { Reading } from './types';
+import type { SourceResult } from './types';
 
 export const CALL_MS = 10_000;
 export const notRunning: Text = {
@@ -37,7 +37,7 @@ export async function attempt<T>(
   { signal, clean }: Pick<Round, 'signal' | 'clean'>,
   source: string,
   read: () => Promise<T>,
-): Promise<Reading<T>> {
+): Promise<SourceResult<T>> {
   try {
     signal.throwIfAborted();
     return { source, value: await untilAborted(read(), signal) };
@@ -49,7 +49,7 @@ export async function attempt<T>(
   }
 }
 
-export type Ask = <T>(read: (session: DdbSession) => Promise<T>, source?: string) => Promise<Reading<T>>;
+export type Ask = <T>(read: (session: DdbSession) => Promise<T>, source?: string) => Promise<SourceResult<T>>;
 
 async function open({ clusterId, account, signal }: Round, node: NodeArgs): Promise<DdbSession> {
   if (node.role === 'agent') return openNode(node, CALL_MS);

@@ -6,7 +6,7 @@ import { counted } from '@/lib/core/text';
 import type { AbortedTask, ReplicaStamp } from '@/lib/protocols/dolphindb/inspection';
 import type { ListedChunk } from '@/lib/protocols/dolphindb/replicas';
 import { gapsOf, valuesOf } from './outcome';
-import type { InspectedFinding, NodeName, Outcome, Reading } from './types';
+import type { InspectedFinding, NodeName, Outcome, SourceResult } from './types';
 
 const MAX_CHUNKS = 20;
 
@@ -61,7 +61,7 @@ const differ = (values: (number | undefined)[]): boolean =>
   new Set(values.flatMap((each) => each ?? [])).size > 1;
 
 /** Nodes are read at different moments, so only replicas of the same version are compared. */
-export function checkStamps(nodes: Reading<NodeStamps>[]): Outcome {
+export function checkStamps(nodes: SourceResult<NodeStamps>[]): Outcome {
   const all = valuesOf(nodes).flatMap(({ alias, stamps }) => stamps.map((stamp) => ({ ...stamp, alias })));
   const findings = [...groupBy(all, ({ id, version }) => `${id} ${version}`).values()]
     .filter((same) => differ(same.map(({ commit }) => commit)) || differ(same.map(({ bytes }) => bytes)))

@@ -5,7 +5,7 @@ import { finding } from '@/lib/core/make-finding';
 import { show } from '@/lib/core/show';
 import type { IndexCache, SortKeys, Tablet } from '@/lib/protocols/dolphindb/inspection';
 import { evaluate, gapsOf, unsupported, valuesOf } from './outcome';
-import type { NodeName, Outcome, Reading } from './types';
+import type { NodeName, Outcome, SourceResult } from './types';
 
 const GB = 2 ** 30;
 /** By default, the server starts to evict at 95%. */
@@ -24,7 +24,7 @@ export interface NodeTablets extends NodeName {
   tablets: (Tablet & { table: string; bytes: number })[];
 }
 
-export function checkIndexCaches(nodes: Reading<NodeCache>[]): Outcome {
+export function checkIndexCaches(nodes: SourceResult<NodeCache>[]): Outcome {
   const { findings, gaps } = evaluate(nodes, ({ alias, host, cache }) => {
     if (!cache?.usage || cache.usage < cache.capacity * CACHE_FULL) return [];
     const size = Math.ceil((20 * cache.capacity) / GB) / 10;
@@ -53,7 +53,7 @@ function worstOfEachTable<T extends { table: string }>(items: T[], size: (item: 
   return [...groupBy(sorted, ({ table }) => table).values()].map(([worst]) => worst);
 }
 
-export function checkSortKeys(nodes: Reading<NodeSortKeys>[]): Outcome {
+export function checkSortKeys(nodes: SourceResult<NodeSortKeys>[]): Outcome {
   // Level files repeat keys, so their mean is the least that the partition can have.
   const keysOf = ({ entries, files }: SortKeys) => Math.floor(entries / Math.max(1, files));
   const crowded = valuesOf(nodes).flatMap(({ alias, chunks = [] }) =>
@@ -77,7 +77,7 @@ export function checkSortKeys(nodes: Reading<NodeSortKeys>[]): Outcome {
   return { findings: [...findings, ...unsupported('getTSDBDataStat', what, silent)], gaps: gapsOf(nodes) };
 }
 
-export function checkPartitionSizes(nodes: Reading<NodeTablets>[]): Outcome {
+export function checkPartitionSizes(nodes: SourceResult<NodeTablets>[]): Outcome {
   const large = valuesOf(nodes).flatMap(({ alias, tablets }) =>
     tablets.filter(({ bytes }) => bytes > GB).map((tablet) => ({ ...tablet, alias })),
   );

@@ -1,10 +1,10 @@
 import { timeZoneFindings, unreadZoneFindings } from '@/lib/cluster/installations/launch/time-zones';
 import type { HostCores } from './core-files';
 import { gapsOf, valuesOf } from './outcome';
-import type { Outcome, Reading } from './types';
+import type { Outcome, SourceResult } from './types';
 
 /** Compares the time zones of the running nodes. */
-export function checkTimeZones(hosts: Reading<HostCores>[]): Outcome {
+export function checkTimeZones(hosts: SourceResult<HostCores>[]): Outcome {
   const nodes = valuesOf(hosts).flatMap(({ zones = [] }) => zones);
   const sources = hosts.map(({ source }) => source);
   const found = [...timeZoneFindings(nodes), ...unreadZoneFindings(nodes)];

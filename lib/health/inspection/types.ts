@@ -23,7 +23,7 @@ export interface InspectedCheck {
 }
 
 /** What a node, host or database reported, or why it did not. The source '' is the whole cluster. */
-export type Reading<T> = { source: string; value: T } | Gap;
+export type SourceResult<T> = { source: string; value: T } | Gap;
 
 export interface Gap {
   source: string;

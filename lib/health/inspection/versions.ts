@@ -3,7 +3,7 @@ import { finding } from '@/lib/core/make-finding';
 import { show } from '@/lib/core/show';
 import type { LoadedPlugin } from '@/lib/protocols/dolphindb/plugins';
 import { evaluate, gapsOf, someOf, unsupported, valuesOf } from './outcome';
-import type { NodeName, Outcome, Reading } from './types';
+import type { NodeName, Outcome, SourceResult } from './types';
 
 export interface NodeVersion extends NodeName {
   version: string;
@@ -14,7 +14,7 @@ export interface NodePlugins extends NodeVersion {
 }
 
 /** Reports the nodes that do not run the most common version. */
-export function checkVersions(nodes: Reading<NodeVersion>[]): Outcome {
+export function checkVersions(nodes: SourceResult<NodeVersion>[]): Outcome {
   const [most, ...others] = [...groupBy(valuesOf(nodes), ({ version }) => version).values()].sort(
     (a, b) => b.length - a.length,
   );
@@ -43,7 +43,7 @@ const releaseOf = (version: string): string => version.split('.').slice(0, 3).jo
 const numbersOf = (version: string): string | undefined =>
   version.match(/\d+/g)?.slice(0, 3).map(Number).join();
 
-export function checkPlugins(nodes: Reading<NodePlugins>[]): Outcome {
+export function checkPlugins(nodes: SourceResult<NodePlugins>[]): Outcome {
   const { findings, gaps } = evaluate(nodes, ({ alias, host, version: server, plugins = [] }) =>
     plugins.flatMap(({ name, version }) => {
       if (!version || numbersOf(version) === numbersOf(server)) return [];

@@ -1,5 +1,5 @@
 import type { Locale, Text } from '@/lib/core/text';
-import type { Assessment, HealthEntry, HealthSummary, Verdict } from '../types';
+import type { Assessment, HealthEntry, HealthSummary, HealthVerdict } from '../types';
 
 export const changeKinds = ['new', 'worse', 'reopened', 'resolved', 'accepted', 'unverified'] as const;
 export type ChangeKind = (typeof changeKinds)[number];
@@ -38,7 +38,7 @@ export interface Report {
   language?: Locale;
   timeZone?: string;
   health: Assessment;
-  previous?: { at: number; verdict: Verdict };
+  previous?: { at: number; verdict: HealthVerdict };
   changes: Change[];
   recipients: Recipient[];
 }

@@ -17,7 +17,7 @@ const HEARTBEATS_MS = 30_000;
 const BOOT_MS = 3 * 60_000;
 
 /** A node with everything that is known about it. */
-export interface Subject {
+export interface NodeObservation {
   recorded: NodeState;
   status: NodeStatus;
   host: HostState;
@@ -32,7 +32,10 @@ const bootOf = ({ id }: HostState, { boots }: Observations): number =>
   boots.find(({ hostId }) => hostId === id)?.at ?? 0;
 
 /** Says why a node has no process. */
-function absenceOf({ recorded, status, host, activeRun, isHeld }: Subject, all: Observations): NodeCondition {
+function absenceOf(
+  { recorded, status, host, activeRun, isHeld }: NodeObservation,
+  all: Observations,
+): NodeCondition {
   const { alias } = recorded;
   if (isHeld) return 'held';
   if (all.stopped.has(alias) || activeRun?.away?.includes(alias)) return 'stopped';
@@ -41,7 +44,7 @@ function absenceOf({ recorded, status, host, activeRun, isHeld }: Subject, all: 
   return isLaunched(recorded) && all.hosts.get(host.id)?.held?.includes(alias) ? 'held' : 'down';
 }
 
-function conditionOf(live: NodeState, subject: Subject, all: Observations): NodeCondition {
+function conditionOf(live: NodeState, subject: NodeObservation, all: Observations): NodeCondition {
   const { host } = subject;
   if (isRunning(live)) return live.condition;
   if (host.access === 'unreachable' && host.seenByPeers !== 'yes')
@@ -56,7 +59,7 @@ const freeThePort = {
 };
 
 /** A failed start counts until the node's files, its port or its host have changed. */
-function startProblemOf({ status, host }: Subject, all: Observations): StartProblem | undefined {
+function startProblemOf({ status, host }: NodeObservation, all: Observations): StartProblem | undefined {
   if (status.displaced && status.evidence) return { message: status.evidence, remedy: freeThePort };
   const readiness = all.readiness.get(status.alias);
   // A run that has left the node down was no repair of it.
@@ -73,14 +76,19 @@ function startProblemOf({ status, host }: Subject, all: Observations): StartProb
   return Math.max(...changes) > at ? undefined : why;
 }
 
-function isSupervised({ status: { alias }, host }: Subject, all: Observations): boolean {
+function isSupervised({ status: { alias }, host }: NodeObservation, all: Observations): boolean {
   const isBooting = Math.abs(all.now - bootOf(host, all)) < BOOT_MS && host.rebootedAt !== undefined;
   return (
     all.hosts.get(host.id)?.supervised?.includes(alias) || (isBooting && all.startAtBoot.includes(alias))
   );
 }
 
-function contactOf(live: NodeState, condition: NodeCondition, subject: Subject, all: Observations): Answer {
+function contactOf(
+  live: NodeState,
+  condition: NodeCondition,
+  subject: NodeObservation,
+  all: Observations,
+): Answer {
   const { nodes } = all.status;
   if (condition === 'held') {
     // Its successor may be serving in its place, and Deck does not monitor that one yet.
@@ -115,7 +123,7 @@ function stallsQueries({ alias, witnessed, since }: NodeStatus, { tables }: Obse
 const isMute = ({ health, disputed, unconfirmed, since }: NodeStatus, { now }: Observations): boolean =>
   health === 'unresponsive' && Boolean(disputed) && !unconfirmed && now - since > HEARTBEATS_MS;
 
-export function observedNode(subject: Subject, all: Observations): NodeState {
+export function observedNode(subject: NodeObservation, all: Observations): NodeState {
   const { recorded, status, host } = subject;
   const live = liveNode(status);
   const condition = conditionOf(live, subject, all);

@@ -14,7 +14,7 @@ import { checkPublisher } from './links';
 import { lifetimeOf, SWEEP_MS } from './pace';
 import { followPaths, hasBacklog, knownPaths } from './paths';
 import { readReplication } from './read-replication';
-import type { ClusterStreams, NodeStreams, Reading, WatchedNode } from './state';
+import type { ClusterStreams, LastResponse, NodeStreams, WatchedNode } from './state';
 import { remember } from './store';
 import type { EngineRow, QueueRow } from './view-types';
 
@@ -45,7 +45,7 @@ const unsupported: Text = {
 
 /** Each reading fails on its own, so that a server that lacks one function loses only that part. */
 async function attempt<T>(
-  reading: Reading<T>,
+  reading: LastResponse<T>,
   everyMs: number,
   read: () => Promise<T | undefined>,
 ): Promise<void> {

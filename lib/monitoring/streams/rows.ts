@@ -3,7 +3,7 @@ import type { Text } from '@/lib/core/text';
 import { parseTopic } from '@/lib/protocols/dolphindb/stream-topic';
 import { hasBacklog, type Path } from './paths';
 import type { StreamsQuery } from './schemas';
-import { type ClusterStreams, current, type Reading, type WatchedNode } from './state';
+import { type ClusterStreams, current, type LastResponse, type WatchedNode } from './state';
 import {
   type Listed,
   PAGE_SIZE,
@@ -105,7 +105,7 @@ export const streamNodes = ({ nodes, inventory }: ClusterStreams): WatchedNode[]
 
 /** Returns the nodes whose last reading failed or has expired. */
 export function unreadOf(cluster: ClusterStreams, now: number): StreamsView['unread']['rows'] {
-  const about = (node: string, ...readings: Reading<unknown>[]) => {
+  const about = (node: string, ...readings: LastResponse<unknown>[]) => {
     const bad = readings.find(({ why, at, expiresAt }) => why || (at > 0 && now > expiresAt));
     return bad ? [{ node, why: bad.why ?? outdated }] : [];
   };
@@ -130,7 +130,7 @@ export function streamRows(
   const words = query.filter.toLowerCase().split(/\s+/).filter(Boolean);
   const matches = (...texts: string[]) =>
     words.every((word) => texts.some((text) => text.toLowerCase().includes(word)));
-  const marked = <Row>(reading: Reading<unknown>, rows: Row[] = []) =>
+  const marked = <Row>(reading: LastResponse<unknown>, rows: Row[] = []) =>
     rows.map((row) => ({ ...row, isCurrent: current(reading, now) !== undefined }));
   const nodes = streamNodes(cluster);
   const times = nodes.flatMap(({ streams }) => (current(streams, now) ? streams.at : []));

@@ -7,7 +7,7 @@ import type { KnownPath, Path } from './paths';
 import type { EngineRow, Peer, QueueRow, Replication } from './view-types';
 
 /** The last result of one kind of request. */
-export interface Reading<T> {
+export interface LastResponse<T> {
   /** Kept when a later attempt fails. */
   value?: T;
   /** When the request for `value` was sent. */
@@ -18,7 +18,7 @@ export interface Reading<T> {
 }
 
 /** Returns the value if it can be taken as the present state. */
-export const current = <T>({ value, expiresAt, why }: Reading<T>, now: number): T | undefined =>
+export const current = <T>({ value, expiresAt, why }: LastResponse<T>, now: number): T | undefined =>
   why || now > expiresAt ? undefined : value;
 
 export interface NodeStreams {
@@ -43,9 +43,9 @@ export interface Remembered {
 
 export interface WatchedNode {
   alias: string;
-  streams: Reading<NodeStreams>;
-  engines: Reading<EngineRow[]>;
-  jobs: Reading<true>;
+  streams: LastResponse<NodeStreams>;
+  engines: LastResponse<EngineRow[]>;
+  jobs: LastResponse<true>;
   /** Replaced, never changed in place. */
   remembered: Remembered;
   saved: Remembered;
@@ -69,9 +69,9 @@ export interface ReplicationState extends Replication {
 export interface ClusterStreams {
   clusterId: string;
   nodes: Map<string, WatchedNode>;
-  graphs: Reading<EngineRow[]>;
+  graphs: LastResponse<EngineRow[]>;
   /** Null if the cluster does not replicate. */
-  replication: Reading<ReplicationState | null>;
+  replication: LastResponse<ReplicationState | null>;
   /** Recent totals, as for a path. */
   points: number[];
   /** When the Streams page last asked. */
@@ -86,7 +86,7 @@ export interface ClusterStreams {
   clean?: (text: string) => string;
 }
 
-const unread = <T>(): Reading<T> => ({ at: 0, expiresAt: 0 });
+const unread = <T>(): LastResponse<T> => ({ at: 0, expiresAt: 0 });
 
 export function newNode(alias: string, stored: Partial<Remembered> = {}): WatchedNode {
   const remembered = { paths: [], lost: [], optional: [], schedules: [], failures: [], ...stored };

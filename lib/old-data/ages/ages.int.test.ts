@@ -1,7 +1,7 @@
 // @needs hosts=2
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { onNode } from '@/lib/cluster/installations/sessions/login-session';
-import { onLeader } from '@/lib/cluster/installations/sessions/on-leader';
+import { onClusterLeader } from '@/lib/cluster/installations/sessions/on-leader';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { datedDatabase } from '@/lib/cluster/time-partitions/read';
@@ -81,7 +81,7 @@ test('a database that does not exist is an error', async () => {
 test('a node that is down is named, and only its replicas are missing', async () => {
   const before = await databaseAges(clusterId, 'dfs://a');
   expect(before.overdue).toMatchObject({ before: '2024-03-02', overlooked: { rows: 600 } });
-  await onLeader(clusterId, (session) => session.run('stopDataNode(["datanode1"])'));
+  await onClusterLeader(clusterId, (session) => session.run('stopDataNode(["datanode1"])'));
   await vi.waitUntil(() => healthOf('datanode1') === 'stopped', patience);
   const after = await databaseAges(clusterId, 'dfs://a');
   expect(after.missed).toMatchObject([{ node: 'datanode1' }]);

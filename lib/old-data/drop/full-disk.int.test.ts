@@ -1,7 +1,7 @@
 // @needs hosts=1
 
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
-import { examineIntent } from '@/lib/change-control/subject';
+import { examineIntent } from '@/lib/change-control/intent';
 import { isHazard } from '@/lib/core/finding';
 import { showRun } from '@/lib/entry/cli/client/lists/runs';
 import { resultOfRun } from '@/lib/entry/pages/run-result';

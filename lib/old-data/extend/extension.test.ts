@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fingerprintOf } from '@/lib/change-control/fingerprint';
-import type { Subject } from '@/lib/change-control/subject';
+import type { ExaminedIntent } from '@/lib/change-control/intent';
 import { standaloneSpec } from '@/lib/core/topology/standalone';
 import { decide } from '@/lib/operations/operation';
 import type { TimeKeys } from '@/lib/protocols/dolphindb/time-levels';
@@ -127,7 +127,7 @@ test('the review says when DolphinDB adds the values by itself', () => {
 
 test('an approval outlasts the day, but not another width', () => {
   const print = (level: TimeKeys, now = NOW) =>
-    fingerprintOf({ work: () => extend([level], undefined, { now }).plan } as Subject);
+    fingerprintOf({ work: () => extend([level], undefined, { now }).plan } as ExaminedIntent);
   expect(print(dates('VALUE', '2027.01.03 2027.01.04'), NOW + DAY)).toBe(print(dates('VALUE', '2027.01.03')));
   expect(print(dates('RANGE', '2027.01.01 2027.01.08'))).not.toBe(
     print(dates('RANGE', '2027.01.01 2027.02.01')),

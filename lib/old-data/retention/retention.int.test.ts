@@ -1,8 +1,8 @@
 // @needs hosts=1
 
 import { afterEach, beforeAll, expect, test, vi } from 'vitest';
+import { examineIntent } from '@/lib/change-control/intent';
 import { startOperation } from '@/lib/change-control/start';
-import { examineIntent } from '@/lib/change-control/subject';
 import { acceptingKeys } from '@/lib/core/finding';
 import { startOperation as startFromCommand } from '@/lib/entry/cli/client/start';
 import { inspectCluster, storedInspection } from '@/lib/health/inspection/inspect';

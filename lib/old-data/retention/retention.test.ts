@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { fingerprintOf } from '@/lib/change-control/fingerprint';
-import type { Subject } from '@/lib/change-control/subject';
+import type { ExaminedIntent } from '@/lib/change-control/intent';
 import type { DatedChunk, DatedDatabase, DateLevel } from '@/lib/cluster/time-partitions/types';
 import { acceptingKeys } from '@/lib/core/finding';
 import { standaloneSpec } from '@/lib/core/topology/standalone';
@@ -91,7 +91,7 @@ function setting(
     word: wordFor(findings, 'demo'),
     needsAdministrator: args && setRetentionPolicy.needsAdministrator?.(args),
     doomed: change.doomed.map(({ id }) => Number(id)),
-    fingerprint: fingerprintOf({ work: () => plan } as Subject),
+    fingerprint: fingerprintOf({ work: () => plan } as ExaminedIntent),
   };
 }
 

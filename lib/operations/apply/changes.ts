@@ -15,12 +15,12 @@ import { gatherRestartFacts } from '../configure/restart';
 import { licenceOf } from '../deploy/file/check';
 import { optionsInForce } from '../deploy/options/deployed';
 import { upgradePage } from '../upgrade/queries';
+import { type DesiredChanges, desiredChangesOf, errorsWith, type Present } from './desired-changes';
 import { type History, refusalsOf, staleFindings, upgradeIsOpen } from './findings';
 import { changesOf, type Facts, isHeldByUpgrade } from './order';
 import { progressOf } from './progress';
 import type { Changes, ChangesInput, FieldFinding } from './schemas';
 import { sitesOf } from './sites';
-import { errorsWith, type Present, type Target, targetOf } from './target';
 
 async function presentOf({ id, spec }: ResolvedCluster, input: ChangesInput): Promise<Present> {
   const [{ documents }, context] = await Promise.all([lastApplied(id), lintContext(id)]);
@@ -34,7 +34,7 @@ async function presentOf({ id, spec }: ResolvedCluster, input: ChangesInput): Pr
   };
 }
 
-async function historyOf(clusterId: string, { nodes }: Target): Promise<History> {
+async function historyOf(clusterId: string, { nodes }: DesiredChanges): Promise<History> {
   const where = { clusterId, status: 'applied', kind: { not: 'change' } };
   const revisions =
     nodes.add.length > 0
@@ -77,7 +77,7 @@ export async function planChanges(clusterId: string, input: ChangesInput): Promi
   const sites = sitesOf(input, recorded);
   const present = sites?.after ?? recorded;
   const licence = await licenceOf({ licenceId: input.licence?.id, licenceBase64: input.licence?.base64 });
-  const target = targetOf(input, present, licence);
+  const target = desiredChangesOf(input, present, licence);
   const refusals = refusalsOf(input, present, target);
   if (refusals.length > 0) return refused(refusals);
   const errors = errorsWith(present, target);

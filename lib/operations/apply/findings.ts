@@ -6,9 +6,9 @@ import { below } from '@/lib/core/lint/version';
 import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
 import { specDifferences } from '../deploy/file/fields';
+import type { DesiredChanges, Present } from './desired-changes';
 import type { ChangesInput, FieldFinding } from './schemas';
 import { pathFindings } from './settings';
-import type { Present, Target } from './target';
 
 const update = ({ en, zh }: Text): Text => ({
   en: `If the file is out of date, correct it: "deck export" shows the cluster as it is. ${en}`,
@@ -20,7 +20,7 @@ const fixed = (field: string, message: Text, way: Text): FieldFinding => ({
   field,
 });
 
-function layoutFindings({ spec }: Present, target: Target): FieldFinding[] {
+function layoutFindings({ spec }: Present, target: DesiredChanges): FieldFinding[] {
   if (spec.ha !== target.spec.ha)
     return [
       fixed(
@@ -67,7 +67,7 @@ function packageFindings({ package: pack }: ChangesInput, { context: { version }
 }
 
 /** Returns the differences that no operation of `deck apply` can resolve. */
-export function refusalsOf(input: ChangesInput, present: Present, target: Target): FieldFinding[] {
+export function refusalsOf(input: ChangesInput, present: Present, target: DesiredChanges): FieldFinding[] {
   const options = (['limits', 'dedicatedUser'] as const).filter(
     (name) => input.options?.[name] !== undefined && present.options[name] === !input.options[name],
   );
@@ -126,7 +126,7 @@ function isLesser(next: LicenceFacts | undefined, now: LicenceFacts | undefined)
 export function staleFindings(
   input: ChangesInput,
   present: Present,
-  target: Target,
+  target: DesiredChanges,
   history: History,
 ): FieldFinding[] {
   const hazard = {

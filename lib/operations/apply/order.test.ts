@@ -5,11 +5,11 @@ import { changedSpec } from '@/lib/core/topology/change-nodes';
 import { defaultHaSpec, type LayoutOptions } from '@/lib/core/topology/defaults';
 import type { ClusterSpec, NodeSetting } from '@/lib/core/topology/spec';
 import { withExtraNodes } from '../deploy/file/align';
+import { desiredChangesOf, errorsWith, type Present } from './desired-changes';
 import { refusalsOf, staleFindings } from './findings';
 import { changesOf, type Facts } from './order';
 import { ChangesInput } from './schemas';
 import { sitesOf } from './sites';
-import { errorsWith, type Present, targetOf } from './target';
 
 const hosts = (...numbers: number[]) =>
   numbers.map((n, at) => ({ name: `P${at + 1}`, address: `10.0.0.${n}` }));
@@ -44,7 +44,7 @@ function plan(
     packageId: 'old',
     licenceId: 'old',
   };
-  const target = targetOf(input, present, LICENCE);
+  const target = desiredChangesOf(input, present, LICENCE);
   const refusals = refusalsOf(input, present, target).map(({ rule, field }) => `${rule} ${field}`);
   const live = documents.map((each) => ({ ...each, hash: '' }));
   const facts = { input, present, target, live, progress: {}, stale: [], now: new Date(), ...more };

@@ -5,15 +5,15 @@ import type { Text } from '@/lib/core/text';
 import { capabilitiesOf } from '@/lib/core/topology/roles';
 import { specDifferences } from '../deploy/file/fields';
 import { recommendMethod } from '../upgrade/recommend';
+import { changesNodes, type DesiredChanges, errorsWith, type Present, phasesOf } from './desired-changes';
 import type { Progress } from './progress';
 import type { Change, ChangesInput } from './schemas';
 import { type Edit, edited, removedBy } from './settings';
-import { changesNodes, errorsWith, type Present, phasesOf, type Target } from './target';
 
 export interface Facts {
   input: ChangesInput;
   present: Present;
-  target: Target;
+  target: DesiredChanges;
   progress: Progress;
   /** The config files on the hosts, if any is edited. */
   live: (ConfigDocument & { hash: string })[];
@@ -189,7 +189,7 @@ export function changesOf(facts: Facts): Change[] {
   const allowsMore = Number(target.licence?.maxNodes) > Number(present.context.licence?.maxNodes);
   const licenceFirst = needsLicence || (allowsMore && target.nodes.add.length > 0);
   const isHeld = isHeldByUpgrade(facts);
-  const needsEdits = (part: Partial<Target>): boolean =>
+  const needsEdits = (part: Partial<DesiredChanges>): boolean =>
     first.length > 0 && errorsWith(present, part).length > 0;
   const isReshaped =
     target.nodes.add.some(({ role }) => role !== 'computenode') || target.nodes.remove.length > 0;

@@ -18,9 +18,9 @@ import { storedPlan } from '@/lib/runs/stored-plan';
 import { failedReplacement } from '../licence/failed-replacement';
 import { findUnfinishedChange } from '../nodes/unfinished-change';
 import type { UpgradeView } from '../upgrade/view';
+import { type DesiredChanges, editsFor, type Present, phasesOf } from './desired-changes';
 import { unfinished } from './findings';
 import type { Change, ChangesInput, FieldFinding } from './schemas';
-import { editsFor, type Present, phasesOf, type Target } from './target';
 
 export interface Progress {
   /** Finishes the run that stopped. */
@@ -37,7 +37,7 @@ interface Situation {
   cluster: ResolvedCluster;
   input: ChangesInput;
   present: Present;
-  target: Target;
+  target: DesiredChanges;
 }
 
 const ASK_MS = 5000;

@@ -6,8 +6,8 @@ import { changedDocuments } from '@/lib/core/topology/change-nodes-files';
 import { completedSites, isInPlace, specWithSites } from '@/lib/core/topology/change-sites';
 import { aligned } from '../deploy/file/align';
 import { specDifferences } from '../deploy/file/fields';
+import type { Present } from './desired-changes';
 import type { Change, ChangesInput, FieldFinding } from './schemas';
-import type { Present } from './target';
 
 const mayBeStale = finding.warning('APPLY-SITES', {
   en: 'The file gives existing nodes other ports or addresses. All nodes would stop, and clients would have to follow.',

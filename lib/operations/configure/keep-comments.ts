@@ -4,7 +4,7 @@ import type { ControllersArgs } from '@/lib/cluster/installations/args';
 import { readConfigText, writeConfigText } from '@/lib/cluster/installations/config-text';
 import { fileOf } from '@/lib/cluster/installations/paths';
 import { CHECK_MS } from '@/lib/cluster/installations/remote';
-import { onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import { poll } from '@/lib/cluster/installations/wait';
 import { GROUP_KEYS, type GroupKey } from '@/lib/cluster/revisions/documents';
 import type { FileLocation } from '@/lib/cluster/revisions/file-locations';
@@ -130,7 +130,7 @@ async function restore(ctx: ActionContext, copy: Copy, committed: string): Promi
 /** Never throws: the change itself is saved by now, and the copies remain. */
 async function restoreAll(ctx: ActionContext, args: ControllersArgs, copies: Copy[]): Promise<void> {
   if (copies.length === 0 || ctx.signal.aborted) return;
-  const committed = onLeader(ctx, args.clusterId, args.controllers, (session) => groupTexts(session));
+  const committed = onLeaderInRun(ctx, args.clusterId, args.controllers, (session) => groupTexts(session));
   const restoreOne = async (copy: Copy): Promise<void> => {
     try {
       await restore(ctx, copy, (await committed)[copy.key]);

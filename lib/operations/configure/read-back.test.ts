@@ -31,7 +31,7 @@ test.each([
   ['the file is gone', 'CONFIG-NO-FILE', undefined, text],
 ])('if %s, reading back ends with %s', async (_, code, inFile, inGroup) => {
   const site = { alias: 'c1', host: 'h1', port: 1 };
-  vi.spyOn(leader, 'onLeader').mockImplementation((_ctx, _id, _all, work) => work({}, site));
+  vi.spyOn(leader, 'onLeaderInRun').mockImplementation((_ctx, _id, _all, work) => work({}, site));
   vi.spyOn(leader, 'askControllers').mockResolvedValue({ controllers: [] });
   vi.spyOn(documents, 'loadText').mockResolvedValue(inGroup);
   const args = { ...argsWith(inFile), group: [{ key: 'cluster.cfg', base, text }] };

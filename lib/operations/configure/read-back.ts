@@ -1,4 +1,4 @@
-import { askControllers, onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { askControllers, onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import { shell } from '@/lib/core/commands/quote';
 import { entryChanges } from '@/lib/core/config/merge';
 import { AppError } from '@/lib/core/errors';
@@ -23,7 +23,7 @@ function notThere(where: string, key: string, seen: string): AppError {
 
 async function readGroup(ctx: ActionContext, args: TouchedArgs): Promise<void> {
   if (args.group.length === 0) return;
-  await onLeader(ctx, args.clusterId, args.controllers, async (session, leader) => {
+  await onLeaderInRun(ctx, args.clusterId, args.controllers, async (session, leader) => {
     for (const { key, text } of args.group as GroupDocumentArgs[]) {
       const differences = entryChanges(key, await loadText(key, session, ctx.signal), text);
       if (differences.length > 0)

@@ -1,12 +1,12 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import { onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import type { Text } from '@/lib/core/text';
 import { DdbError } from '@/lib/protocols/dolphindb/errors';
 import type { ActionContext } from '@/lib/runs/action';
 import { nodeOf } from '@/lib/testing/operations/known';
 import { saveGroupConfig } from './save-group-config';
 
-vi.mock('@/lib/cluster/installations/sessions/controllers', () => ({ onLeader: vi.fn() }));
+vi.mock('@/lib/cluster/installations/sessions/controllers', () => ({ onLeaderInRun: vi.fn() }));
 vi.mock('@/lib/cluster/revisions/known-texts', () => ({ whoWrote: async () => undefined }));
 
 const BEFORE = ['maxMemSize=8', 'workerNum=4'];
@@ -57,7 +57,7 @@ const saves = () => calls.filter((call) => call.endsWith('saveClusterNodesConfig
 
 beforeEach(() => {
   [group, calls, faults, messages, leaders] = [BEFORE, [], [], [], 0];
-  vi.mocked(onLeader).mockImplementation(async (_ctx, _id, _controllers, work) => {
+  vi.mocked(onLeaderInRun).mockImplementation(async (_ctx, _id, _controllers, work) => {
     leaders += 1;
     const alias = `controller${leaders}`;
     return work(session(alias) as never, { host: 'h', port: 1, alias });
@@ -107,7 +107,7 @@ describe('saving through the leader', () => {
     ];
     const second = faults[1]!;
     faults = [faults[0]!];
-    vi.mocked(onLeader).mockImplementationOnce(async (_ctx, _id, _controllers, work) => {
+    vi.mocked(onLeaderInRun).mockImplementationOnce(async (_ctx, _id, _controllers, work) => {
       const done = work(session('controller1') as never, { host: 'h', port: 1, alias: 'controller1' });
       await done.catch(() => faults.push(second));
       return done;
@@ -131,7 +131,7 @@ describe('saving through the leader', () => {
       { call: 'reloadClusterConfig', when: 'before', error: refusal },
       { call: 'reloadClusterConfig', when: 'before', error: refusal },
     ];
-    vi.mocked(onLeader).mockImplementationOnce(async (_ctx, _id, _controllers, work) => {
+    vi.mocked(onLeaderInRun).mockImplementationOnce(async (_ctx, _id, _controllers, work) => {
       const real = session('controller1');
       let saved = 0;
       const breaking = {

@@ -1,4 +1,4 @@
-import { onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import { groupLines } from '@/lib/cluster/revisions/documents';
 import { shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
@@ -19,7 +19,7 @@ interface Found {
 }
 
 async function inspect(ctx: ActionContext, args: SaveGroupArgs): Promise<Found[]> {
-  return onLeader(ctx, args.clusterId, args.controllers, async (session, leader) => {
+  return onLeaderInRun(ctx, args.clusterId, args.controllers, async (session, leader) => {
     const found: Found[] = [];
     for (const document of args.documents) {
       const now = await loadText(document.key, session, ctx.signal);
@@ -73,7 +73,7 @@ async function settle(ctx: ActionContext, args: SaveGroupArgs, cause: unknown): 
 }
 
 async function saveAll(ctx: ActionContext, args: SaveGroupArgs): Promise<void> {
-  await onLeader(ctx, args.clusterId, args.controllers, async (session, leader) => {
+  await onLeaderInRun(ctx, args.clusterId, args.controllers, async (session, leader) => {
     for (const document of args.documents)
       await saveDocument(ctx, session, leader, document, (now) =>
         editConflict(args.clusterId, document.key, nameOf(leader), now, document.text),

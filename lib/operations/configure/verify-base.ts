@@ -1,6 +1,6 @@
 import { readText } from '@/lib/cluster/installations/on-host';
 import { hostOf } from '@/lib/cluster/installations/remote';
-import { onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import { shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
 import { sha256 } from '@/lib/core/sha256';
@@ -24,7 +24,7 @@ async function verifyGroup(
   { clusterId, controllers, group }: TouchedArgs,
 ): Promise<void> {
   if (group.length === 0) return;
-  await onLeader(ctx, clusterId, controllers, async (session, leader) => {
+  await onLeaderInRun(ctx, clusterId, controllers, async (session, leader) => {
     for (const document of group) {
       const now = await loadText(document.key, session, ctx.signal);
       if (standingOf(document.key, now, document) === 'other')

@@ -45,7 +45,7 @@ async function run(step: keyof typeof steps, { offline = '', old = '', leaders =
       isLeader: leaders.includes(alias),
     })),
   });
-  vi.spyOn(leader, 'onLeader').mockResolvedValue({ expiration: '2099.01.01' });
+  vi.spyOn(leader, 'onLeaderInRun').mockResolvedValue({ expiration: '2099.01.01' });
   vi.spyOn(scripts, 'awaitScripts').mockResolvedValue();
   vi.spyOn(service, 'stillLoading').mockResolvedValue([]);
   vi.spyOn(sessions, 'openNode').mockImplementation(async ({ alias }) => ({ alias, close() {} }));

@@ -3,7 +3,11 @@ import { hashOf } from '@/lib/cluster/installations/hash';
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import { pollNodes } from '@/lib/cluster/installations/process/node-progress';
 import { hostOf } from '@/lib/cluster/installations/remote';
-import { askControllers, ControllerGuard, onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import {
+  askControllers,
+  ControllerGuard,
+  onLeaderInRun,
+} from '@/lib/cluster/installations/sessions/controllers';
 import { requireVersion } from '@/lib/cluster/installations/sessions/version';
 import { offline } from '@/lib/cluster/rollout/await-agents';
 import { shell } from '@/lib/core/commands/quote';
@@ -96,7 +100,7 @@ export const verifyCluster: Action<VerifyArgs> = {
     const version = await requireVersion(ctx, args, { isNew: true });
     if (args.licenceSha256) await requireLicence(ctx, args);
     const licence = await retryTimedOut(
-      () => onLeader(ctx, args.clusterId, args.controllers, (session) => loadedLicence(session)),
+      () => onLeaderInRun(ctx, args.clusterId, args.controllers, (session) => loadedLicence(session)),
       ctx.signal,
     ).catch((error: unknown) => {
       // The sign-in has worked, and no node runs without a licence.

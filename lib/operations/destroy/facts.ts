@@ -14,7 +14,7 @@ import { isLaunched } from '@/lib/core/topology/roles';
 import { db } from '@/lib/platform/db/client';
 import type { HostContext } from '@/lib/runs/action';
 import { searchContinues } from '@/lib/safety/deletion/delete-unused';
-import { isSameNode } from '@/lib/safety/next-start/subjects';
+import { isSameNode } from '@/lib/safety/next-start/affected-nodes';
 import { coldInS3, leftAlone, notDeployedByDeck, notWritable, stillRuns } from './findings';
 import { type DestroyInput, type Inspected, inspectHosts } from './inspect';
 import { records, sizesOf } from './on-host';

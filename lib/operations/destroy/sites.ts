@@ -12,7 +12,7 @@ import { db } from '@/lib/platform/db/client';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
 import { storedPlan } from '@/lib/runs/stored-plan';
-import { isSameNode, nodesThat } from '@/lib/safety/next-start/subjects';
+import { isSameNode, nodesThat } from '@/lib/safety/next-start/affected-nodes';
 import { configuredPaths } from '../metadata-backup/paths';
 import { removedNodesOf } from '../nodes/removed-nodes';
 

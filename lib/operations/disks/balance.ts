@@ -2,7 +2,7 @@ import { watchBacklog } from '@/lib/core/async/progress';
 import 'server-only';
 import { z } from 'zod';
 import { ControllersArgs } from '@/lib/cluster/installations/args';
-import { onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import { onProvenLeader } from '@/lib/cluster/installations/sessions/leader';
 import { onNode } from '@/lib/cluster/installations/sessions/login-session';
 import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
@@ -83,7 +83,7 @@ export const balanceChunks: Action<z.infer<typeof Args>> = {
   }),
   async apply(ctx, { clusterId, controllers, node, days, isTiered }) {
     const ask = <T>(work: (session: DdbSession) => Promise<T>): Promise<T> =>
-      onLeader(ctx, clusterId, controllers, work);
+      onLeaderInRun(ctx, clusterId, controllers, work);
     const idle = (): Promise<unknown> => {
       const noteLeft = watchBacklog();
       const isIdle = async (): Promise<true | undefined> => {

@@ -23,7 +23,7 @@ test.each([
   ['/b/x', 'done'],
   ['/a/x', 'DISK-BALANCE-LEFT'],
 ])('if a chunk of /a is in %s afterwards, a balance ends with %s', async (path, code) => {
-  vi.spyOn(leader, 'onLeader').mockImplementation((_ctx, _id, _all, work) => work({}));
+  vi.spyOn(leader, 'onLeaderInRun').mockImplementation((_ctx, _id, _all, work) => work({}));
   vi.spyOn(accounts, 'consoleAccount').mockResolvedValue({});
   vi.spyOn(tasks, 'recoveryTasks').mockResolvedValue(0);
   vi.spyOn(tasks, 'recoveryFailures').mockResolvedValue([]);

@@ -10,7 +10,7 @@ import type { ActionContext } from '@/lib/runs/action';
 import type { Plan, PlanStep } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
 import type { SafetyRule } from '@/lib/runs/rules';
-import { nodesThat } from '@/lib/safety/next-start/subjects';
+import { nodesThat } from '@/lib/safety/next-start/affected-nodes';
 import { unlock } from './lock';
 
 export const startedOn = (plan: Plan, hostId: string): string[] =>

@@ -1,10 +1,13 @@
 import type { BackupView } from '@/lib/cluster/backup-files/types';
 
 /** `partly`: the checked locations are intact, but some were not checked. */
-export type Verdict = 'never' | 'damaged' | 'partly' | 'proven' | 'intact';
+export type VerificationVerdict = 'never' | 'damaged' | 'partly' | 'proven' | 'intact';
 
 /** Returns the overall result of a backup's last verification. An unchecked host never counts as intact. */
-export function verdictOf({ verification, places }: Pick<BackupView, 'verification' | 'places'>): Verdict {
+export function verdictOf({
+  verification,
+  places,
+}: Pick<BackupView, 'verification' | 'places'>): VerificationVerdict {
   if (!verification) return 'never';
   const { places: seen, how } = verification;
   if (seen.some(({ ok }) => !ok)) return 'damaged';

@@ -1,5 +1,5 @@
 import { CHECK_MS } from '@/lib/cluster/installations/remote';
-import { askControllers, onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { askControllers, onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import { CompareContentsArgs, NoteContentsArgs } from '@/lib/cluster/rollout/node-change-args';
 import { watchBacklog } from '@/lib/core/async/progress';
@@ -63,7 +63,7 @@ export const noteContents: Action<NoteContentsArgs> = {
     const options = { timeoutMs: CHECK_MS, signal: ctx.signal };
     await conn.exec(`rm -f ${quote(file)} && mkdir -p ${quote(folder)}`, options);
     if (!contentsOnly) {
-      await onLeader(ctx, clusterId, controllers, (session) => backupSettings(session, file));
+      await onLeaderInRun(ctx, clusterId, controllers, (session) => backupSettings(session, file));
       await conn.exec(`chmod 600 ${quote(file)}`, { ...options, check: false });
     }
     await conn.writeFile(noteOf(folder), JSON.stringify(contents), {

@@ -1,5 +1,5 @@
 import { type DataState, readDataState } from '@/lib/cluster/backup-files/data-state';
-import { onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import { fullName, onNode, tablesNow } from '@/lib/cluster/installations/sessions/old-tables';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import type { NoteContentsArgs } from '@/lib/cluster/rollout/node-change-args';
@@ -69,12 +69,12 @@ async function jobsOf(ctx: ActionContext, session: DdbSession): Promise<Contents
   return jobs?.map(({ id, endDate }) => ({ id, lasts: endDate === undefined || endDate > now }));
 }
 
-/** Returns the cluster's current contents. Throws like `onLeader` and `onNode`. */
+/** Returns the cluster's current contents. Throws like `onLeaderInRun` and `onNode`. */
 export async function contentsNow(
   ctx: ActionContext,
   { clusterId, controllers, nodes, scheduler }: Omit<NoteContentsArgs, 'at'>,
 ): Promise<Contents> {
-  const known = await onLeader(ctx, clusterId, controllers, async (session) => ({
+  const known = await onLeaderInRun(ctx, clusterId, controllers, async (session) => ({
     ...(await readDataState(session)),
     users: await userList(session),
   }));

@@ -36,7 +36,7 @@ async function call(name: string, args: unknown[]): Promise<void> {
 
 beforeEach(() => {
   leader = { rows: ROWS, listed: new Map([['dn2', nodeOf('dn2', 2)]]), ignores: [], loneChunks: 0 };
-  vi.spyOn(controllers, 'onLeader').mockImplementation((_ctx, _id, _all, work) =>
+  vi.spyOn(controllers, 'onLeaderInRun').mockImplementation((_ctx, _id, _all, work) =>
     work({ call }, { alias: 'c1' }),
   );
   vi.spyOn(awaitControllers, 'awaitEveryController').mockResolvedValue();

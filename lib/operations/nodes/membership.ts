@@ -1,5 +1,5 @@
 import type { ControllersArgs } from '@/lib/cluster/installations/args';
-import { onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import type { SaveRowsArgs } from '@/lib/cluster/rollout/node-change-args';
 import { AppError } from '@/lib/core/errors';
 import { getClusterNodesCfg } from '@/lib/protocols/dolphindb/cluster-config';
@@ -16,7 +16,7 @@ export async function onLeaderAgain<T>(
   work: (session: DdbSession, leader: Site) => Promise<T>,
 ): Promise<T> {
   try {
-    return await onLeader(ctx, clusterId, controllers, work);
+    return await onLeaderInRun(ctx, clusterId, controllers, work);
   } catch (error) {
     ctx.signal.throwIfAborted();
     if (!isDdbError(error, 'DDB-CLOSED', 'DDB-TIMEOUT', 'DDB-UNREACHABLE')) throw error;
@@ -28,7 +28,7 @@ export async function onLeaderAgain<T>(
       },
       'err',
     );
-    return onLeader(ctx, clusterId, controllers, work);
+    return onLeaderInRun(ctx, clusterId, controllers, work);
   }
 }
 

@@ -55,7 +55,7 @@ test('rows and users that were added since do not fail it', async () => {
 });
 
 test('the rebuild of the metadata goes no further while the data nodes have not loaded theirs', async () => {
-  vi.spyOn(controllers, 'onLeader').mockImplementation((_ctx, _id, _all, work) => work({}, {}));
+  vi.spyOn(controllers, 'onLeaderInRun').mockImplementation((_ctx, _id, _all, work) => work({}, {}));
   vi.spyOn(newControllers, 'restoreMetadata').mockResolvedValue('early');
   const report = vi.spyOn(newControllers, 'reportChunks').mockResolvedValue();
   expect(await outcome(rebuildMetadata.apply(atOnce(), noted()))).toBe('SETUP-HA-EARLY');

@@ -1,6 +1,6 @@
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import { CHECK_MS } from '@/lib/cluster/installations/remote';
-import { onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import { onProvenLeader } from '@/lib/cluster/installations/sessions/leader';
 import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import type { NodeArgs } from '@/lib/cluster/records/node';
@@ -90,7 +90,7 @@ export const restoreAccounts: Action<RestoreAccountsArgs> = {
       // The stored password was rejected only because the accounts were not there yet.
       await allowRetry(clusterId);
     }
-    await onLeader(ctx, clusterId, controllers, async (_, { alias = '' }) =>
+    await onLeaderInRun(ctx, clusterId, controllers, async (_, { alias = '' }) =>
       ctx.log({
         en: `restored users, permissions and stored functions (function views) on ${alias}, and confirmed that ${account.user} can sign in`,
         zh: `已在 ${alias} 上恢复用户、权限和函数视图，并确认 ${account.user} 可以登录`,
@@ -125,7 +125,7 @@ export const rebuildMetadata: Action<RebuildMetadataArgs> = {
       ctx,
       deadline,
       async () => {
-        const now = await onLeader(ctx, clusterId, controllers, (session) =>
+        const now = await onLeaderInRun(ctx, clusterId, controllers, (session) =>
           restoreMetadata(session, deadline),
         );
         return now === 'early' ? undefined : now;
@@ -133,7 +133,7 @@ export const rebuildMetadata: Action<RebuildMetadataArgs> = {
       2000,
     );
     if (!outcome) throw notReady();
-    await onLeader(ctx, clusterId, controllers, async (session) => {
+    await onLeaderInRun(ctx, clusterId, controllers, async (session) => {
       for (const { alias } of nodes) await reportChunks(session, alias);
       await checkpointMetadata(ctx, session, await isRehearsalRun(ctx.runId));
     });

@@ -8,7 +8,7 @@ import { pluginZip, scriptContent } from '@/lib/inventory/plugins/store';
 import { requireStillStaged } from '@/lib/operations/shared/still-staged';
 import { db } from '@/lib/platform/db/client';
 import type { Effects, HostContext, Needs, PreflightContext } from '@/lib/runs/action';
-import { FilesArgs, type Target } from './args';
+import { FilesArgs, type UploadToInstall } from './args';
 import {
   changeDir,
   keptDir,
@@ -28,7 +28,7 @@ async function requireOwn(ctx: PreflightContext, args: FilesArgs): Promise<[]> {
   return [];
 }
 
-async function change(ctx: HostContext, { path }: Target, command: string): Promise<string> {
+async function change(ctx: HostContext, { path }: UploadToInstall, command: string): Promise<string> {
   const { exitCode, stdout, seen } = await tryLong(ctx, command, `files for ${path}`);
   if (exitCode === 0) return stdout.trim();
   throw new AppError('PLUGIN-WRITE', {
@@ -42,7 +42,11 @@ async function change(ctx: HostContext, { path }: Target, command: string): Prom
   });
 }
 
-async function send(ctx: HostContext, { zip, fileId, fileName, kind }: Target, to: string): Promise<void> {
+async function send(
+  ctx: HostContext,
+  { zip, fileId, fileName, kind }: UploadToInstall,
+  to: string,
+): Promise<void> {
   const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal };
   if (!zip)
     return ctx.conn.writeFile(to, await scriptContent(fileId), {
@@ -54,7 +58,7 @@ async function send(ctx: HostContext, { zip, fileId, fileName, kind }: Target, t
   await ctx.conn.upload(await pluginZip(sha256, fileName), to, { ...options, sha256, sizeBytes, onProgress });
 }
 
-const isStaged = (ctx: HostContext, args: FilesArgs, target: Target): Promise<boolean> =>
+const isStaged = (ctx: HostContext, args: FilesArgs, target: UploadToInstall): Promise<boolean> =>
   succeeds(ctx, shell`[ -e ${stagedPath(args, target)} ]`);
 
 /** Saves the previous files and puts the new ones beside them. Nodes see nothing of it. */

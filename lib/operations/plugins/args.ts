@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { InstalledAt } from '@/lib/cluster/records/node';
 
 /** An upload and the path that it replaces. A script's text and hash stay out of plans. */
-const Target = z.object({
+const UploadToInstall = z.object({
   path: z.string().startsWith('/'),
   kind: z.enum(['plugin', 'module', 'script']),
   name: z.string(),
@@ -16,13 +16,13 @@ const Target = z.object({
   /** In an upgrade, the new package's plugin of this name is used instead, if it has one. */
   unlessShipped: z.string().optional(),
 });
-export type Target = z.infer<typeof Target>;
+export type UploadToInstall = z.infer<typeof UploadToInstall>;
 
 export const FilesArgs = InstalledAt.extend({
   clusterId: z.string(),
   clusterName: z.string(),
   /** Names the folder that keeps the previous files. */
   changeId: z.string(),
-  targets: z.array(Target),
+  targets: z.array(UploadToInstall),
 });
 export type FilesArgs = z.infer<typeof FilesArgs>;

@@ -4,7 +4,7 @@ import { flush, flushAndEvict } from '@/lib/core/commands/flush';
 import { absentTest } from '@/lib/core/commands/hidden-path';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { sha256 } from '@/lib/core/sha256';
-import type { FilesArgs, Target } from './args';
+import type { FilesArgs, UploadToInstall } from './args';
 
 type Change = Pick<FilesArgs, 'dir' | 'changeId'>;
 
@@ -15,10 +15,10 @@ export const changeDir = ({ dir, changeId }: Change): string =>
  * Returns the folder that records one replacement. It holds `previous` (absent if the path was empty), `target`
  * (the path, written once `previous` is complete), the staged files, and `placed` once the path has been touched.
  */
-export const keptDir = (change: Change, { path }: Target): string =>
+export const keptDir = (change: Change, { path }: UploadToInstall): string =>
   `${changeDir(change)}/${sha256(path).slice(0, 12)}`;
 
-export const stagedPath = (change: Change, target: Target): string =>
+export const stagedPath = (change: Change, target: UploadToInstall): string =>
   `${keptDir(change, target)}/new-${target.fileId}`;
 
 /**
@@ -50,7 +50,7 @@ put() {
   same "$1" "$t"
 }`;
 
-const forTarget = (change: Change, target: Target, lines: string[]): string =>
+const forTarget = (change: Change, target: UploadToInstall, lines: string[]): string =>
   [
     FUNCTIONS,
     shell`t=${target.path}; k=${keptDir(change, target)}; n=${stagedPath(change, target)}`,
@@ -58,7 +58,7 @@ const forTarget = (change: Change, target: Target, lines: string[]): string =>
   ].join('\n');
 
 /** Saves the previous files, once. Only the SSH user can enter the folder, because scripts hold passwords. */
-export const saveCommand = (change: Change, target: Target): string =>
+export const saveCommand = (change: Change, target: UploadToInstall): string =>
   forTarget(change, target, [
     shell`mkdir -p "$k"; chmod 700 ${changeDir(change)}`,
     '[ ! -f "$k/target" ] || exit 0',
@@ -81,7 +81,7 @@ const unpackLines = (root: string): string[] => [
 ];
 
 /** Turns the uploaded file into the staged files, which appear whole or not at all. Prints the settings files that will be replaced. */
-export const stageCommand = (change: Change, target: Target): string =>
+export const stageCommand = (change: Change, target: UploadToInstall): string =>
   forTarget(
     change,
     target,
@@ -99,10 +99,10 @@ export const stageCommand = (change: Change, target: Target): string =>
 export const shippedCommand = (dir: string, name: string): string =>
   shell`grep -qsF ${` ./plugins/${name}/`} ${newPathsOf(dir).manifest}`;
 
-const skipShipped = ({ dir }: Change, { unlessShipped }: Target): string[] =>
+const skipShipped = ({ dir }: Change, { unlessShipped }: UploadToInstall): string[] =>
   unlessShipped ? [`if ${shippedCommand(dir, unlessShipped)}; then echo shipped; exit 0; fi`] : [];
 
-export const placeCommand = (change: Change, target: Target): string =>
+export const placeCommand = (change: Change, target: UploadToInstall): string =>
   forTarget(change, target, [
     ...skipShipped(change, target),
     'ls -d "$n" "$k/target" > /dev/null',
@@ -110,13 +110,13 @@ export const placeCommand = (change: Change, target: Target): string =>
   ]);
 
 /** Prints `unsaved`, or what the path holds: the `previous` files, this change's `new` ones, or `other` ones. */
-export const stateCommand = (change: Change, target: Target): string =>
+export const stateCommand = (change: Change, target: UploadToInstall): string =>
   forTarget(change, target, [
     'if [ ! -f "$k/target" ]; then echo unsaved; elif same "$t" "$k/previous"; then echo previous',
     'elif known; then echo new; else echo other; fi',
   ]);
 
-export const restoreCommand = (change: Change, target: Target): string =>
+export const restoreCommand = (change: Change, target: UploadToInstall): string =>
   forTarget(change, target, ['ls "$k/target" > /dev/null', 'put "$k/previous"']);
 
 /** Restores every path that a change has touched, and prints it. */

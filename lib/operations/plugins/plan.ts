@@ -5,16 +5,16 @@ import type { PluginFile } from '@/lib/inventory/plugins/schemas';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
 import { MINUTE, type Plannable, stageOf, stepOn } from '@/lib/runs/steps';
 import { placePluginFiles, restorePluginFiles, stagePluginFiles } from './actions';
-import type { FilesArgs, Target } from './args';
+import type { FilesArgs, UploadToInstall } from './args';
 
 /** A target in one installation. */
 export interface Placement {
   hostId: string;
   dir: string;
-  target: Target;
+  target: UploadToInstall;
 }
 
-export function targetOf(file: PluginFile, path: string): Target {
+export function targetOf(file: PluginFile, path: string): UploadToInstall {
   const {
     id: fileId,
     kind,

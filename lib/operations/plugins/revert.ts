@@ -14,7 +14,7 @@ import { to } from '@/lib/runs/result';
 import { storedPlan } from '@/lib/runs/stored-plan';
 import type { Operation } from '../operation';
 import { placePluginFiles, restorePluginFiles } from './actions';
-import type { FilesArgs, Target } from './args';
+import type { FilesArgs, UploadToInstall } from './args';
 import { keptDir, stateCommand } from './commands';
 import { restoreStages } from './plan';
 import { isRestorable, type Kept, revertFindings } from './revert-findings';
@@ -56,7 +56,7 @@ export async function pastInstalls(clusterId: string): Promise<PastInstall[]> {
 async function readKept(
   conn: HostConnection,
   args: FilesArgs,
-  target: Target,
+  target: UploadToInstall,
 ): Promise<Omit<Kept, 'hostId'>> {
   const previous = `${keptDir(args, target)}/previous`;
   const { stdout } = await conn.exec(stateCommand(args, target), { ...READING, timeoutMs: 60_000 });

@@ -20,7 +20,7 @@ import {
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import type { Action } from '@/lib/runs/action';
 import { type Remaining, runMover, unavailable } from '../nodes/place-replicas';
-import { pendingTargets, RepairArgs, type Target } from './repair-target';
+import { type ChunkToRepair, pendingTargets, RepairArgs } from './repair-target';
 import { describeProblem, isBeingWritten, untilHealthy } from './verify';
 
 const idsOf = ({ targets }: RepairArgs): string[] => targets.map(({ id }) => id);
@@ -59,7 +59,7 @@ export const reportChunks: Action<RepairArgs> = {
 };
 
 /** A replica that has recovered since the review stays. */
-const toDelete = ({ nodes, kind, keep }: Target, { replicas }: Problem): string[] => {
+const toDelete = ({ nodes, kind, keep }: ChunkToRepair, { replicas }: Problem): string[] => {
   const keptRows = replicas.find(({ alias }) => alias === keep)?.rows;
   const isBad = (each: Problem['replicas'][number]) =>
     each.state !== 'unlisted' && (!isGood(each) || (kind === 'different' && each.rows !== keptRows));
@@ -150,7 +150,7 @@ export const copyGoodReplicas: Action<RepairArgs> = {
     runMover(ctx, { ...args, verb: 'copyReplicas' }, (session) => remainingCopies(session, args)),
 };
 
-const keptVersion = ({ keep = '', versions }: Target): number => versions[keep] ?? 0;
+const keptVersion = ({ keep = '', versions }: ChunkToRepair): number => versions[keep] ?? 0;
 
 /** Changes the leader's record of chunks that still have the reviewed problem. */
 export const correctMetadata: Action<RepairArgs> = {

@@ -14,7 +14,7 @@ import { CHUNK_ID } from '@/lib/protocols/dolphindb/replicas';
 import { describeProblem } from './verify';
 
 /** A chunk to repair, as the review showed it. */
-const Target = z.object({
+const ChunkToRepair = z.object({
   id: z.string().regex(CHUNK_ID),
   path: z.string(),
   kind: z.enum(problemKinds),
@@ -25,9 +25,9 @@ const Target = z.object({
   /** The versions of the replicas that the repair overwrites or builds on. They must not have changed when it runs. */
   versions: z.record(z.string(), z.number().int()),
 });
-export type Target = z.infer<typeof Target>;
+export type ChunkToRepair = z.infer<typeof ChunkToRepair>;
 
-export const RepairArgs = Storage.extend({ repair: z.enum(repairKinds), targets: z.array(Target) });
+export const RepairArgs = Storage.extend({ repair: z.enum(repairKinds), targets: z.array(ChunkToRepair) });
 export type RepairArgs = z.infer<typeof RepairArgs>;
 
 /** Returns the nodes for a chunk's missing replicas. */
@@ -55,9 +55,12 @@ interface Choice {
 }
 
 /** Returns what a repair does to one chunk, or undefined if it has no replica to build on or no node to copy to. Pure. */
-export function targetOf(problem: Problem, { repair, keep, placements, full }: Choice): Target | undefined {
+export function targetOf(
+  problem: Problem,
+  { repair, keep, placements, full }: Choice,
+): ChunkToRepair | undefined {
   const { id, path, kind, replicas } = problem;
-  const target = (kept: string | undefined, nodes: string[], fixed: typeof replicas = []): Target => ({
+  const target = (kept: string | undefined, nodes: string[], fixed: typeof replicas = []): ChunkToRepair => ({
     id,
     path,
     kind,
@@ -102,7 +105,7 @@ export function targetOf(problem: Problem, { repair, keep, placements, full }: C
 }
 
 /** Returns whether a chunk still has the problem that the user reviewed, so that the repair destroys nothing else. Pure. */
-export function isAsReviewed(target: Target, problem: Problem, repair: RepairKind): boolean {
+export function isAsReviewed(target: ChunkToRepair, problem: Problem, repair: RepairKind): boolean {
   const replicaOn = (alias: string | undefined) => problem.replicas.find((each) => each.alias === alias);
   const kept = replicaOn(target.keep);
   const isKept = repair === 'forget' || (kept !== undefined && (repair !== 'recopy' || isSettled(kept)));
@@ -119,8 +122,8 @@ export function isAsReviewed(target: Target, problem: Problem, repair: RepairKin
  */
 export async function pendingTargets(
   args: RepairArgs,
-  isPending: (target: Target, problem: Problem) => boolean,
-): Promise<{ target: Target; problem: Problem }[]> {
+  isPending: (target: ChunkToRepair, problem: Problem) => boolean,
+): Promise<{ target: ChunkToRepair; problem: Problem }[]> {
   await requireAllDataNodes(args);
   const snapshot = await takeSnapshot(
     args,

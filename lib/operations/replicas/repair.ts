@@ -20,7 +20,7 @@ import {
   verifyRepair,
 } from './repair-actions';
 import { type RepairFacts, RepairInput, repairFacts } from './repair-facts';
-import { type RepairArgs, type Target, targetOf } from './repair-target';
+import { type ChunkToRepair, type RepairArgs, targetOf } from './repair-target';
 import { type SaveReplicasArgs, saveReplicas } from './save-replicas';
 
 type Repair = Case<RepairInput, RepairFacts>;
@@ -61,7 +61,7 @@ const procedures: Record<RepairKind, ReturnType<typeof repairStage>[]> = {
   forget: [correct],
 };
 
-function targetsOf({ cluster, input: { repair, keep }, facts: { problems, full } }: Repair): Target[] {
+function targetsOf({ cluster, input: { repair, keep }, facts: { problems, full } }: Repair): ChunkToRepair[] {
   const choice = { repair, keep, full, placements: placementsOf(cluster.spec) };
   return problems
     .flatMap((problem) => (repairsOf(problem).includes(repair) && targetOf(problem, choice)) || [])
@@ -69,7 +69,7 @@ function targetsOf({ cluster, input: { repair, keep }, facts: { problems, full }
 }
 
 /** Returns each data node that holds a replica of the targets, with what it saves. */
-function savesOf({ id: caseId, cluster, facts: { files } }: Repair, targets: Target[]) {
+function savesOf({ id: caseId, cluster, facts: { files } }: Repair, targets: ChunkToRepair[]) {
   return storageOf(cluster).dataNodes.flatMap((node) => {
     const own = targets.flatMap((target) =>
       files
@@ -90,7 +90,7 @@ function savesOf({ id: caseId, cluster, facts: { files } }: Repair, targets: Tar
   });
 }
 
-function lossFindings(it: Repair, targets: Target[]): Finding[] {
+function lossFindings(it: Repair, targets: ChunkToRepair[]): Finding[] {
   const { cluster, input, facts } = it;
   if (facts.files.some(({ path }) => cluster.containerized || !path.startsWith('/')))
     return [

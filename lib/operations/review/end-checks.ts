@@ -7,13 +7,13 @@ import { LICENCE_CODES } from '@/lib/core/lint/licence-codes';
 import { mergeFindings } from '@/lib/core/merge-findings';
 import { effectsOf } from '@/lib/runs/registry';
 import type { Outlook } from './outlook';
-import type { Target } from './target';
+import type { PlannedConfig } from './planned-config';
 
 interface Configurations {
   /** The last revision. `before` also has the edits made outside Deck since. */
-  applied: Target['documents'];
-  before: Target;
-  after: Target;
+  applied: PlannedConfig['documents'];
+  before: PlannedConfig;
+  after: PlannedConfig;
 }
 
 /** The review checks the licence and the limit of open files on the hosts, where the plan may change them. */

@@ -18,9 +18,9 @@ import type { ClusterState } from '@/lib/state/types';
 import { endChecks } from './end-checks';
 import { handEditsOf } from './hand-edits';
 import { type Outlook, outlookOf } from './outlook';
+import { type PlannedConfig, plannedConfigOf } from './planned-config';
 import { staleAgentFindings } from './stale-agents';
 import { summaryOf } from './summary';
-import { type Target, targetOf } from './target';
 
 const ASK_MS = 3000;
 const NODES_AT_ONCE = 50;
@@ -47,7 +47,7 @@ interface Options {
   /** The findings that the review has already. */
   known?: Finding[];
   /** For a plan whose steps do not tell what it leaves. */
-  target?: Target | undefined;
+  target?: PlannedConfig | undefined;
 }
 
 /** Applies a plan to a cluster's state. The `notes` neither block nor ask. Read-only. */
@@ -60,7 +60,7 @@ export async function foresee(
   const [revision, context] = await Promise.all([newestApplied(id), lintContext(id, readClaimsOnOwnHosts)]);
   const applied = revision?.documents ?? (installations.length > 0 ? documentsOfSpec(spec) : []);
   const before = { spec, documents: revision ? lastRead(revision) : applied };
-  const after = target ?? targetOf(cluster, before.documents, pending);
+  const after = target ?? plannedConfigOf(cluster, before.documents, pending);
   const outlook = outlookOf(state, after.spec, plan, pending);
   const installs = !plan.complete && (outlook.changesNodes || outlook.course.reinstalled.length > 0);
   const handEdits = revision ? await handEditsOf(cluster, revision, outlook) : [];

@@ -15,7 +15,7 @@ import { isRunning } from '@/lib/state/condition';
 import type { Unfinished } from '@/lib/state/types';
 import { recordRevision } from '../configure/record-revision';
 import type { Outlook } from './outlook';
-import { writtenTexts } from './target';
+import { writtenTexts } from './planned-config';
 
 /** These leave the config files as the revision has them. */
 const KEEPING: Unfinished['kind'][] = ['open-upgrade', 'upgrade', 'run'];

@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { beforeAll, expect, test } from 'vitest';
-import { examineIntent } from '@/lib/change-control/subject';
+import { examineIntent } from '@/lib/change-control/intent';
 import { lintContext, lintSpec } from '@/lib/cluster/records/lint-draft';
 import { type Access, fullAccess } from '@/lib/core/access';
 import { ClusterSpec } from '@/lib/core/topology/spec';
@@ -9,14 +9,14 @@ import { launchCommands } from '@/lib/operations/launch-commands/operation';
 import { shownSetup } from '@/lib/operations/shared/mask-secrets';
 import { db } from '@/lib/platform/db/client';
 import { json } from '@/lib/runs/store';
-import type { Target } from '@/lib/testing/access/rules';
+import type { ClusterFixture } from '@/lib/testing/access/rules';
 import { addUser, shareHost, storeTarget } from '@/lib/testing/access/scene';
 import { outcome } from '@/lib/testing/outcome';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { requireReach } from './reach';
 
-let own: Target;
-let other: Target;
+let own: ClusterFixture;
+let other: ClusterFixture;
 let access: Access;
 
 const specOf = async (id: string) =>

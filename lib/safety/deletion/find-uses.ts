@@ -8,7 +8,7 @@ import { HOSTS_AT_ONCE } from '@/lib/runs/steps';
 import { readHostState } from './host-state';
 import { backupsOn, hostsWithNodes, knownOn, sameServer } from './known-paths';
 import { readerOn, walkLimit } from './records';
-import { HostScan, type Known, type Target, type Use } from './scan-host';
+import { type DirectoryToCheck, HostScan, type Known, type Use } from './scan-host';
 import { hiddenServers, laterWrites, openInodes } from './traces';
 
 export interface Question {
@@ -71,7 +71,7 @@ async function elsewhere(
   ctx: HostContext,
   hostId: string,
   question: Question,
-  targets: Target[],
+  targets: DirectoryToCheck[],
 ): Promise<Answer & { known?: Known }> {
   const known = await knownFor(ctx, hostId, question);
   // Deck has no login for a host that it only monitors.

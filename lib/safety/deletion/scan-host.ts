@@ -27,7 +27,7 @@ import { batches, type Limit, type Reader } from './records';
 import { configFilesOf, serverPaths } from './server-paths';
 
 /** A directory whose users are sought. It may be on another host than the one that is scanned. */
-export interface Target extends FileIdentity {
+export interface DirectoryToCheck extends FileIdentity {
   /** With the links above it resolved. */
   path: string;
   kernel: string;
@@ -90,7 +90,7 @@ export class HostScan {
   }
 
   /** Returns those of the paths that exist. A link stands for itself, as it does for `rm`. */
-  async targets(paths: string[]): Promise<Target[]> {
+  async targets(paths: string[]): Promise<DirectoryToCheck[]> {
     const { view, kernel, exported } = this.state;
     const starts = paths.map((path): Start => ({ path, by: path, view, search: 'entries' }));
     await this.follow(starts);
@@ -107,7 +107,7 @@ export class HostScan {
     });
   }
 
-  async uses(targets: Target[], known: Known): Promise<Use[]> {
+  async uses(targets: DirectoryToCheck[], known: Known): Promise<Use[]> {
     const trails = await this.withLinks(await this.starts(known));
     const named = trails.flatMap(({ view, real, links, by, path, isMounted }) =>
       [...links, real]
@@ -183,7 +183,7 @@ export class HostScan {
   }
 
   /** Returns the name that a stored file has below a target, if it is there. */
-  private bySource(target: Target, file: Stored | undefined): string | undefined {
+  private bySource(target: DirectoryToCheck, file: Stored | undefined): string | undefined {
     const { stored, sharedAs, kernel, path } = target;
     if (!file) return undefined;
     if (sharedAs && isNetworked(file.mount)) {
@@ -196,7 +196,7 @@ export class HostScan {
     return stored && isSameDevice ? rebased(file.path, stored.path, path) : undefined;
   }
 
-  private byInode(target: Target, view: View, path: string): string | undefined {
+  private byInode(target: DirectoryToCheck, view: View, path: string): string | undefined {
     const same = withParents(path).find((dir) => {
       const file = this.follower.identity(view, dir);
       if (file?.inode !== target.inode) return false;
@@ -207,7 +207,7 @@ export class HostScan {
     return same && rebased(path, same, target.path);
   }
 
-  private inside(targets: Target[], view: View, path: string): string[] {
+  private inside(targets: DirectoryToCheck[], view: View, path: string): string[] {
     const stored = storedAt(view.table, path);
     return targets.flatMap(
       (target) => this.bySource(target, stored) ?? this.byInode(target, view, path) ?? [],
@@ -215,7 +215,7 @@ export class HostScan {
   }
 
   /** Returns the mounts of the targets' files, and those on them. */
-  private mounts(targets: Target[]): Use[] {
+  private mounts(targets: DirectoryToCheck[]): Use[] {
     return [...groupBy([...this.state.tables], ([, table]) => table)].flatMap(([table, [[pid]]]) => {
       const byId = new Map(table.map((mount) => [mount.id, mount]));
       const covered = ({ parent, point }: MountEntry): Stored | undefined => {
@@ -232,7 +232,7 @@ export class HostScan {
   }
 
   /** A process reaches a target under the target's own name, or through a mount of it. */
-  private async openFiles(targets: Target[], ignored: number[]): Promise<Use[]> {
+  private async openFiles(targets: DirectoryToCheck[], ignored: number[]): Promise<Use[]> {
     const { tables, view, servers } = this.state;
     const points = [...new Set(tables.values())]
       .flat()

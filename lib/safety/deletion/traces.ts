@@ -1,6 +1,6 @@
 // Evidence of users to which no path leads.
 import { shell } from '@/lib/core/commands/quote';
-import type { HostScan, Target, Use } from './scan-host';
+import type { DirectoryToCheck, HostScan, Use } from './scan-host';
 
 /** Returns a file of each directory that was written after the directory was set aside. */
 export async function laterWrites(scan: HostScan, dirs: string[]): Promise<Use[]> {
@@ -11,7 +11,7 @@ export async function laterWrites(scan: HostScan, dirs: string[]): Promise<Use[]
 }
 
 /** Finds servers' open files by device and inode. After `umount -l`, no table has the mount that they came through. */
-export async function openInodes(scan: HostScan, targets: Target[]): Promise<Use[]> {
+export async function openInodes(scan: HostScan, targets: DirectoryToCheck[]): Promise<Use[]> {
   const held = scan.state.servers.flatMap(({ pid, cwd }) =>
     cwd ? [`/proc/${pid}/fd`, `/proc/${pid}/cwd`] : [],
   );
@@ -37,7 +37,11 @@ export async function openInodes(scan: HostScan, targets: Target[]): Promise<Use
 }
 
 /** Returns the servers that Deck may not inspect, although their users could keep data in a target. */
-export async function hiddenServers(scan: HostScan, targets: Target[], managed: number[]): Promise<string[]> {
+export async function hiddenServers(
+  scan: HostScan,
+  targets: DirectoryToCheck[],
+  managed: number[],
+): Promise<string[]> {
   const hidden = scan.state.servers.filter(({ cwd, pid }) => !cwd && !managed.includes(pid));
   return scan.read(
     hidden.map(({ pid, user }) =>

@@ -9,7 +9,7 @@ import type { Finding } from '@/lib/core/finding';
 import type { PlanStep } from '@/lib/runs/plan';
 import { effectsOf } from '@/lib/runs/registry';
 import type { ClusterState, NodeState } from '@/lib/state/types';
-import { nodesThat } from '../next-start/subjects';
+import { nodesThat } from '../next-start/affected-nodes';
 
 const isOut = ({ condition, inContact }: NodeState): boolean =>
   inContact === 'no' || ['down', 'stopped', 'held'].includes(condition);

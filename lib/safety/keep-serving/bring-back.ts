@@ -22,9 +22,9 @@ import { observation, saveObservation } from '@/lib/runs/observations';
 import type { Plan, PlanStep } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
+import { nodesThat } from '../next-start/affected-nodes';
 import { sceneOf } from '../next-start/scene';
 import type { Sources } from '../next-start/sources';
-import { nodesThat } from '../next-start/subjects';
 import { isUnchanged } from './unchanged';
 
 /** The processes that a round has stopped, by alias. */

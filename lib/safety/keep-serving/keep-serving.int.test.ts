@@ -1,5 +1,5 @@
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
-import { examineIntent } from '@/lib/change-control/subject';
+import { examineIntent } from '@/lib/change-control/intent';
 import { configView } from '@/lib/cluster/revisions/view';
 import { checkOperation } from '@/lib/cluster/rollout/check-operation';
 import { startNodesAction } from '@/lib/cluster/rollout/start-nodes';

@@ -15,9 +15,9 @@ import { isWorker } from '@/lib/core/topology/nodes';
 import { isLaunched } from '@/lib/core/topology/roles';
 import type { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
+import { isSameNode, nodesThat } from './affected-nodes';
 import type { NextStart } from './next-start';
 import type { ConfigSource, Sources } from './sources';
-import { isSameNode, nodesThat } from './subjects';
 
 /** DolphinDB documents that a node does not start with these errors. */
 const FATAL = ['V-FIL-01', 'V-PTH-01', 'V-RES-15', 'V-RES-19', 'V-RES-20'];

@@ -10,10 +10,10 @@ import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
 import { type Licence, parseLicence } from '@/lib/inventory/licences/parse';
 import { effectsOf } from '@/lib/runs/registry';
+import { putsOn } from './affected-nodes';
 import { usesLicenceServer } from './licence-server';
 import { isOn, type NextStart } from './next-start';
 import type { FileFault } from './start-files';
-import { putsOn } from './subjects';
 import { ownerFindings } from './user-findings';
 
 type Evidence = Pick<Finding, 'alias' | 'host' | 'accept' | 'seen' | 'covers'>;

@@ -5,10 +5,10 @@ import { hostOf } from '@/lib/cluster/installations/remote';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { isLaunched } from '@/lib/core/topology/roles';
 import { effectsOf } from '@/lib/runs/registry';
+import type { AffectedNode } from './affected-nodes';
 import type { NextContainer } from './containers/next-container';
 import { type Launch, launchesOf } from './launcher';
 import type { Sources } from './sources';
-import type { Subject } from './subjects';
 
 interface Launches {
   last: Launch;
@@ -31,7 +31,7 @@ async function ownLaunches(sources: Sources, node: NodeArgs, container?: NextCon
 
 async function agentUser(
   sources: Sources,
-  { node, purpose, before = [] }: Subject,
+  { node, purpose, before = [] }: AffectedNode,
 ): Promise<string | undefined> {
   const running = (await sources.scan(node)).processes.find(isRole('agent'));
   const { agent } =
@@ -48,7 +48,7 @@ async function agentUser(
 /** Returns how a node last ran, and how it would start after the subject's steps. */
 export async function nextLaunch(
   sources: Sources,
-  subject: Subject,
+  subject: AffectedNode,
   container?: NextContainer,
 ): Promise<Launches> {
   const { node } = subject;

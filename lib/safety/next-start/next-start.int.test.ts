@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest';
-import { examineIntent } from '@/lib/change-control/subject';
+import { examineIntent } from '@/lib/change-control/intent';
 import { dataRecords, forgetData } from '@/lib/cluster/records/node-data';
 import { startNodesAction } from '@/lib/cluster/rollout/start-nodes';
 import { stopNodesAction } from '@/lib/cluster/rollout/stop-nodes';

@@ -19,6 +19,7 @@ import { beforeMoves } from '@/lib/cluster/storage/named-directories';
 import { isLaunched } from '@/lib/core/topology/roles';
 import type { HostContext } from '@/lib/runs/action';
 import { effectsOf } from '@/lib/runs/registry';
+import { type AffectedNode, isRefilled, putsOn } from './affected-nodes';
 import { hiddenByMounts, nextContainer } from './containers/next-container';
 import { placed } from './containers/state';
 import { afterMoves, directoryAt, withStates } from './former-paths';
@@ -30,13 +31,12 @@ import { formerPathsOf, observe } from './observe';
 import { type Match, matches, recognised, requiringProof } from './recognise';
 import { type ConfigSource, effectiveSettings, type Sources } from './sources';
 import { parseStartFiles, type StartFiles, startFilesCommand } from './start-files';
-import { isRefilled, putsOn, type Subject } from './subjects';
 
 export { observe };
 
 const COMPARE_MS = 60_000;
 
-export interface NextStart extends Subject, StartFiles {
+export interface NextStart extends AffectedNode, StartFiles {
   last: Launch;
   next: Launch;
   /** The user that it runs as or last ran as, if it would start as another. */
@@ -86,7 +86,7 @@ function returnsToData(known: DataDirectory[], used: Candidates[], list: Listing
 /** Data and compute nodes use their agent's certificate, and its enableHTTPS unless they have their own. */
 async function keysOf(
   sources: Sources,
-  { node, changes }: Subject,
+  { node, changes }: AffectedNode,
   own: Settings,
 ): Promise<string | undefined> {
   const dirOf = ({ alias }: NodeArgs, { enableHTTPS, keyPath }: Settings) =>
@@ -103,7 +103,7 @@ async function keysOf(
 }
 
 /** The plan itself creates some links before the node starts. */
-function isLinkedByPlan({ node, before = [] }: Subject, { path, to }: FormerPath): boolean {
+function isLinkedByPlan({ node, before = [] }: AffectedNode, { path, to }: FormerPath): boolean {
   const steps = before.filter(({ hostId }) => hostId === node.hostId);
   const moves = steps.flatMap((step) => effectsOf(step).moves);
   return (
@@ -119,7 +119,7 @@ const gapsIn = (rows: string[][], used: Candidates[], { gap }: Launch): string[]
 ];
 
 /** Works out a node's next start, with the subject's changes applied. Changes nothing on the hosts. Throws SSH errors. */
-export async function nextStart(sources: Sources, subject: Subject): Promise<NextStart> {
+export async function nextStart(sources: Sources, subject: AffectedNode): Promise<NextStart> {
   const { node, changes } = subject;
   const remote = await hostOf(sources.ctx, node.hostId);
   const [scan, config] = await Promise.all([sources.scan(node), sources.configOf(node, changes)]);

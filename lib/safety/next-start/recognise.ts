@@ -4,12 +4,12 @@ import { type Candidates, holdsChunks, isVolume } from '@/lib/cluster/storage/di
 import { isSameDirectory, likenessOf } from './identity';
 import { type Listing, sampleOf } from './listing';
 
-export type Verdict = 'same' | 'stale' | 'missing';
+export type DataCondition = 'same' | 'stale' | 'missing';
 
 /** What a node would find of one directory that Deck remembers. */
 export interface Match {
   known: DataDirectory;
-  verdict: Verdict;
+  verdict: DataCondition;
   /** Where it would look. Absent if its settings no longer name such a directory. */
   at?: DataDirectory | undefined;
   /** It is `stale` only because nothing proves that the copy is complete. */
@@ -38,7 +38,7 @@ function lostMetadata(was: Contents, now: Contents): boolean {
  * The node may have run since Deck looked, so files may have come, grown or gone. They never get older. `isInUse`: the
  * process that Deck saw then still runs, which vouches for a directory that the host cannot identify for certain.
  */
-function verdictOn(dir: DataDirectory, now: Contents | undefined, isInUse = false): Verdict {
+function verdictOn(dir: DataDirectory, now: Contents | undefined, isInUse = false): DataCondition {
   const { essential, contents: was } = dir;
   if (!now) return 'missing';
   if (!was?.files.length) return 'same';
@@ -102,7 +102,7 @@ export function refreshed(
   });
 }
 
-const RANK: Verdict[] = ['same', 'stale', 'missing'];
+const RANK: DataCondition[] = ['same', 'stale', 'missing'];
 
 /** Looks for each remembered directory among those that a node uses. */
 export function matches(all: DataDirectory[], used: Candidates[], list: Listing): Match[] {

@@ -9,6 +9,7 @@ import { isAppError } from '@/lib/core/errors';
 import { consentKeys, type Finding, forbids, isAccepted } from '@/lib/core/finding';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
+import { type AffectedNode, awaitsReinstall, isSameNode, putsOn, rewinds } from './affected-nodes';
 import { configFindings, identityFindings, spillFindings } from './config-findings';
 import { containerFindings } from './containers/review';
 import { dataFindings, linkFindings, lossLine } from './data-findings';
@@ -19,7 +20,6 @@ import { newCertificateFindings } from './new-certificates';
 import { type NextStart, nextStart } from './next-start';
 import type { Scene } from './scene';
 import { effectiveSettings } from './sources';
-import { awaitsReinstall, isSameNode, putsOn, rewinds, type Subject } from './subjects';
 import { gapFindings, unchecked } from './unchecked-findings';
 import { ownerFindings, userChangeFindings } from './user-findings';
 
@@ -53,7 +53,7 @@ export async function hazardsOf(scene: Scene, start: NextStart): Promise<Finding
 }
 
 /** A save answers only for the hazards that it adds, so it never keeps a repair from being saved. */
-async function addedBySave({ sources }: Scene, subject: Subject): Promise<Finding[]> {
+async function addedBySave({ sources }: Scene, subject: AffectedNode): Promise<Finding[]> {
   const { node, changes } = subject;
   const [planned] = await sources.configOf(node, changes).catch(() => []);
   if (planned?.from !== 'plan') return [];
@@ -73,7 +73,7 @@ async function addedBySave({ sources }: Scene, subject: Subject): Promise<Findin
 }
 
 /** Adds the start to `due` if the plan leads to it. */
-async function startFindings(scene: Scene, subject: Subject, due: NextStart[]): Promise<Finding[]> {
+async function startFindings(scene: Scene, subject: AffectedNode, due: NextStart[]): Promise<Finding[]> {
   const { purpose } = subject;
   if (purpose === 'save') return addedBySave(scene, subject);
   const isRunning = (await scene.sources.processOf(subject.node)) !== undefined;
@@ -87,7 +87,7 @@ async function startFindings(scene: Scene, subject: Subject, due: NextStart[]): 
 }
 
 /** Every other finding would only repeat this one. */
-async function staysUninstalled({ sources }: Scene, subject: Subject): Promise<boolean> {
+async function staysUninstalled({ sources }: Scene, subject: AffectedNode): Promise<boolean> {
   const { node, purpose, changes } = subject;
   if (purpose === 'stop' || purpose === 'save' || awaitsReinstall(subject)) return false;
   const isRestored = putsOn(node.hostId, changes).some(
@@ -96,7 +96,7 @@ async function staysUninstalled({ sources }: Scene, subject: Subject): Promise<b
   return !isRestored && sources.isUninstalled(node);
 }
 
-async function findingsOn(scene: Scene, subject: Subject, due: NextStart[]): Promise<Finding[]> {
+async function findingsOn(scene: Scene, subject: AffectedNode, due: NextStart[]): Promise<Finding[]> {
   const { purpose, node } = subject;
   // Without a project there are no mounts to check. The check just before the start has them.
   if (node.project && awaitsReinstall(subject)) return [];
@@ -119,9 +119,9 @@ async function findingsOn(scene: Scene, subject: Subject, due: NextStart[]): Pro
 }
 
 /** Checks that each subject would start and find its data. */
-export async function reviewStarts(scene: Scene, subjects: Subject[]): Promise<Finding[]> {
+export async function reviewStarts(scene: Scene, subjects: AffectedNode[]): Promise<Finding[]> {
   const due: NextStart[] = [];
-  const check = (subject: Subject): Promise<Finding[]> =>
+  const check = (subject: AffectedNode): Promise<Finding[]> =>
     findingsOn(scene, subject, due).catch((error: unknown) => {
       scene.sources.ctx.signal.throwIfAborted();
       if (!isAppError(error)) throw error;

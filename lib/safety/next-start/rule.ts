@@ -16,6 +16,8 @@ import type { Plan, PlanStep } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
 import { openFindings, requireAccepted, type SafetyRule } from '@/lib/runs/rules';
+import type { AffectedNode } from './affected-nodes';
+import { affectedNodesOf, isRefilled, isSameNode, nodesThat, putsOn, savesConfig } from './affected-nodes';
 import { backupTakenBy, noteGroupConfig } from './backup-config';
 import { fetchImages, mountAhead, prepareContainer } from './containers/prepare';
 import { backupFindings } from './containers/review';
@@ -25,8 +27,6 @@ import { nextStart } from './next-start';
 import { peerDataFindings } from './peer-data';
 import { harmsOf, NODES_AT_ONCE, reviewStarts } from './review';
 import { type Scene, sceneOf } from './scene';
-import type { Subject } from './subjects';
-import { isRefilled, isSameNode, nodesThat, putsOn, savesConfig, subjectsOf } from './subjects';
 import { unchecked } from './unchecked-findings';
 
 const touchedBy = (steps: PlanStep[]): string[] =>
@@ -158,7 +158,7 @@ class StartHooks implements RunHooks {
     const nodes = [...scene.nodes, ...scene.sources.joining].filter(
       ({ alias }) => only?.includes(alias) ?? true,
     );
-    const subjects = subjectsOf(nodes, this.plan, this.pending.slice(this.pending.indexOf(step)));
+    const subjects = affectedNodesOf(nodes, this.plan, this.pending.slice(this.pending.indexOf(step)));
     const current = await this.withImages(scene, subjects);
     const starts = reviewStarts(current, subjects);
     // Both update the nodes' records. Only in a round are the peers never among the subjects.
@@ -177,7 +177,7 @@ class StartHooks implements RunHooks {
     await noteGroupConfig(ctx.runId, cluster, backupId);
   }
 
-  private async withImages(scene: Scene, subjects: Subject[]): Promise<Scene> {
+  private async withImages(scene: Scene, subjects: AffectedNode[]): Promise<Scene> {
     return (await fetchImages(scene, subjects)) ? sceneOf(scene.sources.ctx, this.plan) : scene;
   }
 
@@ -218,7 +218,7 @@ class StartHooks implements RunHooks {
     const follows = ({ hostId, dir, role }: NodeArgs): boolean =>
       !isLaunched({ role }) &&
       started.some((agent) => agent.role === 'agent' && agent.hostId === hostId && agent.dir === dir);
-    const due = subjectsOf(nodes, this.plan, this.pending.slice(this.pending.indexOf(step)))
+    const due = affectedNodesOf(nodes, this.plan, this.pending.slice(this.pending.indexOf(step)))
       .filter(
         ({ node, purpose }) =>
           started.some((each) => isSameNode(each, node)) || (follows(node) && purpose !== 'save'),
@@ -249,7 +249,10 @@ export const nextStartRule: SafetyRule = {
       .map(({ steps }) => steps)
       .filter((steps) => steps.some(({ key }) => keys.has(key)));
     return [
-      ...(await reviewStarts(scene, subjectsOf([...scene.nodes, ...scene.sources.joining], plan, pending))),
+      ...(await reviewStarts(
+        scene,
+        affectedNodesOf([...scene.nodes, ...scene.sources.joining], plan, pending),
+      )),
       ...(await peerDataFindings(scene, ahead)),
       ...(await goneSinceStart(
         scene.sources,

@@ -9,9 +9,9 @@ import type { ActionContext } from '@/lib/runs/action';
 import type { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
+import { isSameNode, nodesThat, rewinds } from './affected-nodes';
 import type { ConfigCheck } from './config-findings';
 import { Sources } from './sources';
-import { isSameNode, nodesThat, rewinds } from './subjects';
 
 /** A cluster as one check of a plan sees it. */
 export interface Scene extends ConfigCheck {

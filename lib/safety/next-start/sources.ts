@@ -31,8 +31,8 @@ import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import type { ActionContext } from '@/lib/runs/action';
 import type { PlanStep } from '@/lib/runs/plan';
 import { effectsOf } from '@/lib/runs/registry';
+import { putsOn } from './affected-nodes';
 import { groupConfigOf, raftRestoredBy } from './backup-config';
-import { putsOn } from './subjects';
 
 /** A config file as a node will read it. */
 export interface ConfigSource {

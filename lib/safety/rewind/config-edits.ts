@@ -12,11 +12,11 @@ import { stepsOf } from '@/lib/runs/find-steps';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { settingChanges, settingsIn } from './compare';
 import type { Difference } from './difference';
-import type { Copy, Target } from './target';
+import type { Copy, RewindPoint } from './rewind-point';
 import { Unknowns } from './unknown';
 
 /** Returns the texts that the reverted run wrote on a host, by path. */
-function plannedOn({ origin }: Target, hostId: string): Map<string, string> {
+function plannedOn({ origin }: RewindPoint, hostId: string): Map<string, string> {
   const steps = origin ? planSteps(origin).filter((step) => step.hostId === hostId) : [];
   return new Map(
     steps
@@ -29,7 +29,7 @@ function plannedOn({ origin }: Target, hostId: string): Map<string, string> {
 type Edit = Difference & { stays?: boolean };
 
 /** A Raft group ignores the hosts' shared files, so their settings go back only with its metadata. */
-function groupStays({ restores, copies }: Target): boolean {
+function groupStays({ restores, copies }: RewindPoint): boolean {
   const hasRaft = (items: { kind: string }[] = []): boolean => items.some(({ kind }) => kind === 'raft');
   return (
     restores &&
@@ -38,7 +38,12 @@ function groupStays({ restores, copies }: Target): boolean {
   );
 }
 
-async function editsOf(ctx: ActionContext, target: Target, copy: Copy, item: ManifestItem): Promise<Edit[]> {
+async function editsOf(
+  ctx: ActionContext,
+  target: RewindPoint,
+  copy: Copy,
+  item: ManifestItem,
+): Promise<Edit[]> {
   const remote = await hostOf(ctx, copy.hostId);
   const planned = plannedOn(target, copy.hostId);
   const readdressed = stepsOf(target.plan, keepAddresses).flatMap(({ hostId, args }) =>
@@ -77,7 +82,7 @@ async function editsOf(ctx: ActionContext, target: Target, copy: Copy, item: Man
 }
 
 /** Returns the edits of the hosts' config files that the plan would undo. */
-export async function fileEdits(ctx: ActionContext, target: Target): Promise<Edit[]> {
+export async function fileEdits(ctx: ActionContext, target: RewindPoint): Promise<Edit[]> {
   if (!target.configuration) return [];
   const unknowns = new Unknowns(ctx);
   const found = target.copies.flatMap((copy) =>

@@ -6,8 +6,8 @@ import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
 import { holdsData, holdsMetadata } from '@/lib/core/topology/roles';
 import type { Difference } from './difference';
+import type { RewindPoint } from './rewind-point';
 import { starts, stepsIn } from './stop-window';
-import type { Target } from './target';
 
 const MAX_LINES = 50;
 
@@ -21,16 +21,16 @@ function named(differences: Difference[]): Pick<Finding, 'seen' | 'covers' | 'ex
   };
 }
 
-const isRollback = ({ plan }: Target): boolean => plan.kind === 'upgrade-rollback';
+const isRollback = ({ plan }: RewindPoint): boolean => plan.kind === 'upgrade-rollback';
 
 /** Only a verified upgrade can be finalized, and one whose rollback has begun can only be closed. */
-function keepingWay({ upgradeState }: Target): Text {
+function keepingWay({ upgradeState }: RewindPoint): Text {
   if (upgradeState === 'verify-needed') return { en: 'finalize', zh: '确认完成' };
   return upgradeState === 'running' ? { en: 'continue', zh: '继续' } : { en: 'close', zh: '强制结束' };
 }
 
 /** Deck takes table backups only once an upgrade is verified, and until its rollback begins. */
-const savingWay = ({ upgradeState }: Target): Text =>
+const savingWay = ({ upgradeState }: RewindPoint): Text =>
   upgradeState === 'verify-needed'
     ? { en: 'back up the listed tables', zh: '备份所列的库表' }
     : {
@@ -39,7 +39,7 @@ const savingWay = ({ upgradeState }: Target): Text =>
       };
 
 /** The loss of newer data. Only the code and the wording depend on the operation. */
-export function dataWritten(target: Target, differences: Difference[]): Finding {
+export function dataWritten(target: RewindPoint, differences: Difference[]): Finding {
   const details = { ...named(differences), accept: 'word', why: enginesStay } as const;
   if (isRollback(target))
     return finding.error('ROLLBACK-NEW-DATA', {
@@ -182,7 +182,7 @@ export const editsKept = (differences: Difference[]): Finding =>
   });
 
 /** The run's stops and confirmations no longer hold. A new run repeats both. */
-export function nodesRan(target: Target, names: string[]): Finding {
+export function nodesRan(target: RewindPoint, names: string[]): Finding {
   const seen = [...new Set(names)].join(', ');
   if (isRollback(target))
     return finding.error('ROLLBACK-ANEW', {
@@ -208,7 +208,7 @@ export function nodesRan(target: Target, names: string[]): Finding {
 }
 
 /** Blocks a backup whose files would start other controllers than the plan expects. */
-export function otherControllers({ copies, window }: Target): Finding[] {
+export function otherControllers({ copies, window }: RewindPoint): Finding[] {
   const started = nodesOfSteps(stepsIn(window.later).filter(starts)).filter(holdsMetadata);
   if (started.some(holdsData)) return [];
   const lines = copies.flatMap(({ hostId, dir, manifest }) => {

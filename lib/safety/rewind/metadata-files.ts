@@ -9,8 +9,8 @@ import { holdsData } from '@/lib/core/topology/roles';
 import type { ActionContext } from '@/lib/runs/action';
 import { planHosts } from '@/lib/runs/plan-schema';
 import type { NodeFiles } from './compare';
+import type { RewindPoint } from './rewind-point';
 import { stepsIn, stoppedNodes } from './stop-window';
-import type { Target } from './target';
 import { Unknowns } from './unknown';
 
 /** A metadata directory as it is now, on every host that has it, and as it was backed up. */
@@ -24,7 +24,7 @@ export interface Listing {
 
 export function listMetadata(
   ctx: ActionContext,
-  { copies, window, plan }: Target,
+  { copies, window, plan }: RewindPoint,
   kinds: readonly BackupKind[] = metadataKinds,
 ): Promise<Listing[]> {
   const nodes = stoppedNodes(stepsIn(window.stages));
@@ -68,7 +68,7 @@ export function stateOf({ now, saved, reason }: Omit<Listing, 'item'>): NodeFile
 }
 
 /** Compares each data node's chunk metadata with the backup. */
-export function nodeFiles({ window }: Target, listings: Listing[]): NodeFiles[] {
+export function nodeFiles({ window }: RewindPoint, listings: Listing[]): NodeFiles[] {
   const found = chunkListings(listings).map((each) => ({
     alias: each.item.alias ?? each.item.key,
     state: stateOf(each),

@@ -34,14 +34,14 @@ import {
   structureUnchecked,
 } from './findings';
 import { type Listing, listMetadata, newerFiles, nodeFiles, writeMark } from './metadata-files';
+import type { RewindPoint } from './rewind-point';
 import { readSnapshot } from './snapshot';
 import { siteKey, stepsIn, stoppedNodes } from './stop-window';
 import { atBackup, structureGaps } from './structure';
-import type { Target } from './target';
 import { Unknowns } from './unknown';
 
 /** The last report of a leader in this attempt, with the data nodes' files from just before it. */
-export interface Reading {
+export interface LeaderSnapshot {
   snapshot: Snapshot;
   mark: string;
 }
@@ -55,13 +55,13 @@ interface AtRest {
 
 export interface Present {
   findings: Finding[];
-  reading?: Reading | undefined;
+  reading?: LeaderSnapshot | undefined;
   /** Set once no stop is left. */
   atRest?: AtRest | undefined;
 }
 
 const AT_REST = 'rewind-at-rest:';
-export const restName = ({ backupId }: Target): string => AT_REST + backupId;
+export const restName = ({ backupId }: RewindPoint): string => AT_REST + backupId;
 const LATE = 'rewind-late-writes';
 
 /** Returns the leader's last report before a run put older metadata back. */
@@ -71,7 +71,7 @@ export async function lastSnapshot(runId: string): Promise<Snapshot | undefined>
 }
 
 /** During a move, either the old or the new controllers may lead. */
-function controllerSets({ window }: Target): NodeArgs[][] {
+function controllerSets({ window }: RewindPoint): NodeArgs[][] {
   const sets = window.stages.flatMap(({ steps }) => [
     ControllersArgs.safeParse(steps[0]?.args).data?.controllers ?? [],
     stoppedNodes(steps).filter(holdsMetadata),
@@ -83,7 +83,7 @@ function controllerSets({ window }: Target): NodeArgs[][] {
 
 async function ask(
   ctx: ActionContext,
-  target: Target,
+  target: RewindPoint,
   earlier: Snapshot | undefined,
   unknowns: Unknowns,
 ): Promise<Snapshot | undefined> {
@@ -116,7 +116,7 @@ const ifAny = (differences: Difference[], make: (differences: Difference[]) => F
   differences.length > 0 ? [make(differences)] : [];
 
 function changesOf(
-  { baseline, restored, restores }: Target,
+  { baseline, restored, restores }: RewindPoint,
   now: Snapshot | undefined,
   files: NodeFiles[],
 ): DataChanges {
@@ -128,7 +128,7 @@ function changesOf(
 }
 
 function metadataFindings(
-  target: Target,
+  target: RewindPoint,
   now: Snapshot | undefined,
   files: NodeFiles[],
   late: boolean,
@@ -164,7 +164,7 @@ function metadataFindings(
 }
 
 /** A Raft group keeps cluster.cfg in its metadata. */
-function groupEdits({ baseline, restores, copies }: Target, now: Snapshot | undefined): Difference[] {
+function groupEdits({ baseline, restores, copies }: RewindPoint, now: Snapshot | undefined): Difference[] {
   const goesBack = !restores || copies.some(({ items }) => items.some(({ kind }) => kind === 'raft'));
   if (!goesBack || !baseline?.settings || !now?.settings) return [];
   return settingChanges('cluster.cfg', baseline.settings, now.settings);
@@ -173,9 +173,9 @@ function groupEdits({ baseline, restores, copies }: Target, now: Snapshot | unde
 /** Compares the cluster with the target. `pending` are the window's steps that have yet to run. */
 export async function comparePresent(
   ctx: ActionContext,
-  target: Target,
+  target: RewindPoint,
   pending: PlanStep[],
-  last?: Reading,
+  last?: LeaderSnapshot,
 ): Promise<Present> {
   const all = stoppedNodes(stepsIn(target.window.stages));
   const due = stoppedNodes(pending);

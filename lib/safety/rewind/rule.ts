@@ -14,7 +14,8 @@ import { baselineHooks, beforeStages, lastObserved } from './baseline';
 import { otherControllers } from './findings';
 import { type JobsByNode, jobsLost, jobsName, readJobs } from './jobs';
 import { olderPasswordFindings } from './older-password';
-import { comparePresent, type Reading, restName, runningAmong } from './present';
+import { comparePresent, type LeaderSnapshot, restName, runningAmong } from './present';
+import { type RewindPoint, rewindPointOf } from './rewind-point';
 import { startAgain } from './start-again';
 import {
   afterDataStops,
@@ -28,14 +29,17 @@ import {
   takesDown,
   windowBefore,
 } from './stop-window';
-import { type Target, targetOf } from './target';
 import { Unknowns } from './unknown';
 
 /** A rehearsal first creates the state that it later leaves. */
 const changesFirst = ({ earlier }: StopWindow): boolean => stepsIn(earlier).some(starts);
 
 /** If a run ended among its stops, nothing shows that the nodes stayed down, so each resume confirms the loss again. */
-async function askedAgain({ runId }: RuleContext, target: Target, findings: Finding[]): Promise<Finding[]> {
+async function askedAgain(
+  { runId }: RuleContext,
+  target: RewindPoint,
+  findings: Finding[],
+): Promise<Finding[]> {
   if (!runId || (await observation(runId, restName(target)))) return findings;
   const keys = stepsIn(target.window.stages)
     .filter(stopsData)
@@ -48,7 +52,7 @@ async function askedAgain({ runId }: RuleContext, target: Target, findings: Find
   );
 }
 
-async function jobFindings(ctx: RuleContext, target: Target): Promise<Finding[]> {
+async function jobFindings(ctx: RuleContext, target: RewindPoint): Promise<Finding[]> {
   if (!target.metadata || !target.restores || !target.maySignIn) return [];
   const before = await lastObserved<JobsByNode>(ctx.clusterId, jobsName(target.backupId));
   if (!before) return [];
@@ -60,7 +64,7 @@ async function review(ctx: RuleContext): Promise<Finding[]> {
   const window = ctx.pending.some(rewinds) && windowBefore(ctx.plan, rewinds);
   const isPending = ({ key }: PlanStep): boolean => ctx.pending.some((step) => step.key === key);
   if (!window || (changesFirst(window) && stepsIn(window.earlier).some(isPending))) return [];
-  const target = await targetOf(ctx, ctx.plan, window);
+  const target = await rewindPointOf(ctx, ctx.plan, window);
   const blockers = otherControllers(target);
   if (blockers.length > 0) return blockers;
   const { findings } = await comparePresent(ctx, target, stepsIn(window.stages).filter(isPending));
@@ -88,13 +92,13 @@ const compareHooks: RunHooksFactory = (plan, hasBegun, wasDone) => {
     stages[stages.findLastIndex(({ steps }) => steps.some(stops)) + 1],
     next,
   ].filter((stage) => stage !== undefined);
-  let target: Target | undefined;
-  let reading: Reading | undefined;
+  let target: RewindPoint | undefined;
+  let reading: LeaderSnapshot | undefined;
   /** The nodes to start again if the run halts before the cluster is at rest. */
   let serving: NodeArgs[] = [];
 
   return beforeStages(checked, async (ctx, stage) => {
-    target ??= await targetOf(ctx, plan, window);
+    target ??= await rewindPointOf(ctx, plan, window);
     const ahead = stages.filter((each) => plan.stages.indexOf(each) >= plan.stages.indexOf(stage));
     const present = await comparePresent(ctx, target, stepsIn(ahead).filter(isOpen), reading);
     const open = await openFindings(ctx.runId, [...otherControllers(target), ...present.findings]);

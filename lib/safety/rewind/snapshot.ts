@@ -1,6 +1,6 @@
 import 'server-only';
 import { readDataState } from '@/lib/cluster/backup-files/data-state';
-import { askControllers, onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { askControllers, onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { groupTexts } from '@/lib/cluster/revisions/read-group';
 import { shownValue } from '@/lib/core/config/secret-values';
@@ -126,7 +126,7 @@ export async function readSnapshot(
       unread: parts.reasons,
     };
   };
-  const found = await unknowns.attempt(subject, onLeader(ctx, ctx.clusterId, controllers, read));
+  const found = await unknowns.attempt(subject, onLeaderInRun(ctx, ctx.clusterId, controllers, read));
   if (!found) return undefined;
   return {
     ...found,

@@ -1,6 +1,6 @@
 // Finds out which features a cluster uses. Only tokens and catalogs cost a call, and only if a check asks for them.
 import 'server-only';
-import { askControllers, onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { askControllers, onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import { controllersOf } from '@/lib/cluster/records/layout';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { type Undetermined, undetermined } from '@/lib/core/undetermined';
@@ -37,7 +37,9 @@ export function usageOf(ctx: ActionContext, cluster: ResolvedCluster): Usage {
       // A stopped cluster would otherwise cost the wait for an election.
       if (!(await askControllers(controllers)).leader) return noLeader;
       const options = { timeoutMs: ASK_MS, signal: ctx.signal };
-      return (await onLeader(ctx, cluster.id, controllers, (session) => read(session, options))) ?? refused;
+      return (
+        (await onLeaderInRun(ctx, cluster.id, controllers, (session) => read(session, options))) ?? refused
+      );
     };
     return (): Promise<T | Undetermined> => {
       answer ??= ask().catch((error: unknown) => {

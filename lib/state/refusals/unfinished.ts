@@ -1,7 +1,7 @@
 // Why an unfinished operation keeps others out, and the words for its ways out.
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import type { Target } from '@/lib/core/remedies/target';
+import type { RemedyTarget } from '@/lib/core/remedies/target';
 import type { Text } from '@/lib/core/text';
 import type { UnfinishedKind } from '@/lib/state/operation-table';
 import type { Unfinished } from '../types';
@@ -33,7 +33,7 @@ export function waysRemedy({ kind, title, exits, run }: Unfinished, ways: WayNam
   const en = labels.map((label) => label.en.toLowerCase()).join(', or ');
   const zh = labels.map((label) => label.zh).join('，或');
   const operations = ways.flatMap((way) =>
-    way === 'resume' ? [] : (`operation ${exits[way]?.operation}` as Target),
+    way === 'resume' ? [] : (`operation ${exits[way]?.operation}` as RemedyTarget),
   );
   if (!run || kind === 'upgrade' || kind === 'rollback')
     return {

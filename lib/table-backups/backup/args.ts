@@ -4,18 +4,18 @@ import { pointDir } from '@/lib/table-backups/restore-points/layout';
 import { PointId } from '@/lib/table-backups/restore-points/manifest';
 
 /** The restore point that a run creates. */
-export const Target = z.object({
+export const NewRestorePoint = z.object({
   /** The policy's directory on the host of `node`. */
   root: z.string().startsWith('/'),
   pointId: PointId,
   node: NodeArgs,
 });
-export type Target = z.infer<typeof Target>;
+export type NewRestorePoint = z.infer<typeof NewRestorePoint>;
 
-export const PrepareArgs = Target.extend({ databases: z.array(z.string()) });
+export const PrepareArgs = NewRestorePoint.extend({ databases: z.array(z.string()) });
 export type PrepareArgs = z.infer<typeof PrepareArgs>;
 
-export const DatabaseArgs = Target.extend({
+export const DatabaseArgs = NewRestorePoint.extend({
   database: z.string().startsWith('dfs://'),
   /** Absent: all tables. */
   tables: z.array(z.string()).optional(),
@@ -28,14 +28,14 @@ export const DatabaseArgs = Target.extend({
 });
 export type DatabaseArgs = z.infer<typeof DatabaseArgs>;
 
-export const SettingsArgs = Target.extend({ controllers: z.array(NodeArgs) });
+export const SettingsArgs = NewRestorePoint.extend({ controllers: z.array(NodeArgs) });
 export type SettingsArgs = z.infer<typeof SettingsArgs>;
 
-export const CompletePointArgs = Target.extend({
+export const CompletePointArgs = NewRestorePoint.extend({
   databases: z.array(z.string()),
   policy: z.object({ id: z.string(), name: z.string() }),
 });
 export type CompletePointArgs = z.infer<typeof CompletePointArgs>;
 
 /** Where a restore point is assembled. It gets its final name when it is complete. */
-export const stagingDir = ({ root, pointId }: Target): string => `${pointDir(root, pointId)}.part`;
+export const stagingDir = ({ root, pointId }: NewRestorePoint): string => `${pointDir(root, pointId)}.part`;

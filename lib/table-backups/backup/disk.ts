@@ -8,7 +8,7 @@ import { isSshFailure } from '@/lib/core/host-failures';
 import { mentionsError } from '@/lib/core/system-errors';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { ActionContext } from '@/lib/runs/action';
-import type { Target } from './args';
+import type { NewRestorePoint } from './args';
 import { diskFull } from './errors';
 
 const WATCH_MS = 3000;
@@ -29,7 +29,11 @@ export async function diskOf(conn: HostConnection, dir: string, signal?: AbortSi
 }
 
 /** Throws TABLE-BACKUP-SPACE unless `bytes` fit on the backup disk. */
-export async function requireSpace(ctx: ActionContext, { node, root }: Target, bytes: number): Promise<void> {
+export async function requireSpace(
+  ctx: ActionContext,
+  { node, root }: NewRestorePoint,
+  bytes: number,
+): Promise<void> {
   const { freeBytes, reserveBytes } = await diskOf(await ctx.connect(node.hostId), root, ctx.signal);
   if (freeBytes >= bytes + reserveBytes) return;
   const seen = `free ${formatBytes(freeBytes)}, needed ${formatBytes(bytes)}, reserve ${formatBytes(reserveBytes)}`;
@@ -37,7 +41,7 @@ export async function requireSpace(ctx: ActionContext, { node, root }: Target, b
 }
 
 /** Returns a check to call while a job writes. It tolerates a host that is restarting. */
-export function spaceWatch(ctx: ActionContext, target: Target): () => Promise<void> {
+export function spaceWatch(ctx: ActionContext, target: NewRestorePoint): () => Promise<void> {
   let last = performance.now();
   return async () => {
     if (performance.now() - last < WATCH_MS) return;
@@ -51,7 +55,7 @@ export function spaceWatch(ctx: ActionContext, target: Target): () => Promise<vo
 /** Runs a script on the backup host, with its input. A full disk becomes TABLE-BACKUP-SPACE. */
 export async function onBackupHost(
   ctx: ActionContext,
-  { node, root }: Target,
+  { node, root }: NewRestorePoint,
   label: string,
   script: string,
   stdin?: string,
@@ -69,7 +73,7 @@ export async function onBackupHost(
 /** Replaces a file on the backup host by rename. */
 export async function writeOnBackupHost(
   ctx: ActionContext,
-  target: Target,
+  target: NewRestorePoint,
   path: string,
   text: string,
 ): Promise<void> {

@@ -96,7 +96,7 @@ test.each([
 ])('a backup of users for which the leader writes %j ends with %s', async (content, code) => {
   const args = { ...newTarget(), controllers: ledArgs().controllers };
   const call = async (name: string) => ({ form: 'scalar', value: name === 'getHomeDir' ? args.root : 'c1' });
-  vi.spyOn(controllers, 'onLeader').mockImplementation((_ctx, _id, _all, work) => work({ call }, {}));
+  vi.spyOn(controllers, 'onLeaderInRun').mockImplementation((_ctx, _id, _all, work) => work({ call }, {}));
   vi.spyOn(newControllers, 'backupSettings').mockImplementation(async (_, file) => {
     if (content !== undefined) put(file, content);
   });

@@ -6,7 +6,7 @@ import { stepLeftOut } from '@/lib/runs/left-out';
 import { readWhole } from '@/lib/table-backups/restore-points/files';
 import { backupDirOf, MANIFEST_FILE, pointDir } from '@/lib/table-backups/restore-points/layout';
 import { type LeftOut, parseManifest } from '@/lib/table-backups/restore-points/manifest';
-import { type DatabaseArgs, stagingDir, Target } from './args';
+import { type DatabaseArgs, NewRestorePoint, stagingDir } from './args';
 import { onBackupHost, writeOnBackupHost } from './disk';
 import { partial } from './errors';
 import { partsOf } from './stage-files';
@@ -22,7 +22,7 @@ const OWN_FAULTS = [
 ];
 
 /** The file in which a step records why it left a database out. */
-export const leftOutFile = (target: Target, database: string): string =>
+export const leftOutFile = (target: NewRestorePoint, database: string): string =>
   `${partsOf(target, database)}.failed`;
 
 /**
@@ -56,10 +56,10 @@ export async function orLeaveOut(
 }
 
 /** Fails the run if its restore point lacks a database. That raises the alert, and keeps retention from deleting the database's last backups. */
-export const requireComplete: Action<Target> = {
+export const requireComplete: Action<NewRestorePoint> = {
   name: 'table-backup-complete',
   impact: 'disruptive',
-  args: Target,
+  args: NewRestorePoint,
   describe: () => ({ commands: [`# Deck checks that ${MANIFEST_FILE} has every database`] }),
   async apply(ctx, { node, root, pointId }) {
     const options = { timeoutMs: ctx.step.timeoutMs, signal: ctx.signal };

@@ -1,6 +1,6 @@
 import 'server-only';
 import { briefly } from '@/lib/cluster/installations/remote';
-import { onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import { cannotTellOf, waivableChecks } from '@/lib/core/cannot-tell';
 import { shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
@@ -19,7 +19,7 @@ const MAX_BYTES = 256 * 2 ** 20;
 
 /** The leader writes the file on its own host, so Deck fetches it from there. It holds password hashes, and is deleted at once. */
 function fetchSettings(ctx: ActionContext, { controllers }: SettingsArgs): Promise<Buffer> {
-  return onLeader(ctx, ctx.clusterId, controllers, async (session) => {
+  return onLeaderInRun(ctx, ctx.clusterId, controllers, async (session) => {
     const alias = String(scalar(await session.call('getNodeAlias')));
     const file = `${scalar(await session.call('getHomeDir'))}/deck-${SETTINGS_FILE}`;
     const leader = controllers.find((node) => node.alias === alias);

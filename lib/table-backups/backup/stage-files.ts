@@ -7,11 +7,11 @@ import type { ActionContext } from '@/lib/runs/action';
 import { UNDAMAGED } from '@/lib/table-backups/restore-points/evidence';
 import { readWhole } from '@/lib/table-backups/restore-points/files';
 import { backupDirOf, databaseFolder, FILE_LIST, workDir } from '@/lib/table-backups/restore-points/layout';
-import { type DatabaseArgs, stagingDir, type Target } from './args';
+import { type DatabaseArgs, type NewRestorePoint, stagingDir } from './args';
 import { onBackupHost, requireSpace } from './disk';
 
 /** Returns the path prefix of the list files kept for one database until the restore point is finalized. */
-export const partsOf = (target: Target, database: string): string =>
+export const partsOf = (target: NewRestorePoint, database: string): string =>
   `${stagingDir(target)}/parts/${databaseFolder(database)}`;
 
 /** Sorts the working files into unchanged and new ones. A file is unchanged if size and modification time match. Metadata is always copied. */

@@ -12,7 +12,7 @@ vi.mock('@/lib/cluster/installations/wait', () => ({
   poll: async (_ctx, _deadline, ask) => (await ask()) ?? ask(),
 }));
 vi.mock('@/lib/cluster/installations/sessions/controllers', () => ({
-  onLeader: (_ctx, _id, _controllers, work) => work('leader'),
+  onLeaderInRun: (_ctx, _id, _controllers, work) => work('leader'),
 }));
 vi.mock('@/lib/table-backups/restore/source', () => ({ onRestoreNode: (_id, node, work) => work(node) }));
 vi.mock('@/lib/protocols/dolphindb/new-controllers', () => ({ restoreMetadata }));

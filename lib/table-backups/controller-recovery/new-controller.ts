@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { ControllersArgs } from '@/lib/cluster/installations/args';
-import { onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import { onProvenLeader } from '@/lib/cluster/installations/sessions/leader';
 import { deadlineOf, poll } from '@/lib/cluster/installations/wait';
 import { NodeArgs } from '@/lib/cluster/records/node';
@@ -70,7 +70,7 @@ export const regainAccount: Action<z.infer<typeof AccountArgs>> = {
     if (hasAccounts && (await signIn(account, userList))) return;
     await signIn(FIRST_ACCOUNT, (session) => createAccount(session, account));
     await allowRetry(clusterId);
-    await onLeader(ctx, clusterId, controllers, userList);
+    await onLeaderInRun(ctx, clusterId, controllers, userList);
   },
 };
 
@@ -88,7 +88,7 @@ export const collectChunks: Action<ControllersArgs> = {
     const deadline = deadlineOf(ctx);
     const ask = async (): Promise<string | undefined> => {
       const before = await observation<{ asked: boolean }>(ctx.runId, ASKED);
-      const outcome = await onLeader(ctx, clusterId, controllers, async (session) => {
+      const outcome = await onLeaderInRun(ctx, clusterId, controllers, async (session) => {
         await saveObservation(ctx.runId, ASKED, { asked: true });
         return restoreMetadata(session, deadline);
       });
@@ -108,7 +108,7 @@ export const collectChunks: Action<ControllersArgs> = {
           zh: '请停止所有会建库的客户端和脚本，然后重新发起恢复。如仍失败，请改从库表备份恢复。',
         },
       });
-    await onLeader(ctx, clusterId, controllers, (session) => checkpointMetadata(ctx, session));
+    await onLeaderInRun(ctx, clusterId, controllers, (session) => checkpointMetadata(ctx, session));
   },
 };
 
@@ -120,7 +120,7 @@ async function unlistedChunks(
   const held = new Map<string, string>();
   for (const node of dataNodes)
     for (const id of await onRestoreNode(clusterId, node, idsHeld)) held.set(id, node.alias);
-  await onLeader(ctx, clusterId, controllers, async (session) => {
+  await onLeaderInRun(ctx, clusterId, controllers, async (session) => {
     for (const { alias } of dataNodes) for (const id of await idsListedOn(session, alias)) held.delete(id);
   });
   return [...held].map(([id, alias]) => `${alias}: ${id}`);

@@ -13,7 +13,7 @@ import type { Reinstall } from '@/lib/operations/rebuild/reinstall-facts';
 import type { OffsiteCopy } from '@/lib/platform/db/generated/client';
 import type { TargetArgs } from '@/lib/table-backups/offsite/shared';
 import type { WorkspaceArgs } from '@/lib/table-backups/restore/args';
-import type { Target } from '@/lib/table-backups/restore/facts';
+import type { TableToRestore } from '@/lib/table-backups/restore/facts';
 import type { WantedName } from '@/lib/table-backups/restore/surroundings/wanted';
 import type { Manifest } from '@/lib/table-backups/restore-points/manifest';
 import type { KeptDirectory } from './set-aside';
@@ -45,7 +45,7 @@ export interface MetadataCopy {
 /** A restore point or off-site copy, and the tables for which it is the newest. */
 export interface TableSource {
   manifest: Manifest;
-  tables: Target[];
+  tables: TableToRestore[];
   /** The host's address, or the off-site target's name. */
   place: string;
   point?: WorkspaceArgs['point'];

@@ -7,11 +7,11 @@ import { json } from '@/lib/runs/store';
 import { damageOf } from '@/lib/table-backups/restore-points/damaged-files';
 import type { Damage, Evidence } from '@/lib/table-backups/restore-points/evidence';
 import type { PointFile } from '@/lib/table-backups/restore-points/manifest';
+import { type CheckedFiles, objectsOf } from './checked-files';
 import { isUnreadable } from './errors';
 import { cursorOf, type Folder } from './folder';
 import { filesDir, pointsDir } from './layout';
 import { type Point, readCopy } from './read-copy';
-import { objectsOf, type Reading } from './reading';
 import type { Store } from './store';
 import type { Transfer } from './transfer';
 
@@ -101,7 +101,7 @@ export async function contentsOf(
 }
 
 /** Notes which files of a folder's copies the target has lost, without reading them. Returns their number. */
-export async function findGoneFiles(store: Store, folder: Folder, reading: Reading): Promise<number> {
+export async function findGoneFiles(store: Store, folder: Folder, reading: CheckedFiles): Promise<number> {
   const { objects } = await contentsOf(store, folder);
   const listing = await store.list(filesDir(folder.policyId));
   const gone = objects.filter(({ path }) => !listing.has(path));
@@ -137,7 +137,7 @@ async function saveBadFiles(
  * Records what was seen of a folder's files on every copy that lists them. Damage ends only when its file has been
  * read and found good. Reads nothing from the target while no damage is known or seen.
  */
-export function recordReading(store: Store, folder: Folder, reading: Reading): Promise<void> {
+export function recordReading(store: Store, folder: Folder, reading: CheckedFiles): Promise<void> {
   return singleton('offsite-damage-turns', keyedMutex)(cursorOf(folder).place, async () => {
     const known = await badFilesOf(folder);
     const bad = new Map([...[...known].filter(([sha256]) => !reading.good.has(sha256)), ...reading.bad]);
@@ -158,7 +158,7 @@ export function recordReading(store: Store, folder: Folder, reading: Reading): P
 export async function recordingDamage<T>(
   store: Store,
   folder: Folder,
-  reading: Reading,
+  reading: CheckedFiles,
   work: () => Promise<T>,
 ): Promise<T> {
   const result = await work().catch(async (error: unknown) => {

@@ -1,10 +1,10 @@
 import { sha256 } from '@/lib/core/sha256';
 import { FILE_LIST, MANIFEST_FILE } from '@/lib/table-backups/restore-points/layout';
 import type { PointFile } from '@/lib/table-backups/restore-points/manifest';
+import { CheckedFiles, objectsOf } from './checked-files';
 import { isUnreadable } from './errors';
 import { filesDir, objectPath } from './layout';
 import type { Point } from './read-copy';
-import { objectsOf, Reading } from './reading';
 import { batchesOf, type Store, totalBytes, writeWhole } from './store';
 import { transfer } from './transfer';
 
@@ -33,7 +33,7 @@ export async function downloadPoint(
   point: Point,
   local: Store,
   onProgress: (doneBytes: number, totalBytes: number) => void,
-  reading = new Reading(),
+  reading = new CheckedFiles(),
 ): Promise<PointFile[]> {
   const policyId = point.manifest.policy.id;
   const present = await local.list('.');

@@ -19,7 +19,7 @@ import { S3Client } from './s3-client';
 import { S3Store } from './s3-store';
 import type { TargetInput } from './schemas';
 import { type Removal, type Store, writeWhole } from './store';
-import { addressOf, encryptionSecretOf, secretKeyFor, type Target, targetOf } from './targets';
+import { addressOf, encryptionSecretOf, type StorageTarget, secretKeyFor, targetOf } from './targets';
 
 /** `raw` is the store without its encryption. */
 type Work<T> = (store: Store, raw: Store) => Promise<T>;
@@ -27,7 +27,7 @@ type Work<T> = (store: Store, raw: Store) => Promise<T>;
 export type Connector = Pick<ActionContext, 'signal' | 'connect'>;
 
 /** All transfers of a target share one limit, which follows the setting that was read last. */
-function limitOf({ id, rateLimit }: Target): RateLimit {
+function limitOf({ id, rateLimit }: StorageTarget): RateLimit {
   const limit = singleton(`offsite-rate-limit ${id}`, () => new RateLimit());
   limit.bytesPerSecond = (rateLimit ?? Number.POSITIVE_INFINITY) * 2 ** 20;
   return limit;
@@ -35,7 +35,7 @@ function limitOf({ id, rateLimit }: Target): RateLimit {
 
 /** Opens a target for the duration of `work`. Throws BACKUP-DIRECTORY-CHANGED for an empty mount point, and if `unattended` also for another disk. */
 export async function withStore<T>(
-  target: Target,
+  target: StorageTarget,
   {
     signal,
     connect,
@@ -82,7 +82,11 @@ export async function withConnector<T>(
 }
 
 /** Opens a target while a user waits: with one deadline for all of `work`, and without retries or a rate limit. */
-export async function withStoreBriefly<T>(target: Target, timeoutMs: number, work: Work<T>): Promise<T> {
+export async function withStoreBriefly<T>(
+  target: StorageTarget,
+  timeoutMs: number,
+  work: Work<T>,
+): Promise<T> {
   const signal = AbortSignal.timeout(timeoutMs);
   try {
     return await withConnector(signal, (connector) =>
@@ -110,7 +114,7 @@ async function tryFiles(store: Store): Promise<Removal> {
   return store.remove(paths);
 }
 
-async function sameHostNotes({ location }: Target): Promise<Text[]> {
+async function sameHostNotes({ location }: StorageTarget): Promise<Text[]> {
   if (location.kind !== 'host') return [];
   const clusters = await db().cluster.findMany({
     where: { hosts: { some: { hostId: location.hostId } } },

@@ -8,6 +8,7 @@ import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { examine, type Place, pointsAt } from '@/lib/table-backups/restore-points/examine';
 import { SPARE_DIR } from '@/lib/table-backups/restore-points/layout';
 import type { Point } from '@/lib/table-backups/restore-points/store';
+import { CheckedFiles } from './checked-files';
 import { recordingDamage } from './damage';
 import { downloadPoint } from './download';
 import { withFolder } from './folder';
@@ -15,7 +16,6 @@ import { HostStore } from './host-store';
 import { pointsDir } from './layout';
 import { withConnector, withStore } from './open-store';
 import { readCopy } from './read-copy';
-import { Reading } from './reading';
 import type { Store } from './store';
 import { targetById } from './targets';
 
@@ -37,7 +37,7 @@ async function fetchSpares(
   const download = async (store: Store) => {
     const whole = await readCopy(store, await store.list(pointsDir(policyId)), copy, copy.manifestSha256);
     const files = whole.files.filter(({ path }) => damage?.files.includes(path));
-    const reading = new Reading();
+    const reading = new CheckedFiles();
     await recordingDamage(store, folder, reading, () =>
       downloadPoint(store, { ...whole, files }, spare, () => {}, reading),
     );

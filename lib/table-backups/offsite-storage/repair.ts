@@ -2,13 +2,13 @@ import 'server-only';
 import { logger } from '@/lib/core/logger';
 import { db } from '@/lib/platform/db/client';
 import { noticingDamage, reportDamage } from '@/lib/table-backups/restore-points/examine';
+import { type CheckedFiles, objectsOf } from './checked-files';
 import { copiesOf, isLost } from './damage';
 import { notVerified } from './errors';
 import type { Folder } from './folder';
 import { HostStore } from './host-store';
 import type { Connector } from './open-store';
 import { readLocalPoint } from './read-copy';
-import { objectsOf, type Reading } from './reading';
 import type { Store } from './store';
 import { type Transfer, transfer } from './transfer';
 import { uploadPoint } from './upload';
@@ -33,7 +33,7 @@ export async function intactLocally(local: Store, pointId: string, objects: Tran
 export async function repairFolder(
   store: Store,
   folder: Folder,
-  reading: Reading,
+  reading: CheckedFiles,
   { connect, signal }: Connector,
 ): Promise<string[]> {
   const { policyId } = folder;

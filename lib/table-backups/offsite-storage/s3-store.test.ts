@@ -6,12 +6,12 @@ import { fakeS3, s3Error } from '@/lib/testing/fake-s3';
 import { localHost } from '@/lib/testing/local-host';
 import { writePoint } from '@/lib/testing/restore-point-files';
 import { dirForFile } from '@/lib/testing/temp-dir';
+import { CheckedFiles } from './checked-files';
 import { HostStore } from './host-store';
 import { fileListPath, manifestPath, objectPath } from './layout';
 import { pruneCopies } from './prune';
 import { RateLimit } from './rate-limit';
 import { readLocalPoint } from './read-copy';
-import { Reading } from './reading';
 import { S3Client } from './s3-client';
 import { S3Store } from './s3-store';
 import { readWhole, writeWhole } from './store';
@@ -35,7 +35,7 @@ async function upload(day: number, files: Record<string, string>, verifyAll = fa
   const written = writePoint(mkdtempSync(`${scratch}/`), day, files);
   const local = new HostStore(localHost(), written.dir, signal);
   const point = await readLocalPoint(local, written.manifestSha256);
-  const reading = new Reading();
+  const reading = new CheckedFiles();
   return {
     ...written,
     reading,

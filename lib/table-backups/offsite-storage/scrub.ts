@@ -6,11 +6,11 @@ import { logger } from '@/lib/core/logger';
 import { about, scheduleActor, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { damageOf } from '@/lib/table-backups/restore-points/damaged-files';
+import { CheckedFiles } from './checked-files';
 import { badFilesOf, contentsOf, copiesOf, recordingDamage, recordReading, setCopyDamage } from './damage';
 import { cursorOf, type Folder, whileIdle } from './folder';
 import { filesDir } from './layout';
 import { withConnector, withStore } from './open-store';
-import { Reading } from './reading';
 import { repairFolder } from './repair';
 import { batchesOf, type Store, totalBytes } from './store';
 import { targetById } from './targets';
@@ -24,7 +24,7 @@ export type Budget = (folderBytes: number) => number;
 const dailyBudget: Budget = (bytes) => Math.max(2 ** 30, bytes / SCRUBS_PER_PASS);
 
 /** Checks that all files are there, and reads the known bad ones and the next part of the pass. Returns what a finished pass has proven. */
-async function readNext(store: Store, folder: Folder, reading: Reading, now: Date, budget: Budget) {
+async function readNext(store: Store, folder: Folder, reading: CheckedFiles, now: Date, budget: Budget) {
   const { objects, ids } = await contentsOf(store, folder);
   const present = await reading.checkListed(store, await store.list(filesDir(folder.policyId)), objects);
   const known = await badFilesOf(folder);
@@ -63,7 +63,7 @@ async function moveCursor(folder: Folder, cursor: { after: string }, after: stri
 
 async function scrub(folder: Folder, now: Date, budget: Budget, signal: AbortSignal): Promise<void> {
   const target = await targetById(folder.targetId);
-  const reading = new Reading();
+  const reading = new CheckedFiles();
   const sources = await withConnector(signal, (connector) =>
     withStore(target, { ...connector, unattended: true }, async (store) => {
       const pass = await recordingDamage(store, folder, reading, () =>

@@ -1,7 +1,7 @@
 // @needs hosts=0
 import { expect, test } from 'vitest';
 import { impactOf } from '@/lib/change-control/impact';
-import { examineIntent } from '@/lib/change-control/subject';
+import { examineIntent } from '@/lib/change-control/intent';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { fullAccess } from '@/lib/core/access';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';

@@ -12,7 +12,7 @@ import { hasCode } from './errors';
 import { Location, type S3Location, type TargetInput, type TargetRow } from './schemas';
 import { checkClusters, requireUncontrolled, requireUnused } from './target-clusters';
 
-export interface Target {
+export interface StorageTarget {
   id: string;
   name: string;
   location: Location;
@@ -23,7 +23,7 @@ export interface Target {
 }
 
 /** What a plan may know of a target. */
-export type TargetName = Pick<Target, 'id' | 'name' | 'location'>;
+export type TargetName = Pick<StorageTarget, 'id' | 'name' | 'location'>;
 
 const sealContext = (id: string): string => `offsite-target:${id}`;
 const keyContext = (id: string): string => `${sealContext(id)}:encryptionKey`;
@@ -33,7 +33,7 @@ const isUsableBy = (clusterId: string, row: { clusterIds: unknown }) =>
   clustersOf(row)?.includes(clusterId) ?? true;
 
 /** With `clusterId`, a target of other clusters counts as missing. Throws NOT-FOUND. */
-export async function targetById(id: string, clusterId?: string): Promise<Target> {
+export async function targetById(id: string, clusterId?: string): Promise<StorageTarget> {
   const row = await db().offsiteTarget.findUnique({ where: { id }, omit: { createdAt: true } });
   if (row && (clusterId === undefined || isUsableBy(clusterId, row))) {
     const { clusterIds: _, ...target } = row;
@@ -50,7 +50,7 @@ export async function targetById(id: string, clusterId?: string): Promise<Target
  * OFFSITE-KEY and SECRET-UNREADABLE.
  */
 export function secretKeyFor(
-  { id, secretSealed }: Pick<Target, 'id' | 'secretSealed'>,
+  { id, secretSealed }: Pick<StorageTarget, 'id' | 'secretSealed'>,
   { endpoint }: S3Location,
 ): string {
   const saved =
@@ -77,11 +77,11 @@ function secretIn(text: string): Uint8Array {
 }
 
 /** Returns the secret of a target's encryption key, if it has one. Throws SECRET-UNREADABLE. */
-export const encryptionSecretOf = ({ id, encryptionKeySealed }: Target): Uint8Array | undefined =>
+export const encryptionSecretOf = ({ id, encryptionKeySealed }: StorageTarget): Uint8Array | undefined =>
   encryptionKeySealed ? secretIn(unseal(encryptionKeySealed, keyContext(id))) : undefined;
 
 /** A key that Deck can no longer decrypt may be entered again. */
-function hasOtherKey(before: Target, after: Target): boolean {
+function hasOtherKey(before: StorageTarget, after: StorageTarget): boolean {
   try {
     return String(encryptionSecretOf(before)) !== String(encryptionSecretOf(after));
   } catch (error) {
@@ -103,7 +103,7 @@ async function requireNoCopies(targetId: string): Promise<void> {
 }
 
 /** Returns the target that a form describes, without saving it. Throws OFFSITE-LOCATION, OFFSITE-ENCRYPTION-KEY, OFFSITE-KEY and NOT-FOUND. */
-export async function targetOf(input: TargetInput): Promise<Target> {
+export async function targetOf(input: TargetInput): Promise<StorageTarget> {
   const before = input.id
     ? await targetById(input.id)
     : { id: randomUUID(), secretSealed: null, encryptionKeySealed: null, rateLimit: null };
@@ -132,7 +132,7 @@ export async function addressOf(location: Location): Promise<string> {
 }
 
 /** Hosts behind one gateway share its address. */
-const hostOf = ({ location }: Pick<Target, 'location'>): string =>
+const hostOf = ({ location }: Pick<StorageTarget, 'location'>): string =>
   location.kind === 'host' ? location.hostId : '';
 
 /** Creates or changes a target and returns its id. Throws OFFSITE-NAME, OFFSITE-ENCRYPTION-FIXED, OFFSITE-CLUSTERS, OFFSITE-IN-USE, OFFSITE-CONTROLLED and the errors of `targetOf`. */

@@ -1,8 +1,8 @@
 import { sha256 } from '@/lib/core/sha256';
+import { CheckedFiles, objectsOf } from './checked-files';
 import { isUnreadable, notVerified } from './errors';
 import { copiesIn, fileListPath, filesDir, manifestPath, pointsDir } from './layout';
 import { type Point, readCopy } from './read-copy';
-import { objectsOf, Reading } from './reading';
 import { batchesOf, type Listing, type Store, totalBytes, writeWhole } from './store';
 import { type Transfer, transfer } from './transfer';
 
@@ -36,7 +36,7 @@ interface Options {
   /** Hashes of files that are known to be bad. They are read again in any case. */
   suspects?: Pick<Set<string>, 'has'>;
   /** Receives what was seen of the files, even if the upload fails. */
-  reading?: Reading;
+  reading?: CheckedFiles;
   onProgress(doneBytes: number, totalBytes: number): void;
 }
 
@@ -45,7 +45,7 @@ export async function uploadPoint(
   local: Store,
   point: Point,
   target: Store,
-  { verifyAll, basePointId, suspects, reading = new Reading(), onProgress }: Options,
+  { verifyAll, basePointId, suspects, reading = new CheckedFiles(), onProgress }: Options,
 ): Promise<{ sentBytes: number; repairedFiles: number }> {
   const key = { policyId: point.manifest.policy.id, pointId: point.manifest.id };
   const points = await target.list(pointsDir(key.policyId));

@@ -6,6 +6,7 @@ import { clockHold } from '@/lib/inventory/hosts/clocks';
 import { db } from '@/lib/platform/db/client';
 import { deletionHeld, isHeld } from '@/lib/platform/settings/restore-hold';
 import type { Action } from '@/lib/runs/action';
+import { CheckedFiles } from '@/lib/table-backups/offsite-storage/checked-files';
 import { recordCopy } from '@/lib/table-backups/offsite-storage/copies';
 import {
   badFilesOf,
@@ -22,7 +23,6 @@ import { filesDir } from '@/lib/table-backups/offsite-storage/layout';
 import { withStore } from '@/lib/table-backups/offsite-storage/open-store';
 import { type Pruned, pruneCopies } from '@/lib/table-backups/offsite-storage/prune';
 import { readLocalPoint } from '@/lib/table-backups/offsite-storage/read-copy';
-import { Reading } from '@/lib/table-backups/offsite-storage/reading';
 import { removalNotes } from '@/lib/table-backups/offsite-storage/removal-notes';
 import { intactLocally } from '@/lib/table-backups/offsite-storage/repair';
 import { expiryFor } from '@/lib/table-backups/offsite-storage/retention';
@@ -78,7 +78,7 @@ export const uploadCopy: Action<z.infer<typeof UploadArgs>> = {
     if (target.location.kind === 'host')
       await claimDirectory(ctx, target.location, { writerId: targetId, umask: '077' });
     const folder = { targetId, policyId: point.manifest.policy.id };
-    const reading = new Reading();
+    const reading = new CheckedFiles();
     const onProgress = (done: number, total: number): void => ctx.progress(done, total, 'bytes');
     const upload = async (store: Store) => {
       const startedAt = new Date();

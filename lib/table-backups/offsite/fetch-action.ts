@@ -8,6 +8,7 @@ import { sha256 } from '@/lib/core/sha256';
 import { db } from '@/lib/platform/db/client';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { json } from '@/lib/runs/store';
+import { CheckedFiles } from '@/lib/table-backups/offsite-storage/checked-files';
 import { summaryOf } from '@/lib/table-backups/offsite-storage/copies';
 import { damageFrom, recordingDamage, setCopyDamage } from '@/lib/table-backups/offsite-storage/damage';
 import { downloadPoint, narrowPoint } from '@/lib/table-backups/offsite-storage/download';
@@ -17,7 +18,6 @@ import { HostStore } from '@/lib/table-backups/offsite-storage/host-store';
 import { pointsDir } from '@/lib/table-backups/offsite-storage/layout';
 import { withStore } from '@/lib/table-backups/offsite-storage/open-store';
 import { readCopy } from '@/lib/table-backups/offsite-storage/read-copy';
-import { Reading } from '@/lib/table-backups/offsite-storage/reading';
 import type { Store } from '@/lib/table-backups/offsite-storage/store';
 import { targetById } from '@/lib/table-backups/offsite-storage/targets';
 import { damageOf } from '@/lib/table-backups/restore-points/damaged-files';
@@ -49,7 +49,7 @@ const incomingDir = ({ root, copy, databases }: Args, clusterId: string): string
 async function download(ctx: ActionContext, { target, copy, databases }: Args, store: Store, local: Store) {
   const folder = { targetId: target.id, policyId: copy.policyId };
   const where = { ...folder, pointId: copy.pointId };
-  const reading = new Reading();
+  const reading = new CheckedFiles();
   const startedAt = new Date();
   const listing = await store.list(pointsDir(copy.policyId));
   const whole = await readCopy(store, listing, copy, copy.manifestSha256).catch(async (error: unknown) => {

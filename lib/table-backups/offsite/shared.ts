@@ -5,7 +5,7 @@ import type { Tx } from '@/lib/platform/db/client';
 import type { ActionContext } from '@/lib/runs/action';
 import type { RunPolicy } from '@/lib/runs/policy';
 import { MINUTE } from '@/lib/runs/steps';
-import type { Target } from '@/lib/table-backups/offsite-storage/targets';
+import type { StorageTarget } from '@/lib/table-backups/offsite-storage/targets';
 
 /** A step's time without progress. Every request and command in it notices a stall much sooner. */
 export const TRANSFER_MS = 7 * 24 * 60 * MINUTE;
@@ -18,7 +18,10 @@ export const inBackground: RunPolicy = {
 /** `hostId` lets the run connect to a target on a host. */
 export const TargetArgs = z.object({ id: z.string(), hostId: z.string().optional() });
 
-export const targetArgs = ({ id, location }: Pick<Target, 'id' | 'location'>): z.infer<typeof TargetArgs> =>
+export const targetArgs = ({
+  id,
+  location,
+}: Pick<StorageTarget, 'id' | 'location'>): z.infer<typeof TargetArgs> =>
   location.kind === 'host' ? { id, hostId: location.hostId } : { id };
 
 /** Audits what a step did in the name of the user who started its run, and returns that name. */

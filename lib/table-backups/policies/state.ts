@@ -20,7 +20,7 @@ import { type KnownDatabase, knownDatabases, withBackedUp } from './known-databa
 import { obstaclesOf } from './obstacles';
 import { willResume } from './resume';
 import type { Backup } from './tables';
-import { type Verdict, verdictOf } from './verdict';
+import { type BackupVerdict, verdictOf } from './verdict';
 import { isBusy } from './waiting';
 
 /** How the latest backup or drill of a policy went. */
@@ -43,7 +43,7 @@ export interface PolicyState {
 }
 
 export interface Protection {
-  databases: (DatabaseProtection & { verdict: Verdict })[];
+  databases: (DatabaseProtection & { verdict: BackupVerdict })[];
   points: Point[];
   copies: (Backup & { pointId: string; targetId: string })[];
   policies: PolicyState[];

@@ -24,7 +24,7 @@ export const VERDICTS = [
   'tested',
   'dropped',
 ] as const;
-export type Verdict = (typeof VERDICTS)[number];
+export type BackupVerdict = (typeof VERDICTS)[number];
 
 /** The names of the policies that have each problem. */
 export interface PolicyProblems {
@@ -41,11 +41,11 @@ export function verdictOf(
   problems: PolicyProblems,
   graceHours: { backup: number; drill: number },
   now: number,
-): Verdict {
+): BackupVerdict {
   const { policies, offsite } = database;
   if (!database.exists) return 'dropped';
   const affects = (names: string[]) => policies.some((name) => names.includes(name));
-  const holds: Record<Exclude<Verdict, 'tested' | 'dropped'>, boolean> = {
+  const holds: Record<Exclude<BackupVerdict, 'tested' | 'dropped'>, boolean> = {
     damaged: database.damaged.length > 0,
     'no-policy': policies.length === 0,
     'cannot-run': affects(problems.cannotRun),
@@ -69,5 +69,5 @@ export function verdictOf(
   return VERDICTS.find((verdict) => holds[verdict as keyof typeof holds]) ?? 'tested';
 }
 
-export const worstOf = (verdicts: Verdict[]): Verdict | undefined =>
+export const worstOf = (verdicts: BackupVerdict[]): BackupVerdict | undefined =>
   VERDICTS.find((verdict) => verdicts.includes(verdict));

@@ -18,7 +18,7 @@ import { json } from '@/lib/runs/store';
 import { type DamageReport, damageOf } from './damaged-files';
 import { type Damage, statusOf } from './evidence';
 import { STALL_MS } from './files';
-import { type Inspection, inspectFiles, type Reading } from './inspect-files';
+import { type FilesToRead, type Inspection, inspectFiles } from './inspect-files';
 import { databaseFolder } from './layout';
 import { type Point, pointsOf } from './store';
 
@@ -124,7 +124,7 @@ function needsFullRead(point: Point, after: Damage | undefined): boolean {
 }
 
 function readsAllFiles(
-  { range, pointId, pointIds = pointId ? [pointId] : [] }: Reading,
+  { range, pointId, pointIds = pointId ? [pointId] : [] }: FilesToRead,
   id: string,
 ): boolean {
   const coversAllHashes = range?.after === '' && range.until === 'ffff';
@@ -138,7 +138,7 @@ function readsAllFiles(
 async function inspectAndRecord(
   conn: Connection,
   place: Place,
-  reading: Reading,
+  reading: FilesToRead,
   options: ConnectOptions,
 ): Promise<{ inspection: Inspection; postponed: string[] }> {
   const points = await pointsAt(place);
@@ -164,7 +164,7 @@ async function inspectAndRecord(
 async function inspectInPasses(
   conn: Connection,
   place: Place,
-  reading: Reading,
+  reading: FilesToRead,
   options: ConnectOptions,
 ): Promise<Inspection> {
   const { inspection, postponed } = await inspectAndRecord(conn, place, reading, options);
@@ -188,7 +188,7 @@ async function inspectInPasses(
 export async function examine(
   conn: Connection,
   place: Place,
-  reading: Reading,
+  reading: FilesToRead,
   options: ConnectOptions,
 ): Promise<Inspection> {
   let hasStarted = false;

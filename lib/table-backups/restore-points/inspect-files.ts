@@ -12,7 +12,7 @@ const NAMED_FILES = 100;
 const ABSENT = `${MANIFEST_FILE}: not found`;
 
 /** Which files to read. All others are only checked for presence and size. */
-export interface Reading {
+export interface FilesToRead {
   /** Files whose SHA-256 starts with four digits that come after `after`, up to and including `until`. */
   range?: { after: string; until: string } | undefined;
   /** Files with one of these paths, or with one of these directory names in their path. */
@@ -92,7 +92,7 @@ tab=$(printf '\t'); mended=; spare=../.repair; umask 022; mv "$t/bad" "$t/found"
 while IFS=$tab read -r sum id path; do mend 2>/dev/null || printf '%s\t%s\t%s\n' "$sum" "$id" "$path" >> "$t/bad"; done < "$t/found"
 rm -f "$spare" 2>/dev/null || true`;
 
-function script(dir: string, { range, pointId = '', pointIds = [pointId], repair }: Reading): string {
+function script(dir: string, { range, pointId = '', pointIds = [pointId], repair }: FilesToRead): string {
   return [
     'set -e; export LC_ALL=C; t=$(mktemp -d); trap \'rm -rf "$t"\' EXIT; trap \'exit 1\' TERM HUP; cat > "$t/in"',
     '{ renice -n 10 -p $$; ionice -c 2 -n 7 -p $$; } > /dev/null 2>&1 || true',
@@ -108,7 +108,7 @@ export async function inspectFiles(
   conn: Pick<HostConnection, 'exec' | 'address'>,
   dir: string,
   points: { id: string; manifestSha256: string }[],
-  reading: Reading,
+  reading: FilesToRead,
   options: ConnectOptions,
 ): Promise<Inspection> {
   const stdin = [

@@ -1,6 +1,6 @@
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import { briefly, CHECK_MS } from '@/lib/cluster/installations/remote';
-import { onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import { closeAfter } from '@/lib/core/async/closing';
 import { quote, shell } from '@/lib/core/commands/quote';
 import { AppError } from '@/lib/core/errors';
@@ -99,7 +99,7 @@ export const restoreTableRights: Action<RightsArgs> = {
   }),
   async apply(ctx, args) {
     const rights = [...args.rights, ...(await keptDenials(ctx, args))];
-    await onLeader(ctx, ctx.clusterId, args.controllers, (session) => setRights(ctx, session, rights));
+    await onLeaderInRun(ctx, ctx.clusterId, args.controllers, (session) => setRights(ctx, session, rights));
   },
 };
 
@@ -129,9 +129,9 @@ export const restoreUsers: Action<SettingsArgs> = {
     const options = { ...briefly(ctx), maxBytes: MAX_SETTINGS_BYTES };
     const content = await (await ctx.connect(node.hostId)).readFile(source, options);
     if (!content) throw settingsMissing(source);
-    const users = () => onLeader(ctx, ctx.clusterId, controllers, userList);
+    const users = () => onLeaderInRun(ctx, ctx.clusterId, controllers, userList);
     const before = new Set(await users());
-    await onLeader(ctx, ctx.clusterId, controllers, async (session, { host, port, alias }) => {
+    await onLeaderInRun(ctx, ctx.clusterId, controllers, async (session, { host, port, alias }) => {
       const leader = controllers.find(
         (each) => each.alias === alias || (each.address === host && each.port === port),
       );

@@ -20,7 +20,7 @@ import { gatherSurroundings, type Surroundings } from './surroundings/review';
 import { partitionIn, tableState } from './table-state';
 
 /** One table to restore. */
-export interface Target {
+export interface TableToRestore {
   /** Its database in the restore point. */
   from: string;
   /** Reduced to the selected partitions. */
@@ -37,7 +37,7 @@ export interface RestoreFacts extends Source {
   part: Part;
   /** Partitions that the user entered but the restore point does not have. */
   unknown: string[];
-  targets: Target[];
+  targets: TableToRestore[];
   /** Of the target databases that exist, by path. */
   databases: Record<string, DatabaseFacts>;
   /** Of the live table, when partitions are restored. */
@@ -60,7 +60,7 @@ function partOf({ manifest }: Source, { database, table, partitions }: RestoreIn
 }
 
 /** A table that cannot be queried is a reason to restore it, so that must not fail the review. */
-async function countLive(session: DdbSession, targets: Target[]): Promise<void> {
+async function countLive(session: DdbSession, targets: TableToRestore[]): Promise<void> {
   const until = performance.now() + budgetOn(session.site, ASK_MS);
   for (const target of targets.filter(({ exists }) => exists)) {
     if (!session.open || performance.now() > until) return;
@@ -71,7 +71,11 @@ async function countLive(session: DdbSession, targets: Target[]): Promise<void> 
   }
 }
 
-async function readLive(clusterId: string, target: Target, partitions: string[] | undefined): Promise<void> {
+async function readLive(
+  clusterId: string,
+  target: TableToRestore,
+  partitions: string[] | undefined,
+): Promise<void> {
   const state = await tableState(clusterId, target.to, partitions ? target.table.partitionedBy.length : 0);
   const paths = partitions ?? [''];
   target.versions = Object.fromEntries(paths.map((path) => [path, partitionIn(state, path).version]));
@@ -88,7 +92,7 @@ export async function gatherRestoreFacts(
   const facts = await onRestoreNode(cluster.id, source.node, async (session): Promise<RestoreFacts> => {
     const tree = new Map((await databaseTree(session)).map(({ path, tables }) => [path, tables]));
     const targets = selectPart(source.manifest, part).flatMap(({ path: from, tables }) =>
-      tables.map((table): Target => {
+      tables.map((table): TableToRestore => {
         const to = { database: input.newDatabase ?? from, name: input.newTable ?? table.name };
         return { from, table, to, exists: tree.get(to.database)?.includes(to.name) ?? false };
       }),

@@ -7,7 +7,7 @@ import { capabilities } from '@/lib/protocols/dolphindb/capabilities';
 import { hasArrived } from '@/lib/protocols/dolphindb/releases';
 import { whyUnverified } from '@/lib/table-backups/restore-points/evidence';
 import { defectFindings, dropFindings } from './defect-findings';
-import { objectOf, type RestoreFacts, type Target } from './facts';
+import { objectOf, type RestoreFacts, type TableToRestore } from './facts';
 import { replicated } from './guard';
 import { MAX_PARTITIONS, type RestoreInput } from './input';
 import { addedFinding, livePartitions, livePartitionWords, onlyAdds } from './live-partitions';
@@ -66,7 +66,10 @@ function inputProblem({ input, facts }: RestoreCase): Finding | undefined {
   return undefined;
 }
 
-function partitionProblem({ facts }: RestoreCase, { table, to, exists }: Target): Finding | undefined {
+function partitionProblem(
+  { facts }: RestoreCase,
+  { table, to, exists }: TableToRestore,
+): Finding | undefined {
   const wholeTable = {
     en: 'Restore the whole table under a new name, and copy the rows that you need. Restoring it under its own name would replace its newer rows.',
     zh: '请以新表名恢复整张表，再复制所需的行。若按原表名恢复，表中较新的数据会被替换。',

@@ -6,7 +6,7 @@ import type { PlanStage, PlanStep } from '@/lib/runs/plan';
 import { MINUTE, type Plannable, stageOf, stepOn } from '@/lib/runs/steps';
 import { restoreTableRights, restoreUsers } from './accounts';
 import type { DropArgs, PartitionArgs, WorkspaceArgs } from './args';
-import type { Target } from './facts';
+import type { TableToRestore } from './facts';
 import { directoryOf, type RestoreCase, sizeOf } from './findings';
 import { restoreBeside } from './load-tables';
 import { forgetStages } from './lost-chunks';
@@ -28,7 +28,7 @@ const workspaceOf = ({ cluster, facts }: RestoreCase): WorkspaceArgs => ({
 });
 
 /** Returns the name of the table that holds the replaced data, if there is any. */
-export const keptName = (it: RestoreCase, { to, exists, liveRows }: Target): string | undefined =>
+export const keptName = (it: RestoreCase, { to, exists, liveRows }: TableToRestore): string | undefined =>
   exists && !(it.facts.part.partitions && liveRows === 0) ? replacedName(to.name, it.at) : undefined;
 
 const step = <A extends object>(
@@ -86,7 +86,7 @@ function tableStages(it: RestoreCase): PlanStage[] {
 
 function partitionStages(
   it: RestoreCase,
-  { from, table, to, versions }: Target,
+  { from, table, to, versions }: TableToRestore,
   partitions: string[],
 ): PlanStage[] {
   const args: PartitionArgs = {

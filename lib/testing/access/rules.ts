@@ -10,7 +10,7 @@ import type { Exemption } from '@/lib/identity/auth/exemption';
 export type Rule = 'public' | `${RoleName} on ${'cluster' | 'deck' | 'any'}`;
 
 /** A test cluster with one row of each common kind. */
-export interface Target {
+export interface ClusterFixture {
   name: string;
   clusterId: string;
   runId: string;
@@ -25,9 +25,9 @@ export interface Area {
   /** The actions and routes other than GET, by their exemption from the lock on direct changes. */
   changes?: Partial<Record<Exemption | 'locked', string[]>>;
   /** Stores the area's rows for a cluster. Put `target.name` in them, so that a leak shows. */
-  arrange?(target: Target): Promise<unknown>;
+  arrange?(target: ClusterFixture): Promise<unknown>;
   /** Input fields, path and query parameters by name. `clusterId`, `runId` and `hostId` are always given. */
-  inputs?: Record<string, (target: Target) => object>;
+  inputs?: Record<string, (target: ClusterFixture) => object>;
 }
 
 /** Returns the tables of all areas. */

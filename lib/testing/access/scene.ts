@@ -9,10 +9,10 @@ import { json } from '@/lib/runs/store';
 import { enforceChangeControl } from '../change-control';
 import { storeCluster } from '../rows';
 import { planOf } from '../runs/plans';
-import type { Target } from './rules';
+import type { ClusterFixture } from './rules';
 
 /** Stores a deployed cluster on three loopback addresses, with a run, an alert and more that all carry its name. */
-export async function storeTarget(name: string, subnet: number): Promise<Target> {
+export async function storeTarget(name: string, subnet: number): Promise<ClusterFixture> {
   const spec = defaultHaSpec([1, 2, 3].map((n) => ({ name: `h${n}`, address: `127.0.${subnet}.${n}` })));
   // Nothing listens on port 1.
   const nodes = spec.nodes.map((node) => ({ ...node, port: 1 }));
@@ -78,12 +78,14 @@ export async function storeTarget(name: string, subnet: number): Promise<Target>
 }
 
 /** Puts a second cluster on the first host of a cluster. */
-export async function shareHost({ hostId }: Target, { clusterId }: Target): Promise<void> {
+export async function shareHost({ hostId }: ClusterFixture, { clusterId }: ClusterFixture): Promise<void> {
   await db().clusterHost.create({ data: { clusterId, hostId, position: 3 } });
 }
 
 /** Locks a cluster's direct changes, and returns a function that lifts the lock. */
-export async function lockCluster({ clusterId }: Pick<Target, 'clusterId'>): Promise<() => Promise<void>> {
+export async function lockCluster({
+  clusterId,
+}: Pick<ClusterFixture, 'clusterId'>): Promise<() => Promise<void>> {
   enforceChangeControl();
   const rules = { approval: true, lockDirect: true, timeZone: 'UTC', windows: [], exceptions: [] };
   await db().changePolicy.create({ data: { clusterId, rules } });

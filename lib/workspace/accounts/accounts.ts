@@ -1,5 +1,5 @@
 import 'server-only';
-import { onLeader } from '@/lib/cluster/installations/sessions/on-leader';
+import { onClusterLeader } from '@/lib/cluster/installations/sessions/on-leader';
 import type { Actor } from '@/lib/platform/audit/write';
 import { accessTokens } from '@/lib/protocols/dolphindb/access-tokens';
 import {
@@ -32,7 +32,7 @@ const NO_RECORD = { state: undefined, lock: undefined };
  * server errors.
  */
 export function accountsOf(clusterId: string): Promise<ClusterAccounts> {
-  return onLeader(clusterId, async (session, own) => {
+  return onClusterLeader(clusterId, async (session, own) => {
     const accounts = await serverAccounts(session, ASK);
     const groups = await serverGroups(session, ASK);
     const { number } = await version(session, ASK);

@@ -1,6 +1,6 @@
 import 'server-only';
 import { requireFeature } from '@/lib/cluster/compatibility/check';
-import { onLeader } from '@/lib/cluster/installations/sessions/on-leader';
+import { onClusterLeader } from '@/lib/cluster/installations/sessions/on-leader';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { changeLock, outcomeAfter } from '@/lib/core/change-lock';
@@ -36,12 +36,12 @@ export function requireOther(names: string[], own: string): void {
   });
 }
 
-/** Like `onLeader`, but throws ACCOUNT-OWN for Deck's account. */
+/** Like `onClusterLeader`, but throws ACCOUNT-OWN for Deck's account. */
 export function onAccount<T>(
   { clusterId, name }: AccountRef,
   work: (session: DdbSession, own: string) => Promise<T>,
 ): Promise<T> {
-  return onLeader(clusterId, (session, own) => {
+  return onClusterLeader(clusterId, (session, own) => {
     requireOther([name], own);
     return work(session, own);
   });

@@ -37,7 +37,7 @@ const asAdmin = <T>(work: (session: DdbSession) => Promise<T>) => signedIn('admi
 const script = (text: string) => asAdmin((session) => session.run(text));
 
 vi.mock('@/lib/cluster/installations/sessions/on-leader', () => ({
-  onLeader: (_: string, work: (session: DdbSession, own: string) => Promise<unknown>) =>
+  onClusterLeader: (_: string, work: (session: DdbSession, own: string) => Promise<unknown>) =>
     asAdmin((session) => {
       const real = session.call.bind(session);
       session.call = async (name, ...rest) =>

@@ -40,7 +40,7 @@ const asAdmin = <T>(work: (session: DdbSession) => Promise<T>): Promise<T> =>
 const call = (name: string, ...args: DdbArg[]) => asAdmin((session) => session.call(name, args));
 
 vi.mock('@/lib/cluster/installations/sessions/on-leader', () => ({
-  onLeader: (_: string, work: (session: DdbSession, own: string) => Promise<unknown>) =>
+  onClusterLeader: (_: string, work: (session: DdbSession, own: string) => Promise<unknown>) =>
     asAdmin((session) => {
       const real = session.call.bind(session);
       session.call = (name, ...rest) =>

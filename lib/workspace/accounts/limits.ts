@@ -1,5 +1,5 @@
 import 'server-only';
-import { onLeader } from '@/lib/cluster/installations/sessions/on-leader';
+import { onClusterLeader } from '@/lib/cluster/installations/sessions/on-leader';
 import { AppError } from '@/lib/core/errors';
 import type { Actor } from '@/lib/platform/audit/write';
 import { type ServerAccount, serverAccounts } from '@/lib/protocols/dolphindb/accounts';
@@ -70,6 +70,6 @@ export function setLimits(change: LimitsChange, actor: Actor): Promise<Verified>
       .map((limit) => [limit, change[limit] ?? { en: 'default', zh: '默认值' }]),
   );
   return audited('account.limits', { clusterId, name, details }, actor, () =>
-    onLeader(clusterId, (session, own) => apply(session, own, change)),
+    onClusterLeader(clusterId, (session, own) => apply(session, own, change)),
   );
 }

@@ -2,7 +2,7 @@
 import 'server-only';
 import pMap from 'p-map';
 import { onNode } from '@/lib/cluster/installations/sessions/login-session';
-import { onLeader } from '@/lib/cluster/installations/sessions/on-leader';
+import { onClusterLeader } from '@/lib/cluster/installations/sessions/on-leader';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { resolveNodes } from '@/lib/cluster/records/resolve-nodes';
 import { AppError, toAppError } from '@/lib/core/errors';
@@ -99,7 +99,7 @@ export async function isOnNode(clusterId: string, object: string): Promise<boole
 
 /** Returns what permissions can name, by kind. Throws like `accountsOf`. A kind that could not be listed says why. */
 export function objectsOf(clusterId: string): Promise<Record<ObjectScope, ObjectList>> {
-  return onLeader(clusterId, async (leader) => {
+  return onClusterLeader(clusterId, async (leader) => {
     const list = async (scope: ObjectScope): Promise<[ObjectScope, ObjectList]> => {
       try {
         return [scope, { names: (await namesOf(clusterId, leader, scope)).sort() }];

@@ -7,8 +7,8 @@ import { stepsOf } from '@/lib/runs/find-steps';
 import type { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
+import { rewindPointOf } from '@/lib/safety/rewind/rewind-point';
 import { rewinds, windowBefore } from '@/lib/safety/rewind/stop-window';
-import { targetOf } from '@/lib/safety/rewind/target';
 import {
   type Copy,
   type History,
@@ -52,7 +52,7 @@ async function copiesOf({ ctx, plan, readPoint }: Scope): Promise<(Copy & { clus
   const now = (await startOf(ctx.runId)) ?? new Date();
   const copies: (Copy & { clusterId?: string })[] = [];
   const window = windowBefore(plan, rewinds);
-  const target = window && (await targetOf(ctx, plan, window));
+  const target = window && (await rewindPointOf(ctx, plan, window));
   if (target?.metadata) {
     const undoes = stepsOf(plan, recordSetupType, { skipInvalid: true })[0]?.args.undoes;
     const known = [target.takenAt, target.origin === plan ? now : await startOf(undoes)];

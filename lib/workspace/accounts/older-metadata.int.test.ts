@@ -42,7 +42,7 @@ const call = (name: string, ...args: DdbArg[]) =>
 const signsIn = async () => (await outcome(asUser(eve, PASSWORD, async () => {}))) === 'done';
 
 vi.mock('@/lib/cluster/installations/sessions/on-leader', () => ({
-  onLeader: (_: string, work: (session: DdbSession, own: string) => Promise<unknown>) =>
+  onClusterLeader: (_: string, work: (session: DdbSession, own: string) => Promise<unknown>) =>
     asUser('admin', '123456', (session) => {
       const real = session.call.bind(session);
       session.call = async (name, ...rest) => {

@@ -1,7 +1,7 @@
 // Older metadata brings back older passwords, and DolphinDB gives no way to compare those. So Deck goes by its own records.
 import 'server-only';
 import { askControllers } from '@/lib/cluster/installations/sessions/controllers';
-import { onLeader } from '@/lib/cluster/installations/sessions/on-leader';
+import { onClusterLeader } from '@/lib/cluster/installations/sessions/on-leader';
 import { controllersOf } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { AppError } from '@/lib/core/errors';
@@ -17,9 +17,9 @@ import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
 import type { RuleContext, SafetyRule } from '@/lib/runs/rules';
 import { lastSnapshot } from '@/lib/safety/rewind/present';
+import { maySignIn } from '@/lib/safety/rewind/rewind-point';
 import { accessIn } from '@/lib/safety/rewind/snapshot';
 import { rewinds, starts } from '@/lib/safety/rewind/stop-window';
-import { maySignIn } from '@/lib/safety/rewind/target';
 import { type PointReader, sourcesIn, undoneIn } from './older-copies';
 import { noteOwed, owedNames, type Returning, settle, settleEarlier } from './owed';
 import { warningOf } from './withdraw-again';
@@ -30,7 +30,8 @@ const USERS_BEFORE = 'users-before-restore';
 const hasSource = (step: PlanStep, ...kinds: string[]): boolean =>
   effectsOf(step).accounts.some(({ from }) => kinds.includes(from));
 const restoresAccounts = (step: PlanStep): boolean => rewinds(step) || hasSource(step, 'metadata', 'point');
-const usersOf = (clusterId: string): Promise<string[]> => onLeader(clusterId, (session) => userList(session));
+const usersOf = (clusterId: string): Promise<string[]> =>
+  onClusterLeader(clusterId, (session) => userList(session));
 
 async function usersNow({ clusterId, plan }: RuleContext): Promise<string[] | undefined> {
   if (sourcesIn(plan).some(({ from }) => from === 'metadata') || !(await maySignIn(plan))) return undefined;

@@ -37,7 +37,7 @@ const { session, changes, reset } = vi.hoisted(() => {
 });
 
 vi.mock('@/lib/cluster/installations/sessions/on-leader', () => ({
-  onLeader: async (_: string, work: (leader: object, own: string) => unknown) => work(session, 'deck'),
+  onClusterLeader: async (_: string, work: (leader: object, own: string) => unknown) => work(session, 'deck'),
 }));
 vi.mock('@/lib/cluster/compatibility/check', () => ({ requireFeature: async () => {} }));
 vi.mock('@/lib/cluster/records/resolve-cluster', () => ({ resolveCluster: async () => ({ name: 'demo' }) }));

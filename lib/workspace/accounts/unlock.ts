@@ -1,5 +1,5 @@
 import 'server-only';
-import { onLeader } from '@/lib/cluster/installations/sessions/on-leader';
+import { onClusterLeader } from '@/lib/cluster/installations/sessions/on-leader';
 import { AppError } from '@/lib/core/errors';
 import type { Actor } from '@/lib/platform/audit/write';
 import { USER_LOCKS } from '@/lib/protocols/dolphindb/account-capabilities';
@@ -70,6 +70,6 @@ async function unlock(session: DdbSession, { clusterId, name }: AccountRef): Pro
 export function unlockAccount(account: AccountRef, actor: Actor): Promise<void> {
   const details: Record<string, unknown> = {};
   return audited('account.unlock', { ...account, details, record: { lock: undefined } }, actor, async () => {
-    details.addresses = await onLeader(account.clusterId, (session) => unlock(session, account));
+    details.addresses = await onClusterLeader(account.clusterId, (session) => unlock(session, account));
   });
 }

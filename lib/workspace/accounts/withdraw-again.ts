@@ -1,6 +1,6 @@
 // This finishes a run that change control has admitted, so no lock on direct changes applies.
 import 'server-only';
-import { onLeader } from '@/lib/cluster/installations/sessions/on-leader';
+import { onClusterLeader } from '@/lib/cluster/installations/sessions/on-leader';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { AppError, toAppError } from '@/lib/core/errors';
 import { about, writeAudit } from '@/lib/platform/audit/write';
@@ -56,7 +56,7 @@ async function disableAgain(ctx: Context, name: string): Promise<Open[]> {
 
 async function settleAccounts(ctx: Context, accounts: Undone[]): Promise<Open[]> {
   if (accounts.length === 0) return [];
-  const found = await onLeader(ctx.clusterId, async (session, own) => ({
+  const found = await onClusterLeader(ctx.clusterId, async (session, own) => ({
     own,
     users: ['admin', ...(await userList(session))],
   })).catch(toAppError);
@@ -81,14 +81,14 @@ async function settleTokens(ctx: Context, tokens: History['tokens']): Promise<Op
     name: `${tokens.get(id)} (${id})`,
     why: `token not revoked (${code})`,
   });
-  const listed = await onLeader(ctx.clusterId, (session) => accessTokens(session, undefined, ASK)).catch(
-    toAppError,
-  );
+  const listed = await onClusterLeader(ctx.clusterId, (session) =>
+    accessTokens(session, undefined, ASK),
+  ).catch(toAppError);
   if (!Array.isArray(listed)) return [...tokens.keys()].map((id) => left(id, listed.code));
   const open: Open[] = [];
   for (const { id, user } of listed.filter(({ id, usable }) => usable && tokens.has(id))) {
     const code = await attempt(ctx, 'account.tokens', { account: user, revokedTokens: [id] }, () =>
-      onLeader(ctx.clusterId, (session) => revokeTokens(session, user, new Set(), id)),
+      onClusterLeader(ctx.clusterId, (session) => revokeTokens(session, user, new Set(), id)),
     );
     if (code) open.push(left(id, code));
     else ctx.log({ en: `revoked the token ${id} of ${user} again`, zh: `已再次撤销 ${user} 的令牌 ${id}` });

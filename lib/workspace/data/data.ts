@@ -1,7 +1,7 @@
 import 'server-only';
 import pMap from 'p-map';
 import { onNode } from '@/lib/cluster/installations/sessions/login-session';
-import { onLeader } from '@/lib/cluster/installations/sessions/on-leader';
+import { onClusterLeader } from '@/lib/cluster/installations/sessions/on-leader';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { noDataNode } from '@/lib/cluster/time-partitions/read';
@@ -136,7 +136,7 @@ export async function figuresOf(clusterId: string, tables: TableRef[]): Promise<
   });
   await noting(
     found,
-    onLeader(clusterId, async (session) => {
+    onClusterLeader(clusterId, async (session) => {
       for (const [i, table] of tables.entries()) {
         const { schema } = found[i] as (typeof found)[number];
         // Each count is a scan.
@@ -182,7 +182,7 @@ export async function partitionsOf(
 ): Promise<PartitionPage> {
   const running = new Set((await workingNodes(clusterId)).map(({ alias }) => alias));
   const options = { timeoutMs: ASK_MS };
-  return onLeader(clusterId, async (session) => {
+  return onClusterLeader(clusterId, async (session) => {
     const states = await partitionStates(session, table, options);
     const page = { offset, limit: PARTITIONS_PAGE };
     const total = sum(Object.values(states));
@@ -200,7 +200,7 @@ export async function partitionsOf(
 export async function onlyOn(clusterId: string, away: string[]): Promise<OnlyThere[]> {
   const online = (await workingNodes(clusterId)).filter(holdsData);
   const names = online.map(({ alias }) => alias);
-  const locations = await onLeader(clusterId, (session) =>
+  const locations = await onClusterLeader(clusterId, (session) =>
     singleCopyTables(session, away, names, { timeoutMs: ASK_MS }),
   );
   return locations.length === 0 ? [] : onlyThere(locations, (await dataOf(clusterId)).tables);

@@ -32,7 +32,7 @@ export interface LogClock {
 }
 
 /** One reading of a node's log. Its lines were written between `since` and `now`, whatever their timestamps say. */
-export interface Reading {
+export interface ScanWindow {
   alias: string;
   clock: LogClock | undefined;
   since: number;
@@ -43,7 +43,7 @@ export interface Reading {
 export function hitOf(
   { text, name, severity, isBuiltIn, escalates }: LogPattern,
   lines: string[],
-  { alias, clock, since, now }: Reading,
+  { alias, clock, since, now }: ScanWindow,
   before: StoredHit | undefined,
 ): StoredHit {
   const aheadMs = clock ? clock.zoneMinutes * 60_000 + clock.aheadMs : 0;

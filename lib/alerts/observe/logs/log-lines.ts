@@ -14,7 +14,7 @@ import { sharedValue } from '@/lib/platform/db/shared-value';
 import { sharingSessions } from '@/lib/protocols/dolphindb/session-pool';
 import { json } from '@/lib/runs/store';
 import { requireAccount } from '../failed-jobs';
-import { hitOf, type Reading, StoredHit } from './log-hit';
+import { hitOf, type ScanWindow, StoredHit } from './log-hit';
 import { matchingLines } from './log-match';
 import { type LogPattern, listPatterns } from './log-patterns';
 import type { Scan } from './log-scan';
@@ -150,7 +150,7 @@ async function inspect(clusterId: string, unread: LogScan['unread']): Promise<vo
   const read: State['read'] = {};
   const renamed: State['renamed'] = {};
   const began: State['began'] = {};
-  const fresh: [LogPattern, string[], Reading][] = [];
+  const fresh: [LogPattern, string[], ScanWindow][] = [];
   const { caughtUp } = known();
   for (const node of nodes) {
     const { alias } = node;
@@ -161,7 +161,7 @@ async function inspect(clusterId: string, unread: LogScan['unread']): Promise<vo
     };
     const key = `${clusterId} ${alias}`;
     const matches = new Map<LogPattern, string[]>();
-    const reading: Reading = { alias, clock: undefined, since: 0, now: Date.now() };
+    const reading: ScanWindow = { alias, clock: undefined, since: 0, now: Date.now() };
     try {
       const scan = scanFor(
         patterns.filter((each) => isFor(each, alias)),

@@ -23,7 +23,7 @@ export function askControllers(controllers: NodeArgs[]): Promise<LeaderView> {
 }
 
 /** Runs work on the leader, signed in with the cluster's console account. Follows leader changes. `found` spares a second search right after `askControllers`. */
-export async function onLeader<T>(
+export async function onLeaderInRun<T>(
   ctx: ActionContext,
   clusterId: string,
   controllers: NodeArgs[],

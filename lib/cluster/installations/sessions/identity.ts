@@ -10,7 +10,7 @@ export interface ReportedIdentity {
 }
 
 /** `unsure`: the home directory is not reported, or has a different path, which a symbolic link could explain. */
-export type Verdict = 'own' | 'other' | 'unsure';
+export type IdentityMatch = 'own' | 'other' | 'unsure';
 
 /** True when `path` is `dir` or is inside it. */
 export const isWithin = (path: string, dir: string): boolean => path === dir || path.startsWith(`${dir}/`);
@@ -19,7 +19,7 @@ export const isWithin = (path: string, dir: string): boolean => path === dir || 
 export function checkIdentity(
   node: InstalledAt & { alias: string; role?: string },
   { alias, home }: ReportedIdentity,
-): Verdict {
+): IdentityMatch {
   if (alias !== node.alias) return 'other';
   const { data } = pathsOf(node);
   // Another server's home directory can lie inside a standalone server's.

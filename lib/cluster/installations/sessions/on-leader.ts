@@ -11,7 +11,7 @@ const ASK_MS = 10_000;
  * Runs `work` on a cluster's leader, signed in with Deck's account, whose name is `own`. Throws NOT-FOUND, the
  * errors of `consoleAccount`, and the leader's errors.
  */
-export async function onLeader<T>(
+export async function onClusterLeader<T>(
   clusterId: string,
   work: (session: DdbSession, own: string) => Promise<T>,
   resolve = resolveCluster,

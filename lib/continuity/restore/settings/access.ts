@@ -1,7 +1,7 @@
 // Settings that decide whom Deck trusts, and where secrets and the audit log go.
 import { commonAddresses, EVERYWHERE } from '@/lib/inventory/hosts/address-range';
 import { carried, firstOf, neither, newer, plain, protective, secret, staysOn, titled } from './choices';
-import type { Chooser, Column, Subject, Table } from './types';
+import type { Chooser, Column, SettingGroup, Table } from './types';
 
 const allowed = { en: 'Allowed addresses', zh: '允许的地址' };
 const address = protective({ en: 'Address', zh: '地址' }, neither);
@@ -145,7 +145,7 @@ export const syslogReceiver: Table<Exclude<Column<'SyslogReceiver'>, 'address'> 
   },
 };
 
-export const signInProvider: Subject<Column<'SignInProvider'>> = {
+export const signInProvider: SettingGroup<Column<'SignInProvider'>> = {
   title: ({ id }) => {
     const name = id === 'ldap' ? 'LDAP' : 'OpenID Connect';
     return { en: `${name} sign-in`, zh: `${name} 登录` };

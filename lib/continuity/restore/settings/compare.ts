@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Choice, Pair, Protective, Subject, Values } from './types';
+import type { Choice, Pair, Protective, SettingGroup, Values } from './types';
 
 /** Stands for a secret that cannot be decrypted, and so cannot be copied. */
 export const UNREADABLE = Symbol('unreadable');
@@ -31,7 +31,7 @@ function changesBy(
 }
 
 /** Chooses the value of each protective field. Fields that the replaced version lacks stay as they are. */
-export function compare({ fields }: Subject, pair: Pair): Outcome {
+export function compare({ fields }: SettingGroup, pair: Pair): Outcome {
   const changed: Values = {};
   const differences: Difference[] = [];
   for (const [name, field] of Object.entries(fields)) {

@@ -5,9 +5,9 @@ import type { SettingPattern } from '@/lib/platform/db/write-setting';
 import { ConfigurationSettings } from '@/lib/platform/settings/configuration';
 import { StatusSettings } from '@/lib/platform/settings/status';
 import { carried, has, higher, lower, neither, plain, present, protective, staysOn, titled } from './choices';
-import type { Chooser, Subject, Values } from './types';
+import type { Chooser, SettingGroup, Values } from './types';
 
-export interface KeyedSetting<Name extends string = string> extends Subject<Name> {
+export interface KeyedSetting<Name extends string = string> extends SettingGroup<Name> {
   /** The table whose id is in the key. */
   owner?: 'Cluster' | 'Host';
   /** Returns its fields, also if nothing is stored. They are written back as one object if a later value wins. */

@@ -6,13 +6,13 @@ import type { Locale, Text } from '@/lib/core/text';
 import type { SettingChange } from '@/lib/platform/settings/restore-hold';
 import type { Merge } from '../merge';
 import type { Difference } from './compare';
-import type { Protective, Subject, Values } from './types';
+import type { Protective, SettingGroup, Values } from './types';
 
 export type Place = Pick<SettingChange, 'title' | 'path' | 'cluster' | 'provider'>;
 
 export function placeOf(
   { restored }: Merge,
-  subject: Omit<Subject, 'fields'>,
+  subject: Omit<SettingGroup, 'fields'>,
   values: Values,
   clusterId?: unknown,
 ): Place {

@@ -4,7 +4,7 @@ import { columnContexts } from '@/lib/platform/secrets/reencrypt';
 import { type Merge, reencrypted } from '../merge';
 import { parsed, type Row, type TableName } from '../tables';
 import { UNREADABLE } from './compare';
-import type { Field, Protective, Subject, Values } from './types';
+import type { Field, Protective, SettingGroup, Values } from './types';
 
 const formOf = (field: Field | undefined): Protective['form'] =>
   typeof field === 'object' ? field.form : undefined;
@@ -33,7 +33,7 @@ export function decode(
   { keys }: Merge,
   side: 'restored' | 'replaced',
   table: TableName,
-  { fields }: Subject,
+  { fields }: SettingGroup,
   row: Row,
 ): Values {
   const values: Values = {};
@@ -48,7 +48,13 @@ export function decode(
 }
 
 /** Returns the columns for the restored database. Secrets come from `later`, the replaced row. */
-export function encode(merge: Merge, table: TableName, { fields }: Subject, values: Values, later: Row): Row {
+export function encode(
+  merge: Merge,
+  table: TableName,
+  { fields }: SettingGroup,
+  values: Values,
+  later: Row,
+): Row {
   const row: Row = {};
   for (const [name, value] of Object.entries(values)) {
     const form = value === null ? undefined : formOf(fields[name]);

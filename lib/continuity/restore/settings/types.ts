@@ -37,14 +37,14 @@ export interface Protective {
 /** `plain` protects nothing, and comes from the backup. `carried` is protective, and has its own code in ../carry-*.ts. */
 export type Field = 'plain' | 'carried' | Protective;
 
-export interface Subject<Name extends string = string> {
+export interface SettingGroup<Name extends string = string> {
   title: (values: Values) => Text;
   /** The page on which to change it, below the cluster's page unless it starts with a slash. */
   path: string;
   fields: Record<Name, Field>;
 }
 
-export interface Table<Name extends string = string> extends Subject<Name> {
+export interface Table<Name extends string = string> extends SettingGroup<Name> {
   /** The default is `id`. */
   key?: Name[];
   /** What applies in a database that has no such row. */

@@ -23,14 +23,14 @@ export interface Way {
 }
 export type Found = Pick<OpenItem, 'kind' | 'message'> & { commands: Way[] };
 
-export interface Subject {
+export interface ClusterWithState {
   id: string;
   name: string;
   state: ClusterState;
 }
 
 /** Lists one kind of unfinished work. Every command asks, so it contacts no host. */
-export type Source = (cluster: Subject) => Promise<Found[]>;
+export type Source = (cluster: ClusterWithState) => Promise<Found[]>;
 
 export const stepWay = (label: Text, cluster: string, step: StepAction): Way[] => {
   const command = commandOf(step, cluster);
@@ -38,7 +38,7 @@ export const stepWay = (label: Text, cluster: string, step: StepAction): Way[] =
 };
 
 /** Returns the command for an operation, or nothing while Deck would refuse it. */
-export function runWay(label: Text, { name, state }: Subject, request: OperationRequest): Way[] {
+export function runWay(label: Text, { name, state }: ClusterWithState, request: OperationRequest): Way[] {
   if (refusalsOf(state, request).length > 0) return [];
   const { operation, input } = request;
   const warned =
@@ -51,7 +51,7 @@ export function runWay(label: Text, { name, state }: Subject, request: Operation
 
 /** Returns an item as the API shows it. A freeze takes the place of the commands that it forbids. */
 export async function published(
-  { id, name }: Subject,
+  { id, name }: ClusterWithState,
   { kind, message, commands }: Found,
 ): Promise<OpenItem> {
   const allowed: OpenItem['commands'] = [];

@@ -10,7 +10,7 @@ import { policyOf } from '@/lib/runs/policy';
 import { getRunView } from '@/lib/runs/queries';
 import { supersededBy } from '@/lib/runs/superseded';
 import { activeStatuses } from '@/lib/runs/transitions';
-import { type Found, runWay, type Source, type Subject, stepWay } from './item';
+import { type ClusterWithState, type Found, runWay, type Source, stepWay } from './item';
 
 const RECENT_RUNS = 500;
 
@@ -26,7 +26,7 @@ const stopped: Record<string, Text> = {
   paused: { en: 'is paused', zh: '已暂停' },
 };
 
-async function stoppedItem(cluster: Subject, runId: string, message: Text): Promise<Found> {
+async function stoppedItem(cluster: ClusterWithState, runId: string, message: Text): Promise<Found> {
   const { canResume, obstacle, operations } = await waysAfterRun(cluster.state, runId);
   const starts = operations.filter(({ operation }) => operation === 'start');
   return {

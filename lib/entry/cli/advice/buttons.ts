@@ -1,8 +1,8 @@
-import type { Target } from '@/lib/core/remedies/target';
+import type { RemedyTarget } from '@/lib/core/remedies/target';
 import type { Locale } from '@/lib/core/text';
 
 /** The buttons that a command replaces, with their labels in English and in Chinese as patterns. */
-const BUTTONS: [Target, en: string, zh: string][] = [
+const BUTTONS: [RemedyTarget, en: string, zh: string][] = [
   ['POST /runs/{runId}/cancel', 'Cancel run', '取消任务'],
   ['POST /runs/{runId}/resume', 'Resume', '继续'],
   ['operation container-repair', 'Move data to the host', '将数据迁移到主机'],
@@ -58,14 +58,14 @@ function instruction(command: string, replaced: string, locale: Locale): string 
   return /^[A-Z]/.test(replaced) ? words.charAt(0).toUpperCase() + words.slice(1) : words;
 }
 
-const subjectOf = (target: Target): string => target.split(' ', 2).join(' ');
+const subjectOf = (target: RemedyTarget): string => target.split(' ', 2).join(' ');
 
 /** Puts commands in place of the buttons that are among a remedy's targets. */
 export function withoutButtons(
   sentence: string,
   locale: Locale,
-  targets: Target[],
-  commandOf: (target: Target) => string | undefined,
+  targets: RemedyTarget[],
+  commandOf: (target: RemedyTarget) => string | undefined,
 ): string {
   return BUTTONS.reduce((text, [button, en, zh]) => {
     const target = targets.find((each) => subjectOf(each) === subjectOf(button));

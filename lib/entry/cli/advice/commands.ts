@@ -1,12 +1,12 @@
 // The command that does what a remedy's target does in the API.
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { quote } from '@/lib/core/commands/quote';
-import { partsOf, type Target } from '@/lib/core/remedies/target';
+import { partsOf, type RemedyTarget } from '@/lib/core/remedies/target';
 import operationHelp from '../help/operations.generated.json';
 import { shortest } from './shortest';
 
 /** What the current command is about, as far as that is known. */
-export interface Subject {
+export interface CommandScope {
   cluster?: string | undefined;
   run?: string | undefined;
   /** The fields that --set takes. */
@@ -63,11 +63,11 @@ const FIELD_FLAGS: Record<string, string> = {
 /** Fields for which remedies always mean one value. */
 const VALUES: Record<string, string> = { rehearse: 'true' };
 
-const filled = (template: string, { cluster = 'CLUSTER', run = 'RUN' }: Subject): string =>
+const filled = (template: string, { cluster = 'CLUSTER', run = 'RUN' }: CommandScope): string =>
   shortest(`deck ${template.replace(/CLUSTER|RUN/g, (name) => quote(name === 'RUN' ? run : cluster))}`);
 
 /** Returns the command that starts an operation. If that takes input which only the user has, it shows an example. */
-export function operationCommand(operation: string, subject: Subject, fields: string[] = []): string {
+export function operationCommand(operation: string, subject: CommandScope, fields: string[] = []): string {
   const settings = fields.filter((field) => field.includes('='));
   if (operation === 'upgrade' && settings.includes('method=own'))
     return filled('upgrade CLUSTER PACKAGE --method own', subject);
@@ -82,13 +82,13 @@ export function operationCommand(operation: string, subject: Subject, fields: st
 }
 
 /** Advice names no flag that the current command would reject. */
-function flagFor(field: string, { flags }: Subject): string | undefined {
+function flagFor(field: string, { flags }: CommandScope): string | undefined {
   const flag = FIELD_FLAGS[field];
   return flags && !flags.some((name) => flag?.startsWith(`--${name} `)) ? undefined : flag;
 }
 
 /** Returns the command or the option for a target, or undefined if the command line has none. */
-export function commandFor(target: Target, subject: Subject): string | undefined {
+export function commandFor(target: RemedyTarget, subject: CommandScope): string | undefined {
   const { kind, name, fields } = partsOf(target);
   if (kind === 'operation') return operationCommand(name, subject, fields);
   if (kind === 'field')

@@ -9,7 +9,7 @@ import { show } from '@/lib/core/show';
 import type { Page } from '@/lib/entry/api/paging';
 import type { Cluster } from '@/lib/entry/api/routes/clusters';
 import type { Problem } from '@/lib/entry/api/schemas';
-import type { Subject } from '../advice/commands';
+import type { CommandScope } from '../advice/commands';
 import { tokenAdvice } from '../advice/token';
 import type { Connection } from './connection';
 import { EXIT, Failure, failure } from './failure';
@@ -73,7 +73,7 @@ export class Api {
     private readonly connection: Connection,
     private readonly reviver?: Reviver,
     /** Learns which cluster and run the requests are about. */
-    private readonly subject: Subject = {},
+    private readonly subject: CommandScope = {},
     /** Called once, if Deck says that the token expires soon. `at` is in ms since 1970. */
     private onNearExpiry?: (at: number) => void,
   ) {}

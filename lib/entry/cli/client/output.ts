@@ -3,7 +3,7 @@ import { visible } from '@/lib/core/show';
 import type { Locale, Text } from '@/lib/core/text';
 import type { Problem } from '@/lib/entry/api/schemas';
 import { advise } from '../advice/advise';
-import type { Subject } from '../advice/commands';
+import type { CommandScope } from '../advice/commands';
 import { printable, printableJson } from '../printable';
 
 /** Output often ends up in a CI log, so secrets are masked for every role. Text from servers cannot control the terminal. */
@@ -28,7 +28,7 @@ export class Output {
   constructor(
     readonly json: boolean,
     readonly locale: Locale,
-    readonly subject: Subject = {},
+    readonly subject: CommandScope = {},
   ) {}
 
   /** Picks the language, and gives advice as commands. Texts may end up in JSON, so --json leaves them as they are. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { checks } from '@/lib/alerts/checks/list';
-import { isAsReviewed, type Target, targetOf } from '@/lib/operations/replicas/repair-target';
+import { type ChunkToRepair, isAsReviewed, targetOf } from '@/lib/operations/replicas/repair-target';
 import { diagnose, repairsOf, type Snapshot, STUCK_MS } from './diagnose';
 import { confirm, isOutdated } from './summary';
 import type { Problem } from './types';
@@ -123,7 +123,7 @@ test.each<[string, Snapshot, Snapshot?]>([
 test('a recopy keeps a replica in its final state, and stops if that replica enters a recovery', () => {
   const seen = (state: number) =>
     diagnose(snapshot({ a: { listed: 4 }, b: { state: 3 }, c: { state } }))[0] as Problem;
-  const target = targetOf(seen(0), { repair: 'recopy', placements: [], full: [] }) as Target;
+  const target = targetOf(seen(0), { repair: 'recopy', placements: [], full: [] }) as ChunkToRepair;
   expect(target).toMatchObject({ keep: 'c', nodes: ['a'] });
   expect([0, 3, 4].map((state) => isAsReviewed(target, seen(state), 'recopy'))).toEqual([true, false, false]);
 });

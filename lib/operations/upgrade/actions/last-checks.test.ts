@@ -50,7 +50,7 @@ function clusterWith(fault: Partial<typeof SOUND>) {
   });
   vi.spyOn(controllers.ControllerGuard.prototype, 'check').mockResolvedValue();
   vi.spyOn(controllers.ControllerGuard.prototype, 'complete').mockReturnValue(true);
-  vi.spyOn(controllers, 'onLeader').mockResolvedValue({ expiration: '2099-01-01' });
+  vi.spyOn(controllers, 'onLeaderInRun').mockResolvedValue({ expiration: '2099-01-01' });
   vi.spyOn(openNode, 'openNode').mockImplementation(async ({ alias }) => ({ alias, close() {} }));
   vi.spyOn(nodes, 'version').mockImplementation(async ({ alias }) => ({
     number: alias === 'c1' ? NEW : runs,

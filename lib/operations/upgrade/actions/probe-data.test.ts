@@ -35,7 +35,7 @@ vi.mock('@/lib/cluster/installations/sessions/open-node', () => ({
 }));
 vi.mock('@/lib/cluster/records/sources', () => ({ sources: () => ({ consoleAccount: async () => ({}) }) }));
 vi.mock('@/lib/cluster/installations/sessions/controllers', () => ({
-  onLeader: async () => ({ databases: [] }),
+  onLeaderInRun: async () => ({ databases: [] }),
 }));
 vi.mock('../record', () => ({
   readableBefore: async () => seen.before,

@@ -1,5 +1,5 @@
 import { readDataState } from '@/lib/cluster/backup-files/data-state';
-import { onLeader } from '@/lib/cluster/installations/sessions/controllers';
+import { onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import { onNode, readableNow, TABLES } from '@/lib/cluster/installations/sessions/old-tables';
 import { shell } from '@/lib/core/commands/quote';
 import { toAppError } from '@/lib/core/errors';
@@ -43,7 +43,7 @@ async function note(ctx: ActionContext, args: NoteDataArgs): Promise<void> {
   // Imported lazily, because the actions themselves do not open the database.
   const { noteDataState } = await import('../record');
   try {
-    const state = await onLeader(ctx, clusterId, controllers, (session) => readDataState(session));
+    const state = await onLeaderInRun(ctx, clusterId, controllers, (session) => readDataState(session));
     const readable = await readableTables(ctx, args);
     ctx.signal.throwIfAborted();
     await noteDataState(upgradeId, when, { ...state, ...(readable && { readable }) });

@@ -12,9 +12,9 @@ import { shell } from '@/lib/core/commands/quote';
 import { outermost } from '@/lib/core/config/data-directories';
 import { isMountable } from '@/lib/core/topology/mountable';
 import { effectsOf } from '@/lib/runs/registry';
+import type { AffectedNode } from '../affected-nodes';
 import type { Match } from '../recognise';
 import type { Sources } from '../sources';
-import type { Subject } from '../subjects';
 import { type ContainerState, containerOf, dataInside, type Written, writtenAfter } from './state';
 
 export interface NextContainer extends ContainerState {
@@ -42,7 +42,7 @@ export interface NextContainer extends ContainerState {
 /** A container runs while any of its nodes does. Pure. */
 export function becomesIdle(
   { members, running }: ContainerState,
-  { purpose, before = [] }: Subject,
+  { purpose, before = [] }: AffectedNode,
 ): boolean {
   let up = running;
   for (const { stops, starts } of before.map(effectsOf)) {
@@ -83,7 +83,10 @@ async function onHost(
 }
 
 /** Returns undefined for a node outside containers. Changes nothing. */
-export async function nextContainer(sources: Sources, subject: Subject): Promise<NextContainer | undefined> {
+export async function nextContainer(
+  sources: Sources,
+  subject: AffectedNode,
+): Promise<NextContainer | undefined> {
   const state = await containerOf(sources, subject.node);
   if (!state) return undefined;
   const { node, next, present, members, project, service } = state;

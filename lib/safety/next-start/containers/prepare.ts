@@ -12,16 +12,16 @@ import { shell } from '@/lib/core/commands/quote';
 import { isLaunched } from '@/lib/core/topology/roles';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { requireAccepted } from '@/lib/runs/rules';
+import type { AffectedNode } from '../affected-nodes';
+import { putsOn } from '../affected-nodes';
 import { skipHost } from '../learn';
 import { NODES_AT_ONCE } from '../review';
 import type { Scene } from '../scene';
-import type { Subject } from '../subjects';
-import { putsOn } from '../subjects';
 import { lostSources, placeFindings } from './mount-findings';
 import { type NextContainer, nextContainer } from './next-container';
 import { foreignFinding, ownerFindings } from './review';
 
-async function containersOf({ sources }: Scene, subjects: Subject[]): Promise<NextContainer[]> {
+async function containersOf({ sources }: Scene, subjects: AffectedNode[]): Promise<NextContainer[]> {
   const owners = subjects.filter(({ node }) => node.project && isLaunched(node));
   const found = await pMap(owners, (each) => nextContainer(sources, each).catch(skipHost), {
     concurrency: NODES_AT_ONCE,
@@ -30,7 +30,7 @@ async function containersOf({ sources }: Scene, subjects: Subject[]): Promise<Ne
 }
 
 /** Pulls the missing images of new containers, so that their IDs can be checked. Returns whether there were any. */
-export async function fetchImages(scene: Scene, subjects: Subject[]): Promise<boolean> {
+export async function fetchImages(scene: Scene, subjects: AffectedNode[]): Promise<boolean> {
   const starting = subjects.filter(({ purpose }) => purpose === 'start' || purpose === 'restart');
   const due = (await containersOf(scene, starting)).filter(
     ({ kept, next, isUpgraded }) => !kept && !isUpgraded && next && !next.imageId,
@@ -43,7 +43,7 @@ export async function fetchImages(scene: Scene, subjects: Subject[]): Promise<bo
 }
 
 /** Adds the mounts for a configuration that is about to be saved, so that `docker compose up` has them too. */
-export async function mountAhead(scene: Scene, subjects: Subject[]): Promise<void> {
+export async function mountAhead(scene: Scene, subjects: AffectedNode[]): Promise<void> {
   for (const container of await containersOf(scene, subjects)) {
     const { node, added, next, isEmptied } = container;
     const lacking = added.filter((path) => !next?.mounts.some(({ target }) => target === path));

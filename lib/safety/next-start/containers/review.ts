@@ -12,9 +12,9 @@ import { finding } from '@/lib/core/make-finding';
 import { isLaunched } from '@/lib/core/topology/roles';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
+import { type AffectedNode, putsOn, rewinds } from '../affected-nodes';
 import { backupTakenBy } from '../backup-config';
 import type { Scene } from '../scene';
-import { putsOn, rewinds, type Subject } from '../subjects';
 import { unchecked } from '../unchecked-findings';
 import {
   configFindings,
@@ -61,7 +61,7 @@ async function regainsProject(
   return succeeds(await hostOf(sources.ctx, node.hostId), isLost);
 }
 
-export async function containerFindings(scene: Scene, subject: Subject): Promise<Finding[]> {
+export async function containerFindings(scene: Scene, subject: AffectedNode): Promise<Finding[]> {
   const { sources, plan } = scene;
   const { node, purpose } = subject;
   // A host that is down must not hold up a save that writes nothing to it.

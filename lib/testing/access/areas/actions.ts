@@ -1,7 +1,7 @@
-import type { Area, Target } from '../rules';
+import type { Area, ClusterFixture } from '../rules';
 
-const operation = ({ clusterId }: Target) => ({ kind: 'start', input: { clusterId } });
-const login = ({ clusterId }: Target) => ({ kind: 'dolphindb', targetId: clusterId });
+const operation = ({ clusterId }: ClusterFixture) => ({ kind: 'start', input: { clusterId } });
+const login = ({ clusterId }: ClusterFixture) => ({ kind: 'dolphindb', targetId: clusterId });
 
 export default {
   rules: {

@@ -1,7 +1,7 @@
 // @needs hosts=0
 import { beforeAll, expect, test, vi } from 'vitest';
 import { db } from '@/lib/platform/db/client';
-import type { Target } from '@/lib/testing/access/rules';
+import type { ClusterFixture } from '@/lib/testing/access/rules';
 import { storeTarget } from '@/lib/testing/access/scene';
 import { failed, withClient } from '@/lib/testing/client-context';
 import { withDatabase } from '@/lib/testing/runs/with-database';
@@ -11,7 +11,7 @@ import { status } from '../status';
 
 withDatabase();
 const client = withClient();
-let prod: Target;
+let prod: ClusterFixture;
 
 beforeAll(async () => {
   prod = await storeTarget('prod', 1);

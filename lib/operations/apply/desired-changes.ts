@@ -26,7 +26,7 @@ export interface Present {
 }
 
 /** How the file differs from the cluster. */
-export interface Target {
+export interface DesiredChanges {
   spec: ClusterSpec;
   nodes: NodeChange;
   edits: Edit[];
@@ -68,7 +68,11 @@ function nodeChangeOf(wanted: ClusterSpec, actual: ClusterSpec): NodeChange {
 export const editsFor = ({ fit, options }: ChangesInput, wanted: ClusterSpec, from: ClusterSpec): Edit[] =>
   editsOf(wanted, from, fit).filter(({ difference }) => !isSetByOption(options, difference));
 
-export function targetOf(input: ChangesInput, present: Present, licence?: LicenceFacts): Target {
+export function desiredChangesOf(
+  input: ChangesInput,
+  present: Present,
+  licence?: LicenceFacts,
+): DesiredChanges {
   const version = input.package?.version ?? present.context.version ?? '';
   const spec = withSettings(aligned(input.spec, present.spec, input.numbered), version, {
     autoRestart: input.options?.autoRestart && !present.options.autoRestart,
@@ -87,7 +91,7 @@ export function targetOf(input: ChangesInput, present: Present, licence?: Licenc
 }
 
 /** Returns the errors that the cluster would gain from these parts of the target. */
-export function errorsWith({ spec, documents, context }: Present, part: Partial<Target>): Finding[] {
+export function errorsWith({ spec, documents, context }: Present, part: Partial<DesiredChanges>): Finding[] {
   const { edits = [], nodes = { hosts: [], add: [], remove: [] }, licence = context.licence } = part;
   const after = changedDocuments(
     documents.map((each) => edited(each, edits)),
@@ -101,7 +105,7 @@ export function errorsWith({ spec, documents, context }: Present, part: Partial<
 /** Settings go first, so that new nodes start with them, unless they need the new nodes or the new version. */
 export function phasesOf(
   present: Present,
-  target: Target,
+  target: DesiredChanges,
 ): Record<'first' | 'afterNodes' | 'afterUpgrade', Edit[]> {
   const { edits, nodes, version, licence } = target;
   const afterUpgrade = edits.filter(

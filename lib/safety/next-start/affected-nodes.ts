@@ -15,7 +15,7 @@ import { effectsOf } from '@/lib/runs/registry';
  */
 export type Purpose = 'restart' | 'start' | 'follow' | 'move' | 'stop' | 'save' | 'watch';
 
-export interface Subject {
+export interface AffectedNode {
   node: NodeArgs;
   purpose: Purpose;
   /** The steps that change files before the node starts. */
@@ -39,7 +39,7 @@ export const isRefilled = ({ path, only }: DataDirectory, puts: Put[]): boolean 
   puts.some((put) => isWithin(only ? `${path}/${only.at(-1)}` : path, put.path));
 
 /** Until then, only the node's data can be checked. */
-export const awaitsReinstall = ({ node, before = [] }: Subject): boolean =>
+export const awaitsReinstall = ({ node, before = [] }: AffectedNode): boolean =>
   before.some((step) => step.hostId === node.hostId && effectsOf(step).reinstalls.includes(node.dir));
 
 export const rewinds = (plan: Plan): boolean => planSteps(plan).some((step) => effectsOf(step).rewinds);
@@ -55,17 +55,17 @@ function changesFiles(step: PlanStep): boolean {
 }
 
 /** Returns those of the nodes that the pending steps concern. A node that leaves the cluster is left out. */
-export function subjectsOf(nodes: NodeArgs[], plan: Plan, pending: PlanStep[]): Subject[] {
+export function affectedNodesOf(nodes: NodeArgs[], plan: Plan, pending: PlanStep[]): AffectedNode[] {
   const stops = pending.map((step) => nodesThat(step, 'stops'));
   const starts = pending.map((step) => nodesThat(step, 'starts'));
   const all = planSteps(plan).map(effectsOf);
   const onlyStops = !all.some((each) => each.starts.length > 0 || each.commits);
   const stopped = new Set(all.flatMap((each) => each.stops));
   const saves = pending.some(savesConfig);
-  return nodes.flatMap((node): Subject[] => {
+  return nodes.flatMap((node): AffectedNode[] => {
     const first = (steps: NodeArgs[][], is: (other: NodeArgs) => boolean): number =>
       steps.findIndex((each) => each.some(is));
-    const subject = (purpose: Purpose, at?: number): Subject[] => [
+    const subject = (purpose: Purpose, at?: number): AffectedNode[] => [
       { node, purpose, changes: pending.slice(0, at).filter(changesFiles), before: pending.slice(0, at) },
     ];
     const stop = first(stops, (other) => isSameNode(other, node));

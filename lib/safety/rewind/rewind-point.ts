@@ -30,7 +30,7 @@ export interface Copy extends InstalledAt {
 }
 
 /** The earlier state that a plan returns to. */
-export interface Target {
+export interface RewindPoint {
   plan: Plan;
   window: StopWindow;
   /** The backup that was taken at that time. */
@@ -69,7 +69,11 @@ export async function maySignIn(plan: Plan): Promise<boolean> {
   return (await db().runStep.count({ where })) === 0;
 }
 
-export async function targetOf(ctx: ActionContext, plan: Plan, window: StopWindow): Promise<Target> {
+export async function rewindPointOf(
+  ctx: ActionContext,
+  plan: Plan,
+  window: StopWindow,
+): Promise<RewindPoint> {
   const restoring = stepsOf(plan, restoreBackupType, lenient);
   const restores = restoring.length > 0;
   const undoes = stepsOf(plan, recordSetupType, lenient)[0]?.args.undoes;

@@ -43,7 +43,7 @@ import type { StoredReview } from './schemas';
 export type Intent = { kind: Kind; input: unknown } | { kind: 'resume'; input: { runId: string } };
 
 /** An intent as it would be carried out now. */
-export interface Subject {
+export interface ExaminedIntent {
   clusterId: string;
   /** The steps that would run. */
   plan: Plan;
@@ -81,7 +81,7 @@ const OUTDATED = [
   'UPGRADE-CHANGED',
 ];
 
-async function operationSubject(kind: Kind, given: unknown, actor: Actor): Promise<Subject> {
+async function operationSubject(kind: Kind, given: unknown, actor: Actor): Promise<ExaminedIntent> {
   const operation = all[kind];
   const input = operation.input.parse(given);
   await requireReach(actor.access ?? fullAccess, input, operation);
@@ -106,7 +106,7 @@ async function operationSubject(kind: Kind, given: unknown, actor: Actor): Promi
   };
 }
 
-async function resumeSubject(runId: string, user: Actor): Promise<Subject> {
+async function resumeSubject(runId: string, user: Actor): Promise<ExaminedIntent> {
   const { clusterId, status, attempt, plan, whole, pending } = await remainingWork(runId);
   requireRoleFor(whole, user);
   const { name } = await db().cluster.findUniqueOrThrow({
@@ -160,14 +160,14 @@ async function resumeSubject(runId: string, user: Actor): Promise<Subject> {
 }
 
 /** As `examineIntent`, for an approver, who answers only for the request's own cluster. */
-export function examineForCluster(intent: Intent, actor: Actor): Promise<Subject> {
+export function examineForCluster(intent: Intent, actor: Actor): Promise<ExaminedIntent> {
   return intent.kind === 'resume'
     ? survey(() => resumeSubject(intent.input.runId, actor))
     : operationSubject(intent.kind, intent.input, actor);
 }
 
 /** Checks and plans an intent within the actor's permissions. Changes nothing. */
-export async function examineIntent(intent: Intent, actor: Actor): Promise<Subject> {
+export async function examineIntent(intent: Intent, actor: Actor): Promise<ExaminedIntent> {
   const subject = await examineForCluster(intent, actor);
   await requireMaintenanceRole(actor.access ?? fullAccess, subject.clusterId, subject.plan);
   return subject;
@@ -184,7 +184,11 @@ export function parametersOf(input: unknown): StoredReview['parameters'] {
 }
 
 /** Returns what the approver needs to see. */
-export function storedReview({ input }: Intent, { review, plan }: Subject, estimateMs: number): StoredReview {
+export function storedReview(
+  { input }: Intent,
+  { review, plan }: ExaminedIntent,
+  estimateMs: number,
+): StoredReview {
   // Operations that show file differences or consequences all use these two names.
   const { diffs = [], meaning } = (review.shown ?? {}) as Partial<StoredReview>;
   // The remedy of such a finding asks for a confirmation, which the requester has given.

@@ -12,7 +12,7 @@ import type { PlanStep } from '@/lib/runs/plan';
 import { effectsOf } from '@/lib/runs/registry';
 
 /** The layout and the config files that a plan leaves. */
-export interface Target {
+export interface PlannedConfig {
   spec: ClusterSpec;
   documents: ConfigDocument[];
 }
@@ -36,7 +36,11 @@ export function writtenTexts(
 }
 
 /** Applies steps to a cluster's config files. Returns the same `documents` if they stay. Pure. */
-export function targetOf(cluster: ResolvedCluster, documents: ConfigDocument[], steps: PlanStep[]): Target {
+export function plannedConfigOf(
+  cluster: ResolvedCluster,
+  documents: ConfigDocument[],
+  steps: PlanStep[],
+): PlannedConfig {
   const { spec } = cluster;
   const record = steps.findLast((step) => isStepOf(step, recordSetupType));
   if (record) {

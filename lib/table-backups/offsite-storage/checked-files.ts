@@ -16,7 +16,7 @@ export const objectsOf = (policyId: string, files: PointFile[]): Transfer[] =>
   }));
 
 /** What one piece of work has seen of a policy's files in a target, by hash. A later observation replaces an earlier one. */
-export class Reading {
+export class CheckedFiles {
   readonly good = new Set<string>();
   /** With the reason. */
   readonly bad = new Map<string, string>();
