@@ -43,6 +43,10 @@ export interface Finding {
   takesMs?: number;
   /** The message says, with `WILL_NOT_START`, that a value keeps the node from starting. */
   stopsStart?: true;
+  /** The parameters that it is about, besides the one on its line. */
+  parameters?: string[];
+  /** For a message that cites other lines: its remaining values, which stay the same when those lines move. */
+  matchKey?: string;
   /** The entry of docs/assumptions.md that it rests on. Only an administrator can confirm it. */
   assumption?: string;
   /** It only says that this check cannot tell, so a waiver of the check answers it. */

@@ -22,6 +22,8 @@ export const NOTE = {
   otherIssuer: 'other issuer',
   noKeys: 'no keys',
   noGroupsClaim: 'no groups claim',
+  /** Precedes the groups claim, as JSON. */
+  sentGroups: 'groups',
   similarGroup: 'similar group',
   /** An SSH host accepted one method and demanded another. */
   secondMethod: 'partial success',

@@ -87,7 +87,7 @@ export interface NodeState {
   /** Its service or the controller starts it again without Deck. */
   restartsItself?: boolean;
   /** Why it would not start, or did not at the last attempt. With `mayNeedRebuild`, files are gone that only a person or a rebuild can put back. */
-  startProblem?: { message: Text; remedy?: Text; mayNeedRebuild?: true };
+  startProblem?: { message: Text; remedy?: Text; code?: string; mayNeedRebuild?: true };
   /** It cannot write to its volumes, redo logs or metadata. */
   cannotStore?: boolean;
   /** It could not when Deck last looked, and Deck cannot look now. */

@@ -12,7 +12,6 @@ test('the remedy of a failed start puts the rollback first, unless it can be fol
   expect([...new Set(unchanged.map(({ code }) => code))].sort()).toEqual([
     'START-KEYS-MISSING',
     'START-LIBRARY-MISSING',
-    'START-LICENCE-EXPIRED',
     'START-LICENCE-FINGERPRINT',
     'START-LICENCE-INVALID',
     'START-NOT-EXECUTABLE',
@@ -29,3 +28,9 @@ test.each(['upgrade', 'rollback'] as const)(
     expect(remedyDuring(direction, remedyDuring(direction, remedy)).en).toBe(en);
   },
 );
+
+test('the code decides whether a remedy needs the order, whatever its words', () => {
+  const remedy: Text = { en: 'Do it.', zh: '' };
+  expect(remedyDuring('upgrade', remedy, 'START-PORT-TAKEN').en).toContain('roll back first');
+  expect(remedyDuring('upgrade', { ...remedy, en: 'Restart sshd.' }, 'SSH-LOST').en).toBe('Restart sshd.');
+});

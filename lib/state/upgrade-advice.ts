@@ -1,4 +1,5 @@
 // An unfinished upgrade blocks most operations, so the usual remedy of an error may be one that Deck refuses.
+import { isUnexpected } from '@/lib/core/errors';
 import { type Page, partsOf, type RemedyTarget } from '@/lib/core/remedies/target';
 import { joinTexts, type Text } from '@/lib/core/text';
 import { rowOf } from './operation-table';
@@ -52,10 +53,26 @@ function isBlocked(target: RemedyTarget, direction: Direction): boolean {
   return kind === 'operation' && name !== 'licence' && !rowOf(name).during.includes(direction);
 }
 
-/** Most remedies have no targets. A false match only adds a sentence that is true of every unfinished upgrade. */
-const MAY_BE_BLOCKED =
-  /\b((re)?start(up)?|config\w*|cfg|settings?|parameters?|plugins?|modules?|port|nodes|volumes?|repair|rebuild|restore|rebalance)\b/i;
-const PARAMETER = /\b[a-z]+[A-Z][A-Za-z]+\b/;
+/**
+ * Codes whose remedies start no node and change nothing that an upgrade blocks. Leaving one out only adds a sentence
+ * that is true of every unfinished upgrade.
+ */
+const NEVER_BLOCKED = new Set(
+  `BACKUP-BUSY BACKUP-COPY BACKUP-DAMAGED BACKUP-GONE BACKUP-NO-SPACE BACKUP-ODD-FILE
+  DATABASE-BUSY DATABASE-UNREACHABLE DECK-DISK-FULL
+  DDB-AUTH DDB-CANCELLED DDB-CERTIFICATE DDB-CLOSED DDB-ERROR DDB-NO-PRIVILEGE DDB-NOT-READY
+  ROLLBACK-PROGRAMS RUN-CANCELLED RUN-HELD-BY-FREEZE RUN-INTERRUPTED RUN-SHUTDOWN RUN-STEP-DEADLINE
+  SSH-AUTH SSH-CANCELLED SSH-FILE SSH-HASH SSH-HOST-KEY-CHANGED SSH-HOST-KEY-UNKNOWN SSH-LOST SSH-NO-SESSION
+  SSH-NO-SPACE SSH-NO-SUDO SSH-SUDO-PASSWORD
+  START-DATA-NODE-FAILED START-KEYS-GONE START-KEYS-MISSING START-LIBRARY-GONE START-LIBRARY-MISSING START-LICENCE
+  START-LICENCE-FINGERPRINT START-LICENCE-INVALID START-LICENCE-VERSION START-NO-PROCESS START-NO-SPACE
+  START-NODES-FILE START-NOT-EXECUTABLE START-OTHER-BINARY START-STOPPED START-WRONG-ARCHITECTURE
+  STOP-RESTARTED STOP-UNIDENTIFIED
+  UPGRADE-BAD-PACKAGE UPGRADE-CHANGED UPGRADE-IMAGE UPGRADE-LINK-CLOSED UPGRADE-NOT-STAGED UPGRADE-PROBE
+  UPGRADE-PROGRAMS UPGRADE-SCRIPT-BUSY UPGRADE-SCRIPT-DOWNLOAD UPGRADE-SCRIPT-FAILED UPGRADE-SCRIPT-NOT-THERE
+  UPGRADE-SCRIPT-PACKAGE UPGRADE-SCRIPT-PROMPT UPGRADE-SCRIPT-UNKNOWN UPGRADE-SCRIPT-UNPROVEN UPGRADE-VARIANT
+  UPGRADE-WRITE`.split(/\s+/),
+);
 
 const rollBack: Text = {
   en: 'Roll back on the Maintenance → Upgrade page.',
@@ -86,14 +103,23 @@ const ORDER: Record<Direction, Text> = {
   },
 };
 
-/** Returns a remedy that can be followed while an upgrade or its rollback is unfinished. */
-export function remedyDuring(direction: Direction, remedy: Text, code = ''): Text {
-  if (direction === 'upgrade' && needsRollback(code))
-    return joinTexts(rollBack, NEEDS_CHANGE.has(code) ? changeLater : lookLater);
-  const { en, targets = [] } = remedy;
-  if (en.startsWith(ORDER[direction].en) || en.startsWith(rollBack.en)) return remedy;
+/** A remedy may pass through `withOrder` twice: as an outage's, and then as a next step's. */
+type OrderedRemedy = Text & { orderedFor?: Direction };
+
+/** Says what must come first, unless the remedy can be followed while an upgrade or its rollback is unfinished. */
+export function withOrder(direction: Direction, remedy: OrderedRemedy, code = ''): OrderedRemedy {
+  const { targets = [], orderedFor } = remedy;
+  if (orderedFor === direction) return remedy;
   const allowed = targets.filter((target) => !isBlocked(target, direction));
-  const isFree = targets.includes('page upgrade') || !(MAY_BE_BLOCKED.test(en) || PARAMETER.test(en));
-  if (isFree && allowed.length === targets.length) return remedy;
-  return joinTexts(ORDER[direction], { ...remedy, targets: allowed });
+  const isFree = targets.includes('page upgrade') || NEVER_BLOCKED.has(code) || isUnexpected(code);
+  const fits = isFree && allowed.length === targets.length;
+  const text = fits ? remedy : joinTexts(ORDER[direction], { ...remedy, targets: allowed });
+  return { ...text, orderedFor: direction };
+}
+
+/** Returns the remedy for a failed run of an unfinished upgrade or rollback. */
+export function remedyDuring(direction: Direction, remedy: Text, code = ''): Text {
+  return direction === 'upgrade' && needsRollback(code)
+    ? joinTexts(rollBack, NEEDS_CHANGE.has(code) ? changeLater : lookLater)
+    : withOrder(direction, remedy, code);
 }

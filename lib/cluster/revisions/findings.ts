@@ -7,8 +7,8 @@ import { unknownNameAsAdvice } from '@/lib/core/lint/unknown-name';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { treeOf } from './documents';
 
-const identity = ({ rule, severity, file, alias, host, message }: Finding, line?: number) =>
-  [rule, severity, file, alias, host, message.en, line].join('\n');
+const identity = ({ rule, severity, file, alias, host, message }: Finding, what: string = message.en) =>
+  [rule, severity, file, alias, host, what].join('\n');
 
 /** Returns the findings for config files, with each file's key as `file`. The copies of cluster.cfg and cluster.nodes count once. */
 export function findingsOf(
@@ -31,7 +31,7 @@ export function findingsOf(
   });
   const seen = new Set<string>();
   return byKey.filter((finding) => {
-    const id = identity(finding, finding.line);
+    const id = `${identity(finding)}\n${finding.line}`;
     return !seen.has(id) && seen.add(id);
   });
 }
@@ -44,7 +44,7 @@ export function newErrors(before: readonly Finding[], after: readonly Finding[])
 
 /** Returns the positions in `after` of the findings that `before` has too, ignoring changes of line number. */
 export function existingAt(before: readonly Finding[], after: readonly Finding[]): number[] {
-  const unnumbered = (finding: Finding) => identity(finding).replace(/\bline \d+/gi, 'line');
+  const unnumbered = (finding: Finding) => identity(finding, finding.matchKey);
   const known = new Set(before.map(unnumbered));
   return after.flatMap((finding, at) => (known.has(unnumbered(finding)) ? [at] : []));
 }

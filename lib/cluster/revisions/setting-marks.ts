@@ -42,11 +42,11 @@ export function settingMarks(
   );
   const isOneEdit = new Set(edits.map(nameOf)).size === 1;
   const causesOf = (finding: Finding): Setting[] => {
-    const { file = '', line, message } = finding;
+    const { file = '', line, parameters = [] } = finding;
     const own = (entries.get(file) ?? []).flatMap((at) => (at.line === line ? { file, key: at.key } : []));
     if (!isNew(finding) || edits.some((edit) => edit.file === file && edit.key === own[0]?.key)) return own;
-    const words = message.en.split(/\W+/);
-    const named = edits.filter((edit) => words.includes(nameOf(edit)));
+    const names = [...own.map(nameOf), ...parameters];
+    const named = edits.filter((edit) => names.includes(nameOf(edit)));
     if (named.length > 0) return named;
     return isOneEdit ? edits : own;
   };

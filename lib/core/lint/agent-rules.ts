@@ -47,6 +47,7 @@ function* controllerSiteFindings(agent: OwnCfg, controllers: readonly Site[]): I
       ...locationIn(location),
       en: 'The agent’s config file has no controllerSite parameter, so the agent cannot find its controller',
       zh: '缺少 controllerSite，代理节点无法找到控制节点',
+      parameters: ['controllerSite'],
     });
     return;
   }
@@ -56,6 +57,7 @@ function* controllerSiteFindings(agent: OwnCfg, controllers: readonly Site[]): I
     ...locationIn(location),
     en: `controllerSite ${show(entry.value)} does not match the localSite of any controller. The controllers use ${names.en}`,
     zh: `controllerSite ${show(entry.value)} 与任何控制节点的 localSite 都不一致（${names.zh}）`,
+    parameters: ['localSite'],
     ...aliasOf(agent),
   });
 }
@@ -72,6 +74,7 @@ function* sitesFindings(agent: OwnCfg, controllers: readonly Site[], ha: boolean
       ...locationIn(location),
       en: 'The sites parameter is missing. In a high-availability cluster, that parameter must list this agent and all controllers',
       zh: '缺少 sites：高可用集群中须列出本代理节点和所有控制节点',
+      parameters: ['sites'],
       ...more,
     });
     return;
@@ -134,6 +137,7 @@ function* rowFindings(agent: OwnCfg, rows: AgentRows): Iterable<Finding> {
     ...locationIn(location),
     en: `localSite is ${own} in this file but ${siteOf(row)} in cluster.nodes (line ${row.line})`,
     zh: `此处 localSite 为 ${own}，而 cluster.nodes 第 ${row.line} 行为 ${siteOf(row)}`,
+    matchKey: `${own} ${siteOf(row)}`,
     ...aliasOf(agent),
   });
 }
@@ -161,6 +165,7 @@ function* outdated({ controllers, agents }: Model): Iterable<Finding> {
       ...locationIn(locationOf(own, 'localSite')),
       en: `localSite is ${siteOf(site)}, but every agent still refers to this controller as ${siteOf(former)}. Update controllerSite and sites in every agent.cfg`,
       zh: `localSite 为 ${siteOf(site)}，但所有代理节点仍通过 ${siteOf(former)} 连接该控制节点。请更新每个 agent.cfg 中的 controllerSite 和 sites`,
+      parameters: ['controllerSite', 'sites'],
       ...aboutNode(site),
     });
   }

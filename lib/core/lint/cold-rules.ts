@@ -128,6 +128,7 @@ function* s3Needs(model: Model, store: Store): Iterable<Finding> {
       ...about(store),
       en: `${alias} has a cold volume in S3, but no ${name}`,
       zh: `${alias} 的冷数据卷位于 S3，但未设置 ${name}`,
+      parameters: [name],
       remedy: { en: `Set ${name} for the data nodes`, zh: `请为数据节点设置 ${name}` },
     });
 }

@@ -99,6 +99,7 @@ function* characters(file: ConfigFile): Iterable<Finding> {
       ...inFile(file, first.line),
       en: `The line has ${first.what.en}${rest.length > 0 ? `; also on line ${others.en}` : ''}`,
       zh: `该行含有${first.what.zh}${rest.length > 0 ? `；其他同样的行：${others.zh}` : ''}`,
+      matchKey: `${first.what.en} ${rest.length}`,
     });
   }
 }

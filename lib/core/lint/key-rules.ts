@@ -155,6 +155,7 @@ function* duplicates(file: ConfigFile, entries: readonly CfgEntry[]): Iterable<F
       ...inFile(file, entry.line),
       en: `${show(entry.key)} is set twice with different values: ${a} on line ${before.line}, ${b} here`,
       zh: `${show(entry.key)} 重复设置且取值不同：第 ${before.line} 行为 ${a}，此处为 ${b}`,
+      matchKey: `${show(entry.key)} ${a} ${b}`,
     });
   }
 }
@@ -168,6 +169,7 @@ function* modeFindings(file: ConfigFile, entries: readonly CfgEntry[]): Iterable
       ...inFile(file),
       en: `This file does not set mode=${expected}. DolphinDB will start as a standalone server unless you pass -mode on the command line`,
       zh: `缺少 mode=${expected}；若命令行未指定 -mode，进程会以单节点模式启动`,
+      parameters: ['mode'],
     });
     return;
   }

@@ -29,6 +29,7 @@ function* unlimited(model: Model, node: Process): Iterable<Finding> {
     ...locationIn(location),
     en: 'maxMemSize is 0 or not set, so the node can use all the memory of its host',
     zh: 'maxMemSize 为 0 或未设置：没有上限，节点可能占满主机内存',
+    parameters: ['maxMemSize'],
   });
 }
 
@@ -45,6 +46,7 @@ function* shares(model: Model, node: Process): Iterable<Finding> {
       ...locationIn(given),
       en: `${name} is ${gb} GB, but should be ${strict ? 'less than' : 'at most'} ${percent}% of maxMemSize. maxMemSize is ${limit} GB`,
       zh: `${name} 为 ${gb} GB，${strict ? '应低于' : '不应超过'} maxMemSize（${limit} GB）的 ${percent}%`,
+      parameters: ['maxMemSize'],
     });
   }
   const cacheSeverity = version !== undefined && hasStricterSettings(version) ? 'error' : 'warning';
@@ -73,6 +75,7 @@ function* shares(model: Model, node: Process): Iterable<Finding> {
       ...locationIn(location),
       en: `reservedMemSize and emergencyMemSize add up to ${round(sum)} GB, which is more than half of maxMemSize (${limit} GB)`,
       zh: `reservedMemSize 与 emergencyMemSize 之和（${round(sum)}）超过 maxMemSize=${limit} 的一半`,
+      parameters: ['reservedMemSize', 'emergencyMemSize', 'maxMemSize'],
     });
   }
 }
@@ -95,6 +98,7 @@ function* needsCache(model: Model, node: Process): Iterable<Finding> {
     ...locationIn(location),
     en: 'The setting dataSync=1 needs a write cache. Without one, data nodes of version 3.00.5 will not start. Set OLAPCacheEngineSize and TSDBCacheEngineSize to at least 1 (GB)',
     zh: 'dataSync=1 时须开启缓存引擎：请将 OLAPCacheEngineSize 和 TSDBCacheEngineSize 设为不小于 1，否则 3.00.5 的数据节点无法启动',
+    parameters: ['dataSync', ...CACHES],
   });
 }
 
@@ -112,6 +116,7 @@ function* needsSync(model: Model, node: Process): Iterable<Finding> {
       ...locationIn(given),
       en: `${name} is above 0, which turns on the write cache (cache engine). This cache requires dataSync=1 in ${file}`,
       zh: `${name} 大于 0 时，${file} 中必须设置 dataSync=1`,
+      parameters: ['dataSync'],
     });
   }
 }

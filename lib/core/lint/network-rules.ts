@@ -51,6 +51,7 @@ function* lanCluster(sides: readonly Side[]): Iterable<Finding> {
       ...locationIn(entryLine(side, 'lanCluster')),
       en: `lanCluster is 1${how.en} in this file but 0 in other files. Nodes with different lanCluster values do not receive each other’s heartbeats. Use the same value in controller.cfg, agent.cfg and cluster.cfg`,
       zh: `此文件中 lanCluster 为 1${how.zh}，其他文件中为 0。取值不同的节点收不到彼此的心跳，请在 controller.cfg、agent.cfg 和 cluster.cfg 中使用相同的值`,
+      parameters: ['lanCluster'],
       remedy: { en: 'Set lanCluster=0', zh: '设置 lanCluster=0' },
     });
   }
@@ -85,6 +86,7 @@ function* publicName(value: string, location: SourceLocation, https: boolean): I
     ...locationIn(location),
     en: `When enableHTTPS is on, publicName must be a domain name, not the IP address ${ip}`,
     zh: `启用 enableHTTPS 后 publicName 必须为域名，当前为 ${ip}`,
+    parameters: ['enableHTTPS'],
   });
 }
 
@@ -98,6 +100,7 @@ function encryption(sides: readonly Side[]): Finding[] {
         ...locationIn(entryLine(side, side.get('enableRpcSSL') ? 'enableRpcSSL' : 'enableHTTPS')),
         en: 'enableRpcSSL needs enableHTTPS=true on all nodes. Add enableHTTPS=true to this file',
         zh: 'enableRpcSSL 要求所有节点设置 enableHTTPS=true，此文件未设置',
+        parameters: ['enableRpcSSL', 'enableHTTPS'],
       }),
     );
 }
@@ -111,6 +114,7 @@ function* remoteMemory(sides: readonly Side[]): Iterable<Finding> {
         ...locationIn(entryLine(side, ssl)),
         en: `enableRDMA and ${ssl} cannot both be enabled`,
         zh: `enableRDMA 与 ${ssl} 不能同时启用`,
+        parameters: ['enableRDMA'],
       });
       continue;
     }
@@ -119,6 +123,7 @@ function* remoteMemory(sides: readonly Side[]): Iterable<Finding> {
       ...locationIn(entryLine(side, 'enableRDMA')),
       en: 'enableRDMA is enabled elsewhere in the cluster, but not in this file. Enable it on all nodes or on none',
       zh: '集群的其他配置文件启用了 enableRDMA，此文件未启用。请在所有节点上统一启用或关闭',
+      parameters: ['enableRDMA'],
     });
   }
 }
@@ -163,6 +168,7 @@ function* volumeFacts(model: Model, node: Process): Iterable<Finding> {
         ...locationIn(given),
         en: `${show(path)} ${en} on ${node.host}`,
         zh: `${node.host} 上的 ${show(path)} ${zh}`,
+        ...(!state.exists && !mayCreate && { parameters: ['allowVolumeCreation'] }),
         ...aboutNode(node),
       });
     }

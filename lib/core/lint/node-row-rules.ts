@@ -89,6 +89,7 @@ export function* ownSite(own: OwnCfg): Iterable<Finding> {
     ...inFile(own.file),
     en: 'localSite=host:port:alias is missing',
     zh: '缺少 localSite=主机:端口:别名',
+    parameters: ['localSite'],
   });
 }
 
@@ -142,6 +143,7 @@ function* repeated(nodes: readonly Process[]): Iterable<Finding> {
         ...locationIn(node),
         en: `The alias ${show(alias)} is already used on line ${named.line}`,
         zh: `别名 ${show(alias)} 重复，第 ${named.line} 行已使用`,
+        matchKey: show(alias),
         ...aboutNode(node),
       });
     if (resolved)
@@ -149,6 +151,7 @@ function* repeated(nodes: readonly Process[]): Iterable<Finding> {
         ...locationIn(node),
         en: `The address ${address} is used by two nodes: ${show(resolved.alias)} (line ${resolved.line}) and ${show(alias)}`,
         zh: `${address} 同时被 ${show(resolved.alias)}（第 ${resolved.line} 行）和 ${show(alias)} 使用`,
+        matchKey: `${address} ${show(resolved.alias)}`,
         ...aboutNode(node),
       });
     if (!named) aliases.set(alias, node);

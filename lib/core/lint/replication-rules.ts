@@ -64,12 +64,14 @@ function* ofController(model: Model, own: OwnCfg): Iterable<Finding> {
       ...locationIn(location),
       en: `dfsReplicationFactor is ${factor}${unset.en}, more than the number of data nodes (${data.length}). Writes will fail`,
       zh: `dfsReplicationFactor 为 ${factor}${unset.zh}，但只有 ${data.length} 个数据节点，无法写入数据`,
+      parameters: ['dfsReplicationFactor'],
     });
   } else if (factor > 1 && factor === data.length) {
     yield finding.warning('V-REP-06', {
       ...locationIn(location),
       en: `dfsReplicationFactor is ${factor}${unset.en} and the cluster has only ${data.length} data nodes, so writes fail whenever one of them is down`,
       zh: `dfsReplicationFactor 为 ${factor}${unset.zh}，而集群只有 ${data.length} 个数据节点，任一数据节点宕机都会导致写入失败`,
+      parameters: ['dfsReplicationFactor'],
     });
   } else if (factor > 1) yield* neededHosts(model, own, factor, level === 1);
   const levelLocation = locationOf(own, 'dfsReplicaReliabilityLevel');
@@ -85,6 +87,7 @@ function* ofController(model: Model, own: OwnCfg): Iterable<Finding> {
       ...locationIn(levelLocation),
       en: `All replicas of a chunk can end up on the same host, even though the cluster has ${hosts} hosts, because dfsReplicaReliabilityLevel is 0`,
       zh: `dfsReplicaReliabilityLevel 为 0，即使集群有 ${hosts} 台主机，一个 chunk 的所有副本仍可能位于同一主机`,
+      parameters: ['dfsReplicaReliabilityLevel'],
       remedy: { en: 'Set dfsReplicaReliabilityLevel=1', zh: '设置 dfsReplicaReliabilityLevel=1' },
     });
   }
@@ -107,6 +110,7 @@ function* neededHosts(model: Model, own: OwnCfg, factor: number, apart: boolean)
     ...locationIn(locationOf(own, 'dfsReplicationFactor')),
     en: `Writes can fail whenever ${needed.join(' or ')} is down, because the other hosts cannot take ${factor} replicas (dfsReplicationFactor)`,
     zh: `${needed.join(' 或 ')} 宕机时写入可能失败，因为其余主机无法容纳 ${factor} 个副本（dfsReplicationFactor）`,
+    parameters: ['dfsReplicationFactor'],
   });
 }
 
@@ -152,8 +156,9 @@ function* equalOnAll(controllers: readonly OwnCfg[]): Iterable<Finding> {
       const location = locationOf(own, key);
       const en = `${key} must be the same on all controllers: ${seen.en} in this file, ${expected === '' ? 'not set' : expected} on other controllers`;
       const zh = `所有控制节点的 ${key} 必须一致：此处为 ${seen.zh}，其他为 ${expected === '' ? '未设置' : expected}`;
-      yield finding.error('V-REP-08', { ...locationIn(location), en, zh });
-      if (key === 'raftElectionTick') yield finding.error('V-NET-06', { ...locationIn(location), en, zh });
+      const details = { ...locationIn(location), en, zh, parameters: [key] };
+      yield finding.error('V-REP-08', details);
+      if (key === 'raftElectionTick') yield finding.error('V-NET-06', details);
     }
   }
 }

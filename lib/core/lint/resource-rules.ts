@@ -166,6 +166,7 @@ function* boundCores(model: Model, node: Process): Iterable<Finding> {
     ...locationIn(given),
     en: `coreAffinity binds more cores than workerNum, which is ${workers}${WILL_NOT_START.en}`,
     zh: `coreAffinity 绑定的核数超过 workerNum（${workers}）${WILL_NOT_START.zh}`,
+    parameters: ['workerNum'],
     stopsStart: true,
     remedy: { en: 'Bind fewer cores, or raise workerNum', zh: '减少绑定的核数，或调大 workerNum' },
   });

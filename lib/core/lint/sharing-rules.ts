@@ -131,6 +131,7 @@ function* spill(model: Model, node: Process): Iterable<Finding> {
         ...locationIn(given),
         en: `The directory ${show(hit)} (${name}) is inside tempResultsSpillDir (${show(given.value)}). The node empties tempResultsSpillDir at every start, which would delete the files in ${show(hit)}`,
         zh: `目录 ${show(hit)}（${name}）位于 tempResultsSpillDir（${show(given.value)}）之内。节点每次启动都会清空 tempResultsSpillDir，上述目录中的文件也会被删除`,
+        parameters: [name],
         alias: node.alias,
       });
       return;

@@ -85,6 +85,7 @@ function* idFindings(
     ...locationIn(location),
     en: `${name}: the group id ${show(id)} is used twice${before === name ? '' : ` (also in ${before})`}`,
     zh: `${name}：组编号 ${show(id)} 重复${before === name ? '' : `，${before} 中已使用`}`,
+    parameters: [before],
   });
 }
 
@@ -103,6 +104,7 @@ function* highAvailability(model: Model, node: Process): Iterable<Finding> {
       ...locationIn(mode),
       en: 'streamingHAMode needs persistenceDir in cluster.cfg',
       zh: '启用 streamingHAMode 时，cluster.cfg 中必须设置 persistenceDir',
+      parameters: ['persistenceDir'],
     });
   if ((numberOf(connections) ?? 0) > 0) return;
   if (mode)
@@ -110,6 +112,7 @@ function* highAvailability(model: Model, node: Process): Iterable<Finding> {
       ...locationIn(connections ?? mode),
       en: 'streamingHAMode is set but maxPubConnections is 0, so nodes cannot publish stream data',
       zh: '已启用 streamingHAMode，但 maxPubConnections 为 0，无法发布数据',
+      parameters: ['streamingHAMode', 'maxPubConnections'],
     });
   else if (directory && connections)
     yield finding.warning('V-STR-07', {
@@ -131,6 +134,7 @@ function clusterName(model: Model): Finding[] {
         ...locationIn(locationOf(own, 'clusterName')),
         en: 'From DolphinDB 2.00.18 and 3.00.5, you must set clusterName in controller.cfg to use high availability for streaming',
         zh: '自 2.00.18、3.00.5 起，启用流数据高可用须在 controller.cfg 中设置 clusterName',
+        parameters: ['clusterName'],
       }),
     );
 }

@@ -64,6 +64,7 @@ function* controllerCount(model: Model): Iterable<Finding> {
       ...locationIn(location),
       en: `Without dfsHAMode=Raft, a cluster must have exactly one controller, not ${count}`,
       zh: `未设置 dfsHAMode=Raft 的集群只能有一个控制节点，当前有 ${count} 个`,
+      parameters: ['dfsHAMode'],
     });
     return;
   }
@@ -129,6 +130,7 @@ function* controllerListed({ ha, controllers, rows, nodesFile }: Model): Iterabl
       ...locationIn(locationOf(own, 'localSite')),
       en: `localSite ${show(site)} is not listed in cluster.nodes${near ? `. Line ${near.line} of that file has a similar entry: ${siteOf(near)}` : ''}`,
       zh: `localSite ${show(site)} 未列在 cluster.nodes 中${near ? `；该文件第 ${near.line} 行有相近的条目：${siteOf(near)}` : ''}`,
+      matchKey: `${show(site)} ${near ? siteOf(near) : ''}`,
       alias: own.site.alias,
     });
   }

@@ -26,7 +26,12 @@ function readinessOf(outlook: Outlook, output: string, at: number, last: Readine
   const isMisled = missesData && ofConfig.length > 0;
   return {
     at,
-    problem: message && { message, remedy: first?.remedy, ...(isMisled && { mayNeedRebuild: true }) },
+    problem: message && {
+      message,
+      remedy: first?.remedy,
+      code: first?.rule,
+      ...(isMisled && { mayNeedRebuild: true }),
+    },
     // The file may have been put back in the middle of this round.
     lacksData: missesData && !isMisled && !last?.problem?.mayNeedRebuild,
     lacksChunks: outlook.lacksChunks,

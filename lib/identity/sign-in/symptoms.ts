@@ -192,12 +192,12 @@ const SYMPTOMS: ({ when: RegExp } & Text)[] = [
     zh: '某个已分配角色的用户组与您的组仅大小写或前缀不同，请管理员按审计日志中的写法填写。Keycloak 开启 Full group path 时会加上“/”，Casdoor 会加上组织名。',
   },
   {
-    when: /^SIGN-IN-NO-ROLE groups \[?"[0-9a-f]{8}(-[0-9a-f]{4}){3}-/,
+    when: new RegExp(String.raw`^SIGN-IN-NO-ROLE ${NOTE.sentGroups} \[?"[0-9a-f]{8}(-[0-9a-f]{4}){3}-`),
     en: 'The provider sends group IDs. An administrator must assign the role to the group’s object ID, not to its name.',
     zh: '身份提供方发送的是用户组 ID。请管理员按用户组的对象 ID（而不是名称）分配角色。',
   },
   {
-    when: /^SIGN-IN-NO-ROLE groups \[?\{/,
+    when: new RegExp(String.raw`^SIGN-IN-NO-ROLE ${NOTE.sentGroups} \[?\{`),
     en: 'The claim holds objects. An administrator must set “Groups claim” to a claim that is a list of names, such as groups or realm_access.roles.',
     zh: '该声明的内容是对象。请管理员将“用户组声明”改为内容是名称列表的声明，例如 groups 或 realm_access.roles。',
   },

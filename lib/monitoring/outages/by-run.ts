@@ -79,7 +79,10 @@ export async function stoppedByRuns(clusterId: string): Promise<Map<string, RunO
 /** Other errors concern the connection, the leader or the agent, and pass with their own cause. */
 const OF_THE_NODE = /^(START|LAUNCH|CONTAINER|SERVICES|SYSTEMD)-|PORT-TAKEN$/;
 
-function notBack(error: RunError | null, at?: number): Pick<Outage, 'why' | 'remedy' | 'startFailedAt'> {
+function notBack(
+  error: RunError | null,
+  at?: number,
+): Pick<Outage, 'why' | 'remedy' | 'code' | 'startFailedAt'> {
   if (!error)
     return {
       why: {
@@ -87,8 +90,8 @@ function notBack(error: RunError | null, at?: number): Pick<Outage, 'why' | 'rem
         zh: '任务已停止该节点，尚未将其重新启动。',
       },
     };
-  const { text, remedy } = withRemedies(error);
-  return { why: text, ...(remedy && { remedy }), ...(OF_THE_NODE.test(error.code) && { startFailedAt: at }) };
+  const { code, text, remedy } = withRemedies(error);
+  return { why: text, ...(remedy && { remedy, code }), ...(OF_THE_NODE.test(code) && { startFailedAt: at }) };
 }
 
 /** Returns when a cluster's recent runs stopped nodes, so that a shutdown in a log can be attributed to a run. */

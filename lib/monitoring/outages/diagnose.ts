@@ -7,7 +7,7 @@ import type { HostEvidence, NodeEvidence } from './collect-evidence';
 import { lastWords } from './last-words';
 import type { Outage } from './types';
 
-type Found = Pick<Outage, 'died' | 'at' | 'startFailedAt' | 'why' | 'remedy'>;
+type Found = Pick<Outage, 'died' | 'at' | 'startFailedAt' | 'why' | 'remedy' | 'code'>;
 type Gone = Pick<NodeStatus, 'health' | 'since' | 'witnessed' | 'evidence' | 'port' | 'role' | 'disputed'>;
 
 /** Tolerance when ordering events, to allow for host clocks, Deck's polling interval and whole-second timestamps. */
@@ -141,6 +141,7 @@ function byDiagnosis(
       died: served,
       why: found.cause,
       remedy: found.remedy,
+      code: found.code,
       ...(!served && { startFailedAt: wroteAt }),
     }
   );

@@ -9,7 +9,7 @@ import { sharedConnection } from '@/lib/inventory/hosts/connections';
 import { messageCleaner } from '@/lib/monitoring/logs/clean';
 import { statusOf } from '@/lib/monitoring/status/status';
 import type { NodeStatus } from '@/lib/monitoring/status/types';
-import { remedyDuring } from '@/lib/state/upgrade-advice';
+import { withOrder } from '@/lib/state/upgrade-advice';
 import { stoppedByRuns } from './by-run';
 import { hostFactsCommand, parseHostFacts } from './collect-evidence';
 import { diagnoseOutage } from './diagnose';
@@ -134,7 +134,7 @@ export async function outagesOf(clusterId: string): Promise<Outage[]> {
     return stop.died && found.died ? { ...found, run: stop.run } : { ...stop, lines: found.lines };
   });
   const upgrade = await unfinishedUpgradeOf(clusterId);
-  return outages.map((each) =>
-    upgrade && each.remedy ? { ...each, remedy: remedyDuring(upgrade, each.remedy) } : each,
+  return outages.map(({ code, ...each }) =>
+    upgrade && each.remedy ? { ...each, remedy: withOrder(upgrade, each.remedy, code) } : each,
   );
 }

@@ -11,6 +11,8 @@ export interface Outage {
   startFailedAt?: number;
   why: Text;
   remedy?: Text;
+  /** The code of the error or finding that `remedy` comes from, if any. */
+  code?: string;
   /** The run that stopped it, or could not start it. */
   run?: { id: string; title: Text };
   /** The last lines of its log, newest last. */

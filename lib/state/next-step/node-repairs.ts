@@ -11,7 +11,7 @@ import {
   unstartable,
 } from '../faults';
 import type { ClusterState, NodeState } from '../types';
-import { remedyDuring } from '../upgrade-advice';
+import { withOrder } from '../upgrade-advice';
 import { fewNodes, sentences, withSites } from '../wording';
 import { rebuild } from './lost-hosts';
 import { leaveMaintenanceWhenDone } from './maintenance';
@@ -49,11 +49,11 @@ function* attempts(state: ClusterState, repaired: NodeState[]): Candidates {
 function* fixStart(state: ClusterState, alike: NodeState[]): Candidates {
   const [first] = alike;
   if (!first?.startProblem) return;
-  const { message, remedy: usual } = first.startProblem;
+  const { message, remedy: usual, code } = first.startProblem;
   const [direction] = state.unfinished.flatMap(({ kind }) =>
     kind === 'upgrade' || kind === 'rollback' ? [kind] : [],
   );
-  const remedy = usual && direction ? remedyDuring(direction, usual) : usual;
+  const remedy = usual && direction ? withOrder(direction, usual, code) : usual;
   const { en, zh } = withSites(alike);
   const revertible = state.unfinished.find(({ exits }) => exits.revert)?.title;
   const step = {

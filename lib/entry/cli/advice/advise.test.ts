@@ -18,6 +18,7 @@ import { resolve } from '../commands/resolve';
 import { findCommand, firstWords } from '../commands/table';
 import operationHelp from '../help/operations.generated.json';
 import { advise } from './advise';
+import { BUTTONS } from './buttons';
 import { shortest } from './shortest';
 
 const NAME = "行情 o'clock";
@@ -177,6 +178,15 @@ test('a command takes the place of a button, except with --json', () => {
   expect(shown(false, 'en')).toBe('Run "deck run rescan --cluster lab --interactive --wait".');
   expect(shown(false, 'zh')).toBe('请执行“deck run rescan --cluster lab --interactive --wait”。');
   expect(shown(true, 'en')).toBe(rescan.en);
+});
+
+test('every label that a command replaces is still quoted by a text', () => {
+  const unquoted = (labels: string, locale: 'en' | 'zh') =>
+    labels.split(/\|(?![^(]*\))/).filter((label) => {
+      const quoted = new RegExp(`“${label}…?”`);
+      return !texts.some((text) => quoted.test(text[locale]));
+    });
+  expect(BUTTONS.flatMap(([, en, zh]) => [...unquoted(en, 'en'), ...unquoted(zh, 'zh')])).toEqual([]);
 });
 
 test('the advice about an open upgrade offers the rollback', () => {

@@ -2,7 +2,7 @@ import type { RemedyTarget } from '@/lib/core/remedies/target';
 import type { Locale } from '@/lib/core/text';
 
 /** The buttons that a command replaces, with their labels in English and in Chinese as patterns. */
-const BUTTONS: [RemedyTarget, en: string, zh: string][] = [
+export const BUTTONS: [RemedyTarget, en: string, zh: string][] = [
   ['POST /runs/{runId}/cancel', 'Cancel run', '取消任务'],
   ['POST /runs/{runId}/resume', 'Resume', '继续'],
   ['operation container-repair', 'Move data to the host', '将数据迁移到主机'],

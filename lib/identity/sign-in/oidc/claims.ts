@@ -58,6 +58,8 @@ export async function profileOf(provider: Provider, subject: string, tokens: Tok
   };
   if (sent === undefined) return { ...profile, evidence: noGroupsClaim(provider) };
   const groups = [sent].flat().filter((group) => typeof group === 'string');
-  const evidence = hasSimilar(groups, config.mappings) ? NOTE.similarGroup : `groups ${JSON.stringify(sent)}`;
+  const evidence = hasSimilar(groups, config.mappings)
+    ? NOTE.similarGroup
+    : `${NOTE.sentGroups} ${JSON.stringify(sent)}`;
   return { ...profile, groups, evidence };
 }
