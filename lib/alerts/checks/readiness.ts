@@ -20,9 +20,9 @@ export const readinessChecks = {
     standard: standard('critical', 0, 0),
     nature: 'risk',
     ...probedBy('readiness'),
-    // Each name is a node's alias and a rule. Without an alias, the whole installation is gone.
-    fixPage: ({ subject, names }) =>
-      names?.includes(' START-INSTALLATION') ? `health#rebuild=${subject}` : '/hosts',
+    // The line names the host if its whole installation is gone.
+    fixPage: ({ subject, seen }) =>
+      seen.includes(`START-INSTALLATION: ${subject}`) ? `health#rebuild=${subject}` : '/hosts',
     causes: [follows(['incident host-emptied'], overlaps)],
     includes: ['CONTAINER-COMPOSE', 'V-FIL-01'],
     isProbeExcused: isItsHost,

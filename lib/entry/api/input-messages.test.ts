@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { Env } from '@/lib/core/env';
 import { expecting } from '@/lib/core/input/rule';
 import { ClusterSpec } from '@/lib/core/topology/spec';
-import { CreateUserInput } from '@/lib/identity/auth/create-user';
+import { CreateUserInput } from '@/lib/identity/auth/schemas';
 import { SignInInput } from '@/lib/identity/sign-in/sign-in';
 import { ClusterFile } from '@/lib/operations/deploy/file/schema';
 import { operations } from '@/lib/registry/kinds';

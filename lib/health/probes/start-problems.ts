@@ -18,6 +18,7 @@ function startProblems(subject: string, outlooks: Outlook[]): ProbeProblem<Alert
   const all = outlooks.flatMap(({ hazards }) => hazards);
   if (all.length === 0) return [];
   const alike = [...groupBy(all, ({ rule }) => rule).values()];
+  // Alerts store only these lines, and `fixPage` reads them, so keep the form `CODE: names`.
   const lines = alike.flatMap((found) => [
     `${found[0].rule}: ${distinct(found.map(({ alias = subject }) => alias)).join(', ')}`,
     ...distinct(found.flatMap(({ seen }) => seen?.split('\n') ?? [])).slice(0, SHOWN),
