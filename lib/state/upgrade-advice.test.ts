@@ -12,6 +12,7 @@ test('the remedy of a failed start puts the rollback first, unless it can be fol
   expect([...new Set(unchanged.map(({ code }) => code))].sort()).toEqual([
     'START-KEYS-MISSING',
     'START-LIBRARY-MISSING',
+    'START-LICENCE-EXPIRED',
     'START-LICENCE-FINGERPRINT',
     'START-LICENCE-INVALID',
     'START-NOT-EXECUTABLE',
