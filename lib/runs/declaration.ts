@@ -1,31 +1,11 @@
 // What an operation declares about its runs. A stored run has only its kind, so this is looked up by kind.
 import { singleton } from '@/lib/core/singleton';
 import type { Text } from '@/lib/core/text';
-import type { RunKind } from '@/lib/state/operation-table';
+import type { Family, RunKind } from '@/lib/state/operation-table';
 import type { Action } from './action';
 import type { PlanSummary } from './outline-view';
 import { type RunPolicy, registerPolicy } from './policy';
 import type { DescribeResult, RunResult } from './result';
-
-/** Operations to which every DolphinDB feature means the same. */
-export type Family =
-  | 'startStop'
-  | 'configure'
-  | 'licence'
-  /** Adding, removing and moving nodes. */
-  | 'nodes'
-  /** Enabling high availability, which replaces all controllers, and reverting that. */
-  | 'controllers'
-  | 'replicas'
-  | 'disks'
-  | 'metadataRestore'
-  | 'rebuild'
-  | 'recovery'
-  | 'tableBackup'
-  | 'tableRestore'
-  | 'upgrade'
-  | 'rollback'
-  | 'destroy';
 
 /** What clients notice of a run that stops no node. */
 export interface ClientEffect {

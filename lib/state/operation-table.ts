@@ -23,6 +23,26 @@ export type UnfinishedKind =
  */
 export type RunLane = 'exclusive' | 'background' | 'urgent' | 'auxiliary';
 
+/** Operations to which every DolphinDB feature means the same. */
+export type Family =
+  | 'startStop'
+  | 'configure'
+  | 'licence'
+  /** Adding, removing and moving nodes. */
+  | 'nodes'
+  /** Enabling high availability, which replaces all controllers, and reverting that. */
+  | 'controllers'
+  | 'replicas'
+  | 'disks'
+  | 'metadataRestore'
+  | 'rebuild'
+  | 'recovery'
+  | 'tableBackup'
+  | 'tableRestore'
+  | 'upgrade'
+  | 'rollback'
+  | 'destroy';
+
 export interface OperationRow {
   /**
    * The unfinished operations beside which it may start. Every operation may start beside a rebuild, a recovery or a

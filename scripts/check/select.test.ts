@@ -67,7 +67,7 @@ test('the quick check needs hosts only for the journey, and no server', () => {
   );
   expect(filesOf(tests.filter(({ setup }) => setup.hosts > 0))).toEqual(['e2e/journey.spec.ts']);
   expect(new Set(tests.flatMap(({ programs }) => programs))).toEqual(
-    new Set(['chromium', 'sandbox', 'openssl', 'perl', 'python', 'rsync', 'unzip']),
+    new Set(['chromium', 'sandbox', 'openssl', 'perl', 'python', 'rsync', 'shellcheck', 'unzip']),
   );
 });
 

@@ -1,7 +1,8 @@
 import { recordSetupType } from '@/lib/cluster/rollout/node-change-args';
-import { declarationOf, type Family } from '@/lib/runs/declaration';
+import { declarationOf } from '@/lib/runs/declaration';
 import { stepsOf } from '@/lib/runs/find-steps';
 import type { Plan } from '@/lib/runs/plan';
+import type { Family } from '@/lib/state/operation-table';
 
 /** Returns the arguments that describe a plan's change of nodes. */
 export const nodeChangeOf = (plan: Plan) => stepsOf(plan, recordSetupType, { skipInvalid: true })[0]?.args;

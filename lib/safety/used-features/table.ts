@@ -1,6 +1,6 @@
 // What each DolphinDB feature means for each family of operations (ADR 081). The types leave no cell empty.
 
-import type { Family } from '@/lib/runs/declaration';
+import type { Family } from '@/lib/state/operation-table';
 import { catalogsLeftBehind } from './catalogs';
 import type { Check } from './check';
 import { groupsRemoved, groupsStopped } from './compute-groups';
