@@ -9,6 +9,7 @@ export const EXCLUDED = {
   SC2089: 'A value may contain quotes.',
   SC2090: 'As SC2089.',
   SC2041: 'A list may have one quoted value.',
+  SC2066: 'As SC2041.',
   SC2043: 'A list may have one value.',
   SC2050: 'A comparison may have values on both sides.',
   SC2157: 'A test may be of a value.',

@@ -42,7 +42,7 @@ const MOST_ROUNDS = 10;
 const CONNECT_MS = 3000;
 
 /** A directory's time changes when a unit in it is enabled, disabled or masked. */
-const UNITS = `cd /etc/systemd/system && stat -c '%n %z' . *.wants *.service *.service.d/* | cksum`;
+const UNITS = `cd /etc/systemd/system && stat -c '%n %z' -- . *.wants *.service *.service.d/* | cksum`;
 
 interface Checked {
   outlooks: Outlook[];

@@ -51,7 +51,7 @@ async function obstacles(ctx: HostContext, args: AsideArgs): Promise<Finding[]> 
       ];
   }
   const taken = await records(ctx, args.asRoot, [
-    mergeFunction(`if [ -e "$2" ] || [ -L "$2" ]; then printf '%s\\0' "$2"; fi`),
+    mergeFunction(`{ if [ -e "$2" ] || [ -L "$2" ]; then printf '%s\\0' "$2"; fi; }`),
     ...forEach(args, 'merge "$a" "$r"'),
   ]);
   if (taken.length > 0) return [placeTaken(taken.map((path) => `${args.address}:${path}`))];

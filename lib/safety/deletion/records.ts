@@ -22,8 +22,8 @@ export const walkLimit = ({ runId }: Pick<ActionContext, 'runId'>): Limit =>
 const FAILED = '//failed ';
 const END = '//end';
 const CHECKED = `checked() { { said=$("$@" 2>&1 >&3); status=$?; } 3>&1
-[ $status -le 1 ] || { [ $status = 2 ] && [ -n "$said" ]; } || said=
-[ $status = 0 ] || printf '\\0${FAILED}%s\\0' "\${said:-$1: exit status $status}"; }`;
+[ "$status" -le 1 ] || { [ "$status" = 2 ] && [ -n "$said" ]; } || said=
+[ "$status" = 0 ] || printf '\\0${FAILED}%s\\0' "\${said:-$1: exit status $status}"; }`;
 
 export const isDenied = (error: string): boolean => endsWithError(error, 'denied');
 

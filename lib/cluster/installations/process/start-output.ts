@@ -52,7 +52,7 @@ ${select}
   keep(kind)
 }
 END {for (i = 1; i <= n; i++) if (i > n - ${LINES}) print last[i % ${LINES}]; else if (i in kept) print kept[i]}`;
-  return `LC_ALL=C awk -v s="$s" -v on="$on" ${quote(program)}`;
+  return `LC_ALL=C awk -v s="\${s-}" -v on="\${on-}" ${quote(program)}`;
 }
 
 /** A line without a timestamp goes with the previous line. */
