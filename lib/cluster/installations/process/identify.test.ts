@@ -37,12 +37,13 @@ async function start(options: string[], { listens = true, binary = pathsOf(node)
   await once(server, 'listening');
   node.port = (server.address() as AddressInfo).port;
   const socket = (server as unknown as { _handle: { fd: number } })._handle.fd;
-  const child: ChildProcess = spawn(binary, ['-c', 'read line', ...options], {
+  const child: ChildProcess = spawn(binary, ['-c', 'echo; read line', ...options], {
     cwd: pathsOf(node).work,
-    stdio: ['pipe', 'ignore', 'ignore', listens ? socket : 'ignore'],
+    stdio: ['pipe', 'pipe', 'ignore', listens ? socket : 'ignore'],
   });
   onTestFinished(() => void child.stdin?.end());
-  await once(child, 'spawn');
+  // At 'spawn', /proc may not show the command line yet.
+  await once(child.stdout, 'data');
   server.close();
   return child;
 }
