@@ -105,6 +105,7 @@ export const ACCEPTED = [
     at: ['set -- $g;', '|| return; g=$'],
   },
   { rules: ['SC2086'], why: 'It joins the lines of a message.', at: ['failed:" $all'] },
+  { rules: ['SC2221', 'SC2222'], why: 'The pattern is a value, which may be empty.', at: ["''*) ;; *)"] },
   { rules: ['SC2154'], why: 'The SSH wrapper sets it.', at: ['"-$_g"'] },
   { rules: ['SC2251'], why: 'It is the exit status of the function.', at: ['! grep -aEv'] },
   { rules: ['SC1010'], why: 'It assigns the word.', at: ['result=done'] },
