@@ -5,6 +5,7 @@ import { startPortVerifier } from '@/lib/cluster/installations/sessions/verify-p
 import { startLoginGuard } from '@/lib/cluster/records/rejected-logins';
 import { startNodePolicies } from '@/lib/cluster/records/session-policies';
 import { startConfigurationJob } from '@/lib/cluster/revisions/job';
+import { migrateStored } from '@/lib/continuity/data-migrations/migrate';
 import { startRestoreReminder } from '@/lib/continuity/restore/job';
 import { announceFailover } from '@/lib/continuity/standby/announce-failover';
 import { startDatabaseWatch } from '@/lib/continuity/standby/database-outage';
@@ -84,6 +85,7 @@ async function initialize(): Promise<void> {
   await refuseOtherKey();
   await keepSteadyTime(await term?.now());
   await sealStored();
+  await migrateStored();
   if (process.env.DECK_TLS_CERT) await noteHttpsDefault(db());
   await clearPartialUploads();
   wireSources();

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { Socket } from 'node:net';
 import path from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, vi } from 'vitest';
+import { migrateStored } from '@/lib/continuity/data-migrations/migrate';
 import * as handEdits from '@/lib/operations/review/hand-edits';
 import { refuseOtherKey } from '@/lib/platform/db/check-key';
 import { db } from '@/lib/platform/db/client';
@@ -35,6 +36,7 @@ export function releaseOpener(): (commit: string, dir: string) => Promise<void> 
     else migrateDirectory(dir);
     await refuseOtherKey();
     await sealStored();
+    await migrateStored();
   };
 }
 

@@ -5,6 +5,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { approveRequest } from '@/lib/change-control/decide';
 import { rulesOf } from '@/lib/change-control/rules';
 import { processRequests } from '@/lib/change-control/scheduler';
+import { migrateStored } from '@/lib/continuity/data-migrations/migrate';
 import { setLease } from '@/lib/core/lease';
 import { listUsers } from '@/lib/identity/auth/update-user';
 import { knownUsers } from '@/lib/identity/sign-in/identities';
@@ -44,6 +45,7 @@ async function expectEveryRow(original: string): Promise<void> {
 async function expectSameAccess(secrets: Secrets): Promise<void> {
   await refuseOtherKey();
   await sealStored();
+  await migrateStored();
   const { id: clusterId } = await db().cluster.findFirstOrThrow();
   expect(await listUsers()).toMatchObject([
     { username: 'ada', role: 'administrator' },

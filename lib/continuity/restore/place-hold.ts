@@ -1,6 +1,7 @@
 // Puts a restored database on hold. It works on the schema of every released version.
 import type { Text } from '@/lib/core/text';
 import { beginSqlite, type PlainSql } from '@/lib/platform/db/plain-sql';
+import { MIGRATED } from '@/lib/platform/db/write-setting';
 import { type HeldKind, HOLD_SETTING, holdKey, type RestoreHold } from '@/lib/platform/settings/restore-hold';
 import type { Carried } from './carry-over';
 import { nameOf, openRuns } from './carry-runs';
@@ -127,6 +128,8 @@ async function hold(
   );
   // Unfinished sign-ins and unlocks may have been ended after the backup.
   await sql.run('DELETE FROM Verification');
+  // What was carried over may come from an older version.
+  await sql.run('DELETE FROM Setting WHERE key = ?', [MIGRATED]);
   if (tables.ChangePolicy) await sql.run('UPDATE ChangePolicy SET unlockedUntil = NULL');
   return { comparison, carried, changes, ...summaryOf(tables, administrator) };
 }

@@ -13,6 +13,7 @@ export type SettingPattern =
   | 'backup-start-failure:*'
   | 'backups:*'
   | 'configuration'
+  | 'data-migrations'
   | 'dedicated-user:*'
   | 'deploy-options:*'
   | 'download-base'
@@ -32,6 +33,9 @@ export type SettingPattern =
   | 'status'
   | 'steady-clock'
   | 'two-factor';
+
+/** The setting that lists the finished data migrations. */
+export const MIGRATED = 'data-migrations';
 
 type WithId<Pattern> = Pattern extends `${infer Head}*${infer Tail}` ? `${Head}${string}${Tail}` : Pattern;
 export type SettingKey = WithId<SettingPattern>;

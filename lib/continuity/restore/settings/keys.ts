@@ -98,7 +98,7 @@ export const keyedSettings: Record<SettingPattern, 'plain' | 'carried' | KeyedSe
   },
   'probe:*:maintenance': hostNotes({ en: 'Hosts in maintenance', zh: '维护中的主机' }),
   'probe:*:lost': hostNotes({ en: 'Hosts declared lost', zh: '已声明丢失的主机' }),
-  ...carried('two-factor', 'metrics-token', 'restore-hold', 'key-saved'),
+  ...carried('two-factor', 'metrics-token', 'restore-hold', 'key-saved', 'data-migrations'),
   // What Deck has observed or done.
   ...plain('alert-channel-tests:*', 'alerts-stopped-on-purpose', 'deploy-options:*', 'removed-nodes:*'),
   ...plain('backup-directory:*', 'backup-directory-trouble:*', 'backup-start-failure:*'),
