@@ -3,7 +3,8 @@ import 'server-only';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { StepState } from './footprint';
 import { livePlans } from './live';
-import { Plan } from './plan';
+import type { Plan } from './plan';
+import { readablePlan } from './stored-plan';
 import { activeStatuses } from './transitions';
 
 export interface ActiveRun {
@@ -34,7 +35,6 @@ export async function activeRuns(
     select: { id: true, kind: true, lane: true, steps: stepStates },
   });
   const planOf = async (id: string): Promise<Plan | undefined> =>
-    livePlans().get(id) ??
-    Plan.safeParse((await tx.run.findUnique({ where: { id }, select: { plan: true } }))?.plan).data;
+    livePlans().get(id) ?? readablePlan(await tx.run.findUnique({ where: { id }, select: { plan: true } }));
   return Promise.all(runs.map(async (run) => ({ ...run, plan: await planOf(run.id) })));
 }

@@ -9,6 +9,7 @@ const step = (n: number, how: string, line: string) => ({
   error: {
     code: 'START-LIBRARY-MISSING',
     text: same(`controller${n} on 10.0.0.${n} did not start: ${how}`),
+    startCause: how.replace(/^[^.]*\. /, ''),
     seen: `2024-01-05 00:00:0${n}.1 ${line}`,
   },
 });

@@ -1,5 +1,4 @@
 import { groupBy } from '@/lib/core/group-by';
-import { withoutFailedStart } from '@/lib/core/old-wording';
 import type { RunError, StepView } from './view';
 
 type Step = Pick<StepView, 'key' | 'title' | 'host' | 'error'>;
@@ -18,7 +17,7 @@ function withoutNames(text: string, { title, host }: Step): string {
 
 function keyOf(step: Step, { code, text, remedy, startCause }: RunError): string {
   // A crashing process may be seen to exit on one host, and never be seen on another.
-  const cause = startCause ?? withoutFailedStart(text.en);
+  const cause = startCause ?? text.en;
   return [code, withoutNames(cause, step), remedy?.en].join('\n');
 }
 

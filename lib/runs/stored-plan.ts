@@ -17,6 +17,9 @@ export function storedPlan({ plan }: WithPlan): Plan {
   return plan;
 }
 
+/** Returns a run's plan, or undefined if the run is gone or its plan is damaged. */
+export const readablePlan = (run: WithPlan | null): Plan | undefined => Plan.safeParse(run?.plan).data;
+
 const Heading = Plan.pick({ title: true, complete: true });
 const UNREADABLE: Text = { en: 'Run with an unreadable plan', zh: '计划无法读取的任务' };
 

@@ -6,8 +6,9 @@ import type { ChangeRequest, Run } from '@/lib/platform/db/generated/client';
 import { joiningKinds } from '@/lib/state/operation-table';
 import { after, newestFirst, oldestFirst, type Position, position } from './order';
 import type { PlanSummary } from './outline-view';
-import { Plan } from './plan';
+import type { Plan } from './plan';
 import { policyOf, resumableAfter } from './policy';
+import { readablePlan } from './stored-plan';
 import { resumableStatuses } from './transitions';
 
 export const OPEN_STATES = ['pending', 'scheduled'];
@@ -16,7 +17,7 @@ type Stopped = Pick<Run, 'id' | 'clusterId' | 'kind' | 'status' | 'endedAt'> & P
 type Newer = Pick<Run, 'id' | 'kind' | 'lane' | 'status' | 'createdAt'> & Partial<Position>;
 
 export const planOf = async (tx: Tx, id: string): Promise<Plan | undefined> =>
-  Plan.safeParse((await tx.run.findUnique({ where: { id }, select: { plan: true } }))?.plan).data;
+  readablePlan(await tx.run.findUnique({ where: { id }, select: { plan: true } }));
 
 /** Returns whether a newer run with this plan keeps a stopped one from being resumed. */
 export async function ends(

@@ -4,7 +4,7 @@ import type { Availability } from './answers';
 import { isServing } from './condition';
 import { hostsWith, nodesAt, unexplainedFailures } from './faults';
 import { fails, serviceOf } from './service';
-import { exitsOf, REPEATS } from './streaks';
+import { REPEATS } from './streaks';
 import type { ClusterState, Memory, NodeState, Streak } from './types';
 import { aliasesOf } from './wording';
 
@@ -105,7 +105,7 @@ export function remember(before: Memory | undefined, state: ClusterState, given:
     const isFailure = sample === 'failing' || sample === 'blip';
     const isUnconfirmed = (last?.isUnconfirmed ?? !last) && (doubted.has(node) || !isFailure);
     const isNewExit = isFailure && hasExited && !(last?.hasExited && last.failures === streak.failures);
-    const exits = Math.min(streak.failures, (last ? exitsOf(last) : 0) + (isNewExit ? 1 : 0));
+    const exits = Math.min(streak.failures, (last?.exits ?? 0) + (isNewExit ? 1 : 0));
     return { ...streak, alias, hasExited, exits, isUnconfirmed };
   });
   const ofCluster = (

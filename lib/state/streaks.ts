@@ -15,11 +15,7 @@ export function repeats(streak: Streak | undefined, times = REPEATS): streak is 
   return failingMs < Math.min(LASTING_MS.most, Math.max(LASTING_MS.least, 1.5 * longestMs));
 }
 
-/** A streak that an earlier release stored knows only how its latest failure ended. */
-export const exitsOf = ({ exits, hasExited, failures }: Streak): number =>
-  exits ?? (hasExited ? failures : 0);
-
-export const isCrashLoop = (streak: Streak): boolean => exitsOf(streak) >= REPEATS;
+export const isCrashLoop = ({ exits = 0 }: Streak): boolean => exits >= REPEATS;
 
 /** Returns the streaks of the nodes that keep failing, whether or not they work at this moment. */
 export const repeatedFailures = ({ memory }: ClusterState): Memory['nodes'] =>

@@ -191,7 +191,7 @@ export interface Streak {
   quietMs: number;
   /** In its latest failure, the node had no process. */
   hasExited?: boolean;
-  /** In how many of its failures that was so. Read it with `exitsOf`. */
+  /** In how many of its failures that was so. */
   exits?: number;
   /** Each of its failures was only a silence that no other node could confirm or deny. */
   isUnconfirmed?: boolean;

@@ -43,8 +43,7 @@ async function lastDeliveries(tx: Reader): Promise<Map<string, number>> {
     where: {
       alert: { OR: [{ clearedAt: null }, { incident: { closedAt: null } }] },
       // What was dropped without an attempt, because the channel was off, is still owed.
-      // Earlier versions marked an alert as covered if the message about its cause stood for it.
-      OR: [{ givenUpAt: null }, { attempts: { gt: 0 } }, { event: 'covered' }],
+      OR: [{ givenUpAt: null }, { attempts: { gt: 0 } }],
     },
     _count: { _all: true, deliveredAt: true, givenUpAt: true },
     _max: { deliveredAt: true, givenUpAt: true },

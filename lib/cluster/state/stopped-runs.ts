@@ -2,10 +2,9 @@ import 'server-only';
 import { db } from '@/lib/platform/db/client';
 import { isAbandoned } from '@/lib/runs/abandon';
 import { footprintOf } from '@/lib/runs/footprint';
-import { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { isResumable } from '@/lib/runs/resumable';
-import { storedHeading } from '@/lib/runs/stored-plan';
+import { readablePlan, storedHeading } from '@/lib/runs/stored-plan';
 import { isDone, resumableStatuses } from '@/lib/runs/transitions';
 import type { RunError } from '@/lib/runs/view';
 import type { RunKind } from '@/lib/state/operation-table';
@@ -30,7 +29,7 @@ export async function describeRun(
   const errorCode = (row.error as unknown as RunError | null)?.code;
   const status = isAbandoned(row) ? 'cancelled' : row.status;
   const known = { id, kind: row.kind as RunKind, status, ...(errorCode && { errorCode }) };
-  const plan = Plan.safeParse(row.plan).data;
+  const plan = readablePlan(row);
   if (!plan) return { title, run: { ...known, resumable: false, needsHosts: [] } };
   const done = new Set(row.steps.flatMap(({ key, status }) => (isDone(status) ? key : [])));
   const pending = planSteps(plan).filter(({ key }) => !done.has(key));
@@ -58,7 +57,7 @@ export async function restOfRestart(
     include: { steps: true },
   });
   const done = new Set(steps.flatMap(({ key, status }) => (isDone(status) ? key : [])));
-  const pending = planSteps(Plan.safeParse(plan).data ?? { stages: [] }).filter(({ key }) => !done.has(key));
+  const pending = planSteps(readablePlan({ plan }) ?? { stages: [] }).filter(({ key }) => !done.has(key));
   const { stops = [] } = scopeOfSteps(hosts, pending);
   const aliases = nodes.flatMap(({ alias }) => (stops.includes(alias) ? alias : []));
   return aliases.length > 0 ? { operation: run.kind, input: { aliases } } : undefined;

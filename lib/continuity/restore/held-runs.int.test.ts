@@ -3,6 +3,7 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { requestHold } from '@/lib/change-control/hold';
 import { resumeHeldRuns } from '@/lib/change-control/resume-held';
 import * as start from '@/lib/change-control/start';
+import { migrateStored } from '@/lib/continuity/data-migrations/migrate';
 import { db } from '@/lib/platform/db/client';
 import { HOLD_SETTING, restoreHold } from '@/lib/platform/settings/restore-hold';
 import { cancelRun } from '@/lib/runs/cancel';
@@ -48,6 +49,8 @@ async function resumes(): Promise<boolean> {
 test.each(['this version', 'an older version'])(
   'a run restored by %s waits for its own confirmation',
   async (by) => {
+    // The restore makes the data migrations run again.
+    await migrateStored();
     expect(await resumes()).toBe(true);
     expect(await restore(await backUp(), `${deck.work}/new`)).toMatch(
       /confirmed:\n {2}- “Rolling restart of lab”/,
@@ -57,6 +60,7 @@ test.each(['this version', 'an older version'])(
       const value = { ...hold, held: held.filter((key) => !key.startsWith('resume:')) };
       await db().setting.update({ where: { key: HOLD_SETTING }, data: { value } });
     }
+    await migrateStored();
     await confirm(...OTHERS);
     expect(await resumes()).toBe(false);
     expect(await items()).toMatchObject([{ id, title: { en: 'Unfinished run “Rolling restart of lab”' } }]);

@@ -17,9 +17,9 @@ import { restoreHold } from '@/lib/platform/settings/restore-hold';
 import { version } from '@/lib/protocols/dolphindb/nodes';
 import { stepStates } from '@/lib/runs/active-runs';
 import { isLong, type StepState } from '@/lib/runs/footprint';
-import { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
+import { readablePlan } from '@/lib/runs/stored-plan';
 import { activeStatuses } from '@/lib/runs/transitions';
 import { skipHost } from '@/lib/safety/next-start/learn';
 import type { HostWatch } from './host-round';
@@ -33,7 +33,7 @@ export type Span = [from: number, to: number];
 
 /** A long run accounts only for the starts between the first and the last of its steps on that node. */
 function worksOn(run: { plan: unknown; steps: StepState[] }, alias: string, [from, to]: Span): boolean {
-  const plan = Plan.safeParse(run.plan).data;
+  const plan = readablePlan(run);
   if (!plan || !isLong(plan)) return true;
   const keys = planSteps(plan).flatMap((step) => {
     const { stops, starts, awaits, joins } = effectsOf(step);

@@ -1,4 +1,4 @@
-/** How long Deck waits when a provider fails or reports a loss. Settings saved by older versions have neither. */
+/** How long Deck waits when a provider fails or reports a loss. A provider's settings may leave out both. */
 export interface Limits {
   /** Access pauses if checks fail and the user was last confirmed this long ago. */
   pauseAfterHours: number;

@@ -106,21 +106,6 @@ test('a rehearsal that was left out does not count, and one that passed serves t
   const where = { runId: passed, name: { startsWith: 'drop-rehearsed:' } };
   await db().runObservation.updateMany({ where, data: { name: 'drop-rehearsed:2.00.16:0' } });
   expect(await asksForSpace(5)).toBe(true);
-  // As an earlier release left it.
-  await db().runObservation.deleteMany({ where });
-  expect(await asksForSpace(5)).toBe(false);
-  await db().run.create({
-    data: {
-      clusterId,
-      kind: 'rescan',
-      status: 'succeeded',
-      plan: { stages: [] },
-      requestedBy: 'anna',
-      id: 'later',
-    },
-  });
-  expect(await asksForSpace(5)).toBe(true);
-  await db().run.delete({ where: { id: 'later' } });
   await free();
 });
 

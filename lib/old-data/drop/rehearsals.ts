@@ -1,8 +1,6 @@
 // What earlier rehearsals showed, and whether another one has room.
 import 'server-only';
-import { dequal } from 'dequal';
 import { z } from 'zod';
-import { runsPackage } from '@/lib/cluster/installations/sessions/version';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { DatedDatabase } from '@/lib/cluster/time-partitions/types';
 import type { Finding } from '@/lib/core/finding';
@@ -14,11 +12,7 @@ import { db } from '@/lib/platform/db/client';
 import { version } from '@/lib/protocols/dolphindb/nodes';
 import { PartitionLevel } from '@/lib/protocols/dolphindb/partition-scheme';
 import { clusterPerf } from '@/lib/protocols/dolphindb/perf';
-import { stepsOf } from '@/lib/runs/find-steps';
 import { observation, saveObservation } from '@/lib/runs/observations';
-import { newestFirst } from '@/lib/runs/order';
-import type { Plan } from '@/lib/runs/plan';
-import { planSteps } from '@/lib/runs/plan-schema';
 import { MINUTE } from '@/lib/runs/steps';
 import { disksOf } from '@/lib/table-backups/restore/space';
 import { onFirstNode } from './first-node';
@@ -44,7 +38,6 @@ const PASSED = 'drop-rehearsed:';
 const UNSEEN_LACK = 'drop-rehearsal-no-space';
 /** How long a lack of space that only a rehearsal could see is taken to last. */
 const LACK_MS = 24 * 60 * MINUTE;
-const FORMER_RUNS = 50;
 
 const passOf = (shape: Shape, server: string): string =>
   `${PASSED}${server}:${sha256(JSON.stringify(Shape.parse(shape))).slice(0, 16)}`;
@@ -55,54 +48,13 @@ export const serverOf = async (cluster: ResolvedCluster): Promise<string> =>
 export const notePassed = (runId: string, shape: Shape, server: string): Promise<void> =>
   saveObservation(runId, passOf(shape, server), {});
 
-const WithPackage = z.object({ package: z.object({ version: z.string() }) });
-
-/** A cluster that was taken over may have no uploaded package, but its plan names the version. */
-const versionsIn = (plan: Plan): string[] =>
-  planSteps(plan).flatMap(({ args }) => WithPackage.safeParse(args).data?.package.version ?? []);
-
-/** Releases up to 0.11 did not store the version. It is the package's, unless a run may have changed that since. */
-async function formerPass(clusterId: string, shape: Shape, server: string): Promise<string | undefined> {
-  const changes = await db().run.findMany({
-    where: { clusterId, kind: { in: ['upgrade', 'upgrade-rollback', 'rescan', 'take-over', 'deploy'] } },
-    select: { createdAt: true, endedAt: true, status: true, plan: true },
-    orderBy: newestFirst,
-  });
-  const cluster = await db().cluster.findUnique({ where: { id: clusterId }, select: { package: true } });
-  const named =
-    cluster?.package?.version ??
-    changes.flatMap(({ status, plan }) =>
-      status === 'succeeded' ? versionsIn(plan as unknown as Plan) : [],
-    )[0];
-  if (!named || !(await runsPackage(clusterId, named, server))) return undefined;
-  const since = new Date(
-    Math.max(0, ...changes.map(({ createdAt, endedAt }) => Number(endedAt ?? createdAt))),
-  );
-  const runs = await db().run.findMany({
-    where: {
-      clusterId,
-      kind: 'drop-partitions',
-      steps: { some: { key: rehearsalStep.name, status: 'succeeded', endedAt: { gt: since } } },
-      observations: { none: { name: { startsWith: PASSED } } },
-    },
-    select: { id: true, plan: true },
-    orderBy: newestFirst,
-    take: FORMER_RUNS,
-  });
-  return runs.find(({ plan }) =>
-    stepsOf(plan as unknown as Plan, rehearsalStep, { skipInvalid: true }).some(({ args }) =>
-      dequal(args, shape),
-    ),
-  )?.id;
-}
-
 /** Returns the run whose rehearsal passed on this cluster with this shape and server version. */
 export async function passedIn(clusterId: string, shape: Shape, server: string): Promise<string | undefined> {
   const found = await db().runObservation.findFirst({
     where: { name: passOf(shape, server), run: { clusterId } },
     select: { runId: true },
   });
-  return found?.runId ?? formerPass(clusterId, shape, server);
+  return found?.runId;
 }
 
 const GB = 1024 ** 3;

@@ -3,7 +3,7 @@ import 'server-only';
 import { savedCopies, type Wanted } from '@/lib/old-data/loss/saved-copies';
 import { db } from '@/lib/platform/db/client';
 import { stepsOf } from '@/lib/runs/find-steps';
-import type { Plan } from '@/lib/runs/plan';
+import { readablePlan } from '@/lib/runs/stored-plan';
 import { restoreBeside } from '@/lib/table-backups/restore/load-tables';
 import { replacePartitions } from '@/lib/table-backups/restore/partitions';
 import { swapTables } from '@/lib/table-backups/restore/swap-tables';
@@ -21,7 +21,7 @@ export async function restoredSince(
     where: { clusterId, kind: 'table-restore', status: 'succeeded', endedAt: { gte: since } },
     select: { plan: true },
   });
-  const plans = runs.map(({ plan }) => plan as unknown as Plan);
+  const plans = runs.flatMap((run) => readablePlan(run) ?? []);
   const named = new Set(
     plans
       .flatMap((plan) => stepsOf(plan, replacePartitions, lenient))

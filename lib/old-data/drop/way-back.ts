@@ -5,8 +5,8 @@ import { counted, joinTexts, type Text } from '@/lib/core/text';
 import { savedCopies, type Wanted } from '@/lib/old-data/loss/saved-copies';
 import { db } from '@/lib/platform/db/client';
 import { stepsOf } from '@/lib/runs/find-steps';
-import type { Plan } from '@/lib/runs/plan';
 import type { RestoreOffer, WayBack } from '@/lib/runs/result';
+import { readablePlan } from '@/lib/runs/stored-plan';
 import { MAX_PARTITIONS } from '@/lib/table-backups/restore/input';
 import { chunksDroppedBy } from '@/lib/table-backups/restore-points/dropped-chunks';
 import { type Point, pointsOf } from '@/lib/table-backups/restore-points/store';
@@ -98,7 +98,7 @@ const unreadText = (ids: string[]): Text => ({
 export async function wayBack(runId: string): Promise<WayBack | undefined> {
   const { clusterId, status, endedAt, plan } = await db().run.findUniqueOrThrow({ where: { id: runId } });
   const type = { name: 'drop-partitions', args: DropArgs };
-  const [step] = stepsOf(plan as unknown as Plan, type, { skipInvalid: true });
+  const [step] = stepsOf(readablePlan({ plan }) ?? { stages: [] }, type, { skipInvalid: true });
   if (!step) return undefined;
   const { database, tables } = step.args;
   const [ids, kept, exposed] = await Promise.all([

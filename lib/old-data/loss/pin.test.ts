@@ -15,7 +15,7 @@ test.each([
   ['verified', 'done', {}],
   ['damaged elsewhere', 'done', { status: 'damaged', damage: { databases: ['dfs://other'] } }],
   ['damaged here', 'LOSS-POINT-GONE', { status: 'damaged', damage: { databases: [database] } }],
-  ['damaged but pinned', 'LOSS-POINT-GONE', { status: 'damaged', pinned: true }],
+  ['damaged but pinned', 'LOSS-POINT-GONE', { status: 'damaged', damage: { databases: null }, pinned: true }],
   ['being deleted', 'LOSS-POINT-GONE', { status: 'deleting' }],
   ['deleted', 'LOSS-POINT-GONE', undefined],
 ])('relying on a restore point that is %s ends with %s', async (id, code, row) => {

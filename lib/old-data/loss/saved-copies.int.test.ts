@@ -9,6 +9,7 @@ import { replacePartitions } from '@/lib/table-backups/restore/partitions';
 import { localHost } from '@/lib/testing/local-host';
 import { writePoint } from '@/lib/testing/restore-point-files';
 import { newCluster } from '@/lib/testing/runs/database';
+import { planOf } from '@/lib/testing/runs/plans';
 import { withDatabase } from '@/lib/testing/runs/with-database';
 import { nodeArgs } from '@/lib/testing/step-args';
 import { dirForTest } from '@/lib/testing/temp-dir';
@@ -35,7 +36,7 @@ beforeEach(async () => {
     { key: 'drop', action: 'drop-partitions', args: { database, before: '2019-02-01', tables } },
   ];
   const run = { kind: 'drop-partitions', status: 'succeeded', endedAt: new Date('2020-01-20') };
-  const data = { ...run, clusterId, plan: { stages: [{ steps }] }, requestedBy: 'anna' };
+  const data = { ...run, clusterId, plan: planOf({ steps }), requestedBy: 'anna' };
   runId = (await db().run.create({ data })).id;
 });
 
@@ -92,16 +93,21 @@ test.each([
   const source = { node, workspace: '/deck-restore-abcdef12', point, database };
   const partitions = { ...source, ...names, table: 't', partitions: [PARTITION], target: { database, name } };
   const steps = what.includes('partitions')
-    ? [{ action: replacePartitions.name, args: partitions }]
+    ? [{ key: 'replace', action: replacePartitions.name, args: partitions }]
     : [
         {
+          key: 'load',
           action: 'restore-tables',
           args: { ...source, target: database, tables: [{ name: 't', ...names }] },
         },
-        { action: 'swap-restored-tables', args: { node, target: database, tables: [{ name, ...names }] } },
+        {
+          key: 'swap',
+          action: 'swap-restored-tables',
+          args: { node, target: database, tables: [{ name, ...names }] },
+        },
       ];
   const run = { kind: 'table-restore', status: 'succeeded', endedAt: new Date(), requestedBy: 'anna' };
-  await db().run.create({ data: { ...run, clusterId, plan: { stages: [{ steps }] } } });
+  await db().run.create({ data: { ...run, clusterId, plan: planOf({ steps }) } });
   const back = await wayBack(runId);
   expect(back?.restores).toHaveLength(offers);
   expect(back?.text).toMatchObject(saying(offers ? /^Restore point/ : /^Deck has since restored 1 .*\)\.$/));
@@ -135,7 +141,8 @@ test('a renamed table is found by its chunk', async () => {
 test.each(['damaged', 'unreadable', 'only off site'])(
   'a backup that is %s may have the data',
   async (how) => {
-    const { id, dir, described } = await backUp(1, {}, how === 'damaged' ? { status: 'damaged' } : {});
+    const damaged = { status: 'damaged', damage: { at: 0, files: ['data/'], databases: null, seen: '' } };
+    const { id, dir, described } = await backUp(1, {}, how === 'damaged' ? damaged : {});
     await backUp(2, other);
     if (how === 'unreadable') rmSync(dir, { recursive: true });
     if (how === 'only off site') {

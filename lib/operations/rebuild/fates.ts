@@ -18,8 +18,6 @@ const OF_CHUNKS = /^(TSDBMeta|PKEYMetaLogDir|IOTDBStaticTableDir|recoverLogDir)$
 /** Committed rows may have been only in a redo log, and the chunks' versions would not show their loss. */
 const mattersToChunks = ({ parameter, essential, contents }: DataDirectory): boolean =>
   (essential && parameter !== 'TDEKeyDir') ||
-  // Earlier versions did not record a cold volume as essential.
-  (parameter === 'coldVolumes' && Boolean(contents?.files.length)) ||
   (REDO.test(parameter) && !(contents?.final && contents.files.length === 0));
 
 export const fatesOf = (lost: NodeRemains[], hasLastReplicas: boolean): Fate[] =>

@@ -5,9 +5,10 @@ import type { Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
 import { newestFirst } from '@/lib/runs/order';
 import type { ExpectedDuration } from '@/lib/runs/outline-view';
-import { Plan } from '@/lib/runs/plan';
+import type { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
+import { readablePlan } from '@/lib/runs/stored-plan';
 import { WAIT_PREFIX } from '@/lib/runs/wait-store';
 import type { RunKind } from '@/lib/state/operation-table';
 
@@ -94,7 +95,7 @@ export async function expectedDuration(clusterId: string, plan: Plan): Promise<E
   const shape = shapeOf(plan);
   const sorted = earlier
     .flatMap(({ plan: stored, startedAt, endedAt }) => {
-      const { data } = Plan.safeParse(stored);
+      const data = readablePlan({ plan: stored });
       const took = startedAt && endedAt ? +endedAt - +startedAt : -1;
       return took >= 0 && data && shapeOf(data) === shape ? took : [];
     })

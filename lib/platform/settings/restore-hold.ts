@@ -51,25 +51,15 @@ export interface RestoreHold {
   /** Users, tokens, requests and runs that had ended but are not in this backup. A later restore may bring them back. */
   ended: string[];
   announcedAt?: string;
-  /** Absent in the records of older versions, which held no paused run. */
+  /** Tells the data migration that paused runs are held already. */
   holdsRuns?: true;
 }
 
 export const holdKey = (kind: HeldKind, id: string): string => `${kind}:${id}`;
 
-export async function restoreHold(
-  client: Pick<Tx, 'setting' | 'run'> = db(),
-): Promise<RestoreHold | undefined> {
+export async function restoreHold(client: Pick<Tx, 'setting'> = db()): Promise<RestoreHold | undefined> {
   const row = await client.setting.findUnique({ where: { key: HOLD_SETTING } });
-  const hold = row?.value as RestoreHold | undefined;
-  if (!hold || hold.holdsRuns) return hold;
-  const paused = await client.run.findMany({
-    where: { status: 'paused' },
-    select: { id: true, endedAt: true },
-  });
-  const restored = paused.filter(({ endedAt }) => Number(endedAt) <= Date.parse(hold.restoredAt));
-  const held = new Set([...hold.held, ...restored.map(({ id }) => holdKey('resume', id))]);
-  return { ...hold, held: [...held], holdsRuns: true };
+  return row?.value as RestoreHold | undefined;
 }
 
 async function release(tx: Tx, key: string): Promise<void> {

@@ -26,7 +26,15 @@ const stateWith = (changes: Changes, more: Partial<ClusterState> = {}): ClusterS
 const next = (...given: Parameters<typeof stateWith>) => nextStepOf(stateWith(...given), { spareHosts: [] });
 
 function repeating(aliases: string[], hasExited: boolean): Partial<ClusterState> {
-  const streak = { since: 0, failures: 3, failedAt: sound.at, longestMs: 9000, quietMs: 0, hasExited };
+  const streak = {
+    since: 0,
+    failures: 3,
+    failedAt: sound.at,
+    longestMs: 9000,
+    quietMs: 0,
+    hasExited,
+    exits: hasExited ? 3 : 0,
+  };
   return { memory: { at: sound.at, nodes: aliases.map((alias) => ({ ...streak, alias })) } };
 }
 

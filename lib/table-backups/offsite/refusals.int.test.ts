@@ -46,7 +46,7 @@ beforeAll(async () => {
 
 test.each([
   [{}, []],
-  [{ status: 'damaged' }, ['OFFSITE-POINT']],
+  [{ status: 'damaged', damage: { at: 0, files: ['data/'], databases: null, seen: '' } }, ['OFFSITE-POINT']],
   [{ policyId: null }, ['OFFSITE-POINT']],
 ])('a copy of a restore point with %j is blocked by %j', (change, rules) => {
   const point = { status: 'verified', policyId: 'p1', ...change };

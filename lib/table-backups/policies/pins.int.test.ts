@@ -77,19 +77,3 @@ test('only an administrator changes a pin that a drop relies on, and a deletion 
   await pin(true, olga);
   await pin(false, olga);
 });
-
-test.each([
-  ['during a drop is that drop’s', 0, `Holds ${DROPPED}.`],
-  ['after a drop is an ordinary one', 60_000, 'Pinned by ada without a reason.'],
-])('a pin that an earlier release made %s', async (_, later, expected) => {
-  const { clusterId, id, reason } = await stored();
-  const at = Date.UTC(2026, 0, 2);
-  const steps = [{ action: 'drop-partitions', args: { database: 'dfs://a', before: '2026-01-01' } }];
-  const times = { createdAt: new Date(at), endedAt: new Date(at + 10_000) };
-  const run = { clusterId, kind: 'drop-partitions', status: 'succeeded', requestedBy: 'ada' };
-  await db().run.create({ data: { ...run, ...times, plan: { stages: [{ steps }] } } });
-  await db().restorePoint.update({ where: { id }, data: { pinned: true } });
-  const entry = { action: 'restore-point.pin', objectId: clusterId, userName: 'ada', outcome: 'ok' };
-  await db().auditEntry.create({ data: { ...entry, at: new Date(at + 5 + later), details: { point: id } } });
-  expect(await reason()).toBe(expected);
-});

@@ -16,7 +16,7 @@ export interface Damage {
   seen: string;
   /** Matching hashes do not end it, because DolphinDB itself rejected the files. */
   lasting?: true;
-  /** Whether the restore point's manifest was not there. Unset for off-site copies, and by Deck 0.11 and earlier. */
+  /** Whether the restore point's manifest was not there. Unset for off-site copies. */
   notFound?: boolean;
 }
 

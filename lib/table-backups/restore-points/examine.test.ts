@@ -6,11 +6,10 @@ import { damagedFiles } from './files';
 const damage = { at: 1, files: [], databases: null };
 
 test.each([
-  ['/backups/points/p1/manifest.json: not found', true],
   ['cat: /backups/points/p1/manifest.json: Permission denied', true],
   ['manifest.json: FAILED', false],
-])('damage that Deck 0.11 stored as "%s" is an absence: %s', (seen, expected) => {
-  expect(isAbsent({ ...damage, seen })).toBe(expected);
+])('damage that was seen as "%s" is an absence: %s', (seen, expected) => {
+  expect(isAbsent({ ...damage, seen, notFound: false })).toBe(expected);
 });
 
 test('the stored field decides, whatever the wording', () => {

@@ -5,7 +5,6 @@ import { posix } from 'node:path';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { AppError, isAppError } from '@/lib/core/errors';
 import { logger } from '@/lib/core/logger';
-import { saidNotFound } from '@/lib/core/old-wording';
 import { singleton } from '@/lib/core/singleton';
 import { errorEnding } from '@/lib/core/system-errors';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
@@ -74,7 +73,7 @@ export async function setDamage(
 /** Returns whether, at the last check, the restore point was not on its disk or Deck was not allowed to read it. */
 export function isAbsent(damage: Damage | null | undefined): boolean {
   if (!damage) return false;
-  return (damage.notFound ?? saidNotFound(damage.seen)) || MANIFEST_DENIED.test(damage.seen);
+  return damage.notFound || MANIFEST_DENIED.test(damage.seen);
 }
 
 const damagedDatabases = (point: Point, damage: Damage): string[] =>

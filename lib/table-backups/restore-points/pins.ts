@@ -3,67 +3,22 @@ import type { Text } from '@/lib/core/text';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { RestorePoint } from '@/lib/platform/db/generated/client';
-import { oldestFirst } from '@/lib/runs/order';
-import type { Plan } from '@/lib/runs/plan';
-import { planSteps } from '@/lib/runs/plan-schema';
 import { json } from '@/lib/runs/store';
-import type { DatabaseSummary } from './manifest';
 import { type PinNote, type Pinned, type PinnedDrop, pinReason } from './pin-note';
 
-type Row = Pick<RestorePoint, 'id' | 'clusterId' | 'pinned' | 'pinNote' | 'databases'>;
-
-const DELETING_STEPS = ['drop-partitions', 'set-retention-policy'];
-/** A run pins in the transaction that creates it, which lasts no longer than this. */
-const CREATION_MS = 5000;
-
-/** Releases up to 0.11 stored no note. Their audit entry, and a run of the same user at that time, tell the same. */
-async function formerNote(tx: Tx, { id, clusterId, databases }: Row): Promise<PinNote | undefined> {
-  const entries = await tx.auditEntry.findMany({
-    where: { objectId: clusterId, action: 'restore-point.pin' },
-    orderBy: { id: 'desc' },
-  });
-  const own = entries.filter(({ details }) => (details as { point?: string } | null)?.point === id);
-  const [last] = own;
-  if (!last) return undefined;
-  const runs = await tx.run.findMany({
-    where: {
-      clusterId,
-      kind: { in: ['drop-partitions', 'set-retention'] },
-      OR: own.map(({ at, userName }) => ({
-        requestedBy: userName,
-        createdAt: { lte: new Date(at.getTime() + CREATION_MS) },
-        OR: [{ endedAt: null }, { endedAt: { gte: at } }],
-      })),
-    },
-    select: { id: true, plan: true },
-    orderBy: oldestFirst,
-  });
-  const drops = runs.flatMap(({ id: runId, plan }) =>
-    planSteps(plan as unknown as Plan).flatMap(({ action, args }): PinnedDrop[] => {
-      if (!DELETING_STEPS.includes(action)) return [];
-      const { database, before } = args as { database: string; before?: unknown };
-      if (!(databases as unknown as DatabaseSummary[]).some(({ path }) => path === database)) return [];
-      return [{ runId, database, ...(typeof before === 'string' && { before }) }];
-    }),
-  );
-  return { at: last.at.getTime(), by: last.userName, isForDrop: drops.length > 0, drops };
-}
-
-export async function pinNoteOf(row: Row, tx: Tx = db()): Promise<PinNote | undefined> {
-  if (row.pinNote) return row.pinNote as unknown as PinNote;
-  return row.pinned ? formerNote(tx, row) : undefined;
-}
+export const pinNoteOf = ({ pinNote }: Pick<RestorePoint, 'pinNote'>): PinNote | undefined =>
+  (pinNote as PinNote | null) ?? undefined;
 
 export async function pinOf(tx: Tx, where: { id: string; clusterId?: string }): Promise<Pinned> {
   const row = await tx.restorePoint.findFirstOrThrow({ where });
-  return { pinned: row.pinned, pinNote: await pinNoteOf(row, tx) };
+  return { pinned: row.pinned, pinNote: pinNoteOf(row) };
 }
 
 /** Returns why restore points are pinned, by the id of their cluster and their own, as `CLUSTER POINT`. */
 export async function pinReasons(ids: string[]): Promise<Map<string, Text | undefined>> {
   const reasons = new Map<string, Text | undefined>();
   for (const row of await db().restorePoint.findMany({ where: { id: { in: ids }, pinned: true } }))
-    reasons.set(`${row.clusterId} ${row.id}`, pinReason({ pinned: true, pinNote: await pinNoteOf(row) }));
+    reasons.set(`${row.clusterId} ${row.id}`, pinReason({ pinned: true, pinNote: pinNoteOf(row) }));
   return reasons;
 }
 

@@ -42,14 +42,6 @@ export async function getPolicy(clusterId: string, id: string): Promise<Policy> 
   throw new AppError('NOT-FOUND', { en: 'This backup policy does not exist.', zh: '该备份策略不存在。' });
 }
 
-/** Damage that an older version recorded without details. All files must match before it ends. */
-const undescribed = ({ takenAt }: RestorePoint): Damage => ({
-  at: takenAt.getTime(),
-  files: ['data/'],
-  databases: null,
-  seen: '',
-});
-
 /** Returns restore points, newest first. */
 export async function pointsOf(where: {
   clusterId: string;
@@ -65,17 +57,15 @@ export async function pointsOf(where: {
   const troubles = await troublesOf(points.map(directoryOf));
   const unreachable = new Set(troubles.filter((each) => !isGone(each)).map(directoryKey));
   const unmounted = new Set(troubles.filter(isGone).map(directoryKey));
-  const notes = await Promise.all(points.map((point) => pinNoteOf(point)));
-  return points.map((point, at) => {
+  return points.map((point) => {
     const databases = point.databases as unknown as DatabaseSummary[];
     const directory = directoryKey(directoryOf(point));
-    const damage =
-      point.status === 'damaged' ? ((point.damage as Damage | null) ?? undescribed(point)) : undefined;
+    const damage = point.status === 'damaged' ? (point.damage as unknown as Damage) : undefined;
     const passed = new Set(drillsOf.get(point.id)?.flatMap((drill) => drill.databases as string[]));
     return {
       ...point,
       databases,
-      pinNote: notes[at],
+      pinNote: pinNoteOf(point),
       drilled:
         passed.size > 0 && databases.every(({ path, tables }) => tables.length === 0 || passed.has(path)),
       drilledDatabases: [...passed].sort(),
