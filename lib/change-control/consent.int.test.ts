@@ -1,10 +1,11 @@
 // @needs hosts=0
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { inDoubt } from '@/lib/core/cannot-tell-findings';
+import { tokenOf, tokensOf } from '@/lib/core/consent';
 import { AppError } from '@/lib/core/errors';
-import { acceptingKeys, type Finding, flagOf, forbids, keyOf } from '@/lib/core/finding';
+import { type Finding, flagOf, forbids } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import { unconfirmed } from '@/lib/core/unconfirmed';
 import { resume } from '@/lib/entry/cli/client/runs';
 import { startOperation as startFromCommand } from '@/lib/entry/cli/client/start';
 import type { Actor } from '@/lib/platform/audit/write';
@@ -47,7 +48,7 @@ const restart = () => ({ kind: 'restart', input: { clusterId: scene.clusterId } 
 /** Starts or requests a restart with every confirmation given. */
 async function confirmRestart(alsoAccepted: string[] = []) {
   const { findings, word } = await reviewOperation(restart(), scene.olga);
-  const consent = { accepted: [...findings.map(keyOf), ...alsoAccepted], word };
+  const consent = { accepted: [...findings.map(tokenOf), ...alsoAccepted], word };
   const started = await startOperation({ ...restart(), consent }, scene.olga);
   return { clusterId: scene.clusterId, id: started.state === 'waiting' ? started.requestId : '' };
 }
@@ -66,7 +67,7 @@ test('a resume asks for a new hazard once, asks again when it grows, and is audi
   const resumed = (word?: string) =>
     outcome(
       resumeOperation(
-        { runId, consent: { accepted: word ? hazards.map(keyOf) : [], word } },
+        { runId, consent: { accepted: word ? hazards.map(tokenOf) : [], word } },
         scene.olga,
       ).then(() => ended(runId)),
     );
@@ -90,9 +91,11 @@ test.each(['start', 'resume'])(
   async (verb) => {
     const intent =
       verb === 'start' ? restart() : ({ kind: 'resume', input: { runId: await failedRun() } } as const);
-    hazards = [unconfirmed(finding.error('GUESS', { ...text, alias: 'n1' }), 'START-01', text)];
+    hazards = [
+      inDoubt(finding.error('GUESS', { ...text, alias: 'n1' }), { assumption: 'START-01', because: text }),
+    ];
     const confirm = (actor: Actor, word?: string) =>
-      outcome(startFromPage(intent, { consent: { accepted: hazards.map(keyOf), word } }, actor));
+      outcome(startFromPage(intent, { consent: { accepted: hazards.map(tokenOf), word } }, actor));
     expect((await reviewOperation(intent, scene.olga)).findings.filter(forbids)).toHaveLength(1);
     expect([await confirm(scene.olga, 'n1'), await confirm(scene.ada)]).toEqual(['GUESS', 'GUESS']);
     expect(await confirm(scene.ada, 'n1')).toBe('done');
@@ -140,11 +143,7 @@ test.each(['start', 'resume'])(
       verb === 'start' ? restart() : ({ kind: 'resume', input: { runId: await failedRun() } } as const);
     const held = { state: 'held', needsConsent: true, review: { word: 'n1' } };
     const confirm = (seen: Finding[]) =>
-      startFromPage(
-        intent,
-        { ask: false, consent: { accepted: acceptingKeys(seen), word: 'n1' } },
-        scene.olga,
-      );
+      startFromPage(intent, { ask: false, consent: { accepted: tokensOf(seen), word: 'n1' } }, scene.olga);
     hazards = [missing('n1', '/a', '/b')];
     expect(await startFromPage(intent, { ask: true }, scene.olga)).toMatchObject(held);
     expect(await confirm([missing('n1', '/a')])).toMatchObject(held);
@@ -172,7 +171,7 @@ test.each([
 ])('approving a request whose hazard %s', async (_, before, after, expected) => {
   await setRules({ approval: true });
   hazards = before;
-  const request = await confirmRestart(after.length > before.length ? after.map(keyOf) : []);
+  const request = await confirmRestart(after.length > before.length ? after.map(tokenOf) : []);
   hazards = after;
   expect(await outcome(approveRequest(request, scene.otto))).toBe(expected);
   expect(await runs()).toHaveLength(expected === 'done' ? 1 : 0);
@@ -182,7 +181,7 @@ test('the approval of a run does not cover resuming it into a new hazard', async
   await setRules({ approval: true });
   const runId = await failedRun();
   hazards = [missing('n1')];
-  const consent = { accepted: hazards.map(keyOf), word: 'n1' };
+  const consent = { accepted: hazards.map(tokenOf), word: 'n1' };
   const waiting = await resumeOperation({ runId, consent }, scene.olga);
   expect(await runs()).toMatchObject([{ attempt: 1, accepted: [] }]);
   const id = waiting.state === 'waiting' ? waiting.requestId : '';

@@ -1,4 +1,4 @@
-// A check that asks the server ends in yes, no or "cannot tell" (ADR 087).
+// A check ends in yes, no or "cannot tell" (ADR 087).
 import type { Text } from './text';
 
 interface WaivableCheck {
@@ -89,22 +89,38 @@ export const checkNames = Object.keys(table) as CheckName[];
 export const checkOf = (serverFunction: string): CheckName | undefined =>
   checkNames.find((name) => waivableChecks[name].functions.includes(serverFunction));
 
-/** A reply that says nothing about the cluster. A timeout, a lost connection or a reported fault is never one. */
+/** Why Deck could not find something out. It is neither "yes" nor "no", and the user must see it. */
 export interface CannotTell {
-  /** The server function, without its arguments. */
-  call: string;
-  /** The server's error, or how its reply differed. Masked. */
-  reply: string;
-  /** Absent if nobody can waive it. */
+  /** Whole sentences. With an `assumption`, they say what happens if it holds. */
+  because: Text;
+  /** Verbatim evidence, such as a server's reply or a program's error output. */
+  seen?: string;
+  /** The server function that gave this reply, without its arguments. */
+  call?: string;
+  /** The check whose waiver lets Deck go on without an answer. */
   check?: CheckName | undefined;
+  /** The entry of docs/assumptions.md that Deck relies on instead of an answer. */
+  assumption?: string;
 }
 
-/** Returns what Deck asked and got, if this error means "cannot tell". */
+export const isCannotTell = (result: unknown): result is CannotTell =>
+  typeof result === 'object' && result !== null && 'because' in result;
+
+/** For a reply that says nothing about the cluster. A timeout, a lost connection or a reported fault is never one. */
+export const unclearReply = (call: string, maskedReply: string): CannotTell => ({
+  because: { en: `Deck cannot read the result of ${call}.`, zh: `Deck 无法解析 ${call} 的返回结果。` },
+  seen: maskedReply,
+  call,
+  check: checkOf(call),
+});
+
+/** Returns the unclear reply behind an error, if that is all that the error means. */
 export const cannotTellOf = (error: unknown): CannotTell | undefined =>
   (error as { detail?: { cannotTell?: CannotTell } } | null)?.detail?.cannotTell;
 
 /** The evidence to show. */
-export const callAndReply = ({ call, reply }: CannotTell): string => `${call}: ${reply}`;
+export const callAndReply = ({ call, seen }: Pick<CannotTell, 'call' | 'seen'>): string =>
+  [call, seen].filter(Boolean).join(': ');
 
 export function cannotTellSentence(check: CheckName): Text {
   const { en, zh } = waivableChecks[check].question;

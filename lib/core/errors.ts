@@ -183,6 +183,12 @@ export function findingOf(error: unknown): Finding {
   });
 }
 
+/** Turns the error of a check into its result: `await check().catch(asCannotTell)`. */
+export function asCannotTell(error: unknown): CannotTell {
+  const { text, detail } = toAppError(error);
+  return { because: text, ...(detail.seen && { seen: detail.seen }) };
+}
+
 /** Returns findings as one error: the first with its remedy, the others as details. */
 export function refusalOf([first, ...others]: Finding[]): AppError {
   if (!first) throw new Error('refused without a reason');

@@ -1,6 +1,6 @@
 import 'server-only';
+import { cannotTellKey } from '@/lib/core/cannot-tell-findings';
 import { AppError } from '@/lib/core/errors';
-import { cannotTellKey } from '@/lib/core/unconfirmed';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { accept } from './accepted';

@@ -1,9 +1,9 @@
 import 'server-only';
 import { createHash } from 'node:crypto';
 import { untilAborted } from '@/lib/core/async/until-aborted';
-import { callAndReply, cannotTellOf } from '@/lib/core/cannot-tell';
-import { isAppError } from '@/lib/core/errors';
-import type { Locale, Text } from '@/lib/core/text';
+import { callAndReply, cannotTellOf, isCannotTell } from '@/lib/core/cannot-tell';
+import { asCannotTell, isAppError } from '@/lib/core/errors';
+import type { Locale } from '@/lib/core/text';
 import type { ActionContext, Saw, Wait, WaitRunner } from './action';
 import type { Redact } from './error-view';
 import { emitRunEvent } from './events';
@@ -25,9 +25,8 @@ function viewOf({ step }: ActionContext, { name, spansSteps, what, risk }: Wait)
 
 function reporter(runId: string, view: WaitView, { checks = [] }: Wait, redact: Redact): Saw {
   return (given) => {
-    const untold = typeof given === 'object' && 'call' in given ? given : undefined;
-    view.check = checks.find((check) => check === untold?.check);
-    const seen = untold ? callAndReply(untold) : (given as Text | string);
+    view.check = checks.find((check) => isCannotTell(given) && check === given.check);
+    const seen = isCannotTell(given) ? callAndReply(given) || given.because : given;
     const { en, zh } = typeof seen === 'string' ? { en: seen, zh: seen } : seen;
     const shown = { en: redact(en).slice(0, SEEN_CHARS), zh: redact(zh).slice(0, SEEN_CHARS) };
     if (shown.en === view.seen?.en) return;
@@ -85,7 +84,7 @@ export function waitRunner(attempt: number, redact: Redact, graceMs: number): Wa
       if (await isSkipped()) return SKIPPED;
       const untold = cannotTellOf(error);
       if (untold) saw(untold);
-      else if (isAppError(error) && (view.check || !view.seen)) saw(error.detail.seen ?? error.text);
+      else if (isAppError(error) && (view.check || !view.seen)) saw(asCannotTell(error));
       if (untold && view.check && (await isWaived(ctx, error))) return await passWaived(ctx, view, attempt);
       const failed = { attempt, view: { ...view, state: 'failed' as const } };
       await saveObservation(runId, observationName(failed), failed);

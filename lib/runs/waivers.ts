@@ -1,8 +1,8 @@
 // Which checks may end in "cannot tell" without a question (ADR 087).
 import 'server-only';
 import { type CheckName, cannotTellOf, checkNames } from '@/lib/core/cannot-tell';
+import { cannotTellKey, type Waivers } from '@/lib/core/cannot-tell-findings';
 import { sameVersion } from '@/lib/core/lint/version';
-import { cannotTellKey, type Waivers } from '@/lib/core/unconfirmed';
 import { db, type Tx } from '@/lib/platform/db/client';
 import { acceptedFor } from './accepted';
 

@@ -1,8 +1,8 @@
 import { knownSteps } from '@/lib/cluster/records/known-steps';
+import { inDoubt } from '@/lib/core/cannot-tell-findings';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
-import { unconfirmed } from '@/lib/core/unconfirmed';
 import { FULL_SUPPORT, isFullySupported } from '@/lib/protocols/dolphindb/releases';
 import { stepsOf } from '@/lib/runs/find-steps';
 import type { Plan } from '@/lib/runs/plan';
@@ -40,17 +40,19 @@ function doubtFindings(report: CompatibilityReport | undefined, needed: FeatureN
   if (reasons.size === 0) return [];
   const covers = [...reasons.keys()];
   return [
-    unconfirmed(
+    inDoubt(
       finding.error('COMPAT-DISABLED', {
         en: `This server may reject calls that the operation needs. ${covers.join(' ')}`,
         zh: `服务器可能拒绝此操作所需的调用。${[...reasons.values()].join('')}`,
         covers,
         remedy,
       }),
-      'FN-28',
       {
-        en: 'The run would then fail halfway, and could leave nodes stopped.',
-        zh: '届时任务将中途失败，部分节点可能保持停止状态。',
+        assumption: 'FN-28',
+        because: {
+          en: 'The run would then fail halfway, and could leave nodes stopped.',
+          zh: '届时任务将中途失败，部分节点可能保持停止状态。',
+        },
       },
     ),
   ];

@@ -1,5 +1,5 @@
 import { type CannotTell, type CheckName, cannotTellOf } from '@/lib/core/cannot-tell';
-import { undetermined } from '@/lib/core/undetermined';
+import { asCannotTell } from '@/lib/core/errors';
 
 export interface Unanswered {
   /** The errors of the queries that failed. */
@@ -11,11 +11,11 @@ export interface Unanswered {
 /** Collects why a review's queries failed, for the findings about what is unknown. */
 export class FailedQueries {
   private readonly lines = new Set<string>();
-  private readonly untold = new Map<string, CannotTell>();
+  private readonly untold = new Map<string | undefined, CannotTell>();
 
   /** For `catch`. */
   readonly note = (error: unknown): undefined => {
-    const { because, seen = '' } = undetermined(error);
+    const { because, seen = '' } = asCannotTell(error);
     this.lines.add(because.en.includes(seen) ? because.en : `${because.en} ${seen.slice(0, 300)}`);
     const untold = cannotTellOf(error);
     if (untold) this.untold.set(untold.call, untold);

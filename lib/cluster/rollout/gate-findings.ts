@@ -1,9 +1,9 @@
 // What a review says about the conditions that the gate of a rolling operation waits for.
 import type { CheckName } from '@/lib/core/cannot-tell';
+import { cannotTellFinding } from '@/lib/core/cannot-tell-findings';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { namesOf } from '@/lib/core/topology/nodes';
-import { cannotTellFinding } from '@/lib/core/unconfirmed';
 import type { ChunkState } from '@/lib/protocols/dolphindb/chunks';
 import { type Unanswered, untoldOf } from './failed-queries';
 

@@ -132,7 +132,7 @@ async function inspectAt(ctx: ActionContext, args: GateArgs, isLast: boolean): P
     return { open: quorum.ok, led: quorum.ok, lost: quorum.lost, seen: quorum.seen };
   // The review asks about this, but a new version may only just have become the leader.
   if (view.untold && args.leaving.length > 0 && !(await waiversOf(ctx)).has('members'))
-    throw unreadableReply(view.untold.call, view.untold.reply);
+    throw unreadableReply('getClusterPerf', view.untold.seen ?? '');
   try {
     const began = performance.now();
     const { scan, recovering, offline } = await askData(ctx, args, view, earlier);

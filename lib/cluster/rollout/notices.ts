@@ -1,9 +1,9 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
+import { inDoubt } from '@/lib/core/cannot-tell-findings';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
 import { isWorker, namesOf } from '@/lib/core/topology/nodes';
-import { waivable } from '@/lib/core/unconfirmed';
 import { untoldOf } from './failed-queries';
 import type { OperateFacts } from './operate-facts';
 
@@ -109,7 +109,7 @@ export function operateNotices(away: NodeArgs[], facts: OperateFacts, staysDown:
     seen: facts.unanswered,
   });
   return [
-    ...unknown.map((each) => waivable(each, untoldOf(facts, ['replicas']))),
+    ...unknown.map((each) => inDoubt(each, untoldOf(facts, ['replicas'])[0])),
     ...(led ? restartNotice(facts) : []),
   ];
 }

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
 import * as sessions from '@/lib/cluster/installations/sessions/login-session';
 import * as records from '@/lib/cluster/records/sources';
+import { unclearReply } from '@/lib/core/cannot-tell';
 import * as calls from '@/lib/protocols/dolphindb/cluster-config';
 import { DdbError } from '@/lib/protocols/dolphindb/errors';
 import { put } from '@/lib/testing/local-cluster';
@@ -34,12 +35,7 @@ function written() {
 const failure = (seen: string, more = {}) => new DdbError('DDB-ERROR', { en: 'no', zh: 'no', seen, ...more });
 
 test.each([
-  [
-    'loadClusterNodesConfigs',
-    'Not supported.',
-    { cannotTell: { call: 'load', reply: '' } },
-    /stop the cluster/,
-  ],
+  ['loadClusterNodesConfigs', 'Not supported.', { cannotTell: unclearReply('load', '') }, /stop the cluster/],
   ['reloadClusterConfig', 'Invalid value of workerNum.', {}, /^Correct the line/],
 ])('if %s fails, the step fails with “%s”, and the file goes back', async (call, seen, more, advice) => {
   const it = written();

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { unclearReply } from '@/lib/core/cannot-tell';
 import { DdbError } from '@/lib/protocols/dolphindb/errors';
 import { startNodesAction } from './start-nodes';
 
@@ -141,7 +142,7 @@ test('a second error fails the start with the leader’s message', async () => {
 });
 
 test.each(['DDB-ERROR', 'DDB-UNKNOWN-FUNCTION'])('%s of the call itself has another way on', async (code) => {
-  const cannotTell = { call: 'startDataNode', reply: 'odd' };
+  const cannotTell = unclearReply('startDataNode', 'odd');
   world.request.mockRejectedValue(new DdbError(code, { en: 'odd', zh: '异常', cannotTell }));
   await expect(start()).rejects.toMatchObject({
     code: 'START-REFUSED',

@@ -9,6 +9,7 @@ import * as links from '@/lib/cluster/installations/reached-from';
 import * as controllerSessions from '@/lib/cluster/installations/sessions/controllers';
 import * as leaders from '@/lib/cluster/installations/sessions/leader';
 import * as versions from '@/lib/cluster/installations/sessions/version';
+import { unclearReply } from '@/lib/core/cannot-tell';
 import { AppError } from '@/lib/core/errors';
 import { forbids } from '@/lib/core/finding';
 import { unreadableReply } from '@/lib/protocols/dolphindb/cannot-tell';
@@ -72,7 +73,7 @@ test('another cluster’s node in a controller’s place blocks the operation', 
 test('a gate does not open while the leader’s list of nodes is unreadable', async () => {
   replying(controllerSessions, 'askControllers', {
     ...view,
-    untold: { call: 'getClusterPerf', reply: 'odd' },
+    untold: unclearReply('getClusterPerf', 'odd'),
   });
   replying(waivers, 'waiversOf', new Set());
   const scanned = replying(controllerSessions, 'onLeaderInRun');

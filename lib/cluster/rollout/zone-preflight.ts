@@ -13,11 +13,12 @@ import {
 } from '@/lib/cluster/installations/launch/time-zones';
 import { hostOf, querying, runCheck } from '@/lib/cluster/installations/remote';
 import type { NodeArgs } from '@/lib/cluster/records/node';
+import { isCannotTell } from '@/lib/core/cannot-tell';
 import { shell } from '@/lib/core/commands/quote';
+import { asCannotTell } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { groupBy } from '@/lib/core/group-by';
 import { isLaunched } from '@/lib/core/topology/roles';
-import { isUndetermined, undetermined } from '@/lib/core/undetermined';
 import type { PreflightContext } from '@/lib/runs/action';
 import type { PlanStep } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
@@ -32,8 +33,8 @@ async function runningZones(ctx: PreflightContext, hostId: string, nodes: NodeAr
   const running = await runningOf(ctx, nodes);
   const commands = running.map(({ node, process }) => offsetCommand(process.pid, Boolean(node.project)));
   const command = [...commands, 'true'].join('\n');
-  const output = await runCheck(await hostOf(ctx, hostId), command, 'read time zones').catch(undetermined);
-  if (isUndetermined(output))
+  const output = await runCheck(await hostOf(ctx, hostId), command, 'read time zones').catch(asCannotTell);
+  if (isCannotTell(output))
     return running.map(({ node }) => ({ alias: node.alias, offset: undefined, why: output.because.en }));
   const offsets = parseOffsets(output);
   return running.map(({ node, process }) => ({ alias: node.alias, offset: offsets[process.pid] }));

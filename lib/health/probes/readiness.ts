@@ -11,13 +11,14 @@ import { monitoredCluster } from '@/lib/cluster/records/resolve-cluster';
 import { type GroupContent, groupTexts, readGroup } from '@/lib/cluster/revisions/read-group';
 import { readWorkloads } from '@/lib/cluster/workloads/read';
 import { closeAfter } from '@/lib/core/async/closing';
+import type { CannotTell } from '@/lib/core/cannot-tell';
+import { asCannotTell } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { groupBy } from '@/lib/core/group-by';
 import { noteFault } from '@/lib/core/scheduler/faults';
 import { sha256 } from '@/lib/core/sha256';
 import { singleton } from '@/lib/core/singleton';
 import { namesOf } from '@/lib/core/topology/nodes';
-import { type Undetermined, undetermined } from '@/lib/core/undetermined';
 import type { ProbeOutcome } from '@/lib/monitoring/probes/results';
 import { observedState } from '@/lib/monitoring/state/observed';
 import { statusOf } from '@/lib/monitoring/status/status';
@@ -49,7 +50,7 @@ interface Checked {
   files: Question[];
   peers: PeerQuestion[];
   /** Checks of the whole cluster that could not finish. */
-  unfinished: Undetermined[];
+  unfinished: CannotTell[];
   digest?: string;
   rounds: number;
 }
@@ -65,8 +66,8 @@ async function checkWhole(sources: Sources): Promise<Checked> {
   const former = statusOf(cluster.id)?.nodes.flatMap(({ alias, superseded }) => (superseded ? alias : []));
   const outlooks = (await outlooksOf(sources)).filter(({ node }) => !former?.includes(node.alias));
   const running = outlooks.flatMap(({ node, isRunning }) => (isRunning ? node : []));
-  const unfinished: Undetermined[] = [];
-  const note = (error: unknown): undefined => void unfinished.push(undetermined(error));
+  const unfinished: CannotTell[] = [];
+  const note = (error: unknown): undefined => void unfinished.push(asCannotTell(error));
   const seen = [...new Set(outlooks.flatMap(({ parameters = [] }) => parameters))];
   const work = await workFindings(cluster, await readWorkloads(cluster.id, running), { seen }).catch(note);
   const stopped = outlooks.flatMap(({ node, isRunning, error }) => (isRunning || error ? [] : node.alias));

@@ -148,7 +148,7 @@ function serviceSource({ boot }: HealthFacts): Source {
 function readerProblems(test: ReaderTest | undefined): Problem[] {
   return failuresIn(test).map(({ reader, seen = '' }) => {
     const { call } = readers[reader];
-    const failure = { ...describeFailedReader({ reader }), seen: callAndReply({ call, reply: seen }) };
+    const failure = { ...describeFailedReader({ reader }), seen: callAndReply({ call, seen }) };
     const isShared = reader === 'workers';
     const found = isShared
       ? finding.warning('WEB-WORKER-SHARED', { ...failure, remedy: WEB_WORKER_REMEDY })

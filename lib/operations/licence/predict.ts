@@ -1,10 +1,10 @@
+import { inDoubt } from '@/lib/core/cannot-tell-findings';
 import { type Finding, forbids } from '@/lib/core/finding';
 import { licenceDaysLeft, SOON_DAYS } from '@/lib/core/licence-days';
 import { above } from '@/lib/core/lint/version';
 import { finding } from '@/lib/core/make-finding';
 import { show } from '@/lib/core/show';
 import { counted, type Text } from '@/lib/core/text';
-import { unconfirmed } from '@/lib/core/unconfirmed';
 import { type LicenceTerms, limitOf, sameLicence } from '@/lib/inventory/licences/terms';
 import { onlineObstacles } from './online-rules';
 
@@ -64,9 +64,12 @@ function tooFewNodes({ maxNodes }: LicenceTerms, nodes: PredictedNode[]): Findin
   const controllers = nodes.filter(({ role }) => role === 'controller').length;
   if (count - controllers > limitOf(maxNodes)) return [blocker];
   return [
-    unconfirmed(blocker, 'START-01', {
-      en: 'If controllers count as nodes, the cluster will not start with this licence.',
-      zh: '若控制节点计入节点数，集群将无法使用该授权许可启动。',
+    inDoubt(blocker, {
+      assumption: 'START-01',
+      because: {
+        en: 'If controllers count as nodes, the cluster will not start with this licence.',
+        zh: '若控制节点计入节点数，集群将无法使用该授权许可启动。',
+      },
     }),
   ];
 }

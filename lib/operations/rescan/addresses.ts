@@ -2,6 +2,7 @@ import 'server-only';
 import { lookup } from 'node:dns/promises';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { untilAborted } from '@/lib/core/async/until-aborted';
+import { type CannotTell, isCannotTell } from '@/lib/core/cannot-tell';
 import { shell } from '@/lib/core/commands/quote';
 import type { ConfigDocument } from '@/lib/core/config/document';
 import { sitesIn } from '@/lib/core/config/readdress';
@@ -10,7 +11,6 @@ import { isIp, isLoopback } from '@/lib/core/lint/addresses';
 import { unresolvedByDeck } from '@/lib/core/name-lookup';
 import { addressProblem } from '@/lib/core/topology/address';
 import { isStandaloneNode } from '@/lib/core/topology/roles';
-import { isUndetermined, type Undetermined } from '@/lib/core/undetermined';
 import { withHost } from '@/lib/inventory/hosts/check-hosts';
 import { forNodes } from '@/lib/inventory/hosts/node-address';
 import type { Host } from '@/lib/platform/db/generated/client';
@@ -21,7 +21,7 @@ import { ownerOf } from '../take-over/owner';
 const LOOKUP_MS = 5000;
 
 /** Resolves a name on the machine that will connect to it. */
-async function resolved(row: Host, name: string): Promise<string[] | Undetermined> {
+async function resolved(row: Host, name: string): Promise<string[] | CannotTell> {
   if (isIp(name)) return [name];
   if (row.nodePorts === 'direct') {
     const found = untilAborted(
@@ -54,10 +54,10 @@ export async function leadsTo(
   row: Host,
   { addresses = [] }: Pick<SeenHost, 'addresses'>,
   address: string,
-): Promise<boolean | Undetermined> {
+): Promise<boolean | CannotTell> {
   if (address === row.address || isLoopback(address)) return true;
   const all = addressProblem(address) ? [] : await resolved(row, address);
-  if (isUndetermined(all)) return all;
+  if (isCannotTell(all)) return all;
   const isOwn = (ip: string): boolean =>
     ip === row.address || addresses.includes(ip) || (row.nodePorts !== 'direct' && isLoopback(ip));
   return all.length > 0 && all.every(isOwn);

@@ -1,7 +1,7 @@
 import { callAndReply, cannotTellSentence } from '@/lib/core/cannot-tell';
+import { cannotTellFinding } from '@/lib/core/cannot-tell-findings';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import { cannotTellFinding } from '@/lib/core/unconfirmed';
 import type { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';

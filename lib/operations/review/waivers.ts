@@ -3,9 +3,9 @@ import { checkCompatibility } from '@/lib/cluster/compatibility/check';
 import { versionOf } from '@/lib/cluster/installations/sessions/version';
 import { controllersOf } from '@/lib/cluster/records/layout';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
+import { withWaivers } from '@/lib/core/cannot-tell-findings';
 import type { Finding } from '@/lib/core/finding';
 import { sameVersion } from '@/lib/core/lint/version';
-import { withWaivers } from '@/lib/core/unconfirmed';
 import { serverVersionOf, waiversOf } from '@/lib/runs/waivers';
 
 /** A waiver is for one version, and the last report may precede an unfinished upgrade, or one without Deck. */

@@ -1,5 +1,5 @@
 // Marks the errors that mean "cannot tell", so that no caller takes them for a fault of the cluster.
-import { type CannotTell, checkOf } from '@/lib/core/cannot-tell';
+import { type CannotTell, checkOf, unclearReply } from '@/lib/core/cannot-tell';
 import { joinTexts } from '@/lib/core/text';
 import { DdbError, isDdbError } from './errors';
 import { redactError } from './redact';
@@ -12,7 +12,7 @@ const REASON_CHARS = 300;
 function about(request: string, reply: string): CannotTell {
   const used = functionsIn(request);
   const call = used.find(checkOf) ?? used[0] ?? (/^\w+$/.test(request) ? request : 'script');
-  return { call, reply, check: checkOf(call) };
+  return unclearReply(call, reply);
 }
 
 /** Returns the error for a reply that Deck cannot read. `how` says what was wrong with it, in English. */

@@ -46,7 +46,7 @@ test('a state word is unreadable only if no chunk has a known one', async () => 
     );
   const reads = [(on: DdbSession) => tallyChunks(on, []), (on: DdbSession) => suspectChunks(on, [], 10)];
   for (const read of reads) {
-    expect((await untold(read(inStates('COMPLETED', 'CONSTRUCTING'))))?.reply).toContain('COMPLETED');
+    expect((await untold(read(inStates('COMPLETED', 'CONSTRUCTING'))))?.seen).toContain('COMPLETED');
     await expect(read(inStates('RECOVERING', 'ODD'))).resolves.toMatchObject({});
   }
 });

@@ -1,5 +1,5 @@
 import { closeAfter } from '@/lib/core/async/closing';
-import { type CannotTell, cannotTellOf } from '@/lib/core/cannot-tell';
+import { type CannotTell, cannotTellOf, isCannotTell } from '@/lib/core/cannot-tell';
 import { hasMajority } from '@/lib/core/majority';
 import { singleton } from '@/lib/core/singleton';
 import { isStandaloneNode } from '@/lib/core/topology/roles';
@@ -78,7 +78,7 @@ async function askController(site: Site, options: FindLeaderOptions, isBrief = f
       const table = await perfTable(session, { timeoutMs }).catch(
         (error: unknown) => cannotTellOf(error) ?? Promise.reject(error),
       );
-      if ('call' in table)
+      if (isCannotTell(table))
         return { site, nodes: [], untold: table, activeMaster: await activeMaster(session, timeoutMs) };
       const { nodes, marksLeader } = table;
       const own = nodes.find((node) => node.port === site.port && node.host === site.host);

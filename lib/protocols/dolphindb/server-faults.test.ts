@@ -21,7 +21,8 @@ test.each([
 ])('cannot tell from %s', async (reason) => {
   expect(await untold(SCAN, `${SCAN} => ${reason}`)).toEqual({
     call: 'getClusterChunksStatus',
-    reply: reason.split(' => ').at(-1),
+    because: { en: 'Deck cannot read the result of getClusterChunksStatus.', zh: expect.any(String) },
+    seen: reason.split(' => ').at(-1),
     check: 'replicas',
   });
 });
@@ -63,6 +64,6 @@ test('the reply is masked', async () => {
     SCAN,
     'odd call of login("admin", "planted-secret") with password=planted-secret',
   );
-  expect(found?.reply).toContain('odd call');
-  expect(found?.reply).not.toContain('planted-secret');
+  expect(found?.seen).toContain('odd call');
+  expect(JSON.stringify(found)).not.toContain('planted-secret');
 });

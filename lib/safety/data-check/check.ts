@@ -6,9 +6,9 @@ import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/reso
 import { confirmRestarts } from '@/lib/cluster/revisions/restart-marks';
 import { keepScan } from '@/lib/cluster/rollout/last-scan';
 import { scansFor } from '@/lib/cluster/rollout/round-steps';
+import { withWaivers } from '@/lib/core/cannot-tell-findings';
 import type { Finding } from '@/lib/core/finding';
 import { counted, type Text } from '@/lib/core/text';
-import { withWaivers } from '@/lib/core/unconfirmed';
 import { totalOf } from '@/lib/protocols/dolphindb/chunk-census';
 import { acceptedFor } from '@/lib/runs/accepted';
 import type { ActionContext } from '@/lib/runs/action';

@@ -1,6 +1,7 @@
+import { inDoubt } from '@/lib/core/cannot-tell-findings';
+import { parseToken } from '@/lib/core/consent';
 import type { Finding } from '@/lib/core/finding';
 import { groupBy } from '@/lib/core/group-by';
-import { waivable } from '@/lib/core/unconfirmed';
 import {
   type ChunkCounts,
   databaseOf,
@@ -44,10 +45,12 @@ const shrunk = (was: ChunkCounts, is: ChunkCounts): string[] =>
 
 /** Returns whether a user chose to start one of these nodes, or any node, without its data. */
 function isIntended({ accepted }: Comparison, aliases?: string[]): boolean {
-  return accepted.some((key) => {
-    const [rule = '', , alias = ''] = key.split('|');
+  return accepted.map(parseToken).some(({ rule, subject }) => {
     if (rule === 'SETUP-DATA-LOST') return true;
-    return ['START-DATA-MISSING', 'START-DATA-STALE'].includes(rule) && (aliases?.includes(alias) ?? true);
+    return (
+      ['START-DATA-MISSING', 'START-DATA-STALE'].includes(rule) &&
+      (aliases?.includes(subject.at(-1) ?? '') ?? true)
+    );
   });
 }
 
@@ -201,10 +204,7 @@ function failureFindings(it: Comparison): Finding[] {
   return [...groupBy(failures, ({ cannotTell }) => cannotTell?.check ?? '').values()].map((own) =>
     haltIf(
       own.some(isBlind) && !it.isLast && now.down.length === 0,
-      waivable(
-        unchecked(own),
-        own.map(({ cannotTell }) => cannotTell),
-      ),
+      inDoubt(unchecked(own), own[0].cannotTell),
     ),
   );
 }

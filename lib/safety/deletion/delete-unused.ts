@@ -2,11 +2,11 @@
 import 'server-only';
 import { runLong } from '@/lib/cluster/installations/on-host';
 import { longRunning, runCheck } from '@/lib/cluster/installations/remote';
+import type { CannotTell } from '@/lib/core/cannot-tell';
 import { shell } from '@/lib/core/commands/quote';
 import { refusalOf } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import type { Undetermined } from '@/lib/core/undetermined';
 import type { HostContext } from '@/lib/runs/action';
 import { findUses, listUses, type Question } from './find-uses';
 
@@ -29,7 +29,7 @@ const stillUsed = (host: string, seen: string): Finding =>
     },
   });
 
-export const unproven = (host: string, dirs: string[], { because, seen }: Undetermined): Finding =>
+export const unproven = (host: string, dirs: string[], { because, seen }: CannotTell): Finding =>
   finding.error('DELETE-UNCHECKED', {
     en: `Deck could not tell whether a node uses the old files on ${host}, so it will not delete them. ${because.en}`,
     zh: `Deck 无法确定是否有节点在使用 ${host} 上的旧文件，因此不会删除。${because.zh}`,

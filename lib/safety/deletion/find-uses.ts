@@ -1,8 +1,8 @@
 import 'server-only';
 import pMap from 'p-map';
 import { onHost } from '@/lib/cluster/revisions/read-files';
-import { isAppError } from '@/lib/core/errors';
-import { type Undetermined, undetermined } from '@/lib/core/undetermined';
+import type { CannotTell } from '@/lib/core/cannot-tell';
+import { asCannotTell, isAppError } from '@/lib/core/errors';
 import type { HostContext } from '@/lib/runs/action';
 import { HOSTS_AT_ONCE } from '@/lib/runs/steps';
 import { readHostState } from './host-state';
@@ -29,12 +29,12 @@ export interface Question {
 export interface Answer {
   uses: Use[];
   /** Why there may be more. */
-  doubts: Undetermined[];
+  doubts: CannotTell[];
   /** A review has left a long search to the run. */
   isCutShort: boolean;
 }
 
-export const unreadable = (address: string, errors: string[]): Undetermined => ({
+export const unreadable = (address: string, errors: string[]): CannotTell => ({
   because: {
     en: `Deck could not inspect the listed files or processes on ${address}.`,
     zh: `Deck 无法检查 ${address} 上所列的文件或进程。`,
@@ -56,7 +56,7 @@ const answerOf = (ctx: HostContext, scan: HostScan, uses: Use[], hidden: string[
 function failed({ signal }: HostContext, error: unknown): Answer {
   signal.throwIfAborted();
   if (!isAppError(error)) throw error;
-  return { uses: [], doubts: [undetermined(error)], isCutShort: false };
+  return { uses: [], doubts: [asCannotTell(error)], isCutShort: false };
 }
 
 const knownFor = (ctx: HostContext, hostId: string, { except }: Question): Promise<Known> =>

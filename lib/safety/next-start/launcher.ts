@@ -13,10 +13,11 @@ import { usualCommand } from '@/lib/cluster/installations/process/systemd-unit';
 import { runCheck } from '@/lib/cluster/installations/remote';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { startAmong } from '@/lib/cluster/records/node';
+import { type CannotTell, isCannotTell } from '@/lib/core/cannot-tell';
 import { shell } from '@/lib/core/commands/quote';
+import { asCannotTell } from '@/lib/core/errors';
 import { IMAGE_PROGRAMS } from '@/lib/core/topology/mountable';
 import { isLaunched, launchedRoleOf } from '@/lib/core/topology/roles';
-import { isUndetermined, type Undetermined, undetermined } from '@/lib/core/undetermined';
 import type { HostContext } from '@/lib/runs/action';
 import type { NextContainer } from './containers/next-container';
 import type { InstallationScan } from './sources';
@@ -81,10 +82,10 @@ export const unitsRequiredBy = (unit: string): string[] =>
     .filter((name) => name.includes('.') && !name.includes('%'));
 
 /** Uses root for a script that is closed to the login. One that is gone has its own finding. */
-function readScript(ctx: HostContext, path: string): Promise<string | undefined | Undetermined> {
+function readScript(ctx: HostContext, path: string): Promise<string | undefined | CannotTell> {
   return readConfigText(ctx, path)
     .catch(() => runCheck(ctx, shell`cat -- ${path}`, `read ${path}`))
-    .catch(undetermined);
+    .catch(asCannotTell);
 }
 
 /** Returns how a node last ran and how it would start now. A command that Deck cannot interpret counts as unchanged. */
@@ -122,7 +123,7 @@ export async function launchesOf(
   const fromScript = async (): Promise<Partial<Launch>> => {
     if ((changed.get(script) ?? 0) <= startedAt) return {};
     const text = await readScript(ctx, script);
-    if (isUndetermined(text)) return { unread: `${script}: ${text.seen ?? text.because.en}` };
+    if (isCannotTell(text)) return { unread: `${script}: ${text.seen ?? text.because.en}` };
     const command = commandIn(text ?? '');
     return command ? { command, by: script } : {};
   };

@@ -1,5 +1,4 @@
-import { isAppError } from '@/lib/core/errors';
-import { undetermined } from '@/lib/core/undetermined';
+import { asCannotTell, isAppError } from '@/lib/core/errors';
 import type { ActionContext } from '@/lib/runs/action';
 import type { Difference } from './difference';
 
@@ -19,7 +18,7 @@ export class Unknowns {
     return work.catch((error: unknown) => {
       this.ctx.signal.throwIfAborted();
       if (!isAppError(error)) throw error;
-      const { because, seen = '' } = undetermined(error);
+      const { because, seen = '' } = asCannotTell(error);
       return this.note(subject, `${because.en} ${seen.slice(-300)}`.replaceAll(/\s+/g, ' ').trim());
     });
   }

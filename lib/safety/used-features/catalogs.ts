@@ -1,8 +1,9 @@
 // DolphinDB does not say whether new controllers get the catalogs, so Deck warns before and looks afterwards.
+
+import { type CannotTell, isCannotTell } from '@/lib/core/cannot-tell';
 import { AppError } from '@/lib/core/errors';
 import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
-import { isUndetermined, type Undetermined } from '@/lib/core/undetermined';
 import type { CatalogSchema } from '@/lib/protocols/dolphindb/accounts';
 import { hasCatalogs } from '@/lib/protocols/dolphindb/catalogs';
 import { type Check, listed } from './check';
@@ -17,7 +18,7 @@ const attachAgain: Text = {
 export const catalogsLeftBehind: Check = async ({ change, version }, usage) => {
   if (!change?.ha || change.rehearsal) return [];
   const schemas = await usage.catalogs();
-  if (isUndetermined(schemas))
+  if (isCannotTell(schemas))
     return version && hasCatalogs(version)
       ? [
           finding.warning('SETUP-HA-CATALOGS-UNKNOWN', {
@@ -44,9 +45,9 @@ export const catalogsLeftBehind: Check = async ({ change, version }, usage) => {
 /** Returns the warning of a switch that lost catalog names, or may have. Its details are the whole script. */
 export function catalogsLost(
   before: CatalogSchema[],
-  now: CatalogSchema[] | Undetermined,
+  now: CatalogSchema[] | CannotTell,
 ): AppError | undefined {
-  const kept = isUndetermined(now) ? [] : now.map(({ database }) => database);
+  const kept = isCannotTell(now) ? [] : now.map(({ database }) => database);
   const lost = before.filter(({ database }) => !kept.includes(database));
   if (lost.length === 0) return undefined;
   const text = (value: string): string => JSON.stringify(value);
@@ -59,7 +60,7 @@ export function catalogsLost(
     ),
   ];
   return new AppError('SETUP-HA-CATALOGS-LOST', {
-    ...(isUndetermined(now)
+    ...(isCannotTell(now)
       ? {
           en: `Deck could not check whether the new controllers have the catalog names. ${now.because.en}`,
           zh: `Deck 未能确认新控制节点上是否有原来的 catalog 名称。${now.because.zh}`,

@@ -1,8 +1,9 @@
 // DolphinDB's access tokens live only in the controllers' metadata. See https://docs.dolphindb.cn/en/Functions/c/createAccessToken.html
+
+import { type CannotTell, isCannotTell } from '@/lib/core/cannot-tell';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { joinTexts, type Text, targetsOf } from '@/lib/core/text';
-import { isUndetermined, type Undetermined } from '@/lib/core/undetermined';
 import type { AccessToken } from '@/lib/protocols/dolphindb/access-tokens';
 import { ACCESS_TOKENS } from '@/lib/protocols/dolphindb/account-capabilities';
 import { hasArrived } from '@/lib/protocols/dolphindb/releases';
@@ -23,7 +24,7 @@ const createAgain: Text = {
 export const tokensLeftBehind: Check = async ({ change, version }, usage) => {
   if (!change?.ha || (version && !mayHaveTokens(version))) return [];
   const all = await usage.tokens();
-  if (isUndetermined(all))
+  if (isCannotTell(all))
     return mayHaveTokens(version)
       ? [
           finding.warning('SETUP-HA-TOKENS-UNKNOWN', {
@@ -82,7 +83,7 @@ const putBack: Text = {
   targets: ['operation upgrade-rollback keepMetadata=false'],
 };
 
-const unknownTokens = (older: string, { because, seen }: Undetermined): Finding =>
+const unknownTokens = (older: string, { because, seen }: CannotTell): Finding =>
   finding.error('ROLLBACK-TOKENS-UNKNOWN', {
     en: `DolphinDB does not allow a return to ${older} with metadata that has held access tokens, and Deck could not check for them. ${because.en}`,
     zh: `元数据中存在过访问令牌时，DolphinDB 不允许回退到 ${older}，而 Deck 未能检查是否存在令牌。${because.zh}`,
@@ -100,7 +101,7 @@ export const tokensInKeptMetadata: Check = async ({ keepsMetadata }, usage) => {
   if (!keepsMetadata || mayHaveTokens(keepsMetadata.older) || !mayHaveTokens(keepsMetadata.newer)) return [];
   const { older } = keepsMetadata;
   const tokens = await usage.tokens();
-  if (isUndetermined(tokens)) return [unknownTokens(older, tokens)];
+  if (isCannotTell(tokens)) return [unknownTokens(older, tokens)];
   if (tokens.length === 0) return [];
   const other: Text = tokens.some(({ user }) => user === 'admin')
     ? {

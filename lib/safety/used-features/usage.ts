@@ -3,7 +3,8 @@ import 'server-only';
 import { askControllers, onLeaderInRun } from '@/lib/cluster/installations/sessions/controllers';
 import { controllersOf } from '@/lib/cluster/records/layout';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { type Undetermined, undetermined } from '@/lib/core/undetermined';
+import type { CannotTell } from '@/lib/core/cannot-tell';
+import { asCannotTell } from '@/lib/core/errors';
 import { type AccessToken, accessTokens } from '@/lib/protocols/dolphindb/access-tokens';
 import type { CatalogSchema } from '@/lib/protocols/dolphindb/accounts';
 import { catalogNames } from '@/lib/protocols/dolphindb/catalogs';
@@ -14,17 +15,17 @@ const ASK_MS = 10_000;
 
 export interface Usage {
   /** Revoked and expired ones too. */
-  tokens(): Promise<AccessToken[] | Undetermined>;
-  catalogs(): Promise<CatalogSchema[] | Undetermined>;
+  tokens(): Promise<AccessToken[] | CannotTell>;
+  catalogs(): Promise<CatalogSchema[] | CannotTell>;
 }
 
-const noLeader: Undetermined = {
+const noLeader: CannotTell = {
   because: {
     en: 'No controller that Deck knows responds as the leader.',
     zh: 'Deck 已知的控制节点中，没有以 leader 身份响应的。',
   },
 };
-const refused: Undetermined = {
+const refused: CannotTell = {
   because: { en: 'DolphinDB refused to list them.', zh: 'DolphinDB 拒绝了列举请求。' },
 };
 
@@ -32,8 +33,8 @@ const refused: Undetermined = {
 export function usageOf(ctx: ActionContext, cluster: ResolvedCluster): Usage {
   const controllers = controllersOf(cluster);
   function once<T>(read: (session: DdbSession, options: CallOptions) => Promise<T | undefined>) {
-    let answer: Promise<T | Undetermined> | undefined;
-    const ask = async (): Promise<T | Undetermined> => {
+    let answer: Promise<T | CannotTell> | undefined;
+    const ask = async (): Promise<T | CannotTell> => {
       // A stopped cluster would otherwise cost the wait for an election.
       if (!(await askControllers(controllers)).leader) return noLeader;
       const options = { timeoutMs: ASK_MS, signal: ctx.signal };
@@ -41,10 +42,10 @@ export function usageOf(ctx: ActionContext, cluster: ResolvedCluster): Usage {
         (await onLeaderInRun(ctx, cluster.id, controllers, (session) => read(session, options))) ?? refused
       );
     };
-    return (): Promise<T | Undetermined> => {
+    return (): Promise<T | CannotTell> => {
       answer ??= ask().catch((error: unknown) => {
         ctx.signal.throwIfAborted();
-        return undetermined(error);
+        return asCannotTell(error);
       });
       return answer;
     };

@@ -7,9 +7,10 @@ import { SCRIPTS } from '@/lib/cluster/plugins/view';
 import { nodesIn, type ResolvedInstallation } from '@/lib/cluster/records/layout';
 import { onHost } from '@/lib/cluster/revisions/read-files';
 import type { ConfigView } from '@/lib/cluster/revisions/types';
+import type { CannotTell } from '@/lib/core/cannot-tell';
+import { asCannotTell } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import { type Undetermined, undetermined } from '@/lib/core/undetermined';
 import { tokensOf } from '@/lib/inventory/plugins/script-loads';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 
@@ -21,7 +22,7 @@ async function firstOf(conn: HostConnection, paths: string[]): Promise<string[]>
   return [];
 }
 
-const unreadScripts = (host: string, { because, seen }: Undetermined): Finding =>
+const unreadScripts = (host: string, { because, seen }: CannotTell): Finding =>
   finding.info('WORK-SCRIPTS-UNREAD', {
     en: `Deck could not read the start-up scripts on ${host}, so it cannot tell what they bring back after a restart. ${because.en}`,
     zh: `Deck 无法读取 ${host} 上的启动脚本，因此无法确定重启后哪些内容会由脚本恢复。${because.zh}`,
@@ -55,7 +56,7 @@ export async function readStartScripts(
           // A container's scripts may be in its image.
           if (tokens.length > 0 || !at.project) found.set(node.alias, tokens);
         }
-      }).catch((error: unknown) => notes.push(unreadScripts(at.address, undetermined(error))));
+      }).catch((error: unknown) => notes.push(unreadScripts(at.address, asCannotTell(error))));
     },
     { concurrency: AT_ONCE },
   );

@@ -3,7 +3,7 @@ import { listedOrAsked } from '@/lib/cluster/installations/sessions/leader';
 import { poll } from '@/lib/cluster/installations/wait';
 import { dataHoldersOf } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { type CannotTell, cannotTellOf } from '@/lib/core/cannot-tell';
+import { type CannotTell, cannotTellOf, unclearReply } from '@/lib/core/cannot-tell';
 import { onStorageLeader, storageOf } from '@/lib/operations/replicas/health/snapshot';
 import { unreadableReply } from '@/lib/protocols/dolphindb/cannot-tell';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
@@ -149,7 +149,7 @@ export async function takeCensus(
       : answers && [];
   // Tables without rows have no tablets, which their counts then confirm.
   if (listed.length > 0 !== chunks.size > 0)
-    untold ??= { call: chunks.size > 0 ? 'getClusterChunksStatus' : 'getTabletsMeta', reply: 'no rows' };
+    untold ??= unclearReply(chunks.size > 0 ? 'getClusterChunksStatus' : 'getTabletsMeta', 'no rows');
   const isUnseen = ({ id, version }: OwnedChunk): boolean =>
     held?.every((own) => (own.get(id)?.version ?? -1) < version) ?? false;
   const areEmpty = held && (chunks.size > 0 || copied);

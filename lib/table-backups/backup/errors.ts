@@ -1,7 +1,7 @@
 import { type CannotTell, type CheckName, callAndReply } from '@/lib/core/cannot-tell';
+import { waiveAdvice } from '@/lib/core/cannot-tell-findings';
 import { AppError } from '@/lib/core/errors';
 import { joinTexts, type Text } from '@/lib/core/text';
-import { waiveAdvice } from '@/lib/core/unconfirmed';
 import type { ListedChunk } from '@/lib/protocols/dolphindb/replicas';
 import type { LeftOut } from '@/lib/table-backups/restore-points/manifest';
 import { some } from './names';

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
+import { unclearReply } from '@/lib/core/cannot-tell';
 import { type Final, proveTable } from './proof';
 import type { TableShape } from './work-state';
 
-const untold = { call: 'getTabletsMeta', reply: 'not supported' };
+const untold = unclearReply('getTabletsMeta', 'not supported');
 const files = (...ids: string[]) => new Map(ids.map((id) => [id, 100]));
 const listing = (...rows: number[]) =>
   rows.map((each, at) => ({ chunkId: `c${at}`, chunkPath: `dfs://d/${at}/t`, rows: each }));

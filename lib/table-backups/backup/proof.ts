@@ -1,5 +1,5 @@
 // Compares a backup with what the cluster had. Each comparison ends in yes, no or "cannot tell".
-import type { CannotTell } from '@/lib/core/cannot-tell';
+import { type CannotTell, unclearReply } from '@/lib/core/cannot-tell';
 import type { BackedUpChunk } from '@/lib/protocols/dolphindb/table-backups';
 import type { TableShape, WorkState } from './work-state';
 
@@ -60,10 +60,10 @@ export function proveTable(
   const isEmpty = expected.length === 0 || final.counted?.every((each) => each?.rows[table.name] === 0);
   let untold = Array.isArray(listing) || isEmpty ? undefined : listing;
   if (stored.some(({ rows, laterRows }) => rows || laterRows) && listed.every(({ rows }) => !rows))
-    untold ??= {
-      call: 'getBackupList',
-      reply: 'no rows, although the backup has files of partitions with rows',
-    };
+    untold ??= unclearReply(
+      'getBackupList',
+      'no rows, although the backup has files of partitions with rows',
+    );
   // File names are a guess, so they show that a chunk is missing only if they name others.
   const namesChunks = final.chunks.some(({ chunkId }) => files.has(chunkId));
   const saved = untold

@@ -91,7 +91,7 @@ describe('the list of chunks to back up', () => {
 
   test('falls back on row counts, and says why, if no table has a physical index', async () => {
     expect((await census({ indexes: [] })).counted).toMatchObject({
-      untold: { reply: 'no table has a physicalIndex' },
+      untold: { seen: 'no table has a physicalIndex' },
       rows: { t: 5 },
     });
   });

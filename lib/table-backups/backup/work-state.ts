@@ -1,4 +1,4 @@
-import type { CannotTell } from '@/lib/core/cannot-tell';
+import { type CannotTell, unclearReply } from '@/lib/core/cannot-tell';
 import { isAppError } from '@/lib/core/errors';
 import type { ActionContext } from '@/lib/runs/action';
 import { readWhole } from '@/lib/table-backups/restore-points/files';
@@ -52,6 +52,10 @@ export interface WorkState {
 
 const fileOf = ({ root, database }: DatabaseArgs) => `${workDir(root, database)}.json`;
 
+/** Files of earlier releases have only the call and its reply. */
+const withReasons = (key: string, value: { call: string; reply?: string }): unknown =>
+  key === 'untold' && value.reply !== undefined ? unclearReply(value.call, value.reply) : value;
+
 /** Returns an empty state if the file is missing or unreadable. */
 export async function readWorkState(ctx: ActionContext, args: DatabaseArgs): Promise<WorkState> {
   const conn = await ctx.connect(args.node.hostId);
@@ -60,7 +64,7 @@ export async function readWorkState(ctx: ActionContext, args: DatabaseArgs): Pro
       timeoutMs: ctx.step.timeoutMs,
       signal: ctx.signal,
     });
-    return JSON.parse(content.toString('utf8')) as WorkState;
+    return JSON.parse(content.toString('utf8'), withReasons) as WorkState;
   } catch (error) {
     if (isAppError(error) && error.code !== 'RESTORE-POINT-DAMAGED') throw error;
     return { pointId: '', copied: {} };

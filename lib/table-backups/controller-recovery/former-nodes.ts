@@ -4,12 +4,12 @@ import { z } from 'zod';
 import { askIdentity } from '@/lib/cluster/installations/sessions/open-node';
 import { NodeArgs } from '@/lib/cluster/records/node';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { type CannotTell, isCannotTell } from '@/lib/core/cannot-tell';
 import { shell } from '@/lib/core/commands/quote';
-import { refusalOf } from '@/lib/core/errors';
+import { asCannotTell, refusalOf } from '@/lib/core/errors';
 import { type Finding, forbids } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { namesOf } from '@/lib/core/topology/nodes';
-import { isUndetermined, type Undetermined, undetermined } from '@/lib/core/undetermined';
 import { peerFindings } from '@/lib/operations/nodes/presence';
 import { howToDisable } from '@/lib/operations/nodes/removed-nodes';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
@@ -18,15 +18,15 @@ import type { Action } from '@/lib/runs/action';
 const ASK_MS = 3000;
 
 /** A lost host is unreachable. Any other failure means that something there accepted the connection. */
-async function isRunning({ alias, address, port }: NodeArgs): Promise<boolean | Undetermined> {
+async function isRunning({ alias, address, port }: NodeArgs): Promise<boolean | CannotTell> {
   try {
     return (await askIdentity({ host: address, port }, ASK_MS)).alias === alias;
   } catch (error) {
-    return isDdbError(error, 'DDB-UNREACHABLE') ? false : undetermined(error);
+    return isDdbError(error, 'DDB-UNREACHABLE') ? false : asCannotTell(error);
   }
 }
 
-const mayBeRunning = ({ alias, address, port }: NodeArgs, { because, seen }: Undetermined): Finding =>
+const mayBeRunning = ({ alias, address, port }: NodeArgs, { because, seen }: CannotTell): Finding =>
   finding.error('RECOVERY-STILL-RUNNING', {
     en: `Deck could not tell whether ${alias} is still running. ${because.en}`,
     zh: `Deck 无法确定 ${alias} 是否仍在运行。${because.zh}`,
@@ -43,7 +43,7 @@ export async function stillRunning(nodes: NodeArgs[]): Promise<Finding[]> {
   const answers = await Promise.all(nodes.map(async (node) => ({ node, runs: await isRunning(node) })));
   const running = answers.flatMap(({ node, runs }) => (runs === true ? node : []));
   if (running.length === 0)
-    return answers.flatMap(({ node, runs }) => (isUndetermined(runs) ? mayBeRunning(node, runs) : []));
+    return answers.flatMap(({ node, runs }) => (isCannotTell(runs) ? mayBeRunning(node, runs) : []));
   return [
     finding.error('RECOVERY-STILL-RUNNING', {
       en: `These nodes are running, so their host is not lost: ${namesOf(running)}.`,

@@ -12,8 +12,8 @@ afterEach(() => void vi.restoreAllMocks());
 test.each([
   [{ chunks: [{ chunkId: 'x' }] }, 'done'],
   [{ chunks: [] }, 'REHEARSAL-CHUNKS'],
-  [{ chunks: [], counted: [{ untold: { reply: 'no rows' } }] }, 'REHEARSAL-CHUNKS'],
-  [{ chunks: [], counted: [{ untold: { reply: 'unknown function' } }] }, 'done'],
+  [{ chunks: [], counted: [{ untold: { seen: 'no rows' } }] }, 'REHEARSAL-CHUNKS'],
+  [{ chunks: [], counted: [{ untold: { seen: 'unknown function' } }] }, 'done'],
 ])('if the backup of a renamed table saw %j, its check ends with %s', async (final, code) => {
   vi.spyOn(procedure, 'backUp').mockResolvedValue({ id: 'p1', manifest: { databases: [] } });
   vi.spyOn(select, 'partitionsIn').mockReturnValue([{ chunkId: 'x' }]);

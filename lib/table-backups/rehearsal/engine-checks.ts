@@ -180,7 +180,7 @@ async function requireSeenChunks(list: Checklist, { database, name }: TableName,
     database,
   });
   // The row counts have shown it instead.
-  if (state.final?.counted?.every((each) => each && each.untold.reply !== 'no rows')) return;
+  if (state.final?.counted?.every((each) => each && each.untold.seen !== 'no rows')) return;
   const seen = state.final?.chunks.map(({ chunkId }) => chunkId) ?? [];
   const saved = partitionsIn(point.manifest.databases).map(({ chunkId }) => chunkId);
   if (saved.some((id) => !seen.includes(id))) throw chunksUnseen(`${database}/${name}`);

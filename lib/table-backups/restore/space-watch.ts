@@ -1,9 +1,9 @@
 import 'server-only';
 import { setTimeout as delay } from 'node:timers/promises';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { AppError, isAppError } from '@/lib/core/errors';
+import { type CannotTell, isCannotTell } from '@/lib/core/cannot-tell';
+import { AppError, asCannotTell, isAppError } from '@/lib/core/errors';
 import { formatBytes } from '@/lib/core/format/units';
-import { isUndetermined, type Undetermined, undetermined } from '@/lib/core/undetermined';
 import { onStorageLeader, storageOf } from '@/lib/operations/replicas/health/snapshot';
 import { clusterPerf } from '@/lib/protocols/dolphindb/perf';
 import type { ActionContext } from '@/lib/runs/action';
@@ -28,7 +28,7 @@ function nodeDiskFull(disk: NodeDisk, seen?: string): AppError {
 }
 
 /** Returns the node with the least space below its reserve. A leader that does not respond must not fail the step. */
-async function fullNode(clusterId: string): Promise<NodeDisk | Undetermined | undefined> {
+async function fullNode(clusterId: string): Promise<NodeDisk | CannotTell | undefined> {
   try {
     const storage = storageOf(await resolveCluster(clusterId));
     const disks = disksOf(await onStorageLeader(storage, (session) => clusterPerf(session)));
@@ -37,7 +37,7 @@ async function fullNode(clusterId: string): Promise<NodeDisk | Undetermined | un
       .sort((a, b) => a.freeBytes - b.freeBytes)[0];
   } catch (error) {
     if (!isAppError(error)) throw error;
-    return undetermined(error);
+    return asCannotTell(error);
   }
 }
 
@@ -46,7 +46,7 @@ async function named(ctx: ActionContext, error: AppError): Promise<AppError> {
   for (let tries = 0; tries < 3; tries++) {
     if (tries > 0) await delay(WATCH_MS, undefined, { signal: ctx.signal });
     const disk = await fullNode(ctx.clusterId);
-    if (disk && !isUndetermined(disk)) return nodeDiskFull(disk, error.detail.seen);
+    if (disk && !isCannotTell(disk)) return nodeDiskFull(disk, error.detail.seen);
   }
   return error;
 }
@@ -65,7 +65,7 @@ export async function watchingDisks<T>(
   let hasWarned = false;
   const check = async () => {
     const disk = await fullNode(ctx.clusterId);
-    if (!isUndetermined(disk)) return disk && full.abort(nodeDiskFull(disk));
+    if (!isCannotTell(disk)) return disk && full.abort(nodeDiskFull(disk));
     if (hasWarned) return;
     hasWarned = true;
     const { en, zh } = disk.because;

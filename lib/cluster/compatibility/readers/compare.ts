@@ -33,7 +33,7 @@ export function whyUntested(error: unknown): string {
 
 function resultOf(reader: ReaderName, error: unknown, { isStandalone }: Bench): ReaderResult {
   if (error instanceof Mismatch) return { reader, state: 'failed', seen: error.message };
-  const reply = cannotTellOf(error)?.reply;
+  const reply = cannotTellOf(error)?.seen;
   // The comparison of functions reports one that is missing, and Deck has fallbacks that recognise this refusal.
   const isAbsent = isDdbError(error, 'DDB-UNKNOWN-FUNCTION') || (isStandalone && reader === 'readiness');
   return reply && !isAbsent && gatedReaders.includes(reader)

@@ -1,7 +1,6 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { callAndReply, cannotTellOf } from '@/lib/core/cannot-tell';
+import { type CannotTell, callAndReply, cannotTellOf, isCannotTell } from '@/lib/core/cannot-tell';
 import { singleton } from '@/lib/core/singleton';
-import type { Undetermined } from '@/lib/core/undetermined';
 import { unreadableReply } from '@/lib/protocols/dolphindb/cannot-tell';
 import { DdbError, isDdbError, type Site } from '@/lib/protocols/dolphindb/errors';
 import { setInstalledVersion } from '@/lib/protocols/dolphindb/nodes';
@@ -74,7 +73,7 @@ function stranger(node: NodeArgs, found: ReportedIdentity, cluster: string | und
 
 function unproven(
   node: NodeArgs,
-  why: Undetermined | undefined,
+  why: CannotTell | undefined,
   reply = 'getHomeDir() needs a login',
 ): DdbError {
   const at = `${node.address}:${node.port}`;
@@ -104,7 +103,7 @@ async function prove(session: DdbSession, node: NodeArgs, timeoutMs: number): Pr
   const found = await queryIdentity(session, timeoutMs).catch(
     (error: unknown) => cannotTellOf(error) ?? Promise.reject(error),
   );
-  if ('call' in found) {
+  if (isCannotTell(found)) {
     // No waiver covers identity, so the host alone must show it.
     const owns = await witness()?.ownsPort(node, { remember: true });
     if (owns === true) return;

@@ -1,12 +1,12 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
+import type { CannotTell } from '@/lib/core/cannot-tell';
 import { singleton } from '@/lib/core/singleton';
-import type { Undetermined } from '@/lib/core/undetermined';
 import type { ReportedIdentity } from './identity';
 
 /** Verifies a node's identity independently of what the node reports. */
 export interface Witness {
   /** True if the process on the node's port belongs to its installation. With `remember`, a true result is cached while that process lives. */
-  ownsPort(node: NodeArgs, options: { remember: boolean }): Promise<boolean | Undetermined | undefined>;
+  ownsPort(node: NodeArgs, options: { remember: boolean }): Promise<boolean | CannotTell | undefined>;
   /** Returns the name of the inventory cluster that the responding node belongs to. */
   clusterOf(node: NodeArgs, identity: ReportedIdentity): Promise<string | undefined>;
   /** Returns the version that Deck has installed for a node. Undefined if its host does not say. */

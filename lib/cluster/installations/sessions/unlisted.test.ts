@@ -100,8 +100,8 @@ test.each([
     const controllers = await cluster({ reply, dead: ['a2'], alone: ['c3'] });
     const { view, summary } = await seen(controllers);
     expect(summary).toBe('c1 true: a1 c1 c2 d1');
-    const untold = { call: 'getClusterPerf', reply: expect.stringContaining(text), check: 'members' };
-    expect(view.untold).toEqual(untold);
+    const untold = { call: 'getClusterPerf', seen: expect.stringContaining(text), check: 'members' };
+    expect(view.untold).toEqual({ ...untold, because: expect.anything() });
     const link = new LeaderLink(controllers);
     expect(await link.poll()).toMatchObject({
       source: 'controller',

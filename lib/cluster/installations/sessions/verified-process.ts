@@ -1,7 +1,7 @@
 import 'server-only';
 import type { NodeArgs } from '@/lib/cluster/records/node';
+import type { CannotTell } from '@/lib/core/cannot-tell';
 import { singleton } from '@/lib/core/singleton';
-import type { Undetermined } from '@/lib/core/undetermined';
 import { ping } from '@/lib/protocols/dolphindb/nodes';
 import { type DdbSession, openSession } from '@/lib/protocols/dolphindb/session';
 
@@ -29,8 +29,8 @@ function drop(key: string): void {
  */
 export async function verifyOnce(
   { address: host, port, alias, hostId, dir }: NodeArgs,
-  check: () => Promise<boolean | Undetermined>,
-): Promise<boolean | Undetermined> {
+  check: () => Promise<boolean | CannotTell>,
+): Promise<boolean | CannotTell> {
   const key = `${hostId} ${dir} ${host}:${port}`;
   const known = verified().get(key);
   if (known && (await ping(known.session, { timeoutMs: TIMEOUT_MS }).catch(() => false))) {

@@ -4,9 +4,9 @@ import type { InstallPaths, NodeArgs } from '@/lib/cluster/records/node';
 import { reportedFor } from '@/lib/cluster/records/reported-versions';
 import { closeAfter } from '@/lib/core/async/closing';
 import { onShutdown } from '@/lib/core/async/shutdown';
-import { isAppError } from '@/lib/core/errors';
+import type { CannotTell } from '@/lib/core/cannot-tell';
+import { asCannotTell, isAppError } from '@/lib/core/errors';
 import { ClusterSpec } from '@/lib/core/topology/spec';
-import { type Undetermined, undetermined } from '@/lib/core/undetermined';
 import { sharedConnection } from '@/lib/inventory/hosts/connections';
 import { db } from '@/lib/platform/db/client';
 import { readMarker } from '../marker';
@@ -23,7 +23,7 @@ const CONNECT_MS = 3000;
 const SCAN_MS = 4000;
 
 /** Checks on the host whether the process that holds the node's port is that node. */
-async function ownsPort(node: NodeArgs): Promise<boolean | Undetermined> {
+async function ownsPort(node: NodeArgs): Promise<boolean | CannotTell> {
   const { hostId, port } = node;
   try {
     const conn = await sharedConnection(hostId, { timeoutMs: CONNECT_MS, retrySudo: false });
@@ -40,7 +40,7 @@ async function ownsPort(node: NodeArgs): Promise<boolean | Undetermined> {
       return owners.some(({ pid }) => pid === own.pid);
     });
   } catch (error) {
-    return undetermined(error);
+    return asCannotTell(error);
   }
 }
 

@@ -1,9 +1,10 @@
 // @needs hosts=0
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { approveRequest } from '@/lib/change-control/decide';
+import { unclearReply } from '@/lib/core/cannot-tell';
+import { cannotTellFinding } from '@/lib/core/cannot-tell-findings';
 import { AppError } from '@/lib/core/errors';
 import type { RoleName } from '@/lib/core/roles';
-import { cannotTellFinding } from '@/lib/core/unconfirmed';
 import { db } from '@/lib/platform/db/client';
 import { getRunView } from '@/lib/runs/queries';
 import { registerRule, requireAccepted } from '@/lib/runs/rules';
@@ -67,7 +68,7 @@ async function follow(command: string) {
 }
 const waived = async (): Promise<string[]> => [...(await waiversOf(scene))];
 const restart = (flags = ''): string => `deck run restart --cluster ${name} --wait${flags}`;
-const untold = { call: 'getRecoveryTaskStatus', reply: 'no column Status', check: 'recovery' } as const;
+const untold = unclearReply('getRecoveryTaskStatus', 'no column Status');
 const GIVES_UP = 'Deck may stop a node while a replica is being copied';
 
 test('an administrator reads what a waiver gives up, waives one check for one version, and revokes it', async () => {

@@ -6,8 +6,8 @@ import { CHECK_MS, isNoRoot } from '@/lib/cluster/installations/remote';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { onHost } from '@/lib/cluster/revisions/read-files';
-import { isAppError } from '@/lib/core/errors';
-import { type Undetermined, undetermined } from '@/lib/core/undetermined';
+import type { CannotTell } from '@/lib/core/cannot-tell';
+import { asCannotTell, isAppError } from '@/lib/core/errors';
 import { requireNoBackupCopies } from '@/lib/inventory/hosts/backup-uses';
 import { dedicatedUserOf } from '@/lib/inventory/hosts/dedicated-user';
 import { HostFacts } from '@/lib/inventory/hosts/probe/facts-schema';
@@ -35,7 +35,7 @@ export interface SurveyedHost {
   /** A directory that a dedicated user could not use. */
   closed?: string | undefined;
   /** Why Deck could not ask the host. The other fields are then assumptions. */
-  unchecked?: Undetermined | undefined;
+  unchecked?: CannotTell | undefined;
   installDirs: string[];
   /** Where the nodes and their backups write outside the installations, parents first. */
   dataDirs: string[];
@@ -66,7 +66,7 @@ async function probe(hostId: string, commands: string[], stored: unknown): Promi
     const facts = HostFacts.safeParse(stored).data;
     if (isNoRoot(error) || facts?.root === 'no') return { seen: {} };
     const seen = { root: 'yes', ...(facts?.tools.includes('systemctl') !== false && { systemd: 'yes' }) };
-    return { seen, unchecked: undetermined(error) };
+    return { seen, unchecked: asCannotTell(error) };
   }
 }
 

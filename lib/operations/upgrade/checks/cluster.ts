@@ -1,10 +1,10 @@
 import { untoldOf } from '@/lib/cluster/rollout/failed-queries';
 import { GATE_CHECKS } from '@/lib/cluster/rollout/gate-findings';
+import { inDoubt } from '@/lib/core/cannot-tell-findings';
 import type { Finding } from '@/lib/core/finding';
 import { sameVersion } from '@/lib/core/lint/version';
 import { finding } from '@/lib/core/make-finding';
 import { counted, type Text } from '@/lib/core/text';
-import { waivable } from '@/lib/core/unconfirmed';
 import type { UpgradeFacts } from './facts';
 import { ask } from './question';
 
@@ -60,7 +60,7 @@ function uncheckedChunks(facts: UpgradeFacts): Finding[] {
     ask('UPGRADE-ASK-CHUNKS', 'No chunks are being recovered.', '没有正在恢复的 chunk。'),
   ];
   if (!facts.chunks) return facts.leader ? unknown : [];
-  return untoldOf(facts, GATE_CHECKS).flatMap((reason) => unknown.map((each) => waivable(each, [reason])));
+  return untoldOf(facts, GATE_CHECKS).flatMap((reason) => unknown.map((each) => inDoubt(each, reason)));
 }
 
 function chunks({ chunks: seen, leader }: UpgradeFacts): Finding[] {

@@ -1,9 +1,9 @@
+import { inDoubt } from '@/lib/core/cannot-tell-findings';
 import { type Finding, forbids } from '@/lib/core/finding';
 import { lintCluster } from '@/lib/core/lint/lint';
 import type { Text } from '@/lib/core/text';
 import { isStandalone } from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
-import { unconfirmed } from '@/lib/core/unconfirmed';
 
 const nameOf = ({ rule, severity, file, line, host, alias, message }: Finding) =>
   JSON.stringify([rule, severity, file, line, host, alias, message.en]);
@@ -23,7 +23,7 @@ export function configurationChecks(
     .filter((finding) => !before.has(nameOf(finding)))
     .map((finding) =>
       isStandalone(spec) && finding.rule === 'V-RES-04' && forbids(finding)
-        ? unconfirmed(finding, 'SINGLE-26', mayExit)
+        ? inDoubt(finding, { assumption: 'SINGLE-26', because: mayExit })
         : finding,
     );
 }

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import * as processes from '@/lib/cluster/installations/process/runs-recorded';
 import * as sessions from '@/lib/cluster/installations/sessions/version';
 import * as layout from '@/lib/cluster/records/layout';
+import { unclearReply } from '@/lib/core/cannot-tell';
 import { AppError } from '@/lib/core/errors';
 import { absentNode, replying } from '@/lib/testing/stubs';
 import { versionDoubts, versionFindings } from './final-versions';
@@ -11,7 +12,7 @@ const NEW = '3.00.2.1';
 const lost = new AppError('SSH-TIMEOUT', { en: 'no answer', zh: '无应答' });
 const fails = () => Promise.reject(lost);
 const sound = { recorded: { version: NEW, binarySha256: 'new' }, binarySha256: 'new' };
-const untold = { number: NEW, untold: { call: 'version', reply: 'odd' } };
+const untold = { number: NEW, untold: unclearReply('version', 'odd') };
 
 test.each([
   ['reports the new version', { number: NEW }, sound, fails, []],

@@ -1,8 +1,8 @@
 import { aliasesOf, listOf, loadsAtStart, type PluginState, statesOf } from '@/lib/cluster/plugins/states';
 import type { NodePlugins } from '@/lib/cluster/plugins/view';
+import { inDoubt } from '@/lib/core/cannot-tell-findings';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import { unconfirmed } from '@/lib/core/unconfirmed';
 import { fitsServer, isSameName, releaseOf } from '@/lib/inventory/plugins/description';
 import type { PluginFile } from '@/lib/inventory/plugins/schemas';
 import { fitsBuild, withLines } from '@/lib/operations/plugins/findings';
@@ -128,7 +128,7 @@ export function pluginChecks(facts: PluginFacts | undefined, isOnline: boolean):
   return [
     ...withLines(
       linesOf(missing),
-      unconfirmed(
+      inDoubt(
         finding.error('UPGRADE-PLUGIN-MISSING', {
           en: `Nodes load these plugins when they start, and Deck has no build of them for ${release}: ${namesOf(missing)}`,
           zh: `节点启动时会加载以下插件，但 Deck 中没有适用于 ${release} 的版本：${namesOf(missing)}`,
@@ -140,10 +140,12 @@ export function pluginChecks(facts: PluginFacts | undefined, isOnline: boolean):
             targets: ['page plugins'],
           },
         }),
-        'WORK-12',
         {
-          en: 'If a plugin does not load, its nodes may not start, or may lose their feeds and jobs, until you install it or roll back.',
-          zh: '若插件无法加载，相关节点可能无法启动，或其数据接入和作业中断，直至安装插件或回退。',
+          assumption: 'WORK-12',
+          because: {
+            en: 'If a plugin does not load, its nodes may not start, or may lose their feeds and jobs, until you install it or roll back.',
+            zh: '若插件无法加载，相关节点可能无法启动，或其数据接入和作业中断，直至安装插件或回退。',
+          },
         },
       ),
     ),
