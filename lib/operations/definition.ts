@@ -1,4 +1,5 @@
 // What an operation declares.
+
 import type { z } from 'zod';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { SshMove } from '@/lib/cluster/rollout/node-change-args';
@@ -9,6 +10,7 @@ import type { Tx } from '@/lib/platform/db/client';
 import type { RunDeclaration } from '@/lib/runs/declaration';
 import type { PlanSummary } from '@/lib/runs/outline-view';
 import type { PlanStage } from '@/lib/runs/plan';
+import type { ReviewContext } from '@/lib/runs/review-context';
 import type { NextConfig } from '@/lib/safety/work-review/later-starts';
 import type { OperationName } from '@/lib/state/operation-table';
 import type { ClusterState } from '@/lib/state/types';
@@ -61,7 +63,7 @@ export interface Operation<I extends Asked, F, S = undefined> extends RunDeclara
   /** Finds the hosts that have another SSH address, before anything else contacts them. Read-only. */
   locate?(cluster: ResolvedCluster, input: I): Promise<Located>;
   /** Queries the cluster, hosts and database. Read-only. A failure to respond is recorded as a fact, not thrown. */
-  gatherFacts(cluster: ResolvedCluster, input: I, state: ClusterState, located?: Located): Promise<F>;
+  gatherFacts(cluster: ResolvedCluster, input: I, context: ReviewContext, located?: Located): Promise<F>;
   /** Returns blockers, findings to confirm, and notes. Pure. */
   validate(it: Case<I, F>): Finding[];
   /** Returns the stages, assuming that every confirmation is given. Pure. */

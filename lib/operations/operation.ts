@@ -3,15 +3,12 @@ import { randomUUID } from 'node:crypto';
 import { compatibilityFindings } from '@/lib/cluster/compatibility/check';
 import { survey } from '@/lib/cluster/installations/sessions/survey';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { factsChanged, reviewAgain } from '@/lib/cluster/records/typed-name';
 import { withOwnCommands } from '@/lib/cluster/rollout/own-commands';
-import { withSnapshot } from '@/lib/cluster/rollout/status-snapshot';
 import { freshState } from '@/lib/cluster/state/fresh';
-import { presuming } from '@/lib/cluster/state/presume';
-import { joined } from '@/lib/cluster/workloads/words';
-import { type AppError, refusalOf } from '@/lib/core/errors';
-import { acceptingKeys, type Finding, forbids } from '@/lib/core/finding';
-import type { Text } from '@/lib/core/text';
+import { type Guesses, presuming } from '@/lib/cluster/state/presume';
+import { type Consent, tokensOf, wordFor } from '@/lib/core/consent';
+import { refusalOf } from '@/lib/core/errors';
+import { type Finding, forbids } from '@/lib/core/finding';
 import { forRole } from '@/lib/core/unconfirmed';
 import { renewLogins } from '@/lib/inventory/hosts/connections';
 import { withUnstoredAddresses } from '@/lib/inventory/hosts/unstored-addresses';
@@ -23,6 +20,7 @@ import { outlineOf, previewOf } from '@/lib/runs/outline';
 import type { PlanPreview, PlanSummary, StageOutline } from '@/lib/runs/outline-view';
 import type { Plan } from '@/lib/runs/plan';
 import { preflightPlan } from '@/lib/runs/preflight';
+import type { ReviewContext } from '@/lib/runs/review-context';
 import { noteReviewed } from '@/lib/safety/keep-serving/look-again';
 import { requireNotDestroyed, withRefusals } from '@/lib/safety/state-guard';
 import { mayPreload } from '@/lib/safety/work-review/later-starts';
@@ -31,7 +29,6 @@ import { requireSupport } from '@/lib/state/refusals/layout';
 import type { Asked, Case, Operation, Prerequisites } from './definition';
 import { arrivalFindings } from './review/arrivals';
 import { blockedAgentFindings } from './review/blocked-agents';
-import { blockingFindings, type Consent, changedSince, wordFor } from './review/consent';
 import { downtimeFindings } from './review/downtime';
 import { expectedDuration } from './review/duration';
 import { endedWork } from './review/ended-work';
@@ -39,6 +36,7 @@ import { foresee } from './review/foresee';
 import { withLayoutDowntime } from './review/layout-downtime';
 import { lostAddressFindings, withPresentLabels } from './review/lost-address';
 import type { Outlook } from './review/outlook';
+import { refusalFor } from './review/refusal';
 import { untoldMembers } from './review/untold-members';
 import { afterWaivers } from './review/waivers';
 import { watchedOnly } from './review/watched-only';
@@ -79,15 +77,17 @@ export function decide<I extends Asked, F, S>(
   return { findings, plan: operation.complete?.(it) ? { ...plan, complete: true } : plan };
 }
 
-async function examine<I extends Asked, F, S>(operation: Operation<I, F, S>, input: I) {
+async function examine<I extends Asked, F, S>(operation: Operation<I, F, S>, input: I, guesses?: Guesses) {
   const cluster = await resolveCluster(input.clusterId);
   await requireNotDestroyed(cluster.id, operation.kind);
   requireSupport(operation.name ?? operation.kind, cluster);
   await renewLogins(cluster.id);
   const at = steadyNow().toISOString();
   const located = await operation.locate?.(cluster, input);
-  const state = await freshState(cluster);
-  const facts = await operation.gatherFacts(cluster, input, state, located);
+  const views: ReviewContext['views'] = new Map();
+  const state = await freshState(cluster, { views, guesses });
+  const context = { state, views };
+  const facts = await operation.gatherFacts(cluster, input, context, located);
   const it = { id: randomUUID(), at, cluster, state, input, facts };
   const decided = decide(operation, it);
   const first = decided.plan.stages.length > 0 ? await operation.prerequisites?.(it) : undefined;
@@ -95,7 +95,7 @@ async function examine<I extends Asked, F, S>(operation: Operation<I, F, S>, inp
   const findings = [...decided.findings, ...gate.findings];
   const stages = gate.findings.some(forbids) ? [] : [...gate.stages, ...decided.plan.stages];
   const plan = { ...decided.plan, stages };
-  return { it, findings, word: wordFor(findings, cluster.name), plan };
+  return { it, findings, word: wordFor(findings, cluster.name), plan, context };
 }
 
 /** These checks do not depend on each other, so they run together. */
@@ -104,13 +104,14 @@ async function checkPlan<I extends Asked, F, S>(
   it: Case<I, F>,
   plan: Plan,
   known: Finding[],
+  context: ReviewContext,
 ): Promise<{ findings: Finding[]; summary: PlanSummary; outlook: Outlook }> {
   const { cluster } = it;
   const next = operation.nextConfig?.(it);
   const [ahead, onHosts, asRecorded, duration, ended, agents] = await Promise.all([
     foresee(it, plan, { known, target: operation.leaves?.(it) }),
-    preflightPlan(cluster.id, plan),
-    reviewWork(it, plan, { next }),
+    preflightPlan(cluster.id, plan, context),
+    reviewWork(cluster, plan, context, { next }),
     expectedDuration(cluster.id, plan),
     endedWork(cluster.id, plan),
     blockedAgentFindings(cluster, it.state, plan),
@@ -118,7 +119,7 @@ async function checkPlan<I extends Asked, F, S>(
   const seen = ahead.summary.handEdits?.map((edit) => JSON.stringify(edit)) ?? [];
   // A hand edit may be the only thing that preloads plugins.
   const isNew = mayPreload(cluster, { seen }) && !mayPreload(cluster, { next });
-  const ofWork = isNew ? await reviewWork(it, plan, { next, seen }) : asRecorded;
+  const ofWork = isNew ? await reviewWork(cluster, plan, context, { next, seen }) : asRecorded;
   const arrivals = await arrivalFindings(cluster, ahead.after, plan);
   const downtime = downtimeFindings(cluster, ahead.outlook, known, operation.asksForOutage?.(it));
   return {
@@ -132,8 +133,9 @@ async function checkPlan<I extends Asked, F, S>(
 async function examinePlan<I extends Asked, F, S>(
   operation: Operation<I, F, S>,
   input: I,
+  guesses?: Guesses,
 ): Promise<Examined<I, F>> {
-  const examined = await examine(operation, input);
+  const { context, ...examined } = await examine(operation, input, guesses);
   const { plan } = examined;
   const request = { operation: operation.name ?? operation.kind, input };
   const { state } = examined.it;
@@ -144,7 +146,9 @@ async function examinePlan<I extends Asked, F, S>(
   ];
   if (findings.some(forbids)) return { ...examined, findings, plan: { ...plan, stages: [] } };
   const before = await compatibilityFindings(input.clusterId, plan);
-  const checked = before.some(forbids) ? undefined : await checkPlan(operation, examined.it, plan, findings);
+  const checked = before.some(forbids)
+    ? undefined
+    : await checkPlan(operation, examined.it, plan, findings, context);
   const more = [...before, ...(checked?.findings ?? [])];
   const { cluster } = examined.it;
   const found = await afterWaivers(cluster, [
@@ -168,23 +172,7 @@ export const examineWhole = <I extends Asked, F, S>(
   operation: Operation<I, F, S>,
   input: I,
 ): Promise<Examined<I, F>> =>
-  withUnstoredAddresses(() =>
-    survey(() => presuming(() => withSnapshot(() => examinePlan(operation, input)))),
-  );
-
-/**
- * Returns the standard error for a rejected operation. For a finding that was merely not accepted, it asks the user
- * to review again. `changed` is the finding whose facts have changed since the user confirmed it.
- */
-export function refusal(findings: Finding[], changed?: Finding): AppError {
-  if (changed) return factsChanged(changed);
-  // A hazard's own remedy names only the typed word, which is not enough.
-  const remedyOf = ({ remedy, accept, routine }: Finding): Text =>
-    remedy && accept === 'word' && !routine
-      ? joined([remedy, reviewAgain], ' ', '')
-      : (remedy ?? reviewAgain);
-  return refusalOf(findings.map((each) => (each.accept ? { ...each, remedy: remedyOf(each) } : each)));
-}
+  withUnstoredAddresses(() => survey(() => presuming((guesses) => examinePlan(operation, input, guesses))));
 
 /** Returns what an operation would do, or what blocks it. Read-only. Throws the errors of `resolveCluster` and `gatherFacts`. */
 export async function review<I extends Asked, F, S>(
@@ -207,7 +195,7 @@ export function reviewOf<I extends Asked, F, S>(
 
 function unblocked<I, F>({ findings, plan }: Examined<I, F>): Plan {
   const against = findings.filter(forbids);
-  if (against.length > 0) throw refusal(against);
+  if (against.length > 0) throw refusalOf(against);
   return plan;
 }
 
@@ -233,9 +221,8 @@ export async function requireConsent<I extends Asked, F, S>(
   consent: Consent,
   actor: Actor,
 ): Promise<void> {
-  const against = blockingFindings(forRole(findings, actor.role), consent, it.cluster.name);
-  if (against.length === 0) return;
-  const refused = refusal(against, changedSince(consent, findings, against));
+  const refused = refusalFor(forRole(findings, actor.role), consent, it.cluster.name);
+  if (!refused) return;
   await auditRefused({ clusterId: it.cluster.id, kind, plan, actor }, it.cluster.name, refused);
   throw refused;
 }
@@ -255,7 +242,7 @@ export function startExamined<I extends Asked, F, S>(
     await noteReviewed(tx, id, plan, it.state);
     await also?.(tx, id);
   };
-  const accepted = acceptingKeys(findings);
+  const accepted = tokensOf(findings);
   return createRun({ clusterId: it.cluster.id, kind, plan, accepted, actor, clearance, also: rows });
 }
 

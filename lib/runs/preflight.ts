@@ -14,6 +14,7 @@ import type { Plan, PlanStep } from './plan';
 import { planSteps } from './plan-schema';
 import { PreviewHosts } from './preview-hosts';
 import { bindStep, checkBeforeResume, effectsOf } from './registry';
+import type { ReviewContext } from './review-context';
 import { openFindings, ruleFindings } from './rules';
 import { withSharedAnswers } from './shared-answers';
 import { settledOrLeft, stopScope } from './stop';
@@ -105,17 +106,13 @@ export async function preflight(base: Context, plan: Plan, steps: PlanStep[]): P
 }
 
 /** Runs the preflight check and the safety rules for a plan that has no run yet. */
-export function preflightPlan(
-  clusterId: string,
-  plan: Plan,
-  deps: RunDeps = productDeps(),
-): Promise<Finding[]> {
+export function preflightPlan(clusterId: string, plan: Plan, context?: ReviewContext): Promise<Finding[]> {
   const steps = planSteps(plan);
   // In turn, or the preflight check would take the rules' commands for other users of the files.
-  return reviewed({ clusterId, runId: '', plan }, deps, async (ctx) => [
+  return reviewed({ clusterId, runId: '', plan }, productDeps(), async (ctx) => [
     ...oversizedFiles(steps),
     ...(await preflight(ctx, plan, steps)),
-    ...(await hazards(ctx, plan, steps)),
+    ...(await hazards(ctx, plan, steps, context)),
   ]);
 }
 
@@ -132,9 +129,14 @@ export function reviewResume(
   });
 }
 
-async function hazards(ctx: Context, plan: Plan, pending: PlanStep[]): Promise<Finding[]> {
+async function hazards(
+  ctx: Context,
+  plan: Plan,
+  pending: PlanStep[],
+  context?: ReviewContext,
+): Promise<Finding[]> {
   const step = pending[0] ?? planSteps(plan).at(-1);
-  return step ? ruleFindings({ ...ctx, step, plan, pending }) : [];
+  return step ? ruleFindings({ ...ctx, step, plan, pending, context }) : [];
 }
 
 interface Reviewed {

@@ -10,6 +10,7 @@ import { restartInterval } from '@/lib/protocols/dolphindb/dynamic-config';
 import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { scalar } from '@/lib/protocols/dolphindb/values';
+import type { ReviewContext } from '@/lib/runs/review-context';
 import { FailedQueries } from './failed-queries';
 import type { OperateFacts, Operation } from './operate-facts';
 import { strangerRefusal } from './refusals';
@@ -28,6 +29,7 @@ interface FactsInput {
   /** Nodes of the operation; absent = all. */
   aliases?: string[] | undefined;
   together?: string[][];
+  context?: ReviewContext | undefined;
   account: () => Promise<{ user: string; password: string }>;
 }
 
@@ -103,7 +105,7 @@ async function dataFacts(
  */
 export async function operateFacts(input: FactsInput): Promise<OperateFacts> {
   const { controllers } = input;
-  const view = await nodeStatus(controllers, input.installations ?? []);
+  const view = await nodeStatus(controllers, input.installations ?? [], input.context);
   const cutOff = controllers.flatMap(({ alias }, at) => (view.controllers[at]?.cutOff ? alias : []));
   const up = controllers.flatMap(({ alias }, at) => (view.controllers[at]?.reachable ? alias : []));
   const { leader } = view;

@@ -1,7 +1,8 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { controllersOf } from '@/lib/cluster/records/layout';
-import { nodeStatus, seenOrAsked, withSnapshot } from '@/lib/cluster/rollout/status-snapshot';
+import { nodeStatus, seenOrAsked, statusAfterElection } from '@/lib/cluster/rollout/status-snapshot';
 import { AppError } from '@/lib/core/errors';
+import type { ReviewContext } from '@/lib/runs/review-context';
 import { soundState } from '@/lib/state/layout';
 import { caseOf } from '@/lib/testing/case';
 import { knownCluster } from '@/lib/testing/operations/known';
@@ -19,6 +20,7 @@ vi.mock('@/lib/inventory/hosts/connections', () => ({ sharedConnection: connect 
 vi.mock('@/lib/cluster/installations/sessions/open-node', () => ({ openNode: connect }));
 vi.mock('@/lib/cluster/installations/sessions/version', () => ({ versionOf: async () => '3.00.2' }));
 vi.mock('@/lib/cluster/installations/process/processes', () => ({ processesOf: async () => [] }));
+vi.mock('@/lib/cluster/rollout/exited-nodes', () => ({ withoutExited: (view: unknown) => view }));
 vi.mock('./recorded', () => ({ recordedState: async () => soundState(cluster.spec) }));
 vi.mock('./unfinished', () => ({ refreshUnfinished: async () => undefined }));
 vi.mock('./peers', () => ({ askPeers }));
@@ -39,12 +41,18 @@ function leaders(...numbers: number[]): void {
     });
 }
 
+async function newContext(): Promise<ReviewContext> {
+  const views = new Map();
+  return { state: await freshState(cluster, { views }), views };
+}
+
 /** Returns the leader of the state, and that of the facts. */
-const review = (asked = controllers, afterElection = false): Promise<unknown[]> =>
-  withSnapshot(async () => [
-    (await freshState(cluster)).leader,
-    (await nodeStatus(asked, [], { afterElection })).leader?.alias,
-  ]);
+async function review(ask = (context: ReviewContext) => nodeStatus(controllers, [], context)) {
+  const context = await newContext();
+  return [context.state.leader, (await ask(context)).leader?.alias];
+}
+
+const afterElection = (context: ReviewContext) => statusAfterElection(cluster, context);
 
 beforeEach(() => {
   findLeader.mockReset();
@@ -56,13 +64,13 @@ beforeEach(() => {
 test('state and facts share one query, which no later caller reuses', async () => {
   leaders(1, 2, 3);
   expect(await review()).toEqual(['controller1', 'controller1']);
-  expect(await review(controllers, true)).toEqual(['controller2', 'controller2']);
+  expect(await review(afterElection)).toEqual(['controller2', 'controller2']);
   expect((await nodeStatus(controllers, [])).leader?.alias).toBe('controller3');
 });
 
 test('the safety rules of a review share it too, and ask for themselves in a run', async () => {
   leaders(1, 2);
-  const seen = await withSnapshot(() => freshState(cluster).then(() => seenOrAsked(controllers)));
+  const seen = await seenOrAsked(controllers, await newContext());
   expect(seen.leader?.alias).toBe('controller1');
   expect((await seenOrAsked(controllers)).leader?.alias).toBe('controller2');
 });
@@ -82,7 +90,8 @@ test.each([
 
 test('other controllers than the recorded ones are asked themselves', async () => {
   leaders(1, 2);
-  expect(await review(controllers.slice(1))).toEqual(['controller1', 'controller2']);
+  const others = (context: ReviewContext) => nodeStatus(controllers.slice(1), [], context);
+  expect(await review(others)).toEqual(['controller1', 'controller2']);
 });
 
 test('a wait for a dead host does not leave the snapshot stale', async () => {
@@ -115,8 +124,9 @@ test.each([
       }),
     );
     const found: string[] = [];
-    await presuming(async () => {
-      found.push((await freshState(cluster)).hosts.find((host) => host.address === address).seenByPeers);
+    await presuming(async (guesses) => {
+      const { hosts } = await freshState(cluster, { guesses });
+      found.push(hosts.find((host) => host.address === address).seenByPeers);
       answer();
     });
     expect(found).toEqual(passes);
@@ -126,5 +136,5 @@ test.each([
 test('an election may end while the hosts are checked', async () => {
   leaders(0, 2, 0, 0, 3);
   expect(await review()).toEqual(['controller2', 'controller2']);
-  expect((await review(controllers, true))[1]).toBe('controller3');
+  expect((await review(afterElection))[1]).toBe('controller3');
 });

@@ -9,7 +9,7 @@ import { caseOf } from '@/lib/testing/case';
 import { knownCluster } from '@/lib/testing/operations/known';
 import type { HostEvidence } from './evidence';
 import { inspectHost } from './inspect-host';
-import { presuming } from './presume';
+import { type Guesses, presuming } from './presume';
 
 const { login, openNode, processes } = vi.hoisted(() => ({
   login: vi.fn(),
@@ -29,10 +29,10 @@ const text = { en: 'No reply.', zh: '无响应。' };
 const open = { close: () => undefined };
 const siteOf = ({ address, port }: NodeArgs): string => `${address}:${port}`;
 
-function inspect(isOnline: boolean): Promise<HostEvidence> {
+function inspect(isOnline: boolean, guesses?: Guesses): Promise<HostEvidence> {
   const rows = nodes.map(({ alias }) => ({ alias, online: isOnline }));
   const view = { leader: { alias: 'controller2' }, quorum: true, controllers: [], nodes: rows };
-  return inspectHost([at], Promise.resolve(view as unknown as LeaderView));
+  return inspectHost([at], Promise.resolve(view as unknown as LeaderView), guesses);
 }
 
 async function dropPackets(node: NodeArgs): Promise<never> {
@@ -49,8 +49,8 @@ async function reviewBefore(outcome: () => Promise<unknown>) {
     endLogin = resolve;
   });
   login.mockImplementation(() => pending.then(outcome));
-  const review = async (): Promise<HostEvidence> => {
-    const host = await inspect(false);
+  const review = async (guesses?: Guesses): Promise<HostEvidence> => {
+    const host = await inspect(false, guesses);
     passes.push(host);
     endLogin();
     if (passes.length === 1 && host.error && outcome === signIn) throw new Error('The host is down.');

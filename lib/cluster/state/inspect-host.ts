@@ -16,7 +16,7 @@ import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
 import { repliesLate } from '@/lib/protocols/dolphindb/reply-times';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import { type HostEvidence, listedOnline } from './evidence';
-import { presume } from './presume';
+import { type Guesses, presume } from './presume';
 
 const LOGIN_MS = 15_000;
 const ANSWER_MS = 3000;
@@ -68,6 +68,7 @@ export const isDead = ({ error, responding, silent }: HostEvidence): boolean =>
 export function inspectHost(
   own: [ResolvedInstallation, ...ResolvedInstallation[]],
   view: Promise<LeaderView>,
+  guesses?: Guesses,
 ): Promise<HostEvidence> {
   const [{ hostId, address, watchedOnly }] = own;
   const nodes = own.flatMap(nodesIn);
@@ -141,5 +142,5 @@ export function inspectHost(
       ? { address, error: UNREACHABLE, responding: [], silent: [], slow: slowNodes() }
       : undefined;
   };
-  return presume(inspect(), guessDead, isDead);
+  return presume(guesses, inspect(), guessDead, isDead);
 }

@@ -19,6 +19,7 @@ import type { CallOptions, DdbSession } from '@/lib/protocols/dolphindb/session'
 import { streamGraphs } from '@/lib/protocols/dolphindb/stream-graphs';
 import { persistenceMeta, sharedObjects, streamTables } from '@/lib/protocols/dolphindb/stream-tables';
 import { streamEngines, streamingStatus } from '@/lib/protocols/dolphindb/streams';
+import type { ReviewContext } from '@/lib/runs/review-context';
 import type { Listings, Workload } from './types';
 
 const CONNECT_MS = 5000;
@@ -153,10 +154,14 @@ export function readWorkloads(clusterId: string, nodes: NodeArgs[]): Promise<Wor
 }
 
 /** Like `readWorkloads`, but a node that a firewall hides from Deck is `unread`, because the leader sees it. */
-export async function readBeforeStop(cluster: ResolvedCluster, nodes: NodeArgs[]): Promise<Workload[]> {
+export async function readBeforeStop(
+  cluster: ResolvedCluster,
+  nodes: NodeArgs[],
+  context?: ReviewContext,
+): Promise<Workload[]> {
   const works = await readWorkloads(cluster.id, nodes);
   if (works.every(({ state }) => state !== 'down')) return works;
-  const view = await withoutExited(await seenOrAsked(controllersOf(cluster)), cluster.installations);
+  const view = await withoutExited(await seenOrAsked(controllersOf(cluster), context), cluster.installations);
   const online = new Set(view.nodes.flatMap((row) => (row.online ? row.alias : [])));
   return works.map((work) =>
     work.state === 'down' && online.has(work.node.alias) ? { ...work, state: 'unread' } : work,

@@ -24,6 +24,7 @@ import { counted } from '@/lib/core/text';
 import { usedDirectories } from '@/lib/operations/shared/used-directories';
 import { db } from '@/lib/platform/db/client';
 import { to } from '@/lib/runs/result';
+import type { ReviewContext } from '@/lib/runs/review-context';
 import type { Case, Operation } from '../operation';
 import { configureActions } from './actions';
 import { holdsOwnData, moveOffers } from './changed-paths';
@@ -99,9 +100,13 @@ async function staleCopies(
   });
 }
 
-export async function gatherConfigFacts(cluster: ResolvedCluster, request: ConfigChange): Promise<Facts> {
+export async function gatherConfigFacts(
+  cluster: ResolvedCluster,
+  request: ConfigChange,
+  context: ReviewContext,
+): Promise<Facts> {
   const { id, spec } = cluster;
-  const [view, context, { documents: stored }] = await Promise.all([
+  const [view, lint, { documents: stored }] = await Promise.all([
     configView(id, { fresh: true }),
     lintContext(id),
     lastApplied(id),
@@ -112,17 +117,18 @@ export async function gatherConfigFacts(cluster: ResolvedCluster, request: Confi
     ...document,
     encoding: view.documents[index]?.encoding,
   }));
-  const findings = findingsOf(spec, encoded, context);
+  const findings = findingsOf(spec, encoded, lint);
   const offered = withOverrides(effectOf(view.documents, after), view.overrides);
   const effect =
     request.online === 'auto' ? { ...offered, online: await safeOffers(cluster, offered.online) } : offered;
   const needs = request.online ? withoutOnline(effect) : effect.restart;
   const aliases = request.restart === 'rolling' ? needs.map(({ alias }) => alias) : [];
-  const before = findingsOf(spec, view.documents, context);
+  const before = findingsOf(spec, view.documents, lint);
   const errors = newErrors(before, findings);
   const next = errors.length === 0 && nextSpec(spec, after);
   const nodes = cluster.installations.flatMap(nodesIn);
   const moves = await moveOffers(cluster, changes);
+  const clusterCfg = changes.find(({ key }) => key === 'cluster.cfg')?.text;
   return {
     used: next
       ? await usedDirectories({ id, spec: next.spec }, nodes, spec, (node, dir) =>
@@ -146,11 +152,7 @@ export async function gatherConfigFacts(cluster: ResolvedCluster, request: Confi
     },
     errors,
     marked: effect.restart.map(({ alias }) => alias),
-    rolling: await gatherRestartFacts(
-      cluster,
-      aliases,
-      changes.find(({ key }) => key === 'cluster.cfg')?.text,
-    ),
+    rolling: await gatherRestartFacts(cluster, aliases, { context, clusterCfg }),
   };
 }
 

@@ -4,7 +4,7 @@ import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { processesOn } from '@/lib/cluster/revisions/process-starts';
 import type { OperateFacts } from '@/lib/cluster/rollout/operate-facts';
 import { capabilitiesOf } from '@/lib/core/topology/roles';
-import { gatherOperateFacts } from '@/lib/operations/start-stop/facts';
+import { gatherOperateFacts, type OperateOptions } from '@/lib/operations/start-stop/facts';
 import { operate } from '@/lib/operations/start-stop/operation';
 
 export interface RestartFacts {
@@ -27,21 +27,19 @@ async function gatherWhole(cluster: ResolvedCluster): Promise<RestartFacts | und
     controllersOf(cluster).map((node) => processesOn(node.hostId, [node]).catch(() => undefined)),
   );
   if (found.every((processes) => processes?.size === 0)) return undefined;
-  return { seen: await gatherOperateFacts('restart', cluster, undefined) };
+  return { seen: await gatherOperateFacts('restart', cluster, undefined, {}) };
 }
 
 /** Stopped nodes stay stopped, and read the new values when they start. */
 export async function gatherRestartFacts(
   cluster: ResolvedCluster,
   aliases: string[],
-  clusterCfg?: string,
+  options: OperateOptions = {},
 ): Promise<RestartFacts | undefined> {
   if (aliases.length === 0) return undefined;
   if (!capabilitiesOf(cluster.spec).rolling) return gatherWhole(cluster);
-  const seen = await gatherOperateFacts('rolling-restart', cluster, aliases, clusterCfg);
+  const seen = await gatherOperateFacts('rolling-restart', cluster, aliases, options);
   const up = [...seen.online, ...seen.controllersUp];
   const running = seen.leader ? aliases.filter((alias) => up.includes(alias)) : aliases;
-  return running.length < aliases.length
-    ? gatherRestartFacts(cluster, running, clusterCfg)
-    : { aliases, seen };
+  return running.length < aliases.length ? gatherRestartFacts(cluster, running, options) : { aliases, seen };
 }

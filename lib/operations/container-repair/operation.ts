@@ -7,6 +7,7 @@ import { findingOf } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { to } from '@/lib/runs/result';
+import type { ReviewContext } from '@/lib/runs/review-context';
 import { inspectContainers } from '@/lib/safety/next-start/containers/inspect';
 import { type Facts as ConfigFacts, configure, gatherConfigFacts } from '../configure/operation';
 import type { Case, Operation } from '../operation';
@@ -26,7 +27,11 @@ interface Facts {
   config?: { input: ConfigChange; facts: ConfigFacts } | undefined;
 }
 
-async function configChange(cluster: ResolvedCluster, containers: Occupied[]): Promise<Facts['config']> {
+async function configChange(
+  cluster: ResolvedCluster,
+  containers: Occupied[],
+  context: ReviewContext,
+): Promise<Facts['config']> {
   if (containers.every(({ inside }) => inside.length === 0)) return undefined;
   const view = await configView(cluster.id, { fresh: true });
   const documents = view.documents.flatMap((document) => {
@@ -35,13 +40,17 @@ async function configChange(cluster: ResolvedCluster, containers: Occupied[]): P
   });
   if (documents.length === 0) return undefined;
   const input: ConfigChange = { clusterId: cluster.id, documents, note: '', restart: 'later' };
-  const facts = await gatherConfigFacts(cluster, input);
+  const facts = await gatherConfigFacts(cluster, input, context);
   // The copy checks its destinations itself. Controllers start before the revision is recorded, but with its values.
   const marked = facts.marked.filter((alias) => !containers.some(({ node }) => node.alias === alias));
   return { input, facts: { ...facts, used: [], marked } };
 }
 
-async function gatherFacts(cluster: ResolvedCluster): Promise<Facts> {
+async function gatherFacts(
+  cluster: ResolvedCluster,
+  _input: unknown,
+  context: ReviewContext,
+): Promise<Facts> {
   const all = cluster.containerized ? await inspectContainers(cluster.id) : [];
   const containers = all.filter(isSeen).map((each) => ({
     ...each,
@@ -50,7 +59,7 @@ async function gatherFacts(cluster: ResolvedCluster): Promise<Facts> {
   const unreachable = all.flatMap((each) =>
     isSeen(each) ? [] : [{ ...findingOf(each.unreachable), alias: each.node.alias, host: each.node.address }],
   );
-  return { containers, unreachable, config: await configChange(cluster, containers) };
+  return { containers, unreachable, config: await configChange(cluster, containers, context) };
 }
 
 const needsLeader = finding.error('CONTAINER-REPAIR-LEADER', {

@@ -23,6 +23,7 @@ import type { Action, HostContext } from '@/lib/runs/action';
 import { calledOn } from '@/lib/runs/log-words';
 import type { PlanStage } from '@/lib/runs/plan';
 import { to } from '@/lib/runs/result';
+import type { ReviewContext } from '@/lib/runs/review-context';
 import { MINUTE, stage, stepOn } from '@/lib/runs/steps';
 import { withVolumes } from '@/lib/safety/next-start/added-volumes';
 import { updateUnits } from '@/lib/safety/next-start/learn';
@@ -95,7 +96,7 @@ export const attachVolume: Action<Volume> = {
   },
 };
 
-function gatherFacts(cluster: ResolvedCluster, input: Input): Promise<Facts> {
+function gatherFacts(cluster: ResolvedCluster, input: Input, context: ReviewContext): Promise<Facts> {
   return withStorage<Facts>(cluster, input.alias, async (storage) => {
     const { node, remote, own, used } = storage;
     if (!holdsData(node)) return { blockers: [say.noVolumes(node.alias)] };
@@ -117,7 +118,7 @@ function gatherFacts(cluster: ResolvedCluster, input: Input): Promise<Facts> {
     if (findings.some(forbids)) return { blockers: findings.filter(forbids) };
     // A container gets a new mount only when it is replaced.
     const restart = cluster.containerized ? 'rolling' : 'later';
-    const change = await changeOf(cluster, node, { volumes: [...volumes, path].join(',') }, restart);
+    const change = await changeOf(cluster, node, { volumes: [...volumes, path].join(',') }, context, restart);
     if (!cluster.containerized)
       change.facts = { ...change.facts, marked: [], review: { ...change.facts.review, restart: [] } };
     return { node, path, isInUse, findings, change };

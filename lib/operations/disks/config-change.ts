@@ -10,6 +10,7 @@ import type { Finding } from '@/lib/core/finding';
 import { isLaunched } from '@/lib/core/topology/roles';
 import { configure, type Facts } from '@/lib/operations/configure/operation';
 import type { Case } from '@/lib/operations/operation';
+import type { ReviewContext } from '@/lib/runs/review-context';
 import { gatherConfigFacts } from '../configure/operation';
 
 export type Change = Pick<Case<ConfigChange, Facts>, 'input' | 'facts'>;
@@ -19,6 +20,7 @@ export async function changeOf(
   cluster: ResolvedCluster,
   node: NodeArgs,
   values: Record<string, string>,
+  context: ReviewContext,
   restart: ConfigChange['restart'] = 'later',
 ): Promise<Change> {
   const prefix = isLaunched(node) ? '' : `${node.alias}.`;
@@ -34,7 +36,7 @@ export async function changeOf(
     }));
   const input = { clusterId: cluster.id, documents, note: '', restart };
   // The operations on disks check their destinations more strictly.
-  return { input, facts: { ...(await gatherConfigFacts(cluster, input)), used: [] } };
+  return { input, facts: { ...(await gatherConfigFacts(cluster, input, context)), used: [] } };
 }
 
 /** An option on the command line would keep the node from using the new path. */

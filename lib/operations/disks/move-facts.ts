@@ -11,6 +11,7 @@ import { OnNode, type Piece } from '@/lib/cluster/storage/move';
 import { MOVABLE, type Movable } from '@/lib/cluster/storage/named-directories';
 import { openMoves } from '@/lib/cluster/storage/open-moves';
 import { type Finding, forbids } from '@/lib/core/finding';
+import type { ReviewContext } from '@/lib/runs/review-context';
 import { restartVerbOf } from '../configure/restart';
 import { gatherOperateFacts } from '../start-stop/facts';
 import { type Change, changeOf } from './config-change';
@@ -115,7 +116,11 @@ function valuesOf({ own, settings }: NodeStorage, dir: DataDirectory, to: string
   return { volumes: volumes.join(','), ...(settings.chunkMetaDir && holdsMetadata && { chunkMetaDir: to }) };
 }
 
-export function moveFacts(cluster: ResolvedCluster, input: MoveInput): Promise<MoveFacts> {
+export function moveFacts(
+  cluster: ResolvedCluster,
+  input: MoveInput,
+  context: ReviewContext,
+): Promise<MoveFacts> {
   return withStorage<MoveFacts>(cluster, input.alias, async (storage) => {
     const { node, own, settings } = storage;
     const all = MOVABLE.flatMap((parameter) =>
@@ -138,8 +143,8 @@ export function moveFacts(cluster: ResolvedCluster, input: MoveInput): Promise<M
     const prepared = await prepare(storage, dir, to);
     if (prepared.findings.some(forbids)) return { shown, blockers: prepared.findings.filter(forbids) };
     const [change, restart, hasRsync] = await Promise.all([
-      changeOf(cluster, node, valuesOf(storage, dir, to)),
-      gatherOperateFacts(restartVerbOf(cluster), cluster, [node.alias]),
+      changeOf(cluster, node, valuesOf(storage, dir, to), context),
+      gatherOperateFacts(restartVerbOf(cluster), cluster, [node.alias], { context }),
       succeeds(storage.remote, 'command -v rsync'),
     ]);
     const { agent, findings } = await agentToStop(cluster, storage, restart);

@@ -12,9 +12,9 @@ import { operate } from '@/lib/operations/start-stop/operation';
 import { db } from '@/lib/platform/db/client';
 import type { PlanSummary } from '@/lib/runs/outline-view';
 import { to } from '@/lib/runs/result';
+import type { ReviewContext } from '@/lib/runs/review-context';
 import { electionRefusals } from '@/lib/safety/skipped-hosts/findings';
 import { aliasesOn, type SkippedHost, skippedStages } from '@/lib/safety/skipped-hosts/skip';
-import type { ClusterState } from '@/lib/state/types';
 import type { Case, Operation } from '../operation';
 import { clusterLicences } from './gather-facts';
 import { inContainers, oneByOneFindings } from './image-licence';
@@ -74,7 +74,7 @@ const restartBy = (
     ? { operation: operate('restart'), input: { clusterId } }
     : { operation: operate('rolling-restart'), input: { clusterId, aliases } };
 
-async function gatherFacts(cluster: ResolvedCluster, asked: Input, state: ClusterState): Promise<Facts> {
+async function gatherFacts(cluster: ResolvedCluster, asked: Input, context: ReviewContext): Promise<Facts> {
   const [file, seen] = await Promise.all([
     licenceContent(asked.licenceId).then((bytes) => parseLicence(bytes)),
     clusterLicences(cluster.id),
@@ -84,7 +84,7 @@ async function gatherFacts(cluster: ResolvedCluster, asked: Input, state: Cluste
   const predicted = predictLicence(await withVersions(cluster.id, seen.nodes), candidate, new Date());
   const usual = await withKnownRestarts(cluster.id, candidate, predicted);
   const everywhere = cluster.containerized ? inContainers(usual, seen) : usual;
-  const skipped = skippedOf(state, seen.hosts);
+  const skipped = skippedOf(context.state, seen.hosts);
   const leftOut = aliasesOn(skipped);
   const prediction = {
     ...everywhere,
@@ -100,7 +100,7 @@ async function gatherFacts(cluster: ResolvedCluster, asked: Input, state: Cluste
     prediction,
     skipped,
     ...(aliases.length > 0 && {
-      restart: { ...(await operation.gatherFacts(cluster, input, state)), leftOut },
+      restart: { ...(await operation.gatherFacts(cluster, input, context)), leftOut },
     }),
   };
 }

@@ -196,7 +196,7 @@ export const enterMaintenance: Operation<Input, MaintenanceFacts> = {
   title: (it) => maintenanceTitle('enter', scopeOf(it).nodes[0]?.address ?? it.input.host, it.cluster.name),
   // An outage of a cluster on several hosts has its own confirmation.
   asksForOutage: (it) => costsOf(it).majority,
-  gatherFacts: (cluster, { host }) => gatherMaintenanceFacts(cluster, host, 'stop'),
+  gatherFacts: (cluster, { host }, context) => gatherMaintenanceFacts(cluster, host, 'stop', context),
   validate,
   plan,
 };

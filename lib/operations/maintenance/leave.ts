@@ -178,8 +178,8 @@ export const leaveMaintenance: Operation<HostInput, Facts> = {
   actions: [unlockNodes],
   input: HostInput,
   title: (it) => maintenanceTitle('leave', scopeOf(it).nodes[0]?.address ?? it.input.host, it.cluster.name),
-  async gatherFacts(cluster, { host }) {
-    const facts = await gatherMaintenanceFacts(cluster, host, 'start');
+  async gatherFacts(cluster, { host }, context) {
+    const facts = await gatherMaintenanceFacts(cluster, host, 'start', context);
     return { ...facts, unreached: scopeOf({ cluster, facts }).own && (await contact(facts.hostId)) };
   },
   validate,

@@ -1,4 +1,5 @@
 // What entering and leaving both know about a host and its cluster.
+
 import { z } from 'zod';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { controllersOf, nodesIn, type ResolvedInstallation } from '@/lib/cluster/records/layout';
@@ -12,6 +13,7 @@ import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
 import { db } from '@/lib/platform/db/client';
 import type { PlanStage } from '@/lib/runs/plan';
+import type { ReviewContext } from '@/lib/runs/review-context';
 import { clusterStep, MINUTE, stage } from '@/lib/runs/steps';
 import { type RecordArgs, recordMaintenance } from './record';
 
@@ -31,6 +33,7 @@ export async function gatherMaintenanceFacts(
   cluster: ResolvedCluster,
   host: string,
   operation: 'start' | 'stop',
+  context: ReviewContext,
 ): Promise<MaintenanceFacts> {
   const { id, spec, hosts, installations } = cluster;
   const where = { clusters: { some: { clusterId: id } }, OR: [{ name: host }, { address: host }] };
@@ -51,6 +54,7 @@ export async function gatherMaintenanceFacts(
     installations,
     operation,
     aliases,
+    context,
     account: () => consoleAccount(id, controllers),
   });
   return { ...facts, hostId, inMaintenance: await hostsInMaintenance(id) };

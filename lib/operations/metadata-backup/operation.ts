@@ -7,7 +7,7 @@ import { startStages } from '@/lib/cluster/rollout/start-stages';
 import { allNodes } from '@/lib/cluster/rollout/steps';
 import { stillStages, stopStages } from '@/lib/cluster/rollout/stop-stages';
 import { digestOf } from '@/lib/core/digest';
-import type { Finding } from '@/lib/core/finding';
+import { type Finding, unasked } from '@/lib/core/finding';
 import { formatBytes } from '@/lib/core/format/units';
 import { finding } from '@/lib/core/make-finding';
 import { harmless, permanent } from '@/lib/operations/review/words';
@@ -105,9 +105,7 @@ function skipFindings({ state, input, facts }: Case<TakeRequest, TakeFacts>, kin
   return [
     ...(input.mode === 'stop' ? electionRefusals(state, skipped) : []),
     // A schedule has nobody to ask, and a partial backup takes nothing away.
-    ...skipped
-      .map(backupSkips)
-      .map(({ accept, ...note }) => (kind === 'manual' ? { ...note, accept } : note)),
+    ...skipped.map(backupSkips).map((each) => (kind === 'manual' ? each : unasked(each))),
     ...skipped.flatMap(({ id, address }) => (id === facts.copyTo?.hostId ? copySkipped(address) : [])),
   ];
 }
@@ -180,7 +178,7 @@ export const backup = (kind: Kind): Operation<TakeRequest, TakeFacts> => ({
   input: TakeRequest,
   title: ({ cluster: { name } }) => ({ en: `Back up the metadata of ${name}`, zh: `备份 ${name} 的元数据` }),
   asksForOutage: ({ input }) => input.mode === 'stop',
-  gatherFacts: (cluster, _input, state) => gatherBackupFacts(cluster, state, kind),
+  gatherFacts: (cluster, _input, { state }) => gatherBackupFacts(cluster, state, kind),
   validate: (it) => [
     ...skipFindings(it, kind),
     ...(it.facts.copyTo === null ? [noCopy] : []),
@@ -194,7 +192,8 @@ const goesFor = (name: string, { id, places }: ListedBackup) =>
     en: 'Deck will delete the backup’s files from all hosts.',
     zh: '将从所有主机删除备份文件。',
     accept: 'word',
-    fingerprint: digestOf([id, ...places.map(({ hostId, path }) => [hostId, path])]),
+    covers: [digestOf([id, ...places.map(({ hostId, path }) => [hostId, path])])],
+    deletes: 'copies',
     remedy: typeName(name),
   });
 

@@ -1,6 +1,6 @@
 import type { ServiceState } from '@/lib/cluster/installations/process/systemd-host';
 import type { SshMove } from '@/lib/cluster/rollout/node-change-args';
-import { nodeStatus } from '@/lib/cluster/rollout/status-snapshot';
+import { statusAfterElection } from '@/lib/cluster/rollout/status-snapshot';
 import { losesMajority, majorityLost } from '@/lib/core/topology/change-nodes-gone';
 import { inheritedOptions } from '@/lib/operations/deploy/options/deployed';
 import type { PreparedHost } from '@/lib/operations/deploy/options/stages';
@@ -9,9 +9,9 @@ import { type BackupDirectories, backupDirectoriesOf } from '@/lib/operations/sh
 import { usedDirectories } from '@/lib/operations/shared/used-directories';
 import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
 import type { PlanStep } from '@/lib/runs/plan';
+import type { ReviewContext } from '@/lib/runs/review-context';
 import { knownLinks } from '@/lib/safety/next-start/known-links';
 import { requireCapability } from '@/lib/state/refusals/layout';
-import type { ClusterState } from '@/lib/state/types';
 import { repairLinks } from '../container-repair/links';
 import { lostHosts } from './lost-hosts';
 import { type Move, movesOf, weigh } from './moves';
@@ -23,7 +23,7 @@ import { changedCluster } from './target-cluster';
 import 'server-only';
 import type { BackupItem } from '@/lib/cluster/backup-files/manifest';
 import { type JoiningAccount, joiningAccount } from '@/lib/cluster/installations/sessions/confirm-account';
-import { controllersOf, nodesIn, type StoredInstallation, storedOf } from '@/lib/cluster/records/layout';
+import { nodesIn, type StoredInstallation, storedOf } from '@/lib/cluster/records/layout';
 import { type LintContext, lintContext } from '@/lib/cluster/records/lint-draft';
 import { readClaims } from '@/lib/cluster/records/read-claims';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
@@ -137,7 +137,7 @@ const inOrder = ({ hosts, add, remove, settings, ha }: NodeChange): NodeChange =
 export async function gatherFacts(
   known: ResolvedCluster,
   input: SetupInput,
-  state: ClusterState,
+  context: ReviewContext,
 ): Promise<SetupFacts> {
   requireCapability(known.spec, 'scaling');
   const undoing = input.undoes === undefined ? undefined : await planRevert(known, input.undoes);
@@ -145,8 +145,8 @@ export async function gatherFacts(
   const { id, spec } = cluster;
   // First, to give an election time: the host that was lost may have had the leader.
   const { documents } = await configView(id, { fresh: true });
-  const [live, candidates, claims, context] = await Promise.all([
-    nodeStatus(controllersOf(cluster), cluster.installations, { afterElection: true }),
+  const [live, candidates, claims, lint] = await Promise.all([
+    statusAfterElection(cluster, context),
     joiningHosts(cluster),
     readClaims(id),
     lintContext(id),
@@ -158,7 +158,7 @@ export async function gatherFacts(
     ({ online, alias }) => online && !(undoing && nodeChange.remove.includes(alias)),
   );
   const online = live.leader ? inService.map(({ alias }) => alias) : undefined;
-  const { package: stored, licence } = context.cluster;
+  const { package: stored, licence } = lint.cluster;
   const pkg = stored ? plannedPackage(stored) : undefined;
   const facts = {
     cluster,
@@ -180,11 +180,11 @@ export async function gatherFacts(
   const home = undoing?.home;
   if (home?.untouched) return { ...facts, home };
   const declared = undoing ? await goneForGood(known) : [];
-  const away = undoing ? declared : unreachableIn(state);
+  const away = undoing ? declared : unreachableIn(context.state);
   if ((undoing || !live.leader) && losesMajority(known.spec, away))
     return { ...facts, findings: [majorityLost(known.spec, away)] };
   if (facts.findings.some(forbids)) return facts;
-  return checkHosts({ ...facts, home }, { known, input, live, candidates, context, declared });
+  return checkHosts({ ...facts, home }, { known, input, live, candidates, lint, declared });
 }
 
 /** What the check of the hosts needs beside the first facts. */
@@ -194,14 +194,14 @@ interface Situation {
   input: SetupInput;
   live: LeaderView;
   candidates: JoiningHost[];
-  context: LintContext;
+  lint: LintContext;
   /** The lost hosts that a revert does without. */
   declared: string[];
 }
 
 async function checkHosts(
   facts: Omit<SetupFacts, 'documents'> & { documents: CurrentDocument[] },
-  { known, input, live, candidates, context, declared }: Situation,
+  { known, input, live, candidates, lint, declared }: Situation,
 ): Promise<SetupFacts> {
   const { cluster, nodeChange, documents, home, online, package: pkg, findings: quick } = facts;
   const { id, spec } = cluster;
@@ -261,7 +261,7 @@ async function checkHosts(
     ...found,
     ...(await replicaFindings(cluster, nodeChange, silent)),
     ...(await tableBackupFindings(cluster, nodeChange)),
-    ...lintFindings(spec, nodeChange, documents, context),
+    ...lintFindings(spec, nodeChange, documents, lint),
   ];
   const seen = { silent, account, works, provided, moves: weighed.moves, ...(baseDir && { baseDir }) };
   const checked = {

@@ -7,7 +7,7 @@ import { lintContext } from '@/lib/cluster/records/lint-draft';
 import { readClaims } from '@/lib/cluster/records/read-claims';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { configView } from '@/lib/cluster/revisions/view';
-import { nodeStatus } from '@/lib/cluster/rollout/status-snapshot';
+import { statusAfterElection } from '@/lib/cluster/rollout/status-snapshot';
 import { readWorkloads } from '@/lib/cluster/workloads/read';
 import { findingOf } from '@/lib/core/errors';
 import { forbids } from '@/lib/core/finding';
@@ -24,6 +24,7 @@ import { db } from '@/lib/platform/db/client';
 import { licenceBinding } from '@/lib/protocols/dolphindb/licence';
 import { after } from '@/lib/runs/order';
 import { planSteps } from '@/lib/runs/plan-schema';
+import type { ReviewContext } from '@/lib/runs/review-context';
 import { storedPlan } from '@/lib/runs/stored-plan';
 import { isDone } from '@/lib/runs/transitions';
 import { ASK_MS, controllerFindings, lintFindings, listFindings } from './findings';
@@ -91,6 +92,7 @@ async function requested({ id, spec }: ResolvedCluster, input: SetupInput) {
 export async function gatherSites(
   cluster: ResolvedCluster,
   input: SetupInput,
+  context: ReviewContext,
 ): Promise<SetupFacts | undefined> {
   const asked = await requested(cluster, input);
   if (!asked || !isInPlace(asked.nodeChange)) return undefined;
@@ -98,8 +100,8 @@ export async function gatherSites(
   const { id, spec, installations } = cluster;
   const { undoes } = input;
   const { documents, overrides = [] } = await configView(id, { fresh: true });
-  const [live, claims, context, { baseDir }, silent] = await Promise.all([
-    nodeStatus(controllersOf(cluster), installations, { afterElection: true }),
+  const [live, claims, lint, { baseDir }, silent] = await Promise.all([
+    statusAfterElection(cluster, context),
     readClaims(id),
     lintContext(id),
     backupSettings(id),
@@ -150,7 +152,7 @@ export async function gatherSites(
     findings.push(
       ...(isSaved || (spec.ha && live.leader) ? listFindings(spec, nodeChange, documents) : []),
       ...(isSaved ? controllerFindings(cluster, { ...nodeChange, remove: [] }, live, []) : []),
-      ...lintFindings(spec, nodeChange, documents, context),
+      ...lintFindings(spec, nodeChange, documents, lint),
     );
   if (findings.some(forbids)) return facts;
 
@@ -173,6 +175,6 @@ export async function gatherSites(
       : ([] as BackupItem[]),
   ]);
   findings.push(...reach, ...(undoes ? [] : licenceReview(pairs, new Map(licences))));
-  const version = context.cluster.package?.version;
+  const version = lint.cluster.package?.version;
   return { ...facts, account, works, located, ...(baseDir && { baseDir }), inPlace: { ...inPlace, version } };
 }

@@ -267,9 +267,10 @@ export const nodes: Operation<SetupInput, SetupFacts, Shown> = {
   input: SetupInput,
   title: titleOf,
   locate: locateHosts,
-  gatherFacts: async (cluster, input, state, located) =>
+  gatherFacts: async (cluster, input, context, located) =>
     input.finishes === undefined
-      ? (withMoves(await gatherSites(cluster, input), located) ?? gatherFacts(cluster, input, state))
+      ? (withMoves(await gatherSites(cluster, input, context), located) ??
+        gatherFacts(cluster, input, context))
       : gatherFinish(cluster, input.finishes),
   validate,
   plan: (it) => withLabels(setupStages(it), newLabels(it.facts)),

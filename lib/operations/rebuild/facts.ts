@@ -2,7 +2,7 @@ import 'server-only';
 import { onLeaderOf } from '@/lib/cluster/installations/sessions/with-session';
 import { controllersOf, dataHoldersOf } from '@/lib/cluster/records/layout';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import { nodeStatus } from '@/lib/cluster/rollout/status-snapshot';
+import { statusAfterElection } from '@/lib/cluster/rollout/status-snapshot';
 import { forbids } from '@/lib/core/finding';
 import { hasColdVolumes } from '@/lib/core/topology/replicas';
 import { withoutNodes } from '@/lib/operations/nodes/cold-chunks';
@@ -11,6 +11,7 @@ import { peerFindings } from '@/lib/operations/nodes/presence';
 import { type LoneChunks, loneChunks } from '@/lib/protocols/dolphindb/chunks';
 import { coldLosses } from '@/lib/protocols/dolphindb/cold-chunks';
 import { isInContact } from '@/lib/protocols/dolphindb/leader';
+import type { ReviewContext } from '@/lib/runs/review-context';
 import { type Fate, fatesOf } from './fates';
 import { unfinishedRebuilds } from './reader';
 import { gatherReinstall, type Reinstall, requireHost } from './reinstall-facts';
@@ -30,12 +31,16 @@ export interface RebuildFacts extends Reinstall {
 export const seemingLost = ({ hosts }: ResolvedCluster, { nodes, address }: Reinstall): string[] =>
   hosts.length > 1 && !nodes.some(({ isRunning }) => isRunning) ? [address] : [];
 
-export async function gatherFacts(cluster: ResolvedCluster, input: { host: string }): Promise<RebuildFacts> {
+export async function gatherFacts(
+  cluster: ResolvedCluster,
+  input: { host: string },
+  context: ReviewContext,
+): Promise<RebuildFacts> {
   const host = await requireHost(cluster, input.host);
   // First, to give an election time: the host may have had the leader.
   const reinstall = await gatherReinstall(cluster, host.id);
   const controllers = controllersOf(cluster);
-  const live = await nodeStatus(controllers, cluster.installations, { afterElection: true });
+  const live = await statusAfterElection(cluster, context);
   const down = reinstall.nodes.filter(({ isRunning }) => !isRunning).map(({ alias }) => alias);
   const up = [
     ...live.nodes.filter((node) => node.online),

@@ -5,6 +5,7 @@ import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { agentsMustGoFirst } from '@/lib/cluster/revisions/restart-marks';
 import { operateFacts } from '@/lib/cluster/rollout/gather-facts';
 import type { OperateFacts, Operation as Verb } from '@/lib/cluster/rollout/operate-facts';
+import type { ReviewContext } from '@/lib/runs/review-context';
 import { containerGroups } from '@/lib/safety/next-start/containers/inspect';
 import { findHolds } from './stray-holds';
 
@@ -12,12 +13,18 @@ import { findHolds } from './stray-holds';
 export const isWhole = (verb: Verb, { spec }: ResolvedCluster, aliases: string[] | undefined): boolean =>
   (!aliases || spec.nodes.length === 1) && verb !== 'rolling-restart';
 
-/** `clusterCfg` is saved before the nodes start. */
+export interface OperateOptions {
+  /** Without it, Deck asks the controllers now. */
+  context?: ReviewContext;
+  /** It is saved before the nodes start. */
+  clusterCfg?: string | undefined;
+}
+
 export async function gatherOperateFacts(
   verb: Verb,
   cluster: ResolvedCluster,
   aliases: string[] | undefined,
-  clusterCfg?: string,
+  { context, clusterCfg }: OperateOptions,
 ): Promise<OperateFacts> {
   const { id, spec } = cluster;
   const mayRemount = cluster.containerized && verb !== 'stop' && (verb !== 'restart' || aliases);
@@ -42,6 +49,7 @@ export async function gatherOperateFacts(
       operation: verb,
       aliases: aliases && [...aliases, ...together.flat()],
       together,
+      context,
       account: () => consoleAccount(id, controllers),
     });
     return { ...facts, ...grouped };

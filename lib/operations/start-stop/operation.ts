@@ -159,7 +159,7 @@ export const operate = (verb: Verb): Operation<Input, OperateFacts> => ({
   input: Input,
   title: (it) => titleOf(verb, it),
   asksForOutage: () => verb !== 'rolling-restart',
-  gatherFacts: (cluster, { aliases }) => gatherOperateFacts(verb, cluster, aliases),
+  gatherFacts: (cluster, { aliases }, context) => gatherOperateFacts(verb, cluster, aliases, { context }),
   validate: (it) => validate(verb, it),
   plan: (it) => plan(verb, it),
 });

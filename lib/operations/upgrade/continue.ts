@@ -2,7 +2,7 @@ import 'server-only';
 import type { BackupItem } from '@/lib/cluster/backup-files/manifest';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
-import type { Finding } from '@/lib/core/finding';
+import { type Finding, isQuestion } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
 import type { BackupPaths } from '@/lib/operations/metadata-backup/items';
@@ -11,6 +11,7 @@ import { db } from '@/lib/platform/db/client';
 import { Prisma, type Upgrade } from '@/lib/platform/db/generated/client';
 import { sameRunsAs } from '@/lib/runs/declaration';
 import { getRunPlan } from '@/lib/runs/queries';
+import type { ReviewContext } from '@/lib/runs/review-context';
 import { json } from '@/lib/runs/store';
 import type { Case, Operation } from '../operation';
 import type { InstallationFacts } from './checks/facts';
@@ -57,11 +58,16 @@ async function locatedAnew(
   return { ...settings, located: [...kept, ...(await locateParts(cluster, settings)).filter(isDue)] };
 }
 
-async function gatherFacts(cluster: ResolvedCluster, input: OfUpgrade): Promise<Rest> {
+async function gatherFacts(
+  cluster: ResolvedCluster,
+  input: OfUpgrade,
+  context: ReviewContext,
+): Promise<Rest> {
   const { upgrade } = await getUpgrade(input, 'continue');
   const method = UpgradeMethod.parse(upgrade.method);
   const from = { version: upgrade.fromVersion, variant: upgrade.fromVariant };
-  const known = await gather(cluster, from, upgrade.toPackageId, upgrade.settings as unknown as BackupPaths);
+  const settings = upgrade.settings as unknown as BackupPaths;
+  const known = await gather(cluster, from, upgrade.toPackageId, settings, context);
   const isListed = async () => (await db().backup.count({ where: { id: upgrade.backupId } })) > 0;
   return {
     ...known,
@@ -143,7 +149,7 @@ export const continueUpgrade: Operation<OfUpgrade, Rest> = {
     ...awayFindings(facts.seen.installations),
     ...(facts.method === 'rolling' ? replanFindings(cluster, facts.seen) : []),
     // Stopped nodes cannot be queried, and the user answered the questions when the upgrade began.
-    ...pluginChecks(facts.plugins, facts.method === 'script-online').filter(({ accept }) => !accept),
+    ...pluginChecks(facts.plugins, facts.method === 'script-online').filter((each) => !isQuestion(each)),
     stopFinding(cluster.name, facts),
   ],
   plan: (it) =>

@@ -32,7 +32,7 @@ export const finalize: Operation<OfUpgrade, Facts> = {
     en: `Finalize the upgrade of ${name} to ${view.to}`,
     zh: `确认完成 ${name} 的升级（目标版本 ${view.to}）`,
   }),
-  async gatherFacts(cluster, input, state) {
+  async gatherFacts(cluster, input, { state }) {
     const known = await getUpgrade(input, 'finalize');
     return { ...known, doubts: await versionDoubts(cluster, state, known.upgrade.toVersion) };
   },

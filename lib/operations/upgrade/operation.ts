@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { typeName } from '@/lib/cluster/records/typed-name';
 import { AppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
+import { type Finding, isQuestion, type Question } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
 import { versionName } from '@/lib/inventory/packages/name';
@@ -12,6 +12,7 @@ import { about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import type { PlanStage } from '@/lib/runs/plan';
 import { to } from '@/lib/runs/result';
+import type { ReviewContext } from '@/lib/runs/review-context';
 import { json } from '@/lib/runs/store';
 import type { Case, Operation } from '../operation';
 import { checkPlugins } from './actions/check-plugins';
@@ -66,7 +67,7 @@ export const stagesOf = (input: UpgradeInput): PlanStage[] =>
   input.method === 'rolling' ? rollingStages(input) : upgradeStages(input);
 
 /** Builds a finding that the user accepts by typing the cluster name. */
-export const wantsName = (name: string, message: Text & Pick<Finding, 'routine'>, why?: Text) =>
+export const wantsName = (name: string, message: Text & Pick<Question, 'routine'>, why?: Text) =>
   finding.warning('UPGRADE-CONFIRM', {
     ...message,
     accept: 'word',
@@ -77,6 +78,7 @@ export const wantsName = (name: string, message: Text & Pick<Finding, 'routine'>
 async function gatherFacts(
   cluster: ResolvedCluster,
   { clusterId, packageId, method }: Input,
+  context: ReviewContext,
 ): Promise<Facts> {
   requireMethod(cluster.spec, method);
   await requireNoneOpen(clusterId);
@@ -96,6 +98,7 @@ async function gatherFacts(
     { version, variant },
     packageId,
     await backupPaths(clusterId),
+    context,
     isRolling,
   );
   const rolling = isRolling && { rolling: await gatherRolling(cluster, known.seen) };
@@ -225,7 +228,7 @@ export const upgrade: Operation<Input, Facts> = {
       toPackageId: input.packageId,
       toVersion: to.version,
       toVariant: to.variant,
-      findings: json(findings.filter(({ accept }) => !accept)),
+      findings: json(findings.filter((each) => !isQuestion(each))),
       settings: json(facts.settings),
       createdBy: actor.userName,
     });
@@ -238,9 +241,9 @@ export const upgrade: Operation<Input, Facts> = {
         method,
         from: versionName(from),
         to: versionName(to),
-        answered: findings.flatMap(({ accept, rule, message }) =>
-          accept === 'answer' ? [`${rule}: ${message.en}`] : [],
-        ),
+        answered: findings
+          .filter(isQuestion)
+          .flatMap(({ accept, rule, message }) => (accept === 'answer' ? [`${rule}: ${message.en}`] : [])),
       },
     });
   },

@@ -15,6 +15,7 @@ import { holdsData } from '@/lib/core/topology/roles';
 import { databaseOf } from '@/lib/protocols/dolphindb/chunk-census';
 import type { PlanStep } from '@/lib/runs/plan';
 import { effectsOf } from '@/lib/runs/registry';
+import type { ReviewContext } from '@/lib/runs/review-context';
 import { nodeChangeOf } from '@/lib/safety/used-features/families';
 import { askVolumes } from './added-volumes';
 import { errorsAbout } from './listing';
@@ -125,12 +126,13 @@ export async function peerDataFindings(
   scene: Scene,
   downtimes: PlanStep[][],
   isReview = false,
+  context?: ReviewContext,
 ): Promise<Finding[]> {
   const { sources, nodes } = scene;
   const dataNodes = nodes.filter(holdsData);
   const stops = downtimes.map((steps) => new Set(steps.flatMap((step) => effectsOf(step).stops)));
   if (staying(dataNodes, stops).length === 0) return [];
-  const view = await seenOrAsked(controllersOf(sources.cluster));
+  const view = await seenOrAsked(controllersOf(sources.cluster), context);
   const online = dataNodes.filter(({ alias }) => view.nodes.some((row) => row.online && row.alias === alias));
   const peers = staying(online, stops);
   const [volumes, sample] = await Promise.all([

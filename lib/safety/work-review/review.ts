@@ -11,7 +11,7 @@ import { readBeforeStop } from '@/lib/cluster/workloads/read';
 import type { Workload } from '@/lib/cluster/workloads/types';
 import type { Finding } from '@/lib/core/finding';
 import type { Plan } from '@/lib/runs/plan';
-import type { ClusterState } from '@/lib/state/types';
+import type { ReviewContext } from '@/lib/runs/review-context';
 import { directoryFindings } from './directory-findings';
 import { type Differences, laterFindings, mayPreload, plannedConfig } from './later-starts';
 import { readStartScripts } from './read-scripts';
@@ -55,18 +55,20 @@ export async function workFindings(
 
 /** Returns the findings about streams, jobs and plugins for any plan. Read-only. */
 export async function reviewWork(
-  { cluster, state }: { cluster: ResolvedCluster; state: ClusterState },
+  cluster: ResolvedCluster,
   plan: Plan,
+  context: ReviewContext,
   differences: Differences,
 ): Promise<Finding[]> {
   const downtimes = downtimesOf(plan);
   const stopping = new Set(downtimes.flatMap(({ nodes }) => nodes.map(({ alias }) => alias)));
-  const later = await laterFindings(cluster, state, plan, { ...differences, stopping });
+  const later = await laterFindings(cluster, context.state, plan, { ...differences, stopping });
   if (stopping.size === 0) return later;
   const nodes = cluster.installations.flatMap(nodesIn);
   const works = await readBeforeStop(
     cluster,
     nodes.filter(({ alias }) => stopping.has(alias)),
+    context,
   );
   const groups = groupsOf(
     works.filter(({ state }) => state !== 'down'),

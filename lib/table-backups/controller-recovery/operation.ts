@@ -59,7 +59,7 @@ export const recoverController: Operation<RecoveryInput, RecoveryFacts> = {
       ? { en: `Recover ${name} from its metadata and data nodes`, zh: `从元数据和数据节点恢复 ${name}` }
       : { en: `Recover ${name} from table backups`, zh: `从库表备份恢复 ${name}` },
   asksForOutage: () => true,
-  gatherFacts: gatherRecovery,
+  gatherFacts: (cluster, input, { state }) => gatherRecovery(cluster, input, state),
   validate: ({ at, input, facts: { findings, recovery } }) => [
     ...findings,
     ...(recovery ? [...lossFindings(input, recovery), ...surroundingFindings(recovery, at)] : []),

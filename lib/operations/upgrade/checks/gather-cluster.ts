@@ -23,6 +23,7 @@ import { scanningSessionId } from '@/lib/protocols/dolphindb/scans';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
 import { streamingStatus } from '@/lib/protocols/dolphindb/streams';
 import { records, scalar } from '@/lib/protocols/dolphindb/values';
+import type { ReviewContext } from '@/lib/runs/review-context';
 import type { NodeFacts, UpgradeFacts } from './facts';
 import { type RollingFacts, rollingHosts } from './rolling';
 
@@ -98,11 +99,12 @@ async function workOf(nodes: NodeArgs[], account: Account, failed: FailedQueries
 /** Queries the running cluster for the facts that an upgrade depends on. Never throws on network errors. */
 export async function gatherCluster(
   { id, installations, spec }: ResolvedCluster,
+  context?: ReviewContext,
   isRolling = false,
 ): Promise<ClusterPart> {
   const controllers = controllersOf({ installations });
   const all = installations.flatMap(nodesIn);
-  const view = await nodeStatus(controllers, installations);
+  const view = await nodeStatus(controllers, installations, context);
   const failed = new FailedQueries();
   const nodes = await nodesNow(all, view, failed);
   const leader = view.leader?.alias ?? (view.leader ? `${view.leader.host}:${view.leader.port}` : null);

@@ -13,6 +13,7 @@ import { listPluginFiles } from '@/lib/inventory/plugins/store';
 import type { BackupPaths } from '@/lib/operations/metadata-backup/items';
 import { lastCompleteBackup } from '@/lib/operations/metadata-backup/store';
 import { db } from '@/lib/platform/db/client';
+import type { ReviewContext } from '@/lib/runs/review-context';
 import { configurationChecks } from './config';
 import { type EditedFiles, gatherEdits } from './edited-files';
 import type { UpgradeFacts } from './facts';
@@ -61,13 +62,14 @@ export async function gather(
   from: UpgradeFacts['from'],
   packageId: string,
   settings: BackupPaths,
+  context: ReviewContext,
   isRolling = false,
 ): Promise<Gathered> {
   const { id: clusterId, spec, installations: resolved } = cluster;
   const to = await packageOf(packageId);
   const [installations, running, plugins, edits, used, last, point] = await Promise.all([
     gatherInstallations(resolved, settings),
-    gatherCluster(cluster, isRolling),
+    gatherCluster(cluster, context, isRolling),
     pluginsOf(to),
     gatherEdits(resolved, from, to),
     fitsServer(from.version, to.version) ? undefined : clusterPlugins(cluster),
