@@ -4,9 +4,15 @@ import type { RemedyTarget } from './remedies/target';
 export interface Text {
   en: string;
   zh: string;
-  /** For a remedy: what scripts use in place of the pages and controls that it names, in the same order. */
   targets?: RemedyTarget[];
-  /** For a remedy: its targets may be meant for another cluster, so commands must not name the current one. */
+  otherCluster?: boolean | undefined;
+}
+
+/** A text that says what to do. */
+export interface Remedy extends Text {
+  /** What scripts use in place of the pages and controls that the text names, in the same order. */
+  targets?: RemedyTarget[];
+  /** The targets may be meant for another cluster, so commands must not name the current one. */
   otherCluster?: boolean | undefined;
 }
 
@@ -40,7 +46,7 @@ export const counted = (count: number, one: string, many = `${one}s`): string =>
   `${count} ${count === 1 ? one : many}`;
 
 /** Returns the targets of some texts, to spread into a text that is built from them. */
-export function targetsOf(...texts: (Text | undefined)[]): Pick<Text, 'targets' | 'otherCluster'> {
+export function targetsOf(...texts: (Remedy | undefined)[]): Pick<Remedy, 'targets' | 'otherCluster'> {
   const targets = texts.flatMap((text) => text?.targets ?? []);
   const otherCluster = texts.some((text) => text?.otherCluster);
   return { ...(targets.length > 0 && { targets }), ...(otherCluster && { otherCluster }) };
@@ -51,7 +57,7 @@ const closed = (sentence: string, stop: string): string =>
   /(^|[.!?:;…。！？：；][”"’)）]?)\s*$|\n$/.test(sentence) ? sentence : `${sentence}${stop}`;
 
 /** Returns two sentences as one text. */
-export const joinTexts = (first: Text | undefined, second: Text): Text =>
+export const joinTexts = (first: Remedy | undefined, second: Remedy): Remedy =>
   first
     ? {
         en: `${closed(first.en, '.')} ${second.en}`,
@@ -61,5 +67,5 @@ export const joinTexts = (first: Text | undefined, second: Text): Text =>
     : second;
 
 /** Returns a message, followed by its remedy or reason if it has one. */
-export const withSentence = (message: Text, more: Text | undefined): Text =>
+export const withSentence = (message: Text, more: Remedy | undefined): Remedy =>
   more ? joinTexts(message, more) : message;

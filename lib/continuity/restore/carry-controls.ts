@@ -32,7 +32,8 @@ async function carryRules(merge: Merge): Promise<void> {
       zh: `${name} 沿用备份之后设置的更严格的变更管控规则。`,
     });
     const warnings = before ? mergeWarnings(String(name), before, parsed(later.rules)) : [];
-    if (warnings.length > 0) ask(merge, placeOf(merge, freezes, later, clusterId), ...warnings);
+    const place = placeOf(merge, `ChangePolicy ${clusterId}`, freezes, later, clusterId);
+    if (warnings.length > 0) ask(merge, place, [before, rules], ...warnings);
   }
 }
 
@@ -81,7 +82,7 @@ function typedSettings(merge: Merge, side: 'restored' | 'replaced', provider: Ro
 }
 
 async function carryProvider(merge: Merge, provider: Row, theirs: Row | undefined): Promise<void> {
-  const place = placeOf(merge, signInProvider, provider);
+  const place = placeOf(merge, `SignInProvider ${provider.id}`, signInProvider, provider);
   if (!theirs?.enabled) {
     await update(merge, 'SignInProvider', provider, { enabled: 0 });
     merge.notes.push({ en: `${place.title.en} stays turned off.`, zh: `${place.title.zh}保持关闭。` });

@@ -55,13 +55,13 @@ async function carryAdded(scope: Scope, theirs: Row): Promise<void> {
     (table.fits?.(values, merge.restored) ?? true) &&
     (await addRow(scope, encode(merge, name, table, values, theirs)));
   if (isKept && table.added === 'keep') note(merge, place, kept);
-  else ask(merge, place, isKept ? kept : lost);
+  else ask(merge, place, { isKept }, isKept ? kept : lost);
 }
 
 async function carryRemoved({ merge, name, table, key, place }: Scope, ours: Row): Promise<void> {
   // An older database may simply never have had the row.
   if (!merge.isLater || !table.removed) return;
-  if (table.removed === 'confirm') return ask(merge, place, back);
+  if (table.removed === 'confirm') return ask(merge, place, 'removed', back);
   await merge.sql.run(
     `DELETE FROM "${name}" WHERE ${key.map((each) => `"${each}" = ?`).join(' AND ')}`,
     key.map((each) => ours[each]),
@@ -97,7 +97,7 @@ async function carryTable(merge: Merge, name: TableName, table: Table): Promise<
   for (const [id, row] of new Map([...theirs, ...ours])) {
     const clusterId = name === 'Cluster' ? row.id : row.clusterId;
     if (clusterId && !(has(restored, 'Cluster', clusterId) && has(replaced, 'Cluster', clusterId))) continue;
-    const place = placeOf(merge, table, row, clusterId);
+    const place = placeOf(merge, `${name} ${id}`, table, row, clusterId);
     await carryRow({ merge, name, table, key, place }, row, {
       restored: ours.get(id),
       replaced: theirs.get(id),
@@ -121,7 +121,7 @@ async function carryKeyed(merge: Merge, pattern: string, setting: KeyedSetting):
     const key = pattern.replace('*', String(owner.id));
     const backup = read(ours.get(key));
     const { changed, differences } = compare(setting, { backup, later: read(theirs.get(key)), merge });
-    report(merge, placeOf(merge, setting, owner, owner.id), differences);
+    report(merge, placeOf(merge, key, setting, owner, owner.id), differences);
     if (Object.keys(changed).length > 0) await putSetting(merge.sql, key, { ...backup, ...changed });
   }
 }

@@ -39,7 +39,10 @@ export function checkValue(parameter: Parameter, value: string): ValueProblem | 
   return formProblem(parameter, value);
 }
 
-export const WILL_NOT_START: Text = { en: '. The node will not start', zh: '，节点将无法启动' };
+export const WILL_NOT_START: Text = {
+  en: '. According to DolphinDB’s documentation, the node will not start',
+  zh: '。按 DolphinDB 文档，节点将无法启动',
+};
 
 const FORMS: Record<NonNullable<Parameter['form']>, { fits: (value: string) => boolean; rule: Text }> = {
   positive: { fits: (value) => Number(value) > 0, rule: { en: 'be greater than 0', zh: '应大于 0' } },

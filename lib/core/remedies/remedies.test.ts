@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { tokenOf } from '@/lib/core/consent';
 import { AppError } from '@/lib/core/errors';
-import { keyOf } from '@/lib/core/finding';
 import { publicError, toResponse } from '@/lib/core/http/http';
 import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
@@ -35,7 +35,7 @@ test('errors and findings get their default remedy at any depth, and the input s
     review: { findings: [{ ...bare, remedy: { en: expect.stringContaining('65535') } }] },
     steps: [{ error: { remedy: { en: expect.stringContaining('resume the run') } } }],
   });
-  expect(shown.review.findings.map(keyOf)).toEqual([keyOf(bare)]);
+  expect(shown.review.findings.map(tokenOf)).toEqual([tokenOf(bare)]);
   expect(stored).toEqual(before);
 });
 

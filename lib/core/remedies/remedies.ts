@@ -1,7 +1,7 @@
 // Default remedies by code. They are added where data leaves the server, so stored data and plans never hold them.
 // The table is too large for a page's JavaScript: no client component may import this file.
 import { isUnexpected, messageAndRemedy, toAppError } from '@/lib/core/errors';
-import { type Locale, type Text, targetsOf } from '@/lib/core/text';
+import { type Locale, type Remedy, targetsOf } from '@/lib/core/text';
 import access from './access.json';
 import backups from './backups.json';
 import checks from './checks.json';
@@ -33,19 +33,19 @@ const SUBJECTS: Record<string, Entry>[] = [
 const TABLE = new Map(SUBJECTS.flatMap((subject) => Object.entries(subject)));
 
 /** Returns the remedy for an error or finding that has none of its own. */
-export function defaultRemedy(code: string, isNote = false): Text | undefined {
+export function defaultRemedy(code: string, isNote = false): Remedy | undefined {
   const entry = TABLE.get(isUnexpected(code) ? 'UNEXPECTED' : code);
   if (!entry || (isNote && entry.notForNotes)) return undefined;
-  return { en: entry.en, zh: entry.zh, ...targetsOf(entry as Text) };
+  return { en: entry.en, zh: entry.zh, ...targetsOf(entry as Remedy) };
 }
 
 /** Returns the default remedies of some codes, for findings that a page computes in the browser. */
-export function defaultRemedies(codes: Iterable<string>): Record<string, Text | undefined> {
+export function defaultRemedies(codes: Iterable<string>): Record<string, Remedy | undefined> {
   return Object.fromEntries([...codes].map((code) => [code, defaultRemedy(code)]));
 }
 
 /** Returns the message and remedy of anything thrown, for displays that show a single text. */
-export function textWithRemedy(thrown: unknown): Text {
+export function textWithRemedy(thrown: unknown): Remedy {
   const { code, text, detail } = toAppError(thrown);
   return messageAndRemedy({ text, detail: { remedy: detail.remedy ?? defaultRemedy(code) } });
 }
@@ -58,7 +58,7 @@ const isPlain = (value: unknown): value is Fields =>
 const isText = (value: unknown): boolean => isPlain(value) && 'en' in value && 'zh' in value;
 
 /** Recognises a finding or a public error by its shape. */
-function missingRemedy({ remedy, rule, severity, message, code, text }: Fields): Text | undefined {
+function missingRemedy({ remedy, rule, severity, message, code, text }: Fields): Remedy | undefined {
   if (remedy) return undefined;
   if (typeof rule === 'string' && isText(message)) return defaultRemedy(rule, severity === 'info');
   return typeof code === 'string' && isText(text) ? defaultRemedy(code) : undefined;

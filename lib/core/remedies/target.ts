@@ -54,3 +54,13 @@ export function partsOf(target: RemedyTarget): { kind: string; name: string; fie
   const [kind = '', name = '', ...fields] = target.split(' ');
   return { kind, name, fields };
 }
+
+/** Returns each target once, with routes in place of pages. */
+export function withoutPages(targets: RemedyTarget[]): RemedyTarget[] {
+  const routes = targets.flatMap((target): RemedyTarget[] => {
+    const { kind, name } = partsOf(target);
+    // A stored remedy may name a page that this version no longer has.
+    return kind === 'page' ? (pageRoutes[name as Page] ?? []) : [target];
+  });
+  return [...new Set(routes)];
+}

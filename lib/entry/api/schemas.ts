@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { checkNames } from '@/lib/core/cannot-tell';
+import type { RemedyTarget } from '@/lib/core/remedies/target';
 import { CLIENT_IMPACTS, DATA_LOSSES, PRESENCES } from '@/lib/runs/outline-view';
 
 /** The schemas that the OpenAPI document lists by name. */
@@ -23,6 +24,12 @@ export const Text = named(
     .object({
       en: z.string(),
       zh: z.string(),
+      targets: z
+        .array(z.string() as z.ZodType<RemedyTarget>)
+        .optional()
+        .describe(
+          'For a remedy: where a script carries it out. Each is `GET /PATH`, `POST /PATH`, `operation NAME`, or `field NAME` of the request that you sent. The fields to set may follow a route or an operation.',
+        ),
       otherCluster: z
         .boolean()
         .optional()
@@ -74,19 +81,13 @@ export const Finding = named(
     covers: z
       .array(z.string())
       .optional()
-      .describe(
-        'What a hazard concerns. To accept no more than this, also list `KEY|ITEM` for each item in `consent.accepted`.',
-      ),
-    fingerprint: z
-      .string()
+      .describe('What is at stake: names, or a digest of data. The `key` changes with it.'),
+    deletes: z
+      .enum(['rows', 'copies'])
       .optional()
       .describe(
-        'A digest of exactly what you confirm, such as the partitions of a drop. It is part of the key, so if they change, you must review again.',
+        'Present if data is deleted. `rows`: no verified restore point holds them, so a bare code does not accept this result.',
       ),
-    extent: z
-      .string()
-      .optional()
-      .describe('A digest of details that a running writer changes. It is part of `flag`, not of `key`.'),
     assumption: z
       .string()
       .optional()
@@ -106,12 +107,6 @@ export const Finding = named(
       .optional()
       .describe(
         'True for an expected consequence, which `consent.routine` or `consent.word` accepts. Any other result with `accept` is a hazard, and needs its key in `consent.accepted`.',
-      ),
-    asHazard: z
-      .enum(['read', 'word', 'answer'])
-      .optional()
-      .describe(
-        'Present for downtime that follows from the layout, which the cluster’s name confirms. You can also confirm it as a hazard with this `accept`.',
       ),
   }),
 );

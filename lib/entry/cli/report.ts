@@ -13,7 +13,7 @@ export const severityWords: Record<Locale, Record<Severity, string>> = {
 
 /** Returns findings as a JSON array of `{rule, severity, file, line?, message}` in one language, with `seen` and `remedy` where there are any. */
 export function asJson(findings: readonly Finding[], locale: Locale): string {
-  const rows = forScripts(withRemedies(findings)).map(
+  const rows = withRemedies(findings).map(
     ({ rule, severity, file, line, alias, host, message, seen, remedy }) => ({
       rule,
       severity,

@@ -27,8 +27,9 @@ function layoutFindings({ spec }: Present, target: DesiredChanges): FieldFinding
         'ha',
         { en: 'A file cannot turn high availability on or off.', zh: '不能通过文件启用或关闭高可用。' },
         {
-          en: `To keep the controllers, write “ha: ${spec.ha}”. The key nodes must list every node; a short file uses extraNodes. To enable high availability, use "deck run setup".`,
-          zh: `如需保留现有控制节点，请写入“ha: ${spec.ha}”。nodes 须列出全部节点，简写文件请使用 extraNodes。如需启用高可用，请执行“deck run setup”。`,
+          en: `To keep the controllers, write “ha: ${spec.ha}”. The key nodes must list every node; a short file uses extraNodes. To enable high availability, use the operation setup.`,
+          zh: `如需保留现有控制节点，请写入“ha: ${spec.ha}”。nodes 须列出全部节点，简写文件请使用 extraNodes。如需启用高可用，请使用 setup 操作。`,
+          targets: ['operation setup ha=true'],
         },
       ),
     ];
@@ -42,8 +43,9 @@ function layoutFindings({ spec }: Present, target: DesiredChanges): FieldFinding
           zh: `文件中为 ${wanted}，集群中为 ${actual}。文件可以修改已有节点的端口，但不能修改其主机、类型、计算组或 zone。`,
         },
         {
-          en: 'To move a node, use "deck run setup". If its host only gets another address, keep the old one in ssh.address.',
-          zh: '如需迁移节点，请执行“deck run setup”。若只是更换主机地址，请将原地址写入 ssh.address。',
+          en: 'To move a node, use the operation setup. If its host only gets another address, keep the old one in ssh.address.',
+          zh: '如需迁移节点，请使用 setup 操作。若只是更换主机地址，请将原地址写入 ssh.address。',
+          targets: ['operation setup'],
         },
       ),
     );
@@ -59,8 +61,9 @@ function packageFindings({ package: pack }: ChangesInput, { context: { version }
         zh: `集群当前版本为 ${version}，文件指定了另一个版本不高于它的安装包：${pack.label}`,
       },
       {
-        en: 'To undo an upgrade that is not finalized, use "deck run upgrade-rollback".',
-        zh: '如需撤销尚未确认完成的升级，请执行“deck run upgrade-rollback”。',
+        en: 'To undo an upgrade that is not finalized, roll it back.',
+        zh: '如需撤销尚未确认完成的升级，请回退该升级。',
+        targets: ['operation upgrade-rollback'],
       },
     ),
   ];
@@ -175,8 +178,9 @@ export const upgradeIsOpen = (to: string): FieldFinding =>
     en: `The upgrade to ${to} is not finalized, so the nodes and the package cannot change yet.`,
     zh: `到 ${to} 的升级尚未确认完成，因此暂时不能变更节点和安装包。`,
     remedy: {
-      en: 'Check the new version, then use "deck run upgrade-finalize" or add --finalize. After that, the upgrade cannot be rolled back.',
-      zh: '请先验证新版本，再执行“deck run upgrade-finalize”或加上 --finalize。此后该升级将无法回退。',
+      en: 'Check the new version, then add --finalize or finalize the upgrade separately. After that, the upgrade cannot be rolled back.',
+      zh: '请先验证新版本，再加上 --finalize，或单独确认完成该升级。此后该升级将无法回退。',
+      targets: ['operation upgrade-finalize'],
     },
   });
 

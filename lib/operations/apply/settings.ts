@@ -93,8 +93,9 @@ export function pathFindings(wanted: ClusterSpec, actual: ClusterSpec, edits: Ed
       en: `${node.alias} has ${line}. With the file’s value, it would not find its data.`,
       zh: `${node.alias} 当前配置为 ${line}。改用文件中的值后，该节点将找不到其数据。`,
       remedy: {
-        en: 'Write the cluster’s value in the file. To move the data, first use "deck run move-directory".',
-        zh: '请将集群当前的值写入文件。如需迁移数据，请先执行“deck run move-directory”。',
+        en: 'Write the cluster’s value in the file. To move the data, first use the operation move-directory.',
+        zh: '请将集群当前的值写入文件。如需迁移数据，请先使用 move-directory 操作。',
+        targets: ['operation move-directory'],
       },
     });
     return [{ ...refusal, field }];

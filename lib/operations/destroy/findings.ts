@@ -1,9 +1,9 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
+import type { CannotTell } from '@/lib/core/cannot-tell';
 import { AppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
-import type { Undetermined } from '@/lib/core/undetermined';
 import { howToDisable } from '../nodes/removed-nodes';
 
 export const notDeployedByDeck: Finding = finding.error('DESTROY-NOT-OWN', {
@@ -80,8 +80,9 @@ export const notDeleted = (host: string, paths: string[]): Finding => ({
 export const notPutBack = (host: string, paths: string[]): Finding => ({
   ...leftAlone(host, paths),
   remedy: {
-    en: 'If a disk is not mounted, mount it first. If the host or disk returns later, run deck run destroy-revert --cluster NAME to put its files back.',
-    zh: '如有磁盘未挂载，请先挂载。若主机或磁盘日后恢复，请执行 deck run destroy-revert --cluster NAME 放回其文件。',
+    en: 'If a disk is not mounted, mount it first. If the host or disk returns later, use “deck run destroy-revert” to put its files back.',
+    zh: '如有磁盘未挂载，请先挂载。若主机或磁盘日后恢复，请通过“deck run destroy-revert”放回其文件。',
+    targets: ['operation destroy-revert'],
   },
 });
 
@@ -92,8 +93,9 @@ export const stillAside = (host: string, paths: string[]): Finding =>
     host,
     seen: paths.join('\n'),
     remedy: {
-      en: 'Put them back with deck run destroy-revert --cluster NAME. If you no longer need them, move the listed directories away.',
-      zh: '请执行 deck run destroy-revert --cluster NAME 将其放回。如已不再需要，请移走所列目录。',
+      en: 'Put them back with “deck run destroy-revert”. If you no longer need them, move the listed directories away.',
+      zh: '请通过“deck run destroy-revert”将其放回。如已不再需要，请移走所列目录。',
+      targets: ['operation destroy-revert'],
     },
   });
 
@@ -142,7 +144,7 @@ export const asideInUse = (host: string, seen: string): Finding =>
     },
   });
 
-export const notInspected = ({ because, seen }: Undetermined): AppError =>
+export const notInspected = ({ because, seen }: CannotTell): AppError =>
   new AppError('DESTROY-UNCHECKED', {
     en: `Deck could not tell which files belong to this cluster alone. ${because.en}`,
     zh: `Deck 无法确定哪些文件仅属于该集群。${because.zh}`,

@@ -104,8 +104,8 @@ function heldByServer({ name, serverPort, installations }: Known): Finding {
     en: `This cluster runs from ${dir}, where Deck keeps its files for the standalone server ${name}.`,
     zh: `该集群从 ${dir} 运行，而 Deck 已在该目录保存单节点 ${name} 的记录。`,
     remedy: {
-      en: `Run the cluster from its own copy of the binaries. Alternatively, run this command, choose “Scan again…” on the Overview of ${name}, and then take over the cluster: ${command}`,
-      zh: `请让该集群使用单独的一份程序文件。也可以执行以下命令，在 ${name} 的概览页选择“重新扫描…”，再接管该集群：${command}`,
+      en: `Run the cluster from its own copy of the binaries. Alternatively, run “${command}”, choose “Scan again…” on the Overview of ${name}, and then take over the cluster.`,
+      zh: `请让该集群使用单独的一份程序文件。也可以执行“${command}”，在 ${name} 的概览页选择“重新扫描…”，再接管该集群。`,
       targets: ['operation rescan'],
       otherCluster: true,
     },

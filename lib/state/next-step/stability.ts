@@ -35,7 +35,7 @@ export function* findInstability(state: ClusterState): Candidates {
   const { cause, title, isUnconfirmed, nodes = state.nodes.filter(isEssential) } = worst;
   yield {
     ...nodeTask(state, nodes, 'find-cause'),
-    label: { en: `Find out why ${title.en.replace(/^The /, 'the ')}`, zh: `排查 ${title.zh}的原因` },
+    label: { en: `Find the cause of “${title.en}”`, zh: `排查 ${title.zh}的原因` },
     why: cause === 'node-crashing' ? AFTER_CRASHES : sentences(isUnconfirmed && AFTER_SILENCES, AFTER_STALLS),
   };
 }

@@ -13,4 +13,5 @@ export function tablesText(tables: { rows?: number | undefined }[]): Text {
 }
 
 /** For the help of an operation that takes a restore point. */
-export const POINT_NOTE = '`pointId` is an id from `/clusters/{clusterId}/restore-points`.';
+export const POINT_NOTE =
+  '`pointId` is an id from `deck backups list` or `/clusters/{clusterId}/restore-points`.';

@@ -5,6 +5,7 @@ import type { Choice, Pair, Protective, SettingGroup, Values } from './types';
 export const UNREADABLE = Symbol('unreadable');
 
 export interface Difference extends Choice {
+  name: string;
   field: Protective;
   backup: unknown;
   later: unknown;
@@ -41,9 +42,9 @@ export function compare({ fields }: SettingGroup, pair: Pair): Outcome {
     const choice = name in changed ? { value: later } : field.choose(backup as never, later as never, pair);
     const values = changesBy(name, field, choice, pair);
     Object.assign(changed, values);
-    if (!values) differences.push({ field, backup, later, value: backup, needsConfirmation: true });
+    if (!values) differences.push({ name, field, backup, later, value: backup, needsConfirmation: true });
     else if (name in changed || choice.needsConfirmation)
-      differences.push({ field, backup, later, ...choice });
+      differences.push({ name, field, backup, later, ...choice });
   }
   return { changed, differences };
 }

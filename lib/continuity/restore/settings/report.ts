@@ -1,6 +1,6 @@
 // Names what a restore kept, and what an administrator must confirm.
-import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
+import { sha256 } from '@/lib/core/sha256';
 import { show } from '@/lib/core/show';
 import type { Locale, Text } from '@/lib/core/text';
 import type { SettingChange } from '@/lib/platform/settings/restore-hold';
@@ -8,10 +8,14 @@ import type { Merge } from '../merge';
 import type { Difference } from './compare';
 import type { Protective, SettingGroup, Values } from './types';
 
-export type Place = Pick<SettingChange, 'title' | 'path' | 'cluster' | 'provider'>;
+export interface Place extends Pick<SettingChange, 'title' | 'path' | 'cluster' | 'provider'> {
+  /** Identifies the row or the setting. */
+  key: string;
+}
 
 export function placeOf(
   { restored }: Merge,
+  key: string,
   subject: Omit<SettingGroup, 'fields'>,
   values: Values,
   clusterId?: unknown,
@@ -19,8 +23,9 @@ export function placeOf(
   const title = subject.title(values);
   const { path } = subject;
   const row = restored.Cluster?.find(({ id }) => id === clusterId);
-  if (!row) return { title, path };
+  if (!row) return { key, title, path };
   return {
+    key,
     title: { en: `${title.en} (${row.name})`, zh: `${title.zh}（${row.name}）` },
     path: path.startsWith('/') ? path : `/clusters/${row.id}${path && '/'}${path}`,
     cluster: { id: String(row.id), name: String(row.name) },
@@ -82,20 +87,27 @@ export function note({ notes }: Merge, { title }: Place, ...sentences: Text[]): 
   notes.push(joined([{ en: `${title.en}:`, zh: `${title.zh}：` }, ...sentences]));
 }
 
-/** Puts a change on the list that an administrator confirms. The same change has the same id in every restore. */
-export function ask({ changes }: Merge, place: Place, ...sentences: Text[]): void {
-  const detail = joined(sentences);
-  const id = createHash('sha256').update(`${place.title.en}\n${detail.en}`).digest('hex');
-  changes.push({ id, ...place, detail });
+/** Puts a change on the list that an administrator confirms. The same `change` has the same id in every restore. */
+export function ask(
+  { changes }: Merge,
+  { key, ...place }: Place,
+  change: unknown,
+  ...sentences: Text[]
+): void {
+  changes.push({ id: sha256(JSON.stringify([key, change])), ...place, detail: joined(sentences) });
 }
+
+/** A digest of a secret would let it be guessed. */
+const withoutSecrets = ({ name, field, backup, later, value }: Difference): unknown[] =>
+  isHidden(field) ? [name] : [name, backup, later, value];
 
 const stricter: Text = { en: 'The stricter setting stays.', zh: '沿用更严格的设置。' };
 
 /** `effects` end the text of what needs confirmation. */
 export function report(merge: Merge, place: Place, differences: Difference[], ...effects: Text[]): void {
-  const kept: Text[] = [];
-  const open: Text[] = [];
-  for (const each of differences) (each.needsConfirmation ? open : kept).push(sentence(merge, each));
-  if (kept.length > 0) note(merge, place, stricter, ...kept);
-  if (open.length > 0) ask(merge, place, ...open, ...effects);
+  const kept = differences.filter((each) => !each.needsConfirmation);
+  const open = differences.filter((each) => each.needsConfirmation);
+  const describe = (each: Difference): Text => sentence(merge, each);
+  if (kept.length > 0) note(merge, place, stricter, ...kept.map(describe));
+  if (open.length > 0) ask(merge, place, open.map(withoutSecrets), ...open.map(describe), ...effects);
 }

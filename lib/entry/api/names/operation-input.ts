@@ -46,8 +46,9 @@ export async function openUpgradeId(scope: NameScope): Promise<string> {
     en: 'This cluster has no open upgrade.',
     zh: '该集群没有未结束的升级。',
     remedy: {
-      en: 'To see how earlier upgrades ended, call GET /clusters/{clusterId}/upgrades.',
-      zh: '如需查看以往升级的结果，请调用 GET /clusters/{clusterId}/upgrades。',
+      en: 'The cluster’s runs show how earlier upgrades ended.',
+      zh: '以往升级的结果可在该集群的任务中查看。',
+      targets: ['page runs'],
     },
   });
 }

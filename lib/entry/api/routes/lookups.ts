@@ -16,7 +16,7 @@ export async function requireClusterIds(field: string[], ids: string[]): Promise
   const unknown = ids.find((id) => !known.some((each) => each.id === id));
   if (unknown !== undefined)
     invalidField(field, {
-      en: `No cluster has the name or id ${unknown}. See GET /clusters.`,
-      zh: `没有名称或 ID 为 ${unknown} 的集群。请调用 GET /clusters 查看。`,
+      en: `No cluster has the name or id ${unknown}.`,
+      zh: `没有名称或 ID 为 ${unknown} 的集群。`,
     });
 }

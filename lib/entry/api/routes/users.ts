@@ -41,8 +41,8 @@ async function requireGrantable(clusters: object = {}): Promise<void> {
   for (const id of Object.keys(clusters))
     if (!known.some((each) => each.id === id))
       invalidField(['clusters', id], {
-        en: 'No deployed cluster has this id. See GET /clusters.',
-        zh: '没有该 ID 的已部署集群。请调用 GET /clusters 查看。',
+        en: 'No deployed cluster has this id.',
+        zh: '没有该 ID 的已部署集群。',
       });
 }
 

@@ -4,9 +4,10 @@ import { checks } from '@/lib/alerts/checks/list';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { codeTargets } from '@/lib/core/remedies/code-targets';
 import { forScripts } from '@/lib/core/remedies/for-scripts';
-import { joinTexts, type Text } from '@/lib/core/text';
+import { joinTexts, type Remedy } from '@/lib/core/text';
 import { jsonSchema } from '@/lib/entry/api/json-schema';
 import { inputOf } from '@/lib/entry/api/routes/operations';
+import { Problem } from '@/lib/entry/api/schemas';
 import { commandOf } from '@/lib/entry/api/step-command';
 import type { Kind } from '@/lib/registry/kinds';
 import { sourcesExcept, textsIn } from '@/lib/testing/remedy-texts';
@@ -18,7 +19,6 @@ import { resolve } from '../commands/resolve';
 import { findCommand, firstWords } from '../commands/table';
 import operationHelp from '../help/operations.generated.json';
 import { advise } from './advise';
-import { BUTTONS } from './buttons';
 import { shortest } from './shortest';
 
 const NAME = "行情 o'clock";
@@ -26,7 +26,7 @@ const subject = { cluster: NAME, run: 'r1' };
 const plain = { en: 'Do it.', zh: '请处理。' };
 
 /** Every text that can reach the command line, as the API sends it. */
-const texts: Text[] = [
+const texts: Remedy[] = [
   ...sourcesExcept(
     /\.test\.|testing\/|generated|identity\/|webhook-advice|api\/handle|cli\/(advice|commands|help)/,
   ).flatMap(({ source }) => textsIn(source.replaceAll('\\"', '"'))),
@@ -53,7 +53,7 @@ async function paste(line: string): Promise<void> {
 describe('printed commands', () => {
   test.each(['en', 'zh'] as const)('no text in %s names HTTP, and its commands work', async (locale) => {
     const shown = texts.map((text) => ({ before: text[locale], after: advise(text, locale, subject) }));
-    const http = /\b(GET|POST) \/|\/api\/v1|In the API: |对应的 API|Authorization/;
+    const http = /\b(GET|POST) \/|\/api\/v1|Authorization/;
     expect(shown.filter(({ after }) => http.test(after))).toEqual([]);
     const commands = new Set(
       shown.flatMap(({ before, after }) =>
@@ -149,16 +149,13 @@ test.each([
     'run start --cluster lab --set aliases=a,b --set startAgents=true --yes --wait --override-freeze Outage',
     'start lab a b --override-freeze Outage',
   ],
-  [
-    "run upgrade-rollback --cluster 'a --yes' --confirm 'a --yes' --accept RISK --yes --wait",
-    "rollback 'a --yes'",
-  ],
+  ["run upgrade-rollback --cluster 'a --yes' --yes --wait", "rollback 'a --yes'"],
   [
     'run upgrade-rollback --cluster lab --set keepMetadata=false --wait',
     'run upgrade-rollback --cluster lab --set keepMetadata=false --interactive --wait',
   ],
   [
-    'run destroy-finalize --cluster old --confirm old --accept DESTROY-DELETE --yes --wait',
+    'run destroy-finalize --cluster old --yes --wait',
     'run destroy-finalize --cluster old --interactive --wait',
   ],
   ['runs resume r1 --wait', 'runs resume r1 --interactive --wait'],
@@ -167,27 +164,28 @@ test.each([
   expect(shortest(`deck ${long}`)).toBe(`deck ${asking}`);
 });
 
-const rescan = forScripts<Text>({
+const rescan: Remedy = {
   en: 'Choose “Scan again…” on the cluster’s Overview.',
   zh: '请在集群的概览页选择“重新扫描…”。',
   targets: ['operation rescan', 'page hosts'],
-});
+};
 
-test('a command takes the place of a button, except with --json', () => {
+test('the commands that act follow the unchanged text, except with --json', () => {
   const shown = (json: boolean, locale: 'en' | 'zh') =>
     new Output(json, locale, { cluster: 'lab' }).t(rescan);
-  expect(shown(false, 'en')).toBe('Run "deck run rescan --cluster lab --interactive --wait".');
-  expect(shown(false, 'zh')).toBe('请执行“deck run rescan --cluster lab --interactive --wait”。');
+  const command = 'deck run rescan --cluster lab --interactive --wait';
+  expect(shown(false, 'en')).toBe(`${rescan.en} On the command line: "${command}".`);
+  expect(shown(false, 'zh')).toBe(`${rescan.zh}对应的命令：“${command}”。`);
   expect(shown(true, 'en')).toBe(rescan.en);
 });
 
-test('every label that a command replaces is still quoted by a text', () => {
-  const unquoted = (labels: string, locale: 'en' | 'zh') =>
-    labels.split(/\|(?![^(]*\))/).filter((label) => {
-      const quoted = new RegExp(`“${label}…?”`);
-      return !texts.some((text) => quoted.test(text[locale]));
-    });
-  expect(BUTTONS.flatMap(([, en, zh]) => [...unquoted(en, 'en'), ...unquoted(zh, 'zh')])).toEqual([]);
+test('targets reach the command line through the API’s schema', () => {
+  const error = { code: 'X', text: plain, remedy: { ...rescan, otherCluster: true } };
+  const received = JSON.parse(JSON.stringify(Problem.parse(forScripts(error))));
+  expect(received.remedy).toEqual({ ...error.remedy, targets: ['operation rescan', 'GET /hosts'] });
+  expect(new Output(false, 'en', { cluster: 'lab' }).describe(received)).toContain(
+    'rescan --cluster CLUSTER',
+  );
 });
 
 test('the advice about an open upgrade offers the rollback', () => {
@@ -196,26 +194,21 @@ test('the advice about an open upgrade offers the rollback', () => {
     expect(advise(open, locale, { cluster: 'lab' })).toContain('deck rollback lab');
 });
 
-test('advice about another cluster does not name this one', () => {
-  const other = forScripts<Text>({
-    ...plain,
-    en: 'Open that cluster.',
-    targets: ['operation destroy-finalize'],
-  });
-  expect(advise(other, 'en', { cluster: 'lab' })).toContain('--cluster CLUSTER');
+test('only `otherCluster` keeps the cluster out of a command, whatever the words', () => {
+  const worded = { ...rescan, en: 'Check each server, then scan that cluster.' };
+  expect(advise(worded, 'en', { cluster: 'lab' })).toContain('--cluster lab');
+  const marked = joinTexts(plain, { ...rescan, otherCluster: true });
+  expect(advise(marked, 'en', { cluster: 'lab' })).toContain('--cluster CLUSTER');
 });
 
-test('a remedy that is marked as being about another cluster needs no particular words', () => {
-  const marked: Text = { ...plain, targets: ['operation rescan'], otherCluster: true };
-  const sent = forScripts(joinTexts(plain, marked));
-  expect(advise(sent, 'en', { cluster: 'lab' })).toContain('--cluster CLUSTER');
-});
-
-test('the hint of an older Deck becomes a command', () => {
-  const sent = {
-    en: 'Do it. In the API: the operation rescan, the field workAs.',
-    zh: '请处理。对应的 API：操作 rescan, 字段 workAs。',
-  };
-  for (const locale of ['en', 'zh'] as const)
-    expect(advise(sent, locale, { cluster: 'lab' })).toMatch(/^(?!.*API).*deck run rescan.*--work-as USER/);
+test('no remedy that speaks of another cluster gets a command for this one', () => {
+  const other = /\b(that|other|another|existing) (cluster|server|one)\b|Overview of |has moved/;
+  const speaking = texts.filter(({ en, targets }) => targets?.length && other.test(en));
+  expect(speaking.length).toBeGreaterThan(8);
+  const naming = speaking.filter((text) => advise(text, 'en', { cluster: 'this-one' }).includes('this-one'));
+  expect(
+    naming.map(({ en }) => en),
+    'add `otherCluster: true` after `targets`',
+    // This one repairs the current cluster.
+  ).toEqual([expect.stringMatching(/^Check \.deck\.json/)]);
 });

@@ -1,9 +1,8 @@
 // The API publishes commands in one long form, which scripts rely on. People are shown the shortest one.
 
 const WORD = /(?:'[^']*'|\\'|[^\s'])+/g;
-const TAKES_VALUE = ['--cluster', '--set', '--confirm', '--accept', '--override-freeze'];
-/** An older Deck's commands may carry all of these. */
-const CONSENT = ['--yes', '--confirm', '--accept', '--interactive'];
+const TAKES_VALUE = ['--cluster', '--set', '--override-freeze'];
+const HOW_TO_RUN = ['--yes', '--interactive', '--wait'];
 
 /** The operations that have a command of their own, which asks on a terminal and waits. */
 const VERBS: Record<string, string> = {
@@ -55,7 +54,7 @@ function asVerb([, first, operation = '']: string[], options: Option[]): string[
 export function shortest(command: string): string {
   const { words, options } = split(command);
   if (!options.some(([flag]) => flag === '--wait')) return command;
-  const kept = options.filter(([flag]) => flag !== '--wait' && !CONSENT.includes(flag));
+  const kept = options.filter(([flag]) => !HOW_TO_RUN.includes(flag));
   const long = [...words, ...kept.flat(), '--interactive', '--wait'];
   return (asVerb(words, kept) ?? long).join(' ');
 }

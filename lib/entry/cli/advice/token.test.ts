@@ -15,6 +15,7 @@ const file = path.join(work, 'stale');
 const text = (en: string) => ({ en, zh: en });
 const error = {
   code: 'AUTH-REQUIRED',
+  isTemporary: false,
   text: text('Not valid.'),
   remedy: text('Send "Authorization: Bearer".'),
 };
@@ -45,7 +46,6 @@ test.each([
 test.each([
   [true, 'Authorization is pending.', true],
   [false, 'Get a new one.', false],
-  [undefined, 'Ask an administrator of Deck to confirm the token.', true],
 ])('only a token that can work again keeps its remedy (%s)', (isTemporary, remedy, isKept) => {
   const shown = tokenAdvice({ ...error, remedy: text(remedy), isTemporary }, { from: 'input' });
   expect(shown.remedy?.en.includes(remedy)).toBe(isKept);

@@ -1,5 +1,4 @@
 import { zoned } from '@/lib/core/format/zones';
-import { saidToSendToken } from '@/lib/core/old-wording';
 import { joinTexts, type Text } from '@/lib/core/text';
 import type { Problem } from '@/lib/entry/api/schemas';
 
@@ -34,8 +33,7 @@ function replacement({ from }: TokenSource): Text {
 /** Says where a rejected token came from, and replaces the advice about HTTP headers. */
 export function tokenAdvice(problem: Problem, source: TokenSource): Problem {
   // A paused token has its own remedy, because it can work again.
-  const isTemporary = problem.isTemporary ?? !saidToSendToken(problem.remedy?.en ?? '');
-  const own = isTemporary ? problem.remedy : undefined;
+  const own = problem.isTemporary ? problem.remedy : undefined;
   return { ...problem, remedy: joinTexts(originOf(source), own ?? replacement(source)) };
 }
 

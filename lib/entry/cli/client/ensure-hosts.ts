@@ -1,6 +1,5 @@
 import { isSshFailure } from '@/lib/core/host-failures';
-import { beforePausedLogin } from '@/lib/core/old-wording';
-import { joinTexts, type Text } from '@/lib/core/text';
+import { joinTexts, type Remedy, type Text } from '@/lib/core/text';
 import type { Host } from '@/lib/entry/api/routes/hosts';
 import { mayBecome } from '@/lib/inventory/hosts/credential-schemas';
 import { UsageError } from '../usage-error';
@@ -42,15 +41,13 @@ export async function findHosts(wanted: WantedHost[], { api }: Context): Promise
 }
 
 export const retryRemedy = (where: string): Text => ({
-  en: `Correct the login (${where}) and repeat the command. Deck does not send a rejected secret again, because that can lock the account. If you have fixed the account instead, add --retry-login.`,
-  zh: `请更正登录信息（${where}）后重新执行命令。为避免账户被锁定，Deck 不会再次发送被拒绝的密码或密钥。如已在服务器端修复账户，请添加 --retry-login。`,
+  en: `Correct the login (${where}) and repeat the command. If you have fixed the account instead, add --retry-login. Without it, Deck does not send a rejected secret again.`,
+  zh: `请更正登录信息（${where}）后重新执行命令。如已在服务器端修复账户，请添加 --retry-login，否则 Deck 不会再次发送被拒绝的密码或密钥。`,
 });
 
-/** Keeps what Deck found out about a rejected login, and replaces the console's way to retry it. */
-export function loginAdvice(remedy: Text | undefined, where: string): Text {
-  const [en, zh] = (['en', 'zh'] as const).map((locale) => beforePausedLogin(remedy?.[locale] ?? '').trim());
-  return joinTexts(en && zh ? { en, zh } : undefined, retryRemedy(where));
-}
+/** Adds the command's own way to retry to Deck's remedy for a rejected login. */
+export const loginAdvice = (remedy: Remedy | undefined, where: string): Remedy =>
+  joinTexts(remedy, retryRemedy(where));
 
 /** Returns the host with the wanted addresses and route. A dry run returns undefined instead of changing anything. */
 async function ensureRecord(

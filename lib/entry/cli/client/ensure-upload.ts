@@ -3,8 +3,7 @@ import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { isAppError } from '@/lib/core/errors';
-import { forScripts } from '@/lib/core/remedies/for-scripts';
-import type { Text } from '@/lib/core/text';
+import type { Remedy } from '@/lib/core/text';
 import { packageFileName, parsePackageName } from '@/lib/inventory/packages/name';
 import { isSavedImage } from '@/lib/inventory/packages/saved-image';
 import { UsageError } from '../usage-error';
@@ -57,14 +56,14 @@ function otherContents({ id, fileName, sha256 }: Stored, own: string): Failure {
     en: `Deck already has ${fileName}, with different contents.`,
     zh: `Deck 中已有 ${fileName}，但内容不同。`,
   };
-  const remedy: Text = {
+  const remedy: Remedy = {
     en: 'Check which file is right. To replace Deck’s copy, first delete it on the Packages page of the web console.',
     zh: '请确认哪个文件正确。如需替换 Deck 中的文件，请先在 Web 控制台的“安装包”页删除。',
     targets: ['POST /packages/{packageId}/delete'],
   };
   const problem = { code: 'PACKAGE-EXISTS', text, seen: `SHA-256 ${own}, Deck: ${sha256}` };
   // A script needs the package's id in the route.
-  const withId = forScripts<Text>({ ...remedy, targets: [`POST /packages/${id}/delete`] });
+  const withId: Remedy = { ...remedy, targets: [`POST /packages/${id}/delete`] };
   return new Failure({ ...problem, remedy: withId }, EXIT.rejected);
 }
 

@@ -64,7 +64,7 @@ function moved({ host, to, isUnclear }: Move, cluster?: string): Failure {
   const command = deckCommand.takeOver(locationOf(to), name);
   const way = isUnclear
     ? { en: 'change its SSH address there.', zh: '请在该页修改其 SSH 地址。' }
-    : { en: `use an administrator’s token for: ${command}`, zh: `请使用管理员令牌执行：${command}` };
+    : { en: `run "${command}" with an administrator’s token.`, zh: `请使用管理员令牌执行“${command}”。` };
   const error = new AppError('HOST-MOVED', {
     en: `${locationOf(to)} has the SSH host key of a host that Deck knows at ${locationOf(host)}. Nothing was changed.`,
     zh: `${locationOf(to)} 的 SSH 主机密钥与 Deck 中位于 ${locationOf(host)} 的主机相同。未做任何变更。`,

@@ -2,7 +2,6 @@ import { deckCommand } from '@/lib/core/commands/deck-command';
 import { show } from '@/lib/core/show';
 import type { Locale } from '@/lib/core/text';
 import type { OperationInfo } from '@/lib/entry/api/routes/operations';
-import { commandFor } from '../advice/commands';
 import operationHelp from '../help/operations.generated.json';
 import type { Flags } from '../usage';
 import { UsageError } from '../usage-error';
@@ -30,13 +29,6 @@ async function fromDeck(name: string, flags: Flags): Promise<Help | undefined> {
   }
 }
 
-/** The notes are written for the API, and name the routes that list ids. */
-const withCommands = (notes: string): string =>
-  notes.replace(
-    /`(\/clusters\/\{clusterId\}\/restore-points)`/g,
-    (_, path: string) => `"${commandFor(`GET /${path.slice(1)}`, {})}"`,
-  );
-
 /** Describes one operation, with an example as flags and as JSON. */
 export async function runHelp(name: string, flags: Flags, locale: Locale): Promise<number> {
   const help = { ...builtIn(name), ...(await fromDeck(name, flags)) };
@@ -48,12 +40,7 @@ export async function runHelp(name: string, flags: Flags, locale: Locale): Promi
     });
   const out = new Output(flags.json ?? false, locale);
   out.line(`${name}: ${summary}`);
-  if (notes)
-    out.line(
-      `\n${withCommands(notes)
-        .replace(/(.{1,100})(?: |$)/g, '$1\n')
-        .trimEnd()}`,
-    );
+  if (notes) out.line(`\n${notes.replace(/(.{1,100})(?: |$)/g, '$1\n').trimEnd()}`);
   out.line({ en: '\nExample:', zh: '\n示例：' });
   out.line(`  ${deckCommand.example({ operation: name, input: example }, flags.cluster ?? 'prod')}`);
   out.line({ en: 'The same input, for --input FILE:', zh: '相同的输入（用于 --input FILE）：' });

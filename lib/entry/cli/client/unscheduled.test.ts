@@ -8,8 +8,8 @@ test('a command without --start-at is not told to use it, in a review or in an e
   const body = JSON.stringify(
     forScripts({ findings, error: { code: 'CHANGE-FROZEN', remedy: frozenRemedy } }),
   );
-  expect(body).toContain('--start-at');
+  expect(body).toContain('field startAt');
   const shown = JSON.stringify(forScripts(JSON.parse(body, withoutStartTime)));
-  expect(shown).not.toContain('--start-at');
+  expect(shown).not.toMatch(/--start-at|startAt/);
   expect(shown).toContain('--override-freeze');
 });

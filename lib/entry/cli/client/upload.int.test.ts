@@ -43,7 +43,9 @@ test('a package is sent once, and again only if Deck has lost its file', async (
   rmSync(packagePath(stored));
   expect(await idOf(name, zip)).toBe(id);
   expect(existsSync(packagePath(stored))).toBe(true);
-  await expect(idOf(name, 'other')).rejects.toMatchObject(failed('PACKAGE-EXISTS', `/packages/${id}/delete`));
+  await expect(idOf(name, 'other')).rejects.toMatchObject({
+    problem: { code: 'PACKAGE-EXISTS', remedy: { targets: [`POST /packages/${id}/delete`] } },
+  });
   await api.post(`/packages/${id}/delete`);
   expect(await api.list('/packages')).toEqual([]);
 });

@@ -1,5 +1,4 @@
 import { lookalikeIn } from '@/lib/core/config/characters';
-import { forScripts } from '@/lib/core/remedies/for-scripts';
 import { visible } from '@/lib/core/show';
 import type { Locale, Text } from '@/lib/core/text';
 import { advise } from '../advice/advise';
@@ -75,6 +74,6 @@ export class Source {
         ?.replace(/(^|[ \t])#.*/, '') ?? '',
     );
     const hint = odd ? { en: ` (this line has ${odd.en})`, zh: `（此行含有${odd.zh}）` }[this.locale] : '';
-    return visible(advise(forScripts(text), this.locale, {})) + hint;
+    return visible(advise(text, this.locale, {})) + hint;
   }
 }
