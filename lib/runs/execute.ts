@@ -9,6 +9,7 @@ import { loadTargets, RunConnections, runRedactor } from './connections';
 import type { RunDeps } from './deps';
 import { type Redact, runError } from './error-view';
 import { isLong } from './footprint';
+import { combineHooks } from './hooks';
 import { withLeftOut } from './left-out-stages';
 import { livePlans } from './live';
 import { RunLog } from './log';
@@ -96,10 +97,12 @@ async function runPlan(shared: Omit<RunScope, 'watch' | 'hooks' | 'runWait'>, ru
     watch,
     // A wait gives up before its step does, so that the failed run already shows it.
     runWait: waitRunner(run.attempt, shared.redact, shared.stopGraceMs / 2),
-    hooks: hooksFor(
-      plan,
-      (key) => begun.has(key),
-      (key) => done.has(key),
+    hooks: combineHooks(
+      hooksFor(
+        plan,
+        (key) => begun.has(key),
+        (key) => done.has(key),
+      ),
     ),
   };
   scope.log.write(

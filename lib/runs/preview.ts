@@ -5,6 +5,7 @@ import { isAppError } from '@/lib/core/errors';
 import { isHostFailure } from '@/lib/core/host-failures';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { ActionContext, StepPreview } from './action';
+import { checksOf } from './checks';
 import { runRedactor } from './connections';
 import { productDeps, type RunDeps } from './deps';
 import { type Redact, runError } from './error-view';
@@ -37,7 +38,7 @@ export interface PreviewInput {
   deps?: Partial<RunDeps>;
 }
 
-/** Dry run: each step's commands, file diffs and whether it is already done. Changes nothing. Steps on an unreachable host are unknown. */
+/** Dry run: each step's safety checks, commands, file diffs and whether it is already done. Changes nothing. Steps on an unreachable host are unknown. */
 export async function previewPlan({ clusterId, plan, onStep, deps }: PreviewInput): Promise<PlanDryRun> {
   const { signal } = new AbortController();
   // One listener per step on the same signal is intended, not a leak.
@@ -52,18 +53,22 @@ export async function previewPlan({ clusterId, plan, onStep, deps }: PreviewInpu
   const staged = parsePlan(plan).stages.flatMap((stage) => stage.steps.map((step) => ({ stage, step })));
   const withLock = keyedMutex();
   try {
-    const steps = staged.map(({ stage, step }) =>
+    const inspected = staged.map(({ stage, step }) =>
       withLock(step.hostId ?? '', async () => {
         const dryRun = await dryRunStep({ clusterId, stage, step, hosts, signal, clusterRedact });
         onStep?.(dryRun);
         return dryRun;
       }),
     );
+    const steps = inPlanOrder(
+      await Promise.all(inspected),
+      staged.map(({ step }) => step),
+    );
+    const done = new Set(steps.flatMap(({ key, state }) => (state === 'done' ? key : [])));
+    const { before, after } = checksOf(plan, (key) => done.has(key));
     return {
-      steps: inPlanOrder(
-        await Promise.all(steps),
-        staged.map(({ step }) => step),
-      ),
+      steps: steps.map((step) => ({ ...step, checks: before.get(step.key) ?? [] })),
+      finalChecks: after,
       madeAt: new Date().toISOString(),
     };
   } finally {

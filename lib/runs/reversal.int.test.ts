@@ -18,7 +18,7 @@ async function haltWith(step) {
   };
   registerRule({
     name: 'test',
-    hooks: () => ({ before: ({ key }) => (key === 'restore' ? hook : undefined) }),
+    hooks: () => ({ before: ({ key }) => (key === 'restore' ? [{ title: null, run: hook }] : []) }),
   });
   return ended(await startRun(planOf({ steps: [{ key: 'stop' }] }, { steps: [{ key: 'restore' }] })));
 }

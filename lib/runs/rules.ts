@@ -1,11 +1,13 @@
+import { withWaivers } from '@/lib/core/cannot-tell-findings';
+import { isAccepted } from '@/lib/core/consent';
 import { refusalOf } from '@/lib/core/errors';
-import { type Finding, forbids, isAccepted } from '@/lib/core/finding';
+import { type Finding, forbids, isQuestion } from '@/lib/core/finding';
 import { singleton } from '@/lib/core/singleton';
-import { withWaivers } from '@/lib/core/unconfirmed';
 import { acceptedFor } from './accepted';
 import type { ActionContext } from './action';
-import { combineHooks, type RunHooksFactory } from './hooks';
+import type { RunHooks, RunHooksFactory } from './hooks';
 import type { Plan, PlanStep } from './plan';
+import type { ReviewContext } from './review-context';
 import { waiversOfRun } from './waivers';
 
 /** What a rule reviews. Before the first attempt there is no run yet, and `runId` is empty. */
@@ -13,6 +15,8 @@ export interface RuleContext extends ActionContext {
   plan: Plan;
   /** The steps that have yet to run, in order. */
   pending: PlanStep[];
+  /** Absent for a resume. */
+  context?: ReviewContext | undefined;
 }
 
 /** A check that follows from the effects of any plan. It is not part of the plan, so it also covers stored runs and approvals. */
@@ -34,8 +38,8 @@ export async function ruleFindings(ctx: RuleContext): Promise<Finding[]> {
   return (await Promise.all([...rules().values()].map((rule) => rule.review?.(ctx) ?? []))).flat();
 }
 
-export const hooksFor: RunHooksFactory = (...attempt) =>
-  combineHooks([...rules().values()].flatMap((rule) => rule.hooks?.(...attempt) ?? []));
+export const hooksFor = (...attempt: Parameters<RunHooksFactory>): RunHooks[] =>
+  [...rules().values()].flatMap((rule) => rule.hooks?.(...attempt) ?? []);
 
 /** Returns the blockers, and the hazards that nobody has accepted for this run. */
 export async function openFindings(runId: string, findings: Finding[]): Promise<Finding[]> {
@@ -44,7 +48,7 @@ export async function openFindings(runId: string, findings: Finding[]): Promise<
   const asked = findings.some(({ check }) => check)
     ? withWaivers(findings, await waiversOfRun(runId))
     : findings;
-  return asked.filter((each) => forbids(each) || (each.accept && !isAccepted(each, accepted)));
+  return asked.filter((each) => forbids(each) || (isQuestion(each) && !isAccepted(each, accepted)));
 }
 
 /** Halts a run with the first of its open findings. */

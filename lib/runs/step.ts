@@ -10,7 +10,7 @@ import { retryTimedOut } from '@/lib/protocols/dolphindb/retry';
 import type { ActionContext, WaitRunner } from './action';
 import type { RunConnections } from './connections';
 import { type Redact, runError } from './error-view';
-import type { Hook, HookContext, RunHooks } from './hooks';
+import type { AttemptHooks, Hook, HookContext } from './hooks';
 import { dropStep, touchStep } from './live';
 import type { RunLog } from './log';
 import { logOut } from './log-out';
@@ -45,7 +45,7 @@ export interface RunScope {
   reconnectMs: number;
   watch: RunWatch;
   runWait: WaitRunner;
-  hooks: RunHooks | undefined;
+  hooks: AttemptHooks | undefined;
   /** Keys of the steps that this attempt found already done. */
   skipped: Set<string>;
 }

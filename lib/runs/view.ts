@@ -168,6 +168,9 @@ export interface StepDryRun {
 }
 
 export interface PlanDryRun {
-  steps: StepDryRun[];
+  /** Each has the safety checks that a run makes before it. */
+  steps: (StepDryRun & { checks: Text[] })[];
+  /** The safety checks after the last step. */
+  finalChecks: Text[];
   madeAt: string;
 }

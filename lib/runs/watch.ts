@@ -4,7 +4,8 @@ import { forbids } from '@/lib/core/finding';
 import { singleton } from '@/lib/core/singleton';
 import { whileStopping } from '@/lib/protocols/dolphindb/session-pool';
 import type { ActionContext, PreflightContext } from './action';
-import type { RunHooks } from './hooks';
+import { isStopStep, needsPreflight } from './checks';
+import type { AttemptHooks } from './hooks';
 import type { Plan, PlanStep } from './plan';
 import { planSteps } from './plan-schema';
 import { preflight } from './preflight';
@@ -89,12 +90,16 @@ export class RunWatch {
   }
 
   /** Runs `apply`, if the step needs it, between the checks that belong to the step. Throws RUN-NODE-LOST and the rule of a failed preflight check. */
-  async around(ctx: ActionContext, apply: BoundStep['apply'] | undefined, hooks?: RunHooks): Promise<void> {
-    const { stops, starts, holds } = effectsOf(ctx.step);
-    const isStop = stops.length > 0 && apply !== undefined;
+  async around(
+    ctx: ActionContext,
+    apply: BoundStep['apply'] | undefined,
+    hooks?: AttemptHooks,
+  ): Promise<void> {
+    const { stops, starts } = effectsOf(ctx.step);
+    const isStop = isStopStep(ctx.step) && apply !== undefined;
     if (isStop) this.stopping++;
     try {
-      if (isStop || (holds && apply)) {
+      if (needsPreflight(ctx.step) && apply) {
         const preparing = this.prepared ?? this.prepare(ctx);
         this.prepared = preparing;
         await preparing.catch((error: unknown) => {
@@ -132,7 +137,7 @@ export class RunWatch {
   }
 
   /** Returns the context in which the step may stop its nodes. */
-  private async clearedToStop(ctx: ActionContext, hooks?: RunHooks): Promise<ActionContext> {
+  private async clearedToStop(ctx: ActionContext, hooks?: AttemptHooks): Promise<ActionContext> {
     const done = this.done();
     await this.lastCheck(ctx, done, hooks);
     const checkedAt = performance.now();
@@ -143,7 +148,7 @@ export class RunWatch {
   }
 
   /** The processes are listed last, because that check is the quickest and its error the most exact. */
-  private async lastCheck(ctx: ActionContext, done: PlanStep[], hooks?: RunHooks): Promise<void> {
+  private async lastCheck(ctx: ActionContext, done: PlanStep[], hooks?: AttemptHooks): Promise<void> {
     // Otherwise the preflight check or the previous stop has only just compared them.
     const hasWaited = [...done, ctx.step]
       .map(effectsOf)

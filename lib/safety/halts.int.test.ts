@@ -1,9 +1,11 @@
 // @needs hosts=0
+
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import * as states from '@/lib/cluster/state/fresh';
-import { acceptingKeys } from '@/lib/core/finding';
+import { tokensOf } from '@/lib/core/consent';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { db } from '@/lib/platform/db/client';
+import { combineHooks } from '@/lib/runs/hooks';
 import { saveObservation } from '@/lib/runs/observations';
 import { planSteps } from '@/lib/runs/plan-schema';
 import * as registry from '@/lib/runs/registry';
@@ -71,7 +73,7 @@ test.each([
 ])('if %s, the check before older metadata is put back ends with %s', async (_, code, scene) => {
   const { changed = [], accepted = [], saved = 'controller1' } = scene;
   const undone = (names: string[]) => names.map((subject) => accountsUndone([{ subject, detail: 'new' }]));
-  const ctx = await runAccepting(acceptingKeys(undone(accepted)));
+  const ctx = await runAccepting(tokensOf(undone(accepted)));
   const node = nodeOf('controller1', 'controller');
   const plan = planOf(
     { steps: [{ key: 'restore', args: { effects: { rewinds: true } } }] },
@@ -85,6 +87,6 @@ test.each([
   }));
   vi.spyOn(present, 'comparePresent').mockResolvedValue({ findings: undone(changed), atRest: {} });
   const never = () => false;
-  const check = rewindRule.hooks(plan, never, never).before(planSteps(plan)[0]);
+  const check = combineHooks([rewindRule.hooks(plan, never, never)]).before(planSteps(plan)[0]);
   expect(await outcome(check(ctx))).toBe(code);
 });

@@ -7,7 +7,7 @@ import { ErrorNotice } from '@/components/ui/error-notice';
 import { useT } from '@/lib/core/i18n/client';
 import type { ActionResult } from '@/lib/identity/auth/action';
 import type { PlanPreview } from '@/lib/runs/outline-view';
-import { StagePanel } from './stage-panel';
+import { Checks, StagePanel } from './stage-panel';
 
 interface Props<I> {
   request: I;
@@ -38,6 +38,7 @@ export function DryRun<I>({ request, preview, tools }: Props<I>) {
             steps={seen.dryRun.steps.filter(({ stageKey }) => stageKey === key)}
           />
         ))}
+        <Checks checks={seen?.dryRun.finalChecks ?? []} />
       </div>
     </>
   );

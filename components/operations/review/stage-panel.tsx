@@ -1,13 +1,13 @@
 'use client';
 
-import { ChevronRight } from 'lucide-react';
+import { ChevronRight, ShieldCheck } from 'lucide-react';
 import { Badge, type Tone } from '@/components/ui/badge';
 import { DiffView } from '@/components/ui/diff-view';
 import { ErrorNotice } from '@/components/ui/error-notice';
 import { Panel } from '@/components/ui/panel';
 import { useT } from '@/lib/core/i18n/client';
-import type { Text } from '@/lib/core/text';
-import type { FileDiff, StepDryRun } from '@/lib/runs/view';
+import { joinTexts, type Text } from '@/lib/core/text';
+import type { FileDiff, PlanDryRun, StepDryRun } from '@/lib/runs/view';
 
 const states: Record<StepDryRun['state'], { tone: Tone; text: Text }> = {
   done: { tone: 'running', text: { en: 'already done', zh: '已满足' } },
@@ -16,14 +16,27 @@ const states: Record<StepDryRun['state'], { tone: Tone; text: Text }> = {
   unknown: { tone: 'attention', text: { en: 'unknown', zh: '无法判断' } },
 };
 
+/** The safety checks at one point of a plan. */
+export function Checks({ checks }: { checks: Text[] }) {
+  const t = useT();
+  if (checks.length === 0) return null;
+  return (
+    <p className="flex gap-x-3 pb-2 text-[13px] text-muted">
+      <ShieldCheck aria-hidden className="mt-0.5 size-4 shrink-0" />
+      {t({ en: 'Safety checks: ', zh: '安全检查：' }) + t(checks.reduce(joinTexts))}
+    </p>
+  );
+}
+
 /** One stage of a dry run: its steps, what each would do, and the files compared. */
-export function StagePanel({ title, steps }: { title: Text; steps: StepDryRun[] }) {
+export function StagePanel({ title, steps }: { title: Text; steps: PlanDryRun['steps'] }) {
   const t = useT();
   return (
     <Panel title={t(title)}>
       <ul className="divide-y divide-line">
         {steps.map((step) => (
           <li key={step.key} className="px-4 py-2">
+            <Checks checks={step.checks} />
             <details className="group">
               <summary className="flex items-center gap-x-3 max-md:flex-wrap">
                 <ChevronRight

@@ -1,9 +1,11 @@
 // @needs hosts=0
+
 import { expect, test } from 'vitest';
 import * as failures from '@/lib/cluster/installations/process/start-failure';
 import * as clusters from '@/lib/cluster/records/resolve-cluster';
 import { AppError } from '@/lib/core/errors';
 import * as accepted from '@/lib/runs/accepted';
+import { combineHooks } from '@/lib/runs/hooks';
 import { outcome } from '@/lib/testing/outcome';
 import { absentNode, replying, scriptedContext } from '@/lib/testing/stubs';
 import * as afterStart from './after-start';
@@ -51,7 +53,7 @@ test.each([
   replying(afterStart, 'compareNode', runs);
   replying(missing, 'missingWork', []);
   replying(failures, 'collectEvidence', { output: '', owners: [], fullDisks: [] });
-  const hooks = workHooks(async () => [])({ stages: [] } as never, () => true);
+  const hooks = combineHooks([workHooks(async () => [])({ stages: [] } as never, () => true)]);
   const before = async (step: object) => hooks.before?.(step as never)?.(scriptedContext());
   await before(stop);
   expect(await outcome(before(gate))).toBe(expected);

@@ -1,3 +1,4 @@
+import type { Text } from '@/lib/core/text';
 import 'server-only';
 import pMap from 'p-map';
 import { collectEvidence, startError } from '@/lib/cluster/installations/process/start-failure';
@@ -5,11 +6,12 @@ import { hostOf } from '@/lib/cluster/installations/remote';
 import { nodesIn } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { type ResolvedCluster, resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { isAccepted, tokenOf, tokensOf } from '@/lib/core/consent';
 import { AppError, refusalOf } from '@/lib/core/errors';
-import { type Finding, keyOf } from '@/lib/core/finding';
+import { type Finding, isQuestion } from '@/lib/core/finding';
 import { accept, acceptedFor } from '@/lib/runs/accepted';
 import type { ActionContext } from '@/lib/runs/action';
-import type { Hook, RunHooks, RunHooksFactory } from '@/lib/runs/hooks';
+import type { Check, Hook, RunHooks, RunHooksFactory } from '@/lib/runs/hooks';
 import type { Plan, PlanStep } from '@/lib/runs/plan';
 import { compareNode, missingError } from './after-start';
 import { awaitGroup } from './await-groups';
@@ -25,7 +27,13 @@ import { joined } from './words';
 /** Returns what a review says about the work of nodes that are to stop. */
 export type WorkFindings = (cluster: ResolvedCluster, works: Workload[]) => Promise<Finding[]>;
 
-const pauseKey = ({ alias }: { alias: string }): string => keyOf({ rule: 'WORK-PAUSED', alias });
+const LISTED: Text = {
+  en: 'Deck lists the streams, jobs and plugins that the stop affects.',
+  zh: 'Deck 清点受停止影响的流数据、作业和插件。',
+};
+const BACK: Text = { en: 'Streams, jobs and plugins are back.', zh: '流数据、作业和插件已恢复。' };
+
+const pauseKey = ({ alias }: { alias: string }): string => tokenOf({ rule: 'WORK-PAUSED', alias });
 
 function appeared(findings: Finding[]): AppError {
   const list = joined(findings.flatMap(({ message, remedy }) => (remedy ? [message, remedy] : message)));
@@ -42,9 +50,10 @@ function appeared(findings: Finding[]): AppError {
 
 /** Takes an inventory before each downtime of one attempt, and compares it before the next round and at the end. */
 class WorkHooks implements RunHooks {
+  readonly after: Check | undefined;
   private readonly downtimes: Downtime[];
-  /** The parallel steps of a downtime share one preparation. */
-  private readonly prepared = new Map<Downtime, ReturnType<Hook>>();
+  /** The steps of a downtime share one preparation. */
+  private readonly checks = new Map<PlanStep, Check>();
   private readonly compared = new Set<string>();
   private readonly unread: Workload[] = [];
   private readonly groups = new Map<string, WorkGroup>();
@@ -55,22 +64,22 @@ class WorkHooks implements RunHooks {
     private readonly findingsOf: WorkFindings,
   ) {
     this.downtimes = downtimesOf(plan);
+    for (const downtime of this.downtimes.filter(({ nodes }) => nodes.length > 0)) {
+      const prepare: Check = { title: LISTED, run: (ctx) => this.beforeStop(ctx, downtime) };
+      for (const step of downtime.steps) this.checks.set(step, prepare);
+    }
+    const started = startedBefore(plan);
+    this.after = started.length > 0 ? { title: BACK, run: (ctx) => this.atEnd(ctx, started) } : undefined;
   }
 
-  before(step: PlanStep): Hook | undefined {
-    if (this.downtimes.some(({ gate }) => gate === step)) return (ctx) => this.beforeRound(ctx, step);
-    const downtime = this.downtimes.find(({ steps, nodes }) => steps.includes(step) && nodes.length > 0);
-    if (!downtime) return undefined;
-    return (ctx) => {
-      const result = this.prepared.get(downtime) ?? this.beforeStop(ctx, downtime);
-      this.prepared.set(downtime, result);
-      return result;
-    };
+  before(step: PlanStep): Check[] {
+    const round = this.downtimes.findIndex(({ gate }) => gate === step);
+    // Before the first round, no work has had to come back.
+    if (round >= 0) return [{ title: round > 0 ? BACK : null, run: (ctx) => this.beforeRound(ctx, step) }];
+    return [this.checks.get(step) ?? []].flat();
   }
 
-  readonly after: Hook = async (ctx) => {
-    const started = startedBefore(this.plan);
-    if (started.length === 0) return undefined;
+  private async atEnd(ctx: ActionContext, started: NodeArgs[]): ReturnType<Hook> {
     const behind = await this.awaitReturned(ctx, started);
     if (behind) ctx.log(behind.text, 'err');
     // The engine's own final check reports a node that is gone.
@@ -82,7 +91,7 @@ class WorkHooks implements RunHooks {
     );
     if (rows.length > 0) return missingError(rows, false);
     return behind ?? (this.unread.length > 0 ? refusalOf(unknownFindings(this.unread)) : undefined);
-  };
+  }
 
   /** HA tables return from the Raft log, which can take long, so this comes before the comparison. */
   private async awaitReturned(ctx: ActionContext, started: NodeArgs[]): ReturnType<Hook> {
@@ -134,10 +143,10 @@ class WorkHooks implements RunHooks {
     if (isStable && !downtime.steps.some(({ key }) => this.hasBegun(key))) {
       const accepted = await acceptedFor(ctx.runId);
       const open = (await this.findingsOf(cluster, works)).filter(
-        (each) => each.accept && !accepted.includes(keyOf(each)),
+        (each) => isQuestion(each) && !isAccepted(each, accepted),
       );
       if (open.length > 0) {
-        await accept(ctx.runId, open.map(keyOf));
+        await accept(ctx.runId, tokensOf(open));
         return appeared(open);
       }
       this.unread.push(

@@ -81,9 +81,12 @@ export const keptPartitionsRule: SafetyRule = {
   hooks: ({ kind }) =>
     kind === 'drop-partitions'
       ? {
-          async after({ runId }) {
-            const kept = (await observation<string[]>(runId, KEPT)) ?? [];
-            return kept.length > 0 ? changed(kept) : undefined;
+          after: {
+            title: { en: 'Every reviewed partition is gone.', zh: '已确认的分区均已删除。' },
+            async run({ runId }) {
+              const kept = (await observation<string[]>(runId, KEPT)) ?? [];
+              return kept.length > 0 ? changed(kept) : undefined;
+            },
           },
         }
       : undefined,

@@ -61,5 +61,13 @@ async function agentWarning({ runId }: { runId: string }): Promise<AppError | un
 
 export const licenceRule: SafetyRule = {
   name: 'licence',
-  hooks: ({ kind }) => (kind === 'licence' ? { before: () => undefined, after: agentWarning } : undefined),
+  hooks: ({ kind }) =>
+    kind === 'licence'
+      ? {
+          after: {
+            title: { en: 'No agent runs with the old licence.', zh: '没有代理节点仍在使用旧的授权许可。' },
+            run: agentWarning,
+          },
+        }
+      : undefined,
 };

@@ -47,7 +47,9 @@ export const maintenanceRule: SafetyRule = {
       ? undefined
       : {
           before: (step) =>
-            nodesThat(step, 'starts').length > 0 ? (ctx) => beforeStart(ctx, step) : undefined,
-          after: (ctx) => afterRun(ctx, plan),
+            nodesThat(step, 'starts').length > 0
+              ? [{ title: null, run: (ctx) => beforeStart(ctx, step) }]
+              : [],
+          after: { title: null, run: (ctx) => afterRun(ctx, plan) },
         },
 };

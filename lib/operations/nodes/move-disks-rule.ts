@@ -1,4 +1,5 @@
 // Deck has no record of a node's data while the node moves, so the `next-start` rule cannot protect that start.
+import type { Hook } from '@/lib/runs/hooks';
 import 'server-only';
 import { hostOf } from '@/lib/cluster/installations/remote';
 import type { MountedDisk } from '@/lib/cluster/rollout/node-change-args';
@@ -63,11 +64,17 @@ export const moveDisksRule: SafetyRule = {
     return {
       before(step) {
         const due = needed.filter(({ keys }) => keys.includes(step.key));
-        if (due.length === 0) return undefined;
-        return async (ctx) => {
+        if (due.length === 0) return [];
+        const run: Hook = async (ctx) => {
           for (const { hostId, disks } of due) await requireDisks(await hostOf(ctx, hostId), disks);
           return undefined;
         };
+        return [
+          {
+            title: { en: 'The moving nodes’ disks are still mounted.', zh: '待迁移节点的磁盘仍已挂载。' },
+            run,
+          },
+        ];
       },
     };
   },

@@ -9,7 +9,7 @@ import { isHazard } from '@/lib/core/finding';
 import { completedSites } from '@/lib/core/topology/change-sites';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
-import type { HookContext } from '@/lib/runs/hooks';
+import { combineHooks, type HookContext } from '@/lib/runs/hooks';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { registerAction } from '@/lib/runs/registry';
 import { caseOf } from '@/lib/testing/case';
@@ -115,7 +115,7 @@ test('the wait for a group that keeps its old sites fails', async () => {
 describe('after a failed start of the controllers', () => {
   const plan = decided({ group: 'files' });
   const hold = planSteps(plan).filter(({ action }) => action === holdServices.name)[0];
-  const attempt = () => returnSitesRule.hooks?.(plan, Boolean, Boolean);
+  const attempt = () => combineHooks([returnSitesRule.hooks(plan, Boolean, Boolean)]);
   registerAction(holdServices);
 
   async function failed({ code = 'DEPLOY-NO-LEADER', log = '', chunks = 'same', breaksAt = '' }) {

@@ -16,7 +16,7 @@ import { isHostFailure } from '@/lib/core/host-failures';
 import { db } from '@/lib/platform/db/client';
 import type { ActionContext } from '@/lib/runs/action';
 import { stepsOf } from '@/lib/runs/find-steps';
-import type { Hook, HookContext, RunHooks } from '@/lib/runs/hooks';
+import type { Check, Hook, HookContext, RunHooks } from '@/lib/runs/hooks';
 import { errorLine } from '@/lib/runs/log-words';
 import { observation, saveObservation } from '@/lib/runs/observations';
 import type { Plan, PlanStage, PlanStep } from '@/lib/runs/plan';
@@ -70,8 +70,15 @@ async function inOrder(ctx: HookContext, { decisions }: ResolvedCluster, stages:
   for (const { steps } of withOwnCommands(stages, decisions)) await sideBySide(ctx, steps);
 }
 
+/** A resumed run goes on backwards. The failure leads to `afterFailure`. */
+const requireForwards: Hook = async ({ runId }) => {
+  const state = await returnOf(runId);
+  if (state) throw stillReturning(state);
+  return undefined;
+};
+
 class ReturnHooks implements RunHooks {
-  private noted: Promise<undefined> | undefined;
+  private readonly note: Check = { title: null, run: (ctx) => this.noteRunning(ctx) };
   private isReturning = false;
 
   constructor(
@@ -79,15 +86,9 @@ class ReturnHooks implements RunHooks {
     private readonly lost: string[],
   ) {}
 
-  before(step: PlanStep): Hook | undefined {
-    if (this.isReturning) return undefined;
-    return async (ctx) => {
-      // A resumed run goes on backwards. The failure leads to `afterFailure`.
-      const state = await returnOf(ctx.runId);
-      if (state) throw stillReturning(state);
-      if (effectsOf(step).holds) this.noted ??= this.noteRunning(ctx);
-      return this.noted;
-    };
+  before(step: PlanStep): Check[] {
+    if (this.isReturning) return [];
+    return [{ title: null, run: requireForwards }, ...(effectsOf(step).holds ? [this.note] : [])];
   }
 
   async afterFailure(ctx: HookContext): Promise<undefined> {

@@ -3,7 +3,7 @@ import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { checkOperation } from '@/lib/cluster/rollout/check-operation';
 import { downtimeNotice, leaderNotice, lossNotices } from '@/lib/cluster/rollout/notices';
 import { fullStopRefusal } from '@/lib/cluster/rollout/refusals';
-import { type Finding, isHazard } from '@/lib/core/finding';
+import { type Finding, isHazard, isRoutine } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { capabilitiesOf, holdsData, holdsMetadata } from '@/lib/core/topology/roles';
 import type { PlanStep } from '@/lib/runs/plan';
@@ -113,7 +113,7 @@ export function downtimeFindings(
   isAsked = false,
 ): Finding[] {
   const found = stopFindings(cluster, outlook, known, isAsked);
-  const isCovered = found.some((each) => isHazard(each) || each.accept === 'word');
+  const isCovered = found.some((each) => isHazard(each) || (isRoutine(each) && each.accept === 'word'));
   return [
     ...silentFindings(outlook),
     ...unstableFindings(outlook),

@@ -1,10 +1,11 @@
 // Other Linux users can read neither data nor secrets (docs/adr/096-closed-directories.md).
+import type { Text } from '@/lib/core/text';
 import 'server-only';
 import { hasSecret } from '@/lib/cluster/permissions/secret-files';
 import { probeNote, saveProbeNote } from '@/lib/cluster/records/probe-notes';
 import { db } from '@/lib/platform/db/client';
 import type { ActionContext } from '@/lib/runs/action';
-import type { Hook } from '@/lib/runs/hooks';
+import type { Check, Hook } from '@/lib/runs/hooks';
 import type { Plan, PlanStep } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
@@ -23,10 +24,15 @@ async function isClosed({ clusterId: id, runId }: ActionContext): Promise<boolea
   return true;
 }
 
-function before(plan: Plan, step: PlanStep): Hook | undefined {
+const title: Text = {
+  en: 'Private files stay closed to other Linux users.',
+  zh: '受保护的文件仍不可被其他 Linux 用户读取。',
+};
+
+function before(plan: Plan, step: PlanStep): Check[] {
   const { starts, puts, reinstalls } = effectsOf(step);
-  if (starts.length + puts.length + reinstalls.length === 0 && !savesConfig(step)) return undefined;
-  return async (ctx) => {
+  if (starts.length + puts.length + reinstalls.length === 0 && !savesConfig(step)) return [];
+  const run: Hook = async (ctx) => {
     const writesSecret = puts.some(({ text }) => hasSecret(text));
     const closes = await isClosed(ctx);
     if (!closes && !writesSecret) return undefined;
@@ -38,16 +44,16 @@ function before(plan: Plan, step: PlanStep): Hook | undefined {
     else await closeBeforeCopy(scene, step);
     return undefined;
   };
+  return [{ title, run }];
 }
 
 /** Closes what a restore or a node has created in spite of that. */
-const after =
-  (plan: Plan): Hook =>
-  async (ctx) => {
-    const steps = planSteps(plan);
-    const started = steps.flatMap((step) => nodesThat(step, 'starts'));
-    const copies = steps.filter((step) => effectsOf(step).puts.some(({ text }) => text === undefined));
-    if (started.length + copies.length === 0) return undefined;
+function after(plan: Plan): Check | undefined {
+  const steps = planSteps(plan);
+  const started = steps.flatMap((step) => nodesThat(step, 'starts'));
+  const copies = steps.filter((step) => effectsOf(step).puts.some(({ text }) => text === undefined));
+  if (started.length + copies.length === 0) return undefined;
+  const run: Hook = async (ctx) => {
     const closes = await isClosed(ctx);
     if (!closes && copies.length === 0) return undefined;
     const scene = await sceneOf(ctx, plan);
@@ -58,6 +64,8 @@ const after =
     if (closes) await closeFor(scene, touched);
     return undefined;
   };
+  return { title, run };
+}
 
 export const closedFilesRule: SafetyRule = {
   name: 'closed-files',

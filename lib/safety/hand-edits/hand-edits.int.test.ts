@@ -1,4 +1,5 @@
 // @needs hosts=0
+
 import { readFileSync, utimesSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
 import { z } from 'zod';
@@ -10,12 +11,14 @@ import { getRevision } from '@/lib/cluster/revisions/history';
 import * as raft from '@/lib/cluster/revisions/read-group';
 import { lastApplied, storeRevision } from '@/lib/cluster/revisions/store';
 import { setEntry } from '@/lib/core/config/edit';
-import { acceptingKeys, isHazard } from '@/lib/core/finding';
+import { tokensOf } from '@/lib/core/consent';
+import { isHazard } from '@/lib/core/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import * as connections from '@/lib/inventory/hosts/connections';
 import { writeStages } from '@/lib/operations/configure/plan';
 import { db } from '@/lib/platform/db/client';
 import { registerOperations } from '@/lib/registry/register';
+import { combineHooks } from '@/lib/runs/hooks';
 import type { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { registerAction } from '@/lib/runs/registry';
@@ -210,14 +213,16 @@ test('a run halts for an edit that nobody accepted, and keeps those that it over
   const plan = it.saving(SHARED, `${it.stored[SHARED]}myOwn=1\n`);
   it.edit(SHARED, 's3SecretAccessKey', 'planted-secret');
   const found = await it.review(plan);
-  const { id: runId } = await it.runOf(plan, { accepted: acceptingKeys(found) });
+  const { id: runId } = await it.runOf(plan, { accepted: tokensOf(found) });
   const ctx = { ...it.ctx, runId };
   const hooks = () =>
-    handEditsRule.hooks(
-      plan,
-      () => false,
-      () => false,
-    );
+    combineHooks([
+      handEditsRule.hooks(
+        plan,
+        () => false,
+        () => false,
+      ),
+    ]);
   const write = () => hooks().before(planSteps(plan).find(mayOverwrite))(ctx);
   await write();
   expect(it.lines).toEqual([expect.stringContaining('s3SecretAccessKey was added, as ***')]);

@@ -4,7 +4,7 @@ import { editSentences, overwriteFindings } from '@/lib/cluster/revisions/hand-e
 import { keepInRevision, noteOverwritten } from '@/lib/cluster/revisions/overwritten';
 import type { Finding } from '@/lib/core/finding';
 import type { ActionContext } from '@/lib/runs/action';
-import type { RunHooksFactory } from '@/lib/runs/hooks';
+import type { Check, RunHooksFactory } from '@/lib/runs/hooks';
 import type { Plan, PlanStep } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { requireAccepted, type SafetyRule } from '@/lib/runs/rules';
@@ -31,7 +31,7 @@ const hooks: RunHooksFactory = (plan, _hasBegun, wasDone) => {
     await requireAccepted(ctx.runId, findingsOf(found));
     return found;
   };
-  const note = async (ctx: ActionContext): Promise<void> => {
+  const note = async (ctx: ActionContext): Promise<undefined> => {
     // With the controllers stopped, Deck can tell less about their copies than it could before.
     const found = [...((await looked) ?? []), ...(await look(ctx))];
     const edits = [...new Map(found.map(({ edit }) => [JSON.stringify(edit), edit])).values()];
@@ -39,18 +39,26 @@ const hooks: RunHooksFactory = (plan, _hasBegun, wasDone) => {
     for (const { en, zh } of editSentences(edits))
       ctx.log({ en: `This run overwrites a hand edit. ${en}`, zh: `本任务会覆盖一处手工修改。${zh}` }, 'err');
   };
-  let noted: Promise<void> | undefined;
+  const title = {
+    en: 'No hand edit is overwritten unless you accepted it.',
+    zh: '不会覆盖未经确认的手工修改。',
+  };
+  const atWrite: Check = { title, run: note };
+  const atStop: Check = {
+    title,
+    async run(ctx): Promise<undefined> {
+      looked = look(ctx);
+      await looked;
+    },
+  };
+  const firstWrite = pending.findIndex(mayOverwrite);
   return {
     before(step: PlanStep) {
-      if (!mayOverwrite(step) && !takesDown(step)) return undefined;
-      return async (ctx) => {
-        if (mayOverwrite(step)) noted ??= note(ctx);
-        if (!noted) looked ??= look(ctx);
-        await (noted ?? looked);
-        return undefined;
-      };
+      if (mayOverwrite(step)) return [atWrite];
+      if (!takesDown(step)) return [];
+      return firstWrite >= 0 && pending.indexOf(step) > firstWrite ? [atWrite] : [atStop];
     },
-    after: keep,
+    after: { title: null, run: keep },
     afterHalt: keep,
   };
 };

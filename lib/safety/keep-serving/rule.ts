@@ -1,8 +1,16 @@
+import type { Text } from '@/lib/core/text';
+import type { ActionContext } from '@/lib/runs/action';
+import type { PlanStep } from '@/lib/runs/plan';
 import 'server-only';
 import { effectsOf } from '@/lib/runs/registry';
 import type { SafetyRule } from '@/lib/runs/rules';
 import { bringBack, noteStopping } from './bring-back';
 import { lookAgain, servedDowntimes } from './look-again';
+
+const STILL_SERVE: Text = {
+  en: 'The nodes that this stop relies on still serve.',
+  zh: '此次停止所依赖的节点仍在提供服务。',
+};
 
 /** Keeps a run from turning another node's failure into an outage (docs/adr/063-data-safety.md). */
 export const keepServingRule: SafetyRule = {
@@ -11,14 +19,19 @@ export const keepServingRule: SafetyRule = {
     const downtimes = servedDowntimes(plan);
     if (downtimes.length === 0) return undefined;
     return {
-      async atStop(ctx, done) {
-        const downtime = downtimes.find(({ steps }) => steps.includes(ctx.step));
-        if (!downtime) return;
+      atStop(step) {
+        const downtime = downtimes.find(({ steps }) => steps.includes(step));
+        if (!downtime) return [];
         const { gate, steps } = downtime;
-        // Outside a round, nothing would bring back the nodes that have already stopped.
-        if (!gate && steps.some((step) => done.includes(step) && effectsOf(step).stops.length > 0)) return;
-        await lookAgain(ctx, plan, downtime, done);
-        if (gate) await noteStopping(ctx, gate);
+        const run = async (ctx: ActionContext, done: PlanStep[]): Promise<void> => {
+          // Outside a round, nothing would bring back the nodes that have already stopped.
+          if (!gate && steps.some((each) => done.includes(each) && effectsOf(each).stops.length > 0)) return;
+          await lookAgain(ctx, plan, downtime, done);
+          if (gate) await noteStopping(ctx, gate);
+        };
+        // So there it is listed only for the first stop.
+        const isFirst = step === steps.find((each) => effectsOf(each).stops.length > 0);
+        return [{ title: gate || isFirst ? STILL_SERVE : null, run }];
       },
       afterFailure: (ctx) => bringBack(ctx, plan),
     };

@@ -1,4 +1,5 @@
 // A node stops or starts only if its next start would work and find its data (docs/adr/063-data-safety.md).
+import type { Text } from '@/lib/core/text';
 import 'server-only';
 import pMap from 'p-map';
 import { fileOf } from '@/lib/cluster/installations/paths';
@@ -11,7 +12,7 @@ import { type Downtime, downtimesOf } from '@/lib/cluster/workloads/downtimes';
 import { isAppError } from '@/lib/core/errors';
 import { holdsData, isLaunched } from '@/lib/core/topology/roles';
 import type { ActionContext } from '@/lib/runs/action';
-import type { Hook, RunHooks } from '@/lib/runs/hooks';
+import type { Check, RunHooks } from '@/lib/runs/hooks';
 import type { Plan, PlanStep } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
@@ -28,6 +29,16 @@ import { peerDataFindings } from './peer-data';
 import { harmsOf, NODES_AT_ONCE, reviewStarts } from './review';
 import { type Scene, sceneOf } from './scene';
 import { unchecked } from './unchecked-findings';
+
+const WOULD_START: Text = {
+  en: 'The nodes would start again with their data.',
+  zh: '节点再次启动时能找到原有数据。',
+};
+const FINDS_DATA: Text = {
+  en: 'No data directory is missing or replaced.',
+  zh: '数据目录未丢失，也未被替换。',
+};
+const KEPT: Text = { en: 'The data directories are still in place.', zh: '数据目录仍在原处。' };
 
 const touchedBy = (steps: PlanStep[]): string[] =>
   steps.map(effectsOf).flatMap(({ stops, starts }) => [...stops, ...starts]);
@@ -102,10 +113,10 @@ async function reloadIfEdited({ sources }: Scene): Promise<void> {
 }
 
 class StartHooks implements RunHooks {
-  /** The checks that several steps share, by the first of those steps. */
-  private readonly checks = new Map<PlanStep | undefined, Promise<void>>();
+  readonly after: Check | undefined;
   private readonly groups: Group[];
-  private noted: Promise<void> | undefined;
+  private readonly reviews = new Map<Group, Check>();
+  private backup: Check | undefined;
   private forgotten: Promise<void> = Promise.resolve();
 
   constructor(
@@ -118,29 +129,34 @@ class StartHooks implements RunHooks {
       { steps: all.slice(0, firstStop < 0 ? undefined : firstStop).filter(savesConfig), isRound: false },
       ...checkedDowntimes(plan).map(({ steps, gate }) => ({ steps, isRound: gate !== undefined })),
     ];
+    this.after = touchedBy(all).length > 0 ? { title: KEPT, run: (ctx) => this.atEnd(ctx) } : undefined;
   }
 
-  before(step: PlanStep): Hook | undefined {
+  before(step: PlanStep): Check[] {
     const { starts, puts, joins, replaces, empties } = effectsOf(step);
     const group = this.groups.find(({ steps }) => steps.includes(step));
     const backupId = group || backupTakenBy([step]) ? backupTakenBy(this.pending) : undefined;
-    if (!group && !backupId && [starts, puts, joins, replaces, empties].flat().length === 0) return undefined;
-    return async (ctx) => {
-      if (backupId) this.noted ??= this.beforeBackup(ctx, backupId);
-      if (group && !this.checks.has(group.steps[0]))
-        this.checks.set(group.steps[0], this.review(ctx, step, group));
-      await Promise.all([this.noted, group && this.checks.get(group.steps[0])]);
-      this.forgotten = this.forgotten.then(() => this.forget(ctx, step));
-      await this.forgotten;
-      if (starts.length > 0) await this.beforeStart(ctx, step);
-      return undefined;
-    };
+    const due: Check[] = [];
+    if (backupId) {
+      this.backup ??= { title: null, run: (ctx) => this.beforeBackup(ctx, backupId) };
+      due.push(this.backup);
+    }
+    if (group) {
+      const review = this.reviews.get(group) ?? {
+        title: WOULD_START,
+        run: (ctx) => this.review(ctx, step, group),
+      };
+      this.reviews.set(group, review);
+      due.push(review);
+    }
+    if (due.length + [starts, puts, joins, replaces, empties].flat().length > 0)
+      due.push({ title: null, run: (ctx) => this.forgetInTurn(ctx, step) });
+    if (starts.length > 0) due.push({ title: FINDS_DATA, run: (ctx) => this.beforeStart(ctx, step) });
+    return due;
   }
 
-  readonly after: Hook = async (ctx) => {
-    const steps = planSteps(this.plan);
-    const touched = touchedBy(steps);
-    if (touched.length === 0) return undefined;
+  private async atEnd(ctx: ActionContext): Promise<undefined> {
+    const touched = touchedBy(planSteps(this.plan));
     const { sources, nodes } = await sceneOf(ctx, this.plan);
     const gone = await goneSinceStart(
       sources,
@@ -148,10 +164,9 @@ class StartHooks implements RunHooks {
     );
     await updateUnits(ctx.clusterId);
     await requireAccepted(ctx.runId, gone);
-    return undefined;
-  };
+  }
 
-  private async review(ctx: ActionContext, step: PlanStep, { steps, isRound }: Group): Promise<void> {
+  private async review(ctx: ActionContext, step: PlanStep, { steps, isRound }: Group): Promise<undefined> {
     const only = isRound ? touchedBy(steps) : undefined;
     const scene = await sceneOf(ctx, this.plan);
     if (!scene.isDeployed) return;
@@ -170,7 +185,7 @@ class StartHooks implements RunHooks {
     if (savesConfig(step)) await mountAhead(current, subjects);
   }
 
-  private async beforeBackup(ctx: ActionContext, backupId: string): Promise<void> {
+  private async beforeBackup(ctx: ActionContext, backupId: string): Promise<undefined> {
     const cluster = await resolveCluster(ctx.clusterId);
     if (cluster.containerized && onlyBacksUp(this.plan))
       await requireAccepted(ctx.runId, await backupFindings(await sceneOf(ctx, this.plan)));
@@ -179,6 +194,11 @@ class StartHooks implements RunHooks {
 
   private async withImages(scene: Scene, subjects: AffectedNode[]): Promise<Scene> {
     return (await fetchImages(scene, subjects)) ? sceneOf(scene.sources.ctx, this.plan) : scene;
+  }
+
+  private async forgetInTurn(ctx: ActionContext, step: PlanStep): Promise<undefined> {
+    this.forgotten = this.forgotten.then(() => this.forget(ctx, step));
+    await this.forgotten;
   }
 
   /** What the run itself replaces is not compared with its earlier content. */
@@ -204,7 +224,7 @@ class StartHooks implements RunHooks {
     }
   }
 
-  private async beforeStart(ctx: ActionContext, step: PlanStep): Promise<void> {
+  private async beforeStart(ctx: ActionContext, step: PlanStep): Promise<undefined> {
     const scene = await sceneOf(ctx, this.plan);
     const { sources, nodes } = scene;
     const started = nodesThat(step, 'starts');
@@ -253,7 +273,7 @@ export const nextStartRule: SafetyRule = {
         scene,
         affectedNodesOf([...scene.nodes, ...scene.sources.joining], plan, pending),
       )),
-      ...(await peerDataFindings(scene, ahead, true)),
+      ...(await peerDataFindings(scene, ahead, true, ctx.context)),
       ...(await goneSinceStart(
         scene.sources,
         scene.nodes.filter((node) => holdsData(node) && started.includes(node.alias)),

@@ -1,3 +1,4 @@
+import type { Text } from '@/lib/core/text';
 import 'server-only';
 import { takeBackupType } from '@/lib/cluster/backup-files/args';
 import { baselineName } from '@/lib/cluster/backup-files/data-state';
@@ -8,7 +9,7 @@ import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { db } from '@/lib/platform/db/client';
 import type { ActionContext } from '@/lib/runs/action';
 import { stepsOf } from '@/lib/runs/find-steps';
-import type { HookContext, RunHooks, RunHooksFactory } from '@/lib/runs/hooks';
+import type { Check, HookContext, RunHooks, RunHooksFactory } from '@/lib/runs/hooks';
 import { observation, saveObservation } from '@/lib/runs/observations';
 import type { PlanStage } from '@/lib/runs/plan';
 import type { Snapshot } from './compare';
@@ -40,20 +41,15 @@ export async function baselineOf(clusterId: string, backupId: string): Promise<S
 /** Returns hooks that run `check` once before each of these stages. */
 export function beforeStages(
   stages: PlanStage[],
-  check: (ctx: HookContext, stage: PlanStage) => Promise<void>,
+  title: Text,
+  check: (ctx: HookContext, stage: PlanStage) => Promise<undefined>,
 ): RunHooks {
-  const begun = new Map<PlanStage, Promise<void>>();
-  return {
-    before({ key }) {
-      const stage = stages.find(({ steps }) => steps.some((step) => step.key === key));
-      if (!stage) return undefined;
-      return async (ctx) => {
-        if (!begun.has(stage)) begun.set(stage, check(ctx, stage));
-        await begun.get(stage);
-        return undefined;
-      };
-    },
-  };
+  const checks = new Map<string, Check>();
+  for (const stage of stages) {
+    const shared: Check = { title, run: (ctx) => check(ctx, stage) };
+    for (const { key } of stage.steps) checks.set(key, shared);
+  }
+  return { before: ({ key }) => [checks.get(key) ?? []].flat() };
 }
 
 /** Records the cluster just before a run backs it up. A record from after the copy would hide writes. */
@@ -72,7 +68,8 @@ export const baselineHooks: RunHooksFactory = (plan, hasBegun, wasDone) => {
     return (await Promise.all(found)).includes(true);
   };
   const late = afterDataStops(window).slice(0, 1);
-  return beforeStages([...window.stages.slice(0, 1), ...late], async (ctx, stage) => {
+  const title = { en: 'Deck records what the backup will hold.', zh: 'Deck 记录备份将包含的内容。' };
+  return beforeStages([...window.stages.slice(0, 1), ...late], title, async (ctx, stage) => {
     const earlier = await observation<Snapshot>(ctx.runId, name);
     const isRetaken = earlier && first.args.consistency === 'stopped';
     if (!isRetaken && (await mayBeCopied(ctx))) return;

@@ -1,10 +1,10 @@
 import 'server-only';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { refusalOf, toAppError } from '@/lib/core/errors';
-import { type Finding, forbids } from '@/lib/core/finding';
+import { type Finding, forbids, isQuestion } from '@/lib/core/finding';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import { db } from '@/lib/platform/db/client';
-import { combineHooks, type RunHooksFactory } from '@/lib/runs/hooks';
+import { checksBefore, type RunHooksFactory } from '@/lib/runs/hooks';
 import { errorLine } from '@/lib/runs/log-words';
 import { observation, saveObservation } from '@/lib/runs/observations';
 import type { PlanStage, PlanStep } from '@/lib/runs/plan';
@@ -48,7 +48,9 @@ async function askedAgain(
   const run = await db().run.findFirst({ where, select: { attempt: true } });
   if (!run) return findings;
   return findings.map((each) =>
-    each.accept === 'word' ? { ...each, covers: [...(each.covers ?? []), `attempt ${run.attempt}`] } : each,
+    isQuestion(each) && each.accept === 'word'
+      ? { ...each, covers: [...(each.covers ?? []), `attempt ${run.attempt}`] }
+      : each,
   );
 }
 
@@ -97,7 +99,11 @@ const compareHooks: RunHooksFactory = (plan, hasBegun, wasDone) => {
   /** The nodes to start again if the run halts before the cluster is at rest. */
   let serving: NodeArgs[] = [];
 
-  return beforeStages(checked, async (ctx, stage) => {
+  const title = {
+    en: 'Going back undoes no more than you accepted.',
+    zh: '回退所撤销的内容未超出已确认的范围。',
+  };
+  return beforeStages(checked, title, async (ctx, stage) => {
     target ??= await rewindPointOf(ctx, plan, window);
     const ahead = stages.filter((each) => plan.stages.indexOf(each) >= plan.stages.indexOf(stage));
     const present = await comparePresent(ctx, target, stepsIn(ahead).filter(isOpen), reading);
@@ -123,6 +129,8 @@ const compareHooks: RunHooksFactory = (plan, hasBegun, wasDone) => {
 export const rewindRule: SafetyRule = {
   name: 'rewind',
   review,
-  hooks: (...attempt) =>
-    combineHooks([compareHooks, baselineHooks].flatMap((hooks) => hooks(...attempt) ?? [])),
+  hooks(...attempt) {
+    const both = [compareHooks, baselineHooks].flatMap((hooks) => hooks(...attempt) ?? []);
+    return { before: (step) => checksBefore(both, step) };
+  },
 };

@@ -38,20 +38,22 @@ function leftOf(note: SkippedNote, plan: Plan, present: string[], licenceId: str
 export const skippedWorkRule: SafetyRule = {
   name: 'skipped-work',
   hooks: (plan) => ({
-    before: () => undefined,
-    async after({ clusterId }) {
-      if ((await skippedWorkOf(clusterId)).size === 0) return undefined;
-      const nodes = (await resolveCluster(clusterId)).installations.flatMap(nodesIn);
-      const { licenceId } = await db().cluster.findUniqueOrThrow({
-        where: { id: clusterId },
-        select: { licenceId: true },
-      });
-      const aliasesOn = (id: string): string[] =>
-        nodes.flatMap(({ hostId, alias }) => (hostId === id ? alias : []));
-      await updateSkippedWork(clusterId, (notes) =>
-        notes.flatMap((note) => leftOf(note, plan, aliasesOn(note.hostId), licenceId)),
-      );
-      return undefined;
+    after: {
+      title: null,
+      async run({ clusterId }) {
+        if ((await skippedWorkOf(clusterId)).size === 0) return undefined;
+        const nodes = (await resolveCluster(clusterId)).installations.flatMap(nodesIn);
+        const { licenceId } = await db().cluster.findUniqueOrThrow({
+          where: { id: clusterId },
+          select: { licenceId: true },
+        });
+        const aliasesOn = (id: string): string[] =>
+          nodes.flatMap(({ hostId, alias }) => (hostId === id ? alias : []));
+        await updateSkippedWork(clusterId, (notes) =>
+          notes.flatMap((note) => leftOf(note, plan, aliasesOn(note.hostId), licenceId)),
+        );
+        return undefined;
+      },
     },
   }),
 };

@@ -2,13 +2,13 @@ import 'server-only';
 import { restoreBackupType } from '@/lib/cluster/backup-files/args';
 import { metadataKinds } from '@/lib/cluster/backup-files/kinds';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
+import { isCannotTell } from '@/lib/core/cannot-tell';
 import type { Finding } from '@/lib/core/finding';
-import { isUndetermined } from '@/lib/core/undetermined';
 import { db } from '@/lib/platform/db/client';
 import type { CatalogSchema } from '@/lib/protocols/dolphindb/accounts';
 import type { ActionContext } from '@/lib/runs/action';
 import { stepsOf } from '@/lib/runs/find-steps';
-import type { RunHooksFactory } from '@/lib/runs/hooks';
+import type { Check, RunHooksFactory } from '@/lib/runs/hooks';
 import { observation, saveObservation } from '@/lib/runs/observations';
 import type { Plan, PlanStep } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
@@ -63,6 +63,15 @@ async function examine(
   return { findings: (await Promise.all(checks.map((check) => check(intent, usage)))).flat(), usage };
 }
 
+const catalogsKept: Check = {
+  title: { en: 'No catalog is missing.', zh: 'catalog 均未丢失。' },
+  async run(ctx) {
+    const before = (await observation<Checked>(ctx.runId, CHECKED))?.catalogs ?? [];
+    if (before.length === 0) return undefined;
+    return catalogsLost(before, await usageOf(ctx, await resolveCluster(ctx.clusterId)).catalogs());
+  },
+};
+
 /** Tokens and catalogs can appear while a run waits, so it looks again before its first stop. */
 const hooks: RunHooksFactory = (plan, hasBegun) => {
   const family = familyOf(plan);
@@ -71,19 +80,19 @@ const hooks: RunHooksFactory = (plan, hasBegun) => {
   const change = nodeChangeOf(plan);
   const staysOnNew = change?.wish.ha === true && !change.rehearsal && change.undoes === undefined;
   const isAhead = !first.steps.some(({ key }) => hasBegun(key));
+  const title = {
+    en: 'The tokens, catalogs and other features in use allow the change.',
+    zh: '正在使用的令牌、catalog 等功能不妨碍此次变更。',
+  };
   return {
-    ...beforeStages(isAhead ? [first] : [], async (ctx) => {
+    ...beforeStages(isAhead ? [first] : [], title, async (ctx) => {
       const { findings, usage } = await examine(ctx, plan, planSteps(plan));
       await requireAccepted(ctx.runId, findings);
       const catalogs = staysOnNew && usage ? await usage.catalogs() : [];
-      const checked: Checked = { catalogs: isUndetermined(catalogs) ? [] : catalogs };
+      const checked: Checked = { catalogs: isCannotTell(catalogs) ? [] : catalogs };
       await saveObservation(ctx.runId, CHECKED, checked);
     }),
-    async after(ctx) {
-      const before = (await observation<Checked>(ctx.runId, CHECKED))?.catalogs ?? [];
-      if (before.length === 0) return undefined;
-      return catalogsLost(before, await usageOf(ctx, await resolveCluster(ctx.clusterId)).catalogs());
-    },
+    after: staysOnNew ? catalogsKept : undefined,
   };
 };
 

@@ -1,4 +1,5 @@
 // @needs hosts=0
+
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
@@ -12,6 +13,7 @@ import { fromServerText } from '@/lib/protocols/dolphindb/errors';
 import { type DdbArg, type DdbSession, openSession } from '@/lib/protocols/dolphindb/session';
 import { dictionary } from '@/lib/protocols/dolphindb/values';
 import type { OlderAccounts } from '@/lib/runs/action';
+import { combineHooks } from '@/lib/runs/hooks';
 import { registerAction } from '@/lib/runs/registry';
 import { outcome } from '@/lib/testing/outcome';
 import { freshDatabase, newCluster } from '@/lib/testing/runs/database';
@@ -77,7 +79,7 @@ async function restored(source: OlderAccounts, origin = clusterId) {
     () => true,
     () => true,
   );
-  return hooks?.after?.({ clusterId, runId: '', log: () => {} } as never);
+  return hooks?.after?.run({ clusterId, runId: '', log: () => {} } as never);
 }
 
 const sandbox = new Sandbox('3.00.6.3');
@@ -236,7 +238,7 @@ test.each([
         data: { clusterId, kind: 'restore', status: 'cancelled', plan, requestedBy: 'anna' },
       });
       const ctx = { clusterId, runId: id, log: () => {} };
-      return { ctx, hooks: rule.hooks(plan, () => false) };
+      return { ctx, hooks: combineHooks([rule.hooks(plan, () => false)]) };
     };
     const step = { key: 'one', action: 'older', args: { source: { from: 'metadata', id: 'b1' } } };
     const restore = await run(step);

@@ -6,7 +6,7 @@ import { db } from '@/lib/platform/db/client';
 import { type AccessEntry, accessEntries } from '@/lib/protocols/dolphindb/access-entries';
 import { userList } from '@/lib/protocols/dolphindb/new-controllers';
 import type { ActionContext } from '@/lib/runs/action';
-import type { RunHooks } from '@/lib/runs/hooks';
+import type { Hook, RunHooks } from '@/lib/runs/hooks';
 import { observation, saveObservation } from '@/lib/runs/observations';
 import type { Plan } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
@@ -70,7 +70,7 @@ function hooksOf(
   const steps = planSteps(plan).filter((step) => restoresAccounts(step) || hasSource(step, 'export'));
   if (steps.length === 0)
     return planSteps(plan).some(starts)
-      ? { after: async (ctx) => warningOf(await settleEarlier(ctx)) }
+      ? { after: { title: null, run: async (ctx) => warningOf(await settleEarlier(ctx)) } }
       : undefined;
   const keys = steps.map(({ key }) => key);
   const rewinding = steps.filter(rewinds).map(({ key }) => key);
@@ -86,8 +86,8 @@ function hooksOf(
   return {
     before(step) {
       const isRestoring = keys.includes(step.key);
-      if (!isRestoring && !(addsUsers && step.key === first?.key)) return undefined;
-      return async (ctx) => {
+      if (!isRestoring && !(addsUsers && step.key === first?.key)) return [];
+      const run: Hook = async (ctx) => {
         const isDue = addsUsers && !hasBegun(step.key) && (await hasHistory());
         // A recovery begins without a leader.
         if (isDue && (isRestoring ? hasSource(step, 'point') : await hasLeader(ctx.clusterId)))
@@ -97,8 +97,12 @@ function hooksOf(
         await noteOwed(ctx, returning, rewinding);
         return undefined;
       };
+      return [{ title: null, run }];
     },
-    after: settleAll,
+    after: {
+      title: { en: 'Access that was withdrawn stays withdrawn.', zh: '已收回的访问权限不会恢复。' },
+      run: settleAll,
+    },
     // Nobody may resume the run, and its older accounts can be in force already.
     async afterFailure(ctx) {
       const isInForce = (await inForceSince(ctx.runId, keys)) && (await maySignIn(plan));

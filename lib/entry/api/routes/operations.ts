@@ -2,11 +2,12 @@ import 'server-only';
 import { z } from 'zod';
 import { Basis, Consent, StartOptions } from '@/lib/change-control/schemas';
 import { type ControlledReview, reviewOperation, startOperation } from '@/lib/change-control/start';
-import { forbids, withKeys } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/finding';
 import type { SetupInput } from '@/lib/operations/nodes/schemas';
 import { dryRun, type Operation } from '@/lib/operations/operation';
 import { requireReach } from '@/lib/operations/review/reach';
 import { type Kind, operations } from '@/lib/registry/kinds';
+import { withKeys } from '../finding-keys';
 import { jsonSchema } from '../json-schema';
 import { completedSetup, openUpgradeId, resolvedInput } from '../names/operation-input';
 import { Paging, pageList, pageOf } from '../paging';
@@ -40,7 +41,13 @@ export const Review = named(
         flag: z
           .string()
           .optional()
-          .describe('The value for `--accept`. `consent.accepted` also takes one that has a fingerprint.'),
+          .describe('The value for `--accept`: the `key`, or the code alone if nothing depends on the data.'),
+        fingerprint: z
+          .string()
+          .optional()
+          .describe(
+            'If data is deleted: the digest in the `key`. Send that key even if the result is routine.',
+          ),
       }),
     ),
     word: z
@@ -88,6 +95,11 @@ export const DryRun = named(
         host: z.string().optional(),
         state: z.enum(['done', 'needed', 'refused', 'unknown']),
         why: Problem.optional(),
+        checks: z
+          .array(Text)
+          .describe(
+            'The safety checks before this step. One that recurs in a stage is listed only for its first step.',
+          ),
         commands: z.array(z.string()),
         files: z.array(
           z.object({
@@ -98,6 +110,7 @@ export const DryRun = named(
         ),
       }),
     ),
+    finalChecks: z.array(Text).describe('The safety checks after the last step.'),
   }),
 );
 export type DryRun = z.infer<typeof DryRun>;
@@ -167,7 +180,7 @@ function routesOf(kind: Kind): ApiRoute[] {
       path: `/clusters/{clusterId}/operations/${kind as 'NAME'}/dry-run`,
       summary: `${summaryOf(kind)}: dry run`,
       description: described(
-        'Returns the commands and file changes of each step. This call changes nothing.',
+        'Returns the safety checks, commands and file changes of each step. This call changes nothing.',
       ),
       body: Asked,
       response: DryRun,

@@ -4,18 +4,18 @@ import type { HostReview } from '@/lib/entry/api/routes/host-maintenance';
 import type { Direction } from '@/lib/operations/maintenance/scope';
 import { UsageError } from '../usage-error';
 import { obtainConsent, refusal } from './ask';
-import { asFlagsConfirm, missingFlags } from './consent';
+import { missingFlags } from './consent';
 import type { ClientCommand, Context } from './context';
 import { EXIT, Failure } from './failure';
 import { followStart, type Outcome } from './follow';
 import { postStart } from './interrupt';
-import { basisOf, endsWithReview, printReview, startOptions } from './start';
+import { basisOf, endsWithReview, previewSteps, printReview, startOptions } from './start';
 
 /** Blockers that pass by themselves, such as a backup that waited for the previous host. */
 const PASSING = ['RUN-ACTIVE', 'MAINTENANCE-HOST-DOWN'];
 const PATIENCE_S = 1800;
 
-async function pathOf(host: string, { api }: Context): Promise<string> {
+async function idOf(host: string, { api }: Context): Promise<string> {
   const all = await api.list<{ id: string; name: string; address: string; nodeAddress?: string | null }>(
     '/hosts',
   );
@@ -27,7 +27,7 @@ async function pathOf(host: string, { api }: Context): Promise<string> {
       en: `give the name of one host: ${all.map(({ name }) => name).join(', ')}`,
       zh: `请指定一台主机的名称：${all.map(({ name }) => name).join('、')}`,
     });
-  return `/hosts/${found.id}/maintenance`;
+  return found.id;
 }
 
 async function reviewed(path: string, request: object, { api, out, flags }: Context): Promise<HostReview> {
@@ -44,33 +44,52 @@ async function reviewed(path: string, request: object, { api, out, flags }: Cont
   }
 }
 
+interface Request {
+  direction: Direction;
+  reason: string | undefined;
+  hours: number | undefined;
+}
+
+/** Prints the steps of each cluster's run. */
+async function previewAll(
+  host: string,
+  { direction, ...terms }: Request,
+  { clusters }: HostReview,
+  context: Context,
+): Promise<Outcome[]> {
+  const outcomes: Outcome[] = [];
+  for (const { clusterId, name, review } of clusters) {
+    if (clusters.length > 1) context.out.line(name);
+    const path = `/clusters/${clusterId}/operations/maintenance-${direction}`;
+    outcomes.push(await previewSteps(path, { host, ...terms }, review, context));
+  }
+  return outcomes;
+}
+
 async function change(
-  path: string,
-  request: object,
+  host: string,
+  request: Request,
   context: Context,
   earlier: Outcome[] = [],
 ): Promise<number> {
   const { api, out, flags } = context;
+  const path = `/hosts/${host}/maintenance`;
   const review = await reviewed(path, request, context);
   for (const { clusterId } of review.clusters) api.touched.add(clusterId);
-  const printStages = (): void => {
-    for (const { name, review: own } of review.clusters)
-      for (const { title } of own.stages) out.line(`${name}: ${out.t(title)}`);
-  };
-  if (endsWithReview(context)) printStages();
+  const early = endsWithReview(context) ? await previewAll(host, request, review, context) : undefined;
   for (const each of review.clusters) {
     out.subject.cluster = each.name;
     printReview(each.review, context);
   }
   if (review.clusters.length > 1) out.subject.cluster = undefined;
   const findings = review.clusters.flatMap((each) => each.review.findings);
-  const asked = asFlagsConfirm({ word: review.word, findings }, flags);
+  const asked = { word: review.word, findings };
   const missing = review.blocked ? undefined : missingFlags(asked, flags);
   if (flags['dry-run']) {
-    if (!endsWithReview(context)) printStages();
+    const shown = early ?? (await previewAll(host, request, review, context));
     if (missing) out.progress(missing);
-    out.result({ review });
-    return review.blocked ? EXIT.rejected : EXIT.ok;
+    out.result({ review, dryRuns: shown.map(({ dryRun }) => dryRun ?? null) });
+    return shown.find(({ exitCode }) => exitCode !== EXIT.ok)?.exitCode ?? EXIT.ok;
   }
   const body = {
     ...request,
@@ -84,13 +103,13 @@ async function change(
     if (error.problem.code === 'RUN-ACTIVE' && flags.wait && !review.blocked) return undefined;
     throw missing && !flags.interactive ? refusal(error, asked, flags) : error;
   });
-  if (!posted) return change(path, request, context, earlier);
+  if (!posted) return change(host, request, context, earlier);
   const outcomes = [...earlier];
   for (const { clusterId, started } of posted.clusters)
     if (started) outcomes.push(await followStart(started, clusterId, context));
   const exitCode = outcomes.find((each) => each.exitCode !== EXIT.ok)?.exitCode ?? EXIT.ok;
   const held = posted.clusters.flatMap(({ name, started }) => (started ? [] : name)).join(', ');
-  if (held && exitCode === EXIT.ok) return change(path, request, context, outcomes);
+  if (held && exitCode === EXIT.ok) return change(host, request, context, outcomes);
   if (held)
     out.line({
       en: `Still running on the host: ${held}. Repeat this command after the approval.`,
@@ -111,5 +130,9 @@ export const maintenance =
         en: '--hours must be a number above 0 and at most 720',
         zh: '--hours 须大于 0 且不超过 720',
       });
-    return change(await pathOf(host, context), { direction, reason, hours: hours && Number(hours) }, context);
+    return change(
+      await idOf(host, context),
+      { direction, reason, hours: hours ? Number(hours) : undefined },
+      context,
+    );
   };

@@ -2,12 +2,13 @@ import { randomUUID } from 'node:crypto';
 import type { Started, StartOptions } from '@/lib/change-control/schemas';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { forbids } from '@/lib/core/finding';
+import { joinTexts, type Text } from '@/lib/core/text';
 import type { DryRun, Review } from '@/lib/entry/api/routes/operations';
 import { givesUpLines, waiveLine } from '../advice/waiver';
 import { severityWords } from '../report';
 import type { Flags } from '../usage';
 import { askToContinue, obtainConsent, refusal } from './ask';
-import { asFlagsConfirm, missingFlags, printSections } from './consent';
+import { missingFlags, printSections } from './consent';
 import type { Context } from './context';
 import { diffText } from './diff-text';
 import { EXIT, Failure } from './failure';
@@ -58,26 +59,34 @@ export function printReview(review: Review, context: Context): void {
 export const endsWithReview = ({ flags, out }: Context): boolean =>
   Boolean(flags['dry-run'] && process.stdout.isTTY && !out.json);
 
-/** Prints what each step would do. */
+/** Prints what each step would do, and the safety checks between the steps. */
 export async function previewSteps(
   path: string,
   input: object,
   review: Review,
-  context: Context,
+  { api, out, flags }: Context,
 ): Promise<Outcome> {
-  const { api, out, flags } = context;
   if (review.blocked) return { review, exitCode: EXIT.rejected };
   const dryRun = await api.post<DryRun>(`${path}/dry-run`, { input });
-  const isBrief = endsWithReview(context) && !flags.verbose;
-  for (const { state, title, host, commands, files, why } of dryRun.steps) {
+  const printChecks = (checks: Text[]): void => {
+    if (checks.length > 0) out.line(`[check] ${out.t(checks.reduce(joinTexts))}`);
+  };
+  for (const { state, title, host, checks, commands, files, why } of dryRun.steps) {
+    printChecks(checks);
     out.line(`[${state}] ${out.step(title, host)}${why ? `: ${out.t(why.text)}` : ''}`);
-    if (!isBrief) for (const command of commands) out.line(command.replace(/^/gm, '    '));
-    for (const file of files) out.line(`${file.path}\n${diffText(file.lines)}`.replace(/^/gm, '    '));
+    const details = flags.verbose ? [...commands] : [];
+    for (const file of files) {
+      details.push(file.path);
+      // A new file is all difference, and may be a whole script.
+      if (flags.verbose || file.state === 'changed') details.push(diffText(file.lines));
+    }
+    for (const detail of details) out.line(detail.replace(/^/gm, '    '));
   }
-  if (isBrief && dryRun.steps.some(({ commands }) => commands.length > 0))
+  printChecks(dryRun.finalChecks);
+  if (!flags.verbose && dryRun.steps.some(({ commands, files }) => commands.length + files.length > 0))
     out.line({
-      en: 'To see the shell commands, add --verbose.',
-      zh: '如需查看 shell 命令，请添加 --verbose。',
+      en: 'To see the shell commands and the contents of new files, add --verbose.',
+      zh: '如需查看 shell 命令和新文件的内容，请添加 --verbose。',
     });
   const refused = dryRun.steps.some(({ state }) => state === 'refused');
   return { review, dryRun, exitCode: refused ? EXIT.rejected : EXIT.ok };
@@ -114,8 +123,7 @@ export async function requestReview(
     if (process.stderr.isTTY && !out.json) out.progress({ en: 'Checking the hosts…', zh: '正在检查主机…' });
   }, SLOW_REVIEW_MS);
   try {
-    const review = await api.post<Review>(`${path}/review`, { ...request, startAt: flags['start-at'] });
-    return asFlagsConfirm(review, flags);
+    return await api.post<Review>(`${path}/review`, { ...request, startAt: flags['start-at'] });
   } finally {
     clearTimeout(timer);
   }
@@ -139,9 +147,10 @@ export async function startOperation(
 export async function resumeRun(id: string, context: Context): Promise<Started> {
   const { flags } = context;
   const path = `/runs/${encodeURIComponent(id)}/resume`;
-  // An older Deck has no such review, and neither has a run that this key has already resumed.
+  // A run that this key has already resumed has no review, and Deck replays that resume.
   const review = await requestReview(path, {}, context).catch((error: unknown) => {
-    if (error instanceof Failure && error.exitCode !== EXIT.noAccess) return undefined;
+    if (flags['idempotency-key'] && error instanceof Failure && error.exitCode === EXIT.rejected)
+      return undefined;
     throw error;
   });
   if (review) printReview(review, context);

@@ -30,9 +30,6 @@ const DIR: Positional = {
   completes: 'file',
 };
 
-/** Its dry run lists stages, and no shell commands. */
-const maintenanceFlags = severalRunsFlags.filter((flag) => flag !== 'verbose');
-
 export const operationCommands: Command[] = [
   {
     name: 'run',
@@ -62,7 +59,7 @@ export const operationCommands: Command[] = [
     kind: 'client',
     summary: { en: 'Stop a host’s nodes and keep them down', zh: '停止主机上的节点并保持停止' },
     positionals: [HOST],
-    flags: ['hours', 'reason', ...maintenanceFlags],
+    flags: ['hours', 'reason', ...severalRunsFlags],
     examples: [
       [
         'deck maintenance enter P2 --hours 2 --yes --wait',
@@ -76,7 +73,7 @@ export const operationCommands: Command[] = [
     kind: 'client',
     summary: { en: 'Start a host’s nodes again', zh: '重新启动主机上的节点' },
     positionals: [HOST],
-    flags: maintenanceFlags,
+    flags: severalRunsFlags,
     examples: [['deck maintenance leave P2 --wait', { en: 'End the maintenance', zh: '结束维护' }]],
     load: async () => (await import('../client/maintenance')).maintenance('leave'),
   },

@@ -97,8 +97,8 @@ export const flagHelp: Record<Flag, Text & { value?: string }> = {
   online: { en: 'Also set what can change in running nodes', zh: '同时在线设置可动态修改的参数' },
   'dry-run': { en: 'Show what would happen, and change nothing', zh: '只预演，不做变更' },
   verbose: {
-    en: 'With --dry-run on a terminal, also print the shell commands',
-    zh: '在终端中使用 --dry-run 时，同时输出 shell 命令',
+    en: 'With --dry-run, also print the shell commands and new files',
+    zh: '使用 --dry-run 时，同时输出 shell 命令和新文件的内容',
   },
   'fail-on-warning': { en: 'Exit with 1 if the run ends with a warning', zh: '任务有警告时退出码为 1' },
   wait: { en: 'Follow the run until it ends', zh: '等待任务结束' },

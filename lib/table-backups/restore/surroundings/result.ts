@@ -67,9 +67,15 @@ export const restoreGapsRule: SafetyRule = {
     const [step] = stepsOf(plan, listGaps);
     return (
       step && {
-        async after(ctx) {
-          const gaps = (await gapsNow(ctx, step.args)).filter(({ severity }) => severity !== 'info');
-          return gaps.length > 0 ? incomplete(gaps) : undefined;
+        after: {
+          title: {
+            en: 'Nothing around the restored tables is missing.',
+            zh: '与所恢复的表相关的内容没有缺失。',
+          },
+          async run(ctx) {
+            const gaps = (await gapsNow(ctx, step.args)).filter(({ severity }) => severity !== 'info');
+            return gaps.length > 0 ? incomplete(gaps) : undefined;
+          },
         },
       }
     );

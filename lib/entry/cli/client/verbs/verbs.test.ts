@@ -164,15 +164,33 @@ test('a refusal names the flags without repeating the hazards, which --json keep
   expect(result.problem.remedy.en).toContain('--accept LOSS  Loses rows.');
 });
 
+const BRIEF =
+  /\[check\] Before\. Too\n\[needed\] Start\n {4}new.sh\n {4}a.cfg\n {4}\+x=1\n\[check\] After\n.*--verbose.*\n/
+    .source;
+const FULL =
+  /\[check\] Before\. Too\n\[needed\] Start\n {4}sh start.sh\n {4}new.sh\n {4}\+x=1\n {4}a.cfg\n {4}\+x=1\n\[check\] After\n/
+    .source;
+
 test.each([
-  [undefined, false, /^Review\n\[needed\] Start\n {4}sh start.sh\n$/],
-  ['', false, /^\[needed\] Start\n.*--verbose.*\n\nReview\n$/],
-  ['', true, /^\[needed\] Start\n {4}sh start.sh\n\nReview\n$/],
-])('only on a terminal does a dry run end with its review (%#)', async (typed, verbose, expected) => {
-  const steps = [{ state: 'needed', title: text('Start'), commands: ['sh start.sh'], files: [] }];
-  const scene = { typed, flags: { 'dry-run': true, verbose }, responses: { 'dry-run': { steps } } };
-  expect((await run(operate('start'), [], scene)).printed).toMatch(expected);
-});
+  [undefined, false, `^Review\n${BRIEF}$`],
+  [undefined, true, `^Review\n${FULL}$`],
+  ['', false, `^${BRIEF}\nReview\n$`],
+  ['', true, `^${FULL}\nReview\n$`],
+])(
+  'a dry run prints commands only on request, and ends with its review on a terminal (%#)',
+  async (typed, verbose, expected) => {
+    const lines = [{ op: 'add', text: 'x=1' }];
+    const files = [
+      { path: 'new.sh', state: 'new', lines },
+      { path: 'a.cfg', state: 'changed', lines },
+    ];
+    const checks = [text('Before'), text('Too')];
+    const steps = [{ state: 'needed', title: text('Start'), checks, commands: ['sh start.sh'], files }];
+    const responses = { 'dry-run': { steps, finalChecks: [text('After')] } };
+    const scene = { typed, flags: { 'dry-run': true, verbose }, responses };
+    expect((await run(operate('start'), [], scene)).printed).toMatch(new RegExp(expected));
+  },
+);
 
 test('a restore point of another cluster leads to the command that restores it', async () => {
   const responses = {
