@@ -18,13 +18,6 @@ const config = {
   outputFileTracingIncludes: { '/manual': ['./docs/**/*.md', './docs/screenshots/*'] },
   // Deck has no images to resize. The optimizer would add a native library and a cache inside the installation.
   images: { unoptimized: true },
-  redirects: async () => [
-    {
-      source: '/clusters/new/:id/plan/:step(download|licence|configuration|start)',
-      destination: '/clusters/new/:id/:step',
-      permanent: true,
-    },
-  ],
   // Types are checked by `npm run verify`; a build on an administrator's machine need not repeat it.
   typescript: { ignoreBuildErrors: true },
   // ssh2 loads native parts by path; the DolphinDB client and ws must stay one copy (its WebSocket class is replaced at run time).

@@ -272,8 +272,7 @@ test('a user with one cluster still sees that cluster everywhere', async () => {
   const person = limited[0] as Person;
   for (const at of ['/clusters', '/hosts', '/runs', '/alerts', '/audit', '/packages'])
     expect.soft((await ask(`page ${at}`, person, permitted)).text, at).toContain(permitted.name);
-  // The old address leads to the page that shows the cluster's paused login.
-  expect((await ask('page /connections', person, permitted)).text).toContain(
+  expect((await ask('GET /api/connections', person, permitted)).text).toContain(
     `/clusters/${permitted.clusterId}/health#`,
   );
   expect((await ask('page /clusters/[clusterId]/health', person, permitted)).text).toContain(permitted.name);

@@ -18,7 +18,6 @@ const benches: Record<string, () => Promise<void>> = {
   explain: async () => (await import('./explain')).benchExplain(),
   spec: async () => (await import('./spec')).benchSpec(),
   workload: async () => (await import('./workload')).benchWorkload(),
-  cli: async () => (await import('./cli')).benchCli(),
   counts: async () => (await import('./counts')).benchCounts(),
   fleet: async () => (await import('./fleet')).benchFleet(),
   history: async () => (await import('./history')).benchHistory(),

@@ -56,7 +56,6 @@ const BENCHES = {
   database: { hosts: 0, env: {}, client: true, debian: [] },
   explain: { hosts: 0, env: {}, debian: [] },
   spec: { hosts: 0, env: { DECK_BENCH: 'spec' }, client: true, debian: [] },
-  cli: { hosts: 0, env: {}, client: true, debian: [], onRequest: true },
   // Starts a sandbox for each checkout itself.
   counts: { hosts: 0, env: { DECK_BENCH: 'counts' }, server: true, debian: [] },
   fleet: { hosts: 0, env: { DECK_BENCH: 'fleet' }, server: true, debian: [] },

@@ -72,7 +72,7 @@ test('guests, cross-origin requests and viewers are restricted, and an ended ses
 
   await test.step('a viewer sees no buttons that make changes', async () => {
     await signInByForm(other, viewer);
-    const settings = ['/settings', '/settings/monitoring', '/settings/general', '/settings/account'];
+    const settings = ['/settings/monitoring', '/settings/general', '/settings/account'];
     const neutral = /^(Copy|Filter|Reveal|Change password)$/;
     for (const address of ['/clusters', '/hosts', '/packages', '/runs', '/alerts', '/audit', ...settings]) {
       await other.goto(address);

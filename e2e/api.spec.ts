@@ -49,7 +49,7 @@ test('a script with a token and the OpenAPI document changes a parameter with a 
   allowConsole,
 }) => {
   await signIn(page);
-  await page.goto('/settings');
+  await page.goto('/hosts');
   await navigate(page, 'Main', 'My account', 'API tokens');
   await page.getByRole('button', { name: 'New token' }).click();
   await page.getByLabel('Name', { exact: true }).fill('pipeline');

@@ -55,11 +55,8 @@ test('a user of one cluster sees no other, and queries it with their own Dolphin
       await expect(limited.getByText('Roles per cluster')).toBeVisible();
       expect(await limited.content(), address).not.toContain('derivatives');
     }
-    await limited.goto('/connections');
-    await expect(limited).toHaveURL('/hosts');
+    await limited.goto('/hosts');
     await expect(limited.getByRole('heading', { name: 'Credentials' })).toHaveCount(0);
-    await limited.goto('/settings');
-    await expect(limited).toHaveURL('/settings/account');
     for (const address of [hidden, '/clusters/missing'])
       expect((await limited.goto(address))?.status()).toBe(404);
   });

@@ -89,9 +89,7 @@ test('a password changed outside Deck causes only one failed login, even across 
   };
   await fix.click();
   await expect(page).toHaveURL(`/clusters/${clusterId}/health#login`);
-  // Earlier notifications link here.
-  await page.goto('/connections');
-  await expect(page).toHaveURL(`/clusters/${clusterId}/health#login`);
+  await page.reload();
   await expect(notices).toHaveCount(1);
   await notices.getByRole('button', { name: 'Try again' }).click();
   await expect(rejected.getByRole('alert').filter({ hasText: 'DDB-AUTH' })).toBeVisible();

@@ -185,7 +185,7 @@ test.describe('with one host and an operator', () => {
     await page.waitForURL('**/sign-in*');
 
     await signIn(page);
-    await page.goto('/settings');
+    await page.goto('/hosts#credentials');
     const credentials = page.getByRole('region', { name: 'Credentials' });
     await credentials.getByRole('button', { name: 'of otto' }).click();
     await expect(credentials.getByRole('row').filter({ hasText: /Entered by\s*otto/ })).toContainText(second);

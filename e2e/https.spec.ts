@@ -39,7 +39,4 @@ test('set-up on a non-loopback address needs the token; HTTPS sets a secure cook
   await expect(page.getByText(`v${version}`, { exact: true })).toBeVisible();
   expect(deck.log()).toContain(`"version":"${version}"`);
   expect(deck.log()).not.toContain('failed to get redirect response');
-
-  const old = await page.request.get(`${url}/clusters/new/x/plan/start`, { maxRedirects: 0 });
-  expect(old.headers().location).toBe('/clusters/new/x/start');
 });

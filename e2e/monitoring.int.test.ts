@@ -147,7 +147,6 @@ test('promtool objects only to older metric names, and each has a successor', ()
     deck_nodejs_active_requests_total: 'deck_nodejs_active_requests',
     deck_nodejs_active_resources_total: 'deck_nodejs_active_resources',
     dolphindb_cluster_licence_days_left: 'dolphindb_cluster_licence_left_seconds',
-    dolphindb_cluster_quorum_total: 'dolphindb_cluster_quorum_members',
   };
   const { stderr } = spawnSync('promtool', ['check', 'metrics'], { input: scraped, encoding: 'utf8' });
   expect([...new Set(stderr.match(/^\S+/gm))].sort()).toEqual(Object.keys(successors));

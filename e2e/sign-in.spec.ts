@@ -57,7 +57,7 @@ test('users sign in through LDAP, OpenID Connect and a second factor, and lose a
   await signIn(page);
 
   await test.step('the LDAP test reports a missing CA, then finds the groups of a directory user, who can sign in', async () => {
-    await page.goto('/settings');
+    await page.goto('/hosts');
     await navigate(page, 'Main', 'Administration', 'Sign-in');
     await page.getByRole('link', { name: 'Set up', exact: true }).first().click();
     await fill(page, {
@@ -129,7 +129,7 @@ test('users sign in through LDAP, OpenID Connect and a second factor, and lose a
       await other.waitForURL('**/sign-in/two-factor*');
       for (const address of ['/api/hosts', '/api/live'])
         expect((await other.request.get(address)).status()).toBe(401);
-      expect(new URL((await other.request.get('/settings')).url()).pathname).toBe('/sign-in');
+      expect(new URL((await other.request.get('/settings/account')).url()).pathname).toBe('/sign-in');
     };
     await firstStep();
     const key = await enrol(other);

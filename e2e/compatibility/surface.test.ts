@@ -1,6 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import path from 'node:path';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { Registry } from 'prom-client';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { z } from 'zod';
@@ -12,13 +11,13 @@ import { ClusterSpec } from '@/lib/core/topology/spec';
 import { apiRoutes } from '@/lib/entry/api/routes';
 import { commands } from '@/lib/entry/cli/commands/table';
 import { FLAGS } from '@/lib/entry/cli/usage';
+import pages from '@/lib/entry/manual/pages.json';
 import { addStateMetrics } from '@/lib/health/state-metrics';
 import { statusHub } from '@/lib/monitoring/status/hub';
 import { metricsText } from '@/lib/monitoring/status/prometheus';
 import { down, healthWith } from '@/lib/testing/alerts/health';
 import { builtCommand } from '@/lib/testing/built-command';
 import { dirForFile } from '@/lib/testing/temp-dir';
-import config from '@/next.config.mjs';
 import manifest from '@/package.json';
 
 // This test has no database, from which the metrics read the nodes' licences.
@@ -27,7 +26,6 @@ vi.mock('@/lib/cluster/records/probe-notes', async (original) => ({
   probeNote: async () => undefined,
 }));
 
-const SNAPSHOT = path.join(import.meta.dirname, 'surface.txt');
 const work = dirForFile('deck-surface-');
 const main = await builtCommand();
 const read = (file: string) => readFileSync(file, 'utf8');
@@ -85,20 +83,20 @@ function commandLine(): string[] {
   ];
 }
 
-async function routes(): Promise<string[]> {
-  const served = filesIn('app').flatMap((file) => {
-    const address =
-      path
-        .dirname(file)
-        .slice(3)
-        .replace(/\/\(\w+\)/g, '')
-        .replace(/\[\w+\]/g, '*') || '/';
-    if (file.endsWith('/page.tsx')) return [`route GET ${address}`];
-    if (!file.endsWith('/route.ts')) return [];
-    const methods = read(file).matchAll(/export (?:async function|const) (GET|POST|PUT|PATCH|DELETE)\b/g);
-    return [...methods].map(([, method]) => `route ${method} ${address}`);
-  });
-  return [...served, ...((await config.redirects?.()) ?? []).map(({ source }) => `redirect ${source}`)];
+/** Returns the names that the manual mentions. Records of design decisions and pages for developers do not count. */
+function documented(names: string[], before = ''): string[] {
+  const manual = pages
+    .filter((page) => !page.endsWith('/codes'))
+    .map((page) => read(`docs/${page}.md`))
+    .join('\n');
+  return names.filter((name) => new RegExp(`${before}${name}(?![\\w:])`).test(manual));
+}
+
+/** The routes outside the console and `/api/v1`, such as `/metrics`. */
+function routes(): string[] {
+  return documented(filesIn('app').flatMap((file) => /^app(\/\w+)\/route\.ts$/.exec(file)?.[1] ?? [])).map(
+    (address) => `route ${address}`,
+  );
 }
 
 /** Variables that code reads, and not those that a message or comment only mentions. */
@@ -108,10 +106,7 @@ function variables(): string[] {
     .filter((file) => /(?<!\.test)\.(ts|mjs)$/.test(file));
   const use = /(?:env(?:\(\))?|given)\.(DECK_\w+|HOST|PORT)\b|\b(DECK_\w+):/g;
   const names = sources.flatMap((file) => [...read(file).matchAll(use)].map(([, a, b]) => a ?? b));
-  // Deck's own scripts set these for each other.
-  return names
-    .filter((name) => !/^DECK_(LAUNCHER|STANDALONE|DEMO|REPORT)$/.test(name ?? ''))
-    .map((name) => `env ${name}`);
+  return documented(names).map((name) => `env ${name}`);
 }
 
 async function metrics(): Promise<string[]> {
@@ -178,20 +173,16 @@ function spec(at: string, { type, items, properties = {}, required = [], ...rest
   ];
 }
 
-test('no published command, route, metric, variable, webhook field or spec field is removed or renamed', async () => {
+test('the documented commands, routes, metrics, variables, webhook fields and spec fields match their snapshot', async () => {
   const present = new Set([
     ...commandLine(),
-    ...(await routes()),
+    ...routes(),
     ...apiRoutes.map(({ method, path, id }) => `api ${method} ${path} ${id}`),
     ...(await metrics()),
     ...variables(),
     ...webhook(),
     ...spec('spec ', z.toJSONSchema(ClusterSpec) as Schema),
-    ...Object.keys(manifest.scripts).map((name) => `npm run ${name}`),
+    ...documented(Object.keys(manifest.scripts), 'npm (run )?(-s )?').map((name) => `npm run ${name}`),
   ]);
-  const recorded = existsSync(SNAPSHOT) ? read(SNAPSHOT).trimEnd().split('\n') : [];
-  if (process.env.UPDATE_SURFACE)
-    writeFileSync(SNAPSHOT, `${[...new Set([...recorded, ...present])].sort().join('\n')}\n`);
-  else expect(recorded.length).toBeGreaterThan(200);
-  expect(recorded.filter((entry) => !present.has(entry))).toEqual([]);
+  await expect(`${[...present].sort().join('\n')}\n`).toMatchFileSnapshot('surface.txt');
 });

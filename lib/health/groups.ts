@@ -14,8 +14,7 @@ export const groupTitles = {
 } satisfies Record<string, Text>;
 type GroupName = keyof typeof groupTitles;
 
-/** An older Deck sends no nature. */
-type Member = Pick<HealthEntry, 'level' | 'accepted'> & Partial<Pick<HealthEntry, 'nature'>>;
+type Member = Pick<HealthEntry, 'level' | 'accepted' | 'nature'>;
 
 interface Group<E> {
   name: GroupName;
@@ -24,7 +23,7 @@ interface Group<E> {
   entries: E[];
 }
 
-export function groupOf({ level, accepted, nature = 'broken' }: Member): GroupName {
+export function groupOf({ level, accepted, nature }: Member): GroupName {
   if (accepted) return 'accepted';
   return level === 'unknown' || (level === 'info' && nature !== 'past') ? level : nature;
 }

@@ -1,6 +1,7 @@
 import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
 import type { ReactNode } from 'react';
+import { getLocale } from '@/lib/core/i18n/locale';
 import { manualPageFor } from '@/lib/entry/manual/page-for';
 import { pageUser } from '@/lib/identity/auth/session';
 import type { SearchProps } from '../page-props';
@@ -11,7 +12,7 @@ export const metadata: Metadata = { title: 'Manual · 手册' };
 /** The table of contents. With `?for=PATH`, redirects to the manual page for that console page. */
 export default async function ManualContents({ searchParams }: SearchProps): Promise<ReactNode> {
   await pageUser('viewer', 'any');
-  const page = manualPageFor(String((await searchParams).for ?? ''));
-  if (page) redirect(`/manual/${page}`);
+  const address = manualPageFor(String((await searchParams).for ?? ''), await getLocale());
+  if (address) redirect(address);
   return <ManualPage />;
 }

@@ -9,6 +9,7 @@ import { toResponse } from '@/lib/core/http/http';
 import { webStream } from '@/lib/core/http/web-stream';
 import { forScripts } from '@/lib/core/remedies/for-scripts';
 import { withRemedies } from '@/lib/core/remedies/remedies';
+import { deckVersion } from '@/lib/core/version';
 import { auditIfDenied } from '@/lib/identity/auth/denials';
 import { requireUnlocked } from '@/lib/identity/auth/exemption';
 import { authorize } from '@/lib/identity/auth/scope';
@@ -18,9 +19,9 @@ import type { NameScope } from './names/catalogs';
 import { catalogOf, withIds } from './names/resolve';
 import { openApiDocument } from './openapi';
 import { parseStrictly } from './parse';
-import { apiProblem } from './problem';
 import type { ApiRoute } from './route';
 import { apiRoutes } from './routes';
+import { otherVersion, VERSION_HEADER } from './version';
 
 const ID = /^[\w.-]{1,100}$/;
 const Nothing = z.object({});
@@ -112,6 +113,8 @@ function checkedResponse({ id, response }: ApiRoute, result: unknown): unknown {
 }
 
 async function dispatch(request: Request, headers: Headers): Promise<Response> {
+  const command = request.headers.get(VERSION_HEADER);
+  if (command && command !== deckVersion) throw otherVersion(command, deckVersion);
   const url = new URL(request.url);
   const path = url.pathname.slice('/api/v1'.length);
   const method = request.method === 'HEAD' ? 'GET' : request.method;
@@ -170,13 +173,13 @@ async function dispatch(request: Request, headers: Headers): Promise<Response> {
 
 async function errorResponse(thrown: unknown): Promise<Response> {
   const response = toResponse(thrown);
-  const error = apiProblem((await response.json()).error);
+  const error = forScripts((await response.json()).error);
   return Response.json({ error }, { status: statuses[error.code] ?? response.status });
 }
 
 /** Handles a request to /api/v1: checks the token and its role, parses the input and converts errors. Never throws. */
 export async function handleApi(request: Request): Promise<Response> {
-  const headers = new Headers({ 'Cache-Control': 'no-store' });
+  const headers = new Headers({ 'Cache-Control': 'no-store', [VERSION_HEADER]: deckVersion });
   const response = await dispatch(request, headers).catch(errorResponse);
   // A proxy that compresses a stream holds its events back.
   if (response.headers.get('Cache-Control')?.includes('no-transform'))

@@ -79,7 +79,9 @@ test('a weakening change becomes a request that only an independent user can app
     keepMonthly: 0,
     includeSettings: false,
   };
-  expect((await post(`${at}/backup-policies`, { ...fields, cron: 'often' })).error.seen).toMatch(/^cron: /);
+  expect((await post(`${at}/backup-policies`, { ...fields, cron: 'often' })).error.fields).toHaveProperty(
+    'cron',
+  );
   const policy = `${at}/backup-policies/${(await post(`${at}/backup-policies`, fields)).id}`;
   expect(await post(`${at}/change-control`, { approval: true })).toMatchObject({
     approval: true,
@@ -115,8 +117,7 @@ test('a locked cluster names the route that unlocks it', async () => {
   onTestFinished(await lockCluster(target));
   const { status, error } = await post(`${cluster}/accounts/trader/delete`);
   expect([status, error.code]).toEqual([409, 'CHANGE-LOCKED']);
-  for (const text of Object.values(error.remedy))
-    expect(text).toContain('POST /clusters/{clusterId}/change-control/unlock');
+  expect(error.remedy.targets).toContain('POST /clusters/{clusterId}/change-control/unlock reason');
 });
 
 test('a channel keeps its secret address through a change, and never returns it', async () => {

@@ -1,52 +1,55 @@
-import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { dirForFile } from '@/lib/testing/temp-dir';
+import { afterEach, expect, test, vi } from 'vitest';
+import { builtCommand } from '@/lib/testing/built-command';
+import { dirForTest } from '@/lib/testing/temp-dir';
+import { dataDirectory } from './data-directory';
 
 vi.mock('./installation', () => ({ isBuilt: true, installDir: '/opt/deck' }));
 
-const scratch = dirForFile('deck-data-');
-let cwd: string;
-let said: string[];
+const main = await builtCommand();
+afterEach(() => void vi.unstubAllEnvs());
 
-beforeEach(() => {
-  cwd = mkdtempSync(`${scratch}/`);
-  said = [];
-  vi.resetModules();
-  vi.stubEnv('DECK_DATA', '');
-  vi.spyOn(process, 'cwd').mockReturnValue(cwd);
-  vi.spyOn(process.stderr, 'write').mockImplementation((text) => said.push(String(text)) > 0);
-});
-afterEach(() => {
-  vi.unstubAllEnvs();
-  vi.restoreAllMocks();
-});
-
-async function directoryWith(base: string, data?: string): Promise<string> {
+test.each([
+  ['/srv/xdg', '', undefined, '/srv/xdg/dolphindb-deck'],
+  ['', '', undefined, `${homedir()}/.local/share/dolphindb-deck`],
+  ['share', '/srv/deck', undefined, '/srv/deck'],
+  ['share', '', '/srv/deck', '/srv/deck'],
+])('XDG_DATA_HOME=%s, DECK_DATA=%s and --data %s mean %s', (base, variable, data, expected) => {
   vi.stubEnv('XDG_DATA_HOME', base);
-  return (await import('./data-directory')).dataDirectory({ data });
-}
-
-test('an absolute XDG_DATA_HOME and --data are used without a warning', async () => {
-  expect(await directoryWith('/srv/xdg')).toBe('/srv/xdg/dolphindb-deck');
-  expect(await directoryWith('share', '/srv/deck')).toBe('/srv/deck');
-  expect(said).toEqual([]);
+  vi.stubEnv('DECK_DATA', variable);
+  expect(dataDirectory({ data })).toBe(expected);
 });
 
-test('a relative XDG_DATA_HOME is ignored, and Deck says so once', async () => {
-  mkdirSync(`${cwd}/share/dolphindb-deck`, { recursive: true });
-  await directoryWith('share');
-  expect(await directoryWith('share')).toBe(`${homedir()}/.local/share/dolphindb-deck`);
-  expect(said).toEqual([expect.stringContaining('ignores XDG_DATA_HOME')]);
+test.each([
+  'serve',
+  'create-admin alice',
+  'reset-password alice',
+  'reset-two-factor alice',
+  'approval-off prod --reason test',
+  'backup',
+  'restore deck.zip',
+  'confirm-key',
+  'rotate-key',
+  'copy-database',
+])('deck %s refuses a relative XDG_DATA_HOME, and creates nothing', (line) => {
+  const cwd = dirForTest('deck-data-');
+  mkdirSync(`${cwd}/share`);
+  writeFileSync(`${cwd}/deck.zip`, '');
+  const { status, stderr } = spawnSync(process.execPath, [main, ...line.split(' ')], {
+    cwd,
+    env: {
+      NODE_ENV: 'production',
+      HOME: cwd,
+      XDG_DATA_HOME: 'share',
+      ...(line === 'copy-database' && { DECK_DATABASE_URL: 'postgresql://127.0.0.1:1/deck' }),
+    },
+    input: 'correct-horse-9\n',
+    encoding: 'utf8',
+  });
+  expect(stderr).toMatch(/XDG_DATA_HOME is a relative path.*Set DECK_DATA/);
+  expect(stderr).toContain(`${cwd}/share/dolphindb-deck`);
+  expect(status).toBe(2);
+  expect(readdirSync(cwd, { recursive: true }).sort()).toEqual(['deck.zip', 'share']);
 });
-
-test.each(['deck.db', 'key'])(
-  'an installation with %s below a relative XDG_DATA_HOME keeps its data',
-  async (file) => {
-    const former = `${cwd}/share/dolphindb-deck`;
-    mkdirSync(former, { recursive: true });
-    writeFileSync(`${former}/${file}`, '');
-    expect(await directoryWith('share')).toBe(former);
-    expect(said).toEqual([expect.stringContaining(`DECK_DATA=${former}`)]);
-  },
-);

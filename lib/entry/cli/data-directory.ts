@@ -1,7 +1,6 @@
 import { existsSync, lchownSync, lstatSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import path from 'node:path';
-import { quote } from '@/lib/core/commands/quote';
 import { show, visible } from '@/lib/core/show';
 import { installDir, isBuilt } from './installation';
 import type { Flags } from './usage';
@@ -14,29 +13,21 @@ export const SERVICE_DATA = '/var/lib/deck';
 const real = (file: string): string =>
   existsSync(file) ? realpathSync(file) : path.join(real(path.dirname(file)), path.basename(file));
 
-let hasWarned = false;
-
-/** The XDG specification says to ignore a relative path. Earlier versions followed it, so data that is there stays in use. */
-function despiteRelative(base: string, standard: string): string {
-  const former = path.resolve(base, 'dolphindb-deck');
-  const isUsed = existsSync(former) && readdirSync(former).length > 0;
-  const warning = isUsed
-    ? `XDG_DATA_HOME is a relative path, so Deck finds its data only from this working directory. Set DECK_DATA=${quote(former)}`
-    : `Deck ignores XDG_DATA_HOME, because it is a relative path, and uses ${standard}. If your data is elsewhere, name that directory with --data or DECK_DATA.`;
-  if (!hasWarned) process.stderr.write(`deck: ${visible(warning)}\n`);
-  hasWarned = true;
-  return isUsed ? former : standard;
-}
-
 function defaultDirectory(): string {
   if (!isBuilt) return path.join(installDir, 'data');
   const base = process.env.XDG_DATA_HOME;
-  if (base && path.isAbsolute(base)) return path.join(base, 'dolphindb-deck');
   const standard = path.join(homedir(), '.local/share/dolphindb-deck');
-  return base ? despiteRelative(base, standard) : standard;
+  if (!base) return standard;
+  const directory = path.resolve(base, 'dolphindb-deck');
+  if (path.isAbsolute(base)) return directory;
+  // The data may be in either directory, and the wrong one would open an empty Deck.
+  throw new UsageError({
+    en: `XDG_DATA_HOME is a relative path, so Deck cannot tell where its data is. Set DECK_DATA to the absolute path of the data directory. If you have used Deck before, look in ${visible(directory)} and ${visible(standard)}.`,
+    zh: `XDG_DATA_HOME 是相对路径，Deck 无法确定数据的位置。请将 DECK_DATA 设为数据目录的绝对路径。如果此前用过 Deck，请查看 ${visible(directory)} 和 ${visible(standard)}。`,
+  });
 }
 
-/** Returns the absolute data directory: `--data`, DECK_DATA or the default. Throws when an upgrade would delete it. */
+/** Returns the absolute data directory: `--data`, DECK_DATA or the default. Throws if it is ambiguous, or an upgrade would delete it. */
 export function dataDirectory({ data }: Flags): string {
   const directory = path.resolve(data || process.env.DECK_DATA || defaultDirectory());
   if (isBuilt && `${real(directory)}/`.startsWith(`${real(installDir)}/`))

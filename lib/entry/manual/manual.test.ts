@@ -1,7 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { movedTo } from './moved-pages';
 import { fileOf } from './page-files';
 import { manualPageFor } from './page-for';
 import listed from './pages.json';
@@ -10,39 +9,31 @@ import { renderManual } from './render';
 
 const pages = listed.map((page) => page.split('/')[1]);
 const render = (markdown: string) => renderManual({ file: 'zh/start/hosts.md', markdown });
-const RELEASED =
-  `audit-forwarding install getting-started sizing concepts console hosts take-over standalone on-call
-  health inspection health-reports monitoring streams logs alerts start-stop data-safety disks waits
-  restarts launchers configuration change-control query-and-accounts api cluster-file
-  host-maintenance scaling lost-hosts destroy move-to-cluster backups table-backups table-restore
-  replicas metadata-backups offsite-backups plugins licence upgrade containers compatibility
-  real-server hardened-clusters running-deck deck-backups standby security access sign-in
-  troubleshooting support codes checks alert-reference config-reference backup-reference
-  maintenance-reference reference cluster-spec performance`.split(/\s+/);
-
-test('every console page has a page in the manual', () => {
-  const paths = readdirSync('app/(console)', { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('/page.tsx') && !file.startsWith('manual/'))
-    .map((file) => `/${file.replace('/page.tsx', '')}`);
-  expect(paths.length).toBeGreaterThan(30);
-  expect(paths.filter((path) => ![...pages, ...RELEASED].includes(manualPageFor(path)))).toEqual([]);
-  expect(manualPageFor('/clusters/c1/config/setup')).toBe('scaling');
-  expect(manualPageFor('/clusters/c1/backups')).toBe('metadata-backups');
-  expect(manualPageFor('/settings/audit-forwarding')).toBe('security');
-});
 
 test.each(['en', 'zh'] as const)(
-  'the address of a merged page leads to its section in %s',
+  'every console page has a page or section in the manual in %s',
   async (locale) => {
-    for (const old of RELEASED.filter((page) => !pages.includes(page))) {
-      const [, page, anchor] = /^\/manual\/(.+)#([!-~]+)$/.exec(movedTo(old, locale));
-      expect(renderManual(await readManual(page, locale)).match(/(?<=<h\d id=")[^"]+/g), old).toContain(
-        decodeURIComponent(anchor),
-      );
+    const paths = readdirSync('app/(console)', { recursive: true, encoding: 'utf8' })
+      .filter((file) => file.endsWith('/page.tsx') && !file.startsWith('manual/'))
+      .map((file) => `/${file.replace('/page.tsx', '')}`);
+    expect(paths.length).toBeGreaterThan(30);
+    expect(paths.filter((path) => !manualPageFor(path, locale))).toEqual([]);
+    for (const address of new Set(paths.map((path) => manualPageFor(path, locale)))) {
+      const [, page, anchor] = /^\/manual\/([a-z-]+)(?:#([!-~]+))?$/.exec(address);
+      const headings = renderManual(await readManual(page, locale)).match(/(?<=<h\d id=")[^"]+/g);
+      if (anchor) expect(headings, address).toContain(decodeURIComponent(anchor));
     }
-    expect(pages.filter((served) => movedTo(served, locale))).toEqual([]);
   },
 );
+
+test.each([
+  ['/clusters/c1/config/setup', '/manual/scaling'],
+  ['/clusters/c1/backups', '/manual/metadata-backups'],
+  ['/clusters/c1/streams', '/manual/monitoring#streams'],
+  ['/settings/audit-forwarding', '/manual/security'],
+])('the help of %s is %s', (path, address) => {
+  expect(manualPageFor(path, 'en')).toBe(address);
+});
 
 test('links point to manual pages and images in Deck, and links to files it does not serve become plain text', () => {
   const html = render(

@@ -41,7 +41,6 @@ test('only metrics that apply to a node are exported, under both the legacy and 
   for (const line of [
     /cpu_usage_percent\{.*\} 50$/m,
     /cpu_usage_ratio\{.*\} 0\.5$/m,
-    /quorum_total\{.*\} 3$/m,
     /quorum_members\{.*\} 3$/m,
   ])
     expect(text).toMatch(line);

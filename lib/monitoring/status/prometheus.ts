@@ -106,11 +106,6 @@ function addCluster(
   if (status.quorum) {
     set('dolphindb_cluster_quorum_alive', 'Raft members that respond.', status.quorum.alive);
     set('dolphindb_cluster_quorum_members', 'Total Raft members.', status.quorum.total);
-    set(
-      'dolphindb_cluster_quorum_total',
-      'Older name of dolphindb_cluster_quorum_members.',
-      status.quorum.total,
-    );
   }
   const days = licenceDaysLeft(firstExpiry(status.licenceExpires, older, status.nodes).last, new Date());
   if (days === undefined) return;

@@ -10,7 +10,6 @@ import { checkedPeriod, durationOf } from '@/lib/workspace/workload/period';
 import { progressResponse, type Watched, type Wording } from '@/lib/workspace/workload/progress-response';
 import type { Period } from '@/lib/workspace/workload/types';
 import { workloadOf } from '@/lib/workspace/workload/workload';
-import { apiProblem } from '../problem';
 import { type ApiRoute, type Call, route } from '../route';
 import { EpochMs, named, Text } from '../schemas';
 import { existingCluster } from './existing-cluster';
@@ -150,7 +149,7 @@ const asEvents: Wording = {
   contentType: 'text/event-stream; charset=utf-8',
   progress: (progress) => event('progress', progress),
   result: (workload) => event('result', Queries.parse(forScripts(workload))),
-  error: (error) => event('problem', apiProblem(withRemedies(error))),
+  error: (error) => event('problem', forScripts(withRemedies(error))),
 };
 
 const read = { method: 'GET', tag: 'Streams and jobs', role: 'viewer', query: PeriodQuery } as const;

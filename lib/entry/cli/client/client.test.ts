@@ -9,6 +9,7 @@ import { afterAll, beforeEach, expect, test, vi } from 'vitest';
 import { selfSigned } from '@/e2e/support/certificate';
 import { documentOf } from '@/lib/cluster/revisions/documents';
 import { sha256 } from '@/lib/core/sha256';
+import { deckVersion } from '@/lib/core/version';
 import { dirForFile } from '@/lib/testing/temp-dir';
 import type { Flags } from '../usage';
 import { runClient } from './main';
@@ -50,6 +51,7 @@ function answer(url: string, key: unknown, body: string): object {
   if (url.endsWith('/setup/review')) reviewed = JSON.parse(body).input;
   if (url.endsWith('/review')) return { title: { en: 'Configure', zh: '' }, findings: [slow] };
   if (url.includes('/runs/')) return { status: 'succeeded', active: false, stages: [], warning };
+  if (url.includes('/open-items')) return { open: [] };
   if (url.endsWith('/status')) return { ...health, nodes: [] };
   if (!url.endsWith('/start'))
     return { items: [{ id: 'c1', name: 'prod', deployed: true, health }], next: null };
@@ -68,7 +70,7 @@ const server = createServer(
       return void response.writeHead(302, { location: '/login' }).end();
     const value = answer(url, headers['idempotency-key'], await text(request));
     if (url.endsWith('/start') && dropResponses-- > 0) request.socket.destroy();
-    else response.end(JSON.stringify(value));
+    else response.setHeader('deck-version', deckVersion).end(JSON.stringify(value));
   },
 );
 await once(server.listen(0, '127.0.0.1'), 'listening');
@@ -232,15 +234,15 @@ test.each([
   [true, 'warning', 0, 'Needs attention'],
   [true, 'unknown', 0, 'Not fully checked'],
   [false, 'warning', 1, 'degraded'],
-  [true, undefined, 0, 'running'],
 ])('status with all nodes up: %s and the verdict %s exits with %i', async (healthy, verdict, code, word) => {
-  const reasons = verdict && [{ key: 'slow', level: verdict, title: slow.message, messages: [slow.remedy] }];
-  health = { healthy, verdict, reasons, running: 1, total: 1, problems: [] };
+  const reason = { key: 'slow', nature: 'broken', title: slow.message, messages: [slow.remedy], seen: [''] };
+  const reasons = [{ ...reason, level: verdict }];
+  health = { healthy, verdict, current: verdict, reasons, running: 1, total: 1, problems: [] };
   for (const line of ['status', 'status prod']) {
     const result = await deck(line);
     expect(result).toEqual({ code, output: expect.stringContaining(word) });
     expect(result.output).not.toMatch(/healthy/i);
-    expect(result.output.includes('This is slow (slow)\n  Wait.')).toBe(verdict !== undefined);
+    expect(result.output).toContain('This is slow (slow)\n  Wait.');
   }
 });
 

@@ -12,7 +12,7 @@ import {
   roleWords,
 } from '@/lib/cluster/compatibility/queries/result';
 import { deckCommand } from '@/lib/core/commands/deck-command';
-import { describeFailedReader, describeTest, failuresIn, type ReaderTest, readers } from '@/lib/core/readers';
+import { describeFailedReader, describeTest, failuresIn, type ReaderTest } from '@/lib/core/readers';
 import { printableJson } from '../printable';
 import { UsageError } from '../usage-error';
 import type { ClientCommand } from './context';
@@ -50,9 +50,8 @@ function printReaders(test: ReaderTest | undefined, cluster: string, out: Output
   const summary = test ? describeTest(test) : { en: 'not tested on this version', zh: '尚未在此版本上测试' };
   out.line({ en: `\nReaders: ${summary.en}`, zh: `\n读取项：${summary.zh}` });
   const failures = failuresIn(test);
-  // A newer Deck may name a reader that this command does not know.
   for (const each of failures) {
-    out.line(`  ${each.reader in readers ? out.t(describeFailedReader(each)) : each.reader}`);
+    out.line(`  ${out.t(describeFailedReader(each))}`);
     if (each.seen) out.line(`    ${each.seen}`);
   }
   const command = deckCommand.operation({ operation: 'test-readers' }, cluster);
@@ -73,8 +72,7 @@ export const compatibility: ClientCommand = async (name, { api, out, flags }) =>
   printQueries(report.queries, out);
   const disabled = report.features.filter(({ state }) => state === 'disabled');
   if (disabled.length > 0) out.line({ en: '\nDisabled features', zh: '\n已停用的功能' });
-  // A newer Deck may name a feature that this command does not know.
-  for (const { name } of disabled) out.line(`  ${out.t(features[name]?.title ?? name)}`);
+  for (const { name } of disabled) out.line(`  ${out.t(features[name].title)}`);
   const surprises = new Set(
     report.functions.flatMap((each) =>
       each.differences.some(({ breaking, expected }) => breaking && !expected) ? each.name : [],
@@ -83,13 +81,13 @@ export const compatibility: ClientCommand = async (name, { api, out, flags }) =>
   const differing = [...surprises].join(', ');
   if (differing)
     out.line({ en: `\nFunctions that differ: ${differing}`, zh: `\n存在差异的函数：${differing}` });
-  const tested = report.readers?.findIndex(({ current }) => current) ?? -1;
-  const hasFailedReader = failuresIn(report.readers?.[tested]).length > 0;
+  const tested = report.readers.findIndex(({ current }) => current);
+  const hasFailedReader = failuresIn(report.readers[tested]).length > 0;
   // The report to share leaves out what Deck received.
   const { report: own } = hasFailedReader
     ? await api.get<{ report: { readers?: ReaderTest[] } | null }>(`/clusters/${id}/compatibility`)
     : { report };
-  if (report.readers) printReaders((own ?? report).readers?.[tested], name, out);
+  printReaders((own ?? report).readers?.[tested], name, out);
   out.result({ report });
   if (flags.report !== undefined) {
     const file = flags.report;

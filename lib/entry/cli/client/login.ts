@@ -66,7 +66,7 @@ async function withoutPage(anonymous: Connection): Promise<URL> {
       );
       if (info?.title?.includes('Deck')) return url;
     } catch (error) {
-      if (!(error instanceof Failure) || /^CLIENT-(UNREACHABLE|CERTIFICATE)/.test(error.problem.code))
+      if (!(error instanceof Failure) || /^CLIENT-(UNREACHABLE|CERTIFICATE|VERSION)/.test(error.problem.code))
         throw error;
     }
   }

@@ -6,11 +6,10 @@ import { Failure } from './failure';
 /** Returns why a cluster's nodes are down. It only adds to other output, so an error is reported but not thrown. */
 export async function readOutages(clusterId: string, { api, out }: Context): Promise<Outage[]> {
   try {
-    return (await api.get<{ outages?: Outage[] }>(`/clusters/${clusterId}/outages`)).outages ?? [];
+    return (await api.get<{ outages: Outage[] }>(`/clusters/${clusterId}/outages`)).outages;
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
-    // An older Deck has no such route.
-    if (error.problem.code !== 'NOT-FOUND') out.problem(error.problem);
+    out.problem(error.problem);
     return [];
   }
 }

@@ -13,3 +13,11 @@ test('a rejected input is explained in the user’s language, under the flag or 
     'batchSize：请输入 1 到 50 之间的整数。',
   ]);
 });
+
+test('the messages of fields are printed, unless they repeat the error', () => {
+  const text = { en: 'Not saved.', zh: '未保存。' };
+  const fields = { name: text, cron: { en: 'Too often.', zh: '过于频繁。' } };
+  const out = new Output(false, 'en');
+  expect(out.describe({ code: 'INVALID', text, fields })).toBe('Not saved. (INVALID)\n  cron: Too often.');
+  expect(out.describe({ code: 'INVALID', text, fields: { name: text } })).toBe('Not saved. (INVALID)');
+});

@@ -89,16 +89,16 @@ export class Output {
     return [`${this.t(text)} (${code})`, ...more].join('\n  ');
   }
 
-  /** Where `seen` lists the fields' messages in English, returns them in the user's language and under their flags. */
+  /** Returns `seen`, or else what the fields' messages add, in the user's language and under their flags. */
   private evidence({ seen, text, fields = {} }: Problem): string | undefined {
-    const entries = Object.entries(fields);
-    if (seen !== entries.map(([path, { en }]) => `${path}: ${en}`).join('\n')) return seen;
+    const entries = Object.entries(fields).filter(([, { en }]) => en !== text.en);
+    // The `seen` of invalid input lists the same messages in English.
+    if (seen && seen !== entries.map(([path, { en }]) => `${path}: ${en}`).join('\n')) return seen;
     const lines = entries.map(([path, message]) => {
       const name = this.flagFor(path) ?? path;
-      if (message.en === text.en) return name;
       return `${name && name + (this.locale === 'zh' ? '：' : ': ')}${message[this.locale]}`;
     });
-    return lines.join('\n');
+    return lines.join('\n') || undefined;
   }
 
   private flagFor(path: string): string | undefined {

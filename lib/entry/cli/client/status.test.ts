@@ -14,6 +14,7 @@ test('faults, risks and earlier events stand apart, and a message is followed by
     level,
     title: text(key),
     messages: [],
+    seen: [],
     ...more,
   });
   const paths = {
@@ -47,7 +48,9 @@ test.each([
   [4, '  … and 4 more'],
 ])('a reason with %s omitted messages ends in "%s"', (omitted, last) => {
   const title = { en: 'down', zh: 'down' };
-  const reasons = [{ key: 'node-down', level: 'critical', title, messages: [title], omitted }];
+  const reasons = [
+    { key: 'node-down', nature: 'broken', level: 'critical', title, messages: [title], seen: [''], omitted },
+  ];
   expect(printed(reasons).at(-1)).toBe(last);
 });
 

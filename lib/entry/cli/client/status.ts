@@ -53,7 +53,6 @@ function stateOf({ deployed, destroyed, health }: Cluster): Text {
   return health.running === 0 ? { en: 'down', zh: '不可用' } : { en: 'degraded', zh: '部分异常' };
 }
 
-/** An older Deck sends no answers. */
 function printAnswers(clusters: Cluster[], { out }: Context): void {
   for (const { name, health } of clusters) {
     if (!health?.answers) continue;
@@ -63,10 +62,9 @@ function printAnswers(clusters: Cluster[], { out }: Context): void {
   }
 }
 
-/** An older Deck sends only the verdict, or not even that. */
 function badgeOf({ health }: Cluster): Text | undefined {
-  if (!health?.verdict) return undefined;
-  const word = verdictWords[health.current ?? health.verdict];
+  if (!health) return undefined;
+  const word = verdictWords[health.current];
   const beside = besideBadge(health);
   return beside ? { en: `${word.en} (${beside.en})`, zh: `${word.zh}（${beside.zh}）` } : word;
 }
@@ -86,7 +84,7 @@ const printClusters = (clusters: Cluster[], { out }: Context): void =>
 
 type Reason = Status['reasons'][number] & { name: string };
 
-function reasonText({ name, key, level, title, messages, seen = [], omitted }: Reason): Text {
+function reasonText({ name, key, level, title, messages, seen, omitted }: Reason): Text {
   const more = { en: `… and ${omitted} more`, zh: `……另有 ${omitted} 条` };
   const evidence = (at: number): string[] => (seen[at] ? seen[at].split('\n') : []);
   const text = (locale: Locale): string =>
@@ -98,7 +96,7 @@ function reasonText({ name, key, level, title, messages, seen = [], omitted }: R
   return { en: text('en'), zh: text('zh') };
 }
 
-/** An older Deck sends no reasons. Checks that an incident prevents are listed with the incident. */
+/** Checks that an incident prevents are listed with the incident. */
 export function reasonLines(
   clusters: Pick<Cluster, 'name' | 'health'>[],
   shown: readonly Level[] = levels,
@@ -123,7 +121,7 @@ function conclude(clusters: Cluster[], { api, out }: Context): number {
 
 function stateWord({ health, slow, peersReach }: Status['nodes'][number]): Text | string {
   if (peersReach === 'no') return { en: 'blocked', zh: '无法连入' };
-  return slow ? { en: 'slow', zh: '响应慢' } : (healthWords[health] ?? health);
+  return slow ? { en: 'slow', zh: '响应慢' } : healthWords[health];
 }
 
 function printNodes({ nodes, problems }: Status, { out }: Context): void {

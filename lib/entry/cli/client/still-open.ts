@@ -1,17 +1,15 @@
 import type { OpenItem } from '@/lib/entry/api/open-items/item';
 import { shortest } from '../advice/shortest';
 import type { Context } from './context';
-import { EXIT, Failure } from './failure';
+import { Failure } from './failure';
 
 export async function readOpen(path: string, { api, out }: Context): Promise<OpenItem[]> {
   try {
-    return (await api.get<{ open?: OpenItem[] }>(path)).open ?? [];
+    return (await api.get<{ open: OpenItem[] }>(path)).open;
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
     const { en, zh } = error.problem.text;
-    // An older Deck has no such route.
-    if (error.exitCode !== EXIT.usage)
-      out.progress({ en: `Could not check what is still open. ${en}`, zh: `无法查询未完成的事项。${zh}` });
+    out.progress({ en: `Could not check what is still open. ${en}`, zh: `无法查询未完成的事项。${zh}` });
     return [];
   }
 }

@@ -27,8 +27,6 @@ interface Described {
   positionals?: Positional[];
   /** Without --lang, and for a client command without --json and the connection's flags. */
   flags: Flag[];
-  /** Flags that scripts may pass, although help does not offer them. With this, values may also be empty. */
-  tolerates?: Flag[];
   /** What the command reads from standard input. A stray word is probably that, so no error repeats it. */
   secret?: 'password' | 'key';
   /** Replaces the general help line of a flag. */

@@ -1,9 +1,6 @@
 import type { Invocation } from '../invocation';
 import type { Options } from '../options';
-import { FLAGS } from '../usage';
-import type { Command, Flag, Positional } from './command';
-
-const fileFlags: Flag[] = ['json', 'out', 'runtime', 'image', 'dir'];
+import type { Command, Positional } from './command';
 
 const DIR: Positional = {
   name: 'DIR',
@@ -46,7 +43,6 @@ export const localCommands: Command[] = [
     summary: { en: 'Check config files', zh: '检查配置文件' },
     positionals: [DIR],
     flags: ['json'],
-    tolerates: fileFlags,
     examples: [
       [
         'deck lint /opt/dolphindb',
@@ -72,7 +68,6 @@ export const localCommands: Command[] = [
       },
     ],
     flags: ['json'],
-    tolerates: fileFlags,
     examples: [['deck explain datanode1.log', { en: 'Show causes and remedies', zh: '查看原因和处理方法' }]],
     load: async () => {
       const { explainFiles } = await import('../explain');
@@ -93,7 +88,6 @@ export const localCommands: Command[] = [
     ],
     flags: ['out', 'runtime', 'image', 'dir'],
     flagHelp: { out: { en: 'The directory to write to (required)', zh: '输出目录（必填）' } },
-    tolerates: fileFlags,
     examples: [
       [
         'deck render prod.yaml --out config',
@@ -111,7 +105,6 @@ export const localCommands: Command[] = [
     summary: { en: 'List the nodes that config files describe', zh: '列出配置文件中的节点' },
     positionals: [DIR],
     flags: ['json'],
-    tolerates: fileFlags,
     examples: [['deck parse /opt/dolphindb --json', { en: 'List the nodes by role', zh: '按角色列出节点' }]],
     load: async () => {
       const { parse } = await import('../parse');
@@ -123,7 +116,6 @@ export const localCommands: Command[] = [
     kind: 'local',
     summary: { en: 'Print the JSON Schema of cluster files', zh: '输出集群文件的 JSON Schema' },
     flags: [],
-    tolerates: Object.keys(FLAGS) as Flag[],
     examples: [
       ['deck schema > cluster.schema.json', { en: 'Save it for your editor', zh: '保存后供编辑器使用' }],
     ],

@@ -9,13 +9,12 @@ export function resolve(words: string[], flags: Flags): Call {
   const call = findCommand(words) ?? findCommand([...words, 'list']);
   if (!call) throw unknownCommand(words);
   const { command, args } = call;
-  const { positionals = [], tolerates } = command;
+  const { positionals = [] } = command;
   // A flag of another command is an error: `backup --dir X` must not silently use the default directory.
-  const allowed: string[] = [...flagsOf(command), ...(tolerates ?? [])];
+  const allowed: string[] = flagsOf(command);
   for (const [flag, value] of Object.entries(flags)) {
     if (!allowed.includes(flag)) throw wrongFlag(`--${flag}`, command);
-    if (value === '' && !tolerates)
-      throw new UsageError({ en: `--${flag} needs a value`, zh: `--${flag} 需要一个值` });
+    if (value === '') throw new UsageError({ en: `--${flag} needs a value`, zh: `--${flag} 需要一个值` });
   }
   const extra = positionals.at(-1)?.many ? undefined : args[positionals.length];
   if (extra !== undefined) throw strayWord(extra, command);
