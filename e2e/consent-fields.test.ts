@@ -6,9 +6,9 @@ import {
   whyNotYet,
   withCause,
 } from '@/components/operations/review/consent-fields';
+import { openQuestions } from '@/lib/core/consent';
 import { finding } from '@/lib/core/make-finding';
-import { byCause } from '@/lib/core/repeated-findings';
-import { blockingFindings } from '@/lib/operations/review/consent';
+import { byCause } from '@/lib/core/merge-findings';
 
 const routine = finding.warning('OPERATE-AWAY', { en: 'away', zh: '', accept: 'read', routine: true });
 const hazard = (en: string) =>
@@ -25,13 +25,13 @@ test('the typed name confirms what is routine, and each hazard needs its own tic
 });
 
 test('one tick for a cause sends the key and fingerprint of each of its findings', () => {
-  const missing = (alias: string, fingerprint = alias) =>
+  const missing = (alias: string, stake = alias) =>
     finding.error('WORK-PLUGIN-FILES', {
       en: `${alias} may not start`,
       zh: '',
       accept: 'read',
       alias,
-      fingerprint,
+      covers: [stake],
     });
   const review = { findings: [missing('n1'), missing('n2'), missing('n3')] };
   const [cause = [], ...others] = byCause(review.findings);
@@ -39,8 +39,8 @@ test('one tick for a cause sends the key and fingerprint of each of its findings
   const consent = withCause(noConsent, cause, true);
   expect(whyNotYet(review, consent)).toBeUndefined();
   const given = givenConsent(review, consent);
-  expect(blockingFindings(review.findings, given, 'demo')).toEqual([]);
-  expect(blockingFindings([missing('n2', 'changed'), missing('n4')], given, 'demo')).toHaveLength(2);
+  expect(openQuestions(review.findings, given, 'demo')).toEqual([]);
+  expect(openQuestions([missing('n2', 'changed'), missing('n4')], given, 'demo')).toHaveLength(2);
   expect(withCause(consent, cause, false)).toEqual(noConsent);
 });
 
@@ -48,6 +48,6 @@ test('the routine tick does not accept a finding that has become a hazard since 
   const review = { findings: [routine] };
   expect(whyNotYet(review, noConsent)?.en).toContain('tick');
   const given = givenConsent(review, { ...noConsent, routine: true });
-  expect(blockingFindings([routine], given, 'demo')).toEqual([]);
-  expect(blockingFindings([{ ...routine, routine: false }], given, 'demo')).toHaveLength(1);
+  expect(openQuestions([routine], given, 'demo')).toEqual([]);
+  expect(openQuestions([{ ...routine, routine: false }], given, 'demo')).toHaveLength(1);
 });

@@ -3,11 +3,13 @@
 import { ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Badge, type Tone } from '@/components/ui/badge';
-import type { Finding, Severity } from '@/lib/core/finding';
+import { type Finding, isQuestion, type Severity } from '@/lib/core/finding';
 import { useT } from '@/lib/core/i18n/client';
+import type { MergedFinding } from '@/lib/core/merge-findings';
 import type { Text } from '@/lib/core/text';
 import { Button } from './button';
 import { CodeLink } from './code-link';
+import { SimilarFindings } from './similar-findings';
 
 const severities: Record<Severity, { tone: Tone; text: Text }> = {
   error: { tone: 'failed', text: { en: 'error', zh: '错误' } },
@@ -36,7 +38,7 @@ function withLinks(text: string): ReactNode[] {
 }
 
 interface Props {
-  findings: Finding[];
+  findings: MergedFinding[];
   onFix?: ((finding: Finding) => void) | undefined;
   fixText?: Text | undefined;
   busy?: boolean;
@@ -47,7 +49,8 @@ interface Props {
 }
 
 /** Lists findings with evidence, reason and remedy. `onFix` adds a button to those that Deck can fix. */
-export function FindingList({ findings, onFix, fixText = fixIt, busy, buttons, brief }: Props) {
+export function FindingList({ findings, ...controls }: Props): ReactNode {
+  const { onFix, fixText = fixIt, busy, buttons, brief } = controls;
   const t = useT();
   const order: Severity[] = ['error', 'warning', 'info'];
   const sorted = [...findings].sort((a, b) => order.indexOf(a.severity) - order.indexOf(b.severity));
@@ -81,14 +84,14 @@ export function FindingList({ findings, onFix, fixText = fixIt, busy, buttons, b
         );
         return (
           <li
-            key={`${finding.rule}|${where}|${finding.message.en}`}
+            key={`${finding.rule}|${where}|${finding.message.en}|${finding.seen}`}
             className="flex gap-x-3 gap-y-1 px-4 py-2 flex-wrap"
           >
             <div className="w-22 shrink-0">
               <SeverityBadge severity={finding.severity} />
             </div>
             <div className="min-w-0 flex-1 basis-72">
-              {brief && finding.severity !== 'error' && !finding.accept ? (
+              {brief && finding.severity !== 'error' && !isQuestion(finding) ? (
                 <details data-finding className="group/finding">
                   <summary className="flex min-h-6 items-start justify-between gap-2">
                     {message}
@@ -105,6 +108,11 @@ export function FindingList({ findings, onFix, fixText = fixIt, busy, buttons, b
                   {more}
                 </>
               )}
+              {finding.similar ? (
+                <SimilarFindings findings={finding.similar}>
+                  <FindingList findings={finding.similar} {...controls} />
+                </SimilarFindings>
+              ) : null}
             </div>
             {buttons?.(finding)}
             {finding.fix && onFix ? (

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { inDoubt } from '@/lib/core/cannot-tell-findings';
 import { tokenOf, tokensOf } from '@/lib/core/consent';
 import { AppError } from '@/lib/core/errors';
-import { type Finding, flagOf, forbids } from '@/lib/core/finding';
+import { type Finding, forbids } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { resume } from '@/lib/entry/cli/client/runs';
 import { startOperation as startFromCommand } from '@/lib/entry/cli/client/start';
@@ -39,7 +39,6 @@ afterEach(() => registerRule({ name: 'test' }));
 const text = { en: 'hazard', zh: '风险' };
 const missing = (alias: string, ...covers: string[]) =>
   finding.error('START-DATA-MISSING', { ...text, accept: 'word', alias, covers });
-const edited = finding.error('OPERATE-EDITED', { ...text, accept: 'word' });
 const away = finding.warning('AWAY', { ...text, accept: 'read', routine: true });
 const down = finding.warning('DOWN', { ...text, accept: 'word', alias: 'n1', routine: true });
 const loss = finding.warning('LOSS', { ...text, accept: 'read' });
@@ -155,9 +154,9 @@ test.each([
   ['is the same', [missing('n1', '/a')], [missing('n1', '/a')], 'done'],
   ['is gone', [missing('n1', '/a')], [], 'done'],
   ['shrank', [missing('n1', '/a', '/b'), missing('n2')], [missing('n1', '/a')], 'done'],
-  ['has a new code', [edited], [missing('n1', '/a')], 'done'],
-  ['has a fingerprint since Deck was upgraded', [loss], [{ ...loss, fingerprint: 'a' }], 'done'],
-  ['has other data at stake', [{ ...loss, fingerprint: 'a' }], [{ ...loss, fingerprint: 'b' }], 'LOSS'],
+  ['has gained a stake', [loss], [{ ...loss, covers: ['a'] }], 'LOSS'],
+  ['now needs the word', [loss], [{ ...loss, accept: 'word' as const }], 'LOSS'],
+  ['has other data at stake', [{ ...loss, covers: ['a'] }], [{ ...loss, covers: ['b'] }], 'LOSS'],
   ['was routine', [away], [{ ...away, routine: false }], 'AWAY'],
   ['is routine now', [loss], [{ ...loss, routine: true }], 'done'],
   ['is routine, but nobody typed its word', [], [down], 'DOWN'],
@@ -189,11 +188,10 @@ test('the approval of a run does not cover resuming it into a new hazard', async
   expect(await runs()).toMatchObject([{ attempt: 2, accepted: consent.accepted }]);
 });
 
-test('deck runs resume names the missing flags, takes replaced and unknown codes, and can be repeated', async () => {
+test('deck runs resume names the missing flags, takes unknown codes, and can be repeated', async () => {
   // The client's token was issued in real time.
   vi.useRealTimers();
   const runId = await failedRun();
-  const { name } = await db().cluster.findUniqueOrThrow({ where: { id: scene.clusterId } });
   hazards = [missing('n1', '/a')];
   await expect(resume(runId, client())).rejects.toMatchObject(
     failed(
@@ -205,7 +203,7 @@ test('deck runs resume names the missing flags, takes replaced and unknown codes
   await ended(runId);
   hazards = [missing('n2', '/a')];
   scene.world.behaviours.clear();
-  const flags = { accept: ['OPERATE-EDITED'], confirm: name, 'idempotency-key': 'once' };
+  const flags = { accept: [tokenOf(hazards[0])], confirm: 'n2', 'idempotency-key': 'once' };
   await resume(runId, client(flags));
   await ended(runId);
   await resume(runId, client(flags));
@@ -234,9 +232,8 @@ test.each(
 });
 
 test.each([
-  ['a hazard', (fingerprint: string) => ({ ...loss, fingerprint })],
-  ['a hazard that lists what it covers', (path: string) => ({ ...loss, covers: [path] })],
-  ['a routine deletion', (fingerprint: string) => ({ ...loss, routine: true, fingerprint })],
+  ['a hazard', (path: string) => ({ ...loss, covers: [path] })],
+  ['a routine deletion', (path: string) => ({ ...loss, routine: true, covers: [path], deletes: 'copies' })],
 ])('the key that a dry run prints for %s starts a run only while the facts are the same', async (_, at) => {
   vi.useRealTimers();
   const request = { clusterId: scene.clusterId, name: 'restart', input: {} };
@@ -247,11 +244,28 @@ test.each([
   expect(accept).toHaveLength(1);
   hazards = [at('502 rows')];
   await expect(startFromCommand(request, client({ yes: true, accept }))).rejects.toMatchObject({
-    ...failed('LOSS', `--accept ${flagOf(hazards[0])}`),
+    ...failed('LOSS', `--accept ${tokenOf(hazards[0])}`),
     shown: { text: { en: expect.stringContaining('Nothing was deleted or changed') } },
   });
   expect(await runs()).toEqual([]);
   hazards = [at('2 rows')];
   await startFromCommand(request, client({ yes: true, accept }));
+  await ended((await runs())[0].id);
+});
+
+test('a bare code does not accept the loss of rows, and the refusal prints the token that does', async () => {
+  vi.useRealTimers();
+  const request = { clusterId: scene.clusterId, name: 'restart', input: {} };
+  hazards = [{ ...loss, covers: ['2 rows'], deletes: 'rows' }];
+  const token = tokenOf(hazards[0]);
+  await expect(startFromCommand(request, client({ accept: ['LOSS'] }))).rejects.toMatchObject(
+    failed('LOSS', `--accept ${token}`),
+  );
+  const bare = { ...restart(), consent: { accepted: ['LOSS', 'LOSS||'] } };
+  await expect(startOperation(bare, scene.olga)).rejects.toMatchObject({
+    remedy: { en: expect.stringContaining('A code alone') },
+  });
+  expect(await runs()).toEqual([]);
+  await startFromCommand(request, client({ accept: [token] }));
   await ended((await runs())[0].id);
 });

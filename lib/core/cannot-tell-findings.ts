@@ -6,8 +6,8 @@ import {
   cannotTellSentence,
   waivableChecks,
 } from './cannot-tell';
-import { tokenOf } from './consent';
-import type { Finding } from './finding';
+import { itemToken } from './consent';
+import { asked, type Finding, forbids, isQuestion, unasked } from './finding';
 import { finding } from './make-finding';
 import type { RoleName } from './roles';
 import { joinTexts, type Text } from './text';
@@ -26,22 +26,18 @@ export function inDoubt(found: Finding, reason: CannotTell | undefined): Finding
   const { check, assumption, because } = reason;
   const waivable = check ? { ...found, check, remedy: joinTexts(found.remedy, waiveAdvice(check)) } : found;
   if (!assumption) return waivable;
-  return {
-    ...waivable,
+  return asked(waivable, {
     accept: 'word',
     assumption,
     why: joinTexts(found.why, because),
     remedy: joinTexts(waivable.remedy, confirmAdvice(assumption)),
-  };
+  });
 }
 
 /** Returns the findings as they apply to a role. For all but administrators, those that rest on an assumption are blockers. */
 export function forRole(findings: Finding[], role: RoleName | undefined): Finding[] {
   if (role === 'administrator') return findings;
-  return findings.map((each) => {
-    const { accept: _, ...blocker } = each;
-    return each.assumption ? blocker : each;
-  });
+  return findings.map((each) => (isQuestion(each) && each.assumption ? unasked(each) : each));
 }
 
 export type Waivers = ReadonlySet<CheckName>;
@@ -52,9 +48,8 @@ export const waiveAdvice = (check: CheckName): Text => ({
   targets: [`POST /clusters/{clusterId}/waivers check=${check}`],
 });
 
-/** The key with which a run goes without a check, in its findings and its waits alike. */
-export const cannotTellKey = (check: CheckName): string =>
-  tokenOf({ rule: 'CANNOT-TELL', fingerprint: check });
+/** The token with which a run goes without a check, in its findings and its waits alike. */
+export const cannotTellKey = (check: CheckName): string => itemToken({ rule: 'CANNOT-TELL' }, check);
 
 /** Returns the hazard of a run that relies on a check which cannot tell. */
 export function cannotTellFinding(untold: CannotTell & { check: CheckName }): Finding {
@@ -62,7 +57,7 @@ export function cannotTellFinding(untold: CannotTell & { check: CheckName }): Fi
   const blocker = finding.error('CANNOT-TELL', {
     ...cannotTellSentence(check),
     seen: callAndReply(untold),
-    fingerprint: check,
+    covers: [check],
   });
   return inDoubt(blocker, { check, assumption: 'FN-41', because: waivableChecks[check].givesUp });
 }
@@ -71,8 +66,8 @@ export function cannotTellFinding(untold: CannotTell & { check: CheckName }): Fi
 export function withWaivers(findings: Finding[], waivers: Waivers): Finding[] {
   const noted = new Set<CheckName>();
   return findings.flatMap((each) => {
-    const { check, seen, severity, accept } = each;
-    if (!check || !waivers.has(check) || (severity === 'error' && !accept)) return each;
+    const { check, seen } = each;
+    if (!check || !waivers.has(check) || forbids(each)) return each;
     if (noted.has(check)) return [];
     noted.add(check);
     return finding.info('CHECK-WAIVED', {

@@ -122,6 +122,9 @@ test('a stop warns of a value that can keep the nodes from starting', () => {
   const others = three.nodeSettings.filter(({ name }) => name !== 'TSDBCacheEngineSize');
   const spec = { ...three, nodeSettings: [...others, { name: 'TSDBCacheEngineSize', value: '0.2' }] };
   expect(reviewed(spec, planStop(known(spec))).notes).toMatchObject([
-    { rule: 'V-VAL-01', message: { en: expect.stringContaining('can keep a node from starting') } },
+    {
+      rule: 'V-VAL-01',
+      message: { en: expect.stringMatching(/will not start\. However, the cluster has been running/) },
+    },
   ]);
 });

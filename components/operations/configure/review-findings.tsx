@@ -5,7 +5,7 @@ import { Panel } from '@/components/ui/panel';
 import type { ConfigReview } from '@/lib/cluster/revisions/types';
 import { type Finding, forbids } from '@/lib/core/finding';
 import { useT } from '@/lib/core/i18n/client';
-import { mergeRepeats } from '@/lib/core/repeated-findings';
+import { mergeFindings } from '@/lib/core/merge-findings';
 import { counted } from '@/lib/core/text';
 
 /** Returns the findings that the edits cause. */
@@ -20,7 +20,7 @@ export function NewFindings({ review }: { review: ConfigReview }) {
   if (findings.length === 0) return null;
   return (
     <Panel title={t({ en: 'New findings', zh: '本次修改引入的问题' })}>
-      <FindingList brief findings={mergeRepeats(findings)} />
+      <FindingList brief findings={mergeFindings(findings)} />
     </Panel>
   );
 }

@@ -14,6 +14,7 @@ import { Panel } from '@/components/ui/panel';
 import type { ClusterView } from '@/lib/cluster/records/schemas';
 import { fetchJson } from '@/lib/core/http/fetch-json';
 import { useT } from '@/lib/core/i18n/client';
+import { mergeFindings } from '@/lib/core/merge-findings';
 import { counted } from '@/lib/core/text';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import type { DraftCheck } from '@/lib/operations/deploy/check-draft';
@@ -130,7 +131,9 @@ interface FindingsProps {
   moveToFreePorts?: () => void;
 }
 
-function Findings({ check: { findings, problems }, busy, failed, moveToFreePorts }: FindingsProps) {
+function Findings({ check, busy, failed, moveToFreePorts }: FindingsProps) {
+  const { problems } = check;
+  const findings = mergeFindings(check.findings);
   const t = useT();
   const errors = findings.filter((f) => f.severity === 'error').length + problems.length;
   return (

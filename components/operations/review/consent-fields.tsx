@@ -4,17 +4,10 @@ import { type ComponentProps, type ReactNode, useId } from 'react';
 import { CheckboxField } from '@/components/ui/field';
 import { FindingList } from '@/components/ui/finding-list';
 import { TypedWordField } from '@/components/ui/typed-word-field';
-import {
-  acceptingKeys,
-  type Finding,
-  forbids,
-  isHazard,
-  isRoutine,
-  keyOf,
-  needsKey,
-} from '@/lib/core/finding';
+import { needsToken, tokenOf, tokensOf } from '@/lib/core/consent';
+import { type Finding, forbids, isHazard, isRoutine } from '@/lib/core/finding';
 import { useT } from '@/lib/core/i18n/client';
-import { byCause, mergeRepeats } from '@/lib/core/repeated-findings';
+import { byCause, mergeFindings } from '@/lib/core/merge-findings';
 import type { Text } from '@/lib/core/text';
 import type { Consent as GivenConsent, Review } from '@/lib/operations/operation';
 
@@ -30,8 +23,8 @@ export const noConsent: Consent = { routine: false, ticked: [], word: '' };
 
 type Asked = Pick<Review<unknown>, 'findings' | 'word'>;
 
-/** Two findings can share a key. */
-export const tickOf = (item: Finding): string => `${keyOf(item)}|${item.message.en}`;
+/** Two findings can share a token. */
+export const tickOf = (item: Finding): string => `${tokenOf(item)}|${item.message.en}`;
 
 /** Returns why the operation cannot start yet, or undefined if it can. */
 export function whyNotYet({ findings, word }: Asked, consent: Consent): Text | undefined {
@@ -45,10 +38,12 @@ export function whyNotYet({ findings, word }: Asked, consent: Consent): Text | u
   return { en: `Type ${word} first.`, zh: `请先输入 ${word}。` };
 }
 
-/** Returns the consent to send. Routine findings that delete nothing go without keys, in case one has become a hazard since the review. */
+/** Returns the consent to send. */
 export function givenConsent({ findings }: Asked, { routine, ticked, word }: Consent): GivenConsent {
-  const keyed = findings.filter((each) => (isRoutine(each) ? needsKey(each) : ticked.includes(tickOf(each))));
-  return { accepted: acceptingKeys(keyed), routine, word };
+  const keyed = findings.filter((each) =>
+    isRoutine(each) ? needsToken(each) : ticked.includes(tickOf(each)),
+  );
+  return { accepted: tokensOf(keyed), routine, word };
 }
 
 export interface Ticks {
@@ -58,7 +53,7 @@ export interface Ticks {
 
 export type FindingControls = Omit<ComponentProps<typeof FindingList>, 'findings'>;
 
-/** Ticks or clears all findings of one cause. Each is still accepted by its own key. */
+/** Ticks or clears all findings of one cause. Each is still accepted by its own token. */
 export function withCause(consent: Consent, cause: Finding[], isTicked: boolean): Consent {
   const own = cause.map(tickOf);
   return {
@@ -66,6 +61,10 @@ export function withCause(consent: Consent, cause: Finding[], isTicked: boolean)
     ticked: [...consent.ticked.filter((each) => !own.includes(each)), ...(isTicked ? own : [])],
   };
 }
+
+/** A remedy that neighbouring rows share is shown once, below the last. */
+const sharesRemedy = (row: Finding, next: Finding | undefined): boolean =>
+  JSON.stringify(row.remedy) === JSON.stringify(next?.remedy);
 
 interface HazardProps extends FindingControls {
   hazards: Finding[];
@@ -106,9 +105,10 @@ export function HazardFields({ hazards, ticks, title, ...controls }: HazardProps
         ) : null}
       </legend>
       {causes.map((cause, at) => {
-        const rows = mergeRepeats(cause);
-        const [{ message, accept, remedy } = cause[0]] = rows;
-        const isQuestion = ticks && accept === 'answer';
+        const rows = mergeFindings(cause);
+        const [first = cause[0]] = rows;
+        const { message, remedy } = first;
+        const isAnswer = ticks && isHazard(first) && first.accept === 'answer';
         const isOpen = open.includes(cause);
         return (
           <div
@@ -117,10 +117,11 @@ export function HazardFields({ hazards, ticks, title, ...controls }: HazardProps
             className="scroll-mb-32 overflow-clip rounded border border-attention"
           >
             <div id={`${id}-${at}`}>
-              {isQuestion ? null : (
+              {isAnswer ? null : (
                 <FindingList
-                  // The rows of one cause have the same remedy.
-                  findings={rows.map((row) => (row === rows.at(-1) ? row : { ...row, remedy: undefined }))}
+                  findings={rows.map((row, n) =>
+                    sharesRemedy(row, rows[n + 1]) ? { ...row, remedy: undefined } : row,
+                  )}
                   {...controls}
                 />
               )}
@@ -133,10 +134,10 @@ export function HazardFields({ hazards, ticks, title, ...controls }: HazardProps
                   checked={!isOpen}
                   onChange={(isTicked) => tick(cause, isTicked)}
                 >
-                  {t(isQuestion ? message : { en: 'I accept this risk.', zh: '我接受此风险。' })}
+                  {t(isAnswer ? message : { en: 'I accept this risk.', zh: '我接受此风险。' })}
                 </CheckboxField>
                 {/* Skip a remedy that only says to tick this box. */}
-                {isQuestion && remedy && !remedy.targets?.includes('field consent.accepted') ? (
+                {isAnswer && remedy && !remedy.targets?.includes('field consent.accepted') ? (
                   <p className="ml-5 text-[13px]">→ {t(remedy)}</p>
                 ) : null}
               </div>

@@ -3,9 +3,10 @@
 import { ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { FindingList } from '@/components/ui/finding-list';
-import { type Finding, forbids, isRoutine } from '@/lib/core/finding';
+import { SimilarFindings } from '@/components/ui/similar-findings';
+import { type Finding, forbids, isHazard, isRoutine } from '@/lib/core/finding';
 import { useT } from '@/lib/core/i18n/client';
-import { mergeRepeats } from '@/lib/core/repeated-findings';
+import { type MergedFinding, mergeFindings } from '@/lib/core/merge-findings';
 import { counted, type Text, withSentence } from '@/lib/core/text';
 import type { Review } from '@/lib/operations/operation';
 import { isDestructive, linesOf, sectionsOf } from '@/lib/operations/review/sections';
@@ -18,8 +19,28 @@ function Findings({ findings, ...controls }: { findings: Finding[] } & FindingCo
   if (findings.length === 0) return null;
   return (
     <div className="rounded border border-line">
-      <FindingList brief findings={mergeRepeats(findings)} {...controls} />
+      <FindingList brief findings={mergeFindings(findings)} {...controls} />
     </div>
+  );
+}
+
+function StatementList({ rows }: { rows: MergedFinding[] }): ReactNode {
+  const t = useT();
+  return (
+    <ul className="list-disc whitespace-pre-line break-words pl-5">
+      {rows.map((each) => (
+        <li key={JSON.stringify(each)}>
+          {t(withSentence(each.message, each.why))}
+          {each.seen ? <p className="wrap-anywhere font-mono text-[12px] text-muted">{each.seen}</p> : null}
+          {each.remedy && !isRoutine(each) ? <p>{t(each.remedy)}</p> : null}
+          {each.similar ? (
+            <SimilarFindings findings={each.similar}>
+              <StatementList rows={each.similar} />
+            </SimilarFindings>
+          ) : null}
+        </li>
+      ))}
+    </ul>
   );
 }
 
@@ -29,15 +50,7 @@ function Statements({ findings, title }: { findings: Finding[]; title?: Text }):
   return (
     <div>
       {title ? <p className="font-semibold">{t(title)}</p> : null}
-      <ul className="list-disc whitespace-pre-line break-words pl-5">
-        {mergeRepeats(findings).map((each) => (
-          <li key={`${each.rule} ${each.message.en}`}>
-            {t(withSentence(each.message, each.why))}
-            {each.seen ? <p className="wrap-anywhere font-mono text-[12px] text-muted">{each.seen}</p> : null}
-            {each.remedy && !isRoutine(each) ? <p>{t(each.remedy)}</p> : null}
-          </li>
-        ))}
-      </ul>
+      <StatementList rows={mergeFindings(findings)} />
     </div>
   );
 }
@@ -70,14 +83,15 @@ export function ReviewBody(props: Props): ReactNode {
   const isBlocked = findings.some(forbids);
   const danger = props.danger || isDestructive(summary);
   const lines = summary ? linesOf(summary, danger) : { shown: [], folded: [] };
-  const notes = mergeRepeats(folded.filter((each) => !isRoutine(each)));
+  const notes = folded.filter((each) => !isRoutine(each));
+  const count = mergeFindings(notes).length;
   const hasDetails = review && (summary || details || notes.length + stages.length > 0);
   return (
     <>
       <ReviewVerdict summary={summary} isRisky={danger} hasHazards={hazards.length > 0} />
       {isBlocked ? (
         <Findings
-          findings={[...blockers, ...hazards.filter(({ accept }) => accept !== 'answer')]}
+          findings={[...blockers, ...hazards.filter(isHazard).filter(({ accept }) => accept !== 'answer')]}
           {...controls}
         />
       ) : (
@@ -99,7 +113,7 @@ export function ReviewBody(props: Props): ReactNode {
               <span className="font-medium">{t({ en: 'Details', zh: '详情' })}</span>{' '}
               {notes.length > 0 ? (
                 <span className="ml-1 text-[13px] text-muted">
-                  {t({ en: counted(notes.length, 'note'), zh: `${notes.length} 条提示` })}
+                  {t({ en: counted(count, 'note'), zh: `${count} 条提示` })}
                 </span>
               ) : null}
             </summary>

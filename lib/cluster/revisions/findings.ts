@@ -1,15 +1,15 @@
 import type { LintContext } from '@/lib/cluster/records/lint-draft';
 import type { ConfigDocument } from '@/lib/core/config/document';
-import { WILL_NOT_START } from '@/lib/core/config/value-check';
 import type { Finding } from '@/lib/core/finding';
 import { lintCluster, REPEATS } from '@/lib/core/lint/lint';
 import { unknownNameAsAdvice } from '@/lib/core/lint/unknown-name';
+import { distinctFindings } from '@/lib/core/merge-findings';
+import { joinTexts } from '@/lib/core/text';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { treeOf } from './documents';
 
-const identity = ({ rule, severity, file, alias, host, message }: Finding, what: string = message.en) =>
-  [rule, severity, file, alias, host, what].join('\n');
-const unnumbered = (finding: Finding): string => identity(finding, finding.matchKey);
+const unnumbered = ({ rule, severity, file, alias, host, message, matchKey = message.en }: Finding): string =>
+  [rule, severity, file, alias, host, matchKey].join('\n');
 
 /** Returns the findings for config files, with each file's key as `file`. The copies of cluster.cfg and cluster.nodes count once. */
 export function findingsOf(
@@ -30,11 +30,7 @@ export function findingsOf(
     const key = finding.file === undefined ? undefined : keys.get(finding.file);
     return unknownNameAsAdvice(key === undefined ? finding : { ...finding, file: key });
   });
-  const seen = new Set<string>();
-  return byKey.filter((finding) => {
-    const id = `${identity(finding)}\n${finding.line}`;
-    return !seen.has(id) && seen.add(id);
-  });
+  return distinctFindings(byKey);
 }
 
 /** Returns the errors that are new, ignoring changes of line number. */
@@ -70,16 +66,10 @@ export function withoutStartClaims(findings: Finding[], inForce: () => Finding[]
   const untried = newErrors(inForce(), claims);
   return findings.map((each) => {
     if (!claims.includes(each) || untried.includes(each)) return each;
-    const message = {
-      en: each.message.en.replace(
-        WILL_NOT_START.en,
-        '. The cluster has been running with this file, but DolphinDB documents that the value can keep a node from starting',
-      ),
-      zh: each.message.zh.replace(
-        WILL_NOT_START.zh,
-        '。集群一直使用该文件运行，但按 DolphinDB 文档，此取值可能导致节点无法启动',
-      ),
-    };
+    const message = joinTexts(each.message, {
+      en: 'However, the cluster has been running with this file.',
+      zh: '但集群一直使用该文件运行。',
+    });
     return { ...each, severity: 'warning', message };
   });
 }

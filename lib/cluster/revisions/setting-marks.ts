@@ -2,7 +2,7 @@ import { entriesIn } from '@/lib/core/config/edit';
 import { kindOf } from '@/lib/core/config/edit-session';
 import { entryChanges } from '@/lib/core/config/merge';
 import type { Finding } from '@/lib/core/finding';
-import { groupBy } from '@/lib/core/group-by';
+import { mergeFindings } from '@/lib/core/merge-findings';
 import type { Text } from '@/lib/core/text';
 
 /** A finding at the setting that causes it. */
@@ -61,12 +61,6 @@ export interface FieldMessage {
   isError: boolean;
 }
 
-/** The same for findings that differ only in their nodes, hosts and numbers. */
-function problemOf({ rule, severity, message, host = '\0', alias = '\0' }: Finding): string {
-  const words = message.en.replaceAll(alias, '').replaceAll(host, '');
-  return `${rule} ${severity} ${words.replace(/ \([^()]*\)$|[\d.]+/g, '')}`;
-}
-
 const sentence = ({ en, zh }: Text): Text => ({
   en: /[.?]$/.test(en) ? en : `${en}.`,
   zh: /[。？]$/.test(zh) ? zh : `${zh}。`,
@@ -85,13 +79,14 @@ function alsoOn(names: string[]): Text | undefined {
 export function fieldMessages(marks: readonly SettingMark[]): FieldMessage[] {
   const all = marks.map(({ finding }) => finding);
   const errors = all.filter(({ severity }) => severity === 'error');
-  return [...groupBy(errors.length > 0 ? errors : all, problemOf).values()].map((alike) => {
-    const [{ message, remedy, severity }] = alike;
-    const others = [...new Set(alike.flatMap(({ alias, host }) => alias ?? host ?? []))].slice(1);
-    const parts = [message, alsoOn(others), remedy].flatMap((part) => (part ? sentence(part) : []));
-    return {
-      text: { en: parts.map(({ en }) => en).join(' '), zh: parts.map(({ zh }) => zh).join('') },
-      isError: severity === 'error',
-    };
-  });
+  return mergeFindings(errors.length > 0 ? errors : all).map(
+    ({ message, remedy, severity, similar = [] }) => {
+      const others = [...new Set(similar.flatMap(({ alias, host }) => alias ?? host ?? []))];
+      const parts = [message, alsoOn(others), remedy].flatMap((part) => (part ? sentence(part) : []));
+      return {
+        text: { en: parts.map(({ en }) => en).join(' '), zh: parts.map(({ zh }) => zh).join('') },
+        isError: severity === 'error',
+      };
+    },
+  );
 }

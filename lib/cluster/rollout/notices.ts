@@ -1,6 +1,6 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { inDoubt } from '@/lib/core/cannot-tell-findings';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding, Question } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
 import { isWorker, namesOf } from '@/lib/core/topology/nodes';
@@ -13,7 +13,7 @@ const are = (nodes: NodeArgs[], role: NodeArgs['role']) => nodes.filter((node) =
 const notice = (
   applies: boolean,
   rule: string,
-  message: Text & Pick<Finding, 'routine' | 'seen'>,
+  message: Text & Pick<Question, 'routine' | 'seen'>,
 ): Finding[] => (applies ? [finding.warning(rule, { accept: 'read', ...message })] : []);
 
 function restartNotice({ restart, restartUnknown, unanswered }: OperateFacts): Finding[] {

@@ -1,13 +1,10 @@
 import type { Finding } from '@/lib/core/finding';
-import { groupBy } from '@/lib/core/group-by';
 import { finding } from '@/lib/core/make-finding';
 import { MIN_OPEN_FILES } from '@/lib/inventory/hosts/probe/check-system';
 import { HostFacts } from '@/lib/inventory/hosts/probe/facts-schema';
 import { cappedRemedy } from '@/lib/inventory/hosts/probe/fix-commands';
 import { preChecks } from '@/lib/inventory/hosts/probe/pre-checks';
 import type { Choice } from './options/choose';
-
-const HOSTS_NAMED = 5;
 
 /** Leaves out a limit that the deployment raises. Services have their own limits. */
 function unlessRaised(found: Finding, hostId: string, choice: Choice | undefined): Finding[] {
@@ -25,23 +22,17 @@ function unlessRaised(found: Finding, hostId: string, choice: Choice | undefined
   ];
 }
 
-/** Returns the warnings from each host's last check. Hosts with the same warning share one finding. */
+/** Returns the warnings from each host's last check. */
 export function hostWarnings(
   hosts: { id: string; address: string; nodeAddress?: string | null; facts: unknown }[],
   containers: boolean,
   choice?: Choice,
 ): Finding[] {
-  const all = hosts.flatMap(({ id, address, nodeAddress, facts }) => {
+  return hosts.flatMap(({ id, address, nodeAddress, facts }) => {
     const parsed = HostFacts.safeParse(facts);
     return (parsed.success ? preChecks(parsed.data, { containers, address: nodeAddress ?? address }) : [])
       .filter(({ severity }) => severity === 'warning')
       .flatMap((found) => unlessRaised(found, id, choice))
-      .map((finding) => ({ address, finding }));
-  });
-  const groups = groupBy(all, ({ finding }) => `${finding.rule} ${finding.message.en} ${finding.seen}`);
-  return [...groups.values()].flatMap((group) => {
-    const named = group.slice(0, HOSTS_NAMED).map(({ address }) => address);
-    const host = named.join(', ') + (group.length > HOSTS_NAMED ? ` … (${group.length})` : '');
-    return group.slice(0, 1).map(({ finding }) => ({ ...finding, host }));
+      .map((found) => ({ ...found, host: address }));
   });
 }

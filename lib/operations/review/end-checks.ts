@@ -2,9 +2,8 @@
 import type { LintContext } from '@/lib/cluster/records/lint-draft';
 import { existingAt, findingsOf, withoutStartClaims } from '@/lib/cluster/revisions/findings';
 import { hideSecrets } from '@/lib/core/config/secret-values';
-import type { Finding } from '@/lib/core/finding';
+import { type Finding, unasked } from '@/lib/core/finding';
 import { LICENCE_CODES } from '@/lib/core/lint/licence-codes';
-import { mergeFindings } from '@/lib/core/merge-findings';
 import { effectsOf } from '@/lib/runs/registry';
 import type { Outlook } from './outlook';
 import type { PlannedConfig } from './planned-config';
@@ -45,13 +44,17 @@ export function endChecks(
   const present = findingsOf(before.spec, before.documents, context);
   const later = isSame ? present : findingsOf(after.spec, after.documents, context);
   const existing = new Set(existingAt(present, later));
-  const isKnown = ({ rule, severity, message }: Finding): boolean =>
-    known.some((each) => each.rule === rule && (severity !== 'error' || each.message.en === message.en));
+  const isKnown = ({ rule, severity, host, alias, line }: Finding): boolean =>
+    known.some(
+      (each) =>
+        each.rule === rule &&
+        (severity !== 'error' || (each.host === host && each.alias === alias && each.line === line)),
+    );
   const notes = later.filter(
     (each, at) =>
       each.severity !== 'info' && !isKnown(each) && (!existing.has(at) || concerns(outlook, each)),
   );
-  return mergeFindings(
-    hideSecrets(withoutStartClaims(notes, () => findingsOf(before.spec, applied, context))),
-  ).map(({ accept: _, fix: __, ...note }) => ({ ...note, severity: 'warning' }));
+  return hideSecrets(withoutStartClaims(notes, () => findingsOf(before.spec, applied, context)))
+    .map(unasked)
+    .map(({ fix: _, ...note }) => ({ ...note, severity: 'warning' }));
 }

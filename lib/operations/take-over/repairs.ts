@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Finding } from '@/lib/core/finding';
+import { type Finding, isQuestion } from '@/lib/core/finding';
 import { groupBy } from '@/lib/core/group-by';
 import { UnixUser } from '@/lib/inventory/hosts/credential-schemas';
 
@@ -43,12 +43,12 @@ function merge(first: TakeOverFinding, all: TakeOverFinding[]): TakeOverFinding 
   };
 }
 
-/** Merges findings with the same cause and remedy into one, whose `seen` lists every location. Findings that must be accepted are not merged. */
+/** Merges findings that differ only in their location into one, whose `seen` lists every location. Findings that must be accepted are not merged. */
 export function groupByCause(findings: TakeOverFinding[]): TakeOverFinding[] {
   const causeOf = (finding: TakeOverFinding) => {
-    const { rule, message, remedy, file, line, repair, accept, seen } = finding;
-    const own = accept || !seen ? [finding.host, finding.alias, seen] : [];
-    return JSON.stringify([rule, message.en, remedy?.en, file, line, repair?.kind, ...own]);
+    const { host, alias, seen, repair, select: _, ...rest } = finding;
+    const own = isQuestion(finding) || !seen ? [host, alias, seen] : [];
+    return JSON.stringify([rest, repair?.kind, ...own]);
   };
   return [...groupBy(findings, causeOf).values()].flatMap((all) => (all[0] ? [merge(all[0], all)] : []));
 }

@@ -7,7 +7,7 @@ import { confirmRestarts } from '@/lib/cluster/revisions/restart-marks';
 import { keepScan } from '@/lib/cluster/rollout/last-scan';
 import { scansFor } from '@/lib/cluster/rollout/round-steps';
 import { withWaivers } from '@/lib/core/cannot-tell-findings';
-import type { Finding } from '@/lib/core/finding';
+import { type Finding, isQuestion } from '@/lib/core/finding';
 import { counted, type Text } from '@/lib/core/text';
 import { totalOf } from '@/lib/protocols/dolphindb/chunk-census';
 import { acceptedFor } from '@/lib/runs/accepted';
@@ -143,7 +143,7 @@ async function settledRecount(
     }
     // On a busy cluster, one count can take all of that time.
     if (performance.now() > until && sightings >= SIGHTINGS) return true;
-    const halting = compare(last).filter(({ accept }) => accept);
+    const halting = compare(last).filter(isQuestion);
     const open = await openFindings(ctx.runId, halting);
     if (open.length === 0) return halting.length > 0 || !mayPass(last) || undefined;
     const isLoss = open.some(
@@ -186,7 +186,7 @@ async function rememberMissed(ctx: ActionContext, before: Census, open: Finding[
     .filter(([alias]) => open.some((each) => each.alias === alias))
     .map(([alias, node]) => [alias, { ...node, missed: true }]);
   const catalogue = isLost && before.catalogue ? { ...before.catalogue, missed: true } : undefined;
-  const lost = open.find(({ rule }) => rule === 'DATA-UNREADABLE')?.covers;
+  const lost = open.filter(isQuestion).find(({ rule }) => rule === 'DATA-UNREADABLE')?.covers;
   const reads = lost && { readable: [], unreadable: [], ...before.reads, lost };
   await remember(ctx, { catalogue, reads, nodes: Object.fromEntries(nodes), failures: [] });
 }

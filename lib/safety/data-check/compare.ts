@@ -1,6 +1,6 @@
 import { inDoubt } from '@/lib/core/cannot-tell-findings';
 import { parseToken } from '@/lib/core/consent';
-import type { Finding } from '@/lib/core/finding';
+import { asked, type Finding } from '@/lib/core/finding';
 import { groupBy } from '@/lib/core/group-by';
 import {
   type ChunkCounts,
@@ -139,11 +139,11 @@ export function readsAfter(known: Reads | undefined, now: Recount): Reads | unde
 }
 
 /** These name the data that is given up. Consent to start on other files does not: replicas may have been expected to cover it. */
-const GIVES_UP_DATA = /^(SETUP-DATA-LOST|RECOVERY-LAST-REPLICAS|RECOVERY-TABLES-LOST)\|/;
+const GIVES_UP_DATA = /^(SETUP-DATA-LOST|RECOVERY-LAST-REPLICAS|RECOVERY-TABLES-LOST)$/;
 
 /** Returns the read errors that neither earlier damage, stopped nodes nor an accepted loss explains. */
 function newReadErrors({ before, now, accepted, returned }: Comparison): Failure[] {
-  if (accepted.some((key) => GIVES_UP_DATA.test(key))) return [];
+  if (accepted.some((token) => GIVES_UP_DATA.test(parseToken(token).rule))) return [];
   const known = new Set(before.reads?.unreadable);
   // A node that the run has started, and that no longer answers, was not knowingly left down.
   const down = now.down.filter((alias) => !returned.includes(alias));
@@ -172,7 +172,10 @@ function tableFindings(it: Comparison): Finding[] {
   const covers = newlyBare(it);
   if (covers.length > 0)
     return [
-      haltIf(it.before.reads?.atStop, { ...withoutReplica(bare), severity: 'error', accept: 'word', covers }),
+      haltIf(
+        it.before.reads?.atStop,
+        asked(withoutReplica(bare), { severity: 'error', accept: 'word', covers }),
+      ),
     ];
   return isIntended(it) && totalOf(bare) > 0 ? [withoutReplica(bare)] : [];
 }

@@ -5,8 +5,10 @@ import pMap from 'p-map';
 import { installationMissing } from '@/lib/cluster/installations/missing';
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import { isWithin } from '@/lib/cluster/installations/sessions/identity';
+import { isAccepted, tokensOf } from '@/lib/core/consent';
 import { isAppError } from '@/lib/core/errors';
-import { consentKeys, type Finding, forbids, isAccepted } from '@/lib/core/finding';
+import { type Finding, forbids, isQuestion, unasked } from '@/lib/core/finding';
+import { distinctFindings } from '@/lib/core/merge-findings';
 import { planSteps } from '@/lib/runs/plan-schema';
 import { effectsOf } from '@/lib/runs/registry';
 import { type AffectedNode, awaitsReinstall, isSameNode, putsOn, rewinds } from './affected-nodes';
@@ -42,7 +44,7 @@ export async function hazardsOf(scene: Scene, start: NextStart): Promise<Finding
   const isCertain = start.faults.some(({ fault }) => fault === 'executable' || fault === 'noexec');
   const stops = planSteps(scene.plan).some((step) => effectsOf(step).stops.length > 0);
   return [
-    ...programFindings(start).map(({ accept, ...rest }) => (isCertain && stops ? rest : { ...rest, accept })),
+    ...programFindings(start).map((each) => (isCertain && stops ? unasked(each) : each)),
     ...harmsOf(scene, start),
     ...licenceFindings(start, { version, nodes }),
     ...(await licenceServerFindings(sources, start)),
@@ -64,7 +66,7 @@ async function addedBySave({ sources }: Scene, subject: AffectedNode): Promise<F
   const after = await nextStart(sources, subject);
   const losses = after.losses.filter((loss) => !before.losses.map(lossLine).includes(lossLine(loss)));
   const unlinked = after.unlinked.filter(({ path }) => !before.unlinked.some((each) => each.path === path));
-  const known = [...spillFindings(before), ...accessFindings(before)].flatMap(consentKeys);
+  const known = tokensOf([...spillFindings(before), ...accessFindings(before)]);
   return [
     ...dataFindings({ ...after, losses }, false),
     ...linkFindings({ ...after, unlinked }),
@@ -113,7 +115,7 @@ async function findingsOn(scene: Scene, subject: AffectedNode, due: NextStart[])
   };
   return purpose === 'stop'
     ? hazards.map((each) =>
-        each.accept || forbids(each) ? { ...each, severity: 'warning', accept: 'read', remedy } : each,
+        isQuestion(each) || forbids(each) ? { ...each, severity: 'warning', accept: 'read', remedy } : each,
       )
     : hazards;
 }
@@ -132,5 +134,5 @@ export async function reviewStarts(scene: Scene, subjects: AffectedNode[]): Prom
   const found = (await pMap(subjects, check, { concurrency: NODES_AT_ONCE })).flat();
   found.push(...(await newCertificateFindings(scene.sources.ctx, due)));
   // The nodes of one container report its hazards alike.
-  return [...new Map(found.map((each) => [`${each.rule} ${each.message.en}`, each])).values()];
+  return distinctFindings(found);
 }

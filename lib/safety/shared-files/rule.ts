@@ -4,7 +4,8 @@ import { hostOf } from '@/lib/cluster/installations/remote';
 import type { ResolvedInstallation } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { findingOf, isAppError } from '@/lib/core/errors';
-import { type Finding, keyOf } from '@/lib/core/finding';
+import { asked, type Finding } from '@/lib/core/finding';
+import { distinctFindings } from '@/lib/core/merge-findings';
 import { db } from '@/lib/platform/db/client';
 import { effectsOf } from '@/lib/runs/registry';
 import type { RuleContext, SafetyRule } from '@/lib/runs/rules';
@@ -36,7 +37,7 @@ async function findingsAt(base: RuleContext, at: ResolvedInstallation): Promise<
     if (installed.length > 0) found.push(...(await sharedPlugins(ctx, at, installed)));
   } catch (error) {
     if (!isAppError(error)) throw error;
-    found.push({ ...findingOf(error), host: at.address, accept: 'word' });
+    found.push(asked(findingOf(error), { host: at.address, accept: 'word' }));
   }
   return found;
 }
@@ -56,6 +57,6 @@ export const sharedFilesRule: SafetyRule = {
     const found = await pMap(installations, (at) => findingsAt(ctx, at), {
       concurrency: INSTALLATIONS_AT_ONCE,
     });
-    return [...new Map(found.flat().map((each) => [`${keyOf(each)} ${each.message.en}`, each])).values()];
+    return distinctFindings(found.flat());
   },
 };

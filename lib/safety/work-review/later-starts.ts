@@ -9,6 +9,7 @@ import { startedBefore } from '@/lib/cluster/workloads/downtimes';
 import { readWorkloads } from '@/lib/cluster/workloads/read';
 import type { ConfigDocument } from '@/lib/core/config/document';
 import type { Finding } from '@/lib/core/finding';
+import { addedFindings } from '@/lib/core/merge-findings';
 import { fitsServer } from '@/lib/inventory/plugins/description';
 import type { Plan } from '@/lib/runs/plan';
 import type { ClusterState } from '@/lib/state/types';
@@ -83,8 +84,7 @@ async function savedFindings(
       return work ? startFindings(work, found) : preloadFindings(found, { isVersionSure: false });
     });
   const after = await findingsWith(next);
-  const before = after.length > 0 ? (await findingsWith([])).map(({ message }) => message.en) : [];
-  return after.filter(({ message }) => !before.includes(message.en));
+  return after.length > 0 ? addedFindings(await findingsWith([]), after) : [];
 }
 
 /** Returns why the nodes that a plan starts from a stop, or leaves running with new settings, may not start. */

@@ -7,7 +7,7 @@ import {
 import { cannotTellOf } from '@/lib/core/cannot-tell';
 import { inDoubt } from '@/lib/core/cannot-tell-findings';
 import { AppError, isAppError, toAppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
+import { asked, type Finding } from '@/lib/core/finding';
 import { isHostFailure } from '@/lib/core/host-failures';
 import { finding } from '@/lib/core/make-finding';
 import { mentionsError } from '@/lib/core/system-errors';
@@ -142,16 +142,13 @@ export function blockingFinding(failures: CheckResult[]): Finding | undefined {
   const assumption = assumed(first);
   if (!assumption) return failedFinding(first);
   const covers = failures.map(({ check, engine }) => `${check} ${engine}`);
-  return inDoubt(
-    { ...failedFinding(first), covers },
-    {
-      assumption,
-      because: {
-        en: 'This restore is unproven on this server. It could replace good rows with incomplete ones, or damage other tables of the database.',
-        zh: '此恢复方式未在该服务器上得到验证，可能用不完整的数据替换完好的数据，或损坏同库的其他表。',
-      },
+  return inDoubt(asked(failedFinding(first), { accept: 'word', covers }), {
+    assumption,
+    because: {
+      en: 'This restore is unproven on this server. It could replace good rows with incomplete ones, or damage other tables of the database.',
+      zh: '此恢复方式未在该服务器上得到验证，可能用不完整的数据替换完好的数据，或损坏同库的其他表。',
     },
-  );
+  });
 }
 
 export function doubtfulFinding(failures: CheckResult[]): Finding {

@@ -116,11 +116,11 @@ async function prove(session: DdbSession, node: NodeArgs, timeoutMs: number): Pr
   throw stranger(node, found, cluster);
 }
 
-/** Opens a guest session after verifying the node's identity, or reuses one inside `sharingSessions`. All reads and writes go through here. Throws DDB-OTHER-NODE for a different or unverifiable node, else as `openSession`. `timeoutMs` applies to each request. With `willAsk`, success does not show that the node responds now. */
+/** Opens a guest session after verifying the node's identity, or reuses an idle one unless it must be `unshared`. All reads and writes go through here. Throws DDB-OTHER-NODE for a different or unverifiable node, else as `openSession`. `timeoutMs` applies to each request. With `willAsk`, success does not show that the node responds now. */
 export async function openNode(
   node: NodeArgs,
   timeoutMs: number,
-  { willAsk = false } = {},
+  { willAsk = false, unshared = false } = {},
 ): Promise<DdbSession> {
   const { address: host, port, alias, hostId, dir } = node;
   return borrowSession({
@@ -130,6 +130,7 @@ export async function openNode(
     installation: { hostId, dir },
     timeoutMs,
     willAsk,
+    unshared,
     key: JSON.stringify([host, port, alias, node.role, hostId, dir, pathsOf(node).data]),
     async verify(session) {
       await prove(session, node, timeoutMs);

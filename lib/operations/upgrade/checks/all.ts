@@ -2,12 +2,11 @@ import type { Finding } from '@/lib/core/finding';
 import type { ScriptMode } from '../steps';
 import { scriptChecks } from '../vendor-script/check-script';
 import { clusterChecks } from './cluster';
-import { compatibilityOf } from './compatibility';
 import type { UpgradeFacts } from './facts';
 import { hazardChecks } from './hazards';
 import { hostChecks } from './hosts';
 import { licenceChecks } from './licence';
-import { packageChecks, unknownLevel } from './package';
+import { packageChecks } from './package';
 import { type RollingFacts, rollingChecks } from './rolling';
 
 /** The hosts' markers have the package's name. All other checks are about the version that really runs. */
@@ -18,10 +17,14 @@ function asReported(facts: UpgradeFacts): UpgradeFacts {
 }
 
 /** Checks a whole-cluster upgrade against the V-UPG, V-OPS and V-LIC rules. Pure. Whatever Deck could not check becomes a question. */
-export function checkUpgrade(named: UpgradeFacts, script?: ScriptMode): Finding[] {
+export function checkUpgrade(
+  named: UpgradeFacts,
+  script?: ScriptMode,
+  { isRolling = false } = {},
+): Finding[] {
   const facts = asReported(named);
   return [
-    ...packageChecks(facts),
+    ...packageChecks(facts, { isRolling }),
     ...hazardChecks(facts),
     ...scriptChecks(facts, script),
     ...licenceChecks(facts),
@@ -38,13 +41,10 @@ export function checkRolling(named: UpgradeFacts, rolling: RollingFacts): Findin
   // stops.
   const { restartInterval: _, ...rest } = named;
   const nodes = facts.nodes.map((node) => ({ ...node, online: true }));
-  const all = [...rollingChecks(facts, rolling), ...checkUpgrade({ ...rest, nodes })];
-  // The rolling checks already send the user to the same release notes.
-  const repeated = unknownLevel(facts, compatibilityOf(facts.from.version, facts.to.version));
+  const all = [
+    ...rollingChecks(facts, rolling),
+    ...checkUpgrade({ ...rest, nodes }, undefined, { isRolling: true }),
+  ];
   const untold = all.flatMap(({ rule, check }) => (rule === 'CANNOT-TELL' ? check : []));
-  return all.filter(
-    ({ rule, check, message }) =>
-      !repeated.some((each) => each.message.en === message.en) &&
-      (rule === 'CANNOT-TELL' || !untold.includes(check)),
-  );
+  return all.filter(({ rule, check }) => rule === 'CANNOT-TELL' || !untold.includes(check));
 }

@@ -1,12 +1,10 @@
 import { inDoubt } from '@/lib/core/cannot-tell-findings';
 import { type Finding, forbids } from '@/lib/core/finding';
 import { lintCluster } from '@/lib/core/lint/lint';
+import { addedFindings } from '@/lib/core/merge-findings';
 import type { Text } from '@/lib/core/text';
 import { isStandalone } from '@/lib/core/topology/roles';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
-
-const nameOf = ({ rule, severity, file, line, host, alias, message }: Finding) =>
-  JSON.stringify([rule, severity, file, line, host, alias, message.en]);
 
 const mayExit: Text = {
   en: 'If a standalone server behaves like a data node, it stays down until you set a cache size or roll back.',
@@ -18,12 +16,10 @@ export function configurationChecks(
   spec: ClusterSpec,
   { from, to, now }: { from: string; to: string; now: Date },
 ): Finding[] {
-  const before = new Set(lintCluster({ spec, version: from, now }).map(nameOf));
-  return lintCluster({ spec, version: to, now })
-    .filter((finding) => !before.has(nameOf(finding)))
-    .map((finding) =>
-      isStandalone(spec) && finding.rule === 'V-RES-04' && forbids(finding)
-        ? inDoubt(finding, { assumption: 'SINGLE-26', because: mayExit })
-        : finding,
-    );
+  const lint = (version: string): Finding[] => lintCluster({ spec, version, now });
+  return addedFindings(lint(from), lint(to)).map((finding) =>
+    isStandalone(spec) && finding.rule === 'V-RES-04' && forbids(finding)
+      ? inDoubt(finding, { assumption: 'SINGLE-26', because: mayExit })
+      : finding,
+  );
 }

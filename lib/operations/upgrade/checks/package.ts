@@ -74,7 +74,7 @@ function pluginAbi({ from, to }: UpgradeFacts): Finding[] {
   ];
 }
 
-export function unknownLevel({ from, to }: UpgradeFacts, { sources }: Compatibility): Finding[] {
+function unknownLevel({ from, to }: UpgradeFacts, { sources }: Compatibility): Finding[] {
   const seen = sources.join('\n');
   return [
     finding.warning('V-UPG-02', {
@@ -127,15 +127,22 @@ function knownLevel(compatibility: Compatibility): Finding[] {
   ];
 }
 
-function level(facts: UpgradeFacts): Finding[] {
+function level(facts: UpgradeFacts, isRolling: boolean): Finding[] {
   const compatibility = compatibilityOf(facts.from.version, facts.to.version);
   return [
     ...knownLevel(compatibility),
-    ...(compatibility.isComplete ? [] : unknownLevel(facts, compatibility)),
+    // The rolling checks already send the user to the same release notes.
+    ...(compatibility.isComplete || isRolling ? [] : unknownLevel(facts, compatibility)),
   ];
 }
 
 /** Checks the package against the cluster: order of versions, build, compatibility level. */
-export function packageChecks(facts: UpgradeFacts): Finding[] {
-  return [...order(facts), ...earlierRelease(facts), ...variant(facts), ...pluginAbi(facts), ...level(facts)];
+export function packageChecks(facts: UpgradeFacts, { isRolling = false } = {}): Finding[] {
+  return [
+    ...order(facts),
+    ...earlierRelease(facts),
+    ...variant(facts),
+    ...pluginAbi(facts),
+    ...level(facts, isRolling),
+  ];
 }

@@ -63,7 +63,7 @@ export async function WizardFrame({ params, slug, why, shownRun, body: Body }: P
     hasUsableHosts: hosts.every(isUsable),
     isConfigurationSeen: cluster.deployed || (await configurationSeen(clusterId, slug === 'configuration')),
   });
-  const body = await Body({ cluster, done, settled, findings: withRemedies(mergeFindings(findings)) });
+  const body = await Body({ cluster, done, settled, findings: mergeFindings(withRemedies(findings)) });
   return (
     <div className="mx-auto max-w-[90rem]">
       <PageHeader
