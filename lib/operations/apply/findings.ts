@@ -4,18 +4,19 @@ import type { Site } from '@/lib/core/config/site';
 import type { LicenceFacts } from '@/lib/core/lint/facts';
 import { below } from '@/lib/core/lint/version';
 import { finding } from '@/lib/core/make-finding';
-import type { Text } from '@/lib/core/text';
+import type { Remedy, Text } from '@/lib/core/text';
 import { specDifferences } from '../deploy/file/fields';
 import type { DesiredChanges, Present } from './desired-changes';
 import type { ChangesInput, FieldFinding } from './schemas';
 import { pathFindings } from './settings';
 
-const update = ({ en, zh }: Text): Text => ({
+const update = ({ en, zh, ...rest }: Remedy): Remedy => ({
+  ...rest,
   en: `If the file is out of date, correct it: "deck export" shows the cluster as it is. ${en}`,
   zh: `如果文件已过时，请参照“deck export”的输出修正。${zh}`,
 });
 
-const fixed = (field: string, message: Text, way: Text): FieldFinding => ({
+const fixed = (field: string, message: Text, way: Remedy): FieldFinding => ({
   ...finding.error('APPLY-UNSUPPORTED', { ...message, remedy: update(way) }),
   field,
 });
