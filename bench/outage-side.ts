@@ -10,7 +10,7 @@ import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { controllersOf } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { freshState } from '@/lib/cluster/state/fresh';
-import { keyOf } from '@/lib/core/finding';
+import { tokensOf } from '@/lib/core/consent';
 import { db } from '@/lib/platform/db/client';
 import { startEngine } from '@/lib/runs/boot';
 import { cancelRun } from '@/lib/runs/cancel';
@@ -41,7 +41,7 @@ async function repair(): Promise<Period[]> {
   const from = Date.now();
   const { findings, word } = await reviewOperation(intent, actor);
   const reviewed = Date.now();
-  const consent = { accepted: findings.map(keyOf), word };
+  const consent = { accepted: tokensOf(findings), word };
   const started = await startOperation({ ...intent, consent }, actor);
   const queued = Date.now();
   if (started.state !== 'started') throw new Error('The restart waits.');

@@ -31,7 +31,7 @@ test('the verbs restart a dead node, restore a dropped table, upgrade and roll b
     const { code, text } = run(line, ...more, '--yes');
     expect([code, text]).toEqual([3, expect.stringContaining('add: --confirm market-data')]);
     return succeeds(
-      [line, '--confirm market-data', ...(text.match(/--accept [A-Z][\w-]+/g) ?? [])].join(' '),
+      [line, '--confirm market-data', ...(text.match(/--accept [A-Z][\w@./:-]+/g) ?? [])].join(' '),
       ...more,
     );
   };

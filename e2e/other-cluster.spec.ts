@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import pMap from 'p-map';
-import { keyOf } from '@/lib/core/finding';
+import { tokensOf } from '@/lib/core/consent';
 import { type DatabaseEnv, query } from '@/lib/testing/test-database';
 import { leaderSite } from './faults/cluster.ts';
 import { leanCluster } from './support/arrange.ts';
@@ -297,7 +297,7 @@ test('operations on a stopped cluster never affect a running one with the same h
     // A long text precedes the result without a line break.
     const result = JSON.parse(/\d+:(\{"ok".*)$/m.exec(answer)?.[1] ?? '{}');
     const { findings = [], word } = result.data ?? {};
-    return { accepted: findings.map(keyOf), word };
+    return { accepted: tokensOf(findings), word };
   };
   /** Starts a run through an action and returns it once it has finished. */
   const run = async (asked: Asked): Promise<{ status: string; error?: unknown }> => {

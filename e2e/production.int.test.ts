@@ -12,7 +12,8 @@ import { checkDrift } from '@/lib/cluster/revisions/drift';
 import { startConfigurationJob } from '@/lib/cluster/revisions/job';
 import { configView } from '@/lib/cluster/revisions/view';
 import { setEntry } from '@/lib/core/config/edit';
-import { forbids, keyOf } from '@/lib/core/finding';
+import { tokensOf } from '@/lib/core/consent';
+import { forbids } from '@/lib/core/finding';
 import { checkHosts } from '@/lib/inventory/hosts/check-hosts';
 import { acceptUpload } from '@/lib/inventory/packages/packages';
 import { receiveFile } from '@/lib/inventory/packages/receive';
@@ -112,7 +113,7 @@ describe(`a hardened cluster of ${version} under continuous writes`, () => {
     const found = (await discoverClusters(hostIds)).clusters[0]?.id ?? '';
     const input = { hostIds, found, name: 'prod', ...deckAccount };
     const { findings } = await reviewTakeOver(input);
-    await succeeds(await takeOver({ ...input, accepted: findings.map(keyOf) }, admin));
+    await succeeds(await takeOver({ ...input, accepted: tokensOf(findings) }, admin));
     clusterId = (await db().cluster.findFirstOrThrow()).id;
     await expect.poll(running).toBe(12);
   });

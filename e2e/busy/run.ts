@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { examineIntent, type Intent } from '@/lib/change-control/intent';
-import { forbids, keyOf } from '@/lib/core/finding';
+import { tokensOf } from '@/lib/core/consent';
+import { forbids, isQuestion } from '@/lib/core/finding';
 import { db } from '@/lib/platform/db/client';
 import { ended } from '@/lib/testing/runs/plans';
 import { admin, logOf } from '@/lib/testing/world';
@@ -24,9 +25,9 @@ export async function runOnce(intent: Intent, model: Model): Promise<void> {
   for (const each of findings) {
     const line = `${each.rule}: ${each.message.en} ${each.seen ?? ''}`;
     if (forbids(each)) throw new Error(`Deck refused. ${line}`);
-    if (each.accept) model.note(`  confirmed ${line.slice(0, 200)}`);
+    if (isQuestion(each)) model.note(`  confirmed ${line.slice(0, 200)}`);
   }
-  await subject.requireConsent({ accepted: findings.map(keyOf), word }, admin);
+  await subject.requireConsent({ accepted: tokensOf(findings), word }, admin);
   const runId = await subject.start(admin, {}, async () => {});
   await follow(runId, model);
   const { status, error } = await ended(runId);

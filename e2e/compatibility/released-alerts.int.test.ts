@@ -14,7 +14,6 @@ import { resumeOperation } from '@/lib/change-control/start';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { fullAccess } from '@/lib/core/access';
-import { keyOf } from '@/lib/core/finding';
 import { healthOf } from '@/lib/health/health';
 import { db } from '@/lib/platform/db/client';
 import { planSteps } from '@/lib/runs/plan-schema';
@@ -119,7 +118,7 @@ test('resumes the interrupted move, but only after the freeze', async () => {
   expect(await getRunView(MOVE)).toMatchObject({ status: 'interrupted', canResume: true });
   expect(planSteps((await remainingWork(MOVE)).plan).map(({ action }) => action)).toContain('move-directory');
   // Without the hosts, Deck sees no node in service.
-  const consent = { accepted: [keyOf({ rule: 'OPERATE-OUTAGE' })] };
+  const consent = { accepted: ['OPERATE-OUTAGE'] };
   const resume = async () => resumeOperation({ runId: MOVE, consent }, await userNamed('lead'));
   await expect(resume()).rejects.toMatchObject({ code: 'CHANGE-FROZEN' });
   vi.setSystemTime(Date.parse('2027-01-02T16:05Z'));

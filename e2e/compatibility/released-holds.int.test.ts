@@ -9,7 +9,6 @@ import { resumeOperation } from '@/lib/change-control/start';
 import { storedReport } from '@/lib/cluster/compatibility/check';
 import { reportFile } from '@/lib/cluster/compatibility/download';
 import { featureState, featuresOf } from '@/lib/cluster/compatibility/features';
-import { keyOf } from '@/lib/core/finding';
 import { lastCompleteBackup } from '@/lib/operations/metadata-backup/store';
 import { db } from '@/lib/platform/db/client';
 import * as preflight from '@/lib/runs/preflight';
@@ -91,7 +90,7 @@ test('holds the rolling restart until the freeze ends, and then resumes it', asy
   await resumeHeldRuns();
   expect(await getRunView(runId)).toMatchObject({ status: 'paused', error: { code: 'RUN-HELD-BY-FREEZE' } });
   // Without the hosts, Deck sees no node in service.
-  const consent = { routine: true, accepted: [keyOf({ rule: 'OPERATE-OUTAGE' })] };
+  const consent = { routine: true, accepted: ['OPERATE-OUTAGE'] };
   const resume = async () => resumeOperation({ runId, consent }, await userNamed('lead'));
   expect(await outcome(resume())).toBe('CHANGE-FROZEN');
   vi.setSystemTime(Date.parse('2027-01-04T22:01Z'));

@@ -10,7 +10,6 @@ import { rulesOf } from '@/lib/change-control/rules';
 import { resumeOperation } from '@/lib/change-control/start';
 import { consoleAccount } from '@/lib/cluster/records/console-account';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { keyOf } from '@/lib/core/finding';
 import { resultOfRun } from '@/lib/entry/pages/run-result';
 import { db } from '@/lib/platform/db/client';
 import * as preflight from '@/lib/runs/preflight';
@@ -98,7 +97,7 @@ test('interrupts the rolling restart and the start beside it, and resumes the re
   expect((await reconcileRuns()).sort()).toEqual([runId, await runOf('start')].sort());
   expect(await getRunView(runId)).toMatchObject({ status: 'interrupted', canResume: true });
   // Without the hosts, Deck sees no node in service.
-  const consent = { routine: true, accepted: [keyOf({ rule: 'OPERATE-OUTAGE' })] };
+  const consent = { routine: true, accepted: ['OPERATE-OUTAGE'] };
   expect(await resumeOperation({ runId, consent }, await userNamed('admin'))).toEqual({
     state: 'started',
     runId,

@@ -80,7 +80,7 @@ export async function take(
     {
       accepts: () => true,
       async start(_, { findings, word }) {
-        const hazards = new Set(findings.flatMap(({ rule, accept }) => (accept ? `--accept ${rule}` : [])));
+        const hazards = new Set(findings.flatMap(({ flag }) => (flag ? `--accept '${flag}'` : [])));
         const flags = [
           ...hazards,
           word ? `--confirm '${word}'` : '',

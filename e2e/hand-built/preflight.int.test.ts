@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { stopNodesAction } from '@/lib/cluster/rollout/stop-nodes';
-import { forbids, keyOf } from '@/lib/core/finding';
+import { tokenOf } from '@/lib/core/consent';
+import { forbids } from '@/lib/core/finding';
 import { stoppedByRuns } from '@/lib/monitoring/outages/by-run';
 import { backup } from '@/lib/operations/metadata-backup/operation';
 import { planOf, review } from '@/lib/operations/operation';
@@ -58,7 +59,7 @@ beforeAll(async () => {
   const hostIds = await addInventory(await addCredential(combination.login), cluster.hosts);
   const [found] = (await discoverClusters(hostIds)).clusters;
   const input = { hostIds, found: found.id, name: 'market', user: 'admin', password: '123456' };
-  const accepted = (await reviewTakeOver(input)).findings.map(keyOf);
+  const accepted = (await reviewTakeOver(input)).findings.map(tokenOf);
   ({ clusterId } = await ended(await takeOver({ ...input, accepted }, admin)));
 });
 afterAll(() => removeByHand(hosts, [cluster]));

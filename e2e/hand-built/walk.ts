@@ -2,8 +2,9 @@ import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { configView } from '@/lib/cluster/revisions/view';
 import { setEntry } from '@/lib/core/config/edit';
+import { tokensOf } from '@/lib/core/consent';
 import { dataPath } from '@/lib/core/env';
-import { type Finding, forbids, keyOf } from '@/lib/core/finding';
+import { type Finding, forbids } from '@/lib/core/finding';
 import { withMoves } from '@/lib/core/topology/change-nodes-moves';
 import { configure } from '@/lib/operations/configure/operation';
 import { backup } from '@/lib/operations/metadata-backup/operation';
@@ -88,7 +89,7 @@ export class Walk {
       const found = await scanAndRepair(hostIds, scene.nodes[0] as SceneNode);
       const input = { hostIds, found, name: 'market', user: 'admin', password: '123456' };
       const { findings } = await reviewTakeOver(input);
-      return { findings, start: () => takeOver({ ...input, accepted: findings.map(keyOf) }, admin) };
+      return { findings, start: () => takeOver({ ...input, accepted: tokensOf(findings) }, admin) };
     });
   }
 
@@ -166,7 +167,7 @@ export class Walk {
       const { findings, word } = await review(operation, input);
       return {
         findings,
-        start: () => begin(operation, input, { accepted: findings.map(keyOf), word }, admin),
+        start: () => begin(operation, input, { accepted: tokensOf(findings), word }, admin),
       };
     };
     return this.perform(name, reviewed, succeeded);

@@ -1,7 +1,8 @@
 // Asks Deck for runs through the same review as its pages, and interrupts them.
 import { examineIntent, type Intent } from '@/lib/change-control/intent';
+import { tokensOf } from '@/lib/core/consent';
 import { isAppError } from '@/lib/core/errors';
-import { forbids, keyOf } from '@/lib/core/finding';
+import { forbids, isQuestion } from '@/lib/core/finding';
 import { allActions } from '@/lib/registry/actions';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { startEngine } from '@/lib/runs/boot';
@@ -78,12 +79,13 @@ export async function ask(
     const { findings, word } = subject.review;
     const open = findings.filter(
       (each) =>
-        forbids(each) || (each.accept && ![...ROUTINE, ...expected].some((code) => code.test(each.rule))),
+        forbids(each) ||
+        (isQuestion(each) && ![...ROUTINE, ...expected].some((code) => code.test(each.rule))),
     );
     const codes = [...new Set(open.map(({ rule }) => rule))];
     if (open[0])
       return { status: 'refused', detail: `${codes.join(' ')}: ${open[0].message.en} ${open[0].seen ?? ''}` };
-    await subject.requireConsent({ accepted: findings.map(keyOf), word }, admin);
+    await subject.requireConsent({ accepted: tokensOf(findings), word }, admin);
     disarm = interruption && arm(subject.plan, interruption);
     const { id, status, error } = await ended(await subject.start(admin, {}, async () => {}));
     return {

@@ -1,12 +1,14 @@
 // Deck without its pages: the functions here are those that the pages call.
+
 import { execFileSync } from 'node:child_process';
 import { createReadStream, readFileSync } from 'node:fs';
 import { Readable } from 'node:stream';
 import { startPortVerifier } from '@/lib/cluster/installations/sessions/verify-port-owner';
 import { startLoginGuard } from '@/lib/cluster/records/rejected-logins';
 import { startNodePolicies } from '@/lib/cluster/records/session-policies';
+import { tokensOf } from '@/lib/core/consent';
 import { dataPath } from '@/lib/core/env';
-import { keyOf } from '@/lib/core/finding';
+import { isQuestion } from '@/lib/core/finding';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { addHosts } from '@/lib/inventory/hosts/add-hosts';
 import { checkHosts } from '@/lib/inventory/hosts/check-hosts';
@@ -102,9 +104,9 @@ export async function perform<I extends { clusterId: string }, F, S>(
   const started = Date.now();
   const { findings, word } = await review(operation, input);
   const { warning } = await succeeded(
-    await begin(operation, input, { accepted: findings.map(keyOf), word }, actor),
+    await begin(operation, input, { accepted: tokensOf(findings), word }, actor),
   );
-  const accepted = [...new Set(findings.filter(({ accept }) => accept).map(({ rule }) => rule))].join(', ');
+  const accepted = [...new Set(findings.filter(isQuestion).map(({ rule }) => rule))].join(', ');
   return [
     `The run took ${Math.round((Date.now() - started) / 1000)} s.`,
     accepted && `Accepted: ${accepted}.`,

@@ -1,6 +1,6 @@
 import { FIRST_ACCOUNT } from '@/lib/cluster/records/password';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { keyOf } from '@/lib/core/finding';
+import { tokensOf } from '@/lib/core/consent';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { discoverClusters } from '@/lib/operations/take-over/discover';
 import { reviewTakeOver, takeOver } from '@/lib/operations/take-over/take-over';
@@ -34,7 +34,7 @@ export function takeOverSteps(started: Step, servers: () => Servers): Step[] {
         throw new Error(`The scan found ${clusters.length} clusters instead of one.`);
       const input = { hostIds, found: found.id, name, ...FIRST_ACCOUNT };
       const { findings } = await reviewTakeOver(input);
-      ({ clusterId } = await succeeded(await takeOver({ ...input, accepted: findings.map(keyOf) }, actor)));
+      ({ clusterId } = await succeeded(await takeOver({ ...input, accepted: tokensOf(findings) }, actor)));
       const stored = sitesOf((await resolveCluster(clusterId)).spec);
       if (stored !== sitesOf(spec)) throw new Error(`Deck recorded ${stored} instead of ${sitesOf(spec)}.`);
       return `Deck recorded every node. Findings: ${[...new Set(findings.map(({ rule }) => rule))].join(', ') || 'none'}.`;

@@ -5,7 +5,8 @@ import type { Rule } from '@/e2e/simulator/surprise-rule';
 import { knownProcesses } from '@/lib/cluster/installations/process/known-processes';
 import { startPortVerifier } from '@/lib/cluster/installations/sessions/verify-port-owner';
 import { reportedFor } from '@/lib/cluster/records/reported-versions';
-import { isHazard, keyOf } from '@/lib/core/finding';
+import { tokenOf, tokensOf } from '@/lib/core/consent';
+import { isHazard } from '@/lib/core/finding';
 import { singleton } from '@/lib/core/singleton';
 import { setBackupStore } from '@/lib/operations/metadata-backup/backup-store';
 import { backupRecords } from '@/lib/operations/metadata-backup/store';
@@ -101,9 +102,9 @@ test.each<[string, Rule, string[]]>([
   ['lists no agents', { fn: 'getClusterPerf', op: 'omit', where: { name: 'agent' } }, []],
   ['fails', { fn: 'getClusterPerf', op: 'fail', to: ODD_ERROR }, [`getClusterPerf: ${ODD_ERROR}`]],
 ])('the cluster restarts if getClusterPerf %s', async (_, rule, quoted) => {
-  const usual = (await hazards()).map(keyOf);
+  const usual = (await hazards()).map(tokenOf);
   await also(rule);
-  const added = (await hazards()).filter((each) => !usual.includes(keyOf(each)));
+  const added = (await hazards()).filter((each) => !usual.includes(tokenOf(each)));
   expect(added.map(({ seen }) => seen)).toEqual(quoted);
   const before = await pid();
   await succeeds(beginAccepting(operate('restart'), { clusterId }, admin));
@@ -120,7 +121,7 @@ test('the cluster can be taken over', async () => {
   const input = { hostIds, found: found?.id ?? '', name: 'again', user: 'admin', password: '123456' };
   const { findings } = await reviewTakeOver(input);
   expect(findings.map(({ rule }) => rule)).not.toContain('TAKE-UNLISTED');
-  await succeeds(takeOver({ ...input, accepted: findings.map(keyOf) }, admin));
+  await succeeds(takeOver({ ...input, accepted: tokensOf(findings) }, admin));
   ({ id: clusterId } = await db().cluster.findFirstOrThrow());
   const before = await pid();
   await succeeds(beginAccepting(operate('restart'), dataNode(), admin));

@@ -1,11 +1,10 @@
 // One action on a host, carried out as one run for each of its clusters.
-import { confirmedAsHazards } from '@/lib/operations/review/consent';
 import 'server-only';
 import { z } from 'zod';
 import { fullAccess, roleOn } from '@/lib/core/access';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { AppError, findingOf, refusalOf } from '@/lib/core/errors';
-import { type Finding, forbids } from '@/lib/core/finding';
+import { type Finding, forbids, isRoutine } from '@/lib/core/finding';
 import { singleton } from '@/lib/core/singleton';
 import { type ClusterOnHost, hostMaintenance } from '@/lib/operations/maintenance/host-state';
 import { needsEveryCluster } from '@/lib/operations/maintenance/role';
@@ -98,7 +97,7 @@ export async function reviewHostMaintenance(request: HostRequest, user: Actor): 
   for (const { clusterId, name, subject, actor, busy } of parts) {
     const review = await reviewSubject(subject, actor, startTimeOf(request.startAt));
     const findings = [...busy, ...review.findings].map((each) =>
-      each.routine && each.accept === 'word' ? { ...each, remedy: undefined } : each,
+      isRoutine(each) && each.accept === 'word' ? { ...each, remedy: undefined } : each,
     );
     clusters.push({ clusterId, name, review: { ...review, findings, word: review.word && host } });
   }
@@ -121,7 +120,7 @@ async function startAll(request: HostStart, user: Actor): Promise<HostOutcome> {
       word: isTyped ? word : undefined,
       routine: request.consent.routine || isTyped,
     };
-    if (word && !isTyped && !findings.some(forbids) && !confirmedAsHazards(findings, consent, part.name))
+    if (word && !isTyped && !findings.some(forbids))
       throw new AppError('MAINTENANCE-CONFIRM', {
         en: `The review of ${part.name} needs the host’s name as its confirmation.`,
         zh: `${part.name} 的检查结果需要输入主机名称以确认。`,
@@ -131,19 +130,19 @@ async function startAll(request: HostStart, user: Actor): Promise<HostOutcome> {
         },
       });
     await subject.requireConsent(consent, actor);
-    passed.push({ ...part, consent, terms: await termsOf(subject, request, actor) });
+    passed.push({ ...part, terms: await termsOf(subject, request, actor) });
   }
   const awaitsApproval =
     passed.some(({ terms }) => terms.needsApproval) ||
     underway.some(({ started }) => started?.state === 'waiting');
   const outcome = [...underway];
-  for (const { clusterId, name, actor, intent, consent, subject, terms } of passed) {
+  for (const { clusterId, name, actor, intent, subject, terms } of passed) {
     // If the approver declines, no other cluster has stopped for nothing.
     const isHeld = awaitsApproval && !terms.needsApproval && !terms.startAt && request.direction === 'enter';
     outcome.push({
       clusterId,
       name,
-      started: isHeld ? undefined : await start({ intent, consent, subject }, request, actor),
+      started: isHeld ? undefined : await start({ intent, subject }, request, actor),
     });
   }
   return outcome;

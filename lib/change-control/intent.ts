@@ -2,9 +2,11 @@ import 'server-only';
 import { survey } from '@/lib/cluster/installations/sessions/survey';
 import { allowRunRetry } from '@/lib/cluster/records/rejected-logins';
 import { fullAccess } from '@/lib/core/access';
+import { forRole } from '@/lib/core/cannot-tell-findings';
 import { hideSecrets } from '@/lib/core/config/secret-values';
-import { acceptingKeys, forbids } from '@/lib/core/finding';
-import { forRole } from '@/lib/core/unconfirmed';
+import { tokensOf, wordFor } from '@/lib/core/consent';
+import { refusalOf } from '@/lib/core/errors';
+import { forbids, isQuestion } from '@/lib/core/finding';
 import { requireMaintenanceRole } from '@/lib/operations/maintenance/role';
 import {
   type Consent,
@@ -12,13 +14,12 @@ import {
   examineWhole,
   type Operation,
   type Review,
-  refusal,
   requireConsent,
   reviewOf,
   startExamined,
 } from '@/lib/operations/operation';
-import { blockingFindings, changedSince, wordFor } from '@/lib/operations/review/consent';
 import { requireReach } from '@/lib/operations/review/reach';
+import { refusalFor } from '@/lib/operations/review/refusal';
 import { foreseeResume } from '@/lib/operations/review/resume-outlook';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
@@ -98,7 +99,7 @@ async function operationSubject(kind: Kind, given: unknown, actor: Actor): Promi
     work() {
       const blockers = examined.findings.filter(forbids);
       if (blockers.some(({ rule }) => OUTDATED.includes(rule))) throw planChanged();
-      if (blockers.length > 0) throw refusal(blockers);
+      if (blockers.length > 0) throw refusalOf(blockers);
       return decide(operation, { ...examined.it, ...FIXED }).plan;
     },
     requireConsent: (consent, actor) => requireConsent(operation, examined, consent, actor),
@@ -136,13 +137,12 @@ async function resumeSubject(runId: string, user: Actor): Promise<ExaminedIntent
     approved: findings.length === 0 && (await stillApproved(db(), runId, status)),
     overridden: await overriddenFreeze(db(), clusterId, runId, status),
     work() {
-      if (blockers.length > 0) throw refusal(blockers);
+      if (blockers.length > 0) throw refusalOf(blockers);
       return { attempt, plan };
     },
     async requireConsent(consent, actor) {
-      const against = blockingFindings(forRole(findings, actor.role), consent, name);
-      if (against.length === 0) return;
-      const refused = refusal(against, changedSince(consent, findings, against));
+      const refused = refusalFor(forRole(findings, actor.role), consent, name);
+      if (!refused) return;
       await auditRun(
         db(),
         runId,
@@ -153,7 +153,7 @@ async function resumeSubject(runId: string, user: Actor): Promise<ExaminedIntent
     },
     async start(actor, clearance, also) {
       await allowRunRetry(runId);
-      await resumeRun({ runId, actor, accepted: acceptingKeys(findings), clearance, also });
+      await resumeRun({ runId, actor, accepted: tokensOf(findings), clearance, also });
       return runId;
     },
   };
@@ -194,7 +194,7 @@ export function storedReview(
   // The remedy of such a finding asks for a confirmation, which the requester has given.
   const why = { en: 'The requester confirmed this.', zh: '申请人已确认此项。' };
   const findings = review.findings.map((each) =>
-    each.accept ? { ...each, why: each.why ?? why, remedy: undefined } : each,
+    isQuestion(each) ? { ...each, why: each.why ?? why, remedy: undefined } : each,
   );
   return {
     findings,

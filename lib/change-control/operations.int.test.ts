@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest';
-import { keyOf } from '@/lib/core/finding';
+import { tokensOf } from '@/lib/core/consent';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import type { Kind } from '@/lib/registry/kinds';
@@ -38,7 +38,7 @@ async function start(kind: Kind, given: object, actor: Actor, overrideReason?: s
   const input = { clusterId: id, ...given };
   const { findings, word } = await reviewOperation({ kind, input }, actor);
   return startOperation(
-    { kind, input, consent: { accepted: findings.map(keyOf), word }, overrideReason },
+    { kind, input, consent: { accepted: tokensOf(findings), word }, overrideReason },
     actor,
   );
 }

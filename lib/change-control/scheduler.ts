@@ -1,9 +1,10 @@
 import 'server-only';
+import { factsChanged } from '@/lib/cluster/records/typed-name';
+import { tokensOf, unapproved } from '@/lib/core/consent';
 import { AppError, isAppError, isDatabaseCode, toAppError } from '@/lib/core/errors';
 import { logger } from '@/lib/core/logger';
 import type { RoleName } from '@/lib/core/roles';
 import { singleton } from '@/lib/core/singleton';
-import { carriedOver } from '@/lib/operations/review/consent';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { ChangeRequest } from '@/lib/platform/db/generated/client';
@@ -59,8 +60,11 @@ async function startRequest(row: ChangeRequest): Promise<void> {
   const role = roleFor(subject.plan);
   if (approver && role) await requireRights(approver, row.clusterId, role);
   if (!hasFingerprint(subject, fingerprint)) throw planChanged();
-  const confirmed = (row.reviewed as unknown as StoredReview).findings;
-  await subject.requireConsent(carriedOver(confirmed, subject.review), actor);
+  const { findings, word } = subject.review;
+  const [unseen] = unapproved(findings, (row.reviewed as unknown as StoredReview).findings);
+  if (unseen) throw factsChanged(unseen);
+  // The requester may have lost the role that a question needs.
+  await subject.requireConsent({ accepted: tokensOf(findings), word }, actor);
   await subject.start(actor, { approved: approver !== null, override }, (tx, runId) => claim(tx, row, runId));
 }
 

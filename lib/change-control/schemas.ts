@@ -11,7 +11,13 @@ const Sentence = z.object({ en: z.string(), zh: z.string() });
 const Remedy = Sentence.extend({ targets: z.array(z.custom<RemedyTarget>()).optional() });
 
 export const Consent = z.object({
-  accepted: z.array(z.string().max(100_000)).max(100_000).default([]),
+  accepted: z
+    .array(z.string().max(100_000))
+    .max(100_000)
+    .default([])
+    .describe(
+      'The `key` of each accepted result. A code alone accepts whatever is there at the time, except the permanent loss of rows.',
+    ),
   word: z
     .string()
     .max(1000)

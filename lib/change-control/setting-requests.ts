@@ -45,7 +45,7 @@ export async function changeSetting(intent: SettingIntent, actor: Actor): Promis
     const request = {
       clusterId,
       title: change.title,
-      payload: { intent, consent: { accepted: [] }, fingerprint: fingerprintOf(change) },
+      payload: { intent, fingerprint: fingerprintOf(change) },
       review: {
         findings: [],
         stages: [],

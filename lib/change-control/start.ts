@@ -1,10 +1,10 @@
 import 'server-only';
+import { forRole } from '@/lib/core/cannot-tell-findings';
+import { isCovered } from '@/lib/core/consent';
 import { isAppError } from '@/lib/core/errors';
-import { forbids } from '@/lib/core/finding';
+import { forbids, isQuestion } from '@/lib/core/finding';
 import type { Text } from '@/lib/core/text';
-import { forRole } from '@/lib/core/unconfirmed';
 import type { Consent, Review } from '@/lib/operations/operation';
-import { isCovered } from '@/lib/operations/review/consent';
 import { ENDS_WORK } from '@/lib/operations/review/ended-work';
 import type { Actor } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
@@ -92,7 +92,6 @@ function requireCurrent({ review, basis }: ExaminedIntent, reviewed: string | un
 
 interface Confirmed {
   intent: Intent;
-  consent: Consent;
   subject: ExaminedIntent;
 }
 
@@ -102,7 +101,7 @@ async function confirmed(intent: Intent, consent: Consent, actor: Actor, basis?:
   const subject = await examineIntent(intent, actor);
   requireCurrent(subject, basis);
   await subject.requireConsent(consent, actor);
-  return { intent, consent, subject };
+  return { intent, subject };
 }
 
 export async function start(
@@ -168,7 +167,7 @@ export async function startFromPage(
 ): Promise<PageOutcome> {
   const subject = await examineIntent(intent, actor);
   const { findings, word, summary } = subject.review;
-  const isOpen = findings.some((each) => each.accept && !isCovered(consent, each, word));
+  const isOpen = findings.filter(isQuestion).some((each) => !isCovered(each, consent, word));
   const isUnseen =
     basis === undefined
       ? summary?.handEdits?.some(({ adopted }) => adopted) || findings.some(({ rule }) => rule === ENDS_WORK)
@@ -180,5 +179,5 @@ export async function startFromPage(
   const review = ask && (await reviewSubject(subject, actor));
   if (review && (review.control.approval || freezeAt(review.control.freezes, Date.now())))
     return { state: 'held', review };
-  return start({ intent, consent, subject }, options, actor);
+  return start({ intent, subject }, options, actor);
 }

@@ -2,7 +2,6 @@ import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { AppError } from '@/lib/core/errors';
 import type { Text } from '@/lib/core/text';
-import type { Consent } from '@/lib/operations/operation';
 import { type Actor, scheduleActor } from '@/lib/platform/audit/write';
 import { db, type Tx } from '@/lib/platform/db/client';
 import type { ChangeRequest } from '@/lib/platform/db/generated/client';
@@ -39,7 +38,6 @@ export const overrideDetails = (override: Override | null | undefined): object =
 /** Encrypted as a whole: any input may hold a secret, and the fingerprint would let a short one be guessed. */
 interface Payload<I = Intent> {
   intent: I;
-  consent: Consent;
   fingerprint: string;
 }
 
@@ -65,12 +63,12 @@ interface NewRequest extends Omit<Payload, 'fingerprint'> {
 
 /** Stores a run's request that waits for approval or for its start time, and returns its id. */
 export function insertRequest(tx: Tx, request: NewRequest, actor: Actor): Promise<string> {
-  const { intent, consent, subject, estimateMs, ...terms } = request;
+  const { intent, subject, estimateMs, ...terms } = request;
   const stored = {
     ...terms,
     clusterId: subject.clusterId,
     title: subject.plan.title,
-    payload: { intent, consent, fingerprint: fingerprintOf(subject) },
+    payload: { intent, fingerprint: fingerprintOf(subject) },
     review: storedReview(intent, subject, estimateMs),
   };
   return storeRequest(tx, stored, actor);

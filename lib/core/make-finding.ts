@@ -1,8 +1,8 @@
-import type { Finding, Severity } from './finding';
+import type { Finding, Question, Severity } from './finding';
 import type { Text } from './text';
 
-/** The message of a finding, with its subject, details and remedy. */
-type Details = Text & Omit<Finding, 'rule' | 'severity' | 'message'>;
+/** The message of a finding, with its subject, details and remedy. With `accept`, it is a question. */
+type Details = Text & Partial<Omit<Question, 'rule' | 'severity' | 'message'>>;
 
 const of =
   (severity: Severity) =>

@@ -7,10 +7,10 @@ import { fileOf, ownPathsOf, pathsOf } from '@/lib/cluster/installations/paths';
 import * as controllers from '@/lib/cluster/installations/sessions/controllers';
 import { controllersOf, nodesIn } from '@/lib/cluster/records/layout';
 import * as group from '@/lib/cluster/revisions/read-group';
+import { openQuestions, wordFor } from '@/lib/core/consent';
 import { AppError } from '@/lib/core/errors';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { standaloneSpec } from '@/lib/core/topology/standalone';
-import { blockingFindings, wordFor } from '@/lib/operations/review/consent';
 import { outlookOf } from '@/lib/operations/review/outlook';
 import { summaryOf } from '@/lib/operations/review/summary';
 import { planSteps } from '@/lib/runs/plan-schema';
@@ -124,7 +124,7 @@ describe.each(Object.entries(LAYOUTS))('%s', (layout, create) => {
         if (firmnessIn && firmnessIn(kind).severity !== 'error') continue;
         const easy = { accepted: [], routine: true, word: wordFor(found, cluster.name) };
         expect
-          .soft(blockingFindings(found, easy, cluster.name), `${kind} with --yes and the name`)
+          .soft(openQuestions(found, easy, cluster.name), `${kind} with --yes and the name`)
           .toContain(found.find((each) => rule.test(each.rule)));
       }
     }

@@ -1,12 +1,11 @@
 // Crosses the operations that stop nodes with the layouts of DolphinDB's tutorials.
 import { beforeAll, describe, expect, test } from 'vitest';
-import { type Finding, forbids, isHazard, keyOf } from '@/lib/core/finding';
+import { openQuestions, unapproved, wordFor } from '@/lib/core/consent';
+import { type Finding, forbids, isHazard } from '@/lib/core/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { nodesOf } from '@/lib/core/topology/nodes';
 import { standaloneSpec } from '@/lib/core/topology/standalone';
-import { asFlagsConfirm, missingFlags } from '@/lib/entry/cli/client/consent';
 import { decide } from '@/lib/operations/operation';
-import { blockingFindings, carriedOver, wordFor } from '@/lib/operations/review/consent';
 import { downtimeFindings } from '@/lib/operations/review/downtime';
 import { withLayoutDowntime } from '@/lib/operations/review/layout-downtime';
 import { outlookOf } from '@/lib/operations/review/outlook';
@@ -95,25 +94,14 @@ describe.each([
     const { name, findings } = reviewed(layout, kind, input, { lone });
     expect(rulesOf(findings.filter((each) => forbids(each) || isHazard(each)))).toEqual([]);
     expect(wordFor(findings, name)).toBe(needs === 'name' ? name : undefined);
-    const withYes = blockingFindings(findings, { accepted: [], routine: true }, name);
+    const withYes = openQuestions(findings, { accepted: [], routine: true }, name);
     expect(withYes.length > 0).toBe(needs === 'name');
-    if (needs === 'name') expect(blockingFindings(findings, { accepted: [], word: name }, name)).toEqual([]);
+    if (needs === 'name') expect(openQuestions(findings, { accepted: [], word: name }, name)).toEqual([]);
   });
 
-  test('can be confirmed hazard by hazard, by a script or a stored approval', () => {
-    const { name, asHazards, findings } = reviewed(layout, kind, input, { lone });
-    const hazards = asHazards.filter(isHazard);
-    const word = wordFor(asHazards, name);
-    const consent = { accepted: hazards.map(keyOf), word, routine: !word };
-    expect(blockingFindings(findings, consent, name)).toEqual([]);
-    const review = {
-      findings: findings.map((each) => ({ ...each, key: keyOf(each) })),
-      word: wordFor(findings, name),
-    };
-    const flags = { accept: rulesOf(hazards), confirm: word, yes: !word };
-    expect(missingFlags(asFlagsConfirm(review, flags), flags)).toBeUndefined();
-    for (const approved of [asHazards, findings])
-      expect(blockingFindings(findings, carriedOver(approved, review), name)).toEqual([]);
+  test('is covered by an approval of the same downtime, also as a hazard', () => {
+    const { asHazards, findings } = reviewed(layout, kind, input, { lone });
+    for (const approved of [asHazards, findings]) expect(unapproved(findings, approved)).toEqual([]);
   });
 });
 
@@ -128,7 +116,6 @@ test.each([
 ])('%s: %s of %j beside the fault %j has the hazard %s', (layout, kind, input, fault, rule) => {
   const { name, findings } = reviewed(layout, kind, input, fault);
   const word = wordFor(findings, name);
-  const approved = carriedOver(reviewed(layout, kind, input).findings, { findings, word });
-  for (const consent of [{ accepted: [], routine: true, word }, approved])
-    expect(rulesOf(blockingFindings(findings, consent, name))).toContain(rule);
+  expect(rulesOf(openQuestions(findings, { accepted: [], routine: true, word }, name))).toContain(rule);
+  expect(rulesOf(unapproved(findings, reviewed(layout, kind, input).findings))).toContain(rule);
 });

@@ -1,7 +1,8 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { z } from 'zod';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { type Finding, keyOf } from '@/lib/core/finding';
+import { tokenOf } from '@/lib/core/consent';
+import type { Finding } from '@/lib/core/finding';
 import { begin, type Operation, review } from '@/lib/operations/operation';
 import { auditRefused, createRun } from '@/lib/runs/create';
 
@@ -52,7 +53,7 @@ const loses = finding('LOSES', { accept: 'word' });
 
 /** Starts it with these findings accepted; returns the run's id or the error code. */
 const outcome = (accepted: Finding[], word?: string) =>
-  begin(operation, input, { accepted: accepted.map(keyOf), word }, anna).catch(({ code }) => code);
+  begin(operation, input, { accepted: accepted.map(tokenOf), word }, anna).catch(({ code }) => code);
 
 beforeEach(() => {
   vi.clearAllMocks();
@@ -142,7 +143,7 @@ test('blocks a plan with a step on a host that Deck has no login for, and names 
   };
   const shown = await review(there, input);
   expect(shown).toMatchObject({ findings: [{ rule: 'HOST-WATCHED', host: '10.0.0.9' }], stages: [] });
-  await expect(begin(there, input, { accepted: shown.findings.map(keyOf) }, anna)).rejects.toMatchObject({
+  await expect(begin(there, input, { accepted: shown.findings.map(tokenOf) }, anna)).rejects.toMatchObject({
     code: 'HOST-WATCHED',
   });
 });

@@ -1,6 +1,6 @@
 // @needs hosts=0
 import { beforeAll, expect, test, vi } from 'vitest';
-import { keyOf } from '@/lib/core/finding';
+import { tokenOf } from '@/lib/core/consent';
 import { publicError } from '@/lib/core/http/http';
 import { finding } from '@/lib/core/make-finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
@@ -35,7 +35,7 @@ beforeAll(async () => {
 });
 
 test('the server rejects stopping or restarting the whole cluster unless the cluster name is typed', async () => {
-  const accepted = [keyOf({ rule: 'OPERATE-CONFIRM' })];
+  const accepted = [tokenOf({ rule: 'OPERATE-CONFIRM' })];
   for (const verb of ['stop', 'restart'] as const)
     for (const word of [undefined, '', 'Demo'])
       await expect(begin(operate(verb), { clusterId }, { accepted, word }, anna)).rejects.toMatchObject({

@@ -1,6 +1,7 @@
 import type { ClusterContext } from '@/lib/cluster/records/layout';
 import { contextOf, type ResolvedCluster, resolveLayout } from '@/lib/cluster/records/resolve-cluster';
-import { forbids, keyOf } from '@/lib/core/finding';
+import { tokensOf } from '@/lib/core/consent';
+import { forbids } from '@/lib/core/finding';
 import type { DeployInput } from '@/lib/operations/deploy/deploy-input';
 import { deploy } from '@/lib/operations/deploy/operation';
 import {
@@ -65,7 +66,7 @@ export async function beginAccepting<I extends { clusterId: string }, F, S>(
 ): Promise<string> {
   const examined = await examineWhole(operation, input);
   const { findings, word } = reviewOf(operation, examined);
-  const consent = { accepted: findings.map(keyOf), word };
+  const consent = { accepted: tokensOf(findings), word };
   // A refusal must come from the real start.
   if (findings.some(forbids)) return begin(operation, input, consent, actor);
   await requireConsent(operation, examined, consent, actor);
@@ -78,6 +79,6 @@ export async function resumeAccepting(runId: string, actor: Actor): Promise<stri
   const { examineIntent } = await import('@/lib/change-control/intent');
   const subject = await examineIntent({ kind: 'resume', input: { runId } }, actor);
   const { findings, word } = subject.review;
-  await subject.requireConsent({ accepted: findings.map(keyOf), word }, actor);
+  await subject.requireConsent({ accepted: tokensOf(findings), word }, actor);
   return subject.start(actor, {}, async () => undefined);
 }

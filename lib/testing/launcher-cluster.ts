@@ -1,7 +1,8 @@
 import { expect } from 'vitest';
 import { setUpByHand } from '@/e2e/support/typing';
 import type { Operation } from '@/lib/cluster/rollout/operate-facts';
-import { type Finding, forbids, keyOf } from '@/lib/core/finding';
+import { tokenOf } from '@/lib/core/consent';
+import { type Finding, forbids } from '@/lib/core/finding';
 import { review } from '@/lib/operations/operation';
 import { operate } from '@/lib/operations/start-stop/operation';
 import { discoverClusters } from '@/lib/operations/take-over/discover';
@@ -24,7 +25,7 @@ export async function takeOverCluster(lines: string[]): Promise<string> {
   await setUpByHand(launchedBy(lines));
   const [found] = (await discoverClusters(hostIds)).clusters;
   const input = { hostIds, found: found?.id ?? '', name: 'by-hand', user: 'admin', password: '123456' };
-  const accepted = (await reviewTakeOver(input)).findings.map(keyOf);
+  const accepted = (await reviewTakeOver(input)).findings.map(tokenOf);
   const run = await ended(await takeOver({ ...input, accepted }, admin));
   expect(run.error).toBeUndefined();
   return onlyCluster();

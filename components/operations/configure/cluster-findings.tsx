@@ -9,7 +9,8 @@ import { OpeningRow } from '@/components/ui/opening-row';
 import { EmptyState, Panel } from '@/components/ui/panel';
 import { useShortList } from '@/components/ui/short-list';
 import { Table, Td } from '@/components/ui/table';
-import { type Finding, keyOf, type Severity } from '@/lib/core/finding';
+import { tokenOf } from '@/lib/core/consent';
+import type { Finding, Severity } from '@/lib/core/finding';
 import { useT } from '@/lib/core/i18n/client';
 import { counted, type Text } from '@/lib/core/text';
 
@@ -110,7 +111,7 @@ export function ClusterFindings({
       >
         {shown.map((each) => (
           <Row
-            key={[keyOf(each), each.file, each.line, each.message.en].join()}
+            key={[tokenOf(each), each.file, each.line, each.message.en].join()}
             clusterId={clusterId}
             finding={each}
           />

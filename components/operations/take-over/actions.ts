@@ -1,5 +1,5 @@
 import type { Action } from '@/components/form/use-action';
-import type { Consent } from '@/lib/operations/review/consent';
+import type { Consent } from '@/lib/core/consent';
 import type { Repair } from '@/lib/operations/take-over/repairs';
 import type { TakeOverInput, TakeOverReview } from '@/lib/operations/take-over/take-over';
 import type { DiscoveryView } from '@/lib/operations/take-over/view';

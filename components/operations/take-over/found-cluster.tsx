@@ -20,7 +20,7 @@ import { Link } from '@/components/ui/link';
 import { NewPasswordField } from '@/components/ui/new-password-field';
 import { Panel } from '@/components/ui/panel';
 import { OwnAccountsField } from '@/components/workspace/own-accounts/own-accounts-field';
-import { forbids } from '@/lib/core/finding';
+import { forbids, isQuestion } from '@/lib/core/finding';
 import { useT } from '@/lib/core/i18n/client';
 import type { Text } from '@/lib/core/text';
 import { isStandaloneNode } from '@/lib/core/topology/roles';
@@ -104,7 +104,8 @@ function TakeOverForm({ cluster, hostIds, actions }: Props) {
   const shown = review?.findings ?? cluster.findings;
   const forbidden = shown.some(forbids);
   // Once there is a review, it shows the findings.
-  const notes = review && !forbidden ? [] : shown.filter(({ accept }) => accept !== 'answer');
+  const notes =
+    review && !forbidden ? [] : shown.filter((each) => !isQuestion(each) || each.accept !== 'answer');
   const error = taking.error ?? reviewing.error;
   const submit = () => {
     if (!review) return reviewing.run(request);

@@ -6,7 +6,7 @@ import { controllersOf, nodesIn } from '@/lib/cluster/records/layout';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { keyedMutex } from '@/lib/core/async/keyed-mutex';
 import { isAppError, refusalOf } from '@/lib/core/errors';
-import { type Finding, forbids } from '@/lib/core/finding';
+import { type Finding, forbids, isQuestion } from '@/lib/core/finding';
 import { singleton } from '@/lib/core/singleton';
 import { holdsData } from '@/lib/core/topology/roles';
 import { db } from '@/lib/platform/db/client';
@@ -115,7 +115,7 @@ export async function storedRow(clusterId: string): Promise<CompatibilityReport 
  */
 export async function compatibilityFindings(clusterId: string, plan: Plan): Promise<Finding[]> {
   const stored = planFindings(await storedReport(clusterId), plan);
-  if (!stored.some((each) => forbids(each) || each.assumption)) return stored;
+  if (!stored.some((each) => forbids(each) || (isQuestion(each) && each.assumption))) return stored;
   try {
     return planFindings(await checkCompatibility(clusterId), plan);
   } catch (error) {

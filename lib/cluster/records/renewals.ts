@@ -2,7 +2,7 @@
 import 'server-only';
 import { X509Certificate } from 'node:crypto';
 import { closeAfter } from '@/lib/core/async/closing';
-import { keyOf } from '@/lib/core/finding';
+import { stakesIn } from '@/lib/core/consent';
 import { sharedConnection } from '@/lib/inventory/hosts/connections';
 import { db } from '@/lib/platform/db/client';
 import { newestFirst } from '@/lib/runs/order';
@@ -18,10 +18,12 @@ const RECENT_RUNS = 50;
 export const renewalOf = (alias: string, pinned: string, next: string): string =>
   `${alias} ${pinned} ${next}`;
 
-/** Returns the `next` values that a run's accepted keys allow for a node. */
+/** Returns the `next` values that a run's tokens allow for a node. */
 export function confirmedIn(accepted: string[], alias: string, pinned: string): string[] {
-  const prefix = `${keyOf({ rule: RENEWAL_RULE })}|${renewalOf(alias, pinned, '')}`;
-  return accepted.filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length));
+  const prefix = renewalOf(alias, pinned, '');
+  return stakesIn(accepted, { rule: RENEWAL_RULE }).flatMap((each) =>
+    each.startsWith(prefix) ? each.slice(prefix.length) : [],
+  );
 }
 
 async function fingerprintOf(next: string): Promise<string | undefined> {

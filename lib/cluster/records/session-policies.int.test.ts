@@ -10,7 +10,7 @@ import { makeCertificate } from '@/e2e/simulator/certificates';
 import { encode } from '@/e2e/simulator/codec';
 import { string } from '@/e2e/simulator/script/values';
 import { closeAfter } from '@/lib/core/async/closing';
-import { consentKeys } from '@/lib/core/finding';
+import { itemToken } from '@/lib/core/consent';
 import { allowRetry } from '@/lib/core/login-guard';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 import { db } from '@/lib/platform/db/client';
@@ -164,7 +164,7 @@ test('a confirmed renewal allows that one change of certificate, and no other', 
   await node.store(true);
   await node.login();
   const print = ({ cert }: typeof old) => new X509Certificate(cert).fingerprint256;
-  const accepted = consentKeys({ rule: RENEWAL_RULE, covers: [renewalOf('c1', print(old), print(renewed))] });
+  const accepted = [itemToken({ rule: RENEWAL_RULE }, renewalOf('c1', print(old), print(renewed)))];
   await db().run.create({
     data: {
       clusterId: node.id,

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { Client } from '@/e2e/simulator/testing/client';
 import { joiningAccount } from '@/lib/cluster/installations/sessions/confirm-account';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { keyOf } from '@/lib/core/finding';
+import { tokensOf } from '@/lib/core/consent';
 import { ClusterSpec } from '@/lib/core/topology/spec';
 import { adoptDrift } from '@/lib/operations/configure/adopt-drift';
 import { setOnline } from '@/lib/operations/configure/online';
@@ -233,7 +233,7 @@ describe('the configuration of a high-availability cluster', () => {
     expect(word).toBe('datanode1');
     expect((await reviewChange(await asked())).against).toEqual([]);
     const before = (await listRevisions(id)).length;
-    const accepted = findings.map(keyOf);
+    const accepted = tokensOf(findings);
     const attempt = async (typed?: string) =>
       begin(configure, await rolling(), { accepted, word: typed }, anna);
     await expect(attempt()).rejects.toMatchObject({ code: 'OPERATE-LAST-REPLICA' });

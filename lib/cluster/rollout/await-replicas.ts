@@ -1,7 +1,7 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { cannotTellOf } from '@/lib/core/cannot-tell';
+import { tokenOf } from '@/lib/core/consent';
 import { AppError } from '@/lib/core/errors';
-import { keyOf } from '@/lib/core/finding';
 import { namesOf } from '@/lib/core/topology/nodes';
 import { holdsData, holdsMetadata } from '@/lib/core/topology/roles';
 import type { ActionContext, Wait } from '@/lib/runs/action';
@@ -72,5 +72,5 @@ export async function pauseBeforeStop({ runId }: ActionContext, leaving: NodeArg
       targets: ['POST /runs/{runId}/resume'],
     },
   });
-  await pauseOnce(runId, keyOf({ rule: reason.code, alias: namesOf(leaving) }), reason);
+  await pauseOnce(runId, tokenOf({ rule: reason.code, alias: namesOf(leaving) }), reason);
 }

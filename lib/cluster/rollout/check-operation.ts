@@ -4,7 +4,7 @@ import { strangerIn } from '@/lib/cluster/installations/sessions/leader';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { cannotTellOf } from '@/lib/core/cannot-tell';
 import { shell } from '@/lib/core/commands/quote';
-import { keyOf } from '@/lib/core/finding';
+import { isAccepted } from '@/lib/core/consent';
 import { namesOf } from '@/lib/core/topology/nodes';
 import { type LoneChunks, loneChunks } from '@/lib/protocols/dolphindb/chunks';
 import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
@@ -53,8 +53,7 @@ async function loneOnNodes(
   const away = leaving.map(({ alias }) => alias);
   const [count = 0] = (await tallyOnNodes(ctx.clusterId, online, [{ away, online }]))?.lone ?? [];
   // A dry run leaves the question to its review.
-  const isAsked =
-    !ctx.runWait || (await acceptedFor(ctx.runId)).includes(keyOf({ rule: 'OPERATE-REPLICAS' }));
+  const isAsked = !ctx.runWait || isAccepted({ rule: 'OPERATE-REPLICAS' }, await acceptedFor(ctx.runId));
   if (count === 0 && !isAsked) await skippable(ctx, beforeStop(leaving), () => Promise.reject(error));
   return { count, examples: [] };
 }

@@ -1,7 +1,7 @@
 import { reachedFrom } from '@/lib/cluster/installations/reached-from';
 import { askSettled } from '@/lib/cluster/installations/sessions/leader';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import { keyOf } from '@/lib/core/finding';
+import { isAccepted } from '@/lib/core/consent';
 import { hasMajority } from '@/lib/core/majority';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import type { LeaderView } from '@/lib/protocols/dolphindb/leader';
@@ -42,7 +42,7 @@ async function acceptedAsSilent(
     view.controllers.some(({ alias, error }) => alias === node.alias && isDdbError(error, 'DDB-TIMEOUT')),
   );
   const accepted = silent.length > 0 ? await acceptedFor(runId) : [];
-  return silent.filter(({ alias }) => accepted.includes(`${keyOf({ rule: 'OPERATE-SILENT' })}|${alias}`))
+  return silent.filter(({ alias }) => isAccepted({ rule: 'OPERATE-SILENT', covers: [alias] }, accepted))
     .length;
 }
 

@@ -1,7 +1,7 @@
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { typeName } from '@/lib/cluster/records/typed-name';
 import { AppError } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
+import { asked, type Finding } from '@/lib/core/finding';
 import { majorityOf } from '@/lib/core/majority';
 import { finding } from '@/lib/core/make-finding';
 import { namesOf } from '@/lib/core/topology/nodes';
@@ -68,7 +68,7 @@ export function loneRefusal(away: { alias: string }[], lone: { count: number; ex
 
 /** Returns the confirmation for stopping the whole cluster. */
 export function fullStopRefusal({ name, spec }: { name: string; spec: ClusterSpec }): Finding {
-  if (isStandalone(spec)) return { ...downtimeNotice(), accept: 'word', remedy: typeName(name) };
+  if (isStandalone(spec)) return asked(downtimeNotice(), { accept: 'word', remedy: typeName(name) });
   return finding.warning('OPERATE-CONFIRM', {
     en: 'Deck safely shuts down the data and compute nodes, then the agents, then the controllers. This can take several minutes. Clients cannot read or write until the cluster is running again.',
     zh: 'Deck 会先安全关闭数据节点和计算节点，再关闭代理节点，最后关闭控制节点，可能需要数分钟。集群重新运行之前，客户端无法读写数据。',

@@ -21,7 +21,7 @@ import { serviceOf } from '@/lib/cluster/installations/process/compose';
 import { unitName } from '@/lib/cluster/installations/process/systemd-unit';
 import { briefly, hostOf } from '@/lib/cluster/installations/remote';
 import type { NodeArgs } from '@/lib/cluster/records/node';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding, Question } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
 import { seatOf } from '@/lib/core/topology/roles';
@@ -213,7 +213,7 @@ export async function restartOutlook(
     : undefined;
   const refused = await switchFindings(remote, node, starter?.identity);
   const later = [...session, ...refused].map(
-    (each): Finding => ({ ...each, severity: 'warning', accept: 'read' }),
+    (each): Question => ({ ...each, severity: 'warning', accept: 'read' }),
   );
   const all = (await launchStore().nodes(ctx.clusterId)).map(({ alias }) => alias);
   const isDecks = route.by !== 'commands' && (hasDefaults(record) || found.unit?.unit === unitName(node));

@@ -24,12 +24,14 @@ export function inventoryFindings(alias: string, items: ListedItem[]): Finding[]
         },
       }),
     ];
+  const tables = lost.flatMap(({ fate, name }) => (fate === 'rows-lost' ? name : []));
   return [
     finding.warning('WORK-LOSS', {
       en: `Stopping ${alias} loses rows or state:\n${list.en}`,
       zh: `停止 ${alias} 会丢失数据或状态：\n${list.zh}`,
       alias,
       accept: 'read',
+      ...(tables.length > 0 && { covers: tables, deletes: 'rows' }),
       remedy: {
         en: 'Save the rows that you need, and make sure that a start-up script recreates the rest. Then confirm. If the node starts again, Deck names what has not come back.',
         zh: '请先保存需要的数据，并确保启动脚本会重建其余对象，然后确认。若节点再次启动，Deck 会列出未恢复的对象。',

@@ -3,7 +3,6 @@ import 'server-only';
 import type { DatedDatabase } from '@/lib/cluster/time-partitions/types';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import { sha256 } from '@/lib/core/sha256';
 import { notHeldOf } from '@/lib/old-data/loss/amounts';
 import { notHeldWords } from '@/lib/old-data/loss/findings';
 import { findHolders } from '@/lib/old-data/loss/holders';
@@ -44,12 +43,8 @@ export async function checkBackups(
     zh: `以下分区在检查时有已校验的恢复点，但 Deck 现在已找不到完好的恢复点：${what.zh}。`,
     accept: 'word',
     word: db.database,
-    fingerprint: sha256(
-      lost
-        .map(({ chunk }) => chunk.id)
-        .sort()
-        .join(),
-    ).slice(0, 16),
+    covers: lost.map(({ chunk }) => chunk.id),
+    deletes: 'rows',
     remedy: {
       en: 'Back up the database on the Backups tab, then resume the run.',
       zh: '请在“备份”页备份该数据库，然后继续执行该任务。',

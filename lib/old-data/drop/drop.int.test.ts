@@ -4,7 +4,8 @@ import { beforeAll, expect, test } from 'vitest';
 import { dataHoldersOf } from '@/lib/cluster/records/layout';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { forbids, keyOf } from '@/lib/core/finding';
+import { tokensOf } from '@/lib/core/consent';
+import { forbids } from '@/lib/core/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { begin, examineWhole, review, startExamined } from '@/lib/operations/operation';
 import { operate } from '@/lib/operations/start-stop/operation';
@@ -72,7 +73,7 @@ test('a confirmation covers only the partitions and versions that were reviewed'
   const { findings, word } = await review(dropPartitions, input('2024-01-07'));
   expect(findings.map(({ rule }) => rule)).not.toContain('LOSS-NOT-BACKED-UP');
   await ask(`t = loadTable("${DB}", "ticks")\nupdate t set v = 0 where day = 2024.01.01 and k = 1`);
-  const consent = { accepted: findings.map(keyOf), word };
+  const consent = { accepted: tokensOf(findings), word };
   await expect(begin(dropPartitions, input('2024-01-07'), consent, admin)).rejects.toMatchObject({
     code: 'DROP-PARTITIONS',
   });

@@ -2,7 +2,7 @@ import type { DatedDatabase } from '@/lib/cluster/time-partitions/types';
 import { type Finding, forbids } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { amountOf } from '@/lib/old-data/loss/amounts';
-import { amountWords, lossFindings } from '@/lib/old-data/loss/findings';
+import { amountWords, deletesOf, lossFindings } from '@/lib/old-data/loss/findings';
 import type { Loss } from '@/lib/old-data/loss/types';
 import { unseenNodeFindings } from '@/lib/operations/replicas/health/unseen-nodes';
 import type { DropFacts } from './facts';
@@ -80,7 +80,7 @@ function keptFindings(
   ].filter((each) => each !== false);
 }
 
-/** Its key changes with the partitions and their versions, so it confirms only what the user saw. */
+/** Its token changes with the partitions and their versions, so it confirms only what the user saw. */
 function confirmation(loss: Loss, { tables }: Selection, before: string): Finding {
   const amount = amountWords(loss);
   return finding.warning('DROP-PARTITIONS', {
@@ -88,10 +88,11 @@ function confirmation(loss: Loss, { tables }: Selection, before: string): Findin
     zh: `Deck 将永久删除 ${loss.database} 中 ${before} 之前的数据：${amount.zh}。分区方案保持不变。`,
     accept: 'word',
     word: loss.database,
-    fingerprint: fingerprintOf(tables),
+    covers: [fingerprintOf(tables)],
+    deletes: deletesOf(loss),
     remedy: {
-      en: 'Type the database’s path to confirm. If one of these partitions has been written or added since your review, that confirmation no longer counts. Only --accept without a fingerprint accepts whatever is there at the time.',
-      zh: '请输入数据库路径以确认。若在您检查之后这些分区有写入或新增，之前的确认即失效。只有不带指纹的 --accept 才会接受执行时的任何情况。',
+      en: 'Type the database’s path to confirm. If one of these partitions has been written or added since your review, that confirmation no longer counts.',
+      zh: '请输入数据库路径以确认。若在您检查之后这些分区有写入或新增，之前的确认即失效。',
       targets: ['field consent.word'],
     },
   });

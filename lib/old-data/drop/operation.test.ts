@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import type { DatedChunk, DatedDatabase } from '@/lib/cluster/time-partitions/types';
-import { acceptingKeys, forbids, keyOf } from '@/lib/core/finding';
+import { openQuestions, tokenOf, tokensOf, unapproved, wordFor } from '@/lib/core/consent';
+import { forbids } from '@/lib/core/finding';
 import { publicError } from '@/lib/core/http/http';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { amountOf, notHeldOf, piecesOf, tableLosses } from '@/lib/old-data/loss/amounts';
 import type { Loss } from '@/lib/old-data/loss/types';
 import { decide } from '@/lib/operations/operation';
-import { blockingFindings, carriedOver, wordFor } from '@/lib/operations/review/consent';
 import type { ListedChunk } from '@/lib/protocols/dolphindb/replicas';
 import { stepsOf } from '@/lib/runs/find-steps';
 import { caseOf } from '@/lib/testing/case';
@@ -155,8 +155,8 @@ test.each<[string, string, Partial<Loss>]>([
   ['LOSS-NOT-BACKED-UP', '2026-03-01', { notHeld: [{ table: 'ticks', partitions: 1, months: ['2026-02'] }] }],
 ])('%s needs a confirmation of its own (%#)', (rule, before, loss) => {
   const { findings } = reviewed(before, {}, loss);
-  const consent = { accepted: findings.slice(0, 1).map(keyOf), word: DB, routine: true };
-  expect(blockingFindings(findings, consent, 'prod').map((each) => each.rule)).toEqual([rule]);
+  const consent = { accepted: findings.slice(0, 1).map(tokenOf), word: DB, routine: true };
+  expect(openQuestions(findings, consent, 'prod').map((each) => each.rule)).toEqual([rule]);
 });
 
 test.each([
@@ -167,10 +167,10 @@ test.each([
   const { findings: seen } = reviewed('2026-03-01');
   const open = ({ findings }: ReturnType<typeof reviewed>) =>
     [
-      { accepted: seen.map(keyOf), word: DB, routine: true },
-      { accepted: acceptingKeys(seen), word: DB },
-      carriedOver(seen, { findings, word: DB }),
-    ].map((consent) => blockingFindings(findings, consent, 'prod').length);
+      openQuestions(findings, { accepted: seen.map(tokenOf), word: DB, routine: true }, 'prod'),
+      openQuestions(findings, { accepted: tokensOf(seen), word: DB }, 'prod'),
+      unapproved(findings, seen),
+    ].map(({ length }) => length);
   expect(open(reviewed('2026-03-01', { chunks }))).toEqual([1, 1, 1]);
   expect(open(reviewed('2026-03-01'))).toEqual([0, 0, 0]);
 });

@@ -1,8 +1,8 @@
 // @needs hosts=0
 import { afterEach, beforeAll, expect, test, vi } from 'vitest';
 import * as compatibility from '@/lib/cluster/compatibility/check';
+import { tokenOf } from '@/lib/core/consent';
 import { AppError } from '@/lib/core/errors';
-import { keyOf } from '@/lib/core/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import * as replication from '@/lib/old-data/loss/replication';
 import * as nodes from '@/lib/operations/replicas/health/unseen-nodes';
@@ -75,7 +75,7 @@ test.each([
   vi.spyOn(scratch, 'removeScratch').mockResolvedValue();
   vi.spyOn(compatibility, 'updateRehearsal').mockResolvedValue();
   await db().run.deleteMany();
-  const accepted = server.accepts ? [keyOf({ rule: NO_SPACE })] : [];
+  const accepted = server.accepts ? [tokenOf({ rule: NO_SPACE })] : [];
   const { id: runId } = await db().run.create({
     data: { kind: 'drop-partitions', clusterId, plan: {}, requestedBy: 'anna', accepted },
   });

@@ -1,6 +1,5 @@
 import type { Span } from '@/lib/cluster/time-partitions/types';
-import { digestOf } from '@/lib/core/digest';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding, Question } from '@/lib/core/finding';
 import { grouped } from '@/lib/core/format/exact';
 import { formatBytes } from '@/lib/core/format/units';
 import { finding } from '@/lib/core/make-finding';
@@ -105,6 +104,8 @@ function prospectOf({ unreadPoints, olderPoints: [older] = [] }: Loss): Text {
   return { en: 'Once they are deleted, Deck cannot bring them back.', zh: '删除后 Deck 无法找回这些数据。' };
 }
 
+export const deletesOf = ({ notHeld }: Loss): Question['deletes'] => (notHeld.length > 0 ? 'rows' : 'copies');
+
 function backupFindings(loss: Loss): Finding[] {
   const { restorePoints, notHeld } = loss;
   const pinned = restorePoints.map(({ id, tables, partitions }) =>
@@ -126,7 +127,7 @@ function backupFindings(loss: Loss): Finding[] {
       en: `Deck found no verified restore point that holds these partitions as they are now: ${what.en}. ${prospect.en}`,
       zh: `Deck 未找到保存了以下分区当前数据的已校验恢复点：${what.zh}。${prospect.zh}`,
       accept: 'read',
-      extent: digestOf(notHeld),
+      deletes: 'rows',
       covers: notHeld.flatMap(({ table, months }) => months.map((month) => `${table} ${month}`)),
       remedy: {
         en: 'Back up the database first: on the Backups tab, run a policy that covers these tables. Then review this operation again.',

@@ -8,7 +8,7 @@ import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
 import { amountOf } from '../loss/amounts';
-import { amountWords, lossFindings } from '../loss/findings';
+import { amountWords, deletesOf, lossFindings } from '../loss/findings';
 import type { Loss } from '../loss/types';
 import { periodText } from './blockers';
 import { policyText, type RetentionChange } from './change';
@@ -62,9 +62,12 @@ function confirmation(database: string, change: RetentionChange, loss: Loss): Fi
     zh: `${head.zh}${soon.zh}${scope.zh}`,
     seen,
     accept: 'word',
-    fingerprint: digestOf(loss.tables.map(({ name, partitions, rows }) => [name, partitions, rows])),
     word: database,
-    covers: [`${database}: ${seen}`, ...loss.tables.map(({ name }) => name)],
+    covers: [
+      `${database}: ${seen}`,
+      digestOf(loss.tables.map(({ name, partitions, rows }) => [name, partitions, rows])),
+    ],
+    deletes: deletesOf(loss),
     remedy: {
       en: 'Check that no table needs older data. Then type the database’s path to confirm.',
       zh: '请确认所有表都不再需要更早的数据，然后输入数据库路径以确认。',

@@ -3,7 +3,7 @@
 import { afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { examineIntent } from '@/lib/change-control/intent';
 import { startOperation } from '@/lib/change-control/start';
-import { acceptingKeys } from '@/lib/core/finding';
+import { tokensOf } from '@/lib/core/consent';
 import { startOperation as startFromCommand } from '@/lib/entry/cli/client/start';
 import { inspectCluster, storedInspection } from '@/lib/health/inspection/inspect';
 import type { Actor } from '@/lib/platform/audit/write';
@@ -41,7 +41,7 @@ const rows = async (database = DB) => Number(await ask(`exec count(*) from loadT
 async function reviewed(kind: Kind, given: object, actor: Actor): Promise<() => Promise<string>> {
   const input = { clusterId, database: DB, ...given };
   const { findings, word } = (await examineIntent({ kind, input }, actor)).review;
-  const consent = { accepted: acceptingKeys(findings), word };
+  const consent = { accepted: tokensOf(findings), word };
   return async () => ((await startOperation({ kind, input, consent }, actor)) as { runId: string }).runId;
 }
 const start = async (kind: Kind, given: object, actor: Actor) => (await reviewed(kind, given, actor))();

@@ -2,10 +2,9 @@ import { expect, test } from 'vitest';
 import { fingerprintOf } from '@/lib/change-control/fingerprint';
 import type { ExaminedIntent } from '@/lib/change-control/intent';
 import type { DatedChunk, DatedDatabase, DateLevel } from '@/lib/cluster/time-partitions/types';
-import { acceptingKeys } from '@/lib/core/finding';
+import { openQuestions, tokensOf, wordFor } from '@/lib/core/consent';
 import { standaloneSpec } from '@/lib/core/topology/standalone';
 import { decide } from '@/lib/operations/operation';
-import { blockingFindings, wordFor } from '@/lib/operations/review/consent';
 import { stepsOf } from '@/lib/runs/find-steps';
 import { mayHaveExpired } from '@/lib/table-backups/restore-points/expired-partitions';
 import { caseOf } from '@/lib/testing/case';
@@ -175,9 +174,9 @@ test.each([
 ])('neither consent nor approval of %s covers a policy that has changed since', (_, days, was, is) => {
   const reviewed = setting(days, was);
   const now = setting(days, is);
-  const consent = { accepted: acceptingKeys(reviewed.findings), word: 'dfs://d', routine: true };
-  expect(blockingFindings(reviewed.findings, consent, 'demo')).toEqual([]);
-  expect(blockingFindings(now.findings, consent, 'demo')).toHaveLength(1);
+  const consent = { accepted: tokensOf(reviewed.findings), word: 'dfs://d', routine: true };
+  expect(openQuestions(reviewed.findings, consent, 'demo')).toEqual([]);
+  expect(openQuestions(now.findings, consent, 'demo')).toHaveLength(1);
   expect(now.fingerprint).not.toBe(reviewed.fingerprint);
 });
 

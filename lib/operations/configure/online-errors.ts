@@ -3,7 +3,7 @@ import { configKeyOf } from '@/lib/cluster/revisions/documents';
 import { existingAt, findingsOf, newErrors } from '@/lib/cluster/revisions/findings';
 import type { ConfigDocument } from '@/lib/core/config/document';
 import { setEntry } from '@/lib/core/config/edit';
-import type { Finding } from '@/lib/core/finding';
+import { asked, type Finding } from '@/lib/core/finding';
 import type { ClusterSpec } from '@/lib/core/topology/spec';
 
 /** Returns the errors and memory warnings that saving a value for these nodes would introduce. */
@@ -38,7 +38,7 @@ export function onlineErrors(
     ({ file: _file, line: _line, ...error }): Finding =>
       // The value may be a first step towards correcting an error that the cluster already has.
       before.some(({ rule, host }) => rule === error.rule && host === error.host)
-        ? { ...error, accept: 'read' }
+        ? asked(error, { accept: 'read' })
         : error,
   );
   return [...errors, ...warnings];

@@ -1,19 +1,19 @@
 import { z } from 'zod';
 import { readOnlyStep, run } from '@/lib/cluster/installations/on-host';
 import { hostOf } from '@/lib/cluster/installations/remote';
+import { refusalOf } from '@/lib/core/errors';
 import { forbids } from '@/lib/core/finding';
 import type { Text } from '@/lib/core/text';
 import { engineCommand, engineFindings, parseEngine } from '@/lib/inventory/hosts/probe/engine';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import { inOneLine } from '@/lib/runs/log-words';
-import { refusal } from '../operation';
 
 async function inspect(ctx: ActionContext): Promise<Text> {
   const remote = await hostOf(ctx);
   const facts = parseEngine(await run(remote, engineCommand, 'check the container engine'));
   const findings = engineFindings(facts);
   const against = findings.filter(forbids);
-  if (against.length > 0) throw refusal(against.map((each) => ({ ...each, host: remote.conn.address })));
+  if (against.length > 0) throw refusalOf(against.map((each) => ({ ...each, host: remote.conn.address })));
   const { engine, compose } = facts;
   const versions = `Docker ${engine?.version}, ${engine?.driver}, Compose ${compose}`;
   return inOneLine([versions, ...findings.map(({ message }) => message)]);

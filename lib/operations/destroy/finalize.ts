@@ -124,8 +124,8 @@ export const finalizeDestroy: Operation<DestroyInput, Inspected<AsideArgs>, List
       en: `Deck permanently deletes ${totalOf(paths)} of files, including all tables of this cluster. Its backups stay.`,
       zh: `Deck 将永久删除 ${totalOf(paths)} 文件，包括该集群的全部库表。备份会保留。`,
       accept: 'word',
-      fingerprint: digestOf(paths.map(({ host, path }) => `${host}:${path}`)),
-      extent: digestOf(paths),
+      covers: [digestOf(paths.map(({ host, path }) => `${host}:${path}`))],
+      deletes: 'rows',
       seen: listText(paths),
       remedy: typeName(name),
     });

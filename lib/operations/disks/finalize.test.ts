@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { asideOf, stagingOf } from '@/lib/cluster/storage/move';
-import { flagOf } from '@/lib/core/finding';
+import { tokenOf } from '@/lib/core/consent';
 import { atOnce } from '@/lib/testing/at-once';
 import { put } from '@/lib/testing/local-cluster';
 import { outcome } from '@/lib/testing/outcome';
@@ -23,7 +23,7 @@ function recorded() {
   const move = { id: '1', node: nodeArgs('d1'), parameter: 'volumes', pieces: [piece] };
   const open = { move, isVerified: false, mayHaveSwitched: false, mayBeLast: false };
   const review = async () => finalizeFindings([{ ...open, found: await copiesOf(atOnce(), move) }])[0];
-  const printed = flagOf(finalizeFindings([open])[0]);
+  const printed = tokenOf(finalizeFindings([open])[0]);
   return { open, review, printed, original: asideOf('1', piece), copy: stagingOf('1', piece) };
 }
 
@@ -32,7 +32,7 @@ test('the consent to discard an unfinished copy holds while the host has no more
   expect((await review()).message.en).toContain('finds no copy');
   put(`${copy}/rows`, 'rows');
   const found = await review();
-  expect(flagOf(found)).toBe(printed);
+  expect(tokenOf(found)).toBe(printed);
   expect(found.message.en).toContain('unfinished copy');
   expect(found.seen).toContain(copy);
   expect(found.seen).not.toContain(original);
@@ -46,7 +46,7 @@ test('the original of a move that finished unrecorded is named, and no discard d
   expect(await outcome(deleteOldDirectory.apply(atOnce(), discard))).toBe('DISK-SWITCHED');
   expect(existsSync(original)).toBe(true);
   const found = await review();
-  expect(flagOf(found)).not.toBe(printed);
+  expect(tokenOf(found)).not.toBe(printed);
   expect(found.message.en).toMatch(/has switched.*no record.*original/);
   expect(found.seen).toContain(original);
   expect(found.seen).not.toContain(copy);

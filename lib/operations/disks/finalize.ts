@@ -140,6 +140,7 @@ const lastCopy = (alias: string): Finding =>
     alias,
     accept: 'answer',
     covers: [alias],
+    deletes: 'rows',
     remedy: { en: 'Check first that your tables have all their rows.', zh: '请先确认库表数据完整。' },
   });
 
@@ -198,6 +199,7 @@ export function finalizeFindings(open: Inspected[]): Finding[] {
       zh: `所列数据将被永久删除。${said('zh', '')}`,
       seen: listed((each) => each.found ?? atStake(each)).join('\n'),
       covers,
+      deletes: 'copies',
       accept: 'word',
       remedy: { en: 'Check first that your tables can be read.', zh: '请先确认库表可以正常读取。' },
     }),

@@ -5,7 +5,7 @@ import type { OperateFacts } from '@/lib/cluster/rollout/operate-facts';
 import { agentFor } from '@/lib/cluster/rollout/steps';
 import { stopProcessPreflight } from '@/lib/cluster/rollout/stop-preflight';
 import { stopStages } from '@/lib/cluster/rollout/stop-stages';
-import { type Finding, forbids } from '@/lib/core/finding';
+import { type Finding, forbids, isQuestion } from '@/lib/core/finding';
 import { isWorker } from '@/lib/core/topology/nodes';
 import type { Plan } from '@/lib/runs/plan';
 import { agentStays } from './findings';
@@ -26,6 +26,6 @@ export async function agentToStop(
   const step = stages.at(-1)?.steps[0] ?? remote.step;
   const plan: Plan = { version: 1, kind: 'move-directory', title: step.title, stages };
   const found = await stopProcessPreflight({ ...remote, step, plan }, agent);
-  const obstacle = found.find((each) => forbids(each) || each.accept);
+  const obstacle = found.find((each) => forbids(each) || isQuestion(each));
   return obstacle ? { findings: [agentStays(node, obstacle.message)] } : { agent, findings: [] };
 }

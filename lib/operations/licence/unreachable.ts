@@ -1,4 +1,4 @@
-import type { Finding } from '@/lib/core/finding';
+import { asked, type Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { nodesThere } from '@/lib/safety/skipped-hosts/findings';
 import { hostsToSkip, type SkippedHost, withNodes } from '@/lib/safety/skipped-hosts/skip';
@@ -33,7 +33,7 @@ export function skipFindings(state: ClusterState, skipped: SkippedHost[]): Findi
     en: 'Confirm to replace the licence on the other hosts now. Deck offers to replace the rest when the host is back.',
     zh: '确认后将立即更换其余主机上的授权许可。该主机恢复后，Deck 会提示为其更换。',
   };
-  return [{ ...item, remedy, accept: 'word' }];
+  return [asked(item, { remedy, accept: 'word' })];
 }
 
 export const cannotRoll: Finding = finding.error('LICENCE-ROLLING', {

@@ -105,7 +105,7 @@ export async function contentFindings(remote: Remote, evidence: Evidence): Promi
             zh: `Deck 无法确定 ${host} 上的备份是否包含 ${alias} 的元数据（${zh}）。节点存放在其他位置的较新文件将保持原样。`,
             ...details,
             accept: 'word',
-            fingerprint: `${alias} ${kind}`,
+            covers: [`${alias} ${kind}`],
           }),
     );
   }

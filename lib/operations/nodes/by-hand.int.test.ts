@@ -1,7 +1,8 @@
 import { beforeAll, expect, test } from 'vitest';
 import { severalServers } from '@/e2e/support/by-hand';
 import { removeByHand, setUpByHand } from '@/e2e/support/typing';
-import { type Finding, keyOf } from '@/lib/core/finding';
+import { tokenOf } from '@/lib/core/consent';
+import type { Finding } from '@/lib/core/finding';
 import type { NodeChange } from '@/lib/core/topology/change-nodes';
 import { suggestNode } from '@/lib/core/topology/change-nodes-defaults';
 import { withMoves } from '@/lib/core/topology/change-nodes-moves';
@@ -58,7 +59,7 @@ beforeAll(async () => {
   const hostIds = [first, second].map((address) => `host-${address}`);
   const [found] = (await discoverClusters(hostIds)).clusters;
   const input = { hostIds, found: found?.id ?? '', name: 'by-hand', user: 'admin', password: '123456' };
-  const accepted = (await reviewTakeOver(input)).findings.map(keyOf);
+  const accepted = (await reviewTakeOver(input)).findings.map(tokenOf);
   const run = await ended(await takeOver({ ...input, accepted }, admin));
   expect(run.error).toBeUndefined();
   id = run.clusterId;

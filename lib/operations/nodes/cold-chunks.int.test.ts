@@ -1,6 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { forbids, keyOf } from '@/lib/core/finding';
+import { tokenOf } from '@/lib/core/consent';
+import { forbids } from '@/lib/core/finding';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { checkReplicas } from '@/lib/operations/replicas/health/check';
 import { registerAction } from '@/lib/runs/registry';
@@ -53,7 +54,7 @@ test('chunks that turn cold during a removal halt it before the stop, until thei
   expect((await ended(runId)).error?.code).toBe('SETUP-COLD-REDUNDANCY');
   expect(await askNode(addresses[2], 8802, 'getNodeAlias()')).toBe('datanode3');
 
-  await resumeRun({ runId, actor: admin, accepted: [keyOf({ rule: 'SETUP-COLD-REDUNDANCY' })] });
+  await resumeRun({ runId, actor: admin, accepted: [tokenOf({ rule: 'SETUP-COLD-REDUNDANCY' })] });
   expect((await ended(runId)).error).toBeUndefined();
   expect(await rowsIn('dfs://old')).toBe(12);
   const { counts, cold } = await checkReplicas(clusterId, { full: true });

@@ -3,7 +3,6 @@
 import { z } from 'zod';
 import { ControllersArgs } from '@/lib/cluster/installations/args';
 import { shell } from '@/lib/core/commands/quote';
-import { digestOf } from '@/lib/core/digest';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { counted, type Text } from '@/lib/core/text';
@@ -68,7 +67,6 @@ export const coldRedundancy = ({ count, examples }: LoneChunks): Finding =>
     en: `${counted(count, 'chunk')} in cold storage will be left with too few independent replicas. DolphinDB cannot copy cold chunks, so one more failure could lose them.`,
     zh: `${count} 个冷存储 chunk 的独立副本数将会不足。DolphinDB 无法复制冷存储 chunk，再发生一次故障就可能丢失这些数据。`,
     accept: 'word',
-    extent: digestOf([count]),
     seen: examples.join('\n'),
     remedy: rewriteCold,
   });

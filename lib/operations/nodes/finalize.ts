@@ -152,6 +152,7 @@ const doubtful = (alias: string) =>
     zh: `${alias} 在迁移后已被移出集群、迁移未通过核对或此后重建过主机，因此原主机上的数据可能是仅存的一份。我确认不再需要原主机上的数据。`,
     accept: 'answer',
     covers: [alias],
+    deletes: 'rows',
     alias,
   });
 
@@ -235,7 +236,8 @@ export const finalizeMoves: Operation<z.infer<typeof Input>, Facts> = {
       en: 'Deck will permanently delete the copies of data that the moved nodes left on their old hosts. The binaries, licence, configuration, logs and backups on those hosts are kept.',
       zh: 'Deck 将永久删除已迁移节点留在原主机上的旧数据。这些主机上的程序、授权许可、配置、日志和备份会保留。',
       accept: 'word',
-      fingerprint: digestOf(locations),
+      covers: [digestOf(locations)],
+      deletes: 'copies',
       routine: true,
       seen: locations.join('\n'),
       remedy: typeName(cluster.name),

@@ -146,7 +146,8 @@ async function removalFindings(
             en: `I confirm that the server cannot be recovered. I accept losing ${counted(lost.count, 'chunk')} whose last replica was on ${dead.join(', ')}.`,
             zh: `我确认该服务器已无法恢复，并接受丢失 ${lost.count} 个 chunk 的数据（这些 chunk 的最后一个副本位于 ${dead.join('、')}）。`,
             accept: 'answer',
-            fingerprint: digestOf([lost.count, ...away]),
+            covers: [digestOf([lost.count, ...away])],
+            deletes: 'rows',
             seen: lost.examples.join(', '),
           })
         : finding.info('SETUP-REPLICAS', {

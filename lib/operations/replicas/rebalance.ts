@@ -1,6 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
-import type { Finding } from '@/lib/core/finding';
+import { asked, type Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { counted } from '@/lib/core/text';
 import type { Move } from '@/lib/operations/replicas/health/balance';
@@ -101,7 +101,7 @@ function outcomeFindings(facts: Planned): Finding[] {
 }
 
 function serverFindings({ version, tasks }: Planned, ha: boolean): Finding[] {
-  const defects = moveDefects(ha, version).map((each): Finding => ({ ...each, accept: 'read' }));
+  const defects = moveDefects(ha, version).map((each): Finding => asked(each, { accept: 'read' }));
   if (!hasArrived(version, [PATHS_FIXED]))
     defects.push(
       finding.warning('REBALANCE-VERSION', {

@@ -132,14 +132,17 @@ function lossFindings(it: Repair, targets: ChunkToRepair[]): Finding[] {
         zh: '请先停止对这些分区的写入。',
       },
       accept: 'word',
-      fingerprint: digestOf(
-        targets.map(({ id, keep, nodes, versions }) => [
-          id,
-          keep,
-          digestOf(nodes),
-          digestOf(Object.entries(versions)),
-        ]),
-      ),
+      covers: [
+        digestOf(
+          targets.map(({ id, keep, nodes, versions }) => [
+            id,
+            keep,
+            digestOf(nodes),
+            digestOf(Object.entries(versions)),
+          ]),
+        ),
+      ],
+      deletes: 'rows',
     }),
     ...(dirs.length > 0 ? [saved] : []),
   ];

@@ -2,7 +2,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { onLeaderOf } from '@/lib/cluster/installations/sessions/with-session';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { checkDrift } from '@/lib/cluster/revisions/drift';
-import { keyOf } from '@/lib/core/finding';
+import { tokenOf } from '@/lib/core/consent';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { checkReplicas } from '@/lib/operations/replicas/health/check';
 import { repairsOf } from '@/lib/operations/replicas/health/diagnose';
@@ -134,7 +134,7 @@ test('low-risk repairs need no confirmation, and fail if the problem remains', a
 
 test('a repair that can lose data requires typed confirmation, and is rejected for a healthy or unsuitable chunk', async () => {
   const input = await inputOf('recopy', 2);
-  const accepted = (await review(repairReplicas, input)).findings.map(keyOf);
+  const accepted = (await review(repairReplicas, input)).findings.map(tokenOf);
   await expect(begin(repairReplicas, input, { accepted, word: 'tick' }, admin)).rejects.toMatchObject({
     code: 'REPAIR-LOSS',
   });

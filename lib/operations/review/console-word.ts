@@ -1,7 +1,7 @@
 // A rollback stops the cluster, so the console asks for its name. Scripts roll back unattended, and are not asked.
 import 'server-only';
+import type { Consent } from '@/lib/core/consent';
 import { db } from '@/lib/platform/db/client';
-import type { Consent } from './consent';
 
 type Asked = { kind: string; input: { clusterId: string } };
 

@@ -42,7 +42,7 @@ export function withLayoutDowntime(
           severity: 'warning',
           accept: 'word',
           routine: true,
-          asHazard: each.accept,
+          word: name,
           remedy: typeName(name),
         }
       : each,

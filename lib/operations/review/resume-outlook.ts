@@ -2,7 +2,7 @@ import 'server-only';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import { freshState } from '@/lib/cluster/state/fresh';
 import { recordedLayout } from '@/lib/cluster/state/recorded';
-import type { Finding } from '@/lib/core/finding';
+import { type Finding, isQuestion } from '@/lib/core/finding';
 import type { PlanSummary } from '@/lib/runs/outline-view';
 import type { Plan, PlanStep } from '@/lib/runs/plan';
 import { planSteps } from '@/lib/runs/plan-schema';
@@ -30,14 +30,14 @@ export async function foreseeResume(
   const done = planSteps(plan).filter((step) => !isPending(step));
   const outages = [...outageFindings(cluster, outlook), ...(await worseFindings(runId, state, ahead, done))];
   // They share their key, so one confirmation covers both.
-  const covers = outages.flatMap((each) => each.covers ?? []);
+  const covers = outages.filter(isQuestion).flatMap((each) => each.covers ?? []);
   const outage = outages.slice(0, 1).map((first) => ({ ...first, covers }));
   return {
     // A recovery's steps do not tell which layout it leaves.
     summary: plan.kind === 'recover-controller' ? { changes, interrupts, impact, back } : summary,
     hazards: await openFindings(runId, [
       ...silentFindings(outlook),
-      ...unstableFindings(outlook).filter(({ accept }) => accept),
+      ...unstableFindings(outlook).filter(isQuestion),
       ...outage,
       ...agentFindings(cluster, state, ahead, pending),
     ]),

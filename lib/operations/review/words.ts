@@ -41,3 +41,8 @@ export const tableUsers: ClientEffect = {
     zh: '仅影响使用相关表的客户端，不会停止任何节点。',
   },
 };
+
+export const codeIsNotEnough: Text = {
+  en: 'A code alone does not accept the permanent loss of rows. Read the review, and give the code with the fingerprint that it shows now.',
+  zh: '仅凭代码不能接受数据的永久丢失。请阅读检查结果，并使用其当前显示的带指纹的代码。',
+};

@@ -10,7 +10,6 @@ import { DESTROYED_PREFIX, OF_FILE_SYSTEM, VACATED_FILE } from '@/lib/core/comma
 import { nearestExisting } from '@/lib/core/commands/directories';
 import { absentTest } from '@/lib/core/commands/hidden-path';
 import { quote, shell } from '@/lib/core/commands/quote';
-import { digestOf } from '@/lib/core/digest';
 import { findingOf } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
@@ -57,7 +56,7 @@ const inUse = ({ alias, address }: NodeArgs, dir: string): Finding =>
     alias,
     host: address,
     accept: 'answer',
-    extent: digestOf([dir]),
+    covers: [dir],
     remedy: {
       en: 'If you have moved this node’s data there, confirm. Otherwise change the setting to an empty directory. Check where symbolic links lead.',
       zh: '若已将该节点的数据迁移到此处，请确认；否则请将该参数改为空目录，并检查符号链接的实际指向。',

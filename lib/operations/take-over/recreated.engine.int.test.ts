@@ -2,7 +2,7 @@
 // Unlike the tests beside it, this one uses the run engine, so the safety rules apply.
 import { afterAll, describe, expect, it } from 'vitest';
 import { quote } from '@/lib/core/commands/quote';
-import { keyOf } from '@/lib/core/finding';
+import { tokensOf } from '@/lib/core/consent';
 import { db } from '@/lib/platform/db/client';
 import { isDataNodeReady, startNodes } from '@/lib/protocols/dolphindb/nodes';
 import { scalar } from '@/lib/protocols/dolphindb/values';
@@ -56,7 +56,7 @@ describe.runIf(hasEngine())('a project whose containers Deck recreates', () => {
     const found = (await discoverClusters(hostIds)).clusters[0]?.id ?? '';
     const input = { hostIds, found, name: 'demo', user: 'admin', password: '123456' };
     const { findings } = await reviewTakeOver(input);
-    const run = await ended(await takeOver({ ...input, accepted: findings.map(keyOf) }, admin));
+    const run = await ended(await takeOver({ ...input, accepted: tokensOf(findings) }, admin));
     expect(run.status, JSON.stringify(run.error)).toBe('succeeded');
     expect(await sum()).toBe(33);
     expect((await discoverClusters(hostIds)).findings).toEqual([]);

@@ -3,8 +3,8 @@
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { afterEach, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { tokenOf } from '@/lib/core/consent';
 import { AppError } from '@/lib/core/errors';
-import { keyOf } from '@/lib/core/finding';
 import { allowRetry } from '@/lib/core/login-guard';
 import { sha256 } from '@/lib/core/sha256';
 import * as connections from '@/lib/inventory/hosts/check-hosts';
@@ -93,7 +93,7 @@ test.each([
 test('a cluster that another Deck has managed is taken over with consent', async () => {
   const { seen, input } = scanned();
   markAsForeign(seen);
-  const accepted = (await reviewTakeOver(input)).findings.map(keyOf);
+  const accepted = (await reviewTakeOver(input)).findings.map(tokenOf);
   expect(await takeOver({ ...input, accepted }, anna)).toBe('r1');
 });
 

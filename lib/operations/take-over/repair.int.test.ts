@@ -2,7 +2,8 @@ import { beforeAll, expect, test } from 'vitest';
 import { removeByHand, setUpByHand } from '@/e2e/support/typing';
 import { VERSION_DIR as dir, hostNameOf as nameOf, withNamesAsDdb } from '@/e2e/support/with-names';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { forbids, keyOf } from '@/lib/core/finding';
+import { tokenOf } from '@/lib/core/consent';
+import { forbids } from '@/lib/core/finding';
 import { startNodePorts } from '@/lib/inventory/hosts/node-ports';
 import { gatherInstallations } from '@/lib/operations/upgrade/checks/gather-hosts';
 import { db } from '@/lib/platform/db/client';
@@ -114,7 +115,7 @@ test('take-over preserves GBK comments and reports the symbolic link to the inst
   expect(findings.map(({ rule }) => rule)).toEqual(['TAKE-IN-PLACE']);
   expect(findings[0]?.seen).toContain(`/opt/ddb/current -> ${dir}`);
   const input = { hostIds, found: id, name: 'named', user: 'admin', password: '123456' };
-  const accepted = (await reviewTakeOver(input)).findings.map(keyOf);
+  const accepted = (await reviewTakeOver(input)).findings.map(tokenOf);
   const run = await ended(await takeOver({ ...input, accepted }, admin));
   expect(run).toMatchObject({ status: 'succeeded' });
   const { documents } = await db().configRevision.findFirstOrThrow();

@@ -5,7 +5,7 @@ import { file, inTerminal, unpacked } from '@/e2e/support/by-hand';
 import { cleanHosts, onHost } from '@/e2e/support/hosts';
 import { processOf, rowsOf, startWithRows, underUnit } from '@/e2e/support/standalone-by-hand';
 import { closeAfter } from '@/lib/core/async/closing';
-import { keyOf } from '@/lib/core/finding';
+import { tokensOf } from '@/lib/core/consent';
 import { saveAddresses } from '@/lib/inventory/hosts/allowed-addresses';
 import { checkHosts } from '@/lib/inventory/hosts/check-hosts';
 import { deleteCluster } from '@/lib/operations/destroy/delete-cluster';
@@ -70,7 +70,7 @@ async function take(port: number): Promise<string> {
   const name = `s${port}`;
   const input = { hostIds, found: (await scan(port))?.id ?? '', name, user: 'admin', password: '123456' };
   const { findings } = await reviewTakeOver(input);
-  await succeeds(takeOver({ ...input, accepted: findings.map(keyOf) }, admin));
+  await succeeds(takeOver({ ...input, accepted: tokensOf(findings) }, admin));
   return (await db().cluster.findUniqueOrThrow({ where: { name } })).id;
 }
 

@@ -8,20 +8,21 @@ import { contextOf, resolveCluster, storeInstallations } from '@/lib/cluster/rec
 import { ClusterName } from '@/lib/cluster/records/schemas';
 import { withFoundCluster } from '@/lib/cluster/records/session-policies';
 import { storeRevision } from '@/lib/cluster/revisions/store';
+import type { Consent } from '@/lib/core/consent';
+import { tokensOf } from '@/lib/core/consent';
 import { AppError } from '@/lib/core/errors';
-import { acceptingKeys, type Finding, forbids } from '@/lib/core/finding';
+import { type Finding, forbids } from '@/lib/core/finding';
 import { withAddresses } from '@/lib/inventory/hosts/address-range';
 import { addLicence } from '@/lib/inventory/licences/licences';
 import { versionName } from '@/lib/inventory/packages/name';
 import { plannedPackage } from '@/lib/inventory/packages/to-plan-package';
-import { blockingFindings, type Consent } from '@/lib/operations/review/consent';
+import { refusalFor } from '@/lib/operations/review/refusal';
 import { type Actor, about, writeAudit } from '@/lib/platform/audit/write';
 import { db } from '@/lib/platform/db/client';
 import { type CreateRunInput, createRun } from '@/lib/runs/create';
 import type { PlanSummary } from '@/lib/runs/outline-view';
 import { json } from '@/lib/runs/store';
 import { nameTaken } from '../deploy/create-draft';
-import { refusal } from '../operation';
 import { type FoundCluster, withGroup } from './clusters';
 import { groupAtHost } from './container-files';
 import { discoverClusters } from './discover';
@@ -174,9 +175,8 @@ export async function takeOver(
   also?: CreateRunInput['also'],
 ): Promise<string> {
   const it = await examine(input);
-  const against = blockingFindings(it.findings, input, input.name);
-  if (against.length > 0) {
-    const refused = refusal(against);
+  const refused = refusalFor(it.findings, input, input.name);
+  if (refused) {
     const details = { code: refused.code };
     const what = { objectType: 'cluster', objectName: input.name, details };
     await writeAudit(db(), actor, { action: 'cluster.take-over', ...what, outcome: 'refused' });
@@ -200,7 +200,7 @@ export async function takeOver(
       clusterId,
       kind: 'take-over',
       plan,
-      accepted: acceptingKeys(it.findings),
+      accepted: tokensOf(it.findings),
       actor,
       also,
     });

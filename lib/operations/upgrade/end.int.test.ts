@@ -1,7 +1,7 @@
 // @needs hosts=0
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { recordedState } from '@/lib/cluster/state/recorded';
-import { keyOf } from '@/lib/core/finding';
+import { tokensOf } from '@/lib/core/consent';
 import { deleteCluster } from '@/lib/operations/destroy/delete-cluster';
 import { begin, review } from '@/lib/operations/operation';
 import type { Actor } from '@/lib/platform/audit/write';
@@ -143,7 +143,7 @@ describe('an upgrade that has changed hosts, one of which is permanently lost', 
     );
     expect(await programs()).toEqual(['new', 'new', 'unknown']);
     await expect(endIt(operator)).rejects.toMatchObject({ code: 'AUTH-FORBIDDEN' });
-    const accepted = findings.map(keyOf);
+    const accepted = tokensOf(findings);
     expect(await outcome(begin(end, which(), { accepted }, administrator))).toBe('UPGRADE-CONFIRM');
     await expect(requireNoneOpen(world.clusterId)).rejects.toMatchObject({ code: 'UPGRADE-OPEN' });
     expect(await endIt(administrator)).toEqual(
@@ -171,7 +171,7 @@ describe('an upgrade that has changed hosts, one of which is permanently lost', 
     };
     const { findings, word } = await review(end, which());
     hosts.meanwhile = () => set('running');
-    const consent = { accepted: findings.map(keyOf), word };
+    const consent = { accepted: tokensOf(findings), word };
     await expect(begin(end, which(), consent, administrator)).rejects.toMatchObject({ code: 'RUN-ACTIVE' });
     await set('failed');
   });
@@ -242,7 +242,7 @@ describe('replanning the remaining steps of an upgrade', () => {
     expect(word).toBe('demo');
     for (const typed of [undefined, 'dem'])
       await expect(
-        begin(continueUpgrade, which(), { accepted: findings.map(keyOf), word: typed }, anna),
+        begin(continueUpgrade, which(), { accepted: tokensOf(findings), word: typed }, anna),
       ).rejects.toMatchObject({ code: 'UPGRADE-CONFIRM' });
     const runId = await beginAccepting(continueUpgrade, which(), anna);
     expect((await db().upgrade.findUniqueOrThrow({ where: { id } })).runId).toBe(runId);

@@ -1,7 +1,7 @@
 // @needs hosts=0
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
-import { keyOf } from '@/lib/core/finding';
+import { tokensOf } from '@/lib/core/consent';
 import { deletePackage } from '@/lib/inventory/packages/packages';
 import { begin, review } from '@/lib/operations/operation';
 import { db } from '@/lib/platform/db/client';
@@ -158,7 +158,7 @@ describe('a rollback of a rolling upgrade', () => {
     expect(await review(rollback, which('u3'))).not.toHaveProperty('word');
     const { findings, word } = await review(rollback, mixing);
     expect(word).toBe('demo');
-    await expect(begin(rollback, mixing, { accepted: findings.map(keyOf) }, anna)).rejects.toMatchObject({
+    await expect(begin(rollback, mixing, { accepted: tokensOf(findings) }, anna)).rejects.toMatchObject({
       code: 'UPGRADE-CONFIRM',
     });
     const runId = await beginAccepting(rollback, mixing, anna);

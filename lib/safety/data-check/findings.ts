@@ -1,5 +1,5 @@
 import type { SettingDoubt } from '@/lib/cluster/revisions/confirm-settings';
-import type { Finding } from '@/lib/core/finding';
+import { type Finding, unasked } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { counted, type Text } from '@/lib/core/text';
 import { type ChunkCounts, totalOf } from '@/lib/protocols/dolphindb/chunk-census';
@@ -14,7 +14,7 @@ const failed = (all: Failure[]): string =>
 const countLines = (names: string[], was: ChunkCounts, is: ChunkCounts): string =>
   lines(names.map((name) => `${name}: ${is[name] ?? 0}${was[name] ? ` of ${was[name]}` : ''} chunks`));
 
-export const asWarning = ({ accept: _, ...item }: Finding): Finding => ({ ...item, severity: 'warning' });
+export const asWarning = (item: Finding): Finding => ({ ...unasked(item), severity: 'warning' });
 
 const orConfirm = ({ en, zh, ...rest }: Text): Text => ({
   ...rest,

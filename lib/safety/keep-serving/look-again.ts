@@ -7,7 +7,7 @@ import { stoppedBy } from '@/lib/cluster/rollout/plan-position';
 import { freshState } from '@/lib/cluster/state/fresh';
 import { type Downtime, downtimesOf } from '@/lib/cluster/workloads/downtimes';
 import { refusalOf } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
+import { type Finding, isQuestion } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { Tx } from '@/lib/platform/db/client';
 import type { ActionContext } from '@/lib/runs/action';
@@ -98,7 +98,7 @@ export async function lookAgain(
       ...(await worseFindings(ctx.runId, state, [downtime], done)),
       ...agentFindings(cluster, state, [downtime], pending),
     ];
-    const missing = open.flatMap(({ covers = [] }) => covers);
+    const missing = open.filter(isQuestion).flatMap(({ covers = [] }) => covers);
     const hasExited = state.nodes.some(
       ({ alias, condition }) => condition === 'down' && missing.includes(alias),
     );

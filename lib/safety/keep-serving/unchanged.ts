@@ -7,6 +7,7 @@ import type { NodeArgs } from '@/lib/cluster/records/node';
 import { restartMarks } from '@/lib/cluster/revisions/restart-marks';
 import { lastApplied } from '@/lib/cluster/revisions/store';
 import { quote } from '@/lib/core/commands/quote';
+import { parseToken } from '@/lib/core/consent';
 import { steadyNow } from '@/lib/platform/db/steady-clock';
 import { acceptedFor } from '@/lib/runs/accepted';
 import type { PlanStep } from '@/lib/runs/plan';
@@ -17,10 +18,11 @@ import { effectiveSettings, type Sources } from '../next-start/sources';
 const CHANGES = /^(START-(DATA-\w+|LINK-MISSING|OTHER-BINARY)|CONTAINER-(IMAGE|SETTINGS))$/;
 
 async function hasAcceptedChange(runId: string, node: NodeArgs): Promise<boolean> {
-  return (await acceptedFor(runId)).some((key) => {
-    const [rule = '', host, alias] = key.split('|');
-    return CHANGES.test(rule) && (alias ? alias === node.alias : host === node.address);
-  });
+  return (await acceptedFor(runId))
+    .map(parseToken)
+    .some(
+      ({ rule, subject }) => CHANGES.test(rule) && [node.alias, node.address].includes(subject.at(-1) ?? ''),
+    );
 }
 
 /** Config files are left out, because a change to them need not concern this node. */

@@ -4,7 +4,7 @@ import { about } from '@/lib/cluster/installations/launch/finding-subject';
 import type { FormerPath } from '@/lib/cluster/records/node-data';
 import { filesIn } from '@/lib/cluster/storage/directories';
 import { linkCommand } from '@/lib/cluster/storage/links';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding, Question } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import { directoryAt } from './former-paths';
 import type { NextStart } from './next-start';
@@ -24,7 +24,7 @@ export function dataFindings(start: NextStart, isOlder: boolean): Finding[] {
   const moved = losses.filter((loss) => isOlder && isMoved(loss));
   const having = (verdict: Match['verdict']): Match[] =>
     losses.filter((loss) => loss.verdict === verdict && !moved.includes(loss));
-  const of = (all: Match[]): Pick<Finding, 'alias' | 'host' | 'accept' | 'seen' | 'covers'> => ({
+  const of = (all: Match[]): Pick<Question, 'alias' | 'host' | 'accept' | 'seen' | 'covers'> => ({
     ...about(node),
     accept: 'word',
     seen: all.map(lossLine).join('\n'),

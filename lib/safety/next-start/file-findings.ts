@@ -3,7 +3,7 @@ import { about } from '@/lib/cluster/installations/launch/finding-subject';
 import { pathsOf } from '@/lib/cluster/installations/paths';
 import { STORAGE_SETTINGS } from '@/lib/cluster/storage/directories';
 import { valueAfter } from '@/lib/core/commands/processes';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding, Question } from '@/lib/core/finding';
 import { licenceDaysLeft } from '@/lib/core/licence-days';
 import { above } from '@/lib/core/lint/version';
 import { finding } from '@/lib/core/make-finding';
@@ -16,7 +16,7 @@ import { isOn, type NextStart } from './next-start';
 import type { FileFault } from './start-files';
 import { ownerFindings } from './user-findings';
 
-type Evidence = Pick<Finding, 'alias' | 'host' | 'accept' | 'seen' | 'covers'>;
+type Evidence = Pick<Question, 'alias' | 'host' | 'accept' | 'seen' | 'covers'>;
 
 function evidence({ node, faults }: NextStart, kinds: FileFault[], more: string[] = []): Evidence {
   const own = faults.filter(({ fault }) => kinds.includes(fault)).map(({ subject }) => subject);

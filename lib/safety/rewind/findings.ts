@@ -1,7 +1,6 @@
 import { enginesStay } from '@/lib/cluster/backup-files/kinds';
 import { nodesOfSteps } from '@/lib/cluster/rollout/plan-position';
-import { digestOf } from '@/lib/core/digest';
-import type { Finding } from '@/lib/core/finding';
+import type { Finding, Question } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
 import { holdsData, holdsMetadata } from '@/lib/core/topology/roles';
@@ -11,13 +10,12 @@ import { starts, stepsIn } from './stop-window';
 
 const MAX_LINES = 50;
 
-function named(differences: Difference[]): Pick<Finding, 'seen' | 'covers' | 'extent'> {
+function named(differences: Difference[]): Pick<Question, 'seen' | 'covers'> {
   const lines = differences.slice(0, MAX_LINES).map(({ subject, detail }) => `${subject}: ${detail}`);
   const more = differences.length - MAX_LINES;
   return {
     seen: [...lines, ...(more > 0 ? [`… +${more}`] : [])].join('\n'),
     covers: differences.map(({ subject }) => subject),
-    extent: digestOf(differences),
   };
 }
 
@@ -40,7 +38,7 @@ const savingWay = ({ upgradeState }: RewindPoint): Text =>
 
 /** The loss of newer data. Only the code and the wording depend on the operation. */
 export function dataWritten(target: RewindPoint, differences: Difference[]): Finding {
-  const details = { ...named(differences), accept: 'word', why: enginesStay } as const;
+  const details = { ...named(differences), accept: 'word', deletes: 'rows', why: enginesStay } as const;
   if (isRollback(target))
     return finding.error('ROLLBACK-NEW-DATA', {
       en: 'Data or schemas have changed since the upgrade started. A rollback loses the new rows, columns, tables and databases. Updates and deletes may not be undone, and can leave older rows of their partitions unreadable.',
@@ -98,8 +96,7 @@ export const dataUnchecked = (differences: Difference[], reasons: Difference[]):
     zh: 'Deck 无法判断备份之后是否写入、迁移或删除过数据。如有，这些数据将丢失或无法读取。',
     ...named(differences),
     seen: named([...differences, ...reasons]).seen,
-    // Its details are error messages, which vary.
-    extent: undefined,
+    deletes: 'rows',
     accept: 'word',
     remedy: {
       en: 'If a host is down, bring it back and review again. Otherwise type the cluster name to accept the risk.',

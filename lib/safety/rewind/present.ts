@@ -2,7 +2,7 @@ import 'server-only';
 import { ControllersArgs } from '@/lib/cluster/installations/args';
 import type { NodeArgs } from '@/lib/cluster/records/node';
 import { runningOf } from '@/lib/cluster/rollout/running';
-import type { Finding } from '@/lib/core/finding';
+import { asked, type Finding } from '@/lib/core/finding';
 import { holdsData, holdsMetadata } from '@/lib/core/topology/roles';
 import { db } from '@/lib/platform/db/client';
 import type { ActionContext } from '@/lib/runs/action';
@@ -153,7 +153,9 @@ function metadataFindings(
   const unnamed = { subject: 'chunk metadata', detail: 'changed while the nodes were stopping' };
   return [
     ...ifAny(written, (each) => dataWritten(target, each)),
-    ...(late && written.length === 0 ? [{ ...dataWritten(target, [unnamed]), covers: [] }] : []),
+    ...(late && written.length === 0
+      ? [asked(dataWritten(target, [unnamed]), { accept: 'word', covers: [] })]
+      : []),
     ...ifAny(gone, chunksGone),
     ...ifAny([...unchecked, ...ofHosts.reasons], (each) => dataUnchecked(each, reasons)),
     ...ifAny(isUntouched ? [] : structureGaps(baseline?.structure, now?.structure), structureUnchecked),

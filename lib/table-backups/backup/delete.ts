@@ -226,6 +226,7 @@ function validate(name: string, { point, hostKnown, inUse, isOnlyOne }: Facts): 
       },
     ),
     accept: 'word',
+    ...(lastCopy(point) && { covers: [point.id], deletes: 'rows' }),
     remedy: typeName(name),
   });
   return [...(isOnlyOne ? [only] : []), ...(hostKnown ? [] : [gone]), typed];

@@ -76,6 +76,7 @@ function keptRows(recovery: Recovery): Finding[] {
         zh: `副本全部位于 ${lost.join('、')} 的分区已丢失。任何表都可能缺少数据，且查询不会报错。`,
         seen: listed(known.tables),
         covers: lost,
+        deletes: 'rows',
         accept: 'word',
         remedy: {
           en: 'Recover from table backups instead, or restore the affected tables afterwards.',
@@ -112,6 +113,7 @@ function restoredRows({ sources, known, survivors, version }: Recovery): Finding
         zh: '仅以下表会恢复到所示时间的状态，此后写入或创建的内容全部丢失。',
         seen: listed(lines),
         covers: sources.map(({ manifest }) => manifest.id),
+        deletes: 'rows',
         accept: 'word',
         remedy: {
           en: 'Keep all writers stopped until the run ends. Then load the newer rows again from their source.',
@@ -124,6 +126,7 @@ function restoredRows({ sources, known, survivors, version }: Recovery): Finding
         zh: `${lines.length > 0 ? '以下' : '所有'}表将丢失，因为 Deck 能读取的最新备份中没有这些表。`,
         seen: listed(missing),
         covers: missing,
+        deletes: 'rows',
         accept: 'word',
         remedy: {
           en: 'If an older restore point has them, or you find a backup later, restore it under Backups → Restore points.',

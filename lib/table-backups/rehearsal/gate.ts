@@ -6,7 +6,7 @@ import {
   type RehearsalResult,
   type RestoreKind,
 } from '@/lib/cluster/compatibility/rehearsal';
-import type { Finding } from '@/lib/core/finding';
+import { type Finding, isQuestion } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { Prerequisites } from '@/lib/operations/operation';
 import type { PlanStage } from '@/lib/runs/plan';
@@ -111,7 +111,7 @@ export async function rehearsalGate(
   if (due.length === 0 && !(backedUp && incomplete)) return { findings, stages: [] };
   const overwritesNothing = restores.length > 0 && restores.every(({ into }) => into === 'new-database');
   // A rehearsal would stop the run at the failure that the user has just confirmed.
-  if (overwritesNothing && (withoutRehearsal || findings.some(({ accept }) => accept)))
+  if (overwritesNothing && (withoutRehearsal || findings.some(isQuestion)))
     return { findings: [...findings, skipped], stages: [] };
   return { findings: [...findings, rehearsalNote], stages: [rehearsalStage({ ...need, restores })] };
 }

@@ -120,7 +120,8 @@ function validate({ input: { database, table }, facts: { unseen, found } }: Case
       en: `Deck drops ${object} permanently. Rows in the table: ${rows}. Rows that were written after the backup may exist only there.`,
       zh: `Deck 将永久删除 ${object}，表中共 ${rows} 行。备份之后写入的数据可能只存在于该表中。`,
       accept: 'word',
-      fingerprint: digestOf([object, found.state.version, rows]),
+      covers: [digestOf([object, found.state.version, rows])],
+      deletes: 'rows',
       remedy: {
         en: 'Copy the rows that you need first. Then type the cluster’s name to confirm.',
         zh: '请先复制需要的数据，然后输入集群名称以确认。',

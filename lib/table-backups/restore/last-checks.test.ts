@@ -124,7 +124,7 @@ describe('overwriting a partition', () => {
     expect(await overwrite({}, {})).toEqual(['done', 1]);
   });
 
-  const keys = ['RESTORE-BEING-WRITTEN||'];
+  const keys = ['RESTORE-BEING-WRITTEN'];
 
   test.each([{ version: 'v2' }, { isWritten: true }])(
     'needs consent if the table shows %j',

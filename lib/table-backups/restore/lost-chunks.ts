@@ -39,7 +39,8 @@ export function lostChunkFindings(lost: LostChunks = []): Finding[] {
         .map(({ path }) => path)
         .join('\n'),
       accept: 'word',
-      fingerprint: digestOf(lost.map(({ id }) => id)),
+      covers: [digestOf(lost.map(({ id }) => id))],
+      deletes: 'rows',
       remedy: {
         en: 'If a disk may still have them, mount it, or restore under a new name.',
         zh: '如果某块磁盘上可能还有这些 chunk，请先挂载该磁盘，或以新名称恢复。',

@@ -1,12 +1,12 @@
 import { digestOf } from '@/lib/core/digest';
-import type { Finding } from '@/lib/core/finding';
+import type { Question } from '@/lib/core/finding';
 import type { RestoreFacts } from './facts';
 
-/** Binds a confirmation to what a restore replaces. Newer rows void every form of it only if they would be lost. */
+/** Binds a confirmation to what a restore replaces. Newer rows void it only if they would be lost. */
 export function replacedData(
   { point, targets }: RestoreFacts,
   isDiscarded: boolean | undefined,
-): Pick<Finding, 'fingerprint' | 'extent'> {
+): Pick<Question, 'covers' | 'deletes'> {
   const live = targets.filter(({ exists }) => exists);
   const names = live.flatMap(({ to, versions }) => [
     to,
@@ -15,7 +15,7 @@ export function replacedData(
     ),
   ]);
   return {
-    fingerprint: digestOf([point.id, ...names]),
-    extent: digestOf(live.map(({ to, versions, liveRows }) => [to, versions ?? liveRows])),
+    covers: [digestOf([point.id, ...names])],
+    ...(isDiscarded && { deletes: 'rows' }),
   };
 }

@@ -10,8 +10,8 @@ import { lossFindings as recoveryLosses } from '@/lib/table-backups/controller-r
 import { caseOf } from '@/lib/testing/case';
 import { knownCluster, nodeOf } from './known';
 
-/** Returns the findings while `amount` rows, paths or chunks are at stake. */
-type Reviewed = (amount: number) => Finding[];
+/** Returns the findings while `amount` rows, paths or chunks are at stake. `isHeld`: a verified restore point holds them. */
+type Reviewed = (amount: number, isHeld?: boolean) => Finding[];
 
 const known = knownCluster();
 const node = nodeOf('datanode1', 'datanode');
@@ -23,14 +23,15 @@ const some = (amount: number): string[] => Array.from({ length: amount }, (_, at
 const review = (kind: Kind, input: object, facts: object): Finding[] =>
   operations[kind].validate(caseOf(known, input, facts) as never);
 
-function oldData(rows: number): { db: never; loss: object } {
+function oldData(rows: number, isHeld?: boolean): { db: never; loss: object } {
   const span = { start: 0, end: DAY };
   const tables = [{ name: 't', rows }];
   const chunk = { id: 'c', tables, partition: '/19700101', index: 'a', span, version: rows, replicas: [] };
   const chunks = [{ ...chunk, state: 'COMPLETE', isReadOnly: false }];
   const dates = { level: 0, kind: 'VALUE', type: 'DATE' };
   const db = { database: DB, now: 35 * DAY, scheme: [{}], tables: ['t'], dimensionTables: [], missed: [] };
-  const backups = { restorePoints: [], notHeld: [], unreadPoints: [] };
+  const notHeld = isHeld ? [] : [{ table: 't', partitions: 1, months: ['1970-01'] }];
+  const backups = { restorePoints: [], notHeld, unreadPoints: [] };
   const loss = { database: DB, ...amountOf(chunks), tables: tableLosses(chunks), ...backups };
   return { db: { ...db, dates, chunks } as never, loss: { ...loss, replication: { role: 'none' } } };
 }
@@ -70,14 +71,14 @@ const rewinding =
   };
 
 export const deletingCases: Partial<Record<Kind, Reviewed>> = {
-  'drop-partitions'(rows) {
-    const { db, loss } = oldData(rows);
+  'drop-partitions'(rows, isHeld) {
+    const { db, loss } = oldData(rows, isHeld);
     const before = '1970-01-05';
     const selection = select(db, new Map([['a', 't']]), before);
     return review('drop-partitions', { before }, { obstacles: [], found: { db, selection, loss } });
   },
-  'set-retention'(rows) {
-    const { db, loss } = oldData(rows);
+  'set-retention'(rows, isHeld) {
+    const { db, loss } = oldData(rows, isHeld);
     return review('set-retention', {}, { blockers: [], found: { db, loss, change: changeOf(db, 30 * 24) } });
   },
   'table-restore': (rows) =>
@@ -134,6 +135,15 @@ export const deletingCases: Partial<Record<Kind, Reviewed>> = {
   'upgrade-rollback': rewinding('upgrade-rollback'),
   setup: rewinding('setup'),
 };
+
+/** Those of these cases that lose no rows. */
+export const deletingCopies: Kind[] = [
+  'delete-restore-point',
+  'delete-backup',
+  'move-finalize',
+  'move-directory-finalize',
+  'revert-plugin',
+];
 
 /** A writer adds rows to data that is at stake already, and that is kept or has been given up as a whole. */
 export const writerCases: Partial<Record<Kind, Reviewed>> = {

@@ -1,13 +1,14 @@
 import 'server-only';
 import { z } from 'zod';
 import { Consent } from '@/lib/change-control/schemas';
-import { forbids, withKeys } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/finding';
 import { applyRepair } from '@/lib/operations/take-over/apply-repair';
 import { discoverClusters } from '@/lib/operations/take-over/discover';
 import { guardPassword } from '@/lib/operations/take-over/password-guard';
 import { Repair } from '@/lib/operations/take-over/repairs';
 import { reviewTakeOver, TakeOverInput, takeOver } from '@/lib/operations/take-over/take-over';
 import { discoveryView } from '@/lib/operations/take-over/view';
+import { withKeys } from '../finding-keys';
 import { invalidField } from '../parse';
 import { type ApiRoute, command, route } from '../route';
 import { Finding, PlanSummary, Started } from '../schemas';

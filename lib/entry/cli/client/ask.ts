@@ -1,9 +1,10 @@
-import { acceptingKeys, forbids, isHazard, needsKey } from '@/lib/core/finding';
+import type { Consent } from '@/lib/core/consent';
+import { needsToken, outdatedTokens, tokensOf } from '@/lib/core/consent';
+import { forbids, isHazard } from '@/lib/core/finding';
 import type { Locale, Text } from '@/lib/core/text';
-import type { Consent } from '@/lib/operations/review/consent';
 import type { Flags } from '../usage';
 import { UsageError } from '../usage-error';
-import { type Asked, consentOf, missingFlags, outdatedKeys, unaccepted } from './consent';
+import { type Asked, consentOf, missingFlags, unaccepted } from './consent';
 import type { Context } from './context';
 import { EXIT, Failure } from './failure';
 import { explainingInterrupt } from './interrupt';
@@ -30,7 +31,7 @@ export function refusal({ problem, exitCode }: Failure, review: Asked, flags: Fl
   const whole = { ...problem, remedy: missingFlags(review, flags) };
   const { code } = problem;
   const isRepeat = code === 'CLIENT-UNCONFIRMED' || review.findings.some(({ rule }) => rule === code);
-  const text = outdatedKeys(review, flags).length > 0 ? problem.text : NOT_STARTED;
+  const text = outdatedTokens(review.findings, consentOf(flags)).length > 0 ? problem.text : NOT_STARTED;
   const brief = { code, text, remedy: missingFlags(review, flags, true) };
   return new Failure(whole, exitCode, false, isRepeat ? brief : whole);
 }
@@ -54,7 +55,7 @@ function questionsOf(review: Asked, { flags, out }: Context): Question[] {
           : { en: 'Accept this risk? [y/N] ', zh: '是否接受此风险？[y/N] ' },
     }));
   const isConfirmed = word ? flags.confirm === word : flags.yes;
-  if (isConfirmed && outdatedKeys(review, flags).length === 0) return hazards;
+  if (isConfirmed && outdatedTokens(review.findings, consentOf(flags)).length === 0) return hazards;
   if (!word) return [...hazards, { prompt: { en: 'Continue? [y/N] ', zh: '是否继续？[y/N] ' } }];
   const about = out.t({ en: `Type “${word}” to confirm.`, zh: `请输入“${word}”以确认。` });
   return [...hazards, { about, prompt: { en: '> ', zh: '> ' }, word }];
@@ -86,7 +87,7 @@ async function ask(questions: Question[], { out }: Context): Promise<void> {
 
 /** Returns the consent in the flags. With --interactive it asks for the rest, and throws unless the user gives it all. */
 export async function obtainConsent(review: Asked, context: Context): Promise<Consent> {
-  if (!context.flags.interactive) return consentOf(review, context.flags);
+  if (!context.flags.interactive) return consentOf(context.flags);
   requireUnblocked(review);
   const questions = questionsOf(review, context);
   const canAsk = process.stdin.isTTY && !process.stdin.readableEnded;
@@ -97,8 +98,7 @@ export async function obtainConsent(review: Asked, context: Context): Promise<Co
       () => [NOT_STARTED],
       () => ask(questions, context),
     );
-  // Other routine findings go without keys, in case one has become a hazard since the review.
-  return { accepted: acceptingKeys(review.findings.filter(needsKey)), word: review.word, routine: true };
+  return { accepted: tokensOf(review.findings.filter(needsToken)), word: review.word, routine: true };
 }
 
 /** With --interactive, asks before a change that has no review. */

@@ -1,48 +1,42 @@
 import { describe, expect, test } from 'vitest';
-import { acceptingKeys, type Finding, forbids, needsKey, withKeys } from '@/lib/core/finding';
+import { type Consent, needsToken, tokenOf, tokensOf, unapproved, wordFor } from '@/lib/core/consent';
+import { type Finding, forbids } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
-import { refusal } from '@/lib/operations/operation';
-import {
-  blockingFindings,
-  type Consent,
-  carriedOver,
-  changedSince,
-  wordFor,
-} from '@/lib/operations/review/consent';
+import { refusalFor } from '@/lib/operations/review/refusal';
 import { operations } from '@/lib/registry/kinds';
-import { deletingCases, keepingData, writerCases } from '@/lib/testing/operations/deleting-cases';
+import {
+  deletingCases,
+  deletingCopies,
+  keepingData,
+  writerCases,
+} from '@/lib/testing/operations/deleting-cases';
 import type { Flags } from '../usage';
 import { type Asked, consentOf, missingFlags } from './consent';
 
-const asked = (findings: Finding[]): Asked => ({
-  findings: findings.map(withKeys),
-  word: wordFor(findings, 'demo'),
-});
+const asked = (findings: Finding[]): Asked => ({ findings, word: wordFor(findings, 'demo') });
 
 /** Returns the flags that a dry run prints, as a user would paste them. */
 function printedFlags(findings: Finding[]): Flags {
   const text = missingFlags(asked(findings), {}, true)?.en ?? '';
   const accept = text.match(/(?<=--accept )\S+/g) ?? [];
-  for (const key of accept) expect(key).toMatch(/^[A-Z-]+(:[0-9a-f]{12})?$/);
+  for (const key of accept) expect(key).toMatch(/^[A-Z-]+(@[\w./-]+)?(:[0-9a-f]{12})?$/);
   return { accept, confirm: text.match(/(?<=--confirm )\S+/)?.[0], yes: text.includes('--yes') };
 }
 
 /** The consent that each client gives at the start, after the user has confirmed the earlier review. */
-const clients: Record<string, (seen: Finding[], now: Finding[]) => Consent> = {
-  'printed flags': (seen, now) => consentOf(asked(now), printedFlags(seen)),
-  'the API’s keys': (seen) => ({ ...asked(seen), accepted: asked(seen).findings.map(({ key }) => key) }),
-  'the console': (seen) => ({
-    ...asked(seen),
-    accepted: acceptingKeys(seen.filter(needsKey)),
-    routine: true,
-  }),
-  'an approval': (seen, now) => carriedOver(seen, { findings: now, word: asked(now).word }),
+const clients: Record<string, (seen: Finding[]) => Consent> = {
+  'printed flags': (seen) => consentOf(printedFlags(seen)),
+  'the API’s keys': (seen) => ({ ...asked(seen), accepted: seen.map(tokenOf) }),
+  'the console': (seen) => ({ ...asked(seen), accepted: tokensOf(seen.filter(needsToken)), routine: true }),
 };
 
-function started(now: Finding[], consent: Consent): string {
-  const against = blockingFindings(now, consent, 'demo');
-  return against.length > 0 ? refusal(against, changedSince(consent, now, against)).text.en : 'started';
-}
+const started = (now: Finding[], consent: Consent): string =>
+  refusalFor(now, consent, 'demo')?.text.en ?? 'started';
+
+const bareFlags = (seen: Finding[]): Flags => ({
+  ...printedFlags(seen),
+  accept: seen.map(({ rule }) => rule),
+});
 
 const CHANGED = 'Nothing was deleted or changed, because the facts have changed since the review.';
 
@@ -52,36 +46,57 @@ test('every operation has a case, or a reason why it needs none', () => {
 });
 
 describe.each(Object.entries(deletingCases))('%s', (kind, reviewed) => {
-  test.each(Object.entries(clients))('is refused after its facts change, with %s', (client, consentFor) => {
+  test.each(Object.entries(clients))('is refused after its facts change, with %s', (_, consentFor) => {
     const seen = reviewed(1);
     const same = reviewed(1);
     const now = reviewed(2);
     expect([...seen, ...now].filter(forbids)).toEqual([]);
-    expect(started(same, consentFor(seen, same))).toBe('started');
+    expect(started(same, consentFor(seen))).toBe('started');
     // A restore point never changes. What can change is that it becomes the last one, which is a hazard of its own.
-    const isNewHazard = kind === 'delete-restore-point' && client !== 'an approval';
-    expect(started(now, consentFor(seen, now))).toContain(isNewHazard ? 'the only verified' : CHANGED);
+    const isNewHazard = kind === 'delete-restore-point';
+    expect(started(now, consentFor(seen))).toContain(isNewHazard ? 'the only verified' : CHANGED);
   });
 
-  test('starts with bare codes, whatever is there', () => {
-    const now = reviewed(2);
-    const flags = { ...printedFlags(now), accept: now.map(({ rule }) => rule) };
-    expect(missingFlags(asked(now), flags)).toBeUndefined();
-    expect(started(reviewed(3), consentOf(asked(now), flags))).toBe('started');
+  test('is covered by its approval only while the facts are the same', () => {
+    expect(unapproved(reviewed(1), reviewed(1))).toEqual([]);
+    expect(unapproved(reviewed(2), reviewed(1))).not.toEqual([]);
+  });
+
+  test('starts with bare codes only if no rows are lost permanently', () => {
+    const flags = bareFlags(reviewed(2));
+    const now = reviewed(3);
+    const refusal = refusalFor(now, consentOf(flags), 'demo');
+    const missing = missingFlags(asked(now), flags)?.en;
+    if (deletingCopies.includes(kind)) return expect([refusal, missing]).toEqual([undefined, undefined]);
+    expect([refusal?.detail.remedy?.en, missing]).toEqual(
+      Array(2).fill(expect.stringContaining('A code alone')),
+    );
+    expect(refusalFor(reviewed(2), consentOf(flags), 'demo')).toBeDefined();
   });
 });
 
-test.each(Object.entries(writerCases))('a writer voids only the printed flags of %s', (_, reviewed) => {
+test.each(['drop-partitions', 'set-retention'])(
+  'bare codes let %s delete what a verified restore point holds',
+  (kind) => {
+    const held = (rows: number) => deletingCases[kind](rows, true);
+    const consent = consentOf(bareFlags(held(2)));
+    expect(started(held(3), consent)).toBe('started');
+    expect(started(deletingCases[kind](3), consentOf(bareFlags(deletingCases[kind](2))))).not.toBe('started');
+  },
+);
+
+test.each(Object.entries(writerCases))('a running writer voids no confirmation of %s', (_, reviewed) => {
   const seen = reviewed(1);
   const now = reviewed(2);
-  const outcomes = Object.values(clients).map((consentFor) => started(now, consentFor(seen, now)));
-  expect(outcomes).toEqual([CHANGED, 'started', 'started', 'started']);
-  expect(missingFlags(asked(now), printedFlags(seen))?.en).toContain('The facts have changed');
+  for (const consentFor of Object.values(clients)) expect(started(now, consentFor(seen))).toBe('started');
+  expect(unapproved(now, seen)).toEqual([]);
 });
 
-test('the key of one node’s hazard does not accept another’s, and is not called outdated', () => {
-  const both = ['n1', 'n2'].map((alias) =>
-    finding.warning('LOSS', { en: alias, zh: alias, accept: 'read', alias, covers: ['/a'] }),
-  );
-  expect(started(both, consentOf(asked(both), printedFlags(both.slice(0, 1))))).toBe('n2');
+test.each([
+  ['another node’s', { alias: 'n2', covers: ['/a'] }],
+  ['another of the same node', { alias: 'n1', covers: ['/b'] }],
+])('the token of one hazard does not accept %s, and is not called outdated', (_, other) => {
+  const one = finding.warning('LOSS', { en: 'one', zh: '一', accept: 'read', alias: 'n1', covers: ['/a'] });
+  const both = [one, { ...one, ...other, message: { en: 'other', zh: '二' } }];
+  for (const consentFor of Object.values(clients)) expect(started(both, consentFor([one]))).toBe('other');
 });

@@ -1,69 +1,33 @@
 import { quote } from '@/lib/core/commands/quote';
-import {
-  bareKeyOf,
-  type Finding,
-  forbids,
-  formerKeyOf,
-  isHazard,
-  isRoutine,
-  keyOf,
-  needsKey,
-} from '@/lib/core/finding';
+import { type Consent, isCovered, needsToken, outdatedTokens } from '@/lib/core/consent';
+import { type Finding, forbids, isHazard, isQuestion, isRoutine, type Question } from '@/lib/core/finding';
 import { type Locale, pick, type Text } from '@/lib/core/text';
+import { flagOf } from '@/lib/entry/api/finding-keys';
 import type { Review } from '@/lib/entry/api/routes/operations';
-import { type Consent, confirmedAsHazards, wordFor } from '@/lib/operations/review/consent';
+import { codeIsNotEnough } from '@/lib/operations/review/words';
 import { summaryLines } from '@/lib/runs/outline-view';
 import type { Flags } from '../usage';
 import type { Context } from './context';
 
-export type Asked = Pick<Review, 'findings' | 'word'>;
-type Keyed = Review['findings'][number];
-
-const printedKey = ({ flag, rule }: Keyed): string => flag ?? rule;
-
-/** Returns the keys with which --accept confirms a finding: by its printed key, its code, or the code that it replaced. */
-function acceptedKeys(item: Keyed, { accept = [] }: Flags): string[] {
-  // An older Deck knows only the first form.
-  if (accept.includes(item.rule)) return [...new Set([item.key, ...(item.flag ? [bareKeyOf(item)] : [])])];
-  if (accept.includes(printedKey(item))) return [printedKey(item)];
-  return accept.map((rule) => keyOf({ rule })).filter((key) => key === formerKeyOf(item));
+export interface Asked {
+  findings: Finding[];
+  word?: string | undefined;
 }
 
-/** Returns the keys in the flags that were printed for other facts than this finding's. */
-function keysBefore(item: Keyed, { findings }: Asked, flags: Flags): string[] {
-  if (!needsKey(item) || acceptedKeys(item, flags).length > 0) return [];
-  const present = findings.map(printedKey);
-  return (flags.accept ?? []).filter((key) => key.startsWith(`${item.rule}:`) && !present.includes(key));
-}
+export const consentOf = ({ accept = [], confirm, yes }: Flags): Consent => ({
+  accepted: accept,
+  word: confirm,
+  routine: yes,
+});
 
-export const outdatedKeys = (review: Asked, flags: Flags): string[] => [
-  ...new Set(review.findings.flatMap((each) => keysBefore(each, review, flags))),
-];
+const notNamed = ({ findings }: Asked, { accept: accepted = [] }: Flags): Question[] =>
+  findings.filter(isQuestion).filter((each) => !isCovered(each, { accepted }, undefined));
 
-export function consentOf(review: Asked, flags: Flags): Consent {
-  return {
-    // Deck must see an outdated key, or the word would accept a routine finding in its place.
-    accepted: [
-      ...review.findings.flatMap((each) => acceptedKeys(each, flags)),
-      ...outdatedKeys(review, flags),
-    ],
-    word: flags.confirm,
-    routine: flags.yes,
-  };
-}
+/** Returns the questions that need a flag besides --confirm. */
+export const unaccepted = (review: Asked, flags: Flags): Question[] =>
+  notNamed(review, flags).filter((each) => isHazard(each) || (!flags.yes && !review.word));
 
-/** Flags that accept the layout's downtime hazard by hazard get the review in that form, so they are asked for no more. */
-export function asFlagsConfirm<R extends Asked>(review: R, flags: Flags): R {
-  const { word: name = '' } = review;
-  const findings = confirmedAsHazards(review.findings, consentOf(review, flags), name);
-  return findings ? { ...review, findings, word: wordFor(findings, name) } : review;
-}
-
-/** Returns the findings that need a flag besides --confirm. */
-export function unaccepted({ findings, word }: Asked, flags: Flags): Keyed[] {
-  const isOpen = (each: Keyed): boolean => isHazard(each) || (isRoutine(each) && !flags.yes && !word);
-  return findings.filter((each) => isOpen(each) && acceptedKeys(each, flags).length === 0);
-}
+const acceptFlag = (item: Question): string => `--accept ${quote(flagOf(item))}`;
 
 /**
  * Names the flags that the review still requires, if any. Each hazard has its own line, so that none is copied unread.
@@ -74,35 +38,30 @@ export function missingFlags(review: Asked, flags: Flags, isBrief = false): Text
   const { word } = review;
   const needsYes = open.some(isRoutine) || (flags.interactive && !flags.yes && !flags['dry-run']);
   const once = word ? word !== flags.confirm && `--confirm ${quote(word)}` : needsYes && '--yes';
-  const outdated = outdatedKeys(review, flags).join(', ');
-  // A routine deletion does not need its key, but the key limits the confirmation to what the review showed.
-  const limits = review.findings.filter(
-    (each) =>
-      (once || outdated) && isRoutine(each) && needsKey(each) && acceptedKeys(each, flags).length === 0,
-  );
-  const shared = [once, ...limits.map((each) => `--accept ${printedKey(each)}`)].filter(Boolean).join(' ');
-  const changed = {
-    en: `The facts have changed since ${outdated} was printed, so it no longer counts. A code without its fingerprint accepts whatever is there at the time.`,
-    zh: `${outdated} 输出之后情况已发生变化，因此不再有效。不带指纹的代码会接受执行时的任何情况。`,
-  };
+  const outdated = outdatedTokens(review.findings, consentOf(flags)).join(', ');
+  // A routine deletion does not need its token, but the token limits the confirmation to what the review showed.
+  const limits = once || outdated ? notNamed(review, flags).filter(isRoutine).filter(needsToken) : [];
+  const shared = [once, ...limits.map(acceptFlag)].filter(Boolean).join(' ');
   const hazards = open.filter(isHazard);
   if (!shared && hazards.length === 0) return undefined;
-  const confirm = { en: `To confirm, add: ${shared}`, zh: `如需确认，请添加：${shared}` };
-  const heading = {
-    en: 'Resolve each hazard, or accept it with its own option:',
-    zh: '请逐项消除以下风险，或用对应的选项接受：',
-  };
+  const said = [
+    outdated && {
+      en: `The facts have changed since ${outdated} was printed, so it no longer counts.`,
+      zh: `${outdated} 输出之后情况已发生变化，因此不再有效。`,
+    },
+    hazards.some(({ rule }) => flags.accept?.includes(rule)) && codeIsNotEnough,
+    shared && { en: `To confirm, add: ${shared}`, zh: `如需确认，请添加：${shared}` },
+    hazards.length > 0 && {
+      en: 'Resolve each hazard, or accept it with its own option:',
+      zh: '请逐项消除以下风险，或用对应的选项接受：',
+    },
+  ];
+  const hazardLine = (item: Question, locale: Locale): string =>
+    `  ${acceptFlag(item)}${isBrief ? '' : `  ${pick(item.message, locale).split(/[:：]?\n/)[0]}`}`;
   const lines = (locale: Locale): string =>
     [
-      ...(outdated ? [changed[locale]] : []),
-      ...(shared ? [confirm[locale]] : []),
-      ...(hazards.length > 0 ? [heading[locale]] : []),
-      ...new Set(
-        hazards.map(
-          (each) =>
-            `  --accept ${printedKey(each)}${isBrief ? '' : `  ${pick(each.message, locale).split(/[:：]?\n/)[0]}`}`,
-        ),
-      ),
+      ...said.flatMap((text) => (text ? text[locale] : [])),
+      ...new Set(hazards.map((each) => hazardLine(each, locale))),
     ].join('\n');
   return { en: lines('en'), zh: lines('zh') };
 }
@@ -111,11 +70,11 @@ const SECTIONS: [Text, (item: Finding) => boolean][] = [
   [{ en: 'Errors:', zh: '错误：' }, forbids],
   [{ en: 'Hazards:', zh: '风险：' }, isHazard],
   [{ en: 'Routine consequences:', zh: '常规影响：' }, isRoutine],
-  [{ en: 'Notes:', zh: '提示：' }, (item) => !item.accept && !forbids(item)],
+  [{ en: 'Notes:', zh: '提示：' }, (item) => !isQuestion(item) && !forbids(item)],
 ];
 
 /** Prints a review's summary, then its findings by class. */
-export function printSections<F extends Keyed>(
+export function printSections<F extends Finding>(
   { summary, findings }: Pick<Review, 'summary'> & { findings: F[] },
   print: (findings: F[], context: Context) => void,
   context: Context,

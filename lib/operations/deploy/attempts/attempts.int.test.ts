@@ -3,7 +3,8 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { DeckEvaluator } from '@/lib/alerts/deck-evaluator';
 import { getCluster } from '@/lib/cluster/records/queries';
-import { isHazard, keyOf } from '@/lib/core/finding';
+import { tokenOf } from '@/lib/core/consent';
+import { isHazard } from '@/lib/core/finding';
 import { deleteCluster } from '@/lib/operations/destroy/delete-cluster';
 import { finalizeDestroy } from '@/lib/operations/destroy/finalize';
 import { destroy } from '@/lib/operations/destroy/operation';
@@ -106,7 +107,7 @@ test('a table is a hazard for an administrator, and only the attempt’s own fil
   expect(later.filter(({ state }) => state === 'done' || state === 'refused')).toEqual([]);
   const hazards = findings.filter(isHazard);
   expect(hazards).toMatchObject([{ seen: 'dfs://mine' }]);
-  const consent = { accepted: hazards.map(keyOf), routine: true };
+  const consent = { accepted: hazards.map(tokenOf), routine: true };
   await expect(begin(deploy, input, consent, { ...admin, role: 'operator' })).rejects.toMatchObject({
     code: 'AUTH-FORBIDDEN',
   });

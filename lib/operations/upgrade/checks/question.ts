@@ -1,4 +1,4 @@
-import type { Finding } from '@/lib/core/finding';
+import type { Finding, Question } from '@/lib/core/finding';
 import { finding } from '@/lib/core/make-finding';
 import type { Text } from '@/lib/core/text';
 
@@ -9,6 +9,6 @@ const unanswered: Text = {
 };
 
 /** Builds a statement that the user must confirm because Deck cannot check it. */
-export function ask(code: string, en: string, zh: string, kind: Pick<Finding, 'routine'> = {}): Finding {
+export function ask(code: string, en: string, zh: string, kind: Pick<Question, 'routine'> = {}): Finding {
   return finding.warning(code, { en, zh, accept: 'answer', remedy: unanswered, ...kind });
 }

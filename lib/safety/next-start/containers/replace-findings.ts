@@ -9,7 +9,7 @@ import { about } from '@/lib/cluster/installations/launch/finding-subject';
 import { hostOf, runCheck } from '@/lib/cluster/installations/remote';
 import { shell } from '@/lib/core/commands/quote';
 import { findingOf } from '@/lib/core/errors';
-import type { Finding } from '@/lib/core/finding';
+import { asked, type Finding } from '@/lib/core/finding';
 import { formatBytes } from '@/lib/core/format/units';
 import { finding } from '@/lib/core/make-finding';
 import { IMAGE_PROGRAMS } from '@/lib/core/topology/mountable';
@@ -117,7 +117,7 @@ export async function tryOut(sources: Sources, container: NextContainer): Promis
     (name !== present.name && (await runCheck(remote, taken, 'check the name')).trim()) ||
     (await trySettings(remote, project, service, node.dir));
   return said
-    ? [{ ...findingOf(composeError(node.address, project, said)), ...about(node), accept: 'word' }]
+    ? [asked(findingOf(composeError(node.address, project, said)), { ...about(node), accept: 'word' })]
     : [];
 }
 

@@ -1,10 +1,11 @@
 import { quote } from '@/lib/core/commands/quote';
+import { tokenOf } from '@/lib/core/consent';
 import { AppError } from '@/lib/core/errors';
-import { forbids, withKeys } from '@/lib/core/finding';
+import { forbids } from '@/lib/core/finding';
 import { isHostFault } from '@/lib/core/host-codes';
 import type { Text } from '@/lib/core/text';
 import type { Review } from '@/lib/entry/api/routes/operations';
-import { asFlagsConfirm, missingFlags } from '../consent';
+import { missingFlags } from '../consent';
 import { linesOf } from '../deploy/checks';
 import { EXIT, Failure, failure } from '../failure';
 import { endsWithReview, printReview } from '../start';
@@ -48,13 +49,9 @@ export function printPlan({ steps }: Plan, { wanted: { name }, context: { out } 
   }
 }
 
-export async function reviewOf(
-  { operation, input }: Step,
-  { id, context: { api, flags } }: Job,
-): Promise<Review> {
+export async function reviewOf({ operation, input }: Step, { id, context: { api } }: Job): Promise<Review> {
   if (operation === 'resume') return api.post<Review>(`/runs/${input?.runId}/resume/review`);
-  const review = await api.post<Review>(`/clusters/${id}/operations/${operation}/review`, { input });
-  return asFlagsConfirm(review, flags);
+  return api.post<Review>(`/clusters/${id}/operations/${operation}/review`, { input });
 }
 
 /** Reviews every step that can be reviewed before the first one starts. Throws if one is blocked. */
@@ -94,10 +91,10 @@ export async function reviewAll({ steps }: Plan, job: Job): Promise<void> {
 export function neededFlags({ steps, findings }: Plan, { context: { flags } }: Job): Text | undefined {
   // With --interactive, each step asks when its turn comes.
   const unasked = flags.interactive && !flags['dry-run'] ? [] : steps;
-  const all = [...findings.map(withKeys), ...unasked.flatMap(({ review }) => review?.findings ?? [])];
+  const all = [...findings, ...unasked.flatMap(({ review }) => review?.findings ?? [])];
   const consent = missingFlags(
     {
-      findings: [...new Map(all.map((each) => [each.key, each])).values()],
+      findings: [...new Map(all.map((each) => [tokenOf(each), each])).values()],
       word: unasked.find(({ review }) => review?.word)?.review?.word,
     },
     flags,
