@@ -35,7 +35,7 @@ export async function onAnyNode<T>(
   const account = await consoleAccount(clusterId, nodes);
   let failure: unknown;
   for (const node of nodes) {
-    const session = await openSignedIn(node, account, ASK_MS, signal).catch((error: unknown) => {
+    const session = await openSignedIn(node, account, ASK_MS, { signal }).catch((error: unknown) => {
       // A rejected password is not tried again, because the account could be locked.
       if (!isDdbError(error, 'DDB-UNREACHABLE', 'DDB-TIMEOUT', 'DDB-CLOSED', 'DDB-NOT-READY')) throw error;
       failure ??= error;

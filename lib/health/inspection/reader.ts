@@ -59,7 +59,7 @@ async function open({ clusterId, account, signal }: Round, node: NodeArgs): Prom
       return consoleAccount(clusterId, [node]);
     throw error;
   });
-  return openSignedIn(node, own, CALL_MS, signal);
+  return openSignedIn(node, own, CALL_MS, { signal });
 }
 
 /** Reads a node over one session. A call that times out closes it, so the next read opens another. A failed login is not repeated. */

@@ -80,7 +80,7 @@ export async function signedIn(
 ): Promise<DdbSession> {
   const { teller } = node;
   if (!teller) throw new AppError('LOG-NO-AGENT', reasons.noTeller);
-  return openSignedIn(teller, await consoleAccount(clusterId, [teller]), SERVER_MS, signal);
+  return openSignedIn(teller, await consoleAccount(clusterId, [teller]), SERVER_MS, { signal });
 }
 
 async function throughServer(node: ResolvedNode, options: OpenLogOptions, why?: Text): Promise<OpenedLog> {

@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
+import { idleSessions, sharingSessions } from '@/lib/protocols/dolphindb/session-pool';
 import { FakeControllers } from '@/lib/testing/status/fake-controllers';
 import { LeaderLink } from './leader-link';
 
@@ -22,6 +23,15 @@ describe('the link to the leader', () => {
     expect(await link.poll()).toMatchObject({ source: 'leader' });
     expect(controllers.asked).toEqual(['c1 getClusterPerf']);
   });
+
+  it.each([true, false])('shares no session with a run; leader marked: %s', (marks) =>
+    sharingSessions(async () => {
+      await begin(marks);
+      expect(await link.poll()).toMatchObject({ source: 'leader' });
+      link.close();
+      expect(idleSessions()).toHaveLength(0);
+    }),
+  );
 
   it('follows a leader change within one poll', async () => {
     await begin(true);

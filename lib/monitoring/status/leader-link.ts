@@ -140,7 +140,8 @@ export class LeaderLink {
   }
 
   private async discover(): Promise<Inspection> {
-    const view = await askLeader(this.controllers, this.withSlack(DISCOVER_MS), { asksUnlisted: false });
+    const options = { asksUnlisted: false, unshared: true };
+    const view = await askLeader(this.controllers, this.withSlack(DISCOVER_MS), options);
     const asked: Inspection['asked'] = new Map();
     for (const controller of view.controllers) {
       const answer = controller.reachable ? ANSWERS : answerOf(controller.error);
@@ -170,7 +171,7 @@ export class LeaderLink {
   private async activeMaster(reachable: Site[]): Promise<Site | null> {
     for (const site of reachable) {
       try {
-        const session = await opener(this.controllers)(site, DISCOVER_MS);
+        const session = await opener(this.controllers, { unshared: true })(site, DISCOVER_MS);
         const alias = await closeAfter(session, () => activeMasterOf(session, DISCOVER_MS));
         const found = this.controllers.find((controller) => controller.alias === alias);
         if (found) return siteOf(found);
@@ -187,7 +188,7 @@ export class LeaderLink {
     const known = this.controllers.map(siteOf).find((site) => isSame(leader, site));
     this.hangUp();
     try {
-      this.session = await opener(this.controllers)(leader, this.withSlack(DISCOVER_MS));
+      this.session = await opener(this.controllers, { unshared: true })(leader, this.withSlack(DISCOVER_MS));
       this.sessions++;
       if (this.closed) this.session.close();
       const alias = leader.alias ?? known?.alias;

@@ -5,7 +5,6 @@ import { logger } from '@/lib/core/logger';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import { sightingsOf } from '@/lib/monitoring/probes/sightings';
 import { LATE_MS, repliesLate, usualDelayMs } from '@/lib/protocols/dolphindb/reply-times';
-import { withNewSessions } from '@/lib/protocols/dolphindb/session-pool';
 import { isOverdue, SILENT_TIMES } from '@/lib/state/node/evaluate';
 import { Cadence, type CadenceHooks, hasWorsened } from './cadence';
 import { CallWatch, MAX_HELD } from './calls';
@@ -40,7 +39,7 @@ export class ClusterPoller {
   readonly cadence: Cadence;
   private readonly ports = new PortWatch(() => this.loops[1]?.wake());
   private readonly calls = new CallWatch((site, timeoutMs) =>
-    opener([...this.cluster.nodeArgs.values()])(site, timeoutMs),
+    opener([...this.cluster.nodeArgs.values()], { unshared: true })(site, timeoutMs),
   );
   private readonly processes = new ProcessWatch();
   private link: LeaderLink;
@@ -152,8 +151,7 @@ export class ClusterPoller {
 
   private async paced(work: () => Promise<void>): Promise<void> {
     await this.cadence.turn();
-    // A run that wakes the poller must not pass on its signed-in sessions.
-    if (!this.isStopped) await withNewSessions(work);
+    if (!this.isStopped) await work();
   }
 
   private async poll(): Promise<void> {

@@ -92,7 +92,7 @@ async function visit(round: Round, node: WatchedNode): Promise<void> {
     // A kept session must not outlive the account that it was opened with.
     if (isSweep && node.session?.user !== (await accountFor(round, args)).user) release(node);
     if (!node.session?.open || node.session.site !== `${args.address}:${args.port}`) release(node);
-    node.session ??= await openSignedIn(args, await accountFor(round, args), ASK_MS);
+    node.session ??= await openSignedIn(args, await accountFor(round, args), ASK_MS, { unshared: true });
     const { session } = node;
     everyHeld().add(session);
     if (args.role !== 'controller') cluster.graphNode ??= node.alias;

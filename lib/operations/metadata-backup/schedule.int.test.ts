@@ -4,7 +4,6 @@ import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { BackupOrigin } from '@/lib/cluster/backup-files/kinds';
 import { resolveCluster, storeLayout } from '@/lib/cluster/records/resolve-cluster';
 import { recordedState } from '@/lib/cluster/state/recorded';
-import { tokenOf } from '@/lib/core/consent';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
 import { db } from '@/lib/platform/db/client';
 import { registerOperations } from '@/lib/registry/register';
@@ -61,7 +60,7 @@ const planOf = async (runId: string) =>
 const ended = (runId: string, status: string) => db().run.update({ where: { id: runId }, data: { status } });
 const take = (request: TakeRequest) => begin(backup('manual'), request, { accepted: [] }, anna);
 const removal = (id: string, word: string) =>
-  begin(remove, { clusterId, id: idOf(id) }, { accepted: [tokenOf({ rule: 'BACKUP-TYPED' })], word }, anna);
+  begin(remove, { clusterId, id: idOf(id) }, { accepted: ['BACKUP-TYPED'], word }, anna);
 /** The plan of a backup taken now. */
 async function planNow(input: TakeRequest, operation = backup('manual'), away: number[] = []): Promise<Plan> {
   const cluster = await resolveCluster(clusterId);

@@ -1,4 +1,3 @@
-import { AsyncResource } from 'node:async_hooks';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { WebSocket } from 'ws';
 import { closeAfter } from '@/lib/core/async/closing';
@@ -6,7 +5,7 @@ import type { FakeHandler } from '@/lib/testing/dolphindb/fake-peer';
 import { fittingAnswer, testPeer } from '@/lib/testing/dolphindb/peers';
 import { recentForMs } from './reply-times';
 import type { DdbSession } from './session';
-import { borrowSession, idleSessions, sharingSessions, whileStopping, withNewSessions } from './session-pool';
+import { borrowSession, idleSessions, sharingSessions, whileStopping } from './session-pool';
 
 vi.mock('./reply-times', async (original) => ({ ...(await original()), recentForMs: vi.fn(() => 0) }));
 
@@ -28,15 +27,15 @@ async function fakeNode() {
     },
     (socket) => sockets.push(socket),
   );
-  const borrow = (key = 'own', willAsk = false): Promise<DdbSession> =>
+  const borrow = (more = {}): Promise<DdbSession> =>
     borrowSession({
       host,
       port,
       alias: 'node1',
-      key,
-      willAsk,
+      key: 'own',
       timeoutMs: node.timeoutMs,
       verify: node.verify,
+      ...more,
     });
   const use = async (
     work = (session: DdbSession): Promise<unknown> => session.call('now'),
@@ -87,26 +86,52 @@ test('a distant node that has just replied is pinged only for a caller that asks
     vi.mocked(recentForMs).mockReturnValue(Number.POSITIVE_INFINITY);
     onTestFinished(() => void vi.mocked(recentForMs).mockReset());
     for (const password of ['old', 'old', 'new'])
-      await closeAfter(await node.borrow('own', true), (session) => session.login('admin', password));
+      await closeAfter(await node.borrow({ willAsk: true }), (session) => session.login('admin', password));
     (await node.borrow()).close();
     vi.useRealTimers();
     expect(node.asked).toEqual(['getHomeDir', 'now', 'login', 'login', 'getNodeAlias']);
   }));
 
-test('a scope that overlaps borrows an idle session, and gives it back', () =>
-  withIdle(async (node) => {
-    stopTimers();
-    await withNewSessions(() => sharingSessions(node.use));
+/** Begins other work that shares sessions, and returns a function that ends it. */
+function otherWork(): () => Promise<void> {
+  const { promise, resolve } = Promise.withResolvers<void>();
+  const work = sharingSessions(() => promise);
+  const end = (): Promise<void> => {
+    resolve();
+    return work;
+  };
+  onTestFinished(end);
+  return end;
+}
+
+test('work that overlaps borrows an idle session, and gives it back', async () => {
+  const node = await fakeNode();
+  const end = otherWork();
+  stopTimers();
+  await node.use();
+  await sharingSessions(node.use);
+  await node.use();
+  vi.useRealTimers();
+  expect(node.sockets).toHaveLength(1);
+  await end();
+  await node.untilOpen(0);
+});
+
+test('later work does not keep a session that it has not used', async () => {
+  const node = await fakeNode();
+  await sharingSessions(async () => {
     await node.use();
-    vi.useRealTimers();
-    expect(node.sockets).toHaveLength(1);
-  }));
+    otherWork();
+  });
+  expect(idleSessions()).toHaveLength(0);
+});
 
 test('another identity at the same address, and a check of new connections, get their own sessions', () =>
   withIdle(async (node) => {
-    (await node.borrow('other')).close();
-    await withNewSessions(node.use);
+    (await node.borrow({ key: 'other' })).close();
+    (await node.borrow({ unshared: true })).close();
     expect(node.verify).toHaveBeenCalledTimes(3);
+    expect(idleSessions()).toHaveLength(2);
   }));
 
 test('simultaneous callers never share a session, and only three are kept', () =>
@@ -212,7 +237,7 @@ test('work that outlives a failed scope can finish, and leaves no session open',
   const failing = sharingSessions(async () => {
     const session = await node.borrow();
     await node.use();
-    later = AsyncResource.bind(() => closeAfter(session, () => session.call('now').then(() => node.use())));
+    later = () => closeAfter(session, () => session.call('now').then(() => node.use()));
     throw new Error('failed');
   });
   await expect(failing).rejects.toThrow('failed');
@@ -231,7 +256,5 @@ test('an old session is not kept, because the server may end it during a call', 
 
 test('a stop also closes the idle sessions of a check that runs beside it', () =>
   withIdle(() =>
-    withNewSessions(() =>
-      sharingSessions(() => whileStopping(['node1'], async () => expect(idleSessions()).toHaveLength(0))),
-    ),
+    sharingSessions(() => whileStopping(['node1'], async () => expect(idleSessions()).toHaveLength(0))),
   ));

@@ -1,6 +1,5 @@
-// Lets the callers of one review, run or probe take turns with a node's session (ADR 074).
+// Lets callers take turns with a node's session while a review, run or probe is under way (ADR 074).
 
-import { AsyncLocalStorage } from 'node:async_hooks';
 import { closeOnError } from '@/lib/core/async/closing';
 import { singleton } from '@/lib/core/singleton';
 import { isOutdated } from './account-changes';
@@ -27,6 +26,8 @@ interface SessionRequest extends NodeAddress {
   timeoutMs: number;
   /** The caller's own request follows at once, and will show whether the node responds. */
   willAsk?: boolean | undefined;
+  /** A new session that no other caller gets: for users' scripts, and to check that a new connection works. */
+  unshared?: boolean | undefined;
   /** Throws unless the expected node is at the other end of a new session. */
   verify(session: DdbSession): Promise<void>;
 }
@@ -35,21 +36,25 @@ interface Idle {
   alias: string;
   key: string;
   session: Session;
+  /** The `sharers` when it was given back. It is closed once they have all ended. */
+  keptFor: symbol[];
   expiry: NodeJS.Timeout;
 }
 
 const state = () =>
-  singleton('session-pools', () => ({
-    current: new AsyncLocalStorage<Pool | undefined>(),
-    open: new Set<Pool>(),
+  singleton('session-pool', () => ({
+    /** The calls of `sharingSessions` that have not ended. */
+    sharers: new Set<symbol>(),
+    idle: new Set<Idle>(),
     openedAt: new WeakMap<Session, number>(),
-    /** Another cluster's node of the same alias only gets new sessions meanwhile. */
+    /** Another cluster's node of the same alias only gets new sessions during that time. */
     stopping: new Set<string[]>(),
   }));
 
 async function openVerified({
   key: _key,
   willAsk: _willAsk,
+  unshared: _unshared,
   verify,
   ...options
 }: SessionRequest): Promise<Session> {
@@ -82,85 +87,54 @@ async function confirmed(old: Session, request: SessionRequest): Promise<Session
   }
 }
 
-class Pool {
-  /** The calls of `sharingSessions` that have not ended. */
-  users = 0;
-  readonly idle = new Set<Idle>();
-
-  async lend(request: SessionRequest): Promise<DdbSession> {
-    for (const pool of state().open) pool.closeUnwanted(pool.idleFor(request));
-    // Checks often overlap, so another pool may have a session to spare.
-    const owner = [this, ...state().open].find((pool) => pool.idleFor(request).length > 0) ?? this;
-    const found = owner.idleFor(request).at(-1);
-    const session = await (found ? confirmed(owner.take(found), request) : openVerified(request));
-    const giveBack = (used: Session): void => {
-      if (!owner.keep(used, request) && !this.keep(used, request)) used.close();
-    };
-    return new LentSession(session, giveBack, () => openVerified(request));
-  }
-
-  closeUnwanted(among: Iterable<Idle> = this.idle): void {
-    for (const idle of among) if (!this.wants(idle)) this.take(idle).close();
-  }
-
-  private wants({ alias, session }: Pick<Idle, 'alias' | 'session'>): boolean {
-    const { openedAt, stopping } = state();
-    if (performance.now() - (openedAt.get(session) ?? 0) > MAX_AGE_MS) return false;
-    if (isOutdated(session.signedIn) || session.isDiverted) return false;
-    return this.users > 0 && session.open && ![...stopping].some((nodes) => nodes.includes(alias));
-  }
-
-  private idleFor({ key }: SessionRequest): Idle[] {
-    return [...this.idle].filter((idle) => idle.key === key && idle.session.open);
-  }
-
-  private take(idle: Idle): Session {
-    this.idle.delete(idle);
-    clearTimeout(idle.expiry);
-    return idle.session;
-  }
-
-  private keep(session: Session, request: SessionRequest): boolean {
-    const { alias, key } = request;
-    if (!this.wants({ alias, session }) || this.idleFor(request).length >= MOST_IDLE) return false;
-    const expiry = setTimeout(() => this.take(idle).close(), IDLE_MS).unref();
-    const idle: Idle = { alias, key, session, expiry };
-    this.idle.add(idle);
-    return true;
-  }
+function isWanted({ alias, session, keptFor }: Omit<Idle, 'expiry'>): boolean {
+  const { sharers, openedAt, stopping } = state();
+  if (performance.now() - (openedAt.get(session) ?? 0) > MAX_AGE_MS) return false;
+  if (!session.open || isOutdated(session.signedIn) || session.isDiverted) return false;
+  if ([...stopping].some((nodes) => nodes.includes(alias))) return false;
+  return keptFor.some((sharer) => sharers.has(sharer));
 }
 
-/** Timers inherit a pool, and outlive its work. */
-function currentPool(): Pool | undefined {
-  const pool = state().current.getStore();
-  return pool?.users ? pool : undefined;
+const idleFor = (key: string): Idle[] =>
+  [...state().idle].filter((idle) => idle.key === key && idle.session.open);
+
+function take(idle: Idle): Session {
+  state().idle.delete(idle);
+  clearTimeout(idle.expiry);
+  return idle.session;
 }
 
-/** During `work`, a session that its caller closes is kept for the next one. A nested call joins the outer one, and the last to end closes the sessions. */
+function closeUnwanted(among: Iterable<Idle> = state().idle): void {
+  for (const idle of among) if (!isWanted(idle)) take(idle).close();
+}
+
+function giveBack(session: Session, { alias, key }: SessionRequest): void {
+  const used = { alias, key, session, keptFor: [...state().sharers] };
+  if (isWanted(used) && idleFor(key).length < MOST_IDLE) {
+    const idle: Idle = { ...used, expiry: setTimeout(() => take(idle).close(), IDLE_MS).unref() };
+    state().idle.add(idle);
+  } else session.close();
+}
+
+/** Until `work` ends, a session that any caller closes is kept for the next one. */
 export async function sharingSessions<T>(work: () => Promise<T>): Promise<T> {
-  const { current, open } = state();
-  const pool = currentPool() ?? new Pool();
-  pool.users++;
-  open.add(pool);
+  const { sharers } = state();
+  const sharer = Symbol();
+  sharers.add(sharer);
   try {
-    return await current.run(pool, work);
+    return await work();
   } finally {
-    if (--pool.users === 0) {
-      open.delete(pool);
-      pool.closeUnwanted();
-    }
+    sharers.delete(sharer);
+    closeUnwanted();
   }
 }
-
-/** For a check that a new connection works. */
-export const withNewSessions = <T>(work: () => T): T => state().current.run(undefined, work);
 
 /** Keeps no idle session with these nodes during `stop`, so that none can delay their exit. */
 export async function whileStopping<T>(aliases: string[], stop: () => Promise<T>): Promise<T> {
-  const { open, stopping } = state();
+  const { stopping } = state();
   const own = [...aliases];
   stopping.add(own);
-  for (const pool of open) pool.closeUnwanted();
+  closeUnwanted();
   try {
     return await stop();
   } finally {
@@ -169,9 +143,14 @@ export async function whileStopping<T>(aliases: string[], stop: () => Promise<T>
 }
 
 /** Returns a session on which the node has just responded, for this caller alone until it closes it. Throws like `openSession` and `verify`. */
-export const borrowSession = (request: SessionRequest): Promise<DdbSession> =>
-  currentPool()?.lend(request) ?? openVerified(request);
+export async function borrowSession(request: SessionRequest): Promise<DdbSession> {
+  const open = (): Promise<Session> => openVerified(request);
+  if (request.unshared || state().sharers.size === 0) return open();
+  closeUnwanted(idleFor(request.key));
+  const found = idleFor(request.key).at(-1);
+  const session = await (found ? confirmed(take(found), request) : open());
+  return new LentSession(session, (used) => giveBack(used, request), open);
+}
 
 /** Returns the sessions that wait for their next caller. */
-export const idleSessions = (): DdbSession[] =>
-  [...state().open].flatMap(({ idle }) => [...idle].map(({ session }) => session));
+export const idleSessions = (): DdbSession[] => [...state().idle].map(({ session }) => session);

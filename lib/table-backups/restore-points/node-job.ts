@@ -258,7 +258,7 @@ export class NodeLink {
     this.mounted.clear();
     this.free = undefined;
     const account = await consoleAccount(this.ctx.clusterId, [this.node]);
-    this.session = await openSignedIn(this.node, account, CALL_MS, this.ctx.signal);
+    this.session = await openSignedIn(this.node, account, CALL_MS, { signal: this.ctx.signal });
     return this.session;
   }
 

@@ -87,12 +87,16 @@ const loginRejected = (user: string, { detail }: AppError) =>
     },
   });
 
+/** A script can change its session in any way, so no other caller may get it. */
+const openForScripts = (node: NodeArgs, account: DdbCredentials): Promise<DdbSession> =>
+  openSignedIn(node, account, CONNECT_MS, { unshared: true });
+
 /** Users' passwords go only to the addresses that are confirmed for the cluster. */
 async function openAs(clusterId: string, node: NodeArgs, account: DdbCredentials): Promise<DdbSession> {
   const cluster = await db().cluster.findUniqueOrThrow({ where: { id: clusterId } });
   const unknown = unconfirmed(cluster, [{ host: node.address }]);
   if (unknown.length > 0) throw notConfirmed({ consoleUser: account.user }, unknown);
-  return openSignedIn(node, account, CONNECT_MS).catch((error: unknown) => {
+  return openForScripts(node, account).catch((error: unknown) => {
     throw isDdbError(error, 'DDB-AUTH') ? loginRejected(account.user, error) : error;
   });
 }
@@ -108,7 +112,7 @@ export interface QueryAccount {
 export async function queryAccount(clusterId: string, requester: Requester): Promise<QueryAccount> {
   if (!(await needsOwnAccount(clusterId, requester.role)))
     return {
-      connect: async (node) => openSignedIn(node, await consoleAccount(clusterId, [node]), CONNECT_MS),
+      connect: async (node) => openForScripts(node, await consoleAccount(clusterId, [node])),
     };
   const login = logins().get(keyOf(clusterId, requester));
   if (!login) throw loginRequired();

@@ -62,6 +62,14 @@ test.each([
   expect((await loginState(clusterId, requester)).user).toBe(code === 'done' ? 'eve' : undefined);
 });
 
+test.each([true, false])('a session for scripts is never shared; own accounts: %s', async (ownAccounts) => {
+  await update({ ownAccounts });
+  if (ownAccounts) await logIn({ clusterId, user: 'eve', password: 'Own-pw-1' }, requester, operator);
+  open.mockClear();
+  await (await queryAccount(clusterId, requester)).connect(node);
+  expect(open.mock.calls.map((args) => args.at(-1))).toEqual([{ unshared: true }]);
+});
+
 test('a user who has not logged in does not get Deck’s account', async () => {
   expect(await outcome(queryAccount(clusterId, requester))).toBe('QUERY-LOGIN');
 });

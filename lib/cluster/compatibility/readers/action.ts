@@ -14,7 +14,6 @@ import { isStandaloneNode } from '@/lib/core/topology/roles';
 import { isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { testedVersion } from '@/lib/protocols/dolphindb/reader-gate';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
-import { withNewSessions } from '@/lib/protocols/dolphindb/session-pool';
 import type { Action, ActionContext } from '@/lib/runs/action';
 import type { PlanStage } from '@/lib/runs/plan';
 import { clusterStage, MINUTE } from '@/lib/runs/steps';
@@ -40,7 +39,9 @@ async function test(ctx: ActionContext, { clusterId, controllers, nodes }: Args)
   const account = await sources().consoleAccount(clusterId, [...controllers, ...nodes]);
   const { noteScratch } = await records();
   const opened: TestedNode[] = [];
-  const open = (node: NodeArgs): Promise<DdbSession> => openSignedIn(node, account, ASK_MS);
+  // A shared session would hide a node's restart by reconnecting.
+  const open = (node: NodeArgs): Promise<DdbSession> =>
+    openSignedIn(node, account, ASK_MS, { unshared: true });
   let scratch: 'none' | 'writing' | 'written' = 'none';
 
   async function onBench(sessions: Sessions): Promise<ReaderTest> {
@@ -126,8 +127,7 @@ export const testReaders: Action<Args> = {
     occasion === 'deploy' && (await (await records()).isDeployedAndTested(clusterId)) ? 'done' : 'needed',
   async apply(ctx, args) {
     try {
-      // A shared session would hide a node's restart by reconnecting.
-      const found = await withNewSessions(() => test(ctx, args));
+      const found = await test(ctx, args);
       await (await records()).storeReaderTest(args.clusterId, found);
       report(ctx, found);
     } catch (caught) {

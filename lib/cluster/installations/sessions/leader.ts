@@ -21,12 +21,12 @@ export const siteOf = ({ address, port, alias }: NodeArgs): Site => ({ host: add
  * Returns a function that opens sessions with these controllers, verifying each one's identity first. A site
  * outside the list was named as leader by a verified controller, so it is trusted.
  */
-export function opener(controllers: NodeArgs[]): OpenSite {
+export function opener(controllers: NodeArgs[], { unshared = false } = {}): OpenSite {
   return (site, timeoutMs) => {
     const at = controllers.find(({ address, port }) => address === site.host && port === site.port);
     const node = at ?? controllers.find(({ alias }) => alias === site.alias);
     if (!node) return openAnyone(site, timeoutMs);
-    return openNode({ ...node, address: site.host, port: site.port }, timeoutMs, { willAsk: true });
+    return openNode({ ...node, address: site.host, port: site.port }, timeoutMs, { willAsk: true, unshared });
   };
 }
 
@@ -37,12 +37,12 @@ export function opener(controllers: NodeArgs[]): OpenSite {
 export async function askLeader(
   controllers: NodeArgs[],
   timeoutMs: number,
-  { isThorough = false, asksUnlisted = true } = {},
+  { isThorough = false, asksUnlisted = true, unshared = false } = {},
 ): Promise<LeaderView> {
   const view = await findLeader(controllers.map(siteOf), {
     timeoutMs,
     isThorough,
-    open: opener(controllers),
+    open: opener(controllers, { unshared }),
   });
   return asksUnlisted ? withUnlisted(view, controllers, timeoutMs) : view;
 }

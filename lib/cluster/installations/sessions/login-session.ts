@@ -31,9 +31,9 @@ export async function openSignedIn(
   node: NodeArgs,
   { user, password }: DdbCredentials,
   timeoutMs: number,
-  signal?: AbortSignal,
+  { signal, unshared }: { signal?: AbortSignal | undefined; unshared?: boolean } = {},
 ): Promise<DdbSession> {
-  const session = await openNode(node, timeoutMs);
+  const session = await openNode(node, timeoutMs, { unshared });
   const options = { timeoutMs, signal };
   await closeOnError(session, async () => {
     if (await takesLogins(session, node, options)) await session.login(user, password, options);

@@ -11,7 +11,6 @@ import type { ResolvedCluster } from '@/lib/cluster/records/resolve-cluster';
 import { cannotTellOf } from '@/lib/core/cannot-tell';
 import { type AppError, isAppError } from '@/lib/core/errors';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
-import { withNewSessions } from '@/lib/protocols/dolphindb/session-pool';
 import { saysNothing } from '@/lib/safety/data-check/read-tables';
 
 const AT_ONCE = { concurrency: 8 };
@@ -69,7 +68,7 @@ export async function withReaders<T>(
   const account = await consoleAccount(cluster.id, nodes);
   const readers: Reader[] = [];
   const open = async (node: NodeArgs): Promise<void> => {
-    const session = await withNewSessions(() => openSignedIn(node, account, CONNECT_MS));
+    const session = await openSignedIn(node, account, CONNECT_MS, { unshared: true });
     everyHeld().add(session);
     readers.push({ alias: node.alias, session });
   };

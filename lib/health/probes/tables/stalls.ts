@@ -13,7 +13,6 @@ import { EXPIRED, within } from '@/lib/protocols/dolphindb/deadline';
 import { DdbError, isDdbError } from '@/lib/protocols/dolphindb/errors';
 import { withFixedLimits } from '@/lib/protocols/dolphindb/overdue';
 import type { DdbSession } from '@/lib/protocols/dolphindb/session';
-import { withNewSessions } from '@/lib/protocols/dolphindb/session-pool';
 import { PROBE_CALL } from '@/lib/protocols/dolphindb/table-probes';
 import { onEach } from './readers';
 
@@ -52,7 +51,7 @@ export async function judgeStalls(clusterId: string, problems: ProbeProblem[]): 
 
 /** Returns whether the smallest query keeps timing out, between urgent calls that are answered in time. */
 async function isStalled(node: NodeArgs): Promise<boolean> {
-  const open = (): Promise<DdbSession> => openNode(node, URGENT_MS);
+  const open = (): Promise<DdbSession> => openNode(node, URGENT_MS, { unshared: true });
   const timesOut = (session: DdbSession): Promise<boolean> =>
     session.run('1', { timeoutMs: QUERY_MS }).then(
       () => false,
@@ -84,7 +83,7 @@ export async function unlessStalled<T>(
     );
   });
   const isOverdue = async (ms: number): Promise<boolean> => (await within(reply, ms)) === EXPIRED;
-  const test = (): Promise<boolean> => withNewSessions(() => withFixedLimits(() => isStalled(node)));
+  const test = (): Promise<boolean> => withFixedLimits(() => isStalled(node));
   if (!((await isOverdue(FIRST_MS)) && (await test()) && (await isOverdue(0)))) return answer;
   stop.abort();
   onStall();
@@ -95,7 +94,7 @@ export async function unlessStalled<T>(
 export async function probeStalls(nodes: NodeArgs[]): Promise<ProbeProblem<AlertKind>[]> {
   const problems: ProbeProblem<AlertKind>[] = [];
   await onEach(nodes, async (node) => {
-    const session = await withNewSessions(() => openNode(node, URGENT_MS));
+    const session = await openNode(node, URGENT_MS, { unshared: true });
     const onStall = (): void => void problems.push(stallProblem(node.alias));
     await closeAfter(session, () =>
       unlessStalled(node, (signal) => session.run('1', { ...PROBE_CALL, signal }), onStall),
