@@ -4,6 +4,7 @@ import pMap from 'p-map';
 import { type AppError, findingOf, isAppError } from '@/lib/core/errors';
 import type { Finding } from '@/lib/core/finding';
 import { groupBy } from '@/lib/core/group-by';
+import { distinctFindings } from '@/lib/core/merge-findings';
 import type { HostConnection } from '@/lib/protocols/ssh/types';
 import type { ActionContext, Needs } from './action';
 import { runRedactor } from './connections';
@@ -102,7 +103,7 @@ export async function preflight(base: Context, plan: Plan, steps: PlanStep[]): P
       }),
     { concurrency: HOSTS_AT_ONCE },
   );
-  return [...new Map(found.flat().map((each) => [`${each.rule} ${each.message.en}`, each])).values()];
+  return distinctFindings(found.flat());
 }
 
 /** Runs the preflight check and the safety rules for a plan that has no run yet. */
