@@ -263,7 +263,7 @@ test('a bare code does not accept the loss of rows, and the refusal prints the t
   );
   const bare = { ...restart(), consent: { accepted: ['LOSS', 'LOSS||'] } };
   await expect(startOperation(bare, scene.olga)).rejects.toMatchObject({
-    remedy: { en: expect.stringContaining('A code alone') },
+    detail: { remedy: { en: expect.stringContaining('A code alone') } },
   });
   expect(await runs()).toEqual([]);
   await startFromCommand(request, client({ accept: [token] }));

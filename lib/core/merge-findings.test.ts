@@ -67,7 +67,8 @@ test('one cause has one code, severity and kind of confirmation, and each answer
 test.each<Partial<Question>>([{ seen: 'b' }, { host: 'h2' }, { severity: 'error' }, { accept: 'word' }])(
   'the same sentence with %j is not a copy',
   (more) => {
-    const [one, other] = [note(1), note(1, more)];
+    const one = note(1);
+    const other = note(1, more);
     expect(distinctFindings([one, other, note(1)])).toEqual([one, other]);
     expect(addedFindings([one], [note(1), other])).toEqual([other]);
   },

@@ -1,1 +1,0 @@
-export * from './cannot-tell-findings';

@@ -1,1 +1,0 @@
-export { type CannotTell as Undetermined, isCannotTell as isUndetermined } from './cannot-tell';
