@@ -1,60 +1,33 @@
 // @needs hosts=0
-// From every state, someone who only follows the next step gets the whole cluster back.
+// From every state, someone who only follows the next step gets the whole cluster back, and is
+// never asked to accept the outage itself as a hazard.
 
 import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { type Finding, forbids } from '@/lib/core/finding';
-import { changeFindings } from '@/lib/core/topology/change-nodes-findings';
-import { goneFindings } from '@/lib/core/topology/change-nodes-gone';
-import { SetupInput } from '@/lib/operations/nodes/schemas';
-import type { Case } from '@/lib/operations/operation';
+import { forbids } from '@/lib/core/finding';
+import { registerAction } from '@/lib/runs/registry';
 import type { Step } from '@/lib/state/answers';
 import { incidentsOf } from '@/lib/state/incidents';
 import { nextStepOf } from '@/lib/state/next-step';
 import { refusalsOfStep } from '@/lib/state/next-step/steps';
 import { serviceOf } from '@/lib/state/service';
 import type { ClusterState, OperationRequest } from '@/lib/state/types';
-import { caseOf } from '@/lib/testing/case';
 import { observe, resourcesIn } from '@/lib/testing/on-call/observe';
 import { need } from '@/lib/testing/on-call/operations';
 import { take } from '@/lib/testing/on-call/person';
+import { review } from '@/lib/testing/on-call/review';
 import { layouts, scenariosOf } from '@/lib/testing/on-call/scenarios';
-import { copyOf, isOnline, isWhole, leaderOf, reads, votes, type World } from '@/lib/testing/on-call/world';
-import { knownCluster } from '@/lib/testing/operations/known';
-import { type Kind, operations } from './kinds';
+import { copyOf, isOnline, isWhole, reads, type World } from '@/lib/testing/on-call/world';
+import { allActions } from './actions';
 
 const MOST_STEPS = 14;
 
-const cases = new WeakMap<World['spec'], Case<unknown, unknown>>();
+for (const action of allActions) registerAction(action);
 
 const keyOf = ({ spec: _, nodes, chunks, ...rest }: World): string =>
   JSON.stringify(rest) +
   chunks.join(';') +
   nodes.map(({ process, broken, replies = '' }) => `${process}${replies}${broken ? '!' : ''}`);
-
-/** Applies the real operation's schema, and those of its checks that need no host. */
-function review(world: World, state: ClusterState, { operation, input }: OperationRequest): Finding[] {
-  const parsed = operations[operation as Kind].input.parse({ clusterId: state.clusterId, ...input });
-  need(
-    Object.keys(input).every((key) => key in parsed),
-    'only fields that the operation knows',
-  );
-  const online = world.nodes.filter((node) => isOnline(world, node)).map(({ alias }) => alias);
-  if (operation === 'setup' && input.remove) {
-    const change = SetupInput.parse(parsed);
-    const silent = world.hosts.flatMap(({ off, address }) => (off ? address : []));
-    return [...changeFindings(world.spec, change), ...goneFindings(world.spec, change, { silent, online })];
-  }
-  if (operation !== 'start' && operation !== 'stop' && operation !== 'restart') return [];
-  const leader = leaderOf(world)?.alias ?? null;
-  const controllersUp = world.nodes
-    .filter(votes)
-    .flatMap(({ alias }) => (online.includes(alias) ? alias : []));
-  const facts = { leader, controllersUp, online: leader ? online : [] };
-  const it = cases.get(world.spec) ?? caseOf(knownCluster(world.spec), {}, {});
-  cases.set(world.spec, it);
-  return operations[operation].validate({ ...it, state, facts, input: parsed });
-}
 
 function checkRestart(world: World, { aliases }: OperationRequest['input']): void {
   const chosen = world.nodes.filter(({ alias }) => !Array.isArray(aliases) || aliases.includes(alias));
@@ -96,6 +69,8 @@ function follow(world: World, solved: Set<string>, trail: string[]): void {
     need(trail.push(nextStep.label.en) <= MOST_STEPS, 'to end');
     if (nextStep.otherwise?.kind === 'operation' && nextStep.otherwise.operation === 'stop')
       follow(after(world, state, nextStep.otherwise), solved, [...trail]);
+    if (nextStep.otherwise?.kind === 'operation' && !nextStep.otherwise.clusterId)
+      review(world, state, nextStep.otherwise);
     let next = after(world, state, nextStep);
     if (nextStep.otherwise && keyOf(next) === key) {
       trail.push(`otherwise: ${nextStep.otherwise.label.en}`);

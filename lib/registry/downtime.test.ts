@@ -179,6 +179,21 @@ test.each([
   expect(derived.filter(isHazard).map(({ rule }) => rule)).toEqual(hazards);
 });
 
+test.each<[Verb, string[], string[]]>([
+  ['restart', ['controller1'], []],
+  ['restart', ['controller1', 'controller2'], ['OPERATE-SILENT']],
+  ['restart', ['controller1', 'datanode1'], ['OPERATE-SILENT']],
+  ['stop', ['controller1'], ['OPERATE-SILENT']],
+])('while two controllers hang, a %s of %j has the hazards %j', (verb, aliases, hazards) => {
+  const it = caseOf(ha, { aliases }, facts);
+  const hang = (node) =>
+    /controller[12]/.test(node.alias) ? { ...node, condition: 'unresponsive', inContact: 'no' } : node;
+  const state = { ...soundState(spec), leader: null, nodes: soundState(spec).nodes.map(hang) };
+  const { plan, findings } = decide(operate(verb), { ...it, state });
+  const derived = downtimeFindings(it.cluster, outlookOf(state, spec, plan), findings, true);
+  expect(derived.filter(isHazard).map(({ rule }) => rule)).toEqual(hazards);
+});
+
 test.each<[string, Verb, string[] | undefined, string[]]>([
   ['datanode1', 'restart', ['datanode2'], ['read']],
   ['datanode1', 'rolling-restart', undefined, ['read']],

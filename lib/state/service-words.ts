@@ -2,6 +2,7 @@ import { groupBy } from '@/lib/core/group-by';
 import { counted, type Text } from '@/lib/core/text';
 import { holdsData } from '@/lib/core/topology/roles';
 import type { Service, Tolerance } from './answers';
+import { fails } from './service';
 import type { ClusterState } from './types';
 import { fewNodes } from './wording';
 
@@ -38,6 +39,10 @@ export function toleranceWords(
   );
   return { en: `The loss of ${en.join('; that of ')}.`, zh: `${zh.join('；')}。` };
 }
+
+/** As `toleranceWords`, for the line under the present state. During an outage, it would read as a part of that. */
+export const presentTolerance = (service: Service, hasLostOne = false): Text | undefined =>
+  fails(service.reads) || fails(service.writes) ? undefined : toleranceWords(service, hasLostOne);
 
 /** Qualifies a promise of reads and writes: a data node that returns catches up only from nodes that are online. */
 export function missedWrites(before: ClusterState, after: ClusterState): Text | undefined {

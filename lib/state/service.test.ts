@@ -7,7 +7,7 @@ import { hosts } from '@/lib/testing/hosts';
 import { worstMoment } from './forecast';
 import { soundState } from './layout';
 import { headlineOf, serviceOf } from './service';
-import { toleranceWords } from './service-words';
+import { presentTolerance, toleranceWords } from './service-words';
 import { withStarted, withStopped } from './transitions';
 import type { ClusterState } from './types';
 
@@ -136,6 +136,13 @@ test.each<[string, ClusterState, string]>([
   ['no whole zone', withStopped(zoned, ['d0', 'd1']), 'Reads work, but writes fail.'],
 ])('%s', (_, state, headline) => {
   expect(headlineOf(serviceOf(state)).en).toBe(headline);
+});
+
+test('an outage has no line about the next failure', () => {
+  const outage = serviceOf(withStopped(sound, ['controller1', 'controller2']));
+  expect(toleranceWords(outage)?.en).toContain('can lose data');
+  expect(presentTolerance(outage)).toBeUndefined();
+  expect(presentTolerance(serviceOf(sound))?.en).toContain('survive the loss of 1 host');
 });
 
 test('equal tolerances share their words', () => {

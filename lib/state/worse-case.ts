@@ -20,6 +20,19 @@ export function withServing({ leader: _, ...state }: ClusterState, serving: Node
   return { ...state, nodes: state.nodes.map(serve) };
 }
 
+/**
+ * Returns whether a restart of these nodes adds nothing to an outage, because each has failed already. Silent nodes
+ * count only one at a time, as Deck advises: several may just be overloaded, and still serve.
+ */
+export function onlyRepairs(state: ClusterState, restarted: string[]): boolean {
+  const chosen = state.nodes.filter((node) => isEssential(node) && restarted.includes(node.alias));
+  return (
+    chosen.length > 0 &&
+    chosen.every(({ inContact, blocked }) => inContact === 'no' && !blocked) &&
+    silentNodes(state).filter((node) => chosen.includes(node)).length <= 1
+  );
+}
+
 const aliasesOf = (nodes: NodeState[]): string[] => nodes.map(({ alias }) => alias);
 
 /** No quorum or replication factor is this large, so between these ends one more dead node changes nothing. */

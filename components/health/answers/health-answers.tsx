@@ -6,7 +6,7 @@ import { useLiveCluster } from '@/components/monitoring/status/use-live';
 import { useT } from '@/lib/core/i18n/client';
 import type { Answers, Incident } from '@/lib/state/answers';
 import { withoutRepeats } from '@/lib/state/repeats';
-import { toleranceWords } from '@/lib/state/service-words';
+import { presentTolerance } from '@/lib/state/service-words';
 import { AnswersPanel } from './answers-panel';
 import { Headline, serviceGround } from './headline';
 import { IncidentRow } from './incident-row';
@@ -23,7 +23,7 @@ export function HealthAnswers({ clusterId, answers, mayOperate, details }: Props
   const t = useT();
   const nodes = useLiveCluster(clusterId)?.nodes ?? [];
   const { outages } = useProblems(clusterId, nodes);
-  const tolerance = toleranceWords(
+  const tolerance = presentTolerance(
     answers.service,
     answers.incidents.some(({ cause }) => cause === 'host-unreachable' || cause === 'host-lost'),
   );

@@ -1,4 +1,5 @@
 // Deck has no record of a node's data while the node moves, so the `next-start` rule cannot protect that start.
+import { distinctFindings } from '@/lib/core/merge-findings';
 import type { Hook } from '@/lib/runs/hooks';
 import 'server-only';
 import { hostOf } from '@/lib/cluster/installations/remote';
@@ -57,7 +58,7 @@ export const moveDisksRule: SafetyRule = {
         return remote ? changedDisks(remote, disks) : [];
       }),
     );
-    return [...new Map(found.flat().map((each) => [each.message.en, each])).values()];
+    return distinctFindings(found.flat());
   },
   hooks(plan) {
     const needed = neededDisks(plan);

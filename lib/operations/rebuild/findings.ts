@@ -109,7 +109,8 @@ function lossFindings({ address: host, fates, idleDisks, lone, coldShort }: Rebu
         zh: `我接受丢失 ${losing.join('、')} 上在其他运行中的节点没有副本的${chunks.zh} chunk。`,
         host,
         accept: 'answer',
-        fingerprint: digestOf([count, ...losing]),
+        covers: [digestOf([count, ...losing])],
+        deletes: 'rows',
         seen: lone?.examples.join('\n'),
         remedy: {
           en: 'First start any other data node that is stopped. After the rebuild, restore the affected tables from a table backup.',
@@ -171,6 +172,7 @@ export function rebuildFindings(cluster: ResolvedCluster, facts: RebuildFacts): 
         en: `Deck cannot copy replicas while these data nodes are down: ${down.join(', ')}.`,
         zh: `以下数据节点已停止，Deck 暂时无法补齐副本：${down.join('、')}。`,
         accept: 'read',
+        routine: true,
         remedy: {
           en: 'Start them first. Or, once they are back, repair the chunks under Replicas on the Data tab.',
           zh: '请先启动这些节点；或待其恢复后，在“数据”页的“副本”中修复。',

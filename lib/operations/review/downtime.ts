@@ -12,7 +12,7 @@ import { effectsOf } from '@/lib/runs/registry';
 import { isEssential, isWorse, worstMoment } from '@/lib/state/forecast';
 import { soundState } from '@/lib/state/layout';
 import { serviceOf } from '@/lib/state/service';
-import { silentNodes, silentRisk, unstableRisk, withServing } from '@/lib/state/worse-case';
+import { onlyRepairs, silentNodes, silentRisk, unstableRisk, withServing } from '@/lib/state/worse-case';
 import { lossWords } from './interrupts';
 import { courseOf, type Outlook } from './outlook';
 import { some } from './words';
@@ -20,11 +20,13 @@ import { some } from './words';
 /** These findings describe all the downtime of their plan, so nothing is asked twice. */
 const ANNOUNCING = ['DESTROY-CONFIRM', 'UPGRADE-CONFIRM', 'UPGRADE-REST', 'ROLLBACK-AWAY', 'RESTORE-AWAY'];
 
+const isRepair = ({ state, stops, starts }: Outlook): boolean =>
+  [...stops].every((alias) => starts.has(alias)) && onlyRepairs(state, [...stops]);
+
 /** Returns the hazard of a plan that stops reads or writes only because other nodes are missing. */
-export function outageFindings(
-  { spec }: ResolvedCluster,
-  { plan, course, state: observed, stops }: Outlook,
-): Finding[] {
+export function outageFindings({ spec }: ResolvedCluster, outlook: Outlook): Finding[] {
+  if (isRepair(outlook)) return [];
+  const { plan, course, state: observed, stops } = outlook;
   // Silent nodes have their own hazard.
   const silent = silentNodes(observed);
   const state = silent.length > 0 ? withServing(observed, silent) : observed;
@@ -59,7 +61,9 @@ export function outageFindings(
 }
 
 /** Returns the hazard of a plan that is harmless only if Deck guesses right about silent nodes. */
-export function silentFindings({ state, course, plan }: Outlook): Finding[] {
+export function silentFindings(outlook: Outlook): Finding[] {
+  if (isRepair(outlook)) return [];
+  const { state, course, plan } = outlook;
   // A full stop has its own confirmation, and relies on no node.
   const stopped = new Set(planSteps(plan).flatMap((step) => effectsOf(step).stops));
   const stopsController = state.nodes.some((node) => holdsMetadata(node) && stopped.has(node.alias));

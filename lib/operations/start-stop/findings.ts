@@ -25,7 +25,7 @@ import { quorumOf } from '@/lib/state/quorum';
 import { hostNeeded } from '@/lib/state/refusals/messages';
 import { silentNodes, withServing } from '@/lib/state/worse-case';
 import { maintenanceFindings } from './maintenance';
-import { type It, loneOf, ofRole, type Scope, scopeOf } from './scope';
+import { type It, loneOf, ofRole, repairsDataNodes, type Scope, scopeOf } from './scope';
 import { holdFindings, strayHeld } from './stray-holds';
 
 /** Names the nodes that restart although they were not chosen. */
@@ -125,9 +125,10 @@ export function validate(verb: Verb, it: It): Finding[] {
   if (missing.length > 0) return [goneRefusal(missing)];
   const holds = holdFindings(strayHeld(it.state, it.facts, nodes), it.facts);
   if (scope.whole) return [...ofHosts, ...holds];
-  const lone = loneOf(scope);
+  const isRepair = repairsDataNodes(scope);
+  const lone = !isRepair && loneOf(scope);
   const noQuorum = quorumRefusals(scope);
-  const notices = operateNotices(verb === 'start' ? [] : nodes, it.facts, verb === 'stop');
+  const notices = operateNotices(verb === 'start' || isRepair ? [] : nodes, it.facts, verb === 'stop');
   const ofGates = noQuorum.length > 0 ? noQuorum : gateFindings(scope);
   return [
     ...ofGates,

@@ -235,6 +235,18 @@ describe('notices', () => {
   });
 });
 
+test.each<[Operation, string[], string[]]>([
+  ['restart', ['datanode1'], []],
+  ['restart', ['datanode1', 'datanode2'], ['OPERATE-LAST-REPLICA']],
+  ['stop', ['datanode1'], ['OPERATE-LAST-REPLICA']],
+])('while datanode1 hangs with last replicas, a %s of %j asks about %j', (operation, aliases, expected) => {
+  const hung = { condition: 'unresponsive', inContact: 'no' } as const;
+  const nodes = sound.nodes.map((node) => (node.alias === 'datanode1' ? { ...node, ...hung } : node));
+  expect(
+    codes(plan({ operation, aliases }, { lone: { count: 4, examples: [] } }, { ...sound, nodes })),
+  ).toEqual(expected);
+});
+
 describe('an unreachable host', () => {
   const { address } = sound.hosts[2];
   const off = withHostsAway(sound, [2]);
@@ -245,9 +257,10 @@ describe('an unreachable host', () => {
     ['stop', undefined, 'STOP-HOST-SKIPPED'],
     ['stop', survivors, 'STOP-HOST-SKIPPED'],
     ['stop', everything, 'STOP-HOST-SKIPPED'],
-  ])('is left out of a %s of %j only with its own confirmation', (operation, aliases, rule) => {
+  ])('is left out of a %s of %j only with a confirmation', (operation, aliases, rule) => {
     const result = plan({ operation, aliases }, {}, off);
-    expect(result.findings).toMatchObject([{ rule, host: address, accept: 'answer' }]);
+    const asked = operation === 'start' ? { accept: 'read', routine: true } : { accept: 'answer' };
+    expect(result.findings).toMatchObject([{ rule, host: address, ...asked }]);
     expect(keys(result)).toEqual([
       ...keys(plan({ operation })).filter((key) => !key.includes(address) && key !== 'await-leader'),
       'note-skipped',

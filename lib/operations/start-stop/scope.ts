@@ -7,6 +7,7 @@ import { agentFor, allNodes } from '@/lib/cluster/rollout/steps';
 import { isWorker } from '@/lib/core/topology/nodes';
 import { holdsMetadata } from '@/lib/core/topology/roles';
 import { aliasesOn, hostsToSkip, type SkippedHost } from '@/lib/safety/skipped-hosts/skip';
+import { onlyRepairs } from '@/lib/state/worse-case';
 import type { Case } from '../operation';
 import { isWhole } from './facts';
 
@@ -86,3 +87,12 @@ export function loneOf({ verb, it, nodes }: Scope): OperateFacts['lone'] {
     ? lone
     : undefined;
 }
+
+/** It restarts only failed nodes, so any data that has no other replica is unavailable already. */
+export const repairsDataNodes = ({ verb, it, nodes }: Scope): boolean =>
+  verb === 'restart' &&
+  ofRole(nodes, 'datanode').length > 0 &&
+  onlyRepairs(
+    it.state,
+    nodes.map(({ alias }) => alias),
+  );

@@ -1,3 +1,4 @@
+import { distinctFindings } from '@/lib/core/merge-findings';
 import type { Text } from '@/lib/core/text';
 import 'server-only';
 import { dropScan } from '@/lib/cluster/rollout/last-scan';
@@ -70,7 +71,7 @@ class DataHooks implements RunHooks {
   private async atEnd(ctx: ActionContext, checked: Round[]): ReturnType<Hook> {
     for (const round of checked) if (round.next.length === 0) await checkRound(ctx, round);
     const found = await Promise.all([...checked, ROW_COUNTS].map((each) => resultOf(ctx.runId, each)));
-    const distinct = [...new Map(found.flat().map((each) => [each.message.en, each])).values()];
+    const distinct = distinctFindings(found.flat());
     return distinct.length > 0 ? refusalOf(distinct) : undefined;
   }
 }

@@ -27,7 +27,7 @@ export async function lastObserved<T>(clusterId: string, name: string): Promise<
   return row?.value as T | undefined;
 }
 
-/** Returns the cluster as it was at a backup. Earlier releases recorded only an upgrade's databases. */
+/** Returns the cluster as it was at a backup. Without a record of that, an upgrade still knows its databases. */
 export async function baselineOf(clusterId: string, backupId: string): Promise<Snapshot | undefined> {
   const recorded = await lastObserved<Snapshot>(clusterId, baselineName(backupId));
   if (recorded) return recorded;

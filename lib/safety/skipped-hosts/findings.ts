@@ -27,7 +27,9 @@ export function startSkips(host: SkippedHost): Finding {
     en: `Deck cannot sign in to ${overSsh(host).address} over SSH, so it leaves out ${aliases.join(', ')}. ${nodes.en} While a data node is down, data with no replica elsewhere is unavailable.`,
     zh: `Deck 无法通过 SSH 登录 ${overSsh(host).address}，因此本次启动不包含 ${aliases.join('、')}。${nodes.zh}数据节点停止期间，在其他节点上没有副本的数据不可用。`,
     host: address,
-    accept: 'answer',
+    // The start takes nothing from the cluster, and Deck advises it in this outage.
+    accept: 'read',
+    routine: true,
     remedy: sentences(
       {
         en: 'Confirm to start the other nodes now. Deck offers to start the rest when the host is back. If it has already been replaced, choose “Scan again…” on the cluster’s Overview instead.',

@@ -4,7 +4,7 @@ import type { Answers, Step } from '@/lib/entry/api/answers';
 import type { Status } from '@/lib/entry/api/routes/clusters';
 import { levelWords } from '@/lib/health/words';
 import { withoutRepeats } from '@/lib/state/repeats';
-import { toleranceWords } from '@/lib/state/service-words';
+import { presentTolerance } from '@/lib/state/service-words';
 import { advise } from '../advice/advise';
 import { shortest } from '../advice/shortest';
 
@@ -53,7 +53,7 @@ export function answerLines(
   locale: Locale,
 ): string[] {
   const { headline, service, nextStep } = answers;
-  const tolerance = toleranceWords(service);
+  const tolerance = presentTolerance(service);
   return [
     labelled({ en: name, zh: name }, pick(headline, locale), locale),
     ...indented([

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import type { Started, StartOptions } from '@/lib/change-control/schemas';
 import { deckCommand } from '@/lib/core/commands/deck-command';
 import { forbids } from '@/lib/core/finding';
+import { byCause } from '@/lib/core/merge-findings';
 import { joinTexts, type Text } from '@/lib/core/text';
 import type { DryRun, Review } from '@/lib/entry/api/routes/operations';
 import { givesUpLines, waiveLine } from '../advice/waiver';
@@ -29,14 +30,20 @@ export const basisOf = (review: Pick<Review, 'basis'> | undefined, flags: Flags)
   flags.interactive ? { basis: review?.basis } : {};
 
 export function printFindings(findings: Review['findings'], { out }: Context): void {
-  for (const { severity, rule, message, seen, remedy, routine, check } of findings) {
-    out.progress(`  ${severityWords[out.locale][severity]} ${rule}: ${out.t(message)}`);
-    if (seen) out.progress(seen.replace(/^/gm, '      '));
-    const advice = remedy && !routine ? out.t(remedy) : '';
+  for (const cause of byCause(findings)) {
+    const statements = cause.map(({ severity, rule, message, seen }) => {
+      const evidence = seen ? `\n${seen.replace(/^/gm, '      ')}` : '';
+      return `  ${severityWords[out.locale][severity]} ${rule}: ${out.t(message)}${evidence}`;
+    });
+    for (const statement of new Set(statements)) out.progress(statement);
+    const [{ check }] = cause;
+    const advice = [
+      ...new Set(cause.flatMap(({ remedy, routine }) => (remedy && !routine ? out.t(remedy) : []))),
+    ];
     if (check) for (const line of givesUpLines(check)) out.progress(`    ${out.t(line)}`);
-    if (advice) out.progress(`    ${advice}`);
+    for (const line of advice) out.progress(`    ${line}`);
     const { cluster } = out.subject;
-    if (check && !advice.includes(deckCommand.waive(cluster ?? 'CLUSTER', check)))
+    if (check && !advice.some((line) => line.includes(deckCommand.waive(cluster ?? 'CLUSTER', check))))
       out.progress(`    ${out.t(waiveLine(check, cluster))}`);
   }
 }

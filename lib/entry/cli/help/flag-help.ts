@@ -61,8 +61,8 @@ export const flagHelp: Record<Flag, Text & { value?: string }> = {
   },
   accept: {
     value: 'CODE',
-    en: 'Accept one hazard. CODE:FINGERPRINT, as printed, covers only what that review showed; a bare CODE accepts whatever is there at the time',
-    zh: '接受一项风险。输出的 CODE:FINGERPRINT 只涵盖当次检查显示的内容；不带指纹的 CODE 接受执行时的任何情况',
+    en: 'Accept one hazard. CODE:FINGERPRINT, as printed, covers only what that review showed; a bare CODE accepts whatever is there at the time, except the permanent loss of rows',
+    zh: '接受一项风险。输出的 CODE:FINGERPRINT 只涵盖当次检查显示的内容；不带指纹的 CODE 接受执行时的任何情况，但不能接受数据的永久丢失',
   },
   yes: { en: 'Accept routine consequences, but no hazards', zh: '接受常规影响（不含风险）' },
   confirm: {

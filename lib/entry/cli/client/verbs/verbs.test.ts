@@ -26,12 +26,12 @@ const nodes = [
 const standalone = { draft: { packageId: 'old', spec: { nodes: [{ alias: 'up', role: 'single' }] } } };
 const hazard = {
   rule: 'LOSS',
-  key: 'LOSS||',
+  key: 'LOSS',
   severity: 'warning',
   accept: 'read',
   message: text('Loses rows.'),
 };
-const blocker = { rule: 'BAD', key: 'BAD||', severity: 'error', message: text('Blocked.') };
+const blocker = { rule: 'BAD', key: 'BAD', severity: 'error', message: text('Blocked.') };
 const outage = { impact: 'outage', changes: text(''), interrupts: text(''), back: text('') };
 const point = (id: string, condition: string, ...tables: string[]) => ({
   id,
@@ -138,7 +138,7 @@ test('a terminal must accept each hazard and type the name, even with --yes', as
   for (const typed of ['', '\nlab\n', 'n\nlab\n', 'y\n', 'y\ny\n'])
     expect(await run(rollback, [], { ...scene, typed })).toMatchObject(refused('Failure'));
   expect((await run(rollback, [], { ...scene, typed: 'y\nlab\n' })).posts).toMatchObject([
-    ['upgrade-rollback', { consent: { accepted: ['LOSS||'], word: 'lab' } }],
+    ['upgrade-rollback', { consent: { accepted: ['LOSS'], word: 'lab' } }],
   ]);
 });
 
