@@ -5,7 +5,6 @@ import { Client } from '@/e2e/simulator/testing/client';
 import type { ConfigChange } from '@/lib/core/config/document';
 import { addEntry, setEntry } from '@/lib/core/config/edit';
 import { defaultHaSpec } from '@/lib/core/topology/defaults';
-import { clusterAttention } from '@/lib/monitoring/status/cluster-notices';
 import { adoptDrift } from '@/lib/operations/configure/adopt-drift';
 import { configure } from '@/lib/operations/configure/operation';
 import { nodes } from '@/lib/operations/nodes/operation';
@@ -18,6 +17,7 @@ import { anna, ended } from '@/lib/testing/runs/plans';
 import { addresses, deployInput } from '@/lib/testing/sandbox';
 import { onHost, until } from '@/lib/testing/ssh/sandbox';
 import { beginAccepting, deployCluster, withNodesWorld } from '@/lib/testing/world';
+import { clusterFindings } from './cluster-findings';
 import { checkDrift } from './drift';
 import { clearRestartMarks, restartMarks } from './restart-marks';
 import { newestApplied } from './store';
@@ -204,15 +204,15 @@ describe('the configuration of a cluster without high availability', () => {
     expect((await checkDrift(id)).items).toEqual([]);
   });
 
-  test('reports an unparsable line consistently in the drift check, on the Config page and in the header', async () => {
+  test('reports an unparsable line consistently in the drift check, on the Config page and among the findings', async () => {
     await onHost(0, `sed -i '2i workerNum＝4' ${CONFIG}/controller.cfg`);
     expect((await checkDrift(id)).problems).toMatchObject([
       { en: expect.stringMatching(/line 2 of .*controller\.cfg.*U\+FF1D/) },
     ]);
-    const { findings } = await clusterAttention(id);
+    const findings = await clusterFindings(id);
     const shown = await review(configure, { clusterId: id, documents: [], note: '', restart: 'later' });
     const errors = shown.shown?.findings.filter(({ severity }) => severity === 'error');
     expect(errors).toContainEqual(expect.objectContaining({ file: 'controller.cfg:controller1', line: 2 }));
-    expect(findings.errors).toBe(errors?.length);
+    expect(findings.filter(({ severity }) => severity === 'error').length).toBe(errors?.length);
   });
 });

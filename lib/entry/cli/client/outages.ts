@@ -16,5 +16,5 @@ export async function readOutages(clusterId: string, { api, out }: Context): Pro
 
 export const outageLines = ({ alias, why, remedy }: Outage): Text[] => [
   { en: `Why ${alias} is down: ${why.en}`, zh: `${alias} 不可用的原因：${why.zh}` },
-  ...(remedy ? [{ en: `  ${remedy.en}`, zh: `  ${remedy.zh}` }] : []),
+  ...(remedy ? [{ ...remedy, en: `  ${remedy.en}`, zh: `  ${remedy.zh}` }] : []),
 ];

@@ -11,12 +11,10 @@ export default {
       'GET /api/live',
       'GET /api/live/now',
       'GET /api/manual/screenshots/[name]',
-      'GET /api/parameters',
       'GET /api/runs',
       'POST /api/live/view',
     ],
     'viewer on cluster': [
-      'GET /api/clusters/[clusterId]/attention',
       'GET /api/clusters/[clusterId]/compatibility',
       'GET /api/clusters/[clusterId]/config',
       'GET /api/clusters/[clusterId]/config/drift',
