@@ -41,7 +41,7 @@ test('guests, cross-origin requests and viewers are restricted, and an ended ses
       'runs',
       'alerts',
       'audit',
-      'settings',
+      'settings/account',
       'clusters/new',
     ])
       expect(new URL((await guest.get(`/${location}`)).url()).pathname, location).toBe('/sign-in');
