@@ -103,6 +103,7 @@ function validate(it: It): Finding[] {
       en: 'Too few controllers run on the other hosts to elect a leader, so this host’s agents, data nodes and compute nodes stay stopped.',
       zh: '其他主机上运行的控制节点太少，无法选出 leader，因此该主机的代理节点、数据节点和计算节点保持停止。',
       accept: 'read',
+      routine: true,
       remedy: { en: 'Start the cluster before or after this run.', zh: '请在本任务之前或之后启动集群。' },
     }),
   ];

@@ -14,7 +14,7 @@ import { skippedStages } from '@/lib/safety/skipped-hosts/skip';
 import type { Operation } from '../operation';
 import { gatherOperateFacts } from './facts';
 import { validate } from './findings';
-import { Input, type It, loneOf, ofRole, type Scope, scopeOf } from './scope';
+import { Input, type It, loneOf, ofRole, repairsDataNodes, type Scope, scopeOf } from './scope';
 import { strayHeld } from './stray-holds';
 
 /** Returns the data and compute nodes whose agent is not part of the operation. */
@@ -34,7 +34,7 @@ function plan(verb: Verb, it: It): PlanStage[] {
   const scope = scopeOf(verb, it);
   const { context, nodes, whole, skipped } = scope;
   const agents = it.input.startAgents ? scope.agents : [];
-  const confirmed = loneOf(scope) !== undefined;
+  const confirmed = loneOf(scope) !== undefined || repairsDataNodes(scope);
   const check = checkStage(context, {
     nodes,
     away: verb === 'stop' || verb === 'restart' ? nodes : [],
