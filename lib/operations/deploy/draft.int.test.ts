@@ -7,6 +7,7 @@ import { resolveCluster } from '@/lib/cluster/records/resolve-cluster';
 import type { UpdateDraftInput } from '@/lib/cluster/records/schemas';
 import { recordedState } from '@/lib/cluster/state/recorded';
 import { forbids } from '@/lib/core/finding';
+import { mergeFindings } from '@/lib/core/merge-findings';
 import { addLicence } from '@/lib/inventory/licences/licences';
 import { acceptUpload, registerDownload, registerImage } from '@/lib/inventory/packages/packages';
 import { receiveFile } from '@/lib/inventory/packages/receive';
@@ -174,7 +175,9 @@ test('the deploy review shows a low open-files limit once for all hosts, without
     return findings.filter(({ rule }) => rule === 'V-RES-12');
   };
   const found = await warnings('start');
-  expect(found).toMatchObject([{ severity: 'warning', host: '10.0.0.80, 10.0.0.81' }]);
+  expect(mergeFindings(found)).toMatchObject([
+    { severity: 'warning', host: '10.0.0.80', similar: [{ host: '10.0.0.81' }] },
+  ]);
   expect(found.filter((each) => forbids(each) || each.accept)).toEqual([]);
   expect(await warnings('download')).toEqual([]);
 
