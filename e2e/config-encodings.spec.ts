@@ -130,10 +130,14 @@ test('GBK comments survive take-over and changes, and command-line options are s
     await expect(page.getByText('master: -maxMemSize 4')).toBeVisible();
   });
 
-  await test.step('the Findings page lists errors or warnings', async () => {
+  await test.step('the Findings page lists as many errors and warnings as Deck counts', async () => {
     await navigate(page, 'Cluster', 'Config', 'Findings');
+    const counted = await page.getByText(/^The configuration has \d+ error/).textContent();
+    const [errors = 0, warnings = 0] = counted?.match(/\d+/g)?.map(Number) ?? [];
+    expect(errors + warnings).toBeGreaterThan(0);
     await page.getByRole('region', { name: 'Findings' }).waitFor();
     for (const more of await page.getByRole('button', { name: /^Show all/ }).all()) await more.click();
-    await expect(page.getByText(/^(warning|error)$/)).not.toHaveCount(0);
+    await expect(page.getByText('warning', { exact: true })).toHaveCount(warnings);
+    await expect(page.getByText('error', { exact: true })).toHaveCount(errors);
   });
 });

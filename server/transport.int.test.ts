@@ -8,7 +8,6 @@ import type { AddressInfo } from 'node:net';
 import { hostname } from 'node:os';
 import Database from 'libsql';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import { deckVersion } from '@/lib/core/version';
 import { Api } from '@/lib/entry/cli/client/api';
 import { insertFirstAdministrator } from '@/lib/identity/auth/create-user';
 import { ownState } from '@/lib/monitoring/status/own-state';
@@ -65,9 +64,7 @@ async function installation(age: 'new' | 'older', DECK_DATABASE_URL = ''): Promi
 
 /** Serves on loopback as the server would with these settings, and returns the port. */
 async function listen(settings: Settings): Promise<number> {
-  const server = http.createServer((_request, response) =>
-    response.setHeader('deck-version', deckVersion).end('{"ok":true}'),
-  );
+  const server = http.createServer((_request, response) => response.end('{"ok":true}'));
   serveTls(server, { cert: settings.DECK_TLS_CERT ?? '', key: settings.DECK_TLS_KEY ?? '' }, settings);
   await once(server.listen(0, '127.0.47.150'), 'listening');
   onTestFinished(() => void server.close());

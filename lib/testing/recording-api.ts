@@ -3,7 +3,6 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterAll } from 'vitest';
-import { deckVersion } from '@/lib/core/version';
 
 interface RecordingApi {
   env: { DECK_URL: string; DECK_TOKEN: string };
@@ -20,7 +19,6 @@ export async function recordingApi(answers: [RegExp, object | null][]): Promise<
     const key = headers['idempotency-key']?.toString().replace(/^[\da-f-]{36}$/, 'random');
     requests.push([method, url, key && `key=${key}`, await text(request)].filter(Boolean).join(' '));
     const answer = answers.find(([path]) => path.test(url.replace(/\?.*/, '')))?.[1];
-    response.setHeader('deck-version', deckVersion);
     if (answer !== null) response.writeHead(answer ? 200 : 403).end(JSON.stringify(answer ?? REFUSAL));
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');

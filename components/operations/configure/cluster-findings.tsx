@@ -67,7 +67,7 @@ function Row({ clusterId, finding }: { clusterId: string; finding: Finding }): R
   );
 }
 
-/** Every finding that the cluster's header counts, worst first. */
+/** Every finding of the configuration, worst first. */
 export function ClusterFindings({
   clusterId,
   findings,

@@ -23,7 +23,6 @@ test('a stored run keeps what it had accepted, and gains nothing', async () => {
   const data = {
     clusterId: scene.clusterId,
     kind: 'restart',
-    title: {},
     plan: {},
     status: 'failed',
     requestedBy: 'ada',

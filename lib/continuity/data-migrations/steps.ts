@@ -1,3 +1,4 @@
+import { convertApprovedFindings, convertRunKeys } from './consent';
 import { countCoveredAlerts, countExits, holdRestoredRuns, markColdVolumes } from './missing-fields';
 import { addStartCauses, describeDamage } from './old-wording';
 import { addPinNotes } from './pin-notes';
@@ -17,4 +18,6 @@ export const dataMigrations: Record<string, DataMigration> = {
   'cold-volumes': markColdVolumes,
   'covered-alerts': countCoveredAlerts,
   'restored-runs': holdRestoredRuns,
+  'run-tokens': convertRunKeys,
+  'approved-findings': convertApprovedFindings,
 };

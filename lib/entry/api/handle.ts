@@ -9,7 +9,6 @@ import { toResponse } from '@/lib/core/http/http';
 import { webStream } from '@/lib/core/http/web-stream';
 import { forScripts } from '@/lib/core/remedies/for-scripts';
 import { withRemedies } from '@/lib/core/remedies/remedies';
-import { deckVersion } from '@/lib/core/version';
 import { auditIfDenied } from '@/lib/identity/auth/denials';
 import { requireUnlocked } from '@/lib/identity/auth/exemption';
 import { authorize } from '@/lib/identity/auth/scope';
@@ -21,7 +20,6 @@ import { openApiDocument } from './openapi';
 import { parseStrictly } from './parse';
 import type { ApiRoute } from './route';
 import { apiRoutes } from './routes';
-import { otherVersion, VERSION_HEADER } from './version';
 
 const ID = /^[\w.-]{1,100}$/;
 const Nothing = z.object({});
@@ -113,8 +111,6 @@ function checkedResponse({ id, response }: ApiRoute, result: unknown): unknown {
 }
 
 async function dispatch(request: Request, headers: Headers): Promise<Response> {
-  const command = request.headers.get(VERSION_HEADER);
-  if (command && command !== deckVersion) throw otherVersion(command, deckVersion);
   const url = new URL(request.url);
   const path = url.pathname.slice('/api/v1'.length);
   const method = request.method === 'HEAD' ? 'GET' : request.method;
@@ -179,7 +175,7 @@ async function errorResponse(thrown: unknown): Promise<Response> {
 
 /** Handles a request to /api/v1: checks the token and its role, parses the input and converts errors. Never throws. */
 export async function handleApi(request: Request): Promise<Response> {
-  const headers = new Headers({ 'Cache-Control': 'no-store', [VERSION_HEADER]: deckVersion });
+  const headers = new Headers({ 'Cache-Control': 'no-store' });
   const response = await dispatch(request, headers).catch(errorResponse);
   // A proxy that compresses a stream holds its events back.
   if (response.headers.get('Cache-Control')?.includes('no-transform'))

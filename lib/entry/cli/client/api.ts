@@ -7,11 +7,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { checkServerIdentity, type PeerCertificate } from 'node:tls';
 import { AppError, isDatabaseCode } from '@/lib/core/errors';
 import { show } from '@/lib/core/show';
-import { deckVersion } from '@/lib/core/version';
 import type { Page } from '@/lib/entry/api/paging';
 import type { Cluster } from '@/lib/entry/api/routes/clusters';
 import type { Problem } from '@/lib/entry/api/schemas';
-import { otherVersion, VERSION_HEADER } from '@/lib/entry/api/version';
 import type { CommandScope } from '../advice/commands';
 import { tokenAdvice } from '../advice/token';
 import type { Connection } from './connection';
@@ -182,16 +180,11 @@ export class Api {
     });
     const status = response.statusCode ?? 0;
     const value = parsed(body, this.reviver);
-    const isAnswer = status < 300 && typeof value === 'object';
-    // An error may come from what stands in front of the API, which names no version.
-    const version = response.headers[VERSION_HEADER]?.toString();
-    if ((isAnswer || version) && version !== deckVersion)
-      throw failure(otherVersion(deckVersion, version), EXIT.noAccess);
     const clusterId = /^\/clusters\/([\w-]+)/.exec(request.path)?.[1] ?? value?.clusterId;
     if (clusterId) this.touched.add(clusterId);
     this.subject.run = /^\/runs\/([\w-]+)/.exec(request.path)?.[1] ?? this.subject.run;
     this.subject.cluster = value?.clusterName ?? this.subject.cluster;
-    if (isAnswer) return value as T;
+    if (status < 300 && typeof value === 'object') return value as T;
     throw this.rejection(response, value?.error);
   }
 
@@ -213,7 +206,6 @@ export class Api {
     const { url, token, ca } = this.connection;
     const headers = {
       authorization: `Bearer ${token}`,
-      [VERSION_HEADER]: deckVersion,
       ...(body && { 'content-type': 'application/json' }),
       // With "close", a rejection would reset the connection before its reason is read.
       ...(file && {

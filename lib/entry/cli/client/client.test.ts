@@ -9,7 +9,6 @@ import { afterAll, beforeEach, expect, test, vi } from 'vitest';
 import { selfSigned } from '@/e2e/support/certificate';
 import { documentOf } from '@/lib/cluster/revisions/documents';
 import { sha256 } from '@/lib/core/sha256';
-import { deckVersion } from '@/lib/core/version';
 import { dirForFile } from '@/lib/testing/temp-dir';
 import type { Flags } from '../usage';
 import { runClient } from './main';
@@ -70,7 +69,7 @@ const server = createServer(
       return void response.writeHead(302, { location: '/login' }).end();
     const value = answer(url, headers['idempotency-key'], await text(request));
     if (url.endsWith('/start') && dropResponses-- > 0) request.socket.destroy();
-    else response.setHeader('deck-version', deckVersion).end(JSON.stringify(value));
+    else response.end(JSON.stringify(value));
   },
 );
 await once(server.listen(0, '127.0.0.1'), 'listening');

@@ -82,7 +82,7 @@ export function printSections<F extends Finding>(
   const { out } = context;
   if (summary)
     for (const { label, text } of summaryLines(summary))
-      out.progress({ en: `  ${label.en}: ${text.en}`, zh: `  ${label.zh}：${text.zh}` });
+      out.progress({ ...text, en: `  ${label.en}: ${text.en}`, zh: `  ${label.zh}：${text.zh}` });
   for (const [heading, holds] of SECTIONS) {
     const own = findings.filter(holds);
     if (own.length > 0) out.progress(heading);
